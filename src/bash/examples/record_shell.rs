@@ -1,5 +1,5 @@
 //! Records what this machine's bash prints for the scripts in `tests/shell`. With `--check`, it only compares.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a real shell in a real folder")]
+#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "runs the real bash in a temporary directory")]
 
 #[path = "../tests/table_file/mod.rs"]
 mod table_file;
@@ -12,7 +12,7 @@ use std::{
 };
 use table_file::{Case, cases, difference, files, format_result, prefixed};
 
-/// Other versions word some messages differently.
+/// The required bash version. Other versions word some messages differently.
 const VERSION: &str = "GNU bash, version 5.2.";
 
 fn main() -> io::Result<ExitCode> {

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// The note that a small tool emits directly before it writes an error message to standard error.
+/// The note that a Unix utility or the shell emits just before it writes an error message to standard error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ErrorMessage;
 

@@ -1,6 +1,6 @@
 //! A subset of bash and the common Unix tools, as simulated processes.
 //!
-//! This crate knows no other commands. They come from the catalogue that each program receives.
+//! Other commands, such as Kafka's tools, come from the command catalogue that each program receives.
 
 mod compat;
 mod error_message;

@@ -1,4 +1,4 @@
-//! Links all suites in this folder into one test binary. Run one alone by name: `--test table`.
+//! Links all test suites in this directory into one binary. To run a single suite, name it, as in `--test table`.
 
 #[path = "table.rs"]
 mod table;

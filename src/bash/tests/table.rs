@@ -1,4 +1,4 @@
-//! The scripts in `tests/shell` print the same and exit with the same status as in bash.
+//! Checks that the scripts in `tests/shell` produce the output and exit status recorded from bash.
 //!
 //! `ONLY=TEXT` selects the scripts that contain this text. `examples/record_shell.rs` records new cases.
 #![allow(clippy::disallowed_methods, reason = "the cases are read from files")]
@@ -56,5 +56,5 @@ fn scripts_match_bash() {
             }
         }
     }
-    assert!(failures.is_empty(), "{failures}{count} lines differ");
+    assert!(failures.is_empty(), "{failures}{count} cases differ");
 }

@@ -18,7 +18,7 @@ use std::{
 struct Case {
     command: String,
     stdin: String,
-    /// `| `, `! ` and `? ` lines.
+    /// The recorded stdout (`| `), stderr (`! `) and exit code (`? `) lines.
     recorded: Vec<String>,
 }
 
@@ -100,7 +100,7 @@ fn run_in_bash(script: &str, stdin: &str) -> Vec<String> {
     command.args(["-c", script]).current_dir(&folder).env("LC_ALL", "C.UTF-8").env("TZ", "UTC").env_remove("LANGUAGE");
     command.stdin(Streams::piped()).stdout(Streams::piped()).stderr(Streams::piped());
     let mut child = command.spawn().unwrap();
-    // A command that does not read its input may be gone already.
+    // The write may fail, because a command can exit without reading its input.
     let _ = child.stdin.take().unwrap().write_all(stdin.as_bytes());
     let output = child.wait_with_output().unwrap();
     fs::remove_dir_all(&folder).unwrap();

@@ -5,16 +5,16 @@ use std::collections::BTreeMap;
 /// The result of evaluating an expression.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Evaluation {
-    /// Its value.
+    /// The value of the expression.
     pub value: i64,
-    /// The variables it assigned.
+    /// The variables that the expression assigned.
     pub assigned: BTreeMap<String, i64>,
 }
 
 /// Evaluates an expression, looking up variables with `variable`.
 ///
 /// # Errors
-/// Bash's error message.
+/// Returns bash's error message if the expression cannot be evaluated.
 pub fn evaluate(text: &str, variable: &dyn Fn(&str) -> String) -> Result<Evaluation, String> {
     evaluate_at_depth(text, variable, 0)
 }

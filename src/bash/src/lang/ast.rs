@@ -8,11 +8,11 @@ pub type List = Vec<Item>;
 /// One entry of a list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Item {
-    /// What to run.
+    /// The pipelines to run.
     pub and_or: Arc<AndOr>,
-    /// Whether `&` ends it.
+    /// Whether the entry ends with `&`.
     pub background: bool,
-    /// The text it was typed as, for `jobs`.
+    /// The source text, which `jobs` prints.
     pub text: String,
 }
 
@@ -25,7 +25,7 @@ pub struct AndOr {
     pub rest: Vec<(Connector, Arc<Pipeline>)>,
 }
 
-/// What joins two pipelines.
+/// The operator between two pipelines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Connector {
     /// `&&`
@@ -37,9 +37,9 @@ pub enum Connector {
 /// Commands joined by `|`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pipeline {
-    /// Whether it is prefixed with `!`.
+    /// Whether the pipeline's exit status is negated with `!`.
     pub negated: bool,
-    /// `Some` if it is prefixed with `time`; `Some(true)` for `time -p`.
+    /// `Some` if the pipeline is prefixed with `time`; `Some(true)` for `time -p`.
     pub timed: Option<bool>,
     /// The commands, at least one.
     pub commands: Vec<Arc<Command>>,
@@ -52,7 +52,7 @@ pub struct Pipeline {
 /// One command of a pipeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// A word and its arguments.
+    /// A simple command.
     Simple(Simple),
     /// A compound command.
     Compound {
@@ -125,16 +125,16 @@ pub enum Compound {
         name: String,
         /// The menu items.
         words: Vec<Word>,
-        /// Run for each choice.
+        /// The loop body, which runs once for each choice.
         body: Arc<List>,
     },
     /// `while CONDITION; do BODY; done`, or `until`.
     While {
-        /// Ends the loop once it fails (or, with `until`, succeeds).
+        /// The loop condition. The loop ends when it fails or, with `until`, when it succeeds.
         condition: Arc<List>,
         /// The loop body.
         body: Arc<List>,
-        /// Whether it is an `until`.
+        /// Whether this is an `until` loop.
         until: bool,
     },
     /// `if A; then B; elif C; then D; else E; fi`
@@ -148,7 +148,7 @@ pub enum Compound {
     Count {
         /// The initializer, condition and step expressions.
         sums: [Word; 3],
-        /// Run as long as the condition is not zero.
+        /// The loop body, which runs while the condition is nonzero.
         body: Arc<List>,
     },
     /// `case WORD in PATTERN) …;; esac`
@@ -168,7 +168,7 @@ pub enum Compound {
     Subshell(Arc<List>),
 }
 
-/// `PATTERN | PATTERN) LIST ;;`
+/// A clause of a `case` command: `PATTERN | PATTERN) LIST ;;`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Arm {
     /// The alternative patterns.
@@ -182,18 +182,18 @@ pub struct Arm {
 /// The operator that ends a `case` clause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CaseTerminator {
-    /// `;;`: the end.
+    /// `;;`: ends the `case` command.
     End,
-    /// `;&`: the next arm, whatever its patterns are.
+    /// `;&`: falls through to the next clause without testing its patterns.
     Next,
-    /// `;;&`: the next arm that matches.
+    /// `;;&`: continues with the next clause that matches.
     Test,
 }
 
 /// A part of `[[ … ]]`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Term {
-    /// `&&`, `(`, `<`, …
+    /// An operator token, such as `&&`, `(` or `<`.
     Operator(&'static str),
     /// A word, which may be an operator such as `==` or `-f`.
     Word(Word),
@@ -232,16 +232,16 @@ pub enum RedirectKind {
     Append(Word),
     /// `&> file`: both output streams. The flag is set for `&>>`.
     Both(Word, bool),
-    /// `>&2`: the same as another stream; `>&-`: closed.
+    /// `>&2` duplicates another descriptor, and `>&-` closes this one.
     Duplicate(Word),
-    /// `<< END` or `<<< word`: this text.
+    /// A here-document (`<< END`) or here-string (`<<< word`).
     Text(Word),
 }
 
 /// A word before expansion.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Word {
-    /// Its parts, in order.
+    /// The parts of the word, in order.
     pub parts: Vec<Part>,
 }
 
@@ -252,7 +252,7 @@ pub enum Part {
     Literal {
         /// The text.
         text: String,
-        /// Whether quotes keep it from globbing.
+        /// Whether the text is quoted, which disables globbing.
         quoted: bool,
     },
     /// `$NAME`, `${NAME…}`.
@@ -262,19 +262,19 @@ pub enum Part {
         /// Whether quotes prevent word splitting.
         quoted: bool,
     },
-    /// `$(…)` or backquotes: what the commands print.
+    /// Command substitution: `$(…)` or backquotes.
     Substitution {
         /// The commands.
         list: Arc<List>,
         /// Whether quotes prevent word splitting.
         quoted: bool,
     },
-    /// `<(…)`: the name of a file that holds what the commands print.
+    /// Process substitution with `<(…)`. It expands to a path from which the commands' output can be read.
     FileOf {
         /// The commands.
         list: Arc<List>,
     },
-    /// `>(…)`: the name of a file whose content the commands read.
+    /// Process substitution with `>(…)`. It expands to a path for writing to the commands' stdin.
     FileFor {
         /// The commands.
         list: Arc<List>,
@@ -298,7 +298,7 @@ pub struct Parameter {
 }
 
 impl Parameter {
-    /// The words inside its braces.
+    /// Returns the words inside the braces: the operands and the subscript.
     fn words(&self) -> Vec<&Word> {
         let mut words = match &self.usage {
             VariableUse::Otherwise { text, .. } => vec![text],
@@ -326,12 +326,12 @@ pub enum Index {
     Joined,
 }
 
-/// What `${NAME…}` does with a variable.
+/// The operator of a `${NAME…}` expansion.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum VariableUse {
-    /// Its value.
+    /// `$NAME`: the variable's value.
     Value,
-    /// `${#NAME}`: its length in characters.
+    /// `${#NAME}`: the length in characters, or the number of elements for `${#NAME[@]}`.
     Length,
     /// `${NAME:-text}`, `${NAME:+text}`, `${NAME:=text}`, `${NAME:?text}`. Without the colon, an empty value counts as set.
     Otherwise {
@@ -339,7 +339,7 @@ pub enum VariableUse {
         sign: char,
         /// Whether an empty value counts as unset.
         empty: bool,
-        /// The text.
+        /// The word after the operator.
         text: Word,
     },
     /// `${NAME%glob}`, `${NAME#glob}`: removes a suffix or prefix.
@@ -353,7 +353,7 @@ pub enum VariableUse {
     },
     /// `${NAME/text/new}`, `${NAME//text/new}`
     Replace {
-        /// What is replaced; it may be a glob.
+        /// The glob pattern to replace.
         pattern: Word,
         /// The replacement.
         new: Word,
@@ -366,7 +366,7 @@ pub enum VariableUse {
     Slice(Word, Option<Word>),
     /// `${!NAME[@]}`: an array's keys.
     Keys,
-    /// `${!NAME}`: the variable that this one names.
+    /// `${!NAME}`: indirect expansion.
     Named,
     /// `${!PREFIX*}`: the variable names with this prefix.
     Names,
@@ -380,7 +380,7 @@ pub enum VariableUse {
         sign: char,
         /// Whether to convert all characters or only the first.
         all: bool,
-        /// Only letters that match this.
+        /// An optional pattern that selects the characters to convert.
         which: Option<Word>,
     },
 }
@@ -390,7 +390,7 @@ pub enum VariableUse {
 pub enum ReplaceMode {
     /// `/`: the first match.
     First,
-    /// `//`: everywhere.
+    /// `//`: all matches.
     Everywhere,
     /// `/#`: at the beginning only.
     Start,
@@ -417,7 +417,7 @@ impl Word {
         }
     }
 
-    /// A word of one literal.
+    /// Creates a word that consists of one literal.
     pub fn literal(text: impl Into<String>, quoted: bool) -> Word {
         Word { parts: vec![Part::Literal { text: text.into(), quoted }] }
     }

@@ -4,7 +4,7 @@ use super::{Word, ast::Part};
 use crate::messages::msg;
 use ottla_command::pad;
 
-/// Limits on the words that one expansion produces and the characters it copies.
+/// The maximum number of words that one expansion produces.
 const MAX_WORDS: usize = 100_000;
 const MAX_UNITS: usize = 4_000_000;
 /// The maximum number of opening braces examined in a word.
@@ -101,7 +101,7 @@ fn matching_brace(word: &[Unit], open: usize) -> Option<usize> {
     None
 }
 
-/// `1..5`, `a..e`, `01..10..3`
+/// Parses a sequence expression such as `1..5`, `a..e` or `01..10..3`.
 fn range<'w>(inner: &[Unit<'w>]) -> Option<Items<'w>> {
     let as_char = |unit: &Unit| match unit {
         Unit::Char(c) => Some(*c),

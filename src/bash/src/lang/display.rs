@@ -32,7 +32,7 @@ pub(super) fn command_text(text: &str, tokens: &[Token]) -> String {
         };
         match operator.filter(|operator| REDIRECTIONS.contains(operator)) {
             None => words.push(piece),
-            // The span of `<<` is that of its word.
+            // The span of a `<<` token covers the delimiter word, not the operator.
             Some("<<") => redirections.push(format!("<<{piece}")),
             Some(operator) => {
                 let blank = if operator.ends_with('&') { "" } else { " " };

@@ -1,4 +1,4 @@
-//! Extended globs: `@(a|b)`, `*(…)`, `+(…)`, `?(…)`, `!(…)`. A match fails once it exceeds the step limit.
+//! Extended globs: `@(a|b)`, `*(…)`, `+(…)`, `?(…)`, `!(…)`. Backtracking has a step limit.
 
 use super::glob::{Step, step};
 
@@ -9,7 +9,7 @@ const MAX_CHARS: usize = 1000;
 
 type Pattern = [(char, bool)];
 
-/// Whether the pattern has such a group.
+/// Whether the pattern contains an extended glob group, such as `@(a|b)`.
 pub(super) fn has_group(pattern: &Pattern) -> bool {
     pattern.windows(2).any(begins_group)
 }
@@ -18,13 +18,13 @@ fn begins_group(pattern: &Pattern) -> bool {
     matches!(pattern, [('?' | '*' | '+' | '@' | '!', false), ('(', false), ..])
 }
 
-/// Whether the text matches.
+/// Whether `text` matches `pattern`. Text longer than `MAX_CHARS` never matches.
 pub(super) fn matches(pattern: &Pattern, text: &[char]) -> bool {
     let mut steps = MAX_STEPS;
     text.len() <= MAX_CHARS && match_from(pattern, text, &mut steps)
 }
 
-/// The alternatives of the group that a pattern begins with, and what follows it.
+/// Splits a pattern that starts with a group into the group's alternatives and the rest of the pattern.
 fn group(pattern: &Pattern) -> Option<(Vec<&Pattern>, &Pattern)> {
     let (mut open, mut from, mut alternatives) = (0, 2, Vec::new());
     for (at, part) in pattern.iter().enumerate().skip(1) {

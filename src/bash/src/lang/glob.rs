@@ -7,7 +7,7 @@ pub fn has_glob(pattern: &[(char, bool)]) -> bool {
     pattern.iter().any(|(c, quoted)| !quoted && matches!(c, '*' | '?' | '[')) || extglob::has_group(pattern)
 }
 
-/// Whether `text` matches `pattern`, whose characters carry whether they were quoted.
+/// Whether `text` matches `pattern`. Each pattern character has a flag that is set if it was quoted.
 pub fn matches_glob(pattern: &[(char, bool)], text: &str) -> bool {
     let text: Vec<char> = text.chars().collect();
     if extglob::has_group(pattern) {
@@ -118,7 +118,7 @@ fn class(pattern: &[(char, bool)], c: char) -> Option<(bool, usize)> {
     }
 }
 
-/// How many characters a text must have to match; `None` if that may vary.
+/// Returns the length in characters of any text that matches, or `None` if the length may vary.
 pub fn fixed_length(pattern: &[(char, bool)]) -> Option<usize> {
     if extglob::has_group(pattern) {
         return None;

@@ -173,7 +173,7 @@ impl<'a> Layout<'a> {
         Some(if rest.is_empty() { command } else { format!("{command} {rest}") })
     }
 
-    /// Words and redirections up to what ends a command.
+    /// Formats the words and redirections up to the end of the command.
     fn simple(&mut self) -> Option<String> {
         let (start, mut in_list) = (self.at, false);
         while let Some(token) = self.tokens.get(self.at) {
@@ -196,7 +196,7 @@ impl<'a> Layout<'a> {
         Some(format!("{{ \n{}{list}\n{}}}", pad(indent + INDENT), pad(indent)))
     }
 
-    /// A function body, which bash always prints in braces.
+    /// Formats a function body, which bash always prints in braces.
     fn body(&mut self, indent: usize) -> Option<String> {
         if self.word() == "{" {
             return self.command(indent);
@@ -214,7 +214,7 @@ impl<'a> Layout<'a> {
         Some(format!("function {name} () \n{}{}", pad(indent), self.body(indent)?))
     }
 
-    /// `do …; done`
+    /// Formats `do …; done`.
     fn loop_body(&mut self, indent: usize) -> Option<String> {
         self.expect("do")?;
         let list = terminated(self.list(indent + INDENT)?);
@@ -222,7 +222,7 @@ impl<'a> Layout<'a> {
         Some(format!("do\n{}{list}\n{}done", pad(indent + INDENT), pad(indent)))
     }
 
-    /// The header of a `for` or `select` loop.
+    /// Formats the header of a `for` or `select` loop.
     fn head(&mut self) -> Option<String> {
         let name = self.next()?;
         let head = match name.strip_prefix("((").and_then(|clauses| clauses.strip_suffix("))")) {
@@ -244,7 +244,7 @@ impl<'a> Layout<'a> {
         Some(head)
     }
 
-    /// Everything after `if` or `elif`, up to `fi`.
+    /// Formats an `if` command. The `if` or `elif` keyword has already been consumed.
     fn if_command(&mut self, indent: usize) -> Option<String> {
         let condition = terminated(self.list(indent)?);
         self.expect("then")?;

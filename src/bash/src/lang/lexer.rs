@@ -6,20 +6,20 @@ use super::{
     scan::{Scanner, WordMode, literal},
 };
 
-/// A token.
+/// The kind of a token.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum TokenKind {
     /// A word with its quoting.
     Word(Word),
     /// The digits, or `{NAME}`, before a redirection.
     Descriptor(Descriptor),
-    /// `;`, `&&`, `>`, …
+    /// An operator, such as `;`, `&&` or `>`.
     Operator(&'static str),
     /// The here-document body for the preceding `<<`.
     HereDocument(Word),
     /// `((…))` in command position.
     Arithmetic(Word),
-    /// A line end.
+    /// A newline.
     NewLine,
 }
 
@@ -29,7 +29,7 @@ pub(super) struct Token {
     pub(super) kind: TokenKind,
     pub(super) start: usize,
     pub(super) end: usize,
-    /// The line it begins in.
+    /// The line on which the token starts.
     pub(super) line: u32,
 }
 
@@ -70,7 +70,7 @@ struct PendingDocument {
     strip_tabs: bool,
 }
 
-/// Splits a text into tokens; `depth` counts the substitutions around it, `line` is where it begins.
+/// Splits `text` into tokens. `depth` is the number of enclosing substitutions, and `line` is the number of the first line.
 pub(super) fn tokens(text: &str, depth: u32, line: u32) -> Result<Vec<Token>, SyntaxError> {
     let mut scanner = Scanner::new(text, depth, line)?;
     let mut tokens = Vec::new();

@@ -44,7 +44,7 @@ pub enum SyntaxError {
     /// An unexpected token.
     #[error("syntax error near unexpected token `{0}'")]
     Unexpected(String),
-    /// A quote or bracket stays open: more lines may close it.
+    /// An unclosed quote or bracket. Further lines may close it.
     #[error("unexpected EOF while looking for matching `{0}'")]
     Unclosed(char),
     /// An unclosed `[[`.
@@ -56,7 +56,7 @@ pub enum SyntaxError {
     /// A here-document without its closing delimiter.
     #[error("syntax error: unexpected end of file")]
     Document(String),
-    /// A construct of bash that this shell leaves out.
+    /// A bash construct that this shell does not support.
     #[error("{}", crate::unsupported(_0))]
     Unsupported(String),
     /// The nesting limit was exceeded.

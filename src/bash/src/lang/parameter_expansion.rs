@@ -14,7 +14,7 @@ pub(super) fn is_name(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '_'
 }
 
-/// A text inside `${…}`, with its own quotes, variables and commands.
+/// Parses an operand inside `${…}`, which may contain quotes and further expansions.
 fn parse_operand(scanner: &Scanner<'_>, text: &str, quoted: bool) -> Result<Word, SyntaxError> {
     let mut scanner = scanner.nested(text)?;
     if quoted { scanner.alternative() } else { scanner.word_as(WordMode::Whole) }
@@ -23,7 +23,7 @@ fn parse_operand(scanner: &Scanner<'_>, text: &str, quoted: bool) -> Result<Word
 /// A variable's name, its subscript, and the remaining text.
 type Variable<'t> = (String, Option<Index>, &'t str);
 
-/// The variable at the beginning of a text.
+/// Parses the variable name and optional subscript at the start of `text`.
 fn variable<'t>(scanner: &Scanner<'_>, text: &'t str) -> Result<Option<Variable<'t>>, SyntaxError> {
     let length = match text.chars().next() {
         Some('?' | '$' | '!' | '#' | '@' | '*' | '-') => 1,
@@ -122,7 +122,7 @@ fn usage(scanner: &Scanner<'_>, rest: &str, quoted: bool) -> Result<Option<Varia
     }))
 }
 
-/// Splits `pattern/replacement` at the first unescaped slash.
+/// Splits `pattern/replacement` at the first slash that does not follow a backslash.
 fn split_replacement(text: &str) -> (&str, &str) {
     let bytes = text.as_bytes();
     let slash = (0..bytes.len()).find(|at| bytes[*at] == b'/' && (*at == 0 || bytes[at - 1] != b'\\'));

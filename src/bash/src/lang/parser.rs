@@ -25,7 +25,7 @@ const DECLARE: &[&str] = &["declare", "typeset", "local", "export", "readonly"];
 /// Parses one or more lines.
 ///
 /// # Errors
-/// A [`SyntaxError`]; those that `wants_more` may go away with another line.
+/// Returns a [`SyntaxError`] for invalid input. If [`SyntaxError::wants_more`] is true, further lines may complete the command.
 pub fn parse(text: &str) -> Result<List, SyntaxError> {
     parse_nested(text, 0, 1)
 }
@@ -33,7 +33,7 @@ pub fn parse(text: &str) -> Result<List, SyntaxError> {
 /// Like [`parse`], with line numbers starting at `line`.
 ///
 /// # Errors
-/// As [`parse`].
+/// Returns the same errors as [`parse`].
 pub fn parse_at(text: &str, line: u32) -> Result<List, SyntaxError> {
     parse_nested(text, 0, line)
 }
@@ -106,7 +106,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Commands up to one of the `ends` (keywords or `)`), which is left in place, or to the end of the text.
+    /// Parses commands up to the end of the text or one of `ends` (keywords or `)`), which is not consumed.
     fn list(&mut self, ends: &[&str]) -> Result<List, SyntaxError> {
         let list = self.optional_list(ends)?;
         match list.is_empty() && !ends.is_empty() {
@@ -323,7 +323,7 @@ impl Parser<'_> {
         Ok(word)
     }
 
-    /// `[[ … ]]`
+    /// Parses `[[ … ]]`.
     fn condition(&mut self) -> Result<Compound, SyntaxError> {
         self.at += 1;
         let mut terms = Vec::new();
@@ -380,7 +380,7 @@ impl Parser<'_> {
             simple.words.push(word);
         }
         if self.at == start + 1 && simple.words.len() == 1 && self.operator("(") {
-            // `NAME (` begins a function, and the next token is the wrong one.
+            // `NAME (` starts a function definition, so the error names the token after the parenthesis.
             return Err(match self.peek() {
                 None => SyntaxError::Unexpected("newline".into()),
                 Some(_) => self.unexpected(),
@@ -429,7 +429,7 @@ impl Parser<'_> {
         self.at += 1;
         let word = match self.peek() {
             Some(TokenKind::Word(word) | TokenKind::HereDocument(word)) => word.clone(),
-            // No other line could complete it.
+            // The target must be on the same line, so more input cannot complete the command.
             None => return Err(SyntaxError::Unexpected("newline".into())),
             _ => return Err(self.unexpected()),
         };
@@ -471,7 +471,7 @@ impl Parser<'_> {
         Ok(Compound::Select { name, words, body: self.loop_body()? })
     }
 
-    /// `NAME in WORDS;`, or `NAME` alone for all arguments.
+    /// Parses `NAME in WORDS;`. Without `in`, the words default to `"$@"`.
     fn name_in_words(&mut self) -> Result<(String, Vec<Word>), SyntaxError> {
         let name = match self.peek() {
             Some(TokenKind::Word(word)) => word.plain().map(str::to_owned),
@@ -535,7 +535,7 @@ impl Parser<'_> {
     }
 }
 
-/// A word that is neither split nor matched against files: `export A=$B`.
+/// Marks a word as quoted to disable word splitting and globbing, as needed for `export A=$B`.
 fn mark_quoted(mut word: Word) -> Word {
     for part in &mut word.parts {
         if let Part::Literal { quoted, .. } | Part::Variable { quoted, .. } | Part::Substitution { quoted, .. } = part {
@@ -580,7 +580,7 @@ fn with_newline(mut word: Word) -> Word {
 /// Parses text as if it were double-quoted.
 ///
 /// # Errors
-/// As [`parse`].
+/// Returns the same errors as [`parse`].
 pub fn text_word(text: &str) -> Result<Word, SyntaxError> {
     Scanner::new(text, 0, 1)?.document()
 }

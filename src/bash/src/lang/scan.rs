@@ -14,18 +14,18 @@ use std::sync::Arc;
 /// The maximum nesting of substitutions.
 const MAX_DEPTH: u32 = 20;
 
-/// How a word is read.
+/// The rules for scanning a word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum WordMode {
-    /// Up to a blank or an operator. `@(…)` and its like are part of it.
+    /// The word ends at a blank or an operator. Extended globs such as `@(…)` are part of the word.
     Plain,
     /// Like `Plain`, in command position, where `!(…)` is not a pattern.
     First,
-    /// To the end of the text, blanks and operators included.
+    /// The word extends to the end of the text, including blanks and operators.
     Whole,
-    /// After `=~`: includes operators, and blanks within parentheses.
+    /// The regex after `=~`. It may contain `|`, `<`, `>` and parentheses, and blanks within parentheses.
     Expression,
-    /// Within `NAME=(…)`: `[…]=` may begin it.
+    /// An element of `NAME=(…)`, which may start with `[…]=`.
     Member,
 }
 
@@ -34,13 +34,13 @@ pub(super) struct Scanner<'a> {
     text: &'a str,
     at: usize,
     depth: u32,
-    /// The line that the text begins in.
+    /// The line number at the start of the text.
     first_line: u32,
     /// The offset up to which newlines have been counted, and their count.
     counted: (usize, u32),
 }
 
-/// The text of a literal part; others have none.
+/// Returns the text of a literal part, or an empty string for any other part.
 pub(super) fn literal(part: &Part) -> &str {
     match part {
         Part::Literal { text, .. } => text,
@@ -60,7 +60,7 @@ impl<'a> Scanner<'a> {
         Scanner::new(text, self.depth + 1, self.first_line + self.counted.1)
     }
 
-    /// The line that the scanner is in.
+    /// Updates the newline count and returns the current line number.
     pub(super) fn line_number(&mut self) -> u32 {
         let (at, lines) = self.counted;
         let newlines = self.text[at..self.at].bytes().filter(|b| *b == b'\n').count() as u32;
@@ -68,7 +68,7 @@ impl<'a> Scanner<'a> {
         self.first_line + lines + newlines
     }
 
-    /// Commands inside the text that was just read.
+    /// Parses `inner`, the body of the substitution that was just scanned.
     fn commands(&mut self, inner: &str) -> Result<Arc<List>, SyntaxError> {
         let line = self.line_number() - inner.bytes().filter(|b| *b == b'\n').count() as u32;
         Ok(Arc::new(parse_nested(inner, self.depth + 1, line)?))
@@ -109,7 +109,7 @@ impl<'a> Scanner<'a> {
         self.at += self.rest().find('\n').unwrap_or(self.rest().len());
     }
 
-    /// The line from here on, without its end; `None` at the end of the text.
+    /// Consumes the rest of the line and returns it without the newline. Returns `None` at the end of the text.
     pub(super) fn line(&mut self) -> Option<&'a str> {
         let rest = self.rest();
         if rest.is_empty() {
@@ -171,7 +171,7 @@ impl<'a> Scanner<'a> {
         Ok(word)
     }
 
-    /// A word up to a blank or an operator; empty if there is none here.
+    /// Reads a word up to a blank or an operator. The result is empty if no word starts here.
     pub(super) fn word(&mut self) -> Result<Word, SyntaxError> {
         self.word_as(WordMode::Plain)
     }
@@ -225,7 +225,7 @@ impl<'a> Scanner<'a> {
         Ok(Word { parts })
     }
 
-    /// Where the `[…]` here ends, if an assignment follows it.
+    /// Returns the end offset of the `[…]` at the cursor, if `=` or `+=` follows it.
     fn subscript_end(&self) -> Option<usize> {
         let line = self.rest().split('\n').next().unwrap_or_default();
         let length = subscript_length(line);
@@ -252,14 +252,14 @@ impl<'a> Scanner<'a> {
         false
     }
 
-    /// The commands up to the `)` that closes them.
+    /// Parses the commands of a substitution and consumes the closing `)`.
     fn substitution_body(&mut self) -> Result<Arc<List>, SyntaxError> {
         let inner = &self.rest()[..commands_end(self.rest())?];
         self.at += inner.len() + 1;
         self.commands(inner)
     }
 
-    /// The whole text as the body of a here-document.
+    /// Scans the remaining text as the body of a here-document.
     pub(super) fn document(&mut self) -> Result<Word, SyntaxError> {
         let mut parts = Vec::new();
         self.double_quoted(&mut parts, None)?;
@@ -382,7 +382,7 @@ impl<'a> Scanner<'a> {
         Ok(())
     }
 
-    /// The text up to the brace that closes a `${`.
+    /// Reads the text up to the brace that closes a `${`.
     fn in_braces(&mut self) -> Result<String, SyntaxError> {
         let start = self.at;
         let mut open = 1;
@@ -413,7 +413,7 @@ impl<'a> Scanner<'a> {
         Err(SyntaxError::Unclosed('}'))
     }
 
-    /// The text up to the `closing` parentheses that match those already read.
+    /// Reads up to the matching closing parentheses. `closing` is the number of opening parentheses already consumed.
     fn balanced(&mut self, closing: u32) -> Result<String, SyntaxError> {
         let start = self.at;
         let mut open = closing;
@@ -450,7 +450,7 @@ impl<'a> Scanner<'a> {
         }
     }
 
-    /// `$'…'`: the escapes of C.
+    /// Reads the rest of a `$'…'` string and decodes its C escapes.
     fn ansi_c_string(&mut self) -> Result<String, SyntaxError> {
         let start = self.at;
         loop {
@@ -531,7 +531,7 @@ pub(super) fn member(word: Word) -> (Option<Word>, Word) {
     (None, word)
 }
 
-/// Whether the text can name a variable.
+/// Whether `text` is a valid variable name.
 pub fn is_variable_name(text: &str) -> bool {
     text.chars().next().is_some_and(is_name_start) && text.chars().all(is_name)
 }

@@ -49,7 +49,7 @@ impl<'a> Cursor<'a> {
         &self.text[self.at..]
     }
 
-    /// Advances by one character or word. Returns true at the closing `)`.
+    /// Advances past the next token, blank or comment. Returns true, without advancing, at the closing `)`.
     fn step(&mut self, c: char) -> Result<bool, SyntaxError> {
         match c {
             '(' if self.at_command && self.rest().starts_with("((") => self.skip_arithmetic()?,
@@ -81,7 +81,7 @@ impl<'a> Cursor<'a> {
         Ok(false)
     }
 
-    /// One word with its quotes.
+    /// Skips one word, including its quoted parts, and tracks `case` and `esac`.
     fn word(&mut self) -> Result<(), SyntaxError> {
         let start = self.at;
         while let Some(c) = self.rest().chars().next() {
@@ -168,7 +168,7 @@ impl<'a> Cursor<'a> {
         Err(SyntaxError::Unclosed(')'))
     }
 
-    /// `<<END`
+    /// Skips `<<END` and records the pending here-document.
     fn document(&mut self) -> Result<(), SyntaxError> {
         self.at += 2;
         let tabs = self.rest().starts_with('-');
@@ -201,7 +201,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_the_right_parenthesis_closes() {
+    fn finds_the_matching_closing_parenthesis() {
         let cases = [
             "echo a",
             "echo ')' \")\" \\) $')\\'' `echo \")\"`",

@@ -1,4 +1,4 @@
-//! Tests of the language as tables, and one property: no line panics.
+//! Table-driven tests of the shell language, and property tests that parsing does not panic.
 
 use super::*;
 use proptest::prelude::*;
@@ -133,7 +133,7 @@ fn aliases_and_lines() {
 
 proptest! {
     #[test]
-    fn no_line_panics(text in r#"[-a$(){}|&;<>!"'`\\ \n#=0-9*\[?é]{0,40}"#) {
+    fn arbitrary_characters_do_not_panic(text in r#"[-a$(){}|&;<>!"'`\\ \n#=0-9*\[?é]{0,40}"#) {
         if let Ok(list) = parse(&text) {
             prop_assert!(list.len() <= text.len());
         }
@@ -143,7 +143,7 @@ proptest! {
     }
 
     #[test]
-    fn no_words_panic(words in proptest::collection::vec(
+    fn arbitrary_tokens_do_not_panic(words in proptest::collection::vec(
         prop::sample::select(vec!["for", "do", "done", "if", "then", "fi", "while", "in", "x", "$(", ")", "(", ";", "|", "&",
             "&&", "<<E", "\nE\n", ">", "2>&1", "{", "}", "!", "${x", "}", "'", "\"", "`", "\n", "elif", "else"]), 0..25)) {
         let _ = parse(&words.join(" "));

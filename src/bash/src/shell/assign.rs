@@ -15,7 +15,7 @@ pub(super) enum Assign {
 }
 
 impl Assign {
-    /// The variable.
+    /// The name of the assigned variable, without a subscript.
     pub(super) fn name(&self) -> &str {
         match self {
             Assign::Text(name, _) => name.split('[').next().unwrap_or_default(),
@@ -83,7 +83,7 @@ impl Shell {
         Ok(members)
     }
 
-    /// Carries out an assignment.
+    /// Applies an expanded assignment.
     pub(super) fn apply_assignment(&mut self, assign: Assign) -> Result<(), String> {
         let (name, append, members) = match assign {
             Assign::Text(name, text) => return self.assign(&name, text),
@@ -103,7 +103,7 @@ impl Shell {
         if self.options.export_all {
             self.variables.export(&name);
         }
-        // `declare -A m=(k1 v1 k2 v2)`
+        // Without subscripts, keys and values alternate: `declare -A m=(k1 v1 k2 v2)`.
         let paired = associative && members.iter().all(|(index, _)| index.is_none());
         if paired {
             let mut texts = members.into_iter().map(|(_, text)| text);

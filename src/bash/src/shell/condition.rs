@@ -36,7 +36,7 @@ struct Condition<'a> {
 }
 
 impl Shell {
-    /// The exit code of `[[ … ]]`.
+    /// Evaluates `[[ … ]]` and returns its exit code. A regex comparison sets `BASH_REMATCH`.
     pub(super) fn condition(
         &mut self,
         cx: &mut Context<'_>,

@@ -16,7 +16,7 @@ use ottla_world::Context;
 /// The maximum number of fields that a word may split into.
 const MAX_ARGUMENTS: usize = 100_000;
 
-/// The word of a redirection. Every kind has one.
+/// Returns the target word of a redirection. The result is always `Some`.
 pub(super) fn redirect_word(redirect: &Redirect) -> Option<&Word> {
     match &redirect.kind {
         RedirectKind::Read(word)
@@ -41,7 +41,7 @@ pub(super) fn source_text(word: &Word) -> String {
     word.parts.iter().map(text).collect()
 }
 
-/// Fields that grow as parts are added.
+/// Collects the fields of a word during expansion.
 #[derive(Default)]
 struct Fields {
     done: Vec<Field>,
@@ -55,7 +55,7 @@ impl Fields {
         self.current.get_or_insert_default().extend(text.chars().map(|c| (c, quoted)));
     }
 
-    /// Adds each text as a separate field.
+    /// Appends `texts`, starting a new field for each one after the first.
     fn push_each(&mut self, texts: &[String], push: impl Fn(&mut Fields, &str)) {
         for (at, text) in texts.iter().enumerate() {
             if at > 0 {
@@ -105,7 +105,7 @@ impl Shell {
         texts.join(self.separators().get(..1).unwrap_or_default())
     }
 
-    /// The text of one part.
+    /// Expands one part of a word to a string. A command substitution also sets `$?`.
     pub(super) fn part(&mut self, part: &Part, results: &mut Results<'_>) -> Result<String, Stop> {
         Ok(match part {
             Part::Literal { text, .. } => text.clone(),
@@ -175,7 +175,7 @@ impl Shell {
         }
         let mut fields = Fields::default();
         let ifs = self.separators();
-        // "$@" alone: as many words as there are arguments, even none.
+        // A lone "$@" expands to no words if there are no arguments.
         let mut drop_if_empty = false;
         for (at, part) in word.parts.iter().enumerate() {
             match part {

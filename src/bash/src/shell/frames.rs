@@ -27,11 +27,11 @@ pub(super) enum Frame {
     AndOr { and_or: Arc<AndOr>, at: usize },
     /// `!`: negates the status.
     Negate,
-    /// A command whose substitutions are being run, and what `$?` was before them.
+    /// A command to run, with the results of its finished substitutions and the value of `$?` before they ran.
     Command { command: Arc<Command>, results: Vec<Output>, status: Option<u8> },
     /// A `for` loop and its remaining values.
     For { name: String, values: VecDeque<String>, body: Arc<List>, started: bool, head: Arc<str> },
-    /// A `select`.
+    /// A `select` loop.
     Select(Selection),
     /// A `while` loop. `checking` is set while its condition runs; `last` is the previous iteration's status.
     While { condition: Arc<List>, body: Arc<List>, until: bool, checking: bool, last: Option<u8> },
@@ -63,7 +63,7 @@ pub(super) enum Frame {
     Script(Script),
     /// The end of a pipeline. `single`: it has one command. `ends`: a failure may trigger `set -e`.
     PipelineEnd { single: bool, ends: bool },
-    /// What `$?` was before a trap.
+    /// Restores `$?` after a trap.
     Status(u8),
     /// Exits with this code, after any trap has run.
     Exit(u8),
@@ -98,7 +98,7 @@ impl Frame {
 }
 
 impl Shell {
-    /// Takes one step; false if there is nothing left.
+    /// Executes the top frame. Returns false if the stack is empty.
     pub(super) fn step(&mut self, cx: &mut Context<'_>) -> bool {
         if self.frames.len() > MAX_FRAMES {
             self.print_error(cx, "commands are nested too deeply");
@@ -139,10 +139,10 @@ impl Shell {
             }
             Frame::Program(program) => self.launch(cx, &program.0, &program.1),
             Frame::Script(script) => self.step_script(cx, script),
-            Frame::PipelineEnd { single, ends } => self.step_done(single, ends),
+            Frame::PipelineEnd { single, ends } => self.finish_pipeline(single, ends),
             Frame::Status(status) => self.status = status,
             Frame::Exit(code) => self.exiting = Some(code),
-            Frame::ArithmeticFor { sums, body, started } => self.step_count(cx, sums, body, started),
+            Frame::ArithmeticFor { sums, body, started } => self.step_arithmetic_for(cx, sums, body, started),
             Frame::Timed(start, posix) => self.print_time(cx, start, posix),
         }
         true
@@ -167,7 +167,7 @@ impl Shell {
     }
 
     /// Finishes a pipeline, applying the `ERR` trap and `set -e` on failure.
-    fn step_done(&mut self, single: bool, ends: bool) {
+    fn finish_pipeline(&mut self, single: bool, ends: bool) {
         if single {
             self.variables.set_array("PIPESTATUS", [self.status.to_string()]);
         }
@@ -256,7 +256,7 @@ impl Shell {
         }
     }
 
-    fn step_count(&mut self, cx: &mut Context<'_>, sums: Arc<[Word; 3]>, body: Arc<List>, started: bool) {
+    fn step_arithmetic_for(&mut self, cx: &mut Context<'_>, sums: Arc<[Word; 3]>, body: Arc<List>, started: bool) {
         let mut evaluate = |word: &Word| match self.evaluate_arithmetic(word, &mut Results::new(&[])) {
             Err(Stop::Run(_) | Stop::Spawn { .. } | Stop::Connect(..)) => {
                 Err(msg!(unsupported_loop_substitution).to_owned())

@@ -16,13 +16,13 @@ const MAX_CALLS: usize = 100;
 /// The prefix and suffix of an exported function's environment variable.
 const EXPORTED: (&str, &str) = ("BASH_FUNC_", "%%");
 
-/// A function.
+/// A shell function.
 #[derive(Clone, Debug)]
 pub(super) struct Function {
     body: Arc<Command>,
-    /// Its body as it was typed.
+    /// The source text of the body.
     pub(super) text: Arc<str>,
-    /// The file that defines it.
+    /// The file that defines the function.
     source: String,
     pub(super) exported: bool,
 }
@@ -30,13 +30,13 @@ pub(super) struct Function {
 /// An active function call.
 #[derive(Clone, Debug)]
 pub(super) struct Call {
-    /// Its name.
+    /// The function name.
     name: String,
-    /// What `$1`, `$2`, … were before.
+    /// The caller's positional parameters.
     positional: Vec<String>,
-    /// The outer values of its local variables.
+    /// The saved values of the variables that the function made local.
     pub(super) locals: Vec<(String, Option<Variable>)>,
-    /// The caller's file and line.
+    /// The caller's source file.
     source: String,
     line: u32,
     /// The caller's `RETURN` trap.
@@ -46,7 +46,7 @@ pub(super) struct Call {
 /// A script being sourced.
 #[derive(Clone, Debug)]
 pub(super) struct Sourced {
-    /// What `$1`, `$2`, … were before, if it has its own.
+    /// The caller's positional parameters, if the script was given its own arguments.
     positional: Option<Vec<String>>,
     source: String,
     line: u32,

@@ -111,9 +111,9 @@ impl Shell {
             self.prompt(cx);
         }
         self.prompted = false;
-        // A terminal sends a line end for each carriage return.
+        // Convert carriage returns to newlines, as a terminal does.
         let line = String::from_utf8_lossy(line).replace("\r\n", "\n").replace('\r', "\n");
-        // Tutorials show commands after a prompt, which gets pasted with them.
+        // Strip a leading `$ ` prompt, which is often pasted along with a command from a tutorial.
         let pasted = line.trim_start().strip_prefix("$ ").filter(|_| self.unfinished.is_empty());
         self.unfinished.push_str(pasted.unwrap_or(&line));
         if self.incomplete_error.as_ref().is_some_and(|reason| !reason.may_end_with(&line)) {

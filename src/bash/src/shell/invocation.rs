@@ -10,7 +10,7 @@ use ottla_command::program::Invocation;
 use ottla_world::{Context, Fd, Input, Process, Time};
 use std::any::Any;
 
-/// Options that have no effect, as there are no startup files.
+/// Options that have no effect, because this shell has no startup files and does not use Readline.
 const NO_OP_OPTIONS: &[&str] = &["--login", "--noprofile", "--norc", "--noediting", "-l"];
 
 /// A process that prints a message and exits instead of starting a shell.

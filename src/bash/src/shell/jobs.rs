@@ -1,16 +1,16 @@
-//! Job control for background and stopped pipelines. A finished job is reported once and then removed.
+//! Job control for background and stopped pipelines. An interactive shell reports finished jobs at the prompt and removes them.
 
 use super::state::{Shell, Waiting};
 use ottla_world::{Context, ExitStatus, Fd, Pid, ProcessState, Signal};
 
-/// A job.
+/// A background or stopped pipeline.
 #[derive(Clone, Debug)]
 pub(super) struct Job {
     pub(super) id: u32,
     pub(super) pids: Vec<Pid>,
     pub(super) live_pids: Vec<Pid>,
     pub(super) stopped: bool,
-    /// Whether it has stopped and this has not been reported yet.
+    /// Whether the job has stopped and the user has not been notified yet.
     unreported: bool,
     pub(super) status: ExitStatus,
     pub(super) text: String,
@@ -22,20 +22,20 @@ pub(super) struct Jobs {
     list: Vec<Job>,
     /// Recent exit codes by PID, for a later `wait`.
     ended: Vec<(Pid, u8)>,
-    /// Whether the jobs belong to the parent shell. A subshell can only list them.
+    /// Whether the jobs belong to the parent shell. A subshell can list them but cannot wait for them.
     inherited: bool,
 }
 
 /// The maximum number of exit codes to remember.
 const MAX_ENDED: usize = 1000;
 
-/// What `wait` waits for.
+/// The parsed arguments of `wait`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct WaitRequest {
     pub(super) ids: Vec<u32>,
-    /// No job was named, so their exit codes are ignored.
+    /// Whether `wait` was given no job. It then exits with 0, unless `-n` is set.
     pub(super) all: bool,
-    /// `-n`: the first that ends.
+    /// `-n`: returns as soon as one job finishes.
     pub(super) first: bool,
     /// `-p`: the variable that receives the PID.
     pub(super) name: Option<String>,
@@ -174,7 +174,7 @@ impl Jobs {
         indices.get(back).copied()
     }
 
-    /// The job a word names: `%1`, `%%`, `%+`, `%-`, `%text`, or nothing for the current one.
+    /// Resolves a job spec such as `%1`, `%%`, `%+`, `%-` or `%text`. `None` selects the current job.
     pub(super) fn find(&self, word: Option<&str>) -> Option<&Job> {
         match word.map(|w| w.strip_prefix('%').unwrap_or(w)) {
             None | Some("" | "%" | "+") => self.current(0).map(|at| &self.list[at]),
@@ -214,7 +214,7 @@ impl Jobs {
         self.list.iter().enumerate().map(|(at, job)| job.row(self.mark(at), pids)).collect()
     }
 
-    /// The process ids of the jobs' first members.
+    /// The output of `jobs -p`: the PID of each job's first process.
     pub(super) fn first_pids(&self) -> String {
         self.list.iter().filter_map(|job| job.pids.first()).map(|pid| format!("{}\n", pid.0)).collect()
     }
@@ -299,7 +299,7 @@ impl Shell {
         }
     }
 
-    /// `wait -p NAME`
+    /// Stores the PID in the variable given by `wait -p NAME`.
     pub(super) fn store_awaited_pid(&mut self, awaited: WaitRequest, pid: Option<Pid>) {
         if let (Some(name), Some(pid)) = (awaited.name, pid) {
             self.variables.set(&name, pid.0.to_string());

@@ -37,7 +37,7 @@ pub(super) struct Expanded {
     pub(super) streams: Streams,
 }
 
-/// The words of a command in the order they are expanded.
+/// Returns the words of a command that may contain substitutions.
 fn words_of(command: &Command) -> Vec<&Word> {
     match command {
         Command::Simple(Simple { assignments, words, lists, redirects }) => {
@@ -94,7 +94,7 @@ fn expand_command_braces(command: Arc<Command>) -> Arc<Command> {
 }
 
 impl Shell {
-    /// Runs a command of the shell itself: first its substitutions, one after the other, then the command.
+    /// Runs a command in this shell. Its substitutions run first, one at a time.
     pub(super) fn run_command(&mut self, cx: &mut Context<'_>, command: Arc<Command>, outputs: Vec<Output>) {
         if !self.can_fork(cx) {
             return;
@@ -481,7 +481,7 @@ impl Shell {
     }
 }
 
-/// `$(< file)` is `$(cat < file)`.
+/// Rewrites `$(< file)` as `$(cat < file)`. Returns `None` for any other command.
 fn file_read_as_cat(list: &Arc<List>) -> Option<Arc<List>> {
     let [item] = list.as_slice() else { return None };
     let [command] = item.and_or.first.commands.as_slice() else { return None };

@@ -51,27 +51,27 @@ use ottla_world::{Process, TerminalId};
 /// Startup options for a shell.
 #[derive(Clone, Debug, Default)]
 pub struct ShellOptions {
-    /// `bash -c SCRIPT`; without any of these three the shell is interactive.
+    /// The script of `bash -c SCRIPT`. If `script`, `file` and `from_stdin` are all unset, the shell is interactive.
     pub script: Option<String>,
-    /// `bash FILE`
+    /// The script file of `bash FILE`.
     pub file: Option<String>,
     /// Plain `bash`: reads a script from stdin, or is interactive if stdin is a terminal.
     pub from_stdin: bool,
-    /// The terminal it reads from and whose foreground it sets.
+    /// The shell's controlling terminal.
     pub terminal: Option<TerminalId>,
     /// The working directory.
     pub cwd: String,
     /// Exported variables and the command catalogue.
     pub env: Environment,
-    /// `$0`; `bash` if it is empty.
+    /// The value of `$0`. An empty name defaults to `bash`.
     pub name: String,
-    /// `$1`, `$2`, …
+    /// The positional parameters `$1`, `$2`, …
     pub arguments: Vec<String>,
     /// The initial `set` options, such as `-e` or `pipefail`.
     pub flags: Vec<String>,
 }
 
-/// A shell, ready to be started.
+/// Creates a shell process.
 pub fn shell_process(options: ShellOptions) -> Box<dyn Process> {
     Box::new(Shell::new(options))
 }

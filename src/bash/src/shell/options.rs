@@ -3,11 +3,11 @@
 /// The shell's options.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Options {
-    /// `-e`: a script ends with the first command that fails.
+    /// `-e`: exits when a command fails outside a condition.
     pub(super) exit_on_error: bool,
-    /// `-u`: a variable that is not set is an error.
+    /// `-u`: treats expanding an unset variable as an error.
     pub(super) unset_is_error: bool,
-    /// `-x`: commands are shown before they run.
+    /// `-x`: prints commands before running them.
     pub(super) trace: bool,
     /// `-f`: disables globbing.
     pub(super) no_glob: bool,
@@ -17,7 +17,7 @@ pub(super) struct Options {
     pub(super) no_clobber: bool,
     /// `-E`: functions and subshells inherit the `ERR` trap.
     pub(super) error_trace: bool,
-    /// `-n`: commands are read and do not run.
+    /// `-n`: parses a script's commands without running them.
     pub(super) no_exec: bool,
     /// A pipeline's status is that of its last failing command.
     pub(super) pipefail: bool,
@@ -110,7 +110,7 @@ pub(super) enum SetOutcome {
 }
 
 impl Options {
-    /// Every option with its letter, if it has one, in the order of their names.
+    /// The bash `set` options that can be changed, sorted by name, each with its letter (if any) and its value.
     fn table(&mut self) -> [(&'static str, Option<char>, &mut bool); 9] {
         [
             ("allexport", Some('a'), &mut self.export_all),
@@ -174,7 +174,7 @@ impl Options {
         }
     }
 
-    /// The names of `shopt`'s options, in their order.
+    /// The names of the supported `shopt` options, in alphabetical order.
     pub(super) fn shopt_names() -> impl Iterator<Item = &'static str> {
         SHOPTS.iter().map(|(name, _)| *name)
     }
@@ -184,7 +184,7 @@ impl Options {
         Options { shopts: SHOPTS.iter().filter(|(_, on)| *on).map(|(name, _)| *name).collect(), ..Options::default() }
     }
 
-    /// What `set -o` prints.
+    /// The output of `set -o`.
     pub(super) fn rows(&self) -> String {
         let state = |on| if on { "on" } else { "off" };
         let mut options = self.clone();
@@ -195,7 +195,7 @@ impl Options {
         rows.into_iter().map(|(name, on)| format!("{name:<15}\t{}\n", state(on))).collect()
     }
 
-    /// `$-`
+    /// The value of `$-`: the letters of the enabled options.
     pub(super) fn letters(&self, interactive: bool, from_stdin: bool) -> String {
         let mut options = self.clone();
         let on = |(_, letter, value): &(&str, Option<char>, &mut bool)| letter.filter(|_| **value);

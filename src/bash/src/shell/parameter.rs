@@ -1,4 +1,4 @@
-//! Parameter expansion: `$NAME` and `${NAME…}`. Values are bounded, so a loop of assignments cannot exhaust memory.
+//! Parameter expansion: `$NAME` and `${NAME…}`. The size of an expanded word is limited.
 
 use super::{
     state::{Origin, Shell},
@@ -8,7 +8,7 @@ use super::{
 };
 use crate::lang::{Evaluation, Index, Parameter, Part, VariableUse, Word, evaluate};
 
-/// A text after expansion: characters, each with whether it was quoted.
+/// Expanded text. Each character has a flag that is set if it was quoted.
 pub(super) type Field = Vec<(char, bool)>;
 
 /// The maximum size of an expanded word.
@@ -27,7 +27,8 @@ pub(super) enum Param {
 }
 
 impl Shell {
-    /// The value of a variable, array element (`a[1]`) or special parameter; `None` if unset.
+    /// The value of a variable, array element (`a[1]`) or special parameter; `None` if unset. Reading `RANDOM` advances the
+    /// generator.
     pub(super) fn parameter(&self, name: &str) -> Option<String> {
         match name {
             "?" => Some(self.status.to_string()),

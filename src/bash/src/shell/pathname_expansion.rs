@@ -1,5 +1,5 @@
-//! Pathname expansion. Hidden files and other hosts' node directories match only if the pattern spells out their first
-//! character.
+//! Pathname expansion. By default, hidden files and other hosts' node directories match only if the pattern starts with their
+//! first character.
 
 use super::options::Options;
 use crate::lang::{has_glob, matches_glob};
@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 type Pattern = [(char, bool)];
 
-/// The files a pattern matches, component by component.
+/// Returns the paths that match `pattern`, which is expanded one path component at a time.
 pub(super) fn file_names(files: Files<'_>, cwd: &str, pattern: &Pattern, options: &Options) -> Vec<String> {
     let absolute = pattern.first() == Some(&('/', false));
     let base = if absolute { "" } else { cwd };
@@ -40,7 +40,7 @@ fn join_path(prefix: &str, name: &str) -> String {
     if prefix.is_empty() { name.to_owned() } else { format!("{prefix}/{name}") }
 }
 
-/// What one component matches in a directory.
+/// Returns the paths under `prefix` that match one pattern component. A literal component is not checked for existence.
 fn match_component(files: Files<'_>, base: &str, prefix: &str, component: &Pattern, options: &Options) -> Vec<String> {
     let text: String = component.iter().map(|(c, _)| *c).collect();
     if !has_glob(component) {
@@ -63,7 +63,7 @@ fn match_component(files: Files<'_>, base: &str, prefix: &str, component: &Patte
     entries.filter(|name| matching(name) && !hidden(name)).map(|name| join_path(prefix, &name)).collect()
 }
 
-/// `**`: all directories below one, and at the end of a pattern all files, too.
+/// Expands `**` to the directories under `prefix`, skipping hidden paths. As the last component, it also matches files.
 fn match_globstar(files: Files<'_>, base: &str, prefix: &str, last: bool) -> Vec<String> {
     let mut found = BTreeSet::new();
     for path in files.all_below(&resolve(base, prefix)) {

@@ -85,7 +85,7 @@ impl Shell {
         invocation.args.iter().any(names_stdin) && !is_small(name) && self.catalogue().has(&invocation.name)
     }
 
-    /// Why a program can't be started, with the exit code.
+    /// Returns the exit code and error message if the program cannot be started.
     pub(super) fn launch_error(&self, cx: &Context<'_>, invocation: &Invocation) -> Option<(u8, String)> {
         let name = match invocation.name.contains(char::is_control) {
             true => escaped(&invocation.name),
@@ -147,7 +147,7 @@ impl Shell {
         self.waiting = Waiting::Timer;
     }
 
-    /// The streams for a child. If it may read, it shares the shell's input position.
+    /// Sets up the standard streams of a child. A child that may read shares the shell's input position.
     pub(super) fn stdio_for(&mut self, cx: &mut Context<'_>, streams: &Streams, may_read: bool) -> Stdio {
         let (stdout, stderr) = (streams.stdout.clone(), streams.stderr.clone());
         let stdin = match (&streams.stdin, self.inputs.pipe_of(&streams.stdin)) {
@@ -165,7 +165,7 @@ impl Shell {
         Stdio { stdin, stdout, stderr }
     }
 
-    /// A file as a child's stdin: its content, or a pipe if the shell also has it open.
+    /// Passes a file to a child as stdin: as bytes, or through a pipe if the shell also has the file open.
     fn file_source(&mut self, cx: &mut Context<'_>, file: &Stdin) -> Source {
         let shared = self.streams.stdin == *file || self.streams.others.values().any(|end| end.input == *file);
         let data = self.inputs.take_file(file).unwrap_or_default();
@@ -227,7 +227,7 @@ impl Shell {
         }
     }
 
-    /// Closes files that no descriptor refers to.
+    /// Closes files that no descriptor refers to, once more than `MAX_IDLE_FILES` are open.
     pub(super) fn close_unused_files(&mut self) {
         if self.inputs.count() <= MAX_IDLE_FILES {
             return;

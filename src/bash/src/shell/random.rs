@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-/// The generator of Park and Miller: each number is the last one times 16807, modulo 2^31 - 1.
+/// The Park-Miller generator: each state is the previous one times 16807, modulo 2^31 - 1.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Random(Cell<u32>);
 

@@ -11,7 +11,7 @@ use ottla_world::{Context, Time};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct ReadRequest {
     pub(super) from: Stdin,
-    /// The delimiter; `None` to stop only at the character limit.
+    /// The delimiter, or `None` to read up to the character limit or EOF.
     pub(super) end: Option<u8>,
     /// The maximum number of characters.
     pub(super) max: Option<usize>,
@@ -22,7 +22,7 @@ pub(super) struct ReadRequest {
     pub(super) target: Target,
 }
 
-/// Where the input is stored.
+/// The destination of the input.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) enum Target {
     /// `REPLY`, without splitting.
@@ -182,7 +182,7 @@ impl Shell {
         self.wake = deadline;
     }
 
-    /// Whether something can be read at once: `read -t 0`.
+    /// Implements `read -t 0`: claims the input and returns whether data or EOF is available without blocking.
     pub(super) fn can_read(&mut self, cx: &mut Context<'_>, from: &Stdin) -> bool {
         self.claim(cx, from);
         let (data, ended) = self.inputs.peek(from);

@@ -5,7 +5,7 @@
 use super::builtins::is_builtin;
 use crate::lang::{Command, Compound, Descriptor, List, Redirect};
 
-/// Builtins that read.
+/// Builtins that read stdin.
 const READERS: &[&str] = &["read", "mapfile", "readarray"];
 
 /// Whether the commands or their children may read this shell's stdin.
@@ -40,7 +40,7 @@ fn command_may_read(command: &Command) -> bool {
     }
 }
 
-/// Whether the commands contain a builtin that reads.
+/// Whether the commands contain `select` or a builtin that reads stdin. Commands inside `( … )` do not count.
 pub(super) fn reads(list: &List) -> bool {
     list.iter().any(|item| {
         let rest = item.and_or.rest.iter().map(|(_, pipeline)| pipeline);

@@ -28,7 +28,7 @@ pub(super) fn as_process_substitution(word: &Word) -> Option<&Part> {
     }
 }
 
-/// `/dev/tcp/HOST/PORT`
+/// Parses `/dev/tcp/HOST/PORT` into the host and port.
 fn address(path: &str) -> Option<(&str, u16)> {
     let (host, port) = path.strip_prefix("/dev/tcp/")?.split_once('/')?;
     Some((host, port.parse().ok()?))
@@ -117,7 +117,7 @@ impl Shell {
         }
     }
 
-    /// `>&3`, `<&3`, `>&-`, and `>&$file`.
+    /// Resolves the target of `>&3`, `<&3`, `>&-` or `>&$file`. `None` closes the descriptor.
     fn duplicate(
         &mut self,
         cx: &mut Context<'_>,

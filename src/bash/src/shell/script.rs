@@ -19,7 +19,7 @@ pub(super) struct Script {
 pub(super) enum Next {
     /// Commands, and an optional warning.
     List(List, Option<String>),
-    /// The script is over.
+    /// The end of the script.
     End,
     /// A syntax error, as the lines that bash prints.
     ParseError(Vec<String>),
@@ -45,12 +45,12 @@ impl Script {
         self.source_name.is_some()
     }
 
-    /// The name that prefixes its errors.
+    /// The name that prefixes the script's error messages.
     pub(super) fn name<'a>(&'a self, shell: &'a str) -> &'a str {
         self.source_name.as_deref().unwrap_or(shell)
     }
 
-    /// Whether nothing but blanks is left.
+    /// Whether only whitespace remains.
     pub(super) fn is_finished(&self) -> bool {
         self.text[self.at..].trim().is_empty()
     }
@@ -90,7 +90,7 @@ impl Script {
         }
     }
 
-    /// A here-document that ends with the script.
+    /// Closes a here-document that is still open at the end of the script, and adds bash's warning.
     fn unterminated_here_document(
         &self,
         rest: &str,

@@ -57,7 +57,7 @@ fn digits(number: usize) -> usize {
     number.to_string().len()
 }
 
-/// The choices with their numbers, in as many columns as there is room for.
+/// Formats the numbered menu in columns. A menu that would fit on one row is printed as a single column.
 fn menu(values: &[String]) -> String {
     let count = values.len();
     let longest = values.iter().map(|value| value.chars().count()).max().unwrap_or(0);
@@ -84,7 +84,7 @@ fn menu(values: &[String]) -> String {
     text
 }
 
-/// Tabs and blanks from one column to another.
+/// Returns the tabs and spaces that advance from column `from` to column `to`.
 fn padding(mut from: usize, to: usize) -> String {
     let mut text = String::new();
     while from < to {

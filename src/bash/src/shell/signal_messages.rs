@@ -32,7 +32,8 @@ impl Shell {
         }
     }
 
-    /// Reports a killed background job. Interactive shells do this at the prompt instead.
+    /// Reports a background job killed by a signal other than SIGINT, SIGPIPE or SIGTERM. Interactive shells report jobs at the
+    /// prompt instead.
     pub(super) fn report_killed_job(&self, cx: &mut Context<'_>, pid: Pid, status: ExitStatus, text: &str) {
         let ExitStatus::Signal(signal) = status else { return };
         if !self.interactive && !matches!(signal, Signal::Interrupt | Signal::Pipe | Signal::Terminate) {

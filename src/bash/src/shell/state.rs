@@ -54,18 +54,18 @@ const PREDEFINED: &[(&str, &str)] = &[
     ("PPID", "1"),
     ("UID", "1000"),
 ];
-/// How long a busy shell sleeps, and how many bytes of work add another such interval.
+/// How long a busy shell sleeps. Every `BYTES_PER_YIELD` bytes of work add another such interval.
 const YIELD_MS: u64 = 1;
 const BYTES_PER_YIELD: usize = 1 << 16;
 
-/// What the shell waits for.
+/// The event that the shell is blocked on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Waiting {
-    /// Nothing.
+    /// The shell is not blocked.
     Idle,
     /// The processes of a pipeline in the foreground.
     Foreground { pids: Vec<Pid>, done: Vec<(Pid, ExitStatus)>, job: Option<u32> },
-    /// What the commands of a substitution print.
+    /// The output and exit of a command substitution.
     Substitution { pid: Pid, pipe: PipeId, data: Vec<u8>, closed: bool, exited: bool },
     /// Input for `read`, `select` or `mapfile`.
     Read(Box<ReadRequest>),
@@ -75,25 +75,25 @@ pub(super) enum Waiting {
     Connection(ConnectionId),
     /// The `>(…)` processes. The shell then exits with this code.
     OutputSubstitutions(u8),
-    /// A timer, after yielding in a busy loop.
+    /// A timer, for example after yielding in a busy loop. Also set after `exec`, so that the shell runs nothing more.
     Timer,
 }
 
-/// Where the commands come from.
+/// The source of the shell's commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Origin {
-    /// `bash -c`
+    /// The argument of `bash -c`.
     Text,
     File,
     /// Standard input, which may be a terminal.
     Input,
 }
 
-/// The shell.
+/// A shell process.
 #[derive(Clone, Debug)]
 pub struct Shell {
     pub(super) interactive: bool,
-    /// `$0`
+    /// The value of `$0`.
     pub(super) name: String,
     /// Whether this is a nested interactive shell, which Ctrl-D exits.
     nested: bool,
@@ -115,7 +115,7 @@ pub struct Shell {
     pub(super) limits: BTreeMap<char, String>,
     /// The position of `getopts`: argument index and offset.
     pub(super) getopts_position: (usize, usize),
-    /// `$_`
+    /// The value of `$_`: the last word of the previous command.
     pub(super) last_word: String,
     /// The trap handlers.
     pub(super) traps: Traps,
@@ -141,25 +141,25 @@ pub struct Shell {
     pub(super) frames: Vec<Frame>,
     pub(super) streams: Streams,
     pub(super) inputs: Inputs,
-    /// The standard input it began with, and whether it has read any of it.
+    /// The stdin that the shell started with.
     pub(super) initial_stdin: Stdin,
     pub(super) has_read: bool,
     /// Whether the initial stdin is a regular file.
     pub(super) reads_file: bool,
     /// The pipe ends last registered with the world.
     pub(super) held: Ends,
-    /// The commands of `>(…)`.
+    /// The running `>(…)` processes.
     pub(super) output_substitutions: Vec<Pid>,
     pub(super) waiting: Waiting,
     pub(super) jobs: Jobs,
     pub(super) running_text: String,
     /// The foreground pipeline, for its source text.
     pub(super) running_commands: Arc<Pipeline>,
-    /// `RANDOM`
+    /// The generator for `RANDOM`.
     pub(super) random: Random,
-    /// When the shell began, and the time of the last input.
+    /// The time from which `SECONDS` counts, and the time of the last input event.
     pub(super) times: (Time, Time),
-    /// What `SECONDS` was set to.
+    /// The value last assigned to `SECONDS`.
     pub(super) seconds: u64,
     /// The wall-clock time of the last input.
     pub(super) wall_ms: i64,
@@ -170,13 +170,13 @@ pub struct Shell {
     pub(super) exiting: Option<u8>,
     pub(super) type_ahead: VecDeque<bytes::Bytes>,
     pub(super) unfinished: String,
-    /// Why the command is not finished.
+    /// The parse error that marked the typed command as incomplete.
     pub(super) incomplete_error: Option<SyntaxError>,
     pub(super) prompted: bool,
     pub(super) wake: Option<Time>,
 }
 
-/// What a shell that is not interactive runs.
+/// The commands that a non-interactive shell runs.
 #[derive(Clone, Debug)]
 pub(super) enum Program {
     /// `bash -c TEXT`
@@ -185,7 +185,7 @@ pub(super) enum Program {
     File(String),
     /// Plain `bash`: a script on stdin.
     Input,
-    /// A part of another shell's program: a subshell.
+    /// The commands of a subshell.
     List(Arc<List>),
 }
 
@@ -222,7 +222,7 @@ fn command_source(script: Option<String>, file: Option<String>, from_stdin: bool
 }
 
 impl Shell {
-    /// A shell that has not started yet.
+    /// Creates a shell that has not started yet.
     pub fn new(options: ShellOptions) -> Shell {
         let login = (options.terminal.is_some() && options.script.is_none()).then(|| Box::new(options.clone()));
         let ShellOptions { script, file, from_stdin, terminal, cwd, env, name, arguments, flags } = options;
@@ -303,7 +303,7 @@ impl Shell {
         }
     }
 
-    /// A shell that runs a part of this one's program, with a copy of its variables.
+    /// Creates a subshell that runs `list` with a copy of this shell's variables.
     pub(super) fn subshell(&self, list: Arc<List>, fatal: u8) -> Shell {
         Shell {
             interactive: false,
@@ -334,7 +334,7 @@ impl Shell {
         self.variables.catalogue
     }
 
-    /// The lines typed at the prompt so far, oldest first.
+    /// The most recent command lines typed at the prompt, oldest first.
     pub fn history(&self) -> &[String] {
         &self.history
     }
@@ -349,7 +349,7 @@ impl Shell {
         &self.cwd
     }
 
-    /// The exit status of the last command, as `$?` has it.
+    /// The exit status of the last command (`$?`).
     pub fn last_status(&self) -> u8 {
         self.status
     }
@@ -379,7 +379,7 @@ impl Shell {
         self.streams.write(cx, fd, text.as_ref());
     }
 
-    /// `bash: MESSAGE` on standard error.
+    /// Prints an error to stderr, prefixed with `bash: ` or, in a script, with the script name and line number.
     pub(super) fn print_error(&self, cx: &mut Context<'_>, message: impl AsRef<str>) {
         let name = if self.source.is_empty() { &self.name } else { &self.source };
         let prefix = match self.interactive {
@@ -460,7 +460,7 @@ impl Shell {
         true
     }
 
-    /// Whether Ctrl-D leaves this shell.
+    /// Whether this is a nested interactive shell, which Ctrl-D exits.
     pub(super) fn is_nested(&self) -> bool {
         self.nested
     }
@@ -473,7 +473,7 @@ impl Shell {
         }
     }
 
-    /// Runs until there is something to wait for, or nothing left.
+    /// Runs until blocked or finished. An idle interactive shell then runs any type-ahead or prints the prompt.
     pub(super) fn run(&mut self, cx: &mut Context<'_>) {
         if self.run_until_blocked(cx) {
             self.next_line(cx);
@@ -598,7 +598,7 @@ impl Shell {
         }
     }
 
-    /// Drops what was typed of a command, and what was typed ahead.
+    /// Discards the partly typed command and any type-ahead.
     pub(super) fn discard_line(&mut self) {
         self.unfinished.clear();
         self.incomplete_error = None;

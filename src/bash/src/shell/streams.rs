@@ -4,10 +4,10 @@ use bytes::{Bytes, BytesMut};
 use ottla_world::{Context, Fd, PipeId, Sink, Source, Stdio, TerminalId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Where input comes from.
+/// An input source.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) enum Stdin {
-    /// No input: a closed or write-only descriptor.
+    /// No input, as for a closed or write-only descriptor.
     #[default]
     Null,
     /// A file, here-document or fixed input, by its ID in [`Inputs`].
@@ -21,13 +21,13 @@ pub(super) enum Stdin {
 /// An open descriptor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct OpenDescriptor {
-    /// Where it reads.
+    /// The source that reads come from.
     pub(super) input: Stdin,
-    /// Where it writes, if it can.
+    /// The destination of writes, or `None` if the descriptor is read-only.
     pub(super) output: Option<Sink>,
 }
 
-/// All descriptors.
+/// The file descriptor table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Streams {
     pub(super) stdin: Stdin,
@@ -117,7 +117,7 @@ impl Streams {
         }
     }
 
-    /// All pipes that can be read, and all that can be written to.
+    /// Returns the pipes that are open for reading and the pipes that are open for writing.
     pub(super) fn pipes(&self, inputs: &Inputs) -> (Vec<PipeId>, Vec<PipeId>) {
         let inputs = std::iter::once(&self.stdin)
             .chain(self.others.values().map(|descriptor| &descriptor.input))
@@ -132,7 +132,7 @@ impl Streams {
     }
 }
 
-/// A file that is open.
+/// An open input file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum OpenFile {
     /// The unread content.
@@ -161,7 +161,7 @@ pub(super) struct Inputs {
 }
 
 impl Inputs {
-    /// The streams that a process was started with.
+    /// Builds the descriptor table from a process's standard streams, opening any fixed input.
     pub(super) fn streams(&mut self, stdio: &Stdio) -> Streams {
         let stdin = match &stdio.stdin {
             Source::Null => Stdin::Null,
@@ -178,14 +178,14 @@ impl Inputs {
         Inputs { files, next: self.next, on_disk, pipes: BTreeMap::new() }
     }
 
-    /// Opens a file on a disk.
+    /// Opens the content of a regular file as an input.
     pub(super) fn open_file(&mut self, data: Bytes) -> Stdin {
         let input = self.open(data);
         self.on_disk.insert(self.next);
         input
     }
 
-    /// Whether it is a file on a disk.
+    /// Whether `input` is a regular file.
     pub(super) fn is_on_disk(&self, input: &Stdin) -> bool {
         matches!(input, Stdin::File(id) if self.on_disk.contains(id))
     }
@@ -207,7 +207,7 @@ impl Inputs {
         self.files.len()
     }
 
-    /// The pipe that an input comes through, if one does.
+    /// The pipe that `input` reads from, if any.
     pub(super) fn pipe_of(&self, input: &Stdin) -> Option<PipeId> {
         match input {
             Stdin::Pipe(id) => Some(*id),
@@ -257,7 +257,7 @@ impl Inputs {
         }
     }
 
-    /// From now on the rest of a file comes through a pipe.
+    /// Marks a file as shared with a child. Its remaining content is then read from `pipe`.
     pub(super) fn share(&mut self, input: &Stdin, pipe: PipeId) {
         if let Stdin::File(id) = input {
             self.files.insert(*id, OpenFile::Shared(pipe));

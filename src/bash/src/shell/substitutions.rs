@@ -16,9 +16,9 @@ pub(super) struct Output {
 /// The pipe of a process substitution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ProcessSubstitution {
-    /// `< <(…)`: the commands write to it.
+    /// `<(…)`: the commands write to the pipe.
     From(PipeId),
-    /// `>(…)`: they read from it.
+    /// `>(…)`: the commands read from the pipe.
     To(PipeId),
 }
 
@@ -35,18 +35,18 @@ pub(super) struct Results<'a> {
     pub(super) concurrent: bool,
 }
 
-/// Why an expansion was suspended or failed.
+/// The reason that an expansion was suspended or failed.
 #[derive(Debug)]
 pub(super) enum Stop {
-    /// These commands have to run first.
+    /// A command substitution has to run first.
     Run(Arc<List>),
     /// A process substitution has to start first. `reads` is set for `>(…)`.
     Spawn { list: Arc<List>, reads: bool },
     /// A connection to this host and port has to be opened first.
     Connect(String, u16),
-    /// An error: the command does not run.
+    /// An error that aborts the command.
     Command(String),
-    /// An error after which the rest of the line does not run either.
+    /// An error that aborts the command and the rest of the line.
     Line(String),
     /// An error that ends a script.
     Script(String),
@@ -65,7 +65,7 @@ impl From<&str> for Stop {
 }
 
 impl ProcessSubstitution {
-    /// The end that this shell has to hold.
+    /// Adds this shell's end of the pipe to `ends`.
     pub(super) fn add_to(self, ends: &mut Ends) {
         match self {
             ProcessSubstitution::From(pipe) => ends.readers.push(pipe),
@@ -90,18 +90,18 @@ impl<'a> Results<'a> {
         Ok(output)
     }
 
-    /// What these commands printed, if they have run.
+    /// Consumes the result of a command substitution, or returns `Stop::Run` if it has not run yet.
     pub(super) fn next(&mut self, list: &Arc<List>) -> Result<&'a Output, Stop> {
         self.take(|| Stop::Run(list.clone()))
     }
 
-    /// The pipe of a process substitution.
+    /// Consumes the pipe of a process substitution, or returns `Stop::Spawn` if it has not started yet.
     pub(super) fn pipe(&mut self, list: &Arc<List>, reads: bool) -> Result<PipeId, Stop> {
         let substitution = self.take(|| Stop::Spawn { list: list.clone(), reads })?.pipe;
         substitution.map(ProcessSubstitution::pipe).ok_or_else(|| Stop::from("a pipe was lost"))
     }
 
-    /// The result of a connection attempt. Its text is the error, or empty on success.
+    /// Consumes the result of a connection attempt. Its text is the error, or empty on success.
     pub(super) fn connection(&mut self, host: &str, port: u16) -> Result<&'a Output, Stop> {
         self.take(|| Stop::Connect(host.to_owned(), port))
     }

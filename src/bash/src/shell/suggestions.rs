@@ -44,7 +44,7 @@ pub(super) fn suggest(word: &str, catalogue: Catalogue) -> Vec<String> {
     let names = commands(catalogue).map(display_name);
     let mut found: Vec<(usize, String)> = names
         .map(|name| {
-            // `topics` means kafka-topics, `console-consumer.sh` kafka-console-consumer.sh.
+            // Also compare without the `kafka-` prefix, so that `topics` suggests `kafka-topics`.
             let full = distance(word, &name);
             let short = name.strip_prefix("kafka-").map_or(usize::MAX, |rest| distance(word, rest).saturating_add(1));
             (full.min(short), name)
@@ -80,7 +80,7 @@ mod tests {
     };
 
     #[test]
-    fn typing_errors() {
+    fn suggests_the_closest_command() {
         let suggest = |word: &str| suggest(word, Catalogue(&[SMALL_TOOLS, TOOLS]));
         assert_eq!((distance("grpe", "grep"), distance("a", ""), distance("kitten", "sitting")), (1, 1, 3));
         let cases = [

@@ -1,4 +1,4 @@
-//! Tests of the shell in a world, as tables of command lines and what they print.
+//! Tests that run scripts and interactive sessions in a simulated world and check their output.
 
 use super::{ShellOptions, shell_process};
 use crate::SMALL_TOOLS;
@@ -28,7 +28,7 @@ impl Fixture {
         self.world.spawn(SpawnSpec { process, host: self.host, stdio, command, reads_stdin: true, delay_us: 0 })
     }
 
-    /// Runs `bash -c`: standard output, standard error, exit code.
+    /// Runs `bash -c` and returns its stdout, stderr and exit code.
     fn script(&mut self, script: &str, stdin: &str) -> (String, String, u8) {
         let [out, err] = [self.world.new_capture(), self.world.new_capture()];
         let stdin = Source::Bytes(stdin.as_bytes().to_vec().into());
@@ -182,7 +182,7 @@ fn scripts() {
     for (script, stdout, code) in SCRIPTS {
         let (out, err, status) = Fixture::new().script(script, "");
         if (out.as_str(), status) != (*stdout, *code) {
-            failures += &format!("{script}\n  gave {status} {out:?}\n  not  {code} {stdout:?}\n  said {err:?}\n");
+            failures += &format!("{script}\n  got  {status} {out:?}\n  want {code} {stdout:?}\n  stderr {err:?}\n");
         }
     }
     assert_eq!(failures, "");
@@ -256,7 +256,7 @@ fn stdin_goes_to_the_first_reader() {
 }
 
 #[test]
-fn an_endless_loop_lets_time_pass() {
+fn infinite_loop_does_not_stall_the_simulation() {
     let mut fixture = Fixture::new();
     let stdio = Stdio::null();
     fixture.spawn(ShellOptions { script: Some("while true; do :; done".into()), ..ShellOptions::default() }, stdio);
@@ -293,7 +293,7 @@ impl Terminal {
 }
 
 #[test]
-fn a_terminal_talks_to_the_shell_and_to_its_children() {
+fn terminal_input_reaches_the_shell_and_its_children() {
     let mut terminal = terminal();
     assert_eq!(terminal.run_for(10), "$ ");
     assert_eq!(terminal.type_lines(&["echo 'a", "b'"]), "> a\nb\n$ ");
@@ -324,7 +324,7 @@ fn terminal_input_reaches_the_reader() {
     terminal.run_for(10);
     let steps: [(&[&str], &str); 7] = [
         (&["sleep 0.01; read x; echo got $x", "a"], "got a\n$ "),
-        // In a subshell, in a script file, and with type-ahead.
+        // `read` also gets its input in a subshell and in a script file.
         (&["(sleep 0.01; read x; sleep 0.01; read y; echo $x$y)", "a", "b"], "ab\n$ "),
         (&["printf 'mkdir d; read x\\nmkdir e; read y; echo $x$y' > s; bash s", "a", "b"], "ab\n$ "),
         (&["(read x; env mkdir f; cat)", "a", "b"], "b\n"),
@@ -410,9 +410,9 @@ fn jobs_stop_and_resume() {
     assert_eq!(actual, steps);
 }
 
-/// Ctrl-C returns to the prompt regardless of scheduling, startup delays and which process had the terminal.
+/// Ctrl-C returns to the prompt after various delays, whichever process has the terminal.
 #[test]
-fn an_interrupt_at_any_moment_leads_to_the_prompt() {
+fn ctrl_c_returns_to_the_prompt() {
     let lines = ["\"$()\"", "echo $(sleep 9)", "true | true; echo $(cat)", "true | (sleep 9) | cat", "timeout 9 cat"];
     for line in lines {
         for ms in [0, 1, 20, 2000] {
@@ -452,7 +452,7 @@ fn long_here_document_and_nested_shell() {
     assert_eq!(terminal.run_for(10), "exit\n$ ");
 }
 
-/// The hint appears once, below the error, and not for intentional characters.
+/// The hint appears once, after the error. It does not appear after a successful command or with `OTTLA_HINTS=off`.
 #[test]
 fn typographic_hints_follow_the_error() {
     let dash = "[ottla] This line contains a typographic dash (\u{2013}). Replace it with - or --.\n";
@@ -479,7 +479,7 @@ fn typographic_hints_follow_the_error() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(200))]
     #[test]
-    fn no_line_stops_the_shell(words in proptest::collection::vec(
+    fn random_scripts_without_while_terminate(words in proptest::collection::vec(
         prop::sample::select(vec!["for", "x", "in", "do", "done", "if", "then", "fi", "echo", "cat", "grep a", "head -1", ";", "|",
             "&", "&&", "||", ">", "f", "<", "<<< a", "2>&1", "(", ")", "{", "}", "!", "$(", "\"", "'", "sed s/a/b/", "awk '{print $1}'",
             "seq 3", "sleep 1", "true", "false", "while", "break", "exit 3", "kill %1", "wait", "read x", "*", "$x", "${x:-y}", "\n"]),

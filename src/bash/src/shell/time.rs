@@ -3,7 +3,7 @@
 use super::state::Shell;
 use ottla_world::{Context, Fd, Time};
 
-/// The default `TIMEFORMAT`, and the format for `-p`.
+/// The default `TIMEFORMAT`.
 const FORMAT: &str = "\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS";
 const POSIX_FORMAT: &str = "real %2R\nuser %2U\nsys %2S";
 

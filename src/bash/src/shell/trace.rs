@@ -4,7 +4,7 @@ use super::{state::Shell, substitutions::Results};
 use crate::lang::{escaped, text_word};
 use ottla_world::{Context, Fd};
 
-/// A word with quotes where it needs them.
+/// Quotes a word if it is empty or contains special characters.
 pub(super) fn quote_word(word: &str) -> String {
     let plain = |c: char| c.is_alphanumeric() || "_-./:=@%+,^~#{}".contains(c);
     match word {

@@ -19,7 +19,7 @@ pub(super) enum Transform {
     AtOperator { letter: char, name: String, attributes: String },
 }
 
-/// The maximum value size for variable-length patterns, in bytes.
+/// The maximum size in bytes of a value to trim with a variable-length pattern. Replacement allows a tenth of this.
 const MAX_MATCHED: usize = 10_000;
 const TOO_LONG: &str = msg!(unsupported_long_pattern);
 
@@ -161,7 +161,7 @@ fn replace_matches(value: &str, pattern: &[(char, bool)], new: &[(char, bool)], 
     Ok(out + rest)
 }
 
-/// `${NAME:from:length}`
+/// Implements `${NAME:from:length}`. Returns `None` if a negative length puts the end before the start.
 pub(super) fn slice(value: &str, from: i64, length: Option<i64>) -> Option<String> {
     let count = value.chars().count() as i64;
     let start = if from < 0 { count.saturating_add(from) } else { from };

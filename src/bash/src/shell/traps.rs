@@ -42,7 +42,7 @@ const OTHER_SIGNALS: &[(u8, &str)] = &[
 /// The registered trap handlers.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Traps {
-    /// By name: `EXIT`, `INT`, …
+    /// The handler commands, keyed by names such as `EXIT` and `INT`.
     commands: BTreeMap<String, String>,
     /// Signals whose handlers are pending.
     waiting: Vec<String>,

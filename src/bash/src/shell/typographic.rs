@@ -1,5 +1,5 @@
-//! Detects typographic quotes, dashes and spaces from documents and phone keyboards. Probably intentional ones, inside straight
-//! quotes or a word, are ignored.
+//! Detects typographic quotes, dashes and spaces, which come from pasted documents and phone keyboards. Characters inside
+//! straight quotes, and quotes and dashes inside a word, are probably intentional and are ignored.
 
 use crate::{lang::SyntaxError, messages::msg};
 

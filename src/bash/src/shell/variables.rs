@@ -4,7 +4,7 @@ use crate::lang::escaped;
 use ottla_command::{catalogue::Catalogue, program::Environment};
 use std::{collections::BTreeMap, fmt};
 
-/// What a variable holds.
+/// The value of a variable.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) enum Value {
     /// Declared but not assigned.
@@ -18,7 +18,7 @@ pub(super) enum Value {
     Associative(BTreeMap<(u32, String), String>),
 }
 
-/// A variable.
+/// A variable's value and attributes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Variable {
     value: Value,
@@ -48,7 +48,7 @@ const MAX_REFERENCES: usize = 8;
 #[derive(Clone, Default)]
 pub(super) struct Variables {
     map: BTreeMap<String, Variable>,
-    /// `$1`, `$2`, …
+    /// The positional parameters `$1`, `$2`, …
     pub(super) positional: Vec<String>,
     /// The command catalogue, which children inherit with the environment.
     pub(super) catalogue: Catalogue,
@@ -220,7 +220,7 @@ impl Variables {
         self.map.entry(self.resolve_nameref(name)).or_default().exported = true;
     }
 
-    /// `export -n`
+    /// Removes the export attribute (`export -n`).
     pub(super) fn unexport(&mut self, name: &str) {
         if let Some(variable) = self.map.get_mut(name) {
             variable.exported = false;
@@ -273,7 +273,8 @@ impl Variables {
         self.map.iter().map(row).collect()
     }
 
-    /// Variables as `declare -p` prints them: all, or one.
+    /// Formats one variable as `declare -p` does. Without a name, formats all variables, or only the exported ones if
+    /// `exported`.
     pub(super) fn declared(&self, name: Option<&str>, exported: bool) -> Option<String> {
         let row = |(name, variable): (&String, &Variable)| {
             let value = match &variable.value {
@@ -341,7 +342,7 @@ impl Variable {
     }
 }
 
-/// A text in double quotes, as `declare -p` writes it.
+/// Quotes a value as `declare -p` does: in double quotes, or as `$'…'` if it has control characters.
 pub(super) fn double_quote(text: &str) -> String {
     if text.contains(char::is_control) {
         return escaped(text);

@@ -6,7 +6,7 @@ pub use ottla_command::getopt::{Args, marked, try_help};
 /// Parses a tool's arguments.
 ///
 /// # Errors
-/// getopt's error message.
+/// Returns getopt's error message for an invalid option.
 pub fn parse(tool: &str, args: &[String]) -> Result<Args, String> {
     Args::parse(tool, flags_of(tool), args)
 }
@@ -14,7 +14,7 @@ pub fn parse(tool: &str, args: &[String]) -> Result<Args, String> {
 /// Like [`parse`], but stops at the first operand, which starts a command with its own options.
 ///
 /// # Errors
-/// getopt's error message.
+/// Returns getopt's error message for an invalid option.
 pub fn before_command(tool: &str, args: &[String]) -> Result<Args, String> {
     Args::before_command(tool, flags_of(tool), args)
 }

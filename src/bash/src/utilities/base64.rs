@@ -1,4 +1,4 @@
-//! `base64`: encodes and decodes.
+//! `base64`: encodes or decodes Base64 data.
 
 use super::{
     args,
@@ -21,18 +21,18 @@ const STANDARD_NO_PAD_LENIENT: GeneralPurpose = GeneralPurpose::new(
         .with_decode_allow_trailing_bits(true),
 );
 
-/// `base64`.
+/// The options and state of `base64`.
 #[derive(Clone, Debug)]
 pub struct Base64 {
     decode: bool,
     /// `-i`: ignores characters outside the alphabet.
     ignore: bool,
-    /// Characters in a line; 0 for one line.
+    /// `-w`: the output line width. 0 disables wrapping.
     wrap: usize,
     data: Vec<u8>,
 }
 
-/// Reads the arguments of `base64`.
+/// Parses the arguments of `base64`.
 pub fn base64(args: &[String]) -> Parsed<Base64> {
     let args = args::parse("base64", args).map_err(|message| Failure::new(1, message))?;
     let text = args.value('w').unwrap_or("76");
@@ -56,7 +56,7 @@ impl Filter for Base64 {
     fn take(&mut self, io: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
         self.data.extend_from_slice(data);
         if !self.decode {
-            // Three bytes for each column make four whole lines.
+            // Encode only multiples of `3 * wrap` bytes, each of which fills exactly four output lines.
             let lines_bytes = self.wrap.max(1).saturating_mul(3);
             let rest = self.data.split_off(self.data.len() / lines_bytes * lines_bytes);
             let complete = std::mem::replace(&mut self.data, rest);

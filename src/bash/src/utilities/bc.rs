@@ -13,7 +13,7 @@ use crate::messages::msg;
 use functions::{Function, Local};
 use std::collections::BTreeMap;
 
-/// Steps that one input may take.
+/// The step limit for one input line or multi-line block.
 const MAX_STEPS: u32 = 100_000;
 /// The maximum nesting of parentheses, blocks and calls.
 const MAX_DEPTH: u32 = 300;
@@ -23,20 +23,20 @@ const COMPARISONS: &[&str] = &["==", "!=", "<=", ">=", "<", ">"];
 /// Operators by increasing precedence. As in GNU bc, comparisons rank between `!` and addition.
 const LEVELS: &[&[&str]] = &[&["||"], &["&&"], COMPARISONS, &["+", "-"], &["*", "/", "%"], &["^"]];
 
-/// `bc`.
+/// The options and state of `bc`.
 #[derive(Clone, Debug)]
 pub struct Bc {
-    /// Array elements are stored as `NAME[INDEX]`.
+    /// The variables by name. Array elements are stored as `NAME[INDEX]`.
     variables: BTreeMap<String, BigDecimal>,
     functions: BTreeMap<String, Function>,
-    /// `-l`
+    /// Whether the math library is loaded (`-l`).
     library: bool,
-    /// What was typed since the last whole statement.
+    /// Buffered input that does not form a complete statement yet.
     text: String,
     line: u32,
 }
 
-/// Reads the arguments of `bc`.
+/// Parses the arguments of `bc`.
 pub fn bc(args: &[String]) -> Parsed<Bc> {
     let args = args::parse("bc", args).map_err(|message| Failure::new(1, message))?;
     let settings = [("scale", if args.has('l') { 20 } else { 0 }), ("ibase", 10), ("obase", 10)];
@@ -45,7 +45,7 @@ pub fn bc(args: &[String]) -> Parsed<Bc> {
     Ok((Bc { variables, functions: BTreeMap::new(), library, text: String::new(), line: 1 }, args.operands))
 }
 
-/// Why a statement stopped early.
+/// The reason that a statement stopped early.
 enum Stop {
     Error(String),
     Break,
@@ -70,7 +70,7 @@ struct Runner<'a> {
     steps: u32,
     depth: u32,
     out: String,
-    /// The current function's name and locals.
+    /// The name of the current function, or empty at the top level.
     name: String,
     locals: Vec<Local>,
     /// The span and name of a variable already parsed while looking ahead for an assignment.
@@ -192,7 +192,7 @@ impl Runner<'_> {
         if self.steps > MAX_STEPS { Err(Stop::Error(msg!(unsupported_bc_work).into())) } else { Ok(()) }
     }
 
-    /// All statements up to the end of the text.
+    /// Runs the statements up to the end of the text.
     fn statements(&mut self) -> Result<()> {
         loop {
             self.skip(true);

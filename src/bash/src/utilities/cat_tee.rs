@@ -8,16 +8,16 @@ use super::{
 use ottla_command::{devices::sink_of, files::has_place};
 use ottla_world::{Fd, Sink};
 
-/// `cat`.
+/// The options and state of `cat`.
 #[derive(Clone, Debug)]
 pub struct Cat {
-    /// The number of the next line, where lines are numbered.
+    /// The next line number, or `None` if lines are not numbered.
     number: Option<u64>,
-    /// `-b`: empty lines have no numbers.
+    /// `-b`: numbers only non-empty lines.
     number_nonblank: bool,
     /// `-s`: collapses repeated empty lines.
     squeeze: bool,
-    /// `-E`, `-T` and `-v`: show line ends, tabs and non-printing characters.
+    /// `-E`: shows line ends as `$`.
     show_ends: bool,
     show_tabs: bool,
     show_nonprinting: bool,
@@ -25,7 +25,7 @@ pub struct Cat {
     last_empty: bool,
 }
 
-/// Reads the arguments of `cat`.
+/// Parses the arguments of `cat`.
 pub fn cat(args: &[String]) -> Parsed<Cat> {
     let args = args::parse("cat", args).map_err(|m| Failure::new(1, m))?;
     let all = args.has('A');
@@ -82,7 +82,7 @@ impl Filter for Cat {
     }
 }
 
-/// Adds a byte as `cat -v` shows it.
+/// Appends a byte in the `^` and `M-` notation of `cat -v`.
 fn push_visible(byte: u8, out: &mut Vec<u8>) {
     if byte >= 128 {
         out.extend(b"M-");
@@ -93,7 +93,7 @@ fn push_visible(byte: u8, out: &mut Vec<u8>) {
     }
 }
 
-/// `tee`.
+/// The options and state of `tee`.
 #[derive(Clone, Debug)]
 pub struct Tee {
     /// Each operand and its sink. A file is dropped after a write error.
@@ -104,7 +104,7 @@ pub struct Tee {
     failed: bool,
 }
 
-/// Reads the arguments of `tee`.
+/// Parses the arguments of `tee`.
 pub fn tee(args: &[String]) -> Parsed<Tee> {
     let args = args::parse("tee", args).map_err(|m| Failure::new(1, m))?;
     let files = args.operands.iter().map(|name| (name.clone(), Sink::Null)).collect();

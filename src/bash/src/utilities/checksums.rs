@@ -21,7 +21,7 @@ pub struct Checksum {
     data: Vec<u8>,
     cwd: String,
     started: bool,
-    /// With `-c`: the counts of mismatched and missing files.
+    /// The number of files whose checksum did not match, for `-c`.
     mismatched: usize,
     missing: usize,
 }
@@ -33,22 +33,22 @@ fn start(tool: &'static str, args: &[String], sum: DigestFn) -> Parsed<Checksum>
     Ok((Checksum { args, sum, name: None, data: Vec::new(), cwd, started: false, mismatched: 0, missing: 0 }, files))
 }
 
-/// Reads the arguments of `md5sum`.
+/// Parses the arguments of `md5sum`.
 pub fn md5sum(args: &[String]) -> Parsed<Checksum> {
     start("md5sum", args, |data| Md5::digest(data).to_vec())
 }
 
-/// Reads the arguments of `sha1sum`.
+/// Parses the arguments of `sha1sum`.
 pub fn sha1sum(args: &[String]) -> Parsed<Checksum> {
     start("sha1sum", args, |data| Sha1::digest(data).to_vec())
 }
 
-/// Reads the arguments of `sha256sum`.
+/// Parses the arguments of `sha256sum`.
 pub fn sha256sum(args: &[String]) -> Parsed<Checksum> {
     start("sha256sum", args, |data| Sha256::digest(data).to_vec())
 }
 
-/// Reads the arguments of `sha512sum`.
+/// Parses the arguments of `sha512sum`.
 pub fn sha512sum(args: &[String]) -> Parsed<Checksum> {
     start("sha512sum", args, |data| Sha512::digest(data).to_vec())
 }

@@ -59,7 +59,7 @@ fn split(args: &[String]) -> (Vec<String>, Option<String>) {
     (args.iter().filter(|arg| !is_mode(arg)).cloned().collect(), mode)
 }
 
-/// `chmod`.
+/// Runs `chmod` and returns its exit code.
 pub fn chmod(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let (words, mode) = split(&invocation.args);
     let args = match try_args(io, &words) {

@@ -9,7 +9,7 @@ use super::{
 /// The maximum number width or tab size.
 const MAX_WIDTH: usize = 1000;
 
-/// `nl`.
+/// The options and state of `nl`.
 #[derive(Clone, Debug)]
 pub struct Nl {
     args: Args,
@@ -23,7 +23,7 @@ fn number(args: &Args, letter: char, default: i64, what: &str) -> Result<i64, Fa
     args.value(letter).map_or(Ok(default), |text| text.parse().map_err(|_| invalid(text)))
 }
 
-/// Reads the arguments of `nl`.
+/// Parses the arguments of `nl`.
 pub fn nl(args: &[String]) -> Parsed<Nl> {
     let mut args = args::parse("nl", args).map_err(|message| Failure::new(1, message))?;
     if let Some(style) = args.value('b').filter(|style| !["a", "t", "n"].contains(style)) {
@@ -69,7 +69,7 @@ impl Filter for Nl {
     }
 }
 
-/// `fold`.
+/// The options and state of `fold`.
 #[derive(Clone, Debug)]
 pub struct Fold {
     width: usize,
@@ -79,7 +79,7 @@ pub struct Fold {
     line: Vec<u8>,
 }
 
-/// Reads the arguments of `fold`.
+/// Parses the arguments of `fold`.
 pub fn fold(args: &[String]) -> Parsed<Fold> {
     let args = args::parse("fold", args).map_err(|message| Failure::new(1, message))?;
     let width = number(&args, 'w', 80, "number of columns")?;
@@ -121,13 +121,13 @@ impl Filter for Fold {
     }
 }
 
-/// `expand`.
+/// The options and state of `expand`.
 #[derive(Clone, Debug)]
 pub struct Expand {
     tab: usize,
 }
 
-/// Reads the arguments of `expand`.
+/// Parses the arguments of `expand`.
 pub fn expand(args: &[String]) -> Parsed<Expand> {
     let args = args::parse("expand", args).map_err(|message| Failure::new(1, message))?;
     let tab = number(&args, 't', 8, "tab size")?.clamp(1, MAX_WIDTH as i64) as usize;

@@ -34,17 +34,17 @@ fn parse_pair(tool: &'static str, args: &[String], run: Compare) -> Parsed<FileP
     Err(Failure::new(code, try_help(problem, tool)))
 }
 
-/// Reads the arguments of `comm`.
+/// Parses the arguments of `comm`.
 pub fn comm(args: &[String]) -> Parsed<FilePair> {
     parse_pair("comm", args, FilePair::comm)
 }
 
-/// Reads the arguments of `join`.
+/// Parses the arguments of `join`.
 pub fn join(args: &[String]) -> Parsed<FilePair> {
     parse_pair("join", args, FilePair::join)
 }
 
-/// Reads the arguments of `cmp`.
+/// Parses the arguments of `cmp`.
 pub fn cmp(args: &[String]) -> Parsed<FilePair> {
     parse_pair("cmp", args, FilePair::cmp)
 }

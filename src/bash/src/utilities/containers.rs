@@ -17,11 +17,11 @@ use std::any::Any;
 
 /// The first word of a request to the lab. It is followed by `stop`, `kill` or `start`, and by container names.
 pub const CONTAINER_REQUEST: &str = "container";
-/// The lab's response code while a broker has not exited yet.
+/// The response code that the lab returns while a broker is still shutting down.
 pub const CONTAINER_STOPPING: u8 = 75;
 
 const FLAGS: &[Flag] = &[with_value('t', "timeout", "SECONDS", ""), long('T', "time", "SECONDS", "")];
-/// How long Docker waits by default before it kills a container that it stops.
+/// The default time that `docker stop` waits before it kills a container.
 const TIMEOUT_SECONDS: u32 = 10;
 const POLL_MS: u64 = 100;
 
@@ -37,7 +37,7 @@ struct Lifecycle {
     poll_at: Option<Time>,
 }
 
-/// The programs `docker` and `docker-compose`.
+/// Creates the `docker` or `docker-compose` process.
 pub fn start(name: &'static str, call: &Invocation) -> Program {
     let mut args = wrappers::subcommand(name, call);
     if !matches!(args.first().map(String::as_str), Some("restart" | "stop" | "start" | "kill")) {
@@ -52,7 +52,7 @@ pub fn start(name: &'static str, call: &Invocation) -> Program {
 }
 
 impl Lifecycle {
-    /// Reads the arguments. An error is the line to print.
+    /// Parses the arguments and checks that the containers exist. On failure, returns the error message.
     fn prepare(&mut self, cx: &Context<'_>) -> Result<(), String> {
         if !cx.resolver().has_containers() {
             return Err(msg!(unsupported_docker).to_owned());

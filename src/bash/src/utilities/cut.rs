@@ -6,7 +6,7 @@ use super::{
     io::Io,
 };
 
-/// `cut`.
+/// The options and state of `cut`.
 #[derive(Clone, Debug)]
 pub struct Cut {
     ranges: Vec<(usize, usize)>,
@@ -45,7 +45,7 @@ fn ranges(list: &str, fields: bool) -> Result<Vec<(usize, usize)>, String> {
     list.split([',', ' ']).map(range).collect()
 }
 
-/// Reads the arguments of `cut`.
+/// Parses the arguments of `cut`.
 pub fn cut(args: &[String]) -> Parsed<Cut> {
     let args = args::parse("cut", args).map_err(|m| Failure::new(1, m))?;
     let usage = |message: &str| Failure::new(1, try_help(message, "cut"));

@@ -14,7 +14,7 @@ struct ParsedDate {
     time: Option<i64>,
     /// The UTC offset in milliseconds.
     zone: i64,
-    /// Relative offsets in years, months and milliseconds.
+    /// The relative offset in years.
     years: i64,
     months: i64,
     offset_ms: i64,
@@ -31,7 +31,7 @@ fn name_index(word: &str, names: &[&str]) -> Option<i64> {
     names.iter().position(is_match).map(|at| at as i64)
 }
 
-/// `2026-01-31`, `01/31/2026`, `20260131`
+/// Parses a date such as `2026-01-31`, `01/31/2026` or `20260131` into year, month and day.
 fn day(word: &str) -> Option<(i64, i64, i64)> {
     let numbers = |separator| word.split(separator).map(|part| part.parse::<i64>().ok()).collect::<Option<Vec<_>>>();
     let (year, month, day) = match () {
@@ -53,7 +53,7 @@ fn day(word: &str) -> Option<(i64, i64, i64)> {
     (valid && i64::from(date.month) == month).then_some((year, month, day))
 }
 
-/// `12:00`, `12:00:30.5`, in milliseconds.
+/// Parses a time such as `12:00` or `12:00:30.5` into milliseconds since midnight.
 fn parse_time(text: &str) -> Option<i64> {
     let mut parts = text.split(':');
     let (hour, minute) = (parts.next()?.parse::<i64>().ok()?, parts.next()?.parse::<i64>().ok()?);
@@ -63,7 +63,7 @@ fn parse_time(text: &str) -> Option<i64> {
         .then(|| hour * 3_600_000 + minute * 60_000 + (seconds * 1000.0 + 0.000_001) as i64)
 }
 
-/// `+02:00`, `-0130`, `Z`, in milliseconds.
+/// Parses a UTC offset such as `+02:00`, `-0130` or `Z` into milliseconds.
 fn zone(text: &str) -> Option<i64> {
     if ["Z", "z", "UTC", "GMT", "utc"].contains(&text) {
         return Some(0);
@@ -136,7 +136,7 @@ impl ParsedDate {
     fn words(&mut self, word: &str, rest: &[&str]) -> Option<usize> {
         let number = |at: usize| rest.get(at).and_then(|word| word.trim_end_matches(',').parse::<i64>().ok());
         if let (Some(month), Some(date)) = (name_index(word, &MONTHS), number(0)) {
-            // `Jan 31 2026`, or with the year at the end.
+            // The month comes first, as in `Jan 31 2026`. The year is optional.
             let year = number(1).filter(|year| *year > 99);
             self.date = day(&format!("{}-{}-{date}", year.unwrap_or(self.date.0), month + 1))?;
             self.has_date = true;
@@ -181,7 +181,7 @@ impl ParsedDate {
     }
 }
 
-/// `1603987358.147`, in milliseconds.
+/// Parses Unix seconds such as `1603987358.147` into milliseconds.
 fn parse_epoch(seconds: &str) -> Option<i64> {
     let (integer, decimals) = seconds.split_once('.').unwrap_or((seconds, ""));
     let millis: i64 = format!("{decimals:0<3}").get(..3)?.parse().ok()?;
@@ -240,7 +240,7 @@ pub fn parse_date(text: &str, now: i64) -> Option<i64> {
             parsed.weekday = Some((weekday, count));
             at += 2;
         } else if let Some(month) = name_index(next, &MONTHS).filter(|_| (1..=31).contains(&count)) {
-            // `31 Jan 2026`
+            // The day comes first, as in `31 Jan 2026`.
             let year = words.get(at + 2).and_then(|year| year.parse().ok());
             parsed.date = day(&format!("{}-{}-{count}", year.unwrap_or(parsed.date.0), month + 1))?;
             (parsed.has_date, at) = (true, at + 2 + usize::from(year.is_some()));
@@ -248,7 +248,7 @@ pub fn parse_date(text: &str, now: i64) -> Option<i64> {
             parsed.parse_12_hour(bare, next.to_lowercase() == "pm")?;
             at += 2;
         } else if word.len() == 4 && parsed.has_date {
-            // `Jan 31 12:00 2026`
+            // The year comes last, as in `Jan 31 12:00 2026`.
             parsed.date.0 = count;
             at += 1;
         } else {
@@ -264,7 +264,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_as_typed() {
+    fn parses_absolute_and_relative_dates() {
         let now = 1_704_153_600_000; // 2024-01-02 00:00 UTC, a Tuesday
         let cases = [
             ("2024-01-01", Some(1_704_067_200_000)),

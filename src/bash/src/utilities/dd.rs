@@ -9,7 +9,7 @@ use super::{
 use crate::messages::msg;
 use ottla_command::files::resolve;
 
-/// `dd`.
+/// The options and state of `dd`.
 #[derive(Clone, Debug, Default)]
 pub struct Dd {
     block: usize,
@@ -22,7 +22,7 @@ pub struct Dd {
     status: String,
 }
 
-/// Reads the arguments of `dd`.
+/// Parses the arguments of `dd`.
 pub fn dd(args: &[String]) -> Parsed<Dd> {
     let (mut dd, mut files) = (Dd { block: 512, remaining: usize::MAX, ..Dd::default() }, Vec::new());
     for arg in args {

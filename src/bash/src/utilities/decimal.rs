@@ -75,12 +75,12 @@ impl BigDecimal {
         BigDecimal::new(negative, digits.bytes().rev().map(|b| b - b'0').collect(), decimals.len())
     }
 
-    /// Whether it is zero.
+    /// Whether the number is zero.
     pub fn is_zero(&self) -> bool {
         self.digits.is_empty()
     }
 
-    /// How many digits it has, as `length` in `bc` counts them.
+    /// The number of digits, as counted by `length` in `bc`.
     pub fn length(&self) -> usize {
         self.digits.len().max(self.scale).max(1)
     }
@@ -117,12 +117,12 @@ impl BigDecimal {
         }
     }
 
-    /// The difference.
+    /// The difference; `None` if it is too long.
     pub fn minus(&self, other: &BigDecimal) -> Option<BigDecimal> {
         self.plus(&other.negated())
     }
 
-    /// The product, with all its decimals.
+    /// The exact product; `None` if it is too long.
     pub fn times(&self, other: &BigDecimal) -> Option<BigDecimal> {
         let mut sums = vec![0u32; self.digits.len() + other.digits.len() + 1];
         for (i, a) in self.digits.iter().enumerate() {
@@ -139,7 +139,7 @@ impl BigDecimal {
         BigDecimal::new(self.negative != other.negative, digits.collect(), self.scale + other.scale)
     }
 
-    /// The quotient, truncated to `scale`; `None` on division by zero.
+    /// The quotient, truncated to `scale`; `None` on division by zero or if it is too long.
     pub fn divide(&self, other: &BigDecimal, scale: usize) -> Option<BigDecimal> {
         if other.is_zero() {
             return None;
@@ -162,7 +162,7 @@ impl BigDecimal {
         BigDecimal::new(self.negative != other.negative, digits, scale)
     }
 
-    /// The square root, truncated to `scale`; `None` for a negative number.
+    /// The square root, truncated to `scale`; `None` for a negative number or if an intermediate step fails.
     pub fn sqrt(&self, scale: usize) -> Option<BigDecimal> {
         if self.negative {
             return None;
@@ -192,7 +192,7 @@ impl BigDecimal {
     }
 }
 
-/// As `bc` prints it: `.5`, `-1.50`.
+/// Formats the number as `bc` does, for example `.5` or `-1.50`.
 impl std::fmt::Display for BigDecimal {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         if self.is_zero() {

@@ -1,11 +1,11 @@
-//! Virtual files: `/dev/zero`, `/dev/urandom` and the kernel's UUID file. They use the lab's seeded RNG, so runs are
-//! reproducible.
+//! `uuidgen` and the virtual files `/dev/zero`, `/dev/urandom` and the kernel's UUID file. Random data comes from the lab's
+//! seeded RNG, so runs are reproducible.
 
 use super::{io::Io, one_shot::args};
 use ottla_command::program::Invocation;
 use ottla_world::Rng;
 
-/// The block size and block limit for reading an endless device.
+/// The block size for reading an endless device.
 const BLOCK_BYTES: usize = 64 << 10;
 pub(super) const MAX_BLOCKS: u32 = 512;
 /// The file that returns a new UUID on each read.
@@ -29,7 +29,7 @@ pub(super) fn read_limit_error(name: &str) -> String {
     super::limit_message((MAX_BLOCKS as usize * BLOCK_BYTES) >> 20, super::Limit::DeviceMib(name))
 }
 
-/// A line with a random UUID.
+/// Generates a random (version 4) UUID, followed by a newline.
 pub(super) fn uuid(rng: &mut Rng) -> String {
     let mut bytes = rng.uuid_bytes();
     (bytes[6], bytes[8]) = (bytes[6] & 0x0f | 0x40, bytes[8] & 0x3f | 0x80);
@@ -37,7 +37,7 @@ pub(super) fn uuid(rng: &mut Rng) -> String {
     [&digits[..8], &digits[8..12], &digits[12..16], &digits[16..20], &digits[20..]].join("-") + "\n"
 }
 
-/// `uuidgen`.
+/// Runs `uuidgen` and returns its exit code.
 pub(super) fn uuidgen(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     if let Err(code) = args(io, invocation) {
         return code;

@@ -1,4 +1,4 @@
-//! `df`: the space on the terminals' disk and on each node's disk.
+//! `df`: reports disk usage for the terminals' host and for each node.
 
 use super::{io::Io, ls_du::human, one_shot::args};
 use ottla_command::{
@@ -6,15 +6,15 @@ use ottla_command::{
     program::Invocation,
 };
 
-/// The size of a disk that has no limit. It is doubled until the disk is at most half full.
+/// The size reported for a disk that has no limit. It is doubled until the disk is at most half full.
 const NOMINAL_BYTES: u64 = 4 << 30;
 
-/// GNU's minimum width of each column but the last.
+/// The minimum column widths in GNU `df`. The last column has none.
 const MIN_WIDTHS: [usize; 5] = [14, 5, 5, 5, 4];
 
 type Row = [String; 6];
 
-/// `df`.
+/// Runs `df` and returns its exit code.
 pub fn df(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = match args(io, invocation) {
         Ok(args) => args,
@@ -40,7 +40,7 @@ pub fn df(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     code
 }
 
-/// The root, then the nodes' directories by node ID.
+/// Returns the mount points: the root, then the nodes' directories in order of node ID.
 fn all_mounts(files: Files<'_>) -> Vec<String> {
     let mut mounts = vec![String::new()];
     mounts.extend(files.all_entries("").into_iter().map(|(name, _)| name).filter(|name| files.is_foreign(name)));
@@ -52,7 +52,7 @@ fn row(files: Files<'_>, mount: &str, is_human: bool) -> Row {
     let disk = files.disk(mount);
     let used = disk.used_bytes();
     let free = disk.free_bytes().unwrap_or_else(|| NOMINAL_BYTES.max((2 * used).next_power_of_two()) - used);
-    // Only whole blocks are available.
+    // Round used space up and free space down to whole blocks.
     let (used, free) = (used.div_ceil(1024), free / 1024);
     let percent = if free == 0 { 100 } else { (100 * used).div_ceil(used + free) };
     let size = |blocks: u64| if is_human { human(blocks * 1024) } else { blocks.to_string() };

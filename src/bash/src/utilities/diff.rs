@@ -11,14 +11,14 @@ use similar::{Algorithm, DiffOp, capture_diff_slices, group_diff_ops};
 /// The limit on the differing region, in lines of both files together. A larger region is reported as one change.
 const MAX_LINES: usize = 10_000;
 
-/// A file as `diff` reads it.
+/// An input file, split into lines.
 #[derive(Clone, Debug)]
 struct File {
     name: String,
     lines: Vec<Vec<u8>>,
 }
 
-/// `diff`.
+/// The options and state of `diff`.
 #[derive(Clone, Debug)]
 pub struct Diff {
     /// The number of context lines for `-u`.
@@ -32,7 +32,7 @@ pub struct Diff {
     files: Vec<File>,
 }
 
-/// Reads the arguments of `diff`.
+/// Parses the arguments of `diff`.
 pub fn diff(args: &[String]) -> Parsed<Diff> {
     let usage = |message: String| Failure::new(2, format!("{message}\ndiff: Try 'diff --help' for more information."));
     let args = args::parse("diff", args).map_err(|message| Failure::new(2, message))?;
@@ -95,7 +95,7 @@ fn print_prefixed(io: &mut Io<'_, '_>, mark: &str, lines: &[Vec<u8>]) {
     }
 }
 
-/// A difference as `2,3c4`, with its lines.
+/// Prints one change in normal format: a header such as `2,3c4`, followed by the lines.
 fn normal(io: &mut Io<'_, '_>, op: &DiffOp, (old, new): (&[Vec<u8>], &[Vec<u8>])) {
     let (before, after) = (op.old_range(), op.new_range());
     let range = |range: &std::ops::Range<usize>| match range.len() {

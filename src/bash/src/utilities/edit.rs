@@ -9,7 +9,7 @@ use ottla_command::{
 use ottla_world::{Context, Input, Process, Sink, Time};
 use std::any::Any;
 
-/// The longest file that can be edited, in bytes.
+/// The maximum size of a file to edit, in bytes.
 const MAX_BYTES: usize = 1 << 20;
 
 #[derive(Clone, Debug)]
@@ -18,7 +18,7 @@ struct Edit {
     path: String,
 }
 
-/// The editor.
+/// Creates the editor process.
 pub fn start(invocation: &Invocation) -> Program {
     ready(Edit { invocation: invocation.clone(), path: String::new() }, false)
 }

@@ -1,5 +1,4 @@
-//! Backslash escapes for `sed`, `awk`, `tr`, `printf`, `echo`, `xargs` and regexes. Each tool supports the same set as the real
-//! one.
+//! Backslash escapes for `sed`, `awk`, `tr`, `printf`, `echo`, `xargs` and regexes. Each tool has its own set of escapes.
 
 /// The escapes that a tool supports, one character each:
 ///
@@ -11,21 +10,21 @@
 /// - `8`: a zero followed by up to three octal digits
 pub type EscapeSet = &'static str;
 
-/// `sed`.
+/// The escapes of `sed`.
 pub const SED: EscapeSet = "afnrtvxodc";
-/// `awk` strings and regexes.
+/// The escapes of `awk` strings and regexes.
 pub const AWK: EscapeSet = "abfnrtvx0";
-/// `tr`, `paste -d`, `xargs -d`.
+/// The escapes of `tr`, `paste -d` and `xargs -d`.
 pub const TR: EscapeSet = "abfnrtv0";
-/// The format of `printf`.
+/// The escapes of a `printf` format string.
 pub const PRINTF: EscapeSet = "abeEfnrtvxuU0";
-/// `echo -e`.
+/// The escapes of `echo -e`.
 pub const ECHO: EscapeSet = "abeEfnrtvxuU8";
-/// `printf %b`.
+/// The escapes of `printf %b`.
 pub const PRINTF_B: EscapeSet = "abeEfnrtvxuU80";
-/// `$'…'` in the shell.
+/// The escapes of the shell's `$'…'`.
 pub const QUOTE: EscapeSet = "abeEfnrtvxuU0c";
-/// Perl's regular expressions.
+/// The escapes of Perl regexes.
 pub const PERL: EscapeSet = "aefnrtxc";
 
 /// Decodes the escape after a backslash. Returns its value, whether that is a byte rather than a code point, and the characters

@@ -139,7 +139,7 @@ impl Parser<'_> {
     }
 }
 
-/// `expr`.
+/// Runs `expr` and returns its exit code.
 pub fn expr(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = invocation.args.strip_prefix(&["--".to_owned()]).unwrap_or(&invocation.args);
     if args.is_empty() {

@@ -11,7 +11,7 @@ struct FaultCommand {
     args: Vec<String>,
 }
 
-/// The program `fault`.
+/// Creates the `fault` process.
 pub fn start(invocation: &Invocation) -> Program {
     ready(FaultCommand { args: invocation.args.clone() }, false)
 }

@@ -14,7 +14,7 @@ use ottla_command::{
 const MISSING: &str = "No such file or directory";
 const NAME_CHARS: &[u8] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
-/// `mktemp`.
+/// Runs `mktemp` and returns its exit code.
 pub fn mktemp(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = match args(io, invocation) {
         Ok(args) => args,
@@ -67,7 +67,7 @@ pub fn mktemp(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     0
 }
 
-/// `truncate`.
+/// Runs `truncate` and returns its exit code.
 pub fn truncate(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = match args(io, invocation) {
         Ok(args) => args,
@@ -122,7 +122,7 @@ fn stat_field(letter: char, name: &str, length: Option<u64>, date: DateTime) -> 
     })
 }
 
-/// `stat`.
+/// Runs `stat` and returns its exit code.
 pub fn stat(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = match args(io, invocation) {
         Ok(args) => args,
@@ -169,7 +169,7 @@ pub fn stat(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     code
 }
 
-/// `realpath` and `readlink -f`: there are no links here.
+/// Runs `realpath` or `readlink -f`. The simulated file system has no symlinks, so this only normalizes paths.
 pub fn realpath(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = match args(io, invocation) {
         Ok(args) => args,

@@ -20,7 +20,7 @@ fn missing_operand(io: &mut Io<'_, '_>, operands: &[String]) -> bool {
     operands.is_empty()
 }
 
-/// `rm`.
+/// Runs `rm` and returns its exit code.
 pub fn rm(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = match args(io, invocation) {
         Ok(args) => args,
@@ -51,7 +51,7 @@ pub fn rm(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     code
 }
 
-/// `rmdir`.
+/// Runs `rmdir` and returns its exit code.
 pub fn rmdir(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let mut code = 0;
     for name in &invocation.args {
@@ -133,7 +133,7 @@ fn transfer(
     children.iter().try_for_each(|file| copy(io, &format!("{source}/{file}"), &format!("{target}/{file}")))
 }
 
-/// `cp`.
+/// Runs `cp` and returns its exit code.
 pub fn cp(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = match args(io, invocation) {
         Ok(args) => args,
@@ -159,7 +159,7 @@ pub fn cp(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     code
 }
 
-/// `mv`.
+/// Runs `mv` and returns its exit code.
 pub fn mv(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = match args(io, invocation) {
         Ok(args) => args,
@@ -203,7 +203,7 @@ fn report(io: &mut Io<'_, '_>, outcome: Result<(), String>, verbose_line: Option
     }
 }
 
-/// `mkdir`.
+/// Runs `mkdir` and returns its exit code.
 pub fn mkdir(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = match args(io, invocation) {
         Ok(args) => args,
@@ -234,7 +234,7 @@ pub fn mkdir(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     code
 }
 
-/// `touch`.
+/// Runs `touch` and returns its exit code.
 pub fn touch(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = match args(io, invocation) {
         Ok(args) => args,

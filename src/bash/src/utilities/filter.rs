@@ -12,7 +12,7 @@ use std::{any::Any, collections::VecDeque, fmt::Debug};
 
 /// A tool that processes files or stdin.
 pub trait Filter: Clone + Debug + 'static {
-    /// Whether it receives raw chunks instead of lines.
+    /// Whether the filter receives raw chunks instead of lines.
     const RAW: bool = false;
     /// Whether lines include their terminators. The last line may have none.
     const KEEP_TERMINATORS: bool = false;
@@ -23,7 +23,7 @@ pub trait Filter: Clone + Debug + 'static {
     /// Receives the contents of `preload_files`, with `None` for missing files.
     ///
     /// # Errors
-    /// A file is missing or invalid.
+    /// Fails if a file is missing or invalid.
     fn prepare(&mut self, files: Vec<Option<Vec<u8>>>) -> Result<(), Failure> {
         let _ = files;
         Ok(())
@@ -41,7 +41,7 @@ pub trait Filter: Clone + Debug + 'static {
         let _ = io;
         None
     }
-    /// Called at the start of each file, except `-`.
+    /// Called at the start of each file, except `-` and endless devices.
     fn file(&mut self, io: &mut Io<'_, '_>, name: &str) {
         let _ = (io, name);
     }
@@ -55,7 +55,7 @@ pub trait Filter: Clone + Debug + 'static {
     fn take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8>;
     /// Called at the end of the input. Returns the exit code.
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8;
-    /// Whether it leaves unused stdin for the next reader when it exits early.
+    /// Whether the filter leaves unused stdin for the next reader when it exits early.
     fn rewinds_stdin(&self) -> bool {
         false
     }
@@ -174,7 +174,7 @@ pub type Parsed<F> = Result<(F, Vec<String>), Failure>;
 pub struct Failure {
     /// The error message.
     pub message: String,
-    /// Its exit code.
+    /// The exit code.
     pub code: u8,
 }
 
@@ -206,7 +206,7 @@ fn unreadable(tool: &str, name: &str, directory: bool) -> String {
     }
 }
 
-/// A file that may grow.
+/// A file that `tail -f` can poll for new data.
 #[derive(Clone, Debug)]
 struct FollowedFile {
     name: String,
@@ -214,7 +214,7 @@ struct FollowedFile {
     offset: u64,
 }
 
-/// A filter as a process.
+/// The process that runs a filter.
 #[derive(Clone, Debug)]
 struct FilterProcess {
     name: &'static str,
@@ -232,7 +232,7 @@ struct FilterProcess {
     cwd: String,
     partial: Vec<u8>,
     failed: bool,
-    /// Whether one of the files that failed is a directory.
+    /// Whether the last file reported as unreadable is a directory.
     directory: bool,
     followed: Vec<FollowedFile>,
     /// The endless device being read, and the number of blocks so far.
@@ -313,7 +313,7 @@ impl FilterProcess {
         }
     }
 
-    /// Reads files up to the end, or up to standard input.
+    /// Reads the remaining inputs until one has to be waited for. `Some` is the exit code.
     fn read_inputs(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
         while let Some(name) = self.files.pop_front() {
             if name == "-" || is_stdin(&name) {

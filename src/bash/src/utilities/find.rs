@@ -13,7 +13,7 @@ const MISSING: &str = "No such file or directory";
 /// The maximum nesting of parentheses.
 const MAX_DEPTH: u32 = 50;
 
-/// The tests and actions of `find`, for completion.
+/// The main tests, actions and options of `find`, for tab completion.
 pub const FIND_TESTS: &[&str] = &[
     "-delete",
     "-empty",
@@ -65,7 +65,7 @@ fn size_test(text: &str) -> Option<Test> {
     Some(Test::Size(sign, digits.parse().ok()?, unit))
 }
 
-/// Parses the expression.
+/// A parser for the `find` expression.
 struct Parser<'a> {
     words: &'a [String],
     at: usize,
@@ -181,16 +181,16 @@ struct Entry {
     directory: bool,
 }
 
-/// `find`.
+/// The options and state of `find`.
 #[derive(Clone, Debug)]
 struct Find {
     invocation: Invocation,
-    /// Commands that are still to run, with the number of their `-exec`.
+    /// The commands that have yet to run, each with the number of its `-exec … +`, or 0 for `-exec … ;`.
     pending_commands: VecDeque<(usize, Vec<String>)>,
     code: u8,
 }
 
-/// The program `find`.
+/// Creates the `find` process.
 pub fn start(invocation: &Invocation) -> Program {
     ready(Find { invocation: invocation.clone(), pending_commands: VecDeque::new(), code: 0 }, false)
 }

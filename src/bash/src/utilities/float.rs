@@ -36,7 +36,7 @@ pub fn parse(text: &str) -> Option<f64> {
     leading(text).filter(|(_, end)| *end == text.len()).map(|(number, _)| number)
 }
 
-/// The spelling of NaN and the infinities.
+/// Returns the text for NaN or an infinity, and `None` for a finite number.
 pub fn special(number: f64) -> Option<&'static str> {
     match number {
         n if n.is_nan() => Some("-nan"),
@@ -46,7 +46,7 @@ pub fn special(number: f64) -> Option<&'static str> {
     }
 }
 
-/// `%e`: `1.500000e+03`.
+/// Formats a number as `%e` does, for example `1.500000e+03`.
 pub fn scientific(number: f64, places: usize) -> String {
     let text = format!("{number:.places$e}");
     let (digits, exponent) = text.split_once('e').unwrap_or((&text, "0"));
@@ -54,7 +54,7 @@ pub fn scientific(number: f64, places: usize) -> String {
     format!("{digits}e{sign}{exponent:0>2}")
 }
 
-/// `%g` with `digits` significant digits.
+/// Formats a number as `%g` does, with `digits` significant digits.
 pub fn general(number: f64, digits: usize, keep_zeros: bool) -> String {
     let digits = digits.max(1);
     let text = scientific(number, digits - 1);
@@ -75,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_c_does() {
+    fn parsing_and_formatting_match_c() {
         assert_eq!(leading(" 12abc"), Some((12.0, 3)));
         assert_eq!((parse("0x1A"), parse("-1.5e3 "), parse("."), parse("1x")), (Some(26.0), Some(-1500.0), None, None));
         let cases = [

@@ -9,7 +9,7 @@ use ottla_command::{
 
 /// The maximum floating-point precision, and the maximum width for callers without an output limit.
 pub const MAX_WIDTH: usize = 1000;
-/// Bytes that one `printf` may print: enough for a record that brokers find too large.
+/// The output limit of one `printf`, in bytes. It is large enough to build a record that a broker rejects as too large.
 pub const MAX_PRINTED: usize = 8 << 20;
 
 /// A conversion specification, such as `%-5.2f`.
@@ -163,7 +163,7 @@ impl Directive {
 /// Formats a time with a user-supplied format.
 ///
 /// # Errors
-/// A field width exceeds the limit.
+/// Fails if a field width exceeds the limit.
 pub fn format_date(ms: i64, format: &str) -> Result<String, String> {
     match calendar::is_too_wide(format) {
         true => Err(super::limit_message(calendar::MAX_WIDTH, super::Limit::Columns)),
@@ -192,7 +192,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_c_does() {
+    fn formats_directives_and_clamps_the_width() {
         let cases = [
             ("5.2f", "3.14159", " 3.14"),
             ("05d", "42", "00042"),

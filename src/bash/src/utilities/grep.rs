@@ -11,11 +11,11 @@ use std::{collections::VecDeque, ops::Range};
 
 const USAGE: &str = "Usage: grep [OPTION]... PATTERNS [FILE]...";
 
-/// The tool's settings and counts.
+/// The options and state of `grep`.
 #[derive(Clone, Debug)]
 pub struct Grep {
     patterns: Vec<Regex>,
-    /// Patterns as typed.
+    /// The source text of the patterns.
     texts: Vec<String>,
     args: Args,
     show_names: bool,
@@ -41,21 +41,21 @@ pub struct Grep {
 struct Context {
     max: usize,
     lines: VecDeque<(u64, u64, Vec<u8>)>,
-    /// The number of the last line printed, if any was: a gap after it is shown as `--`.
+    /// The number of the last line printed, if any. A gap after that line is marked with `--`.
     printed: Option<i64>,
 }
 
-/// Reads the arguments of `egrep`.
+/// Parses the arguments of `egrep`.
 pub fn egrep(args: &[String]) -> Parsed<Grep> {
     grep(&[&["-E".to_owned()], args].concat())
 }
 
-/// Reads the arguments of `fgrep`.
+/// Parses the arguments of `fgrep`.
 pub fn fgrep(args: &[String]) -> Parsed<Grep> {
     grep(&[&["-F".to_owned()], args].concat())
 }
 
-/// Reads the arguments of `grep`.
+/// Parses the arguments of `grep`.
 pub fn grep(args: &[String]) -> Parsed<Grep> {
     let error = |message: String| Failure::new(2, message);
     let args = super::args::number_option(args, 'C');

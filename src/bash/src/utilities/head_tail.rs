@@ -1,4 +1,4 @@
-//! `head` and `tail`. `head` exits as soon as it has enough input, so the writer sees a broken pipe.
+//! `head` and `tail`. With a single input, `head` exits as soon as it has read enough, so the writer sees a broken pipe.
 
 use super::{
     args::{self, marked, number_option},
@@ -8,7 +8,7 @@ use super::{
 use ottla_command::program::{Invocation, Program};
 use std::collections::VecDeque;
 
-/// `head`: the first lines, or all but the last.
+/// The state of `head`, which prints the first N lines, or all but the last N.
 #[derive(Clone, Debug)]
 pub struct Head {
     lines: u64,
@@ -33,7 +33,7 @@ fn count(text: &str, what: &str) -> Result<u64, Failure> {
     number.ok_or_else(|| Failure::new(1, format!("invalid number of {what}: {}", marked(text))))
 }
 
-/// Reads the arguments of `head`.
+/// Parses the arguments of `head`.
 pub fn head(args: &[String]) -> Parsed<Head> {
     let args = args::parse("head", &number_option(args, 'n')).map_err(|m| Failure::new(1, m))?;
     let text = args.value('n').unwrap_or("10");
@@ -94,7 +94,7 @@ impl Filter for Head {
     }
 }
 
-/// `head -c` and `tail -c`: the first or the last bytes.
+/// The state of `head -c` and `tail -c`, which count bytes instead of lines.
 #[derive(Clone, Debug)]
 pub struct Bytes {
     remaining: usize,
@@ -114,7 +114,7 @@ fn wants_bytes(invocation: &Invocation) -> bool {
     invocation.args.iter().any(|arg| arg.starts_with("-c") || arg.starts_with("--bytes"))
 }
 
-/// The program `head`.
+/// Creates the `head` process.
 pub fn start_head(name: &'static str, invocation: &Invocation) -> Program {
     match wants_bytes(invocation) {
         true => filter::start(name, head_bytes, invocation),
@@ -122,7 +122,7 @@ pub fn start_head(name: &'static str, invocation: &Invocation) -> Program {
     }
 }
 
-/// The program `tail`.
+/// Creates the `tail` process.
 pub fn start_tail(name: &'static str, invocation: &Invocation) -> Program {
     match wants_bytes(invocation) {
         true => filter::start(name, tail_bytes, invocation),
@@ -130,7 +130,7 @@ pub fn start_tail(name: &'static str, invocation: &Invocation) -> Program {
     }
 }
 
-/// Reads the arguments of `head -c`.
+/// Parses the arguments of `head -c`.
 pub fn head_bytes(args: &[String]) -> Parsed<Bytes> {
     let args = args::parse("head", args).map_err(|m| Failure::new(1, m))?;
     let text = args.value('c').unwrap_or_default();
@@ -145,7 +145,7 @@ pub fn head_bytes(args: &[String]) -> Parsed<Bytes> {
     ))
 }
 
-/// Reads the arguments of `tail -c`.
+/// Parses the arguments of `tail -c`.
 pub fn tail_bytes(args: &[String]) -> Parsed<Bytes> {
     let args = args::parse("tail", args).map_err(|m| Failure::new(1, m))?;
     let text = args.value('c').unwrap_or_default();
@@ -207,7 +207,7 @@ impl Filter for Bytes {
     }
 }
 
-/// `tail`: the last lines, or everything from line N.
+/// The state of `tail`, which prints the last N lines, or everything from line N.
 #[derive(Clone, Debug)]
 pub struct Tail {
     /// `-n +N`: the number of lines to skip.
@@ -220,7 +220,7 @@ pub struct Tail {
     files: u32,
 }
 
-/// Reads the arguments of `tail`.
+/// Parses the arguments of `tail`.
 pub fn tail(args: &[String]) -> Parsed<Tail> {
     // `tail +5` is `tail -n +5`.
     let from = args.first().filter(|a| a.len() > 1 && a.starts_with('+') && a[1..].bytes().all(|b| b.is_ascii_digit()));

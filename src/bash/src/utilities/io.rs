@@ -4,16 +4,16 @@ use ottla_world::{Context, Fd};
 
 const MAX_BYTES: usize = 32 << 20;
 
-/// The tool's streams and context during one input.
+/// A tool's output buffers and process context while it handles one input event.
 #[derive(Debug)]
 pub struct Io<'a, 'w> {
-    /// The context.
+    /// The process context.
     pub cx: &'a mut Context<'w>,
     /// The tool's name, which prefixes its errors.
     pub name: &'static str,
     out: Vec<u8>,
     err: Vec<u8>,
-    /// `err` contains an error message, not just statistics or progress.
+    /// Whether `err` contains an error message, rather than only statistics or progress.
     has_error: bool,
     /// The unconsumed part of the last chunk, when a filter exits early.
     pub unused: Vec<u8>,
@@ -25,12 +25,12 @@ impl<'a, 'w> Io<'a, 'w> {
         Io { cx, name, out: Vec::new(), err: Vec::new(), has_error: false, unused: Vec::new() }
     }
 
-    /// Writes bytes as they are.
+    /// Writes raw bytes to stdout.
     pub fn write(&mut self, data: &[u8]) {
         self.out.extend_from_slice(data);
     }
 
-    /// Writes a line.
+    /// Writes a line to stdout.
     pub fn line(&mut self, line: impl AsRef<[u8]>) {
         self.out.extend_from_slice(line.as_ref());
         self.out.push(b'\n');
@@ -61,7 +61,8 @@ impl<'a, 'w> Io<'a, 'w> {
         }
     }
 
-    /// Prints an error and returns true if the buffer is over its limit. For tools whose output can far exceed their input.
+    /// Prints an error and returns true if the stdout buffer is over its limit. Tools call this if their output can far exceed
+    /// their input.
     pub fn is_full(&mut self) -> bool {
         let is_full = self.out.len() > MAX_BYTES;
         if is_full {

@@ -27,7 +27,7 @@ pub fn start(name: &'static str, prepare: Prepare, invocation: &Invocation) -> P
     ready(Launcher { name, prepare: Code(prepare), invocation: invocation.clone() }, false)
 }
 
-/// `env`.
+/// Prepares the command that `env` runs. Without a command, prints the environment. `Err` holds the exit code.
 pub fn env(io: &mut Io<'_, '_>, invocation: &Invocation) -> Result<(Invocation, Stdio), u8> {
     let args = args::before_command("env", &invocation.args).map_err(|message| {
         io.error(message);
@@ -59,7 +59,7 @@ fn not_found(tool: &str, name: &str) -> String {
     format!("{tool}: {}: No such file or directory\n{hint}", args::marked(&shown))
 }
 
-/// `nohup`.
+/// Prepares the command that `nohup` runs, redirecting its output away from the terminal. `Err` holds the exit code.
 pub fn nohup(io: &mut Io<'_, '_>, invocation: &Invocation) -> Result<(Invocation, Stdio), u8> {
     let Some((name, args)) = invocation.args.split_first() else {
         io.error(try_help("missing operand", "nohup"));

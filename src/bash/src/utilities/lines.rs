@@ -7,13 +7,13 @@ use super::{
 };
 use ottla_command::pad;
 
-/// `tac`.
+/// The options and state of `tac`.
 #[derive(Clone, Debug)]
 pub struct Tac {
     lines: Vec<Vec<u8>>,
 }
 
-/// Reads the arguments of `tac`.
+/// Parses the arguments of `tac`.
 pub fn tac(args: &[String]) -> Parsed<Tac> {
     let args = args::parse("tac", args).map_err(|m| Failure::new(1, m))?;
     Ok((Tac { lines: Vec::new() }, args.operands))
@@ -37,11 +37,11 @@ impl Filter for Tac {
     }
 }
 
-/// `rev`.
+/// The `rev` filter, which reverses each line.
 #[derive(Clone, Debug)]
 pub struct Rev;
 
-/// Reads the arguments of `rev`.
+/// Parses the arguments of `rev`.
 pub fn rev(args: &[String]) -> Parsed<Rev> {
     let args = args::parse("rev", args).map_err(|m| Failure::new(1, m))?;
     Ok((Rev, args.operands))
@@ -58,7 +58,7 @@ impl Filter for Rev {
     }
 }
 
-/// `paste`.
+/// The options and state of `paste`.
 #[derive(Clone, Debug)]
 pub struct Paste {
     delimiters: Vec<Option<char>>,
@@ -87,7 +87,7 @@ fn delimiters(text: &str) -> Vec<Option<char>> {
     result
 }
 
-/// Reads the arguments of `paste`.
+/// Parses the arguments of `paste`.
 pub fn paste(args: &[String]) -> Parsed<Paste> {
     let args = args::parse("paste", args).map_err(|m| Failure::new(1, m))?;
     // `\0` means an empty delimiter.
@@ -149,7 +149,7 @@ impl Filter for Paste {
     }
 }
 
-/// `column -t`.
+/// The state of `column`. Without `-t`, lines pass through unchanged.
 #[derive(Clone, Debug)]
 pub struct Column {
     table: bool,
@@ -158,7 +158,7 @@ pub struct Column {
     rows: Vec<Vec<String>>,
 }
 
-/// Reads the arguments of `column`.
+/// Parses the arguments of `column`.
 pub fn column(args: &[String]) -> Parsed<Column> {
     let args = args::parse("column", args).map_err(|m| Failure::new(1, m))?;
     let separator = args.value('s').map(str::to_owned);

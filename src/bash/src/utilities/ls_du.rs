@@ -9,7 +9,7 @@ use ottla_command::{
 
 const MISSING: &str = "No such file or directory";
 
-/// A length with K, M and G, as `-h` shows it.
+/// Formats a size for `-h`, with a K, M, G or T suffix from 1024 bytes up.
 pub(super) fn human(bytes: u64) -> String {
     let (mut size, mut unit) = (bytes.saturating_mul(10), 0);
     while size >= 10_240 && unit < 4 {
@@ -23,7 +23,7 @@ pub(super) fn human(bytes: u64) -> String {
     }
 }
 
-/// How `ls` shows entries.
+/// The display options of `ls`.
 struct Listing {
     long: bool,
     human: bool,
@@ -33,7 +33,7 @@ struct Listing {
     recursive: bool,
 }
 
-/// `ls`.
+/// Runs `ls` and returns its exit code.
 pub fn ls(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = match args(io, invocation) {
         Ok(args) => args,
@@ -133,7 +133,7 @@ impl Listing {
     }
 }
 
-/// `du`.
+/// Runs `du` and returns its exit code.
 pub fn du(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = match args(io, invocation) {
         Ok(args) => args,

@@ -1,11 +1,12 @@
 //! Transcendental functions for `awk` and `jq`.
 //!
-//! They use double-double arithmetic and round once at the end, so every platform gets the same result, matching C's.
+//! They use double-double arithmetic and round at the end, so every platform gets the same result. The tests compare results
+//! with glibc's.
 
 use super::{decimal::BigDecimal, float};
 use std::f64::consts::{FRAC_PI_2, PI, SQRT_2};
 
-/// Enough terms for every series here.
+/// The number of terms to sum, which is enough for every series in this module.
 const TERMS: u32 = 26;
 /// 2^53. Reducing larger angles needs more digits of π than [`HALF_PI`] has.
 const LARGE_ANGLE: f64 = 9_007_199_254_740_992.0;
@@ -188,7 +189,7 @@ fn shifted_sine(x: f64, offset: u32) -> f64 {
     if count % 4 > 1 { -sum } else { sum }
 }
 
-/// `e` to a power.
+/// Raises e to the power `x`.
 pub fn exp(x: f64) -> f64 {
     extended_exp(DoubleDouble(x, 0.0))
 }
@@ -198,7 +199,7 @@ pub fn log(x: f64) -> f64 {
     extended_log(x).number()
 }
 
-/// The logarithm to another base.
+/// The logarithm of `x` to the given base.
 pub fn log_base(base: f64, x: f64) -> f64 {
     let natural = extended_log(x);
     if natural.0.is_finite() { natural.divide(extended_log(base)).number() } else { natural.0 }
@@ -210,7 +211,7 @@ pub fn sin(x: f64) -> f64 {
     if x == 0.0 { x } else { shifted_sine(x, 0) }
 }
 
-/// The cosine.
+/// The cosine of an angle in radians.
 pub fn cos(x: f64) -> f64 {
     shifted_sine(x, 1)
 }
@@ -271,7 +272,7 @@ pub fn power(base: f64, exponent: f64) -> f64 {
 mod tests {
     use super::*;
 
-    /// What glibc prints with `%.17g`.
+    /// The expected values are glibc's results, printed with `%.17g`.
     #[test]
     fn results_match_glibc() {
         let cases = [

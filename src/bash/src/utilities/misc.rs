@@ -17,7 +17,7 @@ use ottla_command::{
     program::Invocation,
 };
 
-/// `date`.
+/// Runs `date` and returns its exit code.
 pub fn date(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let is_iso = |a: &String| a.strip_prefix("-I").map(|spec| format!("--iso-8601={spec}"));
     let words = invocation.args.iter().map(|a| is_iso(a).unwrap_or_else(|| a.clone())).collect();
@@ -75,7 +75,7 @@ fn is_utc(zone: &str) -> bool {
     ["", "UTC", "GMT", "UCT", "Universal", "Zulu"].contains(&name)
 }
 
-/// Limits on the numbers (after the first) and bytes that `seq` prints.
+/// The maximum count of numbers that `seq` prints after the first.
 const MAX_NUMBERS: usize = 1_000_000;
 const MAX_BYTES: usize = 128 << 20;
 
@@ -93,7 +93,7 @@ fn fixed(number: &BigDecimal, places: usize) -> String {
     format!("{sign}{integer:0>1}{point}{decimals:0<places$}")
 }
 
-/// The first number, the step and the last.
+/// Parses the operands of `seq` into the first number, the step and the last number.
 fn bounds(words: &[String]) -> Result<(BigDecimal, BigDecimal, BigDecimal), String> {
     let read = |word: &String| number(word).ok_or_else(|| format!("invalid floating point argument: {}", marked(word)));
     let one = BigDecimal::from_int(1);
@@ -135,7 +135,7 @@ fn parse_seq_format(format: Option<&str>) -> Result<SeqFormat<'_>, String> {
     }
 }
 
-/// `seq`.
+/// Runs `seq` and returns its exit code.
 pub fn seq(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     // A negative number is not an option.
     let first = invocation.args.iter().position(|a| !a.starts_with('-') || number(a).is_some());
@@ -203,13 +203,13 @@ fn print_numbers(io: &mut Io<'_, '_>, texts: impl Iterator<Item = String>, outpu
     code
 }
 
-/// The last part of a path.
+/// The last component of a path.
 fn last_component(path: &str) -> &str {
     let bare = path.trim_end_matches('/');
     if bare.is_empty() && !path.is_empty() { "/" } else { bare.rsplit('/').next().unwrap_or(bare) }
 }
 
-/// `basename`.
+/// Runs `basename` and returns its exit code.
 pub fn basename(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = match args(io, invocation) {
         Ok(args) => args,
@@ -235,7 +235,7 @@ pub fn basename(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     0
 }
 
-/// `dirname`.
+/// Runs `dirname` and returns its exit code.
 pub fn dirname(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     if invocation.args.is_empty() {
         io.error(try_help("missing operand", "dirname"));
@@ -251,7 +251,7 @@ pub fn dirname(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     0
 }
 
-/// `uname`.
+/// Runs `uname` and returns its exit code.
 pub fn uname(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = match args(io, invocation) {
         Ok(args) => args,
@@ -264,13 +264,13 @@ pub fn uname(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     0
 }
 
-/// `whoami`.
+/// Runs `whoami` and returns its exit code.
 pub fn whoami(io: &mut Io<'_, '_>, _: &Invocation) -> u8 {
     io.line("ottla");
     0
 }
 
-/// `which`.
+/// Runs `which` and returns its exit code.
 pub fn which(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let mut code = 0;
     for name in invocation.args.iter().filter(|a| !a.starts_with('-')) {
@@ -282,7 +282,7 @@ pub fn which(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     code
 }
 
-/// `man`.
+/// Runs `man` and returns its exit code.
 pub fn man(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let Some(name) = invocation.args.first() else {
         io.line("What manual page do you want?\nFor example, try 'man seq'.");

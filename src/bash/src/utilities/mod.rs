@@ -1,6 +1,6 @@
 //! The Unix tools (`grep`, `head`, `seq`, …), as simulated processes.
 //!
-//! Unsupported options are rejected with the real tool's error message.
+//! Unsupported options are rejected, usually with the real tool's message for an invalid option.
 //!
 //! To add a tool, add an entry to `TOOLS` and a manual page to `pages`.
 
@@ -83,7 +83,7 @@ use ottla_world::Process;
 /// A tool's startup time in microseconds.
 const STARTUP_US: u64 = 1000;
 
-/// A small tool.
+/// A Unix tool's catalogue entry and constructor.
 struct Tool {
     info: CommandInfo,
     /// Creates the program from the tool's name and invocation.
@@ -94,7 +94,7 @@ const fn tool(name: &'static str, summary: &'static str, start: fn(&'static str,
     Tool { info: CommandInfo { name, summary, kind: CommandKind::Small }, start }
 }
 
-/// The small tools, by name.
+/// The Unix tools, sorted by name.
 const TOOLS: &[Tool] = &[
     tool("awk", msg!(summary_awk), |_, call| awk::start(call)),
     tool("base64", msg!(summary_base64), |name, call| filter::start(name, base64::base64, call)),
@@ -206,7 +206,7 @@ const COMMANDS: &[CommandInfo] = &{
     infos
 };
 
-/// The small tools with their pages.
+/// The catalogue section for the Unix tools and their manual pages.
 pub const SMALL_TOOLS: Section = Section { commands: COMMANDS, program, page: manual, class: |_| None, release: None };
 
 /// Tools that stream their file operands once, in order.
@@ -252,13 +252,13 @@ pub fn streams_next_operand(words: &[String]) -> bool {
         && !rest.last().is_some_and(|word| word.starts_with('-') && word.ends_with('f'))
 }
 
-/// What `man` prints about a small tool.
+/// Renders the manual page of a Unix tool.
 fn manual(name: &str) -> Option<String> {
     let info = COMMANDS.iter().find(|info| info.name == name)?;
     Some(page_of(name)?.text(name, info.summary))
 }
 
-/// The program of a small tool; `None` if there is none of that name.
+/// Creates the program for a Unix tool, or returns `None` if the name is unknown.
 fn program(name: &str, call: &Invocation) -> Option<Program> {
     let tool = TOOLS.iter().chain(BUILTIN_PROGRAMS).find(|tool| tool.info.name == name)?;
     if call.args.first().is_some_and(|arg| arg == "--help") && page_of(name).is_some() {
@@ -267,7 +267,7 @@ fn program(name: &str, call: &Invocation) -> Option<Program> {
     Some((tool.start)(tool.info.name, call))
 }
 
-/// A program that is ready to start.
+/// Wraps a process in a `Program` with the standard startup time.
 fn ready(process: impl Process + 'static, reads_stdin: bool) -> Program {
     Program { process: Box::new(process), reads_stdin, startup_us: STARTUP_US }
 }
@@ -277,7 +277,7 @@ fn script(call: &Invocation) -> Program {
     Program { process, reads_stdin, startup_us: STARTUP_US }
 }
 
-/// What a limit of [`limit_message`] counts.
+/// The kind of limit that [`limit_message`] reports.
 #[derive(Clone, Copy)]
 pub(crate) enum Limit<'a> {
     Bytes,

@@ -26,12 +26,12 @@ struct Netcat {
     scan_only: bool,
     /// The delay between EOF on stdin and closing: zero for `-N`, or the value of `-q`.
     closes_after_us: Option<u64>,
-    /// `-w`: the idle timeout.
+    /// `-w`: the timeout. Traffic resets it until stdin ends.
     timeout_us: Option<u64>,
     deadline: Option<Time>,
 }
 
-/// The program `nc`.
+/// Creates the `nc` process.
 pub fn start(invocation: &Invocation) -> Program {
     let netcat = Netcat {
         args: invocation.args.clone(),

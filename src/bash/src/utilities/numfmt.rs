@@ -12,7 +12,7 @@ use ottla_command::pad;
 
 const UNITS: &str = "KMGTPEZY";
 
-/// `numfmt`.
+/// The options and state of `numfmt`.
 #[derive(Clone, Debug)]
 pub struct Numfmt {
     args: Args,
@@ -22,7 +22,7 @@ pub struct Numfmt {
     numbers: Vec<String>,
 }
 
-/// Reads the arguments of `numfmt`.
+/// Parses the arguments of `numfmt`.
 pub fn numfmt(args: &[String]) -> Parsed<Numfmt> {
     let mut args = args::parse("numfmt", args).map_err(|message| Failure::new(1, message))?;
     for letter in ['t', 'f'] {

@@ -12,7 +12,7 @@ use ottla_command::pad;
 /// An output type, as given to `-t`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct OutputType {
-    /// `a`, `c`, `d`, `o`, `u` or `x`.
+    /// The type letter: `a`, `c`, `d`, `o`, `u` or `x`.
     letter: char,
     /// The bytes per value.
     size: usize,
@@ -25,23 +25,23 @@ struct OutputType {
 /// The format of the offset column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Address {
-    /// `o`, `d`, `x`, or `n` for none.
+    /// The radix: `o`, `d` or `x`, or `n` to omit the offset.
     radix: char,
     width: usize,
 }
 
-/// `od` and `hexdump`.
+/// The options and state of `od` or `hexdump`.
 #[derive(Clone, Debug)]
 pub struct Dump {
     kinds: Vec<OutputType>,
     address: Address,
-    /// Bytes in a row.
+    /// The number of bytes per row.
     row: usize,
     skip: usize,
     remaining: usize,
     /// `-v`: shows repeated rows.
     all: bool,
-    /// `hexdump` pads short rows and prints nothing for empty input.
+    /// Whether the tool is `hexdump`, which pads short rows and prints nothing for empty input.
     hexdump: bool,
     canonical: bool,
     formats: Vec<Format>,
@@ -160,7 +160,7 @@ impl Dump {
     }
 }
 
-/// Reads the arguments of `od`.
+/// Parses the arguments of `od`.
 pub fn od(args: &[String]) -> Parsed<Dump> {
     let invalid = |message: String| Failure::new(1, message);
     // The value of `-w` is optional.
@@ -201,12 +201,12 @@ pub fn od(args: &[String]) -> Parsed<Dump> {
     Ok((Dump::new(&args, result, address).map_err(invalid)?, files))
 }
 
-/// Reads the arguments of `hd`.
+/// Parses the arguments of `hd`.
 pub fn hd(args: &[String]) -> Parsed<Dump> {
     hexdump(&[&["-C".to_owned()], args].concat())
 }
 
-/// Reads the arguments of `hexdump`.
+/// Parses the arguments of `hexdump`.
 pub fn hexdump(args: &[String]) -> Parsed<Dump> {
     let invalid = |message: String| Failure::new(1, message);
     let args = args::parse("hexdump", args).map_err(invalid)?;
@@ -227,7 +227,7 @@ pub fn hexdump(args: &[String]) -> Parsed<Dump> {
     Ok((dump, args.operands))
 }
 
-/// The parts of `-e`: `16/1 "%02x " "\n"`.
+/// Parses the format units of `hexdump -e`, such as `16/1 "%02x " "\n"`.
 fn formats(text: &str) -> Result<Vec<Format>, String> {
     let bad = || format!("bad format {{{text}}}");
     let (mut result, mut rest) = (Vec::new(), text.trim());
@@ -329,7 +329,7 @@ impl Dump {
         }
     }
 
-    /// `hexdump -e`
+    /// Prints the buffered input in the formats given to `hexdump -e`.
     fn print_formats(&self, io: &mut Io<'_, '_>) -> u8 {
         let mut rest = self.data.as_slice();
         // Formats without a directive read nothing.

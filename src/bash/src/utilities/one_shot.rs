@@ -33,7 +33,7 @@ pub fn start(name: &'static str, run: Run, invocation: &Invocation) -> Program {
     ready(OneShot { name, run: Code(run), invocation: invocation.clone() }, false)
 }
 
-/// Reads options; an error is printed and ends the tool with code 1.
+/// Parses the tool's options. On failure, prints the error and returns exit code 1.
 pub fn args(io: &mut Io<'_, '_>, invocation: &Invocation) -> Result<Args, u8> {
     try_args(io, &invocation.args)
 }

@@ -9,7 +9,7 @@ use super::{
 use ottla_command::{calendar::DateTime, catalogue::Catalogue, program::Invocation};
 use ottla_world::{Pid, ProcessInfo, ProcessState, Signal};
 
-/// A process as the tools show it.
+/// A process in the output of `ps`, `jps` or `pgrep`.
 struct Row {
     pid: Pid,
     parent: u32,
@@ -68,7 +68,7 @@ fn other_processes(io: &Io<'_, '_>, catalogue: Catalogue) -> Vec<Row> {
     io.cx.processes().values().filter(|info| info.pid != own_pid).map(|info| Row::new(io, catalogue, info)).collect()
 }
 
-/// `jps`.
+/// Runs `jps` and returns its exit code.
 pub fn jps(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = match args(io, invocation) {
         Ok(args) => args,
@@ -164,7 +164,7 @@ fn matching_processes(io: &mut Io<'_, '_>, catalogue: Catalogue, args: &Args) ->
     Ok(rows)
 }
 
-/// `pgrep`.
+/// Runs `pgrep` and returns its exit code.
 pub fn pgrep(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let found =
         args(io, invocation).and_then(|args| Ok((matching_processes(io, invocation.env.catalogue, &args)?, args)));
@@ -185,7 +185,7 @@ pub fn pgrep(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     u8::from(rows.is_empty())
 }
 
-/// `pkill`.
+/// Runs `pkill` and returns its exit code.
 pub fn pkill(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     // getopt cannot parse `-9` or `-KILL`.
     let parse_signal = |word: &String| word.strip_prefix('-').and_then(Signal::parse);

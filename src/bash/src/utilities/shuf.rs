@@ -9,16 +9,16 @@ use super::{
 /// The maximum size of an `-i` range or `-r` count.
 const MAX_NUMBERS: u64 = 1_000_000;
 
-/// `shuf`.
+/// The options and state of `shuf`.
 #[derive(Clone, Debug)]
 pub struct Shuf {
     args: Args,
     lines: Vec<Vec<u8>>,
-    /// With `-e` and `-i` nothing is read.
+    /// Whether `shuf` reads input. With `-e` or `-i`, the lines come from the arguments.
     reads: bool,
 }
 
-/// Reads the arguments of `shuf`.
+/// Parses the arguments of `shuf`.
 pub fn shuf(args: &[String]) -> Parsed<Shuf> {
     let mut args = args::parse("shuf", args).map_err(|message| Failure::new(1, message))?;
     let mut files = std::mem::take(&mut args.operands);

@@ -15,7 +15,7 @@ struct Sleep {
     deadline: Option<Time>,
 }
 
-/// The program `sleep`.
+/// Creates the `sleep` process.
 pub fn start(invocation: &Invocation) -> Program {
     ready(Sleep { args: invocation.args.clone(), deadline: None }, false)
 }

@@ -12,7 +12,7 @@ use std::cmp::Ordering;
 /// The ordering options.
 const ORDER_FLAGS: &str = "nghVMfdbriR";
 
-/// `sort`.
+/// The options and state of `sort`.
 #[derive(Clone, Debug)]
 pub struct Sort {
     args: Args,
@@ -72,7 +72,7 @@ impl Key {
     }
 }
 
-/// Reads the arguments of `sort`.
+/// Parses the arguments of `sort`.
 pub fn sort(args: &[String]) -> Parsed<Sort> {
     let mut args = args::parse("sort", args).map_err(|m| Failure::new(2, m))?;
     let files = std::mem::take(&mut args.operands);
@@ -121,7 +121,7 @@ impl<'a> Decimal<'a> {
         Decimal { negative: negative && !is_zero, integer, decimals, unit: unit.map_or(0, |unit| unit + 1) }
     }
 
-    /// With `human`, units are compared first: 1M is greater than 900K.
+    /// Compares by value. With `human`, the unit takes precedence over the digits: 1M is greater than 900K.
     fn compare(&self, other: &Decimal<'_>, human: bool) -> Ordering {
         let sign = |digits: &Decimal<'_>| match (digits.negative, digits.integer.len() + digits.decimals.len()) {
             (true, _) => -1,
@@ -204,7 +204,7 @@ fn stem(name: &[u8]) -> &[u8] {
 }
 
 impl Sort {
-    /// Where the fields of a line begin.
+    /// The start offset of each field in a line.
     fn starts(&self, line: &[u8]) -> Vec<usize> {
         let mut starts = vec![0];
         for (at, byte) in line.iter().enumerate() {
@@ -341,7 +341,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn orders() {
+    fn sorts_by_options_and_keys() {
         let cases = [
             ("", "b B a", "B a b"),
             ("-n", "10 9 -1 x", "-1 x 9 10"),

@@ -10,7 +10,7 @@ use ottla_command::files::resolve;
 /// The maximum number of output files.
 const MAX_FILES: usize = 10_000;
 
-/// A number of bytes with a unit: `10K`, `1M`, `1MB`.
+/// Parses a size in bytes with an optional unit, such as `10K`, `1M` or `1MB`.
 pub fn size(text: &str) -> Option<usize> {
     let digits = text.bytes().take_while(u8::is_ascii_digit).count();
     let unit = match &text[digits..] {
@@ -29,7 +29,7 @@ pub fn size(text: &str) -> Option<usize> {
 
 const MAX_NAME: usize = 255;
 
-/// How to split the input.
+/// The unit by which the input is split.
 #[derive(Clone, Copy, Debug)]
 enum SplitMode {
     Lines(usize),
@@ -37,7 +37,7 @@ enum SplitMode {
     Parts(usize),
 }
 
-/// `split`.
+/// The options and state of `split`.
 #[derive(Clone, Debug)]
 pub struct Split {
     args: Args,
@@ -49,7 +49,7 @@ pub struct Split {
     data: Vec<u8>,
 }
 
-/// Reads the arguments of `split`.
+/// Parses the arguments of `split`.
 pub fn split(args: &[String]) -> Parsed<Split> {
     let mut args = args::parse("split", args).map_err(|message| Failure::new(1, message))?;
     let number = |letter, what: &str| match args.value(letter) {

@@ -1,4 +1,5 @@
-//! `timeout`: runs a command with a time limit. It exits with 124 on timeout, and otherwise with the command's status.
+//! `timeout`: runs a command with a time limit. After a timeout it exits with 124, unless `--preserve-status` is given or
+//! SIGKILL ended the command.
 
 use super::{
     args::{self, duration_us, marked, try_help},
@@ -16,12 +17,12 @@ struct Timeout {
     child: Option<Pid>,
     deadline: Option<Time>,
     timed_out: bool,
-    /// How long after the signal the command is killed.
+    /// `-k`: the delay between the first signal and SIGKILL, in microseconds.
     kill_after: Option<u64>,
     preserve_status: bool,
 }
 
-/// The program `timeout`.
+/// Creates the `timeout` process.
 pub fn start(invocation: &Invocation) -> Program {
     let invocation = invocation.clone();
     ready(

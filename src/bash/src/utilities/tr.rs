@@ -1,4 +1,4 @@
-//! `tr`. Like GNU's, it operates on bytes.
+//! `tr`: translates, squeezes or deletes characters. Like GNU `tr`, it operates on bytes.
 
 use super::{
     args::{self, marked, try_help},
@@ -8,7 +8,7 @@ use super::{
     regex::Class,
 };
 
-/// `tr`.
+/// The options and state of `tr`.
 #[derive(Clone, Debug)]
 pub struct Tr {
     from: Vec<u8>,
@@ -28,7 +28,7 @@ enum Part {
     Class(Class),
 }
 
-/// Reads the arguments of `tr`.
+/// Parses the arguments of `tr`.
 pub fn tr(args: &[String]) -> Parsed<Tr> {
     let args = args::parse("tr", args).map_err(|m| Failure::new(1, m))?;
     let usage = |message: String| Failure::new(1, try_help(message, "tr"));

@@ -7,11 +7,11 @@ use super::{
 };
 use ottla_command::files::resolve;
 
-/// `uniq`.
+/// The options and state of `uniq`.
 #[derive(Clone, Debug)]
 pub struct Uniq {
     args: Args,
-    /// The fields and bytes to skip, and the number of bytes to compare.
+    /// `-f`: the number of leading fields to skip when comparing.
     fields: usize,
     chars: usize,
     width: usize,
@@ -20,7 +20,7 @@ pub struct Uniq {
     cwd: String,
 }
 
-/// Reads the arguments of `uniq`.
+/// Parses the arguments of `uniq`.
 pub fn uniq(args: &[String]) -> Parsed<Uniq> {
     let mut args = args::parse("uniq", args).map_err(|m| Failure::new(1, m))?;
     let number = |letter, default, what: &str| {

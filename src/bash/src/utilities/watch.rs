@@ -38,7 +38,7 @@ struct Run {
     status: Option<ExitStatus>,
 }
 
-/// The program `watch`.
+/// Creates the `watch` process.
 pub fn start(invocation: &Invocation) -> Program {
     let (invocation, args) = (invocation.clone(), Args::default());
     ready(Watch { invocation, args, interval_us: 2_000_000, run: None, last: None, wake: None }, false)
@@ -78,7 +78,7 @@ impl Watch {
         self.run = Some(Run { pid, pipe, printed: Vec::new(), closed: false, status: None });
     }
 
-    /// Shows a run that has ended.
+    /// If the current run has finished, displays its output and then schedules the next run or exits.
     fn show(&mut self, cx: &mut Context<'_>) {
         let Some(Run { closed: true, status: Some(status), .. }) = &self.run else { return };
         let status = *status;

@@ -1,4 +1,4 @@
-//! `wc`. As in GNU's, columns are padded unless there is only one count and one input.
+//! `wc`: counts lines, words and bytes. As in GNU `wc`, columns are padded unless there is only one count and one input.
 
 use super::{
     args,
@@ -6,20 +6,20 @@ use super::{
     io::Io,
 };
 
-/// Lines, words and bytes so far.
+/// The running counts for one input.
 #[derive(Clone, Debug, Default)]
 pub struct Counts {
     lines: u64,
     words: u64,
     bytes: u64,
     chars: u64,
-    /// The length of the longest line. `column` is that of the current one.
+    /// The length of the longest line, in characters.
     longest: u64,
     column: u64,
     in_word: bool,
 }
 
-/// `wc`.
+/// The options and state of `wc`.
 #[derive(Clone, Debug)]
 pub struct Wc {
     columns: Vec<char>,
@@ -28,7 +28,7 @@ pub struct Wc {
     counts: Vec<(Option<String>, Counts)>,
 }
 
-/// Reads the arguments of `wc`.
+/// Parses the arguments of `wc`.
 pub fn wc(args: &[String]) -> Parsed<Wc> {
     let args = args::parse("wc", args).map_err(|m| Failure::new(1, m))?;
     let mut columns: Vec<char> = ['l', 'w', 'm', 'c', 'L'].into_iter().filter(|c| args.has(*c)).collect();

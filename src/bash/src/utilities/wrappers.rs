@@ -1,7 +1,7 @@
 //! `docker exec`, `docker compose exec`, `kubectl exec` and `sudo`, which tutorials put in front of Kafka's commands.
 //!
-//! Each skips its own options and runs the inner command. At a terminal, it says so in one note.
-//! In a lab with containers there is no note: the command runs on the named container's network.
+//! Each wrapper parses its own options and runs the inner command. At a terminal, it prints a note that explains this. In a lab
+//! with containers, `docker` and `kubectl` print no note and run the command on the named container's network.
 
 use super::{
     args::{self, Args},
@@ -19,7 +19,7 @@ use ottla_world::{Sink, Stdio};
 /// The command to run with its streams, or the exit code if there is none.
 type Prepared = Result<(Invocation, Stdio), u8>;
 
-/// The names of these programs.
+/// The names of the wrapper programs.
 pub const WRAPPERS: [&str; 4] = ["docker", "docker-compose", "kubectl", "sudo"];
 
 /// The options of `docker compose` that come before `exec`.
@@ -32,7 +32,7 @@ const COMPOSE_FLAGS: &[Flag] = &[
     flag('v', "verbose", ""),
 ];
 
-/// `docker` and `docker-compose`.
+/// Prepares the inner command of `docker exec` or `docker compose exec`. With `-d`, starts it in the background instead.
 pub fn docker(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
     let words = subcommand(io.name, call);
     let Some((_, words)) = words.split_first().filter(|(command, _)| *command == "exec") else {
@@ -50,7 +50,8 @@ pub fn docker(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
     let mut inner = inner_call(call, command).ok_or_else(|| fail_unprefixed(io, msg!(wrapper_docker_usage)))?;
     let variables = args.values('e').filter_map(|pair| pair.split_once('='));
     inner.env.variables.extend(variables.map(|(name, value)| (name.to_owned(), value.to_owned())));
-    // Images install Kafka in different places, and its scripts work from any directory here.
+    // Ignore a `-w` directory that does not exist. Images install Kafka in different paths, and its scripts work from any
+    // directory in the lab.
     if let Some(directory) = args.value('w').filter(|path| Files::new(io.cx).is_directory(&resolve("", path))) {
         inner.cwd = normalize("", directory);
         inner.env.variables.insert("PWD".to_owned(), format!("/{}", inner.cwd));
@@ -77,7 +78,7 @@ fn without_compose_options(words: &[String]) -> Vec<String> {
     Args::before_command("docker", COMPOSE_FLAGS, words).map(|args| args.operands).unwrap_or_default()
 }
 
-/// `kubectl`.
+/// Prepares the inner command of `kubectl exec`.
 pub fn kubectl(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
     if !call.args.iter().take_while(|word| *word != "--").any(|word| word == "exec") {
         return Err(fail_unprefixed(io, msg!(unsupported_kubectl)));
@@ -90,7 +91,7 @@ pub fn kubectl(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
     run_in_container(io, pod, inner)
 }
 
-/// `sudo`.
+/// Prepares the inner command of `sudo`.
 pub fn sudo(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
     let args = args::before_command("sudo", &call.args).map_err(|message| fail(io, &message))?;
     let assignments = args.operands.iter().map_while(|word| word.split_once('='));
@@ -130,7 +131,8 @@ fn run_in_container(io: &mut Io<'_, '_>, container: &str, inner: Invocation) -> 
     Ok(run(io, inner, msg!(wrapper_container_note)))
 }
 
-/// Prints the note, unless the inner command is a wrapper with its own. Like all hints, it never goes into a pipe or a file.
+/// Returns the inner command and its streams. Prints `note` if stderr is a terminal, hints are enabled, and the inner command
+/// is not another wrapper.
 fn run(io: &mut Io<'_, '_>, inner: Invocation, note: &str) -> (Invocation, Stdio) {
     let stdio = io.cx.stdio().clone();
     let is_wrapper = inner.name.rsplit('/').next().is_some_and(|name| WRAPPERS.contains(&name));
@@ -141,13 +143,13 @@ fn run(io: &mut Io<'_, '_>, inner: Invocation, note: &str) -> (Invocation, Stdio
     (inner, stdio)
 }
 
-/// Prints an error after the program's name, and returns the exit code.
+/// Prints an error prefixed with the program's name, and returns exit code 1.
 fn fail(io: &mut Io<'_, '_>, message: &str) -> u8 {
     io.error(message);
     1
 }
 
-/// Prints an error as it is, and returns the exit code.
+/// Prints an error without a prefix, and returns exit code 1.
 fn fail_unprefixed(io: &mut Io<'_, '_>, line: &str) -> u8 {
     io.error_line(line);
     1

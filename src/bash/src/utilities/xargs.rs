@@ -1,4 +1,4 @@
-//! `xargs`. Commands run sequentially. As in GNU's, the exit code is 123 if any of them fails.
+//! `xargs`. Commands run sequentially. If one fails, the exit code is 123. If one exits with 255, `xargs` stops with 124.
 
 use super::{args, io::Io, ready};
 use ottla_command::program::{Invocation, Program};
@@ -11,9 +11,9 @@ struct Xargs {
     input: Vec<u8>,
     runs: VecDeque<Invocation>,
     failed: bool,
-    /// The command.
+    /// The name of the command to run.
     name: String,
-    /// `-t`: each command is printed first.
+    /// `-t`: prints each command before running it.
     verbose: bool,
 }
 
@@ -27,7 +27,7 @@ fn delimiter(text: &str) -> Option<char> {
     }
 }
 
-/// The program `xargs`.
+/// Creates the `xargs` process.
 pub fn start(invocation: &Invocation) -> Program {
     let invocation = invocation.clone();
     ready(

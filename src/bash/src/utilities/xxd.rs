@@ -9,7 +9,7 @@ use super::{
 /// The maximum bytes per row in formats with an ASCII column.
 const MAX_COLUMNS: usize = 256;
 
-/// `xxd`.
+/// The options and state of `xxd`.
 #[derive(Clone, Debug)]
 pub struct Xxd {
     skip: usize,
@@ -27,7 +27,7 @@ pub struct Xxd {
     data: Vec<u8>,
 }
 
-/// Reads the arguments of `xxd`.
+/// Parses the arguments of `xxd`.
 pub fn xxd(args: &[String]) -> Parsed<Xxd> {
     let normalize = |arg: &String| match arg.as_str() {
         "-ps" | "-postscript" | "-plain" => "-p".to_owned(),

@@ -15,7 +15,7 @@ struct Yes {
     wake: Option<Time>,
 }
 
-/// The program `yes`.
+/// Creates the `yes` process.
 pub fn start(invocation: &Invocation) -> Program {
     let line = if invocation.args.is_empty() { "y".to_owned() } else { invocation.args.join(" ") } + "\n";
     ready(Yes { text: line.repeat(CHUNK_BYTES.div_ceil(line.len())), wake: None }, false)

@@ -1,4 +1,4 @@
-//! The format of the files in `tests/shell`, for the test and for the recorder.
+//! Parses and formats the case files in `tests/shell`. The table test and the `record_shell` example share this module.
 
 use std::{
     fs,
@@ -8,7 +8,7 @@ use std::{
 /// A script with its standard input and its recorded result.
 #[derive(Default)]
 pub struct Case {
-    /// The blank lines and comments before it.
+    /// The blank lines and comments that precede the case.
     pub preamble: Vec<String>,
     pub script: Vec<String>,
     pub input: Vec<String>,
@@ -16,7 +16,7 @@ pub struct Case {
 }
 
 impl Case {
-    /// Whether it has a script that contains the text in `ONLY`.
+    /// Whether the case has a script and that script contains the value of the `ONLY` environment variable, if set.
     pub fn is_selected(&self) -> bool {
         let only = std::env::var("ONLY").unwrap_or_default();
         !self.script.is_empty() && self.script.join("\n").contains(&only)
@@ -30,14 +30,14 @@ impl Case {
 pub fn cases(text: &str) -> Vec<Case> {
     let mut cases = vec![Case::default()];
     for line in text.lines() {
-        let last = cases.last().expect("there is a first");
+        let last = cases.last().expect("cases is not empty");
         let begins = !line.starts_with(['<', '|', '!', '?']);
         if begins
             && !(last.result_lines.is_empty() && last.input.is_empty() && (last.script.is_empty() || !line.is_empty()))
         {
             cases.push(Case::default());
         }
-        let case = cases.last_mut().expect("there is a first");
+        let case = cases.last_mut().expect("cases is not empty");
         let rest = line.get(2..).unwrap_or_default().to_owned();
         match line.chars().next() {
             Some('$') => case.script.push(rest),
@@ -49,12 +49,12 @@ pub fn cases(text: &str) -> Vec<Case> {
     cases
 }
 
-/// A line of the file, without trailing space if the text is empty.
+/// Prefixes a line with `mark` and a space. The space is omitted if the line is empty.
 pub fn prefixed(mark: char, line: &str) -> String {
     if line.is_empty() { mark.to_string() } else { format!("{mark} {line}") }
 }
 
-/// A script's result, as lines of the file.
+/// Formats a script's stdout, stderr and exit code as lines of a case file.
 pub fn format_result(home: &str, out: &[u8], err: &[u8], code: u8) -> Vec<String> {
     let mut lines = Vec::new();
     for (mark, text) in [('|', out), ('!', err)] {
@@ -81,7 +81,7 @@ pub fn files() -> Vec<PathBuf> {
     files
 }
 
-/// Shows a result beside the recorded one.
+/// Formats a mismatch report with the script, the actual result and the recorded result.
 pub fn difference(file: &Path, case: &Case, result_lines: &[String]) -> String {
     let script = case.script.join("\n  $ ");
     let name = file.file_name().unwrap().to_string_lossy();

@@ -1,4 +1,4 @@
-//! `exit`, `exec`, `return` and `shift`. The exit code defaults to the last command's status.
+//! The `exit`, `exec`, `return` and `shift` builtins. `exit` and `return` default to the last command's status.
 
 use super::super::{
     frames::Frame,

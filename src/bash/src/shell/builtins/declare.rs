@@ -5,7 +5,7 @@ use super::super::{frames::Frame, state::Shell, variables::Attributes};
 use crate::lang::function_text;
 use ottla_world::{Context, Fd};
 
-/// Whether a text can name a variable.
+/// Whether `text` is a valid variable name or is empty.
 fn is_name(text: &str) -> bool {
     text.chars().all(|c| c.is_ascii_alphanumeric() || c == '_') && !text.starts_with(|c: char| c.is_ascii_digit())
 }
@@ -20,7 +20,7 @@ struct DeclareOptions {
     unexported: bool,
     print: bool,
     global: bool,
-    /// `-f` and `-F`: functions, and whether only their names.
+    /// `Some(false)` for `-f`, which selects functions, and `Some(true)` for `-F`, which prints only their names.
     functions: Option<bool>,
 }
 
@@ -174,7 +174,7 @@ impl Shell {
         code
     }
 
-    /// `declare -f`, `declare -F`, `export -f`.
+    /// Implements `declare -f`, `declare -F` and `export -f`.
     fn declare_functions(&mut self, cx: &mut Context<'_>, only_names: bool, export: bool, names: &[String]) -> u8 {
         let defined: Vec<String> = self.functions.keys().cloned().collect();
         let mut code = 0;

@@ -1,4 +1,4 @@
-//! `ulimit`, `umask`, `times` and `hash`. They report a fresh system's defaults. New values are stored but have no effect.
+//! The `ulimit`, `umask`, `times` and `hash` builtins. They report typical defaults. New limits are stored but not enforced.
 
 use super::super::state::Shell;
 use ottla_command::catalogue::path_of;
@@ -69,7 +69,7 @@ impl Shell {
         0
     }
 
-    /// `hash`. This shell does not cache command paths.
+    /// Implements `hash`. This shell does not cache command paths.
     pub(super) fn hash(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
         let names: Vec<&String> = args.iter().filter(|arg| !arg.starts_with('-')).collect();
         if args.is_empty() {

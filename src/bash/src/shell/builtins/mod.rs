@@ -143,7 +143,7 @@ impl Shell {
         }
     }
 
-    /// Writes a builtin's output. Fails if stdout is closed.
+    /// Writes a builtin's output. Fails if there is output and stdout is closed.
     fn write_out(&mut self, cx: &mut Context<'_>, name: &str, data: Vec<u8>) -> u8 {
         if self.streams.is_closed && !data.is_empty() {
             self.print_error(cx, format!("{name}: write error: Bad file descriptor"));
@@ -191,7 +191,7 @@ impl Shell {
         code.max(u8::from(!errors.is_empty()))
     }
 
-    /// `command -v`: where a command is, or nothing.
+    /// Implements `command -v` and `command -V`, which print how each name resolves.
     fn command_lookup(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
         let (option, names) = args.split_first().map_or(("", args), |(option, names)| (option.as_str(), names));
         match option {
@@ -292,7 +292,7 @@ impl Shell {
     }
 }
 
-/// What a command name resolves to.
+/// The result of resolving a command name.
 enum CommandType {
     Alias(String),
     Keyword,
@@ -302,7 +302,7 @@ enum CommandType {
 }
 
 impl CommandType {
-    /// What `type -t` calls it.
+    /// The type name that `type -t` prints.
     fn word(&self) -> &'static str {
         match self {
             CommandType::Alias(_) => "alias",

@@ -43,7 +43,7 @@ impl Shell {
                 flag => flag.strip_prefix('-'),
             };
             if name == Some("0") {
-                // A child started in this very moment is not in the table yet.
+                // A child that was just spawned is not in the process table yet.
                 let child = |pid| self.jobs.find_by_pid(pid).is_some_and(|job| job.live_pids.contains(&pid));
                 let exists = |pid| child(pid) || cx.processes().contains_key(&pid);
                 let is_live_pid = |pid: &String| pid.parse().is_ok_and(|pid| exists(Pid(pid)));
@@ -77,7 +77,7 @@ impl Shell {
         codes.into_iter().max().unwrap_or(0)
     }
 
-    /// `kill -l TERM`, `kill -l 137`
+    /// Converts between signal names and numbers, as in `kill -l TERM` and `kill -l 137`.
     fn name_signals(&self, cx: &mut Context<'_>, words: &[String]) -> u8 {
         let mut code = 0;
         for word in words {
@@ -115,7 +115,7 @@ impl Shell {
             self.print_error(cx, format!("kill: {target}: arguments must be process or job IDs"));
             return 1;
         };
-        // A child started in this very moment is not in the table yet.
+        // A child that was just spawned is not in the process table yet.
         let child = self.jobs.find_by_pid(Pid(number)).is_some_and(|job| job.live_pids.contains(&Pid(number)));
         if !child && !cx.processes().contains_key(&Pid(number)) {
             self.print_error(cx, format!("kill: ({number}) - No such process"));

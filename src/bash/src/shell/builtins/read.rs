@@ -100,7 +100,7 @@ impl Shell {
         Ok(options)
     }
 
-    /// An option with its value.
+    /// Applies a `read` option that takes a value.
     fn read_option(&self, options: &mut Options, letter: char, value: &str) -> Result<(), UsageError> {
         match letter {
             'd' => options.request.end = Some(value.bytes().next().unwrap_or(0)),

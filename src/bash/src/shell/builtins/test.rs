@@ -16,7 +16,7 @@ pub(in super::super) struct TestContext<'a> {
     /// Evaluates an arithmetic expression.
     pub(in super::super) arithmetic: &'a dyn Fn(&str) -> Result<i64, String>,
     is_set: &'a dyn Fn(&str) -> bool,
-    /// Whether a descriptor is a terminal, or a pipe.
+    /// Tests whether a file descriptor is a terminal.
     is_terminal: &'a dyn Fn(&str) -> bool,
     is_pipe: &'a dyn Fn(&str) -> bool,
 }
@@ -161,7 +161,7 @@ fn unary(context: &TestContext<'_>, operator: &str, text: &str) -> Result<bool, 
     let (files, path) = (context.files, resolve(context.cwd, text));
     let is_device = DEVICES.contains(&path.as_str());
     let is_stream = STREAMS.contains(&path.as_str()) || path.starts_with("dev/fd/");
-    // The system's programs are files, too.
+    // An absolute path to a program in the catalogue counts as an existing file.
     let is_program = !files.exists(&path) && text.starts_with('/') && context.catalogue.has(text);
     let exists = files.exists(&path) || files.is_directory(&path) || is_device || is_stream || is_program;
     Ok(match operator {

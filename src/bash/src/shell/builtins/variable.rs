@@ -72,7 +72,7 @@ impl Shell {
         2
     }
 
-    /// `shopt`
+    /// Implements `shopt`.
     pub(super) fn shopt(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
         let (mut change, mut quiet, mut names) = (None, false, Vec::new());
         for arg in args {
@@ -177,7 +177,7 @@ impl Shell {
             self.print(cx, Fd::Stderr, format!("{name}: usage: {name} filename [arguments]\n"));
             return 2;
         };
-        // `. <(…)`, `. /dev/stdin`: these are files here, too.
+        // Paths under `/dev`, as in `. <(…)`, are read like regular files.
         let data = Files::new(cx).read_all(&resolve(&self.cwd, file));
         match data {
             Some(data) => self.begin_source(cx, file, &String::from_utf8_lossy(&data), args),

@@ -16,7 +16,7 @@ struct Element {
     number: Option<i64>,
 }
 
-/// An array.
+/// An associative array.
 #[derive(Clone, Debug, Default)]
 pub struct Array {
     elements: BTreeMap<String, Element>,
@@ -30,12 +30,12 @@ fn hash(key: &str) -> u32 {
 }
 
 impl Array {
-    /// How many elements there are.
+    /// The number of elements.
     pub fn len(&self) -> usize {
         self.elements.len()
     }
 
-    /// Whether the key exists.
+    /// Whether the key exists. A hit counts as an access, which affects the iteration order.
     pub fn has(&mut self, key: &str) -> bool {
         self.access_count += 1;
         let last_access = self.access_count;

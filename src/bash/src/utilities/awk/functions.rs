@@ -45,7 +45,7 @@ const FUNCTIONS: &[(&str, usize, usize)] = &[
     ("toupper", 1, 1),
 ];
 
-/// Whether there is a function of this name.
+/// Whether `name` is a built-in function.
 pub fn exists(name: &str) -> bool {
     FUNCTIONS.iter().any(|(n, ..)| *n == name)
 }
@@ -53,7 +53,7 @@ pub fn exists(name: &str) -> bool {
 /// Checks a call's argument count.
 ///
 /// # Errors
-/// The count is out of range.
+/// Fails if the count is out of range or the function is unknown.
 pub fn check(name: &str, count: usize) -> std::result::Result<(), String> {
     match FUNCTIONS.iter().find(|(n, ..)| *n == name) {
         Some((_, min, max)) if (*min..=*max).contains(&count) => Ok(()),
@@ -83,7 +83,7 @@ pub fn number(format: &str, number: f64) -> String {
     }
 }
 
-/// Functions that take an expression or a name rather than a value.
+/// Calls a built-in function that needs its arguments unevaluated. Returns `None` for any other call.
 fn call_with_expressions(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Result<Option<Value>> {
     Ok(Some(match (name, arguments) {
         ("sub" | "gsub", [pattern, new, rest @ ..]) => replace(machine, name == "gsub", pattern, new, rest.first())?,
@@ -91,7 +91,7 @@ fn call_with_expressions(machine: &mut Machine, name: &str, arguments: &[Express
             let text = machine.value(text)?;
             let text = machine.text(&text);
             let separator = match rest.first() {
-                // Parenthesize it, because a single character would be taken literally.
+                // Parenthesize the regex, because a single-character separator would be taken literally.
                 Some(Expression::Regex(regex)) => format!("({})", regex.as_str()),
                 Some(other) => {
                     let value = machine.value(other)?;
@@ -129,10 +129,10 @@ fn call_with_expressions(machine: &mut Machine, name: &str, arguments: &[Express
     }))
 }
 
-/// Calls a function.
+/// Calls a built-in function.
 ///
 /// # Errors
-/// A pattern is invalid, the step limit is exceeded, or the call needs I/O.
+/// Fails on a runtime error, such as an invalid regex or format, and when the call has to wait for I/O.
 pub fn call(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Result<Value> {
     if let Some(value) = call_with_expressions(machine, name, arguments)? {
         return Ok(value);
@@ -239,7 +239,7 @@ fn replace(
     Ok(integer_value(found.len()))
 }
 
-/// `&` expands to the match; `\&` is a literal ampersand.
+/// Appends the replacement text, in which `&` expands to the match and `\&` is a literal ampersand.
 fn push_replacement(out: &mut String, new: &str, found: &str) {
     let mut rest = new.chars().peekable();
     while let Some(c) = rest.next() {

@@ -49,10 +49,10 @@ impl Input {
         (self.data, self.open) = (Vec::new(), false);
     }
 
-    /// The next record.
+    /// Reads the next record, opening files and applying assignment operands as they are reached.
     ///
     /// # Errors
-    /// A file is missing, or `RS` is an invalid regex.
+    /// Fails if a file is missing or `RS` cannot be compiled or matched.
     pub fn next(&mut self, io: &Io<'_, '_>, machine: &mut Machine) -> Result<Next, Stop> {
         loop {
             let at_eof = !self.open || self.ended;
@@ -89,7 +89,7 @@ impl Input {
         }
     }
 
-    /// The first buffered record and the number of bytes it consumes.
+    /// Returns the first buffered record and its length with the separator. In paragraph mode, first discards leading newlines.
     fn split(&mut self, machine: &mut Machine, at_eof: bool) -> Result<Option<(String, usize)>, Stop> {
         let separator = machine.global_string("RS");
         if separator.is_empty() {

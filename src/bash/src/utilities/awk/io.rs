@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 /// An I/O request from the program.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum IoRequest {
-    /// Run a command to its end.
+    /// Run a command and wait for its exit code.
     System(String),
     /// Run a command and capture its output.
     Command(String),
@@ -16,7 +16,7 @@ pub enum IoRequest {
     PipeTo(String, Vec<u8>),
     /// Read a file.
     File(String),
-    /// The next line of the input.
+    /// Read the next record of the main input.
     Line,
 }
 
@@ -29,7 +29,7 @@ pub enum IoResult {
     Data(Option<Vec<u8>>),
 }
 
-/// Why execution stopped.
+/// The reason that execution stopped.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Stop {
     /// An error.
@@ -61,14 +61,14 @@ pub enum Output {
     File(String, bool),
 }
 
-/// What a program reads and writes.
+/// The I/O state of an `awk` program.
 #[derive(Clone, Debug, Default)]
 pub struct Streams {
     results: Vec<IoResult>,
     request_count: usize,
     /// The current record's output, in order.
     pub printed: Vec<(Output, Vec<u8>)>,
-    /// Files that were written to.
+    /// The output files that are open.
     pub opened: Vec<String>,
     /// Output commands and their buffered input.
     pub output_commands: Vec<(String, Vec<u8>)>,

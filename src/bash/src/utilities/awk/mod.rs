@@ -47,13 +47,13 @@ enum Phase {
 struct Child {
     pid: Pid,
     pipe: Option<PipeId>,
-    /// Whether the result is its output rather than its exit code.
+    /// Whether the result is the command's output rather than its exit code.
     piped: bool,
     printed: Vec<u8>,
     status: Option<ExitStatus>,
 }
 
-/// `awk`.
+/// The options and state of `awk`.
 #[derive(Clone, Debug)]
 struct Awk {
     invocation: Invocation,
@@ -63,14 +63,14 @@ struct Awk {
     phase: Phase,
     /// Which range patterns (`/a/,/b/`) are active, by rule index.
     active_ranges: Vec<bool>,
-    /// The current record's I/O results. `printed` counts its writes so far.
+    /// The I/O results of the current record so far.
     results: Vec<IoResult>,
     printed: usize,
     child: Option<Child>,
     code: u8,
 }
 
-/// The program `awk`.
+/// Creates the `awk` process.
 pub fn start(invocation: &Invocation) -> ToolProgram {
     let awk = Awk {
         invocation: invocation.clone(),
@@ -84,7 +84,7 @@ pub fn start(invocation: &Invocation) -> ToolProgram {
         child: None,
         code: 0,
     };
-    // A program with only `BEGIN` rules does not consume stdin.
+    // A program with only `BEGIN` rules and no `getline` does not consume stdin.
     let inline_args = args::before_command("awk", &invocation.args).ok().filter(|args| !args.has('f'));
     let program = inline_args.and_then(|args| parse::program(args.operands.first()?).ok());
     ready(awk, program.is_none_or(|program| reads(&program)))

@@ -30,10 +30,10 @@ const ASSIGNMENTS: &[(&str, Option<&str>)] = &[
 
 type Result<T> = std::result::Result<T, String>;
 
-/// Reads a program.
+/// Parses a program.
 ///
 /// # Errors
-/// The syntax error, with its location.
+/// Returns the error message if the program is invalid.
 pub fn program(text: &str) -> Result<Program> {
     let text = &text_of(text.as_bytes());
     let mut parser =
@@ -320,7 +320,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// An expression, unless the statement ends here.
+    /// Parses an expression, unless the statement ends here.
     fn optional_value(&mut self) -> Result<Option<Expression>> {
         self.skip();
         let ends = self.rest.is_empty() || self.rest.starts_with([';', '\n', '}']);
@@ -596,7 +596,7 @@ impl<'a> Parser<'a> {
         self.operand()
     }
 
-    /// The optional target of `getline`.
+    /// Parses the optional target of `getline`.
     fn optional_lvalue(&mut self) -> Result<Option<Lvalue>> {
         self.skip();
         let named = self.rest.starts_with(|c: char| c == '$' || c == '_' || c.is_ascii_alphabetic());

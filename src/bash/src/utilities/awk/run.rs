@@ -16,9 +16,9 @@ use crate::{
 };
 use std::{collections::BTreeMap, sync::Arc};
 
-/// Steps that one line (or BEGIN, or END) may take; sixteen bytes of text count as one.
+/// The step limit for one record, or for the `BEGIN` or `END` rules. Processing 16 bytes of text costs one step.
 const MAX_STEPS: u64 = 1_000_000;
-/// The maximum number of fields.
+/// The highest field number that a program may use.
 const MAX_FIELDS: i64 = 10_000;
 /// The maximum call depth.
 const MAX_CALLS: usize = 100;
@@ -68,7 +68,7 @@ impl Machine {
         machine
     }
 
-    /// Sets a variable from outside.
+    /// Sets a global variable to an input string, as for `-v NAME=VALUE`.
     pub fn set(&mut self, name: &str, value: &str) {
         self.variables.insert(name.to_owned(), Value::Input(value.to_owned()));
     }
@@ -85,7 +85,7 @@ impl Machine {
         self.variables.insert("FNR".to_owned(), Value::Number(0.0));
     }
 
-    /// Counts a line of the input.
+    /// Increments `NR` and `FNR`.
     pub fn count_line(&mut self) {
         for counter in ["NR", "FNR"] {
             let next = self.get(counter).number() + 1.0;
@@ -173,7 +173,7 @@ impl Machine {
         })
     }
 
-    /// A compiled pattern.
+    /// Compiles a regex, or returns it from the cache.
     pub fn pattern(&mut self, text: &str) -> Result<Regex> {
         if let Some(pattern) = self.patterns.get(text) {
             return Ok(pattern.clone());
@@ -204,7 +204,7 @@ impl Machine {
         self.record = self.fields.join(&self.global_string("OFS"));
     }
 
-    /// A subscript as a string, and as an integer if it is one.
+    /// Evaluates a subscript to a string key and, if it is an integer, to its number.
     pub(super) fn key(&mut self, keys: &[Expression]) -> Result<(String, Option<i64>)> {
         if let [key] = keys {
             let value = self.value(key)?;
@@ -276,12 +276,12 @@ impl Machine {
         Ok(())
     }
 
-    /// Whether a condition holds.
+    /// Evaluates an expression as a condition.
     pub fn is_true(&mut self, expression: &Expression) -> Result<bool> {
         self.value(expression).map(|value| value.is_true())
     }
 
-    /// The value of an expression.
+    /// Evaluates an expression.
     pub fn value(&mut self, expression: &Expression) -> Result<Value> {
         self.charge(0)?;
         Ok(match expression {

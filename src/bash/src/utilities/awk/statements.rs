@@ -214,7 +214,7 @@ impl Machine {
         })
     }
 
-    /// `close`. An output command runs now, with its buffered input.
+    /// Implements `close`. An output command runs at this point, with its buffered input.
     pub(super) fn close(&mut self, name: &str) -> Result<f64> {
         let was_read = self.streams.read.remove(name).is_some();
         let was_open = self.streams.opened.contains(&name.to_owned());

@@ -10,9 +10,9 @@ pub struct Program {
     pub rules: Vec<Rule>,
     /// User-defined functions by name.
     pub functions: BTreeMap<String, Arc<Function>>,
-    /// Whether it may have to wait for a command or a line.
+    /// Whether the program may have to wait for a command or for input.
     pub may_block: bool,
-    /// Whether it reads input with `getline`.
+    /// Whether the program uses `getline` on the main input or a file.
     pub reads: bool,
 }
 
@@ -34,9 +34,9 @@ pub struct Rule {
     pub body: Statement,
 }
 
-/// When a rule applies.
+/// The pattern that selects when a rule runs.
 #[derive(Clone, Debug)]
-#[allow(missing_docs, reason = "the names are awk's")]
+#[allow(missing_docs, reason = "named after awk's constructs")]
 pub enum Pattern {
     Begin,
     End,
@@ -45,20 +45,20 @@ pub enum Pattern {
     Range(Expression, Expression),
 }
 
-/// Where `print` writes to.
+/// The output redirection of `print` or `printf`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
     /// `>`: a file, truncated on the first write.
     File,
     /// `>>`: a file to append to.
     Append,
-    /// A command.
+    /// `|`: a command to pipe the output to.
     Command,
 }
 
 /// A statement.
 #[derive(Clone, Debug)]
-#[allow(missing_docs, reason = "the names are awk's")]
+#[allow(missing_docs, reason = "named after awk's constructs")]
 pub enum Statement {
     Block(Vec<Statement>),
     Print { values: Vec<Expression>, format: bool, to: Option<(Target, Expression)> },
@@ -78,31 +78,31 @@ pub enum Statement {
 
 /// An assignment target.
 #[derive(Clone, Debug)]
-#[allow(missing_docs, reason = "the names are awk's")]
+#[allow(missing_docs, reason = "named after awk's constructs")]
 pub enum Lvalue {
     Variable(String),
     Field(Box<Expression>),
     Element(String, Vec<Expression>),
 }
 
-/// What `getline` reads.
+/// The input source of `getline`.
 #[derive(Clone, Debug)]
 pub enum Source {
-    /// The input.
+    /// The main input.
     Input,
     /// A file.
     File(Box<Expression>),
-    /// What a command prints.
+    /// The output of a command.
     Command(Box<Expression>),
 }
 
 /// An expression.
 #[derive(Clone, Debug)]
-#[allow(missing_docs, reason = "the names are awk's")]
+#[allow(missing_docs, reason = "named after awk's constructs")]
 pub enum Expression {
     Text(String),
     Number(f64),
-    /// A regular expression by itself: whether the line matches.
+    /// A bare regex, which tests whether the current record matches.
     Regex(Regex),
     Get(Lvalue),
     Assign(Lvalue, Option<&'static str>, Box<Expression>),
@@ -126,6 +126,6 @@ pub enum Expression {
     Getline(Option<Lvalue>, Source),
     /// A parenthesized expression, which is not assignable.
     Group(Box<Expression>),
-    /// `(a, b) in c`
+    /// A parenthesized list, as in `(a, b) in c`.
     List(Vec<Expression>),
 }

@@ -31,7 +31,7 @@ pub fn bytes_of(text: &str) -> Vec<u8> {
 }
 
 impl Value {
-    /// 1 or 0.
+    /// Converts `true` to 1 and `false` to 0.
     pub fn from_bool(value: bool) -> Value {
         Value::Number(f64::from(u8::from(value)))
     }

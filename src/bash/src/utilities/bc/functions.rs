@@ -1,17 +1,17 @@
-//! User-defined functions in `bc`. Variables shadowed by locals are restored on return.
+//! Function definitions and calls in `bc`. Variables shadowed by locals are restored on return.
 
 use super::{Result, Runner, Stop, library};
 use crate::{messages::msg, utilities::decimal::BigDecimal};
 use std::sync::Arc;
 
-/// `define NAME(…) { … }`
+/// A function defined with `define NAME(…) { … }`.
 #[derive(Clone, Debug)]
 pub struct Function {
-    /// Names, each with whether it is an array.
+    /// The parameter names, each with a flag that is set for an array.
     parameters: Vec<(String, bool)>,
     /// The body's source, reparsed on each call.
     body: Arc<str>,
-    /// `define void`: a call prints nothing by itself.
+    /// Whether the function is `void`, so that a call prints no return value.
     void: bool,
 }
 
@@ -69,7 +69,7 @@ impl Runner<'_> {
         }
     }
 
-    /// `auto a, b[]`
+    /// Declares local variables, as in `auto a, b[]`.
     pub(super) fn declare(&mut self) -> Result<()> {
         for (name, array) in self.names()? {
             if self.executing {
@@ -79,7 +79,7 @@ impl Runner<'_> {
         Ok(())
     }
 
-    /// `return`, with a value or without.
+    /// Runs a `return` statement. The value defaults to 0.
     pub(super) fn return_statement(&mut self) -> Result<()> {
         self.skip(false);
         let bare = self.rest().is_empty() || self.rest().starts_with([';', '\n', '}']);

@@ -18,12 +18,13 @@ pub fn call(name: &str, x: &BigDecimal, scale: usize) -> Option<Option<BigDecima
     Some(function(x, scale).map(|sum| sum.with_scale(scale)))
 }
 
-/// π/2.
+/// Returns π/2 to `scale` decimal places, or `None` if `PI` has too few digits.
 fn half_pi(scale: usize) -> Option<BigDecimal> {
     BigDecimal::parse(PI)?.divide(&BigDecimal::from_int(2), scale).filter(|_| scale + GUARD_DIGITS < PI.len())
 }
 
-/// Sums a power series from `first`. `term` maps the previous power times `step`, and the index, to the next power and term.
+/// Sums a power series that starts with `first`. The `term` callback receives the previous power times `step` and the term's
+/// index. It returns the next power and the value to add.
 fn series(
     first: BigDecimal,
     step: &BigDecimal,

@@ -1,13 +1,13 @@
-//! Estimates, in steps, of the work that jq's step limit does not count. See [`super::run::Interpreter::meter`].
+//! Estimates the cost, in steps, of work that jq's step limit does not count. See [`super::run::Interpreter::meter`].
 
 use super::json::Json;
 
-/// The bytes that one step copies or compares.
+/// The number of bytes that one step copies or compares.
 const STEP_BYTES: u64 = 16;
-/// The cost of a regular expression that can take exponential time, until the search gives up.
+/// The cost of a regex that can backtrack exponentially, which runs until it hits the backtracking limit.
 const BACKTRACKING: u64 = 1_000_000;
 
-/// Copying a value, including its keys.
+/// Estimates the cost of copying a value, including its keys.
 pub fn copy(value: &Json) -> u64 {
     1 + match value {
         Json::Text(text) => text.len() as u64 / STEP_BYTES,
@@ -19,7 +19,7 @@ pub fn copy(value: &Json) -> u64 {
     }
 }
 
-/// A binary operator, or `[]` for indexing.
+/// Estimates the cost of a binary operator. The operator `[]` means indexing.
 pub fn binary(operator: &str, left: &Json, right: &Json) -> u64 {
     match (operator, left, right) {
         ("-" | "[]", Json::Array(_), Json::Array(_)) => copy(left).saturating_mul(copy(right)),
@@ -31,7 +31,7 @@ pub fn binary(operator: &str, left: &Json, right: &Json) -> u64 {
     }
 }
 
-/// A built-in function.
+/// Estimates the cost of calling a built-in function.
 pub fn function(name: &str, input: &Json, arguments: &[Json]) -> u64 {
     let passes = match (name, input, arguments) {
         ("test" | "match", _, [pattern, flags]) => return regex(input, pattern, flags),
@@ -48,19 +48,19 @@ pub fn function(name: &str, input: &Json, arguments: &[Json]) -> u64 {
     copy(input).saturating_mul(passes)
 }
 
-/// Compiling a regular expression and searching a text with it.
+/// Estimates the cost of compiling a regex and searching `input` with it.
 pub fn regex(input: &Json, pattern: &Json, flags: &Json) -> u64 {
     let (pattern, size) = (pattern.line(), copy(input));
     let has_any = |parts: &[&str]| parts.iter().any(|part| pattern.contains(*part));
     let has_reference = pattern.as_bytes().windows(2).any(|pair| matches!(pair, [b'\\', b'1'..=b'9' | b'k']));
-    // The search is linear unless it has look-around or references.
+    // The search takes linear time unless the regex has look-around, atomic groups or backreferences.
     let backtracks = has_reference || has_any(&["(?=", "(?!", "(?<=", "(?<!", "(?>"]);
     let extra = if backtracks && has_any(&[")*", ")+", "){"]) {
         BACKTRACKING
     } else if backtracks {
         size.saturating_pow(2).saturating_mul(STEP_BYTES).min(BACKTRACKING)
     } else if matches!(flags, Json::Text(letters) if letters.contains('g')) {
-        // Each match counts the characters before it.
+        // Computing each match's offset rescans the text before it, so the cost is quadratic.
         size.saturating_pow(2) / STEP_BYTES
     } else {
         0

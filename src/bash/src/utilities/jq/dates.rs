@@ -5,10 +5,10 @@ use ottla_command::calendar::{DAYS, DateTime, MONTHS};
 
 type Result<T> = std::result::Result<T, Stop>;
 
-/// `gmtime`
+/// Implements `gmtime`: converts a Unix timestamp to a broken-down time.
 ///
 /// # Errors
-/// The input is not a number.
+/// Fails if the input is not a number.
 pub fn broken_down(value: &Json) -> Result<Json> {
     let Json::Number(seconds) = value else { return Err("gmtime() requires numeric inputs".into()) };
     let integral = seconds.floor();
@@ -22,10 +22,10 @@ fn to_array(date: DateTime, second: f64) -> Json {
     Json::Array([date.year as f64].into_iter().chain(integral).chain(rest).map(Json::Number).collect())
 }
 
-/// `mktime`
+/// Implements `mktime`: converts a broken-down time to a Unix timestamp.
 ///
 /// # Errors
-/// The input is not a broken-down time.
+/// Fails if the input is not a broken-down time.
 pub fn seconds(value: &Json) -> Result<i64> {
     let Json::Array(parts) = value else { return Err("mktime requires array inputs".into()) };
     let number = |at: usize| match parts.get(at) {
@@ -36,10 +36,10 @@ pub fn seconds(value: &Json) -> Result<i64> {
     Ok(DateTime::seconds_of([year, month, day, number(3)?, number(4)?, number(5)?]))
 }
 
-/// `strftime`
+/// Implements `strftime`: formats a timestamp or a broken-down time.
 ///
 /// # Errors
-/// The input is not a date, or the format is not a string.
+/// Fails if the input is not a date, the format is not a string, or a field width exceeds the limit.
 pub fn strftime(value: &Json, format: &Json, name: &str) -> Result<Json> {
     let seconds = match value {
         Json::Number(seconds) => seconds.floor() as i64,
@@ -50,7 +50,7 @@ pub fn strftime(value: &Json, format: &Json, name: &str) -> Result<Json> {
     Ok(Json::Text(crate::utilities::format::format_date(seconds.saturating_mul(1000), format)?))
 }
 
-/// What `strptime` has read so far.
+/// The fields that `strptime` has parsed so far.
 #[derive(Default)]
 struct Parts {
     /// Year, month, day, hour, minute, second.
@@ -137,10 +137,10 @@ impl Parts {
     }
 }
 
-/// `strptime`
+/// Implements `strptime`: parses a string into a broken-down time.
 ///
 /// # Errors
-/// The input does not match the format.
+/// Fails if the input or the format is not a string, or if they do not match.
 pub fn strptime(value: &Json, format: &Json) -> Result<Json> {
     let (Json::Text(text), Json::Text(format)) = (value, format) else {
         return Err("strptime/1 requires string inputs and arguments".into());

@@ -61,7 +61,7 @@ fn decoded(value: &Json) -> Result<String, String> {
 /// Applies a format to a value.
 ///
 /// # Errors
-/// The format is unknown or cannot represent the value.
+/// Fails if the format is unknown or cannot represent the value.
 pub fn apply_format(format: &str, value: &Json) -> Result<String, String> {
     Ok(match format {
         "@text" => to_text(value),

@@ -1,4 +1,4 @@
-//! `jq`'s native functions and operators. Error messages match jq's, including how values are truncated.
+//! `jq`'s native functions and operators. Error messages are modelled on jq's, including how values are truncated.
 
 use super::{
     cost, dates,
@@ -11,7 +11,7 @@ use super::{
 use crate::{messages::msg, utilities::math};
 use std::cmp::Ordering;
 
-/// Functions that take filters, with their arities.
+/// Functions that evaluate their own arguments or control their own output, with their arities.
 const FILTER_FUNCTIONS: &[(&str, usize)] = &[
     ("empty", 0),
     ("error", 1),
@@ -106,7 +106,7 @@ const VALUE_FUNCTIONS: &[(&str, usize)] = &[
 
 type Result<T> = std::result::Result<T, Stop>;
 
-/// Whether a function with this name and arity exists.
+/// Whether a native function with this name and arity exists.
 pub fn exists(name: &str, arguments: usize) -> bool {
     FILTER_FUNCTIONS.contains(&(name, arguments)) || VALUE_FUNCTIONS.contains(&(name, arguments))
 }
@@ -122,7 +122,7 @@ fn operand_error<T>(a: &Json, b: &Json, what: &str) -> Result<T> {
 /// Applies a comparison or arithmetic operator.
 ///
 /// # Errors
-/// The operands are invalid for the operator.
+/// Fails if the operands are invalid for the operator.
 pub fn binary(operator: &str, left: &Json, right: &Json) -> Result<Json> {
     let order = |test: fn(Ordering) -> bool| Ok(Json::Bool(test(left.compare(right))));
     match (operator, left, right) {
@@ -189,7 +189,7 @@ fn split(text: &str, separator: &str) -> Json {
     Json::Array(parts.into_iter().map(Json::from).collect())
 }
 
-/// The indices at which `part` occurs in `values`.
+/// The indices at which `part` occurs in `values`, or null if `part` is empty.
 pub fn indices_of(values: &[Json], part: &[Json]) -> Json {
     if part.is_empty() {
         return Json::Null;
@@ -199,10 +199,10 @@ pub fn indices_of(values: &[Json], part: &[Json]) -> Json {
     Json::Array(positions.map(|(at, _)| Json::from(at)).collect())
 }
 
-/// Calls a function.
+/// Calls a native function.
 ///
 /// # Errors
-/// The input is invalid, or the consumer stops early.
+/// Fails if the function raises an error or halts, a limit is exceeded, or `out` stops early.
 pub fn call<'p>(
     run: &mut Interpreter<'p>,
     name: &str,
@@ -476,7 +476,7 @@ fn events(value: &Json, path: &[Json], results: &mut Vec<Json>) {
     results.push(Json::Array(vec![Json::Array(path.iter().cloned().chain(last).collect())]));
 }
 
-/// A value as the events of a stream.
+/// Converts a value to its `tostream` events.
 pub fn stream(value: &Json) -> Vec<Json> {
     let mut results = Vec::new();
     events(value, &[], &mut results);
@@ -492,7 +492,7 @@ fn parse_json(text: &str) -> Result<Json> {
     Ok(values.into_iter().next().unwrap_or(Json::Null))
 }
 
-/// Numeric functions.
+/// Calls a native function whose input is a number.
 fn call_on_number(name: &str, number: f64, arguments: &[Json]) -> Result<Json> {
     Ok(Json::Number(match (name, arguments) {
         ("floor", _) => number.floor(),
@@ -517,7 +517,7 @@ fn call_on_number(name: &str, number: f64, arguments: &[Json]) -> Result<Json> {
     }))
 }
 
-/// String functions.
+/// Calls a native function whose input is a string.
 fn call_on_string(name: &str, text: &str, arguments: &[Json]) -> Result<Json> {
     Ok(match (name, arguments) {
         ("length", _) => Json::from(text.chars().count()),
@@ -549,7 +549,7 @@ fn call_on_string(name: &str, text: &str, arguments: &[Json]) -> Result<Json> {
     })
 }
 
-/// Array functions.
+/// Calls a native function whose input is an array.
 fn call_on_array(name: &str, values: &[Json], arguments: &[Json]) -> Result<Json> {
     Ok(match (name, arguments) {
         ("length", _) => Json::from(values.len()),
@@ -586,7 +586,7 @@ fn call_on_array(name: &str, values: &[Json], arguments: &[Json]) -> Result<Json
     })
 }
 
-/// The remaining functions, and the errors for wrong input types.
+/// Calls a native function that has no type-specific handler, or returns the error for a wrong input type.
 fn call_on_any(name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
     Ok(match (name, input, arguments) {
         ("not", ..) => Json::Bool(!input.is_true()),

@@ -3,9 +3,9 @@
 use indexmap::IndexMap;
 use std::cmp::Ordering;
 
-/// A value.
+/// A JSON value.
 #[derive(Clone, Debug, PartialEq)]
-#[allow(missing_docs, reason = "the names are JSON's")]
+#[allow(missing_docs, reason = "named after the JSON types")]
 pub enum Json {
     Null,
     Bool(bool),
@@ -33,10 +33,10 @@ impl From<usize> for Json {
     }
 }
 
-/// How values are printed.
+/// The output formatting options.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Style {
-    /// What each level is indented by; `None` for one line.
+    /// The indentation character and its count per level, or `None` for compact output.
     pub indent: Option<(char, usize)>,
     /// `-S`: sorts keys.
     pub sorted: bool,
@@ -109,7 +109,7 @@ impl Json {
         }
     }
 
-    /// The order of `sort`: null, false, true, numbers, strings, arrays, objects.
+    /// Compares values in the order of `sort`: null, false, true, numbers, strings, arrays, objects.
     pub fn compare(&self, other: &Json) -> Ordering {
         match (self, other) {
             // Any comparison with NaN yields `Less`.
@@ -135,12 +135,12 @@ impl Json {
         }
     }
 
-    /// The value on one line.
+    /// Serializes the value as compact JSON.
     pub fn line(&self) -> String {
         self.render(Style::default())
     }
 
-    /// The value as text.
+    /// Serializes the value in the given style.
     pub fn render(&self, style: Style) -> String {
         let mut out = String::new();
         self.push(&mut out, style, 0);

@@ -66,10 +66,10 @@ fn search(input: &Json, pattern: &Json, flags: &Json) -> Result<(Regex, Vec<Matc
     Ok((regex, found))
 }
 
-/// `test`
+/// Implements `test`: returns whether the regex matches the input.
 ///
 /// # Errors
-/// The input is not a string, or the pattern is invalid.
+/// Fails if the input is not a string, the pattern or flags are invalid, or the search exceeds its limit.
 pub fn test(input: &Json, pattern: &Json, flags: &Json) -> Result<bool> {
     search(input, pattern, flags).map(|(_, found)| !found.is_empty())
 }
@@ -78,10 +78,10 @@ fn object(entries: Vec<(&str, Json)>) -> Json {
     Json::Object(entries.into_iter().map(|(key, value)| (key.to_owned(), value)).collect())
 }
 
-/// The results of `match`.
+/// Implements `match`: returns one object per match.
 ///
 /// # Errors
-/// The input is not a string, or the pattern is invalid.
+/// Fails if the input is not a string, the pattern or flags are invalid, or the search exceeds its limit.
 pub fn matches(input: &Json, pattern: &Json, flags: &Json) -> Result<Vec<Json>> {
     let (regex, results) = search(input, pattern, flags)?;
     let text = text_of(input)?;
@@ -110,10 +110,10 @@ pub fn matches(input: &Json, pattern: &Json, flags: &Json) -> Result<Vec<Json>> 
     Ok(results.iter().map(to_object).collect())
 }
 
-/// `sub` and `gsub`: one string for each combination of replacement values.
+/// Implements `sub` and `gsub`. Returns one string for each combination of replacement values.
 ///
 /// # Errors
-/// The input or a replacement is not a string, or the pattern is invalid.
+/// Fails if the search or the replacement filter fails, or if a replacement is not a string.
 pub fn substitute<'p>(
     run: &mut Interpreter<'p>,
     input: &Json,

@@ -31,7 +31,7 @@ use run::{Interpreter, Item, Scope, Stop, ValuePath};
 use std::sync::Arc;
 use tree::Program;
 
-/// `jq`.
+/// The options and state of `jq`.
 #[derive(Clone, Debug)]
 pub struct Jq {
     options: Options,
@@ -43,12 +43,12 @@ pub struct Jq {
     text: String,
     file: Option<String>,
     line: u64,
-    /// The exit code of the last value, and the last result.
+    /// The exit code for the last input value.
     code: u8,
     last: Option<Json>,
 }
 
-/// The program `jq`.
+/// Creates the `jq` process.
 pub fn start(invocation: &Invocation) -> ToolProgram {
     filter::start_with("jq", jq(&invocation.args, options::environment(&invocation.env.variables)), invocation)
 }
@@ -73,7 +73,8 @@ fn jq(args: &[String], env: Json) -> Parsed<Jq> {
 }
 
 impl Jq {
-    /// Runs the filter on a value. `input` may consume more from the buffer.
+    /// Runs the filter on `value`, if given, and then on the buffered values. With `-n`, it runs only once. Returns the exit
+    /// code if the filter halts.
     fn apply(&mut self, io: &mut Io<'_, '_>, value: Option<Json>) -> Option<u8> {
         let program = self.program.clone()?;
         let (options, variables) = (self.options.clone(), self.options.variables.clone());

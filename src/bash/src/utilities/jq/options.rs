@@ -17,7 +17,7 @@ pub struct Options {
     pub variables: Vec<(String, Json)>,
     /// `--slurpfile` and `--rawfile`: the name, the file, and whether it is JSON.
     pub files: Vec<(String, String, bool)>,
-    /// `--args`
+    /// The positional arguments after `--args` or `--jsonargs`.
     pub positional: Vec<Json>,
     /// The filter or its file, followed by the input files.
     pub operands: Vec<String>,
@@ -32,7 +32,7 @@ fn failure(what: &str) -> Failure {
     Failure::new(2, format!("{what}\n{USAGE_FOOTER}"))
 }
 
-/// A value of `--argjson` and `--jsonargs`.
+/// Parses a JSON value given to `--argjson` or `--jsonargs`.
 fn json(text: &str, option: &str) -> Result<Json, Failure> {
     let values = Reader::parse_all(text).ok().filter(|values| values.len() == 1);
     let value = values.and_then(|mut values| values.pop());
@@ -40,10 +40,10 @@ fn json(text: &str, option: &str) -> Result<Json, Failure> {
 }
 
 impl Options {
-    /// Reads the arguments.
+    /// Parses the command line.
     ///
     /// # Errors
-    /// An option is unknown or has missing or invalid values.
+    /// Fails if an option is unknown or has missing or invalid values.
     pub fn read(args: &[String]) -> Result<Options, Failure> {
         let mut options = Options::default();
         let (mut rest, mut json_args) = (args.iter(), None);
@@ -108,7 +108,7 @@ impl Options {
         self.letters.contains(&letter)
     }
 
-    /// How values are printed.
+    /// The output style that the options select.
     pub fn style(&self) -> Style {
         let indent = match (self.has('T'), self.indent) {
             _ if self.has('c') => None,
@@ -119,7 +119,7 @@ impl Options {
         Style { indent, sorted: self.has('S'), ascii: self.has('a') }
     }
 
-    /// `$ARGS`
+    /// The value of `$ARGS`.
     pub fn args_object(&self) -> Json {
         let named = Json::Object(self.variables.iter().cloned().collect());
         let entries = [("positional", Json::Array(self.positional.clone())), ("named", named)];

@@ -21,13 +21,13 @@ const UPDATES: &[&str] = &["|=", "//=", "+=", "-=", "*=", "/=", "%=", "="];
 const LEVELS: &[&[&str]] =
     &[&["//"], UPDATES, &["or"], &["and"], &["==", "!=", "<=", ">=", "<", ">"], &["+", "-"], &["*", "/", "%"]];
 
-/// An error is a message and a source offset.
+/// A parse result. An error holds a message and a source offset.
 type Result<T> = std::result::Result<T, (String, usize)>;
 
 /// Compiles a filter. `variables` are the names bound on the command line.
 ///
 /// # Errors
-/// jq's compile error message.
+/// Returns jq's error message if the filter does not compile.
 pub fn program(text: &str, variables: &[String]) -> std::result::Result<Program, String> {
     let mut parser = Parser::new(text, variables);
     let read = parser.parse_program();
@@ -267,7 +267,7 @@ impl<'a> Parser<'a> {
         Ok(Filter::Bind(Box::new(source), patterns, Box::new(body)))
     }
 
-    /// `$name`
+    /// Parses `$name` and returns the name.
     fn variable(&mut self) -> Result<String> {
         self.expect("$")?;
         let name = self.word().to_owned();
@@ -537,7 +537,7 @@ impl<'a> Parser<'a> {
         Ok(Filter::If(condition, yes, no))
     }
 
-    /// An object key: a name, a string, or a parenthesized filter.
+    /// Parses an object key, such as a name, a string or a parenthesized filter.
     fn key(&mut self) -> Result<Filter> {
         self.skip();
         let word = self.word();
@@ -596,7 +596,7 @@ impl<'a> Parser<'a> {
         Ok(Filter::Object(entries))
     }
 
-    /// A string literal with `\(…)` interpolation.
+    /// Parses a string literal, which may contain `\(…)` interpolation.
     fn text(&mut self, format: &str) -> Result<Filter> {
         self.at += 1;
         let (mut pieces, mut raw, start) = (Vec::new(), String::new(), self.at);

@@ -36,10 +36,10 @@ fn resolve_index(at: f64, length: usize) -> Option<usize> {
     (at >= 0.0).then_some(at as usize)
 }
 
-/// `.a`, `.[0]`, `.[1:3]`.
+/// Indexes or slices a value, as in `.a`, `.[0]` and `.[1:3]`.
 ///
 /// # Errors
-/// The value cannot be indexed with this key.
+/// Fails if the value cannot be indexed with this key.
 pub fn index(target: &Json, key: &Json) -> Result<Json> {
     match (target, key) {
         (Json::Object(object), Json::Text(key)) => Ok(object.get(key).cloned().unwrap_or(Json::Null)),
@@ -64,7 +64,7 @@ pub fn index(target: &Json, key: &Json) -> Result<Json> {
 /// Indexes an item and extends its path.
 ///
 /// # Errors
-/// The key is invalid, or a path is required and the item has none.
+/// Fails if the key is invalid, or a path is required and the item has none.
 pub fn index_item(item: Item, key: &Json) -> Result<Item> {
     let location = match item.location {
         ValuePath::Untracked => ValuePath::Untracked,
@@ -83,7 +83,7 @@ pub fn index_item(item: Item, key: &Json) -> Result<Item> {
 /// The elements of an array or object.
 ///
 /// # Errors
-/// The value is not iterable, or a path is required and the item has none.
+/// Fails if the value is not iterable, or a path is required and the item has none.
 pub fn parts(item: Item) -> Result<Vec<Item>> {
     let (keys, values): (Vec<Json>, Vec<Json>) = match item.value {
         Json::Array(values) => (0..values.len()).map(Json::from).zip(values).unzip(),
@@ -101,10 +101,10 @@ pub fn parts(item: Item) -> Result<Vec<Item>> {
     Ok(keys.into_iter().zip(values).map(|(key, value)| Item { value, location: location(key) }).collect())
 }
 
-/// The paths that a filter points to.
+/// Evaluates a filter as a path expression and returns the paths.
 ///
 /// # Errors
-/// The filter fails or is not a path expression.
+/// Returns an error if the filter fails or is not a path expression.
 pub fn paths<'p>(
     run: &mut Interpreter<'p>,
     filter: &'p Filter,
@@ -128,7 +128,7 @@ pub fn paths<'p>(
 /// The value at a path, or null if it is missing.
 ///
 /// # Errors
-/// A value along the path cannot be indexed.
+/// Fails if a value along the path cannot be indexed.
 pub fn get(value: &Json, path: &[Json]) -> Result<Json> {
     path.iter()
         .try_fold(value.clone(), |value, key| if value == Json::Null { Ok(Json::Null) } else { index(&value, key) })
@@ -137,7 +137,7 @@ pub fn get(value: &Json, path: &[Json]) -> Result<Json> {
 /// Sets the value at a path.
 ///
 /// # Errors
-/// The path is invalid for this value.
+/// Fails if the path is invalid for this value.
 pub fn set(value: Json, path: &[Json], new: Json) -> Result<Json> {
     let Some((key, rest)) = path.split_first() else { return Ok(new) };
     let part = set(index(&value, key)?, rest, new)?;
@@ -178,7 +178,7 @@ fn set_in(value: Json, key: &Json, new: Json) -> Result<Json> {
 /// Deletes the given paths.
 ///
 /// # Errors
-/// A path is invalid.
+/// Fails if a path is invalid.
 pub fn delete_paths(mut value: Json, mut paths: Vec<Vec<Json>>) -> Result<Json> {
     // Delete from the end, so that earlier indices stay valid.
     paths.sort_by(|a, b| Json::Array(b.clone()).compare(&Json::Array(a.clone())));
@@ -212,7 +212,7 @@ pub fn delete_paths(mut value: Json, mut paths: Vec<Vec<Json>>) -> Result<Json> 
 /// Applies an assignment operator such as `=`, `|=` or `+=`.
 ///
 /// # Errors
-/// The target is not a path, or the operands are invalid.
+/// Fails if the target is not a path, or the operands are invalid.
 pub fn update<'p>(
     run: &mut Interpreter<'p>,
     operator: &str,

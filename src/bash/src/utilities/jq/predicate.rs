@@ -1,4 +1,4 @@
-//! A jq filter as a condition on JSON text, for use outside a shell.
+//! Evaluates a jq filter as a predicate on JSON text, for use outside the shell.
 
 use super::{
     json::Json,
@@ -19,23 +19,25 @@ impl JqPredicate {
     /// Compiles a filter. `now_ms` is the time that jq's `now` returns.
     ///
     /// # Errors
-    /// jq's message, if the filter does not compile.
+    /// Returns jq's error message if the filter does not compile.
     pub fn new(filter: &str, now_ms: i64) -> Result<JqPredicate, String> {
         Ok(JqPredicate { program: parse::program(filter, &[])?, now_ms })
     }
 
-    /// Whether the text is one JSON value for which the filter gives a true result. A runtime error counts as false.
+    /// Whether `text` is a single JSON value for which the filter produces a truthy result. A runtime error ends the
+    /// evaluation, and only the results before it count.
     ///
     /// # Errors
-    /// jq's message, if the filter exceeds a limit, as an endless loop does.
+    /// Returns an error message if the filter exceeds a limit, for example in an infinite loop.
     pub fn matches(&self, text: &str) -> Result<bool, String> {
         self.evaluate(text).map(|(is_match, _)| is_match)
     }
 
-    /// Like [`JqPredicate::matches`], and also returns the work in steps, so that a caller can bound it over many texts.
+    /// Like [`JqPredicate::matches`], but also returns the cost in steps, so that a caller can limit the total across many
+    /// inputs.
     ///
     /// # Errors
-    /// jq's message, if the filter exceeds a limit.
+    /// Returns an error message if the filter exceeds a limit.
     pub fn evaluate(&self, text: &str) -> Result<(bool, u64), String> {
         let Ok(Ok([value])) = Reader::parse_all(text).map(<[Json; 1]>::try_from) else { return Ok((false, 0)) };
         let mut run = Interpreter::new(&self.program, Json::Null, self.now_ms);

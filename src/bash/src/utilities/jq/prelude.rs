@@ -1,6 +1,6 @@
 //! Built-in functions defined in jq itself, following jq's manual. They are parsed on demand.
 
-/// One definition per line.
+/// The function definitions, one per line.
 const FUNCTIONS: &str = r#"
 abs: if type == "number" and . < 0 then -. else . end
 add: reduce .[] as $x (null; . + $x)

@@ -42,7 +42,7 @@ impl Reader {
     /// Parses all values in `text`.
     ///
     /// # Errors
-    /// The syntax error and its position.
+    /// Returns the syntax error and its position if the JSON is invalid.
     pub fn parse_all(text: &str) -> Result<Vec<Json>, String> {
         let (mut reader, mut values) = (Reader::default(), Vec::new());
         reader.read(text, &mut |value| values.push(value))?;
@@ -57,7 +57,7 @@ impl Reader {
     /// Parses a chunk and passes each completed value to `take`.
     ///
     /// # Errors
-    /// The syntax error and its position.
+    /// Returns the syntax error and its position if the JSON is invalid.
     pub fn read(&mut self, text: &str, take: &mut dyn FnMut(Json)) -> Result<(), String> {
         for c in text.chars() {
             // Columns are counted in bytes.
@@ -78,7 +78,7 @@ impl Reader {
     /// Ends the input and returns any final value.
     ///
     /// # Errors
-    /// The last value is incomplete or invalid.
+    /// Fails if the last value is incomplete or invalid.
     pub fn end(&mut self) -> Result<Option<Json>, String> {
         let error = match self.state {
             State::Plain => self.literal().err().or((!self.parts.is_empty()).then_some("Unfinished JSON term")),
@@ -227,7 +227,7 @@ impl Reader {
 /// Decodes the escapes in a JSON string.
 ///
 /// # Errors
-/// An escape is invalid.
+/// Fails if an escape is invalid.
 pub fn unescaped(raw: &str) -> Result<String, &'static str> {
     let mut text = String::with_capacity(raw.len());
     let mut rest = raw;

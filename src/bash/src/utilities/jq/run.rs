@@ -32,28 +32,28 @@ pub enum ValuePath {
 pub struct Item {
     /// The value.
     pub value: Json,
-    /// Its path.
+    /// The path of the value.
     pub location: ValuePath,
 }
 
 impl Item {
-    /// A value that was computed from this one.
+    /// Creates an item for a value computed from this one. The new item has no path.
     pub fn derived(&self, value: Json) -> Item {
         let location = if self.location == ValuePath::Untracked { ValuePath::Untracked } else { ValuePath::Computed };
         Item { value, location }
     }
 }
 
-/// Why evaluation stopped.
+/// The reason that evaluation stopped.
 #[derive(Clone, Debug)]
 pub enum Stop {
     /// An error, which `try` catches.
     Error(Json),
     /// A downstream error, which `try` must not catch.
     Downstream(Box<Stop>),
-    /// `break`
+    /// A `break` to the label with this ID.
     Break(u64),
-    /// `halt`, with what goes to standard error.
+    /// `halt` or `halt_error`, with the exit code and any text for stderr.
     Halt(u8, Option<String>),
     /// An uncatchable error, such as an exceeded limit.
     Fatal(&'static str),
@@ -76,7 +76,7 @@ pub type EvalResult = Result<(), Stop>;
 /// The callback that receives results.
 pub type Emit<'o, 'p> = &'o mut dyn FnMut(&mut Interpreter<'p>, Item) -> EvalResult;
 
-/// What a name is bound to.
+/// The target that a name is bound to.
 #[derive(Clone)]
 enum Binding<'p> {
     Value(Json),
@@ -127,7 +127,7 @@ impl<'p> Scope<'p> {
 pub struct Interpreter<'p> {
     program: &'p Program,
     steps: u64,
-    /// The steps and the estimated other work so far, if the run is metered. `input` does not reset it.
+    /// The steps so far plus the estimated cost of other work, or `None` if metering is off. `input` does not reset this count.
     pub(super) work: Option<u64>,
     depth: u32,
     labels: u64,
@@ -146,7 +146,7 @@ pub struct Interpreter<'p> {
 }
 
 impl<'p> Interpreter<'p> {
-    /// A run of a program.
+    /// Creates an interpreter for a program, with metering off.
     pub fn new(program: &'p Program, env: Json, now_ms: i64) -> Interpreter<'p> {
         let (inputs, stderr) = (VecDeque::new(), String::new());
         Interpreter {
@@ -167,15 +167,15 @@ impl<'p> Interpreter<'p> {
     /// Charges work against the step limit.
     ///
     /// # Errors
-    /// The limit is exceeded.
+    /// Fails if the limit is exceeded.
     pub fn charge(&mut self, steps: usize) -> EvalResult {
         self.meter(|| steps as u64 + 1)?;
         self.steps += steps as u64 + 1;
         if self.steps > MAX_STEPS { Err(Stop::Fatal(msg!(unsupported_jq_work))) } else { Ok(()) }
     }
 
-    /// Counts work before it is done, in a metered run. The `jq` command is not metered, because saved runs depend on
-    /// where it gives up.
+    /// Charges the estimated cost of an operation in advance, if metering is on. The `jq` command is not metered, because
+    /// replaying a saved run requires it to hit its limit at the same point.
     pub(super) fn meter(&mut self, estimate: impl FnOnce() -> u64) -> EvalResult {
         let Some(work) = &mut self.work else { return Ok(()) };
         *work = work.saturating_add(estimate());
@@ -194,10 +194,10 @@ impl<'p> Interpreter<'p> {
         self.inputs.pop_front()
     }
 
-    /// All results of a filter.
+    /// Runs a filter and collects all its results.
     ///
     /// # Errors
-    /// The filter fails.
+    /// Returns an error if the filter fails.
     pub fn eval_all(&mut self, filter: &'p Filter, bindings: &Scope<'p>, input: &Json) -> Result<Vec<Json>, Stop> {
         let mut results = Vec::new();
         let item = Item { value: input.clone(), location: ValuePath::Untracked };
@@ -212,7 +212,7 @@ impl<'p> Interpreter<'p> {
     /// Runs a filter and passes each result to `out`.
     ///
     /// # Errors
-    /// The filter fails, or `out` stops early.
+    /// Returns an error if the filter fails, or `out` stops early.
     pub fn run(&mut self, filter: &'p Filter, bindings: &Scope<'p>, input: Item, out: Emit<'_, 'p>) -> EvalResult {
         self.charge(0)?;
         self.meter(|| cost::copy(&input.value))?;
@@ -222,7 +222,8 @@ impl<'p> Interpreter<'p> {
             false => self.step(filter, bindings, input, out),
         };
         self.depth -= 1;
-        // A regular expression that gave up has used all the work, so neither `try` nor the next value may repeat it.
+        // Reaching the regex backtracking limit is expensive. Make it fatal, so that `try` or the next input cannot repeat the
+        // search.
         if self.work.is_some()
             && matches!(&outcome, Err(Stop::Error(Json::Text(reason))) if reason == msg!(unsupported_regex_work))
         {

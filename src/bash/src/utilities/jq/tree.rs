@@ -1,19 +1,19 @@
-//! The `jq` syntax tree. The parser has checked that every name in it is defined.
+//! The `jq` syntax tree. The parser has checked that its functions, variables and labels are defined.
 
 use super::json::Json;
 use std::{collections::BTreeMap, sync::Arc};
 
 /// A filter.
 #[derive(Clone, Debug, PartialEq)]
-#[allow(missing_docs, reason = "the names are jq's")]
+#[allow(missing_docs, reason = "named after jq's constructs")]
 pub enum Filter {
     Identity,
     /// `..`
     Recurse,
     Literal(Json),
-    /// `"a \(…) b"`, with a format such as `@csv` for what is inside.
+    /// An interpolated string such as `"a \(…) b"`, and the format (such as `@csv`) for the interpolated values.
     Text(Vec<StringPart>, String),
-    /// `@csv` by itself.
+    /// A format used as a filter, such as `@csv`.
     Format(String),
     /// `.a`, `.[0]`, `.["a"]`
     Index(Box<Filter>, Box<Filter>),
@@ -33,9 +33,9 @@ pub enum Filter {
     Variable(String),
     /// `a as $name | b`
     Bind(Box<Filter>, Vec<Pattern>, Box<Filter>),
-    /// `reduce a as $name (first; next)`
+    /// `reduce a as $name (init; update)`
     Reduce(Box<Filter>, Pattern, Box<Filter>, Box<Filter>),
-    /// `foreach a as $name (first; next; shown)`
+    /// `foreach a as $name (init; update; extract)`
     Foreach(Box<Filter>, Pattern, Box<Filter>, Box<Filter>, Option<Box<Filter>>),
     /// `a = b`, `a |= b`, `a += b`
     Update(&'static str, Box<Filter>, Box<Filter>),
@@ -69,11 +69,11 @@ pub enum Pattern {
 /// A function definition. A `$name` parameter takes a value, and a `name` parameter takes a filter.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Function {
-    /// Its name.
+    /// The function name.
     pub name: String,
-    /// Its arguments.
+    /// The parameter names.
     pub arguments: Vec<String>,
-    /// Its body.
+    /// The function body.
     pub body: Filter,
 }
 
@@ -84,12 +84,12 @@ pub struct Program {
     pub main: Filter,
     /// Prelude functions by name and arity.
     pub functions: BTreeMap<(String, usize), Arc<Function>>,
-    /// Whether it calls `input` or `inputs`.
+    /// Whether the program calls `input` or `inputs`.
     pub reads: bool,
 }
 
 impl Pattern {
-    /// The variables that it binds.
+    /// The variables that the pattern binds.
     pub fn names(&self) -> Vec<String> {
         match self {
             Pattern::Name(name) => vec![name.clone()],

@@ -1,4 +1,4 @@
-//! The Unix tools' manual pages. One table drives option parsing, `--help`, `man` and completion, so they always agree.
+//! The Unix tools' manual pages. The same table drives `--help`, `man`, completion and, for most tools, option parsing.
 
 mod a_to_j;
 mod k_to_z;
@@ -9,11 +9,11 @@ use ottla_command::{getopt::Flag, manual_text::resolve};
 /// A tool's manual page.
 #[derive(Clone, Copy, Debug)]
 pub struct Page {
-    /// Its name.
+    /// The tool's name.
     pub name: &'static str,
     /// The synopsis, without the tool's name.
     pub synopsis: &'static str,
-    /// Its options.
+    /// The tool's options.
     pub flags: &'static [Flag],
     /// Additional notes, one per line.
     pub notes: &'static [&'static str],
@@ -73,7 +73,7 @@ pub fn flags_of(name: &str) -> &'static [Flag] {
 }
 
 impl Page {
-    /// The page as `man` and `--help` print it; `summary` says what the tool is for.
+    /// Renders the page for `man` and `--help`. `summary` is the tool's one-line description.
     pub fn text(&self, name: &str, summary: &str) -> String {
         let mut text = msg!(man_heading, name, synopsis = self.synopsis, summary) + "\n";
         if !self.flags.is_empty() {
@@ -98,7 +98,7 @@ mod tests {
     use crate::utilities::COMMANDS;
 
     #[test]
-    fn every_tool_has_a_page_and_every_page_a_tool() {
+    fn pages_match_the_tools_except_fault() {
         assert!(pages().is_sorted_by_key(|page| page.name));
         for info in COMMANDS.iter().filter(|info| info.name != "fault") {
             assert!(page_of(info.name).is_some(), "{}", info.name);

@@ -22,9 +22,9 @@ pub enum Dialect {
     Basic,
     /// POSIX extended: `(` starts a group and `\(` is literal.
     Extended,
-    /// Extended, with string escapes and literal braces.
+    /// The `awk` syntax: POSIX extended, with string escapes and literal braces.
     Awk,
-    /// With `\d`, lazy repeats and look-around.
+    /// Perl syntax, which adds `\d`, lazy quantifiers and look-around.
     Perl,
 }
 
@@ -44,7 +44,7 @@ pub enum MatchScope {
 pub struct Flags {
     /// Case-insensitive matching.
     pub ignore_case: bool,
-    /// `^` and `$` match at line ends, too.
+    /// Multiline mode: `^` and `$` also match at the start and end of each line.
     pub lines: bool,
     /// In Perl syntax, `.` also matches a newline.
     pub dot_all: bool,
@@ -59,7 +59,7 @@ pub struct Regex {
     program: Arc<Program>,
 }
 
-/// Shows only the source, which determines the compiled program.
+/// Shows the source pattern and omits the compiled program.
 impl fmt::Debug for Regex {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.text.fmt(f)
@@ -76,7 +76,7 @@ pub struct Match {
 const UNSET: usize = usize::MAX;
 
 impl Match {
-    /// The whole match.
+    /// The span of the whole match.
     pub fn range(&self) -> Range<usize> {
         self.slots[0]..self.slots[1]
     }
@@ -97,32 +97,32 @@ impl Regex {
     /// Compiles an expression.
     ///
     /// # Errors
-    /// The pattern is invalid. The message follows the dialect's own tools.
+    /// Fails if the pattern is invalid. The message follows the dialect's own tools.
     pub fn new(text: &str, dialect: Dialect, flags: Flags) -> Result<Regex, String> {
         Regex::with_scope(text, dialect, flags, MatchScope::Part)
     }
 
-    /// Compiles an expression for words or lines.
+    /// Compiles a regex whose matches must cover the given scope.
     ///
     /// # Errors
-    /// The pattern is invalid.
+    /// Fails if the pattern is invalid.
     pub fn with_scope(text: &str, dialect: Dialect, flags: Flags, scope: MatchScope) -> Result<Regex, String> {
         let parsed = parse::parse(text, dialect, flags).map_err(|error| error.to_message(text, dialect))?;
         let program = Program::new(parsed, dialect, scope).map_err(|error| error.to_message(text, dialect))?;
         Ok(Regex { text: text.into(), program: Arc::new(program) })
     }
 
-    /// An expression that matches the text itself.
+    /// Compiles a regex that matches `text` literally.
     ///
     /// # Errors
-    /// It is too long.
+    /// Fails if the text is too long.
     pub fn literal(text: &str, flags: Flags, scope: MatchScope) -> Result<Regex, String> {
         let program = Program::new(parse::literal(text, flags), Dialect::Extended, scope);
         let program = program.map_err(|error| error.to_message(text, Dialect::Extended))?;
         Ok(Regex { text: text.into(), program: Arc::new(program) })
     }
 
-    /// The expression as written.
+    /// The source text of the regex.
     pub fn as_str(&self) -> &str {
         &self.text
     }
@@ -132,10 +132,10 @@ impl Regex {
         &self.program.names
     }
 
-    /// Whether it matches somewhere.
+    /// Whether the regex matches anywhere in `text`.
     ///
     /// # Errors
-    /// The search exceeded the step limit.
+    /// Fails if the search exceeds the step limit.
     pub fn is_match(&self, text: &[u8]) -> Result<bool, String> {
         self.find(text, 0).map(|found| found.is_some())
     }
@@ -143,7 +143,7 @@ impl Regex {
     /// The first match at or after `from`.
     ///
     /// # Errors
-    /// The search exceeded the step limit.
+    /// Fails if the search exceeds the step limit.
     pub fn find(&self, text: &[u8], from: usize) -> Result<Option<Match>, String> {
         Matcher::new(&self.program, text, from).find().map(|slots| slots.map(|slots| Match { slots }))
     }
@@ -151,7 +151,7 @@ impl Regex {
     /// All non-overlapping matches, except empty ones directly after another match.
     ///
     /// # Errors
-    /// The search exceeded the step limit.
+    /// Fails if the search exceeds the step limit.
     pub fn find_all(&self, text: &[u8]) -> Result<Vec<Match>, String> {
         let (mut result, mut at, mut last) = (Vec::new(), 0, None);
         while let Some(found) = if at <= text.len() { self.find(text, at)? } else { None } {

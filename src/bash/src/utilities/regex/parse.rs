@@ -16,7 +16,7 @@ const MAX_REPEATS: u32 = 32_767;
 
 /// A zero-width assertion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the names say it")]
+#[allow(missing_docs, reason = "the variants are self-explanatory")]
 pub enum Assert {
     Start,
     End,
@@ -34,11 +34,11 @@ pub enum Assert {
 
 /// A syntax tree node.
 #[derive(Clone, Debug)]
-#[allow(missing_docs, reason = "the names say it")]
+#[allow(missing_docs, reason = "the variants are self-explanatory")]
 pub enum Node {
     /// A character, and whether to ignore case.
     Char(char, bool),
-    /// Any character. The flag includes newlines.
+    /// Any character. A newline matches only if the flag is set.
     Any(bool),
     Set(Box<Set>),
     Assert(Assert),
@@ -58,12 +58,12 @@ pub enum Node {
         negative: bool,
     },
     Atomic(Box<Node>),
-    /// `\K`: the match begins here.
+    /// `\K`: resets the start of the match to the current position.
     ResetStart,
 }
 
 impl Node {
-    /// Whether it can match the empty string.
+    /// Whether the node may match the empty string.
     pub fn may_be_empty(&self) -> bool {
         match self {
             Node::Char(..) | Node::Any(_) | Node::Set(_) => false,
@@ -87,7 +87,7 @@ pub struct Parsed {
 
 /// A regex syntax error.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the names say it")]
+#[allow(missing_docs, reason = "the variants are self-explanatory")]
 pub enum ParseError {
     Group,
     Close,
@@ -155,7 +155,7 @@ pub fn literal(text: &str, flags: Flags) -> Parsed {
 /// Parses a regex.
 ///
 /// # Errors
-/// The pattern is invalid.
+/// Fails if the pattern is invalid.
 pub fn parse(text: &str, dialect: Dialect, flags: Flags) -> Result<Parsed> {
     let mut parser = Parser {
         chars: text.chars().collect(),
@@ -289,7 +289,7 @@ impl Parser {
         }
     }
 
-    /// `{2}`, `{2,}`, `{,3}`, `{2,3}`.
+    /// Parses an interval such as `{2}`, `{2,}`, `{,3}` or `{2,3}`, if one is next.
     fn braces(&mut self) -> Result<Option<(u32, Option<u32>)>> {
         let before = self.at;
         if self.dialect == Dialect::Awk || !self.operator('{') {
@@ -443,7 +443,7 @@ impl Parser {
         }
     }
 
-    /// A character in brackets; `None` if it was a class.
+    /// Parses one element of a bracket expression. A class is added to `set`, and the result is then `None`.
     fn in_bracket(&mut self, c: char, set: &mut Set) -> Result<Option<char>> {
         if c == '[' && (self.take(".") || self.take("=")) {
             let close = [self.chars[self.at - 1], ']'];

@@ -14,7 +14,7 @@ const MAX_INSTRUCTIONS: usize = 50_000;
 pub enum Instruction {
     /// Matches a character, optionally ignoring case.
     Char(char, bool),
-    /// Matches any character. The flag includes newlines.
+    /// Matches any character. A newline matches only if the flag is set.
     Any(bool),
     /// Matches a character in the set.
     Set(Box<Set>),
@@ -24,7 +24,7 @@ pub enum Instruction {
     Jump(usize),
     /// Saves the position in a slot.
     Save(usize),
-    /// Fails if no input was consumed since the slot was saved.
+    /// Fails if no input was consumed since the slot was saved. The check is skipped when memoization is on.
     CheckProgress(usize),
     /// A zero-width assertion.
     Assert(Assert),
@@ -43,7 +43,7 @@ pub enum Instruction {
 pub struct Program {
     /// The instructions. Execution starts at index 0.
     pub instructions: Vec<Instruction>,
-    /// The number of slots: two per group, plus those for empty-loop checks.
+    /// The number of slots: two for the whole match and for each group, plus those for empty-loop checks.
     pub slots: usize,
     /// The names of the groups.
     pub names: Vec<Option<String>>,
@@ -51,7 +51,7 @@ pub struct Program {
     pub longest: bool,
     /// Whether each (instruction, position) pair needs only one attempt.
     pub memoize: bool,
-    /// It only matches at the beginning of the text.
+    /// Whether the regex is anchored to the start of the text.
     pub anchored: bool,
     /// The bytes that can start a match; `None` if unknown or if the match may be empty.
     pub first: Option<[bool; 256]>,
@@ -61,7 +61,7 @@ impl Program {
     /// Compiles a parsed regex.
     ///
     /// # Errors
-    /// It is too large.
+    /// Fails if the program would exceed `MAX_INSTRUCTIONS`.
     pub fn new(parsed: Parsed, dialect: Dialect, scope: MatchScope) -> Result<Program, ParseError> {
         let groups = parsed.names.len();
         let mut program = Program {

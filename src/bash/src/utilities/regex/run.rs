@@ -22,7 +22,7 @@ enum Backtrack {
     Restore(usize, usize),
 }
 
-/// A search.
+/// The state of one regex search.
 pub struct Matcher<'r> {
     program: &'r Program,
     text: &'r [u8],
@@ -63,7 +63,7 @@ impl<'r> Matcher<'r> {
     /// The capture slots of the first match.
     ///
     /// # Errors
-    /// The search exceeded the step limit.
+    /// Fails if the search exceeds the step limit.
     pub fn find(mut self) -> Result<Option<Vec<usize>>, String> {
         let mut at = self.from;
         loop {
@@ -92,7 +92,8 @@ impl<'r> Matcher<'r> {
         }
     }
 
-    /// Records a visit and returns whether it is the first.
+    /// Records a visit and returns whether it is the first. Without memoization, counts a step instead and returns true until
+    /// the step limit is exceeded.
     fn first_visit(&mut self, step: usize, at: usize) -> Result<bool, String> {
         if !self.program.memoize {
             self.tries += 1;

@@ -3,7 +3,7 @@
 
 /// A class of characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the names are POSIX'")]
+#[allow(missing_docs, reason = "named after the POSIX classes")]
 pub enum Class {
     Alnum,
     Alpha,
@@ -37,7 +37,7 @@ const NAMES: [(&str, Class); 12] = [
 ];
 
 impl Class {
-    /// The class of `[:name:]`.
+    /// Looks up the class for `[:name:]`.
     pub fn named(name: &str) -> Option<Class> {
         NAMES.iter().find(|(known, _)| *known == name).map(|(_, class)| *class)
     }
@@ -62,7 +62,7 @@ impl Class {
     }
 }
 
-/// A set.
+/// A character set, such as a bracket expression.
 #[derive(Clone, Debug, Default)]
 pub struct Set {
     /// Whether the set is negated.
@@ -76,7 +76,7 @@ pub struct Set {
 }
 
 impl Set {
-    /// A set of one class.
+    /// Creates a set from a single class.
     pub fn from_class(class: Class, negative: bool) -> Set {
         Set { classes: vec![(class, negative)], ..Set::default() }
     }
@@ -86,7 +86,7 @@ impl Set {
             || self.classes.iter().any(|(class, negative)| class.has(c) != *negative)
     }
 
-    /// Whether a character is in it.
+    /// Whether the set matches `c`.
     pub fn has(&self, c: char) -> bool {
         let included = self.includes(c) || (self.fold && (self.includes(lower(c)) || self.includes(upper(c))));
         included != self.negative

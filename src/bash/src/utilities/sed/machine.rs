@@ -1,4 +1,4 @@
-//! Executes a `sed` script. If the input has no final newline, neither has the output.
+//! Executes a `sed` script. If the last input line has no newline, the pattern space is printed without one.
 
 use super::script::{Action, Address, Command, Part, Substitute};
 use crate::utilities::{
@@ -23,7 +23,7 @@ enum QueuedOutput {
     File(String),
 }
 
-/// How a cycle ends.
+/// The outcome of a cycle.
 enum CycleEnd {
     /// Print the pattern space, unless `-n` is set.
     Print,
@@ -42,15 +42,15 @@ pub struct Machine {
     silent: bool,
     end: u8,
     cwd: String,
-    /// The line's number.
+    /// The current line number.
     pub number: u64,
-    /// The file it comes from.
+    /// The name of the current input file.
     pub file: String,
     hold: Vec<u8>,
     /// The pattern space and command index at which to resume after `n` or `N`.
     suspended: Option<(Vec<u8>, usize)>,
     after: Vec<QueuedOutput>,
-    /// How much `R` has read of its files.
+    /// The read offset of the `R` command in each file.
     read: BTreeMap<String, usize>,
     /// Whether a substitution succeeded since the last input line or conditional branch.
     replaced: bool,
@@ -75,7 +75,7 @@ fn first_line(line: &[u8]) -> &[u8] {
     line.split(|b| *b == b'\n').next().unwrap_or_default()
 }
 
-/// A line as `l` shows it.
+/// Escapes and wraps a line for the `l` command.
 fn escape_line(line: &[u8]) -> Vec<u8> {
     let mut out = String::new();
     let mut column = 0;
@@ -222,7 +222,7 @@ impl Machine {
         }
     }
 
-    /// The next line of a file that `R` reads.
+    /// Reads the next line of a file for the `R` command.
     fn next_line(&mut self, io: &Io<'_, '_>, name: &str) -> Option<Vec<u8>> {
         let data = Files::new(io.cx).read_all(&resolve(&self.cwd, name))?;
         let read = self.read.entry(name.to_owned()).or_default();
@@ -249,7 +249,7 @@ impl Machine {
         }
     }
 
-    /// Runs the script for a line; `Some` is the exit code after `q`.
+    /// Runs the script on one input line. Returns the exit code if `sed` must stop, for example after `q` or an error.
     pub fn run(&mut self, io: &mut Io<'_, '_>, new: &[u8], last: bool) -> Option<u8> {
         self.number += 1;
         let stripped = new.strip_suffix(&[self.end]);

@@ -14,7 +14,7 @@ use ottla_command::files::resolve;
 use parse::Parser;
 use script::{Action, Command};
 
-/// `sed`.
+/// The options and state of `sed`.
 #[derive(Clone, Debug)]
 pub struct Sed {
     args: Args,
@@ -42,7 +42,7 @@ fn split_in_place_option(arg: &str) -> Vec<String> {
     flags.into_iter().chain([format!("--in-place={suffix}")]).collect()
 }
 
-/// Reads the arguments of `sed`.
+/// Parses the arguments of `sed`.
 pub fn sed(args: &[String]) -> Parsed<Sed> {
     let usage = "Usage: sed [OPTION]... {script-only-if-no-other-script} [input-file]...";
     // The value of `-e` or `-f` may look like `-i`.
@@ -165,7 +165,8 @@ impl Filter for Sed {
     }
 
     fn take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8> {
-        // A shell loop could double the file each time. Over the limit, leave it unchanged.
+        // Limit the output of `-i`, because a shell loop could double the file each time. Over the limit, leave the file
+        // unchanged.
         if self.in_place.is_some() && io.is_full() {
             io.take_stdout();
             return Some(4);

@@ -9,13 +9,13 @@ use crate::{
     },
 };
 
-/// Reads the commands of a script.
+/// A parser for a `sed` script.
 pub struct Parser {
     /// The script.
     pub text: Vec<char>,
     /// The current position.
     pub at: usize,
-    /// `-E`
+    /// Whether regexes use the extended syntax (`-E`).
     pub extended: bool,
 }
 
@@ -77,7 +77,7 @@ impl Parser {
     /// Parses the whole script.
     ///
     /// # Errors
-    /// A command is invalid; `at` is its position.
+    /// Fails if a command is invalid; `at` is its position.
     pub fn commands(&mut self) -> Result<Vec<Command>> {
         let mut commands: Vec<Command> = Vec::new();
         let mut open = Vec::new();
@@ -194,7 +194,7 @@ impl Parser {
         }
     }
 
-    /// A compiled expression; `None` for an empty one.
+    /// Compiles a regex. Returns `None` for an empty pattern.
     fn regex(&self, pattern: &str, flags: Flags) -> Result<Option<Regex>> {
         let dialect = if self.extended { Dialect::Extended } else { Dialect::Basic };
         if pattern.is_empty() {
@@ -297,7 +297,7 @@ impl Parser {
         self.text[start..self.at].iter().collect()
     }
 
-    /// The text of `a`, `i` or `c`, up to an unescaped newline.
+    /// Parses the text of `a`, `i` or `c`, up to an unescaped newline.
     fn lines(&mut self) -> Result<Vec<u8>> {
         self.skip(&[' ', '\t']);
         if self.peek().is_none() {
@@ -305,7 +305,7 @@ impl Parser {
         }
         if self.take('\\') {
             self.skip(&[' ', '\t']);
-            // `a\` and a line end; or `a\  text`, which keeps its blanks.
+            // After `a\`, the text starts on the next line. If it is on the same line, its leading blanks are kept.
             if !self.take('\n') {
                 while self.at > 0 && matches!(self.text[self.at - 1], ' ' | '\t') {
                     self.at -= 1;

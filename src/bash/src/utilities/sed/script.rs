@@ -4,7 +4,7 @@ use crate::utilities::regex::Regex;
 
 /// A line address.
 #[derive(Clone, Debug)]
-#[allow(missing_docs, reason = "the names say it")]
+#[allow(missing_docs, reason = "the variants are self-explanatory")]
 pub enum Address {
     Line(u64),
     /// `FIRST~STEP`
@@ -14,20 +14,20 @@ pub enum Address {
     /// `,~N`: up to the next multiple of N.
     Multiple(u64),
     Last,
-    /// `None` is the expression that was used last.
+    /// A regex address. `None` reuses the last regex.
     Match(Option<Regex>),
 }
 
 /// An `s` command.
 #[derive(Clone, Debug)]
 pub struct Substitute {
-    /// `None` is the expression that was used last.
+    /// The regex to match. `None` reuses the last regex.
     pub regex: Option<Regex>,
     /// The replacement.
     pub new: Vec<Part>,
-    /// All matches, from `nth` on.
+    /// The `g` flag: replaces all matches from `nth` on.
     pub global: bool,
-    /// Prints the line if something was replaced.
+    /// The `p` flag: prints the pattern space if a replacement was made.
     pub print: bool,
     /// The first match to replace, counting from 1.
     pub nth: usize,
@@ -46,17 +46,17 @@ pub enum Part {
     Case(char),
 }
 
-/// What a command does.
+/// The operation that a command performs.
 #[derive(Clone, Debug)]
-#[allow(missing_docs, reason = "the names are sed's")]
+#[allow(missing_docs, reason = "named after sed's commands")]
 pub enum Action {
     Substitute(Box<Substitute>),
     Transliterate(Vec<(char, char)>),
     Print,
-    /// `l`
+    /// `l`: prints the pattern space with escapes.
     List,
     Delete,
-    /// The exit code, and whether the line is printed first.
+    /// `q` or `Q`: the exit code, and whether to print the pattern space first.
     Quit(u8, bool),
     LineNumber,
     FileName,
@@ -71,14 +71,14 @@ pub enum Action {
     WriteFirst(String),
     /// `{ … }`, with the index of the command after the block.
     Block(usize),
-    /// `n` prints and reads the next line; `N` appends it.
+    /// `n` prints the pattern space and replaces it with the next line. `N` appends the next line.
     Next {
         add: bool,
     },
-    /// `D` and `P` act on the first line of the pattern space.
+    /// `D`: deletes the first line of the pattern space.
     DeleteFirst,
     PrintFirst,
-    /// `h H g G x z`: the hold space.
+    /// `h` copies the pattern space to the hold space, and `H` appends it.
     Hold {
         add: bool,
     },
