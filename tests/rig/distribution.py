@@ -102,8 +102,9 @@ def kafka(version: str, *modules: str) -> list[str]:
 
 LOG4J2 = ["org.apache.logging.log4j:log4j-slf4j-impl:2.25.3", "org.apache.logging.log4j:log4j-core:2.25.3"]
 RELOAD4J = ["ch.qos.reload4j:reload4j:1.2.25", "org.slf4j:slf4j-reload4j:1.7.36"]
+STREAMS = ["kafka-streams", "kafka-streams-examples", "kafka-streams-test-utils"]
 RELEASES = {
-    "4.3": Release(kafka("4.3.1", "kafka-shell") + LOG4J2, CLASSES_4_3, has_zookeeper=False),
+    "4.3": Release(kafka("4.3.1", "kafka-shell", *STREAMS) + LOG4J2, CLASSES_4_3, has_zookeeper=False),
     "3.9": Release(kafka("3.9.1", "kafka-shell") + RELOAD4J, CLASSES_3_9, has_zookeeper=True),
     "2.8": Release(kafka("2.8.2") + RELOAD4J, CLASSES_2_8, has_zookeeper=True),
 }
