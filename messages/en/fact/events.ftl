@@ -36,3 +36,11 @@ event-share-state-loaded = share partition state loaded
 event-segment-below-start = segment { $offset } deleted (below the log start offset)
 event-segment-over-size = segment { $offset } deleted (retention.bytes={ $bytes } exceeded)
 event-segment-expired = segment { $offset } deleted (retention.ms={ $ms } exceeded)
+event-streams-assigned = application { $application }: assigned active tasks [{ $active }] and standby tasks [{ $standby }]
+event-streams-restoring = application { $application }: task { $task } is restoring store { $store } from offset { $start_offset } to { $end_offset }
+event-streams-restored = { $count ->
+    [one] application { $application }: task { $task } restored { $count } record to store { $store }
+   *[other] application { $application }: task { $task } restored { $count } records to store { $store }
+}
+event-streams-late = application { $application }: task { $task } dropped a record for a closed window, { $behind_ms } ms behind stream time
+event-streams-failed = application { $application }: an instance failed with { $exception }

@@ -9,6 +9,7 @@ mod controller;
 mod log;
 mod log_line;
 mod partition;
+mod streams;
 
 mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
@@ -19,6 +20,7 @@ pub use controller::{BrokerChange, Change, ControllerFact, Decision, PartitionCh
 pub use log::{CoordinatorState, DeletedSegment, DeletionCause, LogFact};
 pub use log_line::LogLine;
 pub use partition::TopicPartition;
+pub use streams::{StreamsFact, StreamsFactKind};
 
 /// The name of a partition in facts.
 pub type PartitionName = TopicPartition;
