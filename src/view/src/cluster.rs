@@ -88,6 +88,9 @@ pub struct LabView {
     /// The containers and the clients' addresses, in a Docker lab.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub network: Option<crate::NetworkView>,
+    /// The processes that run a Streams application, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub streams: Vec<crate::streams::StreamsInstance>,
     /// The history of the metrics to alert on, for the whole cluster. Each series has its metric's JMX name.
     #[serde(default)]
     pub metrics: Vec<crate::Series>,
@@ -178,6 +181,7 @@ pub struct ReplicaStrip {
 
 /// The outcome of the transaction that a record belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum TransactionOutcome {
     /// The transaction is still open.
     Open,
@@ -198,6 +202,7 @@ pub struct SegmentBar {
 
 /// A record in a replica's log.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RecordCell {
     /// Its offset.
     pub offset: i64,

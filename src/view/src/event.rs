@@ -63,6 +63,24 @@ pub enum EventKind {
     /// A client event: process id, kind, text and number. The kind determines what the last two mean. These events
     /// appear only in cause chains, not in the event log.
     Program(u32, ClientEvent, String, i64),
+    /// An event in the Streams instance with this process id.
+    Streams { pid: u32, application_id: String, event: StreamsEvent },
+}
+
+/// An event in a Streams instance. A task is named by its id, such as `1_0`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum StreamsEvent {
+    /// A stream thread's tasks changed, and it now has these active tasks.
+    TasksAssigned(Vec<String>),
+    /// This task started to restore a store from its changelog.
+    Restoring(String),
+    /// This task restored this many records to a store.
+    Restored(String, u64),
+    /// This task dropped a record for a window that had closed. Not every such record is reported.
+    LateRecordDropped(String),
+    /// An exception of this class stopped the instance.
+    Failed(String),
 }
 
 /// The kind of a client event.

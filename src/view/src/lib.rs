@@ -23,6 +23,7 @@ mod networks;
 mod prediction;
 mod run;
 mod services;
+pub mod streams;
 mod terminal;
 mod why;
 mod xray;
@@ -38,7 +39,7 @@ pub use cluster::{
 };
 pub use command_detection::is_command;
 pub use event::{
-    Change, ClientEvent, EventKind, Fault, FaultKind, MissedDeadline, PartitionChange, QuorumRole, Reason,
+    Change, ClientEvent, EventKind, Fault, FaultKind, MissedDeadline, PartitionChange, QuorumRole, Reason, StreamsEvent,
 };
 pub use fault_test::{CodePlace, FailingRun, LineNote, TestProgress, TestReport, Violation};
 pub use files::{
@@ -79,6 +80,7 @@ mod tests {
     #[test]
     fn typescript_declarations_are_current() {
         type Shared = (ControllerCard, HostFaults, NodeState, Running, TerminalChunk, TestProgress, TestReport);
-        ottla_typescript::assert_current("www/types/view.d.ts", &ottla_typescript::declarations::<Shared>());
+        type All = (Shared, RecordCell, streams::StreamsInstance);
+        ottla_typescript::assert_current("www/types/view.d.ts", &ottla_typescript::declarations::<All>());
     }
 }
