@@ -155,7 +155,7 @@ class Distribution:
         else:
             logging = f"-Dlog4j2.configurationFile={ROOT}/tests/clients/java/log4j2.xml"
         java = [os.environ.get("RIG_JAVA", "java"), "-Xmx512M"]
-        command = shlex.join([*java, logging, "-cp", f"{self.home}/libs/*"])
+        command = shlex.join([*java, logging, "-cp", f"{self.home}/libs/*"]) + '"${CLASSPATH:+:$CLASSPATH}"'
         archive = shlex.quote(str(self.archive))
         for name, main_class in self.release.classes.items():
             lines = [
