@@ -4,7 +4,6 @@ unsupported-authorizer = Authorizers and ACLs are not supported. Remove this set
 unsupported-broker-security = TLS, SASL and delegation tokens are not supported. Remove this setting; see docs/compatibility.md.
 unsupported-tiered-storage = Tiered storage is not supported. Remove this setting; see docs/compatibility.md.
 unsupported-custom-classes = Custom Java classes are not supported. Remove this setting; see docs/compatibility.md.
-unsupported-streams-groups = Streams groups are not supported. Remove this setting; see docs/compatibility.md.
 unsupported-dynamic-quorum = Adding and removing controllers is not supported. Remove this setting; see docs/compatibility.md.
 unsupported-log-dirs = Only one log directory per server is supported. Remove this setting; see docs/compatibility.md.
 unsupported-server-setting = Ottla's servers do not implement this setting. Remove it; see docs/compatibility.md.

@@ -36,8 +36,8 @@ pub use error_code::ErrorCode;
 pub use frame::{
     FrameSplitter, MAX_FRAME_BYTES, Request, WireError, decode_request, decode_response, encode_message,
     encode_request, encode_response, encode_response_message, fit_request, fit_response, later, length_prefixed,
-    lift_response, peek_api, peek_correlation_id, refuse_streams, request_api_key, response_api_key, throttle_time_ms,
-    zk,
+    lift_response, peek_api, peek_correlation_id, refuse_streams, request_api_key, response_api_key, streams,
+    throttle_time_ms, zk,
 };
 pub use text::{group_id, str_bytes, topic_name, transactional_id};
 pub use topic_names::{topic_name_fault, topic_names_collide};

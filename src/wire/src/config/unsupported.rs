@@ -39,7 +39,6 @@ const BROKER: &[UnsupportedFeature] = &[
             "principal.builder.class",
         ],
     ),
-    (msg!(unsupported_streams_groups), &["group.streams."]),
     (msg!(unsupported_dynamic_quorum), &["controller.quorum.auto.join.enable"]),
     (msg!(unsupported_log_dirs), &["cordoned.log.dirs", "metadata.log.dir"]),
     (
@@ -98,7 +97,8 @@ const ZOOKEEPER_MODE: &[UnsupportedFeature] = &[
 ];
 const FORMAT_VERSION_CONFIGS: &[&str] = &["log.message.format.version", "message.format.version"];
 
-const GROUP: &[UnsupportedFeature] = &[(msg!(unsupported_streams_groups), &["streams."])];
+/// Every group config is supported.
+const GROUP: &[UnsupportedFeature] = &[];
 
 fn rejection_message(features: &[UnsupportedFeature], key: &ConfigKey, value: &str) -> Option<String> {
     let matches_key = |name: &&str| key.name == *name || (name.ends_with('.') && key.name.starts_with(name));
@@ -216,7 +216,7 @@ mod tests {
             message_of("remote.log.storage.system.enable", "TRUE").contains("Tiered")
                 && message_of("num.partitions", "3").is_empty()
         );
-        assert!(group_absence("streams.num.standby.replicas", "1").is_some_and(|text| text.contains("Streams groups")));
+        assert_eq!(group_absence("streams.num.standby.replicas", "1"), None);
         let server = |listeners: &str, map: &str| {
             let configs = [("listeners", listeners), ("listener.security.protocol.map", map)];
             let configs = configs.map(|(name, value)| (name.to_owned(), value.to_owned())).into();

@@ -5,6 +5,7 @@
 //! (see `guard.rs`). Invalid input returns a [`WireError`].
 
 mod error;
+mod fields;
 mod fit;
 mod guard;
 pub mod later;
@@ -14,7 +15,7 @@ mod older;
 mod request;
 mod response;
 mod splitter;
-mod streams;
+pub mod streams;
 mod throttle;
 pub mod zk;
 

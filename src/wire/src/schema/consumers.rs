@@ -8,12 +8,12 @@ const fn key(fields: &'static [Field]) -> Schema {
     Schema { newest: 0, flexible: i16::MAX, fields }
 }
 
-const fn value(fields: &'static [Field]) -> Schema {
+pub(super) const fn value(fields: &'static [Field]) -> Schema {
     Schema { newest: 0, flexible: 0, fields }
 }
 
-const GROUP_KEY: Schema = key(&[field("groupId", Text)]);
-const MEMBER_KEY: Schema = key(&[field("groupId", Text), field("memberId", Text)]);
+pub(super) const GROUP_KEY: Schema = key(&[field("groupId", Text)]);
+pub(super) const MEMBER_KEY: Schema = key(&[field("groupId", Text), field("memberId", Text)]);
 const REGULAR_EXPRESSION_KEY: Schema = key(&[field("groupId", Text), field("regularExpression", Text)]);
 
 const GROUP_METADATA: Schema = value(&[field("epoch", Int32), field("metadataHash", Int64).tag(0)]);
@@ -35,7 +35,7 @@ const MEMBER_METADATA: Schema = value(&[
     field("classicMemberMetadata", Struct(CLASSIC_MEMBER_METADATA)).nullable().tag(0),
 ]);
 
-const TARGET_ASSIGNMENT_METADATA: Schema =
+pub(super) const TARGET_ASSIGNMENT_METADATA: Schema =
     value(&[field("assignmentEpoch", Int32), field("assignmentTimestamp", Int64).tag(0)]);
 
 const TARGET_ASSIGNMENT: Schema =

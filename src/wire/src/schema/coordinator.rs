@@ -165,9 +165,11 @@ pub fn coordinator_value(log: CoordinatorLog, key_type: i16, bytes: &[u8]) -> Re
     to_json(schema, version, &mut cursor).map(|json| (version, json))
 }
 
-/// The key and value schemas of a share group or KIP-848 consumer group record.
+/// The key and value schemas of a share group, streams group or KIP-848 consumer group record.
 fn group_record_schemas(key_type: i16) -> Option<(&'static Schema, &'static Schema)> {
-    shares::group_record_schemas(key_type).or_else(|| consumers::group_record_schemas(key_type))
+    shares::group_record_schemas(key_type)
+        .or_else(|| consumers::group_record_schemas(key_type))
+        .or_else(|| super::streams::group_record_schemas(key_type))
 }
 
 /// Selects the group metadata schema. Subscriptions and assignments can be decoded only for protocol type `consumer`.

@@ -9,6 +9,7 @@ mod json;
 mod metadata;
 mod read;
 mod shares;
+mod streams;
 
 pub use coordinator::{CoordinatorLog, coordinator_key, coordinator_value};
 pub use json::quoted;

@@ -144,7 +144,9 @@ impl Reader {
             }
             Type::Struct(_) if depth >= MAX_DEPTH => return Err(SchemaError::BadLength),
             // A nullable struct field starts with a presence marker. Array items have none.
-            Type::Struct(_) if field.nullable && matches!(field.ty, Type::Struct(_)) && cursor.varint()? == 0 => {
+            Type::Struct(_)
+                if field.nullable && matches!(field.ty, Type::Struct(_)) && is_null_struct(field, cursor)? =>
+            {
                 return null();
             }
             Type::Struct(fields) => self.fields(fields, cursor, depth + 1)?,
@@ -160,6 +162,11 @@ impl Reader {
             }
         })
     }
+}
+
+/// Reads a struct's presence marker. Null is 0 in a tagged field, and negative in any other.
+fn is_null_struct(field: &Field, cursor: &mut Cursor<'_>) -> DecodeResult<bool> {
+    Ok(if field.tag.is_some() { cursor.varint()? == 0 } else { i8::from_be_bytes(cursor.array()?) < 0 })
 }
 
 fn embedded_to_json(schema: &Schema, bytes: &[u8]) -> DecodeResult<String> {

@@ -83,7 +83,7 @@ fn decodes_share_group_records() {
 
 proptest::proptest! {
     #[test]
-    fn arbitrary_bytes_never_panic(bytes: Vec<u8>, key_type in 0i16..17) {
+    fn arbitrary_bytes_never_panic(bytes: Vec<u8>, key_type in 0i16..24) {
         let _ = metadata_record(&bytes);
         let _ = coordinator_key(CoordinatorLog::Groups, &bytes);
         let _ = coordinator_value(CoordinatorLog::Groups, key_type, &bytes);

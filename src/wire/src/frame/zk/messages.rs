@@ -1,35 +1,7 @@
 //! Messages between the controller and brokers in ZooKeeper mode. Fields are in the order of Kafka's message definitions.
 
-use super::fields::{DecodeResult, WireFormat, skip_tagged_fields};
-use crate::schema::Cursor;
-use bytes::{BufMut, BytesMut};
+use crate::frame::fields::define_messages;
 use uuid::Uuid;
-
-/// Defines message structs and their encoding. `= N` after a field is the first version that has it.
-macro_rules! define_messages {
-    ($($(#[$struct_attr:meta])* $name:ident { $($(#[$field_attr:meta])* $field:ident: $ty:ty $(= $since:literal)?,)* })*) => {$(
-        $(#[$struct_attr])*
-        #[derive(Clone, Debug, Default, PartialEq, Eq)]
-        pub struct $name {
-            $($(#[$field_attr])* pub $field: $ty,)*
-        }
-
-        impl WireFormat for $name {
-            fn read(cursor: &mut Cursor<'_>, version: i16) -> DecodeResult<Self> {
-                $(let $field = if version >= 0 $(+ $since)? { WireFormat::read(cursor, version)? } else { Default::default() };)*
-                skip_tagged_fields(cursor)?;
-                Ok($name { $($field,)* })
-            }
-
-            fn write(&self, out: &mut BytesMut, version: i16) {
-                $(if version >= 0 $(+ $since)? {
-                    self.$field.write(out, version);
-                })*
-                out.put_u8(0);
-            }
-        }
-    )*};
-}
 
 define_messages! {
     /// Sent by the controller to make a broker the leader or a follower of partitions.

@@ -2,7 +2,6 @@
 //!
 //! The encoding matches real brokers byte for byte. Only the API versions that 2.8 and 3.9 use between brokers are supported.
 
-mod fields;
 mod messages;
 
 #[cfg(test)]
@@ -10,13 +9,13 @@ mod tests;
 
 pub use messages::*;
 
+use super::fields::{DecodeResult, WireFormat, skip_tagged_fields};
 use super::{WireError, request::peek_api};
 use crate::{
     KafkaVersion,
     schema::{Cursor, SchemaError},
 };
 use bytes::{BufMut, Bytes, BytesMut};
-use fields::{DecodeResult, WireFormat, skip_tagged_fields};
 
 macro_rules! define_apis {
     ($($api:ident $request:ident $response:ident = $key:literal in $v2_8:literal $v3_9:literal,)*) => {

@@ -1,5 +1,5 @@
-//! Field encoding and decoding for ZooKeeper-mode messages. Decoding never panics, and allocations are bounded by the input
-//! size.
+//! Field encoding and decoding for the messages that the codec crate lacks: those of ZooKeeper mode and of streams groups.
+//! Decoding never panics, and allocations are bounded by the input size.
 
 use crate::schema::{Cursor, SchemaError};
 use bytes::{BufMut, BytesMut};
@@ -30,7 +30,7 @@ macro_rules! define_numbers {
     )*};
 }
 
-define_numbers!(i8 i16 i32 i64);
+define_numbers!(i8 i16 u16 i32 i64);
 
 impl WireFormat for bool {
     fn read(cursor: &mut Cursor<'_>, version: i16) -> DecodeResult<Self> {
@@ -55,6 +55,8 @@ impl WireFormat for Uuid {
 impl WireFormat for Option<String> {
     fn read(cursor: &mut Cursor<'_>, _: i16) -> DecodeResult<Self> {
         let Some(length) = cursor.varint()?.checked_sub(1) else { return Ok(None) };
+        // Kafka limits a compact string to the length of a classic one.
+        let length = i16::try_from(length).map_err(|_| SchemaError::BadLength)?;
         let text = std::str::from_utf8(cursor.take(length as usize)?).map_err(|_| SchemaError::NotText)?;
         Ok(Some(text.to_owned()))
     }
@@ -96,6 +98,65 @@ impl<T: WireFormat> WireFormat for Vec<T> {
         self.iter().for_each(|item| item.write(out, version));
     }
 }
+
+impl<T: WireFormat> WireFormat for Option<Vec<T>> {
+    fn read(cursor: &mut Cursor<'_>, version: i16) -> DecodeResult<Self> {
+        match cursor.rest.first() {
+            Some(0) => cursor.take(1).map(|_| None),
+            _ => Vec::read(cursor, version).map(Some),
+        }
+    }
+
+    fn write(&self, out: &mut BytesMut, version: i16) {
+        match self {
+            None => put_varint(out, 0),
+            Some(items) => items.write(out, version),
+        }
+    }
+}
+
+/// A struct that is the type of a nullable field. Such a field starts with a byte that is negative for null.
+pub(super) trait NullableStruct: WireFormat {}
+
+impl<T: NullableStruct> WireFormat for Option<T> {
+    fn read(cursor: &mut Cursor<'_>, version: i16) -> DecodeResult<Self> {
+        (i8::read(cursor, version)? >= 0).then(|| T::read(cursor, version)).transpose()
+    }
+
+    fn write(&self, out: &mut BytesMut, version: i16) {
+        out.put_i8(if self.is_some() { 1 } else { -1 });
+        self.iter().for_each(|value| value.write(out, version));
+    }
+}
+
+/// Defines message structs and their encoding. `= N` after a field is the first version that has it.
+macro_rules! define_messages {
+    ($($(#[$struct_attr:meta])* $name:ident { $($(#[$field_attr:meta])* $field:ident: $ty:ty $(= $since:literal)?,)* })*) => {$(
+        $(#[$struct_attr])*
+        #[derive(Clone, Debug, Default, PartialEq, Eq)]
+        pub struct $name {
+            $($(#[$field_attr])* pub $field: $ty,)*
+        }
+
+        impl $crate::frame::fields::WireFormat for $name {
+            fn read(cursor: &mut $crate::schema::Cursor<'_>, version: i16) -> $crate::frame::fields::DecodeResult<Self> {
+                use $crate::frame::fields::{WireFormat, skip_tagged_fields};
+                $(let $field = if version >= 0 $(+ $since)? { WireFormat::read(cursor, version)? } else { Default::default() };)*
+                skip_tagged_fields(cursor)?;
+                Ok($name { $($field,)* })
+            }
+
+            fn write(&self, out: &mut bytes::BytesMut, version: i16) {
+                $(if version >= 0 $(+ $since)? {
+                    self.$field.write(out, version);
+                })*
+                bytes::BufMut::put_u8(out, 0);
+            }
+        }
+    )*};
+}
+
+pub(super) use define_messages;
 
 /// Skips the tagged fields at the end of a struct.
 pub(super) fn skip_tagged_fields(cursor: &mut Cursor<'_>) -> DecodeResult<()> {
