@@ -4,7 +4,7 @@
 use super::backoff::Backoff;
 use super::metadata::MetadataRequestContext;
 use crate::Node;
-use ottla_wire::ApiKey;
+use ottla_wire::{ApiKey, streams::StreamsApi};
 use ottla_world::{ConnectionId, Rng, Time};
 use std::collections::{BTreeMap, VecDeque};
 
@@ -19,12 +19,20 @@ pub(crate) enum RequestOrigin {
     Metadata(MetadataRequestContext),
 }
 
+/// The API of a request, which determines how its response is decoded.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Api {
+    /// An API of the codec crate, and the request's version.
+    Codec(ApiKey, i16),
+    /// A streams group API.
+    Streams(StreamsApi),
+}
+
 /// A request that waits for its response.
 #[derive(Clone, Debug)]
 pub(crate) struct InFlight {
     pub(crate) correlation_id: i32,
-    pub(crate) api_key: ApiKey,
-    pub(crate) version: i16,
+    pub(crate) api: Api,
     pub(crate) origin: RequestOrigin,
     pub(crate) sent: Time,
     pub(crate) deadline: Time,

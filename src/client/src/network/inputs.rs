@@ -1,6 +1,8 @@
 //! Handles connects, response frames, disconnects and timeouts. Inputs for unknown connections are ignored.
 
-use super::{Completion, Features, InFlight, LOGGER, NetworkClient, NodeConnection, Outcome, RequestOrigin, State};
+use super::{
+    Api, Completion, Features, InFlight, LOGGER, NetworkClient, NodeConnection, Outcome, RequestOrigin, State,
+};
 use crate::{Node, Sensor};
 use bytes::Bytes;
 use ottla_wire::java::hash_map_order;
@@ -83,7 +85,7 @@ impl NetworkClient {
     ) -> bool {
         let correlation_id = self.next_correlation_id();
         let deadline = cx.now().plus_millis(self.config.request_timeout_ms);
-        let api_key = ottla_wire::request_api_key(&body);
+        let api = Api::Codec(ottla_wire::request_api_key(&body), version);
         let Ok(frame) = encode_request(version, correlation_id, Some(&self.config.client_id), &body) else {
             return false;
         };
@@ -92,7 +94,7 @@ impl NetworkClient {
         self.sent = (self.sent.0 + 1, self.sent.1 + frame.len() as u64);
         self.sensors.record_frame(node, Sensor::BytesSent, frame.len());
         cx.send(connection, frame);
-        state.in_flight.push_back(InFlight { correlation_id, api_key, version, origin, sent: cx.now(), deadline });
+        state.in_flight.push_back(InFlight { correlation_id, api, origin, sent: cx.now(), deadline });
         true
     }
 
@@ -101,7 +103,11 @@ impl NetworkClient {
         let Some(request) = state.in_flight.pop_front() else { return };
         state.last_used = cx.now();
         self.sensors.record_frame(node, Sensor::BytesReceived, frame.len());
-        let mut decoded = decode_response(request.api_key, request.version, frame);
+        let (api_key, version) = match request.api {
+            Api::Codec(api_key, version) => (api_key, version),
+            Api::Streams(api) => return self.handle_streams_frame(cx, node, request, api, frame),
+        };
+        let mut decoded = decode_response(api_key, version, frame);
         if decoded.is_err() && request.origin == RequestOrigin::ApiVersions {
             decoded = decode_response(ApiKey::ApiVersions, 0, frame);
         }
@@ -111,7 +117,7 @@ impl NetworkClient {
                 if throttle_ms > 0 {
                     state.throttled_until = cx.now().plus_millis(throttle_ms);
                 }
-                lift_response(request.version, &mut response);
+                lift_response(version, &mut response);
                 self.sensors.record(Sensor::ThrottleTime, throttle_ms as f64);
                 self.sensors.record_response(node, request.sent, &response);
                 self.handle_response(cx, node, request, response);

@@ -7,13 +7,16 @@ mod connection;
 mod inputs;
 pub(crate) mod metadata;
 mod refresh;
+mod streams;
 pub(crate) mod unsent;
 
 use crate::{JavaError, Node, Sensor, Sensors, log::Log};
 use backoff::Backoff;
-use connection::{InFlight, NodeConnection, RequestOrigin, State};
+use connection::{Api, InFlight, NodeConnection, RequestOrigin, State};
 use metadata::Metadata;
-use ottla_wire::{ApiKey, RequestKind, ResponseKind, encode_request, fit_request, request_api_key};
+use ottla_wire::{
+    ApiKey, RequestKind, ResponseKind, encode_request, fit_request, request_api_key, streams::StreamsResponse,
+};
 use ottla_world::{ConnectionId, Context, Time};
 pub(crate) use refresh::downgrade_metadata_request;
 use std::collections::BTreeMap;
@@ -53,6 +56,8 @@ pub(crate) struct Features {
 pub(crate) enum Outcome {
     /// A response arrived.
     Response(Box<ResponseKind>),
+    /// The response to a streams group request arrived.
+    Streams(Box<StreamsResponse>),
     /// The request was sent and expects no response (`acks=0`).
     Sent,
     /// The connection was lost.
@@ -81,6 +86,16 @@ pub(crate) struct Outgoing {
     pub(crate) correlation_id: Option<i32>,
     pub(crate) timeout_ms: u64,
     pub(crate) expects_response: bool,
+}
+
+/// An encoded request to send.
+struct Encoded {
+    /// `None` if the node lacks the API or the request could not be encoded.
+    frame: Option<bytes::Bytes>,
+    api: Api,
+    correlation_id: i32,
+    timeout_ms: u64,
+    expects_response: bool,
 }
 
 /// The connections of one client.
@@ -193,32 +208,30 @@ impl NetworkClient {
     /// Sends a request to a ready node. Returns the tag of its [`Completion`].
     pub(crate) fn send(&mut self, cx: &mut Context<'_>, node: i32, mut request: Outgoing) -> u64 {
         fit_request(request.version, &mut request.body);
+        let Outgoing { body, version, correlation_id, timeout_ms, expects_response } = request;
+        let correlation_id = correlation_id.unwrap_or_else(|| self.next_correlation_id());
+        let api = Api::Codec(request_api_key(&body), version);
+        let frame = encode_request(version, correlation_id, Some(&self.config.client_id), &body).ok();
+        self.send_encoded(cx, node, Encoded { frame, api, correlation_id, timeout_ms, expects_response })
+    }
+
+    fn send_encoded(&mut self, cx: &mut Context<'_>, node: i32, request: Encoded) -> u64 {
+        let Encoded { frame, api, correlation_id, timeout_ms, expects_response } = request;
         let tag = self.next_tag;
         self.next_tag += 1;
-        let correlation_id = request.correlation_id.unwrap_or_else(|| self.next_correlation_id());
-        let deadline = cx.now().plus_millis(request.timeout_ms);
-        let api_key = request_api_key(&request.body);
-        let frame = encode_request(request.version, correlation_id, Some(&self.config.client_id), &request.body);
         let destination = self.nodes.get_mut(&node).and_then(|n| n.connection.map(|c| (c, n)));
         let outcome = match (frame, destination) {
-            (Err(_), _) => Outcome::Unsupported,
-            (Ok(_), None) => Outcome::Disconnected,
-            (Ok(frame), Some((connection, destination))) => {
+            (None, _) => Outcome::Unsupported,
+            (Some(_), None) => Outcome::Disconnected,
+            (Some(frame), Some((connection, destination))) => {
                 self.sent = (self.sent.0 + 1, self.sent.1 + frame.len() as u64);
                 self.sensors.record_frame(node, Sensor::BytesSent, frame.len());
                 cx.send(connection, frame);
                 destination.last_used = cx.now();
-                if request.expects_response {
-                    let origin = RequestOrigin::Caller(tag);
-                    let (version, sent) = (request.version, cx.now());
-                    destination.in_flight.push_back(InFlight {
-                        correlation_id,
-                        api_key,
-                        version,
-                        origin,
-                        sent,
-                        deadline,
-                    });
+                if expects_response {
+                    let (origin, sent) = (RequestOrigin::Caller(tag), cx.now());
+                    let deadline = sent.plus_millis(timeout_ms);
+                    destination.in_flight.push_back(InFlight { correlation_id, api, origin, sent, deadline });
                     return tag;
                 }
                 Outcome::Sent

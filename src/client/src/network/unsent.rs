@@ -3,9 +3,16 @@
 
 use super::{Completion, NetworkClient, Outcome, Outgoing};
 use crate::Node;
-use ottla_wire::{ApiKey, RequestKind, request_api_key};
+use ottla_wire::{RequestKind, request_api_key, streams::StreamsRequest};
 use ottla_world::{Context, Time};
 use std::collections::BTreeMap;
+
+#[derive(Clone, Debug)]
+enum Body {
+    /// A request of the codec crate, with the lowest and highest API versions that can encode it.
+    Codec(Box<RequestKind>, (i16, i16)),
+    Streams(StreamsRequest),
+}
 
 /// A request that is not sent yet.
 #[derive(Clone, Debug)]
@@ -13,9 +20,7 @@ struct UnsentRequest {
     tag: u64,
     node: Node,
     correlation_id: i32,
-    body: RequestKind,
-    /// The lowest and highest API versions that can encode the request.
-    versions: (i16, i16),
+    body: Body,
     created: Time,
     timeout_ms: u64,
 }
@@ -41,11 +46,27 @@ impl UnsentRequests {
         versions: (i16, i16),
         timeout_ms: u64,
     ) -> u64 {
+        self.queue(cx.now(), network, node, Body::Codec(Box::new(body), versions), timeout_ms)
+    }
+
+    /// Like `send`, for a streams group request.
+    pub(crate) fn send_streams(
+        &mut self,
+        cx: &mut Context<'_>,
+        network: &mut NetworkClient,
+        node: &Node,
+        body: StreamsRequest,
+        timeout_ms: u64,
+    ) -> u64 {
+        self.queue(cx.now(), network, node, Body::Streams(body), timeout_ms)
+    }
+
+    fn queue(&mut self, created: Time, network: &mut NetworkClient, node: &Node, body: Body, timeout_ms: u64) -> u64 {
         let tag = self.next_tag;
         self.next_tag += 1;
         let correlation_id = network.next_correlation_id();
         let node = node.clone();
-        self.unsent.push(UnsentRequest { tag, node, correlation_id, body, versions, created: cx.now(), timeout_ms });
+        self.unsent.push(UnsentRequest { tag, node, correlation_id, body, created, timeout_ms });
         tag
     }
 
@@ -66,20 +87,23 @@ impl UnsentRequests {
     }
 
     fn transmit(&mut self, cx: &mut Context<'_>, network: &mut NetworkClient, queued: UnsentRequest) {
-        let api: Option<ApiKey> = Some(request_api_key(&queued.body));
-        let (min, max) = queued.versions;
-        let version = api.and_then(|api| network.version(queued.node.id, api, min, max));
-        let Some(version) = version else {
-            return self.complete(queued, Outcome::Unsupported);
+        let (node, correlation_id, timeout_ms) = (queued.node.id, Some(queued.correlation_id), queued.timeout_ms);
+        let network_tag = match queued.body {
+            Body::Streams(body) => network.send_streams(cx, node, &body, correlation_id, timeout_ms),
+            Body::Codec(body, (min, max)) => {
+                let Some(version) = network.version(node, request_api_key(&body), min, max) else {
+                    let (tag, correlation_id) = (queued.tag, queued.correlation_id);
+                    return self.completed.push(Completion {
+                        tag,
+                        node,
+                        correlation_id,
+                        outcome: Outcome::Unsupported,
+                    });
+                };
+                let request = Outgoing { body: *body, version, correlation_id, timeout_ms, expects_response: true };
+                network.send(cx, node, request)
+            }
         };
-        let request = Outgoing {
-            body: queued.body,
-            version,
-            correlation_id: Some(queued.correlation_id),
-            timeout_ms: queued.timeout_ms,
-            expects_response: true,
-        };
-        let network_tag = network.send(cx, queued.node.id, request);
         self.sent.insert(network_tag, queued.tag);
     }
 

@@ -240,7 +240,7 @@ impl Producer {
                 let text = format!("Disconnected from node {node}");
                 self.complete_all_batches(cx, request, correlation_id, ErrorCode::NetworkException, Some(&text));
             }
-            Outcome::Unsupported => {
+            Outcome::Unsupported | Outcome::Streams(_) => {
                 self.complete_all_batches(cx, request, correlation_id, ErrorCode::UnsupportedVersion, None);
             }
         }
