@@ -39,7 +39,8 @@ pub fn lint() -> Result<()> {
     check("mypy", &["--config-file", CONFIG, "examples/pytest"])?;
     // The scripts in `tests/options` and `tests/settings` are test input for Ottla's own shell.
     let mut find = Command::new("find");
-    find.args([".ci/run", "examples/run.sh", "src", "tests/clients", "-name", "node_modules", "-prune", "-o"]);
+    find.args([".ci/run", "examples/run.sh", "src", "tests/clients", "tests/streams"]);
+    find.args(["-name", "node_modules", "-prune", "-o"]);
     find.args(["(", "-name", "*.sh", "-o", "-path", ".ci/run", ")", "-exec"]).arg(folder.join("bin/shellcheck"));
     // `load.sh` splits lists of broker ids into arrays on purpose, in a way that the bash 3 of macOS supports.
     run("shellcheck", find.args(["--severity=warning", "--exclude=SC2206,SC2207", "{}", "+"]).current_dir(root()))

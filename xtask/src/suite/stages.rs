@@ -51,6 +51,12 @@ pub const CI: &[Stage] = &[
         check: || examples::check(&["pytest", "streams"]),
     },
     Stage {
+        name: "streams-samples",
+        about: "The Java of the Streams samples: lints and mvn package",
+        needs: &[ExampleTools],
+        check: || streams_oracle("lint"),
+    },
+    Stage {
         name: "wasm",
         about: "wasm-pack test --headless --chrome",
         needs: &[Chromium, Tools],
@@ -102,6 +108,12 @@ pub const SLOW: &[Stage] = &[
         needs: &[ExampleTools, Binary],
         check: || examples::check(&["junit", "flink", "storm", "spark"]),
     },
+    Stage {
+        name: "streams-oracle",
+        about: "The Streams samples give the recorded results in TopologyTestDriver",
+        needs: &[ExampleTools],
+        check: || streams_oracle("check"),
+    },
     Stage { name: "kills", about: "ottla serve --data loses nothing in 100 kills", needs: &[], check: kills },
     Stage {
         name: "installs",
@@ -114,6 +126,15 @@ pub const SLOW: &[Stage] = &[
         about: "1,000 simulation runs",
         needs: &[ReleaseBinary],
         check: || ottla("release", "simulate --runs 1000"),
+    },
+    Stage {
+        name: "simulation-streams",
+        about: "1,000 simulation runs of Kafka Streams with exactly_once_v2, and 200 with at_least_once",
+        needs: &[ReleaseBinary],
+        check: || {
+            ottla("release", "simulate --streams exactly_once_v2 --runs 1000")?;
+            ottla("release", "simulate --streams at_least_once --runs 200")
+        },
     },
     Stage {
         name: "mutations",
@@ -144,11 +165,17 @@ fn sample_lessons() -> Result<()> {
 
 fn simulation() -> Result<()> {
     ottla("debug", "simulate --runs 20")?;
+    ottla("debug", "simulate --streams exactly_once_v2 --runs 4")?;
+    ottla("debug", "simulate --streams at_least_once --runs 2")?;
     // A paused ZooKeeper server takes over the controller's session while a broker loses power and restarts.
     ottla("debug", "simulate --version 3.9 --runs 1 --seed 2006984")?;
     // A group leader waits for metadata until the coordinator removes it from the group.
     ottla("debug", "simulate --version 3.9 --runs 1 --seed 12174")?;
     ottla("debug", "simulate --version 2.8 --plain --runs 10")
+}
+
+fn streams_oracle(mode: &str) -> Result<()> {
+    run(&format!("oracle.sh {mode}"), Command::new(root().join("tests/streams/oracle.sh")).arg(mode))
 }
 
 fn kills() -> Result<()> {
