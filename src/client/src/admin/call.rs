@@ -251,6 +251,8 @@ fn plan_groups(request: &AdminRequest) -> (Vec<PlannedCall>, AdminResponse) {
         Q::DeleteConsumerGroups { groups: ids } => {
             (groups("deleteConsumerGroups", ids), A::GroupsDeleted(BTreeMap::new()))
         }
+        Q::RemoveMembersFromConsumerGroup { group, .. } => (one_group("leaveGroup", group), A::Done),
+        Q::DescribeStreamsGroup { group } => (one_group("describeStreamsGroups", group), A::Done),
         Q::DescribeShareGroups { groups: ids } => {
             (groups("describeShareGroups", ids), A::GroupDescriptions(BTreeMap::new()))
         }

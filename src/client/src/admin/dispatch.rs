@@ -3,7 +3,7 @@
 use super::call::{Call, CallError, CallKind, CallResult, Operation, Target};
 use super::request::AdminRequest;
 use super::response::{AdminEvent, AdminResponse};
-use super::{Admin, body, cluster, configs, groups, leaders, manage, topics, transactions};
+use super::{Admin, body, cluster, configs, groups, leaders, manage, streams_groups, topics, transactions};
 use crate::network::{Outcome, Outgoing};
 use crate::{CallId, JavaError, Node};
 use ottla_wire::{ErrorCode, ResponseKind, messages::MetadataResponse};
@@ -79,6 +79,13 @@ impl Admin {
             return false;
         }
         let remaining_ms = call.deadline.millis_since(cx.now()).max(1);
+        // Add a margin so that the call's deadline expires before the request timeout.
+        let timeout_ms = remaining_ms.saturating_add(1000);
+        if let Some(body) = streams_groups::build_request(self, call) {
+            let tag = self.network.send_streams(cx, node.id, &body, None, timeout_ms);
+            self.in_flight.insert(tag, (node.id, call.clone()));
+            return true;
+        }
         let (request, versions) = body::for_call(self, call, remaining_ms);
         let version = self.network.version(node.id, ottla_wire::request_api_key(&request), versions.0, versions.1);
         let Some(version) = version else {
@@ -92,8 +99,6 @@ impl Admin {
             return true;
         };
         let body = body::downgrade(request, version);
-        // Add a margin so that the call's deadline expires before the request timeout.
-        let timeout_ms = remaining_ms.saturating_add(1000);
         let outgoing = Outgoing { body, version, correlation_id: None, timeout_ms, expects_response: true };
         let tag = self.network.send(cx, node.id, outgoing);
         self.in_flight.insert(tag, (node.id, call.clone()));
@@ -141,6 +146,10 @@ impl Admin {
                         self.call_done(&call);
                     }
                 }
+                Outcome::Streams(response) => match streams_groups::handle_response(self, cx, &call, *response) {
+                    Ok(()) => self.call_done(&call),
+                    Err(error) => self.call_failed(cx, call, error),
+                },
                 Outcome::Unsupported => {
                     let text = format!("The node does not support a version of {}", call.name);
                     let error = JavaError::kafka("UnsupportedVersionException", text);

@@ -6,6 +6,7 @@ use super::body::VersionedRequest;
 use super::call::{Call, CallError, CallKind, CallResult, Target};
 use super::describe;
 use super::log_dirs;
+use super::remove_members;
 use super::request::AdminRequest;
 use super::response::{AdminResponse, GroupListing};
 use super::share_groups;
@@ -50,6 +51,8 @@ fn api_name(request: &AdminRequest) -> &'static str {
         AdminRequest::AlterConsumerGroupOffsets { .. } => "OFFSET_COMMIT",
         AdminRequest::DeleteConsumerGroupOffsets { .. } => "OFFSET_DELETE",
         AdminRequest::DeleteConsumerGroups { .. } | AdminRequest::DeleteShareGroups { .. } => "DELETE_GROUPS",
+        AdminRequest::RemoveMembersFromConsumerGroup { .. } => "LEAVE_GROUP",
+        AdminRequest::DescribeStreamsGroup { .. } => "STREAMS_GROUP_DESCRIBE",
         AdminRequest::DescribeShareGroups { .. } => "SHARE_GROUP_DESCRIBE",
         AdminRequest::ListShareGroupOffsets { .. } => "DESCRIBE_SHARE_GROUP_OFFSETS",
         AdminRequest::AlterShareGroupOffsets { .. } => "ALTER_SHARE_GROUP_OFFSETS",
@@ -161,6 +164,9 @@ pub(super) fn build_request(request: &AdminRequest, ids: &[String], classic: boo
         AdminRequest::DeleteConsumerGroups { .. } | AdminRequest::DeleteShareGroups { .. } => {
             (RequestKind::DeleteGroups(DeleteGroupsRequest::default().with_groups_names(group_ids())), (0, 2))
         }
+        AdminRequest::RemoveMembersFromConsumerGroup { group, members } => {
+            remove_members::build_request(group, members)
+        }
         _ if classic => {
             (RequestKind::DescribeGroups(DescribeGroupsRequest::default().with_groups(group_ids())), (0, 6))
         }
@@ -212,6 +218,7 @@ pub(super) fn handle_response(
         }
         ResponseKind::DescribeGroups(response) => describe::handle_describe_groups(admin, call, response),
         ResponseKind::OffsetFetch(response) => handle_offsets_response(admin, call, response),
+        ResponseKind::LeaveGroup(response) => remove_members::handle_response(response),
         ResponseKind::DeleteGroups(response) => {
             let Some((_, AdminResponse::GroupsDeleted(result_map))) = admin.partial_response(call) else {
                 return Ok(());
@@ -253,7 +260,7 @@ pub(super) fn handle_response(
     }
 }
 
-fn is_coordinator_moved(error: ErrorCode) -> bool {
+pub(super) fn is_coordinator_moved(error: ErrorCode) -> bool {
     matches!(error, ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable)
 }
 
@@ -269,6 +276,7 @@ fn group_error(requested: &[String], response: &ResponseKind) -> ErrorCode {
         ResponseKind::DescribeGroups(r) => r.groups.iter().map(|g| g.error_code).collect(),
         ResponseKind::OffsetFetch(r) => r.groups.iter().map(|g| g.error_code).collect(),
         ResponseKind::DeleteGroups(r) => r.results.iter().map(|g| g.error_code).collect(),
+        ResponseKind::LeaveGroup(r) => vec![r.error_code],
         ResponseKind::OffsetDelete(r) => return ErrorCode::from_code(r.error_code),
         ResponseKind::OffsetCommit(r) => r.topics.iter().flat_map(|t| &t.partitions).map(|p| p.error_code).collect(),
         response => share_groups::errors(response),

@@ -12,9 +12,11 @@ mod leaders;
 mod log_dirs;
 mod manage;
 mod refresh;
+mod remove_members;
 mod request;
 mod response;
 mod share_groups;
+mod streams_groups;
 #[cfg(test)]
 mod tests;
 mod topics;
@@ -29,6 +31,9 @@ pub use response::{
     GroupDescription, GroupListing, ListedOffset, LogDir, MemberDescription, PartitionDescription,
     PartitionReassignment, ProducerState, QuorumInfo, QuorumReplica, QuotaEntry, ReplicaInfo, ResultMap, SharePosition,
     TopicDescription, TopicListing, TransactionDescription, TransactionListing,
+};
+pub use streams_groups::{
+    StreamsGroupDescription, StreamsMemberAssignment, StreamsMemberDescription, SubtopologyDescription,
 };
 
 use crate::network::{NetworkClient, backoff::Backoff};

@@ -133,6 +133,18 @@ pub enum AdminRequest {
         /// The group IDs.
         groups: Vec<String>,
     },
+    /// `removeMembersFromConsumerGroup`.
+    RemoveMembersFromConsumerGroup {
+        /// The group ID.
+        group: String,
+        /// Each member's ID, and its `group.instance.id` if it is a static member.
+        members: Vec<(String, Option<String>)>,
+    },
+    /// `describeStreamsGroups` for one group.
+    DescribeStreamsGroup {
+        /// The group ID.
+        group: String,
+    },
     /// `describeShareGroups`.
     DescribeShareGroups {
         /// The group IDs.

@@ -1,6 +1,6 @@
 //! Admin client results. Where Kafka's `Admin` reports errors per topic, partition or group, each has its own `Result`.
 
-use crate::{CallId, ConfigResource, JavaError, Node, OffsetAndMetadata, TopicPartition};
+use crate::{CallId, ConfigResource, JavaError, Node, OffsetAndMetadata, StreamsGroupDescription, TopicPartition};
 use ottla_wire::scram::ScramMechanism;
 use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
@@ -56,6 +56,8 @@ pub enum AdminResponse {
     },
     /// The description of each group.
     GroupDescriptions(ResultMap<String, GroupDescription>),
+    /// A streams group's description.
+    StreamsGroup(Box<StreamsGroupDescription>),
     /// Committed offsets by partition. An explicitly requested partition without one maps to `None`.
     GroupOffsets(BTreeMap<TopicPartition, Option<OffsetAndMetadata>>),
     /// The result for each partition.
