@@ -30,6 +30,7 @@ pub use consumer::{
     Consumer, ConsumerEvent, ConsumerMetrics, ConsumerRecord, OffsetAndMetadata, RecordTimestampType,
     assigned_partitions, owned_partitions,
 };
+pub use consumer::{AssignorSubscription, PartitionsAndUserData, RebalanceStep, StreamsTasks};
 pub use error::JavaError;
 pub use group_metadata::ConsumerGroupMetadata;
 pub use log::{Level, LogLine};

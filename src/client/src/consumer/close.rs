@@ -65,7 +65,9 @@ impl Consumer {
                 let owned: BTreeSet<_> = self.subscription.partitions.keys().cloned().collect();
                 let is_lost = self.coordinator.generation < 0;
                 self.revoke_partitions(owned, is_lost);
-                self.leave(cx, "the consumer is being closed");
+                if !self.remains_in_group() {
+                    self.leave(cx, "the consumer is being closed");
+                }
             }
         }
         if let CloseState::Leaving(deadline) = self.closing {

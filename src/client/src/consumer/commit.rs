@@ -299,6 +299,19 @@ impl Consumer {
         }
     }
 
+    /// Fails the commits that are in flight or waiting, so that none is retried after the member has joined again.
+    pub(super) fn fail_pending_commits(&mut self) {
+        let mut commits = std::mem::take(&mut self.waiting_commits);
+        self.pending_requests.retain(|_, request| {
+            let PendingRequest::Commit(commit) = request else { return true };
+            commits.push(commit.clone());
+            false
+        });
+        for Commit { offsets, .. } in commits {
+            self.events.push(ConsumerEvent::Committed { offsets, error: Some(commit_failed(NOT_A_MEMBER)) });
+        }
+    }
+
     /// Resends the commits whose backoff has elapsed.
     pub(super) fn retry_commits(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
@@ -384,24 +397,25 @@ impl Consumer {
             }
             return;
         }
-        if self.seek_to_committed(cx, requested, response) {
+        if self.initialize_positions(cx, requested, response) {
             self.reset_initializing(requested);
         }
     }
 
     /// Seeks to the committed offsets. Returns false if a partition has an error, such as `UNSTABLE_OFFSET_COMMIT`.
-    fn seek_to_committed(
+    fn initialize_positions(
         &mut self,
         cx: &Context<'_>,
         requested: &[TopicPartition],
         response: &OffsetFetchResponse,
     ) -> bool {
         let topics = response.groups.iter().flat_map(|group| &group.topics);
-        let results: BTreeMap<TopicPartition, (ErrorCode, i64, i32)> = topics
+        let results: BTreeMap<TopicPartition, (ErrorCode, i64, i32, &str)> = topics
             .flat_map(|topic| {
                 topic.partitions.iter().map(move |p| {
                     let key = TopicPartition::new(topic.name.to_string(), p.partition_index);
-                    (key, (ErrorCode::from_code(p.error_code), p.committed_offset, p.committed_leader_epoch))
+                    let metadata = p.metadata.as_deref().unwrap_or_default();
+                    (key, (ErrorCode::from_code(p.error_code), p.committed_offset, p.committed_leader_epoch, metadata))
                 })
             })
             .collect();
@@ -410,12 +424,16 @@ impl Consumer {
             let is_initializing =
                 self.subscription.partitions.get(partition).is_some_and(|s| s.state == FetchState::Initializing);
             match results.get(partition).filter(|_| is_initializing) {
-                Some((ErrorCode::None, offset, epoch)) if *offset >= 0 => {
+                Some((ErrorCode::None, offset, epoch, metadata)) if *offset >= 0 => {
                     let epoch = Some(*epoch).filter(|epoch| *epoch >= 0);
                     if let Some(epoch) = epoch {
                         self.network.metadata.update_last_seen_epoch(partition, epoch);
                     }
                     self.subscription.seek(partition, *offset, epoch, &self.network.metadata);
+                    if let Some(state) = self.subscription.partitions.get_mut(partition) {
+                        let (offset, metadata) = (*offset, (*metadata).to_owned());
+                        state.initial_commit = Some(OffsetAndMetadata { offset, leader_epoch: epoch, metadata });
+                    }
                 }
                 Some((ErrorCode::None, ..)) | None => {}
                 Some((ErrorCode::UnstableOffsetCommit, ..)) => {

@@ -23,7 +23,7 @@ pub(crate) struct ConsumerConfig {
     pub(crate) client_id: String,
     pub(crate) group_id: Option<String>,
     pub(crate) group_instance_id: Option<String>,
-    /// Whether `group.protocol` is `consumer` (KIP-848).
+    /// Whether `group.protocol` is `consumer` (KIP-848), or `streams`, which builds on it.
     pub(crate) is_consumer_protocol: bool,
     /// `group.remote.assignor`.
     pub(crate) remote_assignor: Option<String>,
@@ -59,6 +59,13 @@ impl super::Consumer {
             Some(ResetStrategy::ByDuration(ms)) => format!("by_duration:PT{}S", ms / 1000),
             None => "none".to_owned(),
         };
+        let first_assignor = config.assignors.first().map_or("", |first| first.name());
+        let (protocol, assignor) = match (config.is_consumer_protocol, self.streams.is_some()) {
+            (false, false) => ("classic", first_assignor),
+            (true, false) => ("consumer", first_assignor),
+            (false, true) => ("classic", super::streams::ASSIGNOR_NAME),
+            (true, true) => ("streams", ""),
+        };
         vec![
             ("allow.auto.create.topics", config.allow_auto_create_topics.to_string()),
             ("auto.offset.reset", reset),
@@ -68,12 +75,12 @@ impl super::Consumer {
             ("fetch.min.bytes", config.fetch_min_bytes.to_string()),
             ("group.id", config.group_id.clone().unwrap_or_default()),
             ("group.instance.id", config.group_instance_id.clone().unwrap_or_default()),
-            ("group.protocol", if config.is_consumer_protocol { "consumer" } else { "classic" }.to_owned()),
+            ("group.protocol", protocol.to_owned()),
             ("isolation.level", if config.read_committed { "read_committed" } else { "read_uncommitted" }.to_owned()),
             ("max.partition.fetch.bytes", config.max_partition_fetch_bytes.to_string()),
             ("max.poll.interval.ms", config.max_poll_interval_ms.to_string()),
             ("max.poll.records", config.max_poll_records.to_string()),
-            ("partition.assignment.strategy", config.assignors.first().map_or("", |first| first.name()).to_owned()),
+            ("partition.assignment.strategy", assignor.to_owned()),
             ("session.timeout.ms", config.session_timeout_ms.to_string()),
         ]
     }

@@ -46,6 +46,7 @@ impl Consumer {
         for (partition, state) in &self.subscription.partitions {
             let Some(position) = state.position.filter(|_| state.state == FetchState::Fetching) else { continue };
             if state.retry_at > now
+                || state.is_paused
                 || paused.contains(partition)
                 || self.buffered.iter().any(|f| f.partition == *partition)
             {
@@ -173,12 +174,27 @@ impl Consumer {
                 let Some(target) = targets.iter().find(|f| f.partition == key) else { continue };
                 if let Some(state) = self.subscription.partitions.get_mut(&key).filter(|_| data.error_code == 0) {
                     state.high_watermark = Some(data.high_watermark);
+                    state.readable_end =
+                        Some(if self.config.read_committed { data.last_stable_offset } else { data.high_watermark });
                 }
                 self.buffered.push_back(CompletedFetch::new(target, data));
             }
         }
+        self.mark_omitted_as_caught_up(targets);
         self.record_fetch(first_new);
         self.drop_empty(cx);
+        self.set_aside_paused_fetches();
+    }
+
+    /// Gives a lag of 0 to partitions whose lag is unknown and that an incremental response omits. This happens to a partition
+    /// without new records that was revoked and assigned again between two fetches.
+    fn mark_omitted_as_caught_up(&mut self, targets: &[FetchTarget]) {
+        for target in targets {
+            let Some(state) = self.subscription.partitions.get_mut(&target.partition) else { continue };
+            if state.readable_end.is_none() && !self.buffered.iter().any(|f| f.partition == target.partition) {
+                state.readable_end = Some(target.offset);
+            }
+        }
     }
 
     fn back_off_partitions(&mut self, cx: &Context<'_>, targets: &[FetchTarget]) {

@@ -1,7 +1,8 @@
 //! Heartbeats under the KIP-848 protocol (Kafka's `ConsumerHeartbeatRequestManager`). A heartbeat omits the settings,
 //! subscription and assignment if they are unchanged, except on joining or after a failure.
 
-use super::membership::{LocalAssignment, MEMBERSHIP_LOGGER, Phase};
+use super::membership::{LocalAssignment, Phase};
+use super::streams::STREAMS_PROTOCOL;
 use super::{Consumer, PendingRequest};
 use crate::JavaError;
 use crate::network::Outcome;
@@ -16,21 +17,36 @@ use ottla_wire::{
 use ottla_world::Context;
 use std::collections::BTreeSet;
 
-const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.ConsumerHeartbeatRequestManager";
-const REQUEST: &str = "ConsumerGroupHeartbeatRequest";
 /// The member epoch that means the member is leaving.
 const LEAVE_GROUP_MEMBER_EPOCH: i32 = -1;
 /// The member epoch that means a static member is leaving temporarily.
 const LEAVE_GROUP_STATIC_MEMBER_EPOCH: i32 = -2;
-const NOT_SUPPORTED: &str = "The cluster does not support the new CONSUMER group protocol. Set group.protocol=classic on the \
-                             consumer configs to revert to the CLASSIC protocol until the cluster is upgraded.";
+
+/// The names and texts that differ between the consumer protocol and the streams protocol.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct HeartbeatProtocol {
+    pub(super) api: &'static str,
+    pub(super) request: &'static str,
+    pub(super) logger: &'static str,
+    pub(super) membership_logger: &'static str,
+    pub(super) not_supported: &'static str,
+}
+
+const CONSUMER_PROTOCOL: HeartbeatProtocol = HeartbeatProtocol {
+    api: "CONSUMER_GROUP_HEARTBEAT",
+    request: "ConsumerGroupHeartbeatRequest",
+    logger: "org.apache.kafka.clients.consumer.internals.ConsumerHeartbeatRequestManager",
+    membership_logger: "org.apache.kafka.clients.consumer.internals.ConsumerMembershipManager",
+    not_supported: "The cluster does not support the new CONSUMER group protocol. Set group.protocol=classic on the \
+                    consumer configs to revert to the CLASSIC protocol until the cluster is upgraded.",
+};
 
 /// The fields last sent to the coordinator.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SentFields {
     has_settings: bool,
     topics: Option<BTreeSet<String>>,
-    local_assignment: Option<LocalAssignment>,
+    pub(super) local_assignment: Option<LocalAssignment>,
 }
 
 /// The warning logged when a member leaves while its coordinator is unknown.
@@ -42,13 +58,17 @@ pub(crate) fn leave_skipped_warning(member_id: &str, epoch: i32) -> String {
 }
 
 impl Consumer {
+    pub(super) fn heartbeat_protocol(&self) -> HeartbeatProtocol {
+        if self.streams.is_some() { STREAMS_PROTOCOL } else { CONSUMER_PROTOCOL }
+    }
+
     /// Leaves the group and returns true if `max.poll.interval.ms` was exceeded.
     pub(super) fn leave_if_poll_expired(&mut self, cx: &mut Context<'_>) -> bool {
         if self.coordinator.poll_deadline > cx.now() {
             return false;
         }
         self.network.log.warn(
-            LOGGER,
+            self.heartbeat_protocol().logger,
             "Consumer poll timeout has expired. This means the time between subsequent calls to poll() was longer than the \
              configured max.poll.interval.ms, which typically implies that the poll loop is spending too much time processing \
              messages. You can address this either by increasing max.poll.interval.ms or by reducing the maximum size of batches \
@@ -71,7 +91,7 @@ impl Consumer {
                 late_us / 1000,
                 self.coordinator.member_id
             );
-            self.network.log.warn(LOGGER, text);
+            self.network.log.warn(self.heartbeat_protocol().logger, text);
             self.transition_to_joining(cx);
         }
     }
@@ -85,28 +105,32 @@ impl Consumer {
             return;
         }
         let Some(node) = self.coordinator.node.clone() else { return };
-        let body = self.heartbeat_request();
+        let pending = PendingRequest::ConsumerHeartbeat(self.membership.join_count);
+        if self.streams.is_some() {
+            let body = self.streams_heartbeat();
+            self.send_streams_heartbeat(cx, &node, body, pending);
+        } else {
+            let body = RequestKind::ConsumerGroupHeartbeat(self.heartbeat_request());
+            self.send_request(cx, &node, body, (0, 1), pending);
+        }
         self.on_heartbeat_generated();
         self.membership.in_flight = true;
         self.membership.next_heartbeat = now.plus_millis(self.membership.interval_ms);
-        let join_count = self.membership.join_count;
-        self.send_request(
-            cx,
-            &node,
-            RequestKind::ConsumerGroupHeartbeat(body),
-            (0, 1),
-            PendingRequest::ConsumerHeartbeat(join_count),
-        );
+    }
+
+    /// A heartbeat that only identifies the member.
+    fn empty_heartbeat(&self, epoch: i32) -> ConsumerGroupHeartbeatRequest {
+        ConsumerGroupHeartbeatRequest::default()
+            .with_group_id(group_id(self.config.group_id.as_deref().unwrap_or_default()))
+            .with_member_id(str_bytes(&self.coordinator.member_id))
+            .with_member_epoch(epoch)
+            .with_instance_id(self.config.group_instance_id.as_deref().map(str_bytes))
     }
 
     fn heartbeat_request(&mut self) -> ConsumerGroupHeartbeatRequest {
         let send_all_fields = self.membership.phase == Phase::Joining;
+        let mut body = self.empty_heartbeat(self.coordinator.generation.max(0));
         let sent = &mut self.membership.sent;
-        let mut body = ConsumerGroupHeartbeatRequest::default()
-            .with_group_id(group_id(self.config.group_id.as_deref().unwrap_or_default()))
-            .with_member_id(str_bytes(&self.coordinator.member_id))
-            .with_member_epoch(self.coordinator.generation.max(0))
-            .with_instance_id(self.config.group_instance_id.as_deref().map(str_bytes));
         if send_all_fields || !sent.has_settings {
             body.rebalance_timeout_ms = i32::try_from(self.config.max_poll_interval_ms).unwrap_or(i32::MAX);
             body.server_assignor = self.config.remote_assignor.as_deref().map(str_bytes);
@@ -140,22 +164,22 @@ impl Consumer {
         };
         if node.is_none() && self.membership.is_in_group() {
             let text = leave_skipped_warning(&self.coordinator.member_id, epoch);
-            self.network.log.warn(MEMBERSHIP_LOGGER, text);
+            self.network.log.warn(self.heartbeat_protocol().membership_logger, text);
         }
         if let Some(node) = &node {
-            let body = ConsumerGroupHeartbeatRequest::default()
-                .with_group_id(group_id(self.config.group_id.as_deref().unwrap_or_default()))
-                .with_member_id(str_bytes(&self.coordinator.member_id))
-                .with_member_epoch(epoch)
-                .with_instance_id(self.config.group_instance_id.as_deref().map(str_bytes));
-            self.send_request(cx, node, RequestKind::ConsumerGroupHeartbeat(body), (0, 1), PendingRequest::Leave);
+            if self.streams.is_some() {
+                self.send_streams_heartbeat(cx, node, self.empty_streams_heartbeat(epoch), PendingRequest::Leave);
+            } else {
+                let body = RequestKind::ConsumerGroupHeartbeat(self.empty_heartbeat(epoch));
+                self.send_request(cx, node, body, (0, 1), PendingRequest::Leave);
+            }
         }
         self.membership.phase = Phase::Unsubscribed;
         self.set_member_epoch(0);
         node.is_some()
     }
 
-    /// Handles a ConsumerGroupHeartbeat response, unless the member has left or rejoined since the request.
+    /// Handles a heartbeat response, unless the member has left or rejoined since the request.
     pub(super) fn handle_consumer_heartbeat_response(
         &mut self,
         cx: &mut Context<'_>,
@@ -171,13 +195,15 @@ impl Consumer {
                 ResponseKind::ConsumerGroupHeartbeat(response) => response,
                 _ => return,
             },
+            Outcome::Streams(response) => return self.handle_streams_response(cx, response),
             Outcome::Unsupported => {
-                let text = "The node does not support CONSUMER_GROUP_HEARTBEAT";
+                let HeartbeatProtocol { api, request, logger, not_supported, .. } = self.heartbeat_protocol();
+                let text = format!("The node does not support {api}");
                 self.network.log.error(
-                    LOGGER,
-                    format!("{REQUEST} failed due to unsupported version while sending request: {text}"),
+                    logger,
+                    format!("{request} failed due to unsupported version while sending request: {text}"),
                 );
-                return self.transition_to_fatal(JavaError::kafka("UnsupportedVersionException", NOT_SUPPORTED));
+                return self.transition_to_fatal(JavaError::kafka("UnsupportedVersionException", not_supported));
             }
             _ => {
                 self.schedule_heartbeat_retry(cx);
@@ -191,17 +217,24 @@ impl Consumer {
         }
     }
 
-    fn on_heartbeat_success(&mut self, cx: &Context<'_>, response: &ConsumerGroupHeartbeatResponse) {
-        let interval_ms = u64::try_from(response.heartbeat_interval_ms).unwrap_or(0);
+    /// Applies the interval and the epoch of a successful heartbeat. Returns false if the epoch says that the member has left.
+    pub(super) fn accept_heartbeat(&mut self, cx: &Context<'_>, interval_ms: i32, member_epoch: i32) -> bool {
+        let interval_ms = u64::try_from(interval_ms).unwrap_or(0);
         if interval_ms != self.membership.interval_ms {
             self.membership.interval_ms = interval_ms;
             self.membership.next_heartbeat = cx.now().plus_millis(interval_ms);
         }
         self.membership.failures = 0;
-        if response.member_epoch < 0 {
+        if member_epoch >= 0 {
+            self.set_member_epoch(member_epoch);
+        }
+        member_epoch >= 0
+    }
+
+    fn on_heartbeat_success(&mut self, cx: &Context<'_>, response: &ConsumerGroupHeartbeatResponse) {
+        if !self.accept_heartbeat(cx, response.heartbeat_interval_ms, response.member_epoch) {
             return;
         }
-        self.set_member_epoch(response.member_epoch);
         if let Some(assignment) = &response.assignment {
             let to_topic_partitions =
                 |topic: &ottla_wire::messages::consumer_group_heartbeat_response::TopicPartitions| {
@@ -220,8 +253,9 @@ impl Consumer {
         self.membership.next_heartbeat = cx.now();
     }
 
-    fn on_heartbeat_error(&mut self, cx: &mut Context<'_>, error: ErrorCode, message: &str) {
+    pub(super) fn on_heartbeat_error(&mut self, cx: &mut Context<'_>, error: ErrorCode, message: &str) {
         self.schedule_heartbeat_retry(cx);
+        let HeartbeatProtocol { request, logger, not_supported, .. } = self.heartbeat_protocol();
         let instance = self.config.group_instance_id.clone().unwrap_or_else(|| "null".to_owned());
         let text = match error {
             ErrorCode::CoordinatorLoadInProgress => return,
@@ -233,23 +267,28 @@ impl Consumer {
             ErrorCode::FencedMemberEpoch | ErrorCode::UnknownMemberId => return self.transition_to_fenced(cx),
             ErrorCode::UnsupportedVersion => {
                 let text =
-                    format!("{REQUEST} failed due to unsupported version response on broker side: {NOT_SUPPORTED}");
-                self.network.log.error(LOGGER, text);
-                return self.transition_to_fatal(JavaError::from_error_code(error, Some(NOT_SUPPORTED)));
+                    format!("{request} failed due to unsupported version response on broker side: {not_supported}");
+                self.network.log.error(logger, text);
+                return self.transition_to_fatal(JavaError::from_error_code(error, Some(not_supported)));
             }
-            ErrorCode::InvalidRequest | ErrorCode::GroupMaxSizeReached | ErrorCode::UnsupportedAssignor => {
-                format!("{REQUEST} failed due to {error}: {message}")
+            ErrorCode::InvalidRequest
+            | ErrorCode::GroupMaxSizeReached
+            | ErrorCode::UnsupportedAssignor
+            | ErrorCode::StreamsInvalidTopology
+            | ErrorCode::StreamsInvalidTopologyEpoch
+            | ErrorCode::StreamsTopologyFenced => {
+                format!("{request} failed due to {error}: {message}")
             }
             ErrorCode::UnreleasedInstanceId => {
-                format!("{REQUEST} failed due to unreleased instance id {instance}: {message}")
+                format!("{request} failed due to unreleased instance id {instance}: {message}")
             }
             ErrorCode::FencedInstanceId => format!(
-                "{REQUEST} failed due to fenced instance id {instance}: {message}. This is expected in the case that the member \
+                "{request} failed due to fenced instance id {instance}: {message}. This is expected in the case that the member \
                  was removed from the group by an admin client, and another member joined using the same group instance id."
             ),
-            _ => format!("{REQUEST} failed due to unexpected error {error}: {message}"),
+            _ => format!("{request} failed due to unexpected error {error}: {message}"),
         };
-        self.network.log.error(LOGGER, text);
+        self.network.log.error(logger, text);
         self.transition_to_fatal(JavaError::from_error_code(error, Some(message)));
     }
 }

@@ -6,7 +6,7 @@ use super::coordinator::{LOGGER, MemberState};
 use super::protocol::LastAssignment;
 use super::record::ConsumerEvent;
 use super::subscription::SubscriptionType;
-use super::{Consumer, PendingRequest, protocol};
+use super::{Consumer, PendingRequest, protocol, streams};
 use crate::network::Outcome;
 use crate::{JavaError, TopicPartition};
 use bytes::Bytes;
@@ -134,7 +134,6 @@ impl Consumer {
 
     /// Sends a JoinGroup request. `owned` lists the partitions that the member still owns.
     pub(super) fn send_join(&mut self, cx: &mut Context<'_>, owned: &[TopicPartition]) {
-        let Some(node) = self.coordinator.node.clone() else { return };
         let topics: Vec<String> = self.subscription.topics.iter().cloned().collect();
         let rack = self.config.client_rack.clone();
         let (generation, last) = (self.coordinator.generation, self.coordinator.last_assignment.as_ref());
@@ -142,6 +141,12 @@ impl Consumer {
             let metadata = protocol::subscription(*assignor, &topics, owned, (generation, last), &rack);
             JoinGroupRequestProtocol::default().with_name(str_bytes(assignor.name())).with_metadata(metadata)
         });
+        let protocols = protocols.collect();
+        self.send_join_request(cx, protocols);
+    }
+
+    pub(super) fn send_join_request(&mut self, cx: &mut Context<'_>, protocols: Vec<JoinGroupRequestProtocol>) {
+        let Some(node) = self.coordinator.node.clone() else { return };
         let millis = |ms: u64| i32::try_from(ms).unwrap_or(i32::MAX);
         let body = JoinGroupRequest::default()
             .with_group_id(group_id(&self.config.group_id.clone().unwrap_or_default()))
@@ -150,7 +155,7 @@ impl Consumer {
             .with_member_id(str_bytes(&self.coordinator.member_id))
             .with_group_instance_id(self.config.group_instance_id.as_deref().map(str_bytes))
             .with_protocol_type(str_bytes("consumer"))
-            .with_protocols(protocols.collect())
+            .with_protocols(protocols)
             .with_reason(Some(str_bytes(&self.coordinator.rejoin_reason)));
         self.coordinator.joined_topics = Some(self.subscription.topics.clone());
         self.coordinator.state = MemberState::Preparing;
@@ -189,6 +194,9 @@ impl Consumer {
         self.coordinator.protocol = Assignor::from_protocol_name(&name);
         self.reset_heartbeat(cx.now());
         let is_leader = response.leader == response.member_id && !response.skip_assignment;
+        if is_leader && self.streams.is_some() {
+            return self.request_assignment(response);
+        }
         let Some(assignor) = self.coordinator.protocol.filter(|_| is_leader) else {
             return self.send_sync(cx, Vec::new());
         };
@@ -233,15 +241,20 @@ impl Consumer {
         self.send_sync(cx, assignments.collect());
     }
 
-    fn send_sync(&mut self, cx: &mut Context<'_>, assignments: Vec<SyncGroupRequestAssignment>) {
+    pub(super) fn send_sync(&mut self, cx: &mut Context<'_>, assignments: Vec<SyncGroupRequestAssignment>) {
         let Some(node) = self.coordinator.node.clone() else { return self.retry_join(cx, "DisconnectException", 0) };
+        let name = if self.streams.is_some() {
+            Some(streams::ASSIGNOR_NAME)
+        } else {
+            self.coordinator.protocol.map(Assignor::name)
+        };
         let body = SyncGroupRequest::default()
             .with_group_id(group_id(&self.config.group_id.clone().unwrap_or_default()))
             .with_generation_id(self.coordinator.generation)
             .with_member_id(str_bytes(&self.coordinator.member_id))
             .with_group_instance_id(self.config.group_instance_id.as_deref().map(str_bytes))
             .with_protocol_type(Some(str_bytes("consumer")))
-            .with_protocol_name(self.coordinator.protocol.map(|assignor| str_bytes(assignor.name())))
+            .with_protocol_name(name.map(str_bytes))
             .with_assignments(assignments);
         let generation = self.coordinator.generation;
         self.send_request(cx, &node, RequestKind::SyncGroup(body), (5, 5), PendingRequest::Sync(generation));
@@ -293,6 +306,9 @@ impl Consumer {
     /// Applies the new assignment (`onJoinComplete`).
     fn join_complete(&mut self, cx: &mut Context<'_>, assignment: &Bytes) {
         let Some(assigned) = self.accept_assignment(assignment) else { return };
+        if self.streams.is_some() {
+            return self.offer_partitions(assigned.into_iter().collect(), assignment);
+        }
         let owned: BTreeSet<TopicPartition> = self.subscription.partitions.keys().cloned().collect();
         if !self.is_eager() {
             let revoked: BTreeSet<TopicPartition> = owned.difference(&assigned).cloned().collect();
@@ -313,7 +329,7 @@ impl Consumer {
     }
 
     /// Abandons the failed join and retries after `after_ms`.
-    fn retry_join(&mut self, cx: &Context<'_>, exception: &str, after_ms: u64) {
+    pub(super) fn retry_join(&mut self, cx: &Context<'_>, exception: &str, after_ms: u64) {
         self.coordinator.join_in_flight = false;
         self.coordinator.pending_assignment = None;
         if self.coordinator.state != MemberState::Unjoined {

@@ -4,13 +4,11 @@
 use super::coordinator::MemberState;
 use super::record::ConsumerEvent;
 use super::subscription::SubscriptionType;
-use super::{Consumer, heartbeat::SentFields};
+use super::{Consumer, StreamsTasks, heartbeat::SentFields};
 use crate::{JavaError, TopicPartition};
 use ottla_wire::{Uuid, java};
 use ottla_world::{Context, Time};
 use std::collections::{BTreeMap, BTreeSet};
-
-pub(super) const MEMBERSHIP_LOGGER: &str = "org.apache.kafka.clients.consumer.internals.ConsumerMembershipManager";
 
 /// The state of a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,13 +32,15 @@ pub(crate) enum Phase {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LocalAssignment {
     /// The local epoch, or -1 before the first assignment.
-    epoch: i32,
+    pub(super) epoch: i32,
     pub(super) partitions: BTreeMap<Uuid, BTreeSet<i32>>,
+    /// What a streams group assigns instead of partitions.
+    pub(super) tasks: StreamsTasks,
 }
 
 impl LocalAssignment {
     fn none() -> LocalAssignment {
-        LocalAssignment { epoch: -1, partitions: BTreeMap::new() }
+        LocalAssignment { epoch: -1, partitions: BTreeMap::new(), tasks: StreamsTasks::default() }
     }
 }
 
@@ -49,7 +49,7 @@ impl LocalAssignment {
 pub(crate) struct Membership {
     pub(super) phase: Phase,
     pub(super) current: LocalAssignment,
-    target: LocalAssignment,
+    pub(super) target: LocalAssignment,
     pub(super) sent: SentFields,
     /// The heartbeat interval set by the coordinator.
     pub(super) interval_ms: u64,
@@ -129,6 +129,7 @@ impl Consumer {
 
     /// Drops all assigned partitions and reports them as lost.
     pub(super) fn lose_assignment(&mut self) {
+        self.abandon_rebalance();
         let lost = self.subscription.partitions.keys().cloned().collect();
         self.revoke_partitions(lost, true);
         self.subscription.pending_revocation = false;
@@ -147,7 +148,7 @@ impl Consumer {
         self.membership.phase = Phase::Fatal;
         let (id, epoch) = (&self.coordinator.member_id, self.coordinator.generation.max(0));
         let text = format!("Member {id} with epoch {epoch} transitioned to fatal state");
-        self.network.log.error(MEMBERSHIP_LOGGER, text);
+        self.network.log.error(self.heartbeat_protocol().membership_logger, text);
         self.fail(error);
         self.lose_assignment();
         self.set_member_epoch(0);
@@ -157,7 +158,8 @@ impl Consumer {
     pub(super) fn set_target_assignment(&mut self, partitions: BTreeMap<Uuid, BTreeSet<i32>>) {
         let membership = &mut self.membership;
         if membership.target.epoch < 0 || membership.target.partitions != partitions {
-            membership.target = LocalAssignment { epoch: membership.target.epoch + 1, partitions };
+            membership.target =
+                LocalAssignment { epoch: membership.target.epoch + 1, partitions, ..LocalAssignment::none() };
         }
         membership.phase = if membership.current == membership.target { Phase::Stable } else { Phase::Reconciling };
     }
@@ -197,6 +199,9 @@ impl Consumer {
 
     /// Reconciles the part of the target whose topics are known: commits, revokes, then assigns (`maybeReconcile`).
     fn reconcile(&mut self, cx: &mut Context<'_>) {
+        if self.streams.is_some() {
+            return self.offer_tasks(cx);
+        }
         let Some((resolved, assigned)) = self.resolve_target() else { return };
         self.network.sensors.start_rebalance(cx.now());
         let owned: BTreeSet<TopicPartition> = self.subscription.partitions.keys().cloned().collect();

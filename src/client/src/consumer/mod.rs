@@ -15,10 +15,13 @@ mod member_tests;
 mod membership;
 mod metrics;
 mod offsets;
+mod pause;
+mod positions;
 mod protocol;
 mod rdkafka;
 mod record;
 mod session;
+mod streams;
 mod subscription;
 #[cfg(test)]
 mod tests;
@@ -31,6 +34,7 @@ pub(crate) use protocol::read_assignment;
 pub use protocol::{assigned_partitions, owned_partitions};
 pub use rdkafka::*;
 pub use record::{ConsumerEvent, ConsumerRecord, OffsetAndMetadata, RecordTimestampType};
+pub use streams::{AssignorSubscription, PartitionsAndUserData, RebalanceStep, StreamsTasks};
 
 use crate::network::{Completion, NetworkClient, Outcome, metadata::TrackedTopics, unsent::UnsentRequests};
 use crate::{ConsumerGroupMetadata, JavaError, LogLine, Node, TopicPartition, log::Log};
@@ -58,7 +62,7 @@ enum PendingRequest {
     Sync(i32),
     /// Heartbeat, with the generation it was sent in.
     Heartbeat(i32),
-    /// ConsumerGroupHeartbeat, with the member's join count.
+    /// ConsumerGroupHeartbeat or StreamsGroupHeartbeat, with the member's join count.
     ConsumerHeartbeat(u64),
     Leave,
     Commit(Commit),
@@ -85,6 +89,7 @@ pub struct Consumer {
     subscription: SubscriptionState,
     coordinator: Coordinator,
     membership: Membership,
+    streams: Option<Box<streams::StreamsMember>>,
     /// The request tag of each fetch in flight, keyed by node ID.
     fetching: BTreeMap<i32, u64>,
     /// Fetch sessions by node.
@@ -137,6 +142,7 @@ impl Consumer {
             config,
             coordinator: Coordinator::new(),
             membership: Membership::new(),
+            streams: None,
             fetching: BTreeMap::new(),
             sessions: BTreeMap::new(),
             uses_fetch_sessions: true,
@@ -298,6 +304,9 @@ impl Consumer {
 
     /// Returns the group metadata for a transactional offset commit, or `None` without a `group.id`.
     pub fn group_metadata(&self) -> Option<ConsumerGroupMetadata> {
+        if let Some(joined) = self.streams.as_ref().and_then(|streams| streams.group_metadata.clone()) {
+            return Some(joined);
+        }
         Some(ConsumerGroupMetadata {
             group_id: self.config.group_id.clone()?,
             generation_id: self.coordinator.generation,
@@ -387,6 +396,9 @@ impl Consumer {
             return self.advance_close(cx);
         }
         self.reconnects.clear();
+        if !self.is_processing && self.streams.is_some() {
+            self.rejoin_if_stale(cx);
+        }
         if !self.is_processing && self.membership.phase != membership::Phase::Stale {
             self.reset_poll_deadline(cx.now());
         }
@@ -397,7 +409,9 @@ impl Consumer {
             self.advance_membership(cx);
         } else if self.subscription.is_group_managed() {
             self.poll_heartbeat(cx);
-            if !self.is_processing {
+            if self.streams.is_some() {
+                self.advance_streams_join(cx);
+            } else if !self.is_processing {
                 self.advance_join(cx);
             }
         }

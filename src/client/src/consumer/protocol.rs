@@ -49,12 +49,24 @@ pub(crate) fn subscription(
     (generation, last): (i32, Option<&LastAssignment>),
     rack: &str,
 ) -> Bytes {
+    let user_data = user_data(assignor, last.filter(|last| last.assignor == assignor));
+    subscription_with(user_data, topics, owned, generation, rack)
+}
+
+/// Encodes a subscription with the given user data.
+pub(super) fn subscription_with(
+    user_data: Option<Bytes>,
+    topics: &[String],
+    owned: &[TopicPartition],
+    generation: i32,
+    rack: &str,
+) -> Bytes {
     let owned_topics = by_topic(owned)
         .into_iter()
         .map(|(topic, partitions)| OwnedTopic::default().with_topic(topic_name(topic)).with_partitions(partitions));
     let message = ConsumerProtocolSubscription::default()
         .with_topics(topics.iter().map(|topic| str_bytes(topic)).collect())
-        .with_user_data(user_data(assignor, last.filter(|last| last.assignor == assignor)))
+        .with_user_data(user_data)
         .with_owned_partitions(owned_topics.collect())
         .with_generation_id(generation)
         .with_rack_id((!rack.is_empty()).then(|| str_bytes(rack)));
@@ -84,15 +96,22 @@ fn user_data(assignor: Assignor, last: Option<&LastAssignment>) -> Option<Bytes>
     Some(bytes.freeze())
 }
 
-/// Decodes a subscription. Returns `None` if it is malformed.
-pub(crate) fn read_subscription(assignor: Assignor, bytes: &Bytes) -> Option<MemberSubscription> {
+/// Decodes a subscription without interpreting its user data. Returns `None` if it is malformed.
+pub(super) fn read_subscription_and_user_data(bytes: &Bytes) -> Option<(MemberSubscription, Option<Bytes>)> {
     let mut bytes = bytes.clone();
     let version = bytes.try_get_i16().ok()?;
     let topics = (0..read_array_len(&mut bytes)?).map(|_| read_string(&mut bytes)).collect::<Option<Vec<String>>>()?;
     let length = bytes.try_get_i32().ok()?;
     let user_data = if length < 0 { None } else { Some(read_bytes(&mut bytes, usize::try_from(length).ok()?)?) };
-    let mut owned = if version >= 1 { read_partitions(&mut bytes)? } else { Vec::new() };
-    let mut generation = if version >= 2 { bytes.try_get_i32().ok()? } else { -1 };
+    let owned = if version >= 1 { read_partitions(&mut bytes)? } else { Vec::new() };
+    let generation = if version >= 2 { bytes.try_get_i32().ok()? } else { -1 };
+    Some((MemberSubscription { instance_id: None, topics, owned, generation }, user_data))
+}
+
+/// Decodes a subscription. Returns `None` if it is malformed.
+pub(crate) fn read_subscription(assignor: Assignor, bytes: &Bytes) -> Option<MemberSubscription> {
+    let (MemberSubscription { topics, mut owned, mut generation, .. }, user_data) =
+        read_subscription_and_user_data(bytes)?;
     match (assignor, user_data) {
         (Assignor::CooperativeSticky, Some(mut data)) if data.remaining() >= 4 && generation < 0 => {
             generation = data.get_i32();
@@ -136,10 +155,17 @@ fn read_partitions(bytes: &mut Bytes) -> Option<Vec<TopicPartition>> {
 
 /// Encodes a member's assignment.
 pub(crate) fn assignment(partitions: &[TopicPartition]) -> Bytes {
+    assignment_with(None, partitions)
+}
+
+/// Encodes an assignment with the given user data.
+pub(super) fn assignment_with(user_data: Option<Bytes>, partitions: &[TopicPartition]) -> Bytes {
     let topics = by_topic(partitions)
         .into_iter()
         .map(|(topic, partitions)| AssignedTopic::default().with_topic(topic_name(topic)).with_partitions(partitions));
-    with_version(&ConsumerProtocolAssignment::default().with_assigned_partitions(topics.collect()).with_user_data(None))
+    with_version(
+        &ConsumerProtocolAssignment::default().with_assigned_partitions(topics.collect()).with_user_data(user_data),
+    )
 }
 
 /// The owned partitions in a JoinGroup subscription, or `None` if it is malformed.
@@ -157,6 +183,15 @@ pub(crate) fn read_assignment(bytes: &Bytes) -> Option<Vec<TopicPartition>> {
     let mut bytes = bytes.clone();
     bytes.try_get_i16().ok()?;
     read_partitions(&mut bytes)
+}
+
+/// The user data of an assignment, or `None` if it has none or is malformed.
+pub(super) fn read_assignment_user_data(bytes: &Bytes) -> Option<Bytes> {
+    let mut bytes = bytes.clone();
+    bytes.try_get_i16().ok()?;
+    read_partitions(&mut bytes)?;
+    let length = usize::try_from(bytes.try_get_i32().ok()?).ok()?;
+    read_bytes(&mut bytes, length)
 }
 
 #[cfg(test)]

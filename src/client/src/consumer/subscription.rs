@@ -1,6 +1,7 @@
 //! A consumer's subscription, assignment and positions (Kafka's `SubscriptionState`). A partition is fetched only when its
 //! position is known and is not awaiting validation.
 
+use super::collect::CompletedFetch;
 use super::config::ResetStrategy;
 use super::record::OffsetAndMetadata;
 use crate::network::metadata::Metadata;
@@ -45,6 +46,12 @@ pub(crate) struct PartitionState {
     pub(crate) preferred_replica: Option<(i32, Time)>,
     /// The high watermark from the last fetch response.
     pub(crate) high_watermark: Option<i64>,
+    /// The last stable offset under `read_committed`, and otherwise the high watermark.
+    pub(crate) readable_end: Option<i64>,
+    pub(crate) initial_commit: Option<OffsetAndMetadata>,
+    pub(crate) is_paused: bool,
+    /// Fetched data that returns to the buffer when the partition is resumed.
+    pub(crate) paused_fetch: Option<Box<CompletedFetch>>,
 }
 
 impl PartitionState {
@@ -56,6 +63,10 @@ impl PartitionState {
             request_in_flight: false,
             preferred_replica: None,
             high_watermark: None,
+            readable_end: None,
+            initial_commit: None,
+            is_paused: false,
+            paused_fetch: None,
         }
     }
 }

@@ -276,3 +276,24 @@ fn join_errors_are_retried_or_reported() {
         assert!(texts.contains(logged) && texts.is_empty() == logged.is_empty(), "{api:?} {error}: {texts}");
     }
 }
+
+#[test]
+fn a_paused_partition_returns_nothing_and_blocks_no_other() {
+    let mut harness = harness(Vec::new());
+    produce(&mut harness, 0, &[(0, "a"), (1, "b")]);
+    let readers = [false, true].map(|resumes| {
+        start(&mut harness, &[("auto.offset.reset", "earliest")], |tool| {
+            tool.consumer.assign(&partitions(&[0, 1]));
+            tool.consumer.pause(&partitions(&[0]));
+            if resumes {
+                tool.consumer.resume(&partitions(&[0]));
+            }
+        })
+    });
+    harness.run_until_ms(3000);
+    let [paused, resumed] = readers.map(|pid| harness.tool::<ConsumerTool>(pid));
+    assert_eq!(paused.values(), ["b"]);
+    assert_eq!(resumed.values(), ["a", "b"]);
+    let lags: Vec<_> = partitions(&[0, 1]).iter().map(|p| paused.consumer.readable_lag(p)).collect();
+    assert_eq!(lags, [None, Some(0)]);
+}
