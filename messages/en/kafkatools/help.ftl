@@ -26,6 +26,7 @@ summary-kafka-server-start = start a broker, a controller or a combined server
 summary-kafka-server-stop = shut down the running brokers, or one server
 summary-kafka-share-groups = list, describe and delete share groups, and reset their offsets
 summary-kafka-storage = format the log directories of a new server
+summary-kafka-streams-application-reset = reset a Kafka Streams application to reprocess its input
 summary-kafka-streams-groups = list, describe and delete streams groups, and reset their offsets
 summary-kafka-topics = create, list, describe, alter and delete topics
 summary-kafka-transactions = inspect transactions and abort hanging ones

@@ -23,5 +23,5 @@ hint-already-formatted = [ottla] This cluster's storage is already formatted, so
 unsupported-bat = [ottla] Windows .bat scripts are not supported, because this terminal runs bash. Use { $script }.sh with the same options.
 unsupported-connect = [ottla] Kafka Connect is not supported. To copy a file to or from a topic, use kafka-console-producer.sh < FILE or kafka-console-consumer.sh > FILE.
 unsupported-mirror-maker = [ottla] MirrorMaker is not supported. To copy a topic, pipe kafka-console-consumer.sh into kafka-console-producer.sh.
-unsupported-streams = [ottla] Kafka Streams and its demos are not supported. Use the sample application instead: stream-processor --help
+unsupported-streams-reset = [ottla] kafka-streams-application-reset.sh is supported only with Kafka 4.3. Use kafka-consumer-groups.sh --reset-offsets, and delete the internal topics with kafka-topics.sh.
 unsupported-zookeeper-acls = [ottla] ACLs in ZooKeeper are not supported. Skip this step: every client is allowed every operation.

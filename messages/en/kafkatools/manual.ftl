@@ -55,7 +55,8 @@ manual-kafka-producer-perf-test-example = Produce 1,000 records at 500 per secon
 manual-kafka-reassign-partitions-about = Moves replicas between brokers according to a plan in a JSON file. --generate proposes a plan, --execute starts it and --verify checks whether it has completed.
 manual-kafka-reassign-partitions-example = Generate a reassignment plan for a topic.
 manual-kafka-reassign-partitions-example-2 = List the reassignments in progress.
-manual-kafka-run-class-about = Runs a tool by its Java class name, as Kafka's other scripts do internally. Older tutorials may name classes that have been moved or removed.
+manual-kafka-run-class-about = Runs a tool by its Java class name, as Kafka's other scripts do internally. Older tutorials may name classes that have been moved or removed. On Kafka 4.3 it also runs Kafka Streams applications: Kafka's WordCountDemo and PipeDemo, and the classes in the package samples, which take a properties file and key=value arguments. Press Tab to list them. Each instance of a stateful application needs its own state.dir.
+manual-kafka-run-class-describe = Print the topology of a sample Streams application. Without --describe, it runs until you press Ctrl-C.
 manual-kafka-run-class-example = Run the class behind kafka-get-offsets.sh.
 manual-kafka-server-start-about = Starts a broker, a controller or a combined server from a properties file. Format a new server's log directories with kafka-storage.sh first. The files of the lab's nodes are in config/.
 manual-kafka-server-start-example = Restart broker 1 in the background, to apply changes to its file.
@@ -65,7 +66,9 @@ manual-kafka-share-groups-about = Shows the members and start offsets of share g
 manual-kafka-share-groups-example = List the share groups.
 manual-kafka-storage-about = Formats a server's log directories before its first start. A server starts only if its directories carry the ID of its cluster.
 manual-kafka-storage-example = Generate an ID for a new cluster.
-manual-kafka-streams-groups-about = Manages streams groups, in which the group coordinator assigns tasks to Kafka Streams applications. Ottla's brokers do not support streams groups.
+manual-kafka-streams-application-reset-about = Resets a Kafka Streams application's committed offsets for its input topics, and deletes its repartition and changelog topics. Stop all instances first. The tool does not delete the output topics or the local state, so delete the application's folder in each instance's state.dir before you restart it.
+manual-kafka-streams-application-reset-example = Show what a reset would do, without changing anything.
+manual-kafka-streams-groups-about = Manages streams groups, in which the group coordinator assigns tasks to Kafka Streams applications. An application uses a streams group if it sets group.protocol=streams. Otherwise it uses a classic group, which kafka-consumer-groups.sh manages.
 manual-kafka-streams-groups-example = List the streams groups.
 manual-kafka-topics-about = Creates, lists, describes, alters and deletes topics.
 manual-kafka-topics-example = Create a topic with three partitions and a replication factor of 3.

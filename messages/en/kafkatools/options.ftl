@@ -67,6 +67,14 @@ streams-groups-list = List the streams groups.
 option-members = With --describe: show the group's members.
 option-offsets = With --describe: show committed offsets, log end offsets and lag. This is the default.
 streams-groups-reset-offsets = Reset a group's offsets. The application must be stopped.
+streams-reset-application-id = REQUIRED: The application's application.id.
+streams-reset-bootstrap-server = The brokers to connect to. (default: localhost:9092)
+streams-reset-dry-run = Show the new offsets and the internal topics without changing them.
+streams-reset-force = Remove the members of the application's consumer group instead of waiting for their sessions to expire. Stop all instances first.
+streams-reset-from-file = Read the new offsets from a file with a TOPIC,PARTITION,OFFSET line for each input partition.
+streams-reset-input-topics = The input topics, separated by commas. They are reset to the earliest offset unless another option selects a position.
+streams-reset-intermediate-topics = [deprecated] The topics that the application both writes and reads, separated by commas. They are reset to the latest offset.
+streams-reset-internal-topics = Delete only these internal topics, separated by commas.
 option-shift-by = Shift each committed offset by this number. A negative number moves it back.
 option-state =
     With --describe: show the group's state.

@@ -14,6 +14,9 @@ const LIMIT_MS: u64 = 60_000;
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct ToolCases {
+    /// Command lines that set up the lab for this tool only.
+    #[serde(default)]
+    prepare: String,
     options: BTreeMap<String, Case>,
     #[serde(default)]
     refused: Vec<Refused>,
@@ -121,7 +124,12 @@ fn prepare_lab(words: &Abbreviations) -> Lab {
     let settings = settings.map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
     let mut lab = Lab::new(LabConfig { controllers: 1, settings, ..LabConfig::default() }).unwrap();
     lab.settle();
-    for line in read("prepare.sh").lines() {
+    prepared(lab, words, &read("prepare.sh"))
+}
+
+/// Runs each line of a script, which must succeed.
+fn prepared(mut lab: Lab, words: &Abbreviations, script: &str) -> Lab {
+    for line in script.lines() {
         let line = words.line("", line);
         let Outcome { code, stdout, stderr } = finish(&mut lab, &line);
         assert_eq!(code, Some(0), "{line}\n{stdout}{stderr}");
@@ -200,6 +208,7 @@ fn check_case(
 fn check_tool(lab: &Lab, words: &Abbreviations, page: &manual::Page) -> Vec<String> {
     let cases: ToolCases =
         toml::from_str(&read(&format!("{}.toml", page.name))).unwrap_or_else(|e| panic!("{}: {e}", page.name));
+    let lab = &prepared(lab.clone(), words, &cases.prepare);
     let mut failures = Vec::new();
     let mut known: BTreeMap<String, bool> = BTreeMap::new();
     for section in &page.sections {

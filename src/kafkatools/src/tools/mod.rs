@@ -36,6 +36,7 @@ mod server_config;
 mod share_groups;
 mod storage;
 mod streams_groups;
+mod streams_reset;
 mod sub_commands;
 mod table;
 mod tool;

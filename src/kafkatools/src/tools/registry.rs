@@ -7,8 +7,8 @@ use super::{
     admin::admin_process,
     broker_api_versions, client_metrics, cluster, configs, console_consumer, console_producer, console_share_consumer,
     consumer_groups, delete_records, dump_log, end_to_end, features, get_offsets, groups, kcat, leader_election,
-    log_dirs, metadata_quorum, perf, reassign, run_class, server, share_groups, storage, streams_groups, topics,
-    transactions, verifiable,
+    log_dirs, metadata_quorum, perf, reassign, run_class, server, share_groups, storage, streams_groups, streams_reset,
+    topics, transactions, verifiable,
 };
 use crate::{
     jmx, legacy,
@@ -537,10 +537,13 @@ pub const TOOLS: &[ToolSpec] = &[
         process: |call| JavaProcess::boxed(run_class::ClassNotFound, call),
         manual: Some(Text {
             about: msg!(manual_kafka_run_class_about),
-            examples: &[run(
-                "kafka-run-class.sh org.apache.kafka.tools.GetOffsetShell --bootstrap-server localhost:9092 --topic orders",
-                msg!(manual_kafka_run_class_example),
-            )],
+            examples: &[
+                run(
+                    "kafka-run-class.sh org.apache.kafka.tools.GetOffsetShell --bootstrap-server localhost:9092 --topic orders",
+                    msg!(manual_kafka_run_class_example),
+                ),
+                run("kafka-run-class.sh samples.WordCount --describe", msg!(manual_kafka_run_class_describe)),
+            ],
             see: &["kafka-get-offsets"],
         }),
         ..DEFAULTS
@@ -605,6 +608,24 @@ pub const TOOLS: &[ToolSpec] = &[
         ..DEFAULTS
     },
     ToolSpec {
+        name: "kafka-streams-application-reset",
+        summary: msg!(summary_kafka_streams_application_reset),
+        since: V4_3,
+        class: Some("org.apache.kafka.tools.StreamsResetter"),
+        syntax: Options(streams_reset::TABLE),
+        process: admin_process::<streams_reset::StreamsResetter>,
+        help_width: Some(78),
+        manual: Some(Text {
+            about: msg!(manual_kafka_streams_application_reset_about),
+            examples: &[run(
+                "kafka-streams-application-reset.sh --application-id order-router --input-topics orders --dry-run",
+                msg!(manual_kafka_streams_application_reset_example),
+            )],
+            see: &["kafka-streams-groups", "kafka-consumer-groups"],
+        }),
+        ..DEFAULTS
+    },
+    ToolSpec {
         name: "kafka-streams-groups",
         summary: msg!(summary_kafka_streams_groups),
         since: V4_3,
@@ -618,7 +639,7 @@ pub const TOOLS: &[ToolSpec] = &[
                 "kafka-streams-groups.sh --bootstrap-server localhost:9092 --list",
                 msg!(manual_kafka_streams_groups_example),
             )],
-            see: &["kafka-groups"],
+            see: &["kafka-groups", "kafka-streams-application-reset"],
         }),
         ..DEFAULTS
     },

@@ -20,8 +20,8 @@ pub fn program(version: KafkaVersion, name: &str, invocation: &Invocation) -> Op
         msg!(unsupported_connect).to_owned()
     } else if MIRRORING.contains(&name) {
         msg!(unsupported_mirror_maker).to_owned()
-    } else if name == "kafka-streams-application-reset" || runs_class("org.apache.kafka.streams.") {
-        msg!(unsupported_streams).to_owned()
+    } else if name == "kafka-streams-application-reset" && version.has_zookeeper() {
+        msg!(unsupported_streams_reset).to_owned()
     } else if name == "kafka-acls" && version.has_zookeeper() && has_argument("--authorizer") {
         msg!(unsupported_zookeeper_acls).to_owned()
     } else {

@@ -1,6 +1,5 @@
 //! Parses `--to-datetime` (`Utils.getDateTime`) and `--by-duration` (`Duration.parse`). The default time zone is UTC.
 
-use super::failure::runtime;
 use ottla_client::JavaError;
 use ottla_command::calendar::DateTime;
 use regex::Regex;
@@ -12,9 +11,9 @@ const DURATION: &str =
 /// Parses a date and time into epoch milliseconds.
 ///
 /// # Errors
-/// `java.text.ParseException` in a `RuntimeException`.
+/// `java.text.ParseException`.
 pub fn parse_datetime(text: &str) -> Result<i64, JavaError> {
-    let parse_exception = |message: String| runtime(JavaError::new("java.text.ParseException", message));
+    let parse_exception = |message: String| JavaError::new("java.text.ParseException", message);
     let Some((_, time)) = text.split_once('T').filter(|(_, time)| !time.is_empty()) else {
         let message = "Error parsing timestamp. It does not contain a 'T' according to ISO8601 format";
         return Err(parse_exception(message.to_owned()));
@@ -93,7 +92,7 @@ mod tests {
         let error = parse_datetime("yesterday").unwrap_err();
         let text =
             "java.text.ParseException: Error parsing timestamp. It does not contain a 'T' according to ISO8601 format";
-        assert_eq!(error.text(), text);
+        assert_eq!(error.to_string(), text);
     }
 
     #[test]

@@ -1,8 +1,8 @@
 //! `kafka-consumer-groups --list`. State and type filters are case-insensitive and are applied by the brokers.
 
 use super::failure::Failure;
-use crate::java::Parsed;
-use ottla_client::{AdminRequest, GroupListing};
+use crate::{java::Parsed, tools::admin::AdminResult};
+use ottla_client::{AdminRequest, AdminResponse, GroupListing, JavaError};
 use ottla_command::pad;
 use ottla_wire::KafkaVersion;
 
@@ -25,7 +25,7 @@ fn to_strings(words: &[&str]) -> Vec<String> {
 }
 
 /// Parses a comma-separated list of states or types into their canonical names.
-fn parse_names(list: &str, known: &[&'static str], what: &str) -> Result<Vec<String>, Failure> {
+pub fn parse_names(list: &str, known: &[&'static str], what: &str) -> Result<Vec<String>, Failure> {
     let find = |word: &str| known.iter().find(|k| k.eq_ignore_ascii_case(word.trim()));
     let found: Option<Vec<String>> = list.split(',').map(|word| find(word).map(|k| (*k).to_owned())).collect();
     let (kind, plural) = (what, if what == "state" { "states" } else { "types" });
@@ -48,6 +48,14 @@ pub fn request(parsed: &Parsed, version: KafkaVersion) -> Result<AdminRequest, F
         _ => vec![],
     };
     Ok(AdminRequest::ListGroups { states, types, protocol_types: to_strings(&["", "consumer"]) })
+}
+
+/// The groups in a ListGroups result, or the first error of any broker.
+pub fn group_listings(result: AdminResult) -> Result<Vec<GroupListing>, JavaError> {
+    match result? {
+        AdminResponse::Groups { groups, errors } => errors.into_iter().next().map_or(Ok(groups), Err),
+        _ => Err(JavaError::new("java.lang.IllegalStateException", "unexpected answer")),
+    }
 }
 
 /// Formats the group IDs, as a table if `--type` or `--state` is given.

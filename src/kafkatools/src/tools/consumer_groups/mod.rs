@@ -4,11 +4,12 @@
 mod by_version;
 pub mod connect;
 mod csv;
-mod datetime;
+pub mod datetime;
 mod delete;
+pub mod delete_offsets;
 mod describe;
 pub mod failure;
-mod list;
+pub mod list;
 pub mod options;
 pub mod plan;
 mod regex_check;

@@ -8,11 +8,17 @@ use super::{
     options::SCENARIOS,
 };
 use crate::java::{Parsed, hash_set_order, partition_hash};
-use ottla_client::{AdminRequest, JavaError, OffsetAndMetadata, OffsetSpec, TopicDescription, TopicPartition};
+use ottla_client::{
+    AdminRequest, AdminResponse, JavaError, OffsetAndMetadata, OffsetSpec, SharePosition, StreamsGroupDescription,
+    TopicDescription, TopicPartition,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Offsets by partition.
 pub type OffsetsByPartition = BTreeMap<TopicPartition, i64>;
+
+/// A streams group's description, or the error for a reset that needs the topology of a missing group.
+pub type StreamsGroup = Result<Box<StreamsGroupDescription>, JavaError>;
 
 /// The data fetched from the cluster so far.
 #[derive(Clone, Debug, Default)]
@@ -27,6 +33,41 @@ pub struct ResetInputs {
     pub end_offsets: Option<OffsetsByPartition>,
     /// The first offset at or after the target timestamp; -1 if there is none.
     pub at_time: Option<OffsetsByPartition>,
+}
+
+impl ResetInputs {
+    /// Stores the response to a lookup.
+    ///
+    /// # Errors
+    /// The first error of a topic or partition in the response.
+    pub fn store(&mut self, lookup: &Lookup, response: AdminResponse) -> Result<(), JavaError> {
+        match response {
+            AdminResponse::GroupOffsets(offsets) => {
+                self.committed = Some(offsets.into_iter().filter_map(|(p, offset)| Some((p, offset?))).collect());
+            }
+            AdminResponse::SharePositions(positions) => {
+                let position = |position: Option<SharePosition>| position.map_or(0, |known| known.start_offset);
+                let offsets = positions.into_iter().map(|(p, known)| (p, OffsetAndMetadata::new(position(known))));
+                self.committed = Some(offsets.collect());
+            }
+            AdminResponse::TopicDescriptions(results) => {
+                let topics = results.into_iter().map(|(name, topic)| Ok((name, topic?)));
+                self.topics = Some(topics.collect::<Result<_, JavaError>>()?);
+            }
+            AdminResponse::Offsets(results) => {
+                let offsets = results.into_iter().map(|(p, found)| Ok((p, found?.offset)));
+                let offsets = Some(offsets.collect::<Result<_, JavaError>>()?);
+                match lookup {
+                    Lookup::StartOffsets(_) => self.start_offsets = offsets,
+                    Lookup::EndOffsets(_) => self.end_offsets = offsets,
+                    Lookup::OffsetsForTime(..) => self.at_time = offsets,
+                    Lookup::Committed | Lookup::Topics(_) => {}
+                }
+            }
+            _ => {}
+        }
+        Ok(())
+    }
 }
 
 /// A lookup that fills one field of [`ResetInputs`].
@@ -101,6 +142,8 @@ pub struct Reset<'a> {
     pub now_ms: i64,
     /// The text of `--from-file`, if it can be read.
     pub file: Option<&'a str>,
+    /// The group, if `kafka-streams-groups` resets it.
+    pub streams_group: Option<&'a StreamsGroup>,
 }
 
 /// Parses `orders` or `orders:0,1` into a topic and optional partitions.
@@ -129,10 +172,22 @@ impl Reset<'_> {
     /// The options or the CSV file are invalid, a partition is missing or has no leader, or `--shift-by` finds no committed
     /// offset.
     pub fn decide(&self, inputs: &ResetInputs) -> Result<Decision, Failure> {
+        if let Some(Err(missing)) = self.streams_group
+            && ["all-input-topics", "shift-by", "to-current"].iter().any(|option| self.parsed.has(option))
+        {
+            return Err(missing.clone().into());
+        }
         let partitions = match self.partitions(inputs)? {
             Ok(partitions) => partitions,
             Err(lookup) => return Ok(Decision::Fetch(lookup)),
         };
+        if self.parsed.has("input-topic") {
+            let Some(committed) = &inputs.committed else { return Ok(Decision::Fetch(Lookup::Committed)) };
+            if !partitions.iter().all(|partition| committed.contains_key(partition)) {
+                let notice = format!("\nError: One or more topics are not part of the group '{}'.", self.group);
+                return Ok(Decision::Plan(Plan { notices: vec![notice], ..Plan::default() }));
+            }
+        }
         match self.scenario(inputs, partitions)? {
             Ok(plan) => Ok(Decision::Plan(plan)),
             Err(lookup) => Ok(Decision::Fetch(lookup)),
@@ -143,13 +198,18 @@ impl Reset<'_> {
     fn partitions(&self, inputs: &ResetInputs) -> Result<Result<Vec<TopicPartition>, Lookup>, Failure> {
         let mut selected: Vec<TopicPartition> = Vec::new();
         let mut entire_topics: Vec<String> = Vec::new();
-        if self.parsed.has("all-topics") {
+        let (all_option, topic_option) =
+            if self.streams_group.is_some() { ("all-input-topics", "input-topic") } else { ("all-topics", "topic") };
+        if self.parsed.has(all_option) {
             match &inputs.committed {
                 Some(committed) => selected.extend(committed.keys().cloned()),
                 None => return Ok(Err(Lookup::Committed)),
             }
-        } else if self.parsed.has("topic") {
-            for word in self.parsed.values("topic") {
+            if let Some(Ok(group)) = self.streams_group {
+                selected.retain(|partition| group.has_input_topic(&partition.topic));
+            }
+        } else if self.parsed.has(topic_option) {
+            for word in self.parsed.values(topic_option) {
                 match parse_topic(word)? {
                     (topic, None) => entire_topics.push(topic.to_owned()),
                     (topic, Some(list)) => selected.extend(list.into_iter().map(|p| TopicPartition::new(topic, p))),
@@ -191,7 +251,7 @@ impl Reset<'_> {
             "to-latest" => Ok(inputs.end_offsets.as_ref().map(to_plan).ok_or(Lookup::EndOffsets(partitions))),
             "shift-by" => self.shift(inputs, &partitions),
             "to-datetime" => {
-                let ms = parse_datetime(self.parsed.value("to-datetime")?.unwrap_or_default())?;
+                let ms = parse_datetime(self.parsed.value("to-datetime")?.unwrap_or_default()).map_err(runtime)?;
                 Ok(at_time(inputs, partitions, ms))
             }
             "by-duration" => {
@@ -229,11 +289,15 @@ impl Reset<'_> {
 
     fn read_file(&self) -> Result<FilePlan, Failure> {
         let path = self.parsed.value("from-file")?.unwrap_or_default();
-        let missing = JavaError::new("java.nio.file.NoSuchFileException", path);
-        let unreadable = JavaError::new("java.io.IOException", format!("Unable to read file {path}"));
-        let text = self.file.ok_or_else(|| runtime(unreadable.caused_by(missing)))?;
+        let text = self.file.ok_or_else(|| runtime(unreadable_file(path)))?;
         Ok(csv::read(text, self.parsed).plan?)
     }
+}
+
+/// The error for a `--from-file` that cannot be read.
+pub fn unreadable_file(path: &str) -> JavaError {
+    let missing = JavaError::new("java.nio.file.NoSuchFileException", path);
+    JavaError::new("java.io.IOException", format!("Unable to read file {path}")).caused_by(missing)
 }
 
 fn check_valid(partitions: &[TopicPartition], topics: &BTreeMap<String, TopicDescription>) -> Result<(), JavaError> {

@@ -1,9 +1,9 @@
-//! Runs `--reset-offsets` for consumer and share groups, one group at a time. An active group is skipped with an error.
+//! Runs `--reset-offsets` for consumer, share and streams groups, one group at a time. An active group is skipped with an error.
 
 use super::{
     by_version, csv,
     failure::{Failure, execution, print_error, runtime},
-    plan::{Decision, Lookup, OffsetsByPartition, Reset, ResetInputs},
+    plan::{Decision, Lookup, OffsetsByPartition, Reset, ResetInputs, StreamsGroup},
     table::{fixed, growing, lines},
 };
 use crate::{
@@ -11,18 +11,18 @@ use crate::{
     tools::admin::AdminTool,
 };
 use ottla_client::{
-    AdminRequest, AdminResponse, GroupDescription, JavaError, Level, LogLine, OffsetAndMetadata, SharePosition,
-    TopicPartition,
+    AdminRequest, AdminResponse, GroupDescription, JavaError, Level, LogLine, OffsetAndMetadata, TopicPartition,
 };
 use ottla_wire::{KafkaVersion, java::string_hash};
 use std::collections::BTreeMap;
 
 /// The group type.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 enum Kind {
     #[default]
     Consumer,
     Share,
+    Streams(StreamsGroup),
 }
 
 /// A reset in progress.
@@ -78,7 +78,18 @@ impl OffsetReset {
         OffsetReset { kind: Kind::Share, groups, ..OffsetReset::default() }
     }
 
-    /// Starts resetting the next inactive group, or prints the new offsets if no group is left.
+    /// Makes a streams group the next to be reset. The caller must call [`OffsetReset::print`] after its last group.
+    pub fn add_streams_group(&mut self, id: &str, group: StreamsGroup) {
+        let state = group.as_ref().map_or("Dead", |group| &group.state);
+        self.groups.push((id.to_owned(), state.to_owned()));
+        self.kind = Kind::Streams(group);
+    }
+
+    fn streams_group(&self) -> Option<&StreamsGroup> {
+        if let Kind::Streams(group) = &self.kind { Some(group) } else { None }
+    }
+
+    /// Starts resetting the next inactive group. After the last consumer or share group, prints the new offsets.
     ///
     /// # Errors
     /// The reset cannot be planned.
@@ -96,7 +107,9 @@ impl OffsetReset {
             );
             self.completed.insert(group, OffsetsByPartition::new());
         }
-        self.print(io, parsed);
+        if self.streams_group().is_none() {
+            self.print(io, parsed);
+        }
         Ok(Next::Done)
     }
 
@@ -107,11 +120,18 @@ impl OffsetReset {
             csv::read(text, parsed).logged_errors.iter().for_each(|error| io.tool.eprint_trace(error));
         }
         let group = self.group.clone();
-        let reset = Reset { parsed, group: &group, now_ms: io.tool.cx.wall_ms(), file: file.as_deref() };
+        let streams_group = self.streams_group().cloned();
+        let reset = Reset {
+            parsed,
+            group: &group,
+            now_ms: io.tool.cx.wall_ms(),
+            file: file.as_deref(),
+            streams_group: streams_group.as_ref(),
+        };
         let mut decision = reset.decide(&self.inputs)?;
         while let Decision::Fetch(lookup) = decision {
             if !is_empty(&lookup) {
-                let request = match (&lookup, self.kind) {
+                let request = match (&lookup, &self.kind) {
                     (Lookup::Committed, Kind::Share) => AdminRequest::ListShareGroupOffsets { group },
                     _ => lookup.request(&group),
                 };
@@ -119,7 +139,7 @@ impl OffsetReset {
                 return Ok(Next::Send(request));
             }
             // There are no partitions to look up.
-            self.store_offsets(&lookup, OffsetsByPartition::new());
+            self.inputs.store(&lookup, AdminResponse::Offsets(BTreeMap::new()))?;
             decision = reset.decide(&self.inputs)?;
         }
         let Decision::Plan(plan) = decision else { return Ok(Next::Done) };
@@ -146,15 +166,6 @@ impl OffsetReset {
         self.next_group(io, parsed)
     }
 
-    fn store_offsets(&mut self, lookup: &Lookup, offsets: OffsetsByPartition) {
-        match lookup {
-            Lookup::StartOffsets(_) => self.inputs.start_offsets = Some(offsets),
-            Lookup::EndOffsets(_) => self.inputs.end_offsets = Some(offsets),
-            Lookup::OffsetsForTime(..) => self.inputs.at_time = Some(offsets),
-            Lookup::Committed | Lookup::Topics(_) => {}
-        }
-    }
-
     /// Handles an admin response.
     ///
     /// # Errors
@@ -173,38 +184,19 @@ impl OffsetReset {
             KafkaVersion::V4_3 if is_caught => to_failure(error),
             _ => runtime(execution(error)).into(),
         };
-        match response.map_err(wrap_error)? {
-            AdminResponse::GroupOffsets(offsets) => {
-                self.inputs.committed =
-                    Some(offsets.into_iter().filter_map(|(p, offset)| Some((p, offset?))).collect());
-            }
-            AdminResponse::SharePositions(positions) => {
-                let position = |position: Option<SharePosition>| position.map_or(0, |known| known.start_offset);
-                let offsets = positions.into_iter().map(|(p, known)| (p, OffsetAndMetadata::new(position(known))));
-                self.inputs.committed = Some(offsets.collect());
-            }
-            AdminResponse::TopicDescriptions(results) => {
-                let topics: Result<BTreeMap<_, _>, Failure> =
-                    results.into_iter().map(|(name, topic)| Ok((name, topic.map_err(wrap_error)?))).collect();
-                self.inputs.topics = Some(topics?);
-            }
-            AdminResponse::Offsets(results) => {
-                let offsets: Result<OffsetsByPartition, Failure> =
-                    results.into_iter().map(|(p, found)| Ok((p, found.map_err(wrap_error)?.offset))).collect();
-                if let Some(lookup) = self.lookup.take() {
-                    self.store_offsets(&lookup, offsets?);
-                }
-            }
-            AdminResponse::GroupOffsetsAltered(results) => {
+        match (response.map_err(wrap_error)?, self.lookup.take()) {
+            (AdminResponse::GroupOffsetsAltered(results), _) => {
                 check_alter_results(results)?;
                 return self.finish_group(io, parsed);
             }
-            _ => {}
+            (response, Some(lookup)) => self.inputs.store(&lookup, response).map_err(wrap_error)?,
+            (_, None) => {}
         }
         self.advance(io, parsed)
     }
 
-    fn print(&self, io: &mut AdminTool<'_, '_, '_>, parsed: &Parsed) {
+    /// Prints the new offsets of all groups.
+    pub fn print(&self, io: &mut AdminTool<'_, '_, '_>, parsed: &Parsed) {
         if parsed.has("export") {
             let single = parsed.values("group").len() == 1;
             for (group, p, offset) in ordered_offsets(&self.completed) {
@@ -214,7 +206,8 @@ impl OffsetReset {
             return io.tool.println("");
         }
         let version = io.tool.version();
-        if version < KafkaVersion::V4_3 {
+        // `kafka-streams-groups` has the fixed column widths of the older tools.
+        if version < KafkaVersion::V4_3 || self.streams_group().is_some() {
             return io.tool.print(by_version::new_offsets(version, &self.completed).as_bytes());
         }
         new_offsets(&self.completed).iter().for_each(|line| io.tool.println(line));

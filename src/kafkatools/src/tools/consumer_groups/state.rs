@@ -3,12 +3,13 @@
 use super::{
     by_version,
     connect::{DEFAULT_TIMEOUT_MS, connect},
-    delete::{print_deleted_groups, print_deleted_offsets},
+    delete::print_deleted_groups,
+    delete_offsets::OffsetDeletion,
     describe::{self, Notice, Offsets},
     failure::{Failure, execution, print_error, runtime, unexpected},
-    list,
+    list::{self, group_listings},
     options::{TABLE, check},
-    plan::{committed_request, parse_topic},
+    plan::committed_request,
     regex_check::validate,
     reset::{Next, OffsetReset},
 };
@@ -40,13 +41,7 @@ enum State {
     Describing,
     ReadingOffsets(Box<OffsetsView>),
     Deleting,
-    FindingTopics {
-        partitions: Vec<TopicPartition>,
-    },
-    DeletingOffsets {
-        partitions: Vec<TopicPartition>,
-        unknown: BTreeMap<TopicPartition, Result<(), JavaError>>,
-    },
+    DeletingOffsets(OffsetDeletion),
     DescribingForReset,
     OffsetReset(Box<OffsetReset>),
 }
@@ -116,7 +111,10 @@ impl ConsumerGroups {
             return Ok(self.send(State::Listing, request));
         }
         if self.parsed.has("delete-offsets") {
-            return self.find_topics();
+            let group = self.parsed.value("group")?.unwrap_or_default();
+            let deletion = OffsetDeletion::of_topics(group, self.parsed.values("topic"))?;
+            let request = deletion.request();
+            return Ok(self.send(State::DeletingOffsets(deletion), request));
         }
         match self.parsed.has("all-groups") {
             true => Ok(self.send(State::FindingGroups, list::list_all_request(io.tool.version()))),
@@ -182,10 +180,10 @@ impl ConsumerGroups {
                 print_deleted_groups(io, &results);
                 Ok(Step::Exit(0))
             }
-            (State::FindingTopics { partitions }, response) => self.on_describe_topics_response(partitions, response),
-            (State::DeletingOffsets { partitions, unknown }, response) => {
-                self.on_delete_offsets_response(io, &partitions, unknown, response)
-            }
+            (State::DeletingOffsets(mut deletion), response) => Ok(match deletion.handle_response(io, response)? {
+                Next::Send(request) => self.send(State::DeletingOffsets(deletion), request),
+                Next::Done => Step::Exit(0),
+            }),
             (State::DescribingForReset, Ok(AdminResponse::GroupDescriptions(results))) => {
                 self.reset(io, OffsetReset::new(results)?)
             }
@@ -310,93 +308,6 @@ impl ConsumerGroups {
             }
             _ => Err(unexpected()),
         }
-    }
-
-    fn find_topics(&mut self) -> Result<Step, Failure> {
-        let mut partitions = Vec::new();
-        let mut topics = Vec::new();
-        self.parsed.value("group")?;
-        for word in self.parsed.values("topic") {
-            match parse_topic(word)? {
-                (topic, None) => topics.push(topic.to_owned()),
-                (topic, Some(list)) => partitions.extend(list.into_iter().map(|p| TopicPartition::new(topic, p))),
-            }
-        }
-        match topics.is_empty() {
-            true => Ok(self.delete_offsets(partitions, BTreeMap::new())),
-            false => Ok(self.send(State::FindingTopics { partitions }, AdminRequest::DescribeTopics { topics })),
-        }
-    }
-
-    fn on_describe_topics_response(
-        &mut self,
-        mut partitions: Vec<TopicPartition>,
-        response: AdminResult,
-    ) -> Result<Step, Failure> {
-        let mut unknown = BTreeMap::new();
-        match response.map_err(|error| runtime(execution(error)))? {
-            AdminResponse::TopicDescriptions(results) => {
-                for (name, topic) in results {
-                    match topic {
-                        Ok(topic) => {
-                            let described = topic.partitions.iter();
-                            partitions.extend(described.map(|p| TopicPartition::new(name.clone(), p.partition)));
-                        }
-                        Err(error) => {
-                            unknown.insert(TopicPartition::new(name, -1), Err(error));
-                        }
-                    }
-                }
-                partitions.sort();
-                partitions.dedup();
-                Ok(self.delete_offsets(partitions, unknown))
-            }
-            _ => Err(unexpected()),
-        }
-    }
-
-    fn delete_offsets(
-        &mut self,
-        partitions: Vec<TopicPartition>,
-        unknown: BTreeMap<TopicPartition, Result<(), JavaError>>,
-    ) -> Step {
-        let group = self.parsed.values("group").first().cloned().unwrap_or_default();
-        let request = AdminRequest::DeleteConsumerGroupOffsets { group, partitions: partitions.clone() };
-        self.send(State::DeletingOffsets { partitions, unknown }, request)
-    }
-
-    fn on_delete_offsets_response(
-        &mut self,
-        io: &mut AdminTool<'_, '_, '_>,
-        partitions: &[TopicPartition],
-        mut results: BTreeMap<TopicPartition, Result<(), JavaError>>,
-        response: AdminResult,
-    ) -> Result<Step, Failure> {
-        let top_level_error = match response {
-            Ok(AdminResponse::GroupOffsetsDeleted(deleted)) => {
-                let first = deleted.values().find_map(|result| result.as_ref().err().cloned());
-                results.extend(deleted);
-                first
-            }
-            Ok(_) => return Err(unexpected()),
-            Err(error) => {
-                results.extend(partitions.iter().map(|partition| (partition.clone(), Err(error.clone()))));
-                Some(error)
-            }
-        };
-        let group = self.parsed.value("group")?.unwrap_or_default();
-        print_deleted_offsets(io, (group, self.parsed.values("topic")), top_level_error.as_ref(), &results);
-        Ok(Step::Exit(0))
-    }
-}
-
-fn group_listings(response: AdminResult) -> Result<Vec<ottla_client::GroupListing>, JavaError> {
-    match response? {
-        AdminResponse::Groups { groups, errors } => match errors.into_iter().next() {
-            Some(error) => Err(error),
-            None => Ok(groups),
-        },
-        _ => Err(JavaError::new("java.lang.IllegalStateException", "unexpected answer")),
     }
 }
 

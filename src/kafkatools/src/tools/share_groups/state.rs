@@ -11,6 +11,7 @@ use crate::{
         consumer_groups::{
             connect::{DEFAULT_TIMEOUT_MS, connect},
             failure::{Failure, execution, print_error, runtime, unexpected},
+            list::{group_listings, parse_names},
             reset::{Next, OffsetReset},
         },
     },
@@ -93,19 +94,12 @@ fn list(states: Vec<String>) -> AdminRequest {
     AdminRequest::ListGroups { states, types: vec!["Share".to_owned()], protocol_types: vec![] }
 }
 
-fn states(list: &str) -> Result<Vec<String>, Failure> {
-    let find = |word: &str| STATES.iter().find(|state| state.eq_ignore_ascii_case(word.trim()));
-    let found: Option<Vec<String>> = list.split(',').map(|word| find(word).map(|state| (*state).to_owned())).collect();
-    let message = || format!("Invalid state list '{list}'. Valid states are: {}", STATES.join(", "));
-    found.ok_or_else(|| Failure::Usage(message()))
-}
-
 impl ShareGroups {
     fn begin(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, Failure> {
         self.timeout_ms = connect(io, &self.parsed, runtime)?.unwrap_or(DEFAULT_TIMEOUT_MS);
         if self.parsed.has("list") {
             let states = match self.parsed.value("state")?.filter(|list| !list.is_empty()) {
-                Some(list) => states(list)?,
+                Some(list) => parse_names(list, &STATES, "state")?,
                 None => Vec::new(),
             };
             return Ok(self.send(State::Listing, list(states)));
@@ -321,13 +315,6 @@ impl ShareGroups {
             Next::Send(request) => self.send(State::OffsetReset(Box::new(offset_reset)), request),
             Next::Done => Step::Exit(0),
         }
-    }
-}
-
-fn group_listings(result: AdminResult) -> Result<Vec<GroupListing>, JavaError> {
-    match result? {
-        AdminResponse::Groups { groups, errors } => errors.into_iter().next().map_or(Ok(groups), Err),
-        _ => Err(JavaError::new("java.lang.IllegalStateException", "unexpected answer")),
     }
 }
 

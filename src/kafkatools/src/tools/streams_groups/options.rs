@@ -1,20 +1,9 @@
-//! `kafka-streams-groups` (`StreamsGroupCommand`), for groups whose coordinator assigns Kafka Streams tasks (KIP-1071).
-//!
-//! The brokers reject StreamsGroupHeartbeat, so no such group can exist. The tool uses ListGroups only to choose the right
-//! error.
+//! The options of `kafka-streams-groups` (`StreamsGroupCommandOptions`), validated in the same order as in Kafka.
 
-use super::{
-    admin::{AdminCommand, AdminResult, AdminTool, Step},
-    consumer_groups::{
-        connect::connect,
-        failure::{execution, print_exception, runtime},
-    },
-};
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg},
     messages::msg,
 };
-use ottla_client::{AdminRequest, AdminResponse, GroupListing, JavaError};
 
 /// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
@@ -40,7 +29,7 @@ pub const TABLE: &[OptionSpec] = &[
     flag("offsets", msg!(option_offsets)).with(&["describe"]),
     flag("reset-offsets", msg!(streams_groups_reset_offsets)),
     required_arg("shift-by", Kind::Long, "number-of-offsets", msg!(option_shift_by)),
-    optional("state", "", msg!(option_state)),
+    optional("state", "", msg!(option_state)).with(&["describe", "list"]),
     required_arg("timeout", Kind::Long, "timeout (ms)", msg!(option_timeout)).or("30000"),
     flag("to-current", msg!(option_to_current)),
     required_arg("to-datetime", Kind::String, "datetime", msg!(option_to_datetime)),
@@ -51,17 +40,13 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 const ACTIONS: [&str; 5] = ["list", "describe", "reset-offsets", "delete", "delete-offsets"];
-const STATES: [&str; 6] = ["Assigning", "Dead", "Empty", "NotReady", "Reconciling", "Stable"];
+/// The states of a streams group.
+pub const STATES: [&str; 6] = ["Assigning", "Dead", "Empty", "NotReady", "Reconciling", "Stable"];
 const RESETS: [&str; 8] =
-    ["by-duration", "from-file", "shift-by", "to-current", "to-datetime", "to-earliest", "to-latest", "to-offset"];
+    ["to-offset", "to-datetime", "by-duration", "to-earliest", "to-latest", "to-current", "shift-by", "from-file"];
 
-/// The `kafka-streams-groups` tool.
-#[derive(Clone, Debug, Default)]
-pub struct StreamsGroups {
-    parsed: Parsed,
-}
-
-fn check(parsed: &Parsed) -> Result<(), String> {
+/// Validates the options, and returns the message of the first usage error.
+pub fn check(parsed: &Parsed) -> Result<(), String> {
     let usage_error = |text: &str| Err(text.to_owned());
     required(parsed, &["bootstrap-server"])?;
     let has_groups = parsed.has("group") || parsed.has("all-groups");
@@ -88,16 +73,22 @@ fn check(parsed: &Parsed) -> Result<(), String> {
             "Option [delete-offsets] takes the [group] and one of these options: [all-input-topics], [input-topic]",
         );
     }
+    if parsed.has("delete-offsets") && parsed.values("group").len() > 1 {
+        let groups = parsed.values("group").join(", ");
+        return Err(format!("Option [delete-offsets] supports only one [group] at a time, but found: [{groups}]"));
+    }
     if parsed.has("reset-offsets") {
         check_reset(parsed, has_groups)?;
-    } else if parsed.has("dry-run") || parsed.has("execute") {
+    }
+    check_internal_topics(parsed)?;
+    if !parsed.has("reset-offsets") && (parsed.has("dry-run") || parsed.has("execute")) {
         return usage_error("Only Option [reset-offsets] accepts [execute] or [dry-run]");
     }
     invalid_with(parsed, "list", &["members", "offsets"])?;
     invalid_with(parsed, "group", &["all-groups", "list"])?;
     invalid_with(parsed, "input-topic", &["delete", "describe", "list"])?;
     match ACTIONS.iter().filter(|action| parsed.has(action)).count() {
-        1 => check_states(parsed),
+        1 => Ok(()),
         _ => usage_error(
             "Command must include exactly one action: --list, --describe, --delete, --reset-offsets, or --delete-offsets.",
         ),
@@ -119,99 +110,17 @@ fn check_reset(parsed: &Parsed, has_groups: bool) -> Result<(), String> {
     Ok(())
 }
 
-fn check_states(parsed: &Parsed) -> Result<(), String> {
-    let Some(states) = parsed.values("state").last() else { return Ok(()) };
-    let known = |state: &str| STATES.iter().any(|known| known.eq_ignore_ascii_case(state.trim()));
-    match states.split(',').all(known) {
-        true => Ok(()),
-        false => Err(format!("Invalid state list '{states}'. Valid states are: {}", STATES.join(", "))),
-    }
-}
-
-/// The error for a group that is missing or has another type.
-fn group_not_found(group: &str, listings: &[GroupListing]) -> JavaError {
-    let text = match listings.iter().any(|listed| listed.group_id == group) {
-        true => format!("Group {group} is not a streams group."),
-        false => format!("Group {group} not found."),
-    };
-    JavaError::kafka("GroupIdNotFoundException", text)
-}
-
-impl StreamsGroups {
-    fn begin(&self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
-        let timeout_ms = connect(io, &self.parsed, std::convert::identity)?.unwrap_or(0);
-        let request = AdminRequest::ListGroups { states: vec![], types: vec![], protocol_types: vec![] };
-        Ok(Step::SendWithTimeout(request, timeout_ms))
-    }
-
-    fn handle_listings(&self, io: &mut AdminTool<'_, '_, '_>, listings: &[GroupListing]) -> Result<(), JavaError> {
-        let groups = self.parsed.values("group");
-        if self.parsed.has("list") {
-            if self.parsed.has("state") {
-                io.tool.println(format!("{:<15} STATE", "GROUP"));
-            }
-        } else if self.parsed.has("delete") {
-            if groups.is_empty() {
-                io.tool.println("Deletion of requested streams groups ('') was successful.");
-                return Ok(());
-            }
-            io.tool.println("\nError: Deletion of some streams groups failed:");
-            for group in groups {
-                io.tool.println(format!(
-                    "* Group '{group}' could not be deleted due to: java.lang.IllegalArgumentException: Group '{group}' \
-                     does not exist or is not a streams group."
-                ));
-            }
-        } else if let Some(group) = groups.first() {
-            let error = execution(group_not_found(group, listings));
-            return Err(match self.parsed.has("reset-offsets") && self.parsed.has("all-input-topics") {
-                true => runtime(error),
-                false => error,
-            });
-        } else if self.parsed.has("reset-offsets") {
-            io.tool.println("");
+fn check_internal_topics(parsed: &Parsed) -> Result<(), &'static str> {
+    let (deletes_all, resets) = (parsed.has("delete-all-internal-topics"), parsed.has("reset-offsets"));
+    match (deletes_all, resets) {
+        (_, true) if parsed.has("execute") => Ok(()),
+        (true, true) => Err("Option [delete-all-internal-topics] takes [execute] when [reset-offsets] is used."),
+        (true, false) if !parsed.has("delete") => {
+            Err("Option [delete-all-internal-topics] takes one of these options: [delete], [reset-offsets]")
         }
-        Ok(())
-    }
-}
-
-impl AdminCommand for StreamsGroups {
-    const CLASS: &'static str = "StreamsGroupCommand";
-
-    fn start(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
-        let checked = match io.tool.parse(TABLE) {
-            Ok(parsed) => {
-                self.parsed = parsed;
-                match self.parsed.has("help") || self.parsed.is_empty {
-                    true => Err("This tool helps to list, or describe streams groups.".to_owned()),
-                    false if self.parsed.has("version") => Ok(()),
-                    false => check(&self.parsed),
-                }
-            }
-            Err(error) => Err(error.text().to_owned()),
-        };
-        if let Err(message) = checked {
-            io.tool.usage(&message, TABLE);
-            return Step::Exit(1);
+        (false, _) if parsed.has("delete-internal-topic") => {
+            Err("Option [delete-internal-topic] takes [reset-offsets] when [execute] is used.")
         }
-        if self.parsed.has("version") {
-            io.tool.print_version();
-            return Step::Exit(0);
-        }
-        self.begin(io).unwrap_or_else(|error| fail(io, &error))
+        _ => Ok(()),
     }
-
-    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step {
-        let handled = match result {
-            Ok(AdminResponse::Groups { groups, .. }) => self.handle_listings(io, &groups),
-            Ok(_) => return Step::Exit(1),
-            Err(error) => Err(error),
-        };
-        handled.map_or_else(|error| fail(io, &error), |()| Step::Exit(0))
-    }
-}
-
-fn fail(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
-    print_exception(io, "streams", error);
-    Step::Exit(1)
 }

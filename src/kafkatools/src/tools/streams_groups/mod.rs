@@ -1,0 +1,13 @@
+//! `kafka-streams-groups` (`StreamsGroupCommand`), for groups whose coordinator assigns Kafka Streams tasks (KIP-1071). Unlike
+//! the other group tools, it exits with code 1 after an exception.
+
+mod delete;
+mod describe;
+pub mod internal_topics;
+mod options;
+mod reset;
+mod state;
+mod tables;
+
+pub use options::TABLE;
+pub use state::StreamsGroups;
