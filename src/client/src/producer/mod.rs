@@ -133,12 +133,22 @@ impl Producer {
 
     /// Sends a record, which completes with one [`ProducerEvent`]. Sends are queued while the producer is blocked.
     pub fn send(&mut self, cx: &mut Context<'_>, record: ProducerRecord) -> SendId {
+        let id = self.enqueue(record, None);
+        if self.state == State::Open {
+            self.poll(cx);
+        }
+        id
+    }
+
+    /// Queues a send until the next `poll`, so that many sends can share one. If the record has no partition, the hash of
+    /// `partition_key` selects it, as with a `StreamPartitioner`.
+    pub fn enqueue(&mut self, record: ProducerRecord, partition_key: Option<bytes::Bytes>) -> SendId {
         let id = SendId(self.next_send);
         self.next_send += 1;
-        let send = WaitingSend { id, record, since: None, metadata_version: None, needs_memory_since: None };
+        let send =
+            WaitingSend { id, record, partition_key, since: None, metadata_version: None, needs_memory_since: None };
         if self.state == State::Open {
             self.waiting.push_back(send);
-            self.poll(cx);
         } else {
             let text = "Cannot perform operation after producer has been closed";
             self.fail_send(&send, JavaError::new("java.lang.IllegalStateException", text));

@@ -17,6 +17,8 @@ use ottla_world::{Context, Time};
 pub(super) struct WaitingSend {
     pub(super) id: SendId,
     pub(super) record: ProducerRecord,
+    /// The bytes whose hash selects the partition, in place of the configured partitioner.
+    pub(super) partition_key: Option<Bytes>,
     /// The time at which the send started, from which `max.block.ms` is measured.
     pub(super) since: Option<Time>,
     /// The metadata version at which the send last requested an update.
@@ -106,6 +108,9 @@ impl Producer {
     }
 
     fn append(&mut self, cx: &mut Context<'_>, head: &mut WaitingSend, count: i32, since: Time) -> AppendOutcome {
+        if let Some(key) = head.partition_key.take() {
+            head.record.partition.get_or_insert_with(|| partition_for_key(&key, count));
+        }
         let record = &head.record;
         let headers: Vec<RecordHeader> = record
             .headers
