@@ -30,6 +30,11 @@ pub mod http {
     pub use crate::apps::{ledger::PORT as LEDGER_PORT, search::PORT as SEARCH_PORT};
 }
 
+/// The simulated JVM, for Java programs in other crates.
+pub mod jvm {
+    pub use crate::tools::{JavaProcess, Main, STARTUP_US, Tool};
+}
+
 mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }

@@ -26,6 +26,10 @@ pub const STARTUP_US: u64 = 300_000;
 pub trait Main: Clone + Debug + 'static {
     /// The main class, as `jps` shows it.
     const CLASS: &'static str;
+    /// The main class of this process, for a type that runs several classes.
+    fn main_class(&self) -> &'static str {
+        Self::CLASS
+    }
     /// Handles one input.
     fn input(&mut self, tool: &mut Tool<'_, '_>, input: &Input);
     /// The next wakeup time.
@@ -245,7 +249,12 @@ impl Tool<'_, '_> {
 
     /// Logs an ERROR line followed by a stack trace.
     pub fn log_exception(&mut self, text: &str, error: &JavaError, logger: &'static str) {
-        let line = java::error_line(format!("{text}\n{}", java::stack_trace(error)), logger);
+        self.log_exception_at(Level::Error, text, error, logger);
+    }
+
+    /// Logs a line at `level`, followed by a stack trace.
+    pub fn log_exception_at(&mut self, level: Level, text: &str, error: &JavaError, logger: &'static str) {
+        let line = LogLine { level, text: format!("{text}\n{}", java::stack_trace(error)), logger };
         self.log_with_cause(&line, Cause::from_exception(error));
     }
 
@@ -310,6 +319,11 @@ impl Tool<'_, '_> {
         Some(text)
     }
 
+    /// Sets the `[ottla]` line that a terminal shows if the program fails during this input.
+    pub fn hint(&mut self, line: String) {
+        self.hint = Some(line + "\n");
+    }
+
     /// Reads and parses a properties file.
     ///
     /// # Errors
@@ -321,7 +335,7 @@ impl Tool<'_, '_> {
 }
 
 /// An object-safe [`Main`], so that one process type can run any program.
-trait AnyMain: Debug {
+trait AnyMain: Any + Debug {
     fn class(&self) -> &'static str;
     fn handle_input(&mut self, tool: &mut Tool<'_, '_>, input: &Input);
     fn wakeup(&self) -> Option<Time>;
@@ -331,7 +345,7 @@ trait AnyMain: Debug {
 
 impl<M: Main> AnyMain for M {
     fn class(&self) -> &'static str {
-        M::CLASS
+        self.main_class()
     }
 
     fn handle_input(&mut self, tool: &mut Tool<'_, '_>, input: &Input) {
@@ -362,6 +376,11 @@ impl JavaProcess {
     /// Creates a process that runs `main`.
     pub fn boxed(main: impl Main, invocation: &Invocation) -> Box<dyn Process> {
         Box::new(JavaProcess { main: Box::new(main), invocation: invocation.clone() })
+    }
+
+    /// The program, if it is an `M`.
+    pub fn main<M: Main>(&self) -> Option<&M> {
+        (self.main.as_ref() as &dyn Any).downcast_ref()
     }
 
     /// The command line and environment.
