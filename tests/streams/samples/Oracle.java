@@ -83,7 +83,7 @@ record Oracle(Subject subject, PrintStream out, String stateDir) {
         var inputs = new Inputs(seed);
         var arguments = subject.arguments(seed);
         var topology = build(arguments);
-        int cacheBytes = inputs.pick(0, 0, 0, 10_485_760);
+        int cacheBytes = inputs.pick(subject.cacheSizes());
         out.println("> start\t" + Inputs.MIDNIGHT_MS + "\t" + cacheBytes);
         var start = Instant.ofEpochMilli(Inputs.MIDNIGHT_MS);
         try (var driver = new TopologyTestDriver(topology, config(arguments, cacheBytes), start)) {

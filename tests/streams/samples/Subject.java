@@ -40,6 +40,8 @@ record Subject(
             "orders customers", Inputs::item, "join.type=|left", "table.type=|global", "repartition=|true"),
         new Subject("CustomerProfiles", CustomerProfiles.APPLICATION_ID, CustomerProfiles::topology,
             "customers addresses", Inputs::item, "join.type=|left|outer"),
+        new Subject("Operators", "operators", Operators::topology, "left right", Inputs::item,
+            "case=tables|regrouping|evictions|windows|sessions|joins|branches"),
         new Subject("WordCountDemo", "streams-wordcount", settings -> wordCountDemo(),
             "streams-plaintext-input", in -> in.items(" ")),
         new Subject("PipeDemo", "streams-pipe", settings -> pipeDemo(), "streams-plaintext-input", Inputs::item));
@@ -61,7 +63,12 @@ record Subject(
     }
 
     boolean hasWindows() {
-        return String.join(" ", options).contains("window.");
+        return String.join(" ", options).contains("window");
+    }
+
+    /** Returns the cache sizes to choose from. The small ones cause evictions. */
+    Integer[] cacheSizes() {
+        return name.equals("Operators") ? new Integer[] {0, 90, 300, 10_485_760} : new Integer[] {0, 0, 0, 10_485_760};
     }
 
     boolean isDemo() {
