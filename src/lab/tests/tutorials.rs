@@ -168,7 +168,10 @@ fn unsupported_commands_get_one_line() {
             ("kubectl get pods -o wide", "Only kubectl exec"),
             ("bin/connect-standalone.sh config/connect-standalone.properties", "Kafka Connect is not supported"),
             ("connect-distributed", "Kafka Connect is not supported"),
-            ("bin/kafka-run-class.sh org.apache.kafka.streams.examples.wordcount.WordCountDemo", "stream-processor"),
+            (
+                "bin/kafka-run-class.sh org.apache.kafka.streams.examples.temperature.TemperatureDemo",
+                if version.has_zookeeper() { "Kafka 4.3 lab" } else { "samples.WordCount" },
+            ),
         ];
         for (line, advice) in cases.into_iter().chain(version.has_zookeeper().then_some((acls, "ACLs in ZooKeeper"))) {
             let output = terminal.enter(&format!("{line}; echo $?"));

@@ -224,6 +224,15 @@ impl Candidates<'_> {
         if let Some(values) = args.last().and_then(|word| self.option_values(&word.text, typed)) {
             return values;
         }
+        if matches!(name, "kafka-run-class" | "kafka-run-class.sh") && catalogue.release().is_none() {
+            return match args.first() {
+                None => finished_words(ottla_streams::classes()),
+                Some(class) if class.text.starts_with("samples.") && typed.starts_with('-') => {
+                    finished_words(["--describe"])
+                }
+                Some(_) => self.paths(typed, false),
+            };
+        }
         let commands = commands_of(name);
         let subcommand = args.iter().map(|word| word.text.as_str()).find(|word| commands.contains(word));
         if typed.starts_with('-') {
@@ -309,6 +318,8 @@ mod tests {
             ("cat < conf/x", &["conf/x.properties "]),
             ("man jq", &["jq "]),
             ("kafka-metadata-quorum.sh desc", &["describe "]),
+            ("kafka-run-class.sh samples.W", &["samples.WordCount "]),
+            ("kafka-run-class.sh samples.WordCount --d", &["--describe "]),
             ("fault k", &["kill "]),
             ("kafka-configs --add-config retention.m", &["retention.ms="]),
             ("nothing-like-it-", &[]),

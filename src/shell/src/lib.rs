@@ -1,4 +1,5 @@
-//! The terminals' shell, which combines bash and the Unix tools with Kafka's tools, the sample applications and Python.
+//! The terminals' shell, which combines bash and the Unix tools with Kafka's tools, the sample applications, Kafka Streams
+//! and Python.
 //!
 //! This crate does not depend on the broker crate. The tools' clients reach a cluster through Kafka's protocol.
 
@@ -22,6 +23,17 @@ pub use shell::{Shell, ShellOptions, commands, is_command, shell_beside, shell_p
 
 #[allow(deprecated)]
 pub use ottla_kafkatools::Book;
+
+/// Read-only access to Kafka Streams instances.
+pub mod streams {
+    pub use ottla_streams::{instance_of, is_instance, topology::Topology, topology_of};
+}
+
+/// Like [`clients_of`], but returns every set of clients. A Streams instance has one for each stream thread, followed by its
+/// restore and global consumers.
+pub fn all_clients_of(world: &ottla_world::World, pid: ottla_world::Pid) -> Vec<Clients<'_>> {
+    ottla_streams::clients_of(world, pid).unwrap_or_else(|| clients_of(world, pid).into_iter().collect())
+}
 
 /// Returns the Kafka clients in a process, or `None` if the process is not a simulated Java program or a Python program.
 pub fn clients_of(world: &ottla_world::World, pid: ottla_world::Pid) -> Option<Clients<'_>> {

@@ -7,8 +7,9 @@ const KERNEL: &[&str] = &["fact", "world", "records", "wire", "log"];
 const SERVERS: &[&str] = &["fact", "world", "zookeeper", "records", "wire", "log", "controller"];
 const TOOLS: &[&str] = &["world", "zookeeper", "records", "wire", "log", "client", "command"];
 const PYTHON: &[&str] = &["text", "fact", "world", "records", "wire", "client", "command", "kafkatools", "interpreter"];
+const STREAMS: &[&str] = &["text", "view", "fact", "world", "records", "wire", "client", "command", "kafkatools"];
 const TERMINAL: &[&str] =
-    &["view", "world", "records", "wire", "log", "client", "command", "bash", "kafkatools", "python"];
+    &["view", "world", "records", "wire", "log", "client", "command", "bash", "kafkatools", "python", "streams"];
 const CLUSTER: &[&str] = &[
     "text",
     "view",
@@ -63,6 +64,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("src/interpreter", &[]),
     ("src/monty", &["interpreter"]),
     ("src/python", PYTHON),
+    ("src/streams", STREAMS),
     ("src/shell", TERMINAL),
     ("src/lab", CLUSTER),
     ("src/lesson", COURSE),

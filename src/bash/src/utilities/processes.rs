@@ -32,6 +32,9 @@ impl Row {
         // JVM processes are named after their main class. Applications have their own launcher.
         let is_java = info.name.starts_with(|c: char| c.is_ascii_uppercase());
         let kafka = if first == "kafka.Kafka" { Some(first.to_owned()) } else { catalogue.class(tool) };
+        // `kafka-run-class.sh` takes the main class as its first argument.
+        let kafka = kafka.or_else(|| catalogue.class(&info.name).filter(|_| tool == "kafka-run-class"));
+        let rest = kafka.as_deref().and_then(|class| rest.strip_prefix(class)).map_or(rest, str::trim_start);
         let (program, class) = match (is_java, kafka) {
             (true, Some(class)) => ("java", Some(class)),
             (true, None) => (tool, Some(info.name.clone())),
