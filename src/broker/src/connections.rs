@@ -7,8 +7,9 @@ use crate::{BrokerConfig, RequestMetrics, RequestType};
 use bytes::Bytes;
 use ottla_controller::IdleConnections;
 use ottla_wire::{
-    ApiKey, ResponseKind,
+    ResponseKind,
     config::{ConfigKind, number_of},
+    streams::{self, StreamsResponse},
 };
 use ottla_world::{ConnectionId, Context, Time};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -23,7 +24,7 @@ pub(crate) struct InFlightRequest {
     pub(crate) connection: ConnectionId,
     pub(crate) correlation_id: i32,
     pub(crate) version: i16,
-    pub(crate) api_key: ApiKey,
+    pub(crate) kind: RequestType,
     /// The `client.id` if quotas are configured, otherwise empty.
     pub(crate) client_id: String,
     /// The size of the request.
@@ -232,14 +233,23 @@ impl Connections {
                 self.finish_request(waiting.connection);
             }
             Err(error) => {
-                cx.note(format!("no answer to {:?} v{}: {error}", waiting.api_key, waiting.version));
+                let api_key = ottla_wire::response_api_key(&response);
+                cx.note(format!("no answer to {api_key:?} v{}: {error}", waiting.version));
                 cx.close(waiting.connection);
                 self.closed(waiting.connection);
             }
         }
     }
 
-    /// Sends an immediate response to a request that was never given an ID.
+    /// Like `respond`, for a streams group request.
+    pub(crate) fn respond_streams(&mut self, cx: &mut Context<'_>, id: RequestId, response: &StreamsResponse) {
+        let Some(waiting) = self.waiting.remove(&id) else { return };
+        self.record_metrics(&waiting, cx.now());
+        self.idle.touch(waiting.connection, cx.now());
+        self.send_frame(cx, waiting.connection, streams::encode_response(waiting.correlation_id, response));
+    }
+
+    /// Sends an encoded response, and lets the connection proceed to its next request.
     pub(crate) fn send_frame(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: Bytes) {
         cx.send(connection, frame);
         self.finish_request(connection);
@@ -264,7 +274,7 @@ impl Connections {
 
     fn record_metrics(&mut self, request: &InFlightRequest, now: Time) {
         let throttle_ms = self.muted.get(&request.connection).map_or(0, |until| now.max(*until).millis_since(now));
-        for kind in [RequestType::Api(request.api_key)].into_iter().chain(request.fetch_type) {
+        for kind in [request.kind].into_iter().chain(request.fetch_type) {
             self.metrics.record(kind, request.version, request.started, now, throttle_ms);
         }
     }

@@ -24,6 +24,10 @@ pub(crate) enum Purpose {
     Forward(crate::connections::RequestId, ApiKey, i16),
     /// Automatic topic creation.
     AutoCreate,
+    /// The creation of a streams group's internal topics. A topic that fails is not retried for `backoff_ms`.
+    InternalTopics {
+        backoff_ms: u64,
+    },
 }
 
 #[derive(Clone, Debug)]

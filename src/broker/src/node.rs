@@ -70,6 +70,7 @@ pub(crate) struct Broker {
     pub(crate) pending_replies: Vec<PendingReplies>,
     /// Topics whose automatic creation is in progress.
     pub(crate) creating: BTreeSet<String>,
+    pub(crate) creation_errors: crate::handlers::CreationErrors,
     /// The local results of configuration changes that are awaiting the controller's response.
     pub(crate) preprocessed_configs: BTreeMap<RequestId, Preprocessed>,
     pub(crate) loggers: Loggers,
@@ -287,6 +288,7 @@ impl Broker {
             shares: Shares::new(config),
             pending_replies: Vec::new(),
             creating: BTreeSet::new(),
+            creation_errors: BTreeMap::new(),
             preprocessed_configs: BTreeMap::new(),
             loggers: Loggers::default(),
             next_checkpoint: now.plus_millis(config.number("replica.high.watermark.checkpoint.interval.ms")),
@@ -376,6 +378,9 @@ impl Broker {
                 self.handle_envelope_response(cx, id, key, version, &r)
             }
             (Purpose::AutoCreate, response) => self.handle_auto_create_response(cx, &response),
+            (Purpose::InternalTopics { backoff_ms }, response) => {
+                self.handle_internal_topics_response(&response, cx.now().plus_millis(backoff_ms));
+            }
             (Purpose::Directories, ResponseKind::AssignReplicasToDirs(_)) => {}
             _ => cx.note("an answer of the controller that was not asked for"),
         }
@@ -391,7 +396,7 @@ impl Broker {
             Purpose::AlterPartition(topic_partition, at) => self.schedule_isr_retry(now, topic_partition, at),
             Purpose::ProducerIds | Purpose::Directories => {}
             Purpose::Forward(id, key, _) => self.forward_timed_out(cx, id, key),
-            Purpose::AutoCreate => self.creating.clear(),
+            Purpose::AutoCreate | Purpose::InternalTopics { .. } => self.creating.clear(),
         }
     }
 
@@ -598,7 +603,7 @@ impl Broker {
                     connection,
                     correlation_id: request.correlation_id,
                     version: request.version,
-                    api_key: request.api_key,
+                    kind: crate::RequestType::Api(request.api_key),
                     client_id: request.client_id.as_ref().filter(|_| has_quotas).cloned().unwrap_or_default(),
                     size_bytes: request.size_bytes,
                     started: cx.now(),
@@ -620,9 +625,10 @@ impl Broker {
             {
                 self.reject_api_versions(cx, connection, correlation_id, frame);
             }
-            Err(error) => match ottla_wire::refuse_streams(frame, |group| self.groups.streams_group_error(group)) {
-                Ok(response) => self.connections.send_frame(cx, connection, response),
-                Err(_) => {
+            Err(error) => match ottla_wire::streams::decode_request(frame) {
+                Ok(request) => self.streams_request(cx, connection, request, frame.len() as u64),
+                Err(streams_error) => {
+                    let error = if matches!(error, WireError::UnknownApi { .. }) { streams_error } else { error };
                     cx.note(format!("a request that can't be read: {error}"));
                     self.close_connection(cx, connection);
                 }
@@ -643,7 +649,7 @@ impl Broker {
             connection,
             correlation_id,
             version: 0,
-            api_key,
+            kind: crate::RequestType::Api(api_key),
             client_id,
             size_bytes,
             started: cx.now(),

@@ -45,6 +45,6 @@ mod tests {
         let mut notices: Vec<String> = unsupported_config_warnings(&image, 1).collect();
         notices.sort();
         let names = notices.iter().map(|text| text["[ottla] ".len()..].split(':').next().unwrap()).collect::<Vec<_>>();
-        assert_eq!(names, ["max.connections", "ssl.keystore.location", "streams.num.standby.replicas"]);
+        assert_eq!(names, ["max.connections", "ssl.keystore.location"]);
     }
 }

@@ -16,6 +16,10 @@ pub enum RequestType {
     FetchConsumer,
     /// A follower's fetch.
     FetchFollower,
+    /// StreamsGroupHeartbeat, which has no `ApiKey`.
+    StreamsGroupHeartbeat,
+    /// StreamsGroupDescribe, which has no `ApiKey`.
+    StreamsGroupDescribe,
 }
 
 impl RequestType {

@@ -110,6 +110,8 @@ pub enum GroupKind {
     Consumer,
     /// Members consume from the same partitions and acknowledge records individually (KIP-932).
     Share,
+    /// The coordinator assigns the tasks of a Kafka Streams application (KIP-1071).
+    Streams,
 }
 
 impl GroupKind {
@@ -119,6 +121,7 @@ impl GroupKind {
             GroupKind::Classic => "classic",
             GroupKind::Consumer => "consumer",
             GroupKind::Share => "share",
+            GroupKind::Streams => "streams",
         }
     }
 }

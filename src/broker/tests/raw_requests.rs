@@ -68,4 +68,4 @@ macro_rules! files {
     };
 }
 
-files!(configs controller groups members records topics transactions);
+files!(configs controller groups members records streams topics transactions);

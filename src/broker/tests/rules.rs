@@ -247,3 +247,34 @@ fn deleted_topic_directory_is_renamed_and_removed_after_a_delay() {
     assert_eq!(dirs(&cluster), left);
     cluster.until("the deletion completes", 40_000, |c| dirs(c).is_empty());
 }
+
+#[test]
+fn broker_settings_bound_streams_group_configs() {
+    use ottla_wire::messages::incremental_alter_configs_request::{
+        AlterConfigsResource, AlterableConfig, IncrementalAlterConfigsRequest,
+    };
+    // Each row has a bound, the config that it limits, the bound's value, and the nearest value beyond it.
+    let rows = [
+        ("group.streams.min.assignment.interval.ms", "streams.assignment.interval.ms", "500", "499"),
+        ("group.streams.max.assignment.interval.ms", "streams.assignment.interval.ms", "2000", "2001"),
+        ("group.streams.min.heartbeat.interval.ms", "streams.heartbeat.interval.ms", "100", "99"),
+        ("group.streams.max.heartbeat.interval.ms", "streams.heartbeat.interval.ms", "6000", "6001"),
+        ("group.streams.min.session.timeout.ms", "streams.session.timeout.ms", "9000", "8999"),
+        ("group.streams.max.session.timeout.ms", "streams.session.timeout.ms", "90000", "90001"),
+        ("group.streams.max.standby.replicas", "streams.num.standby.replicas", "4", "5"),
+    ];
+    let mut cluster = Cluster::start(1, 1, &rows.map(|(bound, _, limit, _)| (bound, limit)));
+    for (bound, name, limit, beyond) in rows {
+        let errors = [limit, beyond].map(|value| {
+            let config = AlterableConfig::default().with_name(name.into()).with_value(Some(value.into()));
+            let group = AlterConfigsResource::default().with_resource_type(32).with_resource_name("app".into());
+            let request =
+                IncrementalAlterConfigsRequest::default().with_resources(vec![group.with_configs(vec![config])]);
+            match cluster.call(1, 1, &request.into()) {
+                ResponseKind::IncrementalAlterConfigs(r) => ErrorCode::from_code(r.responses[0].error_code),
+                other => panic!("{other:?}"),
+            }
+        });
+        assert_eq!(errors, [ErrorCode::None, ErrorCode::InvalidConfig], "{bound}");
+    }
+}

@@ -13,7 +13,9 @@ use ottla_wire::{
         offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic},
         offset_fetch_request::OffsetFetchRequestGroup,
     },
-    str_bytes, topic_name,
+    str_bytes,
+    streams::{self, StreamsApi, StreamsGroupHeartbeatRequest, StreamsGroupHeartbeatResponse},
+    topic_name,
 };
 use ottla_world::{Fault, Signal};
 
@@ -199,6 +201,27 @@ fn heartbeat_does_not_return_an_uncommitted_epoch() {
             panic!("unexpected response")
         };
         assert_eq!(response.error_code, ErrorCode::CoordinatorNotAvailable.code());
+    }
+}
+
+#[test]
+fn streams_heartbeat_does_not_return_an_uncommitted_epoch() {
+    let (mut cluster, leader) = isolated_coordinator();
+    let join = StreamsGroupHeartbeatRequest {
+        group_id: "shop".into(),
+        member_id: "till".into(),
+        topology: Some(streams::Topology::default()),
+        active_tasks: Some(Vec::new()),
+        standby_tasks: Some(Vec::new()),
+        warmup_tasks: Some(Vec::new()),
+        ..Default::default()
+    };
+    let frame = streams::encode_request(1, None, &join.into()).unwrap();
+    let unavailable = StreamsGroupHeartbeatResponse::error(ErrorCode::CoordinatorNotAvailable, None);
+    // The first heartbeat adds the member, the second follows the initial delay, and the third writes nothing.
+    for _ in 0..3 {
+        let response = cluster.send_frame(leader, frame.clone()).unwrap();
+        assert_eq!(streams::decode_response(StreamsApi::Heartbeat, &response), Ok((1, unavailable.clone().into())));
     }
 }
 

@@ -37,7 +37,9 @@ use ottla_wire::{
         offset_for_leader_epoch_request::{OffsetForLeaderPartition, OffsetForLeaderTopic},
         produce_request::{PartitionProduceData, TopicProduceData},
     },
-    str_bytes, topic_name,
+    str_bytes,
+    streams::{self, StreamsRequest},
+    topic_name,
 };
 
 fn batch(timestamp: i64) -> Bytes {
@@ -236,9 +238,9 @@ fn every_version_of_the_covered_apis_gets_a_response() {
 #[test]
 fn streams_group_requests_get_a_response() {
     let mut cluster = Cluster::start(1, 1, &[("offsets.topic.replication.factor", "1")]);
-    for api_key in [88, 89] {
-        // The frame has version 0, correlation ID 5, no client ID and no tagged fields, followed by a list with the group `g`.
-        let frame = Bytes::from(vec![0, api_key, 0, 0, 0, 0, 0, 5, 255, 255, 0, 2, 2, b'g', 0, 0]);
+    for body in [StreamsRequest::Heartbeat(Box::default()), StreamsRequest::Describe(Default::default())] {
+        let frame = streams::encode_request(5, None, &body).unwrap();
+        assert_eq!(cluster.send_until_closed(1, frame.slice(..frame.len() - 1)), 0, "a truncated request");
         let response = cluster.send_frame(1, frame).expect("a response, not a closed connection");
         assert_eq!(response[..4], [0, 0, 0, 5]);
     }

@@ -2,7 +2,7 @@
 //! error. Writing cannot fail; `put_string` truncates a string that is too long.
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
-use ottla_wire::Uuid;
+use ottla_wire::{Uuid, schema::SchemaError};
 use thiserror::Error;
 
 /// An error in decoding a record.
@@ -23,6 +23,9 @@ pub(crate) enum RecordError {
     /// A value of a version that this coordinator does not know.
     #[error("unknown value version {0}")]
     UnknownVersion(i16),
+    /// A value that `ottla_wire` could not decode.
+    #[error(transparent)]
+    Schema(#[from] SchemaError),
 }
 
 type Read<T> = Result<T, RecordError>;
@@ -132,13 +135,18 @@ pub(crate) fn get_compact_bytes(from: &mut Bytes) -> Read<Bytes> {
 
 /// Reads the tagged fields and returns the one with tag 0, if present.
 pub(crate) fn get_tag_0(from: &mut Bytes) -> Read<Option<Bytes>> {
-    let mut found = None;
+    get_tags(from).map(|[field]| field)
+}
+
+/// Reads the tagged fields and returns those with the first `N` tags.
+pub(crate) fn get_tags<const N: usize>(from: &mut Bytes) -> Read<[Option<Bytes>; N]> {
+    let mut found = [const { None }; N];
     for _ in 0..get_varint(from)? {
         let tag = get_varint(from)?;
         let len = get_varint(from)?;
         let field = take(from, len as usize)?;
-        if tag == 0 {
-            found = Some(field);
+        if let Some(slot) = found.get_mut(tag as usize) {
+            *slot = Some(field);
         }
     }
     Ok(found)
@@ -184,9 +192,15 @@ pub(crate) fn get_list<T>(from: &mut Bytes, mut get: impl FnMut(&mut Bytes) -> R
 
 /// Writes the tagged fields that end a structure: either tag 0 or none.
 pub(crate) fn put_tag_0(out: &mut BytesMut, field: Option<&[u8]>) {
-    put_varint(out, u32::from(field.is_some()));
-    if let Some(field) = field {
-        put_varint(out, 0);
+    put_tags(out, &[field]);
+}
+
+/// Writes the tagged fields that are present. A field's index is its tag.
+pub(crate) fn put_tags(out: &mut BytesMut, fields: &[Option<&[u8]>]) {
+    put_varint(out, fields.iter().flatten().count() as u32);
+    for (tag, field) in (0..).zip(fields) {
+        let Some(field) = field else { continue };
+        put_varint(out, tag);
         put_varint(out, field.len() as u32);
         out.put_slice(field);
     }

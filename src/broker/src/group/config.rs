@@ -1,6 +1,6 @@
 //! The group coordinator's configuration, read from `BrokerConfig`.
 
-use super::share::ShareGroupConfig;
+use super::{share::ShareGroupConfig, streams::StreamsGroupConfig};
 use crate::BrokerConfig;
 
 /// How long a new member's JoinGroup may stay pending (`classicGroupNewMemberJoinTimeoutMs`).
@@ -29,6 +29,8 @@ pub(crate) struct GroupConfig {
     pub(crate) consumer: ConsumerGroupConfig,
     /// Share group settings.
     pub(crate) share: ShareGroupConfig,
+    /// Streams group settings.
+    pub(crate) streams: StreamsGroupConfig,
 }
 
 /// Settings of consumer groups; the first three can be set for each group.
@@ -92,6 +94,7 @@ impl From<&BrokerConfig> for GroupConfig {
             retention_check_interval_ms: config.number("offsets.retention.check.interval.ms").max(1),
             consumer: ConsumerGroupConfig::from(config),
             share: ShareGroupConfig::from(config),
+            streams: StreamsGroupConfig::from(config),
         }
     }
 }

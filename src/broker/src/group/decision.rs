@@ -3,7 +3,7 @@
 
 pub(super) use crate::refusal::RequestError;
 
-use super::{record::GroupRecord, share::StateWork};
+use super::{record::GroupRecord, share::StateWork, streams::HeartbeatResult};
 use crate::connections::RequestId;
 use bytes::Bytes;
 use ottla_fact::{MemberFact, MissedDeadline};
@@ -33,6 +33,8 @@ pub(crate) enum AfterWrite {
     Downgrade { partition: i32, group: String, rebalances: bool },
     /// Send requests to share coordinators.
     States(StateWork),
+    /// Respond to a StreamsGroupHeartbeat, and create the missing internal topics.
+    StreamsHeartbeat(RequestId, Box<HeartbeatResult>),
 }
 
 /// The accumulated effects of an operation on a group.

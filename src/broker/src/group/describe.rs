@@ -65,8 +65,9 @@ impl GroupCoordinator {
             order_as_timeline(&mut groups, |(id, _)| string_hash(id));
             groups
         });
-        let matching = groups
-            .filter(|(_, g)| allows(&r.states_filter, g.state_name()) && allows(&r.types_filter, g.kind().name()));
+        let matching = groups.filter(|(_, g)| {
+            allows(&r.states_filter, g.state_filter_name()) && allows(&r.types_filter, g.kind().name())
+        });
         let response = ListGroupsResponse::default().with_groups(matching.map(row).collect());
         Self::respond(0, ctx.id, ResponseKind::ListGroups(response))
     }

@@ -2,7 +2,8 @@
 
 use super::{
     Clock, Decision, GroupCoordinator, TopicLookup, UpdateContext, config::GroupConfig, consumer::step::GroupUpdate,
-    decision::Outcome, kinds::Group, record::GroupRecord, shard::Shard, share::ShareGroupUpdate, timers::TimerKind,
+    decision::Outcome, kinds::Group, record::GroupRecord, shard::Shard, share::ShareGroupUpdate,
+    streams::StreamsUpdate, timers::TimerKind,
 };
 use ottla_fact::MemberFact;
 use ottla_world::Time;
@@ -18,8 +19,8 @@ impl GroupCoordinator {
         self.shards.values().filter_map(for_shard).min()
     }
 
-    /// Runs expired timers, and adds members that missed a deadline to `missed_deadlines`. Each call runs at most one consumer
-    /// or share group timer per shard.
+    /// Runs expired timers, and adds members that missed a deadline to `missed_deadlines`. Each call runs at most one consumer,
+    /// share or streams group timer per shard.
     pub(crate) fn on_timer(
         &mut self,
         (now, wall_ms): (Time, i64),
@@ -66,7 +67,7 @@ impl GroupCoordinator {
 }
 
 impl Shard {
-    /// Handles a consumer or share group timer. The group may no longer exist.
+    /// Handles a consumer, share or streams group timer. The group may no longer exist.
     fn on_timeout(
         &mut self,
         env: UpdateContext<'_>,
@@ -75,8 +76,17 @@ impl Shard {
         member: &str,
         due: TimerKind,
     ) -> Option<Outcome> {
-        let group = match self.groups.get(id)? {
-            Group::Consumer(group) => group,
+        let (out, timers) = match self.groups.get(id)? {
+            Group::Consumer(group) => {
+                let mut update = GroupUpdate::for_group(env, group);
+                update.on_timeout(partition, member, due);
+                update.finish()
+            }
+            Group::Streams(group) => {
+                let mut update = StreamsUpdate::for_group(env, group);
+                update.on_timeout(member, due);
+                update.finish()
+            }
             Group::Share(group) => {
                 let mut step = ShareGroupUpdate::for_group(env, group);
                 step.on_timeout(member);
@@ -84,9 +94,6 @@ impl Shard {
             }
             Group::Classic(_) => return None,
         };
-        let mut step = GroupUpdate::for_group(env, group);
-        step.on_timeout(partition, member, due);
-        let (out, timers) = step.finish();
         timers.into_iter().for_each(|change| self.timers.apply(id, change, env.clock.now));
         Some(out)
     }

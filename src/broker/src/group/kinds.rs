@@ -7,6 +7,7 @@ use super::{
     consumer::ConsumerGroup,
     record::{Committed, GroupRecord},
     share::{self, ShareGroup},
+    streams::{self, StreamsGroup},
 };
 use crate::{GroupKind, GroupView};
 use ottla_wire::ErrorCode;
@@ -21,6 +22,8 @@ pub(super) enum Group {
     Consumer(ConsumerGroup),
     /// Members consume from the same partitions and acknowledge records individually (KIP-932).
     Share(ShareGroup),
+    /// The coordinator assigns the tasks of a Kafka Streams application (KIP-1071).
+    Streams(StreamsGroup),
 }
 
 impl Group {
@@ -30,6 +33,7 @@ impl Group {
             Group::Classic(_) => GroupKind::Classic,
             Group::Consumer(_) => GroupKind::Consumer,
             Group::Share(_) => GroupKind::Share,
+            Group::Streams(_) => GroupKind::Streams,
         }
     }
 
@@ -39,6 +43,15 @@ impl Group {
             Group::Classic(group) => group.state.name(),
             Group::Consumer(group) => group.state().name(),
             Group::Share(group) => group.state_name(),
+            Group::Streams(group) => group.state_name(),
+        }
+    }
+
+    /// The name that selects the group's state in a ListGroups filter, ignoring case.
+    pub(super) fn state_filter_name(&self) -> &'static str {
+        match self.state_name() {
+            streams::NOT_READY => "not_ready",
+            name => name,
         }
     }
 
@@ -48,6 +61,7 @@ impl Group {
             Group::Classic(group) => &group.protocol_type,
             Group::Consumer(_) => super::consumer_protocol::PROTOCOL_TYPE,
             Group::Share(_) => share::PROTOCOL_TYPE,
+            Group::Streams(_) => streams::PROTOCOL_TYPE,
         }
     }
 
@@ -57,6 +71,7 @@ impl Group {
             Group::Classic(group) => group.is_subscribed(topic),
             Group::Consumer(group) => group.is_subscribed(topic),
             Group::Share(group) => group.members.values().any(|member| member.metadata.topics.contains(topic)),
+            Group::Streams(group) => group.is_subscribed(topic),
         }
     }
 
@@ -66,6 +81,7 @@ impl Group {
             Group::Classic(group) => group.is_empty(),
             Group::Consumer(group) => group.members.is_empty(),
             Group::Share(group) => group.members.is_empty(),
+            Group::Streams(group) => group.is_empty(),
         };
         if empty { Ok(()) } else { Err(ErrorCode::NonEmptyGroup) }
     }
@@ -79,7 +95,7 @@ impl Group {
     pub(super) fn check_offset_delete(&self) -> Result<(), ErrorCode> {
         match self {
             Group::Classic(group) if !group.is_empty() && !group.is_consumer_type() => Err(ErrorCode::NonEmptyGroup),
-            Group::Classic(_) | Group::Consumer(_) => Ok(()),
+            Group::Classic(_) | Group::Consumer(_) | Group::Streams(_) => Ok(()),
             // Share groups commit no offsets; share coordinators store their progress.
             Group::Share(_) => Err(ErrorCode::GroupIdNotFound),
         }
@@ -89,7 +105,7 @@ impl Group {
     pub(super) fn is_offset_expired(&self, committed: &Committed, wall_ms: i64, config: &GroupConfig) -> bool {
         let start_ms = match self {
             Group::Classic(group) => group.retention_start_ms(committed),
-            Group::Consumer(_) => Some(committed.timestamp_ms),
+            Group::Consumer(_) | Group::Streams(_) => Some(committed.timestamp_ms),
             Group::Share(_) => None,
         };
         let Some(start_ms) = start_ms else { return false };
@@ -103,7 +119,7 @@ impl Group {
     pub(super) fn next_deadline(&self) -> Option<Time> {
         match self {
             Group::Classic(group) => group.next_deadline(),
-            Group::Consumer(_) | Group::Share(_) => None,
+            Group::Consumer(_) | Group::Share(_) | Group::Streams(_) => None,
         }
     }
 
@@ -111,7 +127,7 @@ impl Group {
     pub(super) fn expire(&mut self, clock: Clock, config: &GroupConfig, out: &mut Outcome) {
         match self {
             Group::Classic(group) => group.expire(clock, config.initial_rebalance_delay_ms, out),
-            Group::Consumer(_) | Group::Share(_) => {}
+            Group::Consumer(_) | Group::Share(_) | Group::Streams(_) => {}
         }
     }
 
@@ -121,6 +137,7 @@ impl Group {
             Group::Classic(group) => vec![GroupRecord::Classic { group: group.id.clone(), value: None }],
             Group::Consumer(group) => group.tombstones(),
             Group::Share(group) => group.tombstones(),
+            Group::Streams(group) => group.tombstones(),
         }
     }
 
@@ -128,7 +145,7 @@ impl Group {
     pub(super) fn fail_pending(mut self, out: &mut Outcome) {
         match &mut self {
             Group::Classic(group) => group.fail_pending_requests(ErrorCode::NotCoordinator, out),
-            Group::Consumer(_) | Group::Share(_) => {}
+            Group::Consumer(_) | Group::Share(_) | Group::Streams(_) => {}
         }
     }
 
@@ -138,6 +155,7 @@ impl Group {
             Group::Classic(group) => group.view(),
             Group::Consumer(group) => group.view(topics),
             Group::Share(group) => group.view(topics),
+            Group::Streams(group) => group.view(topics),
         }
     }
 }

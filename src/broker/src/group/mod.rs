@@ -1,5 +1,5 @@
 //! The group coordinator (`GroupCoordinator`). It does no I/O: it takes requests and the current time, and returns records and
-//! responses. Each shard holds its classic, consumer and share groups in one map.
+//! responses. Each shard holds its classic, consumer, share and streams groups in one map.
 //!
 //! All state that must survive a failover is written as records. Offsets change only through replay, and groups are loaded from
 //! their records.
@@ -24,20 +24,23 @@ mod pending;
 pub(crate) mod record;
 mod shard;
 mod share;
+mod streams;
 mod target_assignment;
 #[cfg(test)]
 mod tests;
 mod timers;
+mod update;
 
 pub(crate) use decision::{AfterWrite, Decision};
 pub(crate) use lookup::TopicLookup;
 pub(crate) use share::{Continuation, StateWork};
+pub(crate) use streams::HeartbeatResult;
 
 use crate::{BrokerConfig, GroupView, connections::RequestId};
 use bytes::Bytes;
 use config::GroupConfig;
 use decision::{Outcome, RequestError};
-use ottla_wire::{ErrorCode, RequestKind, ResponseKind, java};
+use ottla_wire::{RequestKind, ResponseKind, java};
 use ottla_world::{Rng, Time};
 use record::GroupRecord;
 use shard::Shard;
@@ -78,7 +81,7 @@ struct UpdateContext<'a> {
 }
 
 impl UpdateContext<'_> {
-    /// Returns a group's override of a setting in milliseconds, or `default`.
+    /// Returns a group's override of an integer setting, or `default`.
     fn setting_ms(&self, group: &str, key: &str, default: i32) -> i32 {
         self.topics.group_setting(group, key).and_then(|value| value.trim().parse().ok()).unwrap_or(default)
     }
@@ -152,18 +155,6 @@ impl GroupCoordinator {
             RequestKind::DeleteShareGroupOffsets(r) => self.delete_share_offsets(&ctx, r),
             _ => return None,
         })
-    }
-
-    /// The error to return for StreamsGroupDescribe, because streams groups are not implemented.
-    pub(crate) fn streams_group_error(&self, group: &str) -> (ErrorCode, Option<String>) {
-        match self.shards.get(&self.partition_for(group)) {
-            _ if group.is_empty() => (ErrorCode::InvalidGroupId, None),
-            None => (ErrorCode::NotCoordinator, None),
-            Some(shard) if shard.groups.contains_key(group) => {
-                (ErrorCode::GroupIdNotFound, Some(format!("Group {group} is not a streams group.")))
-            }
-            Some(_) => (ErrorCode::GroupIdNotFound, Some(format!("Group {group} not found."))),
-        }
     }
 
     /// A decision that only sends a response.

@@ -76,8 +76,10 @@ impl GroupCoordinator {
         require_stable: bool,
     ) -> Result<Vec<TopicOffsets>, ErrorCode> {
         let shard = self.shards.get(&self.partition_for(group)).ok_or(ErrorCode::NotCoordinator)?;
-        if let (Some(Group::Consumer(consumers)), Some((id, epoch))) = (shard.groups.get(group), member) {
-            consumers.validate_fetch(id, epoch)?;
+        match (shard.groups.get(group), member) {
+            (Some(Group::Consumer(group)), Some((id, epoch))) => group.validate_fetch(id, epoch)?,
+            (Some(Group::Streams(group)), Some((id, epoch))) => group.validate_fetch(id, epoch)?,
+            _ => {}
         }
         let offsets = shard.offsets.for_group(group);
         let requested = requested.unwrap_or_else(|| {

@@ -92,6 +92,7 @@ impl GroupCoordinator {
         match shard.groups.get_mut(&*r.group_id.0) {
             Some(Group::Classic(group)) => group.validate_commit(ctx, r).map(|()| CommitCheck::All),
             Some(Group::Consumer(group)) => group.validate_commit(&r.member_id, generation, ctx.version),
+            Some(Group::Streams(group)) => group.validate_commit(&r.member_id, generation, ctx.version, ctx.topics),
             Some(Group::Share(_)) => Err(ErrorCode::GroupIdNotFound),
             // For admin clients and manually assigned consumers, the first commit creates the group.
             None if generation < 0 => Ok(CommitCheck::All),

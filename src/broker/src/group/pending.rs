@@ -149,6 +149,9 @@ impl GroupCoordinator {
                     Err(error) => Err(error),
                 }
             }
+            Some(Group::Streams(group)) => {
+                group.validate_commit(&r.member_id, r.generation_id, i16::MAX, ctx.topics).map_err(to_producer_error)
+            }
             Some(Group::Consumer(group)) => {
                 group.validate_commit(&r.member_id, r.generation_id, i16::MAX).map_err(to_producer_error)
             }

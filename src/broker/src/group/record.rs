@@ -7,6 +7,7 @@ use super::{
     codec::{RecordError, get_i16, get_i32, get_string, put_string},
     consumer::record::ConsumerRecord,
     share::record::ShareGroupRecord,
+    streams::record::StreamsRecord,
 };
 use bytes::{BufMut, Bytes, BytesMut};
 
@@ -21,6 +22,8 @@ pub(crate) enum GroupRecord {
     Consumer { group: String, record: ConsumerRecord },
     /// A share group record.
     Share { group: String, record: ShareGroupRecord },
+    /// A streams group record.
+    Streams { group: String, record: StreamsRecord },
 }
 
 const OFFSET_KEY: i16 = 1;
@@ -58,6 +61,11 @@ impl GroupRecord {
                 put_string(&mut key, group);
                 record.encode(&mut key)
             }
+            GroupRecord::Streams { group, record } => {
+                key.put_i16(record.key_type());
+                put_string(&mut key, group);
+                record.encode(&mut key)
+            }
         };
         (key.freeze(), value)
     }
@@ -86,6 +94,11 @@ impl GroupRecord {
                 let group = get_string(&mut key)?;
                 let record = ShareGroupRecord::decode(key_type, &mut key, value)?;
                 Ok(GroupRecord::Share { group, record })
+            }
+            key_type if StreamsRecord::has(key_type) => {
+                let group = get_string(&mut key)?;
+                let record = StreamsRecord::decode(key_type, &mut key, value)?;
+                Ok(GroupRecord::Streams { group, record })
             }
             other => Err(RecordError::UnknownKey(other)),
         }

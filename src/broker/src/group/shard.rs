@@ -12,7 +12,9 @@ use super::{
     pending::PendingOffsets,
     record::GroupRecord,
     share::{ShareGroup, record::ShareGroupRecord},
+    streams::{StreamsGroup, StreamsUpdate, record::StreamsRecord},
     timers::{TimerChange, TimerKind, Timers},
+    update::RecordedGroup,
 };
 use crate::connections::RequestId;
 use ottla_wire::{ErrorCode, ResponseKind};
@@ -31,7 +33,7 @@ pub(super) struct Shard {
     pub(super) offsets: Offsets,
     /// Offsets in open transactions.
     pub(super) pending: PendingOffsets,
-    /// The timers of consumer and share groups.
+    /// The timers of consumer, share and streams groups.
     pub(super) timers: Timers,
     /// When each share group may retry initializing its share partition state.
     pub(super) states_due: BTreeMap<String, Time>,
@@ -64,6 +66,11 @@ impl Shard {
                         let change = TimerChange::Start(member.clone(), TimerKind::Session, timeout_ms);
                         self.timers.apply(id, change, env.clock.now);
                     }
+                }
+                Group::Streams(group) => {
+                    let mut update = StreamsUpdate::for_group(env, group);
+                    update.start_timers();
+                    update.finish().1.into_iter().for_each(|change| self.timers.apply(id, change, env.clock.now));
                 }
                 Group::Consumer(group) => {
                     let mut step = GroupUpdate::for_group(env, group);
@@ -123,6 +130,7 @@ impl Shard {
                 }
             }
             GroupRecord::Share { group, record } => self.replay_share_record(group, record),
+            GroupRecord::Streams { group, record } => self.replay_streams_record(&group, record),
             GroupRecord::Consumer { group, record } => {
                 if let Some(consumers) = self.consumer_group(&group, !record.is_tombstone()) {
                     consumers.replay(record);
@@ -160,15 +168,28 @@ impl Shard {
         }
     }
 
+    fn replay_streams_record(&mut self, id: &str, record: StreamsRecord) {
+        if !record.is_tombstone() && self.is_vacant(id) {
+            self.groups.insert(id.to_owned(), Group::Streams(StreamsGroup::empty(id)));
+        }
+        let Some(Group::Streams(group)) = self.groups.get_mut(id) else { return };
+        if matches!(record, StreamsRecord::Group(None)) {
+            self.groups.remove(id);
+            self.timers.cancel_group(id);
+        } else {
+            group.replay(record);
+        }
+    }
+
+    /// Whether the ID is unused, or belongs to a simple group, which only stores offsets.
+    fn is_vacant(&self, id: &str) -> bool {
+        self.groups.get(id).is_none_or(|group| matches!(group, Group::Classic(group) if group.is_simple()))
+    }
+
     /// Gets or creates the consumer group for a record, replacing a simple group if necessary
     /// (`getOrMaybeCreatePersistedConsumerGroup`).
     fn consumer_group(&mut self, id: &str, create: bool) -> Option<&mut ConsumerGroup> {
-        let vacant = match self.groups.get(id) {
-            None => true,
-            Some(Group::Classic(group)) => group.is_simple(),
-            Some(Group::Consumer(_) | Group::Share(_)) => false,
-        };
-        if vacant && create {
+        if create && self.is_vacant(id) {
             self.groups.insert(id.to_owned(), Group::Consumer(ConsumerGroup::new(id)));
         }
         match self.groups.get_mut(id) {

@@ -1,34 +1,34 @@
-//! The target assignment of a consumer group or a share group. Kafka shares this state through `ModernGroup`.
+//! The target assignment of a consumer, share or streams group.
 
 use super::partitions::Partitions;
 use std::collections::BTreeMap;
 
-/// The partitions that each member should have.
+/// The partitions or tasks that each member should have.
 #[derive(Clone, Debug)]
-pub(crate) struct TargetAssignment {
+pub(crate) struct TargetAssignment<T = Partitions> {
     /// The group epoch for which the assignment was computed.
     pub(crate) epoch: i32,
     /// The wall-clock time at which the assignment was computed, or 0 if unknown.
     computed_at_ms: i64,
-    pub(crate) members: BTreeMap<String, Partitions>,
+    pub(crate) members: BTreeMap<String, T>,
 }
 
-impl Default for TargetAssignment {
-    fn default() -> TargetAssignment {
+impl<T> Default for TargetAssignment<T> {
+    fn default() -> Self {
         TargetAssignment { epoch: 1, computed_at_ms: 0, members: BTreeMap::new() }
     }
 }
 
-impl TargetAssignment {
+impl<T> TargetAssignment<T> {
     /// Applies the record with the epoch and the timestamp, or its tombstone.
     pub(super) fn replay_epoch(&mut self, value: Option<(i32, i64)>) {
         (self.epoch, self.computed_at_ms) = value.unwrap_or((-1, 0));
     }
 
     /// Applies a member's record, or its tombstone.
-    pub(super) fn replay_member(&mut self, id: String, partitions: Option<Partitions>) {
-        match partitions {
-            Some(partitions) => self.members.insert(id, partitions),
+    pub(super) fn replay_member(&mut self, id: String, assignment: Option<T>) {
+        match assignment {
+            Some(assignment) => self.members.insert(id, assignment),
             None => self.members.remove(&id),
         };
     }

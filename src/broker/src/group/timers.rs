@@ -1,4 +1,4 @@
-//! Timers for consumer and share groups (`CoordinatorTimer`).
+//! Timers for consumer, share and streams groups (`CoordinatorTimer`).
 //!
 //! A member has at most one timer of each kind. Leftover timers of removed members have no effect.
 
@@ -18,6 +18,8 @@ pub(crate) enum TimerKind {
     Sync,
     /// A regex refresh. This timer belongs to the group, not to a member.
     Patterns,
+    /// The end of a streams group's initial rebalance delay. This timer also belongs to the group.
+    InitialRebalance,
 }
 
 impl TimerKind {
@@ -29,6 +31,7 @@ impl TimerKind {
             TimerKind::Join => 2,
             TimerKind::Sync => 3,
             TimerKind::Patterns => 4,
+            TimerKind::InitialRebalance => 5,
         }
     }
 }
@@ -79,8 +82,17 @@ impl Timers {
         Some((group, member, due))
     }
 
+    /// Whether a timer that belongs to the group is running.
+    pub(crate) fn is_scheduled(&self, group: &str, timer: TimerKind) -> bool {
+        self.deadlines.contains_key(&(group.to_owned(), String::new(), timer.kind()))
+    }
+
     /// Whether a regex refresh is scheduled for the group.
     pub(crate) fn is_regex_refresh_scheduled(&self, group: &str) -> bool {
-        self.deadlines.contains_key(&(group.to_owned(), String::new(), TimerKind::Patterns.kind()))
+        self.is_scheduled(group, TimerKind::Patterns)
+    }
+
+    pub(crate) fn cancel_group(&mut self, group: &str) {
+        self.deadlines.retain(|(id, ..), _| id != group);
     }
 }

@@ -29,7 +29,7 @@ use std::collections::BTreeSet;
 pub(crate) const OFFSETS_TOPIC: &str = "__consumer_offsets";
 /// The FindCoordinator key type for share coordinators (`CoordinatorType.SHARE`).
 pub(crate) const SHARE_KEY_TYPE: i8 = 2;
-/// The replication timeout for a response created with `PendingReplies::one`.
+/// The replication timeout for a response that `apply_decision` does not hold back itself.
 const COMMIT_TIMEOUT_MS: u64 = 5000;
 
 /// Responses that are waiting for records to be committed.
@@ -128,7 +128,12 @@ impl Broker {
             RequestKind::ShareGroupHeartbeat(r) => &r.group_id,
             _ => return None,
         };
-        let topic_partition = (self.image.topic(OFFSETS_TOPIC)?.id, self.groups.partition_for(group));
+        self.uncommitted_end_of(self.groups.partition_for(group))
+    }
+
+    /// The log end offset of a `__consumer_offsets` partition that this broker leads, if it is above the high watermark.
+    fn uncommitted_end_of(&self, partition: i32) -> Option<(TopicIdPartition, i64)> {
+        let topic_partition = (self.image.topic(OFFSETS_TOPIC)?.id, partition);
         let log = &self.replicas.partitions.get(&topic_partition).filter(|p| p.is_leader())?.log;
         (log.high_watermark() < log.log_end_offset()).then(|| (topic_partition, log.log_end_offset()))
     }
@@ -228,9 +233,27 @@ impl Broker {
         }
     }
 
+    /// Like `apply_decision`, but a decision without records also runs its `after_write` action, once the partition's
+    /// earlier records are committed.
+    pub(super) fn apply_after_earlier_writes(&mut self, cx: &mut Context<'_>, mut decision: Decision) {
+        if decision.records.is_empty() {
+            let after_write = decision.after_write.take();
+            if let Some((topic_partition, required)) = self.uncommitted_end_of(decision.partition) {
+                let (deadline, replies) = (cx.now().plus_millis(COMMIT_TIMEOUT_MS), Vec::new());
+                self.pending_replies.push(PendingReplies { topic_partition, required, deadline, replies, after_write });
+            } else {
+                self.written(cx, after_write, Ok(()));
+            }
+        }
+        self.apply_decision(cx, decision);
+    }
+
     fn written(&mut self, cx: &mut Context<'_>, after_write: Option<AfterWrite>, result: Result<(), ErrorCode>) {
         let after_write = match after_write {
             Some(AfterWrite::States(work)) => return self.send_group_state_ops(cx, work, result),
+            Some(AfterWrite::StreamsHeartbeat(id, heartbeat)) => {
+                return self.finish_streams_heartbeat(cx, id, result.map(|()| *heartbeat));
+            }
             Some(after_write) => after_write,
             None => return,
         };

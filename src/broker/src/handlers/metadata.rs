@@ -12,6 +12,7 @@ use ottla_wire::{
     messages::{
         CreateTopicsRequest, MetadataRequest, MetadataResponse,
         create_topics_request::{CreatableTopic, CreatableTopicConfig},
+        create_topics_response::CreatableTopicResult,
         metadata_request::MetadataRequestTopic,
         metadata_response::{MetadataResponseBroker, MetadataResponsePartition, MetadataResponseTopic},
     },
@@ -84,7 +85,7 @@ fn long_map_slot(id: i32) -> u32 {
 }
 
 /// The version of the CreateTopics request for automatically created topics.
-const CREATE_TOPICS_VERSION: i16 = 7;
+pub(super) const CREATE_TOPICS_VERSION: i16 = 7;
 
 impl Broker {
     pub(crate) fn metadata(&mut self, cx: &mut Context<'_>, id: RequestId, version: i16, request: &MetadataRequest) {
@@ -287,19 +288,22 @@ impl Broker {
     /// Handles the response to automatic topic creation, and reports any error other than `TOPIC_ALREADY_EXISTS`.
     pub(crate) fn handle_auto_create_response(&mut self, cx: &mut Context<'_>, response: &ResponseKind) {
         self.creating.clear();
-        let ResponseKind::Envelope(envelope) = response else { return };
-        let data = envelope.response_data.clone().unwrap_or_default();
-        let response = ottla_wire::decode_response(ottla_wire::ApiKey::CreateTopics, CREATE_TOPICS_VERSION, &data);
-        let Ok((_, ResponseKind::CreateTopics(response))) = response else { return };
-        for result in response.topics {
-            let error = ErrorCode::from_code(result.error_code);
-            if !matches!(error, ErrorCode::None | ErrorCode::TopicAlreadyExists) {
-                let topic = result.name.as_str().to_owned();
-                let message = result.error_message.as_deref().unwrap_or("null").to_owned();
-                cx.note(Fact::Broker(BrokerFact::AutoCreationFailed { topic, error: error.name(), message }));
-            }
+        for result in creation_failures(response) {
+            let (topic, error) = (result.name.as_str().to_owned(), ErrorCode::from_code(result.error_code).name());
+            let message = result.error_message.as_deref().unwrap_or("null").to_owned();
+            cx.note(Fact::Broker(BrokerFact::AutoCreationFailed { topic, error, message }));
         }
     }
+}
+
+/// The results in a forwarded CreateTopics response that have an error other than `TOPIC_ALREADY_EXISTS`.
+pub(super) fn creation_failures(response: &ResponseKind) -> Vec<CreatableTopicResult> {
+    let ResponseKind::Envelope(envelope) = response else { return Vec::new() };
+    let data = envelope.response_data.clone().unwrap_or_default();
+    let response = ottla_wire::decode_response(ottla_wire::ApiKey::CreateTopics, CREATE_TOPICS_VERSION, &data);
+    let Ok((_, ResponseKind::CreateTopics(response))) = response else { return Vec::new() };
+    let is_failure = |code| !matches!(ErrorCode::from_code(code), ErrorCode::None | ErrorCode::TopicAlreadyExists);
+    response.topics.into_iter().filter(|result| is_failure(result.error_code)).collect()
 }
 
 pub(super) fn ids(broker_ids: &[i32]) -> Vec<BrokerId> {

@@ -8,6 +8,7 @@ mod dynamic_configs;
 mod fetch;
 mod forward;
 mod groups;
+mod internal_topics;
 mod log_dirs;
 mod management;
 mod metadata;
@@ -17,6 +18,7 @@ mod order;
 mod produce;
 mod producer_ids;
 mod share;
+mod streams;
 mod topic_ids;
 mod transactions;
 
@@ -24,6 +26,8 @@ pub(crate) use alter_configs::Preprocessed;
 pub(crate) use fetch::{FetchParams, FetchScope};
 pub(crate) use forward::failure;
 pub(crate) use groups::{OFFSETS_TOPIC, PendingReplies, SHARE_KEY_TYPE};
+pub(crate) use internal_topics::CreationErrors;
+pub(crate) use metadata::is_internal;
 pub(crate) use share::{AcknowledgeStatus, ShareRequest};
 pub(crate) use transactions::{DelayedMarkers, Transactions};
 

@@ -120,6 +120,15 @@ impl Broker {
         self.connections.mute(id, now, ms);
     }
 
+    /// Charges a request to `request_percentage` only, and mutes the connection. Returns the throttle time.
+    pub(crate) fn charge_request_time(&mut self, now: Time, id: RequestId) -> i32 {
+        let Some(waiting) = self.connections.waiting(id) else { return 0 };
+        let busy = busy_percent(waiting.size_bytes as f64);
+        let ms = self.quotas.charge(&self.image, Quota::Request, &waiting.client_id, busy, now);
+        self.connections.mute(id, now, ms);
+        i32::try_from(ms).unwrap_or(i32::MAX)
+    }
+
     /// Completes an `acks=0` produce request, which still counts towards the quota.
     pub(crate) fn no_response(&mut self, cx: &Context<'_>, id: RequestId) {
         if let Some(waiting) = self.connections.waiting(id).filter(|_| !self.image.quotas().is_empty()) {

@@ -292,7 +292,9 @@ impl Broker {
 
     /// Responds to a client with an error.
     pub(super) fn respond_with_error(&mut self, cx: &mut Context<'_>, id: RequestId, error: ErrorCode) {
-        let Some(api_key) = self.connections.waiting(id).map(|waiting| waiting.api_key) else { return };
+        let Some(crate::RequestType::Api(api_key)) = self.connections.waiting(id).map(|waiting| waiting.kind) else {
+            return;
+        };
         let response = match api_key {
             ApiKey::AlterPartition => AlterPartitionResponse::default().with_error_code(error.code()).into(),
             key => failure(key, error),

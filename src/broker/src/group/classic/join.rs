@@ -77,8 +77,11 @@ impl GroupCoordinator {
         let mut before = Vec::new();
         match shard.groups.get(&name) {
             Some(Group::Consumer(group)) if !group.members.is_empty() => return self.join_consumer_group(ctx, r),
-            // An empty consumer group is replaced by a classic group.
-            Some(Group::Consumer(group)) if r.member_id.is_empty() => {
+            Some(Group::Streams(group)) if !group.is_empty() => {
+                return Self::respond(partition, ctx.id, error_response(ErrorCode::InconsistentGroupProtocol, ""));
+            }
+            // An empty consumer or streams group is replaced by a classic group.
+            Some(group @ (Group::Consumer(_) | Group::Streams(_))) if r.member_id.is_empty() => {
                 before = group.tombstones();
                 shard.groups.remove(&name);
             }

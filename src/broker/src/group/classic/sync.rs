@@ -82,7 +82,7 @@ impl GroupCoordinator {
             AfterWrite::Assignment { generation, assignments, .. } => {
                 group.assignment_written(clock, *generation, assignments, delay_ms, result, &mut out);
             }
-            AfterWrite::States(_) => {}
+            AfterWrite::States(_) | AfterWrite::StreamsHeartbeat(..) => {}
             AfterWrite::Downgrade { rebalances, .. } => {
                 group.members.values_mut().for_each(|member| member.renew(clock));
                 if *rebalances && group.state == ClassicGroupState::Stable {

@@ -4,9 +4,10 @@
 
 use super::{ConsumerGroup, record::Owned};
 use ottla_wire::{ErrorCode, Uuid};
+use std::cmp::Ordering;
 
-/// The minimum OffsetCommit version for members that use the consumer protocol.
-const MEMBER_EPOCH_VERSION: i16 = 9;
+/// The minimum OffsetCommit version for members that use the consumer or streams protocol.
+pub(crate) const MEMBER_EPOCH_VERSION: i16 = 9;
 
 /// The partitions for which a member may commit.
 #[derive(Clone, Debug)]
@@ -21,6 +22,20 @@ pub(crate) enum CommitCheck {
 }
 
 impl CommitCheck {
+    /// The check for a commit at `epoch` by a member that is at epoch `current`.
+    pub(crate) fn for_epoch(
+        epoch: i32,
+        current: i32,
+        error: ErrorCode,
+        owned: impl FnOnce() -> Vec<Owned>,
+    ) -> Result<CommitCheck, ErrorCode> {
+        match epoch.cmp(&current) {
+            Ordering::Equal => Ok(CommitCheck::All),
+            Ordering::Greater => Err(error),
+            Ordering::Less => Ok(CommitCheck::Since { epoch, previous_assignment: owned(), error }),
+        }
+    }
+
     pub(crate) fn allows(&self, topic: Uuid, partition: i32) -> Result<(), ErrorCode> {
         let CommitCheck::Since { epoch, previous_assignment, error } = self else { return Ok(()) };
         let since = previous_assignment.iter().find_map(|owned| owned.get(&topic)?.get(&partition));
@@ -44,14 +59,8 @@ impl ConsumerGroup {
             return Err(ErrorCode::UnsupportedVersion);
         }
         let error = if member.is_classic() { ErrorCode::IllegalGeneration } else { ErrorCode::StaleMemberEpoch };
-        if epoch == member.current.epoch {
-            Ok(CommitCheck::All)
-        } else if epoch > member.current.epoch {
-            Err(error)
-        } else {
-            let previous_assignment = vec![member.current.assigned.clone(), member.current.revoking.clone()];
-            Ok(CommitCheck::Since { epoch, previous_assignment, error })
-        }
+        let owned = || vec![member.current.assigned.clone(), member.current.revoking.clone()];
+        CommitCheck::for_epoch(epoch, member.current.epoch, error, owned)
     }
 
     /// Validates the member ID and epoch of an OffsetFetch.

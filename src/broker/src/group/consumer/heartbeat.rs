@@ -171,8 +171,7 @@ impl GroupUpdate<'_> {
         if (self.members.len() as u64) < max || self.members.contains_key(id) {
             return Ok(());
         }
-        let text = format!("The consumer group has reached its maximum capacity of {max} members.");
-        Err(RequestError::new(ErrorCode::GroupMaxSizeReached, text))
+        Err(Self::group_full(max))
     }
 
     /// Checks that the sender is a member or may join (`getOrMaybeSubscribe…ConsumerGroupMember`). A rejoining static member
@@ -215,16 +214,7 @@ impl GroupUpdate<'_> {
         let current = &member.current;
         let is_retry =
             epoch == current.previous_epoch && owned.is_some_and(|owned| is_subset(owned, &current.assigned));
-        if epoch == current.epoch || (epoch < current.epoch && is_retry) {
-            return Ok(());
-        }
-        let text = format!(
-            "The consumer group member has a {} member epoch ({epoch}) than the one known by the group coordinator ({}). The \
-             member must abandon all its partitions and rejoin.",
-            if epoch > current.epoch { "greater" } else { "smaller" },
-            current.epoch
-        );
-        Err(RequestError::new(ErrorCode::FencedMemberEpoch, text))
+        Self::check_member_epoch(epoch, current.epoch, is_retry)
     }
 
     /// Stores a member's subscription. Returns whether its topics or regex changed, and whether a new target assignment is

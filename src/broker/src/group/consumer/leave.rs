@@ -35,10 +35,6 @@ impl GroupUpdate<'_> {
             .with_member_epoch(r.member_epoch))
     }
 
-    pub(super) fn unknown_member(&self, id: &str) -> RequestError {
-        RequestError::new(ErrorCode::UnknownMemberId, format!("Member {id} is not a member of group {}.", self.id))
-    }
-
     /// Checks that the member exists and still holds its instance ID, and returns its member ID.
     pub(super) fn validate_member(&self, id: &str, instance: Option<&str>) -> Result<String, RequestError> {
         match instance {

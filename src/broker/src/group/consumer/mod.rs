@@ -14,7 +14,7 @@ mod reconcile;
 pub(crate) mod record;
 pub(super) mod step;
 
-pub(crate) use commit::CommitCheck;
+pub(crate) use commit::{CommitCheck, MEMBER_EPOCH_VERSION};
 
 use super::{TopicLookup, record::GroupRecord, target_assignment::TargetAssignment};
 use ottla_wire::Uuid;
@@ -24,7 +24,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The member epoch that means leaving the group (`LEAVE_GROUP_MEMBER_EPOCH`).
 const LEAVE_EPOCH: i32 = -1;
 /// The member epoch of a static member that leaves temporarily (`LEAVE_GROUP_STATIC_MEMBER_EPOCH`).
-const STATIC_LEAVE_EPOCH: i32 = -2;
+pub(super) const STATIC_LEAVE_EPOCH: i32 = -2;
 
 /// The group's state (`ConsumerGroupState`). There is no `Dead` state, because dead groups are removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

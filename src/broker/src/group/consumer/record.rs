@@ -57,7 +57,7 @@ pub(crate) struct ClassicMetadata {
     pub(crate) protocols: Vec<(String, Bytes)>,
 }
 
-/// A member's reconciliation state (`MemberState`).
+/// A member's reconciliation state (`MemberState`). In a streams group, it applies to tasks instead of partitions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum MemberState {
     /// The member has its target assignment.
@@ -145,11 +145,7 @@ impl ConsumerRecord {
                 put_string(key, id);
                 value.as_ref()?.put(&mut out);
             }
-            ConsumerRecord::TargetEpoch(value) => {
-                let (epoch, timestamp_ms) = (*value)?;
-                out.put_i32(epoch);
-                put_tag_0(&mut out, (timestamp_ms != 0).then_some(&timestamp_ms.to_be_bytes()));
-            }
+            ConsumerRecord::TargetEpoch(value) => put_target_epoch(&mut out, (*value)?),
             ConsumerRecord::Target(id, value) => {
                 put_string(key, id);
                 put_partitions(&mut out, value.as_ref()?);
@@ -194,7 +190,12 @@ impl ConsumerRecord {
     }
 }
 
-fn get_target_epoch(from: &mut Bytes) -> Result<(i32, i64), RecordError> {
+pub(crate) fn put_target_epoch(out: &mut BytesMut, (epoch, timestamp_ms): (i32, i64)) {
+    out.put_i32(epoch);
+    put_tag_0(out, (timestamp_ms != 0).then_some(&timestamp_ms.to_be_bytes()));
+}
+
+pub(crate) fn get_target_epoch(from: &mut Bytes) -> Result<(i32, i64), RecordError> {
     let epoch = get_i32(from)?;
     let timestamp = get_tag_0(from)?.map(|mut field| get_i64(&mut field)).transpose()?;
     Ok((epoch, timestamp.unwrap_or(0)))
@@ -284,7 +285,16 @@ impl ClassicMetadata {
 }
 
 impl MemberState {
-    fn number(self) -> i8 {
+    pub(crate) fn from_number(number: i8) -> Result<MemberState, RecordError> {
+        match number {
+            0 => Ok(MemberState::Stable),
+            1 => Ok(MemberState::UnrevokedPartitions),
+            2 => Ok(MemberState::UnreleasedPartitions),
+            _ => Err(RecordError::BadLength),
+        }
+    }
+
+    pub(crate) fn number(self) -> i8 {
         match self {
             MemberState::Stable => 0,
             MemberState::UnrevokedPartitions => 1,
@@ -305,12 +315,7 @@ impl CurrentAssignment {
 
     fn get(from: &mut Bytes) -> Result<CurrentAssignment, RecordError> {
         let (epoch, previous_epoch) = (get_i32(from)?, get_i32(from)?);
-        let state = match get_i8(from)? {
-            0 => MemberState::Stable,
-            1 => MemberState::UnrevokedPartitions,
-            2 => MemberState::UnreleasedPartitions,
-            _ => return Err(RecordError::BadLength),
-        };
+        let state = MemberState::from_number(get_i8(from)?)?;
         let (assigned, revoking) = (get_owned(from, epoch)?, get_owned(from, epoch)?);
         Ok(CurrentAssignment { epoch, previous_epoch, state, assigned, revoking })
     }

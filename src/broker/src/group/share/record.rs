@@ -130,7 +130,9 @@ impl ShareGroupRecord {
         Ok(match key_type {
             MEMBER => ShareGroupRecord::Member(get_string(key)?, from.map(MemberMetadata::get).transpose()?),
             GROUP => {
-                let stored = from.map(|from| Ok(StoredEpoch { epoch: get_i32(from)?, metadata_hash: get_i64(from)? }));
+                let stored = from.map(|from| {
+                    Ok::<_, RecordError>(StoredEpoch { epoch: get_i32(from)?, metadata_hash: get_i64(from)? })
+                });
                 ShareGroupRecord::Group(stored.transpose()?)
             }
             TARGET_EPOCH => ShareGroupRecord::TargetEpoch(from.map(get_target_epoch).transpose()?),

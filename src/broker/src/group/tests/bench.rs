@@ -319,6 +319,7 @@ impl Harness {
         for (partition, key, value) in &self.log {
             other.coordinator.replay(*partition, key, value.as_ref(), true);
         }
+        other.log.clone_from(&self.log);
         other.now = self.now;
         other.topics = self.topics.clone();
         other.coordinator.loaded(partition, other.now, other.wall_ms(), &other.topics);

@@ -11,3 +11,5 @@ mod records;
 mod settings;
 mod shares;
 mod static_members;
+mod streams;
+mod streams_members;
