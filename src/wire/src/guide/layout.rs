@@ -6,8 +6,6 @@
 //! `?` marks a nullable field, optionally from a given version. `[]` is an array of structs, `{}` a struct, and `[]int32` an
 //! array of integers. `=DEFAULT` gives the default value, and is omitted if that is zero or empty.
 
-use kafka_protocol::messages::ApiKey;
-
 const LAYOUTS: &str = include_str!("layouts.txt");
 
 /// Whether a message is a request or a response.
@@ -65,7 +63,7 @@ impl Field {
 
 /// Returns a message's first flexible version and its fields, or `None` if there is no layout for the API.
 pub(super) fn find(side: Side, api_key: i16) -> Option<(i16, Vec<Field>)> {
-    let name = crate::frame::variant_name(ApiKey::try_from(api_key).ok()?);
+    let name = crate::api::api_name(api_key);
     let keyword = if side == Side::Request { "request" } else { "response" };
     let mut lines = LAYOUTS.lines();
     let flexible = lines
