@@ -68,7 +68,7 @@ committed: number | null, bounds: Bounds | null, lag: number | null, history: Ar
 
 export type GroupSummary = { id: string,
 /**
- * `classic`, `consumer` or `share`.
+ * `classic`, `consumer`, `share` or `streams`.
  */
 kind: string, state: string, coordinator: number, members: number,
 /**

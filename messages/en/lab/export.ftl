@@ -46,3 +46,5 @@ export-quotas-skipped = The quotas of { $entity } were not exported.
 export-share-group-skipped = The offsets of share group { $name } were not exported, because Kafka's tools cannot set them to a specific offset.
 export-group-skipped = Group { $name } was not exported, because its name cannot be passed on a command line.
 export-listener-skipped = The EXTERNAL listener (--external-listener { $address }) was not exported, so the brokers advertise only localhost. To restore it, add it to KAFKA_LISTENERS, KAFKA_ADVERTISED_LISTENERS and KAFKA_LISTENER_SECURITY_PROTOCOL_MAP in docker-compose.yml, and publish its ports.
+export-streams-group = Streams group { $name } was exported as an empty classic group with its committed offsets.
+export-streams-state = The state directories and stream time of Kafka Streams applications were not exported. An application restores its stores from the changelog topics. If load.sh shifts timestamps, the windows in those topics do not move.

@@ -34,3 +34,4 @@ script-sample-application =
     { $name } is a sample application that exists only in Ottla:
     { $command }
 script-header = Commands from an Ottla lab, for a real cluster. Kafka's tools must be on the PATH.
+script-streams-sample = The next command needs streams-samples.jar on the CLASSPATH. Download the Maven project from a lesson on stream processing, and run mvn package.

@@ -23,6 +23,8 @@ mod refused;
 mod routes;
 mod samples;
 mod share_groups;
+mod streams;
+mod streams_groups;
 mod truncated;
 
 use crate::{
@@ -183,6 +185,9 @@ pub struct Activity {
     errors_seen: BTreeMap<String, u64>,
     ledger: Ledger,
     events: Events,
+    streams_instances: BTreeSet<Pid>,
+    record_formats: streams::RecordFormats,
+    source_topics: BTreeMap<Pid, streams_groups::SourceTopics>,
 }
 
 impl Activity {
@@ -370,20 +375,16 @@ impl Activity {
                     let node = world.process_info(*pid).map_or(LAPTOP, |info| cluster.node_of(info));
                     self.noted(*at, cluster, node, fact);
                 }
+                if let Some(fact) = note.fact() {
+                    self.streams_fact(world, (*at, *pid), fact);
+                }
                 if let Some(diagnostics) = note.fact() {
                     let (talks, client_history) = (&self.talks, &self.client_history);
                     self.diagnostics.reported(*at, *pid, diagnostics, || unheard(talks, client_history, *at, *pid));
                 }
             }
             TraceEvent::Opened { connection, client, server, .. } => {
-                let from_laptop = world.process_info(*client).is_some_and(|info| cluster.node_of(info) == LAPTOP);
-                let node = cluster.kafka_server(*server);
-                // Other servers do not use Kafka's protocol.
-                if let Some(node) = node {
-                    self.client_history.meet(*client, node);
-                    self.talks
-                        .insert(*connection, ObservedConnection::new((*client, *server), from_laptop, Some(node)));
-                }
+                self.opened(world, cluster, *connection, (*client, *server))
             }
             TraceEvent::Closed { at, connection } => {
                 let talk = self.talks.remove(connection);
@@ -430,12 +431,24 @@ impl Activity {
         lines
     }
 
+    fn opened(&mut self, world: &World, cluster: &Cluster, connection: ConnectionId, (client, server): (Pid, Pid)) {
+        // Other servers do not use Kafka's protocol.
+        let Some(node) = cluster.kafka_server(server) else { return };
+        let from_laptop = world.process_info(client).is_some_and(|info| cluster.node_of(info) == LAPTOP);
+        if ottla_shell::streams::is_instance(world, client) {
+            self.streams_instances.insert(client);
+        }
+        self.client_history.meet(client, node);
+        self.talks.insert(connection, ObservedConnection::new((client, server), from_laptop, Some(node)));
+    }
+
     /// Drops what is tracked only while a process runs.
     fn forget(&mut self, at: Time, pid: Pid) {
         self.writers.ended(at, pid);
         self.kinds.remove(&pid);
         self.positions.remove(&pid);
         self.groups.remove(&pid);
+        self.source_topics.remove(&pid);
         self.client_history.forget(pid);
     }
 

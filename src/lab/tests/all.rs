@@ -37,6 +37,10 @@ mod server_logs;
 mod server_properties;
 #[path = "share_groups.rs"]
 mod share_groups;
+#[path = "streams.rs"]
+mod streams;
+#[path = "streams_runtime/main.rs"]
+mod streams_runtime;
 #[path = "times.rs"]
 mod times;
 #[path = "tutorials.rs"]

@@ -52,7 +52,11 @@ fn decode(text: &str) -> Vec<Attribute> {
 
 /// The attributes of the producer and the consumer in a Java program.
 pub fn client_attributes(world: &World, pid: Pid, version: KafkaVersion) -> Vec<Attribute> {
-    let (clients, now) = (crate::clients_of(world, pid).unwrap_or_default(), world.now());
+    attributes_of(crate::clients_of(world, pid).unwrap_or_default(), version, world.now())
+}
+
+/// The attributes of one producer and one consumer.
+pub fn attributes_of(clients: crate::Clients<'_>, version: KafkaVersion, now: ottla_world::Time) -> Vec<Attribute> {
     let producer = clients.producer.map(|p| (Client::Producer, "producer", p.client_id(), p.sensor_snapshot(now)));
     let consumer = clients.consumer.map(|c| (Client::Consumer, "consumer", c.client_id(), c.sensor_snapshot(now)));
     let mut attributes = Vec::new();

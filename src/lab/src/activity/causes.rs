@@ -37,6 +37,7 @@ impl Causes {
                 | EventKind::Loaded { .. }
                 | EventKind::Committed { .. }
                 | EventKind::Rebalanced { .. }
+                | EventKind::Streams { .. }
         );
         if nothing_comes_of_it {
             return;

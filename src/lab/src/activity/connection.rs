@@ -1,7 +1,10 @@
 //! Tracks the requests and responses on one connection. A response is decoded using its request's API key and version.
 //! Frames that cannot be decoded are skipped.
 
-use super::{Acknowledged, Activity, FetchStart, Refusal, coordination::PendingCommit, refused::is_refusal};
+use super::{
+    Acknowledged, Activity, FetchStart, Refusal, coordination::PendingCommit, members::MemberKey, refused::is_refusal,
+    streams::ClientRole, streams_groups,
+};
 use crate::{ledger::ProduceExchange, messages::msg, protocol::EventKind};
 use bytes::Bytes;
 use ottla_records::{Batch, Batches, Limits};
@@ -18,6 +21,8 @@ pub(super) struct ObservedConnection {
     pub(super) client: Pid,
     pub(super) server: Pid,
     from_laptop: bool,
+    /// The role of the client, once it has sent a request.
+    role: ClientRole,
     /// The server's node id.
     node: Option<i32>,
     /// The server's node id, until its first response.
@@ -75,11 +80,16 @@ impl ObservedConnection {
             client,
             server,
             from_laptop,
+            role: ClientRole::Plain,
             node,
             unheard: node.filter(|_| from_laptop),
             waiting: VecDeque::new(),
             readings: BTreeMap::new(),
         }
+    }
+
+    fn member(&self) -> MemberKey {
+        (self.client, self.role.thread())
     }
 
     fn asked(&mut self, correlation_id: i32) -> Option<&mut PendingRequest> {
@@ -149,18 +159,30 @@ impl Activity {
         }
         let Some(mut talk) = self.talks.remove(&connection) else { return };
         if from == talk.client {
-            self.request(at, &mut talk, frame);
+            match ottla_wire::peek_api(frame) {
+                Some((streams_groups::HEARTBEAT_KEY, ..)) => streams_groups::request(self, at, talk.member(), frame),
+                _ => self.request(at, &mut talk, frame),
+            }
         } else if let Some(asked) = talk.answered(frame) {
             if let Some(node) = talk.unheard.take() {
                 self.client_history.answer(talk.client, node);
             }
-            self.response(at, &mut talk, asked, frame);
+            let is_read = matches!(ApiKey::try_from(asked.api_key), Ok(ApiKey::Fetch | ApiKey::ListOffsets));
+            match asked.api_key {
+                streams_groups::HEARTBEAT_KEY => streams_groups::response(self, at, talk.member(), frame),
+                // Restoring a store is neither a delivery nor an offset reset.
+                _ if is_read && talk.role == ClientRole::Auxiliary => {}
+                _ => self.response(at, &mut talk, asked, frame),
+            }
         }
         self.talks.insert(connection, talk);
     }
 
     fn request(&mut self, at: Time, talk: &mut ObservedConnection, frame: &Bytes) {
         let Ok(request) = ottla_wire::decode_request(frame) else { return };
+        if self.is_streams_instance(talk.client) {
+            talk.role = ClientRole::from_client_id(request.client_id.as_deref().unwrap_or_default());
+        }
         let kind = self.kinds.entry(talk.client).or_default();
         match &request.body {
             RequestKind::Produce(_) => kind.0 = true,
@@ -168,7 +190,7 @@ impl Activity {
             _ => {}
         }
         let (pid, node) = (talk.client, talk.node);
-        let committing = self.group_request(at, pid, &request.body);
+        let committing = self.group_request(at, talk.member(), &request.body);
         self.share_request(at, pid, &request.body);
         let Some(asked) = talk.asked(request.correlation_id) else { return };
         (asked.at, asked.committing) = (at, committing);
@@ -244,14 +266,14 @@ impl Activity {
         let client = talk.client;
         let Ok(api_key) = ApiKey::try_from(asked.api_key) else { return };
         let Ok((_, response)) = ottla_wire::decode_response(api_key, asked.version, frame) else { return };
-        self.group_response((at, client), asked.committing.as_ref(), &response);
+        self.group_response(at, talk.member(), asked.committing.as_ref(), &response);
         self.transaction_answered((at, client), &response);
         match response {
             ResponseKind::Metadata(metadata) => {
                 self.routes.metadata(client, &metadata.brokers);
                 for topic in metadata.topics {
                     if let Some(name) = topic.name {
-                        if topic.error_code == ErrorCode::UnknownTopicOrPartition.code() {
+                        if topic.error_code == ErrorCode::UnknownTopicOrPartition.code() && !talk.role.creates(&name) {
                             self.client_history.is_unknown(client, &name);
                         }
                         self.topic_names.insert(*topic.topic_id.as_bytes(), name.to_string());

@@ -3,7 +3,7 @@
 
 use super::{
     Activity,
-    members::{Place, assigned, owned_partitions},
+    members::{MemberKey, Place, assigned, owned_partitions},
 };
 use crate::{messages::msg, protocol::EventKind};
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind};
@@ -19,11 +19,17 @@ pub(super) struct PendingCommit {
 
 impl Activity {
     /// Records a request. For an offset commit, returns the offsets so that they can be matched with the response.
-    pub(super) fn group_request(&mut self, at: Time, pid: Pid, body: &RequestKind) -> Option<PendingCommit> {
+    pub(super) fn group_request(
+        &mut self,
+        at: Time,
+        key @ (pid, _): MemberKey,
+        body: &RequestKind,
+    ) -> Option<PendingCommit> {
         let group = match body {
             RequestKind::JoinGroup(r) => {
                 let owned =
                     r.protocols.first().map(|protocol| owned_partitions(&protocol.metadata)).unwrap_or_default();
+                let owned = self.members.combine_owned(key, owned);
                 let instance = r.group_instance_id.as_ref().map(ToString::to_string);
                 let session_timeout_ms = u64::try_from(r.session_timeout_ms).unwrap_or(0);
                 self.members.joins((at, pid), &r.group_id, (instance, session_timeout_ms), owned);
@@ -41,10 +47,10 @@ impl Activity {
                         topic.partitions.iter().map(move |n| (name.clone(), *n))
                     });
                     let places = places.collect();
-                    self.members.has(at, pid, places);
+                    self.members.owns(at, key, places);
                 }
                 if r.member_epoch < 0 {
-                    self.members.leaves(at, pid);
+                    self.members.leaves(at, key);
                 }
                 &r.group_id
             }
@@ -53,7 +59,7 @@ impl Activity {
                 return None;
             }
             RequestKind::LeaveGroup(_) => {
-                self.members.leaves(at, pid);
+                self.members.leaves(at, key);
                 return None;
             }
             RequestKind::OffsetCommit(r) => {
@@ -78,7 +84,14 @@ impl Activity {
     }
 
     /// Records the response to a membership request or an offset commit.
-    pub(super) fn group_response(&mut self, who: (Time, Pid), committing: Option<&PendingCommit>, body: &ResponseKind) {
+    pub(super) fn group_response(
+        &mut self,
+        at: Time,
+        key: MemberKey,
+        committing: Option<&PendingCommit>,
+        body: &ResponseKind,
+    ) {
+        let who = (at, key.0);
         let error = match body {
             ResponseKind::JoinGroup(r) => r.error_code,
             ResponseKind::SyncGroup(r) => r.error_code,
@@ -98,18 +111,18 @@ impl Activity {
             ErrorCode::None => {}
             // Every new member gets this response first (KIP-394).
             ErrorCode::MemberIdRequired => return,
-            error => return self.members.refused(who, error.name()),
+            error => return self.members.refused(at, key, error.name()),
         }
         match body {
             ResponseKind::JoinGroup(r) => {
-                self.members.is_called(who.1, &r.member_id);
+                self.members.is_called(key, &r.member_id);
                 let assignor = r.protocol_name.as_ref().map(ToString::to_string).unwrap_or_default();
                 self.joined(who, r.generation_id, &assignor);
             }
-            ResponseKind::SyncGroup(r) => self.members.has(who.0, who.1, assigned(&r.assignment)),
+            ResponseKind::SyncGroup(r) => self.members.owns(at, key, assigned(&r.assignment)),
             ResponseKind::ConsumerGroupHeartbeat(r) if r.member_epoch > 0 => {
                 if let Some(id) = &r.member_id {
-                    self.members.is_called(who.1, id);
+                    self.members.is_called(key, id);
                 }
                 self.joined(who, r.member_epoch, "");
             }
@@ -125,7 +138,7 @@ impl Activity {
         }
     }
 
-    fn joined(&mut self, who: (Time, Pid), generation: i32, assignor: &str) {
+    pub(super) fn joined(&mut self, who: (Time, Pid), generation: i32, assignor: &str) {
         if let Some(group) = self.members.joined(who, generation, assignor) {
             let text = msg!(event_rebalanced, group, generation);
             self.events.add_event(who.0, None, EventKind::Rebalanced { group, generation }, text);

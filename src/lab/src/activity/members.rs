@@ -3,6 +3,10 @@
 //!
 //! A member owns a partition from the response that assigns it until the member revokes it or evidently loses it.
 
+mod threads;
+
+pub(super) use threads::MemberKey;
+
 use super::bounded_log::BoundedLog;
 use bytes::Bytes;
 use ottla_world::{Pid, Time};
@@ -133,6 +137,7 @@ pub struct Members {
     generations: Arc<Vec<Generation>>,
     members: Arc<BTreeMap<Pid, Member>>,
     fetching: Arc<BTreeMap<Pid, FetchStats>>,
+    threads: threads::StreamThreads,
 }
 
 impl Default for Members {
@@ -143,6 +148,7 @@ impl Default for Members {
             generations: Arc::default(),
             members: Arc::default(),
             fetching: Arc::default(),
+            threads: Arc::default(),
         }
     }
 }
@@ -203,7 +209,10 @@ impl Members {
     }
 
     /// Records the member id that the coordinator assigned.
-    pub(super) fn is_called(&mut self, pid: Pid, id: &str) {
+    pub(super) fn is_called(&mut self, key @ (pid, _): MemberKey, id: &str) {
+        if let Some(thread) = self.thread_mut(key) {
+            id.clone_into(&mut thread.member_id);
+        }
         if self.members.get(&pid).is_some_and(|member| member.id != id)
             && let Some(member) = Arc::make_mut(&mut self.members).get_mut(&pid)
         {
@@ -213,7 +222,8 @@ impl Members {
 
     /// Looks up a member's process by member id.
     pub(crate) fn called(&self, id: &str) -> Option<Pid> {
-        self.members.iter().find(|(_, member)| member.id == id).map(|(pid, _)| *pid)
+        let of_thread = || self.threads.iter().find(|(_, thread)| thread.member_id == id).map(|((pid, _), _)| *pid);
+        self.members.iter().find(|(_, member)| member.id == id).map(|(pid, _)| *pid).or_else(of_thread)
     }
 
     /// Records that a member joined a generation. Returns the group if the generation is new.
@@ -239,7 +249,13 @@ impl Members {
     }
 
     /// Sets the partitions that a member owns from now on.
-    pub(super) fn has(&mut self, at: Time, pid: Pid, places: BTreeSet<Place>) {
+    pub(super) fn owns(&mut self, at: Time, key: MemberKey, places: BTreeSet<Place>) {
+        let places = self.combine_owned(key, places);
+        self.has(at, key.0, places);
+    }
+
+    /// Sets the partitions that a process owns from now on.
+    fn has(&mut self, at: Time, pid: Pid, places: BTreeSet<Place>) {
         let Some(member) = self.members.get(&pid) else { return };
         if member.held == places {
             return;
@@ -284,17 +300,17 @@ impl Members {
     }
 
     /// Records an error response. An error that ends the membership also clears the member's partitions.
-    pub(super) fn refused(&mut self, (at, pid): (Time, Pid), error: &str) {
+    pub(super) fn refused(&mut self, at: Time, key @ (pid, _): MemberKey, error: &str) {
         self.step(at, pid, MemberEvent::Refused(error.to_owned()));
         if matches!(error, "UNKNOWN_MEMBER_ID" | "FENCED_INSTANCE_ID" | "ILLEGAL_GENERATION" | "FENCED_MEMBER_EPOCH") {
-            self.has(at, pid, BTreeSet::new());
+            self.owns(at, key, BTreeSet::new());
         }
     }
 
     /// Records that a member left its group.
-    pub(super) fn leaves(&mut self, at: Time, pid: Pid) {
+    pub(super) fn leaves(&mut self, at: Time, key @ (pid, _): MemberKey) {
         self.step(at, pid, MemberEvent::Left);
-        self.has(at, pid, BTreeSet::new());
+        self.owns(at, key, BTreeSet::new());
     }
 
     /// Records that a member's process exited.

@@ -40,13 +40,14 @@ impl ProducerHistories {
         let passed_ms = now.millis_since(self.looked_at).max(1);
         (self.look_at, self.looked_at) = (now.plus_millis(LOOK_MS), now);
         for pid in producers {
-            let clients = ottla_shell::clients_of(world, pid);
-            let Some(producer) = clients.and_then(|clients| clients.producer) else { continue };
+            let clients = ottla_shell::all_clients_of(world, pid);
+            let metrics = clients.iter().filter_map(|clients| Some(clients.producer?.metrics()));
+            let Some(metrics) = metrics.reduce(add_charted) else { continue };
             let all = Arc::make_mut(&mut self.all);
             let writer = all
                 .entry(pid)
                 .or_insert_with(|| ProducerSamples { name: name(world, pid), ..ProducerSamples::default() });
-            writer.look(now, passed_ms, producer.metrics());
+            writer.look(now, passed_ms, metrics);
             while all.len() > MAX_PRODUCERS {
                 all.pop_first();
             }
@@ -89,6 +90,19 @@ impl ProducerSamples {
         let answered = growth(|metrics| metrics.latency_ms).checked_div(growth(|metrics| metrics.responses));
         let latency = answered.map(|answered| answered + waited.unwrap_or(0));
         self.latency_ms.push(now, latency.and_then(|ms| i64::try_from(ms).ok()));
+    }
+}
+
+/// Adds the counters that the charts use, for two producers of one process.
+fn add_charted(a: ProducerMetrics, b: ProducerMetrics) -> ProducerMetrics {
+    ProducerMetrics {
+        produce_requests: a.produce_requests + b.produce_requests,
+        batches: a.batches + b.batches,
+        batch_bytes: a.batch_bytes + b.batch_bytes,
+        queue_ms: a.queue_ms + b.queue_ms,
+        responses: a.responses + b.responses,
+        latency_ms: a.latency_ms + b.latency_ms,
+        ..a
     }
 }
 

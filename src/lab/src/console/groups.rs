@@ -1,4 +1,4 @@
-//! Consumer groups and share groups: members, offsets and lag over time.
+//! Consumer, share and streams groups: members, offsets and lag over time.
 
 use super::{
     QueryError,
@@ -24,7 +24,7 @@ type History = Vec<(u64, i64)>;
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "GroupSummary"))]
 pub(super) struct Summary {
     id: String,
-    /// `classic`, `consumer` or `share`.
+    /// `classic`, `consumer`, `share` or `streams`.
     kind: &'static str,
     state: String,
     coordinator: i32,

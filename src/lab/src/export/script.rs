@@ -54,6 +54,9 @@ pub(super) fn write(
     others(&mut out, lab, image, differences);
     quotas(&mut out, image, differences);
     groups(&mut out, lab, topics, differences);
+    if topics.iter().any(|topic| lab.activity.record_format(&topic.name).is_some()) {
+        differences.say(msg!(export_streams_state).to_owned());
+    }
     _ = writeln!(out, "\necho\nsed -n '/^{}/,$p' README.txt", super::readme::DIFFERENCES);
     out
 }
@@ -175,6 +178,9 @@ fn groups(out: &mut String, lab: &Lab, topics: &[Topic], differences: &mut Diffe
         if name.contains('\0') {
             differences.say(msg!(export_group_skipped, name = format_args!("{name:?}")));
             continue;
+        }
+        if group.kind == GroupKind::Streams {
+            differences.say(msg!(export_streams_group, name = format_args!("{name:?}")));
         }
         let line = |((topic, partition), offset): (&(String, i32), &i64)| {
             Some(format!("{topic},{partition},{}\n", taken(topic, *partition)?.place_of(*offset)))

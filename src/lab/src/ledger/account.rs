@@ -152,8 +152,9 @@ pub(super) struct Account {
     /// Older acknowledged batches that are only counted: the number of records and their end offset.
     pub(super) folded: (u64, i64),
     pub(super) sent: AllSent,
-    /// The arrival order and base offset of each producer's most recently acknowledged batches.
-    recent: BTreeMap<Pid, VecDeque<(u64, i64)>>,
+    /// The arrival order and base offset of each producer's most recently acknowledged batches, by process and producer
+    /// id. The producers of one process have no order among each other.
+    recent: BTreeMap<(Pid, i64), VecDeque<(u64, i64)>>,
     next_number: u64,
     /// The offset up to which the leader's log has been scanned.
     pub(super) read_to: Option<i64>,
@@ -269,10 +270,11 @@ impl Account {
 
     fn check_order(&mut self, order: u64, base_offset: i64, promise: &AcknowledgedBatch) {
         let (pid, records) = (promise.pid, promise.records);
-        if self.recent.len() >= PRODUCERS && !self.recent.contains_key(&pid) {
+        let producer = (pid, promise.sequence.0);
+        if self.recent.len() >= PRODUCERS && !self.recent.contains_key(&producer) {
             self.recent.pop_first();
         }
-        let recent = self.recent.entry(pid).or_default();
+        let recent = self.recent.entry(producer).or_default();
         let later_before = recent.iter().find(|(o, at)| *o > order && *at < base_offset).map(|(_, at)| *at);
         if recent.len() >= IN_FLIGHT {
             recent.pop_front();

@@ -79,9 +79,10 @@ impl MetricHistory {
 
     fn add_clients(&mut self, world: &World) {
         for pid in world.processes().map(|info| info.pid) {
-            let Some(clients) = ottla_shell::clients_of(world, pid) else { continue };
-            let ids = [clients.producer.map(|one| one.client_id()), clients.consumer.map(|one| one.client_id())];
-            for client_id in ids.into_iter().flatten() {
+            let ids = ottla_shell::all_clients_of(world, pid).into_iter().flat_map(|clients| {
+                [clients.producer.map(|one| one.client_id()), clients.consumer.map(|one| one.client_id())]
+            });
+            for client_id in ids.flatten() {
                 let owner = MetricOwner::Client { pid: pid.0, client_id: client_id.to_owned() };
                 if !self.samples.contains_key(&owner) && self.make_room_for_client(world) {
                     self.samples.insert(owner, empty_samples());

@@ -79,7 +79,8 @@ impl Lab {
         }
         let pid =
             self.world.processes().map(|info| info.pid).find(|pid| jmx::port_of(&self.world, *pid) == Some(port))?;
-        Some((pid, 0, jmx::client_attributes(&self.world, pid, self.cluster.version())))
+        let attributes = |clients| jmx::attributes_of(clients, self.cluster.version(), self.now());
+        Some((pid, 0, ottla_shell::all_clients_of(&self.world, pid).into_iter().flat_map(attributes).collect()))
     }
 
     fn server_attributes(&self, reading: &Reading<'_>) -> Vec<Attribute> {

@@ -36,10 +36,12 @@ impl<'w> Reading<'w> {
         match owner {
             MetricOwner::Node(id) => Reading::node(world, cluster, *id),
             MetricOwner::Client { pid, client_id } => {
-                let clients = ottla_shell::clients_of(world, Pid(*pid)).unwrap_or_default();
+                let all = ottla_shell::all_clients_of(world, Pid(*pid));
+                let mut producers = all.iter().filter_map(|clients| clients.producer);
+                let mut consumers = all.iter().filter_map(|clients| clients.consumer);
                 Reading {
-                    producer: clients.producer.filter(|one| one.client_id() == client_id).map(|one| one.sensors()),
-                    consumer: clients.consumer.filter(|one| one.client_id() == client_id).map(|one| one.sensors()),
+                    producer: producers.find(|one| one.client_id() == client_id).map(|one| one.sensors()),
+                    consumer: consumers.find(|one| one.client_id() == client_id).map(|one| one.sensors()),
                     ..Reading::default()
                 }
             }

@@ -55,7 +55,8 @@ fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<
     let pid = info.pid;
     let connected_to: BTreeSet<i32> =
         lab.activity.peers_of(pid).into_iter().filter_map(|peer| lab.node_of(peer)).collect();
-    let clients = ottla_shell::clients_of(&lab.world, pid).filter(Clients::are_there);
+    let all = ottla_shell::all_clients_of(&lab.world, pid);
+    let clients = all.first().copied().filter(Clients::are_there);
     // If the program's clients cannot be inspected, classify it by the requests that it sent.
     let seen = lab.activity.kind_of(pid);
     let (produces, fetches) = clients.map_or(seen, |clients| (clients.writes(), clients.reads()));
@@ -70,10 +71,14 @@ fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<
     };
     let clients = clients.unwrap_or_default();
     let member = lab.activity.members().get(pid).filter(|_| lab.activity.group_of(pid).is_some());
-    let producer = clients.producer.map(|producer| producer_row(&producer.view()));
+    let producers = || all.iter().filter_map(|clients| clients.producer);
+    // A Streams instance's restore and global consumers are not in its group.
+    let in_same_group = |consumer: &&Consumer| consumer.group() == clients.consumer.and_then(Consumer::group);
+    let consumers: Vec<&Consumer> = all.iter().filter_map(|clients| clients.consumer).filter(in_same_group).collect();
+    let producer = producers().map(|producer| producer_row(&producer.view())).reduce(combine_producers);
     // With `acks=0` there are no responses to count.
-    let unacknowledged = clients.producer.filter(|_| producer.as_ref().is_some_and(|row| row.acks == 0));
-    let sent = unacknowledged.map_or(0, |producer| producer.metrics().records_delivered);
+    let unacknowledged = producers().filter(|_| producer.as_ref().is_some_and(|row| row.acks == 0));
+    let sent: u64 = unacknowledged.map(|producer| producer.metrics().records_delivered).sum();
     Some(ClientCard {
         pid: pid.0,
         command: info.command.clone(),
@@ -81,11 +86,11 @@ fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<
         terminal: terminal_of(&lab.world, &lab.shells, info),
         group: lab.activity.group_of(pid).or_else(|| group(&clients)).map(str::to_owned),
         connected_to: connected_to.into_iter().collect(),
-        positions: positions(lab, pid, member, clients.consumer),
+        positions: positions(lab, pid, member, &consumers),
         producer,
         member: member.map(|member| member_row(member, clients.consumer)),
         records: lab.activity.records_of(pid) + sent,
-        writes: names(clients.target, clients.producer.map(Producer::topics)),
+        writes: names(clients.target, Some(producers().flat_map(Producer::topics).collect())),
         reads: names(
             clients.source,
             clients.consumer.map(Consumer::topics).or(clients.share_consumer.map(ShareConsumer::topics)),
@@ -145,8 +150,28 @@ fn producer_row(view: &ProducerView) -> ProducerRow {
     }
 }
 
+/// Combines the buffers of two producers of one process. The settings, producer id and transaction are the first one's.
+fn combine_producers(mut first: ProducerRow, second: ProducerRow) -> ProducerRow {
+    first.buffer_bytes = first.buffer_bytes.saturating_add(second.buffer_bytes);
+    first.free_bytes = first.free_bytes.saturating_add(second.free_bytes);
+    first.blocked += second.blocked;
+    for row in second.partitions {
+        match first.partitions.iter_mut().find(|known| known.partition == row.partition) {
+            Some(known) => {
+                known.filled_percent.extend(row.filled_percent);
+                known.waiting += row.waiting;
+                known.in_flight += row.in_flight;
+                known.attempts = known.attempts.max(row.attempts);
+            }
+            None => first.partitions.push(row),
+        }
+    }
+    first.partitions.truncate(PARTITIONS);
+    first
+}
+
 /// A consumer's positions: in its assigned partitions if it is a group member, otherwise in those that it has fetched.
-fn positions(lab: &Lab, pid: Pid, member: Option<&Member>, consumer: Option<&Consumer>) -> Vec<PositionRow> {
+fn positions(lab: &Lab, pid: Pid, member: Option<&Member>, consumers: &[&Consumer]) -> Vec<PositionRow> {
     let fetched: BTreeMap<&(String, i32), i64> = lab.activity.positions_of(pid).map(|(p, at)| (p, *at)).collect();
     let places: BTreeSet<&(String, i32)> = match member {
         Some(member) => member.held.iter().collect(),
@@ -156,11 +181,12 @@ fn positions(lab: &Lab, pid: Pid, member: Option<&Member>, consumer: Option<&Con
     let end = |(topic, partition): &(String, i32)| {
         let marks = leader_marks(&lab.world, &lab.cluster, topic, *partition)?;
         // A `read_committed` consumer can only read up to the last stable offset.
-        let committed = consumer.is_some_and(Consumer::reads_committed);
+        let committed = consumers.iter().any(|consumer| consumer.reads_committed());
         Some(if committed { marks.log.last_stable_offset() } else { marks.high_watermark })
     };
     let row = |place: &(String, i32)| {
         let partition = TopicPartition::new(place.0.as_str(), place.1);
+        let consumer = consumers.iter().find(|consumer| consumer.position(&partition).is_some()).or(consumers.first());
         // Prefer the consumer's own position, which excludes records that are fetched but not yet returned.
         let own = consumer.map(|consumer| consumer.position(&partition));
         PositionRow {

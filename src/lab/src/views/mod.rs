@@ -12,6 +12,7 @@ mod replica;
 mod search;
 mod shares;
 mod stored;
+mod streams;
 mod topics;
 mod zookeeper;
 
@@ -69,6 +70,7 @@ impl Lab {
             book: order_ledger::card(self),
             search: search::card(self),
             network: networks::view(self),
+            streams: streams::instances(self),
             metrics: self.metric_history.cluster_series(),
             is_concealed: self.is_concealed(),
         }

@@ -8,10 +8,9 @@ use crate::{
     Lab,
     protocol::{BrokerCard, MAX_CELLS, RecordCell, ReplicaStrip, SegmentBar, TransactionOutcome},
 };
-use bytes::Bytes;
 use ottla_broker::{BrokerView, PartitionView, ReplicaRole};
 use ottla_controller::MetadataImage;
-use ottla_records::{Batch, EndTransactionMarker};
+use ottla_records::{Batch, EndTransactionMarker, Record};
 use std::collections::BTreeMap;
 
 /// The maximum number of segments per strip.
@@ -149,16 +148,19 @@ fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], max: 
         }
         let fate = fates.get(&header.producer_id).copied().unwrap_or(TransactionOutcome::Open);
         let (producer, is_acknowledged) = producer_of(header);
-        cells.extend(records.iter().rev().take(max - cells.len()).map(|(record, value_bytes)| RecordCell {
-            offset: record.offset,
-            leader_epoch: header.partition_leader_epoch,
-            key: record.key.as_ref().map(text),
-            value: record.value.as_ref().map(text),
-            fate: header.is_transactional().then_some(fate),
-            timestamp_ms: record.timestamp,
-            writer: producer.map(|pid| pid.0),
-            confirmed: is_acknowledged,
-            value_bytes: *value_bytes,
+        cells.extend(records.iter().rev().take(max - cells.len()).map(|(record, value_bytes)| {
+            let (key, value) = key_and_value(lab, topic, record);
+            RecordCell {
+                offset: record.offset,
+                leader_epoch: header.partition_leader_epoch,
+                key,
+                value,
+                fate: header.is_transactional().then_some(fate),
+                timestamp_ms: record.timestamp,
+                writer: producer.map(|pid| pid.0),
+                confirmed: is_acknowledged,
+                value_bytes: *value_bytes,
+            }
         }));
     }
     cells.reverse();
@@ -166,7 +168,15 @@ fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], max: 
     (cells, markers)
 }
 
-fn text(bytes: &Bytes) -> String {
+/// The key and the value as text. A Streams application's records are decoded with its serdes.
+fn key_and_value(lab: &Lab, topic: &str, record: &Record) -> (Option<String>, Option<String>) {
+    match lab.activity.record_format(topic).and_then(|format| format.text(topic, record)) {
+        Some((key, value)) => (key.map(|key| text(key.as_bytes())), value.map(|value| text(value.as_bytes()))),
+        None => (record.key.as_deref().map(text), record.value.as_deref().map(text)),
+    }
+}
+
+fn text(bytes: &[u8]) -> String {
     // A character has at most four bytes.
     String::from_utf8_lossy(&bytes[..bytes.len().min(4 * TEXT)]).chars().take(TEXT).collect()
 }

@@ -13,13 +13,21 @@ use ottla_world::{Pid, Time};
 const AT_ONCE_US: u64 = 1_000_000;
 /// The maximum length of a stored error line, in characters.
 const LETTERS: usize = 400;
+/// The start of the logger name at the end of a line that a producer, consumer or admin client logged.
+const CLIENT_LOGGERS: &str = "(org.apache.kafka.clients.";
 
 impl Chain<'_> {
     /// Explains why a producer's oldest records are not acknowledged.
     pub(super) fn waits(&mut self, pid: Pid) -> Option<()> {
-        let view = ottla_shell::clients_of(&self.lab.world, pid)?.producer?.view();
-        let sent = view.in_flight.iter().flat_map(|request| &request.batches).map(|(partition, _)| partition);
-        let held = view.queues.iter().filter(|queue| queue.waiting > 0).map(|queue| &queue.partition);
+        let clients = ottla_shell::all_clients_of(&self.lab.world, pid);
+        let views: Vec<_> = clients.iter().filter_map(|clients| Some(clients.producer?.view())).collect();
+        let sent = views
+            .iter()
+            .flat_map(|view| &view.in_flight)
+            .flat_map(|request| &request.batches)
+            .map(|(partition, _)| partition);
+        let held =
+            views.iter().flat_map(|view| &view.queues).filter(|queue| queue.waiting > 0).map(|queue| &queue.partition);
         let waits = sent.chain(held).next()?;
         let place: Place = (waits.topic.clone(), waits.partition);
         let image = views::metadata(self.lab)?;
@@ -100,6 +108,16 @@ impl Chain<'_> {
         let line: String = line.chars().take(LETTERS).collect();
         let said = self.lab.activity.diagnostics().iter().rev().find(|said| said.line == line)?;
         let (at, pid, at_us) = (said.at, said.pid, said.at.as_micros());
+        if self.lab.activity.is_streams_instance(pid) && !line.contains(CLIENT_LOGGERS) {
+            // Most of Streams' own warnings are about records, and have nothing to do with a fault at the same time.
+            let has = |name: &str| said.cause.exceptions.iter().any(|exception| exception == name);
+            if has("MissingSourceTopicException") {
+                return self.no_topic(at, pid);
+            }
+            if !has("TaskMigratedException") && !has("TimeoutException") {
+                return None;
+            }
+        }
         let is_now = |then: Time| then <= at && at_us - then.as_micros() <= AT_ONCE_US;
         if let Some(late) = self.late(pid, at_us).filter(|late| at_us - late.at_us <= AT_ONCE_US) {
             return self.is_late(late);

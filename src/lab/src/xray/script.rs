@@ -94,6 +94,9 @@ impl Script {
         if let Some(name) = called.iter().find(|name| is_app(name)) {
             return self.comment(&msg!(script_sample_application, name, command = traced.text));
         }
+        if called.iter().any(|name| name.starts_with("kafka-run-class")) && traced.text.contains(" samples.") {
+            self.comment(msg!(script_streams_sample));
+        }
         let text = self.variables.put_into(lab, &whole(&traced.text));
         let is_simple = is_simple(&list) && !text.contains(['\n', '#', '<']);
         if !input.is_empty() {

@@ -1,0 +1,202 @@
+//! What the lab shows about Streams applications: views, events, the ledger, metrics, Why, X-ray and export.
+
+use ottla_lab::{
+    Lab, LabConfig,
+    protocol::{ClientCard, EventKind, LabInput, StreamsEvent, Symptom, streams::InstanceState},
+};
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+
+const SERVER: &str = "--bootstrap-server localhost:9092";
+const CHANGELOG: &str = "wordcount-counts-changelog";
+const REPARTITION: &str = "wordcount-counts-repartition";
+
+fn lab(brokers: u32, topics: &str) -> Lab {
+    let mut lab = Lab::new(LabConfig { brokers, controllers: 1, ..LabConfig::default() }).unwrap();
+    assert!(lab.settle());
+    let create = format!("kafka-topics.sh {SERVER} --create --partitions 2 --replication-factor {brokers}");
+    run(&mut lab, &format!("for topic in {topics}; do {create} --topic $topic; done"));
+    lab
+}
+
+fn word_count_lab(brokers: u32) -> Lab {
+    let mut lab = lab(brokers, "lines word-counts");
+    run(&mut lab, "echo to be or not to be | kcat -P -b localhost:9092 -t lines -p 0");
+    lab
+}
+
+#[track_caller]
+fn wait_until(lab: &mut Lab, is_done: impl Fn(&Lab) -> bool) {
+    let limit = lab.now().plus_millis(90_000);
+    while !is_done(lab) {
+        assert!(lab.now() < limit, "timed out: {:?}", lab.activity().diagnostics().last());
+        lab.run_for_ms(500);
+    }
+}
+
+fn run(lab: &mut Lab, script: &str) -> String {
+    let spawned = lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap();
+    wait_until(lab, |lab| lab.exit_code(&spawned).is_some());
+    let (stdout, stderr) = lab.take_output(&spawned);
+    assert_eq!(lab.exit_code(&spawned), Some(0), "{script}: {stdout}{stderr}");
+    stdout
+}
+
+/// Starts the only instance, waits until it has committed, and returns its process id.
+fn start(lab: &mut Lab, sample: &str) -> u32 {
+    run(lab, &format!("JMX_PORT=9990 kafka-run-class.sh samples.{sample} &"));
+    wait_until(lab, |lab| {
+        lab.view().streams.iter().any(|one| one.state == InstanceState::Running && !one.tasks.is_empty())
+    });
+    lab.run_for_ms(3000);
+    lab.view().streams[0].pid
+}
+
+fn card(lab: &Lab, pid: u32) -> ClientCard {
+    lab.view().clients.into_iter().find(|card| card.pid == pid).unwrap()
+}
+
+fn events(lab: &mut Lab) -> Vec<StreamsEvent> {
+    let streams_event = |what| match what {
+        EventKind::Streams { event, .. } => Some(event),
+        _ => None,
+    };
+    lab.take_events().into_iter().map(|line| line.what).filter_map(streams_event).collect()
+}
+
+#[test]
+fn a_killed_instance_leaves_decoded_cells_and_its_successor_reports_the_restoration() {
+    let mut lab = word_count_lab(1);
+    let pid = start(&mut lab, "WordCount");
+    assert_eq!(events(&mut lab), [StreamsEvent::TasksAssigned(["0_0", "0_1", "1_0", "1_1"].map(Into::into).into())]);
+    assert!(!lab.view().streams[0].is_paused);
+    run(&mut lab, &format!("kill -STOP {pid}"));
+    assert!(lab.view().streams[0].is_paused);
+    run(&mut lab, &format!("kill -9 {pid}"));
+
+    let before = lab.view();
+    assert_eq!(before.streams, []);
+    let strips = before.brokers[0].replicas.iter().filter(|strip| strip.topic == CHANGELOG);
+    let cells = strips.flat_map(|strip| &strip.cells).filter(|cell| cell.key.as_deref() == Some("be"));
+    assert_eq!(cells.map(|cell| cell.value.as_deref()).collect::<Vec<_>>(), [Some("1"), Some("2")]);
+
+    start(&mut lab, "WordCount state.dir=/tmp/other");
+    let restored = |event| if let StreamsEvent::Restored(_, records) = event { records } else { 0 };
+    assert_eq!(events(&mut lab).into_iter().map(restored).sum::<u64>(), 6);
+    let after = lab.view();
+    assert_eq!((before.ledger.read, after.ledger.read, lab.activity().fetched_again()), (7, 7, 0));
+    let with_lag: BTreeSet<_> = after.groups[0].past.iter().map(|past| past.topic.as_str()).collect();
+    assert_eq!(with_lag, ["lines", REPARTITION].into());
+    assert_eq!(lab.why(&Symptom::ReadAgain("wordcount".into())), None);
+}
+
+#[test]
+fn the_views_combine_the_threads_of_an_instance_under_both_protocols() {
+    let fresh = word_count_lab(1);
+    for protocol in ["classic", "streams"] {
+        let mut lab = fresh.clone();
+        let pid = start(&mut lab, &format!("WordCount num.stream.threads=2 client.id=c group.protocol={protocol}"));
+        wait_until(&mut lab, |lab| card(lab, pid).positions.iter().filter(|row| row.position == row.end).count() == 4);
+        let (card, group) = (card(&lab, pid), lab.view().groups.remove(0));
+        assert_eq!(card.writes, ["word-counts", CHANGELOG, REPARTITION], "{protocol}");
+        assert_eq!(card.producer.unwrap().buffer_bytes, 2 * (32 << 20));
+        assert_eq!(group.members.iter().map(|member| member.assigned.len()).collect::<Vec<_>>(), [2, 2]);
+        assert_eq!(group.holds.iter().filter(|hold| hold.pid == pid && hold.to_us.is_none()).count(), 4);
+        assert_eq!(group.generations.last().unwrap().number, group.generation);
+
+        let console: Value = serde_json::from_str(&lab.console_query(r#"{"cluster":{}}"#)).unwrap();
+        let summary = &console["ok"]["groups"][0];
+        assert_eq!(json!([summary["kind"], summary["members"], summary["lag"]]), json!([protocol, 2, 0]));
+        assert_eq!(lab.metric_values("record-send-rate").len(), 2, "{protocol}");
+        let url = "service:jmx:rmi:///jndi/rmi://localhost:9990/jmxrmi";
+        let beans = run(&mut lab, &format!("kafka-jmx.sh --one-time --jmx-url {url}"));
+        for client in ["1-producer", "2-producer", "1-consumer", "2-consumer"] {
+            assert!(beans.contains(&format!("client-id=c-StreamThread-{client}")), "{protocol}: {client}");
+        }
+
+        run(&mut lab, &format!("kill -9 {pid}"));
+        wait_until(&mut lab, |lab| lab.view().groups[0].members.is_empty());
+        let chain = lab.why(&Symptom::PutOut(pid)).unwrap().chain;
+        assert!(chain.last().unwrap().event.text.starts_with(&format!("process {pid} ")), "{chain:?}");
+    }
+}
+
+#[test]
+fn purged_repartition_records_are_not_lost_in_an_election() {
+    let mut lab = word_count_lab(3);
+    start(&mut lab, "WordCount replication.factor=3 repartition.purge.interval.ms=1000");
+    let strips = |lab: &Lab| {
+        let brokers = lab.view().brokers.into_iter();
+        let all = brokers.flat_map(|broker| broker.replicas.into_iter().map(move |strip| (broker.id, strip)));
+        all.filter(|(_, strip)| strip.topic == REPARTITION && strip.is_leader && strip.log_start_offset > 0)
+    };
+    wait_until(&mut lab, |lab| strips(lab).next().is_some());
+    let (leader, _) = strips(&lab).next().unwrap();
+    run(&mut lab, &format!("fault kill {leader}"));
+    wait_until(&mut lab, |lab| strips(lab).any(|(_, strip)| strip.leader_epoch > 0));
+    let ledger = lab.view().ledger;
+    assert_eq!((ledger.acknowledged, ledger.lost, ledger.duplicated, ledger.out_of_order), (19, 0, 0, 0));
+}
+
+#[test]
+fn a_late_record_is_an_event_and_why_does_not_blame_a_missing_topic() {
+    // The broker creates the output topic automatically, after reporting it as unknown.
+    let mut lab = lab(1, "ride-requests");
+    run(&mut lab, "echo a:14 | kcat -P -b localhost:9092 -t ride-requests -p 0 -K:");
+    start(&mut lab, "SurgePricing");
+    lab.take_events();
+    run(&mut lab, "printf 'a:2\\na:3\\n' | kcat -P -b localhost:9092 -t ride-requests -p 0 -K:; sleep 1");
+    assert_eq!(events(&mut lab), [StreamsEvent::LateRecordDropped("0_0".into())]);
+    let warning = lab.activity().diagnostics().last().unwrap().line.clone();
+    assert!(warning.contains("expired window"), "{warning}");
+    assert_eq!(lab.why(&Symptom::Complaint(warning)), None);
+}
+
+#[test]
+fn a_missing_source_topic_fails_the_instance_and_why_names_it() {
+    let mut lab = lab(1, "word-counts");
+    run(&mut lab, "! kafka-run-class.sh samples.WordCount");
+    let events = events(&mut lab);
+    let exception = "MissingSourceTopicException";
+    assert!(matches!(events.last(), Some(StreamsEvent::Failed(class)) if class.ends_with(exception)), "{events:?}");
+    let mut errors = lab.activity().diagnostics().iter();
+    let error = errors.find(|error| error.cause.exceptions.iter().any(|class| class == exception)).unwrap();
+    let chain = lab.why(&Symptom::Complaint(error.line.clone())).unwrap().chain;
+    assert!(matches!(&chain[0].event.what, EventKind::Program(_, _, topic, _) if topic == "lines"), "{chain:?}");
+}
+
+#[test]
+fn the_x_ray_and_the_exports_cover_a_streams_group() {
+    let mut lab = word_count_lab(1);
+    lab.apply(&LabInput::OpenTerminal);
+    lab.run_for_ms(100);
+    let text = "kafka-run-class.sh samples.WordCount group.protocol=streams".into();
+    lab.apply(&LabInput::Type { terminal: 0, text });
+    let line = lab.take_chunks().iter().find_map(|chunk| chunk.line).unwrap();
+    wait_until(&mut lab, |lab| lab.view().groups.iter().any(|group| !group.committed.is_empty()));
+
+    let exchanges = lab.xray(line).unwrap().exchanges;
+    assert!(exchanges.iter().any(|exchange| exchange.api == "StreamsGroupHeartbeat" && exchange.answer.is_some()));
+    assert!(lab.script(None).contains("# The next command needs streams-samples.jar"));
+    let readme = lab.export().unwrap().into_iter().find(|file| file.name == "README.txt").unwrap();
+    let readme = String::from_utf8(readme.data).unwrap();
+    assert!(readme.contains("Streams group \"wordcount\"") && readme.contains("state directories"), "{readme}");
+}
+
+#[test]
+fn the_consoles_commands_reset_and_delete_a_streams_group() {
+    let mut lab = word_count_lab(1);
+    let pid = start(&mut lab, "WordCount group.protocol=streams");
+    let tool = format!("kafka-streams-groups.sh {SERVER} --group wordcount");
+    assert!(run(&mut lab, &format!("{tool} --describe --members --verbose")).contains("StreamThread-1"));
+    run(&mut lab, &format!("kill {pid}"));
+    wait_until(&mut lab, |lab| lab.view().groups[0].members.is_empty());
+    let lines_read = |lab: &Lab| -> i64 {
+        lab.view().groups[0].committed.iter().filter(|(topic, ..)| topic == "lines").map(|(.., offset)| offset).sum()
+    };
+    assert_eq!(lines_read(&lab), 1);
+    run(&mut lab, &format!("{tool} --input-topic lines:0 --reset-offsets --to-earliest --execute"));
+    assert_eq!(lines_read(&lab), 0);
+    run(&mut lab, &format!("{tool} --delete"));
+    assert_eq!(lab.view().groups, []);
+}
