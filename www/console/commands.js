@@ -67,7 +67,7 @@ export const deleteConfig = (name) => ['--alter', option('delete-config', name)]
  * @param {...(string | false)} options
  */
 export const groupTool = (cluster, { id, kind }, ...options) =>
-  tool(cluster, kind === 'share' ? 'share-groups' : 'consumer-groups', option('group', id), ...options);
+  tool(cluster, kind === 'share' || kind === 'streams' ? `${kind}-groups` : 'consumer-groups', option('group', id), ...options);
 
 /**
  * The jq conditions on the output of `kcat -J` that equal a filter.

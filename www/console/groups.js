@@ -46,8 +46,8 @@ export function groupsView(page) {
   const body = h('div', { class: 'scrolls' });
   const update = () => {
     const { cluster } = page;
-    const hasShareGroups = cluster.groups.some(({ kind }) => kind === 'share');
-    page.show({ command: hasShareGroups ? tool(cluster, 'groups', '--list') : tool(cluster, 'consumer-groups', '--list', '--state') });
+    const hasOtherGroups = cluster.groups.some(({ kind }) => kind === 'share' || kind === 'streams');
+    page.show({ command: hasOtherGroups ? tool(cluster, 'groups', '--list') : tool(cluster, 'consumer-groups', '--list', '--state') });
     const groups = cluster.groups.filter(({ id }) => id.toLowerCase().includes(search.value.trim().toLowerCase()));
     const rows = groups.slice(0, MAX_GROUPS).map((group) => [
       groupLink(page, group.id), group.kind, group.state, number(group.members), Object.keys(group.topics).join(', '), lagCell(page, group),

@@ -91,13 +91,21 @@ export function resetView(page, { id, kind }) {
       page.query('topic', { name }), page.query('group', { id }), page.query('offsets', { topic: name, timestamp: timestamp ?? 0 }),
     ]);
     if (edit !== edits) return undefined;
-    const moves = partitions.map(({ partition, bounds }) => {
+    // kafka-streams-groups.sh resets nothing if one of the partitions has no committed offset.
+    const committed = offsets.filter((each) => each.topic === name && each.committed !== null).map((each) => each.partition);
+    const isStreams = kind === 'streams';
+    if (isStreams && committed.length === 0) {
+      patch(preview, empty(t('no-offsets')));
+      return page.show({ command: [], label });
+    }
+    const scope = isStreams ? option('input-topic', `${name}:${committed.join(',')}`) : option('topic', name);
+    const moves = partitions.filter(({ partition }) => !isStreams || committed.includes(partition)).map(({ partition, bounds }) => {
       const current = offsets.find((each) => each.topic === name && each.partition === partition)?.committed ?? null;
       return { name: `${name}-${partition}`, bounds, current, target: target(chosen, Number(number.value), { bounds, current, atTime: atTime[partition] }) };
     });
     patch(preview, list([t('partition'), t('current-offset'), t('new-offset'), t('effect'), ''], moves.map(previewRow), 'has-plot'));
     const to = { timestamp: `--to-datetime ${dateTime(timestamp ?? 0)}`, offset: `--to-offset ${Number(offset.value)}`, shift: `--shift-by ${Number(shift.value)}` };
-    const command = groupTool(cluster, group, option('topic', name), '--reset-offsets', Reflect.get(to, chosen) ?? `--to-${chosen}`, '--execute');
+    const command = groupTool(cluster, group, scope, '--reset-offsets', Reflect.get(to, chosen) ?? `--to-${chosen}`, '--execute');
     return page.show({ command, label, notice: consequence(group, moves) });
   };
   const controls = form(page, 'filters', field(t('topic'), topic), way.node, Object.values(fields));
