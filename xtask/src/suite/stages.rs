@@ -166,7 +166,7 @@ fn sample_lessons() -> Result<()> {
 fn simulation() -> Result<()> {
     ottla("debug", "simulate --runs 20")?;
     ottla("debug", "simulate --streams exactly_once_v2 --runs 4")?;
-    ottla("debug", "simulate --streams at_least_once --runs 2")?;
+    ottla("debug", "simulate --streams at_least_once --runs 6")?;
     // A paused ZooKeeper server takes over the controller's session while a broker loses power and restarts.
     ottla("debug", "simulate --version 3.9 --runs 1 --seed 2006984")?;
     // A group leader waits for metadata until the coordinator removes it from the group.

@@ -5,9 +5,11 @@ use super::{
     harness::EventLogTail,
     knobs::Knobs,
     run::{Run, RunStats},
+    streams::{self, Guarantee},
     transactions,
     violation::Violation,
 };
+use crate::messages::msg;
 use ottla_lab::LabJournal;
 use ottla_wire::KafkaVersion;
 use ottla_world::mutation::{self, Mutation};
@@ -37,6 +39,8 @@ pub(super) struct Batch {
     pub(super) verbose: bool,
     /// A deliberate bug to enable in all runs. If it is set, no new run starts after the first failure.
     pub(super) mutation: Option<Mutation>,
+    /// If set, the workload is a Streams application with this guarantee.
+    pub(super) streams: Option<Guarantee>,
 }
 
 /// The combined results of a batch.
@@ -47,6 +51,8 @@ pub(super) struct Summary {
     pub(super) unjudged: Vec<u64>,
     /// The failed seeds and their violations.
     pub(super) failed: Vec<(u64, Violation)>,
+    /// The number of Streams runs that counted a word more often than it occurs.
+    pub(super) with_duplicates: u64,
     pub(super) totals: RunStats,
     pub(super) slowest_heal: (u64, u64),
     pub(super) millis: u64,
@@ -98,13 +104,27 @@ impl Batch {
                 return;
             }
             let seed = self.first.wrapping_add(n);
-            let (outcome, _) = run_seed(seed, self.verbose);
+            let (outcome, _) = match self.streams {
+                Some(guarantee) => catch_panic(|| (streams::execute(seed, guarantee, self.verbose), None)),
+                None => run_seed(seed, self.verbose),
+            };
             let Ok(mut summary) = summary.lock() else { return };
             match outcome {
                 Ok(stats) => summary.add(seed, &stats),
                 Err(violation) => {
                     if self.mutation.is_some() {
                         stop.store(true, Ordering::Relaxed);
+                    } else if let Some(guarantee) = self.streams {
+                        let (seed, violation) = (seed.to_string(), violation.to_string());
+                        println!(
+                            "{}",
+                            msg!(
+                                simulate_streams_failure,
+                                seed = seed,
+                                violation = violation,
+                                guarantee = guarantee.name()
+                            )
+                        );
                     } else {
                         print_failure(seed, &violation, "");
                     }
@@ -198,6 +218,7 @@ impl Summary {
         } else {
             self.passed += 1;
         }
+        self.with_duplicates += u64::from(stats.has_duplicates);
         let totals = &mut self.totals;
         totals.virtual_ms += stats.virtual_ms;
         totals.events += stats.events;

@@ -18,6 +18,7 @@ mod replicas;
 mod risk;
 mod run;
 mod shrink;
+mod streams;
 mod transactions;
 mod verdict;
 mod violation;
@@ -35,6 +36,7 @@ use std::{
     path::{Path, PathBuf},
     process::ExitCode,
 };
+use streams::Guarantee;
 
 /// The maximum number of replays when shrinking a journal.
 const MAX_TRIES: u64 = 3000;
@@ -59,6 +61,8 @@ pub struct Options {
     shrink: Option<u64>,
     #[arg(long, value_name = "FILE", requires = "shrink", help = msg!(cli_simulate_out))]
     out: Option<PathBuf>,
+    #[arg(long, value_name = "GUARANTEE", conflicts_with_all = ["plain", "version", "mutation", "shrink"], help = msg!(cli_simulate_streams))]
+    streams: Option<Guarantee>,
     #[arg(long, help = msg!(cli_simulate_verbose))]
     verbose: bool,
 }
@@ -88,7 +92,10 @@ fn simulate(options: Options) -> Result<bool, String> {
         mutation::set(options.mutation.as_ref().and_then(MutationSet::first));
         return shrink_seed(seed, out);
     }
-    let batch = Batch { first, runs, minutes, verbose, mutation: None };
+    let batch = Batch { first, runs, minutes, verbose, mutation: None, streams: options.streams };
+    if let Some(guarantee) = options.streams {
+        return Ok(report_streams(&batch.run(), guarantee));
+    }
     if let Some(MutationSet(selected)) = &options.mutation {
         return Ok(test_mutations(batch, selected));
     }
@@ -143,6 +150,31 @@ fn length(journal: &ottla_lab::LabJournal) -> String {
     format!("{ms} ms of virtual time")
 }
 
+/// Prints the results of Streams runs, and returns whether they pass. Runs without transactions must find a duplicate, which shows
+/// that the faults are severe enough to test exactly-once processing.
+fn report_streams(summary: &Summary, guarantee: Guarantee) -> bool {
+    let totals = &summary.totals;
+    let (seconds, hash) = (totals.virtual_ms / 1000, format!("{:016x}", totals.hash));
+    println!(
+        "{}",
+        msg!(
+            simulate_streams_totals,
+            seconds = seconds,
+            events = totals.events,
+            faults = totals.faults,
+            words = totals.sent,
+            hash = hash
+        )
+    );
+    println!("{}", msg!(simulate_streams_duplicates, runs = summary.with_duplicates));
+    report_outcomes(summary);
+    let lacks_duplicates = guarantee == Guarantee::AtLeastOnce && summary.with_duplicates == 0 && summary.runs() > 1;
+    if lacks_duplicates {
+        println!("{}", msg!(simulate_streams_no_duplicates));
+    }
+    summary.failed.is_empty() && !lacks_duplicates
+}
+
 fn report(summary: &Summary) {
     let totals = &summary.totals;
     println!(
@@ -165,6 +197,10 @@ fn report(summary: &Summary) {
     if summary.has_too_many_unjudged() {
         println!("{}", msg!(simulate_too_many_unjudged, percent = batch::MAX_UNJUDGED_PERCENT));
     }
+    report_outcomes(summary);
+}
+
+fn report_outcomes(summary: &Summary) {
     let runs = summary.runs();
     let per_second = runs * 100_000 / summary.millis.max(1);
     println!(

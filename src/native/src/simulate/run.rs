@@ -37,6 +37,8 @@ pub(super) struct RunStats {
     /// Whether replicas diverged in a way that Kafka with ZooKeeper permits (see `risk`), so the final checks were not
     /// completed.
     pub(super) is_unjudged: bool,
+    /// Whether a Streams run counted a word more often than it occurs.
+    pub(super) has_duplicates: bool,
     pub(super) hash: u64,
 }
 
@@ -340,6 +342,7 @@ impl<'a> Run<'a> {
             delivered: clients.consumers.values().map(|consumer| consumer.received.len() as u64).sum(),
             healed_ms,
             is_unjudged: false,
+            has_duplicates: false,
             hash: self.harness.lab.world().history_hash(),
         }
     }
