@@ -171,7 +171,10 @@ impl TopicSetup {
 
 fn on_created(created: ResultMap<String, CreatedTopic>, log: &mut GroupLog) -> Result<Next, JavaError> {
     let mut next = Next::ListOffsets;
-    for (name, result) in created {
+    // Kafka creates the repartition topics first, so its exception names one of them.
+    let (changelogs, others): (Vec<_>, Vec<_>) =
+        created.into_iter().partition(|(name, _)| name.ends_with("-changelog"));
+    for (name, result) in others.into_iter().chain(changelogs) {
         match result {
             Ok(_) => {}
             Err(error) if error.is("TopicExistsException") || error.is_retriable() => next = Next::Retry,
