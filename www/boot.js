@@ -30,6 +30,7 @@ async function boot() {
     ottlaReload: reloadWithUpdate,
     ottlaLoadConsole: loadConsole,
     ottlaLoadCode: loadCode,
+    ottlaLoadStreams: () => import('./topology/element.js').then(({ ready }) => ready),
     // The Code view's mount point reports a failed download.
     ottlaCodeTask: (/** @type {[string, string, string]} */ ...task) => loadCode().then((view) => view.perform(...task), () => {}),
   });

@@ -344,3 +344,8 @@ diagram-network-not-listening = The broker is not running.
 diagram-network-listener = Listener
 diagram-network-binds = Binds
 diagram-network-advertises = Advertises
+
+## Scenes that are downloaded on first use
+
+diagram-loading = Loading the diagram…
+diagram-load-failed = The diagram could not be loaded. Check your connection and reload the page.

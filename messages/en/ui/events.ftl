@@ -81,3 +81,15 @@ event-missed-heartbeat = A consumer was removed from group { $group }: no heartb
 event-missed-poll = A consumer left group { $group }: no poll() for { $timeout } (max.poll.interval.ms)
 event-missed-rebalance = A consumer was removed from group { $group }: it did not rejoin within { $timeout }
 event-more-topics = { $first } and { $count } more
+event-tasks-assigned = an instance of { $application } was assigned { $count ->
+    [one] task
+   *[other] tasks
+} { $tasks }
+event-task-count = an instance of { $application } has { $count } active tasks
+event-task-restoring = task { $task } is restoring a state store
+event-task-restored = task { $task } restored { $count } { $count ->
+    [one] record
+   *[other] records
+} from its changelog
+event-late-record = task { $task } dropped a late record
+event-instance-failed = an instance of { $application } failed with { $error }

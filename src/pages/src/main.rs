@@ -3,7 +3,7 @@
 //! The templates are `ROOT/index.html` and the files in `ROOT/messages/en/pages`. If `OTTLA_SITE_URL` is set to the site's
 //! public address, the pages also get canonical links and preview images, and `sitemap.xml` is written.
 //!
-//! It also compiles the messages of the console and the Code view, and collects the licence notices.
+//! It also compiles the messages of the JavaScript views, and collects the Streams samples and the licence notices.
 //! `pages --binary-notices ROOT OUT` writes only the licence and notices of the `ottla` binary.
 
 mod course;
@@ -18,6 +18,7 @@ mod run_link;
 mod search;
 mod search_data;
 mod spoilers;
+mod streams_project;
 
 use error::Error;
 use notices::{Notices, Product};
@@ -51,9 +52,10 @@ fn site(root: &Path) -> Result<Files, Error> {
     let notices = Notices::collect(root, Product::Site)?;
     let mut files = render::pages(root, &course, &notices, site_url.as_deref())?;
     files.insert("search/index.json".to_owned(), search::index(&course).to_string());
-    for view in ["console", "code"] {
+    for view in ["console", "code", "topology"] {
         files.insert(format!("{view}/messages.js"), ottla_catalog::javascript_module(&root.join("messages"), view)?);
     }
+    files.insert("topology/project.json".to_owned(), streams_project::json(&root.join("lessons/streams"))?);
     files.insert("LICENSE".to_owned(), notices.license);
     files.insert("legal/rust.html".to_owned(), notices.standard_library);
     Ok(files)

@@ -22,6 +22,9 @@ pub struct Scene {
     /// The metrics to plot below the scene.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub metrics: Vec<Metric>,
+    /// The sample Streams application whose Java source is shown beside the diagram, such as `WordCount`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub java: Option<String>,
 }
 
 /// The kind of scene that the diagram shows.
@@ -59,6 +62,10 @@ pub enum Show {
     Outside,
     /// The networks and listeners of a Docker lab, with the addresses that clients used.
     Networks,
+    /// The topics, tasks and state stores of a Streams application.
+    Topology,
+    /// The windows of a Streams application, with its records by event time.
+    Windows,
 }
 
 /// An optional mark in the diagram.
@@ -135,6 +142,9 @@ pub const PLACES: &[(&str, &str)] = &[
     ("rack", "NAME"),
     ("disk", "BROKER"),
     ("metric", "NAME"),
+    ("subtopology", "ID"),
+    ("task", "SUBTOPOLOGY_PARTITION"),
+    ("store", "NAME"),
     ("mark", "WORD"),
 ];
 
@@ -162,6 +172,9 @@ pub const MARKS: &[&str] = &[
     "full",
     "refused",
     "follower-fetch",
+    "stream-time",
+    "grace",
+    "late",
 ];
 
 /// The standard name that lessons use for a kind or a mark, and its name in the diagram. Both are accepted.
@@ -220,7 +233,8 @@ impl Place {
             "record" => which.rsplit_once('@').is_some_and(|(lane, offset)| is_lane(lane) && is_number(offset)),
             "copy" => which.rsplit_once('/').is_some_and(|(lane, broker)| is_lane(lane) && is_number(broker)),
             "lane" | "end" => is_lane(which),
-            "broker" | "controller" | "disk" => is_number(which),
+            "broker" | "controller" | "disk" | "subtopology" => is_number(which),
+            "task" => which.split_once('_').is_some_and(|(id, partition)| is_number(id) && is_number(partition)),
             _ => !which.is_empty(),
         };
         if known && marked && whole && which.chars().all(plain) {
@@ -293,6 +307,9 @@ mod tests {
             "mark:lost",
             "rack:zone-a",
             "disk:2",
+            "task:1_0",
+            "subtopology:1",
+            "store:counts",
             "metric:FencedBrokerCount",
         ] {
             assert_eq!(Place::parse(well).unwrap().as_str(), well);
@@ -307,6 +324,8 @@ mod tests {
             "copy:orders-0",
             "broker:one",
             "disk:full",
+            "task:1",
+            "subtopology:first",
             "mark:nice",
             "cloud:9",
             "topic:a b",

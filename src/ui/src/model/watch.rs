@@ -2,7 +2,7 @@
 
 use super::density::is_internal;
 use ottla_prose::{Scene, Show};
-use ottla_view::{Change, EventKind, QuorumRole};
+use ottla_view::{Change, EventKind, QuorumRole, StreamsEvent};
 
 /// Whether an event is important and affects something that the scene shows.
 pub fn is_about(what: &EventKind, scene: &Scene) -> bool {
@@ -26,6 +26,7 @@ pub fn is_about(what: &EventKind, scene: &Scene) -> bool {
         EventKind::ControllerActive { .. } | EventKind::Quorum { role: QuorumRole::Candidate, .. } => {
             scene.show == Show::Quorum
         }
+        EventKind::Streams { event: StreamsEvent::Restoring(_), .. } => scene.show == Show::Topology,
         _ => false,
     }
 }

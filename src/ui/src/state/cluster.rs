@@ -8,6 +8,7 @@ use crate::{
 use ottla_view::{
     BrokerCard, ClientCard, ClusterState, ControllerCard, EndedClient, GroupRow, InFlightFrame, LabView, LedgerRow,
     LinkRow, NetworkView, OrderLedgerCard, ProducerHistory, SearchCard, Series, TopicRow, ZnodeRow,
+    streams::StreamsInstance,
 };
 
 /// The parts of a view.
@@ -43,6 +44,8 @@ pub struct ClusterSnapshot {
     pub search: Shared<Option<SearchCard>>,
     /// The networks of a Docker lab.
     pub network: Shared<Option<NetworkView>>,
+    /// The instances of Streams applications.
+    pub streams: Shared<Vec<StreamsInstance>>,
     /// The metrics that a scene can plot.
     pub metrics: Shared<Vec<Series>>,
     /// Client programs that have exited.
@@ -69,6 +72,7 @@ impl ClusterSnapshot {
         self.book.renew(view.book);
         self.search.renew(view.search);
         self.network.renew(view.network);
+        self.streams.renew(view.streams);
         self.metrics.renew(view.metrics);
         self.ended.renew(view.ended);
         if let Some(marks) = self.marks.meet(self) {

@@ -52,6 +52,7 @@ pub fn in_words(event: &EventLine, events: &[EventLine], internal: bool) -> Opti
         EventKind::Rebalanced { group, .. } if !is_alone(Some(group)) => msg!(event_rebalanced, group),
         EventKind::Committed { group } => msg!(event_committed, group),
         EventKind::MemberLate { group, missed, allowed_ms, .. } => member_removed(group, *missed, *allowed_ms),
+        EventKind::Streams { application_id, event, .. } => super::streams::event(application_id, event),
         _ => return None,
     };
     Some(capitalized(&text))

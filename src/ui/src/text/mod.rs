@@ -25,6 +25,7 @@ pub mod share;
 pub mod shares;
 pub mod stage;
 pub mod steps;
+pub mod streams;
 pub mod table;
 pub mod terminal;
 pub mod timeline;

@@ -34,7 +34,7 @@ pub fn group_warning(state: &str) -> Option<&'static str> {
 
 /// The name of a client: its terminal for console tools, otherwise its `--id` or its command. Terminals count from 0.
 pub fn program(command: &str, terminal: Option<u32>) -> String {
-    let name = ottla_prose::tool(command);
+    let name = super::streams::main_class(command).unwrap_or_else(|| ottla_prose::tool(command));
     let own = command.split_whitespace().skip_while(|word| *word != "--id").nth(1);
     match terminal {
         Some(terminal) if name.starts_with("kafka-console") || name == "kcat" => {

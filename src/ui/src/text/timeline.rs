@@ -9,8 +9,8 @@ use crate::{
     },
 };
 use ottla_view::{
-    Branch, BranchDifference, Change, EventKind, EventLine, Fault, FaultKind, LabInput, QuorumRole, TimelineEntry,
-    TimelineEvent,
+    Branch, BranchDifference, Change, EventKind, EventLine, Fault, FaultKind, LabInput, QuorumRole, StreamsEvent,
+    TimelineEntry, TimelineEvent,
 };
 
 /// The accessible name of the slider.
@@ -240,6 +240,11 @@ fn kind(event: &EventLine) -> (Kind, String) {
         EventKind::Decided { changes, .. } => decided(changes),
         EventKind::TooFewInSync { .. } | EventKind::WriteRefused { .. } => return (Kind::Error, "!".to_owned()),
         EventKind::Rebalanced { .. } | EventKind::MemberLate { .. } => return (Kind::Shares, "\u{21c4}".to_owned()),
+        EventKind::Streams { event, .. } => match event {
+            StreamsEvent::LateRecordDropped(_) | StreamsEvent::Failed(_) => return (Kind::Error, "!".to_owned()),
+            StreamsEvent::TasksAssigned(_) => return (Kind::Shares, "\u{21c4}".to_owned()),
+            StreamsEvent::Restoring(_) | StreamsEvent::Restored(..) => (Kind::Other, None),
+        },
         EventKind::Truncated { .. } | EventKind::SegmentsDeleted { .. } => (Kind::CutOff, None),
         EventKind::ControllerActive { .. } => (Kind::Leads, event.node),
         EventKind::Quorum { role: QuorumRole::Candidate, .. } => (Kind::Vote, event.node),

@@ -23,6 +23,7 @@ mod program;
 mod quorum;
 mod replicas;
 mod status_bar;
+mod streams;
 mod tiles;
 mod zookeeper;
 
@@ -112,14 +113,17 @@ pub fn Stage(props: &StageProps) -> Html {
         is_overview: props.scene.is_none(),
         open: props.open.as_deref(),
     };
+    let has_streams = !props.is_concealed && streams::is_shown(&s);
+    let mount = streams::use_mount(has_streams, whole.clone(), act.clone());
     html! {
         <div class="stage" id={(!props.beside).then_some(STAGE)} ref={whole} tabindex="0" role="group" aria-label={msg!(diagram_label)}>
             if props.is_concealed {
                 { incident::draw(&s) }
             } else {
                 <StatusBar brokers={props.picture.brokers.clone()} controllers={props.picture.controllers.clone()} links={props.picture.links.clone()}
-                    znodes={props.picture.znodes.clone()} ledger={props.picture.ledger.clone()} all={props.scene.is_none()} quorum={scene.show == Show::Quorum} mends={props.mends} />
-                { draw(&s) }
+                    znodes={props.picture.znodes.clone()} ledger={props.picture.ledger.clone()} all={props.scene.is_none()} quorum={scene.show == Show::Quorum} mends={props.mends} {has_streams} />
+                if has_streams { { streams::draw(&s, &mount, props.beside) } }
+                if !has_streams || mount.shows_topics { { draw(&s) } }
                 { metrics::draw(&s) }
                 { legend::legend() }
                 <Arrows {render} />
@@ -152,5 +156,6 @@ fn draw(s: &SceneContext<'_>) -> Html {
         Show::Outside => pipeline::outside(s),
         Show::Writer => producer::draw(s),
         Show::Networks => networks::draw(s),
+        Show::Topology | Show::Windows => Html::default(),
     }
 }

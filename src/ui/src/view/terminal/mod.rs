@@ -173,7 +173,9 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
 /// The command that runs in a terminal, for its header.
 fn status(terminal: &Terminal) -> String {
     match terminal.queue.running() {
-        Some(running) => ottla_prose::tool(&running.command).trim_start_matches("kafka-").to_owned(),
+        Some(running) => crate::text::streams::main_class(&running.command)
+            .unwrap_or_else(|| ottla_prose::tool(&running.command).trim_start_matches("kafka-"))
+            .to_owned(),
         None => msg!(terminal_status_idle).to_owned(),
     }
 }

@@ -1,0 +1,173 @@
+//! The mount point of the scenes `topology` and `windows`. They are written in JavaScript (`www/topology`) and loaded on
+//! first use, so that they add little to the window module.
+
+use super::SceneContext;
+use crate::{
+    dom::listen::Listener,
+    messages::msg,
+    state::{Inspected, action::Action, console::ConsoleAction},
+};
+use js_sys::{Promise, Reflect};
+use ottla_prose::{Place, Show};
+use ottla_view::{
+    EventKind, LabInput, PartitionRow, RecordCell, StreamsEvent,
+    envelope::{decode, encode},
+    streams::StreamsInstance,
+};
+use serde::{Deserialize, Serialize};
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use yew::prelude::*;
+
+/// The event's `detail` is a [`Command`], as JSON.
+const COMMAND_EVENT: &str = "ottla-streams-command";
+
+#[wasm_bindgen]
+extern "C" {
+    /// Downloads the scenes and defines their element; see `www/boot.js`.
+    #[wasm_bindgen(js_name = ottlaLoadStreams)]
+    fn load_streams() -> Promise;
+}
+
+/// A user's action in the scenes.
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Command {
+    InspectRecord(String, i64),
+    InspectProcess(u32),
+    Kill(u32),
+    Run(String),
+    ShowTopics(bool),
+}
+
+/// The input of the scenes. `www/topology/types.js` documents its fields.
+#[derive(Serialize)]
+struct Snapshot<'a> {
+    show: Show,
+    java: &'a Option<String>,
+    scene_topics: &'a [String],
+    hidden: &'a [Place],
+    mentioned: &'a [Place],
+    is_overview: bool,
+    is_comparison: bool,
+    instances: &'a [StreamsInstance],
+    processes: Vec<Process<'a>>,
+    committed: Vec<(&'a str, &'a str, i32, i64)>,
+    logs: Vec<Log<'a>>,
+}
+
+#[derive(Serialize)]
+struct Process<'a> {
+    pid: u32,
+    command: &'a str,
+    terminal: Option<u32>,
+    letter: char,
+    error: Option<&'a str>,
+}
+
+#[derive(Serialize)]
+struct Log<'a> {
+    topic: &'a str,
+    partition: i32,
+    is_offline: bool,
+    start_offset: i64,
+    earlier_records: u64,
+    cells: &'a [RecordCell],
+}
+
+/// Whether the diagram has a Streams scene: one that a lesson chose, or that of an application in the playground.
+pub fn is_shown(s: &SceneContext<'_>) -> bool {
+    matches!(s.scene.show, Show::Topology | Show::Windows) || (s.is_overview && !s.picture.streams.is_empty())
+}
+
+/// The state of the mount point.
+pub struct Mount {
+    /// Whether the download succeeded; `None` until it ends.
+    is_loaded: Option<bool>,
+    /// Whether the user chose the playground's topics instead of the application.
+    pub shows_topics: bool,
+}
+
+/// Downloads the scenes once they are shown, and performs the commands that bubble up to `stage`.
+#[hook]
+pub fn use_mount(is_shown: bool, stage: NodeRef, act: Callback<Action>) -> Mount {
+    let is_loaded = use_state(|| None::<bool>);
+    let shows_topics = use_state(|| false);
+    let mount = Mount { is_loaded: *is_loaded, shows_topics: *shows_topics };
+    use_effect_with(is_shown, move |is_shown| {
+        if *is_shown {
+            shows_topics.set(false);
+            spawn_local(async move { is_loaded.set(Some(JsFuture::from(load_streams()).await.is_ok())) });
+        }
+        let perform = move |event: Event| {
+            let detail = Reflect::get(&event, &"detail".into()).ok().and_then(|text| text.as_string());
+            act.emit(match detail.and_then(|text| decode(&text).ok()) {
+                Some(Command::InspectRecord(lane, offset)) => Action::Inspect(Some(Inspected::Record(lane, offset))),
+                Some(Command::InspectProcess(pid)) => Action::Inspect(Some(Inspected::Program(pid))),
+                Some(Command::Kill(pid)) => Action::Lab(LabInput::KillClient { pid }),
+                Some(Command::Run(line)) => Action::Console(ConsoleAction::Run(line)),
+                Some(Command::ShowTopics(is_chosen)) => return shows_topics.set(is_chosen),
+                None => return,
+            });
+        };
+        let listener = stage.get().map(|stage| Listener::new(stage.into(), COMMAND_EVENT, perform));
+        move || drop(listener)
+    });
+    mount
+}
+
+/// The scenes' element, or the state of their download.
+pub fn draw(s: &SceneContext<'_>, mount: &Mount, is_comparison: bool) -> Html {
+    match mount.is_loaded {
+        Some(true) => html! { <ottla-streams ~snapshot={encode(&snapshot(s, is_comparison))}></ottla-streams> },
+        Some(false) => html! { <p class="empty" role="alert">{ msg!(diagram_load_failed) }</p> },
+        None => html! { <p class="empty" role="status">{ msg!(diagram_loading) }</p> },
+    }
+}
+
+fn snapshot<'a>(s: &SceneContext<'a>, is_comparison: bool) -> Snapshot<'a> {
+    let running = s.clients().map(|client| process(s, client.pid, &client.command, client.terminal));
+    let ended = s.picture.ended.iter().map(|client| process(s, client.pid, &client.command, client.terminal));
+    let mut logs = Vec::new();
+    for topic in s.picture.topics.iter().filter(|topic| !topic.internal) {
+        logs.extend(topic.partitions.iter().map(|row| log(s, &topic.name, row)));
+    }
+    let mut committed = Vec::new();
+    for group in &s.picture.groups {
+        let offsets = group.committed.iter();
+        committed.extend(offsets.map(|(topic, partition, offset)| (&*group.id, &**topic, *partition, *offset)));
+    }
+    Snapshot {
+        show: s.scene.show,
+        java: &s.scene.java,
+        scene_topics: &s.scene.topics,
+        hidden: s.hidden,
+        mentioned: s.mentioned,
+        is_overview: s.is_overview,
+        is_comparison,
+        instances: &s.picture.streams,
+        processes: ended.chain(running).collect(),
+        committed,
+        logs,
+    }
+}
+
+fn process<'a>(s: &SceneContext<'a>, pid: u32, command: &'a str, terminal: Option<u32>) -> Process<'a> {
+    let error = s.events.iter().find_map(|line| match &line.what {
+        EventKind::Streams { pid: failed, event: StreamsEvent::Failed(class), .. } if *failed == pid => Some(&**class),
+        _ => None,
+    });
+    Process { pid, command, terminal, letter: s.picture.marks.letter(pid), error }
+}
+
+fn log<'a>(s: &SceneContext<'a>, topic: &'a str, row: &PartitionRow) -> Log<'a> {
+    let leader = s.leader(topic, row);
+    Log {
+        topic,
+        partition: row.partition,
+        is_offline: row.leader.is_none_or(|id| s.is_down(id)),
+        start_offset: leader.map_or(0, |strip| strip.log_start_offset),
+        earlier_records: leader.map_or(0, |strip| strip.earlier_records),
+        cells: leader.map_or(&[], |strip| &strip.cells),
+    }
+}

@@ -1,0 +1,88 @@
+// What surrounds both scenes: the instances with their controls, the summary and the legend.
+import { h } from '../console/dom.js';
+import { owners, simpleName, taskStatus } from './application.js';
+import { t } from './messages.js';
+
+/** @import { Application, Command, Context, Instance, Snapshot } from './types.js' */
+
+/** The class of each mark and its label. */
+const LEGEND = /** @type {const} */ ([
+  ['has-key', 'legend-key'], ['is-unrestored', 'legend-unrestored'], ['is-unprocessed', 'legend-waiting'],
+  ['is-uncommitted', 'legend-uncommitted'], ['is-aborted', 'legend-aborted'], ['is-cached', 'legend-cached'],
+  ['is-counted', 'legend-arrival'], ['is-stream-time', 'legend-stream-time'], ['is-session-gap', 'window-gap'], ['is-grace', 'window-grace'],
+  ['is-dropped', 'legend-dropped'], ['is-axis-break', 'legend-break'],
+]);
+
+/**
+ * The legend of the marks that a scene contains.
+ * @param {Element} scene
+ */
+export const legend = (scene) => h('ul', { class: 'streams-legend', 'aria-label': t('legend') },
+  LEGEND.filter(([mark]) => scene.querySelector(`.${mark}`)).map(([mark, label]) => h('li', {}, h('i', { class: mark }), t(label))));
+
+/** @param {Instance} instance */
+export const flag = ({ letter, name }) => h('span', { class: 'flag', title: name }, letter);
+
+/**
+ * @param {string} label
+ * @param {boolean} isPressed
+ * @param {() => void} onclick
+ */
+export const toggle = (label, isPressed, onclick) => h('button', { type: 'button', class: 'button', 'aria-pressed': String(isPressed), onclick }, label);
+
+/**
+ * @param {Context} cx
+ * @param {Instance} instance
+ */
+function instanceChip(cx, instance) {
+  const { pid, letter, name, status, error } = instance;
+  const isInert = instance.has_exited || cx.snapshot.is_comparison;
+  /** @type {(action: string, command: Command) => HTMLElement} */
+  const control = (action, command) => h('button', {
+    type: 'button', class: 'button is-quiet', 'aria-label': t('instance-action', { action, letter }), onclick: () => cx.send(command),
+  }, action);
+  return h('li', { class: 'instance', 'data-status': status },
+    h('button', {
+      type: 'button', class: 'instance-name', disabled: isInert, title: t('instance-details', { letter, name }), onclick: () => cx.send({ inspect_process: pid }),
+    }, flag(instance), h('span', { class: 'aside' }, name)),
+    h('span', { class: status === 'running' ? 'sr' : 'streams-state' }, t(`state-${status}`), error && `: ${simpleName(error)}`),
+    !isInert && [
+      instance.is_paused ? control(t('instance-resume'), { run: `kill -CONT ${pid}` }) : control(t('instance-pause'), { run: `kill -STOP ${pid}` }),
+      control(t('instance-kill'), { kill: pid }),
+    ]);
+}
+
+/**
+ * The application's instances, after a choice of application if several are running.
+ * @param {Context} cx
+ * @param {Application} application
+ */
+export function instanceList(cx, application) {
+  const ids = [...new Set([...cx.snapshot.instances.map((instance) => instance.application_id), application.id])];
+  return [
+    h('div', { class: 'streams-choice', role: 'group', 'aria-label': t('applications') },
+      ids.length > 1 && ids.map((id) => toggle(id, id === application.id, () => cx.choose({ application: id })))),
+    h('ul', { class: 'instances', 'aria-label': t('instances', { application: application.id }) }, application.instances.map((instance) => instanceChip(cx, instance))),
+  ];
+}
+
+/**
+ * The totals for the diagram's header.
+ * @param {Snapshot} snapshot
+ * @param {Application | undefined} application
+ * @param {string} scene
+ */
+export function summary(snapshot, application, scene) {
+  const tasks = application ? owners(snapshot, application) : [];
+  const having = (/** @type {string[]} */ ...statuses) => tasks.filter((owner) => statuses.includes(taskStatus(owner))).length;
+  const total = (/** @type {'processed' | 'dropped'} */ metric) => tasks.reduce((sum, owner) => sum + (owner?.task[metric] ?? 0), 0);
+  /** @type {(name: 'running' | 'restoring' | 'stalled' | 'processed' | 'dropped', count: number, tone: string) => HTMLElement | false} */
+  const part = (name, count, tone) => count > 0 && h('span', { class: tone }, t(`summary-${name}`, { count }));
+  return [
+    h('span', {}, t('summary-instances', { count: application?.instances.filter((instance) => !instance.has_exited).length ?? 0 })),
+    scene === 'windows' ? part('processed', total('processed'), 'told') : part('running', having('running'), 'told'),
+    part('restoring', having('restoring'), 'waits'),
+    part('stalled', having('paused', 'unassigned'), 'waits'),
+    part('dropped', total('dropped'), 'bad'),
+  ];
+}

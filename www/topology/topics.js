@@ -1,0 +1,113 @@
+// A topic's row in the topology, with the latest records of each partition.
+import { h } from '../console/dom.js';
+import { t } from './messages.js';
+import { midnight, seconds } from './time-axis.js';
+
+/** @import { RecordCell } from '../types/view.js' */
+/** @import { Context, Log } from './types.js' */
+
+/**
+ * @typedef {{ partitions: number[], width: number }} Columns The visible partitions, and the width of each in CSS pixels.
+ * @typedef {{ offset: number, mark: 'is-unprocessed' | 'is-unrestored' }} Unread The records from `offset` on get the mark.
+ * @typedef {'topic' | 'topic-source' | 'topic-repartition' | 'topic-changelog' | 'topic-sink'} Role
+ */
+
+/** Sizes from `topology.css`, in CSS pixels. */
+const [CHARACTER, RECORD_PADDING, MIN_RECORD, MAX_RECORD, SHORT_LABEL, LONG_LABEL] = [7.3, 15, 35, 170, 40, 80];
+const MIN_WIDTH_FOR_LONG_LABEL = 340;
+
+const MARK_LABELS = /** @type {const} */ ({
+  'is-unprocessed': 'legend-waiting', 'is-unrestored': 'legend-unrestored', 'is-uncommitted': 'legend-uncommitted', 'is-aborted': 'legend-aborted',
+});
+
+/**
+ * Shortens a windowed key, `[KEY@START/END]` in milliseconds, to the record key and the start in seconds.
+ * @param {string | null} key
+ */
+function shortKey(key) {
+  const [, name, start] = /^\[(.*)@(\d{13})\b/.exec(key ?? '') ?? [];
+  return start ? `${name}@${seconds(Number(start) - midnight(Number(start)))}` : key;
+}
+
+/**
+ * The records that fit: those that the lesson mentions, and then the latest.
+ * @param {Context} cx
+ * @param {Log} log
+ * @param {number} room
+ */
+function visibleRecords(cx, { topic, partition, cells }, room) {
+  const width = (/** @type {RecordCell} */ { key, value }) =>
+    Math.min(MAX_RECORD, Math.max(MIN_RECORD, RECORD_PADDING + CHARACTER * Math.max(shortKey(key)?.length ?? 0, (value ?? 'null').length)));
+  const shown = new Set(cells.filter(({ offset }) => cx.snapshot.mentioned.includes(`record:${topic}-${partition}@${offset}`)));
+  let used = [...shown].reduce((sum, cell) => sum + width(cell), 0);
+  for (const cell of cells.filter((other) => !shown.has(other)).reverse()) {
+    used += width(cell);
+    if (used > room && shown.size > 0) break;
+    shown.add(cell);
+  }
+  return cells.filter((cell) => shown.has(cell));
+}
+
+/**
+ * @param {RecordCell} cell
+ * @param {Unread | undefined} unread
+ */
+function markOf({ fate, offset }, unread) {
+  if (fate === 'Aborted') return 'is-aborted';
+  if (fate === 'Open') return 'is-uncommitted';
+  return unread && offset >= unread.offset ? unread.mark : undefined;
+}
+
+/**
+ * @param {Context} cx
+ * @param {string} lane
+ * @param {RecordCell} cell
+ * @param {Unread | undefined} unread
+ */
+function record(cx, lane, cell, unread) {
+  const { key, value, offset } = cell;
+  const mark = markOf(cell, unread);
+  const label = t('record', { offset: String(offset), key: key ?? 'null', value: value ?? 'null' }) + (mark ? ` (${t(MARK_LABELS[mark])})` : '');
+  return h('button', {
+    type: 'button', class: `tier-record ${cx.colour(shortKey(key))} ${key === null ? '' : 'has-key'} ${mark ?? ''}`, title: label,
+    'data-place': `record:${lane}@${offset}${mark === 'is-aborted' ? ' mark:aborted' : ''}`, onclick: () => cx.send({ inspect_record: [lane, offset] }),
+  }, key !== null && h('b', {}, shortKey(key)), value === null ? h('i', {}, 'null') : value !== key && h('span', {}, value));
+}
+
+/**
+ * @param {Log} log
+ * @param {Role} role
+ */
+function whyEmpty({ start_offset: count }, role) {
+  if (count === 0) return t('partition-empty');
+  return t(role === 'topic-repartition' ? 'partition-purged' : 'partition-deleted', { count });
+}
+
+/**
+ * @param {Context} cx
+ * @param {Columns} columns
+ * @param {string} name
+ * @param {Role} role
+ * @param {(partition: number) => Unread | undefined} [unreadIn]
+ */
+export function topicRow(cx, { partitions, width }, name, role, unreadIn) {
+  const logs = cx.snapshot.logs.filter((log) => log.topic === name);
+  const isWide = width >= MIN_WIDTH_FOR_LONG_LABEL;
+  // Every task produces to the only partition of a sink topic, so that partition spans all columns.
+  const isSpanning = role === 'topic-sink' && logs.length === 1;
+  const room = width * (isSpanning ? partitions.length : 1) - (isWide ? LONG_LABEL : SHORT_LABEL);
+  const column = (/** @type {number} */ partition) => {
+    const [log, number, lane] = [logs.find((other) => other.partition === partition), String(partition), `${name}-${partition}`];
+    if (!log) return h('div', { class: 'tier-partition' }, h('small', {}, t('partition-missing', { number })));
+    const records = log.is_offline ? [] : visibleRecords(cx, log, room);
+    const [count, unread] = [log.earlier_records + log.cells.length - records.length, unreadIn?.(partition)];
+    return h('div', { class: 'tier-partition', role: 'group', 'aria-label': t('partition', { number }), 'data-place': `lane:${lane}` },
+      h('small', { class: 'tier-label' }, t(isWide ? 'partition' : 'partition-short', { number }),
+        count > 0 && h('span', { title: t('partition-earlier-label', { count }) }, t('partition-earlier', { count }))),
+      records.map((cell) => record(cx, lane, cell, unread)),
+      log.is_offline ? h('b', { class: 'bad' }, t('partition-offline')) : records.length + count === 0 && h('small', {}, whyEmpty(log, role)));
+  };
+  return h('div', { class: 'tier', role: 'group', 'aria-label': t('topic-label', { name }), 'data-place': `topic:${name}` },
+    h('div', { class: 'tier-head' }, h('b', {}, t(role)), h('code', { title: name }, name)),
+    logs.length > 0 ? (isSpanning ? [0] : partitions).map(column) : h('div', { class: 'tier-partition' }, h('small', {}, t('topic-missing'))));
+}

@@ -1,0 +1,98 @@
+// The windows at the top of the scene `windows`, each followed by its grace period.
+import { h } from '../console/dom.js';
+import { t } from './messages.js';
+
+/** @import { ArrivalRow, WindowsView } from '../types/view.js' */
+/** @import { Bar, Chart } from './types.js' */
+
+/** A grace period of more than this many window sizes or gaps would fill the chart, so it is drawn only once a window has closed. */
+const MAX_GRACE_RATIO = 4;
+/** Sizes in CSS pixels. */
+const [LINE, PADDING, CHARACTER, MIN_BAR, SHORT_GRACE, LONG_GRACE] = [17, 11, 7.2, 6, 56, 104];
+
+/**
+ * The windows that contain one of the records, or that one of them closed, by start.
+ * @param {WindowsView} view
+ * @param {ArrivalRow[]} arrivals
+ * @returns {Bar[]}
+ */
+export function barsOf({ windows, kind, grace_ms: grace }, arrivals) {
+  const isGraceDrawn = grace <= MAX_GRACE_RATIO * ('session' in kind ? kind.session.gap_ms : kind.time.size_ms) || windows.some((row) => row.closed_by !== null);
+  /** @type {Map<string, Bar>} */
+  const bars = new Map();
+  for (const row of windows) {
+    const { start_ms: start, end_ms: end, closed_by: closedBy } = row;
+    const [last, graceStart] = 'session' in kind ? [end, end + kind.session.gap_ms] : [end - 1, end];
+    if (!arrivals.some(({ timestamp_ms: ms, number }) => (start <= ms && ms <= last) || number === closedBy)) continue;
+    const bar = bars.get(`${start} ${end}`) ?? { start, end, graceStart, close: graceStart + (isGraceDrawn ? grace : 0), closedBy, rows: [] };
+    // A window that received only late records has no value.
+    if (row.value !== '') bar.rows.push(row);
+    bars.set(`${start} ${end}`, bar);
+  }
+  return [...bars.values()].sort((a, b) => a.start - b.start);
+}
+
+/**
+ * A bar's label, which is inside the bar if it fits, and otherwise beside it.
+ * @param {Chart} chart
+ * @param {Bar} bar
+ */
+function label({ cx, view, axis: { x }, width, hasOneKey, range }, bar) {
+  const open = t(view.is_suppressed ? 'window-suppressed' : 'window-open');
+  const [state, room] = [bar.closedBy === null ? open : t('window-closed'), x(bar.end) - x(bar.start)];
+  const measure = (/** @type {string} */ text) => PADDING + CHARACTER * text.length;
+  const values = bar.rows.map(({ key, value }) => (hasOneKey ? t('window-count', { value }) : `${key} ${value}`));
+  const long = t('session' in view.kind ? 'window-session' : 'window', { range: range(bar) });
+  const valueWidth = Math.max(0, ...values.map(measure));
+  const title = measure(long) + valueWidth <= room ? long : range(bar);
+  const textWidth = Math.max(measure(title), measure(state));
+  // A key can be cut short, because its colour identifies it too. Sessions need many rows, so their labels stay low.
+  const narrowest = 'session' in view.kind ? textWidth + valueWidth : Math.max(textWidth, hasOneKey ? valueWidth : 0);
+  const isInside = narrowest <= room + PADDING / 2;
+  const isStacked = isInside && textWidth + valueWidth > room;
+  const size = isInside ? room : Math.min(width, textWidth + valueWidth);
+  const beside = x(bar.close) + size > width && x(bar.start) >= size ? x(bar.start) - size : Math.min(x(bar.close), width - size);
+  const left = isInside ? x(bar.start) : beside;
+  const node = h('div', { class: `window-label ${isStacked ? 'is-narrow' : ''}`, style: `left: ${left}px; width: ${size}px` },
+    h('p', {}, h('b', {}, title), h('span', {}, state)),
+    h('p', {}, hasOneKey ? h('b', {}, values) : bar.rows.map(({ key, value }) => h('b', { class: `window-key ${cx.colour(key)}`, title: key }, h('i', {}, key), value))));
+  return { node, left, right: left + size, lines: isStacked ? 2 + values.length : Math.max(2, values.length) };
+}
+
+/**
+ * @param {Chart} chart
+ * @param {Bar} bar
+ */
+function shapes({ axis: { x }, time }, { start, end, graceStart, close, closedBy }) {
+  /** @type {(from: number, to: number) => string} */
+  const span = (from, to) => `left: ${x(from)}px; width: ${Math.max(MIN_BAR, x(to) - x(from) - 1)}px`;
+  const ends = t(closedBy === null ? 'grace-ends' : 'grace-ended', { time: time(close) });
+  const room = x(close) - x(graceStart);
+  const [name, until] = room < LONG_GRACE ? [t('grace'), t('grace-until', { time: time(close) })] : [t('window-grace'), ends];
+  return [
+    graceStart > end && h('div', { class: 'window-shape is-session-gap', style: span(end, graceStart) }),
+    h('div', { class: 'window-shape is-size', style: span(start, end) }),
+    close > graceStart && h('div', { class: 'window-shape is-grace', style: span(graceStart, close), title: `${t('window-grace')} ${ends}`, 'data-place': 'mark:grace' },
+      h('p', { class: room < SHORT_GRACE && 'sr' }, h('b', {}, name), h('span', {}, until))),
+  ];
+}
+
+/**
+ * Draws each bar in the first row in which it overlaps no other.
+ * @param {Chart} chart
+ */
+export function drawBars(chart) {
+  const labels = chart.bars.map((bar) => label(chart, bar));
+  const rowHeight = PADDING + LINE * Math.max(2, ...labels.map(({ lines }) => lines));
+  /** @type {number[]} */
+  const rowEnds = [];
+  const items = chart.bars.map((bar, index) => {
+    const { node, left, right } = labels[index];
+    const free = rowEnds.findIndex((end) => end <= Math.min(left, chart.axis.x(bar.start)));
+    const row = free < 0 ? rowEnds.length : free;
+    rowEnds[row] = Math.max(right, chart.axis.x(bar.close));
+    return h('li', { class: `window-bar ${bar.closedBy === null ? '' : 'is-closed'}`, style: `top: ${row * rowHeight}px; height: ${rowHeight - 4}px` }, node, shapes(chart, bar));
+  });
+  const height = rowEnds.length * rowHeight;
+  return { height, node: h('ul', { class: 'window-bars', 'aria-label': t('windows-list'), style: `height: ${height}px` }, items) };
+}

@@ -1,0 +1,167 @@
+// The scene `windows`: event time runs from left to right, and the order of arrival from top to bottom.
+import { h, svg } from '../console/dom.js';
+import { owners } from './application.js';
+import { t } from './messages.js';
+import { midnight, seconds, timeAxis } from './time-axis.js';
+import { barsOf, drawBars } from './window-bars.js';
+
+/** @import { ArrivalRow, TaskRow, WindowsView } from '../types/view.js' */
+/** @import { Application, Chart, Context } from './types.js' */
+
+const MAX_ARRIVALS = 10;
+/** Sizes in CSS pixels. `FRAME` is the height of a card without its windows and records. */
+const [MAX_WIDTH, PADDING, FRAME, MIN_ROW, MAX_ROW, CHARACTER] = [900, 26, 128, 31, 58, 7];
+
+/** @param {number} ms */
+const duration = (ms) => t('seconds', { seconds: seconds(ms) });
+
+/**
+ * @param {Context} cx
+ * @param {WindowsView} view
+ * @returns {Chart}
+ */
+function layOut(cx, view) {
+  const { kind } = view;
+  const arrivals = view.arrivals.slice(-MAX_ARRIVALS);
+  const bars = barsOf(view, arrivals);
+  const width = Math.min(cx.width, MAX_WIDTH) - PADDING;
+  const origin = midnight(Math.min(...arrivals.map((row) => row.timestamp_ms)));
+  const times = [
+    ...arrivals.flatMap((row) => [row.timestamp_ms, row.stream_time_ms]).filter((ms) => ms >= 0),
+    ...bars.flatMap((bar) => [bar.start, bar.end, bar.graceStart, bar.close]),
+  ];
+  const hasOneKey = new Set([...arrivals, ...bars.flatMap((bar) => bar.rows)].flatMap(({ key }) => key ?? [])).size === 1;
+  return {
+    cx, view, arrivals, bars, width, hasOneKey,
+    axis: timeAxis(times, 'time' in kind ? kind.time.size_ms : 2 * kind.session.gap_ms, width < 400 ? 44 : 62, width - 22),
+    time: (ms) => duration(ms - origin),
+    range: ({ start, end }) => `[${seconds(start - origin)},${seconds(end - origin)}${'time' in kind ? ')' : ']'}`,
+  };
+}
+
+/**
+ * @param {Chart} chart
+ * @param {ArrivalRow} arrival
+ * @returns {[tone: string, outcome: string, detail: string]}
+ */
+function outcome({ bars, range }, { key, accepted, late, number, timestamp_ms: ms, stream_time_ms: streamTime }) {
+  const counted = t('arrival-counted', { count: accepted });
+  if (key === null) return ['bad', t('arrival-no-key'), ''];
+  if (accepted === 0) return ['bad', t('arrival-late'), t('arrival-closed')];
+  if (late > 0) return ['waits', t('arrival-partly-late', { late, count: late + accepted }), ''];
+  if (ms < streamTime) return ['told', t('arrival-out-of-order'), accepted > 1 ? counted : t('arrival-still-open')];
+  const closed = bars.filter((bar) => bar.closedBy === number);
+  if (closed.length > 1) return ['', counted, t('arrival-closes-many', { count: closed.length })];
+  return ['', counted, closed.length > 0 ? t('arrival-closes', { range: range(closed[0]) }) : ''];
+}
+
+/**
+ * @param {Chart} chart
+ * @param {ArrivalRow} arrival
+ */
+function arrivalRow(chart, arrival) {
+  const [tone, text, detail] = outcome(chart, arrival);
+  const [x, time, key] = [chart.axis.x(arrival.timestamp_ms), chart.time(arrival.timestamp_ms), chart.hasOneKey ? '' : arrival.key ?? ''];
+  const half = 7 + Math.max(time.length, Math.min(key.length, 8)) * CHARACTER / 2;
+  const isBefore = x > chart.width / 2 && x + half + Math.max(text.length, detail.length) * CHARACTER > chart.width;
+  return h('li', { class: 'arrival-row' },
+    h('small', {}, t('arrival-number', { number: arrival.number })),
+    h('b', {
+      class: `arrival-record ${chart.cx.colour(arrival.key)} ${arrival.accepted > 0 ? 'is-counted' : 'is-dropped'}`,
+      style: `left: ${x - half}px; width: ${2 * half}px`, title: key, 'data-place': arrival.late > 0 && 'mark:late',
+    }, key && h('span', {}, key), time),
+    h('p', { style: isBefore ? `left: 24px; right: ${chart.width - x + half + 6}px; text-align: end` : `left: ${x + half + 6}px` },
+      h(tone ? 'b' : 'span', { class: tone }, text), detail && h('span', {}, detail)));
+}
+
+/**
+ * The axis, with the stream time and as many window bounds as have room for their labels.
+ * @param {Chart} chart
+ */
+function axisRow({ axis: { x, breaks }, bars, arrivals, time, width }) {
+  const streamTime = Math.max(...arrivals.map((row) => row.stream_time_ms));
+  const text = t('stream-time', { time: time(streamTime) });
+  const half = 8 + text.length * CHARACTER / 2;
+  const centre = Math.max(half, Math.min(width - half, x(streamTime)));
+  const taken = [[centre, half]];
+  const bounds = new Set([...bars.flatMap((bar) => [bar.start, bar.end]), ...bars.map((bar) => bar.close)]);
+  const ticks = [...bounds].map((ms) => {
+    const own = 4 + time(ms).length * CHARACTER / 2;
+    const hasRoom = taken.every(([at, other]) => Math.abs(at - x(ms)) >= own + other);
+    if (hasRoom) taken.push([x(ms), own]);
+    return h('span', { class: 'event-tick', style: `left: ${x(ms)}px`, 'aria-hidden': 'true' }, hasRoom && time(ms));
+  });
+  return h('div', { class: 'event-axis' },
+    streamTime >= 0 && h('b', { class: 'stream-time-label', style: `left: ${centre}px`, 'data-place': 'mark:stream-time' }, text),
+    ticks, breaks.map((at) => h('i', { class: 'is-axis-break', style: `left: ${at}px` })));
+}
+
+/**
+ * @param {Chart} chart
+ * @param {number} room The height that the card should fit in.
+ */
+function plot(chart, room) {
+  const { arrivals, bars, axis: { x } } = chart;
+  const top = drawBars(chart);
+  const row = Math.floor(Math.max(MIN_ROW, Math.min(MAX_ROW, (room - FRAME - top.height) / arrivals.length)));
+  const first = arrivals.findIndex((arrival) => arrival.stream_time_ms >= 0);
+  const steps = arrivals.map(({ stream_time_ms: ms }, index) => {
+    if (ms < 0) return '';
+    return `${index === first ? `M${x(ms)} ${(index + 0.5) * row}` : `H${x(ms)}`}V${(index + 1) * row}`;
+  });
+  return [
+    top.node,
+    h('div', { class: 'arrivals', style: `--row: ${row}px` },
+      h('div', {}, bars.map(({ start, end, closedBy }) =>
+        h('i', { class: `window-band ${closedBy === null ? '' : 'is-closed'}`, style: `left: ${x(start)}px; width: ${Math.max(2, x(end) - x(start) - 2)}px` }))),
+      h('b', { 'aria-hidden': 'true' }, t('arrivals')),
+      svg('svg', { 'aria-hidden': 'true' }, first >= 0 && svg('path', { class: 'is-stream-time', d: `${steps.join('')}v12` })),
+      h('ol', { 'aria-label': t('arrivals-list') }, arrivals.map((arrival) => arrivalRow(chart, arrival)))),
+    axisRow(chart),
+    h('b', { class: 'event-axis-name' }, t('event-time')),
+  ];
+}
+
+/** @param {WindowsView} view */
+function definition({ kind }) {
+  if ('session' in kind) return t('windows-session', { gap: duration(kind.session.gap_ms) });
+  const [size, advance] = [duration(kind.time.size_ms), duration(kind.time.advance_ms)];
+  return t(size === advance ? 'windows-tumbling' : 'windows-hopping', { size, advance });
+}
+
+/**
+ * @param {Chart} chart
+ * @param {Application} application
+ * @param {TaskRow} task
+ * @param {number} room
+ */
+function card(chart, application, { subtopology, partition }, room) {
+  const { view, arrivals } = chart;
+  const topic = application.subtopologies.find(({ id }) => id === subtopology)?.sources[0]?.name;
+  const facts = [
+    t('windows-partition', { number: partition }),
+    chart.hasOneKey && t('windows-key', { key: arrivals.find(({ key }) => key !== null)?.key ?? '' }),
+    definition(view),
+    t('windows-grace', { grace: duration(view.grace_ms) }),
+    view.is_suppressed && t('windows-suppressed'),
+  ];
+  const isGraceOnlyNamed = view.grace_ms > 0 && chart.bars.some((bar) => bar.close === bar.graceStart);
+  return h('div', { class: 'window-chart' },
+    h('h3', { 'data-place': `topic:${topic} task:${subtopology}_${partition}` }, topic, ' ',
+      h('small', { 'data-place': isGraceOnlyNamed && 'mark:grace' }, facts.filter(Boolean).join(' · '))),
+    arrivals.length > 0 ? plot(chart, room) : h('p', { class: 'streams-empty' }, t('windows-empty')));
+}
+
+/**
+ * One card for each task that has received records, because each task has its own stream time.
+ * @param {Context} cx
+ * @param {Application} application
+ */
+export function windows(cx, application) {
+  const all = owners(cx.snapshot, application).flatMap((owner) => (owner?.task.windows ? [{ task: owner.task, view: owner.task.windows }] : []));
+  const used = all.filter(({ view }) => view.arrivals.length > 0);
+  const shown = used.length > 0 ? used : all.slice(0, 1);
+  return h('div', { class: 'window-charts' },
+    shown.map(({ task, view }) => card(layOut(cx, view), application, task, cx.height / shown.length)),
+    shown.length === 0 && h('p', { class: 'streams-empty' }, t('windows-no-task')));
+}
