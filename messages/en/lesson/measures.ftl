@@ -10,6 +10,8 @@ measure-still-exists = { $name ->
 }
 measure-no-file = The file { $path } does not exist.
 measure-file-differs = The file { $path } does not have the content that this task needs.
+measure-no-instance = { $class } is not running. Start it again with the same properties.
+measure-contents-differ = Topic { $topic } does not have the record that this step needs.
 measure-value = { $name ->
     [partitions] Topic { $first } has { $value } { $value ->
         [one] partition
@@ -91,6 +93,68 @@ measure-value = { $name ->
     [generation] The generation of group { $first } is { $value }
     [committed] The committed offsets of group { $first } add up to { $value }
     [lag] The lag of group { $first } is { $value }
+    [latest] { $value ->
+        [none] Topic { $first } has no record with the key { $second }
+       *[other] The latest value of { $second } in { $first } is { $value }
+    }
+    [contents] Topic { $first } has those records
+    [surplus] The totals in { $first } differ from the amounts in { $second } by { $value }
+    [aborted] Topic { $first } has { $value } { $value ->
+        [one] aborted record
+       *[other] aborted records
+    }
+    [uncommitted] Topic { $first } has { $value } { $value ->
+        [one] record
+       *[other] records
+    } in an open transaction
+    [active_instances] { $first } has active tasks on { $value } { $value ->
+        [one] instance
+       *[other] instances
+    }
+    [active_tasks] { $first } has { $value } { $value ->
+        [one] running task
+       *[other] running tasks
+    }
+    [standby_tasks] { $first } has { $value } { $value ->
+        [one] standby task
+       *[other] standby tasks
+    }
+    [processed] The tasks of { $first } have processed { $value } { $value ->
+        [one] record
+       *[other] records
+    }
+    [dropped] { $first } has dropped { $value } { $value ->
+        [one] record
+       *[other] records
+    }
+    [restored] { $first } has restored { $value } { $value ->
+        [one] changelog record
+       *[other] changelog records
+    }
+    [stored] { $value ->
+        [none] { $first } has stored no value for { $second }
+       *[other] The stored value of { $second } is { $value }
+    }
+    [cached] The record cache of { $first } is holding back { $value } { $value ->
+        [one] update
+       *[other] updates
+    }
+    [stream_time] { $value ->
+        [none] { $first } has no stream time yet
+       *[other] Stream time is { $value }
+    }
+    [windows] The key { $second } has { $value } { $value ->
+        [one] window
+       *[other] windows
+    }
+    [window] { $value ->
+        [none] The key { $second } has no record in a window that starts at { $third }
+       *[other] The result for { $second } in the window that starts at { $third } is { $value }
+    }
+    [late_records] { $first } has received { $value } { $value ->
+        [one] late record
+       *[other] late records
+    }
     [state] The state of node { $first } is { $value }
     [controller] The active controller is { $value }
     [metric] { $first } is { $value }

@@ -18,6 +18,8 @@ advice-change = Run a corrected command, or restart the step to undo what you di
 advice-running-client = Stop it with Ctrl-C and run a corrected command, or restart the step to undo what it did.
 advice-more-instances = Leave it running, and start another one in a free terminal.
 advice-inspection = Check the command's options and filters, and run it again.
+advice-application = Restart the step and run a corrected command, because an application keeps the offsets and state of an earlier run.
+advice-record = Send a corrected record, or restart the step to undo what you sent.
 advice-fault = Restart the step to undo it.
 
 information-missing = The output does not show { $information }.
@@ -46,6 +48,7 @@ information-name = { $kind ->
 
 role-producer = producer
 role-consumer = consumer
+role-application = application
 role-program = program
 client-missing = That command did not start the kind of client that this task needs.
 client-needs-option = This task needs the option `{ $option }`.
@@ -54,6 +57,7 @@ client-option-differs = You used `{ $option } { $actual }`, and this task needs 
 client-extra-option = This task needs a run without `{ $option }`.
 client-differs = { $property ->
     [name] You ran `{ $actual }`, and this task is about `{ $wanted }`.
+    [class] You started `{ $actual }`, and this task is about `{ $wanted }`.
     [exit] The { $role } exited with status { $actual }, and this task expects { $wanted }.
     [running] The { $role } has exited, and this task needs it to keep running.
     [instances] { $actual ->

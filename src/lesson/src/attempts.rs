@@ -52,7 +52,7 @@ fn check_valid_variations(mut walker: Walker<'_>) -> Result<(), Blocked> {
         let terminal = (task.terminal + OTHER_TERMINALS) % (2 * OTHER_TERMINALS);
         let mut text = task.text.clone();
         match task.requirements.last() {
-            Some(Requirement::Input(input)) if !input.is_exact => {
+            Some(Requirement::Input(input)) if !input.is_exact && task.effect.is_none() => {
                 text = format!("{}my own text {}", input.key().unwrap_or_default(), walker.lab.entries().len());
             }
             Some(Requirement::Program(program)) => {
@@ -149,7 +149,8 @@ fn attempts(block: &Block, task: &Task, lab: &Lab) -> Vec<Attempt> {
     let mut all = vec![Attempt::TypeIntoProgram, Attempt::Run("no-such-command".to_owned())];
     match &task.requirements[0] {
         Requirement::Input(input) => {
-            let wrong = (input.is_exact || input.key().is_some()).then(|| Attempt::Line(format!("x{}", task.text)));
+            let is_fixed = task.effect.is_none() && (input.is_exact || input.key().is_some());
+            let wrong = is_fixed.then(|| Attempt::Line(format!("x{}", task.text)));
             return wrong.into_iter().chain([Attempt::TypeIntoShell]).collect();
         }
         Requirement::Program(program) => {

@@ -6,8 +6,15 @@ use serde::Deserialize;
 use std::{collections::BTreeSet, iter};
 
 /// Exceptions that only wrap another one or carry a message, so they identify no particular error.
-const GENERIC_EXCEPTIONS: [&str; 5] =
-    ["Exception", "ExecutionException", "IllegalArgumentException", "KafkaException", "RuntimeException"];
+const GENERIC_EXCEPTIONS: [&str; 7] = [
+    "Exception",
+    "ExecutionException",
+    "IllegalArgumentException",
+    "KafkaException",
+    "NumberFormatException",
+    "RuntimeException",
+    "StreamsException",
+];
 
 /// The entries of `errors.toml`, with the keys that concern lessons. The page generator checks the other keys.
 #[derive(Clone, Debug, Deserialize)]

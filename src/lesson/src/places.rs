@@ -3,6 +3,8 @@
 //! This mirrors the `data-place` attributes in `src/ui/src/view/stage`, for a diagram that is wide enough for every
 //! record in the view. It does not apply a step's `hides`.
 
+mod streams;
+
 use ottla_lab::Lab;
 use ottla_prose::{Mark, Place, Scene, Show};
 use ottla_view::{
@@ -197,6 +199,7 @@ impl Diagram<'_> {
         match (self.scene.show, topics.as_slice(), &view.network) {
             // The console replaces the diagram.
             (Show::Console, ..) => return,
+            (Show::Topology | Show::Windows, ..) => self.application(),
             (Show::Networks, _, Some(network)) => self.networks(network),
             (Show::Transactions, [from, to, ..], _) => self.transactions(from, to),
             (Show::Lanes, ..) if has_tiles => topics.iter().for_each(|topic| self.tiles(topic)),

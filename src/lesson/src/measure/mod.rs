@@ -1,8 +1,11 @@
 //! Named values of the cluster, such as `end_offset orders 2`. Conditions compare them, and result sentences show them.
 
 mod readings;
+mod streams;
 #[cfg(test)]
 mod tests;
+
+pub(crate) use streams::simple_name;
 
 use crate::{
     Facts, Verdict,
@@ -99,7 +102,11 @@ impl MeasurePredicate {
         }
         let (name, first, wanted) = (self.measure.word(0), self.measure.word(1), self.comparison.wanted());
         let is_about_topic = MEASURES[self.measure.index].0.contains("TOPIC");
+        let is_stopped = MEASURES[self.measure.index].0.contains("CLASS")
+            && Reading { facts, first, second: "", third: "" }.instances().is_none();
         Verdict::Missing(match (name, value) {
+            _ if is_stopped => msg!(measure_no_instance, class = first),
+            ("contents", Some(_)) => msg!(measure_contents_differ, topic = first),
             ("partitions" | "members" | "documents" | "file", Some(_)) if wanted == NONE => {
                 msg!(measure_still_exists, name, first)
             }

@@ -1,10 +1,15 @@
 //! How each measure is read. `docs/lesson-checks.md` lists them.
 
+use super::streams::{seconds_since_midnight, stream_time_ms};
 use crate::Facts;
 use ottla_lab::{
     LogRecord,
     metrics::MetricOwner,
     protocol::{GroupRow, NodeState, OffsetHistory, PartitionRow, ReplicaStrip},
+};
+use ottla_view::{
+    TransactionOutcome,
+    streams::TaskState::{Running, Standby},
 };
 
 /// A lab and the arguments of a measure. An argument that is left out is empty.
@@ -65,6 +70,11 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
             written.filter(|one| one.topic == r.first && one.key.as_deref() == Some(r.second)).map(|one| one.partition),
         )
     }),
+    ("latest TOPIC KEY", |r| excerpt(r.pairs(r.first)?.iter().rfind(|(key, _)| key == r.second)?.1.as_bytes())),
+    ("contents TOPIC", |r| Some(r.pairs(r.first)?.iter().flat_map(|(key, value)| [key, ":", value, "\n"]).collect())),
+    ("surplus TOPIC INPUT [KEY]", |r| text(r.surplus()?)),
+    ("aborted TOPIC", |r| r.count_outcome(TransactionOutcome::Aborted)),
+    ("uncommitted TOPIC", |r| r.count_outcome(TransactionOutcome::Open)),
     ("acknowledged TOPIC", |r| text(r.acknowledged().sum::<u32>())),
     ("batches TOPIC", |r| text(r.acknowledged().count())),
     ("lost TOPIC", |r| text(r.facts.ledger.lost_in(r.first))),
@@ -88,6 +98,22 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
         let latest = r.group()?.past.iter().filter(exists).filter_map(|history| history.points.last());
         text(latest.map(|(_, offsets)| offsets.end - offsets.committed.unwrap_or(0)).sum::<i64>())
     }),
+    ("active_instances CLASS", |r| {
+        text(r.instances()?.filter(|instance| instance.tasks.iter().any(|task| task.state == Running)).count())
+    }),
+    ("active_tasks CLASS", |r| text(r.tasks(Running)?.count())),
+    ("standby_tasks CLASS", |r| text(r.tasks(Standby)?.count())),
+    ("processed CLASS", |r| text(r.tasks(Running)?.map(|task| task.processed).sum::<u64>())),
+    ("dropped CLASS", |r| text(r.tasks(Running)?.map(|task| task.dropped).sum::<u64>())),
+    ("restored CLASS", |r| text(r.stores()?.filter_map(|store| store.restore).map(|one| one.restored).sum::<u64>())),
+    ("stored CLASS KEY", |r| text(&r.entries()?.find(|entry| entry.key == r.second)?.value)),
+    ("cached CLASS", |r| text(r.entries()?.filter(|entry| entry.is_dirty).count())),
+    ("stream_time CLASS", |r| text(seconds_since_midnight(r.tasks(Running)?.filter_map(stream_time_ms).max()?))),
+    ("windows CLASS KEY", |r| text(r.windows()?.count())),
+    ("window CLASS KEY START", |r| {
+        text(&r.windows()?.find(|window| r.third.parse() == Ok(seconds_since_midnight(window.start_ms)))?.value)
+    }),
+    ("late_records CLASS", |r| text(r.arrivals()?.filter(|arrival| arrival.late > 0).count())),
     ("state NODE", |r| {
         text(match r.facts.lab.cluster().state(r.facts.lab.world(), r.first.parse().ok()?) {
             NodeState::Running => "running",
@@ -179,12 +205,16 @@ impl<'a> Reading<'a> {
     }
 
     /// A sum over the leaders' logs; `None` if a partition has no leader.
-    fn sum(self, of: fn(&ReplicaStrip) -> i64) -> Option<String> {
+    fn sum(self, of: impl Fn(&ReplicaStrip) -> i64 + Copy) -> Option<String> {
         text(
             self.partitions()?
                 .map(|row| self.replica(row.leader?, row.partition).map(of))
                 .reduce(|a, b| Some(a? + b?))??,
         )
+    }
+
+    fn count_outcome(self, outcome: TransactionOutcome) -> Option<String> {
+        self.sum(|log| log.cells.iter().filter(|cell| cell.fate == Some(outcome)).count() as i64)
     }
 
     fn record(self) -> Option<LogRecord> {

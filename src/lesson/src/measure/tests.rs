@@ -23,13 +23,14 @@ fn measures_read_the_cluster() {
         end_offset t 7 = none; last_offset t 0 = 1; replica_end t 0 1 = 2; records t = 2; segments t = 2; key t 0 1 = b; \
         value t 0 0 = x; sent t 2 = y; partitions_of_key t a = 0; acknowledged t = 2; lost t = 0; received t = 2; \
         received t 2 = none; members g = 0; committed g = 1; lag g = 1; state 3 = down; state 1 = running; controller = 11; \
-        under_replicated __consumer_offsets = 3; \
+        under_replicated __consumer_offsets = 3; latest t a = x; latest t c = none; contents t ~ ^b:y$; aborted t = 0; \
         metric UnderReplicatedPartitions = 4; quota producer_byte_rate c = 700; default_quota producer_byte_rate = none";
     for text in expected.split("; ") {
         assert_eq!(verdict(text), Verdict::Done, "{text}");
     }
     for (text, message) in [
         ("replication_factor t = 3", "Topic t has 2 replicas, and this lesson needs 3."),
+        ("active_tasks WordCount = 2", "WordCount is not running. Start it again with the same properties."),
         ("partitions t = none", "Topic t still exists."),
         ("partitions u = 1", "Topic u does not exist yet."),
         ("end_offset t 0 >= 5", "The end offset of t-0 is 2, and this lesson needs at least 5."),

@@ -65,7 +65,7 @@ macro_rules! concerns {
             Measure(MeasurePredicate),
             /// `shown = "lag billing"` or `prints = [..]`: true if the learner was given this information.
             Shown(Information),
-            /// `producer = [..]` or `consumer = [..]`: true if one of the learner's programs meets these comparisons.
+            /// `producer`, `consumer` or `program = [..]`: true if one of the learner's programs meets these comparisons.
             Client(ClientRequirement),
             /// `all = [..]`, or only the list: true if all of these are.
             All(Vec<Predicate>),
@@ -266,6 +266,7 @@ fn named(name: &str, value: Value) -> Result<Predicate, String> {
     match name {
         "producer" => return client(Role::Producer, read(value)?),
         "consumer" => return client(Role::Consumer, read(value)?),
+        "program" => return client(Role::Any, read(value)?),
         "shown" => return shown(&read::<String>(value)?, &[]),
         "prints" => return shown("output", &read::<Vec<String>>(value)?),
         "all" => return Ok(Predicate::All(read(value)?)),

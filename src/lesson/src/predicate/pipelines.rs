@@ -116,7 +116,7 @@ impl PipelinePredicate {
 
 impl Facts<'_> {
     /// The records of a topic on its leaders' disks; `None` if there is no such topic.
-    fn records_of(&self, topic: &str) -> Option<Vec<(i32, LogRecord)>> {
+    pub(crate) fn records_of(&self, topic: &str) -> Option<Vec<(i32, LogRecord)>> {
         let row = self.topic(topic)?;
         let of = |partition: i32| self.lab.leader_records(topic, partition).into_iter().map(move |r| (partition, r));
         Some(row.partitions.iter().flat_map(|row| of(row.partition)).collect())

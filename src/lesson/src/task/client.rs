@@ -17,6 +17,8 @@ use ottla_view::Mistake;
 const FIRST_ERROR_MS: u64 = 500;
 /// How long a consumer that has records gets to fetch and print the rest.
 const OUTPUT_MS: u64 = 2_000;
+/// How long a Kafka Streams application gets to print something. It may first wait for a session timeout.
+const APPLICATION_OUTPUT_MS: u64 = 15_000;
 
 /// A program that must run, whichever tool it is.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,7 +31,9 @@ impl ClientRequirement {
     pub(crate) fn parse(role: Role, texts: &[String]) -> Result<ClientRequirement, SyntaxError> {
         let comparisons: Vec<Comparison> =
             texts.iter().map(|text| Comparison::parse(text)).collect::<Result<_, _>>()?;
-        match comparisons.iter().find(|comparison| !Program::has_property(&comparison.subject)) {
+        let role = if comparisons.iter().any(|one| one.subject == "class") { Role::Application } else { role };
+        // An application can define properties of its own, so any name may be one.
+        match comparisons.iter().find(|one| role != Role::Application && !Program::has_property(&one.subject)) {
             Some(unknown) => Err(SyntaxError::Unknown("property", unknown.subject.clone())),
             None => Ok(ClientRequirement { role, comparisons }),
         }
@@ -145,6 +149,9 @@ fn is_final(lab: &Lab, program: &Program<'_>, comparison: &Comparison) -> bool {
     program.run.exit.is_some()
         || match &*comparison.subject {
             "exit" | "records" => false,
+            "output" if program.role == Role::Application => {
+                program.run.connected.is_some_and(|at| lab.now() >= at.plus_millis(APPLICATION_OUTPUT_MS))
+            }
             "output" => {
                 program.records > 0 && program.first_fetch().is_some_and(|at| lab.now() >= at.plus_millis(OUTPUT_MS))
             }

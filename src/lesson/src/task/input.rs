@@ -49,8 +49,7 @@ impl InputRequirement {
             for record in records(lab, program).into_iter().filter(is_open) {
                 let mistake = failure(lab, program.run).filter(|_| !record.is_read).or_else(|| self.compare(&record));
                 if record.is_read && mistake.is_none() {
-                    let text = Some(record.text.chars().take(MAX_SHOWN_CHARS).collect());
-                    return Ok(Met { action: record.id, text, ..Met::default() });
+                    return Ok(record.met());
                 }
                 if record.id > last && attempts.is_new(record.id) {
                     status.is_running = mistake.is_none() && program.run.exit.is_none();
@@ -68,9 +67,19 @@ impl InputRequirement {
         if programs.iter().any(|program| is_held_back(attempts, program)) {
             status.mistake = Some(Mistake::InputNotSent);
         }
-        status.terminal = programs.iter().rev().find(|one| is_in_foreground(lab, one.run)).map(|one| one.run.terminal);
-        status.start_first = status.terminal.is_none().then(|| self.command.clone());
-        Err(status)
+        Err(self.with_terminal(lab, programs.iter(), status))
+    }
+
+    /// Adds the terminal of the newest fitting producer that reads input, or else the command that starts one.
+    pub(super) fn with_terminal<'a>(
+        &self,
+        lab: &Lab,
+        mut programs: impl DoubleEndedIterator<Item = &'a Program<'a>>,
+        status: TaskStatus,
+    ) -> TaskStatus {
+        let terminal =
+            programs.rfind(|one| is_in_foreground(lab, one.run) && self.fits(lab, one)).map(|one| one.run.terminal);
+        TaskStatus { terminal, start_first: terminal.is_none().then(|| self.command.clone()), ..status }
     }
 
     fn fits(&self, lab: &Lab, program: &Program<'_>) -> bool {
@@ -92,16 +101,23 @@ impl InputRequirement {
 }
 
 /// A record that the learner gave to a producer.
-struct Record {
-    id: ActionId,
+pub(super) struct Record {
+    pub(super) id: ActionId,
     key: Option<String>,
     value: String,
     text: String,
     is_read: bool,
 }
 
+impl Record {
+    /// The verdict on a task that this record completes.
+    pub(super) fn met(&self) -> Met {
+        Met { action: self.id, text: Some(self.text.chars().take(MAX_SHOWN_CHARS).collect()), ..Met::default() }
+    }
+}
+
 /// The lines that were typed into a program, which count even while no broker is reachable; without any, the records that it sent.
-fn records(lab: &Lab, program: &Program<'_>) -> Vec<Record> {
+pub(super) fn records(lab: &Lab, program: &Program<'_>) -> Vec<Record> {
     let (run, arguments) = (program.run, Arguments::parse(&program.run.command));
     let typed = lab.actions_after(ActionId::default()).filter_map(|(id, action)| {
         let Action::Line(line) = action else { return None };
@@ -132,7 +148,7 @@ fn records(lab: &Lab, program: &Program<'_>) -> Vec<Record> {
 }
 
 /// Whether a line was typed into kcat, which sends nothing until its buffer is full or its input ends.
-fn is_held_back(attempts: Attempts<'_>, program: &Program<'_>) -> bool {
+pub(super) fn is_held_back(attempts: Attempts<'_>, program: &Program<'_>) -> bool {
     let is_input = |(id, action): (ActionId, &Action)| matches!(action, Action::Line(line) if attempts.lab.receiver_of(line, id.at()) == program.run.line);
     program.name() == "kcat"
         && program.run.exit.is_none()

@@ -9,6 +9,7 @@ mod code;
 mod effect;
 mod fault;
 mod input;
+mod processed;
 mod program;
 mod property;
 mod requirement;

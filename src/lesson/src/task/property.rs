@@ -4,6 +4,7 @@ use super::arguments::{ADDRESS, Arguments};
 use crate::{
     comparison::{Comparison, NONE},
     information::LATEST,
+    measure::simple_name,
     messages::msg,
 };
 use ottla_lab::{Action, ActionId, Behavior, ClientSetup, FetchStart, Lab, ProgramRun, SentRecord};
@@ -12,6 +13,9 @@ use ottla_world::Time;
 
 /// An empty partition answers after `fetch.max.wait.ms`, so the first response does not tell where a consumer started.
 const ALL_PARTITIONS_MS: u64 = 600;
+
+/// The packages of the lab's Kafka Streams applications.
+const STREAMS_PACKAGES: [&str; 2] = ["samples.", "org.apache.kafka.streams.examples."];
 
 const PROPERTIES: &[&str] = &[
     "name",
@@ -36,6 +40,8 @@ const PROPERTIES: &[&str] = &[
 pub(crate) enum Role {
     Producer,
     Consumer,
+    /// A Kafka Streams application, which counts as neither a producer nor a consumer.
+    Application,
     Any,
 }
 
@@ -44,6 +50,7 @@ impl Role {
         match self {
             Role::Producer => msg!(role_producer),
             Role::Consumer => msg!(role_consumer),
+            Role::Application => msg!(role_application),
             Role::Any => msg!(role_program),
         }
     }
@@ -54,7 +61,7 @@ pub(super) struct Program<'a> {
     lab: &'a Lab,
     pub(super) run: &'a ProgramRun,
     behavior: Option<&'a Behavior>,
-    role: Role,
+    pub(super) role: Role,
     /// The records that it fetched, or that were acknowledged to it.
     pub(super) records: u64,
 }
@@ -88,7 +95,22 @@ impl<'a> Program<'a> {
     }
 
     pub(super) fn has_role(&self) -> bool {
-        if self.role == Role::Any { self.run.connected.is_some() } else { self.client().is_some() }
+        match self.role {
+            Role::Any => self.run.connected.is_some(),
+            Role::Application => self.run.connected.is_some() && self.streams_class().is_some(),
+            Role::Producer | Role::Consumer => self.client().is_some() && self.streams_class().is_none(),
+        }
+    }
+
+    fn streams_class(&self) -> Option<&'a str> {
+        let is_class = |word: &&str| STREAMS_PACKAGES.iter().any(|package| word.starts_with(package));
+        self.run.command.split(' ').find(is_class).filter(|_| self.name() == "kafka-run-class").map(simple_name)
+    }
+
+    /// A property of a Kafka Streams application that is still running.
+    fn streams_property(&self, name: &str) -> Option<String> {
+        let properties = self.lab.streams_instance(self.run.pid)?.properties;
+        properties.into_iter().find(|(key, _)| key == name).map(|(_, value)| value.trim().to_owned())
     }
 
     pub(super) fn setting(&self, name: &str) -> Option<&'a str> {
@@ -123,6 +145,7 @@ impl<'a> Program<'a> {
         let starts = self.behavior.iter().flat_map(|behavior| &behavior.starts);
         match property {
             "name" => vec![self.name().to_owned()],
+            "class" => vec![or_none(self.streams_class())],
             "running" => vec![self.run.exit.is_none().to_string()],
             "exit" => self.run.exit.iter().map(|(_, status)| status.to_string()).collect(),
             "output" => self.behavior.iter().flat_map(|all| [all.displayed.clone(), all.redirected.clone()]).collect(),
@@ -143,6 +166,7 @@ impl<'a> Program<'a> {
             name if name.starts_with("--") => {
                 vec![or_none(option(name).as_deref().map(|value| if value.is_empty() { "true" } else { value }))]
             }
+            name if self.role == Role::Application => vec![or_none(self.streams_property(name).as_deref())],
             name => vec![or_none(self.setting(name))],
         }
     }

@@ -13,7 +13,12 @@ const MAX_SHOWN_CHARS: usize = 300;
 
 impl Task {
     pub(crate) fn judge(&self, attempts: Attempts<'_>) -> Judgement {
-        match self.effect.as_ref().map_or_else(|| self.judge_command(attempts), |effect| effect.judge(attempts)) {
+        let judgement = match (self.result_of_records(), &self.effect) {
+            (Some(result), _) => self.judge_result(result, attempts),
+            (_, Some(effect)) => effect.judge(attempts),
+            _ => self.judge_command(attempts),
+        };
+        match judgement {
             Ok(met) => Ok(self.with_choices(attempts, met)),
             Err(status) => {
                 let mistake = status.mistake.map(|mistake| self.explain(attempts, mistake));
@@ -36,7 +41,7 @@ impl Task {
     /// Adds the learner's own command, terminal and group, so that the lesson's text can refer to them.
     pub(crate) fn with_choices(&self, attempts: Attempts<'_>, mut met: Met) -> Met {
         let lab = attempts.lab;
-        if self.is_input() || self.code().is_some() {
+        if self.is_input() || self.code().is_some() || self.result_of_records().is_some() {
             return met;
         }
         let is_new = attempts.actions().any(|(id, _)| id == met.action);
@@ -86,6 +91,8 @@ impl Task {
         match &self.check.advice {
             _ if needs_more => msg!(advice_more_instances),
             Some(advice) => advice,
+            None if self.client().is_some_and(|client| client.role == Role::Application) => msg!(advice_application),
+            None if self.result_of_records().is_some() => msg!(advice_record),
             None if self.is_inspection() => msg!(advice_inspection),
             None if created.is_some_and(|topic| attempts.facts.topic(&topic.value).is_some()) => msg!(advice_topic),
             None if has_client && running.is_some() => msg!(advice_running_client),
