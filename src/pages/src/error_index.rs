@@ -15,6 +15,8 @@ pub enum Area {
     Connecting,
     Producing,
     Consuming,
+    #[serde(rename = "Kafka Streams")]
+    Streams,
     #[serde(rename = "Topics and tools")]
     Tools,
     #[serde(rename = "Starting a server")]

@@ -298,3 +298,36 @@ fn a_start_script_that_fails_is_reported_and_a_start_from_the_menu_shows_no_comm
     walker.pass(500);
     assert!(walker.status().texts.contains(&(walker.task_number(), String::new())));
 }
+
+#[test]
+fn a_streams_application_is_judged_by_its_class_and_its_effective_properties() {
+    let lesson = lesson("streams-late-records");
+    let mut walker = at_task(&lesson, "SurgePricing");
+    let start = "echo window.grace.seconds=5 > a.properties; kafka-run-class.sh samples.SurgePricing a.properties";
+    let refusal = difference(&mut walker.clone(), 0, &format!("{start} window.grace.seconds=2"));
+    assert!(refusal.starts_with("The application has `window.grace.seconds=2`, and this task needs 5."), "{refusal}");
+    assert_eq!(attempt(&mut walker, 2, start), None);
+}
+
+#[test]
+fn a_record_is_judged_by_its_result_and_a_timestamp_that_is_too_high_misses_the_step() {
+    let lesson = lesson("streams-late-records");
+    let mut walker = at_task(&lesson, "downtown:2");
+    let send = |walker: &mut Walker<'_>, line: &str| {
+        walker.take(&Step::Type(1, line.to_owned()));
+        walker.pass(4000);
+        walker.status()
+    };
+    let task = send(&mut walker, "downtown:12").task.unwrap();
+    let expected = "The result for downtown in the window that starts at 0 is 1, and this lesson needs at least 2.";
+    assert!(matches!(&task.mistake, Some(Mistake::Differs(text)) if text.starts_with(expected)), "{task:?}");
+    assert_eq!((task.terminal, walker.session.missed()), (Some(1), &[][..]));
+
+    let mut spoiled = walker.clone();
+    let step = send(&mut spoiled, "downtown:20").step;
+    assert!(matches!(spoiled.session.missed(), [(missed, _)] if *missed == step));
+
+    let status = send(&mut walker, "downtown:7");
+    assert!(status.texts.contains(&(walker.task_number(), "downtown:7".to_owned())), "{status:?}");
+    walker.finish().unwrap();
+}
