@@ -1,3 +1,5 @@
+//! Tests of the parsing and validation of Streams settings.
+
 use super::*;
 use ottla_wire::Uuid;
 
