@@ -33,7 +33,7 @@ function layOut(cx, view) {
   const hasOneKey = new Set([...arrivals, ...bars.flatMap((bar) => bar.rows)].flatMap(({ key }) => key ?? [])).size === 1;
   return {
     cx, view, arrivals, bars, width, hasOneKey,
-    axis: timeAxis(times, 'time' in kind ? kind.time.size_ms : 2 * kind.session.gap_ms, width < 400 ? 44 : 62, width - 22),
+    axis: timeAxis(times, 'time' in kind ? kind.time.size_ms : 2 * kind.session.gap_ms, width < 400 && hasOneKey ? 44 : 62, width - 22),
     time: (ms) => duration(ms - origin),
     range: ({ start, end }) => `[${seconds(start - origin)},${seconds(end - origin)}${'time' in kind ? ')' : ']'}`,
   };

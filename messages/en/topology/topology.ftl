@@ -34,7 +34,10 @@ summary-running = { $count ->
    *[other] { $count } tasks running
 }
 summary-restoring = { $count } restoring
-summary-stalled = { $count } not running
+summary-stalled = { $count ->
+    [one] 1 task waiting
+   *[other] { $count } tasks waiting
+}
 summary-processed = { $count } processed
 summary-dropped = { $count } dropped
 no-instance = No instance is running
@@ -72,7 +75,7 @@ task-no-owner = No instance runs this task
 task-dropped = { $count } dropped
 task-standby = Standby replica
 task-standby-lag = Standby replica, { $count } behind
-task-zombie = Paused former owner
+task-zombie = Former owner
 store = Store
 store-empty = Empty
 store-more = +{ $count } more
@@ -126,7 +129,7 @@ event-time = Event time (the record’s timestamp) →
 legend = Legend
 legend-key = One colour per key
 legend-unrestored = Not restored yet
-legend-waiting = Not processed yet
+legend-waiting = Waiting to be processed
 legend-uncommitted = In an open transaction
 legend-aborted = Aborted
 legend-cached = Only in the cache
