@@ -3,6 +3,8 @@
 mod failover;
 mod launcher;
 mod processing;
+mod recovery;
+mod windows;
 
 use ottla_lab::{Lab, LabConfig, protocol::LabInput};
 use ottla_view::streams::{InstanceState, StreamsInstance, TaskRow};
@@ -16,33 +18,16 @@ struct Fixture(Lab);
 impl Fixture {
     /// Starts one broker and creates `topics`.
     fn new(topics: &str, partitions: u32) -> Fixture {
-        let mut lab = Fixture(
-            Lab::new(LabConfig {
-                brokers: 1,
-                controllers: 1,
-                ..LabConfig::default()
-            })
-            .unwrap(),
-        );
+        let mut lab = Fixture(Lab::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::default() }).unwrap());
         assert!(lab.0.settle());
-        let create = format!(
-            "kafka-topics.sh --bootstrap-server localhost:9092 --create --partitions {partitions}"
-        );
-        lab.run(&format!(
-            "for topic in {topics}; do {create} --topic $topic; done"
-        ));
+        let create = format!("kafka-topics.sh --bootstrap-server localhost:9092 --create --partitions {partitions}");
+        lab.run(&format!("for topic in {topics}; do {create} --topic $topic; done"));
         lab
     }
 
     /// Runs a script to completion and returns its output.
     fn run(&mut self, script: &str) -> String {
-        let spawned = self
-            .0
-            .apply(&LabInput::Run {
-                script: script.to_owned(),
-                stdin: None,
-            })
-            .unwrap();
+        let spawned = self.0.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap();
         self.until(|lab| lab.0.exit_code(&spawned).is_some());
         let (stdout, stderr) = self.0.take_output(&spawned);
         stdout + &stderr
@@ -58,9 +43,8 @@ impl Fixture {
 
     /// Starts a sample with the state directory `name`, and sends its output to `name.log`.
     fn spawn(&mut self, name: &str, arguments: &str) -> Pid {
-        let output = self.run(&format!(
-            "kafka-run-class.sh samples.{arguments} state.dir={name} &> {name}.log & echo $!"
-        ));
+        let output =
+            self.run(&format!("kafka-run-class.sh samples.{arguments} state.dir={name} &> {name}.log & echo $!"));
         Pid(output.trim().parse().unwrap())
     }
 
@@ -82,29 +66,16 @@ impl Fixture {
 
     /// An instance's first task.
     fn task(&self, pid: Pid) -> TaskRow {
-        self.instance(pid)
-            .tasks
-            .into_iter()
-            .next()
-            .unwrap_or_default()
+        self.instance(pid).tasks.into_iter().next().unwrap_or_default()
     }
 
     /// Produces each `key:value` word of `records`.
     fn produce(&mut self, topic: &str, records: &str) {
-        assert_eq!(
-            self.run(&format!(
-                "printf '%s\\n' {records} | kcat -b localhost:9092 -P -Z -K: -t {topic}"
-            )),
-            ""
-        );
+        assert_eq!(self.run(&format!("printf '%s\\n' {records} | kcat -b localhost:9092 -P -Z -K: -t {topic}")), "");
     }
 
     /// Waits for two seconds, and returns a topic's committed records.
     fn consume(&mut self, topic: &str) -> String {
-        self.run(&format!(
-            "sleep 2; kcat -b localhost:9092 -C -e -q -f '%k:%s ' -t {topic}"
-        ))
-        .trim()
-        .to_owned()
+        self.run(&format!("sleep 2; kcat -b localhost:9092 -C -e -q -f '%k:%s ' -t {topic}")).trim().to_owned()
     }
 }

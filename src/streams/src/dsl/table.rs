@@ -48,9 +48,17 @@ impl KTable {
 
     /// Emits only the final result of each window, from an unbounded buffer.
     pub fn suppress_until_window_closes(&self) -> Self {
+        self.suppress_with_name(None)
+    }
+
+    /// Like [`Self::suppress_until_window_closes`], with Kafka's `Suppressed.withName`.
+    pub(crate) fn suppress_with_name(&self, name: Option<&str>) -> Self {
         const PREFIX: &str = "KTABLE-SUPPRESS";
         let mut draft = self.builder.draft();
-        let (name, store_name) = (draft.name(PREFIX), draft.store_name(&Materialized::default(), PREFIX));
+        let (name, store_name) = match name {
+            Some(name) => (name.to_owned(), format!("{name}-store")),
+            None => (draft.name(PREFIX), draft.store_name(&Materialized::default(), PREFIX)),
+        };
         let grace_ms = draft.grace_ms(self.node).unwrap_or_else(|| {
             draft.fail("Window close time is only defined for windowed computations.".to_owned());
             0

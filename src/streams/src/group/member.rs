@@ -9,6 +9,10 @@ use ottla_client::{Consumer, ConsumerEvent, ConsumerRecord, JavaError, LogLine, 
 use ottla_world::{Context, Input, Resolver, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// The number of joins without an assignment after which a member waits between joins.
+const MAX_IMMEDIATE_JOINS: u32 = 10;
+const JOIN_BACKOFF_MS: u64 = 100;
+
 /// The group membership of one stream thread.
 #[derive(Clone, Debug)]
 pub(crate) struct GroupMember {
@@ -23,6 +27,9 @@ pub(crate) struct GroupMember {
     has_assignment: bool,
     /// Whether the member has failed or is closing, and so takes no part in rebalances.
     is_stopped: bool,
+    joins_since_assignment: u32,
+    /// The end of the wait before the next join.
+    join_backoff: Option<Time>,
     events: Vec<GroupEvent>,
     log: GroupLog,
 }
@@ -56,6 +63,8 @@ impl GroupMember {
             announced: None,
             has_assignment: false,
             is_stopped: false,
+            joins_since_assignment: 0,
+            join_backoff: None,
             events: Vec::new(),
             log,
         })
@@ -83,6 +92,7 @@ impl GroupMember {
     }
 
     fn advance(&mut self, cx: &mut Context<'_>, poll: fn(&mut Consumer, &mut Context<'_>)) {
+        self.join_backoff.take_if(|until| *until <= cx.now());
         if let Some(classic) = &mut self.classic {
             classic.enforce_scheduled_rebalance(cx.now(), &mut self.consumer);
         }
@@ -124,6 +134,7 @@ impl GroupMember {
         assignment.check(&self.topology)?;
         self.announced = Some(assignment.active.values().flatten().cloned().collect());
         self.has_assignment = true;
+        (self.joins_since_assignment, self.join_backoff) = (0, None);
         self.events.push(GroupEvent::Assigned(assignment));
         Ok(())
     }
@@ -139,12 +150,16 @@ impl GroupMember {
 
     /// Whether a JoinGroup request waits for [`GroupMember::report_task_offsets`].
     pub(crate) fn needs_task_offsets(&self) -> bool {
-        !self.is_stopped && self.consumer.rebalance_step() == Some(&RebalanceStep::Join)
+        !self.is_stopped && self.join_backoff.is_none() && self.consumer.rebalance_step() == Some(&RebalanceStep::Join)
     }
 
     /// Joins the classic group. `sums` has the sum of the changelog offsets of each task that has local state.
     pub(crate) fn report_task_offsets(&mut self, cx: &mut Context<'_>, sums: &BTreeMap<TaskId, i64>) {
         if let Some(classic) = &mut self.classic {
+            self.joins_since_assignment = self.joins_since_assignment.saturating_add(1);
+            if self.joins_since_assignment >= MAX_IMMEDIATE_JOINS {
+                self.join_backoff = Some(cx.now().plus_millis(JOIN_BACKOFF_MS));
+            }
             self.consumer.join_group(cx, classic.subscription(sums));
             self.consumer.keep_alive(cx);
         }
@@ -171,7 +186,8 @@ impl GroupMember {
     /// The latest time at which `poll` or `keep_alive` must be called again.
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
         let protocol = self.classic.as_ref().map_or(self.statuses.deadline(), ClassicProtocol::next_wakeup);
-        protocol.filter(|_| !self.is_stopped).into_iter().chain(self.consumer.next_wakeup()).min()
+        let timers = protocol.into_iter().chain(self.join_backoff);
+        timers.filter(|_| !self.is_stopped).chain(self.consumer.next_wakeup()).min()
     }
 
     /// Like [`GroupMember::next_wakeup`], but `Time::ZERO` if records or an assignment are waiting.

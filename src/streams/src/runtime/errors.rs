@@ -1,15 +1,21 @@
 //! The errors that interrupt a stream thread.
 
-use crate::processor::{Exception, TaskError};
+use crate::{
+    group::TaskId,
+    processor::{Exception, TaskError},
+};
 use ottla_client::JavaError;
 
 /// An error, classified by how the thread recovers from it.
 pub(super) enum ThreadError {
     /// Another thread may own the tasks. This one drops them and rejoins the group.
     Migrated(JavaError),
-    /// Output may be missing. The running tasks start again from their committed offsets and changelogs.
+    /// The transaction has failed. The running tasks start again from their committed offsets and changelogs.
     Corrupted,
-    /// An output topic's metadata is unavailable. The thread recovers as from `Corrupted`, until `task.timeout.ms` has passed.
+    /// With at-least-once, output of these tasks may be missing. Only they start again.
+    SendsFailed(Vec<TaskId>),
+    /// An output topic's metadata is unavailable. The thread retries until `task.timeout.ms` has passed.
+    /// With exactly-once, it first recovers as from `Corrupted`.
     TimedOut(JavaError),
     /// The instance shuts down.
     Fatal(JavaError),

@@ -21,8 +21,9 @@ pub(super) struct StateDirectory {
 }
 
 /// The contents of the lock file while this process holds it. The simulated disk has no file locks.
-fn lock_owner(process: &ProcessInfo) -> String {
-    format!("{} {}\n", process.pid.0, process.started.as_micros())
+/// The path keeps a copy of the directory from counting as locked.
+fn lock_owner(process: &ProcessInfo, path: &str) -> String {
+    format!("{} {} {path}\n", process.pid.0, process.started.as_micros())
 }
 
 impl StateDirectory {
@@ -43,14 +44,15 @@ impl StateDirectory {
         }
         let lock = format!("{path}/.lock");
         let owner = tool.cx.own_disk().read_all(&lock).unwrap_or_default();
-        if tool.cx.processes().values().any(|process| lock_owner(process) == owner) {
+        if tool.cx.processes().values().any(|process| lock_owner(process, &path) == owner) {
             tool.log_error("Unable to obtain lock as state directory is already locked by another process", LOGGER);
             return Err(streams_exception(format!(
                 "Unable to initialize state, this can happen if multiple instances of Kafka Streams are running in the \
                  same state directory (current state directory is [/{path}]"
             )));
         }
-        let owner = tool.cx.processes().get(&tool.cx.pid()).map(lock_owner).unwrap_or_default();
+        let owner =
+            tool.cx.processes().get(&tool.cx.pid()).map(|process| lock_owner(process, &path)).unwrap_or_default();
         let is_below_file = lock.match_indices('/').any(|(end, _)| tool.cx.own_disk().exists(&lock[..end]));
         if path.is_empty() || is_below_file || tool.cx.disk().replace(&lock, owner.as_bytes()).is_err() {
             let text = format!("state directory [{given}] doesn't exist and couldn't be created");

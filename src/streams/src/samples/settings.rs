@@ -4,6 +4,7 @@ use super::Properties;
 use crate::{messages::msg, topology::TopologyError};
 
 const MAX_SECONDS: i64 = 3600;
+const MAX_WINDOWS_PER_RECORD: i64 = 100;
 
 /// The reason that a sample cannot build its topology. `Display` gives the line that the Java program prints.
 #[derive(Clone, Debug, thiserror::Error)]
@@ -26,6 +27,9 @@ pub enum SampleError {
         /// Its value.
         value: String,
     },
+    /// A record would fall into too many hopping windows.
+    #[error("{}", msg!(sample_too_many_windows, max = MAX_WINDOWS_PER_RECORD))]
+    TooManyWindows,
     /// The builder rejected the topology, for example because a window has a size of zero.
     #[error(transparent)]
     Topology(#[from] TopologyError),
@@ -49,6 +53,14 @@ impl<'a> Settings<'a> {
 
     pub(super) fn flag(self, name: &'static str) -> Result<bool, SampleError> {
         Ok(self.choice(name, &["false", "true"])? == "true")
+    }
+
+    /// Limits the number of hopping windows that contain a record. The builder rejects an advance of zero.
+    pub(super) fn check_overlap(size_ms: i64, advance_ms: i64) -> Result<(), SampleError> {
+        if advance_ms > 0 && size_ms > advance_ms * MAX_WINDOWS_PER_RECORD {
+            return Err(SampleError::TooManyWindows);
+        }
+        Ok(())
     }
 
     /// Reads a number of seconds, and returns it in milliseconds.

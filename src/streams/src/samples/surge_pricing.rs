@@ -23,9 +23,12 @@ pub(super) fn define(builder: &StreamsBuilder, settings: Settings<'_>) -> Result
     let gap_ms = settings.duration_ms("window.gap.seconds")?;
     let grace_ms = settings.duration_ms("window.grace.seconds")?;
     let is_session = window_type == "session";
+    if window_type == "hopping" {
+        Settings::check_overlap(size_ms, step_ms)?;
+    }
 
     let requests = builder.stream("ride-requests", event_time::consumed(settings)?).group_by_key(Grouped::default());
-    let store = Materialized::named("requests");
+    let store = Materialized::named(if is_session { "sessions" } else { "requests" });
     let mut counts = if is_session {
         requests.windowed_by_session(SessionWindows { gap_ms, grace_ms }).count(store)
     } else {
@@ -33,7 +36,8 @@ pub(super) fn define(builder: &StreamsBuilder, settings: Settings<'_>) -> Result
         requests.windowed_by(TimeWindows { size_ms, advance_ms, grace_ms }).count(store)
     };
     if settings.flag("suppress")? {
-        counts = counts.suppress_until_window_closes();
+        // Session keys have their own format and buffer.
+        counts = counts.suppress_with_name(is_session.then_some("final"));
     }
     counts
         .to_stream()

@@ -10,6 +10,8 @@ use ottla_fact::StreamsFactKind;
 
 /// The number of records that a task processes before its thread polls and commits again.
 const MAX_BATCH: u64 = 1000;
+/// The number of outputs that ends a batch early. A window or a join can turn one record into many.
+const MAX_BATCH_OUTPUTS: usize = 5000;
 const LATE_REPORT_INTERVAL_MS: u64 = 1000;
 
 fn context<'a>(env: &Env<'a, '_, '_>, cache_max_bytes: u64, outputs: &'a mut Vec<Output>) -> Context<'a> {
@@ -30,6 +32,7 @@ impl StreamTask {
         (0..self.queues.len()).try_for_each(|index| self.update_head(env, index))?;
         let mut count = 0;
         while count < MAX_BATCH
+            && self.outputs.len() < MAX_BATCH_OUTPUTS
             && let Some(index) = self.next_queue(env, consumer)
             && let Some((record, stamped)) = self.queues[index].pop()
         {

@@ -52,7 +52,7 @@ pub(super) struct StreamThread {
     commit: Option<Commit>,
     commit_interval: Interval,
     purge_interval: Interval,
-    /// The offsets of repartition topics that were committed since the last purge.
+    /// The offsets of repartition topics that the open tasks have committed since the last purge.
     purgeable: BTreeMap<TopicPartition, i64>,
     /// The end of the current batch's processing.
     busy_until: Time,
@@ -123,7 +123,7 @@ impl StreamThread {
         if self.open_tasks(env) || self.restore(env)? {
             return Ok(true);
         }
-        if self.producer.client.is_blocked() {
+        if self.producer.is_blocked() {
             return Ok(false);
         }
         if self.commit.is_some() {
@@ -145,11 +145,12 @@ impl StreamThread {
     }
 
     fn poll_clients(&mut self, env: &mut Env) -> Result<(), ThreadError> {
+        self.producer.retry_backlog(env)?;
         for (TopicPartition { topic, partition }, offset) in self.producer.take_results(env)? {
             let owners = self.tasks.values_mut().filter(|task| task.is_running() && task.id.partition == partition);
             owners.for_each(|task| task.advance_changelog(&topic, offset));
         }
-        if self.commit.is_some() || self.producer.client.is_blocked() {
+        if self.commit.is_some() || self.producer.is_blocked() {
             self.member.keep_alive(env.tool.cx);
         } else {
             self.member.poll(env.tool.cx);
@@ -207,7 +208,7 @@ impl StreamThread {
         // An overdue timer belongs to work that is waiting for a response.
         let timer = idle.chain(commit).chain(purge).chain([self.busy_until]).filter(|at| *at > now).min();
         let unlocked = self.next_task_to_open(directory).map(|_| now);
-        let clients = [self.member.next_wakeup(), self.producer.client.next_wakeup(), self.reader.next_wakeup()];
+        let clients = [self.member.next_wakeup(), self.producer.next_wakeup(), self.reader.next_wakeup()];
         clients.into_iter().chain([timer, unlocked]).flatten().min()
     }
 

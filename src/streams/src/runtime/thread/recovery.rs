@@ -40,6 +40,18 @@ impl StreamThread {
                 self.close_corrupted(env, StreamTask::is_running);
                 self.producer.reset(env)
             }
+            ThreadError::SendsFailed(ids) => {
+                self.commit = None;
+                self.close_corrupted(env, |task| task.is_running() && ids.contains(&task.id));
+                Ok(())
+            }
+            ThreadError::TimedOut(cause) if !env.config.is_exactly_once => {
+                let result = self.check_task_timeout(env, cause);
+                if result.is_err() || !self.needs_commit() {
+                    self.producer.discard_backlog();
+                }
+                result
+            }
             ThreadError::TimedOut(cause) => {
                 self.check_task_timeout(env, cause)?;
                 self.recover(env, ThreadError::Corrupted)
@@ -128,6 +140,7 @@ impl StreamThread {
 
     pub(super) fn close_clients(&mut self, env: &mut Env) {
         self.member.poll(env.tool.cx);
+        self.producer.send_backlog(env, false);
         // Closing would fail the sends that are waiting for metadata, which Java's thread has already completed.
         if !self.producer.client.is_blocked() {
             self.producer.client.close(env.tool.cx);

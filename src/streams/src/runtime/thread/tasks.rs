@@ -102,6 +102,7 @@ impl StreamThread {
     pub(super) fn close_tasks(&mut self, env: &mut Env, local_state: LocalState, select: impl Fn(&StreamTask) -> bool) {
         for (_, task) in self.tasks.extract_if(.., |_, task| select(task)) {
             let partitions = task.partitions();
+            self.purgeable.retain(|partition, _| !partitions.contains(partition));
             self.member.consumer_mut().pause(&partitions);
             self.member.consumer_mut().seek_to_committed(&partitions);
             task.close(env, &mut self.reader, local_state);

@@ -11,6 +11,7 @@ import org.apache.kafka.common.serialization.Serdes;
 /** The properties of a sample: those of Kafka Streams, and its own. */
 record Settings(Properties properties) {
     private static final int MAX_SECONDS = 3600;
+    private static final int MAX_WINDOWS_PER_RECORD = 100;
 
     /** An argument that the sample cannot use. */
     static final class InvalidException extends IllegalArgumentException {
@@ -83,6 +84,14 @@ record Settings(Properties properties) {
             throw invalid(name, value, "a whole number from 0 to " + MAX_SECONDS);
         }
         return Duration.ofSeconds(Integer.parseInt(value));
+    }
+
+    /** Limits the number of hopping windows that contain a record. Kafka itself rejects an advance of zero. */
+    void checkOverlap(Duration size, Duration advance) {
+        if (!advance.isZero() && size.toSeconds() > advance.toSeconds() * MAX_WINDOWS_PER_RECORD) {
+            throw new InvalidException("A record would fall into more than " + MAX_WINDOWS_PER_RECORD
+                + " windows. Increase window.advance.seconds or decrease window.size.seconds.");
+        }
     }
 
     private String get(String name, String defaultValue) {

@@ -23,6 +23,9 @@ public final class SurgePricing {
         var step = settings.seconds("window.advance.seconds", 5);
         var gap = settings.seconds("window.gap.seconds", 5);
         var grace = settings.seconds("window.grace.seconds", 0);
+        if (type.equals("hopping")) {
+            settings.checkOverlap(size, step);
+        }
 
         var requests = builder
             .stream("ride-requests", EventTime.consumed(settings))
@@ -32,7 +35,7 @@ public final class SurgePricing {
             counts = requests
                 .windowedBy(SessionWindows
                     .ofInactivityGapAndGrace(gap, grace))
-                .count(Materialized.as("requests"));
+                .count(Materialized.as("sessions"));
         } else {
             counts = requests
                 .windowedBy(TimeWindows
@@ -41,8 +44,10 @@ public final class SurgePricing {
                 .count(Materialized.as("requests"));
         }
         if (settings.flag("suppress")) {
+            // Session keys have their own format and buffer.
             counts = counts.suppress(Suppressed
-                .untilWindowCloses(BufferConfig.unbounded()));
+                .untilWindowCloses(BufferConfig.unbounded())
+                .withName(type.equals("session") ? "final" : null));
         }
         counts.toStream()
             .map((zone, count) ->

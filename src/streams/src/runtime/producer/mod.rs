@@ -1,5 +1,7 @@
 //! A thread's producer and its transactions (Kafka's `StreamsProducer` and `RecordCollector`).
 
+mod backlog;
+
 use super::{
     Env,
     errors::{ThreadError, streams_exception},
@@ -9,6 +11,7 @@ use crate::{
     processor::{Output, RawRecord},
     samples::Properties,
 };
+use backlog::Backlog;
 use ottla_client::{
     JavaError, Producer, ProducerEvent, ProducerRecord, SendId, TopicPartition, TransactionCall, TransactionEvent,
 };
@@ -40,13 +43,23 @@ pub(super) struct StreamsProducer {
     is_initialized: bool,
     is_in_transaction: bool,
     /// The task behind each run of sends since the last commit, by the run's last send.
-    senders: BTreeMap<SendId, TaskId>,
+    /// It is `None` once the task has been closed because a send failed.
+    senders: BTreeMap<SendId, Option<TaskId>>,
+    backlog: Backlog,
 }
 
 impl StreamsProducer {
     pub fn new(cx: &Context<'_>, thread: Rc<str>, properties: Properties) -> Result<StreamsProducer, JavaError> {
         let (client, senders) = (Producer::with_resolver(&properties, cx.resolver())?, BTreeMap::new());
-        Ok(StreamsProducer { client, thread, properties, is_initialized: false, is_in_transaction: false, senders })
+        Ok(StreamsProducer {
+            client,
+            thread,
+            properties,
+            is_initialized: false,
+            is_in_transaction: false,
+            senders,
+            backlog: Backlog::default(),
+        })
     }
 
     /// With exactly-once, fences the previous producer with this transactional ID and aborts its transaction.
@@ -78,7 +91,6 @@ impl StreamsProducer {
 
     /// Sends a task's records and prints its lines.
     pub fn emit(&mut self, env: &mut Env, task: TaskId, outputs: Vec<Output>) {
-        let mut last_send = None;
         for output in outputs {
             let (topic, record, partition, partition_key) = match output {
                 Output::Sink { topic, record, partition_key } => (topic, record, None, partition_key),
@@ -96,12 +108,9 @@ impl StreamsProducer {
             let RawRecord { key, value, timestamp_ms, headers } = record;
             let (topic, timestamp_ms) = (String::from(&*topic), (timestamp_ms >= 0).then_some(timestamp_ms));
             let record = ProducerRecord { topic, partition, timestamp_ms, key, value, headers };
-            last_send = Some(self.client.enqueue(record, partition_key));
+            self.backlog.push(task, record, partition_key);
         }
-        if let Some(send) = last_send {
-            self.senders.insert(send, task);
-            self.client.poll(env.tool.cx);
-        }
+        self.send_backlog(env, !env.config.is_exactly_once);
     }
 
     /// Handles completed sends and transactional calls. Returns the last acknowledged offset of each partition.
@@ -109,6 +118,7 @@ impl StreamsProducer {
         let events = self.client.take_events();
         env.log_all(self.client.take_log());
         let mut acknowledged = BTreeMap::new();
+        let mut failed = Vec::new();
         for event in events {
             match event {
                 ProducerEvent::Delivered { topic, partition, offset: offset @ 0.., .. } => {
@@ -116,9 +126,19 @@ impl StreamsProducer {
                 }
                 ProducerEvent::Delivered { .. } => {}
                 ProducerEvent::Failed { send, topic, error, .. } => {
-                    return Err(self.send_error(env, send, &topic, error));
+                    let Some((_, &Some(task))) = self.senders.range(send..).next() else { continue };
+                    match self.send_error(env, task, &topic, error) {
+                        ThreadError::Corrupted | ThreadError::TimedOut(_) if !env.config.is_exactly_once => {
+                            self.forget_sends(task);
+                            failed.push(task);
+                        }
+                        error => return Err(error),
+                    }
                 }
             }
+        }
+        if !failed.is_empty() {
+            return Err(ThreadError::SendsFailed(failed));
         }
         for TransactionEvent { call, result } in self.client.take_transaction_events() {
             result.or_else(|error| self.handle_transaction_error(env, call, error))?;
@@ -126,8 +146,7 @@ impl StreamsProducer {
         Ok(acknowledged)
     }
 
-    fn send_error(&self, env: &mut Env, send: SendId, topic: &str, error: JavaError) -> ThreadError {
-        let task = self.senders.range(send..).next().map(|(_, task)| task.to_string()).unwrap_or_default();
+    fn send_error(&self, env: &mut Env, task: TaskId, topic: &str, error: JavaError) -> ThreadError {
         let prefix = format!("stream-thread [{}] stream-task [{task}]", self.thread);
         if error.is("TimeoutException") && error.text().contains("not present in metadata") {
             env.warn(format!("{prefix} Could not get partitions for topic {topic}, will retry"), COLLECTOR_LOGGER);
