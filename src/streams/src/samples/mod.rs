@@ -106,6 +106,7 @@ impl Application {
         if self.launcher == Launcher::Sample {
             let settings = Settings(&given);
             defaults.push(("processing.exception.handler.global.enabled", "true"));
+            defaults.push(("state.dir", "state"));
             defaults.push(("statestore.cache.max.bytes", "0"));
             if settings.get("processing.guarantee") != "exactly_once_v2" {
                 defaults.push(("commit.interval.ms", "1000"));

@@ -54,6 +54,8 @@ record Settings(Properties properties) {
         properties.putIfAbsent("default.value.serde", Serdes.StringSerde.class.getName());
         // Kafka 4.3 logs a warning at startup unless this is set.
         properties.putIfAbsent("processing.exception.handler.global.enabled", "true");
+        // It also warns about the default state.dir, which is in a temporary directory.
+        properties.putIfAbsent("state.dir", "state");
         // The remaining defaults make results and failovers visible sooner. They are not meant for production.
         properties.putIfAbsent("statestore.cache.max.bytes", "0");
         if (!get("processing.guarantee", "").equals("exactly_once_v2")) {
