@@ -107,7 +107,7 @@ function membersTable({ members }) {
  */
 export function groupView(page, id = '', tab = 'offsets') {
   const [summary, actions, body] = [h('p', { class: 'muted' }), h('span', { class: 'title-actions' }), h('div', { class: 'tab-body' })];
-  const table = h('div', { class: 'scrolls', tabindex: 0, role: 'group', 'aria-label': t('tab-offsets') });
+  const table = h('div', { class: 'scrolls', tabindex: 0, role: 'group', 'aria-label': t(tab === 'members' ? 'tab-members' : 'tab-offsets') });
   const nav = h('div', { class: 'tabs' }, tabs(page, ['group', id], tab, /** @type {const} */ (['offsets', 'members', 'reset']).map((each) => [each, t(`tab-${each}`)])));
   /** @type {View | undefined} */
   let reset;
@@ -126,7 +126,9 @@ export function groupView(page, id = '', tab = 'offsets') {
       await reset.update();
     } else {
       if (!table.isConnected) body.append(table);
-      page.show({ command: groupTool(page.cluster, group, '--describe', tab === 'members' && '--members', tab === 'members' && '--verbose') });
+      // Without `--verbose`, kafka-streams-groups.sh prints the lag but no offsets.
+      const isVerbose = tab === 'members' || group.kind === 'streams';
+      page.show({ command: groupTool(page.cluster, group, '--describe', tab === 'members' && '--members', isVerbose && '--verbose') });
       const details = await page.query('group', { id });
       patch(table, tab === 'members' ? membersTable(details) : offsetsTable(page, group, details));
     }
