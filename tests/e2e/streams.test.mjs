@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
+import { branches } from '../../www/topology/java-branches.js';
+import { Marks } from '../../www/topology/marks.js';
 import { timeAxis } from '../../www/topology/time-axis.js';
 import { advance } from './engine.mjs';
 import { retry } from './retry.mjs';
@@ -19,10 +21,25 @@ const shows = (page, selector, pattern) => retry(async () => {
   assert.match((await page.locator(`.stage ${selector}`).allInnerTexts()).join('|').replace(/\s+/g, ' '), pattern);
 });
 
+/** Whether the centre of an element is on the screen, with nothing in front of it. */
+const isUncovered = (page, selector) => page.locator(selector).evaluate((node) => {
+  const { x, y, width, height } = node.getBoundingClientRect();
+  return node.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+});
+
+/** The labels that the stream time line crosses. */
+const crossedLabels = (page) => page.locator('path.is-stream-time').evaluate((path) => {
+  const points = Array.from({ length: path.getTotalLength() }, (_, at) => path.getPointAtLength(at).matrixTransform(path.getScreenCTM()));
+  return [...document.querySelectorAll('.arrival-row > p, .event-tick')].filter((label) => {
+    const { left, right, top, bottom } = label.getBoundingClientRect();
+    return points.some(({ x, y }) => left < x && x < right && top < y && y < bottom);
+  }).map((label) => label.textContent);
+});
+
 /** Opens the playground, produces `KEY:VALUE` records and starts a sample. */
 async function start(t, sample, input, records) {
   site.sent.clear();
-  const { page, errors } = await open(t, { path: '#/sandbox' });
+  const { page, errors } = await open(t, { path: '#/sandbox', viewport: { width: 1280, height: 720 } });
   await hasBrokers(page);
   assert.deepEqual([...site.sent.keys()].filter((file) => file.startsWith('topology/')), []);
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic ${input} --partitions 1; printf '${records.join('\\n')}\\n' | `
@@ -36,6 +53,7 @@ test('the topology shows tasks and stores, and an instance can be paused and kil
   await shows(page, place('store:counts'), /hot 1 tea 2/);
   await shows(page, place('record:lines-0@0'), /^<b>x<\/b> hot tea$/);
   await shows(page, '.streams-summary', /1 instance.*2 tasks running/);
+  await shows(page, place('lane:lines-0'), /Committed offset 2/);
   assert.deepEqual(await violations(page), []);
   await press(page, 'Topics');
   await topic(page, 'lines').waitFor();
@@ -55,8 +73,9 @@ test('the windows show the outcome of each record, beside the Java and its downl
   await shows(page, place('mark:stream-time'), /^Stream time: 15 s$/);
   assert.ok(!site.sent.has(await built('topology/project.json')));
   await press(page, 'Java');
-  await shows(page, ':is(.sets-size, .sets-grace) b', /^Window size: 10 s\|Grace period: 5 s$/);
+  await shows(page, ':is(.sets-size, .sets-grace)', /^Window size: 10 s\|Grace period: 5 s$/);
   assert.deepEqual(await violations(page), []);
+  assert.ok(await isUncovered(page, '.sets-size'));
   await press(page, 'Whole file');
   await shows(page, '.java-source', /^package samples;/);
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download Maven project')]);
@@ -65,6 +84,45 @@ test('the windows show the outcome of each record, beside the Java and its downl
     assert.ok(archive.includes(`streams-samples/${path}${await readFile(new URL(`../../lessons/streams/${path}`, import.meta.url))}`), path);
   }
   assert.deepEqual(errors, []);
+});
+
+test('the newest of many records and the axis stay in view, and no label is crossed', async (t) => {
+  const records = [1, 4, 14, 12, 2, 24, 21, 3, 32, 28].map((time, index) => `${index % 2 ? 'a' : 'b'}:${time}`);
+  const { page, errors } = await start(t, 'SurgePricing window.type=hopping', 'ride-requests', records);
+  await shows(page, '.arrival-row:last-child', /#10 a 28 s Late for 1 of 2 windows/);
+  await shows(page, '.streams-summary', /dropped-records-total: 5/);
+  await press(page, 'Java');
+  for (const selector of ['.window-bar:last-child .window-label', '.arrival-row:last-child .arrival-record', place('mark:stream-time')]) {
+    assert.ok(await isUncovered(page, selector), selector);
+  }
+  assert.deepEqual(await violations(page), []);
+  await page.getByRole('button', { name: /^Show \d earlier$/ }).press('Enter');
+  assert.equal(await page.locator('.arrival-row').count(), records.length);
+  assert.deepEqual([await crossedLabels(page), errors], [[], []]);
+});
+
+test('an instance keeps its letter over a restart with the same state directory', () => {
+  const marks = new Marks();
+  const letters = (directories) => {
+    const instances = Object.entries(directories).map(([pid, path]) => ({ pid: Number(pid), application_id: 'app', properties: [['state.dir', path]] }));
+    marks.update({ logs: [], instances, processes: [1, 2, 3, 4, 5].map((pid) => ({ pid })) });
+    return instances.map(marks.letter).join('');
+  };
+  assert.deepEqual([{ 1: 'a', 2: 'a' }, { 1: 'a', 3: 'b' }, {}, { 4: 'b' }, { 4: 'b', 5: 'a' }].map(letters), ['AB', 'AB', '', 'B', 'BA']);
+});
+
+test('the properties select the branches of the Java', async () => {
+  for (const [sample, properties, calls] of [
+    ['SurgePricing', { 'window.type': 'session', suppress: 'false' }, ['SessionWindows']],
+    ['SurgePricing', { 'window.type': 'hopping', suppress: 'true' }, ['TimeWindows', 'Suppressed']],
+    ['OrderPayments', { 'join.type': 'left' }, ['leftJoin']],
+    ['CustomerProfiles', { 'join.type': 'inner' }, ['join']],
+    ['OrderEnrichment', { 'join.type': 'left', 'table.type': 'global' }, ['globalTable', 'leftJoin']],
+  ]) {
+    const lines = (await readFile(new URL(`../../lessons/streams/src/main/java/samples/${sample}.java`, import.meta.url), 'utf8')).split('\n');
+    const taken = branches(lines, new Map(Object.entries(properties))).flatMap((branch, index) => (branch === 'taken' ? lines[index] : []));
+    assert.deepEqual(taken.join('\n').match(/\w+Windows|Suppressed|globalTable|\w*[jJ]oin(?=\()/g), calls, sample);
+  }
 });
 
 test('a far-off timestamp shortens the axis instead of the windows', () => {

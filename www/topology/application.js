@@ -15,15 +15,17 @@ export const simpleName = (className) => className.slice(className.lastIndexOf('
  * its last one is used until another instance of the application starts.
  * @param {Snapshot} snapshot
  * @param {StreamsInstance[]} earlier
+ * @param {(instance: StreamsInstance) => string} letterOf
  * @returns {Instance[]}
  */
-export function knownInstances({ instances, processes }, earlier) {
+export function knownInstances({ instances, processes }, earlier, letterOf) {
   const processOf = (/** @type {StreamsInstance} */ { pid }) => processes.find((process) => process.pid === pid);
   const isReplaced = (/** @type {StreamsInstance} */ old) => instances.some((instance) => instance.pid === old.pid
     || (instance.application_id === old.application_id && earlier.every(({ pid }) => pid !== instance.pid)));
   const exited = earlier.filter((old) => processOf(old)?.command.includes(old.class) && !isReplaced(old));
   return [...exited, ...instances].sort((a, b) => a.pid - b.pid).map((instance) => {
-    const { letter = '?', terminal = null, error = null } = processOf(instance) ?? {};
+    const letter = letterOf(instance);
+    const { terminal = null, error = null } = processOf(instance) ?? {};
     const isShared = instances.some((other) => other !== instance && processOf(other)?.terminal === terminal);
     const name = terminal === null || isShared ? t('instance-process', { pid: String(instance.pid) }) : t('instance-terminal', { number: terminal + 1 });
     if (exited.includes(instance)) return { ...instance, letter, name, error, status: error ? 'failed' : 'stopped', has_exited: true, tasks: [] };

@@ -2,7 +2,9 @@
 import { h, patch } from '../console/dom.js';
 import { hasWindows, knownInstances, pickApplication, simpleName } from './application.js';
 import { javaPanel } from './java.js';
+import { Marks } from './marks.js';
 import { t } from './messages.js';
+import { revealCalls, revealNewest } from './reveal.js';
 import { instanceList, legend, summary, toggle } from './toolbar.js';
 import { topology, withoutInstance } from './topology.js';
 import { windows } from './windows.js';
@@ -12,8 +14,8 @@ import { windows } from './windows.js';
 
 const STYLES = [new URL('./frame.css', import.meta.url), new URL('./topology.css', import.meta.url), new URL('./windows.css', import.meta.url)];
 /** Sizes in CSS pixels. `BARS` is the height of the toolbar and the legend. */
-const [MIN_WIDTH_BESIDE_JAVA, MIN_SCENE, MAX_JAVA, INSETS, BARS] = [840, 510, 450, 24, 76];
-const [HUES, MAX_COLOURED_KEYS] = [7, 500];
+const [MIN_WIDTH_BESIDE_JAVA, MAX_JAVA, INSETS, BARS] = [840, 450, 24, 68];
+const JAVA_SHARE = 0.36;
 
 /**
  * The scenes that the user can choose from, and the one that is shown.
@@ -47,8 +49,7 @@ class StreamsElement extends HTMLElement {
   #instances = [];
   /** @type {Choices} */
   #choices = {};
-  /** @type {Map<string, number>} */
-  #hues = new Map();
+  #marks = new Marks();
   // Drawing can add a scroll bar, which the observer must not see within its own callback.
   #observer = new ResizeObserver(() => requestAnimationFrame(() => this.#draw()));
 
@@ -60,8 +61,8 @@ class StreamsElement extends HTMLElement {
     const subject = (/** @type {Snapshot | undefined} */ of) => String([of?.show, of?.java, of?.mentioned]);
     // The user's choices must not hide what the lesson turns to.
     if (subject(snapshot) !== subject(this.#snapshot)) this.#choices = {};
-    if (this.#hues.size > MAX_COLOURED_KEYS) this.#hues.clear();
-    [this.#json, this.#snapshot, this.#instances] = [json, snapshot, knownInstances(snapshot, this.#instances)];
+    this.#marks.update(snapshot);
+    [this.#json, this.#snapshot, this.#instances] = [json, snapshot, knownInstances(snapshot, this.#instances, this.#marks.letter)];
     this.#draw();
   }
 
@@ -73,14 +74,6 @@ class StreamsElement extends HTMLElement {
   disconnectedCallback() {
     this.#observer.disconnect();
   }
-
-  /** @type {Context['colour']} Keys get their colours in order of appearance, and a windowed key has that of its record key. */
-  #colour = (key) => {
-    if (key === null) return 'hue-none';
-    const name = key.replace(/ ?(\[-?\d|@-?\d).*/, '');
-    if (!this.#hues.has(name)) this.#hues.set(name, this.#hues.size % HUES);
-    return `hue-${this.#hues.get(name)}`;
-  };
 
   /** @type {Context['send']} */
   #send = (command) => this.dispatchEvent(new CustomEvent('ottla-streams-command', { bubbles: true, detail: JSON.stringify(command) }));
@@ -102,11 +95,11 @@ class StreamsElement extends HTMLElement {
     const sample = scene !== 'topics' && (choices.application ? running : snapshot.java ?? running);
     const hasRoom = stage.clientWidth >= MIN_WIDTH_BESIDE_JAVA;
     const showsJava = Boolean(sample) && (choices.showsJava ?? snapshot.java !== null);
-    const javaWidth = showsJava && hasRoom ? Math.min(MAX_JAVA, stage.clientWidth - MIN_SCENE) : 0;
+    const javaWidth = showsJava && hasRoom ? Math.min(MAX_JAVA, Math.round(stage.clientWidth * JAVA_SHARE)) : 0;
     const height = stage.clientHeight - this.offsetTop;
     /** @type {Context} */
     const cx = {
-      snapshot, choices, width: stage.clientWidth - javaWidth - INSETS, height: height - BARS, colour: this.#colour, choose: this.#choose, send: this.#send,
+      snapshot, choices, width: stage.clientWidth - javaWidth - INSETS, height: height - BARS, colour: this.#marks.colour, choose: this.#choose, send: this.#send,
     };
     const drawing = drawScene(cx, application, scene);
     this.className = `shows-${scene} ${javaWidth ? 'has-java-beside' : ''}`;
@@ -120,6 +113,8 @@ class StreamsElement extends HTMLElement {
         drawing && [drawing, legend(drawing)]),
       sample && showsJava && javaPanel(cx, sample, (sample === running && application?.newest.properties) || []),
     ]);
+    revealCalls(this);
+    revealNewest(this, stage);
     const slot = stage.querySelector('.streams-summary');
     // The totals could answer the question for which a place is hidden.
     if (slot) patch(slot, snapshot.hidden.length === 0 && scene !== 'topics' && summary(snapshot, application, scene));

@@ -1,6 +1,7 @@
 // The read-only Java source of a sample application, and the download of its Maven project.
 import { h } from '../console/dom.js';
 import { save, zip } from '../zip.js';
+import { branches, settingVariables } from './java-branches.js';
 import { t } from './messages.js';
 import { toggle } from './toolbar.js';
 
@@ -44,7 +45,8 @@ function load(cx) {
 /** @param {string} line A line without its indentation. */
 const highlight = (line) => line.split(TOKEN).map((text, index) => {
   const kind = TOKEN_CLASSES[index % (TOKEN_CLASSES.length + 1) - 1];
-  return text && kind ? h('span', { class: kind }, text) : text;
+  // A long line wraps after an opening parenthesis, not within a name.
+  return text && h('span', { class: kind }, text.split(/(?<=\()(?!\))/).map((part) => [part, part.endsWith('(') && h('wbr')]));
 });
 
 /**
@@ -58,30 +60,42 @@ function topologyRange(lines) {
 }
 
 /**
- * The current value of the property that a line reads, if that property has an effect.
+ * The current values of the properties that a line uses, except those without an effect.
  * @param {string} line
+ * @param {Map<string, string>} variables
  * @param {Map<string, string>} properties Empty before the application starts.
- * @returns {[tone: string, note: string]}
  */
-function annotation(line, properties) {
-  const [, property = '', fallback = ''] = /settings\.\w+\("([\w.]+)"(?:, (\d+))?/.exec(line) ?? [];
-  const [window, value] = [WINDOW_PROPERTIES.get(property), properties.get(property)];
-  if (!window) return ['', value ? `${property}=${value}` : ''];
-  const { tone, name, types } = window;
-  if (!types.includes(properties.get('window.type') ?? 'tumbling')) return ['', ''];
-  return [tone, properties.size > 0 ? t('java-setting', { name, value: t('seconds', { seconds: value ?? fallback }) }) : name];
+function notes(line, variables, properties) {
+  const read = /settings\.(?:choice|flag)\("([\w.]+)"/.exec(line)?.[1] ?? '';
+  if (properties.has(read)) return h('b', {}, t('java-setting', { name: read, value: properties.get(read) ?? '' }));
+  // In `advanceBy`, the size is only the default of the advance.
+  const words = /AndGrace\((.*)|advanceBy\(.*\? (\w+)/.exec(line)?.slice(1).join(' ').split(/\W+/) ?? [];
+  return words.map((word) => {
+    const property = variables.get(word) ?? '';
+    const [window, seconds] = [WINDOW_PROPERTIES.get(property), properties.get(property)];
+    return seconds && window?.types.includes(properties.get('window.type') ?? 'tumbling')
+      && h('b', { class: window.tone }, t('java-setting', { name: window.name, value: t('seconds', { seconds }) }));
+  });
 }
 
 /**
- * @param {string} line
- * @param {number} number
+ * @param {string[]} lines
+ * @param {number} firstNumber
  * @param {Map<string, string>} properties
+ * @param {boolean} isWholeFile
  */
-function codeLine(line, number, properties) {
-  const [tone, note] = annotation(line, properties);
-  // Half of the indentation is enough to show the structure in a narrow panel.
-  return h('div', { class: `java-line ${tone}`, 'data-line': number, style: `--indent: ${Math.max(0, line.search(/\S/)) / 2}ch` },
-    h('code', {}, highlight(line.trimStart())), h('b', {}, note));
+function codeLines(lines, firstNumber, properties, isWholeFile) {
+  const [branch, variables] = [branches(lines, properties), settingVariables(lines)];
+  const source = lines.findIndex((line) => /\bbuilder(\.|$)/.test(line));
+  const firstCall = isWholeFile ? -1 : Math.max(source, branch.indexOf('taken', source));
+  return lines.map((line, index) => {
+    const isSkipped = branch[index] === 'skipped';
+    return h('div', {
+      class: `java-line ${isSkipped ? 'is-skipped' : ''} ${index === firstCall ? 'is-first-call' : ''}`, title: isSkipped && t('java-skipped'),
+      // A quarter of the indentation is enough to show the structure in a narrow panel.
+      'data-line': firstNumber + index, style: `--indent: ${Math.max(0, line.search(/\S/)) / 4}ch`,
+    }, h('code', {}, highlight(line.trimStart())), !isSkipped && notes(line, variables, properties));
+  });
 }
 
 /**
@@ -105,7 +119,7 @@ function listing(cx, name, properties) {
   if (!lines) return h('p', {}, t('java-missing', { name }));
   const [first, end] = cx.choices.showsWholeFile ? [0, lines.length] : topologyRange(lines);
   const indent = Math.max(0, lines[first].search(/\S/));
-  return lines.slice(first, end).map((line, index) => codeLine(line.slice(indent), first + index + 1, properties));
+  return codeLines(lines.slice(first, end).map((line) => line.slice(indent)), first + 1, properties, cx.choices.showsWholeFile ?? false);
 }
 
 function download() {
@@ -120,7 +134,7 @@ function download() {
 export function javaPanel(cx, sample, properties) {
   const [name, isWhole] = [`${sample}.java`, cx.choices.showsWholeFile ?? false];
   return h('div', { class: 'java-panel' },
-    h('div', { class: 'java-head' }, h('h3', {}, name), h('small', {}, t('java-read-only')),
+    h('div', { class: 'java-head' }, h('h3', {}, name),
       toggle(t('java-whole-file'), isWhole, () => cx.choose({ showsWholeFile: !isWhole }))),
     h('div', { class: 'java-source', tabindex: 0, role: 'group', 'aria-label': t('java-source', { name }) }, listing(cx, name, new Map(properties))),
     h('div', { class: 'java-foot' }, h('small', {}, t('java-equivalent')),

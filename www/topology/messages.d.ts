@@ -14,8 +14,11 @@ export type Variables = {
   'arrival-partly-late': 'count' | 'late';
   'arrival-still-open': never;
   'arrivals': never;
+  'arrivals-earlier': 'count';
   'arrivals-list': never;
+  'arrivals-newest': never;
   'event-time': never;
+  'gap': never;
   'grace': never;
   'grace-ended': 'time';
   'grace-ends': 'time';
@@ -34,14 +37,13 @@ export type Variables = {
   'java-failed': never;
   'java-loading': never;
   'java-missing': 'name';
-  'java-read-only': never;
   'java-retry': never;
   'java-setting': 'name' | 'value';
+  'java-skipped': never;
   'java-source': 'name';
   'java-whole-file': never;
   'legend': never;
   'legend-aborted': never;
-  'legend-arrival': never;
   'legend-break': never;
   'legend-cached': never;
   'legend-dropped': never;
@@ -60,9 +62,11 @@ export type Variables = {
   'pages-next': never;
   'pages-previous': never;
   'partition': 'number';
+  'partition-committed': 'offset';
   'partition-deleted': 'count';
   'partition-earlier': 'count';
   'partition-earlier-label': 'count';
+  'partition-earlier-short': 'count';
   'partition-empty': never;
   'partition-missing': 'number';
   'partition-offline': never;
@@ -90,6 +94,7 @@ export type Variables = {
   'subtopology': 'id';
   'subtopology-global': never;
   'subtopology-global-about': never;
+  'summary-drop-metric': 'count';
   'summary-dropped': 'count';
   'summary-instances': 'count';
   'summary-processed': 'count';
@@ -97,9 +102,9 @@ export type Variables = {
   'summary-running': 'count';
   'summary-stalled': 'count';
   'task': 'id';
-  'task-dropped': 'count';
   'task-global': never;
   'task-no-owner': never;
+  'task-reads-global': 'name';
   'task-standby': never;
   'task-standby-lag': 'count';
   'task-zombie': never;

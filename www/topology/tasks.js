@@ -3,7 +3,7 @@ import { h } from '../console/dom.js';
 import { assignments, partitionCount, taskStatus } from './application.js';
 import { t } from './messages.js';
 import { midnight, seconds } from './time-axis.js';
-import { flag } from './toolbar.js';
+import { dropped, flag } from './toolbar.js';
 
 /** @import { StoreEntry, StoreRow, SubtopologyRow } from '../types/view.js' */
 /** @import { Application, Assignment, Context } from './types.js' */
@@ -14,7 +14,7 @@ const IMPLIED_OPERATORS = ['stream', 'toStream', 'to'];
 
 /** @param {StoreEntry} entry */
 function entryKey({ key, window_ms: window }) {
-  if (!window) return key;
+  if (!window) return key || '""';
   const [start, end] = window.map((ms) => seconds(ms - midnight(window[1])));
   return `${key} ${t('seconds', { seconds: start === end ? start : `${start}–${end}` })}`;
 }
@@ -29,7 +29,7 @@ function store(cx, { name, entries, entry_count: total }) {
     h('span', { class: 'state-store-name', title: name }, t('store'), ' ', h('code', {}, name)),
     shown.length === 0 ? h('small', {}, t('store-empty')) : h('dl', {}, shown.map((entry) => h('div', { class: entry.is_dirty && 'is-cached' },
       h('dt', { class: cx.colour(entry.key), title: entryKey(entry) }, entryKey(entry)),
-      h('dd', { title: entry.value }, entry.value, entry.is_dirty && h('span', { class: 'sr' }, ` (${t('legend-cached')})`))))),
+      h('dd', { title: entry.value }, entry.value || '""', entry.is_dirty && h('span', { class: 'sr' }, ` (${t('legend-cached')})`))))),
     total > shown.length && h('small', {}, t('store-more', { count: total - shown.length })));
 }
 
@@ -49,15 +49,17 @@ function otherCopy({ instance, task }) {
  * @param {Context} cx
  * @param {string | undefined} id Absent for a global task.
  * @param {{ owner: Assignment | undefined, others: Assignment[] }} assigned
+ * @param {string[]} [globalStores] The global stores that the task joins with.
  */
-function taskCard(cx, id, { owner, others }) {
+function taskCard(cx, id, { owner, others }, globalStores = []) {
   const [status, title] = /** @type {const} */ ([taskStatus(owner), id ? t('task', { id }) : t('task-global')]);
   return h('div', { class: 'stream-task', role: 'group', 'aria-label': title, 'data-status': status, 'data-place': id && `task:${id}` },
     h('p', { class: 'stream-task-head' }, h('b', {}, title),
       owner && [flag(owner.instance), h('span', { class: 'stream-task-owner' }, owner.instance.name)],
-      owner && owner.task.dropped > 0 && h('b', { class: 'bad' }, t('task-dropped', { count: owner.task.dropped })),
+      owner && dropped([owner.task]),
       h('span', { class: 'streams-state', title: !owner && t('task-no-owner') }, t(`state-${status}`))),
     owner?.task.stores.map((row) => store(cx, row)),
+    globalStores.map((name) => h('small', {}, t('task-reads-global', { name }))),
     others.map(otherCopy));
 }
 
@@ -74,8 +76,10 @@ export function taskRow(cx, application, { id, is_global: isGlobal, operators, s
     const { owner, others } = assignments(application, id, 0);
     return h('div', { class: 'global-tasks' }, [owner, ...others].map((copy) => taskCard(cx, undefined, { owner: copy, others: [] })));
   };
+  const globalStores = application.subtopologies.filter((row) => row.is_global && operators.some((name) => /join$/i.test(name)))
+    .flatMap((row) => assignments(application, row.id, 0).owner?.task.stores ?? []).map(({ name }) => name);
   const tasks = () => partitions.filter((partition) => partition < partitionCount(cx.snapshot, sources))
-    .map((partition) => taskCard(cx, `${id}_${partition}`, assignments(application, id, partition)));
+    .map((partition) => taskCard(cx, `${id}_${partition}`, assignments(application, id, partition), globalStores));
   return h('div', { class: 'tier is-subtopology', role: 'group', 'aria-label': title, 'data-place': `subtopology:${id}` },
     h('div', { class: 'tier-head' }, h('b', {}, title), h('small', { title: about }, about)), isGlobal ? globalTasks() : tasks());
 }

@@ -3,13 +3,14 @@ import { h } from '../console/dom.js';
 import { owners, simpleName, taskStatus } from './application.js';
 import { t } from './messages.js';
 
+/** @import { TaskRow } from '../types/view.js' */
 /** @import { Application, Command, Context, Instance, Snapshot } from './types.js' */
 
 /** The class of each mark and its label. */
 const LEGEND = /** @type {const} */ ([
   ['has-key', 'legend-key'], ['is-unrestored', 'legend-unrestored'], ['is-unprocessed', 'legend-waiting'],
   ['is-uncommitted', 'legend-uncommitted'], ['is-aborted', 'legend-aborted'], ['is-cached', 'legend-cached'],
-  ['is-counted', 'legend-arrival'], ['is-stream-time', 'legend-stream-time'], ['is-session-gap', 'window-gap'], ['is-grace', 'window-grace'],
+  ['is-stream-time', 'legend-stream-time'], ['is-session-gap', 'window-gap'], ['is-grace', 'window-grace'],
   ['is-dropped', 'legend-dropped'], ['is-axis-break', 'legend-break'],
 ]);
 
@@ -67,6 +68,16 @@ export function instanceList(cx, application) {
 }
 
 /**
+ * The tasks' dropped records. The metric counts a late record once for each closed hopping window, so it is then shown by name.
+ * @param {TaskRow[]} tasks
+ */
+export function dropped(tasks) {
+  const count = tasks.reduce((sum, task) => sum + task.dropped, 0);
+  const isHopping = tasks.some(({ windows }) => windows && 'time' in windows.kind && windows.kind.time.advance_ms < windows.kind.time.size_ms);
+  return count > 0 && h('b', { class: 'bad' }, t(isHopping ? 'summary-drop-metric' : 'summary-dropped', { count }));
+}
+
+/**
  * The totals for the diagram's header.
  * @param {Snapshot} snapshot
  * @param {Application | undefined} application
@@ -75,14 +86,14 @@ export function instanceList(cx, application) {
 export function summary(snapshot, application, scene) {
   const tasks = application ? owners(snapshot, application) : [];
   const having = (/** @type {string[]} */ ...statuses) => tasks.filter((owner) => statuses.includes(taskStatus(owner))).length;
-  const total = (/** @type {'processed' | 'dropped'} */ metric) => tasks.reduce((sum, owner) => sum + (owner?.task[metric] ?? 0), 0);
-  /** @type {(name: 'running' | 'restoring' | 'stalled' | 'processed' | 'dropped', count: number, tone: string) => HTMLElement | false} */
+  const processed = tasks.reduce((sum, owner) => sum + (owner?.task.processed ?? 0), 0);
+  /** @type {(name: 'running' | 'restoring' | 'stalled' | 'processed', count: number, tone: string) => HTMLElement | false} */
   const part = (name, count, tone) => count > 0 && h('span', { class: tone }, t(`summary-${name}`, { count }));
   return [
     h('span', {}, t('summary-instances', { count: application?.instances.filter((instance) => !instance.has_exited).length ?? 0 })),
-    scene === 'windows' ? part('processed', total('processed'), 'told') : part('running', having('running'), 'told'),
+    scene === 'windows' ? part('processed', processed, 'told') : part('running', having('running'), 'told'),
     part('restoring', having('restoring'), 'waits'),
     part('stalled', having('paused', 'unassigned'), 'waits'),
-    part('dropped', total('dropped'), 'bad'),
+    dropped(tasks.flatMap((owner) => owner?.task ?? [])),
   ];
 }

@@ -8,12 +8,12 @@ import { midnight, seconds } from './time-axis.js';
 
 /**
  * @typedef {{ partitions: number[], width: number }} Columns The visible partitions, and the width of each in CSS pixels.
- * @typedef {{ offset: number, mark: 'is-unprocessed' | 'is-unrestored' }} Unread The records from `offset` on get the mark.
+ * @typedef {{ offset: number, mark: 'is-unprocessed' | 'is-unrestored', committed?: number }} Unread The records from `offset` on get the mark.
  * @typedef {'topic' | 'topic-source' | 'topic-repartition' | 'topic-changelog' | 'topic-sink'} Role
  */
 
 /** Sizes from `topology.css`, in CSS pixels. */
-const [CHARACTER, RECORD_PADDING, MIN_RECORD, MAX_RECORD, SHORT_LABEL, LONG_LABEL] = [7.3, 15, 35, 170, 40, 80];
+const [CHARACTER, RECORD_PADDING, MIN_RECORD, MAX_RECORD, SHORT_LABEL, LONG_LABEL, COMMITTED] = [7.3, 15, 35, 170, 40, 80, 72];
 const MIN_WIDTH_FOR_LONG_LABEL = 340;
 
 const MARK_LABELS = /** @type {const} */ ({
@@ -71,7 +71,7 @@ function record(cx, lane, cell, unread) {
   return h('button', {
     type: 'button', class: `tier-record ${cx.colour(shortKey(key))} ${key === null ? '' : 'has-key'} ${mark ?? ''}`, title: label,
     'data-place': `record:${lane}@${offset}${mark === 'is-aborted' ? ' mark:aborted' : ''}`, onclick: () => cx.send({ inspect_record: [lane, offset] }),
-  }, key !== null && h('b', {}, shortKey(key)), value === null ? h('i', {}, 'null') : value !== key && h('span', {}, value));
+  }, key !== null && h('b', {}, shortKey(key) || '""'), value === null ? h('i', {}, 'null') : (value !== key || !value) && h('span', {}, value || '""'));
 }
 
 /**
@@ -92,22 +92,26 @@ function whyEmpty({ start_offset: count }, role) {
  */
 export function topicRow(cx, { partitions, width }, name, role, unreadIn) {
   const logs = cx.snapshot.logs.filter((log) => log.topic === name);
+  // The only partition of a topic spans all columns, unless it belongs to one task.
+  const isSpanning = ['topic-sink', 'topic'].includes(role) && logs.length === 1;
   const isWide = width >= MIN_WIDTH_FOR_LONG_LABEL;
-  // Every task produces to the only partition of a sink topic, so that partition spans all columns.
-  const isSpanning = role === 'topic-sink' && logs.length === 1;
   const room = width * (isSpanning ? partitions.length : 1) - (isWide ? LONG_LABEL : SHORT_LABEL);
+  const newest = role === 'topic-sink' && logs.flatMap((log) => log.cells.at(-1)?.offset ?? []).join();
   const column = (/** @type {number} */ partition) => {
     const [log, number, lane] = [logs.find((other) => other.partition === partition), String(partition), `${name}-${partition}`];
     if (!log) return h('div', { class: 'tier-partition' }, h('small', {}, t('partition-missing', { number })));
-    const records = log.is_offline ? [] : visibleRecords(cx, log, room);
-    const [count, unread] = [log.earlier_records + log.cells.length - records.length, unreadIn?.(partition)];
+    const unread = unreadIn?.(partition);
+    const committed = isWide && role === 'topic-source' && unread?.committed?.toString();
+    const records = log.is_offline ? [] : visibleRecords(cx, log, committed ? room - COMMITTED : room);
+    const count = log.earlier_records + log.cells.length - records.length;
     return h('div', { class: 'tier-partition', role: 'group', 'aria-label': t('partition', { number }), 'data-place': `lane:${lane}` },
       h('small', { class: 'tier-label' }, t(isWide ? 'partition' : 'partition-short', { number }),
-        count > 0 && h('span', { title: t('partition-earlier-label', { count }) }, t('partition-earlier', { count }))),
+        count > 0 && h('span', { title: t('partition-earlier-label', { count }) }, t(isWide ? 'partition-earlier' : 'partition-earlier-short', { count }))),
       records.map((cell) => record(cx, lane, cell, unread)),
-      log.is_offline ? h('b', { class: 'bad' }, t('partition-offline')) : records.length + count === 0 && h('small', {}, whyEmpty(log, role)));
+      log.is_offline ? h('b', { class: 'bad' }, t('partition-offline')) : records.length + count === 0 && h('small', {}, whyEmpty(log, role)),
+      committed && h('small', { class: 'tier-committed' }, t('partition-committed', { offset: committed })));
   };
-  return h('div', { class: 'tier', role: 'group', 'aria-label': t('topic-label', { name }), 'data-place': `topic:${name}` },
+  return h('div', { class: 'tier', role: 'group', 'aria-label': t('topic-label', { name }), 'data-place': `topic:${name}`, 'data-newest': newest || undefined },
     h('div', { class: 'tier-head' }, h('b', {}, t(role)), h('code', { title: name }, name)),
     logs.length > 0 ? (isSpanning ? [0] : partitions).map(column) : h('div', { class: 'tier-partition' }, h('small', {}, t('topic-missing'))));
 }

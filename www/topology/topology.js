@@ -55,7 +55,7 @@ function outputArrow(task) {
  */
 function shuffle(columns, tasks, partitions) {
   const centres = (/** @type {number} */ length) => Array.from({ length }, (_, index) => index + 0.5);
-  const curves = centres(tasks).flatMap((from) => centres(partitions).map((to) => `M${from} 0C${from} .5 ${to} .3 ${to} .8V1`));
+  const curves = centres(tasks).flatMap((from) => centres(partitions).map((to) => `M${from} 0C${from} .45 ${to} .2 ${to} .65V1`));
   return svg('svg', { viewBox: `0 0 ${columns} 1`, preserveAspectRatio: 'none', 'aria-hidden': 'true' }, svg('path', { d: curves.join('') }));
 }
 
@@ -75,7 +75,7 @@ function block(cx, application, subtopology, columns) {
     topicRow(cx, columns, name, isInternal ? 'topic-repartition' : 'topic-source', (partition) => {
       const position = taskOf(partition)?.positions.find(([topic]) => topic === name)?.[1];
       const committed = cx.snapshot.committed.find(([group, topic, number]) => group === application.id && topic === name && number === partition)?.[3];
-      return { offset: position ?? committed ?? Infinity, mark: 'is-unprocessed' };
+      return { offset: position ?? committed ?? Infinity, mark: 'is-unprocessed', committed };
     }));
   const changelogRows = changelogs.filter(isOutput).map(({ name }) => topicRow(cx, columns, name, 'topic-changelog', (partition) => {
     const task = taskOf(partition);
@@ -83,18 +83,23 @@ function block(cx, application, subtopology, columns) {
     return restore ? { offset: restore.position, mark: 'is-unrestored' } : undefined;
   }));
   const sinkRows = sinks.filter(isOutput).map(({ name }) => topicRow(cx, columns, name, 'topic-sink'));
-  // The changelogs of a join would push its result out of sight.
-  const outputs = changelogRows.length > 1 ? [...sinkRows, ...changelogRows] : [...changelogRows, ...sinkRows];
+  // The changelogs of a join would push its result out of sight, but the restore arrow has to start at a changelog.
+  const isRestoring = columns.partitions.some((partition) => taskOf(partition)?.state === 'restoring');
+  const outputs = changelogRows.length > 1 && !isRestoring ? [...sinkRows, ...changelogRows] : [...changelogRows, ...sinkRows];
   const [tasks, targets] = [visible(sources), visible(sinks.filter((topic) => topic.is_internal))];
+  const below = outputs.length === 0 ? [] : [
+    h('div', { class: 'tier-links' }, h('small'), tasks.map((partition) => outputArrow(taskOf(partition)))), h('div', { class: 'tier-card' }, outputs),
+  ];
+  // The arrow to a repartition topic passes beside the other outputs, because its records do not come from them.
+  const onward = () => (below.length > 0
+    ? h('div', { class: 'tier-bypass' }, outputArrow(undefined), below, h('small', {}, t('link-from', { id })))
+    : h('div', { class: 'tier-links is-shuffle' }, h('small', {}, t('link-repartition')),
+      targets.map(() => outputArrow(undefined)), shuffle(columns.partitions.length, tasks.length, targets.length)));
   return [
     h('div', { class: 'tier-card' }, inputs),
     h('div', { class: 'tier-links' }, h('small'), tasks.map(() => outputArrow(undefined))),
     taskRow(cx, application, subtopology, columns.partitions),
-    outputs.length > 0 && h('div', { class: 'tier-links' }, h('small'), tasks.map((partition) => outputArrow(taskOf(partition)))),
-    outputs.length > 0 && h('div', { class: 'tier-card' }, outputs),
-    !sinks.every(isOutput) && h('div', { class: 'tier-links is-shuffle' },
-      h('small', {}, outputs.length > 0 ? t('link-from', { id }) : t('link-repartition')),
-      targets.map(() => outputArrow(undefined)), shuffle(columns.partitions.length, tasks.length, targets.length)),
+    ...(sinks.every(isOutput) ? below : [onward()]),
   ];
 }
 

@@ -29,7 +29,7 @@
 
 /**
  * What the user has chosen in the diagram. An absent field has its default.
- * @typedef {{ scene?: string, application?: string, firstPartition?: number, showsJava?: boolean, showsWholeFile?: boolean }} Choices
+ * @typedef {{ scene?: string, application?: string, firstPartition?: number, showsJava?: boolean, showsWholeFile?: boolean, showsEarlier?: boolean }} Choices
  */
 
 /**

@@ -8,7 +8,7 @@ import { t } from './messages.js';
 /** A grace period of more than this many window sizes or gaps would fill the chart, so it is drawn only once a window has closed. */
 const MAX_GRACE_RATIO = 4;
 /** Sizes in CSS pixels. */
-const [LINE, PADDING, CHARACTER, MIN_BAR, SHORT_GRACE, LONG_GRACE] = [17, 11, 7.2, 6, 56, 104];
+const [LINE, PADDING, CHARACTER, MIN_BAR, MIN_LABELLED, SHORT_GRACE, LONG_GRACE] = [15, 10, 7.2, 6, 36, 56, 104];
 
 /**
  * The windows that contain one of the records, or that one of them closed, by start.
@@ -46,34 +46,41 @@ function label({ cx, view, axis: { x }, width, hasOneKey, range }, bar) {
   const valueWidth = Math.max(0, ...values.map(measure));
   const title = measure(long) + valueWidth <= room ? long : range(bar);
   const textWidth = Math.max(measure(title), measure(state));
-  // A key can be cut short, because its colour identifies it too. Sessions need many rows, so their labels stay low.
-  const narrowest = 'session' in view.kind ? textWidth + valueWidth : Math.max(textWidth, hasOneKey ? valueWidth : 0);
+  const lineWidth = measure(title + state);
+  // A key can be cut short, because its colour identifies it too. Sessions need many rows, so their labels have one line.
+  const isSession = 'session' in view.kind;
+  const narrowest = isSession ? lineWidth + valueWidth : Math.max(textWidth, hasOneKey ? valueWidth : 0);
   const isInside = narrowest <= room + PADDING / 2;
   const isStacked = isInside && textWidth + valueWidth > room;
-  const size = isInside ? room : Math.min(width, textWidth + valueWidth);
+  const isFlat = isStacked ? lineWidth <= room + PADDING / 2 : (isSession || !isInside) && 2 * (lineWidth + valueWidth) < width;
+  const [textLines, usedWidth] = isFlat ? [1, lineWidth] : [2, textWidth];
+  const size = isInside ? room : Math.min(width, usedWidth + valueWidth);
   const beside = x(bar.close) + size > width && x(bar.start) >= size ? x(bar.start) - size : Math.min(x(bar.close), width - size);
   const left = isInside ? x(bar.start) : beside;
   const node = h('div', { class: `window-label ${isStacked ? 'is-narrow' : ''}`, style: `left: ${left}px; width: ${size}px` },
-    h('p', {}, h('b', {}, title), h('span', {}, state)),
+    h('p', { class: isFlat && 'is-flat' }, h('b', {}, title), h('span', {}, state)),
     h('p', {}, hasOneKey ? h('b', {}, values) : bar.rows.map(({ key, value }) => h('b', { class: `window-key ${cx.colour(key)}`, title: key }, h('i', {}, key), value))));
-  return { node, left, right: left + size, lines: isStacked ? 2 + values.length : Math.max(2, values.length) };
+  return { node, left, right: left + size, lines: isStacked ? textLines + values.length : Math.max(textLines, values.length) };
 }
 
 /**
  * @param {Chart} chart
  * @param {Bar} bar
+ * @param {number} lines The lines of text that fit.
  */
-function shapes({ axis: { x }, time }, { start, end, graceStart, close, closedBy }) {
+function shapes({ axis: { x }, time }, { start, end, graceStart, close, closedBy }, lines) {
   /** @type {(from: number, to: number) => string} */
   const span = (from, to) => `left: ${x(from)}px; width: ${Math.max(MIN_BAR, x(to) - x(from) - 1)}px`;
   const ends = t(closedBy === null ? 'grace-ends' : 'grace-ended', { time: time(close) });
   const room = x(close) - x(graceStart);
   const [name, until] = room < LONG_GRACE ? [t('grace'), t('grace-until', { time: time(close) })] : [t('window-grace'), ends];
   return [
-    graceStart > end && h('div', { class: 'window-shape is-session-gap', style: span(end, graceStart) }),
+    graceStart > end && h('div', { class: 'window-shape is-session-gap', style: span(end, graceStart), title: t('window-gap') },
+      x(graceStart) - x(end) >= MIN_LABELLED && h('small', {}, t('gap'))),
     h('div', { class: 'window-shape is-size', style: span(start, end) }),
     close > graceStart && h('div', { class: 'window-shape is-grace', style: span(graceStart, close), title: `${t('window-grace')} ${ends}`, 'data-place': 'mark:grace' },
-      h('p', { class: room < SHORT_GRACE && 'sr' }, h('b', {}, name), h('span', {}, until))),
+      h('p', { class: room < MIN_LABELLED && 'sr' },
+        h(room < SHORT_GRACE ? 'small' : 'b', {}, name), h('span', { class: (room < SHORT_GRACE || lines < 2) && 'sr' }, until))),
   ];
 }
 
@@ -83,16 +90,19 @@ function shapes({ axis: { x }, time }, { start, end, graceStart, close, closedBy
  */
 export function drawBars(chart) {
   const labels = chart.bars.map((bar) => label(chart, bar));
-  const rowHeight = PADDING + LINE * Math.max(2, ...labels.map(({ lines }) => lines));
-  /** @type {number[]} */
-  const rowEnds = [];
-  const items = chart.bars.map((bar, index) => {
-    const { node, left, right } = labels[index];
-    const free = rowEnds.findIndex((end) => end <= Math.min(left, chart.axis.x(bar.start)));
-    const row = free < 0 ? rowEnds.length : free;
-    rowEnds[row] = Math.max(right, chart.axis.x(bar.close));
-    return h('li', { class: `window-bar ${bar.closedBy === null ? '' : 'is-closed'}`, style: `top: ${row * rowHeight}px; height: ${rowHeight - 4}px` }, node, shapes(chart, bar));
+  /** @type {{ end: number, lines: number }[]} */
+  const rows = [];
+  const places = chart.bars.map((bar, index) => {
+    const { left, right, lines } = labels[index];
+    const free = rows.findIndex(({ end }) => end <= Math.min(left, chart.axis.x(bar.start)));
+    const row = free < 0 ? rows.length : free;
+    rows[row] = { end: Math.max(right, chart.axis.x(bar.close)), lines: Math.max(lines, rows[row]?.lines ?? 0) };
+    return row;
   });
-  const height = rowEnds.length * rowHeight;
+  const top = (/** @type {number} */ row) => rows.slice(0, row).reduce((sum, { lines }) => sum + PADDING + LINE * lines, 0);
+  const items = places.map((row, index) => h('li', {
+    class: `window-bar ${chart.bars[index].closedBy === null ? '' : 'is-closed'}`, style: `top: ${top(row)}px; height: ${top(row + 1) - top(row) - 3}px`,
+  }, labels[index].node, shapes(chart, chart.bars[index], rows[row].lines)));
+  const height = top(rows.length);
   return { height, node: h('ul', { class: 'window-bars', 'aria-label': t('windows-list'), style: `height: ${height}px` }, items) };
 }

@@ -8,9 +8,9 @@ import { barsOf, drawBars } from './window-bars.js';
 /** @import { ArrivalRow, TaskRow, WindowsView } from '../types/view.js' */
 /** @import { Application, Chart, Context } from './types.js' */
 
-const MAX_ARRIVALS = 10;
+const [MIN_ARRIVALS, MAX_ARRIVALS] = [3, 10];
 /** Sizes in CSS pixels. `FRAME` is the height of a card without its windows and records. */
-const [MAX_WIDTH, PADDING, FRAME, MIN_ROW, MAX_ROW, CHARACTER] = [900, 26, 128, 31, 58, 7];
+const [MAX_WIDTH, PADDING, FRAME, MIN_ROW, MAX_ROW, CHARACTER, NUMBER, TITLE_LINE] = [900, 26, 94, 29, 58, 7, 28, 17];
 
 /** @param {number} ms */
 const duration = (ms) => t('seconds', { seconds: seconds(ms) });
@@ -18,11 +18,12 @@ const duration = (ms) => t('seconds', { seconds: seconds(ms) });
 /**
  * @param {Context} cx
  * @param {WindowsView} view
+ * @param {number} count The number of records to include, from the newest.
  * @returns {Chart}
  */
-function layOut(cx, view) {
+function layOut(cx, view, count) {
   const { kind } = view;
-  const arrivals = view.arrivals.slice(-MAX_ARRIVALS);
+  const arrivals = view.arrivals.slice(-count);
   const bars = barsOf(view, arrivals);
   const width = Math.min(cx.width, MAX_WIDTH) - PADDING;
   const origin = midnight(Math.min(...arrivals.map((row) => row.timestamp_ms)));
@@ -37,6 +38,21 @@ function layOut(cx, view) {
     time: (ms) => duration(ms - origin),
     range: ({ start, end }) => `[${seconds(start - origin)},${seconds(end - origin)}${'time' in kind ? ')' : ']'}`,
   };
+}
+
+/**
+ * The chart with the most windows that leave room for the newest records.
+ * @param {Context} cx
+ * @param {WindowsView} view
+ * @param {number} room
+ */
+function fit(cx, view, room) {
+  if (cx.choices.showsEarlier) return layOut(cx, view, view.arrivals.length);
+  for (let count = Math.min(MAX_ARRIVALS, view.arrivals.length); count > MIN_ARRIVALS; count -= 1) {
+    const chart = layOut(cx, view, count);
+    if (FRAME + drawBars(chart).height + MIN_ARRIVALS * MIN_ROW <= room) return chart;
+  }
+  return layOut(cx, view, MIN_ARRIVALS);
 }
 
 /**
@@ -63,15 +79,20 @@ function arrivalRow(chart, arrival) {
   const [tone, text, detail] = outcome(chart, arrival);
   const [x, time, key] = [chart.axis.x(arrival.timestamp_ms), chart.time(arrival.timestamp_ms), chart.hasOneKey ? '' : arrival.key ?? ''];
   const half = 7 + Math.max(time.length, Math.min(key.length, 8)) * CHARACTER / 2;
-  const isBefore = x > chart.width / 2 && x + half + Math.max(text.length, detail.length) * CHARACTER > chart.width;
+  const line = arrival.stream_time_ms < 0 ? x : chart.axis.x(arrival.stream_time_ms);
+  // The label takes the first stretch that it fits in, or else the widest. The record and the stream time line bound the stretches.
+  const stretches = [[x + half, line], [Math.max(x + half, line), chart.width + 6], [line < x - half ? line : NUMBER, x - half]]
+    .map(([from, to]) => ({ left: from + 6, size: to - from - 10 }));
+  const wanted = Math.min(Math.max(text.length, detail.length) * CHARACTER, Math.max(...stretches.map(({ size }) => size)));
+  const [{ left, size }] = stretches.filter((stretch) => stretch.size >= wanted);
   return h('li', { class: 'arrival-row' },
     h('small', {}, t('arrival-number', { number: arrival.number })),
     h('b', {
-      class: `arrival-record ${chart.cx.colour(arrival.key)} ${arrival.accepted > 0 ? 'is-counted' : 'is-dropped'}`,
+      class: `arrival-record ${chart.cx.colour(arrival.key)} ${arrival.accepted > 0 ? '' : 'is-dropped'}`,
       style: `left: ${x - half}px; width: ${2 * half}px`, title: key, 'data-place': arrival.late > 0 && 'mark:late',
     }, key && h('span', {}, key), time),
-    h('p', { style: isBefore ? `left: 24px; right: ${chart.width - x + half + 6}px; text-align: end` : `left: ${x + half + 6}px` },
-      h(tone ? 'b' : 'span', { class: tone }, text), detail && h('span', {}, detail)));
+    h('p', { style: `left: ${left}px; width: ${size}px; text-align: ${left < x ? 'end' : 'start'}` },
+      h(tone ? 'b' : 'span', { class: tone }, text), detail && h('span', { class: text.length * CHARACTER > size && 'sr' }, detail)));
 }
 
 /**
@@ -83,7 +104,7 @@ function axisRow({ axis: { x, breaks }, bars, arrivals, time, width }) {
   const text = t('stream-time', { time: time(streamTime) });
   const half = 8 + text.length * CHARACTER / 2;
   const centre = Math.max(half, Math.min(width - half, x(streamTime)));
-  const taken = [[centre, half]];
+  const taken = streamTime < 0 ? [] : [[x(streamTime), 0]];
   const bounds = new Set([...bars.flatMap((bar) => [bar.start, bar.end]), ...bars.map((bar) => bar.close)]);
   const ticks = [...bounds].map((ms) => {
     const own = 4 + time(ms).length * CHARACTER / 2;
@@ -91,7 +112,8 @@ function axisRow({ axis: { x, breaks }, bars, arrivals, time, width }) {
     if (hasRoom) taken.push([x(ms), own]);
     return h('span', { class: 'event-tick', style: `left: ${x(ms)}px`, 'aria-hidden': 'true' }, hasRoom && time(ms));
   });
-  return h('div', { class: 'event-axis' },
+  return h('div', { class: 'event-axis', 'data-newest': arrivals.at(-1)?.number },
+    h('b', { class: 'event-axis-name', style: centre < width / 2 ? 'right: 0' : 'left: 0' }, t('event-time')),
     streamTime >= 0 && h('b', { class: 'stream-time-label', style: `left: ${centre}px`, 'data-place': 'mark:stream-time' }, text),
     ticks, breaks.map((at) => h('i', { class: 'is-axis-break', style: `left: ${at}px` })));
 }
@@ -101,24 +123,26 @@ function axisRow({ axis: { x, breaks }, bars, arrivals, time, width }) {
  * @param {number} room The height that the card should fit in.
  */
 function plot(chart, room) {
-  const { arrivals, bars, axis: { x } } = chart;
-  const top = drawBars(chart);
+  const { cx, view, bars, axis: { x } } = chart;
+  const [top, { showsEarlier }] = [drawBars(chart), cx.choices];
+  const arrivals = showsEarlier ? chart.arrivals : chart.arrivals.slice(-Math.max(MIN_ARRIVALS, Math.floor((room - FRAME - top.height) / MIN_ROW)));
+  const count = view.arrivals.length - arrivals.length;
   const row = Math.floor(Math.max(MIN_ROW, Math.min(MAX_ROW, (room - FRAME - top.height) / arrivals.length)));
   const first = arrivals.findIndex((arrival) => arrival.stream_time_ms >= 0);
   const steps = arrivals.map(({ stream_time_ms: ms }, index) => {
     if (ms < 0) return '';
-    return `${index === first ? `M${x(ms)} ${(index + 0.5) * row}` : `H${x(ms)}`}V${(index + 1) * row}`;
+    return `${index === first ? `M${x(ms)} ${arrivals[index].number === 1 ? row / 2 : index * row}` : `H${x(ms)}`}V${(index + 1) * row}`;
   });
   return [
     top.node,
     h('div', { class: 'arrivals', style: `--row: ${row}px` },
-      h('div', {}, bars.map(({ start, end, closedBy }) =>
+      h('div', {}, bars.filter(({ start, end }) => end > start).map(({ start, end, closedBy }) =>
         h('i', { class: `window-band ${closedBy === null ? '' : 'is-closed'}`, style: `left: ${x(start)}px; width: ${Math.max(2, x(end) - x(start) - 2)}px` }))),
-      h('b', { 'aria-hidden': 'true' }, t('arrivals')),
-      svg('svg', { 'aria-hidden': 'true' }, first >= 0 && svg('path', { class: 'is-stream-time', d: `${steps.join('')}v12` })),
+      h('p', {}, h('b', { 'aria-hidden': 'true' }, t('arrivals')), (showsEarlier || count > 0)
+        && h('button', { type: 'button', onclick: () => cx.choose({ showsEarlier: !showsEarlier }) }, showsEarlier ? t('arrivals-newest') : t('arrivals-earlier', { count }))),
+      svg('svg', { 'aria-hidden': 'true' }, first >= 0 && svg('path', { class: 'is-stream-time', d: `${steps.join('')}v22` })),
       h('ol', { 'aria-label': t('arrivals-list') }, arrivals.map((arrival) => arrivalRow(chart, arrival)))),
     axisRow(chart),
-    h('b', { class: 'event-axis-name' }, t('event-time')),
   ];
 }
 
@@ -144,12 +168,13 @@ function card(chart, application, { subtopology, partition }, room) {
     definition(view),
     t('windows-grace', { grace: duration(view.grace_ms) }),
     view.is_suppressed && t('windows-suppressed'),
-  ];
+  ].filter(Boolean).join(' · ');
+  const wrappedLines = Math.floor(`${topic}${facts}`.length * CHARACTER / chart.width);
   const isGraceOnlyNamed = view.grace_ms > 0 && chart.bars.some((bar) => bar.close === bar.graceStart);
   return h('div', { class: 'window-chart' },
     h('h3', { 'data-place': `topic:${topic} task:${subtopology}_${partition}` }, topic, ' ',
-      h('small', { 'data-place': isGraceOnlyNamed && 'mark:grace' }, facts.filter(Boolean).join(' · '))),
-    arrivals.length > 0 ? plot(chart, room) : h('p', { class: 'streams-empty' }, t('windows-empty')));
+      h('small', { 'data-place': isGraceOnlyNamed && 'mark:grace' }, facts)),
+    arrivals.length > 0 ? plot(chart, room - wrappedLines * TITLE_LINE) : h('p', { class: 'streams-empty' }, t('windows-empty')));
 }
 
 /**
@@ -161,7 +186,8 @@ export function windows(cx, application) {
   const all = owners(cx.snapshot, application).flatMap((owner) => (owner?.task.windows ? [{ task: owner.task, view: owner.task.windows }] : []));
   const used = all.filter(({ view }) => view.arrivals.length > 0);
   const shown = used.length > 0 ? used : all.slice(0, 1);
+  const room = cx.height / shown.length;
   return h('div', { class: 'window-charts' },
-    shown.map(({ task, view }) => card(layOut(cx, view), application, task, cx.height / shown.length)),
+    shown.map(({ task, view }) => card(fit(cx, view, room), application, task, room)),
     shown.length === 0 && h('p', { class: 'streams-empty' }, t('windows-no-task')));
 }

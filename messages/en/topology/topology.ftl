@@ -18,7 +18,7 @@ instance-action = { $action } instance { $letter }
 state-running = Running
 state-rebalancing = Rebalancing
 state-stopping = Stopping
-state-stopped = Stopped
+state-stopped = Exited
 state-failed = Failed
 state-paused = Paused
 state-restoring = Restoring
@@ -39,7 +39,11 @@ summary-stalled = { $count ->
    *[other] { $count } tasks waiting
 }
 summary-processed = { $count } processed
-summary-dropped = { $count } dropped
+summary-dropped = { $count ->
+    [one] 1 record dropped
+   *[other] { $count } records dropped
+}
+summary-drop-metric = dropped-records-total: { $count }
 no-instance = No instance is running
 no-instance-topology = The application’s tasks and state stores appear here when it starts.
 no-instance-windows = The application’s windows appear here when it starts.
@@ -60,7 +64,9 @@ partition-offline = Offline
 partition-empty = Empty
 partition-deleted = { $count } deleted
 partition-purged = { $count } processed and deleted
-partition-earlier = +{ $count }
+partition-committed = Committed offset { $offset }
+partition-earlier = { $count } earlier
+partition-earlier-short = +{ $count }
 partition-earlier-label = Earlier records: { $count }
 pages = Partitions { $first }–{ $last } of { $count }
 pages-previous = Previous partitions
@@ -72,7 +78,7 @@ subtopology-global-about = All partitions, on every instance
 task = Task { $id }
 task-global = Global task
 task-no-owner = No instance runs this task
-task-dropped = { $count } dropped
+task-reads-global = Reads global store { $name }
 task-standby = Standby replica
 task-standby-lag = Standby replica, { $count } behind
 task-zombie = Former owner
@@ -80,7 +86,7 @@ store = Store
 store-empty = Empty
 store-more = +{ $count } more
 link-repartition = Partitions by key
-link-from = From sub-topology { $id }
+link-from = From sub-topology { $id }, partitioned by key
 link-restored = { $done } of { $total } restored
 
 ## The windows
@@ -102,11 +108,14 @@ window-open = Open
 window-closed = Closed
 window-suppressed = Suppressed
 window-count = Count { $value }
+gap = Gap
 grace = Grace
 grace-until = to { $time }
 grace-ends = ends at { $time }
 grace-ended = ended at { $time }
 arrivals = Arrival ↓
+arrivals-earlier = Show { $count } earlier
+arrivals-newest = Show only the newest
 arrivals-list = Records in order of arrival
 arrival-number = #{ $number }
 arrival-counted = { $count ->
@@ -122,18 +131,17 @@ arrival-closed = Window closed
 arrival-partly-late = Late for { $late } of { $count } windows
 arrival-no-key = No key: dropped
 stream-time = Stream time: { $time }
-event-time = Event time (the record’s timestamp) →
+event-time = Event time →
 
 ## The legend and the terms that the Java shares with the diagram
 
 legend = Legend
-legend-key = One colour per key
+legend-key = Coloured by key
 legend-unrestored = Not restored yet
 legend-waiting = Waiting to be processed
 legend-uncommitted = In an open transaction
 legend-aborted = Aborted
 legend-cached = Only in the cache
-legend-arrival = Record
 legend-stream-time = Stream time
 legend-dropped = Dropped, still in the topic
 legend-break = Axis shortened
@@ -146,10 +154,10 @@ window-grace = Grace period
 
 java = Java
 java-source = Source code of { $name }
-java-read-only = Read-only
 java-whole-file = Whole file
+java-skipped = Not used with the current properties
 java-setting = { $name }: { $value }
-java-equivalent = The lab runs an equivalent of this Java program, not the Java itself.
+java-equivalent = Read-only. The lab runs an equivalent.
 java-download = Download Maven project
 java-loading = Loading the source code…
 java-failed = The source code could not be loaded. Check your connection.
