@@ -10,8 +10,10 @@ measure-still-exists = { $name ->
 }
 measure-no-file = The file { $path } does not exist.
 measure-file-differs = The file { $path } does not have the content that this task needs.
-measure-no-instance = { $class } is not running. Start it again with the same properties.
-measure-contents-differ = Topic { $topic } does not have the record that this step needs.
+measure-no-instance = { $class } is not running. Start it to continue.
+measure-contents-differ = Topic { $topic } does not have the record that this step needs. It ends with "{ $last }".
+measure-topic-empty = Topic { $topic } has no records yet.
+measure-still-stored = The store still has the key { $key }, and this lesson needs it to be deleted.
 measure-value = { $name ->
     [partitions] Topic { $first } has { $value } { $value ->
         [one] partition

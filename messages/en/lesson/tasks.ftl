@@ -7,7 +7,12 @@ goal-client = { $topic ->
    *[other] { $role } for { $topic }
 }
 goal-no-client = No { $client } has done this yet.
-goal-holds-client = A { $client } has the wrong settings.
+goal-no-exit = { $status ->
+    [137] No instance of { $class } has been killed with SIGKILL yet.
+   *[other] No instance of { $class } has exited with status { $status } yet.
+}
+goal-no-output = { $class } is running, and has not printed the result of this step yet.
+goal-holds-client = One { $client } has the wrong settings.
 goal-holds-shown = You have seen { $information }.
 goal-not-shown = No command or console view has shown { $information } yet.
 
@@ -18,7 +23,7 @@ advice-change = Run a corrected command, or restart the step to undo what you di
 advice-running-client = Stop it with Ctrl-C and run a corrected command, or restart the step to undo what it did.
 advice-more-instances = Leave it running, and start another one in a free terminal.
 advice-inspection = Check the command's options and filters, and run it again.
-advice-application = Restart the step and run a corrected command, because an application keeps the offsets and state of an earlier run.
+advice-application = Stop it with Ctrl-C and run a corrected command. If it has processed records, restart the step to undo that.
 advice-record = Send a corrected record, or restart the step to undo what you sent.
 advice-fault = Restart the step to undo it.
 
@@ -55,6 +60,10 @@ client-needs-option = This task needs the option `{ $option }`.
 client-needs-value = The option `{ $option }` is missing, and this task needs { $wanted }.
 client-option-differs = You used `{ $option } { $actual }`, and this task needs { $wanted }.
 client-extra-option = This task needs a run without `{ $option }`.
+signal-not-killed = The process exited without SIGKILL, and this task needs a crash.
+signal-no-process = No process is running that could receive the signal.
+client-locked-out = A running instance has locked that state directory. Stop it with Ctrl-C first, or choose another `state.dir` if the step needs two instances.
+client-keeps-default = The application leaves `{ $property }` at its default, and this step needs { $wanted }.
 client-differs = { $property ->
     [name] You ran `{ $actual }`, and this task is about `{ $wanted }`.
     [class] You started `{ $actual }`, and this task is about `{ $wanted }`.
@@ -64,6 +73,7 @@ client-differs = { $property ->
         [one] This is the only such { $role } that you have running, and this task needs { $wanted }.
        *[other] You have { $actual } such { $role }s running, and this task needs { $wanted }.
     }
+    [killed_peers] This { $role } has not taken over from a killed instance. Run two instances, then kill one.
     [output] The { $role } did not print what this task asks for.
     [bootstrap] The bootstrap address was `{ $actual }`, and this task needs { $wanted }.
     [container] { $wanted ->

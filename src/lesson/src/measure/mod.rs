@@ -14,6 +14,9 @@ use crate::{
 };
 use readings::{MEASURES, Reading};
 
+/// How much of a record a message quotes.
+const MAX_RECORD_CHARS: usize = 60;
+
 /// A measure with its arguments.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Measure {
@@ -106,11 +109,21 @@ impl MeasurePredicate {
             && Reading { facts, first, second: "", third: "" }.instances().is_none();
         Verdict::Missing(match (name, value) {
             _ if is_stopped => msg!(measure_no_instance, class = first),
-            ("contents", Some(_)) => msg!(measure_contents_differ, topic = first),
+            ("contents", Some(all)) => match all.lines().last() {
+                Some(last) => msg!(
+                    measure_contents_differ,
+                    topic = first,
+                    last = last.chars().take(MAX_RECORD_CHARS).collect::<String>()
+                ),
+                None => msg!(measure_topic_empty, topic = first),
+            },
+            ("stored", Some(_)) if wanted == NONE => msg!(measure_still_stored, key = self.measure.word(2)),
+            ("latest" | "stored", None) if !is_about_topic || facts.topic(first).is_some() => self.describe(facts),
             ("partitions" | "members" | "documents" | "file", Some(_)) if wanted == NONE => {
                 msg!(measure_still_exists, name, first)
             }
-            ("storage" | "variable", _) => self.describe(facts),
+            // The wanted stream time is what the learner has to work out.
+            ("storage" | "variable" | "stream_time", _) => self.describe(facts),
             ("file", None) => msg!(measure_no_file, path = first),
             ("file", Some(_)) => msg!(measure_file_differs, path = first),
             (_, None) if is_about_topic && facts.topic(first).is_none() => msg!(goal_no_topic, topic = first),

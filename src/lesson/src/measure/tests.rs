@@ -30,7 +30,9 @@ fn measures_read_the_cluster() {
     }
     for (text, message) in [
         ("replication_factor t = 3", "Topic t has 2 replicas, and this lesson needs 3."),
-        ("active_tasks WordCount = 2", "WordCount is not running. Start it again with the same properties."),
+        ("active_tasks WordCount = 2", "WordCount is not running. Start it to continue."),
+        ("latest t c >= 3", "Topic t has no record with the key c."),
+        ("contents t ~ z", "Topic t does not have the record that this step needs. It ends with \"b:y\"."),
         ("partitions t = none", "Topic t still exists."),
         ("partitions u = 1", "Topic u does not exist yet."),
         ("end_offset t 0 >= 5", "The end offset of t-0 is 2, and this lesson needs at least 5."),

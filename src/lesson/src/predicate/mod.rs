@@ -85,7 +85,7 @@ macro_rules! concerns {
                     Predicate::Shown(one) => done_if(one.find(facts, ActionId::default()).is_some(), || {
                         msg!(goal_not_shown, information = one.name())
                     }),
-                    Predicate::Client(one) => done_if(one.has_run(facts.lab), || msg!(goal_no_client, client = one.describe())),
+                    Predicate::Client(one) => done_if(one.has_run(facts.lab), || one.why_unmet(facts.lab)),
                     Predicate::All(all) => all_of(all, facts),
                     Predicate::Any(any) => any_of(any, facts),
                     Predicate::Not(one) => none_of(one, facts),

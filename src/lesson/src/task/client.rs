@@ -67,6 +67,26 @@ impl ClientRequirement {
         })
     }
 
+    /// Why no program meets all comparisons. For an application, this describes its newest running instance.
+    pub(crate) fn why_unmet(&self, lab: &Lab) -> String {
+        let Some(class) = self.get("class") else { return msg!(goal_no_client, client = self.describe()) };
+        if let Some(exit) = self.get("exit") {
+            return msg!(goal_no_exit, class = class.wanted(), status = exit.wanted());
+        }
+        let mut running = lab.actions_after(ActionId::default()).filter_map(|(_, action)| match action {
+            Action::Program(run) if run.exit.is_none() => Some(Program::new(lab, run, self.role)),
+            _ => None,
+        });
+        let Some(newest) = running.rfind(|program| program.meets(class)) else {
+            return msg!(measure_no_instance, class = class.wanted());
+        };
+        match self.comparisons.iter().find(|one| newest.has_role() && !newest.meets(one)) {
+            // The state of a goal is shown as plain text.
+            Some(unmet) if unmet.subject != "output" => self.explain(&newest, unmet).replace('`', ""),
+            _ => msg!(goal_no_output, class = class.wanted()),
+        }
+    }
+
     /// A noun phrase for such a program.
     pub(crate) fn describe(&self) -> String {
         let topic = self.get("topic").map_or(NONE.to_owned(), Comparison::wanted);
@@ -134,11 +154,14 @@ impl ClientRequirement {
     fn explain(&self, program: &Program<'_>, comparison: &Comparison) -> String {
         let (property, wanted) = (&comparison.subject, comparison.wanted());
         let (role, actual) = (self.role.name(), program.values(property).first().cloned().unwrap_or(NONE.to_owned()));
+        let is_punctuation = wanted.chars().all(|character| character.is_ascii_punctuation());
+        let wanted = if is_punctuation { format!("`{wanted}`") } else { wanted };
         match (property.starts_with("--"), &*actual, &*wanted) {
             (true, NONE, "true") => msg!(client_needs_option, option = property),
             (true, NONE, _) => msg!(client_needs_value, option = property, wanted),
             (true, _, NONE) => msg!(client_extra_option, option = property),
             (true, ..) => msg!(client_option_differs, option = property, actual, wanted),
+            (_, NONE, _) if self.role == Role::Application => msg!(client_keeps_default, property, wanted),
             _ => msg!(client_differs, role, property, actual, wanted),
         }
     }

@@ -1,6 +1,9 @@
 //! The properties of a program that a task can compare. Apart from `name` and options, they are the same for every tool.
 
-use super::arguments::{ADDRESS, Arguments};
+use super::{
+    arguments::{ADDRESS, Arguments},
+    signal::KILLED,
+};
 use crate::{
     comparison::{Comparison, NONE},
     information::LATEST,
@@ -33,6 +36,7 @@ const PROPERTIES: &[&str] = &[
     "partition",
     "offset",
     "instances",
+    "killed_peers",
 ];
 
 /// The client of a program that a task is about.
@@ -110,7 +114,15 @@ impl<'a> Program<'a> {
     /// A property of a Kafka Streams application that is still running.
     fn streams_property(&self, name: &str) -> Option<String> {
         let properties = self.lab.streams_instance(self.run.pid)?.properties;
-        properties.into_iter().find(|(key, _)| key == name).map(|(_, value)| value.trim().to_owned())
+        let get = |name: &str| properties.iter().find(|(key, _)| key == name).map(|(_, value)| value.trim().to_owned());
+        // Kafka also accepts this property under its deprecated name.
+        get(name).or_else(|| get(&format!("default.{name}")).filter(|_| name == "deserialization.exception.handler"))
+    }
+
+    /// Whether it is a Kafka Streams application that could not lock its state directory.
+    pub(super) fn is_locked_out(&self) -> bool {
+        self.streams_class().is_some()
+            && self.values("output").iter().any(|text| text.contains("Unable to initialize state"))
     }
 
     pub(super) fn setting(&self, name: &str) -> Option<&'a str> {
@@ -160,6 +172,7 @@ impl<'a> Program<'a> {
             "value" => self.sent().iter().map(|record| or_none(record.value.as_deref())).collect(),
             "key.separator" => vec![or_none(key_separator(&Arguments::parse(&self.run.command)))],
             "instances" => vec![self.instances().to_string()],
+            "killed_peers" => vec![self.killed_peers().to_string()],
             "from" => self.start_positions().unwrap_or_default(),
             "partition" => starts.map(|((_, partition), _)| partition.to_string()).collect(),
             "offset" => starts.map(|(_, start)| start.offset.to_string()).collect(),
@@ -184,6 +197,18 @@ impl<'a> Program<'a> {
         };
         let running = earlier.filter(|(_, run)| run.exit.is_none_or(|(ended, _)| ended > started));
         1 + running.filter(|(_, run)| Program::new(self.lab, run, self.role).setting(key) == Some(id)).count()
+    }
+
+    /// How many of the learner's other programs in its group have been killed since it connected.
+    fn killed_peers(&self) -> usize {
+        let (Some(connected), Some(group)) = (self.run.connected, self.setting("group.id")) else { return 0 };
+        let is_killed_peer = |run: &ProgramRun| {
+            run.pid != self.run.pid
+                && run.exit.is_some_and(|(at, status)| status == KILLED && at > connected)
+                && Program::new(self.lab, run, self.role).setting("group.id") == Some(group)
+        };
+        let actions = self.lab.actions_after(ActionId::default());
+        actions.filter(|(_, action)| matches!(action, Action::Program(run) if is_killed_peer(run))).count()
     }
 
     /// Where a consumer started. In an empty topic, that is both the beginning and the end.

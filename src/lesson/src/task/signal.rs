@@ -1,6 +1,7 @@
 //! Judges `kill` and `pkill` by what happened to the process.
 
-use super::{Attempts, Judgement, met, open, requirement::uses, running};
+use super::{Attempts, Judgement, differs, met, open, requirement::uses, running};
+use crate::messages::msg;
 use ottla_lab::{Action, ActionId};
 use ottla_prose::TaskCheck;
 use ottla_view::Mistake;
@@ -8,7 +9,8 @@ use ottla_world::{ProcessState, Signal};
 
 /// How long a process may take to shut down after a signal.
 const SHUTDOWN_MS: u64 = 2_000;
-const KILLED: u8 = 137;
+/// The exit status after SIGKILL.
+pub(super) const KILLED: u8 = 137;
 
 /// A signal that a process must get.
 #[derive(Clone, Debug)]
@@ -16,6 +18,8 @@ pub(crate) struct SignalRequirement {
     pub(crate) signal: Signal,
     /// Words in the command line of the process; any process, if there are none.
     process: Vec<String>,
+    /// Whether the task says how to go on after the process has exited.
+    has_advice: bool,
 }
 
 impl SignalRequirement {
@@ -26,7 +30,7 @@ impl SignalRequirement {
     pub(super) fn new(arguments: &[&str], check: &TaskCheck) -> SignalRequirement {
         let signal = arguments.iter().find_map(|word| Signal::parse(word.strip_prefix('-')?));
         let process = check.process.iter().flat_map(|words| words.split_whitespace()).map(str::to_owned).collect();
-        SignalRequirement { signal: signal.unwrap_or(Signal::Terminate), process }
+        SignalRequirement { signal: signal.unwrap_or(Signal::Terminate), process, has_advice: check.advice.is_some() }
     }
 
     fn is_target(&self, command: &str) -> bool {
@@ -53,25 +57,36 @@ impl SignalRequirement {
             }
             Signal::Continue | Signal::Stop => {}
             _ => {
-                if let Some(ended) = self.ended(attempts) {
+                if let Some(ended) = self.ended(attempts, self.signal) {
                     return met(sent.map_or(ended, |sent| sent.min(ended)));
                 }
             }
         }
+        let has_shut_down = self.signal == Signal::Kill
+            && self
+                .ended(attempts, Signal::Terminate)
+                .is_some_and(|ended| ended.at() >= attempts.since && self.has_no_start_after(attempts, ended));
         match sent {
+            _ if self.has_advice && has_shut_down => differs(msg!(signal_not_killed).to_owned()),
+            _ if self.has_advice && states.is_empty() => differs(msg!(signal_no_process).to_owned()),
             _ if states.is_empty() => open(Some(Mistake::ProcessGone)),
             Some(sent) if lab.now() < sent.at().plus_millis(SHUTDOWN_MS) => running(),
             _ => open(sent.map(|_| Mistake::WrongSignal)),
         }
     }
 
+    fn has_no_start_after(&self, attempts: Attempts<'_>, after: ActionId) -> bool {
+        let mut later = attempts.lab.actions_after(after);
+        !later.any(|(_, action)| matches!(action, Action::Program(run) if self.is_target(&run.command)))
+    }
+
     /// When a target ended in the way that the signal causes. Ctrl-C is as good as SIGTERM: both shut down cleanly.
-    fn ended(&self, attempts: Attempts<'_>) -> Option<ActionId> {
+    fn ended(&self, attempts: Attempts<'_>, signal: Signal) -> Option<ActionId> {
         let mut commands = attempts.lab.activity().commands().iter().rev();
         commands.find_map(|command| {
             let (at, status) = command.ended.filter(|(at, _)| *at >= attempts.after.at())?;
             let is_by_signal = status > 128 || !self.process.is_empty();
-            let is_right = is_by_signal && (status == KILLED) == (self.signal == Signal::Kill);
+            let is_right = is_by_signal && (status == KILLED) == (signal == Signal::Kill);
             (is_right && self.is_target(&command.line)).then_some(ActionId { at_us: at.as_micros(), number: 0 })
         })
     }

@@ -331,3 +331,52 @@ fn a_record_is_judged_by_its_result_and_a_timestamp_that_is_too_high_misses_the_
     assert!(status.texts.contains(&(walker.task_number(), "downtown:7".to_owned())), "{status:?}");
     walker.finish().unwrap();
 }
+
+/// What a goal is still missing; empty once it is reached.
+fn missing(walker: &mut Walker<'_>, id: &str) -> String {
+    walker.session.look(&walker.lab).0.into_iter().find(|goal| goal.id == id).unwrap().missing
+}
+
+#[test]
+fn a_failover_needs_an_instance_that_was_running_during_the_crash() {
+    let lesson = lesson("streams-failover");
+    let mut walker = at_task(&lesson, "state.dir=b");
+    let start = "kafka-run-class.sh samples.WordCount num.standby.replicas=1";
+    assert!(difference(&mut walker, 1, &format!("{start} state.dir=a")).contains("has locked that state directory"));
+    assert_eq!(missing(&mut walker, "moved"), "No instance of WordCount has been killed with SIGKILL yet.");
+
+    let mut walker = at_task(&lesson, "state.dir=b num.standby");
+    let typo = start.replace("replicas", "replica");
+    assert!(difference(&mut walker, 1, &typo).contains("leaves `num.standby.replicas` at its default"));
+
+    let mut walker = at_task(&lesson, "milk tea");
+    assert_eq!(attempt(&mut walker, 2, "echo tea | kcat -b localhost:9092 -P -t lines"), None);
+    walker.next_task().unwrap();
+    assert!(difference(&mut walker, 0, "").contains("exited without SIGKILL"));
+    walker.run(2, "pkill -9 -f samples.WordCount", 1000);
+    walker.run(0, &format!("{start} state.dir=c"), 15_000);
+    assert!(missing(&mut walker, "promoted").contains("Run two instances, then kill one."));
+    walker.run(1, &format!("{start} state.dir=b"), 10_000);
+    walker.run(2, "pkill -9 -o -f samples.WordCount", 1000);
+    walker.finish().unwrap();
+}
+
+#[test]
+fn a_payment_that_is_committed_or_added_twice_misses_its_crash() {
+    let lesson = lesson("streams-exactly-once");
+    for (payment, signal, reason) in
+        [("ada:10", "TERM", "clean shutdown"), ("bob:10", "TERM", "clean shutdown"), ("bob:10", "KILL", "added twice")]
+    {
+        let mut walker = at_task(&lesson, payment);
+        assert_eq!(
+            attempt(&mut walker, 1, &format!("echo {payment} | kcat -b localhost:9092 -P -t payments -K :")),
+            None
+        );
+        assert_eq!(walker.session.missed(), []);
+        walker.run(1, &format!("pkill -{signal} -f samples.Balances"), 1000);
+        walker.run(0, "kafka-run-class.sh samples.Balances", 16_000);
+        let step = walker.status().step;
+        let missed = walker.session.missed();
+        assert!(missed.iter().any(|(at, say)| *at == step && say.contains(reason)), "{payment} {signal}: {missed:?}");
+    }
+}

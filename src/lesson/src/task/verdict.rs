@@ -75,6 +75,9 @@ impl Task {
             (busy @ Mistake::TerminalBusy(_), _) => busy,
             (_, Some((_, say))) => Mistake::Differs(say.clone()),
             (Mistake::Differs(difference), _) => Mistake::Differs(format!("{difference} {}", self.advice(attempts))),
+            (Mistake::Failed { status: 1, .. }, _) if is_locked_out(attempts) => {
+                Mistake::Differs(msg!(client_locked_out).to_owned())
+            }
             (other, _) => other,
         }
     }
@@ -100,6 +103,12 @@ impl Task {
             None => msg!(advice_fault),
         }
     }
+}
+
+/// Whether the learner's last program found its state directory locked.
+fn is_locked_out(attempts: Attempts<'_>) -> bool {
+    let last = attempts.unclaimed_programs().last();
+    last.is_some_and(|(_, run)| Program::new(attempts.lab, run, Role::Application).is_locked_out())
 }
 
 /// The command line that caused an action; `None` for a fault from the menu.
