@@ -18,7 +18,7 @@
  */
 
 /**
- * @typedef {{ pid: number, command: string, terminal: number | null, letter: string, error: string | null }} Process
+ * @typedef {{ pid: number, command: string, terminal: number | null, error: string | null }} Process
  * @typedef {{ topic: string, partition: number, is_offline: boolean, start_offset: number, earlier_records: number, cells: RecordCell[] }} Log
  * @typedef {'running' | 'rebalancing' | 'stopping' | 'stopped' | 'failed' | 'paused'} Status
  * @typedef {StreamsInstance & { letter: string, name: string, status: Status, has_exited: boolean }} Instance

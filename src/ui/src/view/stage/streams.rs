@@ -61,7 +61,6 @@ struct Process<'a> {
     pid: u32,
     command: &'a str,
     terminal: Option<u32>,
-    letter: char,
     error: Option<&'a str>,
 }
 
@@ -157,7 +156,7 @@ fn process<'a>(s: &SceneContext<'a>, pid: u32, command: &'a str, terminal: Optio
         EventKind::Streams { pid: failed, event: StreamsEvent::Failed(class), .. } if *failed == pid => Some(&**class),
         _ => None,
     });
-    Process { pid, command, terminal, letter: s.picture.marks.letter(pid), error }
+    Process { pid, command, terminal, error }
 }
 
 fn log<'a>(s: &SceneContext<'a>, topic: &'a str, row: &PartitionRow) -> Log<'a> {
