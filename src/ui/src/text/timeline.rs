@@ -209,7 +209,7 @@ pub fn did(input: &LabInput) -> (Row, String) {
             fault(msg!(timeline_link_action, from = host_name(*from), to = host_name(*to)))
         }
         LabInput::HealAll => fault(faults::HEAL_ALL.to_owned()),
-        LabInput::KillClient { pid } => fault(format!("kill {pid}")),
+        LabInput::KillClient { pid } => fault(format!("kill -9 {pid}")),
         LabInput::Edited { .. } => (Row::Terminal(0), msg!(timeline_file_edited).to_owned()),
         LabInput::Upload { path, .. } => (Row::Terminal(0), msg!(files_timeline, path)),
         _ => (Row::Cluster, String::new()),

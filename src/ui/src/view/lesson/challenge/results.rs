@@ -117,12 +117,17 @@ fn RequirementCard(props: &RequirementCardProps) -> Html {
         }
     };
     let passed = requirement.runs.iter().filter(|outcome| **outcome == CheckOutcome::Passed).count();
+    let summary = if requirement.runs.iter().all(|outcome| *outcome == CheckOutcome::Pending) {
+        requirement.method.clone()
+    } else {
+        msg!(check_runs_passed, method = &requirement.method, passed, count = requirement.runs.len())
+    };
     html! {
         <li class={classes!("check-card", failure.map(|_| "is-failed"))}>
             { status_mark(Some(requirement)) }
             <h4 class="prose">{ with_code(&requirement.text) }</h4>
             <span class="check-squares">{ for (0..).zip(&requirement.runs).map(square) }</span>
-            <small>{ with_code(&msg!(check_runs_passed, method = &requirement.method, passed, count = requirement.runs.len())) }</small>
+            <small>{ with_code(&summary) }</small>
             if let Some((run, reason)) = failure {
                 <div class="check-failure">
                     <p class="prose" aria-live="polite">{ with_code(reason) }</p>
