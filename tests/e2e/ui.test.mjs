@@ -294,9 +294,10 @@ test('a wrong attempt leaves the task open, says why and offers the way back', a
 });
 
 test('goals, hints and what was said stand in the step that is open', async (t) => {
-  const { page, sent, region } = await start(t, { messages: [...busy(), { say: 'You wrote to greeting, not to greetings.' }] });
+  const { page, sent, region } = await start(t, { messages: busy() });
   const lesson = region('Lesson');
   await lesson.getByRole('button', { name: 'Continue anyway' }).click();
+  await page.evaluate(() => window.engineSays({ say: 'You wrote to greeting, not to greetings.' }));
   await lesson.getByText('You wrote to greeting, not').waitFor();
   assert.equal(await lesson.getByText('Produce three records to greetings').count(), 0, 'what there is to do comes first');
   await lesson.getByRole('button', { name: /^Run in terminal 1: kafka-console-producer/ }).click();

@@ -156,6 +156,11 @@ impl Step {
         &self.pieces[..result.map_or(self.pieces.len(), |result| after + result)]
     }
 
+    /// Whether an unanswered question hides the rest of the step.
+    pub fn waits_for_answer(&self, stand: StepProgress<'_>) -> bool {
+        self.pieces.iter().find(|piece| !stand.is_done(piece)).is_some_and(Piece::is_question)
+    }
+
     /// Whether all its tasks and questions are done and its goals are met.
     pub fn is_done(&self, stand: StepProgress<'_>) -> bool {
         self.pieces.iter().all(|piece| stand.is_done(piece))
@@ -256,6 +261,13 @@ mod tests {
         assert!(
             row.steps[0].can_be_left(own_way) && !row.steps[0].is_done(own_way) && !row.steps[1].can_be_left(own_way)
         );
+    }
+
+    #[test]
+    fn a_step_waits_for_an_answer_only_at_an_open_question() {
+        let answered = LessonProgress { answers: [(0, 0)].into(), ..LessonProgress::default() };
+        let waits = |step: usize, progress| row().steps[step].waits_for_answer(StepProgress { progress, goals: &[] });
+        assert_eq!([waits(0, None), waits(1, None), waits(1, Some(&answered))], [false, true, false]);
     }
 
     #[test]

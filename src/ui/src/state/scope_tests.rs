@@ -140,3 +140,13 @@ fn going_back_from_a_link_to_the_same_lesson_opens_the_learners_lab() {
     assert!(effects.contains(&Effect::Host(WindowRequest::Engine(own))), "{effects:?}");
     assert_eq!(state.linked.says, None);
 }
+
+#[test]
+fn feedback_is_cleared_when_another_step_opens() {
+    let mut state = lesson();
+    receive(&mut state, LessonUpdate::Say("The directory is locked.".into()).into());
+    state.apply(Action::Step(0));
+    assert_eq!(state.said, ["The directory is locked."]);
+    state.apply(Action::Step(1));
+    assert!(state.said.is_empty());
+}

@@ -120,6 +120,9 @@ impl State {
         match action {
             Action::Step(step) => {
                 let step = (*step).min(self.steps.steps.len());
+                if step != self.step() {
+                    self.said.clear();
+                }
                 // Opening a step also returns from a test run to the present of the learner's own.
                 let is_browsing = self.line.visit.is_some() && self.test_run.is_none();
                 self.trail.past.take_if(|_| !is_browsing);

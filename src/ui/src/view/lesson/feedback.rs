@@ -13,9 +13,9 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The feedback, in a live region that stays in place so that screen readers announce each change.
-pub fn feedback(status: &LessonStatus, steps: &StepRow, act: &Callback<Action>) -> Html {
+pub fn feedback(status: &LessonStatus, is_task_hidden: bool, steps: &StepRow, act: &Callback<Action>) -> Html {
     let task = status.task.as_ref();
-    let mistake = task.and_then(|task| task.mistake.as_ref()).map(sentence);
+    let mistake = task.and_then(|task| task.mistake.as_ref()).filter(|_| !is_task_hidden).map(sentence);
     let problem = mistake.or_else(|| status.is_stuck.then(|| html! { msg!(steps_stuck) }));
     html! {
         <div class="task-feedback" aria-live="polite">

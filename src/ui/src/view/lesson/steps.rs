@@ -103,7 +103,7 @@ fn opened(props: &Steps<'_>, at: usize, step: &Step, act: &Callback<Action>) -> 
                 <h3><span class="sr">{ words::OPEN }</span>{ &step.head.name }</h3>
                 { for pieces.iter().enumerate().map(|(nth, piece)| piece_html(props, &format!("{at}-{nth}"), piece, act)) }
                 if let Some(why) = missed { { feedback::missed(why, props.status, props.steps, act) } }
-                else if !is_done && !props.all && props.status.step as usize == at { { feedback(props.status, props.steps, act) } }
+                else if !is_done && !props.all && props.status.step as usize == at { { feedback(props.status, step.waits_for_answer(stand), props.steps, act) } }
                 if !goals.is_empty() && is_through && (!is_done || !step.pieces.iter().any(Piece::is_task)) { { goal_rows(&goals, act) } }
                 if !is_done && !props.all { { said(props.said) } }
                 if props.can_go_back && at < props.progress.step as usize { { go_back(at, act) } }
