@@ -7,16 +7,24 @@ use crate::simulate::{actions::bootstrap, inspect, run::RunStats, violation::Vio
 use ottla_lab::{Lab, Spawned, protocol::LabInput};
 use ottla_world::{Pid, Time};
 
-/// The timeout for a command, for the cluster to heal, and for the counts to be complete.
-const TIMEOUT_MS: u64 = 90_000;
+/// The timeout for a command, for the cluster to heal, and for the counts to be complete. It exceeds the 305 seconds for
+/// which a consumer awaits a JoinGroup response from a coordinator that has lost power.
+const TIMEOUT_MS: u64 = 400_000;
 const POLL_INTERVAL_MS: u64 = 50;
+
+/// Whether an instance failed because it committed a transaction that had timed out. With transaction version 2, Kafka's
+/// coordinator answers `INVALID_TXN_STATE`, and Kafka Streams shuts down.
+fn committed_too_late(output: &str) -> bool {
+    let last_error = output.rsplit_once("Error encountered trying to commit a transaction");
+    last_error.is_some_and(|(_, cause)| cause.contains("InvalidTxnStateException"))
+}
 
 /// A started instance.
 struct Instance {
     pid: Pid,
     /// The shell that started it, whose standard error receives its output.
     shell: Spawned,
-    /// Whether it was sent a signal that ends it.
+    /// Whether its exit is expected.
     is_stopped: bool,
     output: String,
 }
@@ -185,7 +193,7 @@ impl Run<'_> {
         Ok(())
     }
 
-    /// Runs the lab up to `until`. Fails if an instance exits by itself.
+    /// Runs the lab up to `until`. Restarts an instance that committed too late, and fails on any other unexpected exit.
     fn advance(&mut self, until: Time) -> Result<(), Violation> {
         while self.lab.now() < until {
             let next = until.min(self.lab.now().plus_millis(POLL_INTERVAL_MS));
@@ -200,7 +208,11 @@ impl Run<'_> {
                 let instance = &mut self.instances[index];
                 instance.output += &output;
                 if !instance.is_stopped && !self.lab.world().is_alive(instance.pid) {
-                    return Err(Violation::Client(format!("instance {index} exited:\n{}", instance.output)));
+                    if !committed_too_late(&instance.output) {
+                        return Err(Violation::Client(format!("instance {index} exited:\n{}", instance.output)));
+                    }
+                    instance.is_stopped = true;
+                    self.instances[index] = self.start_instance(index, "")?;
                 }
             }
         }
