@@ -26,11 +26,11 @@ pub use consumer::{
     AssignError, CommitResult, ConsumeError, PartitionOffset, RdCallback, RdConsumer, RdError, RdMessage, RdOptions,
     RdWarning, Rebalance, RebalanceKind,
 };
+pub use consumer::{AssignorSubscription, PartitionsAndUserData, RebalanceStep, StreamsTasks};
 pub use consumer::{
     Consumer, ConsumerEvent, ConsumerMetrics, ConsumerRecord, OffsetAndMetadata, RecordTimestampType,
     assigned_partitions, owned_partitions,
 };
-pub use consumer::{AssignorSubscription, PartitionsAndUserData, RebalanceStep, StreamsTasks};
 pub use error::JavaError;
 pub use group_metadata::ConsumerGroupMetadata;
 pub use log::{Level, LogLine};
