@@ -32,8 +32,17 @@ pub fn load(name: &Path) -> Result<Lesson, LessonError> {
     }
 }
 
+/// Whether a file is a `README.md` without a lesson header.
+fn is_readme(path: &Path) -> bool {
+    path.ends_with("README.md") && std::fs::read_to_string(path).is_ok_and(|text| !text.contains("+++"))
+}
+
 pub fn main(options: &Options) -> ExitCode {
-    let lessons = match files::find(&options.paths, "md") {
+    let found = files::find(&options.paths, "md").map(|mut paths| {
+        paths.retain(|path| options.paths.contains(path) || !is_readme(path));
+        paths
+    });
+    let lessons = match found {
         Ok(lessons) if !lessons.is_empty() => lessons,
         Ok(_) => {
             eprintln!("{}", msg!(cli_lesson_none));
