@@ -109,18 +109,18 @@ impl<'a> Planner<'a> {
         Ok(ConfiguredTopology { missing_topics, ..not_ready(Status::MISSING_INTERNAL_TOPICS, text) })
     }
 
-    /// Gives each repartition topic without a fixed count the largest known count among its writer's inputs.
+    /// Gives each repartition topic without a fixed count the largest known count among the inputs of its upstream sub-topology.
     fn plan_repartition_topics(&mut self) -> Result<(), Failure> {
         let failure = |reason| {
             Failure::Invalid(format!("Failed to compute number of partitions for all repartition topics{reason}"))
         };
         let mut read = self.subtopologies.iter().flat_map(|subtopology| &subtopology.repartition_source_topics);
         self.planned.extend(read.clone().filter(|t| t.partitions != 0).map(|t| (t.name.as_str(), t.partitions)));
-        let mut writers: Vec<&Subtopology> = self.subtopologies.iter().collect();
-        while !writers.is_empty() {
-            let before = writers.len();
-            writers.retain(|writer| !self.plan_sinks(writer));
-            if writers.len() == before {
+        let mut pending: Vec<&Subtopology> = self.subtopologies.iter().collect();
+        while !pending.is_empty() {
+            let before = pending.len();
+            pending.retain(|subtopology| !self.plan_sinks(subtopology));
+            if pending.len() == before {
                 return Err(failure(". There may be loops in the topology that cannot be resolved."));
             }
         }
@@ -131,11 +131,11 @@ impl<'a> Planner<'a> {
     }
 
     /// Plans the repartition topics that a sub-topology writes. Returns whether they all have a count.
-    fn plan_sinks(&mut self, writer: &'a Subtopology) -> bool {
+    fn plan_sinks(&mut self, subtopology: &'a Subtopology) -> bool {
         let upstream =
-            writer.repartition_source_topics.iter().filter_map(|t| self.planned.get(t.name.as_str()).copied());
-        let count = writer.source_topics.iter().filter_map(|topic| self.existing(topic)).chain(upstream).max();
-        let mut sinks = writer.repartition_sink_topics.iter().map(String::as_str);
+            subtopology.repartition_source_topics.iter().filter_map(|t| self.planned.get(t.name.as_str()).copied());
+        let count = subtopology.source_topics.iter().filter_map(|topic| self.existing(topic)).chain(upstream).max();
+        let mut sinks = subtopology.repartition_sink_topics.iter().map(String::as_str);
         let Some(count) = count else { return sinks.all(|sink| self.planned.contains_key(sink)) };
         for sink in sinks {
             self.planned.entry(sink).or_insert(count);
