@@ -3,15 +3,16 @@
 //! Reads each `Cargo.toml` line by line; a crate of ours is a key that starts with `ottla-`.
 use super::{Finding, Source};
 
-const KERNEL: &[&str] = &["fact", "world", "records", "wire", "log"];
-const SERVERS: &[&str] = &["fact", "world", "zookeeper", "records", "wire", "log", "controller"];
-const TOOLS: &[&str] = &["world", "zookeeper", "records", "wire", "log", "client", "command", "http"];
+const KERNEL: &[&str] = &["fact", "world", "records", "wire", "security", "log"];
+const SERVERS: &[&str] = &["fact", "world", "zookeeper", "records", "wire", "security", "log", "controller"];
+const TOOLS: &[&str] = &["world", "zookeeper", "records", "wire", "security", "log", "client", "command", "http"];
 const PYTHON: &[&str] = &[
     "text",
     "fact",
     "world",
     "records",
     "wire",
+    "security",
     "client",
     "command",
     "http",
@@ -20,11 +21,24 @@ const PYTHON: &[&str] = &[
     "registry",
     "interpreter",
 ];
-const STREAMS: &[&str] = &["text", "view", "fact", "world", "records", "wire", "client", "command", "kafkatools"];
-const REGISTRY: &[&str] =
-    &["text", "view", "fact", "world", "records", "wire", "client", "command", "http", "schema", "kafkatools"];
+const STREAMS: &[&str] =
+    &["text", "view", "fact", "world", "records", "wire", "security", "client", "command", "kafkatools"];
+const REGISTRY: &[&str] = &[
+    "text",
+    "view",
+    "fact",
+    "world",
+    "records",
+    "wire",
+    "security",
+    "client",
+    "command",
+    "http",
+    "schema",
+    "kafkatools",
+];
 const CONNECT_DATA: &[&str] =
-    &["text", "world", "wire", "client", "command", "http", "schema", "kafkatools", "registry"];
+    &["text", "world", "wire", "security", "client", "command", "http", "schema", "kafkatools", "registry"];
 const CONNECT: &[&str] = &[
     "text",
     "view",
@@ -32,6 +46,7 @@ const CONNECT: &[&str] = &[
     "world",
     "records",
     "wire",
+    "security",
     "client",
     "command",
     "http",
@@ -44,6 +59,7 @@ const TERMINAL: &[&str] = &[
     "world",
     "records",
     "wire",
+    "security",
     "log",
     "client",
     "command",
@@ -64,6 +80,7 @@ const CLUSTER: &[&str] = &[
     "zookeeper",
     "records",
     "wire",
+    "security",
     "log",
     "controller",
     "broker",
@@ -71,12 +88,13 @@ const CLUSTER: &[&str] = &[
     "python",
     "shell",
 ];
-const COURSE: &[&str] = &["prose", "text", "view", "schema", "lab", "world", "records", "wire", "log"];
+const COURSE: &[&str] = &["prose", "text", "view", "schema", "lab", "world", "records", "wire", "security", "log"];
 const HOST: &[&str] = &[
     "world",
     "zookeeper",
     "records",
     "wire",
+    "security",
     "log",
     "controller",
     "broker",
@@ -101,6 +119,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("src/zookeeper", &["text", "fact", "world"]),
     ("src/records", &["world"]),
     ("src/wire", &["fact", "world", "records"]),
+    ("src/security", &["text", "fact", "world", "wire"]),
     ("src/log", &["world", "records", "wire"]),
     ("src/controller", KERNEL),
     ("src/broker", SERVERS),

@@ -12,18 +12,12 @@ use std::collections::BTreeMap;
 type UnsupportedFeature = (&'static str, &'static [&'static str]);
 
 const BROKER: &[UnsupportedFeature] = &[
-    (msg!(unsupported_authorizer), &["authorizer.class.name", "early.start.listeners"]),
+    (msg!(unsupported_kerberos), &["sasl.kerberos."]),
     (
-        msg!(unsupported_broker_security),
-        &[
-            "connection.failed.authentication.delay.ms",
-            "connections.max.reauth.ms",
-            "delegation.token.",
-            "sasl.",
-            "security.",
-            "ssl.",
-        ],
+        msg!(unsupported_oauthbearer),
+        &["sasl.login.connect.", "sasl.login.read.", "sasl.login.refresh.", "sasl.login.retry.", "sasl.oauthbearer."],
     ),
+    (msg!(unsupported_delegation_tokens), &["delegation.token."]),
     (msg!(unsupported_tiered_storage), &["follower.fetch.last.tiered.offset.enable", "remote."]),
     (
         msg!(unsupported_custom_classes),
@@ -37,6 +31,13 @@ const BROKER: &[UnsupportedFeature] = &[
             "kafka.metrics.reporters",
             "metric.reporters",
             "principal.builder.class",
+            "sasl.client.callback.handler.class",
+            "sasl.login.callback.handler.class",
+            "sasl.login.class",
+            "sasl.server.callback.handler.class",
+            "security.providers",
+            "ssl.engine.factory.class",
+            "ssl.provider",
         ],
     ),
     (msg!(unsupported_dynamic_quorum), &["controller.quorum.auto.join.enable"]),
@@ -44,6 +45,7 @@ const BROKER: &[UnsupportedFeature] = &[
     (
         msg!(unsupported_server_setting),
         &[
+            "connections.max.reauth.ms",
             "controller.quorum.fetch.max.bytes",
             "controller.quorum.fetch.snapshot.max.bytes",
             "controller.quorum.request.timeout.ms",
@@ -71,8 +73,7 @@ const BROKER: &[UnsupportedFeature] = &[
 ];
 
 const CLIENT: &[UnsupportedFeature] = &[
-    (msg!(unsupported_client_security), &["security.protocol", "security.providers"]),
-    (msg!(unsupported_custom_classes), &["config.providers"]),
+    (msg!(unsupported_custom_classes), &["config.providers", "security.providers"]),
     (msg!(unsupported_client_setting), &["partitioner.availability.timeout.ms", "transaction.two.phase.commit.enable"]),
 ];
 
@@ -146,32 +147,14 @@ pub fn group_absence(name: &str, value: &str) -> Option<String> {
     rejection_message(GROUP, &group_config(name)?.key, value)
 }
 
-/// The error messages for a server's unsupported configs, in order of name, followed by any listener error.
+/// The error messages for a server's unsupported configs, in order of name.
 pub fn server_absences(configs: &BTreeMap<String, String>) -> impl Iterator<Item = String> {
     server_absences_in(KafkaVersion::V4_3, configs)
 }
 
 /// Like [`server_absences`], for a given Kafka version.
 pub fn server_absences_in(version: KafkaVersion, configs: &BTreeMap<String, String>) -> impl Iterator<Item = String> {
-    let settings = configs.iter().filter_map(move |(name, value)| absence_in(version, ConfigKind::Broker, name, value));
-    settings.chain(secure_listener_error(configs))
-}
-
-/// Returns an error message if a listener uses TLS or SASL, according to `listener.security.protocol.map` or its own name.
-fn secure_listener_error(configs: &BTreeMap<String, String>) -> Option<String> {
-    let map = configs.get("listener.security.protocol.map").map_or("", String::as_str);
-    let protocol_of = |name: &str| {
-        let pairs = map.split(',').filter_map(|pair| pair.trim().split_once(':'));
-        let mapped =
-            pairs.filter(|(listener, _)| listener.eq_ignore_ascii_case(name)).map(|(_, protocol)| protocol).next();
-        mapped.unwrap_or(name).to_ascii_uppercase()
-    };
-    let is_secured = |endpoint: &&str| {
-        let name = endpoint.split_once("://").map_or("", |(name, _)| name);
-        ["SSL", "SASL_PLAINTEXT", "SASL_SSL"].contains(&protocol_of(name).as_str())
-    };
-    let listener = configs.get("listeners")?.split(',').map(str::trim).find(is_secured)?;
-    Some(format!("[ottla] listeners: {}", msg!(unsupported_listener, listener)))
+    configs.iter().filter_map(move |(name, value)| absence_in(version, ConfigKind::Broker, name, value))
 }
 
 #[cfg(test)]
@@ -204,26 +187,16 @@ mod tests {
     #[test]
     fn error_messages() {
         let message_of = |name: &str, value: &str| absence(ConfigKind::Broker, name, value).unwrap_or_default();
-        let authorizer = message_of("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         assert_eq!(
-            authorizer,
-            "[ottla] authorizer.class.name: Authorizers and ACLs are not supported. Remove this setting; see docs/compatibility.md."
+            message_of("sasl.kerberos.service.name", "kafka"),
+            "[ottla] sasl.kerberos.service.name: Kerberos (GSSAPI) is not supported. Remove this setting, and use PLAIN or SCRAM."
         );
-        assert!(
-            message_of("listener.name.internal.ssl.keystore.location", "/keys").contains("ssl.keystore.location: TLS")
-        );
+        assert!(message_of("listener.name.internal.ssl.provider", "Conscrypt").contains("ssl.provider: Custom"));
+        assert_eq!(message_of("listener.name.internal.ssl.keystore.location", "/keys"), "");
         assert!(
             message_of("remote.log.storage.system.enable", "TRUE").contains("Tiered")
                 && message_of("num.partitions", "3").is_empty()
         );
         assert_eq!(group_absence("streams.num.standby.replicas", "1"), None);
-        let server = |listeners: &str, map: &str| {
-            let configs = [("listeners", listeners), ("listener.security.protocol.map", map)];
-            let configs = configs.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
-            server_absences(&configs).collect::<String>()
-        };
-        assert_eq!(server("PLAINTEXT://:9092,CONTROLLER://:9093", "CONTROLLER:PLAINTEXT,SSL:SSL"), "");
-        assert!(server("OUT://:9092", "OUT:SASL_SSL").starts_with("[ottla] listeners: OUT://:9092"));
-        assert!(server("SSL://:9092", "").contains("SSL://:9092"));
     }
 }

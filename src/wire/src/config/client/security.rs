@@ -1,5 +1,4 @@
-//! Client configs for TLS and SASL. Ottla's listeners are plaintext, so non-default `security.*` values are rejected, and the
-//! other values are not used.
+//! Client configs for TLS and SASL.
 
 use super::key;
 use crate::config::{ConfigKey, ConfigType, Importance, Validator};

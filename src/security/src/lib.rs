@@ -1,0 +1,11 @@
+//! SASL, the lab's model of TLS, and ACLs, for both servers and clients.
+
+mod principal;
+mod protocol;
+
+mod messages {
+    include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+}
+
+pub use principal::KafkaPrincipal;
+pub use protocol::SecurityProtocol;
