@@ -6,6 +6,7 @@
 use crate::{BrokerConfig, RequestMetrics, RequestType};
 use bytes::Bytes;
 use ottla_controller::IdleConnections;
+use ottla_security::KafkaPrincipal;
 use ottla_wire::{
     ResponseKind,
     config::{ConfigKind, number_of},
@@ -41,6 +42,8 @@ struct Peer {
     busy: Option<RequestId>,
     /// The local port, unless it is the broker's main one.
     other_port: Option<u16>,
+    /// The result of TLS and SASL. `None` on a `PLAINTEXT` listener.
+    principal: Option<KafkaPrincipal>,
 }
 
 /// The maximum number of queued frames per connection. A connection that exceeds it is closed.
@@ -89,6 +92,25 @@ impl Connections {
     /// The port on which a pending request arrived, or `None` if the broker sent the request to itself.
     pub(crate) fn local_port(&self, id: RequestId, main_port: u16) -> Option<u16> {
         Some(self.peers.get(&self.connection_of(id)?)?.other_port.unwrap_or(main_port))
+    }
+
+    /// Records who the client of a connection is, once it has passed its listener's TLS and SASL.
+    pub(crate) fn authenticated(&mut self, connection: ConnectionId, principal: KafkaPrincipal) {
+        if let Some(peer) = self.peers.get_mut(&connection) {
+            peer.principal = Some(principal);
+        }
+    }
+
+    /// The principal of a pending request that arrived on a secured listener.
+    pub(crate) fn authenticated_principal(&self, id: RequestId) -> Option<&KafkaPrincipal> {
+        self.peers.get(&self.connection_of(id)?)?.principal.as_ref()
+    }
+
+    /// The principal of a pending request, which is `User:ANONYMOUS` on a `PLAINTEXT` listener. `None` if the broker sent
+    /// the request to itself, or if the connection has closed.
+    pub(crate) fn principal(&self, id: RequestId) -> Option<KafkaPrincipal> {
+        self.connection_of(id)?;
+        Some(self.authenticated_principal(id).cloned().unwrap_or_else(KafkaPrincipal::anonymous))
     }
 
     /// Mutes a rejected connection and schedules it to be closed at `until`.

@@ -34,3 +34,6 @@ pub use node::{
 pub use observer::{ControllerAddress, MetadataObserver, MetadataUpdate};
 pub use record::MetadataRecord;
 pub use view::{ControllerView, ReplicaProgress, RoleName};
+
+/// The address that servers see for every client, and so the host that an ACL must name.
+pub const CLIENT_ADDRESS: &str = "127.0.0.1";

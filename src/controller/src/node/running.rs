@@ -16,10 +16,11 @@ use crate::record::BatchContent;
 use crate::rpc::{PeerResponse, PeerState, Peers, PeersEvent};
 use crate::{Meter, is_unclean_election};
 use ottla_fact::{ControllerFact, Fact, Reason};
+use ottla_security::KafkaPrincipal;
 use ottla_wire::config::{ConfigKind, number_of};
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind, Uuid};
 use ottla_world::{ConnectionId, Context, Input, Signal, Time};
-use std::sync::Arc;
+use std::{collections::BTreeMap, sync::Arc};
 
 /// How long a stopping leader waits for the voters to acknowledge its resignation.
 const STOP_TIMEOUT_MS: u64 = 300;
@@ -39,6 +40,8 @@ pub(super) struct Running {
     pub(super) mutations: MutationQuotas,
     /// Tracks idle inbound connections.
     idle: IdleConnections,
+    /// The principals of the inbound connections, if the listener is secured.
+    pub(super) principals: BTreeMap<ConnectionId, KafkaPrincipal>,
     stop: Option<(Signal, Time)>,
     pub(super) unclean_elections: Meter,
     /// The log end offset at startup. Unclean elections below this offset are not counted again on replay.
@@ -83,6 +86,7 @@ impl Running {
             incarnation_id,
             mutations,
             idle: IdleConnections::new(idle_ms),
+            principals: BTreeMap::new(),
             stop: None,
         })
     }
@@ -99,10 +103,7 @@ impl Running {
                         false => self.handle_frame(cx, *connection, frame),
                     }
                 }
-                Input::Closed { connection } => {
-                    self.idle.forget(*connection);
-                    self.quorum.handle_closed(*connection);
-                }
+                Input::Closed { connection } => self.forget(*connection),
                 Input::Signal(signal) => self.stop(cx, *signal),
                 _ => {}
             }
@@ -110,8 +111,18 @@ impl Running {
         self.poll(cx);
     }
 
+    /// The principal of an inbound connection, which is `User:ANONYMOUS` on a `PLAINTEXT` listener.
+    pub(super) fn principal(&self, connection: ConnectionId) -> KafkaPrincipal {
+        self.principals.get(&connection).cloned().unwrap_or_else(KafkaPrincipal::anonymous)
+    }
+
     fn disconnect(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
         cx.close(connection);
+        self.forget(connection);
+    }
+
+    fn forget(&mut self, connection: ConnectionId) {
+        self.principals.remove(&connection);
         self.idle.forget(connection);
         self.quorum.handle_closed(connection);
     }
