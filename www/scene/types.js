@@ -1,6 +1,6 @@
 // What the window and the lazily loaded scenes exchange. `src/ui/src/view/stage/lazy.rs` writes the snapshot and reads the commands.
 
-/** @import { ConnectWorker, RecordCell, SchemasView, StreamsInstance } from '../types/view.js' */
+/** @import { ConnectWorker, RecordCell, SchemasView, SecurityView, StreamsInstance } from '../types/view.js' */
 
 /**
  * @typedef {object} Snapshot
@@ -11,9 +11,12 @@
  * @property {string[]} mentioned The places that the open step mentions.
  * @property {boolean} is_overview Whether no lesson has chosen a scene.
  * @property {boolean} is_comparison Whether this is the diagram of a what-if run, which takes no input.
+ * @property {boolean} hides_solution Whether the fix for a problem is left for the learner to find.
  * @property {StreamsInstance[]} instances
  * @property {ConnectWorker[] | null} workers
  * @property {SchemasView | null} schemas
+ * @property {SecurityView | null} security
+ * @property {[id: number, port: number, isRunning: boolean][]} brokers
  * @property {[name: string, documents: number][]} indices The indices of the search service.
  * @property {Process[]} processes The running and the recently exited client programs.
  * @property {[group: string, topic: string, partition: number, offset: number][]} committed The committed offsets.
@@ -21,7 +24,7 @@
  */
 
 /**
- * @typedef {{ pid: number, command: string, terminal: number | null, error: string | null, is_running: boolean, writes: string[], reads: string[] }} Process
+ * @typedef {{ pid: number, command: string, terminal: number | null, error: string | null, is_running: boolean, writes: string[], reads: string[], connected_to: number[] }} Process
  * @typedef {{ topic: string, partition: number, is_offline: boolean, start_offset: number, end_offset: number, earlier_records: number, cells: RecordCell[] }} Log
  * @typedef {{ inspect_record: [string, number] } | { inspect_process: number } | { kill: number } | { run: string } | { show_topics: boolean }} Command
  */

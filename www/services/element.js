@@ -1,4 +1,4 @@
-// The element `<ottla-services>`, which draws the scenes `connect` and `schemas`.
+// The element `<ottla-services>`, which draws the scenes `connect`, `schemas` and `security`.
 import { h } from '../console/dom.js';
 import { SceneElement, define, toggle } from '../scene/element.js';
 import { reveal } from '../scene/reveal.js';
@@ -6,13 +6,18 @@ import { connect } from './connect.js';
 import { History } from './history.js';
 import { t } from './messages.js';
 import { schemas } from './schemas.js';
+import { security } from './security/scene.js';
 
 /** @import { Snapshot } from '../scene/types.js' */
 /** @import { Choices } from './types.js' */
-/** @typedef {'connect' | 'schemas' | 'topics'} Scene */
+/** @typedef {'connect' | 'schemas' | 'security' | 'topics'} Scene */
 
-const STYLES = [new URL('./services.css', import.meta.url), new URL('./connect.css', import.meta.url), new URL('./schemas.css', import.meta.url)];
-const FAILURE = ':is(.pipe-error.is-fatal, .dead-letters.has-record, .wire-client.is-failed):not(.is-covered)';
+const STYLES = [
+  new URL('./services.css', import.meta.url), new URL('./connect.css', import.meta.url),
+  new URL('./schemas.css', import.meta.url), new URL('./security/security.css', import.meta.url),
+];
+const SCENES = { connect, schemas, security, topics: connect };
+const FAILURE = ':is(.pipe-error.is-fatal, .dead-letters.has-record, .wire-client.is-failed, .gate[data-check="failed"]):not(.is-covered)';
 
 /**
  * The scenes that the user can choose from, and the one that is shown.
@@ -24,6 +29,7 @@ function scenesOf(snapshot, chosen) {
   const scenes = [];
   if (snapshot.workers || snapshot.show === 'connect') scenes.push('connect');
   if (snapshot.schemas || snapshot.show === 'schemas') scenes.push('schemas');
+  if (snapshot.security || snapshot.show === 'security') scenes.push('security');
   if (snapshot.is_overview) scenes.push('topics');
   return { scenes, scene: scenes.find((name) => name === chosen) ?? scenes.find((name) => name === snapshot.show) ?? scenes[0] };
 }
@@ -39,7 +45,7 @@ class ServicesElement extends SceneElement {
   draw = (snapshot, stage) => {
     const { choices, choose, send } = this;
     const { scenes, scene } = scenesOf(snapshot, choices.scene);
-    const drawScene = (scene === 'topics' ? scenes[0] : scene) === 'connect' ? connect : schemas;
+    const drawScene = SCENES[scene === 'topics' ? scenes[0] : scene];
     const { processes, list, options, content, summary } = drawScene({ snapshot, choices, choose, send, width: this.clientWidth, history: this.#history });
     this.className = `shows-${scene}`;
     this.update([
@@ -50,7 +56,7 @@ class ServicesElement extends SceneElement {
     ].flat(), scene !== 'topics' && summary);
     const highlight = this.querySelector('[data-meant]');
     const target = this.querySelector(FAILURE) ?? this.querySelector('.is-row .pipe-offsets') ?? highlight;
-    reveal(this, stage, { target, subject: target?.className, highlight });
+    reveal(this, stage, { target, subject: [target?.className, target?.closest('[data-subject]')?.getAttribute('data-subject')], highlight });
   };
 }
 

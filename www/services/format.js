@@ -1,4 +1,4 @@
-// Small pieces that both scenes use.
+// Small pieces that several scenes use.
 import { h } from '../console/dom.js';
 
 /** @import { Snapshot } from '../scene/types.js' */
@@ -29,6 +29,15 @@ export function printable(bytes) {
  * @param {...(string | false | null | undefined)} names
  */
 export const places = (...names) => names.filter((name) => name && !/\s/.test(name)).join(' ') || undefined;
+
+/** @param {{ command: string }} process */
+export const toolOf = ({ command }) => command.split(/\s/)[0].replace(/^.*\/|\.sh$/g, '');
+
+/**
+ * A Python program's file, or else the tool.
+ * @param {{ command: string }} process
+ */
+export const programOf = (process) => process.command.match(/[^\s/]+\.py\b/)?.[0] ?? toolOf(process).replace(/^kafka-/, '');
 
 /**
  * A user's text on one line. Its tooltip has the rest.

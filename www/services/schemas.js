@@ -1,28 +1,19 @@
 // The scene `schemas`: a subject's versions above a record, which is between its producers and its consumers.
 import { h, svg } from '../console/dom.js';
-import { around, places } from './format.js';
+import { around, places, programOf, toolOf } from './format.js';
 import { t } from './messages.js';
 import { registryList } from './processes.js';
 import { avroOf, clientsOf, focusesOf, pickFocus, pickRecord, placesOf, resolvedFields } from './subjects.js';
 import { registryBox, schemaId } from './versions.js';
 import { topicCard } from './wire.js';
 
-/** @import { Process, Snapshot } from '../scene/types.js' */
+/** @import { Snapshot } from '../scene/types.js' */
 /** @import { WireRecord } from '../types/view.js' */
 /** @import { Client, Context, Drawing, Focus } from './types.js' */
 
 /** Sizes in CSS pixels. With less than `MIN_WIDTH`, the clients are above and below the topic. */
 const [MIN_WIDTH, MAX_WIDTH, CLIENT_WIDTH, LINKS_HEIGHT] = [700, 1100, 180, 44];
 const [MAX_CLIENTS, MAX_FIELDS] = [3, 6];
-
-/** @param {Process} process */
-const toolOf = ({ command }) => command.split(/\s/)[0].replace(/^.*\/|\.sh$/g, '');
-
-/**
- * A Python program's file, or else the tool.
- * @param {Process} process
- */
-const programOf = (process) => process.command.match(/[^\s/]+\.py\b/)?.[0] ?? toolOf(process).replace(/^kafka-/, '');
 
 /**
  * The registry appends whole schemas to a rejection. The rejected schema's card shows the same reasons.

@@ -1,4 +1,4 @@
-// The types of the scenes `connect` and `schemas`.
+// The types of the scenes `connect`, `schemas` and `security`.
 
 /** @import { Command, Process, Snapshot } from '../scene/types.js' */
 /** @import { ConnectError, ConnectState, ConnectTask, ConnectWorker, ConnectorRow, ExternalSystem } from '../types/view.js' */
@@ -15,6 +15,8 @@
  * @property {string} [subject]
  * @property {string} [record]
  * @property {boolean} [showsAllVersions]
+ * @property {number} [client] The process to show, as long as `latestClient` is the latest one.
+ * @property {number} [latestClient]
  */
 
 /**

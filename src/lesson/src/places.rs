@@ -4,6 +4,7 @@
 //! record in the view. It does not apply a step's `hides`.
 
 mod connect;
+mod security;
 mod streams;
 
 use ottla_lab::Lab;
@@ -203,6 +204,7 @@ impl Diagram<'_> {
             (Show::Topology | Show::Windows, ..) => self.application(),
             (Show::Connect, ..) => self.connect(),
             (Show::Schemas, ..) => self.schemas(),
+            (Show::Security, ..) => self.security(),
             (Show::Networks, _, Some(network)) => self.networks(network),
             (Show::Transactions, [from, to, ..], _) => self.transactions(from, to),
             (Show::Lanes, ..) if has_tiles => topics.iter().for_each(|topic| self.tiles(topic)),

@@ -70,6 +70,8 @@ pub enum Show {
     Connect,
     /// A subject's versions, and the bytes of a record between its producer and its consumer.
     Schemas,
+    /// The TLS, SASL and authorizer checks of the latest client, with the ACLs and the brokers' listeners.
+    Security,
 }
 
 /// An optional mark in the diagram.
@@ -155,6 +157,9 @@ pub const PLACES: &[(&str, &str)] = &[
     ("transform", "ALIAS"),
     ("subject", "NAME"),
     ("version", "NUMBER"),
+    ("check", "tls, sasl or authorizer"),
+    ("listener", "NAME"),
+    ("acl", "USER"),
     ("mark", "WORD"),
 ];
 
@@ -193,6 +198,11 @@ pub const MARKS: &[&str] = &[
     "magic-byte",
     "schema-id",
     "payload",
+    "client",
+    "principal",
+    "acls",
+    "missing-acl",
+    "matching-acl",
 ];
 
 /// The standard name that lessons use for a kind or a mark, and its name in the diagram. Both are accepted.
@@ -253,6 +263,7 @@ impl Place {
             "lane" | "end" => is_lane(which),
             "broker" | "controller" | "disk" | "subtopology" | "worker" | "version" => is_number(which),
             "task" => which.split_once('_').is_some_and(|(id, partition)| is_number(id) && is_number(partition)),
+            "check" => matches!(which, "tls" | "sasl" | "authorizer"),
             _ => !which.is_empty(),
         };
         if known && marked && whole && which.chars().all(plain) {
@@ -328,6 +339,8 @@ mod tests {
             "task:1_0",
             "subtopology:1",
             "store:counts",
+            "check:sasl",
+            "listener:SASL_SSL",
             "metric:FencedBrokerCount",
         ] {
             assert_eq!(Place::parse(well).unwrap().as_str(), well);
@@ -345,6 +358,7 @@ mod tests {
             "task:1",
             "subtopology:first",
             "mark:nice",
+            "check:acl",
             "cloud:9",
             "topic:a b",
             "topic:\"]",

@@ -4,6 +4,7 @@ use crate::{
     ClientCard, EndedClient, EventKind, GroupRow, LedgerRow, Opaque, OrderLedgerCard, ProducerHistory, SearchCard,
     connect::ConnectWorker,
     schemas::{RegistryView, SchemasView},
+    security::SecurityView,
 };
 use serde::{Deserialize, Serialize};
 
@@ -101,6 +102,9 @@ pub struct LabView {
     /// The Schema Registry and its clients, if a registry is running or a client has used one.
     #[serde(default, skip_serializing_if = "Opaque::is_absent")]
     pub schemas: Opaque<SchemasView>,
+    /// The listeners, the clients' checks and the ACLs, once a broker or a client has used TLS, SASL or an authorizer.
+    #[serde(default, skip_serializing_if = "Opaque::is_absent")]
+    pub security: Opaque<SecurityView>,
     /// The history of the metrics to alert on, for the whole cluster. Each series has its metric's JMX name.
     #[serde(default)]
     pub metrics: Vec<crate::Series>,

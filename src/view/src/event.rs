@@ -67,6 +67,22 @@ pub enum EventKind {
     Streams { pid: u32, application_id: String, event: StreamsEvent },
     /// An event in a Connect worker or the Schema Registry. Its text has the details.
     Service(ServiceEvent),
+    /// A failed security check, or a cause of one. Its text has the details.
+    Security(SecurityEvent),
+}
+
+/// A failed security check, or a cause of one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum SecurityEvent {
+    /// A TLS handshake failed.
+    HandshakeFailed,
+    /// A SASL login failed.
+    LoginFailed,
+    /// The authorizer denied an operation.
+    Denied,
+    /// No ACL allows an operation, and the text names the one to add. It appears only in cause chains.
+    MissingAcl,
 }
 
 /// An event in a Connect worker or the Schema Registry.

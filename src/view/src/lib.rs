@@ -25,6 +25,7 @@ mod opaque;
 mod prediction;
 mod run;
 pub mod schemas;
+pub mod security;
 mod services;
 pub mod streams;
 mod terminal;
@@ -43,7 +44,7 @@ pub use cluster::{
 pub use command_detection::is_command;
 pub use event::{
     Change, ClientEvent, EventKind, Fault, FaultKind, MissedDeadline, PartitionChange, QuorumRole, Reason,
-    ServiceEvent, StreamsEvent,
+    SecurityEvent, ServiceEvent, StreamsEvent,
 };
 pub use fault_test::{CodePlace, FailingRun, LineNote, TestProgress, TestReport, Violation};
 pub use files::{
@@ -85,7 +86,8 @@ mod tests {
     #[test]
     fn typescript_declarations_are_current() {
         type Shared = (ControllerCard, HostFaults, NodeState, Running, TerminalChunk, TestProgress, TestReport);
-        type All = (Shared, RecordCell, streams::StreamsInstance, connect::ConnectWorker, schemas::SchemasView);
+        type Scenes = (streams::StreamsInstance, connect::ConnectWorker, schemas::SchemasView, security::SecurityView);
+        type All = (Shared, RecordCell, Scenes);
         ottla_typescript::assert_current("www/types/view.d.ts", &ottla_typescript::declarations::<All>());
     }
 }

@@ -47,9 +47,9 @@ pub struct ExchangeRow {
     pub at_us: u64,
     /// The node it was sent to.
     pub node: i32,
-    /// The API's name, such as `Metadata`.
+    /// The API's name, such as `Metadata`, or a name such as `TLS ClientHello` for a frame that is not a Kafka request.
     pub api: String,
-    /// The API version.
+    /// The API version, or [`ExchangeRow::NO_VERSION`].
     pub version: i16,
     /// The request's size in bytes.
     pub request_bytes: u32,
@@ -57,6 +57,16 @@ pub struct ExchangeRow {
     pub answer: Option<(u64, u32)>,
     /// The names of the errors in the response.
     pub errors: Vec<String>,
+}
+
+impl ExchangeRow {
+    /// The version of a frame that is not a Kafka request: part of a TLS handshake, or a raw SASL token.
+    pub const NO_VERSION: i16 = -1;
+
+    /// Whether it is part of a TLS handshake.
+    pub fn is_tls_handshake(&self) -> bool {
+        self.version == Self::NO_VERSION && self.api.starts_with("TLS")
+    }
 }
 
 /// The subject of a change.
@@ -85,6 +95,10 @@ pub enum ChangeKind {
     LogStart,
     /// A partition's log end offset.
     LogEnd,
+    /// An ACL.
+    Acl,
+    /// A user's SCRAM credential.
+    Credential,
 }
 
 /// A difference between two snapshots of the cluster.

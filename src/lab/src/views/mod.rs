@@ -75,6 +75,7 @@ impl Lab {
             streams: streams::instances(self),
             connect: services::workers(self).into(),
             schemas: services::schemas(self, &schemas::Logs { image: image.as_deref(), brokers: &views }).into(),
+            security: None.into(),
             metrics: self.metric_history.cluster_series(),
             is_concealed: self.is_concealed(),
         }

@@ -28,6 +28,7 @@ pub fn is_about(what: &EventKind, scene: &Scene) -> bool {
         }
         EventKind::Streams { event: StreamsEvent::Restoring(_), .. } => scene.show == Show::Topology,
         EventKind::Service(ServiceEvent::TaskMoved | ServiceEvent::TaskFailed) => scene.show == Show::Connect,
+        EventKind::Security(_) => scene.show == Show::Security,
         _ => false,
     }
 }

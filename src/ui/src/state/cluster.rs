@@ -8,7 +8,7 @@ use crate::{
 use ottla_view::{
     BrokerCard, ClientCard, ClusterState, ControllerCard, EndedClient, GroupRow, InFlightFrame, LabView, LedgerRow,
     LinkRow, NetworkView, Opaque, OrderLedgerCard, ProducerHistory, SearchCard, Series, TopicRow, ZnodeRow,
-    connect::ConnectWorker, schemas::SchemasView, streams::StreamsInstance,
+    connect::ConnectWorker, schemas::SchemasView, security::SecurityView, streams::StreamsInstance,
 };
 
 /// The parts of a view.
@@ -50,6 +50,8 @@ pub struct ClusterSnapshot {
     pub connect: Shared<Opaque<Vec<ConnectWorker>>>,
     /// The Schema Registry and its clients.
     pub schemas: Shared<Opaque<SchemasView>>,
+    /// The listeners, the clients' security checks and the ACLs.
+    pub security: Shared<Opaque<SecurityView>>,
     /// The metrics that a scene can plot.
     pub metrics: Shared<Vec<Series>>,
     /// Client programs that have exited.
@@ -79,6 +81,7 @@ impl ClusterSnapshot {
         self.streams.renew(view.streams);
         self.connect.renew(view.connect);
         self.schemas.renew(view.schemas);
+        self.security.renew(view.security);
         self.metrics.renew(view.metrics);
         self.ended.renew(view.ended);
         if let Some(marks) = self.marks.meet(self) {

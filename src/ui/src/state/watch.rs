@@ -64,6 +64,12 @@ impl State {
         HiddenEvents { begun_us: begun_us.filter(|_| is_open), did_us: asks.then_some(did_us), is_concealed }
     }
 
+    /// Whether the fix for a problem, such as a missing ACL, is left for the learner to find: in a challenge, and while a
+    /// prediction is open.
+    pub fn hides_solution(&self) -> bool {
+        self.is_challenge() || self.hidden_events().did_us.is_some()
+    }
+
     /// Adjusts the times after branching from an earlier time.
     pub(super) fn rebase_event_times(&mut self, now_us: u64) {
         self.moments.did_us = self.moments.did_us.min(now_us);

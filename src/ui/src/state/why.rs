@@ -10,7 +10,7 @@ use crate::{
     shared::Shared,
     text::why::YOURS,
 };
-use ottla_view::{Cause, Change, EventKind, EventLine, Explanation, Symptom};
+use ottla_view::{Cause, Change, EventKind, EventLine, Explanation, SecurityEvent, Symptom};
 
 /// The explanation of a problem.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -33,9 +33,14 @@ impl State {
     /// Handles the engine's answer.
     pub(super) fn answer(&mut self, why: Option<Box<Explanation>>) {
         let (hidden, offers_what_if) = (self.hidden_events(), self.offers_what_if());
+        let hides_solution = self.hides_solution();
         let Some(Inspected::Why(symptom, answer)) = &mut self.inspected else { return };
         let Explanation { mut chain, instead } = why.map(|why| *why).unwrap_or_default();
-        let is_visible = |event: &EventLine| hidden.shows_event(event.at_us, matches!(event.what, EventKind::Fault(_)));
+        let is_visible = |event: &EventLine| {
+            let is_solution = event.what == EventKind::Security(SecurityEvent::MissingAcl);
+            !(hides_solution && is_solution)
+                && hidden.shows_event(event.at_us, matches!(event.what, EventKind::Fault(_)))
+        };
         // The suggested fix would give away a hidden cause.
         let instead = instead.filter(|_| offers_what_if && chain.iter().all(|cause| is_visible(&cause.event)));
         let until_us = until(&chain);

@@ -53,7 +53,7 @@ pub fn in_words(event: &EventLine, events: &[EventLine], internal: bool) -> Opti
         EventKind::Committed { group } => msg!(event_committed, group),
         EventKind::MemberLate { group, missed, allowed_ms, .. } => member_removed(group, *missed, *allowed_ms),
         EventKind::Streams { application_id, event, .. } => super::streams::event(application_id, event),
-        EventKind::Service(_) => event.text.clone(),
+        EventKind::Service(_) | EventKind::Security(_) => event.text.clone(),
         _ => return None,
     };
     Some(capitalized(&text))

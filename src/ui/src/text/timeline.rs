@@ -238,7 +238,9 @@ fn kind(event: &EventLine) -> (Kind, String) {
     let (kind, id) = match &event.what {
         EventKind::Fault(fault) => return fault_kind(fault),
         EventKind::Decided { changes, .. } => decided(changes),
-        EventKind::TooFewInSync { .. } | EventKind::WriteRefused { .. } => return (Kind::Error, "!".to_owned()),
+        EventKind::TooFewInSync { .. } | EventKind::WriteRefused { .. } | EventKind::Security(_) => {
+            return (Kind::Error, "!".to_owned());
+        }
         EventKind::Rebalanced { .. } | EventKind::MemberLate { .. } => return (Kind::Shares, "\u{21c4}".to_owned()),
         EventKind::Streams { event, .. } => match event {
             StreamsEvent::LateRecordDropped(_) | StreamsEvent::Failed(_) => return (Kind::Error, "!".to_owned()),

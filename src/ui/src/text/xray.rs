@@ -20,6 +20,7 @@ pub const EXCHANGES: &str = msg!(xray_exchanges);
 pub const EXCHANGE_HEAD: &[&str] =
     &[msg!(xray_column_sent), msg!(xray_column_request), msg!(xray_column_to), msg!(xray_column_response)];
 pub const NO_EXCHANGES: &str = msg!(xray_no_exchanges);
+pub const NOT_ENCRYPTED: &str = msg!(xray_not_encrypted);
 pub const FORGOTTEN: &str = msg!(xray_discarded);
 pub const OTHER_TOOL: &str = msg!(xray_other_tool);
 pub const NO_ANSWER: &str = msg!(xray_no_answer);
@@ -39,7 +40,7 @@ pub fn open(row: &ExchangeRow) -> String {
 }
 
 pub fn api(row: &ExchangeRow) -> String {
-    format!("{} v{}", row.api, row.version)
+    if row.version == ExchangeRow::NO_VERSION { row.api.clone() } else { format!("{} v{}", row.api, row.version) }
 }
 
 pub fn bytes(bytes: u32) -> String {
@@ -86,6 +87,8 @@ pub fn changed(what: ChangeKind) -> &'static str {
         ChangeKind::Committed => msg!(xray_changed_committed),
         ChangeKind::LogStart => msg!(xray_changed_log_start),
         ChangeKind::LogEnd => msg!(xray_changed_log_end),
+        ChangeKind::Acl => msg!(xray_changed_acl),
+        ChangeKind::Credential => msg!(xray_changed_credential),
     }
 }
 

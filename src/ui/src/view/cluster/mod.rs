@@ -61,6 +61,9 @@ pub struct ClusterPaneProps {
     pub hidden: Vec<Place>,
     /// The diagram elements that the open step mentions.
     pub mentioned: Vec<Place>,
+    /// Whether the fix for a problem is left for the learner to find.
+    #[prop_or_default]
+    pub hides_solution: bool,
     /// Whether "Heal all faults" is offered.
     pub mends: bool,
     /// The subject of the details panel.
@@ -158,7 +161,7 @@ fn cluster(props: &ClusterPaneProps, on_stage: bool) -> Html {
     html! {
         <div class="stage-and-details">
             <Stage picture={props.picture.clone()} events={props.events.clone()} scene={props.scene.clone()} hidden={props.hidden.clone()} mentioned={props.mentioned.clone()} mends={props.mends} open={props.open_lane.clone()}
-                is_concealed={props.is_concealed} travels={props.clock.runs() && props.clock.speed <= REAL_TIME} />
+                is_concealed={props.is_concealed} hides_solution={props.hides_solution} travels={props.clock.runs() && props.clock.speed <= REAL_TIME} />
             if let Some(what) = props.inspected.as_ref().filter(|_| !props.is_concealed) { <Details picture={props.picture.clone()} what={what.clone()} internal={props.internal} /> }
         </div>
     }

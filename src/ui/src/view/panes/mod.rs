@@ -69,7 +69,7 @@ pub fn panes(state: &State, act: &Callback<Action>) -> Html {
             } else {
                 <ClusterPane picture={state.picture.clone()} events={state.visible_events()} clock={state.clock} tables={layout.tables} everything={layout.everything}
                     scene={state.scene().cloned()} is_concealed={state.is_concealed} {results} {hidden} {mentioned} mends={state.mends_everything()} inspected={state.inspected.clone()} open_lane={state.open_lane.clone()}
-                    console={state.console_moment()} code={state.shows_code()} internal={layout.internal} full={layout.full == Some(Pane::Cluster)} />
+                    hides_solution={state.hides_solution()} console={state.console_moment()} code={state.shows_code()} internal={layout.internal} full={layout.full == Some(Pane::Cluster)} />
             }
             { separator_bar(Separator::Terminals, layout.percent(Separator::Terminals), act) }
             { terminals_pane(&TerminalsPane {

@@ -32,6 +32,8 @@ pub struct SceneContext<'a> {
     pub hidden: &'a [Place],
     /// The elements that the open step mentions.
     pub mentioned: &'a [Place],
+    /// Whether the fix for a problem is left for the learner to find.
+    pub hides_solution: bool,
     /// No lesson has chosen a scene.
     pub is_overview: bool,
     /// The expanded partition in a large topic.

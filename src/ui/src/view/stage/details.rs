@@ -42,6 +42,7 @@ pub fn Details(props: &DetailsProps) -> Html {
         is_narrow: false,
         hidden: &[],
         mentioned: &[],
+        hides_solution: false,
         is_overview: false,
         open: None,
     };

@@ -29,7 +29,7 @@ extern "C" {
     #[wasm_bindgen(js_name = ottlaLoadStreams)]
     fn load_streams() -> Promise;
 
-    /// The same for the scenes of Connect and the Schema Registry.
+    /// The same for the scenes of Connect, the Schema Registry and security.
     #[wasm_bindgen(js_name = ottlaLoadServices)]
     fn load_services() -> Promise;
 }
@@ -39,7 +39,7 @@ extern "C" {
 pub enum Bundle {
     /// `topology` and `windows`, in `www/topology`.
     Streams,
-    /// `connect` and `schemas`, in `www/services`.
+    /// `connect`, `schemas` and `security`, in `www/services`.
     Services,
 }
 
@@ -64,9 +64,12 @@ struct Snapshot<'a> {
     mentioned: &'a [Place],
     is_overview: bool,
     is_comparison: bool,
+    hides_solution: bool,
     instances: &'a [StreamsInstance],
     workers: Option<&'a RawValue>,
     schemas: Option<&'a RawValue>,
+    security: Option<&'a RawValue>,
+    brokers: Vec<(i32, u16, bool)>,
     indices: Vec<(&'a str, u64)>,
     processes: Vec<Process<'a>>,
     committed: Vec<(&'a str, &'a str, i32, i64)>,
@@ -82,6 +85,7 @@ struct Process<'a> {
     is_running: bool,
     writes: &'a [String],
     reads: &'a [String],
+    connected_to: &'a [i32],
 }
 
 #[derive(Serialize)]
@@ -99,10 +103,11 @@ struct Log<'a> {
 pub fn bundle(s: &SceneContext<'_>) -> Option<Bundle> {
     match s.scene.show {
         Show::Topology | Show::Windows => Some(Bundle::Streams),
-        Show::Connect | Show::Schemas => Some(Bundle::Services),
+        Show::Connect | Show::Schemas | Show::Security => Some(Bundle::Services),
         _ if !s.is_overview => None,
         _ if !s.picture.streams.is_empty() => Some(Bundle::Streams),
-        _ => (!s.picture.connect.is_absent() || !s.picture.schemas.is_absent()).then_some(Bundle::Services),
+        _ if s.picture.connect.is_absent() && s.picture.schemas.is_absent() && s.picture.security.is_absent() => None,
+        _ => Some(Bundle::Services),
     }
 }
 
@@ -162,6 +167,7 @@ fn snapshot<'a>(s: &SceneContext<'a>, is_comparison: bool) -> Snapshot<'a> {
         is_running: true,
         writes: &client.writes,
         reads: &client.reads,
+        connected_to: &client.connected_to,
         ..process(s, client.pid, &client.command, client.terminal)
     });
     let ended = s.picture.ended.iter().map(|client| process(s, client.pid, &client.command, client.terminal));
@@ -182,9 +188,12 @@ fn snapshot<'a>(s: &SceneContext<'a>, is_comparison: bool) -> Snapshot<'a> {
         mentioned: s.mentioned,
         is_overview: s.is_overview,
         is_comparison,
+        hides_solution: s.hides_solution,
         instances: &s.picture.streams,
         workers: s.picture.connect.json(),
         schemas: s.picture.schemas.json(),
+        security: s.picture.security.json(),
+        brokers: s.picture.brokers.iter().map(|card| (card.id, card.port, !s.is_down(card.id))).collect(),
         indices: s
             .picture
             .search
@@ -203,7 +212,7 @@ fn process<'a>(s: &SceneContext<'a>, pid: u32, command: &'a str, terminal: Optio
         EventKind::Streams { pid: failed, event: StreamsEvent::Failed(class), .. } if *failed == pid => Some(&**class),
         _ => None,
     });
-    Process { pid, command, terminal, error, is_running: false, writes: &[], reads: &[] }
+    Process { pid, command, terminal, error, is_running: false, writes: &[], reads: &[], connected_to: &[] }
 }
 
 fn log<'a>(s: &SceneContext<'a>, topic: &'a str, row: &PartitionRow) -> Log<'a> {

@@ -58,6 +58,9 @@ pub struct StageProps {
     /// The elements that the open step mentions.
     #[prop_or_default]
     pub mentioned: Vec<Place>,
+    /// Whether the fix for a problem is left for the learner to find.
+    #[prop_or_default]
+    pub hides_solution: bool,
     /// Whether "Heal all faults" is offered.
     pub mends: bool,
     /// The expanded partition in a large topic.
@@ -110,6 +113,7 @@ pub fn Stage(props: &StageProps) -> Html {
         is_narrow: dom::is_narrow(),
         hidden: &props.hidden,
         mentioned: &props.mentioned,
+        hides_solution: props.hides_solution,
         is_overview: props.scene.is_none(),
         open: props.open.as_deref(),
     };
@@ -156,6 +160,6 @@ fn draw(s: &SceneContext<'_>) -> Html {
         Show::Outside => pipeline::outside(s),
         Show::Writer => producer::draw(s),
         Show::Networks => networks::draw(s),
-        Show::Topology | Show::Windows | Show::Connect | Show::Schemas => Html::default(),
+        Show::Topology | Show::Windows | Show::Connect | Show::Schemas | Show::Security => Html::default(),
     }
 }

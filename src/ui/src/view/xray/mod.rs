@@ -55,6 +55,7 @@ fn content(looked: &Shared<OpenXray>, view: &XrayView, act: &Callback<Action>) -
                 { changes(words::CHANGES, &view.changes) }
                 if !view.later.is_empty() { { changes(words::LATER, &view.later) } }
                 <h3>{ words::EXCHANGES }</h3>
+                if view.exchanges.iter().any(ExchangeRow::is_tls_handshake) { <p>{ words::NOT_ENCRYPTED }</p> }
                 if view.exchanges.is_empty() { <p>{ words::NO_EXCHANGES }</p> } else { <Exchanges looked={looked.clone()} /> }
             }
             { for other }

@@ -1,0 +1,157 @@
+// A listener with its three checks in order: TLS, SASL and the authorizer.
+import { h } from '../../console/dom.js';
+import { places } from '../format.js';
+import { t } from '../messages.js';
+import { accessName, literal, shownAccess, withCode } from './text.js';
+
+/** @import { Attempt, BrokerListeners, CertificateRow, Check, ClientChecks, Listener } from '../../types/view.js' */
+/** @typedef {{ label?: string, value?: string, place?: string, detail?: string }} Finding What a check's card says. */
+
+const LABELS = /** @type {const} */ ({ absent: 'check-absent', not_reached: 'check-not-reached', pending: 'check-pending', passed: 'check-passed', failed: 'check-failed' });
+
+/** @param {Attempt} attempt */
+const hostOf = ({ address }) => address.replace(/:\d+$/, '');
+
+/**
+ * Whether a certificate is for a host. A wildcard stands for one label.
+ * @param {CertificateRow} certificate
+ * @param {string} host
+ */
+const isFor = ({ names, subject }, host) => (names.length > 0 ? names : subject.split(',').map((part) => part.replace(/^CN=/, '')))
+  .some((name) => [host, host.replace(/^[^.]+/, '*')].some((form) => form.toLowerCase() === name.toLowerCase()));
+
+/**
+ * @param {Attempt} attempt
+ * @param {Listener | undefined} listener
+ * @returns {Finding}
+ */
+function failure(attempt, listener) {
+  const { protocol, server_certificate: server, client_certificate: client, mechanism } = attempt;
+  const [host, value] = [literal(hostOf(attempt)), t('failure-protocol')];
+  switch (attempt.failure) {
+    case 'missing_tls': return { value, detail: t('failure-missing-tls', { protocol }) };
+    case 'unexpected_tls': return { value, detail: t('failure-unexpected-tls', { protocol }) };
+    case 'missing_sasl': return { value, detail: t('failure-missing-sasl', { protocol }) };
+    case 'unexpected_sasl': return { value, detail: t('failure-unexpected-sasl', { protocol }) };
+    case 'untrusted_issuer': return { label: t('failure-issuer'), value: server?.issuer, detail: t('failure-issuer-detail') };
+    case 'host_name_mismatch': {
+      const names = literal(server?.names.join(', ') ?? '');
+      return { value: t('failure-host'), detail: names ? t('failure-host-detail', { host, names }) : t('failure-host-no-names', { host }) };
+    }
+    case 'certificate_expired': return { label: t('tls-broker-certificate'), value: server?.subject, detail: t('failure-expired-detail') };
+    case 'missing_client_certificate': return { label: t('tls-client-certificate'), value: t('failure-none-sent'), detail: t('failure-missing-certificate') };
+    case 'rejected_client_certificate': return { label: t('tls-client-certificate'), value: client?.subject, detail: t('failure-rejected-certificate') };
+    case 'unsupported_mechanism': {
+      const mechanisms = literal(listener?.mechanisms.join(', ') ?? '');
+      // The broker may have restarted with this mechanism since.
+      const isCurrent = mechanisms && !listener?.mechanisms.includes(mechanism ?? '');
+      return { label: t('sasl-mechanism'), value: mechanism ?? undefined, detail: isCurrent ? t('failure-mechanism', { mechanisms }) : t('failure-mechanism-unknown') };
+    }
+    case 'unknown_user': return { label: t('failure-user'), value: attempt.user ?? undefined, detail: t('failure-user-detail', { mechanism: literal(mechanism ?? '') }) };
+    case 'wrong_password': return { label: t('failure-password'), value: attempt.user ?? undefined, detail: t('failure-password-detail', { mechanism: literal(mechanism ?? '') }) };
+    default: return { value: t(attempt.tls === 'failed' ? 'security-tls-failed' : 'security-sasl-failed'), detail: t('failure-other') };
+  }
+}
+
+/**
+ * @param {Attempt} attempt
+ * @returns {Finding}
+ */
+function tlsFinding(attempt) {
+  const { server_certificate: server, client_certificate: client } = attempt;
+  if (attempt.tls === 'absent') return { value: t('check-absent'), detail: t('tls-absent') };
+  if (attempt.tls === 'pending' || !server) return { value: t(attempt.tls === 'pending' ? 'check-in-progress' : 'check-passed') };
+  const host = hostOf(attempt);
+  const oneWay = isFor(server, host) ? t('tls-passed') : t('tls-passed-unverified', { host: literal(host) });
+  const value = server.names.find((name) => name === host) ?? server.names[0] ?? server.subject;
+  return { label: t('tls-broker-certificate'), value, detail: client ? t('tls-passed-mutual', { subject: literal(client.subject) }) : oneWay };
+}
+
+/**
+ * @param {Attempt} attempt
+ * @returns {Finding}
+ */
+function saslFinding({ sasl, principal, mechanism, client_certificate: certificate }) {
+  const identity = principal ? { label: t('sasl-principal'), value: principal, place: 'mark:principal' } : { value: t('check-absent') };
+  if (sasl === 'absent') return { ...identity, detail: t(certificate && principal ? 'sasl-absent-certificate' : 'sasl-absent') };
+  return sasl === 'passed' ? { ...identity, detail: t('sasl-passed', { mechanism: literal(mechanism ?? '') }) } : { value: t('check-in-progress') };
+}
+
+/**
+ * @param {ClientChecks} client
+ * @returns {Finding}
+ */
+function authorizerFinding(client) {
+  const access = shownAccess(client);
+  if (client.attempt.authorizer === 'absent') return { value: t('check-absent'), detail: t('authorizer-absent') };
+  if (!access) return { detail: t('authorizer-pending') };
+  const { api } = access;
+  const detail = {
+    super_user: t('authorizer-super-user', { principal: literal(client.attempt.principal ?? '') }),
+    allow_acl: t('authorizer-allow-acl', { api }),
+    default_allow: t('authorizer-default-allow'),
+    deny_acl: t('authorizer-deny-acl', { api }),
+    default_deny: t(client.rule_now === 'default_deny' ? 'authorizer-default-deny' : 'authorizer-denied-earlier', { api }),
+  }[access.rule];
+  return { label: t(access.is_allowed ? 'authorizer-allowed' : 'authorizer-denied'), value: accessName(access), detail: access.is_silent ? t('authorizer-silent', { api }) : detail };
+}
+
+/**
+ * @param {'tls' | 'sasl' | 'authorizer'} layer
+ * @param {Check} check
+ * @param {Finding} finding
+ */
+function card(layer, check, finding) {
+  const { label, value, place, detail } = check === 'not_reached' ? /** @type {Finding} */ ({ value: t('check-not-reached') }) : finding;
+  return h('li', { class: 'gate', 'data-check': check, 'data-place': places(`check:${layer}`, check === 'failed' && 'mark:failed') },
+    h('header', {},
+      h('span', { class: 'gate-result', role: 'img', 'aria-label': t(LABELS[check]) }),
+      h('h4', {}, t(`check-${layer}`)), layer !== 'authorizer' && h('small', {}, t(`check-${layer}-purpose`))),
+    value && h('p', { 'data-place': place }, label && h('small', {}, label), h('b', { title: value }, value)),
+    detail && h('small', {}, withCode(detail)));
+}
+
+/**
+ * @param {string} node
+ * @param {{ name: string, protocol: string, address: string } | undefined} listener
+ * @param {Node[]} cards
+ */
+function frame(node, listener, cards) {
+  const address = literal(`${listener?.name}://${listener?.address}`);
+  const isNamed = listener && listener.name !== listener.protocol;
+  return h('section', { class: 'gates' },
+    h('header', {}, h('h3', {}, node),
+      listener && h('small', {}, withCode(isNamed ? t('check-named-listener', { address, protocol: listener.protocol }) : t('check-listener', { address })))),
+    h('ol', {}, cards));
+}
+
+/**
+ * The checks that a client met.
+ * @param {ClientChecks} client
+ * @param {BrokerListeners[]} brokers
+ */
+export function clientChecks(client, brokers) {
+  const { attempt } = client;
+  const broker = brokers.find(({ id }) => id === attempt.node);
+  const failed = () => failure(attempt, broker?.listeners.find(({ name }) => name === attempt.listener));
+  return frame(t(broker ? 'check-broker' : 'check-controller', { id: String(attempt.node) }), { ...attempt, name: attempt.listener }, [
+    card('tls', attempt.tls, attempt.tls === 'failed' ? failed() : tlsFinding(attempt)),
+    card('sasl', attempt.sasl, attempt.sasl === 'failed' ? failed() : saslFinding(attempt)),
+    card('authorizer', attempt.authorizer, authorizerFinding(client)),
+  ]);
+}
+
+/**
+ * The checks that await a client on a listener.
+ * @param {BrokerListeners} broker
+ * @param {Listener | undefined} listener
+ */
+export function idleChecks(broker, listener) {
+  /** @type {(layer: 'tls' | 'sasl' | 'authorizer', isThere: boolean | undefined) => Node} */
+  const idle = (layer, isThere) => {
+    if (!listener) return card(layer, 'not_reached', {});
+    return isThere ? card(layer, 'pending', { value: t('check-waits-for-client') }) : card(layer, 'absent', { value: t('check-absent'), detail: t(`${layer}-absent`) });
+  };
+  return frame(t('check-broker', { id: String(broker.id) }), listener,
+    [idle('tls', listener?.protocol.endsWith('SSL')), idle('sasl', listener?.protocol.startsWith('SASL')), idle('authorizer', broker.has_authorizer)]);
+}

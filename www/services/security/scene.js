@@ -1,0 +1,98 @@
+// The scene `security`: a client, the three checks of its listener, the ACLs, and the listeners of all brokers.
+import { h } from '../../console/dom.js';
+import { places, programOf, toolOf, verdict } from '../format.js';
+import { t } from '../messages.js';
+import { aclTable } from './acls.js';
+import { clientChecks, idleChecks } from './checks.js';
+import { listenerList } from './listeners.js';
+import { plaintextView } from './plaintext.js';
+import { clientKind, hasFailed, literal, shownAccess, whereItRuns, withCode } from './text.js';
+
+/** @import { ClientChecks, SecurityView } from '../../types/view.js' */
+/** @import { Context, Drawing } from '../types.js' */
+
+/** Widths in CSS pixels. Below the first, the client is above the checks. Below the second, the checks are stacked too. */
+const [ROW_WIDTH, COLUMNS_WIDTH] = [760, 520];
+const MAX_TOPICS = 2;
+
+/** @param {ClientChecks} client */
+const placesOf = ({ attempt, terminal, is_producer: isProducer, is_consumer: isConsumer }) =>
+  [isProducer && 'writer', isConsumer && 'reader'].flatMap((kind) => (kind ? [`${kind}:${toolOf(attempt)}`, terminal !== null && `${kind}:${terminal + 1}`] : []));
+
+/** @param {ClientChecks | undefined} client */
+function clientCard(client) {
+  if (!client) return h('div', { class: 'gate-client is-absent', 'data-place': 'mark:client' }, h('h3', {}, t('security-no-client')), h('p', {}, t('security-no-client-hint')));
+  const { attempt, group, topics } = client;
+  /** @type {(id: 'security-user' | 'security-group' | 'security-topic', name: string | null) => Node | false} */
+  const line = (id, name) => Boolean(name) && h('p', { class: 'one-line', title: name ?? undefined }, withCode(t(id, { name: literal(name ?? '') })));
+  return h('div', { class: 'gate-client', 'data-place': places('mark:client', ...placesOf(client)) },
+    h('h3', {}, clientKind(client), !client.is_running && h('small', {}, t('state-exited'))),
+    h('code', { class: 'one-line', title: attempt.command }, programOf(attempt)),
+    line('security-user', attempt.user), line('security-group', group),
+    topics.slice(0, MAX_TOPICS).map((topic) => line('security-topic', topic)),
+    topics.length > MAX_TOPICS && h('p', {}, t('more', { count: topics.length - MAX_TOPICS })));
+}
+
+/**
+ * The buttons that show an earlier client, the latest first.
+ * @param {ClientChecks[]} clients
+ * @param {ClientChecks | undefined} shown
+ * @param {(pid: number) => void} choose
+ */
+const clientChoice = (clients, shown, choose) => h('div', { class: 'scene-choice gate-clients', role: 'group', 'aria-label': t('security-clients') },
+  [...clients].reverse().map((client) => h('button', {
+    type: 'button', class: 'button', title: `${whereItRuns(client.attempt.pid, client.terminal)}: ${client.attempt.command}`,
+    'aria-pressed': String(client === shown), 'data-place': client !== shown && places(...placesOf(client)), onclick: () => choose(client.attempt.pid),
+  }, verdict(hasFailed(client.attempt) ? 'bad' : 'good'),
+  h('span', { class: 'one-line' }, [programOf(client.attempt), client.attempt.user].filter(Boolean).join(' · ')),
+  hasFailed(client.attempt) && h('span', { class: 'sr' }, t('check-failed')))));
+
+/** @param {ClientChecks} client */
+function summary({ attempt }) {
+  const bad = (/** @type {string} */ text) => h('span', { class: 'bad' }, text);
+  if (attempt.failure) return bad(t(attempt.tls === 'failed' ? 'security-tls-failed' : 'security-sasl-failed'));
+  if (attempt.denied_requests > 0) return bad(t('security-denied', { count: attempt.denied_requests }));
+  const hidden = attempt.accesses.filter((access) => access.is_silent && !access.is_allowed).length;
+  if (hidden > 0) return bad(t('security-hidden', { count: hidden }));
+  return attempt.authorizer === 'passed' && h('span', { class: 'told' }, t('security-allowed'));
+}
+
+/**
+ * The listener to show until a client connects: one that the brokers do not use themselves, if there is one.
+ * @param {SecurityView} view
+ */
+function idleListener({ brokers }) {
+  const broker = brokers.find(({ listeners }) => listeners.length > 0) ?? brokers.at(0);
+  return { broker, listener: broker?.listeners.find((one) => !one.is_inter_broker && one.name !== 'CONTROLLER') ?? broker?.listeners.at(0) };
+}
+
+/**
+ * @param {Context} cx
+ * @returns {Drawing}
+ */
+export function security({ snapshot, choices, choose, width }) {
+  const view = snapshot.security ?? plaintextView(snapshot);
+  const latest = view.clients.filter(({ terminal }) => terminal !== null).at(-1) ?? view.clients.at(-1);
+  // A choice lasts until the next client starts.
+  const chosen = choices.latestClient === latest?.attempt.pid && view.clients.find(({ attempt }) => attempt.pid === choices.client);
+  const client = chosen || latest;
+  const { broker, listener } = idleListener(view);
+  const access = shownAccess(client);
+  const hasAcls = view.brokers.some((one) => one.has_authorizer);
+  const looksUp = hasAcls && access && access.rule !== 'super_user';
+  const checks = h('div', { class: 'gate-path' },
+    clientCard(client),
+    client ? clientChecks(client, view.brokers) : broker && idleChecks(broker, listener),
+    looksUp && h('p', { class: `acl-lookup ${access.is_allowed ? '' : 'is-denied'}` }, t('acls-lookup')),
+    hasAcls && aclTable(view, client, snapshot.hides_solution));
+  const parts = [checks, listenerList(view, snapshot)];
+  if (snapshot.mentioned.some((place) => /^listeners?:/.test(place)) && !snapshot.mentioned.some((place) => /^(check|mark|acl):/.test(place))) parts.reverse();
+  const hasTls = client?.attempt.failure === 'unexpected_tls' || view.brokers.some(({ listeners }) => listeners.some(({ protocol }) => protocol.endsWith('SSL')));
+  const layout = width >= ROW_WIDTH ? 'is-wide' : width >= COLUMNS_WIDTH ? 'is-medium' : 'is-narrow';
+  return {
+    processes: null,
+    list: view.clients.length > 1 && clientChoice(view.clients, client, (pid) => choose({ client: pid, latestClient: latest?.attempt.pid })),
+    content: h('div', { class: `security ${layout}`, 'data-subject': client?.attempt.pid }, parts, hasTls && h('p', { class: 'security-note' }, t('security-simulated'))),
+    summary: client && summary(client),
+  };
+}
