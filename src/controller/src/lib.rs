@@ -3,6 +3,7 @@
 //! Brokers use the image and the observer, and the lab runs controller nodes. The cluster's state is exactly the result
 //! of replaying the committed part of `__cluster_metadata`, and every decision is written as records first.
 
+pub mod acls;
 pub mod answers;
 mod compat;
 mod config;

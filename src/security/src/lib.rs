@@ -1,5 +1,6 @@
 //! SASL, the lab's model of TLS, and ACLs, for both servers and clients.
 
+pub mod acl;
 mod principal;
 mod protocol;
 

@@ -2,14 +2,15 @@
 
 use crate::{connections::RequestId, controller_channel::Purpose, node::Broker};
 use bytes::Bytes;
+use ottla_controller::acls::{creation_result, deletion_result};
 use ottla_wire::{
     ApiKey, ErrorCode, Request, RequestKind, ResponseKind,
     messages::{
         AlterClientQuotasResponse, AlterConfigsResponse, AlterPartitionReassignmentsResponse,
-        AlterUserScramCredentialsResponse, CreatePartitionsResponse, CreateTopicsResponse, DeleteTopicsResponse,
-        DescribeQuorumResponse, ElectLeadersResponse, EnvelopeRequest, EnvelopeResponse,
-        IncrementalAlterConfigsResponse, ListPartitionReassignmentsResponse, UnregisterBrokerResponse,
-        UpdateFeaturesResponse, alter_client_quotas_response::EntryData,
+        AlterUserScramCredentialsResponse, CreateAclsResponse, CreatePartitionsResponse, CreateTopicsResponse,
+        DeleteAclsResponse, DeleteTopicsResponse, DescribeQuorumResponse, ElectLeadersResponse, EnvelopeRequest,
+        EnvelopeResponse, IncrementalAlterConfigsResponse, ListPartitionReassignmentsResponse,
+        UnregisterBrokerResponse, UpdateFeaturesResponse, alter_client_quotas_response::EntryData,
         alter_user_scram_credentials_response::AlterUserScramCredentialsResult,
         create_partitions_response::CreatePartitionsTopicResult, create_topics_response::CreatableTopicResult,
         delete_topics_response::DeletableTopicResult,
@@ -86,6 +87,12 @@ pub(crate) fn failure(key: ApiKey, error: ErrorCode) -> ResponseKind {
                 .with_results(vec![CreatePartitionsTopicResult::default().with_error_code(code)]),
         ),
         ApiKey::ElectLeaders => ResponseKind::ElectLeaders(ElectLeadersResponse::default().with_error_code(code)),
+        ApiKey::CreateAcls => {
+            CreateAclsResponse::default().with_results(vec![creation_result(Some(&error.into()))]).into()
+        }
+        ApiKey::DeleteAcls => {
+            DeleteAclsResponse::default().with_filter_results(vec![deletion_result(Err(&error.into()))]).into()
+        }
         ApiKey::AlterConfigs => AlterConfigsResponse::default().into(),
         ApiKey::IncrementalAlterConfigs => {
             ResponseKind::IncrementalAlterConfigs(IncrementalAlterConfigsResponse::default())

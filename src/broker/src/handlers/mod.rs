@@ -34,7 +34,8 @@ pub(crate) use transactions::{DelayedMarkers, Transactions};
 use crate::{connections::RequestId, node::Broker};
 use ottla_controller::{
     MetadataImage,
-    answers::{NodeConfigs, has_unknown_kind, refusal},
+    acls::describe_acls,
+    answers::{NodeConfigs, has_authorizer, has_unknown_kind, refusal},
 };
 use ottla_wire::{Request, RequestKind, ResponseKind, messages::DescribeConfigsRequest};
 use ottla_world::Context;
@@ -102,6 +103,12 @@ impl Broker {
             RequestKind::DescribeShareGroupOffsets(body) => self.describe_share_offsets(cx, id, version, &body),
             body if self.state_request(cx, id, &body) => {}
             _ if has_unknown_kind(&request.body) => self.connections.reject(cx, id),
+            RequestKind::DescribeAcls(body) if has_authorizer(&self.config.settings) => {
+                self.respond(cx, id, describe_acls(&self.image, &body).into());
+            }
+            RequestKind::CreateAcls(_) | RequestKind::DeleteAcls(_) if has_authorizer(&self.config.settings) => {
+                self.forward(cx, id, request);
+            }
             _ => match refusal(version, &request.body) {
                 Some(refusal) => self.respond(cx, id, refusal),
                 None => self.group_request(cx, id, request),

@@ -8,4 +8,4 @@ mod security;
 
 pub use configs::NodeConfigs;
 pub use loggers::{Change, Loggers};
-pub use security::{has_unknown_kind, refusal};
+pub use security::{has_authorizer, has_unknown_kind, refusal};

@@ -1,6 +1,7 @@
 //! Error responses of a server with no authorizer, no SASL and a static quorum (`KafkaApis`, `ControllerApis`). The error codes
 //! match Kafka's.
 
+use ottla_security::acl::AUTHORIZER_CLASS_NAME;
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind,
     messages::{
@@ -11,10 +12,16 @@ use ottla_wire::{
     },
     str_bytes,
 };
+use std::collections::BTreeMap;
 
 /// The principal of unauthenticated clients.
 const PRINCIPAL: (&str, &str) = ("User", "ANONYMOUS");
 const TOKEN_REQUEST_NOT_ALLOWED: i16 = ErrorCode::DelegationTokenRequestNotAllowed as i16;
+
+/// Whether a server with these settings has an authorizer, and so serves the ACL requests.
+pub fn has_authorizer(settings: &BTreeMap<String, String>) -> bool {
+    settings.get(AUTHORIZER_CLASS_NAME).is_some_and(|class| !class.trim().is_empty())
+}
 
 /// The error response to an ACL, SASL, delegation token or voter change request. Returns `None` for other requests.
 pub fn refusal(version: i16, request: &RequestKind) -> Option<ResponseKind> {

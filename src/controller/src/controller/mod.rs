@@ -41,3 +41,4 @@ pub use placement::{PlacementError, RandomSource, UsableBroker, place};
 pub use producer_ids::PRODUCER_ID_BLOCK_SIZE;
 pub use registration::HeartbeatReply;
 pub use result::{ApiError, ControllerResult};
+pub(crate) use topics::random_id;

@@ -261,7 +261,7 @@ fn no_active_replica_error(topic: &CreatableTopic, partition_id: i32, replicas: 
 }
 
 /// Generates a version 4 UUID whose Base64 form does not start with a dash (`Uuid.randomUuid`).
-fn random_id(random: &mut dyn RandomSource) -> Uuid {
+pub(crate) fn random_id(random: &mut dyn RandomSource) -> Uuid {
     loop {
         let mut bytes = [0; 16];
         for chunk in bytes.chunks_mut(2) {

@@ -18,7 +18,8 @@ pub use configs::{ConfigResource, ConfigSource};
 pub use quota::QuotaShare;
 pub use topic::{PartitionState, TopicImage};
 
-use crate::record::UserScramCredential;
+use crate::{acls::AclsImage, record::UserScramCredential};
+use ottla_security::acl::{AclBinding, Acls};
 use ottla_wire::java::string_hash;
 use std::{collections::BTreeMap, sync::Arc};
 use uuid::Uuid;
@@ -47,6 +48,8 @@ pub struct MetadataImage {
     quotas: BTreeMap<QuotaEntity, BTreeMap<String, u64>>,
     /// SCRAM credentials, keyed by user and mechanism.
     credentials: BTreeMap<(String, i8), UserScramCredential>,
+    /// `None` while there are no ACLs.
+    acls: Option<Arc<AclsImage>>,
     next_producer_id: i64,
 }
 
@@ -62,6 +65,7 @@ impl Default for MetadataImage {
             features: BTreeMap::new(),
             quotas: BTreeMap::new(),
             credentials: BTreeMap::new(),
+            acls: None,
             next_producer_id: 0,
         }
     }
@@ -223,6 +227,17 @@ impl MetadataImage {
     /// SCRAM credentials by user and mechanism.
     pub fn credentials(&self) -> &BTreeMap<(String, i8), UserScramCredential> {
         &self.credentials
+    }
+
+    /// The ACLs. In ZooKeeper mode, these are the ones that a broker's authorizer has read.
+    pub fn acls(&self) -> &Acls {
+        static EMPTY: Acls = Acls::EMPTY;
+        self.acls.as_ref().map_or(&EMPTY, |acls| &acls.index)
+    }
+
+    /// The ACLs with the IDs of their records.
+    pub fn acls_by_id(&self) -> impl Iterator<Item = (&Uuid, &Arc<AclBinding>)> {
+        self.acls.iter().flat_map(|acls| &acls.by_id)
     }
 
     /// The first unallocated producer ID.

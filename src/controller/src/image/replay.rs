@@ -2,6 +2,7 @@
 //! ignored.
 
 use super::{BrokerRegistration, ConfigResource, ControllerRegistration, MetadataImage, PartitionState, TopicImage};
+use crate::acls::AclsImage;
 use crate::record::{ClientQuota, Config, MetadataRecord, Partition, PartitionChange, Topic};
 use std::{collections::BTreeMap, sync::Arc};
 use uuid::Uuid;
@@ -49,6 +50,9 @@ impl MetadataImage {
             }
             MetadataRecord::RemoveUserScramCredential { name, mechanism } => {
                 self.credentials.remove(&(name.clone(), *mechanism));
+            }
+            MetadataRecord::AccessControlEntry { .. } | MetadataRecord::RemoveAccessControlEntry { .. } => {
+                AclsImage::replay(&mut self.acls, record);
             }
             MetadataRecord::ProducerIds(ids) => self.next_producer_id = ids.next_producer_id,
             MetadataRecord::ClearElr { topic_name } => self.clear_elr(topic_name),

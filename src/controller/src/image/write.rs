@@ -9,7 +9,7 @@ use crate::record::{
 };
 
 impl MetadataImage {
-    /// The image as records, in Kafka's order: features, nodes, topics, configs, quotas, producer IDs and credentials.
+    /// The image as records, in Kafka's order: features, nodes, topics, configs, quotas, producer IDs, ACLs and credentials.
     pub fn to_records(&self) -> Vec<MetadataRecord> {
         let mut records = Vec::new();
         let level = |(name, level): (&String, &i16)| {
@@ -50,6 +50,9 @@ impl MetadataImage {
                 broker_epoch: -1,
                 next_producer_id,
             }));
+        }
+        if let Some(acls) = &self.acls {
+            acls.write(&mut records);
         }
         records.extend(self.credentials.values().cloned().map(MetadataRecord::UserScramCredential));
         records

@@ -51,6 +51,9 @@ pub fn error_response(request: &RequestKind, error: &ApiError) -> Option<Respons
             let response = elect::ElectLeadersResponse::default().with_error_code(code);
             response.with_replica_election_results(topics.collect()).into()
         }
+        RequestKind::CreateAcls(_) | RequestKind::DeleteAcls(_) | RequestKind::DescribeAcls(_) => {
+            return crate::acls::error_response(request, error);
+        }
         _ => return per_item_error_response(request, error),
     })
 }

@@ -6,7 +6,8 @@ use super::describe;
 use super::errors::error_response;
 use super::reply::Reply;
 use super::running::Running;
-use crate::answers::{Loggers, NodeConfigs, has_unknown_kind, refusal};
+use crate::acls;
+use crate::answers::{Loggers, NodeConfigs, has_authorizer, has_unknown_kind, refusal};
 use crate::controller::{ApiError, ControllerResult, PRODUCER_ID_BLOCK_SIZE};
 use crate::quorum::ReplyTo;
 use crate::rpc::raft_request_from;
@@ -111,6 +112,12 @@ impl Running {
                 UpdateRaftVoterResponse::default().with_error_code(error.code()).into()
             }
             _ if has_unknown_kind(&body) => return cx.close(reply.to.connection),
+            RequestKind::DescribeAcls(request) if has_authorizer(&self.config.settings) => {
+                acls::describe_acls(&self.committed, request).into()
+            }
+            RequestKind::CreateAcls(_) | RequestKind::DeleteAcls(_) if has_authorizer(&self.config.settings) => {
+                return self.handle_active_request(cx, reply, client, body);
+            }
             _ => match refusal(reply.version(), &body) {
                 Some(response) => response,
                 None => return self.handle_active_request(cx, reply, client, body),
@@ -182,6 +189,8 @@ impl Running {
                 let outcome = controller.alter_user_scram_credentials(request);
                 Ok(outcome.map(ResponseKind::AlterUserScramCredentials))
             }
+            RequestKind::CreateAcls(request) => acls::create_acls(controller.image(), cx.rng(), request),
+            RequestKind::DeleteAcls(request) => acls::delete_acls(controller.image(), request),
             RequestKind::ListPartitionReassignments(request) => {
                 let response = controller.list_reassignments(request);
                 Ok(ControllerResult::unchanged(ResponseKind::ListPartitionReassignments(response)))

@@ -9,6 +9,7 @@ use super::{
     PartitionChange, ProducerIds, RegisterBroker, RegisterController, Topic, UNASSIGNED_DIRECTORY, UnregisterBroker,
     UserScramCredential,
 };
+use ottla_security::acl::{AccessControlEntry, AclBinding, ResourcePattern};
 
 type DecodeResult<T> = Result<T, MetadataRecordError>;
 
@@ -40,7 +41,7 @@ fn newest_version(api_key: u32) -> DecodeResult<u32> {
         0 => Ok(4),
         3 | 5 => Ok(2),
         17 => Ok(3),
-        1 | 2 | 4 | 9 | 11 | 12 | 14 | 15 | 20 | 22 | 23 | 24 | 25 | 27 | 28 => Ok(0),
+        1 | 2 | 4 | 9 | 11 | 12 | 14 | 15 | 18 | 19 | 20 | 22 | 23 | 24 | 25 | 27 | 28 => Ok(0),
         _ => Err(MetadataRecordError::UnknownType(api_key)),
     }
 }
@@ -88,6 +89,8 @@ fn untagged_record(input: &mut Reader<'_>, api_key: u32) -> DecodeResult<Metadat
             broker_epoch: input.i64()?,
             next_producer_id: input.i64()?,
         }),
+        18 => MetadataRecord::AccessControlEntry { id: input.uuid()?, acl: acl(input)?.into() },
+        19 => MetadataRecord::RemoveAccessControlEntry { id: input.uuid()? },
         20 => MetadataRecord::NoOp,
         22 => MetadataRecord::RemoveUserScramCredential { name: input.string("name")?, mechanism: input.i8()? },
         24 => MetadataRecord::EndTransaction,
@@ -101,6 +104,12 @@ fn untagged_record(input: &mut Reader<'_>, api_key: u32) -> DecodeResult<Metadat
         28 => MetadataRecord::ClearElr { topic_name: input.string("topicName")? },
         _ => return Err(MetadataRecordError::UnknownType(api_key)),
     })
+}
+
+fn acl(input: &mut Reader<'_>) -> DecodeResult<AclBinding> {
+    let pattern = ResourcePattern::from_codes(input.i8()?, &input.string("resourceName")?, input.i8()?);
+    let (principal, host) = (input.string("principal")?, input.string("host")?);
+    Ok(AclBinding { pattern, entry: AccessControlEntry::from_codes(&principal, &host, input.i8()?, input.i8()?) })
 }
 
 fn tagged_text(input: &mut Reader<'_>) -> DecodeResult<Option<String>> {

@@ -12,6 +12,8 @@ use super::{
 };
 use bytes::{BufMut, Bytes};
 use ottla_records::varint::put_unsigned_varint;
+use ottla_security::acl::AclBinding;
+use uuid::Uuid;
 
 /// The only supported frame version.
 pub(super) const FRAME_VERSION: u32 = 1;
@@ -50,8 +52,9 @@ fn put_body(out: &mut Vec<u8>, record: &MetadataRecord) {
             TaggedFields::new()
         }
         MetadataRecord::PartitionChange(change) => put_partition_change(out, change),
-        MetadataRecord::RemoveTopic { topic_id } => {
-            put_uuid(out, *topic_id);
+        MetadataRecord::AccessControlEntry { id, acl } => put_acl(out, *id, acl),
+        MetadataRecord::RemoveTopic { topic_id: id } | MetadataRecord::RemoveAccessControlEntry { id } => {
+            put_uuid(out, *id);
             TaggedFields::new()
         }
         MetadataRecord::UserScramCredential(credential) => {
@@ -92,6 +95,18 @@ fn put_body(out: &mut Vec<u8>, record: &MetadataRecord) {
         MetadataRecord::RegisterController(controller) => put_register_controller(out, controller),
     };
     put_tagged(out, tagged);
+}
+
+fn put_acl(out: &mut Vec<u8>, id: Uuid, AclBinding { pattern, entry }: &AclBinding) -> TaggedFields {
+    put_uuid(out, id);
+    out.put_i8(pattern.resource_type.code());
+    put_string(out, &pattern.name);
+    out.put_i8(pattern.pattern_type.code());
+    put_string(out, &entry.principal);
+    put_string(out, &entry.host);
+    out.put_i8(entry.operation.code());
+    out.put_i8(entry.permission_type.code());
+    TaggedFields::new()
 }
 
 fn put_endpoint(out: &mut Vec<u8>, endpoint: &Endpoint) {

@@ -2,6 +2,8 @@
 //!
 //! The number after each schema name is its record type ID.
 
+use ottla_security::acl::AclBinding;
+use std::sync::Arc;
 use uuid::Uuid;
 
 /// The directory ID of a replica that has no log directory yet (`DirectoryId.UNASSIGNED`).
@@ -272,6 +274,15 @@ pub enum MetadataRecord {
     ClientQuota(ClientQuota),
     ProducerIds(ProducerIds),
     BrokerRegistrationChange(BrokerRegistrationChange),
+    /// `AccessControlEntryRecord` (18): creates an ACL.
+    AccessControlEntry {
+        id: Uuid,
+        acl: Arc<AclBinding>,
+    },
+    /// `RemoveAccessControlEntryRecord` (19): deletes an ACL.
+    RemoveAccessControlEntry {
+        id: Uuid,
+    },
     /// `NoOpRecord` (20), written every `metadata.max.idle.interval.ms`.
     NoOp,
     /// `RemoveUserScramCredentialRecord` (22): deletes a SCRAM credential.
@@ -312,6 +323,8 @@ impl MetadataRecord {
             MetadataRecord::ClientQuota(_) => 14,
             MetadataRecord::ProducerIds(_) => 15,
             MetadataRecord::BrokerRegistrationChange(_) => 17,
+            MetadataRecord::AccessControlEntry { .. } => 18,
+            MetadataRecord::RemoveAccessControlEntry { .. } => 19,
             MetadataRecord::NoOp => 20,
             MetadataRecord::RemoveUserScramCredential { .. } => 22,
             MetadataRecord::BeginTransaction { .. } => 23,
@@ -349,6 +362,8 @@ impl MetadataRecord {
             MetadataRecord::ClientQuota(_) => "CLIENT_QUOTA_RECORD",
             MetadataRecord::ProducerIds(_) => "PRODUCER_IDS_RECORD",
             MetadataRecord::BrokerRegistrationChange(_) => "BROKER_REGISTRATION_CHANGE_RECORD",
+            MetadataRecord::AccessControlEntry { .. } => "ACCESS_CONTROL_ENTRY_RECORD",
+            MetadataRecord::RemoveAccessControlEntry { .. } => "REMOVE_ACCESS_CONTROL_ENTRY_RECORD",
             MetadataRecord::NoOp => "NO_OP_RECORD",
             MetadataRecord::RemoveUserScramCredential { .. } => "REMOVE_USER_SCRAM_CREDENTIAL_RECORD",
             MetadataRecord::BeginTransaction { .. } => "BEGIN_TRANSACTION_RECORD",
