@@ -1,0 +1,76 @@
+//! Errors as the chains of Java exceptions that Kafka prints.
+
+use std::fmt::{Display, Formatter, Result};
+
+pub(crate) const KAFKA: &str = "org.apache.kafka.common.KafkaException";
+pub(crate) const ILLEGAL_ARGUMENT: &str = "java.lang.IllegalArgumentException";
+pub(crate) const IO: &str = "java.io.IOException";
+pub(crate) const INVALID_CONFIGURATION: &str = "org.apache.kafka.common.errors.InvalidConfigurationException";
+pub(crate) const SASL_AUTHENTICATION: &str = "org.apache.kafka.common.errors.SaslAuthenticationException";
+pub(crate) const SSL_AUTHENTICATION: &str = "org.apache.kafka.common.errors.SslAuthenticationException";
+pub(crate) const SSL_HANDSHAKE: &str = "javax.net.ssl.SSLHandshakeException";
+pub(crate) const ILLEGAL_SASL_STATE: &str = "org.apache.kafka.common.errors.IllegalSaslStateException";
+pub(crate) const UNSUPPORTED_MECHANISM: &str = "org.apache.kafka.common.errors.UnsupportedSaslMechanismException";
+
+/// One exception of a chain. It is displayed as `class: message`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct JavaException {
+    /// The qualified class name.
+    pub class: &'static str,
+    /// The message.
+    pub message: String,
+}
+
+impl JavaException {
+    pub(crate) fn new(class: &'static str, message: impl Into<String>) -> JavaException {
+        JavaException { class, message: message.into() }
+    }
+}
+
+impl Display for JavaException {
+    fn fmt(&self, f: &mut Formatter<'_>) -> Result {
+        write!(f, "{}: {}", self.class, self.message)
+    }
+}
+
+/// An error in the security settings of a Java client or a server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SecurityConfigError {
+    /// Kafka refuses the settings with these exceptions, outermost first; there is at least one. A client reports them as
+    /// the causes of `Failed to create new NetworkClient`.
+    Invalid(Vec<JavaException>),
+    /// Kafka may accept the settings, but Ottla does not support them. The text starts with `[ottla]`.
+    Unsupported(String),
+}
+
+impl SecurityConfigError {
+    pub(crate) fn new(class: &'static str, message: impl Into<String>) -> SecurityConfigError {
+        SecurityConfigError::Invalid(vec![JavaException::new(class, message)])
+    }
+
+    /// Makes this error the cause of another exception.
+    pub(crate) fn causing(mut self, class: &'static str, message: impl Into<String>) -> SecurityConfigError {
+        if let SecurityConfigError::Invalid(chain) = &mut self {
+            chain.insert(0, JavaException::new(class, message));
+        }
+        self
+    }
+
+    /// Makes this error the cause of an exception that has no message of its own, so that Java repeats the cause.
+    pub(crate) fn wrapped_in(self, class: &'static str) -> SecurityConfigError {
+        let message = self.to_string();
+        self.causing(class, message)
+    }
+}
+
+/// Shows the outermost exception, or the message about what is not supported.
+impl Display for SecurityConfigError {
+    fn fmt(&self, f: &mut Formatter<'_>) -> Result {
+        match self {
+            SecurityConfigError::Invalid(chain) => chain.first().map_or(Ok(()), |first| first.fmt(f)),
+            SecurityConfigError::Unsupported(text) => f.write_str(text),
+        }
+    }
+}
+
+impl std::error::Error for SecurityConfigError {}
