@@ -89,6 +89,17 @@ const SCRAM_CREDENTIAL: &[Field] = &[
     field("iterations", Int32),
 ];
 
+const ACCESS_CONTROL_ENTRY: &[Field] = &[
+    field("id", Uuid),
+    field("resourceType", Int8),
+    field("resourceName", Text),
+    field("patternType", Int8),
+    field("principal", Text),
+    field("host", Text),
+    field("operation", Int8),
+    field("permissionType", Int8),
+];
+
 /// The ID, name, newest version and fields of each record type (Kafka: `MetadataRecordType`).
 const RECORD_TYPES: &[(u32, &str, i16, &[Field])] = &[
     (0, "REGISTER_BROKER_RECORD", 4, REGISTER_BROKER),
@@ -120,6 +131,8 @@ const RECORD_TYPES: &[(u32, &str, i16, &[Field])] = &[
         &[field("brokerId", Int32), field("brokerEpoch", Int64), field("nextProducerId", Int64)],
     ),
     (17, "BROKER_REGISTRATION_CHANGE_RECORD", 3, REGISTRATION_CHANGE),
+    (18, "ACCESS_CONTROL_ENTRY_RECORD", 0, ACCESS_CONTROL_ENTRY),
+    (19, "REMOVE_ACCESS_CONTROL_ENTRY_RECORD", 0, &[field("id", Uuid)]),
     (20, "NO_OP_RECORD", 0, &[]),
     (22, "REMOVE_USER_SCRAM_CREDENTIAL_RECORD", 0, &[field("name", Text), field("mechanism", Int8)]),
     (23, "BEGIN_TRANSACTION_RECORD", 0, &[field("name", Text).nullable().tag(0)]),
