@@ -170,7 +170,7 @@ class Distribution:
                 f'[ -n "$JMX_PORT" ] && options+=({JMX_OPTIONS})',
                 # These make Java start faster and run slower.
                 '[ -z "$RIG_DEFAULT_JVM" ] && options+=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1)',
-                f'exec {command} "${{options[@]}}" {main_class} "$@"\n',
+                f'exec {command} "${{options[@]}}" $KAFKA_OPTS {main_class} "$@"\n',
             ]
             # Replaced in one step, because another rig may be running this script.
             draft = self.bin / f".{name}.{os.getpid()}"

@@ -3,12 +3,14 @@
 
 import argparse
 import os
+import shutil
 import subprocess
 import sys
+import tempfile
 from pathlib import Path
 
 from cluster import Cluster, ClusterSpec, RigError
-from distribution import RELEASES, Distribution
+from distribution import RELEASES, ROOT, Distribution
 from record import parse_header, record
 
 # Set in the copy of this program that runs inside the network namespace.
@@ -32,15 +34,25 @@ def parse_arguments() -> argparse.Namespace:
 
 
 def isolate(versions: set[str]) -> None:
-    """Downloads the versions, then restarts this program in a network namespace where Kafka's usual ports are free."""
+    """Downloads the versions, then restarts this program with its own mounts and a network with Kafka's ports free."""
     if os.environ.get(ISOLATED):
         return
     for version in sorted(versions):
         Distribution(version).fetch()
     user = [] if os.geteuid() == 0 else ["--map-root-user"]
     loopback = ["sh", "-c", 'PATH="$PATH:/usr/sbin:/sbin" ip link set lo up && exec "$@"', "sh"]
-    command = ["unshare", "--net", *user, *loopback, sys.executable, *sys.argv]
+    command = ["unshare", "--net", "--mount", *user, *loopback, sys.executable, *sys.argv]
     os.execvpe("unshare", command, {**os.environ, ISOLATED: "1"})
+
+
+def mount_certificates(folder: Path) -> None:
+    """Shows the lab's ready-made certificates at their path in a lab, to the rig's processes only."""
+    target = folder / "kafka/tls"
+    shutil.copytree(ROOT / "src/security/certificates", target)
+    for name in ("broker", "expired", "misnamed", "mara", "stranger"):
+        key = target / f"{name}.key" if (target / f"{name}.key").exists() else target / "broker.key"
+        (target / f"{name}.pem").write_text(key.read_text() + (target / f"{name}.crt").read_text())
+    subprocess.run(["mount", "-t", "overlay", "overlay", "-o", f"lowerdir={folder}:/etc", "/etc"], check=True)
 
 
 def run_command(spec: ClusterSpec, command: list[str]) -> int:
@@ -51,6 +63,9 @@ def run_command(spec: ClusterSpec, command: list[str]) -> int:
 
 def record_files(files: list[Path]) -> int:
     isolate({parse_header(path.read_bytes().decode()).version for path in files})
+    folder = tempfile.TemporaryDirectory()
+    if any(b"/etc/kafka/tls" in path.read_bytes() for path in files):
+        mount_certificates(Path(folder.name))
     status = 0
     for path in files:
         try:

@@ -1,8 +1,9 @@
-//! Kafka's installation on the terminals' machine: `/opt/kafka` with its scripts, and the configuration file of each node.
+//! Kafka's installation on the terminals' machine: `/opt/kafka`, the ready-made certificates and each node's configuration file.
 //!
 //! All of it is preinstalled (see [`Disk::preinstall`]), so a lab stores only the files that the user has changed.
 
 use crate::{Cluster, NodeKind, messages::msg};
+use ottla_security::ready_made;
 use ottla_shell::{
     CommandKind,
     files::{KAFKA_HOME, preinstall_directory, preinstall_script},
@@ -44,6 +45,9 @@ fn install_distribution(disk: &mut Disk, version: KafkaVersion) {
     preinstall_directory(disk, "config");
     for path in registry::CONFIG_PATHS {
         disk.preinstall(path, registry::STOCK_CONFIG.as_bytes());
+    }
+    for (name, text) in ready_made::FILES {
+        disk.preinstall(&format!("{}/{name}", &ready_made::DIRECTORY[1..]), text.as_bytes());
     }
     for (name, text) in ottla_shell::connect::CONFIG_FILES {
         disk.preinstall(&format!("config/{name}"), text.as_bytes());

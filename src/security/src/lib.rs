@@ -14,6 +14,8 @@ pub mod ready_made;
 mod sasl;
 mod server;
 mod settings;
+#[cfg(test)]
+mod tests;
 mod tls;
 
 mod messages {

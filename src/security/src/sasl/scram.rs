@@ -128,3 +128,32 @@ fn hmac(mechanism: ScramMechanism, key: &[u8], message: &str) -> Vec<u8> {
 fn xor(left: &[u8], right: &[u8]) -> Vec<u8> {
     left.iter().zip(right).map(|(a, b)| a ^ b).collect()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{SaslMechanism, sasl::ServerLogin};
+
+    /// The example of RFC 7677.
+    #[test]
+    fn both_sides_match_the_rfc() {
+        const SERVER_NONCE: &str = "%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0";
+        let mechanism = ScramMechanism::Sha256;
+        let credentials = SaslCredentials::new(SaslMechanism::Scram(mechanism), "user", "pencil");
+        let salt = STANDARD.decode("W22ZaJ0SNY7soEsUEjb6gQ==").unwrap();
+        let keys = mechanism.keys(&credentials.salted_password(mechanism, &salt, 4096));
+        let stored = ScramCredential { salt, keys, iterations: 4096 };
+        let login = ServerLogin { mechanisms: Vec::new(), plain_users: Default::default(), max_receive_bytes: 0 };
+        let verifier =
+            Verifier { login: &login, version: KafkaVersion::V4_3, scram_credential: &|_, _| Some(stored.clone()) };
+
+        let (mut client, first) = ScramClient::start(mechanism, "user", "rOprNGfwEbeRWgbNEkqO".into());
+        let (server, challenge) =
+            ScramServer::start(mechanism, first.as_bytes(), verifier, SERVER_NONCE, &mut None).unwrap();
+        let last = client.evaluate(&credentials, challenge.as_bytes()).unwrap().unwrap();
+        assert!(last.ends_with(",p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ="));
+        let signature = server.finish(last.as_bytes(), KafkaVersion::V4_3).unwrap();
+        assert_eq!(signature, "v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=");
+        assert_eq!(client.evaluate(&credentials, signature.as_bytes()), Ok(None));
+    }
+}
