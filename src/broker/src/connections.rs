@@ -5,7 +5,7 @@
 
 use crate::{BrokerConfig, RequestMetrics, RequestType};
 use bytes::Bytes;
-use ottla_controller::IdleConnections;
+use ottla_controller::{ANONYMOUS_USER, IdleConnections};
 use ottla_security::KafkaPrincipal;
 use ottla_wire::{
     ResponseKind,
@@ -103,14 +103,17 @@ impl Connections {
 
     /// The principal of a pending request that arrived on a secured listener.
     pub(crate) fn authenticated_principal(&self, id: RequestId) -> Option<&KafkaPrincipal> {
-        self.peers.get(&self.connection_of(id)?)?.principal.as_ref()
+        self.principal_of(self.connection_of(id)?)
     }
 
-    /// The principal of a pending request, which is `User:ANONYMOUS` on a `PLAINTEXT` listener. `None` if the broker sent
-    /// the request to itself, or if the connection has closed.
-    pub(crate) fn principal(&self, id: RequestId) -> Option<KafkaPrincipal> {
-        self.connection_of(id)?;
-        Some(self.authenticated_principal(id).cloned().unwrap_or_else(KafkaPrincipal::anonymous))
+    /// The user name and the `client.id` to which a pending request is charged.
+    pub(crate) fn quota_client<'a>(&'a self, request: &'a InFlightRequest) -> (&'a str, &'a str) {
+        (self.principal_of(request.connection).map_or(ANONYMOUS_USER, KafkaPrincipal::name), &request.client_id)
+    }
+
+    /// The principal of a connection to a secured listener.
+    pub(crate) fn principal_of(&self, connection: ConnectionId) -> Option<&KafkaPrincipal> {
+        self.peers.get(&connection)?.principal.as_ref()
     }
 
     /// Mutes a rejected connection and schedules it to be closed at `until`.

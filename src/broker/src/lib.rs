@@ -4,6 +4,7 @@
 //! Clients, other brokers and controllers reach it only through Kafka requests. All timers are plain data, and no
 //! external input causes a panic.
 
+mod authorization;
 mod build_view;
 mod compat;
 mod config;

@@ -2,6 +2,7 @@
 
 use crate::{
     BrokerConfig, BrokerStateName, BrokerView, GroupView, ReplicaMarks,
+    authorization::{self, BrokerAuthorization},
     connections::{Connections, InFlightRequest, RequestId},
     controller_channel::{ControllerChannel, Purpose},
     fetch_session::FetchSessions,
@@ -24,7 +25,8 @@ use crate::{
 use bytes::Bytes;
 use ottla_controller::{
     ControllerAddress, MetadataImage, MetadataObserver, MetadataRecord, MetadataUpdate, ObserverConfig,
-    answers::Loggers, api_versions, api_versions_beside_zookeeper, format_directory,
+    answers::{Loggers, has_authorizer},
+    api_versions, api_versions_beside_zookeeper, format_directory,
 };
 use ottla_fact::{BrokerFact, Fact};
 use ottla_log::CLEAN_SHUTDOWN_FILE;
@@ -58,6 +60,7 @@ pub(crate) struct Broker {
     pub(crate) lifecycle: Lifecycle,
     pub(crate) controller_client: ControllerChannel,
     pub(crate) connections: Connections,
+    pub(crate) authorization: Option<Box<BrokerAuthorization>>,
     pub(crate) quotas: ClientQuotas,
     pub(crate) replicas: ReplicaManager,
     fetchers: Fetchers,
@@ -145,6 +148,11 @@ impl BrokerNode {
     /// The current metadata image; `None` before startup.
     pub fn metadata(&self) -> Option<&Arc<MetadataImage>> {
         self.running.as_ref().map(|running| &running.image)
+    }
+
+    /// The broker's authorizer, if it has one and has started.
+    pub fn authorizer(&self) -> Option<&ottla_security::acl::Authorizer> {
+        Some(self.running.as_ref()?.authorization.as_ref()?.authorizer())
     }
 
     /// The controller epoch and the controller's metadata, if this broker is the ZooKeeper-mode controller.
@@ -277,6 +285,7 @@ impl Broker {
             lifecycle: Lifecycle::new(cx, config, directory_id, previous_epoch),
             controller_client: ControllerChannel::new(config.node_id),
             connections: Connections::new(config),
+            authorization: has_authorizer(&config.settings).then(|| BrokerAuthorization::start(cx, config)).flatten(),
             quotas: ClientQuotas::new(config),
             replicas: ReplicaManager::new(config, cx.disk(), shutdown_marker.is_some(), now),
             fetchers: Fetchers::new(config.node_id, settings),
@@ -597,7 +606,7 @@ impl Broker {
             return;
         }
         match ottla_wire::decode_request(frame) {
-            Ok(request) if self.is_served(&request) => {
+            Ok(mut request) if self.is_served(&request) => {
                 let has_quotas = !self.image.quotas().is_empty();
                 let waiting = InFlightRequest {
                     connection,
@@ -610,7 +619,9 @@ impl Broker {
                     fetch_type: crate::RequestType::for_fetch(&request.body),
                 };
                 let id = self.connections.begin(waiting);
-                self.dispatch(cx, id, request);
+                if self.authorization.is_none() || authorization::admit(self, cx, id, &mut request) {
+                    self.dispatch(cx, id, request);
+                }
             }
             // ApiVersions gets a response even in an unsupported version.
             Ok(request) if request.api_key == ApiKey::ApiVersions => {

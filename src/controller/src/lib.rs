@@ -5,10 +5,12 @@
 
 pub mod acls;
 pub mod answers;
+pub mod authorization;
 mod compat;
 mod config;
 pub mod control;
 pub mod controller;
+mod envelope;
 mod format;
 mod idle;
 pub mod image;
@@ -24,6 +26,7 @@ mod view;
 pub mod znodes;
 
 pub use config::{ControllerConfig, ObserverConfig};
+pub use envelope::serialize_principal;
 pub use format::format_directory;
 pub use idle::IdleConnections;
 pub use image::MetadataImage;
@@ -35,6 +38,9 @@ pub use node::{
 pub use observer::{ControllerAddress, MetadataObserver, MetadataUpdate};
 pub use record::MetadataRecord;
 pub use view::{ControllerView, ReplicaProgress, RoleName};
+
+/// The user name of a client that has not authenticated, for quotas.
+pub const ANONYMOUS_USER: &str = "ANONYMOUS";
 
 /// The address that servers see for every client, and so the host that an ACL must name.
 pub const CLIENT_ADDRESS: &str = "127.0.0.1";

@@ -4,7 +4,9 @@
 //! [`ListenerSecurity`] and runs a [`ServerChannel`] on each accepted one. Plaintext connections use none of them.
 
 pub mod acl;
+pub mod authorization;
 mod client;
+mod denial;
 mod exception;
 mod jaas;
 mod login_event;
@@ -25,6 +27,7 @@ mod messages {
 pub use client::{
     AuthenticationFailure, ClientChannel, ClientProgress, ClientSecurity, ClientStage, ClientTls, TlsLibrary,
 };
+pub use denial::Denial;
 pub use exception::{JavaException, SecurityConfigError};
 pub use jaas::jaas_file_in;
 pub use login_event::{LoginEvent, LoginLayer, Refusal, RefusalReason};

@@ -10,7 +10,10 @@ mod cache;
 pub(crate) use cache::{FetchSessions, Kind, NO_SESSION};
 
 use crate::replica::TopicIdPartition;
-use ottla_wire::messages::{fetch_request::FetchPartition, fetch_response::PartitionData};
+use ottla_wire::{
+    Uuid,
+    messages::{fetch_request::FetchPartition, fetch_response::PartitionData},
+};
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
@@ -65,6 +68,21 @@ impl Session {
 
     pub(crate) fn contains_partition(&self, topic_partition: TopicIdPartition) -> bool {
         self.partitions.contains_key(&topic_partition)
+    }
+
+    /// The ID of each topic in the session, with its number of partitions.
+    pub(crate) fn topics(&self) -> impl Iterator<Item = (Uuid, usize)> {
+        let mut topics = self.partitions.keys().map(|(topic, _)| *topic).peekable();
+        std::iter::from_fn(move || {
+            let topic = topics.next()?;
+            Some((topic, 1 + std::iter::from_fn(|| topics.next_if_eq(&topic)).count()))
+        })
+    }
+
+    /// Marks the partitions of the selected topics active.
+    pub(crate) fn wake_topics(&mut self, is_selected: &dyn Fn(Uuid) -> bool) {
+        let selected = self.partitions.iter().filter(|((topic, _), _)| is_selected(*topic));
+        self.active.extend(selected.map(|(topic_partition, cached)| (cached.order_key, *topic_partition)));
     }
 
     /// The idle partitions.

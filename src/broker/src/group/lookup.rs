@@ -16,8 +16,8 @@ pub(crate) trait TopicLookup {
     fn has_partition(&self, topic: &str, partition: i32) -> bool;
     /// A topic's partition count, or 0 if the topic does not exist.
     fn partition_count(&self, id: Uuid) -> i32;
-    /// The names of all topics, sorted.
-    fn topic_names(&self) -> Vec<String>;
+    /// The names of the topics that a group's regex subscriptions may match, sorted.
+    fn subscribable_topics(&self, group: &str) -> Vec<String>;
     /// The racks of a partition's replicas, sorted by name.
     fn racks(&self, id: Uuid, partition: i32) -> Vec<String>;
     /// The metadata offset.
@@ -43,7 +43,7 @@ impl TopicLookup for MetadataImage {
         self.topic_by_id(id).map_or(0, |t| t.partitions.len() as i32)
     }
 
-    fn topic_names(&self) -> Vec<String> {
+    fn subscribable_topics(&self, _: &str) -> Vec<String> {
         self.topic_ids().keys().cloned().collect()
     }
 

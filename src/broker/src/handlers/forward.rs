@@ -3,6 +3,7 @@
 use crate::{connections::RequestId, controller_channel::Purpose, node::Broker};
 use bytes::Bytes;
 use ottla_controller::acls::{creation_result, deletion_result};
+use ottla_controller::serialize_principal;
 use ottla_wire::{
     ApiKey, ErrorCode, Request, RequestKind, ResponseKind,
     messages::{
@@ -28,23 +29,39 @@ impl Broker {
         }
         let purpose = Purpose::Forward(id, request.api_key, request.version);
         let client = request.client_id.as_deref();
-        self.send_forwarded(cx.now(), purpose, (request.version, client), &request.body, FORWARD_MS);
+        self.send_forwarded(cx.now(), (purpose, id), (request.version, client), &request.body, FORWARD_MS);
     }
 
+    /// Sends a request to the controller with the principal of the pending request `id`.
     pub(crate) fn send_forwarded(
         &mut self,
         now: Time,
-        purpose: Purpose,
+        (purpose, id): (Purpose, RequestId),
         (version, client): (i16, Option<&str>),
         body: &RequestKind,
         timeout_ms: u64,
     ) {
-        let Ok(data) = ottla_wire::encode_request(version, 0, client, body) else { return };
-        let envelope = EnvelopeRequest::default()
-            .with_request_data(data)
-            .with_request_principal(Some(Bytes::new()))
-            .with_client_host_address(Bytes::from_static(&[127, 0, 0, 1]));
-        self.controller_client.call(now, purpose, 0, RequestKind::Envelope(envelope), timeout_ms);
+        let principal = self.connections.authenticated_principal(id).map(serialize_principal).unwrap_or_default();
+        if let Some(envelope) = envelope(principal, (version, client), body) {
+            self.controller_client.call(now, purpose, 0, envelope, timeout_ms);
+        }
+    }
+
+    /// Sends a request to the controller with the broker's own principal.
+    pub(crate) fn send_as_broker(
+        &mut self,
+        now: Time,
+        purpose: Purpose,
+        version: i16,
+        body: RequestKind,
+        timeout_ms: u64,
+    ) {
+        if self.authorization.is_some() {
+            self.controller_client.call(now, purpose, version, body, timeout_ms);
+        } else if let Some(envelope) = envelope(Bytes::new(), (version, None), &body) {
+            // Kafka sends no Envelope here either. The broker is anonymous both ways, and saved runs depend on this frame.
+            self.controller_client.call(now, purpose, 0, envelope, timeout_ms);
+        }
     }
 
     /// Relays the controller's response to the client.
@@ -70,6 +87,15 @@ impl Broker {
         let response = self.with_preprocessed(id, failure(key, ErrorCode::RequestTimedOut));
         self.respond(cx, id, response);
     }
+}
+
+/// Wraps a request. An empty principal stands for `User:ANONYMOUS`.
+fn envelope(principal: Bytes, (version, client): (i16, Option<&str>), body: &RequestKind) -> Option<RequestKind> {
+    let envelope = EnvelopeRequest::default()
+        .with_request_data(ottla_wire::encode_request(version, 0, client, body).ok()?)
+        .with_request_principal(Some(principal))
+        .with_client_host_address(Bytes::from_static(&[127, 0, 0, 1]));
+    Some(envelope.into())
 }
 
 /// Builds a minimal error response for a forwarded API.

@@ -3,8 +3,9 @@
 
 use super::{topic_ids::resolve_topic_names, transactions::TRANSACTION_TOPIC};
 use crate::{
+    authorization::regex::AuthorizedTopics,
     connections::RequestId,
-    group::{AfterWrite, Decision, RequestContext},
+    group::{AfterWrite, Decision, RequestContext, TopicLookup},
     node::Broker,
     replica::{TopicIdPartition, coordinator_error},
     server_log,
@@ -66,7 +67,9 @@ impl Broker {
         resolve_topic_names(&self.image, request.version, &mut request.body);
         let client_id = request.client_id.unwrap_or_default();
         let (now, wall_ms, version) = (cx.now(), cx.wall_ms(), request.version);
-        let topics = self.image.as_ref();
+        let image = self.image.as_ref();
+        let authorized = self.authorization.as_deref().map(|authorization| AuthorizedTopics { image, authorization });
+        let topics = authorized.as_ref().map_or(image as &dyn TopicLookup, |topics| topics);
         let context = RequestContext {
             id,
             now,
@@ -187,7 +190,7 @@ impl Broker {
             _ => return Err(ErrorCode::InvalidRequest),
         };
         let Some(topic) = self.image.topic(name) else {
-            self.auto_create(now, name);
+            self.auto_create(now, name, None);
             return Err(ErrorCode::CoordinatorNotAvailable);
         };
         let state = topic.partitions.get(&partition);
@@ -298,9 +301,16 @@ impl Broker {
     pub(crate) fn group_timers(&mut self, cx: &mut Context<'_>) {
         while self.groups.next_deadline().is_some_and(|at| at <= cx.now()) {
             let mut timed_out = Vec::new();
-            let decisions = self.groups.on_timer((cx.now(), cx.wall_ms()), self.image.as_ref(), &mut timed_out);
+            let image = self.image.as_ref();
+            let authorized =
+                self.authorization.as_deref().map(|authorization| AuthorizedTopics { image, authorization });
+            let topics = authorized.as_ref().map_or(image as &dyn TopicLookup, |topics| topics);
+            let decisions = self.groups.on_timer((cx.now(), cx.wall_ms()), topics, &mut timed_out);
             timed_out.into_iter().for_each(|member| cx.note(Fact::Member(member)));
             decisions.into_iter().for_each(|decision| self.apply_decision(cx, decision));
+        }
+        if let Some(authorization) = &mut self.authorization {
+            authorization.forget_subscribers();
         }
         self.send_committed(cx);
     }

@@ -1,7 +1,7 @@
 //! Creates the repartition and changelog topics of streams groups, and reports failures in heartbeat responses.
 
 use super::metadata::{CREATE_TOPICS_VERSION, creation_failures};
-use crate::{controller_channel::Purpose, node::Broker};
+use crate::{connections::RequestId, controller_channel::Purpose, node::Broker};
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind,
     messages::{
@@ -27,7 +27,7 @@ impl Broker {
     pub(super) fn create_internal_topics(
         &mut self,
         now: Time,
-        missing: &[TopicInfo],
+        (id, missing): (RequestId, &[TopicInfo]),
         response: &mut StreamsGroupHeartbeatResponse,
     ) {
         self.creation_errors.retain(|_, (_, retry_at)| now < *retry_at);
@@ -44,7 +44,7 @@ impl Broker {
                 Purpose::InternalTopics { backoff_ms: 2 * u64::from(response.heartbeat_interval_ms.unsigned_abs()) };
             let request = CreateTopicsRequest::default().with_topics(topics).with_timeout_ms(TIMEOUT_MS.into());
             let request = RequestKind::CreateTopics(request);
-            self.send_forwarded(now, purpose, (CREATE_TOPICS_VERSION, None), &request, TIMEOUT_MS.into());
+            self.send_forwarded(now, (purpose, id), (CREATE_TOPICS_VERSION, None), &request, TIMEOUT_MS.into());
         }
         let status = response.status.iter_mut().flatten().find(|s| s.status_code == Status::MISSING_INTERNAL_TOPICS);
         if let Some(status) = status.filter(|_| !failures.is_empty()) {

@@ -144,7 +144,7 @@ impl Broker {
                 {
                     row.error_code = ErrorCode::LeaderNotAvailable.code();
                 }
-                self.auto_create(cx.now(), &name);
+                self.auto_create(cx.now(), &name, Some(id));
             }
         }
         let operations = acl_ops::if_asked(request.include_cluster_authorized_operations, acl_ops::ON_CLUSTER);
@@ -233,8 +233,8 @@ impl Broker {
         state.replicas.iter().filter(|id| !self.is_reachable(**id, listener)).map(|id| BrokerId(*id)).collect()
     }
 
-    /// Requests automatic creation of a topic (`AutoTopicCreationManager`).
-    pub(crate) fn auto_create(&mut self, now: Time, name: &str) {
+    /// Requests automatic creation of a topic (`AutoTopicCreationManager`), for a client's request or for the broker itself.
+    pub(crate) fn auto_create(&mut self, now: Time, name: &str, requester: Option<RequestId>) {
         if !self.creating.insert(name.to_owned()) {
             return;
         }
@@ -279,9 +279,11 @@ impl Broker {
         }
         let request = CreateTopicsRequest::default().with_topics(vec![topic]).with_timeout_ms(30_000);
         let request = RequestKind::CreateTopics(request);
-        match self.observer.zookeeper_mut() {
-            Some(zk_broker) => zk_broker.queue_creation(request),
-            None => self.send_forwarded(now, Purpose::AutoCreate, (CREATE_TOPICS_VERSION, None), &request, 30_000),
+        let (purpose, version) = (Purpose::AutoCreate, CREATE_TOPICS_VERSION);
+        match (self.observer.zookeeper_mut(), requester) {
+            (Some(zk_broker), _) => zk_broker.queue_creation(request),
+            (None, Some(id)) => self.send_forwarded(now, (purpose, id), (version, None), &request, 30_000),
+            (None, None) => self.send_as_broker(now, purpose, version, request, 30_000),
         }
     }
 
@@ -296,14 +298,16 @@ impl Broker {
     }
 }
 
-/// The results in a forwarded CreateTopics response that have an error other than `TOPIC_ALREADY_EXISTS`.
+/// The results in a CreateTopics response, which may be in an Envelope, that have an error other than `TOPIC_ALREADY_EXISTS`.
 pub(super) fn creation_failures(response: &ResponseKind) -> Vec<CreatableTopicResult> {
-    let ResponseKind::Envelope(envelope) = response else { return Vec::new() };
-    let data = envelope.response_data.clone().unwrap_or_default();
-    let response = ottla_wire::decode_response(ottla_wire::ApiKey::CreateTopics, CREATE_TOPICS_VERSION, &data);
-    let Ok((_, ResponseKind::CreateTopics(response))) = response else { return Vec::new() };
+    if let ResponseKind::Envelope(envelope) = response {
+        let data = envelope.response_data.clone().unwrap_or_default();
+        let response = ottla_wire::decode_response(ottla_wire::ApiKey::CreateTopics, CREATE_TOPICS_VERSION, &data);
+        return response.map(|(_, response)| creation_failures(&response)).unwrap_or_default();
+    }
+    let ResponseKind::CreateTopics(response) = response else { return Vec::new() };
     let is_failure = |code| !matches!(ErrorCode::from_code(code), ErrorCode::None | ErrorCode::TopicAlreadyExists);
-    response.topics.into_iter().filter(|result| is_failure(result.error_code)).collect()
+    response.topics.iter().filter(|result| is_failure(result.error_code)).cloned().collect()
 }
 
 pub(super) fn ids(broker_ids: &[i32]) -> Vec<BrokerId> {

@@ -29,14 +29,16 @@ pub(crate) use groups::{OFFSETS_TOPIC, PendingReplies, SHARE_KEY_TYPE};
 pub(crate) use internal_topics::CreationErrors;
 pub(crate) use metadata::is_internal;
 pub(crate) use share::{AcknowledgeStatus, ShareRequest};
-pub(crate) use transactions::{DelayedMarkers, Transactions};
+pub(crate) use topic_ids::resolve_topic_names;
+pub(crate) use transactions::{DelayedMarkers, Transactions, has_transactional_records};
 
-use crate::{connections::RequestId, node::Broker};
+use crate::{authorization, connections::RequestId, node::Broker};
 use ottla_controller::{
     MetadataImage,
     acls::describe_acls,
-    answers::{NodeConfigs, has_authorizer, has_unknown_kind, refusal},
+    answers::{NodeConfigs, has_authorizer, has_unknown_kind, refusal, token_refusal},
 };
+use ottla_security::authorization::Server;
 use ottla_wire::{Request, RequestKind, ResponseKind, messages::DescribeConfigsRequest};
 use ottla_world::Context;
 
@@ -109,11 +111,17 @@ impl Broker {
             RequestKind::CreateAcls(_) | RequestKind::DeleteAcls(_) if has_authorizer(&self.config.settings) => {
                 self.forward(cx, id, request);
             }
-            _ => match refusal(version, &request.body) {
+            _ => match self.refusal(id, version, &request.body) {
                 Some(refusal) => self.respond(cx, id, refusal),
                 None => self.group_request(cx, id, request),
             },
         }
+    }
+
+    /// The response to a request for a security feature that this broker does not have.
+    fn refusal(&self, id: RequestId, version: i16, body: &RequestKind) -> Option<ResponseKind> {
+        let principal = self.connections.authenticated_principal(id);
+        token_refusal(Server::Broker(self.config.version), principal, version, body).or_else(|| refusal(version, body))
     }
 
     pub(crate) fn describe_configs(
@@ -129,7 +137,16 @@ impl Broker {
         self.respond(cx, id, response.into());
     }
 
+    /// Sends a handler's response, once the authorizer has completed it.
     pub(crate) fn respond(&mut self, cx: &mut Context<'_>, id: RequestId, mut response: ResponseKind) {
+        if self.authorization.is_some() {
+            authorization::complete(self, cx, id, &mut response);
+        }
+        self.send_response(cx, id, response);
+    }
+
+    /// Charges a request to its client's quotas, and sends its response.
+    pub(crate) fn send_response(&mut self, cx: &mut Context<'_>, id: RequestId, mut response: ResponseKind) {
         if !self.image.quotas().is_empty() {
             self.charge(cx, id, &mut response);
         }

@@ -87,9 +87,10 @@ impl Broker {
         }
         let response = ProduceResponse::default().with_responses(responses);
         let failed = |topic: &TopicProduceResponse| topic.partition_responses.iter().any(|row| row.error_code != 0);
+        let is_partial = || self.authorization.as_ref().is_some_and(|authorization| authorization.has_item_errors(id));
         match acks {
             // With `acks=0`, closing the connection is the only way to report an error (`KafkaApis.handleProduceRequest`).
-            0 if response.responses.iter().any(failed) => self.connections.reject(cx, id),
+            0 if response.responses.iter().any(failed) || is_partial() => self.connections.reject(cx, id),
             0 => self.no_response(cx, id),
             -1 if !pending_partitions.is_empty() && !mutation::is(Mutation::AcksAllAfterLeaderAppend) => {
                 let deadline = cx.now().plus_millis(u64::try_from(request.timeout_ms).unwrap_or(0));

@@ -1,7 +1,7 @@
 //! Passes streams group requests (KIP-1071) to the group coordinator, and sends its responses.
 
 use crate::{
-    RequestType,
+    RequestType, authorization,
     connections::{InFlightRequest, RequestId},
     group::{HeartbeatResult, RequestContext},
     node::Broker,
@@ -43,10 +43,13 @@ impl Broker {
             StreamsRequest::Heartbeat(r) if is_enabled => self.streams_heartbeat(cx, id, &client_id, &r),
             StreamsRequest::Heartbeat(_) => self.finish_streams_heartbeat(cx, id, Err(disabled)),
             StreamsRequest::Describe(r) => {
-                let groups = match is_enabled {
+                let mut groups = match is_enabled {
                     true => self.groups.describe_streams_groups(&r, self.image.as_ref()),
                     false => r.group_ids.iter().map(|id| DescribedGroup::error(id, disabled, None)).collect(),
                 };
+                if is_enabled && self.authorization.is_some() {
+                    authorization::streams::filter_groups(self, cx, id, &mut groups);
+                }
                 self.respond_streams(cx, id, StreamsGroupDescribeResponse { throttle_time_ms: 0, groups }.into());
             }
         }
@@ -59,6 +62,11 @@ impl Broker {
         client_id: &str,
         r: &StreamsGroupHeartbeatRequest,
     ) {
+        if self.authorization.is_some()
+            && let Some(error) = authorization::streams::heartbeat_error(self, cx, id, r)
+        {
+            return self.finish_streams_heartbeat(cx, id, Err(error));
+        }
         let interval_ms = self.broker_setting("group.streams.assignment.interval.ms");
         if let Some(interval_ms) = interval_ms.and_then(|value| value.trim().parse().ok()) {
             self.groups.set_streams_assignment_interval(interval_ms);
@@ -83,7 +91,11 @@ impl Broker {
     ) {
         let response = match result {
             Ok(HeartbeatResult { mut response, missing_topics }) => {
-                self.create_internal_topics(cx.now(), &missing_topics, &mut response);
+                let missing = (id, missing_topics.as_slice());
+                if self.authorization.is_none() || authorization::streams::may_create(self, cx, missing, &mut response)
+                {
+                    self.create_internal_topics(cx.now(), missing, &mut response);
+                }
                 response
             }
             Err(error) => StreamsGroupHeartbeatResponse::error(error, None),

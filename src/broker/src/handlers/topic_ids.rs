@@ -8,7 +8,7 @@ use ottla_wire::{RequestKind, TopicName, Uuid, later::TOPIC_ID, topic_name};
 const BY_ID: i16 = 10;
 
 /// Fills in each topic's `topic_id` and `name` from the ID in its tagged fields.
-pub(super) fn resolve_topic_names(image: &MetadataImage, version: i16, request: &mut RequestKind) {
+pub(crate) fn resolve_topic_names(image: &MetadataImage, version: i16, request: &mut RequestKind) {
     if version < BY_ID {
         return;
     }

@@ -6,16 +6,12 @@
 mod rate;
 
 use crate::{BrokerConfig, connections::RequestId, node::Broker};
-use ottla_controller::{MetadataImage, image::QuotaShare};
+use ottla_controller::{CLIENT_ADDRESS, MetadataImage, image::QuotaShare};
 use ottla_wire::{ResponseKind, messages::FetchResponse, throttle_time_ms};
 use ottla_world::{ConnectionId, Context, Time};
 use rate::{Rate, Window};
 use std::collections::BTreeMap;
 
-/// The principal of every client, since there is no authentication.
-const USER: &str = "ANONYMOUS";
-/// The IP address used for every client's connection quota.
-const ADDRESS: &str = "127.0.0.1";
 /// How long an unused rate is retained, in milliseconds.
 const UNUSED_MS: u64 = 3_600_000;
 /// Handling a request takes no virtual time. For `request_percentage`, each request is charged this many nanoseconds, plus one
@@ -61,10 +57,19 @@ impl ClientQuotas {
     }
 
     /// Records usage and returns the throttle time in milliseconds.
-    fn charge(&mut self, image: &MetadataImage, quota: Quota, client: &str, amount: f64, now: Time) -> u64 {
+    fn charge(
+        &mut self,
+        image: &MetadataImage,
+        quota: Quota,
+        (user, client): (&str, &str),
+        amount: f64,
+        now: Time,
+    ) -> u64 {
         let found = match quota {
-            Quota::Connect => image.address_quota(quota.key(), ADDRESS).map(|limit| (QuotaShare::default(), limit)),
-            _ => image.client_quota(quota.key(), USER, client),
+            Quota::Connect => {
+                image.address_quota(quota.key(), CLIENT_ADDRESS).map(|limit| (QuotaShare::default(), limit))
+            }
+            _ => image.client_quota(quota.key(), user, client),
         };
         let Some((share, limit)) = found else { return 0 };
         let key = (quota, share);
@@ -85,7 +90,7 @@ impl Broker {
         let now = cx.now();
         let mut charge = |amount| match self.image.quotas().is_empty() {
             true => 0,
-            false => self.quotas.charge(&self.image, Quota::Connect, "", amount, now),
+            false => self.quotas.charge(&self.image, Quota::Connect, ("", ""), amount, now),
         };
         match charge(1.0) {
             0 => self.connections.accepted(connection, (port != self.config.port).then_some(port), now),
@@ -104,7 +109,8 @@ impl Broker {
         let (now, mut ms) = (cx.now(), 0);
         if !self.image.quotas().is_empty() {
             let bytes = waiting.size_bytes as f64;
-            let mut charge = |quota, amount| self.quotas.charge(&self.image, quota, &waiting.client_id, amount, now);
+            let client = self.connections.quota_client(waiting);
+            let mut charge = |quota, amount| self.quotas.charge(&self.image, quota, client, amount, now);
             ms = charge(Quota::Request, busy_percent(bytes));
             match response {
                 ResponseKind::Produce(_) => ms = ms.max(charge(Quota::Produce, bytes)),
@@ -124,7 +130,8 @@ impl Broker {
     pub(crate) fn charge_request_time(&mut self, now: Time, id: RequestId) -> i32 {
         let Some(waiting) = self.connections.waiting(id) else { return 0 };
         let busy = busy_percent(waiting.size_bytes as f64);
-        let ms = self.quotas.charge(&self.image, Quota::Request, &waiting.client_id, busy, now);
+        let client = self.connections.quota_client(waiting);
+        let ms = self.quotas.charge(&self.image, Quota::Request, client, busy, now);
         self.connections.mute(id, now, ms);
         i32::try_from(ms).unwrap_or(i32::MAX)
     }
@@ -133,7 +140,8 @@ impl Broker {
     pub(crate) fn no_response(&mut self, cx: &Context<'_>, id: RequestId) {
         if let Some(waiting) = self.connections.waiting(id).filter(|_| !self.image.quotas().is_empty()) {
             let (now, bytes) = (cx.now(), waiting.size_bytes as f64);
-            let ms = self.quotas.charge(&self.image, Quota::Produce, &waiting.client_id, bytes, now);
+            let client = self.connections.quota_client(waiting);
+            let ms = self.quotas.charge(&self.image, Quota::Produce, client, bytes, now);
             self.connections.mute(id, now, ms);
         }
         self.connections.no_response(id, cx.now());
@@ -144,7 +152,8 @@ impl Broker {
     pub(crate) fn throttled_fetch(&mut self, cx: &Context<'_>, id: RequestId, bytes: u64) -> Option<FetchResponse> {
         let waiting = self.connections.waiting(id).filter(|_| !self.image.quotas().is_empty())?;
         let (now, bytes) = (cx.now(), bytes as f64);
-        let mut charge = |quota, amount| self.quotas.charge(&self.image, quota, &waiting.client_id, amount, now);
+        let client = self.connections.quota_client(waiting);
+        let mut charge = |quota, amount| self.quotas.charge(&self.image, quota, client, amount, now);
         let busy = busy_percent(waiting.size_bytes as f64 + bytes);
         let ms = charge(Quota::Request, busy).max(charge(Quota::Fetch, bytes));
         if ms == 0 {
@@ -158,7 +167,8 @@ impl Broker {
     /// The largest fetch that fits into a quota window. A larger one would be throttled forever.
     pub(crate) fn max_fetch_bytes(&self, id: RequestId) -> u64 {
         let waiting = self.connections.waiting(id).filter(|_| !self.image.quotas().is_empty());
-        let quota = waiting.and_then(|w| self.image.client_quota(Quota::Fetch.key(), USER, &w.client_id));
+        let client = waiting.map(|waiting| self.connections.quota_client(waiting));
+        let quota = client.and_then(|(user, client)| self.image.client_quota(Quota::Fetch.key(), user, client));
         let Window { samples, sample_ms } = self.quotas.window;
         let seconds = samples.saturating_sub(1).saturating_mul(sample_ms / 1000) as f64;
         quota.map_or(u64::MAX, |(_, rate)| (rate * seconds) as u64)

@@ -225,7 +225,7 @@ fn write_error(request: &Request, result: &Result<Answer, ZkError>) -> Option<Zk
 
 impl Broker {
     /// Whether this broker is the controller and has finished initializing.
-    pub(super) fn is_controller(&self) -> bool {
+    pub(crate) fn is_controller(&self) -> bool {
         let zk_controller = self.observer.zookeeper().and_then(|zk_broker| zk_broker.zk_controller.as_ref());
         zk_controller.is_some_and(|zk_controller| matches!(zk_controller.stage, Stage::Ready(_)))
     }

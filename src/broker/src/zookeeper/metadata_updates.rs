@@ -183,6 +183,12 @@ impl Broker {
                 return true;
             }
         };
+        if self.authorization.is_some()
+            && let Some(response) = crate::authorization::refuse_control_request(self, cx, connection, &request)
+        {
+            self.connections.send_frame(cx, connection, zk::encode_response(version, correlation_id, &response));
+            return true;
+        }
         match request {
             zk::Request::ControlledShutdown(_) | zk::Request::AlterIsr(_) => {
                 self.handle_broker_request(cx, (connection, version, correlation_id), request);

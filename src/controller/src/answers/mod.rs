@@ -5,7 +5,10 @@
 mod configs;
 mod loggers;
 mod security;
+mod tokens;
 
 pub use configs::NodeConfigs;
 pub use loggers::{Change, Loggers};
 pub use security::{has_authorizer, has_unknown_kind, refusal};
+pub use tokens::token_refusal;
+pub(crate) use tokens::{can_request_tokens, token_error};

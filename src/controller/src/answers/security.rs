@@ -1,22 +1,19 @@
 //! Error responses of a server with no authorizer, no SASL and a static quorum (`KafkaApis`, `ControllerApis`). The error codes
 //! match Kafka's.
 
+use super::token_error;
+use crate::ANONYMOUS_USER;
 use ottla_security::acl::AUTHORIZER_CLASS_NAME;
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind,
     messages::{
-        AddRaftVoterResponse, CreateAclsResponse, CreateDelegationTokenRequest, CreateDelegationTokenResponse,
-        DeleteAclsResponse, DescribeAclsResponse, DescribeDelegationTokenResponse, ExpireDelegationTokenResponse,
-        RemoveRaftVoterResponse, RenewDelegationTokenResponse, SaslAuthenticateResponse, SaslHandshakeResponse,
-        create_acls_response::AclCreationResult, delete_acls_response::DeleteAclsFilterResult,
+        AddRaftVoterResponse, CreateAclsResponse, DeleteAclsResponse, DescribeAclsResponse, RemoveRaftVoterResponse,
+        SaslAuthenticateResponse, SaslHandshakeResponse, create_acls_response::AclCreationResult,
+        delete_acls_response::DeleteAclsFilterResult,
     },
     str_bytes,
 };
 use std::collections::BTreeMap;
-
-/// The principal of unauthenticated clients.
-const PRINCIPAL: (&str, &str) = ("User", "ANONYMOUS");
-const TOKEN_REQUEST_NOT_ALLOWED: i16 = ErrorCode::DelegationTokenRequestNotAllowed as i16;
 
 /// Whether a server with these settings has an authorizer, and so serves the ACL requests.
 pub fn has_authorizer(settings: &BTreeMap<String, String>) -> bool {
@@ -54,18 +51,6 @@ pub fn refusal(version: i16, request: &RequestKind) -> Option<ResponseKind> {
             let response = SaslAuthenticateResponse::default().with_error_code(illegal_sasl_state);
             response.with_error_message(Some(str_bytes(text))).into()
         }
-        RequestKind::CreateDelegationToken(body) => create_token_error(version, body).into(),
-        RequestKind::RenewDelegationToken(_) => RenewDelegationTokenResponse::default()
-            .with_error_code(TOKEN_REQUEST_NOT_ALLOWED)
-            .with_expiry_timestamp_ms(-1)
-            .into(),
-        RequestKind::ExpireDelegationToken(_) => ExpireDelegationTokenResponse::default()
-            .with_error_code(TOKEN_REQUEST_NOT_ALLOWED)
-            .with_expiry_timestamp_ms(-1)
-            .into(),
-        RequestKind::DescribeDelegationToken(_) => {
-            DescribeDelegationTokenResponse::default().with_error_code(TOKEN_REQUEST_NOT_ALLOWED).into()
-        }
         RequestKind::AddRaftVoter(_) => {
             let (code, text) = static_quorum_error("adding");
             AddRaftVoterResponse::default().with_error_code(code).with_error_message(text).into()
@@ -74,24 +59,8 @@ pub fn refusal(version: i16, request: &RequestKind) -> Option<ResponseKind> {
             let (code, text) = static_quorum_error("removing");
             RemoveRaftVoterResponse::default().with_error_code(code).with_error_message(text).into()
         }
-        _ => return None,
+        _ => return token_error(version, request, ANONYMOUS_USER, ErrorCode::DelegationTokenRequestNotAllowed),
     })
-}
-
-fn create_token_error(version: i16, request: &CreateDelegationTokenRequest) -> CreateDelegationTokenResponse {
-    let (kind, name) = (str_bytes(PRINCIPAL.0), str_bytes(PRINCIPAL.1));
-    let owner = request.owner_principal_name.as_ref().filter(|name| !name.is_empty());
-    let response = CreateDelegationTokenResponse::default()
-        .with_error_code(TOKEN_REQUEST_NOT_ALLOWED)
-        .with_principal_type(owner.and(request.owner_principal_type.clone()).unwrap_or_else(|| kind.clone()))
-        .with_principal_name(owner.cloned().unwrap_or_else(|| name.clone()))
-        .with_issue_timestamp_ms(-1)
-        .with_expiry_timestamp_ms(-1)
-        .with_max_timestamp_ms(-1);
-    match version {
-        3.. => response.with_token_requester_principal_type(kind).with_token_requester_principal_name(name),
-        _ => response,
-    }
 }
 
 /// Whether an ACL request contains an `UNKNOWN` (0) enum value, which makes it fail to parse in Kafka.

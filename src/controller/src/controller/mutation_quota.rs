@@ -11,8 +11,6 @@ use std::collections::BTreeMap;
 
 /// The client quota key for the mutation rate.
 const KEY: &str = "controller_mutation_rate";
-/// The user name of unauthenticated clients.
-const USER: &str = "ANONYMOUS";
 
 /// A token bucket. It refills at the quota rate up to one full window, and a request can overdraw it.
 #[derive(Clone, Copy, Debug)]
@@ -40,11 +38,11 @@ impl MutationQuotas {
     pub(crate) fn allowance(
         &mut self,
         image: &MetadataImage,
-        client: &str,
+        (user, client): (&str, &str),
         is_strict: bool,
         now: Time,
     ) -> Allowance<'_> {
-        let quota = if image.quotas().is_empty() { None } else { image.client_quota(KEY, USER, client) };
+        let quota = if image.quotas().is_empty() { None } else { image.client_quota(KEY, user, client) };
         let balance = quota.map(|(share, rate)| {
             let max = rate * self.window_seconds;
             let bucket = self.buckets.entry(share).or_insert(Bucket { tokens: max, updated_at: now });
@@ -126,7 +124,7 @@ mod tests {
             (60, true, 1, Err(()), 500),
         ];
         for (second, is_strict, partitions, expected, throttle_ms) in table {
-            let mut allowance = quotas.allowance(&image, "app", is_strict, Time::from_millis(second * 1000));
+            let mut allowance = quotas.allowance(&image, ("ada", "app"), is_strict, Time::from_millis(second * 1000));
             let outcome = allowance.take(partitions);
             assert_eq!(
                 (outcome.map_err(|_| ()), allowance.throttle_ms),
@@ -134,6 +132,9 @@ mod tests {
                 "{second}: {partitions}"
             );
         }
-        assert!(quotas.allowance(&image, "other", true, Time::ZERO).take(1000).is_ok() && quotas.buckets.len() == 1);
+        assert!(
+            quotas.allowance(&image, ("ada", "other"), true, Time::ZERO).take(1000).is_ok()
+                && quotas.buckets.len() == 1
+        );
     }
 }

@@ -1,6 +1,7 @@
 //! The KRaft controller process. It loads metadata from its own disk and replicates it over the network.
 
 mod active;
+mod authorization;
 pub(crate) mod describe;
 mod errors;
 mod notes;

@@ -2,37 +2,54 @@
 //!
 //! Only the active controller changes metadata. Standby controllers reject metadata changes with `NOT_CONTROLLER`.
 
-use super::describe;
 use super::errors::error_response;
 use super::reply::Reply;
 use super::running::Running;
+use super::{authorization, describe};
 use crate::acls;
-use crate::answers::{Loggers, NodeConfigs, has_authorizer, has_unknown_kind, refusal};
+use crate::answers::{Loggers, NodeConfigs, has_authorizer, has_unknown_kind, refusal, token_refusal};
+use crate::authorization::{Caller, Screening};
 use crate::controller::{ApiError, ControllerResult, PRODUCER_ID_BLOCK_SIZE};
+use crate::envelope::deserialize_principal;
 use crate::quorum::ReplyTo;
 use crate::rpc::raft_request_from;
 use ottla_fact::Reason;
+use ottla_security::{KafkaPrincipal, authorization::Server};
 use ottla_wire::api::{Role, is_supported};
 use ottla_wire::messages::{
     AddRaftVoterResponse, AllocateProducerIdsResponse, BrokerHeartbeatResponse, BrokerRegistrationResponse,
     ControllerRegistrationResponse, DescribeDelegationTokenResponse, DescribeUserScramCredentialsResponse,
-    IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse, RemoveRaftVoterResponse, UnregisterBrokerResponse,
-    UpdateRaftVoterResponse, incremental_alter_configs_request::AlterConfigsResource,
+    EnvelopeRequest, IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse, RemoveRaftVoterResponse,
+    UnregisterBrokerResponse, UpdateRaftVoterResponse, incremental_alter_configs_request::AlterConfigsResource,
     incremental_alter_configs_response::AlterConfigsResourceResponse,
 };
-use ottla_wire::{ApiKey, ErrorCode, ProducerId, RequestKind, ResponseKind, WireError, decode_request, str_bytes};
+use ottla_wire::{
+    ApiKey, ErrorCode, ProducerId, Request, RequestKind, ResponseKind, WireError, decode_request, str_bytes,
+};
 use ottla_world::{ConnectionId, Context};
 
 /// The config resource type of broker loggers.
 const LOGGERS: i8 = 8;
 
+/// The client of a request.
+struct Client {
+    caller: Caller,
+    /// The `client.id`.
+    id: String,
+    /// The errors for the items that the authorizer removed from the request.
+    item_errors: Option<Box<ResponseKind>>,
+}
+
 impl Running {
     /// Handles a frame from an inbound connection.
     pub(super) fn handle_frame(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: &bytes::Bytes) {
-        if self.quorum.handle_fast_fetch(cx, connection, frame) {
+        let principal = self.principals.get(&connection).cloned();
+        let caller = Caller { connection, principal, is_forwarded: false, api_key: ApiKey::Fetch as i16 };
+        let may_fetch = self.authorization.is_none() || authorization::allows_fetch(self, &caller);
+        if may_fetch && self.quorum.handle_fast_fetch(cx, connection, frame) {
             return;
         }
-        let request = match decode_request(frame) {
+        let mut request = match decode_request(frame) {
             Ok(request) => request,
             Err(WireError::UnsupportedVersion { api_key, correlation_id, .. })
                 if api_key == ApiKey::ApiVersions as i16 =>
@@ -48,22 +65,61 @@ impl Running {
             return cx.close(connection);
         }
         let to = ReplyTo::new(connection, &request);
+        let reply = Reply { to, inner: None };
+        let Some(client) = self.admit(cx, reply, caller, &mut request) else { return };
         if let Some(inbound) = raft_request_from(&request.body) {
             return self.quorum.handle_request(cx, to, inbound);
         }
         match request.body {
-            RequestKind::Envelope(envelope) => self.handle_envelope(cx, to, &envelope.request_data),
-            body => self.handle_body(cx, Reply { to, inner: None }, &request.client_id.unwrap_or_default(), body),
+            RequestKind::Envelope(envelope) => self.handle_envelope(cx, to, &envelope),
+            body => self.handle_body(cx, reply, client, body),
         }
     }
 
+    /// Applies the authorizer to a request. Returns `None` if it refused the whole request.
+    fn admit(&mut self, cx: &mut Context<'_>, reply: Reply, caller: Caller, request: &mut Request) -> Option<Client> {
+        let caller = Caller { api_key: request.api_key as i16, ..caller };
+        let screening = self.authorization.is_some().then(|| authorization::screen(self, cx, &caller, request));
+        let item_errors = match screening {
+            None | Some(Screening::Allowed) => None,
+            Some(Screening::Partial(errors)) => Some(errors),
+            Some(Screening::Refused(response)) => {
+                reply.send(cx, *response);
+                return None;
+            }
+            Some(Screening::Closed) => {
+                cx.close(reply.to.connection);
+                return None;
+            }
+        };
+        Some(Client { caller, id: request.client_id.take().unwrap_or_default(), item_errors })
+    }
+
+    /// Applies the authorizer to a handler's response.
+    fn complete(&mut self, cx: &mut Context<'_>, client: Client, mut response: ResponseKind) -> ResponseKind {
+        if self.authorization.is_some() {
+            authorization::complete(self, cx, (&client.caller, client.item_errors), &mut response);
+        }
+        response
+    }
+
     /// Handles a request that a broker forwarded for a client (KIP-590).
-    fn handle_envelope(&mut self, cx: &mut Context<'_>, to: ReplyTo, data: &bytes::Bytes) {
+    fn handle_envelope(&mut self, cx: &mut Context<'_>, to: ReplyTo, envelope: &EnvelopeRequest) {
         let outer_reply = Reply { to, inner: None };
-        match decode_request(data) {
-            Ok(request) => {
+        // Our brokers leave the principal empty for a client on a `PLAINTEXT` listener.
+        let principal = envelope.request_principal.as_deref().filter(|bytes| !bytes.is_empty());
+        let principal = match principal.map(deserialize_principal) {
+            Some(None) => return outer_reply.send_envelope_error(cx, ErrorCode::PrincipalDeserializationFailure),
+            principal => principal.flatten(),
+        };
+        match decode_request(&envelope.request_data) {
+            Ok(mut request) => {
                 let reply = Reply { to, inner: Some((request.version, request.correlation_id)) };
-                self.handle_body(cx, reply, &request.client_id.unwrap_or_default(), request.body);
+                let api_key = request.api_key as i16;
+                let caller = Caller { connection: to.connection, principal, is_forwarded: true, api_key };
+                if let Some(client) = self.admit(cx, reply, caller, &mut request) {
+                    self.handle_body(cx, reply, client, request.body);
+                }
             }
             Err(WireError::UnsupportedVersion { .. }) => {
                 outer_reply.send_envelope_error(cx, ErrorCode::UnsupportedVersion)
@@ -72,7 +128,7 @@ impl Running {
         }
     }
 
-    fn handle_body(&mut self, cx: &mut Context<'_>, reply: Reply, client: &str, body: RequestKind) {
+    fn handle_body(&mut self, cx: &mut Context<'_>, reply: Reply, client: Client, body: RequestKind) {
         let response: ResponseKind = match &body {
             RequestKind::ApiVersions(request) => {
                 describe::api_versions(Role::Controller, &self.committed, Some((reply.version(), request))).into()
@@ -118,26 +174,33 @@ impl Running {
             RequestKind::CreateAcls(_) | RequestKind::DeleteAcls(_) if has_authorizer(&self.config.settings) => {
                 return self.handle_active_request(cx, reply, client, body);
             }
-            _ => match refusal(reply.version(), &body) {
+            _ => match token_refusal(Server::Controller, client.caller.principal.as_ref(), reply.version(), &body)
+                .or_else(|| refusal(reply.version(), &body))
+            {
                 Some(response) => response,
                 None => return self.handle_active_request(cx, reply, client, body),
             },
         };
+        let response = self.complete(cx, client, response);
         reply.send(cx, response);
     }
 
-    fn handle_active_request(&mut self, cx: &mut Context<'_>, reply: Reply, client: &str, body: RequestKind) {
+    fn handle_active_request(&mut self, cx: &mut Context<'_>, reply: Reply, client: Client, body: RequestKind) {
         if self.active.is_none() {
             return send_error(cx, reply, &body, ErrorCode::NotController);
         }
-        match self.execute(cx, reply.version(), client, &body) {
+        match self.execute(cx, reply.version(), &client, &body) {
             Some(Ok(result)) => {
+                let result = result.map(|response| self.complete(cx, client, response));
                 if let Some(active) = &mut self.active {
                     active.submit(cx, result, reply, body);
                 }
             }
             Some(Err(error)) => match error_response(&body, &error) {
-                Some(response) => reply.send(cx, response),
+                Some(response) => {
+                    let response = self.complete(cx, client, response);
+                    reply.send(cx, response);
+                }
                 None => cx.close(reply.to.connection),
             },
             None => cx.close(reply.to.connection),
@@ -149,7 +212,7 @@ impl Running {
         &mut self,
         cx: &mut Context<'_>,
         version: i16,
-        client: &str,
+        client: &Client,
         body: &RequestKind,
     ) -> Option<Result<ControllerResult<ResponseKind>, ApiError>> {
         if request_timeout_ms(body).is_some_and(|ms| ms <= 0) {
@@ -220,7 +283,7 @@ impl Running {
         &mut self,
         cx: &mut Context<'_>,
         version: i16,
-        client: &str,
+        client: &Client,
         body: &RequestKind,
     ) -> Option<ControllerResult<ResponseKind>> {
         let controller = &self.active.as_ref()?.controller;
@@ -230,7 +293,9 @@ impl Running {
             RequestKind::CreatePartitions(_) => 3,
             _ => return None,
         };
-        let mut allowance = self.mutations.allowance(controller.image(), client, version >= strict_since, cx.now());
+        let user = client.caller.principal.as_ref().map_or(crate::ANONYMOUS_USER, KafkaPrincipal::name);
+        let is_strict = version >= strict_since;
+        let mut allowance = self.mutations.allowance(controller.image(), (user, &client.id), is_strict, cx.now());
         let quota = &mut allowance;
         let result = match body {
             RequestKind::CreateTopics(request) => {

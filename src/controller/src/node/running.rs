@@ -5,7 +5,8 @@
 use super::active::Active;
 use super::requests::send_error;
 use super::startup::{bootstrap_records, registration_record, registration_request};
-use crate::answers::Loggers;
+use crate::answers::{Loggers, has_authorizer};
+use crate::authorization::Authorization;
 use crate::config::ControllerConfig;
 use crate::controller::MutationQuotas;
 use crate::idle::IdleConnections;
@@ -16,7 +17,7 @@ use crate::record::BatchContent;
 use crate::rpc::{PeerResponse, PeerState, Peers, PeersEvent};
 use crate::{Meter, is_unclean_election};
 use ottla_fact::{ControllerFact, Fact, Reason};
-use ottla_security::KafkaPrincipal;
+use ottla_security::{KafkaPrincipal, authorization::Server};
 use ottla_wire::config::{ConfigKind, number_of};
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind, Uuid};
 use ottla_world::{ConnectionId, Context, Input, Signal, Time};
@@ -34,6 +35,7 @@ pub(super) struct Running {
     pub(super) committed: Arc<MetadataImage>,
     pub(super) active: Option<Active>,
     pub(super) loggers: Loggers,
+    pub(super) authorization: Option<Authorization>,
     /// The client that sends ControllerRegistration requests to the leader.
     registration_client: Peers<()>,
     incarnation_id: Uuid,
@@ -67,6 +69,10 @@ impl Running {
             directory_id: Uuid::nil(),
             snapshots: SnapshotSettings::from_properties(&config.settings),
         };
+        let authorization = match has_authorizer(&config.settings) {
+            true => Some(Authorization::start(cx, Server::Controller, &config.settings)?),
+            false => None,
+        };
         let quorum = Quorum::open(cx, quorum_config)?;
         let id = config.node_id;
         let others = config.voters.iter().copied().filter(|(other, _)| *other != id);
@@ -82,6 +88,7 @@ impl Running {
             committed: Arc::default(),
             active: None,
             loggers: Loggers::default(),
+            authorization,
             registration_client,
             incarnation_id,
             mutations,
@@ -111,9 +118,9 @@ impl Running {
         self.poll(cx);
     }
 
-    /// The principal of an inbound connection, which is `User:ANONYMOUS` on a `PLAINTEXT` listener.
-    pub(super) fn principal(&self, connection: ConnectionId) -> KafkaPrincipal {
-        self.principals.get(&connection).cloned().unwrap_or_else(KafkaPrincipal::anonymous)
+    /// Whether this controller has replayed a record that was written after it started, and so everything before that.
+    pub(super) fn has_caught_up(&self) -> bool {
+        self.committed.offset() >= self.initial_end_offset
     }
 
     fn disconnect(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {

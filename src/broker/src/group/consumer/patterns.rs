@@ -80,7 +80,7 @@ impl GroupUpdate<'_> {
 
     fn matches(&self, pattern: &str) -> BTreeSet<String> {
         let Ok(regex) = compile(pattern) else { return BTreeSet::new() };
-        self.env.topics.topic_names().into_iter().filter(|topic| regex.is_match(topic)).collect()
+        self.env.topics.subscribable_topics(&self.id).into_iter().filter(|topic| regex.is_match(topic)).collect()
     }
 
     /// Stores the topics that match each regex. Members see the result at their next heartbeat.

@@ -55,7 +55,7 @@ impl TopicLookup for Topics {
         self.topic_name(id).and_then(|name| self.0.get(&name).copied()).unwrap_or(0)
     }
 
-    fn topic_names(&self) -> Vec<String> {
+    fn subscribable_topics(&self, _: &str) -> Vec<String> {
         self.0.keys().cloned().collect()
     }
 

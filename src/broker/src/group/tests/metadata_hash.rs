@@ -24,7 +24,7 @@ impl TopicLookup for SingleTopic {
         2
     }
 
-    fn topic_names(&self) -> Vec<String> {
+    fn subscribable_topics(&self, _: &str) -> Vec<String> {
         Vec::new()
     }
 

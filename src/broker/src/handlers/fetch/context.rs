@@ -16,6 +16,7 @@ use ottla_wire::{
     },
 };
 use ottla_world::{ConnectionId, Context};
+use std::collections::BTreeSet;
 
 /// The fetcher's identity and isolation level (`FetchParams`).
 #[derive(Clone, Debug)]
@@ -27,6 +28,14 @@ pub(crate) struct FetchClient {
     pub(crate) by_id: bool,
     /// The consumer's rack, if its request version supports fetching from followers (KIP-392).
     pub(crate) rack: Option<String>,
+    /// The topics that the authorizer refused, as in [`PartitionFetch`].
+    pub(crate) refused_topics: BTreeSet<(TopicName, Uuid)>,
+}
+
+impl FetchClient {
+    pub(crate) fn is_refused(&self, fetch: &PartitionFetch) -> bool {
+        !self.refused_topics.is_empty() && self.refused_topics.contains(&(fetch.topic.clone(), fetch.id))
+    }
 }
 
 /// The parameters of a fetch.
@@ -82,6 +91,7 @@ impl FetchParams {
             committed: request.isolation_level == 1,
             by_id: version >= 13,
             rack: (version >= 11 && follower.is_none()).then(|| request.rack_id.to_string()),
+            refused_topics: BTreeSet::new(),
         };
         let bytes = |n: i32| u64::try_from(n).unwrap_or(0);
         FetchParams { client, min_bytes: bytes(request.min_bytes), max_bytes: bytes(request.max_bytes) }

@@ -11,7 +11,7 @@ mod selector;
 pub(crate) use context::{FetchClient, FetchParams, FetchScope, PartitionFetch};
 
 use super::old_messages;
-use crate::{connections::RequestId, node::Broker, purgatory::DelayedFetch, replica::TopicIdPartition};
+use crate::{authorization, connections::RequestId, node::Broker, purgatory::DelayedFetch, replica::TopicIdPartition};
 use ottla_wire::Uuid;
 use ottla_wire::{
     BrokerId, ErrorCode, ResponseKind,
@@ -46,7 +46,8 @@ struct ReadResults {
 impl ReadResults {
     fn add(&mut self, row: PartitionResult) {
         self.bytes += row.data.records.as_ref().map_or(0, |records| records.len() as u64);
-        self.respond_now |= row.data.error_code != 0
+        // A refused partition must not make the fetch return before the others have records.
+        self.respond_now |= ![0, ErrorCode::TopicAuthorizationFailed.code()].contains(&row.data.error_code)
             || row.data.diverging_epoch.end_offset >= 0
             || row.data.preferred_read_replica.0 >= 0;
         self.rows.push(row);
@@ -62,7 +63,7 @@ impl Broker {
             params.min_bytes = params.min_bytes.min(params.max_bytes);
         }
         let max_wait_ms = u64::try_from(request.max_wait_ms).unwrap_or(0);
-        let scope = match self.resolve_fetch_scope(cx, &params, request) {
+        let mut scope = match self.resolve_fetch_scope(cx, &params, request) {
             Ok(scope) => scope,
             Err(error) => {
                 let response = FetchResponse::default().with_error_code(error.code());
@@ -71,6 +72,9 @@ impl Broker {
         };
         if let (FetchScope::Session(session), Some(connection)) = (&scope, self.connections.connection_of(id)) {
             self.attach_session(connection, *session);
+        }
+        if self.authorization.is_some() {
+            authorization::fetch::restrict(self, cx, id, &mut params, &mut scope);
         }
         let results = self.read_partitions(cx, &params, &scope, true);
         if results.respond_now || results.bytes >= params.min_bytes || max_wait_ms == 0 || scope.is_empty() {

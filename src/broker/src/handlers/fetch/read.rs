@@ -37,6 +37,10 @@ impl Broker {
         limit: ReadLimit,
         first_attempt: bool,
     ) -> (PartitionData, bool) {
+        if client.is_refused(fetch) {
+            let row = self.fetch_error(None, ErrorCode::TopicAuthorizationFailed, false);
+            return (row.with_aborted_transactions(Some(Vec::new())), false);
+        }
         let read = self.read(cx, fetch, client, limit, first_attempt);
         let (row, bound) = match read {
             Ok(read) => read,

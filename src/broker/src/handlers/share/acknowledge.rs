@@ -3,6 +3,7 @@
 
 use super::waiting::{AcknowledgeStatus, Kind, ShareRequest};
 use crate::{
+    authorization,
     connections::RequestId,
     node::Broker,
     replica::TopicIdPartition,
@@ -13,12 +14,12 @@ use crate::{
     },
 };
 use ottla_wire::{
-    ErrorCode, ResponseKind,
+    ApiKey, ErrorCode, ResponseKind, Uuid,
     later::IS_RENEW_ACK,
     messages::{ShareAcknowledgeRequest, ShareAcknowledgeResponse},
 };
 use ottla_world::Context;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 const RENEW: i8 = 4;
 
@@ -62,23 +63,42 @@ impl Broker {
             }
         }
         let renews = version >= 2 && IS_RENEW_ACK.get(&request.unknown_tagged_fields) != 0;
-        let acks = self.apply_acknowledgements(cx, &member, all_acks, renews);
+        let refused = self.refused_topics(cx, (id, ApiKey::ShareAcknowledge), &[], &all_acks);
+        let acks = self.apply_acknowledgements(cx, &member, (all_acks, &refused), renews);
         let kind = Kind::Acknowledge;
         let request = ShareRequest { kind, version, member, epoch, acks, fetch: None, result: BTreeMap::new() };
         self.try_share_request(cx, id, request);
     }
 
-    /// Applies acknowledgements and returns each partition's status.
+    /// The topics that the authorizer refuses, among those that a request fetches or acknowledges.
+    pub(super) fn refused_topics(
+        &mut self,
+        cx: &mut Context<'_>,
+        request: (RequestId, ApiKey),
+        fetched: &[TopicIdPartition],
+        all_acks: &Acknowledgements,
+    ) -> BTreeSet<Uuid> {
+        if self.authorization.is_none() {
+            return BTreeSet::new();
+        }
+        let partitions = fetched.iter().chain(all_acks.iter().map(|(topic_partition, _)| topic_partition));
+        authorization::fetch::refused_share_topics(self, cx, request, &partitions.copied().collect())
+    }
+
+    /// Applies acknowledgements, except for the refused topics, and returns each partition's status.
     pub(super) fn apply_acknowledgements(
         &mut self,
         cx: &mut Context<'_>,
         member: &Member,
-        all_acks: Acknowledgements,
+        (all_acks, refused): (Acknowledgements, &BTreeSet<Uuid>),
         renews: bool,
     ) -> BTreeMap<TopicIdPartition, AcknowledgeStatus> {
         let mut statuses = BTreeMap::new();
         for (topic_partition, acks) in all_acks.into_iter().filter(|(_, acks)| !acks.is_empty()) {
-            let status = self.acknowledge_partition(cx, member, topic_partition, &acks, renews);
+            let status = match refused.contains(&topic_partition.0) {
+                true => Err(ErrorCode::TopicAuthorizationFailed.into()),
+                false => self.acknowledge_partition(cx, member, topic_partition, &acks, renews),
+            };
             statuses.insert(topic_partition, status.unwrap_or_else(|err| AcknowledgeStatus::Done(Some(err))));
         }
         statuses

@@ -18,7 +18,7 @@ use crate::{
 use bytes::Bytes;
 use ottla_records::{Batch, Batches};
 use ottla_wire::{
-    ErrorCode, ResponseKind,
+    ApiKey, ErrorCode, ResponseKind,
     later::{IS_RENEW_ACK, SHARE_ACQUIRE_MODE},
     messages::{ShareFetchRequest, ShareFetchResponse},
 };
@@ -69,8 +69,12 @@ impl Broker {
             let forgotten = forgotten.flat_map(|topic| topic.partitions.iter().map(|index| (topic.topic_id, *index)));
             self.shares.sessions.update(&member, &requested, &forgotten.collect::<BTreeSet<TopicIdPartition>>());
         }
-        let acks = self.apply_acknowledgements(cx, &member, all_acks, renews);
         let mut topic_partitions = self.shares.sessions.partitions(&member).to_vec();
+        let refused = self.refused_topics(cx, (id, ApiKey::ShareFetch), &topic_partitions, &all_acks);
+        let acks = self.apply_acknowledgements(cx, &member, (all_acks, &refused), renews);
+        let refused = topic_partitions.iter().filter(|(topic, _)| refused.contains(topic));
+        let failed =
+            refused.map(|topic_partition| (*topic_partition, ErrorCode::TopicAuthorizationFailed.into())).collect();
         let fetches = epoch != FINAL_EPOCH && !renews && request.max_records > 0 && request.max_bytes > 0;
         let fetch = (fetches && !topic_partitions.is_empty()).then(|| {
             // Rotate the partitions for fairness.
@@ -86,7 +90,7 @@ impl Broker {
                 records: i64::from(request.max_records),
                 exact: version >= 2 && SHARE_ACQUIRE_MODE.get(&request.unknown_tagged_fields) == 1,
                 batch_size: i64::from(request.batch_size).max(1),
-                failed: BTreeMap::new(),
+                failed,
             }
         });
         let kind = Kind::Fetch { is_first };

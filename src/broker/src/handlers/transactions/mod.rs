@@ -9,6 +9,7 @@ mod requests;
 mod verify;
 
 pub(crate) use markers::DelayedMarkers;
+pub(crate) use produce::has_transactional_records;
 pub(crate) use requests::Waiter;
 pub(crate) use verify::Verified;
 

@@ -76,7 +76,7 @@ impl Broker {
 }
 
 /// Whether the first batch of any partition has the transactional flag.
-fn has_transactional_records(request: &ProduceRequest) -> bool {
+pub(crate) fn has_transactional_records(request: &ProduceRequest) -> bool {
     let partitions = request.topic_data.iter().flat_map(|topic| &topic.partition_data);
     let byte = |records: &Bytes, at: usize| records.get(at).copied().unwrap_or_default();
     partitions

@@ -1,0 +1,89 @@
+//! The result of screening a request, and the steps that all APIs share.
+
+use super::{Check, authorization_error};
+use crate::controller::ApiError;
+use ottla_security::acl::ResourceType;
+use ottla_wire::{ErrorCode, RequestKind, ResponseKind};
+
+/// What a server does with a request after the authorizer has seen it.
+#[derive(Clone, Debug)]
+pub enum Screening {
+    /// Handle the request.
+    Allowed,
+    /// Handle what remains of the request, and add the items of this response to the result.
+    Partial(Box<ResponseKind>),
+    /// Send this response.
+    Refused(Box<ResponseKind>),
+    /// Close the connection.
+    Closed,
+}
+
+impl Screening {
+    /// Refuses a request with a response. Without one, only closing the connection can refuse it.
+    pub fn refused(response: Option<ResponseKind>) -> Screening {
+        response.map_or(Screening::Closed, |response| Screening::Refused(Box::new(response)))
+    }
+
+    /// Allows a request except for the items in `errors`, of which `respond` builds a response.
+    pub fn except<E, R: Into<ResponseKind>>(errors: Vec<E>, respond: impl FnOnce(Vec<E>) -> R) -> Screening {
+        if errors.is_empty() { Screening::Allowed } else { Screening::Partial(Box::new(respond(errors).into())) }
+    }
+
+    /// Refuses a partly allowed request if `is_empty` says that nothing remains of it.
+    #[must_use]
+    pub fn refuse_if(self, is_empty: bool) -> Screening {
+        match self {
+            Screening::Partial(response) if is_empty => Screening::Refused(response),
+            other => other,
+        }
+    }
+}
+
+/// Removes the items for which `refuse` returns an error, and returns those errors.
+pub fn refuse_items<T, E>(items: &mut Vec<T>, mut refuse: impl FnMut(&T) -> Option<E>) -> Vec<E> {
+    let mut errors = Vec::new();
+    items.retain(|item| refuse(item).map(|error| errors.push(error)).is_none());
+    errors
+}
+
+/// The transactional ID and the group that a request is about as a whole.
+pub fn request_resources(body: &RequestKind) -> (Option<&str>, Option<&str>) {
+    let group: &str = match body {
+        RequestKind::InitProducerId(r) => return (r.transactional_id.as_ref().map(|id| id.as_str()), None),
+        RequestKind::EndTxn(r) => return (Some(&r.transactional_id), None),
+        RequestKind::AddOffsetsToTxn(r) => return (Some(&r.transactional_id), Some(&r.group_id)),
+        RequestKind::TxnOffsetCommit(r) => return (Some(&r.transactional_id), Some(&r.group_id)),
+        RequestKind::ShareFetch(r) => return (None, r.group_id.as_ref().map(|id| id.as_str())),
+        RequestKind::ShareAcknowledge(r) => return (None, r.group_id.as_ref().map(|id| id.as_str())),
+        RequestKind::JoinGroup(r) => &r.group_id,
+        RequestKind::SyncGroup(r) => &r.group_id,
+        RequestKind::Heartbeat(r) => &r.group_id,
+        RequestKind::LeaveGroup(r) => &r.group_id,
+        RequestKind::OffsetCommit(r) => &r.group_id,
+        RequestKind::OffsetDelete(r) => &r.group_id,
+        RequestKind::ConsumerGroupHeartbeat(r) => &r.group_id,
+        RequestKind::ShareGroupHeartbeat(r) => &r.group_id,
+        RequestKind::AlterShareGroupOffsets(r) => &r.group_id,
+        RequestKind::DeleteShareGroupOffsets(r) => &r.group_id,
+        _ => return (None, None),
+    };
+    (None, Some(group))
+}
+
+/// The error of a request whose client may not use the cluster, the transactional ID or the group.
+pub fn whole_request_error(check: &mut Check<'_>, body: &RequestKind) -> Option<ApiError> {
+    if let Some(operation) = check.requirement.cluster_operation() {
+        return (!check.allows_cluster()).then(|| {
+            // `...` replaces the details of Java's request object.
+            let reason = match check.server.has_zookeeper() {
+                true => "is not authorized".to_owned(),
+                false => format!("needs {operation} permission"),
+            };
+            ApiError::new(ErrorCode::ClusterAuthorizationFailed, format!("Request Request(processor=0, ...) {reason}."))
+        });
+    }
+    let (transactional_id, group) = request_resources(body);
+    let resources = [(ResourceType::TransactionalId, transactional_id), (ResourceType::Group, group)];
+    let refused = resources.into_iter().find(|(kind, name)| name.is_some_and(|name| !check.allows(*kind, name)));
+    refused.map(|(resource_type, _)| authorization_error(resource_type).into())
+}
