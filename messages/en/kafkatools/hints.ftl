@@ -10,7 +10,6 @@ hint-queue-size = This option was removed. Use --max-memory-bytes instead.
 hint-formatter = This tool does not print records. Use kafka-console-consumer.sh instead.
 hint-authorizer = ACLs are not supported, so every client is allowed every operation. See docs/compatibility.md.
 hint-use-bootstrap = Use --bootstrap-server localhost:9092 instead.
-hint-scram = [ottla] SASL is not supported, so SCRAM credentials cannot be stored. Remove them from --add-config; see docs/compatibility.md.
 hint-throttle = [ottla] --throttle is not supported with --zookeeper. Use --bootstrap-server localhost:9092 instead.
 hint-zookeeper-quotas = [ottla] ZooKeeper quotas are not supported; Kafka does not use them. For client quotas, use kafka-configs.sh.
 hint-json-malformed = [ottla] { $path } is not valid JSON at line { $line }, column { $column }: { $reason }
@@ -18,7 +17,6 @@ hint-json-empty = [ottla] { $path } is empty. It must contain a JSON object.
 hint-json-bom = The file starts with a byte order mark (BOM). Save it as UTF-8 without BOM.
 hint-json-utf16 = The file is encoded as UTF-16. Save it as UTF-8 without a byte order mark (BOM).
 hint-old-formatter = [ottla] { $class } is not supported. Use a Kafka 4.3 cluster and a formatter in org.apache.kafka.tools.consumer instead.
-hint-listener-security = [ottla] Listener { $name } uses { $protocol }, but TLS and SASL are not supported. Use PLAINTEXT; see docs/compatibility.md.
 hint-already-formatted = [ottla] This cluster's storage is already formatted, so you can skip this step. To format and start a server yourself, open the lesson "Starting a cluster from server.properties".
 unsupported-bat = [ottla] Windows .bat scripts are not supported, because this terminal runs bash. Use { $script }.sh with the same options.
 unsupported-plugin-path = [ottla] connect-plugin-path.sh is not supported. To list the plugins, start a worker and run: curl "localhost:8083/connector-plugins?connectorsOnly=false"

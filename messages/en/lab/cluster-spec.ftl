@@ -13,3 +13,4 @@ spec-too-many-racks = There are more racks ({ $racks }) than brokers ({ $brokers
 spec-rack-twice = broker.rack would put every broker in the same rack. Remove it, or clear the Racks field.
 spec-does-not-start = With these settings the brokers were not ready after { $seconds } seconds. Check the timeouts and intervals.
 spec-too-busy = With these settings the cluster is too busy to simulate. Increase the intervals and wait times that are near 0.
+spec-node-failed = Node { $id } did not start: { $reason }

@@ -48,3 +48,4 @@ export-group-skipped = Group { $name } was not exported, because its name cannot
 export-listener-skipped = The EXTERNAL listener (--external-listener { $address }) was not exported, so the brokers advertise only localhost. To restore it, add it to KAFKA_LISTENERS, KAFKA_ADVERTISED_LISTENERS and KAFKA_LISTENER_SECURITY_PROTOCOL_MAP in docker-compose.yml, and publish its ports.
 export-streams-group = Streams group { $name } was exported as an empty classic group with its committed offsets.
 export-streams-state = The state directories and stream time of Kafka Streams applications were not exported. An application restores its stores from the changelog topics. If load.sh shifts timestamps, the windows in those topics do not move.
+export-security-skipped = TLS, SASL and the authorizer were not exported, so that these files contain no passwords or keys. Each broker has one PLAINTEXT listener, and ACLs are not loaded.

@@ -175,3 +175,4 @@ test-under-min-isr = While broker { $broker } is down, the ISR of { $topic }-{ $
 test-not-one-group = The three consumers are not members of one group. Each must subscribe with the same group.id, and they cannot share a group.instance.id.
 test-idle-consumers = Group { $group } has partitions for only { $busy } of its three consumers. The topic needs at least one partition for each.
 test-one-partition = All records of { $topic } are in one partition and their keys do not differ, so one consumer does all the work.
+test-secured = The test's own clients cannot log in. Make the brokers' first listener PLAINTEXT.

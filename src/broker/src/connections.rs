@@ -91,7 +91,12 @@ impl Connections {
 
     /// The port on which a pending request arrived, or `None` if the broker sent the request to itself.
     pub(crate) fn local_port(&self, id: RequestId, main_port: u16) -> Option<u16> {
-        Some(self.peers.get(&self.connection_of(id)?)?.other_port.unwrap_or(main_port))
+        self.port_of(self.connection_of(id)?, main_port)
+    }
+
+    /// The port on which a connection was accepted.
+    pub(crate) fn port_of(&self, connection: ConnectionId, main_port: u16) -> Option<u16> {
+        Some(self.peers.get(&connection)?.other_port.unwrap_or(main_port))
     }
 
     /// Records who the client of a connection is, once it has passed its listener's TLS and SASL.

@@ -172,6 +172,7 @@ impl Lifecycle {
                 .with_name(str_bytes(&endpoint.name))
                 .with_host(str_bytes(&endpoint.host))
                 .with_port(endpoint.port)
+                .with_security_protocol(endpoint.security_protocol)
         };
         let feature = |(name, min, max): &(&str, i16, i16)| {
             Feature::default()

@@ -1,26 +1,16 @@
 //! A broker's listeners: the addresses that it binds, those that it advertises, and the listener that a request came in on.
 
 use crate::{BrokerConfig, connections::RequestId, node::Broker};
-use ottla_controller::{MetadataImage, record::Endpoint};
+use ottla_controller::{MetadataImage, inter_broker_listener, listener_protocol, record::Endpoint};
 use ottla_world::Context;
 
 /// The listener name to use if none is configured.
 const DEFAULT_NAME: &str = "PLAINTEXT";
 
-/// Parses one entry such as `INTERNAL://kafka:19092`. The host may be empty, or an IPv6 address in brackets.
-fn parse(text: &str) -> Option<Endpoint> {
-    let (name, address) = text.trim().split_once("://")?;
-    let (host, port) = address.rsplit_once(':')?;
-    let host = host.trim_start_matches('[').trim_end_matches(']').to_owned();
-    Some(Endpoint { name: name.to_uppercase(), host, port: port.parse().ok()?, security_protocol: 0 })
-}
-
 impl BrokerConfig {
     /// The entries of `listeners` that are not controller listeners. Defaults to `PLAINTEXT` on [`BrokerConfig::port`].
     pub fn listeners(&self) -> Vec<Endpoint> {
-        let default =
-            || Endpoint { name: DEFAULT_NAME.to_owned(), host: String::new(), port: self.port, security_protocol: 0 };
-        self.broker_endpoints("listeners").unwrap_or_else(|| vec![default()])
+        self.broker_endpoints("listeners").unwrap_or_else(|| vec![self.endpoint(DEFAULT_NAME, "", self.port)])
     }
 
     /// The endpoints that the broker registers: `advertised.listeners`, or else its listeners. An empty host means `hostname`.
@@ -32,10 +22,10 @@ impl BrokerConfig {
         endpoints
     }
 
-    /// The name of the inter-broker listener (`inter.broker.listener.name`). It is not converted to upper case.
+    /// The name of the inter-broker listener (`inter.broker.listener.name` or `security.inter.broker.protocol`). It is not
+    /// converted to upper case.
     pub fn inter_broker_listener(&self) -> &str {
-        let name = self.settings.get("inter.broker.listener.name").map(|name| name.trim());
-        name.filter(|name| !name.is_empty()).unwrap_or(DEFAULT_NAME)
+        inter_broker_listener(&self.settings)
     }
 
     /// The host at which the broker reaches a controller. With ZooKeeper the controller is a broker, possibly this one.
@@ -50,12 +40,29 @@ impl BrokerConfig {
         host.filter(|host| !host.is_empty()).unwrap_or_else(|| "localhost".to_owned())
     }
 
+    fn endpoint(&self, name: &str, host: &str, port: u16) -> Endpoint {
+        let security_protocol = listener_protocol(&self.settings, name) as i16;
+        Endpoint { name: name.to_uppercase(), host: host.to_owned(), port, security_protocol }
+    }
+
+    /// Parses one entry such as `INTERNAL://kafka:19092`. The host may be empty, or an IPv6 address in brackets.
+    fn parse_endpoint(&self, text: &str) -> Option<Endpoint> {
+        let (name, address) = text.trim().split_once("://")?;
+        let (host, port) = address.rsplit_once(':')?;
+        Some(self.endpoint(name, host.trim_start_matches('[').trim_end_matches(']'), port.parse().ok()?))
+    }
+
     fn broker_endpoints(&self, key: &str) -> Option<Vec<Endpoint>> {
         let controllers = self.settings.get("controller.listener.names").map_or("", String::as_str);
         let is_for_broker =
             |endpoint: &Endpoint| !controllers.split(',').any(|name| name.trim().eq_ignore_ascii_case(&endpoint.name));
-        let endpoints: Vec<Endpoint> =
-            self.settings.get(key)?.split(',').filter_map(parse).filter(is_for_broker).collect();
+        let endpoints: Vec<Endpoint> = self
+            .settings
+            .get(key)?
+            .split(',')
+            .filter_map(|text| self.parse_endpoint(text))
+            .filter(is_for_broker)
+            .collect();
         (!endpoints.is_empty()).then_some(endpoints)
     }
 }

@@ -17,23 +17,24 @@ use crate::{
         ReplicaManager, TopicIdPartition,
         fetcher::{FetchSettings, Fetchers},
     },
-    server_log,
+    security, server_log,
     share::Shares,
     source::MetadataSource,
+    startup::{directory_id, parse_shutdown_epoch},
     zookeeper::ZkBroker,
 };
 use bytes::Bytes;
 use ottla_controller::{
     ControllerAddress, MetadataImage, MetadataObserver, MetadataRecord, MetadataUpdate, ObserverConfig,
     answers::{Loggers, has_authorizer},
-    api_versions, api_versions_beside_zookeeper, format_directory,
+    api_versions, api_versions_beside_zookeeper, has_secured_listener,
+    security::{SecureConnections, ServerSecurity},
 };
 use ottla_fact::{BrokerFact, Fact};
 use ottla_log::CLEAN_SHUTDOWN_FILE;
 use ottla_wire::{
     ApiKey, KafkaVersion, Request, ResponseKind, Uuid, WireError, api,
     config::server_absences_in,
-    java,
     messages::{ApiVersionsRequest, ApiVersionsResponse},
 };
 use ottla_world::{ConnectionId, Context, Input, Output, Process, Signal, Time};
@@ -48,7 +49,10 @@ use std::{
 #[derive(Clone, Debug)]
 pub struct BrokerNode {
     config: BrokerConfig,
-    running: Option<Box<Broker>>,
+    pub(crate) security: Option<Arc<ServerSecurity>>,
+    /// The handshakes in front of `running`, if there is `security`.
+    pub(crate) secure_connections: Option<Box<SecureConnections>>,
+    pub(crate) running: Option<Box<Broker>>,
 }
 
 /// The state of a running broker.
@@ -100,7 +104,18 @@ struct Idle {
 impl BrokerNode {
     /// Creates a broker that has not started yet.
     pub fn new(config: BrokerConfig) -> BrokerNode {
-        BrokerNode { config, running: None }
+        BrokerNode { config, security: None, secure_connections: None, running: None }
+    }
+
+    /// Sets the security that was loaded with the server's files. Without it, the settings must contain all keys.
+    #[must_use]
+    pub fn with_security(self, security: Option<Arc<ServerSecurity>>) -> BrokerNode {
+        BrokerNode { security, ..self }
+    }
+
+    /// The TLS and SASL configuration, unless all of the broker's connections are plaintext.
+    pub fn security(&self) -> Option<&ServerSecurity> {
+        self.security.as_deref()
     }
 
     /// The broker's startup configuration.
@@ -213,14 +228,8 @@ impl BrokerNode {
             |running| running.view(),
         )
     }
-}
 
-impl Process for BrokerNode {
-    fn name(&self) -> &str {
-        "Kafka"
-    }
-
-    fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
+    pub(crate) fn handle_input(&mut self, cx: &mut Context<'_>, input: Input) {
         if input == Input::Start {
             // Discard any disk error from before the restart.
             cx.disk().take_refusal();
@@ -234,9 +243,22 @@ impl Process for BrokerNode {
             running.halt_on_disk_error(cx);
         }
     }
+}
+
+impl Process for BrokerNode {
+    fn name(&self) -> &str {
+        "Kafka"
+    }
+
+    fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
+        let is_secured =
+            self.security.is_some() || (input == Input::Start && has_secured_listener(&self.config.settings));
+        if is_secured { security::handle(self, cx, input) } else { self.handle_input(cx, input) }
+    }
 
     fn next_wakeup(&self) -> Option<Time> {
-        self.running.as_ref().and_then(|running| running.next_wakeup())
+        let handshakes = self.secure_connections.as_ref().and_then(|connections| connections.next_wakeup());
+        self.running.as_ref().and_then(|running| running.next_wakeup()).into_iter().chain(handshakes).min()
     }
 
     fn boxed_clone(&self) -> Box<dyn Process> {
@@ -641,6 +663,9 @@ impl Broker {
                 Err(streams_error) => {
                     let error = if matches!(error, WireError::UnknownApi { .. }) { streams_error } else { error };
                     cx.note(format!("a request that can't be read: {error}"));
+                    if let Some(size) = ottla_security::tls_record_size(frame) {
+                        security::log_tls_handshake(self, cx, connection, size);
+                    }
                     self.close_connection(cx, connection);
                 }
             },
@@ -758,34 +783,4 @@ impl Broker {
     pub(crate) fn controller_id(&self) -> Option<i32> {
         self.observer.controller().map(|c| c.node_id)
     }
-}
-
-/// Parses the broker epoch from the clean shutdown marker.
-fn parse_shutdown_epoch(text: &[u8]) -> Option<i64> {
-    let text = std::str::from_utf8(text).ok()?;
-    text.rsplit_once(':')?.1.trim_end_matches('}').trim().parse().ok()
-}
-
-/// Reads the log directory's ID from `meta.properties`, creating that file on the first start. In ZooKeeper mode, returns a
-/// random ID.
-fn directory_id(cx: &mut Context<'_>, config: &BrokerConfig) -> Uuid {
-    let path = format!("{}/meta.properties", config.log_dir);
-    let text = cx.disk().read_all(&path).unwrap_or_default();
-    if config.version.has_zookeeper() {
-        if text.is_empty() {
-            let meta = format!("#\nbroker.id={}\nversion=0\ncluster.id={}\n", config.node_id, config.cluster_id);
-            drop(cx.disk().replace(&path, meta.as_bytes()));
-        }
-        // Log directories have no IDs in ZooKeeper mode.
-        return Uuid::from_bytes(cx.rng().uuid_bytes());
-    }
-    let stored_id = std::str::from_utf8(&text).ok().and_then(|text| {
-        let line = text.lines().find_map(|line| line.strip_prefix("directory.id="))?;
-        java::uuid_from_text(line).ok()
-    });
-    stored_id.unwrap_or_else(|| match format_directory(cx, &config.log_dir, config.node_id, &config.cluster_id) {
-        Ok(id) => id,
-        // Disk errors are left to `halt_on_disk_error`.
-        Err(_) => Uuid::from_bytes(cx.rng().uuid_bytes()),
-    })
 }

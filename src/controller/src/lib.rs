@@ -14,6 +14,7 @@ mod envelope;
 mod format;
 mod idle;
 pub mod image;
+mod listeners;
 mod meter;
 mod metrics;
 mod node;
@@ -22,6 +23,7 @@ mod quorum;
 pub mod raft;
 pub mod record;
 mod rpc;
+pub mod security;
 mod view;
 pub mod znodes;
 
@@ -30,6 +32,10 @@ pub use envelope::serialize_principal;
 pub use format::format_directory;
 pub use idle::IdleConnections;
 pub use image::MetadataImage;
+pub use listeners::{
+    controller_listener, has_secured_listener, inter_broker_listener, listener_protocol, names_secured_protocol,
+    without_listener_prefix,
+};
 pub use meter::Meter;
 pub use metrics::{ControllerMetrics, is_unclean_election};
 pub use node::{

@@ -177,7 +177,7 @@ impl Cluster {
     /// The properties in a node's `server.properties`.
     pub(crate) fn settings(&self, id: i32) -> BTreeMap<String, String> {
         let plan = self.nodes.get(&id).and_then(|node| node.plan.as_ref().or(node.loaded.as_ref()));
-        plan.map_or_else(|| self.config.broker_settings(id), |plan| plan.properties.clone())
+        plan.map_or_else(|| self.config.broker_settings(id), |plan| plan.settings())
     }
 
     /// The cluster id. If the user starts the servers, this is the id that their log directories were formatted with.
@@ -280,7 +280,10 @@ impl Cluster {
     fn start(&mut self, world: &mut World, id: i32, delay_us: u64) {
         let from_file = self.read_edited_file(world, id);
         let has_log = from_file.is_some() || !self.nodes[&id].is_built_in();
-        let process = from_file.unwrap_or_else(|| self.process(id));
+        let process = match from_file.map_or_else(|| self.process(world, id), Ok) {
+            Ok(process) => process,
+            Err(log) => server::failed_start(self, id, (1, log)),
+        };
         let command = self.command(id);
         let Some(node) = self.nodes.get_mut(&id) else { return };
         let log = Sink::File(if node.kind == NodeKind::ZooKeeper { ZOOKEEPER_LOG } else { DAEMON_LOG }.to_owned());
@@ -305,12 +308,12 @@ impl Cluster {
 
     /// The process for a built-in node whose file the user has edited; `None` if it starts with the defaults.
     fn read_edited_file(&mut self, world: &mut World, id: i32) -> Option<Box<dyn Process>> {
+        self.nodes.get_mut(&id)?.start_error = None;
         let node = self.nodes.get_mut(&id).filter(|node| node.is_built_in())?;
         if node.loaded.take().is_some() {
             node.port = node.default_port;
             world.assign_port(node.port, node.host);
         }
-        node.start_error = None;
         let (disk, path) = (world.disk_mut(self.laptop), installation::config_path(self, id));
         if !disk.exists(&path) {
             installation::install_config(disk, self, id);
@@ -356,26 +359,37 @@ impl Cluster {
         self.nodes.keys().copied().find(|id| self.log_dir(*id) == log_dir && self.pid(world, *id).is_some())
     }
 
-    fn process(&self, id: i32) -> Box<dyn Process> {
+    /// The process of a node, or the end of its log if its security cannot be loaded.
+    fn process(&self, world: &World, id: i32) -> Result<Box<dyn Process>, String> {
         if let Some(plan) = &self.nodes[&id].plan {
-            return (**plan).clone().into_process();
+            let mut plan = (**plan).clone();
+            plan.load_security(world.disk(self.laptop), world.wall_ms(self.laptop))?;
+            return Ok(plan.into_process());
         }
         let voters = self.config.voters().collect();
         let (cluster_id, log_dir) = (self.cluster_id.clone(), format!("node-{id}"));
         let settings = self.config.broker_settings(id);
-        match self.nodes[&id].kind {
+        let has_security = self.config.has_secured_listener()
+            || server::has_security(&settings)
+            || self.config.settings.keys().any(|key| key.starts_with(server::SCRAM_USER_PREFIX));
+        let security = |properties: &dyn Fn() -> BTreeMap<String, String>| {
+            has_security.then(|| server::security::built_in(self, world, &properties())).transpose()
+        };
+        Ok(match self.nodes[&id].kind {
             NodeKind::Broker => {
                 let port = self.nodes[&id].port;
                 let version = self.config.version;
                 let config = BrokerConfig { version, node_id: id, port, cluster_id, voters, log_dir, settings };
-                Box::new(BrokerNode::new(config))
+                let security = security(&|| config.given())?;
+                Box::new(BrokerNode::new(config).with_security(security))
             }
             NodeKind::Controller => {
                 let config = ControllerConfig { node_id: id, cluster_id, voters, log_dir, settings };
-                Box::new(ControllerNode::new(config))
+                let security = security(&|| config.given())?;
+                Box::new(ControllerNode::new(config).with_security(security))
             }
             NodeKind::ZooKeeper => Box::new(zookeeper::ServerNode::new(self.zookeeper_config(id))),
-        }
+        })
     }
 
     fn zookeeper_config(&self, id: i32) -> zookeeper::ServerConfig {

@@ -1,6 +1,12 @@
 //! Turns the fields of the New cluster form into a lab's configuration, or explains what is wrong with them.
 
-use crate::{Lab, LabConfig, messages::msg, protocol::messages::ClusterSpec};
+use crate::{
+    Lab, LabConfig,
+    messages::msg,
+    protocol::messages::ClusterSpec,
+    server::{SCRAM_USER_PREFIX, is_security_setting},
+};
+use ottla_controller::without_listener_prefix;
 use ottla_shell::{parse_properties, validate_server};
 use ottla_wire::{
     KafkaVersion,
@@ -28,6 +34,11 @@ pub const MANAGED_SETTINGS: &[&str] = &[
     "process.roles",
     "zookeeper.connect",
 ];
+
+/// The managed settings with which a secured lab describes its listeners.
+const LISTENER_SETTINGS: &[&str] = &["inter.broker.listener.name", "listener.security.protocol.map", "listeners"];
+/// The settings that an authorizer reads. Kafka's table of broker settings does not list them.
+const AUTHORIZER_SETTINGS: &[&str] = &["allow.everyone.if.no.acl.found", "super.users"];
 
 /// The longest settings text.
 const MAX_SETTINGS_BYTES: usize = 32 << 10;
@@ -73,7 +84,8 @@ pub fn config_from_spec(spec: &ClusterSpec) -> Result<LabConfig, SpecError> {
         ..LabConfig::default()
     };
     let mut problems = Vec::from_iter(rack_problem(&config));
-    problems.extend(config.settings.iter().filter_map(|(key, value)| setting_problem(config.version, key, value)));
+    problems.extend(config.settings.iter().filter_map(|(key, value)| setting_problem(&config, key, value)));
+    problems.extend(config.check().err().map(|error| error.to_string()));
     if problems.is_empty() {
         problems.extend(conflict(&config));
     }
@@ -94,6 +106,9 @@ pub fn check_spec(spec: &ClusterSpec) -> Result<(), SpecError> {
         return Ok(());
     }
     let mut lab = Lab::new(config).map_err(|error| error.to_string())?;
+    if let Some((id, reason)) = lab.start_errors().next() {
+        return Err(msg!(spec_node_failed, id, reason).into());
+    }
     while lab.now().as_millis() < TRIAL_MS {
         // A cluster that is ready runs for one more second, in which its periodic tasks start.
         let (was_ready, limit) = (lab.is_settled(), lab.now().plus_millis(1_000));
@@ -136,12 +151,18 @@ fn rack_problem(config: &LabConfig) -> Option<String> {
     }
 }
 
-fn setting_problem(version: KafkaVersion, key: &str, value: &str) -> Option<String> {
-    if let Some(unsupported) = absence_in(version, ConfigKind::Broker, key, value) {
+fn setting_problem(config: &LabConfig, key: &str, value: &str) -> Option<String> {
+    let (version, name) = (config.version, without_listener_prefix(key));
+    if AUTHORIZER_SETTINGS.contains(&key) || key.starts_with(SCRAM_USER_PREFIX) {
+        return None;
+    }
+    if let Some(unsupported) = absence_in(version, ConfigKind::Broker, name, value) {
         return Some(unsupported.trim_start_matches("[ottla] ").to_owned());
     }
-    let Some(known) = config_key_in(version, ConfigKind::Broker, key) else { return Some(unknown(version, key)) };
-    if MANAGED_SETTINGS.contains(&key) || key == "advertised.listeners" {
+    let known = config_key_in(version, ConfigKind::Broker, name).filter(|_| name == key || is_security_setting(name));
+    let Some(known) = known else { return Some(unknown(version, key)) };
+    let describes_listeners = config.has_secured_listener() && LISTENER_SETTINGS.contains(&key);
+    if (MANAGED_SETTINGS.contains(&key) && !describes_listeners) || key == "advertised.listeners" {
         return Some(msg!(spec_managed, key));
     }
     validate(known, value).err().map(|error| error.to_string())
@@ -168,7 +189,7 @@ fn unknown(version: KafkaVersion, key: &str) -> String {
 
 /// A combination of values that Kafka refuses at startup (`KafkaConfig.validateValues`).
 fn conflict(config: &LabConfig) -> Option<String> {
-    let mut settings = config.node_settings();
+    let mut settings = config.broker_settings(1);
     if !config.version.has_zookeeper() {
         let required = [("process.roles", "broker"), ("controller.listener.names", "CONTROLLER")];
         settings.extend(required.map(|(key, value)| (key.to_owned(), value.to_owned())));

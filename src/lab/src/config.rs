@@ -1,7 +1,7 @@
 //! The configuration of a lab, as used in journals, lessons and transcripts. This file defines the stored format. Every
 //! field has a default, and bounds are checked before a world is built.
 
-use crate::messages::msg;
+use crate::{messages::msg, server::security::SecuredListeners};
 use ottla_wire::KafkaVersion;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::{BTreeMap, BTreeSet};
@@ -134,7 +134,7 @@ pub enum LabError {
     /// A journal that this engine can't replay.
     #[error("{0}")]
     Journal(String),
-    /// The external listener is invalid, for this reason.
+    /// The external listener or a secured listener is invalid, for this reason.
     #[error("{0}")]
     ExternalListener(String),
 }
@@ -162,6 +162,9 @@ impl LabConfig {
             return Err(LabError::Port(self.base_port));
         }
         self.check_external_listener()?;
+        if self.has_secured_listener() {
+            SecuredListeners(self).check()?;
+        }
         let ids: BTreeSet<i32> = self.ids.iter().copied().filter(|id| (100..1000).contains(id)).collect();
         let as_many = ids.len() == self.ids.len() && ids.len() == self.brokers as usize;
         if self.ids.is_empty() || as_many { Ok(()) } else { Err(LabError::Ids) }

@@ -3,6 +3,8 @@
 
 use crate::{FaultCommand, Lab, NodeKind, protocol::NodeState};
 use bytes::Bytes;
+use ottla_controller::{controller_listener, listener_protocol};
+use ottla_security::SecurityProtocol;
 use ottla_wire::config::{ConfigKind, number_of};
 use ottla_world::{ConnectionId, Input};
 use std::collections::BTreeSet;
@@ -18,6 +20,32 @@ impl Lab {
             let has_all = node.kind == NodeKind::Broker && node.host != self.cluster.laptop();
             let ports = self.world.listening_ports(node.host).filter(move |port| has_all || *port == node.port);
             ports.map(move |port| (*id, port))
+        })
+    }
+
+    /// The name and security protocol of the listener at a port, while its broker or controller is running.
+    pub fn listener_at(&self, port: u16) -> Option<(String, SecurityProtocol)> {
+        self.cluster.nodes.iter().find_map(|(id, node)| {
+            let (name, settings) = match self.cluster.controller(&self.world, *id) {
+                Some(controller) if node.port_as(NodeKind::Controller) == Some(port) => {
+                    (controller_listener(&controller.config().settings), &controller.config().settings)
+                }
+                _ => {
+                    let config = self.cluster.broker(&self.world, *id)?.config();
+                    (config.listeners().into_iter().find(|listener| listener.port == port)?.name, &config.settings)
+                }
+            };
+            let protocol = listener_protocol(settings, &name);
+            Some((name, protocol))
+        })
+    }
+
+    /// The nodes whose configuration prevented their last start, each with the exception and its causes.
+    pub fn start_errors(&self) -> impl Iterator<Item = (i32, String)> {
+        self.cluster.nodes.iter().filter_map(|(id, node)| {
+            let lines = node.start_error.as_ref()?.lines().filter(|line| !line.starts_with('\t'));
+            let lines: Vec<&str> = lines.filter(|line| !line.is_empty() && !line.ends_with("(kafka.Kafka$)")).collect();
+            Some((*id, lines.join("\n")))
         })
     }
 

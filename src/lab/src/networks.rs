@@ -1,6 +1,11 @@
 //! The networks and listeners that a lab's configuration asks for: Docker containers, and an external listener.
 
-use crate::{LabConfig, LabError, messages::msg};
+use crate::{
+    LabConfig, LabError,
+    messages::msg,
+    server::{SCRAM_USER_PREFIX, security::SecuredListeners},
+};
+use ottla_controller::names_secured_protocol;
 use ottla_world::{HostId, World};
 use serde::{Deserialize, Serialize};
 use std::{collections::BTreeMap, str::FromStr};
@@ -42,10 +47,23 @@ impl LabConfig {
     /// The settings of a node: [`LabConfig::settings_for`] and, for a broker, the listeners that this lab gives it.
     pub fn broker_settings(&self, id: i32) -> BTreeMap<String, String> {
         let mut settings = self.settings_for(id);
+        settings.retain(|key, _| !key.starts_with(SCRAM_USER_PREFIX));
+        if self.has_secured_listener() {
+            SecuredListeners(self).apply(id, &mut settings);
+            return settings;
+        }
         for (key, value) in self.listener_settings(id).unwrap_or_default() {
             settings.entry(key.to_owned()).or_insert(value);
         }
         settings
+    }
+
+    /// Whether the settings give a listener a protocol other than `PLAINTEXT`. `listeners` then describes the first broker,
+    /// and each further broker has the next ports.
+    pub fn has_secured_listener(&self) -> bool {
+        let mut values =
+            ["listeners", "listener.security.protocol.map"].into_iter().filter_map(|key| self.settings.get(key));
+        values.any(|value| names_secured_protocol(value))
     }
 
     fn listener_settings(&self, id: i32) -> Option<Vec<(&'static str, String)>> {

@@ -39,6 +39,8 @@ mod pictures;
 mod room;
 #[path = "schema_registry.rs"]
 mod schema_registry;
+#[path = "secured_servers/main.rs"]
+mod secured_servers;
 #[path = "server_logs.rs"]
 mod server_logs;
 #[path = "server_properties.rs"]

@@ -41,7 +41,7 @@ fn problems_name_their_cause() {
         ("", "acks=all", "", "client setting"),
         ("", "zookeeper.session.timeout.ms=6000", "", "not a setting of Kafka 4.3"),
         ("2.8", "group.consumer.session.timeout.ms=50000", "", "not a setting of Kafka 2.8"),
-        ("", "ssl.keystore.location=/x", "", "not supported"),
+        ("", "sasl.kerberos.service.name=kafka", "", "not supported"),
         ("", "node.id=7", "", "set by the lab"),
         ("", "advertised.listeners=PLAINTEXT://kafka:9092", "", "set by the lab"),
         ("", "replica.lag.time.max.ms=100", "", "replica.fetch.wait.max.ms should always be less"),

@@ -7,6 +7,7 @@ pub mod acl;
 pub mod authorization;
 mod client;
 mod denial;
+mod dynamic_update;
 mod exception;
 mod jaas;
 mod login_event;
@@ -19,6 +20,7 @@ mod settings;
 #[cfg(test)]
 mod tests;
 mod tls;
+pub mod user_znode;
 
 mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
@@ -28,6 +30,7 @@ pub use client::{
     AuthenticationFailure, ClientChannel, ClientProgress, ClientSecurity, ClientStage, ClientTls, TlsLibrary,
 };
 pub use denial::Denial;
+pub use dynamic_update::dynamic_update_refusal;
 pub use exception::{JavaException, SecurityConfigError};
 pub use jaas::jaas_file_in;
 pub use login_event::{LoginEvent, LoginLayer, Refusal, RefusalReason};

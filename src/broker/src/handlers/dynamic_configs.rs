@@ -1,7 +1,8 @@
 //! Validates dynamic broker configuration (`DynamicBrokerConfig.validate`).
 
 use crate::{BrokerConfig, node::Broker};
-use ottla_controller::image::ConfigResource;
+use ottla_controller::{has_secured_listener, image::ConfigResource};
+use ottla_security::dynamic_update_refusal;
 use ottla_wire::{
     KafkaVersion,
     config::{ConfigKind, ConfigType, UpdateMode, config_key_in, validate},
@@ -26,6 +27,12 @@ impl Broker {
     /// Validates the full set of dynamic settings for this broker or for the cluster default.
     pub(super) fn check_dynamic(&self, configs: &Settings, target: &ConfigResource) -> Result<(), String> {
         check_each(self.config.version, configs, *target != ConfigResource::DefaultBroker)?;
+        // An update that seems to close a listener must not leave it open.
+        let changes_listeners =
+            configs.get("listeners").is_some_and(|new| self.broker_setting("listeners") != Some(new));
+        if changes_listeners && has_secured_listener(&self.config.settings) {
+            return Err(dynamic_update_refusal("listeners"));
+        }
         let new_value =
             |name: &str| self.new_value(configs, target, name).and_then(|value| value.trim().parse::<i64>().ok());
         let (threads, buffer) =

@@ -1,5 +1,5 @@
 //! Handles DescribeClientQuotas, DescribeUserScramCredentials and ListConfigResources from the broker's metadata image. In
-//! ZooKeeper mode, quotas are read from ZooKeeper.
+//! ZooKeeper mode, quotas and credentials are read from ZooKeeper.
 
 use crate::{connections::RequestId, node::Broker};
 use ottla_controller::image::{ConfigResource, MetadataImage, quota_entity_hash};
@@ -62,11 +62,12 @@ impl Broker {
         &mut self,
         cx: &mut Context<'_>,
         id: RequestId,
+        image: &MetadataImage,
         request: &DescribeUserScramCredentialsRequest,
     ) {
         let requested: Vec<&str> = request.users.iter().flatten().map(|user| &*user.name).collect();
         let mut found: BTreeMap<&str, Vec<CredentialInfo>> = BTreeMap::new();
-        for credential in self.image.credentials().values() {
+        for credential in image.credentials().values() {
             let info = CredentialInfo::default().with_mechanism(credential.mechanism);
             found.entry(&credential.name).or_default().push(info.with_iterations(credential.iterations));
         }

@@ -65,7 +65,9 @@ impl Broker {
             RequestKind::DeleteRecords(body) => self.delete_records(cx, id, &body),
             RequestKind::DescribeLogDirs(body) => self.describe_log_dirs(cx, id, &body),
             RequestKind::AlterReplicaLogDirs(body) => self.alter_replica_log_dirs(cx, id, &body),
-            RequestKind::DescribeConfigs(_) | RequestKind::DescribeClientQuotas(_)
+            RequestKind::DescribeConfigs(_)
+            | RequestKind::DescribeClientQuotas(_)
+            | RequestKind::DescribeUserScramCredentials(_)
                 if self.observer.zookeeper().is_some() =>
             {
                 self.start_config_read(cx, id, request.body);
@@ -90,7 +92,9 @@ impl Broker {
             RequestKind::OffsetCommit(body) if version == 0 => self.commit_in_zookeeper(cx, id, body),
             RequestKind::OffsetFetch(body) if version == 0 => self.fetch_from_zookeeper(cx, id, body),
             RequestKind::DescribeClientQuotas(body) => self.describe_client_quotas(cx, id, &self.image.clone(), &body),
-            RequestKind::DescribeUserScramCredentials(body) => self.describe_credentials(cx, id, &body),
+            RequestKind::DescribeUserScramCredentials(body) => {
+                self.describe_credentials(cx, id, &self.image.clone(), &body)
+            }
             RequestKind::ListConfigResources(body) => self.list_config_resources(cx, id, version, &body),
             RequestKind::AddPartitionsToTxn(body) => self.add_partitions_to_txn(cx, id, version, body),
             RequestKind::AddOffsetsToTxn(body) => self.add_offsets_to_txn(cx, id, &body),

@@ -79,6 +79,7 @@ impl Broker {
             | RequestKind::ListPartitionReassignments(_) => {
                 self.submit_to_zk_controller(Requester::Client(id), ControllerRequest::Kafka(Box::new(body)));
             }
+            RequestKind::AlterUserScramCredentials(_) => self.start_config_read(cx, id, body),
             body => self.apply_admin_request(cx, Some(id), &self.image.clone(), body),
         }
     }
@@ -113,6 +114,9 @@ impl Broker {
             }
             RequestKind::AlterConfigs(r) => controller.legacy_alter_configs(r).map(ResponseKind::AlterConfigs),
             RequestKind::AlterClientQuotas(r) => controller.alter_client_quotas(r).map(ResponseKind::AlterClientQuotas),
+            RequestKind::AlterUserScramCredentials(r) => {
+                controller.alter_user_scram_credentials(r).map(ResponseKind::AlterUserScramCredentials)
+            }
             _ => {
                 requester.into_iter().for_each(|id| self.respond_with_error(cx, id, ErrorCode::UnsupportedVersion));
                 return;

@@ -1,4 +1,4 @@
-//! Config and quota requests, for which a broker first reads ZooKeeper (`ZkConfigRepository`, `ZkAdminManager`).
+//! Config, quota and SCRAM requests, for which a broker first reads ZooKeeper (`ZkConfigRepository`, `ZkAdminManager`).
 //!
 //! These requests use the contents of `/config` rather than the broker's cached configs, except when they describe broker
 //! configs. A change is therefore visible through every broker at once, and the requests wait while ZooKeeper is unavailable.
@@ -43,6 +43,11 @@ impl Broker {
                     pending_read.nodes.insert(Entity::Quota(entity.clone()), None);
                 }
                 QUOTAS.map(|parent| ZkRequest::children(parent, false)).to_vec()
+            }
+            RequestKind::DescribeUserScramCredentials(_) | RequestKind::AlterUserScramCredentials(_) => {
+                // So do cached credentials.
+                pending_read.nodes.extend(self.image.credentials().keys().map(|(user, _)| (Entity::user(user), None)));
+                vec![ZkRequest::children(USERS, false)]
             }
             body => {
                 let paths =
@@ -121,6 +126,7 @@ impl Broker {
         match body {
             RequestKind::DescribeConfigs(body) => self.describe_configs(cx, requester, &image, &body),
             RequestKind::DescribeClientQuotas(body) => self.describe_client_quotas(cx, requester, &image, &body),
+            RequestKind::DescribeUserScramCredentials(body) => self.describe_credentials(cx, requester, &image, &body),
             body => self.apply_admin_request(cx, Some(requester), &image, body),
         }
     }

@@ -7,10 +7,10 @@ use super::{PendingRequest, ZkBroker, ZkController};
 use crate::{BrokerConfig, node::Broker};
 use bytes::Bytes;
 use ottla_controller::{
-    ControllerAddress,
+    ControllerAddress, MetadataImage, MetadataRecord,
     znodes::{
-        BROKER_IDS, BrokerNode, CLUSTER_ID, CONFIGURED, CONTROLLER, CONTROLLER_EPOCH, FEATURE, PERSISTENT,
-        broker_of_controller, cluster_json, controller_json, feature_json,
+        BROKER_IDS, BrokerNode, CLUSTER_ID, CONFIGURED, CONTROLLER, CONTROLLER_EPOCH, FEATURE, PERSISTENT, Write,
+        broker_of_controller, cluster_json, config_writes, controller_json, feature_json,
     },
 };
 use ottla_fact::{ControllerFact, Fact};
@@ -28,6 +28,15 @@ impl ZkBroker {
         self.watch_config_changes();
         for path in CONFIGURED {
             self.send(PendingRequest::ListConfigs(path.to_owned()), Request::children(path, false));
+        }
+    }
+
+    /// Creates the config znodes for these records, except those that exist.
+    pub(crate) fn create_configs(&mut self, records: &[MetadataRecord]) {
+        for write in config_writes(&MetadataImage::default(), records, &[]) {
+            let write =
+                if let Write::Put { path, data } = write { Write::Create { path, data: Some(data) } } else { write };
+            self.send(PendingRequest::Ignored, super::to_zk_request(write));
         }
     }
 

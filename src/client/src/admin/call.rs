@@ -194,7 +194,7 @@ fn plan_management(request: &AdminRequest) -> Option<(Vec<PlannedCall>, AdminRes
         Q::DescribeUserScramCredentials { .. } => {
             ("describeUserScramCredentials", Target::Any, A::Credentials(Vec::new()))
         }
-        Q::AlterUserScramCredentials { .. } => ("alterUserScramCredentials", Target::Any, A::Done),
+        Q::AlterUserScramCredentials { .. } => ("alterUserScramCredentials", Target::Controller, A::Done),
         Q::ListConfigResources { .. } => ("listConfigResources", Target::Any, A::ConfigResources(Vec::new())),
         Q::DescribeAcls => ("describeAcls", Target::Any, A::Done),
         Q::CreateAcls { .. } => ("createAcls", Target::Any, A::Done),

@@ -5,6 +5,7 @@
 
 use super::Loggers;
 use crate::image::{ConfigResource, MetadataImage};
+use crate::without_listener_prefix;
 use ottla_wire::{
     ErrorCode, KafkaVersion, StrBytes,
     config::{
@@ -190,8 +191,9 @@ impl DescribeContext<'_> {
 
     /// The synonyms to report for `name`, starting at the first entry with exactly that name.
     fn synonyms(&self, name: &str) -> Vec<ConfigSynonym> {
-        let names = broker_synonyms(name);
-        let candidates = self.lookup_synonyms(if names.is_empty() { std::slice::from_ref(&name) } else { names });
+        let (names, with_base) = (broker_synonyms(name), [name, without_listener_prefix(name)]);
+        let own = &with_base[..if with_base[1] == name { 1 } else { 2 }];
+        let candidates = self.lookup_synonyms(if names.is_empty() { own } else { names });
         candidates.into_iter().skip_while(|(other, ..)| other != name).collect()
     }
 
@@ -331,7 +333,11 @@ fn broker_config(
     value: Option<String>,
     config_synonyms: Vec<ConfigSynonym>,
 ) -> DescribeConfigsResourceResult {
-    match config_key_in(version, ConfigKind::Broker, name) {
+    match config_key_in(version, ConfigKind::Broker, without_listener_prefix(name)) {
+        // A listener's setting has the type of the setting that it overrides.
+        Some(key) if key.name != name => {
+            describe_config(key, value, config_synonyms).with_name(str_bytes(name)).with_read_only(true)
+        }
         Some(key) => describe_config(key, value, config_synonyms).with_read_only(key.update == UpdateMode::ReadOnly),
         None if THROTTLES.contains(&name) => {
             attach_synonyms(entry(name, value, DEFAULT), config_synonyms).with_config_type(type_id(ConfigType::Long))

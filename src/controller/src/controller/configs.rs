@@ -7,6 +7,8 @@ use super::group_configs::check_group_configs;
 use super::result::{ApiError, ControllerResult};
 use crate::image::ConfigResource;
 use crate::record::{Config, MetadataRecord};
+use crate::{names_secured_protocol, without_listener_prefix};
+use ottla_security::dynamic_update_refusal;
 use ottla_wire::config::{
     ClientMetricsError, ConfigKey, ConfigKind, ConfigType, absence_in, config_key, config_key_in, group_absence,
     topic_config, validate_client_metrics, validate_topic_configs_in,
@@ -112,6 +114,7 @@ impl Controller {
             match resource {
                 ConfigResource::Broker(_) | ConfigResource::DefaultBroker => {
                     absence_in(self.version, ConfigKind::Broker, name, value)
+                        .or_else(|| changes_security(name, value).then(|| dynamic_update_refusal(name)))
                 }
                 ConfigResource::Other(GROUP, _) => group_absence(name, value),
                 _ => None,
@@ -326,4 +329,11 @@ fn clear_elr(resource: &ConfigResource) -> Option<MetadataRecord> {
         ConfigResource::DefaultBroker => Some(MetadataRecord::ClearElr { topic_name: String::new() }),
         _ => None,
     }
+}
+
+/// Whether a broker setting configures TLS or SASL, or describes a listener that has them.
+fn changes_security(name: &str, value: &str) -> bool {
+    let describes_listeners = ["listeners", "advertised.listeners", "listener.security.protocol.map"].contains(&name);
+    ["ssl.", "sasl."].iter().any(|prefix| without_listener_prefix(name).starts_with(prefix))
+        || (describes_listeners && names_secured_protocol(value))
 }

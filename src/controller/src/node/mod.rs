@@ -8,6 +8,7 @@ mod notes;
 mod reply;
 mod requests;
 mod running;
+mod security;
 mod server_log;
 mod startup;
 mod view;
@@ -20,23 +21,34 @@ pub use errors::error_response;
 pub use notes::of_records as decision_of;
 
 use crate::config::ControllerConfig;
+use crate::has_secured_listener;
+use crate::security::{SecureConnections, ServerSecurity};
 use crate::view::ControllerView;
 use ottla_fact::Fact;
 use ottla_world::{Context, Input, Process, Time};
 use running::Running;
-use std::any::Any;
+use std::{any::Any, sync::Arc};
 
 /// A KRaft controller. It is a voter in the metadata quorum, and becomes the active controller when it is elected leader.
 #[derive(Clone, Debug)]
 pub struct ControllerNode {
     config: ControllerConfig,
+    security: Option<Arc<ServerSecurity>>,
+    /// The handshakes in front of `running`, if there is `security`.
+    secure_connections: Option<Box<SecureConnections>>,
     running: Option<Running>,
 }
 
 impl ControllerNode {
     /// Creates a controller that has not started yet.
     pub fn new(config: ControllerConfig) -> ControllerNode {
-        ControllerNode { config, running: None }
+        ControllerNode { config, security: None, secure_connections: None, running: None }
+    }
+
+    /// Sets the security that was loaded with the server's files. Without it, the settings must contain all keys.
+    #[must_use]
+    pub fn with_security(self, security: Option<Arc<ServerSecurity>>) -> ControllerNode {
+        ControllerNode { security, ..self }
     }
 
     /// The startup configuration.
@@ -50,7 +62,7 @@ impl ControllerNode {
     }
 
     /// The committed metadata replayed so far, or `None` before startup.
-    pub fn committed(&self) -> Option<&std::sync::Arc<crate::MetadataImage>> {
+    pub fn committed(&self) -> Option<&Arc<crate::MetadataImage>> {
         self.running.as_ref().map(|running| &running.committed)
     }
 
@@ -74,16 +86,10 @@ impl ControllerNode {
         if let Some(port) = self.config.port_of(self.config.node_id) {
             cx.listen(port);
         }
-        self.running = Running::start(cx, self.config.clone());
-    }
-}
-
-impl Process for ControllerNode {
-    fn name(&self) -> &str {
-        "Kafka"
+        self.running = Running::start(cx, self.config.clone(), self.security.clone());
     }
 
-    fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
+    fn handle_input(&mut self, cx: &mut Context<'_>, input: Input) {
         if input == Input::Start {
             // Discard any disk error left by the previous process.
             cx.disk().take_refusal();
@@ -98,9 +104,22 @@ impl Process for ControllerNode {
             cx.exit(1);
         }
     }
+}
+
+impl Process for ControllerNode {
+    fn name(&self) -> &str {
+        "Kafka"
+    }
+
+    fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
+        let is_secured =
+            self.security.is_some() || (input == Input::Start && has_secured_listener(&self.config.settings));
+        if is_secured { security::handle(self, cx, input) } else { self.handle_input(cx, input) }
+    }
 
     fn next_wakeup(&self) -> Option<Time> {
-        self.running.as_ref().and_then(Running::next_wakeup)
+        let handshakes = self.secure_connections.as_ref().and_then(|connections| connections.next_wakeup());
+        self.running.as_ref().and_then(Running::next_wakeup).into_iter().chain(handshakes).min()
     }
 
     fn boxed_clone(&self) -> Box<dyn Process> {

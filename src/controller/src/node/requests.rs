@@ -13,8 +13,9 @@ use crate::controller::{ApiError, ControllerResult, PRODUCER_ID_BLOCK_SIZE};
 use crate::envelope::deserialize_principal;
 use crate::quorum::ReplyTo;
 use crate::rpc::raft_request_from;
+use crate::security::SocketLog;
 use ottla_fact::Reason;
-use ottla_security::{KafkaPrincipal, authorization::Server};
+use ottla_security::{KafkaPrincipal, authorization::Server, tls_record_size};
 use ottla_wire::api::{Role, is_supported};
 use ottla_wire::messages::{
     AddRaftVoterResponse, AllocateProducerIdsResponse, BrokerHeartbeatResponse, BrokerRegistrationResponse,
@@ -24,7 +25,8 @@ use ottla_wire::messages::{
     incremental_alter_configs_response::AlterConfigsResourceResponse,
 };
 use ottla_wire::{
-    ApiKey, ErrorCode, ProducerId, Request, RequestKind, ResponseKind, WireError, decode_request, str_bytes,
+    ApiKey, ErrorCode, KafkaVersion, ProducerId, Request, RequestKind, ResponseKind, WireError, decode_request,
+    str_bytes,
 };
 use ottla_world::{ConnectionId, Context};
 
@@ -59,7 +61,15 @@ impl Running {
                 return Reply { to, inner: None }.send(cx, response.into());
             }
             // Like Kafka's socket server, close the connection without a response.
-            Err(_) => return cx.close(connection),
+            Err(_) => {
+                if let Some(size) = tls_record_size(frame) {
+                    let node_id = self.config.node_id;
+                    let log = SocketLog { version: KafkaVersion::V4_3, node_id, is_controller: true };
+                    let port = self.config.port_of(node_id).unwrap_or_default();
+                    log.invalid_receive(cx, port, size, self.config.number("socket.request.max.bytes"));
+                }
+                return cx.close(connection);
+            }
         };
         if !is_supported(Role::Controller, request.api_key, request.version) {
             return cx.close(connection);

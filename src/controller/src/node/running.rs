@@ -15,6 +15,7 @@ use crate::quorum::{Committed, Quorum, QuorumConfig, SnapshotSettings};
 use crate::raft::{LogSettings, RaftConfig, Role};
 use crate::record::BatchContent;
 use crate::rpc::{PeerResponse, PeerState, Peers, PeersEvent};
+use crate::security::ServerSecurity;
 use crate::{Meter, is_unclean_election};
 use ottla_fact::{ControllerFact, Fact, Reason};
 use ottla_security::{KafkaPrincipal, authorization::Server};
@@ -44,6 +45,7 @@ pub(super) struct Running {
     idle: IdleConnections,
     /// The principals of the inbound connections, if the listener is secured.
     pub(super) principals: BTreeMap<ConnectionId, KafkaPrincipal>,
+    security: Option<Arc<ServerSecurity>>,
     stop: Option<(Signal, Time)>,
     pub(super) unclean_elections: Meter,
     /// The log end offset at startup. Unclean elections below this offset are not counted again on replay.
@@ -52,7 +54,11 @@ pub(super) struct Running {
 
 impl Running {
     /// Opens the metadata log. On failure, exits the process and returns `None`.
-    pub(super) fn start(cx: &mut Context<'_>, config: ControllerConfig) -> Option<Running> {
+    pub(super) fn start(
+        cx: &mut Context<'_>,
+        config: ControllerConfig,
+        security: Option<Arc<ServerSecurity>>,
+    ) -> Option<Running> {
         let raft = RaftConfig {
             node_id: config.node_id,
             voters: config.voters.iter().map(|(id, _)| *id).collect(),
@@ -94,6 +100,7 @@ impl Running {
             mutations,
             idle: IdleConnections::new(idle_ms),
             principals: BTreeMap::new(),
+            security,
             stop: None,
         })
     }
@@ -216,7 +223,9 @@ impl Running {
         super::server_log::activated(cx, self.config.node_id, epoch, next_offset);
         let mut active = Active::new(&self.config, self.committed.clone(), epoch, next_offset, cx.now());
         if self.committed.features().is_empty() {
-            let records = bootstrap_records(cx.disk(), &self.config);
+            let users =
+                self.security.as_ref().map(|security| security.initial_credentials(cx.rng())).unwrap_or_default();
+            let records = bootstrap_records(cx.disk(), &self.config, users);
             active.schedule(cx, Reason::Own, records);
         }
         self.active = Some(active);

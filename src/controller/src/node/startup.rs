@@ -4,6 +4,7 @@ use crate::config::ControllerConfig;
 use crate::controller::FEATURES;
 use crate::format::{format_directory, read_bootstrap};
 use crate::record::{Config, Endpoint, FeatureRange, MetadataRecord, RegisterController};
+use crate::{controller_listener, listener_protocol};
 use ottla_wire::messages::ControllerRegistrationRequest;
 use ottla_wire::messages::controller_registration_request::{Feature, Listener};
 use ottla_wire::{Uuid, str_bytes};
@@ -32,9 +33,13 @@ pub(super) fn check_meta_properties(cx: &mut Context<'_>, config: &ControllerCon
     Ok(())
 }
 
-/// A new cluster's first records: the bootstrap snapshot, and the cluster-wide `min.insync.replicas` that ELR requires. That
-/// value comes from this controller's config (`ConfigurationControlManager.maybeGenerateElrSafetyRecords`).
-pub(super) fn bootstrap_records(disk: &Disk, config: &ControllerConfig) -> Vec<MetadataRecord> {
+/// A new cluster's first records: the bootstrap snapshot, `users`, and the cluster-wide `min.insync.replicas` that ELR
+/// requires. That value comes from this controller's config (`ConfigurationControlManager.maybeGenerateElrSafetyRecords`).
+pub(super) fn bootstrap_records(
+    disk: &Disk,
+    config: &ControllerConfig,
+    users: Vec<MetadataRecord>,
+) -> Vec<MetadataRecord> {
     let min_isr = Config {
         resource_type: 4,
         resource_name: String::new(),
@@ -43,9 +48,22 @@ pub(super) fn bootstrap_records(disk: &Disk, config: &ControllerConfig) -> Vec<M
     };
     let mut records = vec![MetadataRecord::BeginTransaction { name: Some("Bootstrap records".to_owned()) }];
     records.extend(read_bootstrap(disk, &config.log_dir));
+    records.extend(users);
     records.push(MetadataRecord::Config(min_isr));
     records.push(MetadataRecord::EndTransaction);
     records
+}
+
+/// The listener that the controller registers.
+fn endpoint(config: &ControllerConfig) -> Endpoint {
+    let name = controller_listener(&config.settings);
+    let security_protocol = listener_protocol(&config.settings, &name) as i16;
+    Endpoint {
+        name,
+        host: "localhost".to_owned(),
+        port: config.port_of(config.node_id).unwrap_or(0),
+        security_protocol,
+    }
 }
 
 /// The record with which the active controller registers itself.
@@ -59,12 +77,7 @@ pub(super) fn registration_record(config: &ControllerConfig, incarnation_id: Uui
         controller_id: config.node_id,
         incarnation_id,
         zk_migration_ready: false,
-        endpoints: vec![Endpoint {
-            name: "CONTROLLER".to_owned(),
-            host: "localhost".to_owned(),
-            port: config.port_of(config.node_id).unwrap_or(0),
-            security_protocol: 0,
-        }],
+        endpoints: vec![endpoint(config)],
         features: FEATURES.iter().map(feature).collect(),
     })
 }
@@ -75,10 +88,12 @@ pub(super) fn registration_request(config: &ControllerConfig, incarnation_id: Uu
         let feature = Feature::default().with_name(str_bytes(name));
         feature.with_min_supported_version(*min).with_max_supported_version(*max)
     };
+    let Endpoint { name, host, port, security_protocol } = endpoint(config);
     let listener = Listener::default()
-        .with_name(str_bytes("CONTROLLER"))
-        .with_host(str_bytes("localhost"))
-        .with_port(config.port_of(config.node_id).unwrap_or(0));
+        .with_name(str_bytes(&name))
+        .with_host(str_bytes(&host))
+        .with_port(port)
+        .with_security_protocol(security_protocol);
     ControllerRegistrationRequest::default()
         .with_controller_id(config.node_id)
         .with_incarnation_id(incarnation_id)

@@ -1,13 +1,16 @@
-//! Dynamic configs and quotas under `/config`. A sequential change notification znode tells brokers which entity to reload.
+//! Dynamic configs, quotas and SCRAM credentials under `/config`. A sequential change notification znode tells brokers which
+//! entity to reload.
 //!
 //! Unparsable values are ignored. Keys that are missing from a znode are removed from the image.
 
+use super::credentials;
 use super::nodes::object;
 use super::paths::CONFIG_CHANGES;
 use super::writes::Write;
 use crate::image::{ConfigResource, MetadataImage, QuotaEntity};
 use crate::record::{ClientQuota, Config, MetadataRecord};
-use ottla_wire::{java::unsized_hash_map_order, schema::quoted};
+use ottla_security::user_znode::{desanitize, sanitize};
+use ottla_wire::{java::unsized_hash_map_order, schema::quoted, scram::ScramMechanism};
 use std::collections::BTreeMap;
 
 /// The name of the default entity.
@@ -21,7 +24,7 @@ type Settings = BTreeMap<String, String>;
 pub enum Entity {
     /// A topic, a broker or the cluster-wide broker default.
     Resource(ConfigResource),
-    /// A client quota entity.
+    /// A client quota entity. A user's entity also has the user's SCRAM credentials.
     Quota(QuotaEntity),
 }
 
@@ -30,17 +33,17 @@ impl Entity {
     pub fn parse(path: &str) -> Option<Entity> {
         let parts: Vec<&str> = path.split('/').collect();
         let entity_name = |name: &str| (name != DEFAULT).then(|| name.to_owned());
+        let user_name = |name: &str| (name != DEFAULT).then(|| desanitize(name));
         Some(match parts[..] {
             ["topics", topic] => Entity::Resource(ConfigResource::Topic(topic.to_owned())),
             ["brokers", DEFAULT] => Entity::Resource(ConfigResource::DefaultBroker),
             ["brokers", id] => Entity::Resource(ConfigResource::Broker(id.parse().ok()?)),
             ["clients", client] => Entity::Quota(vec![("client-id".to_owned(), entity_name(client))]),
-            ["users", user] => Entity::Quota(vec![("user".to_owned(), entity_name(user))]),
+            ["users", user] => Entity::Quota(vec![("user".to_owned(), user_name(user))]),
             ["ips", ip] => Entity::Quota(vec![("ip".to_owned(), entity_name(ip))]),
-            ["users", user, "clients", client] => Entity::Quota(vec![
-                ("client-id".to_owned(), entity_name(client)),
-                ("user".to_owned(), entity_name(user)),
-            ]),
+            ["users", user, "clients", client] => {
+                Entity::Quota(vec![("client-id".to_owned(), entity_name(client)), ("user".to_owned(), user_name(user))])
+            }
             _ => return None,
         })
     }
@@ -48,6 +51,18 @@ impl Entity {
     /// The entity for a topic.
     pub fn topic(name: &str) -> Entity {
         Entity::Resource(ConfigResource::Topic(name.to_owned()))
+    }
+
+    /// The entity for a user.
+    pub fn user(name: &str) -> Entity {
+        Entity::Quota(vec![("user".to_owned(), Some(name.to_owned()))])
+    }
+
+    /// The user's name, if this is the entity of one user.
+    fn user_name(&self) -> Option<&str> {
+        let Entity::Quota(components) = self else { return None };
+        let [(kind, name)] = components.as_slice() else { return None };
+        name.as_deref().filter(|_| kind == "user")
     }
 
     /// Parses the entity from a change notification under [`CONFIG_CHANGES`].
@@ -60,7 +75,8 @@ impl Entity {
     pub fn path(&self) -> Option<String> {
         let part = |kind: &str, components: &QuotaEntity| {
             let (_, name) = components.iter().find(|(other, _)| other == kind)?;
-            Some(name.clone().unwrap_or_else(|| DEFAULT.to_owned()))
+            let znode_name = |name: &str| if kind == "user" { sanitize(name) } else { name.to_owned() };
+            Some(name.as_deref().map_or_else(|| DEFAULT.to_owned(), znode_name))
         };
         Some(match self {
             Entity::Resource(ConfigResource::Topic(topic)) => format!("topics/{topic}"),
@@ -84,12 +100,17 @@ impl Entity {
             Entity::Resource(resource) => image.configs(resource).cloned().unwrap_or_default(),
             Entity::Quota(components) => {
                 let quotas = image.quotas().get(components).into_iter().flatten();
-                quotas.map(|(key, bits)| (key.clone(), f64::from_bits(*bits).to_string())).collect()
+                let quotas = quotas.map(|(key, bits)| (key.clone(), f64::from_bits(*bits).to_string()));
+                quotas.chain(self.user_name().into_iter().flat_map(|user| credentials::settings(image, user))).collect()
             }
         }
     }
 
     fn record(&self, key: &str, value: Option<&str>) -> Option<MetadataRecord> {
+        if let Some((user, mechanism)) = self.user_name().and_then(|user| Some((user, ScramMechanism::from_name(key)?)))
+        {
+            return Some(credentials::record(user, mechanism, value));
+        }
         Some(match self {
             Entity::Resource(resource) => MetadataRecord::Config(Config {
                 resource_type: resource.resource_type(),
@@ -129,8 +150,8 @@ pub fn config_records(image: &MetadataImage, entity: &Entity, data: Option<&[u8]
     removed.chain(updated.filter_map(|(name, value)| entity.record(name, Some(value)))).collect()
 }
 
-/// Converts config and quota records to ZooKeeper writes: each entity's full znode and a change notification. Entities in
-/// `named` are written even if no record changes them.
+/// Converts config, quota and credential records to ZooKeeper writes: each entity's full znode and a change notification.
+/// Entities in `named` are written even if no record changes them.
 pub fn config_writes(image: &MetadataImage, records: &[MetadataRecord], named: &[Entity]) -> Vec<Write> {
     let mut changed: BTreeMap<Entity, Settings> =
         named.iter().map(|entity| (entity.clone(), entity.settings(image))).collect();
@@ -138,18 +159,21 @@ pub fn config_writes(image: &MetadataImage, records: &[MetadataRecord], named: &
         let (entity, key, value) = match record {
             MetadataRecord::Config(config) => {
                 let resource = ConfigResource::from_parts(config.resource_type, &config.resource_name);
-                (Entity::Resource(resource), &config.name, config.value.clone())
+                (Entity::Resource(resource), config.name.clone(), config.value.clone())
             }
             MetadataRecord::ClientQuota(quota) => {
                 let value = (!quota.remove).then(|| f64::from_bits(quota.value_bits).to_string());
-                (Entity::Quota(quota.entity.clone()), &quota.key, value)
+                (Entity::Quota(quota.entity.clone()), quota.key.clone(), value)
             }
-            _ => continue,
+            other => match credentials::change(other) {
+                Some(change) => change,
+                None => continue,
+            },
         };
         let settings = changed.entry(entity.clone()).or_insert_with(|| entity.settings(image));
         match value {
-            Some(value) => settings.insert(key.clone(), value),
-            None => settings.remove(key),
+            Some(value) => settings.insert(key, value),
+            None => settings.remove(&key),
         };
     }
     let writes = |(entity, settings): (Entity, Settings)| {

@@ -4,6 +4,7 @@
 //! znodes never cause a panic.
 
 mod configs;
+mod credentials;
 mod nodes;
 mod paths;
 mod writes;

@@ -2,6 +2,7 @@
 
 use crate::image::PartitionState;
 use crate::record::{Endpoint, RegisterBroker};
+use ottla_security::SecurityProtocol;
 use ottla_wire::{
     KafkaVersion, Uuid,
     java::{order_as_map, order_as_mutable_map, string_hash, uuid_from_text, uuid_text},
@@ -60,9 +61,14 @@ impl BrokerNode {
         let (protocols, endpoints): (Vec<String>, Vec<String>) = self
             .endpoints
             .iter()
-            .map(|e| (format!("{}:\"PLAINTEXT\"", quoted(&e.name)), format!("\"{}://{}:{}\"", e.name, e.host, e.port)))
+            .map(|e| {
+                let protocol = SecurityProtocol::ALL.get(e.security_protocol as usize).copied().unwrap_or_default();
+                let protocol = format!("{}:\"{}\"", quoted(&e.name), protocol.name());
+                (protocol, format!("\"{}://{}:{}\"", e.name, e.host, e.port))
+            })
             .unzip();
-        let first = self.endpoints.first();
+        // `host` and `port` are for clients that predate listeners, and so know only PLAINTEXT.
+        let first = self.endpoints.iter().find(|e| e.security_protocol == SecurityProtocol::Plaintext as i16);
         let mut fields = vec![
             ("version", "5".to_owned()),
             ("host", first.map_or("null".to_owned(), |e| quoted(&e.host))),
@@ -84,7 +90,9 @@ impl BrokerNode {
             let (name, address) = text.as_str()?.split_once("://")?;
             let (host, port) = address.rsplit_once(':')?;
             let port = port.parse().ok()?;
-            Some(Endpoint { name: name.to_owned(), host: host.to_owned(), port, security_protocol: 0 })
+            let protocol = node["listener_security_protocol_map"][name].as_str().unwrap_or(name);
+            let security_protocol = SecurityProtocol::from_name(protocol).unwrap_or_default() as i16;
+            Some(Endpoint { name: name.to_owned(), host: host.to_owned(), port, security_protocol })
         };
         let endpoints = node["endpoints"].as_array()?.iter().map(endpoint).collect::<Option<_>>()?;
         Some(BrokerNode { endpoints, rack: node["rack"].as_str().map(str::to_owned) })

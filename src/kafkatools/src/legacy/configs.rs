@@ -6,12 +6,14 @@ use super::topics::config_json;
 use super::znodes::{Responses, Round, ZnodeCommand, json};
 use crate::tools::Tool;
 use crate::tools::configs::{CommandError, added, deleted};
-use crate::{java::Parsed, messages::msg};
+use crate::{java::Parsed, tools::scram::from_setting};
 use ottla_client::{JavaError, Level, LogLine};
+use ottla_security::user_znode::{desanitize, format_credential, sanitize};
 use ottla_wire::{
     KafkaVersion,
     config::validate_topic_configs_in,
     java::{order_by_hash, string_hash},
+    scram::ScramMechanism,
 };
 use ottla_zookeeper::{Answer, CreateMode, Request, ZkError};
 use std::collections::BTreeMap;
@@ -66,7 +68,8 @@ impl ZnodeCommand for Configs {
             }),
             _ if self.parsed.has("describe") => {
                 for (name, response) in std::mem::take(&mut self.names).into_iter().zip(&responses) {
-                    self.name = name.replace(DEFAULT, "");
+                    let name = name.replace(DEFAULT, "");
+                    self.name = if self.kind == "users" { desanitize(&name) } else { name };
                     self.describe(tool, &parse_configs(Some(response)));
                 }
                 Round::Exit(0)
@@ -115,7 +118,8 @@ impl Configs {
     }
 
     fn path(&self) -> String {
-        format!("/config/{}/{}", self.kind, if self.name.is_empty() { DEFAULT } else { &self.name })
+        let name = if self.kind == "users" { sanitize(&self.name) } else { self.name.clone() };
+        format!("/config/{}/{}", self.kind, if name.is_empty() { DEFAULT } else { &name })
     }
 
     fn entity(&self) -> String {
@@ -166,7 +170,7 @@ impl Configs {
         let text = |failure: CommandError| match failure {
             CommandError::Usage(text) | CommandError::Line(text) => text,
         };
-        let (added, deleted) = (added(&self.parsed).map_err(text)?, deleted(&self.parsed).map_err(text)?);
+        let (mut added, deleted) = (added(&self.parsed).map_err(text)?, deleted(&self.parsed).map_err(text)?);
         let (mut configs, exists) = (parse_configs(responses.first()), responses.first().is_some_and(Result::is_ok));
         let is_selected = |id: &&String| self.kind == "brokers" && (self.name.is_empty() || self.name == **id);
         let running = children(responses.get(1)).iter().filter(is_selected).count();
@@ -201,8 +205,8 @@ impl Configs {
         if !unknown.is_empty() {
             return Err(format!("Invalid config(s): {}", unknown.join(",")));
         }
-        if added.keys().any(|name| name.starts_with(SCRAM)) {
-            return Err(msg!(hint_scram).to_owned());
+        if self.kind == "users" {
+            hash_passwords(tool, &mut added)?;
         }
         if self.kind == "topics" && !children(responses.get(2)).contains(&self.name) {
             let args = tool.invocation.args.join(" ");
@@ -239,6 +243,17 @@ impl Configs {
         );
         vec![write, notify]
     }
+}
+
+/// Replaces each SCRAM password with the credential that brokers read.
+fn hash_passwords(tool: &mut Tool<'_, '_>, configs: &mut BTreeMap<String, String>) -> Result<(), String> {
+    for (name, value) in configs {
+        let Some(mechanism) = ScramMechanism::from_name(name) else { continue };
+        let credential = from_setting(mechanism, value, tool.cx.rng()).map_err(|error| error.text().to_owned())??;
+        *value =
+            format_credential(&credential.salt, &mechanism.keys(&credential.salted_password), credential.iterations);
+    }
+    Ok(())
 }
 
 /// Parses the configs stored in an entity's znode.

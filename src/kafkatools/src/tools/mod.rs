@@ -32,7 +32,7 @@ pub(crate) mod perf;
 pub mod reassign;
 mod registry;
 mod run_class;
-mod scram;
+pub(crate) mod scram;
 mod server;
 mod server_config;
 mod share_groups;

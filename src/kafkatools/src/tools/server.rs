@@ -120,16 +120,23 @@ fn daemon(tool: &mut Tool<'_, '_>, args: &[String]) {
 fn properties(tool: &mut Tool<'_, '_>, file: &str, rest: &[String]) -> Option<BTreeMap<String, String>> {
     let loaded = tool.load_properties(file).inspect_err(|error| report_missing_file(tool, file, error)).ok()?;
     let mut properties = with_overrides(loaded, rest).inspect_err(|text| tool.print(text.as_bytes())).ok()?;
-    if server(tool).start == START_ZOOKEEPER {
-        // ZooKeeper reads `jute.maxbuffer` from a JVM system property, not from its config file.
-        let options = tool.invocation.env.variables.get("KAFKA_OPTS").map_or("", String::as_str);
-        properties.extend(parse_key_values(&limit_options(options)));
-    }
+    properties.extend(system_properties(tool, &properties));
     Some(properties)
 }
 
-fn limit_options(jvm_options: &str) -> Vec<String> {
-    jvm_options.split_whitespace().filter(|word| word.starts_with("-Djute.maxbuffer=")).map(str::to_owned).collect()
+/// The JVM system properties that matter to the server, each with `-D` before its name.
+fn system_properties(tool: &Tool<'_, '_>, properties: &BTreeMap<String, String>) -> BTreeMap<String, String> {
+    let name =
+        if server(tool).start == START_ZOOKEEPER { "-Djute.maxbuffer" } else { "-Djava.security.auth.login.config" };
+    let options = tool.invocation.env.variables.get("KAFKA_OPTS").map_or("", String::as_str);
+    let options = options.split_whitespace().filter_map(|word| word.split_once('=')).filter(|(key, _)| *key == name);
+    let mut found: BTreeMap<_, _> = options.map(|(key, value)| (key.to_owned(), value.to_owned())).collect();
+    // The paths of the JAAS file and the key stores are relative to the working directory.
+    let has_path = |key: &String| key.ends_with("store.location") || key.ends_with("login.config");
+    if properties.keys().chain(found.keys()).any(has_path) {
+        found.insert("-Duser.dir".to_owned(), tool.invocation.cwd.clone());
+    }
+    found
 }
 
 fn report_missing_file(tool: &mut Tool<'_, '_>, file: &str, error: &JavaError) {

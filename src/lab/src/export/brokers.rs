@@ -5,7 +5,11 @@ use super::{
     readme::Differences,
     upgrade::{Scope, upgrade},
 };
-use crate::{Lab, NodeKind, messages::msg};
+use crate::{
+    Lab, NodeKind,
+    messages::msg,
+    server::{has_security, is_security_setting},
+};
 use std::collections::BTreeMap;
 
 /// A server.
@@ -42,12 +46,17 @@ pub(super) fn nodes(lab: &Lab, differences: &mut Differences) -> Vec<Node> {
         let address = format!("{}:{}", listener.host, listener.base_port);
         differences.say(msg!(export_listener_skipped, address));
     }
+    if lab.cluster.nodes.keys().any(|id| has_security(&lab.cluster.settings(*id))) {
+        differences.say(msg!(export_security_skipped).to_owned());
+    }
     let a_broker = lab.cluster.ids(NodeKind::Broker).next();
     let node = |(id, node): (&i32, &crate::cluster::Node)| {
         let zookeeper = node.port_as(NodeKind::ZooKeeper);
         // A ZooKeeper server's properties do not apply to a controller, so use a broker's.
         let mut settings = lab.cluster.settings(a_broker.filter(|_| zookeeper.is_some()).unwrap_or(*id));
-        settings.retain(|key, _| !OWN.contains(&key.as_str()) && !key.starts_with("zookeeper."));
+        settings.retain(|key, _| {
+            !OWN.contains(&key.as_str()) && !key.starts_with("zookeeper.") && !is_security_setting(key)
+        });
         Node {
             id: *id,
             broker: node.port_as(NodeKind::Broker),

@@ -2,6 +2,7 @@
 
 use super::{InputRecord, Scenario, TestFault, TestPlan, TestSpec, cluster_state::ClusterState, scenario::CONSUMERS};
 use crate::{KafkaVersion, Lab, messages::msg, protocol::LabInput};
+use ottla_security::SecurityProtocol;
 
 /// How long a setup script, or loading the input, may take.
 const SCRIPT_TIMEOUT_MS: u64 = 60_000;
@@ -51,6 +52,10 @@ impl Checkpoint {
         let mut lab = Lab::new(spec.lab_config(&plan.config)).map_err(|error| refused(error.to_string()))?;
         if !lab.settle() {
             return Err(refused(msg!(test_no_cluster).to_owned()));
+        }
+        if lab.listener_at(lab.config().base_port).is_some_and(|(_, protocol)| protocol != SecurityProtocol::Plaintext)
+        {
+            return Err(refused(msg!(test_secured).to_owned()));
         }
         let input = spec.input.generate();
         let lines: String = input.iter().map(|record| format!("{}\n", record.value)).collect();

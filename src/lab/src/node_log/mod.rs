@@ -5,6 +5,7 @@
 mod facts;
 
 use crate::Cluster;
+use ottla_controller::security::SecurityLogLine;
 use ottla_fact::LogLine;
 use ottla_shell::calendar::DateTime;
 use ottla_world::{Note, Pid, Time, World};
@@ -48,6 +49,9 @@ impl NodeLogs {
     }
 
     fn lines(&mut self, cluster: &Cluster, id: i32, pid: Pid, note: &Note) -> Vec<LogLine> {
+        if let Some(SecurityLogLine(line)) = note.fact() {
+            return vec![line.clone()];
+        }
         let Some(fact) = note.fact() else { return note.fact().cloned().into_iter().collect() };
         match facts::startup_lines(cluster, id, fact) {
             Some(lines) if self.started.insert(pid) => lines,

@@ -1,6 +1,8 @@
 //! Discovers the quorum for a broker that only has `controller.quorum.bootstrap.servers`. The voters come solely from a
 //! controller's `DescribeQuorum` response.
 
+use super::ServerPlan;
+use ottla_controller::security::{Destinations, SecureConnections, SecuredServer};
 use ottla_wire::{
     ApiKey, RequestKind, ResponseKind, decode_response, encode_request,
     messages::{
@@ -35,13 +37,22 @@ pub(super) struct Discovery {
     tries: usize,
     connection: Option<ConnectionId>,
     next: Option<Time>,
+    /// The login to the controllers, if the server has security.
+    secure_connections: Option<Box<SecureConnections>>,
     /// The deadline (`initial.broker.registration.timeout.ms`).
     pub(super) until: Time,
 }
 
 impl Discovery {
-    pub(super) fn new(ports: Vec<u16>, now: Time, timeout_ms: u64) -> Discovery {
-        Discovery { ports, tries: 0, connection: None, next: Some(now), until: now.plus_millis(timeout_ms) }
+    pub(super) fn new(plan: &ServerPlan, now: Time, timeout_ms: u64) -> Discovery {
+        let secure_connections = plan.security.clone().map(|security| {
+            // Kafka numbers the bootstrap servers from -2 downwards.
+            let controllers = (2..).map(|number: i32| -number).zip(plan.bootstrap.iter().copied()).collect();
+            let destinations = Destinations { controllers, ..Destinations::default() };
+            Box::new(SecureConnections::new(security, plan.id, false, destinations))
+        });
+        let (ports, until) = (plan.bootstrap.clone(), now.plus_millis(timeout_ms));
+        Discovery { ports, tries: 0, connection: None, next: Some(now), secure_connections, until }
     }
 
     fn port(&self) -> u16 {
@@ -49,6 +60,15 @@ impl Discovery {
     }
 
     pub(super) fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Found {
+        let Some(mut connections) = self.secure_connections.take() else { return self.handle_input(cx, input) };
+        let mut secured = Secured { discovery: self, found: Found::Nothing };
+        connections.handle(cx, input.clone(), &mut secured);
+        let found = secured.found;
+        self.secure_connections = Some(connections);
+        found
+    }
+
+    fn handle_input(&mut self, cx: &mut Context<'_>, input: &Input) -> Found {
         match input {
             Input::Connected { connection } if self.connection == Some(*connection) => self.ask(cx, *connection),
             Input::Frame { connection, frame } if self.connection == Some(*connection) => {
@@ -94,7 +114,25 @@ impl Discovery {
     }
 
     pub(super) fn next_wakeup(&self) -> Option<Time> {
-        Some(self.next.map_or(self.until, |next| next.min(self.until)))
+        let login = self.secure_connections.as_ref().and_then(|connections| connections.next_wakeup());
+        [self.next, login, Some(self.until)].into_iter().flatten().min()
+    }
+}
+
+/// A discovery whose connections log in first.
+struct Secured<'a> {
+    discovery: &'a mut Discovery,
+    found: Found,
+}
+
+impl SecuredServer for Secured<'_> {
+    fn deliver(&mut self, cx: &mut Context<'_>, input: Input) {
+        // A port whose login failed is not reported as unreachable, since the failure has its own log line.
+        match self.discovery.handle_input(cx, &input) {
+            Found::NobodyAt(_) if matches!(input, Input::Closed { .. }) => {}
+            Found::Nothing => {}
+            found => self.found = found,
+        }
     }
 }
 

@@ -7,12 +7,15 @@ mod listeners;
 mod node;
 mod plan;
 mod restart;
+pub(crate) mod security;
 mod server_log;
+mod settings;
 mod start;
 mod zk_mode;
 
 pub(crate) use node::ServerNode;
 pub(crate) use plan::ServerPlan;
-pub(crate) use restart::from_edited_file;
+pub(crate) use restart::{failed_start, from_edited_file};
+pub(crate) use settings::{SCRAM_USER_PREFIX, has_security, is_security_setting};
 pub(crate) use start::unpack;
 pub(crate) use zk_mode::ZooKeeperServer;

@@ -11,7 +11,7 @@ use super::{
 };
 use bytes::Bytes;
 use ottla_broker::{BrokerConfig, BrokerNode};
-use ottla_controller::{ControllerConfig, ControllerNode};
+use ottla_controller::{ControllerConfig, ControllerNode, record::Endpoint, security::SecurityLogLine};
 use ottla_fact::{BrokerFact, Fact, QuorumFact};
 use ottla_world::{ConnectionId, Context, FlushId, Input, Note, Output, Process, Signal, Time};
 use std::{
@@ -96,11 +96,11 @@ impl ServerNode {
     fn start(&mut self, cx: &mut Context<'_>) {
         self.said.hello(cx);
         self.plan.keep(cx.disk());
-        let ServerPlan { id, log_dir, cluster_id, voters, properties, .. } = self.plan.clone();
+        let ServerPlan { id, log_dir, cluster_id, voters, security, .. } = self.plan.clone();
         if let Some(port) = self.plan.controller {
             self.said.starting_controller(cx);
-            let config = ControllerConfig { node_id: id, cluster_id, voters, log_dir, settings: properties };
-            self.controller = Some(Box::new(ControllerNode::new(config)));
+            let config = ControllerConfig { node_id: id, cluster_id, voters, log_dir, settings: self.plan.settings() };
+            self.controller = Some(Box::new(ControllerNode::new(config).with_security(security)));
             self.feed(cx, Role::Controller, Input::Start);
             self.said.listening(cx, &self.plan.address(port));
         }
@@ -116,7 +116,7 @@ impl ServerNode {
                     None => self.start_broker(cx, Vec::new()),
                 }
             } else if self.plan.voters.is_empty() {
-                self.discovery = Some(Discovery::new(self.plan.bootstrap.clone(), cx.now(), REGISTRATION_TIMEOUT_MS));
+                self.discovery = Some(Discovery::new(&self.plan, cx.now(), REGISTRATION_TIMEOUT_MS));
             } else {
                 self.start_broker(cx, self.plan.voters.clone());
             }
@@ -127,10 +127,13 @@ impl ServerNode {
 
     fn start_broker(&mut self, cx: &mut Context<'_>, voters: Vec<(i32, u16)>) {
         let Some(port) = self.plan.broker else { return };
-        let ServerPlan { id, log_dir, cluster_id, properties, .. } = self.plan.clone();
-        let version = self.plan.version;
-        let config = BrokerConfig { version, node_id: id, port, cluster_id, voters, log_dir, settings: properties };
-        self.broker = Some(Box::new(BrokerNode::new(config)));
+        let ServerPlan { version, id, log_dir, cluster_id, security, .. } = self.plan.clone();
+        let config =
+            BrokerConfig { version, node_id: id, port, cluster_id, voters, log_dir, settings: self.plan.settings() };
+        let endpoint = |Endpoint { name, host, port, .. }: &Endpoint| format!("{name}://{host}:{port}");
+        let endpoints = || config.advertised_listeners("localhost").iter().map(endpoint).collect::<Vec<_>>().join(",");
+        self.said.endpoints = security.is_some().then(endpoints);
+        self.broker = Some(Box::new(BrokerNode::new(config).with_security(security)));
         self.feed(cx, Role::Broker, Input::Start);
     }
 
@@ -229,9 +232,19 @@ impl ServerNode {
                     Output::Flush { flush, .. } => drop(self.flushes.insert(*flush, role)),
                     _ => {}
                 }
-                cx.emit(output);
+                self.emit(cx, output);
             }
         }
+    }
+
+    /// Passes an output to the world, and prints it if it is a log line about security.
+    fn emit(&self, cx: &mut Context<'_>, output: Output) {
+        if let Output::Log { entry } = &output
+            && let Some(SecurityLogLine(line)) = entry.fact()
+        {
+            self.said.print(cx, line);
+        }
+        cx.emit(output);
     }
 
     /// Handles the exit of one role. During shutdown, the next role is stopped. Otherwise the exit is fatal and ends
@@ -290,7 +303,11 @@ impl ServerNode {
             self.note(cx, Note::new(Fact::Fatal(server_log::NOT_REGISTERED.to_owned())));
             return self.exit(cx, 1);
         }
-        match discovery.handle(cx, input) {
+        let mut found = Found::Nothing;
+        for output in cx.apart(|cx| found = discovery.handle(cx, input)) {
+            self.emit(cx, output);
+        }
+        match found {
             Found::Nothing => {}
             Found::NobodyAt(port) => self.said.connection_failed(cx, port),
             Found::Voters(voters) => {

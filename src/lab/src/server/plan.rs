@@ -2,16 +2,18 @@
 //! same exception, and a valid plan can be started.
 
 use super::{
+    has_security,
     listeners::{Listeners, controller_names},
-    zk_mode,
+    security, zk_mode,
 };
 use crate::messages::msg;
 use ottla_client::JavaError;
+use ottla_controller::{has_secured_listener, security::ServerSecurity};
 use ottla_records::{Batches, ControlType, Limits};
 use ottla_shell::files::resolve;
 use ottla_wire::KafkaVersion;
 use ottla_world::Disk;
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, sync::Arc};
 
 /// The validated configuration of a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,6 +40,8 @@ pub(crate) struct ServerPlan {
     pub(crate) bootstrap: Vec<u16>,
     /// All properties in the file, with overrides applied.
     pub(crate) properties: BTreeMap<String, String>,
+    /// The JAAS entries and key stores, once they are loaded. `None` if all connections are plaintext.
+    pub(crate) security: Option<Arc<ServerSecurity>>,
 }
 
 /// The path prefix of the marker files of running servers.
@@ -98,7 +102,27 @@ impl ServerPlan {
             voters,
             bootstrap: quorum.bootstrap,
             properties,
+            security: None,
         })
+    }
+
+    /// Checks the authorizer, and loads the JAAS entries and key stores from `disk`.
+    ///
+    /// # Errors
+    /// Returns the end of the server's log.
+    pub(crate) fn load_security(&mut self, disk: &Disk, wall_ms: i64) -> Result<(), String> {
+        if self.zookeeper.is_empty() && has_security(&self.properties) {
+            let security = security::load(self.version, &self.properties, disk, wall_ms)?;
+            self.security = has_secured_listener(&self.properties).then(|| Arc::new(security));
+        }
+        Ok(())
+    }
+
+    /// The properties without the JVM's system properties.
+    pub(crate) fn settings(&self) -> Properties {
+        let mut settings = self.properties.clone();
+        settings.retain(|key, _| !key.starts_with("-D"));
+        settings
     }
 
     /// Reads a ZooKeeper server's configuration.
@@ -129,7 +153,8 @@ impl ServerPlan {
 
     /// Writes the marker file.
     pub(crate) fn keep(&self, disk: &mut Disk) {
-        let pairs = self.properties.iter().map(|(key, value)| format!("{key}={value}\n"));
+        // PEM text and JAAS entries may have line breaks, and mean the same with spaces.
+        let pairs = self.properties.iter().map(|(key, value)| format!("{key}={}\n", value.replace('\n', " ")));
         let text = format!("# {}\n{}", self.file, pairs.collect::<String>());
         // If the disk fails, the server exits anyway.
         let _ = disk.replace(&self.mark(), text.as_bytes());

@@ -72,11 +72,14 @@ pub(crate) fn from_edited_file(
             cluster.load(world, &plan);
             plan.into_process()
         }
-        Err((code, log)) => {
-            cluster.nodes.entry(id).and_modify(|node| node.start_error = Some(log.clone()));
-            Box::new(FailedStart { code, log })
-        }
+        Err(error) => failed_start(cluster, id, error),
     })
+}
+
+/// Records why a node cannot start, and returns the process that logs it.
+pub(crate) fn failed_start(cluster: &mut Cluster, id: i32, (code, log): StartError) -> Box<dyn Process> {
+    cluster.nodes.entry(id).and_modify(|node| node.start_error = Some(log.clone()));
+    Box::new(FailedStart { code, log })
 }
 
 /// Kafka's checks, followed by a hint where the cause is specific to a lab.

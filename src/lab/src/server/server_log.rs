@@ -3,7 +3,7 @@
 
 use ottla_broker::DuplicateBrokerId;
 use ottla_client::Level;
-use ottla_fact::{BrokerFact, ControllerFact, Fact};
+use ottla_fact::{BrokerFact, ControllerFact, Fact, LogLine};
 use ottla_shell::{Cause, Diagnostic, Diagnostics, calendar::DateTime};
 use ottla_wire::KafkaVersion;
 use ottla_world::{Context, Fd, Signal};
@@ -36,6 +36,8 @@ pub(super) struct ServerLog {
     failed: bool,
     /// How many fetches the controllers have rejected, which is the correlation ID of the next one.
     rejected_fetches: u32,
+    /// The advertised listeners of a secured broker.
+    pub(super) endpoints: Option<String>,
 }
 
 /// Formats a line as log4j does.
@@ -43,9 +45,14 @@ pub(super) fn line(wall_ms: i64, level: &str, text: &str, logger: &str) -> Strin
     format!("[{}] {level} {text} ({logger})\n", DateTime::from_millis(wall_ms).log4j())
 }
 
+/// The last lines of a server that an exception prevents from starting. `when` completes the message.
+pub(super) fn fatal(wall_ms: i64, when: &str, stack_trace: &str) -> String {
+    line(wall_ms, "ERROR", &format!("Exiting Kafka due to fatal exception{when}"), "kafka.Kafka$") + stack_trace
+}
+
 impl ServerLog {
     pub(super) fn new(id: i32, version: KafkaVersion) -> ServerLog {
-        ServerLog { id, version, started: false, failed: false, rejected_fetches: 0 }
+        ServerLog { id, version, started: false, failed: false, rejected_fetches: 0, endpoints: None }
     }
 
     /// Prints these lines in ZooKeeper mode, and returns whether that mode applies.
@@ -68,6 +75,11 @@ impl ServerLog {
 
     fn info(&self, cx: &mut Context<'_>, text: &str, logger: &str) {
         self.say(cx, None, text, logger);
+    }
+
+    /// Prints a line that a role of the server wrote to its log.
+    pub(super) fn print(&self, cx: &mut Context<'_>, line: &LogLine) {
+        cx.print(Fd::Stdout, format!("[{}] {line}\n", DateTime::from_millis(cx.wall_ms()).log4j()));
     }
 
     pub(super) fn hello(&self, cx: &mut Context<'_>) {
@@ -161,9 +173,9 @@ impl ServerLog {
     /// Logs that the broker has registered in ZooKeeper, which completes its startup.
     fn registered_in_zookeeper(&mut self, cx: &mut Context<'_>, epoch: i64, address: &str) {
         let port = address.rsplit_once(':').map_or("", |(_, port)| port);
+        let endpoints = self.endpoints.clone().unwrap_or_else(|| format!("PLAINTEXT://localhost:{port}"));
         let text = format!(
-            "Registered broker {{id}} at path /brokers/ids/{{id}} with addresses: PLAINTEXT://localhost:{port}, czxid (broker \
-             epoch): {epoch}"
+            "Registered broker {{id}} at path /brokers/ids/{{id}} with addresses: {endpoints}, czxid (broker epoch): {epoch}"
         );
         self.info(cx, &text, "kafka.zk.KafkaZkClient");
         if !self.started {

@@ -95,19 +95,16 @@ impl Launch<'_> {
     fn plan_kafka(self, cluster: &Cluster, world: &World, host: HostId) -> Result<ServerPlan, String> {
         let Launch { file, properties, .. } = self;
         let wall_ms = world.wall_ms(host);
-        let fatal = |when: &str, error: &JavaError| {
-            let text = format!("Exiting Kafka due to fatal exception{when}");
-            let line = server_log::line(wall_ms, "ERROR", &text, "kafka.Kafka$");
-            format!("{line}{}", ottla_shell::stack_trace(error))
-        };
+        let fatal = |when: &str, error: &JavaError| server_log::fatal(wall_ms, when, &ottla_shell::stack_trace(error));
         let absent = server_absences_in(cluster.version(), &properties).next();
         ottla_shell::validate_server(cluster.version(), &properties).map_err(|error| fatal("", &error))?;
         let of = (cluster.version(), cluster.cluster_id());
-        let plan = ServerPlan::read(of, file, properties, world.disk(host)).map_err(|error| fatal("", &error))?;
+        let mut plan = ServerPlan::read(of, file, properties, world.disk(host)).map_err(|error| fatal("", &error))?;
         if let Some(text) = absent {
             return Err(fatal("", &JavaError::new("org.apache.kafka.common.config.ConfigException", text)));
         }
         check_room(cluster, world, host, &plan).map_err(|error| fatal(" during startup.", &error))?;
+        plan.load_security(world.disk(cluster.laptop()), wall_ms)?;
         Ok(plan)
     }
 

@@ -84,6 +84,7 @@ pub(super) fn broker(
         voters: Vec::new(),
         bootstrap: Vec::new(),
         properties,
+        security: None,
     })
 }
 
@@ -129,6 +130,7 @@ pub(super) fn zookeeper(
         voters: Vec::new(),
         bootstrap: Vec::new(),
         properties,
+        security: None,
     };
     check_zookeeper(&plan).map(|()| plan)
 }

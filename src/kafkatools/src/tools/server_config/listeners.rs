@@ -1,7 +1,6 @@
 //! Validates `listeners`, `advertised.listeners` and the settings that refer to them.
 
 use super::{Config, illegal_argument, items, require};
-use crate::messages::msg;
 use ottla_client::JavaError;
 use ottla_wire::KafkaVersion::{V2_8, V3_9, V4_3};
 use std::{collections::BTreeMap, net::IpAddr};
@@ -52,10 +51,51 @@ pub(super) fn check(config: &Config<'_>) -> Result<(), JavaError> {
     if !config.is_kraft() || config.value("process.roles").is_some_and(|roles| roles.contains("broker")) {
         check_advertised(config, &listeners, &advertised, &protocols)?;
     }
-    let mut used = listeners.iter().filter_map(|endpoint| protocols.get_key_value(&endpoint.name));
-    match used.find(|(_, protocol)| *protocol != "PLAINTEXT") {
-        Some((name, protocol)) => Err(JavaError::config(msg!(hint_listener_security, name, protocol))),
+    check_early_start(config, &listeners, &controllers)?;
+    check_inter_broker_mechanism(config, &protocols)
+}
+
+fn check_early_start(config: &Config<'_>, listeners: &[Endpoint<'_>], controllers: &[String]) -> Result<(), JavaError> {
+    let is_known =
+        |name: &str| listeners.iter().map(|endpoint| &endpoint.name).chain(controllers).any(|known| known == name);
+    let names = config.value("early.start.listeners").filter(|_| config.version > V2_8).unwrap_or_default();
+    match items(names).find(|name| !is_known(name)) {
+        Some(name) => Err(JavaError::config(format!(
+            "early.start.listeners contains listener {name}, but this is not contained in listeners or \
+             controller.listener.names"
+        ))),
         None => Ok(()),
+    }
+}
+
+fn check_inter_broker_mechanism(config: &Config<'_>, protocols: &Protocols) -> Result<(), JavaError> {
+    const ENABLED: &str = "sasl.enabled.mechanisms";
+    let name = inter_broker_listener(config, protocols)?;
+    let protocol = config.value("security.inter.broker.protocol").or(protocols.get(&name).map(String::as_str));
+    if !protocol.is_some_and(|protocol| protocol.starts_with("SASL")) {
+        return Ok(());
+    }
+    let enabled = config.value(&format!("listener.name.{}.{ENABLED}", name.to_lowercase())).or(config.value(ENABLED));
+    let mechanism = config.value("sasl.mechanism.inter.broker.protocol").unwrap_or("GSSAPI");
+    require(
+        items(enabled.unwrap_or("GSSAPI")).any(|enabled| enabled == mechanism),
+        "sasl.mechanism.inter.broker.protocol must be included in sasl.enabled.mechanisms when SASL is used for inter-broker \
+         communication",
+    )
+}
+
+fn inter_broker_listener(config: &Config<'_>, protocols: &Protocols) -> Result<String, JavaError> {
+    match (config.value("inter.broker.listener.name"), config.value("security.inter.broker.protocol")) {
+        (Some(_), Some(_)) => {
+            let message = "Only one of inter.broker.listener.name and security.inter.broker.protocol should be set.";
+            Err(JavaError::config(message))
+        }
+        (Some(name), None) if !protocols.contains_key(&name.to_uppercase()) => {
+            let message =
+                format!("Listener with name {name} defined in inter.broker.listener.name not found in {MAP}.");
+            Err(JavaError::config(message))
+        }
+        (name, protocol) => Ok(name.or(protocol).unwrap_or("PLAINTEXT").to_uppercase()),
     }
 }
 
@@ -66,7 +106,11 @@ fn protocols(config: &Config<'_>, listeners: &str, controllers: &[String]) -> Re
             if let Some(listener) = items(listeners).find(|listener| !listener.contains(':')) {
                 return Err(kafka_exception(format!("Unable to parse a listener name from {listener}")));
             }
-            for name in controllers {
+            // Controller listeners default to PLAINTEXT only on a server that has no secured listener.
+            let names = items(listeners).filter_map(|listener| Some(listener.split_once(':')?.0.to_uppercase()));
+            let is_secured =
+                names.chain(controllers.iter().cloned()).any(|name| PROTOCOLS[1..].contains(&name.as_str()));
+            for name in controllers.iter().filter(|_| !is_secured) {
                 protocols.entry(name.clone()).or_insert_with(|| "PLAINTEXT".to_owned());
             }
         }
@@ -153,20 +197,7 @@ fn check_advertised(
     let advice = if config.is_kraft() { " Perhaps all listeners appear in controller.listener.names?" } else { "" };
     let message = format!("There must be at least one broker advertised listener.{advice}");
     require(config.version == V2_8 || !advertised.is_empty(), &message)?;
-    let inter_broker =
-        match (config.value("inter.broker.listener.name"), config.value("security.inter.broker.protocol")) {
-            (Some(_), Some(_)) => {
-                let message =
-                    "Only one of inter.broker.listener.name and security.inter.broker.protocol should be set.";
-                return Err(JavaError::config(message));
-            }
-            (Some(name), None) if !protocols.contains_key(&name.to_uppercase()) => {
-                let message =
-                    format!("Listener with name {name} defined in inter.broker.listener.name not found in {MAP}.");
-                return Err(JavaError::config(message));
-            }
-            (name, protocol) => name.or(protocol).unwrap_or("PLAINTEXT").to_uppercase(),
-        };
+    let inter_broker = inter_broker_listener(config, protocols)?;
     let message = format!(
         "inter.broker.listener.name must be a listener name defined in advertised.listeners. The valid options based on \
          currently configured listeners are {}",

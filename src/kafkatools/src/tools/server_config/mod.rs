@@ -1,7 +1,7 @@
-//! Validates a server's properties for `kafka-server-start` and `kafka-storage`. The checks follow Kafka's `KafkaConfig`,
-//! except that listeners with SSL or SASL are rejected as unsupported.
+//! Validates a server's properties for `kafka-server-start` and `kafka-storage`. The checks follow Kafka's `KafkaConfig`.
 //!
-//! The lab checks that the roles, voters and `meta.properties` are consistent when it starts the server.
+//! The lab checks that the roles, voters and `meta.properties` are consistent when it starts the server, and loads the
+//! JAAS entries and key stores then.
 
 mod listeners;
 #[cfg(test)]
@@ -25,14 +25,15 @@ struct Config<'a> {
 /// Validates each property and the constraints between properties.
 ///
 /// # Errors
-/// The exception that this version of Kafka throws, or a `ConfigException` for a listener that uses SSL or SASL.
+/// The exception that this version of Kafka throws.
 pub fn validate_server(version: KafkaVersion, properties: &BTreeMap<String, String>) -> Result<(), JavaError> {
     let config = Config { version, properties };
     config.check_values()?;
     config.check_ids()?;
     config.check_voters()?;
     config.check_limits()?;
-    listeners::check(&config)
+    listeners::check(&config)?;
+    config.check_authentication_delay()
 }
 
 fn illegal_argument(message: impl Into<String>) -> JavaError {
@@ -123,6 +124,17 @@ impl Config<'_> {
             }));
         }
         Ok(())
+    }
+
+    fn check_authentication_delay(&self) -> Result<(), JavaError> {
+        // Only a configured delay is checked, so that a cluster without SASL can have any idle timeout.
+        let delay = self.value("connection.failed.authentication.delay.ms").and_then(|ms| ms.parse::<i64>().ok());
+        let Some((delay, idle)) = delay.zip(self.number("connections.max.idle.ms")) else { return Ok(()) };
+        let message = format!(
+            "connection.failed.authentication.delay.ms={delay} should always be less than connections.max.idle.ms={idle} to \
+             prevent failed authentication responses from timing out"
+        );
+        require(idle < 0 || delay < idle, &message)
     }
 
     fn check_limits(&self) -> Result<(), JavaError> {

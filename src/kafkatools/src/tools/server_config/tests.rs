@@ -42,9 +42,12 @@ fn results_match_kafka() {
 }
 
 #[test]
-fn a_secure_listener_is_refused() {
-    let given = properties("broker.id=1 zookeeper.connect=localhost:2181 listeners=PLAINTEXT://:9092,SSL://:9093");
+fn the_inter_broker_mechanism_must_be_enabled_on_its_listener() {
+    let base = "broker.id=1 zookeeper.connect=localhost:2181 listeners=SASL_SSL://:9092 \
+        security.inter.broker.protocol=SASL_SSL sasl.mechanism.inter.broker.protocol=PLAIN";
+    let is_valid = |more: &str| validate_server(KafkaVersion::V3_9, &properties(&format!("{base} {more}"))).is_ok();
     assert!(
-        validate_server(KafkaVersion::V3_9, &given).unwrap_err().text().starts_with("[ottla] Listener SSL uses SSL")
+        is_valid("sasl.enabled.mechanisms=PLAIN") && is_valid("listener.name.sasl_ssl.sasl.enabled.mechanisms=PLAIN")
     );
+    assert!(!is_valid("sasl.enabled.mechanisms=PLAIN listener.name.sasl_ssl.sasl.enabled.mechanisms=SCRAM-SHA-256"));
 }

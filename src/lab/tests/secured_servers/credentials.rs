@@ -1,0 +1,56 @@
+//! Where SCRAM credentials come from, and how long they last.
+
+use super::*;
+
+const MECHANISM: &str = "SCRAM-SHA-256";
+
+fn can_log_in(lab: &mut Lab, user: &str) -> bool {
+    write_client(lab, "SASL_PLAINTEXT", MECHANISM, user);
+    let (code, output) = run(lab, &format!("kafka-topics.sh {CLIENT} --list"));
+    assert!(code == Some(0) || output.contains("invalid credentials"), "{output}");
+    code == Some(0)
+}
+
+fn alter(lab: &mut Lab, user: &str, change: &str) {
+    write_client(lab, "SASL_PLAINTEXT", MECHANISM, "admin");
+    ok(lab, &format!("kafka-configs.sh {CLIENT} --alter --entity-type users --entity-name '{user}' {change}; sleep 1"));
+}
+
+#[test]
+fn credentials_survive_failover_and_restarts() {
+    for version in VERSIONS {
+        let controllers = if version.has_zookeeper() { 1 } else { 3 };
+        let mut lab =
+            start(LabConfig { controllers, ..config(version, 2, &one_listener("SASL_PLAINTEXT", MECHANISM)) });
+        assert!(!can_log_in(&mut lab, "a/b"));
+        for user in ["a/b", "gone"] {
+            alter(&mut lab, user, &format!("--add-config '{MECHANISM}=[password={user}-secret]'"));
+        }
+        // With ZooKeeper, a quota shares the znode with the credential.
+        alter(&mut lab, "a/b", "--add-config producer_byte_rate=100000");
+        ok(&mut lab, "fault kill controller; sleep 22; fault heal; sleep 8");
+        alter(&mut lab, "gone", &format!("--delete-config {MECHANISM}"));
+        let users = ok(&mut lab, &format!("kafka-configs.sh {CLIENT} --describe --entity-type users"));
+        assert_contains(&users, "SCRAM credential configs for user-principal 'a/b' are SCRAM-SHA-256=iterations=4096");
+        lab.apply(&LabInput::Sync);
+        let mut lab = Lab::reopen(lab.config().clone(), lab.disk_contents(), lab.now()).unwrap();
+        lab.run_for_ms(28_000);
+        assert_eq!([can_log_in(&mut lab, "a/b"), can_log_in(&mut lab, "gone")], [true, false], "{version}");
+    }
+}
+
+#[test]
+fn zookeeper_takes_a_user_without_a_login() {
+    for version in [KafkaVersion::V3_9, KafkaVersion::V2_8] {
+        let mut lab = start(config(version, 1, &one_listener("SASL_PLAINTEXT", MECHANISM)));
+        let tool = "kafka-configs.sh --zookeeper localhost:2181 --entity-type users --entity-name mara";
+        ok(
+            &mut lab,
+            &format!("{tool} --alter --add-config '{MECHANISM}=[iterations=8192,password=mara-secret]'; sleep 1"),
+        );
+        assert!(can_log_in(&mut lab, "mara"));
+        let stored = ok(&mut lab, &format!("{tool} --describe"));
+        assert_contains(&stored, "are SCRAM-SHA-256=salt=");
+        assert!(stored.contains(",iterations=8192") && !stored.contains("secret"), "{stored}");
+    }
+}
