@@ -11,6 +11,7 @@ app-summary-tweet-producer = produce posts to a topic at a fixed rate
 app-help = Print this help.
 app-bootstrap-server = The bootstrap servers.
 app-config = A properties file with the configuration of the Kafka clients.
+app-command-config = The same as --config.
 app-property = A client property. May be repeated. Prefix the name with consumer. or producer. to apply it to that client only.
 app-unexpected-argument = unexpected argument "{ $word }". Options start with --
 app-usage-error =

@@ -10,6 +10,7 @@ hint-queue-size = This option was removed. Use --max-memory-bytes instead.
 hint-formatter = This tool does not print records. Use kafka-console-consumer.sh instead.
 hint-authorizer = ACLs are not supported, so every client is allowed every operation. See docs/compatibility.md.
 hint-use-bootstrap = Use --bootstrap-server localhost:9092 instead.
+hint-deferred-refusal = [ottla] As in Kafka, this tool keeps waiting until --timeout-ms expires or you press Ctrl-C. The error is { $error }
 hint-throttle = [ottla] --throttle is not supported with --zookeeper. Use --bootstrap-server localhost:9092 instead.
 hint-zookeeper-quotas = [ottla] ZooKeeper quotas are not supported; Kafka does not use them. For client quotas, use kafka-configs.sh.
 hint-json-malformed = [ottla] { $path } is not valid JSON at line { $line }, column { $column }: { $reason }

@@ -3,7 +3,7 @@ summary-schema-registry-stop = stop all Schema Registries
 launcher-stock-config = [ottla] The lab has a configuration for the registry: schema-registry-start { $path }
 
 config-no-servers = Set kafkastore.bootstrap.servers to the brokers that store the schemas, such as PLAINTEXT://localhost:9092.
-config-only-plaintext = Ottla supports only PLAINTEXT.
+config-other-protocol = No server has the protocol { $protocol }, which is the value of kafkastore.security.protocol.
 config-one-listener = Ottla supports one HTTP listener with a port, such as http://0.0.0.0:8081.
 
 store-load-timeout = Timed out while reading and writing the topic { $topic }. Check that it has a leader and enough in-sync replicas.

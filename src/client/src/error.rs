@@ -77,6 +77,24 @@ impl JavaError {
             || ErrorCode::ALL.iter().any(|code| code.is_retriable() && self.class == code.exception_class())
     }
 
+    /// Whether this is a subclass of Kafka's `AuthorizationException`, which means that an ACL is missing or denies access.
+    pub fn is_authorization_error(&self) -> bool {
+        self.class.ends_with("AuthorizationException")
+    }
+
+    /// Whether this is a subclass of Kafka's `AuthenticationException`, which means that the TLS handshake or the login failed.
+    pub fn is_authentication_error(&self) -> bool {
+        self.class.ends_with("AuthenticationException")
+            || self.is("UnsupportedSaslMechanismException")
+            || self.is("IllegalSaslStateException")
+    }
+
+    /// The exception and its causes, as a logger prints them after a message.
+    pub(crate) fn with_causes(&self) -> String {
+        let chain = std::iter::successors(Some(self), |error| error.cause.as_deref());
+        chain.map(ToString::to_string).collect::<Vec<_>>().join("\nCaused by: ")
+    }
+
     /// The message, empty if there is none (`getMessage`).
     pub fn text(&self) -> &str {
         self.message.as_deref().unwrap_or_default()

@@ -7,14 +7,17 @@
 //! exception's class and message, and log lines use the Java client's wording.
 
 mod admin;
+mod authorization;
 mod compat;
 mod consumer;
 mod error;
 mod group_metadata;
+mod jvm;
 mod log;
 mod network;
 mod node;
 mod producer;
+mod security;
 mod sensors;
 mod settings;
 mod share;
@@ -34,8 +37,10 @@ pub use consumer::{
 };
 pub use error::JavaError;
 pub use group_metadata::ConsumerGroupMetadata;
+pub use jvm::Jvm;
 pub use log::{Level, LogLine};
 pub use network::bootstrap::resolves;
+pub use network::security::{ConnectionFailure, DisconnectCause};
 pub use node::Node;
 pub use ottla_wire::TopicPartition;
 pub use producer::{

@@ -68,6 +68,11 @@ impl Log {
         self.line(Level::Error, logger, text.as_ref());
     }
 
+    /// Logs at ERROR level, for a logger that does not belong to the client.
+    pub(crate) fn error_without_prefix(&mut self, logger: &'static str, text: String) {
+        self.lines.push(LogLine { level: Level::Error, text, logger });
+    }
+
     /// Removes and returns the collected lines.
     pub(crate) fn take(&mut self) -> Vec<LogLine> {
         std::mem::take(&mut self.lines)

@@ -1,9 +1,9 @@
 //! Parses client configuration properties. Validation follows Kafka's `ConfigDef`, with the same messages.
 
 use crate::network::{NetworkConfig, backoff::Backoff, bootstrap, metadata::Metadata};
-use crate::{JavaError, Level, LogLine, Node};
+use crate::{JavaError, Jvm, Level, LogLine, Node, security};
+use ottla_security::ClientSecurity;
 use ottla_wire::config::{ConfigKind, ConfigValue, Validator, absence, config_key, parse_valid, validate, value_of};
-use ottla_world::Resolver;
 use std::collections::BTreeMap;
 
 /// Typed access to a client's properties. Defaults and validators come from the configuration registry.
@@ -150,6 +150,7 @@ pub(crate) struct CommonConfig {
     reconnect: Backoff,
     setup: Backoff,
     rebootstrap_after_ms: Option<u64>,
+    security: Option<ClientSecurity>,
     /// Lines logged while the configuration was read.
     pub(crate) log: Vec<LogLine>,
 }
@@ -190,20 +191,22 @@ impl CommonConfig {
             reconnect: capped(reconnect_ms, if has_fixed_backoff { reconnect_ms } else { reconnect_max_ms }),
             setup: capped(setup_ms, setup_max_ms),
             rebootstrap_after_ms: strategy.eq_ignore_ascii_case("rebootstrap").then_some(trigger_ms),
+            security: None,
             log,
         })
     }
 
-    /// Checks the configured plugin classes and parses `bootstrap.servers`. `failure` is the outer exception's message.
+    /// Checks the configured plugin classes, parses `bootstrap.servers` and loads the security settings. `failure` is the outer
+    /// exception's message.
     pub(crate) fn bootstrap(
         &mut self,
         settings: &Settings<'_>,
-        resolver: Resolver<'_>,
+        jvm: &dyn Jvm,
         failure: &str,
     ) -> Result<Vec<Node>, JavaError> {
         settings.check_classes(failure)?;
         let servers = settings.text("bootstrap.servers").unwrap_or_default();
-        self.finish_bootstrap(bootstrap::parse(servers, resolver), failure)
+        self.finish_bootstrap(bootstrap::parse(servers, jvm.resolver()), settings, jvm, failure)
     }
 
     /// Like `bootstrap`, for an admin client. Also returns whether the nodes are controllers (`AdminBootstrapAddresses`,
@@ -211,44 +214,45 @@ impl CommonConfig {
     pub(crate) fn admin_bootstrap(
         &mut self,
         settings: &Settings<'_>,
-        resolver: Resolver<'_>,
+        jvm: &dyn Jvm,
         failure: &str,
     ) -> Result<(Vec<Node>, bool), JavaError> {
         settings.check_classes(failure)?;
         let text = |key| settings.text(key).map(str::trim).filter(|list| !list.is_empty());
         let (parsed, controllers) = match (text("bootstrap.servers"), text("bootstrap.controllers")) {
-            (None, Some(controllers)) => (bootstrap::parse(controllers, resolver), true),
+            (None, Some(controllers)) => (bootstrap::parse(controllers, jvm.resolver()), true),
             (Some(_), Some(_)) => {
                 let text = "You cannot set both bootstrap.servers and bootstrap.controllers";
                 (Err(JavaError::config(text)), false)
             }
-            (Some(servers), None) => (bootstrap::parse(servers, resolver), false),
+            (Some(servers), None) => (bootstrap::parse(servers, jvm.resolver()), false),
             (None, None) => {
                 let text = "You must set either bootstrap.servers or bootstrap.controllers";
                 (Err(JavaError::config(text)), false)
             }
         };
-        Ok((self.finish_bootstrap(parsed, failure)?, controllers))
+        Ok((self.finish_bootstrap(parsed, settings, jvm, failure)?, controllers))
     }
 
     fn finish_bootstrap(
         &mut self,
         parsed: Result<(Vec<Node>, Vec<LogLine>), JavaError>,
+        settings: &Settings<'_>,
+        jvm: &dyn Jvm,
         failure: &str,
     ) -> Result<Vec<Node>, JavaError> {
-        match parsed {
-            Ok((nodes, log)) => {
-                self.log.extend(log);
-                Ok(nodes)
+        let result = parsed.and_then(|(nodes, log)| {
+            self.log.extend(log);
+            if !settings.string("security.protocol")?.eq_ignore_ascii_case("PLAINTEXT") {
+                self.security = security::read(settings.map, jvm)?;
             }
-            Err(mut cause) => {
-                let mut log = std::mem::take(&mut self.log);
-                log.append(&mut cause.log);
-                let mut error = JavaError::new("org.apache.kafka.common.KafkaException", failure).caused_by(cause);
-                error.log = log;
-                Err(error)
-            }
-        }
+            Ok(nodes)
+        });
+        result.map_err(|mut cause| {
+            let mut log = std::mem::take(&mut self.log);
+            log.append(&mut cause.log);
+            JavaError { log, ..JavaError::new("org.apache.kafka.common.KafkaException", failure).caused_by(cause) }
+        })
     }
 
     /// Builds the network client's configuration.
@@ -261,8 +265,11 @@ impl CommonConfig {
             setup: self.setup,
             max_in_flight,
             auto_refresh,
+            logs_bootstrap_disconnects: auto_refresh,
             rebootstrap_after_ms: self.rebootstrap_after_ms,
             telemetry: false,
+            security: self.security.clone(),
+            thread: None,
         }
     }
 

@@ -49,6 +49,12 @@ impl Admin {
 
     /// Handles responses, expires overdue calls and sends the calls that are ready.
     pub(super) fn advance(&mut self, cx: &mut Context<'_>) {
+        if self.network.has_crashed {
+            return self.fail_after_crash(cx);
+        }
+        if let Some(error) = self.network.take_fatal_error() {
+            self.set_fatal_error(error);
+        }
         self.handle_completions(cx);
         self.expire_calls(cx);
         self.maybe_refresh(cx);
@@ -177,6 +183,10 @@ impl Admin {
                 Ok(())
             }
             (CallKind::Refresh, ResponseKind::DescribeCluster(response)) => {
+                if response.error_code == ErrorCode::ClusterAuthorizationFailed.code() {
+                    let message = response.error_message.as_deref();
+                    return Err(CallError::from_code(ErrorCode::ClusterAuthorizationFailed, message));
+                }
                 let (nodes, active) = cluster::read_controllers(response);
                 self.network.metadata.set_controllers(nodes, active);
                 self.refresh_done(cx.now());
@@ -359,9 +369,30 @@ impl Admin {
             let text = "The remote node is not a BROKER that supports the METADATA api.";
             // The logger prints the exception on the line after the message.
             self.network.log.warn(METADATA_LOGGER, format!("{text}\n{error}"));
-            self.network.log.warn(METADATA_LOGGER, format!("Fatal error during metadata update\n{error}"));
-            self.refresh.fatal = Some(error);
+            self.set_fatal_error(error);
+        } else if error.is_authorization_error() {
+            self.set_fatal_error(error);
         }
+    }
+
+    /// Fails all calls with `error` until a metadata refresh succeeds.
+    fn set_fatal_error(&mut self, error: JavaError) {
+        if !self.network.config.logs_bootstrap_disconnects {
+            let text = format!("Fatal error during metadata update\n{}", error.with_causes());
+            self.network.log.warn(METADATA_LOGGER, text);
+        }
+        self.refresh.fatal = Some(error);
+    }
+
+    /// Fails all calls, because the thread that would send them has died.
+    fn fail_after_crash(&mut self, cx: &mut Context<'_>) {
+        let in_flight = std::mem::take(&mut self.in_flight).into_values().map(|(_, call)| call);
+        for call in std::mem::take(&mut self.pending).into_iter().chain(in_flight) {
+            let error = JavaError::timeout(format!("The AdminClient thread has exited. Call: {}", call.name));
+            self.fail_permanently(cx, &call, error);
+        }
+        self.network.close(cx);
+        self.wakeup = None;
     }
 
     fn compute_wakeup(&self, now: Time) -> Option<Time> {

@@ -84,6 +84,15 @@ pub(super) fn handle_lookup_response(
                 admin.network.metadata.nodes.entry(node.id).or_insert(node);
             }
             (_, error) if error.is_retriable() => to_retry.push(id.clone()),
+            (_, ErrorCode::GroupAuthorizationFailed | ErrorCode::TransactionalIdAuthorizationFailed) => {
+                let is_group = error == ErrorCode::GroupAuthorizationFailed;
+                let (name, key_type) = if is_group { ("groupId", "GROUP") } else { ("transactionalId", "TRANSACTION") };
+                let text = format!(
+                    "FindCoordinator request for {name} `CoordinatorKey(idValue='{id}', type={key_type})` failed due to \
+                     authorization failure"
+                );
+                fail_group(admin, call, id, CallError::from_code(error, Some(&text)))?;
+            }
             (lookup, error) => {
                 let message = lookup.and_then(|c| c.error_message.as_deref());
                 fail_group(admin, call, id, CallError::from_code(error, message))?;
@@ -292,6 +301,13 @@ fn handle_offsets_response(admin: &mut Admin, call: &Call, response: &OffsetFetc
     if !error.is_none() {
         return Err(CallError::from_code(error, None));
     }
+    for topic in &group.topics {
+        for p in topic.partitions.iter().filter(|p| p.error_code == ErrorCode::TopicAuthorizationFailed.code()) {
+            let partition = TopicPartition::new(topic.name.to_string(), p.partition_index);
+            let text = format!("Skipping return offset for {partition} due to error TOPIC_AUTHORIZATION_FAILED.");
+            admin.network.log.warn("org.apache.kafka.clients.admin.internals.ListConsumerGroupOffsetsHandler", text);
+        }
+    }
     let Some((_, AdminResponse::GroupOffsets(offsets))) = admin.partial_response(call) else { return Ok(()) };
     for topic in &group.topics {
         for p in &topic.partitions {
@@ -366,7 +382,10 @@ pub(super) fn handle_broker_response(
             Ok(())
         }
         ResponseKind::DescribeLogDirs(response) => {
-            let error = JavaError::from_code(response.error_code, None);
+            // Before version 3, a broker refuses the request with a response that has no results.
+            let is_refused = response.error_code == 0 && response.results.is_empty();
+            let code = if is_refused { ErrorCode::ClusterAuthorizationFailed.code() } else { response.error_code };
+            let error = JavaError::from_code(code, None);
             let dirs = error.map_or_else(|| Ok(log_dirs::parse_describe_response(response)), Err);
             if let Some((_, AdminResponse::LogDirs(result_map))) = admin.partial_response(call) {
                 result_map.insert(broker, dirs);

@@ -46,6 +46,10 @@ fn topic_error(error: ErrorCode, topic: &str, lists_offsets: bool) -> Option<(St
         )),
         ErrorCode::UnknownTopicOrPartition => None,
         error if error.is_retriable() => None,
+        ErrorCode::TopicAuthorizationFailed => Some((
+            format!("Received authorization failure for topic {topic} in `Metadata` response"),
+            "due to topic authorization failure".to_owned(),
+        )),
         ErrorCode::InvalidTopicException => Some((
             format!("Received invalid topic error for topic {topic} in `Metadata` response"),
             format!("due to invalid topic `{topic}`"),
@@ -119,6 +123,12 @@ fn fail_partition(admin: &mut Admin, call: &Call, partition: &TopicPartition, er
             result_map.insert(partition.clone(), Err(error));
         }
         Some((_, AdminResponse::RecordsDeleted(result_map))) => {
+            result_map.insert(partition.clone(), Err(error));
+        }
+        Some((_, AdminResponse::Producers(result_map))) => {
+            result_map.insert(partition.clone(), Err(error));
+        }
+        Some((_, AdminResponse::TransactionAborted(result_map))) => {
             result_map.insert(partition.clone(), Err(error));
         }
         _ => {}
@@ -214,9 +224,9 @@ pub(super) fn handle_response(
                     _ => ("DeleteRecords", DELETE_RECORDS_LOGGER),
                 };
                 let name = error.name();
-                let text = format!(
-                    "{request} request for topic partition {partition} failed due to an unexpected error {name}"
-                );
+                let is_expected = error == ErrorCode::TopicAuthorizationFailed && logger == DELETE_RECORDS_LOGGER;
+                let kind = if is_expected { "an error" } else { "an unexpected error" };
+                let text = format!("{request} request for topic partition {partition} failed due to {kind} {name}");
                 admin.network.log.error(logger, text);
                 fail_partition(admin, call, partition, JavaError::from_error_code(error, None));
             }

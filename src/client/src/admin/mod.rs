@@ -38,7 +38,7 @@ pub use streams_groups::{
 
 use crate::network::{NetworkClient, backoff::Backoff};
 use crate::settings::{CommonConfig, Settings};
-use crate::{JavaError, LogLine, log::Log};
+use crate::{JavaError, Jvm, LogLine, log::Log};
 use call::{Call, Operation};
 use ottla_wire::config::ConfigKind;
 use ottla_world::{Context, Input, Resolver, Time};
@@ -88,6 +88,14 @@ impl Admin {
     /// # Errors
     /// Returns the same errors as [`Admin::new`].
     pub fn with_resolver(config: &BTreeMap<String, String>, resolver: Resolver<'_>) -> Result<Admin, JavaError> {
+        Admin::in_jvm(config, &resolver)
+    }
+
+    /// Like [`Admin::new`], for a Java program, whose security settings may name key stores and a JAAS file.
+    ///
+    /// # Errors
+    /// Returns the same errors as [`Admin::new`].
+    pub fn in_jvm(config: &BTreeMap<String, String>, jvm: &dyn Jvm) -> Result<Admin, JavaError> {
         let settings = Settings::new(ConfigKind::Admin, config);
         let mut common = CommonConfig::read(&settings)?;
         common.log.extend(settings.check()?);
@@ -100,10 +108,12 @@ impl Admin {
             let outer = JavaError::new("org.apache.kafka.common.KafkaException", failure);
             return Err(outer.caused_by(JavaError::config(text)));
         }
-        let (nodes, uses_bootstrap_controllers) = common.admin_bootstrap(&settings, resolver, failure)?;
+        let (nodes, uses_bootstrap_controllers) = common.admin_bootstrap(&settings, jvm, failure)?;
         let client_id = settings.text("client.id").filter(|id| !id.is_empty()).unwrap_or("adminclient-1");
         let log = Log::new(format!("[AdminClient clientId={client_id}] "));
-        let network = NetworkClient::new(common.network(client_id, 1, false), common.metadata(nodes, true), log);
+        let mut network = common.network(client_id, 1, false);
+        network.thread = Some("kafka-admin-client-thread");
+        let network = NetworkClient::new(network, common.metadata(nodes, true), log);
         Ok(Admin {
             network,
             uses_bootstrap_controllers,
@@ -121,6 +131,14 @@ impl Admin {
             log: common.log,
             wakeup: None,
         })
+    }
+
+    /// Logs as the client of `kafka-broker-api-versions.sh` does, which has the consumer's network client.
+    #[must_use]
+    pub fn with_legacy_log(mut self) -> Admin {
+        self.network.log = Log::new("[LegacyAdminClient clientId=admin-1] ".to_owned());
+        self.network.config.logs_bootstrap_disconnects = true;
+        self
     }
 
     /// Starts a call with the default timeout (`default.api.timeout.ms`). The result arrives as an [`AdminEvent`].
@@ -149,6 +167,19 @@ impl Admin {
         self.pending.clear();
         self.in_flight.clear();
         self.wakeup = None;
+    }
+
+    /// Uses the security settings of a library that is not Java's. A failed login is then retried instead of being logged
+    /// and thrown; see [`Admin::take_connection_failures`].
+    #[must_use]
+    pub fn with_security(mut self, security: Option<ottla_security::ClientSecurity>) -> Admin {
+        self.network.set_security(security);
+        self
+    }
+
+    /// Removes and returns the latest connections that failed, if [`Admin::with_security`] was called.
+    pub fn take_connection_failures(&mut self) -> Vec<crate::ConnectionFailure> {
+        self.network.take_failures()
     }
 
     /// Handles an input, which may be `Wake`. Returns true if it belongs to one of this client's connections.

@@ -147,7 +147,10 @@ pub(super) fn handle_response(admin: &mut Admin, call: &Call, response: &Respons
             if error.is_retriable() {
                 return Some(Err(CallError::from_code(error, None)));
             }
-            let result = JavaError::from_code(response.error_code, None).map_or(Ok(()), Err);
+            let message = ids.first().filter(|_| error == ErrorCode::TransactionalIdAuthorizationFailed).map(|id| {
+                format!("InitProducerId request for transactionalId `{id}` failed due to transactional ID authorization failure")
+            });
+            let result = JavaError::from_code(response.error_code, message.as_deref()).map_or(Ok(()), Err);
             if let (Some((_, A::ProducersFenced(result_map))), Some(id)) = (admin.partial_response(call), ids.first()) {
                 result_map.insert(id.clone(), result);
             }
@@ -234,8 +237,9 @@ fn handle_describe_response(admin: &mut Admin, call: &Call, response: &DescribeT
                 Err(JavaError::from_error_code(error, Some(&text)))
             }
             error => {
-                let text =
-                    format!("DescribeTransactions request for transactionalId `{id}` failed due to unexpected error");
+                let is_refused = error == ErrorCode::TransactionalIdAuthorizationFailed;
+                let reason = if is_refused { "authorization failure" } else { "unexpected error" };
+                let text = format!("DescribeTransactions request for transactionalId `{id}` failed due to {reason}");
                 Err(JavaError::from_error_code(error, Some(&text)))
             }
         };

@@ -239,8 +239,8 @@ impl Consumer {
                 self.fail(JavaError::new("org.apache.kafka.common.KafkaException", text));
             }
             ErrorCode::TopicAuthorizationFailed => {
-                let text = format!("Not authorized to access topics: [{}]", partition.topic);
-                self.fail(JavaError::kafka("TopicAuthorizationException", text));
+                self.network.log.warn(LOGGER, format!("Not authorized to read from partition {partition}."));
+                self.fail(crate::authorization::topic_error([partition.topic.as_str()]));
             }
             _ => {
                 self.network.metadata.request_update();

@@ -6,7 +6,7 @@ use super::record::{ConsumerEvent, OffsetAndMetadata};
 use super::subscription::FetchState;
 use super::{Consumer, PendingRequest};
 use crate::network::Outcome;
-use crate::{JavaError, TopicPartition};
+use crate::{JavaError, TopicPartition, authorization};
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind, group_id,
     java::string_hash,
@@ -144,8 +144,11 @@ impl Consumer {
             return self.complete_commit(cx, commit, Some((error, false)));
         }
         if !self.ensure_coordinator(cx) {
-            let error = JavaError::from_error_code(ErrorCode::CoordinatorNotAvailable, None);
-            return self.complete_commit(cx, commit, Some((error, true)));
+            let failure = match self.network.authentication_error(None).or(self.coordinator.refusal.as_ref()) {
+                Some(error) => (error.clone(), false),
+                None => (JavaError::from_error_code(ErrorCode::CoordinatorNotAvailable, None), true),
+            };
+            return self.complete_commit(cx, commit, Some(failure));
         }
         let Some(node) = self.coordinator.node.clone() else { return };
         let member =
@@ -180,9 +183,12 @@ impl Consumer {
     /// Handles an OffsetCommit response.
     pub(super) fn handle_commit_response(&mut self, cx: &mut Context<'_>, commit: Commit, outcome: &Outcome) {
         let Outcome::Response(response) = outcome else {
+            let failure = match self.network.authentication_error(self.coordinator.node.as_ref().map(|node| node.id)) {
+                Some(error) => (error.clone(), false),
+                None => (JavaError::from_error_code(ErrorCode::NetworkException, None), true),
+            };
             self.mark_coordinator_unknown(cx, true);
-            let error = JavaError::from_error_code(ErrorCode::NetworkException, None);
-            return self.complete_commit(cx, commit, Some((error, true)));
+            return self.complete_commit(cx, commit, Some(failure));
         };
         let ResponseKind::OffsetCommit(response) = response.as_ref() else { return };
         self.reset_coordinator_backoff();
@@ -190,21 +196,45 @@ impl Consumer {
             let name = topic.name.to_string();
             topic.partitions.iter().map(move |p| (TopicPartition::new(name.as_str(), p.partition_index), p.error_code))
         });
-        let failed = failed.map(|(p, code)| (p, ErrorCode::from_code(code))).find(|(_, error)| !error.is_none());
-        let Some((partition, error)) = failed else { return self.complete_commit(cx, commit, None) };
-        if self.config.is_consumer_protocol {
-            let failure = self.handle_member_commit_error(cx, error, commit.kind);
+        let failed = failed.map(|(p, code)| (p, ErrorCode::from_code(code))).filter(|(_, error)| !error.is_none());
+        let mut unauthorized_topics = Vec::new();
+        for (partition, error) in failed {
+            if !self.config.is_consumer_protocol {
+                self.log_commit_error(&commit, &partition, error);
+            }
+            let failure = match error {
+                ErrorCode::TopicAuthorizationFailed => {
+                    unauthorized_topics.push(partition.topic);
+                    continue;
+                }
+                _ if self.config.is_consumer_protocol => self.handle_member_commit_error(cx, error, commit.kind),
+                _ => self.handle_commit_error(cx, error),
+            };
             return self.complete_commit(cx, commit, Some(failure));
         }
-        let offset = commit.offsets.get(&partition).map_or(-1, |o| o.offset);
+        let failure = (!unauthorized_topics.is_empty()).then(|| (self.refuse_commit(&unauthorized_topics), false));
+        self.complete_commit(cx, commit, failure);
+    }
+
+    fn log_commit_error(&mut self, commit: &Commit, partition: &TopicPartition, error: ErrorCode) {
+        let offset = commit.offsets.get(partition).map_or(-1, |o| o.offset);
         let text = format!("Offset commit failed on partition {partition} at offset {offset}: {}", error.message());
         if error.is_retriable() {
             self.network.log.warn(LOGGER, text);
         } else {
             self.network.log.error(LOGGER, text);
         }
-        let failure = self.handle_commit_error(cx, error);
-        self.complete_commit(cx, commit, Some(failure));
+    }
+
+    /// Logs that the consumer may not read these topics, and returns the commit's exception.
+    fn refuse_commit(&mut self, topics: &[String]) -> JavaError {
+        let (logger, prefix) = match self.config.is_consumer_protocol {
+            true => (REQUEST_MANAGER_LOGGER, "OffsetCommit failed due to not"),
+            false => (LOGGER, "Not"),
+        };
+        let names = authorization::format_topics(topics.iter().map(String::as_str));
+        self.network.log.error(logger, format!("{prefix} authorized to commit to topics {names}"));
+        authorization::topic_error(topics.iter().map(String::as_str))
     }
 
     /// Handles a commit error. Returns the exception and whether it is retriable.
@@ -225,6 +255,7 @@ impl Consumer {
                 self.coordinator.reset(&reason, error == ErrorCode::UnknownMemberId);
                 (commit_failed(ALREADY_REBALANCED), false)
             }
+            ErrorCode::GroupAuthorizationFailed => (self.group_authorization_error(), false),
             ErrorCode::FencedInstanceId
             | ErrorCode::OffsetMetadataTooLarge
             | ErrorCode::InvalidCommitOffsetSize
@@ -412,6 +443,8 @@ impl Consumer {
             self.coordinator.committed_retry_at = cx.now().plus_millis(self.config.retry.initial_ms);
             if Consumer::is_coordinator_error(error) {
                 self.mark_coordinator_unknown(cx, false);
+            } else if error == ErrorCode::GroupAuthorizationFailed {
+                self.fail(self.group_authorization_error());
             } else if !error.is_retriable() && !self.config.is_consumer_protocol {
                 let text = format!("Unexpected error in fetch offset response: {}", error.message());
                 self.fail(JavaError::new("org.apache.kafka.common.KafkaException", text));
@@ -460,6 +493,13 @@ impl Consumer {
                 Some((ErrorCode::UnstableOffsetCommit, ..)) => {
                     complete = false;
                     self.coordinator.committed_retry_at = cx.now().plus_millis(self.config.retry.initial_ms);
+                }
+                Some((ErrorCode::TopicAuthorizationFailed, ..)) => {
+                    let refused =
+                        results.iter().filter(|(_, (error, ..))| *error == ErrorCode::TopicAuthorizationFailed);
+                    self.coordinator.committed_retry_at = cx.now().plus_millis(self.config.retry.max_ms);
+                    self.fail(authorization::topic_error(refused.map(|(partition, _)| partition.topic.as_str())));
+                    return false;
                 }
                 Some((error, ..)) => {
                     let text = match error {

@@ -2,10 +2,9 @@
 
 use super::assignor::Assignor;
 use crate::settings::{CommonConfig, Settings};
-use crate::{JavaError, Node, network::backoff::Backoff};
+use crate::{JavaError, Jvm, Node, network::backoff::Backoff};
 use ottla_wire::config::ConfigKind;
 use ottla_wire::java::parse_duration_ms;
-use ottla_world::Resolver;
 use std::collections::BTreeMap;
 
 /// The `auto.offset.reset` strategy.
@@ -90,7 +89,7 @@ impl ConsumerConfig {
     /// Parses and validates the consumer settings, the common client settings and the bootstrap servers.
     pub(crate) fn read(
         map: &BTreeMap<String, String>,
-        resolver: Resolver<'_>,
+        jvm: &dyn Jvm,
     ) -> Result<(ConsumerConfig, CommonConfig, Vec<Node>), JavaError> {
         let s = Settings::new(ConfigKind::Consumer, map);
         let group_id = s.text("group.id").map(str::to_owned);
@@ -145,7 +144,7 @@ impl ConsumerConfig {
             return Err(construction_error(JavaError::new("java.lang.IllegalArgumentException", text)));
         }
         config.assignors = assignors(&s).map_err(construction_error)?;
-        let nodes = common.bootstrap(&s, resolver, "Failed to construct kafka consumer")?;
+        let nodes = common.bootstrap(&s, jvm, "Failed to construct kafka consumer")?;
         Ok((config, common, nodes))
     }
 
@@ -226,7 +225,8 @@ mod tests {
     use super::*;
 
     fn read(pairs: &[(&str, &str)]) -> Result<ConsumerConfig, JavaError> {
-        ConsumerConfig::read(&crate::testing::settings(pairs), Resolver::default()).map(|(config, _, _)| config)
+        ConsumerConfig::read(&crate::testing::settings(pairs), &ottla_world::Resolver::default())
+            .map(|(config, _, _)| config)
     }
 
     #[test]

@@ -41,6 +41,8 @@ pub(crate) struct Coordinator {
     lookup_in_flight: bool,
     pub(super) find_retry_at: Time,
     find_attempts: u32,
+    /// The error of the last lookup, if the consumer may not describe its group.
+    pub(super) refusal: Option<JavaError>,
     /// The time at which the coordinator became unknown.
     missing_since: Option<Time>,
     logged_ms: u64, // The duration reported in the last warning.
@@ -79,6 +81,7 @@ impl Coordinator {
             lookup_in_flight: false,
             find_retry_at: Time::ZERO,
             find_attempts: 0,
+            refusal: None,
             missing_since: None,
             logged_ms: 0,
             state: MemberState::Unjoined,
@@ -217,6 +220,7 @@ impl Consumer {
         let Some(coordinator) = lookup.and_then(|r| r.coordinators.first()) else {
             return self.schedule_coordinator_lookup(cx);
         };
+        self.coordinator.refusal = None;
         match ErrorCode::from_code(coordinator.error_code) {
             ErrorCode::None => {
                 let port = u16::try_from(coordinator.port).unwrap_or(0);
@@ -227,9 +231,8 @@ impl Consumer {
             }
             error if error.is_retriable() => self.schedule_coordinator_lookup(cx),
             ErrorCode::GroupAuthorizationFailed => {
-                let group = self.config.group_id.clone().unwrap_or_default();
-                let text = format!("Not authorized to access group: {group}");
-                self.fail(JavaError::kafka("GroupAuthorizationException", text));
+                self.coordinator.refusal = Some(self.group_authorization_error());
+                self.fail(self.group_authorization_error());
                 self.schedule_coordinator_lookup(cx);
             }
             error => {
@@ -237,6 +240,11 @@ impl Consumer {
                 self.schedule_coordinator_lookup(cx);
             }
         }
+    }
+
+    /// The exception for `GROUP_AUTHORIZATION_FAILED`.
+    pub(super) fn group_authorization_error(&self) -> JavaError {
+        crate::authorization::group_error(self.config.group_id.as_deref().unwrap_or_default())
     }
 
     /// Forgets the coordinator so that it is looked up again (`markCoordinatorUnknown`).

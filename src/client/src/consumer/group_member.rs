@@ -2,7 +2,7 @@
 
 use super::Consumer;
 use super::coordinator::MemberState;
-use crate::{ConsumerEvent, JavaError, LogLine, log::Log};
+use crate::{ConsumerEvent, JavaError, Jvm, LogLine, log::Log};
 use bytes::Bytes;
 use ottla_wire::messages::{
     JoinGroupResponse, join_group_request::JoinGroupRequestProtocol, sync_group_request::SyncGroupRequestAssignment,
@@ -52,7 +52,20 @@ impl GroupMember {
         config: &BTreeMap<String, String>,
         resolver: Resolver<'_>,
     ) -> Result<GroupMember, JavaError> {
-        let mut consumer = Consumer::with_resolver(config, resolver)?;
+        GroupMember::in_jvm(protocol_type, role, config, &resolver)
+    }
+
+    /// Like [`GroupMember::new`], for a Java program, whose security settings may name key stores and a JAAS file.
+    ///
+    /// # Errors
+    /// Returns the same errors as [`Consumer::new`].
+    pub fn in_jvm(
+        protocol_type: &'static str,
+        role: &str,
+        config: &BTreeMap<String, String>,
+        jvm: &dyn Jvm,
+    ) -> Result<GroupMember, JavaError> {
+        let mut consumer = Consumer::in_jvm(config, jvm)?;
         consumer.subscribe(&[])?;
         consumer.config.auto_commit = false;
         consumer.config.is_consumer_protocol = false;

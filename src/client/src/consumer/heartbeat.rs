@@ -265,6 +265,19 @@ impl Consumer {
                 return self.mark_coordinator_unknown(cx, false);
             }
             ErrorCode::FencedMemberEpoch | ErrorCode::UnknownMemberId => return self.transition_to_fenced(cx),
+            ErrorCode::GroupAuthorizationFailed => {
+                let error = self.group_authorization_error();
+                let text = format!("{request} failed due to group authorization failure: {}", error.text());
+                self.network.log.error(logger, text);
+                return self.transition_to_fatal(error);
+            }
+            // The member stays in its state, so it recovers once it may describe the topics.
+            ErrorCode::TopicAuthorizationFailed => {
+                let (id, state) = (&self.coordinator.member_id, self.membership.phase.name());
+                let text = format!("{request} failed for member {id} with state {state} due to {error}: {message}");
+                self.network.log.error(logger, text);
+                return self.fail(JavaError::from_error_code(error, None));
+            }
             ErrorCode::UnsupportedVersion => {
                 let text =
                     format!("{request} failed due to unsupported version response on broker side: {not_supported}");

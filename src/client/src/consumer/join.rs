@@ -386,9 +386,8 @@ impl Consumer {
                 (Some(text), JavaError::from_error_code(error, None))
             }
             ErrorCode::GroupAuthorizationFailed => {
-                let text = format!("Not authorized to access group: {group}");
                 let message = format!("{request} failed due to fatal error: {}", error.message());
-                (Some(message).filter(|_| !is_sync), JavaError::from_error_code(error, Some(&text)))
+                (Some(message).filter(|_| !is_sync), self.group_authorization_error())
             }
             error if is_sync => (None, unexpected(format!("Unexpected error from SyncGroup: {}", error.message()))),
             ErrorCode::UnsupportedVersion => {

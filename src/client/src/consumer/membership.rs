@@ -28,6 +28,21 @@ pub(crate) enum Phase {
     Fatal,
 }
 
+impl Phase {
+    /// The name in Kafka's `MemberState`.
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            Phase::Unsubscribed => "UNSUBSCRIBED",
+            Phase::Joining => "JOINING",
+            Phase::Reconciling => "RECONCILING",
+            Phase::Acknowledging => "ACKNOWLEDGING",
+            Phase::Stable => "STABLE",
+            Phase::Stale => "STALE",
+            Phase::Fatal => "FATAL",
+        }
+    }
+}
+
 /// An assignment by topic ID. A local epoch distinguishes repeated assignments of the same partitions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LocalAssignment {

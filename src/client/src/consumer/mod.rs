@@ -39,7 +39,7 @@ pub use record::{ConsumerEvent, ConsumerRecord, OffsetAndMetadata, RecordTimesta
 pub use streams::{AssignorSubscription, PartitionsAndUserData, RebalanceStep, StreamsTasks};
 
 use crate::network::{Completion, NetworkClient, Outcome, metadata::TrackedTopics, unsent::UnsentRequests};
-use crate::{ConsumerGroupMetadata, JavaError, LogLine, Node, TopicPartition, log::Log};
+use crate::{ConsumerGroupMetadata, JavaError, Jvm, LogLine, Node, TopicPartition, log::Log};
 use collect::CompletedFetch;
 use commit::{Commit, CommitKind};
 use config::{ConsumerConfig, ResetStrategy};
@@ -134,7 +134,15 @@ impl Consumer {
     /// # Errors
     /// Returns the same errors as [`Consumer::new`].
     pub fn with_resolver(config: &BTreeMap<String, String>, resolver: Resolver<'_>) -> Result<Consumer, JavaError> {
-        let (config, common, nodes) = ConsumerConfig::read(config, resolver)?;
+        Consumer::in_jvm(config, &resolver)
+    }
+
+    /// Like [`Consumer::new`], for a Java program, whose security settings may name key stores and a JAAS file.
+    ///
+    /// # Errors
+    /// Returns the same errors as [`Consumer::new`].
+    pub fn in_jvm(config: &BTreeMap<String, String>, jvm: &dyn Jvm) -> Result<Consumer, JavaError> {
+        let (config, common, nodes) = ConsumerConfig::read(config, jvm)?;
         let mut network = common.network(&config.client_id, 100, true);
         network.telemetry = true;
         let metadata = common.metadata(nodes, config.allow_auto_create_topics);
@@ -349,6 +357,19 @@ impl Consumer {
         self.keep_alive(cx);
     }
 
+    /// Uses the security settings of a library that is not Java's. A failed login is then retried instead of being logged
+    /// and thrown; see [`Consumer::take_connection_failures`].
+    #[must_use]
+    pub fn with_security(mut self, security: Option<ottla_security::ClientSecurity>) -> Consumer {
+        self.network.set_security(security);
+        self
+    }
+
+    /// Removes and returns the latest connections that failed, if [`Consumer::with_security`] was called.
+    pub fn take_connection_failures(&mut self) -> Vec<crate::ConnectionFailure> {
+        self.network.take_failures()
+    }
+
     /// Handles an input, which may be `Wake`. Returns true if it belongs to one of this client's connections.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         self.network.handle(cx, input)
@@ -377,8 +398,7 @@ impl Consumer {
         loop {
             self.handle_completions(cx);
             self.subscription.metadata_changed(&self.network.metadata, self.config.exclude_internal_topics);
-            let error = self.network.take_fatal_error().or_else(|| self.network.metadata.take_invalid_topics());
-            if let Some(error) = error {
+            if let Some(error) = self.network.metadata.take_any_error() {
                 self.fail(error);
             }
             self.advance(cx);

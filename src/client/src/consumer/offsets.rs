@@ -209,6 +209,8 @@ impl Consumer {
                 LOGGER,
                 format!("Received unknown topic or partition error in {request} request for partition {partition}"),
             );
+        } else if error == ErrorCode::TopicAuthorizationFailed {
+            self.fail(crate::authorization::topic_error([partition.topic.as_str()]));
         }
         self.network.metadata.request_update();
         self.schedule_offset_retry(cx, partition);

@@ -3,7 +3,8 @@
 
 use super::backoff::Backoff;
 use super::metadata::MetadataRequestContext;
-use crate::Node;
+use crate::{JavaError, Node};
+use ottla_security::ClientChannel;
 use ottla_wire::{ApiKey, streams::StreamsApi};
 use ottla_world::{ConnectionId, Rng, Time};
 use std::collections::{BTreeMap, VecDeque};
@@ -43,7 +44,7 @@ pub(crate) struct InFlight {
 pub(crate) enum State {
     /// Not connected.
     Disconnected,
-    /// A connection attempt is in progress and times out at `deadline`.
+    /// A connection attempt, with its TLS and SASL handshakes, is in progress and times out at `deadline`.
     Connecting { deadline: Time },
     /// Connected and waiting for the ApiVersions response.
     CheckingVersions,
@@ -64,6 +65,12 @@ pub(crate) struct NodeConnection {
     pub(crate) last_used: Time,
     /// The end of the throttle time that the broker reported.
     pub(crate) throttled_until: Time,
+    /// The TLS and SASL handshakes, while they are in progress.
+    pub(crate) channel: Option<Box<ClientChannel>>,
+    /// The error of the last login, until one succeeds.
+    pub(crate) authentication_error: Option<JavaError>,
+    /// Whether the node has answered a request other than ApiVersions on this connection.
+    pub(crate) has_answered: bool,
     failed_attempts: u32,
     failed_setups: u32,
     backoff_ms: u64,
@@ -80,6 +87,9 @@ impl NodeConnection {
             last_attempt: None,
             last_used: Time::ZERO,
             throttled_until: Time::ZERO,
+            channel: None,
+            authentication_error: None,
+            has_answered: false,
             failed_attempts: 0,
             failed_setups: 0,
             backoff_ms: 0,
@@ -110,10 +120,12 @@ impl NodeConnection {
         self.last_attempt = Some(now);
     }
 
-    /// Records that the connection is established.
+    /// Records that the connection is established, and that the client has logged in if it must.
     pub(crate) fn opened(&mut self) {
         self.state = State::CheckingVersions;
         self.failed_setups = 0;
+        self.authentication_error = None;
+        self.has_answered = false;
     }
 
     /// Stores the node's API versions and marks the connection ready.
@@ -133,6 +145,7 @@ impl NodeConnection {
         self.failed_attempts += 1;
         self.state = State::Disconnected;
         self.connection = None;
+        self.channel = None;
         self.versions.clear();
         std::mem::take(&mut self.in_flight)
     }

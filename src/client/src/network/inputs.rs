@@ -2,9 +2,11 @@
 
 use super::{
     Api, Completion, Features, InFlight, LOGGER, NetworkClient, NodeConnection, Outcome, RequestOrigin, State,
+    security::{self, DisconnectCause},
 };
 use crate::{Node, Sensor};
 use bytes::Bytes;
+use ottla_security::tls_record_size;
 use ottla_wire::java::hash_map_order;
 use ottla_wire::{
     ApiKey, ErrorCode, RequestKind, ResponseKind, decode_response, encode_request, lift_response,
@@ -19,15 +21,21 @@ const API_VERSIONS_VERSION: i16 = 4;
 
 /// Formats the warning for a failed connection attempt.
 fn connect_failure(cx: &Context<'_>, state: &NodeConnection, error: ConnectError) -> String {
-    let Node { id, host, port, .. } = &state.node;
+    let Node { id, host, .. } = &state.node;
     if error == ConnectError::UnknownHost && host.parse::<IpAddr>().is_err() {
         // The JVM caches a failed DNS lookup without its reason, so only the first warning includes the reason.
         let reason = if state.is_retrying() { "" } else { ": Temporary failure in name resolution" };
         return format!("Error connecting to node {}\njava.net.UnknownHostException: {host}{reason}", state.node);
     }
-    let resolved = cx.resolver().address(host).filter(|_| host.parse::<IpAddr>().is_err());
-    let address = resolved.map_or_else(|| state.node.socket_address(), |ip| format!("{host}/{ip}:{port}"));
+    let address = remote_address(cx, &state.node);
     format!("Connection to node {id} ({address}) could not be established. Node may not be available.")
+}
+
+/// A node's address as the JVM prints it, with the IP address that its host name has for this process.
+pub(super) fn remote_address(cx: &Context<'_>, node: &Node) -> String {
+    let Node { host, port, .. } = node;
+    let resolved = cx.resolver().address(host).filter(|_| host.parse::<IpAddr>().is_err());
+    resolved.map_or_else(|| node.socket_address(), |ip| format!("{host}/{ip}:{port}"))
 }
 
 impl NetworkClient {
@@ -51,17 +59,39 @@ impl NetworkClient {
                 }
                 self.handle_disconnect(cx, node, *connection, false);
             }
-            _ => self.handle_disconnect(cx, node, *connection, false),
+            _ => {
+                self.report_closed(cx, node);
+                self.handle_disconnect(cx, node, *connection, false);
+            }
         }
         true
     }
 
     fn handle_connected(&mut self, cx: &mut Context<'_>, node: i32) {
+        self.sensors.record(Sensor::ConnectionCreated, 1.0);
+        if self.config.security.is_some() { security::start(self, cx, node) } else { self.check_versions(cx, node) }
+    }
+
+    /// Sends the first request on a connection.
+    pub(super) fn check_versions(&mut self, cx: &mut Context<'_>, node: i32) {
         if let Some(state) = self.nodes.get_mut(&node) {
             state.opened();
-            self.sensors.record(Sensor::ConnectionCreated, 1.0);
         }
         self.send_api_versions(cx, node, API_VERSIONS_VERSION);
+    }
+
+    /// Reports that the node has closed a connection, if that may be due to the client's security settings.
+    fn report_closed(&mut self, cx: &mut Context<'_>, node: i32) {
+        let Some(state) = self.nodes.get(&node) else { return };
+        if state.channel.is_some() {
+            security::closed(self, cx, node);
+        } else if self.failures.is_some() && !state.has_answered && !state.in_flight.is_empty() {
+            let cause = match state.state {
+                State::Ready => DisconnectCause::ClosedBeforeFirstResponse,
+                _ => DisconnectCause::ClosedAtApiVersions,
+            };
+            security::record(self, cx, node, cause);
+        }
     }
 
     fn send_api_versions(&mut self, cx: &mut Context<'_>, node: i32, version: i16) {
@@ -100,7 +130,14 @@ impl NetworkClient {
 
     fn handle_frame(&mut self, cx: &mut Context<'_>, node: i32, frame: &Bytes) {
         let Some(state) = self.nodes.get_mut(&node) else { return };
+        if state.channel.is_some() {
+            return security::receive(self, cx, node, frame);
+        }
+        if state.state == State::CheckingVersions && tls_record_size(frame).is_some() {
+            return security::unexpected_tls(self, cx, node);
+        }
         let Some(request) = state.in_flight.pop_front() else { return };
+        state.has_answered |= request.origin != RequestOrigin::ApiVersions;
         state.last_used = cx.now();
         self.sensors.record_frame(node, Sensor::BytesReceived, frame.len());
         let (api_key, version) = match request.api {
@@ -260,14 +297,15 @@ impl NetworkClient {
     /// (`MetadataUpdater.handleServerDisconnect`).
     fn refresh_after_disconnect(&mut self, cx: &mut Context<'_>, node: i32) {
         self.saw_disconnect = true;
-        if !self.config.auto_refresh {
-            return;
-        }
-        if self.metadata.is_bootstrap
+        if self.config.logs_bootstrap_disconnects
+            && self.metadata.is_bootstrap
             && let Some(node) = self.metadata.nodes.get(&node)
         {
             let text = format!("Bootstrap broker {node} disconnected");
             self.log.warn(LOGGER, text);
+        }
+        if !self.config.auto_refresh {
+            return;
         }
         let now = cx.now();
         if self.is_update_due(now) {

@@ -5,7 +5,7 @@
 //! KIP-516).
 
 use super::backoff::Backoff;
-use crate::{JavaError, Node, TopicPartition, log::Log};
+use crate::{JavaError, Node, TopicPartition, authorization, log::Log};
 use ottla_wire::{
     ErrorCode, Uuid,
     messages::metadata_request::MetadataRequestTopic,
@@ -15,6 +15,8 @@ use ottla_wire::{
 };
 use ottla_world::{Rng, Time};
 use std::collections::{BTreeMap, BTreeSet};
+
+const LOGGER: &str = "org.apache.kafka.clients.Metadata";
 
 /// A partition's cached metadata.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,6 +70,8 @@ pub(crate) struct Metadata {
     pub(crate) epoch_regressed: bool,
     /// Invalid topic names that have not been reported to the application yet.
     invalid_topics: BTreeSet<String>,
+    /// Topics that the client may not describe, and that have not been reported to the application yet.
+    unauthorized_topics: BTreeSet<String>,
     /// The error of each topic in the last response.
     pub(crate) errors: BTreeMap<String, ErrorCode>,
     /// A non-retriable metadata error.
@@ -101,6 +105,7 @@ impl Metadata {
             epochs: BTreeMap::new(),
             epoch_regressed: false,
             invalid_topics: BTreeSet::new(),
+            unauthorized_topics: BTreeSet::new(),
             errors: BTreeMap::new(),
             fatal: None,
             need_full: true,
@@ -223,10 +228,11 @@ impl Metadata {
         self.update_topics(now, pending.is_partial, &response.topics);
         if !self.invalid_topics.is_empty() {
             let names: Vec<&str> = self.invalid_topics.iter().map(String::as_str).collect();
-            log.error(
-                "org.apache.kafka.clients.Metadata",
-                format!("Metadata response reported invalid topics [{}]", names.join(", ")),
-            );
+            log.error(LOGGER, format!("Metadata response reported invalid topics [{}]", names.join(", ")));
+        }
+        if !self.unauthorized_topics.is_empty() {
+            let names = authorization::format_topics(self.unauthorized_topics.iter().map(String::as_str));
+            log.error(LOGGER, format!("Topic authorization failed for topics {names}"));
         }
         self.refresh_backoff_until = now.plus_millis(self.backoff.delay_ms(rng, 0));
         self.equivalent_backoff_until = match self.equivalent_responses {
@@ -239,6 +245,7 @@ impl Metadata {
         let mut updated_topics: BTreeMap<String, TopicInfo> = BTreeMap::new();
         self.errors.clear();
         self.invalid_topics.clear();
+        self.unauthorized_topics.clear();
         for topic in topics {
             let Some(name) = topic.name.as_ref().map(|name| name.to_string()) else { continue };
             if !self.should_retain(&name, now) {
@@ -252,6 +259,8 @@ impl Metadata {
             self.need_full |= error.is_invalid_metadata();
             if error == ErrorCode::InvalidTopicException {
                 self.invalid_topics.insert(name.clone());
+            } else if error == ErrorCode::TopicAuthorizationFailed {
+                self.unauthorized_topics.insert(name.clone());
             }
             self.errors.insert(name, error);
         }
@@ -420,6 +429,22 @@ impl Metadata {
         }
         let names: Vec<String> = names.into_iter().collect();
         Some(JavaError::kafka("InvalidTopicException", format!("Invalid topics: [{}]", names.join(", "))))
+    }
+
+    /// Returns and clears the exception that a consumer's `poll` throws (`Metadata.maybeThrowAnyException`).
+    pub(crate) fn take_any_error(&mut self) -> Option<JavaError> {
+        if self.fatal.is_some() {
+            return self.fatal.take();
+        }
+        if self.unauthorized_topics.is_empty() {
+            return self.take_invalid_topics();
+        }
+        Some(authorization::topic_error(std::mem::take(&mut self.unauthorized_topics).iter().map(String::as_str)))
+    }
+
+    /// Returns and clears the exception for a topic that the client may not describe.
+    pub(crate) fn take_authorization_error(&mut self, topic: &str) -> Option<JavaError> {
+        self.unauthorized_topics.remove(topic).then(|| authorization::topic_error([topic]))
     }
 
     /// Whether the broker rejected this topic name as invalid.

@@ -7,6 +7,7 @@ mod connection;
 mod inputs;
 pub(crate) mod metadata;
 mod refresh;
+pub(crate) mod security;
 mod streams;
 pub(crate) mod unsent;
 
@@ -14,11 +15,13 @@ use crate::{JavaError, Node, Sensor, Sensors, log::Log};
 use backoff::Backoff;
 use connection::{Api, InFlight, NodeConnection, RequestOrigin, State};
 use metadata::Metadata;
+use ottla_security::ClientSecurity;
 use ottla_wire::{
     ApiKey, RequestKind, ResponseKind, encode_request, fit_request, request_api_key, streams::StreamsResponse,
 };
 use ottla_world::{ConnectionId, Context, Time};
 pub(crate) use refresh::downgrade_metadata_request;
+use security::ConnectionFailure;
 use std::collections::BTreeMap;
 
 const LOGGER: &str = "org.apache.kafka.clients.NetworkClient";
@@ -36,10 +39,16 @@ pub(crate) struct NetworkConfig {
     pub(crate) max_in_flight: u64,
     /// Whether to refresh metadata automatically. The admin client does its own refreshes.
     pub(crate) auto_refresh: bool,
+    /// Whether the loss of a bootstrap server is logged. The admin client logs its fatal errors instead.
+    pub(crate) logs_bootstrap_disconnects: bool,
     /// The time to wait for metadata before rebootstrapping. `None` unless `metadata.recovery.strategy=rebootstrap`.
     pub(crate) rebootstrap_after_ms: Option<u64>,
     /// Whether the Java client would request a telemetry subscription (KIP-714), which uses up a correlation ID.
     pub(crate) telemetry: bool,
+    /// `None` for `security.protocol=PLAINTEXT`.
+    pub(crate) security: Option<ClientSecurity>,
+    /// The name of the Java client's I/O thread, or `None` if errors reach the application's thread.
+    pub(crate) thread: Option<&'static str>,
 }
 
 /// The cluster's finalized features, from the ApiVersions response with the highest features epoch (KIP-584).
@@ -119,6 +128,10 @@ pub(crate) struct NetworkClient {
     telemetry_due: bool,
     /// Set when a connection is lost, so that the admin client refreshes its metadata.
     pub(crate) saw_disconnect: bool,
+    /// Whether the I/O thread has died, so that the client never connects again.
+    pub(crate) has_crashed: bool,
+    /// The failed connections of a client that stands in for another library. `None` for a Java client.
+    failures: Option<Vec<ConnectionFailure>>,
     wakeup: Option<Time>,
 }
 
@@ -141,7 +154,29 @@ impl NetworkClient {
             metadata_attempt_start: None,
             telemetry_due,
             saw_disconnect: false,
+            has_crashed: false,
+            failures: None,
             wakeup: None,
+        }
+    }
+
+    /// Uses the security settings of another library, and collects failed connections instead of reporting them as Java does.
+    pub(crate) fn set_security(&mut self, security: Option<ClientSecurity>) {
+        self.config.security = security;
+        self.failures = Some(Vec::new());
+    }
+
+    /// Removes and returns the failed connections; see `set_security`.
+    pub(crate) fn take_failures(&mut self) -> Vec<ConnectionFailure> {
+        self.failures.as_mut().map(std::mem::take).unwrap_or_default()
+    }
+
+    /// The error of the last login at `node`. Without a node, the error at any node, unless one of them is ready.
+    pub(crate) fn authentication_error(&self, node: Option<i32>) -> Option<&JavaError> {
+        match node {
+            Some(node) => self.nodes.get(&node)?.authentication_error.as_ref(),
+            None if self.has_ready_node() => None,
+            None => self.nodes.values().find_map(|state| state.authentication_error.as_ref()),
         }
     }
 
@@ -179,7 +214,7 @@ impl NetworkClient {
 
     /// The earliest time for a new connection attempt, or `None` while connecting or connected.
     pub(crate) fn can_connect_at(&self, node: i32) -> Option<Time> {
-        self.nodes.get(&node).map_or(Some(Time::ZERO), NodeConnection::can_connect_at)
+        self.nodes.get(&node).map_or(Some(Time::ZERO), NodeConnection::can_connect_at).filter(|_| !self.has_crashed)
     }
 
     /// Whether the last connection to the node failed or was closed.

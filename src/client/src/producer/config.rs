@@ -1,10 +1,9 @@
 //! The producer's configuration. Validation follows Kafka's `ProducerConfig`, in the same order and with the same messages.
 
 use crate::settings::{CommonConfig, Settings};
-use crate::{JavaError, Node, network::backoff::Backoff};
+use crate::{JavaError, Jvm, Node, network::backoff::Backoff};
 use ottla_records::Compression;
 use ottla_wire::config::ConfigKind;
-use ottla_world::Resolver;
 use std::collections::BTreeMap;
 
 const PACKAGE: &str = "org.apache.kafka.clients.producer";
@@ -82,7 +81,7 @@ impl ProducerConfig {
     /// Parses and validates the producer settings, the common client settings and the bootstrap servers.
     pub(crate) fn read(
         map: &BTreeMap<String, String>,
-        resolver: Resolver<'_>,
+        jvm: &dyn Jvm,
     ) -> Result<(ProducerConfig, CommonConfig, Vec<Node>), JavaError> {
         let s = Settings::new(ConfigKind::Producer, map);
         if !s.has("bootstrap.servers") {
@@ -142,7 +141,7 @@ impl ProducerConfig {
             ignore_keys,
             adaptive,
         };
-        let nodes = common.bootstrap(&s, resolver, "Failed to construct kafka producer")?;
+        let nodes = common.bootstrap(&s, jvm, "Failed to construct kafka producer")?;
         Ok((config, common, nodes))
     }
 }
@@ -222,7 +221,7 @@ mod tests {
     fn read(pairs: &[(&str, &str)]) -> Result<ProducerConfig, JavaError> {
         let mut map: BTreeMap<String, String> = pairs.iter().map(|(k, v)| ((*k).to_owned(), (*v).to_owned())).collect();
         map.entry("bootstrap.servers".into()).or_insert("localhost:9092".into());
-        ProducerConfig::read(&map, Resolver::default()).map(|(config, _, _)| config)
+        ProducerConfig::read(&map, &ottla_world::Resolver::default()).map(|(config, _, _)| config)
     }
 
     #[test]

@@ -24,7 +24,7 @@ pub use transaction::{TransactionCall, TransactionEvent, TransactionState};
 pub use view::{BatchView, ProducerView, QueueView, RequestView};
 
 use crate::network::NetworkClient;
-use crate::{JavaError, LogLine, log::Log};
+use crate::{JavaError, Jvm, LogLine, log::Log};
 use accumulator::Accumulator;
 use config::ProducerConfig;
 use idempotence::IdempotenceState;
@@ -86,10 +86,21 @@ impl Producer {
     /// # Errors
     /// Returns the same errors as [`Producer::new`].
     pub fn with_resolver(config: &BTreeMap<String, String>, resolver: Resolver<'_>) -> Result<Producer, JavaError> {
-        let (config, common, nodes) = ProducerConfig::read(config, resolver)?;
+        Producer::in_jvm(config, &resolver)
+    }
+
+    /// Like [`Producer::new`], for a Java program, whose security settings may name key stores and a JAAS file.
+    ///
+    /// # Errors
+    /// Returns the same errors as [`Producer::new`].
+    pub fn in_jvm(config: &BTreeMap<String, String>, jvm: &dyn Jvm) -> Result<Producer, JavaError> {
+        let (config, common, nodes) = ProducerConfig::read(config, jvm)?;
         let mut network = common.network(&config.client_id, config.max_in_flight, true);
         network.telemetry = true;
-        let log = Log::new(format!("[Producer clientId={}] ", config.client_id));
+        network.thread = Some("kafka-producer-network-thread");
+        let transactional_id = config.transactional_id.iter().map(|id| format!(", transactionalId={id}"));
+        let log =
+            Log::new(format!("[Producer clientId={}{}] ", config.client_id, transactional_id.collect::<String>()));
         let network = NetworkClient::new(network, common.metadata(nodes, true), log);
         let transaction = config.transactional_id.as_deref();
         let transaction =
@@ -206,6 +217,19 @@ impl Producer {
         self.state == State::Closed
     }
 
+    /// Uses the security settings of a library that is not Java's. A failed login is then retried instead of being logged
+    /// and thrown; see [`Producer::take_connection_failures`].
+    #[must_use]
+    pub fn with_security(mut self, security: Option<ottla_security::ClientSecurity>) -> Producer {
+        self.network.set_security(security);
+        self
+    }
+
+    /// Removes and returns the latest connections that failed, if [`Producer::with_security`] was called.
+    pub fn take_connection_failures(&mut self) -> Vec<crate::ConnectionFailure> {
+        self.network.take_failures()
+    }
+
     /// Handles an input, which may be `Wake`. Returns true if it belongs to one of this client's connections.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         self.network.handle(cx, input)
@@ -242,7 +266,10 @@ impl Producer {
         }
         if self.state == State::Closing && self.accumulator.batches.is_empty() && self.network.caller_in_flight() == 0 {
             match self.abort_on_close() {
-                CloseProgress::Finished => self.shut_down(cx),
+                CloseProgress::Finished => {
+                    self.log_refused_abort();
+                    self.shut_down(cx);
+                }
                 CloseProgress::AbortStarted => self.poll(cx),
                 CloseProgress::Completing => {}
             }
@@ -294,6 +321,17 @@ impl Producer {
         let is_waiting = needs_producer_id && self.transaction.is_none() && self.init.tag.is_none();
         let nodes = self.network.metadata.nodes.keys();
         nodes.filter_map(|id| self.network.can_connect_at(*id)).filter(|at| is_waiting && *at > now).min()
+    }
+
+    /// A refused InitProducerId leaves Java's producer in the abortable state, so it tries to abort a transaction when it closes.
+    fn log_refused_abort(&mut self) {
+        if self.init.is_refused {
+            self.network.log.error(
+                responses::LOGGER,
+                "Error in kafka producer I/O thread while aborting transaction when during closing: \n\
+                 java.lang.IllegalStateException: Transactional method invoked on a non-transactional producer.",
+            );
+        }
     }
 
     fn fail_waiting(&mut self) {

@@ -5,7 +5,7 @@ use super::Producer;
 use super::batch::{BatchId, ProducerBatch};
 use super::record::ProducerEvent;
 use super::sender::InFlightProduce;
-use crate::{JavaError, Node, Scope, Sensor, TopicPartition};
+use crate::{JavaError, Node, Scope, Sensor, TopicPartition, authorization};
 use ottla_wire::{
     ErrorCode,
     messages::ProduceResponse,
@@ -51,9 +51,16 @@ impl BatchResponse<'_> {
     }
 
     /// The exception of the record at `index`.
-    fn record_error(&self, index: i32) -> JavaError {
+    fn record_error(&self, topic: &str, index: i32) -> JavaError {
         if self.record_errors.is_empty() {
-            return JavaError::from_error_code(self.error, self.message);
+            return match self.error {
+                ErrorCode::TopicAuthorizationFailed => authorization::topic_error([topic]),
+                ErrorCode::ClusterAuthorizationFailed => JavaError::from_error_code(
+                    self.error,
+                    Some("The producer is not authorized to do idempotent sends"),
+                ),
+                error => JavaError::from_error_code(error, self.message),
+            };
         }
         let Some((_, text)) = self.record_errors.iter().find(|(at, _)| *at == index) else {
             return JavaError::new(
@@ -213,7 +220,8 @@ impl Producer {
 
     fn fail_rejected_batch(&mut self, id: BatchId, batch_response: &BatchResponse<'_>, adjust: bool) {
         let batch = self.accumulator.batches.get(&id).map(|batch| (batch.partition.clone(), batch.producer));
-        self.fail_records(id, adjust, |index| batch_response.record_error(index));
+        let topic = batch.as_ref().map_or("", |(partition, _)| &partition.topic);
+        self.fail_records(id, adjust, |index| batch_response.record_error(topic, index));
         // No later batch can fill the gap, so bump the epoch and restart this partition's sequence numbers
         // (`TransactionManager.handleFailedBatch`).
         if batch_response.error == ErrorCode::OutOfOrderSequenceNumber
@@ -244,6 +252,17 @@ impl Producer {
             idempotence.failed(id, &batch, adjust, &mut self.accumulator.batches);
         }
         self.emit_failures(&batch, record_error);
+    }
+
+    /// Fails all batches after a fatal error, which is logged if there are any (`Sender.maybeAbortBatches`).
+    pub(super) fn abort_all_batches(&mut self, error: &JavaError) {
+        let ids: Vec<BatchId> = self.accumulator.batches.keys().copied().collect();
+        if !ids.is_empty() {
+            self.network
+                .log
+                .error(LOGGER, format!("Aborting producer batches due to fatal error\n{}", error.with_causes()));
+        }
+        ids.into_iter().for_each(|id| self.abort_batch(id, error));
     }
 
     /// Fails a batch because its transaction was aborted or the queue was purged.

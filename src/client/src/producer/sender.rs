@@ -41,6 +41,8 @@ pub(super) struct InitProducer {
     pub(super) attempts: u32,
     /// The earliest time for a retry.
     pub(super) retry_at: Time,
+    /// Whether the last request was refused while no batch was waiting for it.
+    pub(super) is_refused: bool,
 }
 
 impl Producer {
@@ -79,15 +81,27 @@ impl Producer {
     /// Handles the outcome of an InitProducerId request.
     pub(super) fn handle_init_producer_id(&mut self, cx: &mut Context<'_>, outcome: &Outcome) {
         self.init.tag = None;
+        self.init.is_refused = false;
         if let Outcome::Response(response) = outcome
             && let ResponseKind::InitProducerId(response) = response.as_ref()
-            && response.error_code == 0
             && let Some(idempotence) = &mut self.idempotence
         {
-            let producer = (response.producer_id.0, response.producer_epoch);
-            idempotence.set_producer(producer, &mut self.accumulator.batches);
-            self.init.attempts = 0;
-            return;
+            match ErrorCode::from_code(response.error_code) {
+                ErrorCode::None => {
+                    let producer = (response.producer_id.0, response.producer_epoch);
+                    idempotence.set_producer(producer, &mut self.accumulator.batches);
+                    self.init.attempts = 0;
+                    return;
+                }
+                // The request is repeated, so the producer recovers once it may write to a topic.
+                error @ ErrorCode::ClusterAuthorizationFailed => {
+                    self.init.is_refused = self.accumulator.batches.is_empty();
+                    self.abort_all_batches(&crate::JavaError::from_error_code(error, None));
+                    self.init.retry_at = cx.now().plus_millis(self.config.retry.max_ms.max(1));
+                    return;
+                }
+                _ => {}
+            }
         }
         let backoff_ms = self.config.retry.delay_ms(cx.rng(), self.init.attempts);
         self.init.attempts += 1;

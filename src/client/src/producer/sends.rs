@@ -61,9 +61,6 @@ impl Producer {
     fn try_append(&mut self, cx: &mut Context<'_>, head: &mut WaitingSend, since: Time) -> AppendOutcome {
         let topic = head.record.topic.clone();
         let now = cx.now();
-        if let Some(error) = self.network.take_fatal_error() {
-            return AppendOutcome::Fail(error);
-        }
         if self.network.metadata.is_invalid(&topic) {
             let error = self.network.metadata.take_invalid_topics();
             return AppendOutcome::Fail(error.unwrap_or_else(|| JavaError::kafka("InvalidTopicException", topic)));
@@ -79,10 +76,19 @@ impl Producer {
                 self.append(cx, head, count, since)
             }
             _ => {
+                if let Some(error) = self.network.take_fatal_error() {
+                    return AppendOutcome::Fail(error);
+                }
+                // A refusal counts only if it answers this send's request, because the ACLs may have changed since an earlier one.
+                let version = self.network.metadata.update_version;
+                if head.metadata_version.is_some_and(|requested| requested != version)
+                    && let Some(error) = self.network.metadata.take_authorization_error(&topic)
+                {
+                    return AppendOutcome::Fail(error);
+                }
                 if since.plus_millis(self.config.max_block_ms) <= now {
                     return AppendOutcome::Fail(self.metadata_timeout(&topic, explicit_partition, count));
                 }
-                let version = self.network.metadata.update_version;
                 if head.metadata_version != Some(version) {
                     head.metadata_version = Some(self.network.metadata.request_update_for_topic(&topic));
                 }

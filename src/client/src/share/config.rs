@@ -1,9 +1,8 @@
 //! The share consumer's configuration, with the validation and error messages of Kafka's `ShareConsumerConfig`.
 
 use crate::settings::{CommonConfig, Settings};
-use crate::{JavaError, Node, network::backoff::Backoff};
+use crate::{JavaError, Jvm, Node, network::backoff::Backoff};
 use ottla_wire::config::ConfigKind;
-use ottla_world::Resolver;
 use std::collections::BTreeMap;
 
 const FAILURE: &str = "Failed to construct Kafka share consumer";
@@ -45,7 +44,7 @@ impl ShareConfig {
     /// Parses and validates the share consumer settings, the common client settings and the bootstrap servers.
     pub(super) fn read(
         map: &BTreeMap<String, String>,
-        resolver: Resolver<'_>,
+        jvm: &dyn Jvm,
     ) -> Result<(ShareConfig, CommonConfig, Vec<Node>), JavaError> {
         let s = Settings::new(ConfigKind::Consumer, map);
         let mut common = CommonConfig::read(&s)?;
@@ -76,7 +75,7 @@ impl ShareConfig {
             request_timeout_ms: common.request_timeout_ms,
             allow_auto_create_topics: s.boolean("allow.auto.create.topics")?,
         };
-        let nodes = common.bootstrap(&s, resolver, FAILURE)?;
+        let nodes = common.bootstrap(&s, jvm, FAILURE)?;
         Ok((config, common, nodes))
     }
 }

@@ -273,8 +273,8 @@ impl ShareConsumer {
     fn handle_fetch_error(&mut self, cx: &mut Context<'_>, node: i32, partition: &TopicPartition, error: ErrorCode) {
         self.network.log.warn_if_unknown_topic(LOGGER, partition, error);
         if error == ErrorCode::TopicAuthorizationFailed {
-            let text = format!("Not authorized to access topics: [{}]", partition.topic);
-            self.fail(JavaError::kafka("TopicAuthorizationException", text));
+            self.network.log.warn(LOGGER, format!("Not authorized to read from partition {partition}."));
+            self.fail(crate::authorization::topic_error([partition.topic.as_str()]));
         }
         self.network.metadata.request_update();
         let session: &mut ShareSession = self.sessions.entry(node).or_default();

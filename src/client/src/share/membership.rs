@@ -3,7 +3,7 @@
 
 use super::{PendingRequest, ShareConsumer};
 use crate::network::{Outcome, coordinator_node_id};
-use crate::{JavaError, Node, TopicPartition};
+use crate::{JavaError, Node, TopicPartition, authorization};
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind, Uuid, group_id, java,
     messages::{FindCoordinatorRequest, ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse},
@@ -13,6 +13,7 @@ use ottla_world::{Context, Time};
 use std::collections::BTreeMap;
 
 const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.ShareHeartbeatRequestManager";
+const MEMBERSHIP_LOGGER: &str = "org.apache.kafka.clients.consumer.internals.ShareMembershipManager";
 const JOIN_EPOCH: i32 = 0;
 const LEAVE_EPOCH: i32 = -1;
 
@@ -107,7 +108,7 @@ impl ShareConsumer {
         let has_left = std::mem::replace(&mut self.membership.epoch, LEAVE_EPOCH) == LEAVE_EPOCH;
         if self.membership.coordinator.is_none() && !has_left && !self.membership.member_id.is_empty() {
             let text = crate::consumer::leave_skipped_warning(&self.membership.member_id, LEAVE_EPOCH);
-            self.network.log.warn("org.apache.kafka.clients.consumer.internals.ShareMembershipManager", text);
+            self.network.log.warn(MEMBERSHIP_LOGGER, text);
         }
         if let Some(node) = self.membership.coordinator.clone().filter(|_| is_member) {
             let request = self.heartbeat_request();
@@ -223,7 +224,9 @@ impl ShareConsumer {
                 self.membership.coordinator = Some(node);
             }
             error => {
-                if !error.is_retriable() {
+                if error == ErrorCode::GroupAuthorizationFailed {
+                    self.fail(authorization::group_error(&self.config.group_id));
+                } else if !error.is_retriable() {
                     self.fail(JavaError::from_error_code(error, coordinator.error_message.as_deref()));
                 }
                 self.schedule_coordinator_lookup(cx);
@@ -267,6 +270,29 @@ impl ShareConsumer {
                 self.membership.epoch = JOIN_EPOCH;
                 self.membership.assigned = None;
                 self.membership.heartbeat_at = now;
+            }
+            ErrorCode::GroupAuthorizationFailed => {
+                let error = authorization::group_error(&self.config.group_id);
+                let line =
+                    format!("ShareGroupHeartbeatRequest failed due to group authorization failure: {}", error.text());
+                self.network.log.error(LOGGER, line);
+                let (id, epoch) = (&self.membership.member_id, self.membership.epoch);
+                self.network
+                    .log
+                    .error(MEMBERSHIP_LOGGER, format!("Member {id} with epoch {epoch} transitioned to fatal state"));
+                self.fail_fatally(error);
+            }
+            // The member stays in its state, so it recovers once it may describe the topics.
+            ErrorCode::TopicAuthorizationFailed => {
+                let state = if self.membership.epoch == JOIN_EPOCH { "JOINING" } else { "STABLE" };
+                let (id, message) =
+                    (&self.membership.member_id, heartbeat_response.error_message.as_deref().unwrap_or("null"));
+                let line = format!(
+                    "ShareGroupHeartbeatRequest failed for member {id} with state {state} due to {error}: {message}"
+                );
+                self.network.log.error(LOGGER, line);
+                self.membership.heartbeat_at = retry_at;
+                self.fail(JavaError::from_error_code(error, None));
             }
             error => {
                 let message = heartbeat_response.error_message.as_deref();

@@ -15,7 +15,7 @@ mod work_tests;
 pub use in_flight::AcknowledgeType;
 
 use crate::network::{Completion, NetworkClient, unsent::UnsentRequests};
-use crate::{ConsumerRecord, JavaError, LogLine, Node, TopicPartition, log::Log};
+use crate::{ConsumerRecord, JavaError, Jvm, LogLine, Node, TopicPartition, log::Log};
 use close::CloseState;
 use config::ShareConfig;
 use in_flight::InFlight;
@@ -100,7 +100,15 @@ impl ShareConsumer {
         config: &BTreeMap<String, String>,
         resolver: Resolver<'_>,
     ) -> Result<ShareConsumer, JavaError> {
-        let (config, common, nodes) = ShareConfig::read(config, resolver)?;
+        ShareConsumer::in_jvm(config, &resolver)
+    }
+
+    /// Like [`ShareConsumer::new`], for a Java program, whose security settings may name key stores and a JAAS file.
+    ///
+    /// # Errors
+    /// Returns the same errors as [`ShareConsumer::new`].
+    pub fn in_jvm(config: &BTreeMap<String, String>, jvm: &dyn Jvm) -> Result<ShareConsumer, JavaError> {
+        let (config, common, nodes) = ShareConfig::read(config, jvm)?;
         let mut network = common.network(&config.client_id, 100, true);
         network.telemetry = true;
         let metadata = common.metadata(nodes, config.allow_auto_create_topics);
@@ -218,8 +226,7 @@ impl ShareConsumer {
         }
         loop {
             self.handle_completions(cx);
-            let error = self.network.take_fatal_error().or_else(|| self.network.metadata.take_invalid_topics());
-            if let Some(error) = error {
+            if let Some(error) = self.network.metadata.take_any_error() {
                 self.fail(error);
             }
             match self.closing {

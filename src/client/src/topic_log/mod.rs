@@ -6,7 +6,7 @@ mod setup;
 mod tests;
 
 use crate::{
-    Admin, Consumer, ConsumerEvent, ConsumerRecord, JavaError, LogLine, NewTopic, Producer, ProducerEvent,
+    Admin, Consumer, ConsumerEvent, ConsumerRecord, JavaError, Jvm, LogLine, NewTopic, Producer, ProducerEvent,
     ProducerRecord, SendId, TopicPartition, log::Log,
 };
 use bytes::Bytes;
@@ -105,6 +105,14 @@ impl TopicLog {
     /// # Errors
     /// Returns the error of a client's constructor.
     pub fn new(config: TopicLogConfig, resolver: Resolver<'_>) -> Result<TopicLog, JavaError> {
+        TopicLog::in_jvm(config, &resolver)
+    }
+
+    /// Like [`TopicLog::new`], for a Java program, whose security settings may name key stores and a JAAS file.
+    ///
+    /// # Errors
+    /// Returns the error of a client's constructor.
+    pub fn in_jvm(config: TopicLogConfig, jvm: &dyn Jvm) -> Result<TopicLog, JavaError> {
         let TopicLogConfig { topic, limit_replication_factor, admin, mut producer, mut consumer } = config;
         let owned = |(key, value): (&str, &str)| (key.to_owned(), value.to_owned());
         producer.extend([("acks", "all"), ("max.in.flight.requests.per.connection", "1")].map(owned));
@@ -112,11 +120,11 @@ impl TopicLog {
         // A deleted topic must not come back with the broker's defaults, which do not compact it.
         consumer.extend([("allow.auto.create.topics", "false")].map(owned));
         consumer.remove("group.id");
-        let admin = Admin::with_resolver(&admin, resolver)?;
+        let admin = Admin::in_jvm(&admin, jvm)?;
         Ok(TopicLog {
             topic: topic.name.clone(),
-            producer: Producer::with_resolver(&producer, resolver)?,
-            consumer: Consumer::with_resolver(&consumer, resolver)?,
+            producer: Producer::in_jvm(&producer, jvm)?,
+            consumer: Consumer::in_jvm(&consumer, jvm)?,
             setup: Some(Setup::new(topic, limit_replication_factor)),
             admin,
             reads: Reads::new(),

@@ -26,6 +26,10 @@ pub(super) struct Setup {
     /// When the step is given up. It is set by the first request.
     deadline: Option<Time>,
     info: TopicLogInfo,
+    /// Whether a missing ACL is an error at once, as in the Schema Registry. Connect goes on without creating or checking.
+    is_strict: bool,
+    /// The error of a refused CreateTopics request. The topic may exist nevertheless.
+    refusal: Option<JavaError>,
 }
 
 impl Setup {
@@ -33,7 +37,15 @@ impl Setup {
         let step = if limit_replication_factor { Step::CountBrokers } else { Step::Create };
         let cleanup_policy = topic.configs.get("cleanup.policy").cloned().unwrap_or_default();
         let info = TopicLogInfo { created: false, partitions: 0, replication_factor: 0, cleanup_policy };
-        Setup { topic, step, send_at: Some(Time::ZERO), deadline: None, info }
+        Setup {
+            topic,
+            step,
+            send_at: Some(Time::ZERO),
+            deadline: None,
+            info,
+            is_strict: limit_replication_factor,
+            refusal: None,
+        }
     }
 
     pub fn next_wakeup(&self) -> Option<Time> {
@@ -88,18 +100,24 @@ impl Setup {
                 match only(results) {
                     Ok(_) => self.info.created = true,
                     Err(error) if error.is("TopicExistsException") => {}
+                    Err(error) if error.is_authorization_error() => self.refusal = Some(error),
                     Err(error) => return Err(error),
                 }
                 Ok(Some(Step::Describe))
             }
             AdminResponse::TopicDescriptions(results) => {
-                let partitions = only(results)?.partitions;
+                let refusal = self.refusal.clone().filter(|_| self.is_strict);
+                let partitions = only(results).map_err(|error| refusal.unwrap_or(error))?.partitions;
                 self.info.partitions = partitions.len();
                 self.info.replication_factor = partitions.first().map_or(0, |partition| partition.replicas.len());
                 Ok((!self.info.created).then_some(Step::DescribeConfigs))
             }
             AdminResponse::Configs(results) => {
-                let policy = only(results)?.into_iter().find(|entry| entry.name == "cleanup.policy");
+                let entries = match only(results) {
+                    Err(error) if error.is_authorization_error() && !self.is_strict => return Ok(None),
+                    result => result?,
+                };
+                let policy = entries.into_iter().find(|entry| entry.name == "cleanup.policy");
                 self.info.cleanup_policy = policy.and_then(|entry| entry.value).unwrap_or_default();
                 Ok(None)
             }
@@ -112,6 +130,9 @@ impl Setup {
         let text = match (self.step, error.simple_name()) {
             (_, "InvalidReplicationFactorException") => {
                 return JavaError::timeout("Timeout expired while trying to create topic(s)");
+            }
+            (Step::Describe, "TopicAuthorizationException") if !self.is_strict => {
+                return crate::authorization::topic_error([name.as_str()]);
             }
             (Step::Describe | Step::DescribeConfigs, _) => {
                 format!(

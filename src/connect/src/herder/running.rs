@@ -63,8 +63,8 @@ impl RunningHerder {
                 (Kind::Standalone(StandaloneHerder::default(), files), StatusStore::default())
             }
             Mode::Distributed => {
-                let herder = DistributedHerder::new(tool.cx, config, worker_id, &format!("http://{worker_id}/"))?;
-                (Kind::Distributed(Box::new(herder)), StatusStore::with_topic(tool.cx, config)?)
+                let herder = DistributedHerder::new(tool, config, worker_id, &format!("http://{worker_id}/"))?;
+                (Kind::Distributed(Box::new(herder)), StatusStore::with_topic(tool, config)?)
             }
         };
         let base =

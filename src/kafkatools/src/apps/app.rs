@@ -50,6 +50,8 @@ pub const BOOTSTRAP: OptionSpec =
     required_arg("bootstrap-server", Kind::String, "HOST:PORT", msg!(app_bootstrap_server)).or("localhost:9092");
 /// `--config`.
 pub const CONFIG: OptionSpec = required_arg("config", Kind::String, "FILE", msg!(app_config));
+/// `--command-config`, which is the name that Kafka's tools have for `--config`.
+pub const COMMAND_CONFIG: OptionSpec = required_arg("command-config", Kind::String, "FILE", msg!(app_command_config));
 /// `--property`.
 pub const PROPERTY: OptionSpec = required_arg("property", Kind::String, "NAME=VALUE", msg!(app_property));
 

@@ -11,13 +11,13 @@ use std::collections::BTreeMap;
 pub struct ClientSettings(BTreeMap<String, String>);
 
 impl ClientSettings {
-    /// Reads `--config`, `--property` and `--bootstrap-server`.
+    /// Reads `--config`, `--command-config`, `--property` and `--bootstrap-server`.
     ///
     /// # Errors
     /// A file is missing, a property has no `=`, or a key is unknown.
     pub fn read(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<ClientSettings, String> {
         let mut properties = BTreeMap::new();
-        for path in parsed.values("config") {
+        for path in ["config", "command-config"].into_iter().flat_map(|option| parsed.values(option)) {
             let file = tool.read_file(path).ok_or_else(|| msg!(app_no_file, path))?;
             properties.extend(parse_properties(&file));
         }
@@ -50,6 +50,13 @@ impl ClientSettings {
         {
             config.entry((*name).to_owned()).or_insert_with(|| (*value).to_owned());
         }
+        config
+    }
+
+    /// The settings with which an admin client connects and logs in. It has those of the producer.
+    pub fn for_admin(&self) -> BTreeMap<String, String> {
+        let mut config = self.for_client(ConfigKind::Producer, &[]);
+        config.retain(|name, _| ["bootstrap.", "security.", "sasl.", "ssl."].iter().any(|it| name.starts_with(it)));
         config
     }
 }

@@ -54,7 +54,7 @@ pub(crate) fn producer(tool: &mut Tool<'_, '_>, properties: &BTreeMap<String, St
         Some(name @ "UniformStickyPartitioner") => {
             (name, true, "and set partitioner.ignore.keys to 'true' to get the uniform sticky")
         }
-        _ => return Producer::with_resolver(&settings, tool.cx.resolver()),
+        _ => return Producer::in_jvm(&settings, tool),
     };
     if tool.version() == KafkaVersion::V3_9 {
         let id = settings.get("client.id").map_or("producer-1", String::as_str);
@@ -65,7 +65,7 @@ pub(crate) fn producer(tool: &mut Tool<'_, '_>, properties: &BTreeMap<String, St
     }
     settings.remove(CLASS);
     settings.insert("partitioner.ignore.keys".to_owned(), ignores_keys.to_string());
-    Ok(Producer::with_resolver(&settings, tool.cx.resolver())?.with_older_partitioner())
+    Ok(Producer::in_jvm(&settings, tool)?.with_older_partitioner())
 }
 
 const fn logger(kind: ConfigKind) -> &'static str {

@@ -52,9 +52,23 @@ impl AdminTool<'_, '_, '_> {
     /// The exceptions of Kafka's `Admin.create`.
     pub fn open(&mut self, config: &BTreeMap<String, String>) -> Result<(), JavaError> {
         let config = crate::legacy::client_settings(self.tool, ConfigKind::Admin, config);
-        let admin = Admin::with_resolver(&config, self.tool.cx.resolver())
-            .inspect_err(|error| self.tool.print_attached_logs(error))?;
+        let admin = Admin::in_jvm(&config, self.tool).inspect_err(|error| self.tool.print_attached_logs(error))?;
         *self.admin = Some(admin);
+        Ok(())
+    }
+
+    /// Creates the client that `kafka-broker-api-versions.sh` has in place of `Admin`. It does not wrap exceptions.
+    pub(super) fn open_legacy_client(&mut self, config: &BTreeMap<String, String>) -> Result<(), JavaError> {
+        let unwrapped = |mut error: JavaError| {
+            while error.text().starts_with("Failed to create new ")
+                && let Some(cause) = error.cause.take()
+            {
+                error = *cause;
+            }
+            error
+        };
+        self.open(config).map_err(unwrapped)?;
+        *self.admin = self.admin.take().map(Admin::with_legacy_log);
         Ok(())
     }
 }
@@ -64,6 +78,8 @@ impl AdminTool<'_, '_, '_> {
 pub struct AdminMain<C> {
     command: C,
     admin: Option<Admin>,
+    /// Whether the call in flight lists groups. Such a call fails as a whole only if it cannot list the brokers.
+    lists_groups: bool,
 }
 
 impl<C: AdminCommand> AdminMain<C> {
@@ -79,6 +95,7 @@ impl<C: AdminCommand> AdminMain<C> {
                 return tool.exit(code);
             }
         };
+        self.lists_groups = matches!(request, AdminRequest::ListGroups { .. });
         match &mut self.admin {
             Some(admin) => {
                 admin.call_within(tool.cx, request, timeout_ms);
@@ -99,7 +116,8 @@ impl<C: AdminCommand> AdminMain<C> {
                 return;
             }
             for event in events {
-                let step = self.command.handle_response(&mut AdminTool { tool, admin: &mut self.admin }, event.result);
+                let result = event.result.map_err(|error| if self.lists_groups { no_brokers(error) } else { error });
+                let step = self.command.handle_response(&mut AdminTool { tool, admin: &mut self.admin }, result);
                 self.run_step(tool, step);
                 if tool.has_exited() {
                     return;
@@ -107,6 +125,11 @@ impl<C: AdminCommand> AdminMain<C> {
             }
         }
     }
+}
+
+fn no_brokers(cause: JavaError) -> JavaError {
+    JavaError::new("org.apache.kafka.common.KafkaException", "Failed to find brokers to send ListGroups")
+        .caused_by(cause)
 }
 
 impl<C: AdminCommand> Main for AdminMain<C> {

@@ -47,8 +47,7 @@ impl BrokerApiVersions {
         };
         let servers = parsed.value("bootstrap-server")?.unwrap_or_default();
         config.insert("bootstrap.servers".to_owned(), servers.to_owned());
-        // Kafka's tool has its own admin client, which does not wrap exceptions.
-        io.open(&config).map_err(|error| error.cause.clone().map_or(error, |cause| *cause))?;
+        io.open_legacy_client(&config)?;
         Ok(Step::Send(AdminRequest::DescribeCluster { include_fenced_brokers: false }))
     }
 

@@ -10,13 +10,13 @@ use crate::{
     java::{self, OptionSpec, Parsed},
     legacy,
 };
-use ottla_client::{Admin, Consumer, JavaError, Level, LogLine, Producer, ShareConsumer};
+use ottla_client::{Admin, Consumer, JavaError, Jvm, Level, LogLine, Producer, ShareConsumer};
 use ottla_command::{
     files::{Files, resolve},
     program::Invocation,
 };
 use ottla_wire::{KafkaVersion, config::ConfigKind};
-use ottla_world::{Context, Fd, Input, Process, Signal, Sink, Source, Time};
+use ottla_world::{Context, Fd, Input, Process, Resolver, Signal, Sink, Source, Time};
 use std::{any::Any, borrow::Cow, collections::BTreeMap, fmt::Debug};
 
 /// The JVM's startup time.
@@ -152,7 +152,7 @@ impl Tool<'_, '_> {
     /// # Errors
     /// The same errors as [`Consumer::new`].
     pub fn consumer(&mut self, properties: &BTreeMap<String, String>) -> Result<Consumer, JavaError> {
-        Consumer::with_resolver(&legacy::client_settings(self, ConfigKind::Consumer, properties), self.cx.resolver())
+        Consumer::in_jvm(&legacy::client_settings(self, ConfigKind::Consumer, properties), self)
     }
 
     /// The tool's Kafka version.
@@ -331,6 +331,24 @@ impl Tool<'_, '_> {
     pub fn load_properties(&mut self, path: &str) -> Result<BTreeMap<String, String>, JavaError> {
         let missing = || java::throwable("java.nio.file.NoSuchFileException", path);
         self.read_file(path).map(|text| java::parse_properties(&text)).ok_or_else(missing)
+    }
+}
+
+impl Jvm for Tool<'_, '_> {
+    fn resolver(&self) -> Resolver<'_> {
+        self.cx.resolver()
+    }
+
+    fn read_bytes(&self, path: &str) -> Option<bytes::Bytes> {
+        Files::new(self.cx).read_all(&resolve(&self.invocation.cwd, path))
+    }
+
+    fn jvm_options(&self) -> &str {
+        self.invocation.env.variables.get("KAFKA_OPTS").map_or("", String::as_str)
+    }
+
+    fn client_version(&self) -> KafkaVersion {
+        self.version()
     }
 }
 

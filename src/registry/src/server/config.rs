@@ -24,7 +24,8 @@ pub(crate) struct RegistryConfig {
 impl RegistryConfig {
     pub fn new(properties: &Properties) -> Result<RegistryConfig, JavaError> {
         let mut store = with_prefix(properties, "kafkastore.");
-        let servers = store.get("bootstrap.servers").map(|servers| bootstrap_servers(servers)).transpose()?;
+        let protocol = get(&store, "security.protocol").unwrap_or("PLAINTEXT");
+        let servers = store.get("bootstrap.servers").map(|servers| bootstrap_servers(servers, protocol)).transpose()?;
         let servers = servers.filter(|servers| !servers.is_empty());
         store
             .insert("bootstrap.servers".to_owned(), servers.ok_or_else(|| JavaError::config(msg!(config_no_servers)))?);
@@ -86,15 +87,18 @@ fn number<T: FromStr>(properties: &Properties, key: &str, default: T) -> Result<
     get(properties, key).map_or(Ok(default), parse)
 }
 
-/// Removes the protocol that each server may start with.
-fn bootstrap_servers(list: &str) -> Result<String, JavaError> {
+/// Returns the servers that can be reached with `protocol`, without the protocol that each may start with.
+fn bootstrap_servers(list: &str, protocol: &str) -> Result<String, JavaError> {
     let servers = list.split(',').map(str::trim).filter(|server| !server.is_empty());
-    let addresses = servers.map(|server| match server.split_once("://") {
-        None => Ok(server),
-        Some(("PLAINTEXT", address)) => Ok(address),
-        Some(_) => Err(invalid("kafkastore.bootstrap.servers", list, msg!(config_only_plaintext))),
+    let addresses = servers.clone().filter_map(|server| match server.split_once("://") {
+        None => Some(server),
+        Some((prefix, address)) => prefix.eq_ignore_ascii_case(protocol).then_some(address),
     });
-    Ok(addresses.collect::<Result<Vec<_>, _>>()?.join(","))
+    let addresses: Vec<&str> = addresses.collect();
+    if addresses.is_empty() && servers.count() > 0 {
+        return Err(invalid("kafkastore.bootstrap.servers", list, &msg!(config_other_protocol, protocol)));
+    }
+    Ok(addresses.join(","))
 }
 
 fn listener_port(listeners: &str) -> Result<u16, JavaError> {

@@ -5,7 +5,7 @@ use crate::group::GroupConfig;
 use ottla_client::{Level, LogLine};
 use ottla_wire::{
     Uuid,
-    config::{ConfigKind, config_key},
+    config::{ConfigKind, ConfigType, config_key},
 };
 
 type Settings = &'static [(&'static str, &'static str)];
@@ -86,6 +86,18 @@ impl StreamsConfig {
         let mut properties = self.client(ConfigKind::Admin, "admin.", &[]);
         set(&mut properties, &[("client.id", &format!("{}-admin", self.client_id(process_id)))]);
         properties
+    }
+
+    /// The instance's properties, with passwords hidden as in Kafka's log.
+    pub fn visible_properties(&self) -> Vec<(String, String)> {
+        let is_password = |name: &str| {
+            let name = ["sasl.", "ssl."].iter().find_map(|family| name.find(family)).map_or(name, |at| &name[at..]);
+            config_key(ConfigKind::Admin, name).is_some_and(|key| key.ty == ConfigType::Password)
+        };
+        let visible = |(name, value): (&String, &String)| {
+            (name.clone(), if is_password(name) { "[hidden]".to_owned() } else { value.clone() })
+        };
+        self.properties.iter().map(visible).collect()
     }
 
     fn groupless_consumer(&self, prefix: &str, client_id: &str) -> Properties {

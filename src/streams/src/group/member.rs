@@ -5,8 +5,8 @@ use super::log::GroupLog;
 use super::streams_protocol::{self, StatusWatch};
 use super::{GroupConfig, GroupEvent, TaskId, topics};
 use crate::topology::Topology;
-use ottla_client::{Consumer, ConsumerEvent, ConsumerRecord, JavaError, LogLine, RebalanceStep, TopicPartition};
-use ottla_world::{Context, Input, Resolver, Time};
+use ottla_client::{Consumer, ConsumerEvent, ConsumerRecord, JavaError, Jvm, LogLine, RebalanceStep, TopicPartition};
+use ottla_world::{Context, Input, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of joins without an assignment after which a member waits between joins.
@@ -36,16 +36,12 @@ pub(crate) struct GroupMember {
 
 impl GroupMember {
     /// Creates the main consumer and subscribes it to the topology's source and repartition topics.
-    pub(crate) fn new(
-        mut config: GroupConfig,
-        topology: &Topology,
-        resolver: Resolver<'_>,
-    ) -> Result<GroupMember, JavaError> {
+    pub(crate) fn new(mut config: GroupConfig, topology: &Topology, jvm: &dyn Jvm) -> Result<GroupMember, JavaError> {
         config.consumer.remove("group.protocol");
         config.consumer.remove("partition.assignment.strategy");
         config.consumer.insert("group.id".to_owned(), config.application_id.clone());
         config.consumer.insert("allow.auto.create.topics".to_owned(), "false".to_owned());
-        let mut consumer = Consumer::with_resolver(&config.consumer, resolver)?;
+        let mut consumer = Consumer::in_jvm(&config.consumer, jvm)?;
         let inputs = topics::task_subtopologies(topology).flat_map(|subtopology| subtopology.input_topics());
         consumer.subscribe(&inputs.map(str::to_owned).collect::<Vec<_>>())?;
         let log = GroupLog::new(&config.thread_name);
@@ -53,7 +49,7 @@ impl GroupMember {
             let described = streams_protocol::describe(topology, &config);
             (consumer.with_streams_protocol(config.process_id.to_string(), described), None)
         } else {
-            (consumer.with_streams_assignor(), Some(ClassicProtocol::new(config, resolver)?))
+            (consumer.with_streams_assignor(), Some(ClassicProtocol::new(config, jvm)?))
         };
         Ok(GroupMember {
             consumer,

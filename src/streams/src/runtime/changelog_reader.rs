@@ -3,7 +3,8 @@
 use super::{Env, errors::streams_exception};
 use crate::samples::Properties;
 use ottla_client::{
-    AdminRequest, AdminResponse, CallId, Consumer, ConsumerEvent, ConsumerRecord, JavaError, OffsetSpec, TopicPartition,
+    AdminRequest, AdminResponse, CallId, Consumer, ConsumerEvent, ConsumerRecord, JavaError, Jvm, OffsetSpec,
+    TopicPartition,
 };
 use ottla_view::streams::RestoreProgress;
 use ottla_world::{Context, Input, Time};
@@ -48,8 +49,8 @@ pub(super) struct ChangelogReader {
 }
 
 impl ChangelogReader {
-    pub fn new(cx: &Context<'_>, properties: &Properties) -> Result<ChangelogReader, JavaError> {
-        let consumer = Consumer::with_resolver(properties, cx.resolver())?;
+    pub fn new(jvm: &dyn Jvm, properties: &Properties) -> Result<ChangelogReader, JavaError> {
+        let consumer = Consumer::in_jvm(properties, jvm)?;
         Ok(ChangelogReader { consumer, changelogs: BTreeMap::new(), is_started: false, busy_until: None })
     }
 

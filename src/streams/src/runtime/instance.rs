@@ -68,10 +68,10 @@ impl KafkaStreams {
         let directory = StateDirectory::open(tool, &config, &topology)?;
         let process_id = directory.process_id(tool.cx)?;
         (0..config.thread_count).filter_map(|_| config.assignor_warning()).for_each(|line| tool.log(&line));
-        let thread = |number| StreamThread::new(tool.cx, &config, &topology, process_id, number);
+        let thread = |number| StreamThread::new(tool, &config, &topology, process_id, number);
         Ok(KafkaStreams {
-            admin: Admin::with_resolver(&config.admin(process_id), tool.cx.resolver())?,
-            global: GlobalThread::new(ChangelogReader::new(tool.cx, &config.global_consumer(process_id))?),
+            admin: Admin::in_jvm(&config.admin(process_id), tool)?,
+            global: GlobalThread::new(ChangelogReader::new(tool, &config.global_consumer(process_id))?),
             threads: (1..=config.thread_count).map(thread).collect::<Result<_, _>>()?,
             client_id: config.client_id(process_id),
             cleanup_interval: Interval::new(tool.cx.now(), config.cleanup_delay_ms),
@@ -211,7 +211,7 @@ impl KafkaStreams {
             pid: pid.0,
             class: class.to_owned(),
             application_id: self.config.application_id.clone(),
-            properties: self.config.properties.clone().into_iter().collect(),
+            properties: self.config.visible_properties(),
             state: match self.state {
                 State::Rebalancing => InstanceState::Rebalancing,
                 State::Running => InstanceState::Running,

@@ -128,6 +128,19 @@ impl RdConsumer {
         &self.core
     }
 
+    /// Uses the security settings of a library that is not Java's. A failed login is then retried instead of being logged
+    /// and thrown; see [`RdConsumer::take_connection_failures`].
+    #[must_use]
+    pub fn with_security(mut self, security: Option<ottla_security::ClientSecurity>) -> RdConsumer {
+        self.core.network.set_security(security);
+        self
+    }
+
+    /// Removes and returns the latest connections that failed, if [`RdConsumer::with_security`] was called.
+    pub fn take_connection_failures(&mut self) -> Vec<crate::ConnectionFailure> {
+        self.core.network.take_failures()
+    }
+
     /// Handles an input and performs any background work that is due. Returns true if the input belongs to one of this client's
     /// connections.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {

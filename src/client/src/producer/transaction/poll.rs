@@ -88,6 +88,11 @@ impl Producer {
             Some(CoordinatorType::Group) => transaction.group_coordinator.clone(),
             None => self.network.least_loaded(cx),
         };
+        if let Some(error) = self.network.authentication_error(node.as_ref().map(|node| node.id)) {
+            transaction.queue.push(request);
+            transaction.fail_queued_requests(error.clone());
+            return SendOutcome::NotSent;
+        }
         let Some(node) = node else {
             let uses_any_broker = request.request_type.coordinator().is_none();
             transaction.lookup_coordinator_for(&request.request_type);
@@ -211,10 +216,13 @@ impl Transaction {
     /// Fails all pending requests when the producer is closed forcibly.
     pub(in crate::producer) fn close_now(&mut self) {
         let error = JavaError::new("org.apache.kafka.common.KafkaException", "The producer closed forcefully");
+        self.queue.extend(self.in_flight.take().map(|(_, request)| request));
+        self.fail_queued_requests(error);
+    }
+
+    /// Fails the requests that have not been sent, and enters the fatal error state.
+    fn fail_queued_requests(&mut self, error: JavaError) {
         for request in std::mem::take(&mut self.queue) {
-            self.complete(request.call, Err(error.clone()));
-        }
-        if let Some((_, request)) = self.in_flight.take() {
             self.complete(request.call, Err(error.clone()));
         }
         self.transition_to_fatal_error(error);

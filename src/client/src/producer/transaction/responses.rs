@@ -4,7 +4,7 @@
 use super::request::{CoordinatorType, RequestType, TransactionRequest};
 use super::{Transaction, TransactionState};
 use crate::producer::idempotence::IdempotenceState;
-use crate::{JavaError, Node, TopicPartition};
+use crate::{JavaError, Node, TopicPartition, authorization};
 use ottla_wire::{
     ErrorCode, ResponseKind,
     messages::{AddPartitionsToTxnResponse, EndTxnResponse, FindCoordinatorResponse, TxnOffsetCommitResponse},
@@ -64,8 +64,7 @@ fn unexpected_error(error: ErrorCode, unexpected: &str) -> ResponseAction {
 }
 
 fn group_authorization_error(group: &str) -> ResponseAction {
-    let text = format!("Not authorized to access group: {group}");
-    ResponseAction::Abortable(JavaError::from_error_code(ErrorCode::GroupAuthorizationFailed, Some(&text)))
+    ResponseAction::Abortable(authorization::group_error(group))
 }
 
 impl Transaction {
@@ -203,6 +202,11 @@ impl Transaction {
         }
         for (partition, _) in &results {
             self.pending_partitions.remove(partition);
+        }
+        let is_unauthorized = |(_, error): &&(TopicPartition, ErrorCode)| *error == ErrorCode::TopicAuthorizationFailed;
+        if results.iter().any(|result| is_unauthorized(&result)) {
+            let topics = results.iter().filter(is_unauthorized).map(|(partition, _)| partition.topic.as_str());
+            return ResponseAction::Abortable(authorization::topic_error(topics));
         }
         if results.iter().any(|(_, error)| !error.is_none()) {
             let texts: Vec<String> = results.iter().map(|(partition, error)| format!("{partition}={error}")).collect();

@@ -14,7 +14,7 @@ use super::{AbstractHerder, Caller, HerderRequest, Job, Reply};
 use crate::config::WorkerConfig;
 use crate::errors::connect_exception;
 use crate::log;
-use ottla_client::JavaError;
+use ottla_client::{JavaError, Jvm};
 use ottla_kafkatools::jvm::Tool;
 use ottla_view::connect::ConnectState;
 use ottla_world::{Context, Input, Time};
@@ -89,14 +89,14 @@ pub(super) struct DistributedHerder {
 
 impl DistributedHerder {
     pub fn new(
-        cx: &Context<'_>,
+        jvm: &dyn Jvm,
         config: &WorkerConfig,
         worker_id: &str,
         url: &str,
     ) -> Result<DistributedHerder, JavaError> {
         Ok(DistributedHerder {
-            coordinator: WorkerCoordinator::new(cx, config, worker_id, url)?,
-            store: ConfigStore::new(cx, config)?,
+            coordinator: WorkerCoordinator::new(jvm, config, worker_id, url)?,
+            store: ConfigStore::new(jvm, config)?,
             steps: VecDeque::new(),
             requests: VecDeque::new(),
             updates: Updates::default(),

@@ -11,7 +11,7 @@ use super::storage::ClusterConfigState;
 use crate::config::WorkerConfig;
 use assignor::{ClusterAssignment, CooperativeAssignor, Loads};
 use bytes::Bytes;
-use ottla_client::{GroupMember, JavaError};
+use ottla_client::{GroupMember, JavaError, Jvm};
 use ottla_world::{Context, Time};
 use protocol::WorkerState;
 use std::collections::{BTreeMap, BTreeSet};
@@ -39,7 +39,7 @@ pub(crate) struct WorkerCoordinator {
 
 impl WorkerCoordinator {
     pub fn new(
-        cx: &Context<'_>,
+        jvm: &dyn Jvm,
         config: &WorkerConfig,
         worker_id: &str,
         url: &str,
@@ -54,7 +54,7 @@ impl WorkerCoordinator {
             properties.insert("client.id".to_owned(), format!("connect-{worker_id}"));
         }
         Ok(WorkerCoordinator {
-            member: GroupMember::new("connect", "Worker", &properties, cx.resolver())?,
+            member: GroupMember::in_jvm("connect", "Worker", &properties, jvm)?,
             url: url.to_owned(),
             offered: ConnectProtocol::parse(config.get("connect.protocol").unwrap_or_default()),
             assignment: None,

@@ -3,7 +3,7 @@
 use super::{ClusterConfigState, ConfigRecord, ConfigUpdate, parse_value};
 use crate::config::{InternalTopic, WorkerConfig};
 use crate::log;
-use ottla_client::{ConsumerRecord, JavaError, ReadId, SendId, TopicLog, TopicLogEvent, TopicLogInfo};
+use ottla_client::{ConsumerRecord, JavaError, Jvm, ReadId, SendId, TopicLog, TopicLogEvent, TopicLogInfo};
 use ottla_kafkatools::jvm::Tool;
 use ottla_world::{Context, Input, Time};
 
@@ -43,8 +43,8 @@ pub(crate) struct ConfigStore<T> {
 }
 
 impl<T> ConfigStore<T> {
-    pub fn new(cx: &Context<'_>, config: &WorkerConfig) -> Result<ConfigStore<T>, JavaError> {
-        let log = TopicLog::new(config.internal_topic(InternalTopic::Config), cx.resolver())?;
+    pub fn new(jvm: &dyn Jvm, config: &WorkerConfig) -> Result<ConfigStore<T>, JavaError> {
+        let log = TopicLog::in_jvm(config.internal_topic(InternalTopic::Config), jvm)?;
         Ok(ConfigStore { log, is_started: false, writes: Vec::new() })
     }
 

@@ -5,7 +5,7 @@ use crate::config::{InternalTopic, WorkerConfig};
 use crate::herder::{entities::object, group::Job};
 use crate::log;
 use crate::worker::ConnectorTaskId;
-use ottla_client::{ConsumerRecord, JavaError, SendId, TopicLog, TopicLogEvent};
+use ottla_client::{ConsumerRecord, JavaError, Jvm, SendId, TopicLog, TopicLogEvent};
 use ottla_kafkatools::jvm::Tool;
 use ottla_schema::Json;
 use ottla_view::connect::ConnectState;
@@ -29,8 +29,8 @@ pub(crate) struct StatusStore {
 
 impl StatusStore {
     /// Creates a store on the status topic.
-    pub fn with_topic(cx: &Context<'_>, config: &WorkerConfig) -> Result<StatusStore, JavaError> {
-        let log = TopicLog::new(config.internal_topic(InternalTopic::Status), cx.resolver())?;
+    pub fn with_topic(jvm: &dyn Jvm, config: &WorkerConfig) -> Result<StatusStore, JavaError> {
+        let log = TopicLog::in_jvm(config.internal_topic(InternalTopic::Status), jvm)?;
         Ok(StatusStore { log: Some(log), ..StatusStore::default() })
     }
 

@@ -45,7 +45,7 @@ impl OffsetsRequest {
         action: OffsetsAction,
     ) -> Result<OffsetsRequest, JavaError> {
         Ok(match settings.plugin()?.kind {
-            ConnectorType::Sink => OffsetsRequest::Sink(SinkRequest::new(tool.cx, name, settings, action)?.into()),
+            ConnectorType::Sink => OffsetsRequest::Sink(SinkRequest::new(tool, name, settings, action)?.into()),
             ConnectorType::Source => {
                 OffsetsRequest::Source(SourceRequest::new(tool.cx.now(), store, name, settings, action)?.into())
             }

@@ -9,7 +9,6 @@ use crate::{
 use ottla_client::{Admin, AdminRequest, AdminResponse, JavaError, OffsetAndMetadata, TopicPartition};
 use ottla_kafkatools::jvm::Tool;
 use ottla_wire::java::{order_as_timeline, order_by_hash, string_hash, topic_partition_hash};
-use ottla_world::Context;
 use serde_json::{Value, json};
 use std::{collections::BTreeMap, task::Poll};
 
@@ -24,7 +23,7 @@ pub(in crate::worker) struct SinkRequest {
 
 impl SinkRequest {
     pub fn new(
-        cx: &mut Context<'_>,
+        tool: &mut Tool<'_, '_>,
         name: &str,
         settings: ConnectorSettings<'_>,
         action: OffsetsAction,
@@ -38,8 +37,8 @@ impl SinkRequest {
             OffsetsAction::Reset => vec![AdminRequest::DeleteConsumerGroups { groups: vec![group] }],
         };
         let properties = settings.admin(&format!("connector-worker-adminclient-{name}"));
-        let (mut admin, pending_calls) = (Admin::with_resolver(&properties, cx.resolver())?, calls.len());
-        calls.into_iter().for_each(|call| _ = admin.call_within(cx, call, Some(TIMEOUT_MS)));
+        let (mut admin, pending_calls) = (Admin::in_jvm(&properties, tool)?, calls.len());
+        calls.into_iter().for_each(|call| _ = admin.call_within(tool.cx, call, Some(TIMEOUT_MS)));
         Ok(SinkRequest { admin, name: name.to_owned(), pending_calls, result: Ok(action.confirmation()), action })
     }
 

@@ -114,6 +114,13 @@ impl TopicCreation {
                     let message = format!("Unable to create topic(s) '{name}': {}", error.text());
                     return Poll::Ready(Err(connect_exception(message).caused_by(error)));
                 }
+                Err(error) if error.is_authorization_error() => {
+                    let message = format!(
+                        "Task failed to create new topic {name}. Ensure that the task is authorized to create topics or that \
+                         the topic exists and restart the task"
+                    );
+                    return Poll::Ready(Err(connect_exception(message)));
+                }
                 Err(error) => {
                     let message = format!("Error while attempting to create/find topic(s) '{name}'");
                     return Poll::Ready(Err(connect_exception(message).caused_by(execution_exception(error))));

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{
     apps::{
-        app::{AppInfo, BOOTSTRAP, CONFIG, HELP, PROPERTY, text},
+        app::{AppInfo, BOOTSTRAP, COMMAND_CONFIG, CONFIG, HELP, PROPERTY, text},
         crash::CRASH_AT,
         fields::field,
         http::{Address, Failure, Request, Response},
@@ -33,6 +33,7 @@ const ABOUT: AppInfo = AppInfo {
         SERVER,
         BOOTSTRAP,
         CONFIG,
+        COMMAND_CONFIG,
         PROPERTY,
         HELP,
     ],

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{
     apps::{
-        app::{AppInfo, BOOTSTRAP, CONFIG, HELP, PROPERTY, choice, text},
+        app::{AppInfo, BOOTSTRAP, COMMAND_CONFIG, CONFIG, HELP, PROPERTY, choice, text},
         crash::CRASH_AT,
         http::{Address, Failure, Request, Response},
         search,
@@ -34,6 +34,7 @@ const ABOUT: AppInfo = AppInfo {
         required_arg("search", Kind::String, "HOST:PORT", msg!(app_indexer_search)).or("localhost:9200"),
         BOOTSTRAP,
         CONFIG,
+        COMMAND_CONFIG,
         PROPERTY,
         HELP,
     ],

@@ -5,7 +5,7 @@ use super::{
     program::{COUNT, GeneratedRecord, Generator, QUIET, RATE},
 };
 use crate::{
-    apps::app::{AppInfo, BOOTSTRAP, CONFIG, HELP, PROPERTY, number, text},
+    apps::app::{AppInfo, BOOTSTRAP, COMMAND_CONFIG, CONFIG, HELP, PROPERTY, number, text},
     java::{Kind, Parsed, required_arg},
     messages::msg,
 };
@@ -26,6 +26,7 @@ const ABOUT: AppInfo = AppInfo {
         QUIET,
         BOOTSTRAP,
         CONFIG,
+        COMMAND_CONFIG,
         PROPERTY,
         HELP,
     ],

@@ -2,7 +2,7 @@
 
 use super::program::{COUNT, GeneratedRecord, Generator, QUIET, RATE};
 use crate::{
-    apps::app::{AppInfo, BOOTSTRAP, CONFIG, HELP, PROPERTY, number},
+    apps::app::{AppInfo, BOOTSTRAP, COMMAND_CONFIG, CONFIG, HELP, PROPERTY, number},
     java::{Kind, Parsed, required_arg},
     messages::msg,
 };
@@ -21,6 +21,7 @@ const ABOUT: AppInfo = AppInfo {
         QUIET,
         BOOTSTRAP,
         CONFIG,
+        COMMAND_CONFIG,
         PROPERTY,
         HELP,
     ],

@@ -3,7 +3,7 @@
 use super::transform::Transform;
 use crate::{
     apps::{
-        app::{AppInfo, BOOTSTRAP, CONFIG, HELP, PROPERTY, choice, number, text},
+        app::{AppInfo, BOOTSTRAP, COMMAND_CONFIG, CONFIG, HELP, PROPERTY, choice, number, text},
         crash::{CRASH_AT, Crash},
     },
     java::{Kind, Parsed, flag, required_arg},
@@ -27,6 +27,7 @@ pub(super) const ABOUT: AppInfo = AppInfo {
         CRASH_AT,
         BOOTSTRAP,
         CONFIG,
+        COMMAND_CONFIG,
         PROPERTY,
         HELP,
     ],

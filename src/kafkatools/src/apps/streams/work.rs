@@ -97,20 +97,15 @@ impl App for StreamProcessor {
             defaults.extend([("transactional.id", options.id.as_str()), ("transaction.timeout.ms", "10000")]);
         }
         let producer_config = settings.for_client(ConfigKind::Producer, &defaults);
-        let servers: BTreeMap<String, String> = producer_config
-            .iter()
-            .filter(|(name, _)| *name == "bootstrap.servers")
-            .map(|(n, v)| (n.clone(), v.clone()))
-            .collect();
         let admin = options
             .count_by_key
-            .then(|| Admin::with_resolver(&servers, tool.cx.resolver()))
+            .then(|| Admin::in_jvm(&settings.for_admin(), tool))
             .transpose()
             .map_err(describe_config_error)?;
         tool.println(msg!(app_stream_started, id = options.id, from = options.from, to = options.to));
         Ok(StreamProcessor {
-            consumer: Consumer::with_resolver(&consumer_config, tool.cx.resolver()).map_err(describe_config_error)?,
-            producer: Producer::with_resolver(&producer_config, tool.cx.resolver()).map_err(describe_config_error)?,
+            consumer: Consumer::in_jvm(&consumer_config, tool).map_err(describe_config_error)?,
+            producer: Producer::in_jvm(&producer_config, tool).map_err(describe_config_error)?,
             options,
             settings,
             admin,
@@ -441,7 +436,7 @@ impl StreamProcessor {
         let isolation = if self.options.is_transactional() { "read_committed" } else { "read_uncommitted" };
         let mut settings = self.settings.for_client(ConfigKind::Consumer, &[("isolation.level", isolation)]);
         ["group.id", "group.instance.id", "enable.auto.commit"].iter().for_each(|name| _ = settings.remove(*name));
-        match Consumer::with_resolver(&settings, tool.cx.resolver()) {
+        match Consumer::in_jvm(&settings, tool) {
             Ok(consumer) => {
                 self.restore = Some(Restore::begin(consumer, &self.options.changelog(), partitions));
                 self.poll_restore(tool, &Input::Wake);

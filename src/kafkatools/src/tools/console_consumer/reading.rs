@@ -4,6 +4,7 @@
 use super::formatter::Formatter;
 use crate::{
     java::Parsed,
+    messages::msg,
     tools::{
         console_plugin::FormatterClass,
         tool::{Clients, Main, Tool},
@@ -27,6 +28,8 @@ pub trait Source: Clone + Debug + 'static {
     const LOGGER: &'static str;
     /// The verb logged for a record that cannot be formatted: "skipping" or "rejecting".
     const ERROR_ACTION: &'static str;
+    /// Whether an authentication or authorization error is thrown only once the poll has timed out, as in Kafka's share consumer.
+    const DEFERS_REFUSALS: bool = false;
     /// Starts the consumer. Returns `None` if the tool has exited instead.
     fn start(tool: &mut Tool<'_, '_>, plugin: Option<&FormatterClass>) -> Option<PollLoop<Self>>;
     /// Handles a process input.
@@ -107,6 +110,8 @@ pub struct PollLoop<S> {
     keep_alive_at: Option<Time>,
     /// The `--timeout-ms` deadline.
     deadline: Option<Time>,
+    /// The error to report at that deadline; see [`Source::DEFERS_REFUSALS`].
+    refusal: Option<JavaError>,
     closing: Option<ExitStatus>,
 }
 
@@ -148,6 +153,7 @@ impl<S: Source> PollLoop<S> {
             is_waiting: false,
             keep_alive_at: None,
             deadline: None,
+            refusal: None,
             closing: None,
         };
         poll_loop.reset_deadline(tool);
@@ -203,12 +209,24 @@ impl<S: Source> PollLoop<S> {
         }
         self.source.take_log().iter().for_each(|line| tool.log(line));
         if let Some(error) = self.source.take_failure().filter(|_| self.closing.is_none()) {
-            self.terminate(tool, &error);
+            match S::DEFERS_REFUSALS && (error.is_authentication_error() || error.is_authorization_error()) {
+                true => self.defer(tool, error),
+                false => self.terminate(tool, &error),
+            }
         }
         if self.closing.is_none() && self.deadline.is_some_and(|deadline| tool.cx.now() >= deadline) {
-            self.terminate(tool, &JavaError { message: None, ..JavaError::timeout("") });
+            let error = self.refusal.take().unwrap_or(JavaError { message: None, ..JavaError::timeout("") });
+            self.terminate(tool, &error);
         }
         self.exit_if_closed(tool);
+    }
+
+    /// Stores the first refusal. A terminal shows it at once, because the real tool may print nothing at all.
+    fn defer(&mut self, tool: &mut Tool<'_, '_>, error: JavaError) {
+        if self.refusal.is_none() && matches!(tool.cx.stdio().stderr, Sink::Terminal(_)) {
+            tool.error_line(msg!(hint_deferred_refusal, error = error.to_string()));
+        }
+        self.refusal.get_or_insert(error);
     }
 
     /// Prints pending records. If standard output is a pipe, prints one chunk and then pauses, so that a broken pipe is

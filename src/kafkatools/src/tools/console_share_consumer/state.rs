@@ -26,6 +26,7 @@ impl Source for ShareSource {
     const CLASS: &'static str = "ConsoleShareConsumer";
     const LOGGER: &'static str = "org.apache.kafka.tools.consumer.ConsoleShareConsumer";
     const ERROR_ACTION: &'static str = "rejecting";
+    const DEFERS_REFUSALS: bool = true;
 
     fn start(tool: &mut Tool<'_, '_>, _plugin: Option<&FormatterClass>) -> Option<PollLoop<ShareSource>> {
         let settings = match read(tool) {
@@ -41,7 +42,7 @@ impl Source for ShareSource {
             }
         };
         let Settings { parsed, consumer, acknowledge, timeout_ms, formatter } = settings;
-        match ShareConsumer::with_resolver(&consumer, tool.cx.resolver()) {
+        match ShareConsumer::in_jvm(&consumer, tool) {
             Ok(mut consumer) => {
                 let topic = parsed.value("topic").ok().flatten().unwrap_or_default().to_owned();
                 consumer.subscribe(&[topic]);

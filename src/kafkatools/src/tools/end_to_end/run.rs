@@ -63,9 +63,11 @@ impl Main for EndToEnd {
             }
             _ => {}
         }
-        if let Some(running) = &mut self.running
-            && let Err(error) = running.drive(tool)
-        {
+        let Some(running) = &mut self.running else { return };
+        let result = running.drive(tool);
+        let log = [running.admin.take_log(), running.producer.take_log(), running.consumer.take_log()];
+        log.iter().flatten().for_each(|line| tool.log(line));
+        if let Err(error) = result {
             tool.die(&error);
         }
     }
@@ -133,20 +135,20 @@ impl Running {
             merged
         };
         let group = format!("test-group-{}", tool.cx.wall_ms());
-        let consumer = Consumer::with_resolver(
+        let consumer = Consumer::in_jvm(
             &config_with(&[
                 ("group.id", &group),
                 ("enable.auto.commit", "false"),
                 ("auto.offset.reset", "latest"),
                 ("fetch.max.wait.ms", "0"),
             ]),
-            tool.cx.resolver(),
+            tool,
         )?;
-        let producer = Producer::with_resolver(
+        let producer = Producer::in_jvm(
             &config_with(&[("linger.ms", "0"), ("max.block.ms", "9223372036854775807"), ("acks", &options.acks)]),
-            tool.cx.resolver(),
+            tool,
         )?;
-        let mut admin = Admin::with_resolver(&config, tool.cx.resolver())?;
+        let mut admin = Admin::in_jvm(&config, tool)?;
         admin.call(tool.cx, AdminRequest::ListTopics { list_internal: true });
         let (stage, random) = (Stage::PreparingTopic, Random::new(0));
         Ok(Running { options, admin, producer, consumer, stage, latencies_us: Vec::new(), random })
@@ -187,8 +189,6 @@ impl Running {
                 _ => {}
             }
         }
-        let log = [self.admin.take_log(), self.producer.take_log(), self.consumer.take_log()];
-        log.iter().flatten().for_each(|line| tool.log(line));
         Ok(())
     }
 

@@ -15,8 +15,8 @@ use super::log::{ASSIGNOR, GroupLog, THREAD, exception};
 use super::{GroupConfig, TaskAssignment, TaskId};
 use crate::topology::Topology;
 use bytes::Bytes;
-use ottla_client::{Admin, Consumer, JavaError, PartitionsAndUserData, RebalanceStep};
-use ottla_world::{Context, Resolver, Time};
+use ottla_client::{Admin, Consumer, JavaError, Jvm, PartitionsAndUserData, RebalanceStep};
+use ottla_world::{Context, Time};
 use setup::TopicSetup;
 use std::collections::BTreeMap;
 use user_data::{AssignmentInfo, SubscriptionInfo};
@@ -38,8 +38,8 @@ pub(super) struct ClassicProtocol {
 }
 
 impl ClassicProtocol {
-    pub(super) fn new(config: GroupConfig, resolver: Resolver<'_>) -> Result<ClassicProtocol, JavaError> {
-        let admin = Admin::with_resolver(&config.admin, resolver)?;
+    pub(super) fn new(config: GroupConfig, jvm: &dyn Jvm) -> Result<ClassicProtocol, JavaError> {
+        let admin = Admin::in_jvm(&config.admin, jvm)?;
         Ok(ClassicProtocol { config, admin, setup: None, join_count: 0, scheduled_rebalance: None })
     }
 

@@ -13,9 +13,8 @@ use crate::{
 };
 use backlog::Backlog;
 use ottla_client::{
-    JavaError, Producer, ProducerEvent, ProducerRecord, SendId, TopicPartition, TransactionCall, TransactionEvent,
+    JavaError, Jvm, Producer, ProducerEvent, ProducerRecord, SendId, TopicPartition, TransactionCall, TransactionEvent,
 };
-use ottla_world::Context;
 use std::{collections::BTreeMap, iter, rc::Rc};
 
 const LOGGER: &str = "org.apache.kafka.streams.processor.internals.StreamsProducer";
@@ -49,8 +48,8 @@ pub(super) struct StreamsProducer {
 }
 
 impl StreamsProducer {
-    pub fn new(cx: &Context<'_>, thread: Rc<str>, properties: Properties) -> Result<StreamsProducer, JavaError> {
-        let (client, senders) = (Producer::with_resolver(&properties, cx.resolver())?, BTreeMap::new());
+    pub fn new(jvm: &dyn Jvm, thread: Rc<str>, properties: Properties) -> Result<StreamsProducer, JavaError> {
+        let (client, senders) = (Producer::in_jvm(&properties, jvm)?, BTreeMap::new());
         Ok(StreamsProducer {
             client,
             thread,
@@ -72,7 +71,7 @@ impl StreamsProducer {
     /// Replaces the producer, which discards its unsent records and its open transaction.
     pub fn reset(&mut self, env: &mut Env) -> Result<(), JavaError> {
         self.client.close_now(env.tool.cx);
-        *self = StreamsProducer::new(env.tool.cx, self.thread.clone(), self.properties.clone())?;
+        *self = StreamsProducer::new(env.tool, self.thread.clone(), self.properties.clone())?;
         self.initialize(env);
         Ok(())
     }

@@ -16,10 +16,10 @@ use crate::{
 };
 use commit::{Commit, Purpose};
 use ottla_client::{ConsumerRecord, JavaError, TopicPartition};
-use ottla_kafkatools::Clients;
+use ottla_kafkatools::{Clients, jvm::Tool};
 use ottla_view::streams::TaskRow;
 use ottla_wire::Uuid;
-use ottla_world::{Context, Input, Time};
+use ottla_world::{Input, Time};
 use std::{collections::BTreeMap, mem, rc::Rc};
 
 /// The virtual time that processing one record takes.
@@ -62,7 +62,7 @@ pub(super) struct StreamThread {
 
 impl StreamThread {
     pub fn new(
-        cx: &Context<'_>,
+        tool: &Tool<'_, '_>,
         config: &StreamsConfig,
         topology: &Topology,
         process_id: Uuid,
@@ -70,9 +70,9 @@ impl StreamThread {
     ) -> Result<StreamThread, JavaError> {
         let name: Rc<str> = config.thread_name(process_id, number).into();
         Ok(StreamThread {
-            reader: ChangelogReader::new(cx, &config.restore_consumer(process_id, number))?,
-            producer: StreamsProducer::new(cx, name.clone(), config.producer(process_id, number))?,
-            member: GroupMember::new(config.group(process_id, number), topology, cx.resolver())?,
+            reader: ChangelogReader::new(tool, &config.restore_consumer(process_id, number))?,
+            producer: StreamsProducer::new(tool, name.clone(), config.producer(process_id, number))?,
+            member: GroupMember::new(config.group(process_id, number), topology, tool)?,
             name,
             phase: Phase::Joining,
             assignment: TaskAssignment::default(),
@@ -80,8 +80,8 @@ impl StreamThread {
             has_rebalanced: false,
             tasks: BTreeMap::new(),
             commit: None,
-            commit_interval: Interval::new(cx.now(), config.commit_interval_ms),
-            purge_interval: Interval::new(cx.now(), config.purge_interval_ms),
+            commit_interval: Interval::new(tool.cx.now(), config.commit_interval_ms),
+            purge_interval: Interval::new(tool.cx.now(), config.purge_interval_ms),
             purgeable: BTreeMap::new(),
             busy_until: Time::ZERO,
             stalled_since: None,
