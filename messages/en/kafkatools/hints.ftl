@@ -8,7 +8,7 @@ hint-force = Omit this option. The tool no longer prompts for confirmation.
 hint-rack-aware = Omit this option. The cluster assigns the replicas.
 hint-queue-size = This option was removed. Use --max-memory-bytes instead.
 hint-formatter = This tool does not print records. Use kafka-console-consumer.sh instead.
-hint-authorizer = ACLs are not supported, so every client is allowed every operation. See docs/compatibility.md.
+hint-authorizer = Kafka 4 has no ZooKeeper. Use --bootstrap-server localhost:9092, on a cluster that has an authorizer.
 hint-use-bootstrap = Use --bootstrap-server localhost:9092 instead.
 hint-deferred-refusal = [ottla] As in Kafka, this tool keeps waiting until --timeout-ms expires or you press Ctrl-C. The error is { $error }
 hint-throttle = [ottla] --throttle is not supported with --zookeeper. Use --bootstrap-server localhost:9092 instead.
@@ -23,4 +23,4 @@ unsupported-bat = [ottla] Windows .bat scripts are not supported, because this t
 unsupported-plugin-path = [ottla] connect-plugin-path.sh is not supported. To list the plugins, start a worker and run: curl "localhost:8083/connector-plugins?connectorsOnly=false"
 unsupported-mirror-maker = [ottla] MirrorMaker is not supported. To copy a topic, pipe kafka-console-consumer.sh into kafka-console-producer.sh.
 unsupported-streams-reset = [ottla] kafka-streams-application-reset.sh is supported only with Kafka 4.3. Use kafka-consumer-groups.sh --reset-offsets, and delete the internal topics with kafka-topics.sh.
-unsupported-zookeeper-acls = [ottla] ACLs in ZooKeeper are not supported. Skip this step: every client is allowed every operation.
+unsupported-zookeeper-tls = [ottla] TLS for ZooKeeper is not supported. Remove --zk-tls-config-file.

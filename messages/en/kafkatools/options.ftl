@@ -384,6 +384,9 @@ old-disable-rack-aware = Ignore racks when assigning replicas.
 old-zookeeper-2 = DEPRECATED: The ZooKeeper connection string, instead of a bootstrap server.
 old-zk-tls-config-file = A file with the TLS configuration for connecting to ZooKeeper.
 old-zookeeper-3 = DEPRECATED. The ZooKeeper connection string, instead of a bootstrap server.
+old-authorizer = The class of the authorizer, if there is no --bootstrap-server.
+old-authorizer-deprecated = DEPRECATED: for changing ACLs directly in ZooKeeper. Use --bootstrap-server instead.
+old-authorizer-properties = REQUIRED: without --bootstrap-server, a property of the authorizer, such as zookeeper.connect=localhost:2181.
 old-batch-size = The number of records per batch. This option is ignored.
 old-topic = REQUIRED: The topic to consume.
 option-partitions = A comma-separated list of partitions. Defaults to all partitions.

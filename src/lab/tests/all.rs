@@ -1,6 +1,8 @@
 //! All test suites in this folder as one binary, so that they are linked once. Each can also run alone by name, such as
 //! `--test applications`.
 
+#[path = "acls.rs"]
+mod acls;
 #[path = "applications.rs"]
 mod applications;
 #[path = "avro_tools.rs"]

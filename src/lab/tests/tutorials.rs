@@ -185,7 +185,6 @@ fn wrappers_run_the_inner_command_with_one_note() {
 
 #[test]
 fn unsupported_commands_get_one_line() {
-    let acls = "kafka-acls.sh --authorizer-properties zookeeper.connect=localhost:2181 --list";
     for version in [KafkaVersion::V2_8, KafkaVersion::V4_3] {
         let mut terminal = Terminal::small(version);
         let cases = [
@@ -202,7 +201,7 @@ fn unsupported_commands_get_one_line() {
                 if version.has_zookeeper() { "Kafka 4.3 lab" } else { "samples.WordCount" },
             ),
         ];
-        for (line, advice) in cases.into_iter().chain(version.has_zookeeper().then_some((acls, "ACLs in ZooKeeper"))) {
+        for (line, advice) in cases {
             let output = terminal.enter(&format!("{line}; echo $?"));
             let (message, status) = output.split_once('\n').unwrap();
             assert!(message.starts_with("[ottla] ") && message.contains(advice) && status == "1\n", "{line}: {output}");

@@ -17,6 +17,9 @@ struct ToolCases {
     /// Command lines that set up the lab for this tool only.
     #[serde(default)]
     prepare: String,
+    /// Server settings, if the tool needs a lab of its own.
+    #[serde(default)]
+    settings: BTreeMap<String, String>,
     options: BTreeMap<String, Case>,
     #[serde(default)]
     refused: Vec<Refused>,
@@ -118,10 +121,11 @@ fn finish(lab: &mut Lab, line: &str) -> Outcome {
 }
 
 /// Prepares the lab that is cloned for each command line.
-fn prepare_lab(words: &Abbreviations) -> Lab {
+fn prepare_lab(words: &Abbreviations, extra: &BTreeMap<String, String>) -> Lab {
     let settings = [("offsets.topic.num.partitions", "3"), ("transaction.state.log.num.partitions", "3")];
     let settings = settings.iter().chain(&[("share.coordinator.state.topic.num.partitions", "3")]);
-    let settings = settings.map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
+    let settings =
+        settings.map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).chain(extra.clone()).collect();
     let mut lab = Lab::new(LabConfig { controllers: 1, settings, ..LabConfig::default() }).unwrap();
     lab.settle();
     prepared(lab, words, &read("prepare.sh"))
@@ -205,10 +209,16 @@ fn check_case(
     }
 }
 
+/// A tool's cases, and the lab that has the settings they need.
+fn cases_of(lab: &Lab, words: &Abbreviations, tool: &str) -> (ToolCases, Lab) {
+    let cases: ToolCases = toml::from_str(&read(&format!("{tool}.toml"))).unwrap_or_else(|e| panic!("{tool}: {e}"));
+    let lab = if cases.settings.is_empty() { lab.clone() } else { prepare_lab(words, &cases.settings) };
+    (cases, lab)
+}
+
 fn check_tool(lab: &Lab, words: &Abbreviations, page: &manual::Page) -> Vec<String> {
-    let cases: ToolCases =
-        toml::from_str(&read(&format!("{}.toml", page.name))).unwrap_or_else(|e| panic!("{}: {e}", page.name));
-    let lab = &prepared(lab.clone(), words, &cases.prepare);
+    let (cases, lab) = cases_of(lab, words, page.name);
+    let lab = &prepared(lab, words, &cases.prepare);
     let mut failures = Vec::new();
     let mut known: BTreeMap<String, bool> = BTreeMap::new();
     for section in &page.sections {
@@ -244,7 +254,7 @@ fn check_tool(lab: &Lab, words: &Abbreviations, page: &manual::Page) -> Vec<Stri
 #[test]
 fn options_behave_as_their_cases_specify() {
     let words = Abbreviations::new();
-    let lab = prepare_lab(&words);
+    let lab = prepare_lab(&words, &BTreeMap::new());
     let wanted = std::env::var("TOOL").ok();
     let mut report = String::new();
     let is_wanted = |page: &manual::Page| wanted.as_deref().is_none_or(|name| name == page.name);
@@ -259,13 +269,13 @@ fn options_behave_as_their_cases_specify() {
 
 #[test]
 fn manual_page_examples_run() {
-    let lab = prepare_lab(&Abbreviations::new());
+    let words = Abbreviations::new();
+    let lab = prepare_lab(&words, &BTreeMap::new());
     for page in manual::pages() {
+        let (_, lab) = cases_of(&lab, &words, page.name);
         for example in page.examples {
             let outcome = run(&lab, example.line);
-            // The lab's brokers have no authorizer.
-            let refused = page.name == "kafka-acls";
-            assert!(outcome.code == Some(0) || refused, "{}\n{}", example.line, output_excerpt(&outcome));
+            assert!(outcome.code == Some(0), "{}\n{}", example.line, output_excerpt(&outcome));
         }
     }
 }

@@ -119,7 +119,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("src/zookeeper", &["text", "fact", "world"]),
     ("src/records", &["world"]),
     ("src/wire", &["fact", "world", "records"]),
-    ("src/security", &["text", "fact", "world", "wire"]),
+    ("src/security", &["text", "fact", "world", "wire", "zookeeper"]),
     ("src/log", &["world", "records", "wire"]),
     ("src/controller", KERNEL),
     ("src/broker", SERVERS),

@@ -5,8 +5,8 @@
 //! A successful CreateTopics gets its response once this broker knows the topic's leaders.
 
 use super::{
-    PendingRequest, controller::ControllerRequest, error_messages, offsets, placement, to_controller::ControllerCall,
-    to_zk_request,
+    PendingRequest, acls, controller::ControllerRequest, error_messages, offsets, placement,
+    to_controller::ControllerCall, to_zk_request,
 };
 use crate::{connections::RequestId, handlers::failure, node::Broker};
 use ottla_controller::{
@@ -58,6 +58,9 @@ impl Broker {
     /// Handles a request that a KRaft broker would leave to the controller, such as CreateTopics or AlterPartition.
     pub(crate) fn handle_zk_admin_request(&mut self, cx: &mut Context<'_>, id: RequestId, request: Request) {
         let body = request.body;
+        if matches!(body, RequestKind::CreateAcls(_) | RequestKind::DeleteAcls(_)) {
+            return acls::handle_request(self, cx, id, &body);
+        }
         let is_settings = matches!(
             body,
             RequestKind::IncrementalAlterConfigs(_) | RequestKind::AlterConfigs(_) | RequestKind::AlterClientQuotas(_)

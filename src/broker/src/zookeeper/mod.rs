@@ -11,9 +11,11 @@
 //! - `controller`: the controller. `plan` makes its decisions, `znode_cache` caches znodes, and `channels` sends its requests.
 //! - `admin`: requests that change topics or configs. `placement` assigns added partitions, and `error_messages` has the error
 //!   messages.
+//! - `acls`: the ACLs, if the broker has an authorizer.
 //! - `offsets`: consumer offsets that are stored in ZooKeeper.
 //! - `to_controller`: a broker's requests to its controller.
 
+mod acls;
 mod admin;
 mod channels;
 mod config_reads;
@@ -29,13 +31,17 @@ mod to_controller;
 mod znode_cache;
 
 use crate::{BrokerConfig, connections, node::Broker, source::MetadataSource};
+use acls::ZkAcls;
 use admin::Task;
 use bytes::Bytes;
 use channels::Channels;
 use config_reads::PendingRead;
 use controller::ZkController;
 use metadata_updates::MetadataChange;
-use ottla_controller::{ControllerAddress, MetadataImage, MetadataRecord, MetadataUpdate, znodes::Write};
+use ottla_controller::{
+    ControllerAddress, MetadataImage, MetadataRecord, MetadataUpdate, answers::has_authorizer, znodes::Write,
+};
+use ottla_security::acl::zookeeper::Purpose;
 use ottla_wire::{KafkaVersion, RequestKind, Uuid};
 use ottla_world::{Context, Input, Time};
 use ottla_zookeeper::{
@@ -78,6 +84,7 @@ enum PendingRequest {
     AdminTask(u64),
     /// A read that precedes a client request.
     Read(connections::RequestId),
+    Acls(Box<Purpose>),
 }
 
 /// A broker's state for communicating with ZooKeeper and the controller.
@@ -111,6 +118,8 @@ pub(crate) struct ZkBroker {
     pending_reads: BTreeMap<connections::RequestId, PendingRead>,
     /// Pending requests for automatic topic creation.
     pending_creations: Vec<RequestKind>,
+    /// `None` without an authorizer.
+    acls: Option<Box<ZkAcls>>,
 }
 
 impl ZkBroker {
@@ -142,6 +151,7 @@ impl ZkBroker {
             next_task: 0,
             pending_reads: BTreeMap::new(),
             pending_creations: Vec::new(),
+            acls: has_authorizer(&config.settings).then(|| Box::new(ZkAcls::new(config.version))),
         };
         zk_broker.begin(config);
         zk_broker
@@ -317,6 +327,7 @@ impl Broker {
             }
             PendingRequest::AdminTask(task) => self.handle_admin_response(cx, task, request, result),
             PendingRequest::Read(requester) => self.handle_config_read_response(cx, requester, request, result),
+            PendingRequest::Acls(purpose) => acls::handle_response(self, cx, *purpose, result),
         }
     }
 
@@ -325,6 +336,10 @@ impl Broker {
         if let Some(zk_controller) = &mut zk_broker.zk_controller {
             let next = zk_controller.on_watch_event(event);
             zk_broker.send_all(&PendingRequest::CacheRead, next);
+        }
+        if let Some(acls) = &mut zk_broker.acls {
+            acls.store.handle_watch(&event.path);
+            acls::send_requests(zk_broker);
         }
         match event.path.as_str() {
             ottla_controller::znodes::CONTROLLER => self.watch_controller(cx),

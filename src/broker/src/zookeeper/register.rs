@@ -3,7 +3,7 @@
 //!
 //! A broker acts as the controller only with a controller epoch that it wrote itself.
 
-use super::{PendingRequest, ZkBroker, ZkController};
+use super::{PendingRequest, ZkBroker, ZkController, acls};
 use crate::{BrokerConfig, node::Broker};
 use bytes::Bytes;
 use ottla_controller::{
@@ -18,7 +18,7 @@ use ottla_world::Context;
 use ottla_zookeeper::{Answer, CreateMode, Request, Session, Stat, ZkError};
 
 impl ZkBroker {
-    /// Queues the initial requests: creates the persistent znodes and reads all configs.
+    /// Queues the initial requests: creates the persistent znodes and reads all configs and ACLs.
     pub(super) fn begin(&mut self, config: &BrokerConfig) {
         for path in PERSISTENT {
             self.send(PendingRequest::Ignored, Request::create(path, None, CreateMode::Persistent));
@@ -28,6 +28,9 @@ impl ZkBroker {
         self.watch_config_changes();
         for path in CONFIGURED {
             self.send(PendingRequest::ListConfigs(path.to_owned()), Request::children(path, false));
+        }
+        if self.acls.is_some() {
+            acls::send_requests(self);
         }
     }
 
@@ -51,9 +54,12 @@ impl ZkBroker {
 }
 
 impl Broker {
-    /// Registers this broker in ZooKeeper. The request is sent once there is a session.
+    /// Registers this broker in ZooKeeper. The request is sent once there is a session. A broker with an authorizer
+    /// registers, and so accepts clients, only after it has read the ACLs.
     pub(crate) fn register_in_zookeeper(&mut self, cx: &mut Context<'_>) {
-        if let Some(zk) = self.observer.zookeeper_mut() {
+        if let Some(zk) = self.observer.zookeeper_mut()
+            && zk.acls.as_ref().is_none_or(|acls| acls.store.is_loaded())
+        {
             zk.register(&self.config, cx);
         }
     }
@@ -67,6 +73,7 @@ impl Broker {
         zk.pending.clear();
         zk.session = Session::from_connect_string(zk.connect.clone(), zk.session_ms);
         zk.retry_config_reads();
+        zk.acls.iter_mut().for_each(|acls| acls.store.restart());
         zk.begin(&self.config);
         self.register_in_zookeeper(cx);
         self.fail_tasks(cx);

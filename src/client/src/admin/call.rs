@@ -126,6 +126,11 @@ pub(super) fn supports_controllers(request: &AdminRequest) -> bool {
             | Q::IncrementalAlterConfigs { .. }
             | Q::ListPartitionReassignments { .. }
             | Q::AlterPartitionReassignments { .. }
+            | Q::DescribeAcls
+            | Q::DescribeMatchingAcls { .. }
+            | Q::CreateAcls { .. }
+            | Q::DeleteAcls { .. }
+            | Q::DeleteMatchingAcls { .. }
     )
 }
 
@@ -196,9 +201,9 @@ fn plan_management(request: &AdminRequest) -> Option<(Vec<PlannedCall>, AdminRes
         }
         Q::AlterUserScramCredentials { .. } => ("alterUserScramCredentials", Target::Controller, A::Done),
         Q::ListConfigResources { .. } => ("listConfigResources", Target::Any, A::ConfigResources(Vec::new())),
-        Q::DescribeAcls => ("describeAcls", Target::Any, A::Done),
+        Q::DescribeAcls | Q::DescribeMatchingAcls { .. } => ("describeAcls", Target::Any, A::Done),
         Q::CreateAcls { .. } => ("createAcls", Target::Any, A::Done),
-        Q::DeleteAcls { .. } => ("deleteAcls", Target::Any, A::Done),
+        Q::DeleteAcls { .. } | Q::DeleteMatchingAcls { .. } => ("deleteAcls", Target::Any, A::Done),
         Q::ApiVersions { broker } => ("apiVersions", Target::Node(*broker), A::ApiVersions(Vec::new())),
         _ => return None,
     };

@@ -1,21 +1,18 @@
-//! Admin calls for quotas, SCRAM credentials, features, ACLs, API versions and node removal.
+//! Admin calls for quotas, SCRAM credentials, features, API versions and node removal.
 
 use super::body::VersionedRequest;
 use super::call::{CallError, CallResult, Operation};
-use super::request::{AclBinding, AdminRequest, ConfigResource, ConfigResourceType, NewCredential, QuotaMatch};
+use super::request::{AdminRequest, ConfigResource, ConfigResourceType, NewCredential, QuotaMatch};
 use super::response::{AdminResponse, QuotaEntry};
 use crate::JavaError;
 use bytes::Bytes;
 use ottla_wire::{
     BrokerId, ErrorCode, RequestKind, ResponseKind,
     messages::{
-        AlterClientQuotasRequest, AlterUserScramCredentialsRequest, ApiVersionsRequest, CreateAclsRequest,
-        DeleteAclsRequest, DescribeAclsRequest, DescribeClientQuotasRequest, DescribeUserScramCredentialsRequest,
-        ListConfigResourcesRequest, RemoveRaftVoterRequest, UnregisterBrokerRequest, UpdateFeaturesRequest,
-        UpdateFeaturesResponse, alter_client_quotas_request as alter,
+        AlterClientQuotasRequest, AlterUserScramCredentialsRequest, ApiVersionsRequest, DescribeClientQuotasRequest,
+        DescribeUserScramCredentialsRequest, ListConfigResourcesRequest, RemoveRaftVoterRequest,
+        UnregisterBrokerRequest, UpdateFeaturesRequest, UpdateFeaturesResponse, alter_client_quotas_request as alter,
         alter_user_scram_credentials_request::{ScramCredentialDeletion, ScramCredentialUpsertion},
-        create_acls_request::AclCreation,
-        delete_acls_request::DeleteAclsFilter,
         describe_client_quotas_request::ComponentData,
         describe_client_quotas_response::EntryData,
         describe_user_scram_credentials_request::UserName,
@@ -87,7 +84,12 @@ pub(super) fn build_request(request: &AdminRequest, timeout_ms: i32) -> Option<V
                 .with_client_software_version(str_bytes("4.3.1"));
             (RequestKind::ApiVersions(body), (3, 4))
         }
-        _ => return build_acl_request(request),
+        AdminRequest::DescribeAcls
+        | AdminRequest::DescribeMatchingAcls { .. }
+        | AdminRequest::CreateAcls { .. }
+        | AdminRequest::DeleteAcls { .. }
+        | AdminRequest::DeleteMatchingAcls { .. } => return super::acls::build_request(request),
+        _ => return None,
     })
 }
 
@@ -128,50 +130,7 @@ fn alter_credentials(
         .with_upsertions(upsertions.iter().map(upsertion).collect())
 }
 
-fn build_acl_request(request: &AdminRequest) -> Option<VersionedRequest> {
-    const ANY: i8 = 1;
-    Some(match request {
-        AdminRequest::DescribeAcls => {
-            let body = DescribeAclsRequest::default()
-                .with_resource_type_filter(ANY)
-                .with_pattern_type_filter(ANY)
-                .with_operation(ANY)
-                .with_permission_type(ANY);
-            (RequestKind::DescribeAcls(body), (1, 3))
-        }
-        AdminRequest::CreateAcls { bindings } => {
-            let creation = |binding: &AclBinding| {
-                AclCreation::default()
-                    .with_resource_type(binding.resource_type)
-                    .with_resource_name(str_bytes(&binding.resource_name))
-                    .with_resource_pattern_type(binding.pattern_type)
-                    .with_principal(str_bytes(&binding.principal))
-                    .with_host(str_bytes(&binding.host))
-                    .with_operation(binding.operation)
-                    .with_permission_type(binding.permission_type)
-            };
-            let creations = bindings.iter().map(creation).collect();
-            (RequestKind::CreateAcls(CreateAclsRequest::default().with_creations(creations)), (1, 3))
-        }
-        AdminRequest::DeleteAcls { bindings } => {
-            let filter = |binding: &AclBinding| {
-                DeleteAclsFilter::default()
-                    .with_resource_type_filter(binding.resource_type)
-                    .with_resource_name_filter(Some(str_bytes(&binding.resource_name)))
-                    .with_pattern_type_filter(binding.pattern_type)
-                    .with_principal_filter(Some(str_bytes(&binding.principal)))
-                    .with_host_filter(Some(str_bytes(&binding.host)))
-                    .with_operation(binding.operation)
-                    .with_permission_type(binding.permission_type)
-            };
-            let filters = bindings.iter().map(filter).collect();
-            (RequestKind::DeleteAcls(DeleteAclsRequest::default().with_filters(filters)), (1, 3))
-        }
-        _ => return None,
-    })
-}
-
-fn check_error(code: i16, message: Option<&str>) -> CallResult {
+pub(super) fn check_error(code: i16, message: Option<&str>) -> CallResult {
     match ErrorCode::from_code(code) {
         ErrorCode::None => Ok(()),
         error => Err(CallError::from_code(error, message)),
@@ -204,13 +163,9 @@ pub(super) fn handle_response(operation: &mut Operation, response: &ResponseKind
         }
         (A::Done, R::RemoveRaftVoter(response)) => check_error(response.error_code, response.error_message.as_deref()),
         (A::Done, R::UnregisterBroker(response)) => check_error(response.error_code, response.error_message.as_deref()),
-        (A::Done, R::DescribeAcls(response)) => check_error(response.error_code, response.error_message.as_deref()),
-        (A::Done, R::CreateAcls(response)) => {
-            first_error(response.results.iter().map(|result| (result.error_code, result.error_message.as_deref())))
+        (pending, R::DescribeAcls(_) | R::CreateAcls(_) | R::DeleteAcls(_)) => {
+            super::acls::handle_response(pending, response)
         }
-        (A::Done, R::DeleteAcls(response)) => first_error(
-            response.filter_results.iter().map(|result| (result.error_code, result.error_message.as_deref())),
-        ),
         (A::ConfigResources(resources), R::ListConfigResources(response)) => {
             use ConfigResourceType::{Broker, BrokerLogger, ClientMetrics, Group, Topic};
             for resource in &response.config_resources {
@@ -237,7 +192,7 @@ pub(super) fn handle_response(operation: &mut Operation, response: &ResponseKind
     })
 }
 
-fn first_error<'a>(mut errors: impl Iterator<Item = (i16, Option<&'a str>)>) -> CallResult {
+pub(super) fn first_error<'a>(mut errors: impl Iterator<Item = (i16, Option<&'a str>)>) -> CallResult {
     errors.try_for_each(|(code, message)| check_error(code, message))
 }
 

@@ -1,6 +1,7 @@
 //! The admin client, used by kafka-topics, kafka-configs, kafka-consumer-groups and similar tools. Unless the client is closed
 //! first, each call produces one event when it succeeds, fails or times out.
 
+mod acls;
 mod body;
 mod call;
 mod cluster;

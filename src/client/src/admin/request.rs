@@ -1,6 +1,7 @@
 //! The admin client's requests, which correspond to the methods of Kafka's `Admin`.
 
 use crate::{OffsetAndMetadata, TopicPartition};
+use ottla_security::acl::AclBindingFilter;
 use ottla_wire::scram::ScramMechanism;
 use std::collections::BTreeMap;
 use uuid::Uuid;
@@ -252,12 +253,22 @@ pub enum AdminRequest {
     },
     /// `describeAcls` without a filter.
     DescribeAcls,
+    /// `describeAcls`.
+    DescribeMatchingAcls {
+        /// Selects the ACLs.
+        filter: AclBindingFilter,
+    },
     /// `createAcls`.
     CreateAcls {
         /// The ACLs to create.
         bindings: Vec<AclBinding>,
     },
     /// `deleteAcls`.
+    DeleteMatchingAcls {
+        /// Each filter selects ACLs to delete.
+        filters: Vec<AclBindingFilter>,
+    },
+    /// `deleteAcls` with filters that select one ACL each.
     DeleteAcls {
         /// The ACLs to delete.
         bindings: Vec<AclBinding>,

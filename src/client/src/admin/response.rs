@@ -1,6 +1,7 @@
 //! Admin client results. Where Kafka's `Admin` reports errors per topic, partition or group, each has its own `Result`.
 
 use crate::{CallId, ConfigResource, JavaError, Node, OffsetAndMetadata, StreamsGroupDescription, TopicPartition};
+use ottla_security::acl::AclBinding;
 use ottla_wire::scram::ScramMechanism;
 use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
@@ -86,6 +87,8 @@ pub enum AdminResponse {
     ClientQuotas(Vec<QuotaEntry>),
     /// Each user's SCRAM mechanisms and iteration counts, in response order. Users without credentials are omitted.
     Credentials(Vec<(String, Vec<(ScramMechanism, i32)>)>),
+    /// The ACLs that a filter selected.
+    Acls(Vec<AclBinding>),
     /// The configurable resources.
     ConfigResources(Vec<ConfigResource>),
     /// The transactions on each broker.

@@ -1,5 +1,6 @@
 //! The differences between the tools of Kafka 2.8 and 3.9 and the current ones, mostly as per-version tables.
 
+mod acls;
 mod clients;
 mod configs;
 mod elections;
@@ -47,6 +48,9 @@ pub(crate) fn preferred_election(invocation: &Invocation) -> Box<dyn Process> {
 pub(crate) fn program(version: KafkaVersion, name: &str, invocation: &Invocation) -> Option<Program> {
     let uses_zookeeper = has_option(invocation, "--zookeeper");
     let process = match (name, version) {
+        ("kafka-acls", _) if has_option(invocation, "--authorizer-properties") => {
+            JavaProcess::boxed(ZnodeMain::<acls::ZkAcls>::default(), invocation)
+        }
         ("kafka-topics", KafkaVersion::V2_8) if uses_zookeeper => {
             JavaProcess::boxed(ZnodeMain::<topics::Topics>::default(), invocation)
         }

@@ -1,7 +1,7 @@
 //! The option tables of Kafka 2.8 and 3.9, expressed as changes to the current tables.
 
 use crate::tools::{
-    configs, console_consumer, console_producer, consumer_groups, dump_log, get_offsets, leader_election, perf,
+    acls, configs, console_consumer, console_producer, consumer_groups, dump_log, get_offsets, leader_election, perf,
     reassign, topics,
 };
 use crate::{
@@ -250,6 +250,27 @@ fn election() -> Vec<OptionSpec> {
     patch_table(leader_election::TABLE, &["command-config"], &[file])
 }
 
+fn acls_2_8() -> Vec<OptionSpec> {
+    let added = [
+        required_arg("authorizer", Kind::String, "authorizer", msg!(old_authorizer)),
+        required_arg("authorizer-properties", Kind::String, "authorizer-properties", msg!(old_authorizer_properties)),
+        required_arg(
+            "zk-tls-config-file",
+            Kind::String,
+            "Authorizer ZooKeeper TLS configuration",
+            msg!(old_zk_tls_config_file),
+        ),
+    ];
+    patch_table(acls::TABLE, &["bootstrap-controller", "user-principal"], &added)
+}
+
+fn acls_3_9() -> Vec<OptionSpec> {
+    let mut deprecated = acls_2_8();
+    deprecated.retain(|option| !acls::TABLE.iter().any(|current| current.name == option.name));
+    deprecated.iter_mut().for_each(|option| option.description = msg!(old_authorizer_deprecated));
+    patch_table(acls::TABLE, &["bootstrap-controller"], &deprecated)
+}
+
 const fn old(
     version: KafkaVersion,
     tool: &'static str,
@@ -261,7 +282,7 @@ const fn old(
 
 /// The tools whose options differ from the current ones.
 #[rustfmt::skip]
-pub(super) static LEGACY_TOOLS: [LegacyTool; 20] = [
+pub(super) static LEGACY_TOOLS: [LegacyTool; 22] = [
     old(V2_8, "kafka-console-producer", producer_2_8, PRODUCER_NAMES_2_8),
     old(V3_9, "kafka-console-producer", || patch_table(console_producer::TABLE, NEWER_PRODUCER_OPTIONS, &producer_names()), PRODUCER_NAMES),
     old(V2_8, "kafka-console-consumer", consumer_2_8, CONSUMER_NAMES),
@@ -282,6 +303,8 @@ pub(super) static LEGACY_TOOLS: [LegacyTool; 20] = [
     old(V3_9, "kafka-reassign-partitions", reassign_3_9, &[]),
     old(V2_8, "kafka-topics", || TOPICS_2_8.clone(), &[("disable-rack-aware", ""), ("force", "")]),
     old(V3_9, "kafka-topics", topics_3_9, &[]),
+    old(V2_8, "kafka-acls", acls_2_8, &[]),
+    old(V3_9, "kafka-acls", acls_3_9, &[]),
 ];
 
 /// Removes the console reader and formatter properties that `version` does not know and therefore ignores.

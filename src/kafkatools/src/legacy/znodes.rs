@@ -30,6 +30,10 @@ pub(super) trait ZnodeCommand: Clone + Debug + 'static {
     fn start(&mut self, tool: &mut Tool<'_, '_>) -> Result<String, u8>;
     /// Handles a round's responses and returns the next action. On the first call, `responses` is empty.
     fn advance(&mut self, tool: &mut Tool<'_, '_>, responses: Responses) -> Round;
+    /// Handles lines of standard input, or its end. Returns the next action if the tool was waiting for it.
+    fn handle_input(&mut self, _tool: &mut Tool<'_, '_>, _lines: Option<&str>) -> Option<Round> {
+        None
+    }
 }
 
 /// Runs a [`ZnodeCommand`] and owns its session.
@@ -45,7 +49,18 @@ pub(super) struct ZnodeMain<C> {
 impl<C: ZnodeCommand> ZnodeMain<C> {
     fn next_round(&mut self, tool: &mut Tool<'_, '_>) {
         let responses = std::mem::take(&mut self.responses);
-        match self.command.advance(tool, responses) {
+        let round = self.command.advance(tool, responses);
+        self.start_round(tool, round);
+    }
+
+    fn handle_stdin(&mut self, tool: &mut Tool<'_, '_>, lines: Option<&str>) {
+        if let Some(round) = self.command.handle_input(tool, lines) {
+            self.start_round(tool, round);
+        }
+    }
+
+    fn start_round(&mut self, tool: &mut Tool<'_, '_>, round: Round) {
+        match round {
             Round::Exit(code) => {
                 if let Some(session) = &mut self.session {
                     session.close(tool.cx);
@@ -90,6 +105,8 @@ impl<C: ZnodeCommand> Main for ZnodeMain<C> {
                 Err(code) => return tool.exit(code),
             },
             Input::Signal(signal) => return tool.exit(128 + signal.number()),
+            Input::Stdin(data) => self.handle_stdin(tool, Some(String::from_utf8_lossy(data).trim_end())),
+            Input::StdinClosed => self.handle_stdin(tool, None),
             input => {
                 let events = self.session.as_mut().and_then(|session| session.handle(tool.cx, input));
                 self.handle_events(tool, events.unwrap_or_default());

@@ -35,6 +35,10 @@ pub trait AdminCommand: Clone + Debug + 'static {
     fn handle_line(&mut self, _tool: &mut AdminTool<'_, '_, '_>, _line: &str) -> Step {
         Step::Wait
     }
+    /// Handles the end of standard input.
+    fn handle_end_of_input(&mut self, _tool: &mut AdminTool<'_, '_, '_>) -> Step {
+        Step::Wait
+    }
 }
 
 /// A tool's context and admin client.
@@ -146,6 +150,10 @@ impl<C: AdminCommand> Main for AdminMain<C> {
             Input::Stdin(data) => {
                 let line = String::from_utf8_lossy(data);
                 let step = self.command.handle_line(&mut AdminTool { tool, admin: &mut self.admin }, line.trim_end());
+                self.run_step(tool, step);
+            }
+            Input::StdinClosed => {
+                let step = self.command.handle_end_of_input(&mut AdminTool { tool, admin: &mut self.admin });
                 self.run_step(tool, step);
             }
             input => {

@@ -2,7 +2,7 @@
 //!
 //! They communicate with a cluster through Kafka's protocol, and their output matches the real tools.
 
-mod acls;
+pub(crate) mod acls;
 mod admin;
 mod broker_api_versions;
 mod catalogue;

@@ -83,7 +83,26 @@ pub const TOOLS: &[ToolSpec] = &[
         help_width: Some(80),
         manual: Some(Text {
             about: msg!(manual_kafka_acls_about),
-            examples: &[run("kafka-acls.sh --help", msg!(manual_kafka_acls_example))],
+            examples: &[
+                run("kafka-acls.sh --bootstrap-server localhost:9092 --list", msg!(manual_kafka_acls_list)),
+                run(
+                    "kafka-acls.sh --bootstrap-server localhost:9092 --add --allow-principal User:shop --producer --topic orders",
+                    msg!(manual_kafka_acls_producer),
+                ),
+                run(
+                    "kafka-acls.sh --bootstrap-server localhost:9092 --add --allow-principal User:billing --consumer \
+                     --topic orders --group invoices",
+                    msg!(manual_kafka_acls_consumer),
+                ),
+                run(
+                    "kafka-acls.sh --bootstrap-server localhost:9092 --list --topic orders --resource-pattern-type match",
+                    msg!(manual_kafka_acls_match),
+                ),
+                run(
+                    "kafka-acls.sh --bootstrap-server localhost:9092 --remove --topic orders --force",
+                    msg!(manual_kafka_acls_remove),
+                ),
+            ],
             see: &["kafka-configs"],
         }),
         ..DEFAULTS

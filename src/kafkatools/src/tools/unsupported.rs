@@ -21,8 +21,6 @@ pub fn program(version: KafkaVersion, name: &str, invocation: &Invocation) -> Op
         msg!(unsupported_mirror_maker).to_owned()
     } else if name == "kafka-streams-application-reset" && version.has_zookeeper() {
         msg!(unsupported_streams_reset).to_owned()
-    } else if name == "kafka-acls" && version.has_zookeeper() && has_argument("--authorizer") {
-        msg!(unsupported_zookeeper_acls).to_owned()
     } else {
         return None;
     };

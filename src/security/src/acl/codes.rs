@@ -1,5 +1,6 @@
 //! The enumerations in an ACL, with their codes in the protocol and their two spellings.
 
+use ottla_wire::KafkaVersion;
 use std::fmt::{Display, Formatter, Result};
 
 /// Declares an enumeration whose codes count from 0, which is `UNKNOWN`.
@@ -158,6 +159,16 @@ impl ResourceType {
             Self::DelegationToken => &[Describe],
             Self::User => &[CreateTokens, DescribeTokens],
             Self::Unknown | Self::Any => &[],
+        }
+    }
+
+    /// The operations that apply to this type in a version of Kafka.
+    pub const fn operations_in(self, version: KafkaVersion) -> &'static [AclOperation] {
+        use AclOperation::*;
+        match self {
+            Self::Group if version.has_zookeeper() => &[Read, Describe, Delete],
+            Self::TransactionalId if version.has_zookeeper() => &[Describe, Write],
+            _ => self.operations(),
         }
     }
 }

@@ -8,6 +8,7 @@ mod index;
 mod matching;
 mod rule;
 pub mod wire;
+pub mod zookeeper;
 
 #[cfg(test)]
 mod tests;

@@ -1,9 +1,12 @@
 //! The options of `kafka-acls` (`AclCommandOptions`), validated in the same order as in Kafka.
 
 use crate::{
-    java::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required_arg},
+    java::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg},
+    legacy,
     messages::msg,
+    tools::Tool,
 };
+use ottla_wire::KafkaVersion;
 
 /// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
@@ -34,20 +37,61 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-/// The options that select resources.
-const RESOURCES: [&str; 7] =
-    ["topic", "cluster", "group", "transactional-id", "delegation-token", "user-principal", "idempotent"];
+const DEPRECATED: &str = "Warning: support for ACL configuration directly through the authorizer is deprecated and will be \
+    removed in a future release. Please use --bootstrap-server instead to set ACLs through the admin client.";
 
-/// Checks the options.
-///
-/// # Errors
-/// The message of the usage error.
-pub fn check(parsed: &Parsed) -> Result<(), String> {
+/// Parses and checks the command line. The error is the exit code, after the help, the version or the mistake has been printed.
+pub(crate) fn parse(tool: &mut Tool<'_, '_>) -> Result<Parsed, u8> {
+    let table = legacy::table(tool.invocation).unwrap_or(TABLE);
+    let checked = match Parsed::parse(table, &tool.invocation.args) {
+        Err(error) if tool.version().has_zookeeper() => {
+            tool.uncaught(&error);
+            return Err(1);
+        }
+        Err(error) => Err(error.text().to_owned()),
+        Ok(parsed) if parsed.is_empty || parsed.has("help") => {
+            Err("This tool helps to manage acls on kafka.".to_owned())
+        }
+        Ok(parsed) if parsed.has("version") => {
+            tool.print_version();
+            return Err(0);
+        }
+        Ok(parsed) => check_connection(tool, &parsed).and_then(|()| check_action(&parsed)).map(|()| parsed),
+    };
+    checked.map_err(|message| {
+        tool.usage(&message, TABLE);
+        1
+    })
+}
+
+fn fail_if(condition: bool, text: &str) -> Result<(), String> {
+    if condition { Err(text.to_owned()) } else { Ok(()) }
+}
+
+/// Checks the options that say where the ACLs are.
+fn check_connection(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<(), String> {
+    let (server, controller) = (parsed.has("bootstrap-server"), parsed.has("bootstrap-controller"));
+    if tool.version() == KafkaVersion::V4_3 {
+        fail_if(server && controller, "Only one of --bootstrap-server or --bootstrap-controller must be specified")?;
+        return fail_if(
+            !server && !controller,
+            "One of --bootstrap-server or --bootstrap-controller must be specified",
+        );
+    }
+    if server {
+        fail_if(parsed.has("authorizer"), "Only one of --bootstrap-server or --authorizer must be specified")?;
+        let text = "The --authorizer-properties option can only be used with --authorizer option";
+        return fail_if(parsed.has("authorizer-properties"), text);
+    }
+    required(parsed, &["authorizer-properties"])?;
+    if tool.version() == KafkaVersion::V3_9 {
+        tool.eprintln(DEPRECATED);
+    }
+    fail_if(parsed.has("command-config"), "The --command-config option can only be used with --bootstrap-server option")
+}
+
+fn check_action(parsed: &Parsed) -> Result<(), String> {
     let has = |name: &str| parsed.has(name);
-    let fail_if = |condition: bool, text: &str| if condition { Err(text.to_owned()) } else { Ok(()) };
-    let (server, controller) = (has("bootstrap-server"), has("bootstrap-controller"));
-    fail_if(server && controller, "Only one of --bootstrap-server or --bootstrap-controller must be specified")?;
-    fail_if(!server && !controller, "One of --bootstrap-server or --bootstrap-controller must be specified")?;
     let actions = ["add", "remove", "list"].iter().filter(|action| has(action)).count();
     fail_if(actions != 1, "Command must include exactly one action: --list, --add, --remove. ")?;
     let acl_options = ["producer", "consumer", "allow-host", "allow-principal", "deny-host", "deny-principal"];
@@ -63,23 +107,4 @@ pub fn check(parsed: &Parsed) -> Result<(), String> {
         "With --consumer you must specify a --topic and a --group and no --cluster or --transactional-id option should \
          be specified.",
     )
-}
-
-/// Validates `--add` and `--remove`. Runs after the admin client is created.
-///
-/// # Errors
-/// The message of the usage error.
-pub fn check_change(parsed: &Parsed, pattern: &str) -> Result<(), String> {
-    if parsed.has("add") && ["ANY", "MATCH"].contains(&pattern) {
-        return Err(format!("A '--resource-pattern-type' value of '{pattern}' is not valid when adding acls."));
-    }
-    if !RESOURCES.iter().any(|resource| parsed.has(resource)) {
-        return Err("You must provide at least one resource: --topic <topic> or --cluster or --group <group> or \
-                    --delegation-token <Delegation Token ID>"
-            .to_owned());
-    }
-    if parsed.has("add") && !parsed.has("allow-principal") && !parsed.has("deny-principal") {
-        return Err("You must specify one of: --allow-principal, --deny-principal when trying to add ACLs.".to_owned());
-    }
-    Ok(())
 }
