@@ -42,7 +42,6 @@ export type Variables = {
   'advice-transactional': never;
   'authorizer-absent': never;
   'authorizer-access': 'name' | 'operation' | 'type';
-  'authorizer-access-any-topic': 'operation';
   'authorizer-access-cluster': 'operation';
   'authorizer-allow-acl': 'api';
   'authorizer-allowed': never;
@@ -190,6 +189,7 @@ export type Variables = {
   'security-hidden': 'count';
   'security-no-client': never;
   'security-no-client-hint': never;
+  'security-none-connected': never;
   'security-process': 'pid';
   'security-sasl-failed': never;
   'security-simulated': never;

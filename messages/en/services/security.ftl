@@ -13,6 +13,7 @@ security-user = user `{ $name }`
 security-group = group `{ $name }`
 security-topic = topic `{ $name }`
 security-no-client = No client yet
+security-none-connected = No client connected
 security-no-client-hint = Run a client in a terminal.
 security-denied = { $count ->
     [one] 1 request denied
@@ -83,7 +84,6 @@ authorizer-denied = Denied operation
 authorizer-allowed = Allowed operation
 authorizer-access = { $operation } { $type } { $name }
 authorizer-access-cluster = { $operation } on the cluster
-authorizer-access-any-topic = { $operation } any topic
 authorizer-default-deny = No ACL allows this `{ $api }` request.
 authorizer-denied-earlier = No ACL allowed this `{ $api }` request.
 authorizer-deny-acl = A Deny ACL refused this `{ $api }` request.

@@ -23,6 +23,7 @@ mod records;
 mod refused;
 mod routes;
 mod samples;
+mod secured;
 mod services;
 mod share_groups;
 mod streams;
@@ -44,8 +45,8 @@ use events::Events;
 pub(crate) use groups::Coordinated;
 use groups::Groups;
 pub use http::HttpCall;
-pub(crate) use in_flight::FrameInFlight;
 use in_flight::FramesInFlight;
+pub(crate) use in_flight::{FrameInFlight, TLS_FRAME};
 use lags::{GroupPositions, Lags};
 pub(crate) use members::Place;
 pub use members::{AssignmentSpan, FetchStats, Generation, Member, MemberEvent, MemberStep, Members};
@@ -61,6 +62,7 @@ pub use record_history::{
 use records::{AcknowledgedBatches, DeliveredRecords};
 use refused::Refusals;
 pub use samples::{Sampled, Samples};
+pub(crate) use secured::{OpenConnection, has_secured_broker};
 pub use share_groups::{AcknowledgeType, AcknowledgedRecord, AcquiredRecord, LastDelivery, ShareHistory};
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -396,8 +398,8 @@ impl Activity {
                     self.diagnostics.reported(*at, *pid, diagnostics, || unheard(talks, client_history, *at, *pid));
                 }
             }
-            TraceEvent::Opened { connection, client, server, .. } => {
-                self.opened(world, cluster, *connection, (*client, *server))
+            TraceEvent::Opened { connection, client, server, port, .. } => {
+                self.opened(world, cluster, *connection, (*client, *server), *port)
             }
             TraceEvent::Closed { at, connection } => {
                 let talk = self.talks.remove(connection);
@@ -444,16 +446,14 @@ impl Activity {
         lines
     }
 
-    fn opened(&mut self, world: &World, cluster: &Cluster, connection: ConnectionId, (client, server): (Pid, Pid)) {
-        // Other servers do not use Kafka's protocol.
-        let Some(node) = cluster.kafka_server(server) else { return };
-        let from_laptop = world.process_info(client).is_some_and(|info| cluster.node_of(info) == LAPTOP);
+    fn opened(&mut self, world: &World, cluster: &Cluster, id: ConnectionId, (client, server): (Pid, Pid), port: u16) {
+        let Some(open) = OpenConnection::new(world, cluster, id, (client, server), port) else { return };
         if ottla_shell::streams::is_instance(world, client) {
             self.streams_instances.insert(client);
         }
         self.meet_service(world, client);
-        self.client_history.meet(client, node);
-        self.talks.insert(connection, ObservedConnection::new((client, server), from_laptop, Some(node)));
+        self.client_history.meet(client, open.node);
+        self.talks.insert(id, ObservedConnection::new(open, server));
     }
 
     /// Drops what is tracked only while a process runs.

@@ -37,6 +37,8 @@ pub struct Lab {
     pub(crate) activity: Activity,
     pub(crate) xray: Xray,
     pub(crate) programs: Programs,
+    /// `None` until a server or a client uses TLS, SASL or an authorizer.
+    pub(crate) security: Option<Box<crate::security::SecurityHistory>>,
     pub(crate) python_exits: PythonExits,
     pub(crate) history: History,
     pub(crate) metric_history: MetricHistory,
@@ -127,6 +129,7 @@ impl Lab {
             activity: Activity::default(),
             xray: Xray::default(),
             programs: Programs::default(),
+            security: None,
             python_exits: PythonExits::default(),
             history: History::default(),
             metric_history: MetricHistory::new(start),

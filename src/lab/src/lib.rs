@@ -29,6 +29,7 @@ mod node_log;
 mod programs;
 pub mod protocol;
 mod replay;
+mod security;
 mod server;
 mod severity;
 mod views;
@@ -68,6 +69,7 @@ pub use ottla_shell::{
 pub use ottla_wire::KafkaVersion;
 pub use ottla_world::text_of;
 pub use replay::{ENGINE_VERSION, LabJournal, recorded_hash};
+pub use security::Security;
 pub use views::{LogRecord, LogSegment};
 pub use xray::CommandLine;
 

@@ -43,6 +43,8 @@ mod room;
 mod schema_registry;
 #[path = "secured_servers/main.rs"]
 mod secured_servers;
+#[path = "security_views.rs"]
+mod security_views;
 #[path = "server_logs.rs"]
 mod server_logs;
 #[path = "server_properties.rs"]

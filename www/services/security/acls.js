@@ -7,6 +7,8 @@ import { accessName, literal, shownAccess, withCode } from './text.js';
 /** @import { Access, AclMatch, AclRow, ClientChecks, SecurityView } from '../../types/view.js' */
 /** @typedef {{ text: string, tone?: 'allows' | 'denies' | 'missing', place?: string }} Verdict */
 
+/** The ACL to add follows the closest ones, so that it stays in view in a long table. */
+const MAX_ROWS_ABOVE_MISSING = 3;
 const COLUMNS = /** @type {const} */ (['acl-principal', 'acl-permission', 'acl-operation', 'acl-resource', 'acl-host']);
 
 /** @param {ClientChecks} client */
@@ -86,7 +88,7 @@ export function aclTable(view, client, hidesSolution) {
   const missing = client && !hidesSolution ? client.missing : null;
   const rows = client && access ? client.acls.map((match) => row(match.acl, verdictOf(match, client, access), access.operation)) : view.acls.map((acl) => row(acl));
   const [total, more] = [view.acl_count, view.acl_count - rows.length];
-  if (missing) rows.push(row(missing, { text: t('acl-missing'), tone: 'missing', place: 'mark:missing-acl' }, access?.operation));
+  if (missing) rows.splice(MAX_ROWS_ABOVE_MISSING, 0, row(missing, { text: t('acl-missing'), tone: 'missing', place: 'mark:missing-acl' }, access?.operation));
   const count = client && access ? t('acls-matching', { count: client.matching_acls, total }) : t('acls-count', { count: total });
   const notes = [client && access && advice(client, access, missing), more > 0 && t('acls-more', { count: more })];
   const heads = [...COLUMNS, ...(access ? /** @type {const} */ (['acl-match']) : [])];

@@ -121,7 +121,8 @@ function frame(node, listener, cards) {
   const isNamed = listener && listener.name !== listener.protocol;
   return h('section', { class: 'gates' },
     h('header', {}, h('h3', {}, node),
-      listener && h('small', {}, withCode(isNamed ? t('check-named-listener', { address, protocol: listener.protocol }) : t('check-listener', { address })))),
+      listener && h('small', {}, withCode(isNamed ? t('check-named-listener', { address, protocol: listener.protocol }) : t('check-listener', { address }))),
+      listener?.protocol.endsWith('SSL') && h('small', { class: 'security-note' }, t('security-simulated'))),
     h('ol', {}, cards));
 }
 

@@ -19,9 +19,12 @@ const MAX_TOPICS = 2;
 const placesOf = ({ attempt, terminal, is_producer: isProducer, is_consumer: isConsumer }) =>
   [isProducer && 'writer', isConsumer && 'reader'].flatMap((kind) => (kind ? [`${kind}:${toolOf(attempt)}`, terminal !== null && `${kind}:${terminal + 1}`] : []));
 
-/** @param {ClientChecks | undefined} client */
+/** @param {boolean} hasHistory Whether exited clients would be shown. */
+const noClient = (hasHistory) => h('div', { class: 'gate-client is-absent', 'data-place': 'mark:client' },
+  h('h3', {}, t(hasHistory ? 'security-no-client' : 'security-none-connected')), h('p', {}, t('security-no-client-hint')));
+
+/** @param {ClientChecks} client */
 function clientCard(client) {
-  if (!client) return h('div', { class: 'gate-client is-absent', 'data-place': 'mark:client' }, h('h3', {}, t('security-no-client')), h('p', {}, t('security-no-client-hint')));
   const { attempt, group, topics } = client;
   /** @type {(id: 'security-user' | 'security-group' | 'security-topic', name: string | null) => Node | false} */
   const line = (id, name) => Boolean(name) && h('p', { class: 'one-line', title: name ?? undefined }, withCode(t(id, { name: literal(name ?? '') })));
@@ -81,18 +84,17 @@ export function security({ snapshot, choices, choose, width }) {
   const hasAcls = view.brokers.some((one) => one.has_authorizer);
   const looksUp = hasAcls && access && access.rule !== 'super_user';
   const checks = h('div', { class: 'gate-path' },
-    clientCard(client),
+    client ? clientCard(client) : noClient(Boolean(snapshot.security)),
     client ? clientChecks(client, view.brokers) : broker && idleChecks(broker, listener),
     looksUp && h('p', { class: `acl-lookup ${access.is_allowed ? '' : 'is-denied'}` }, t('acls-lookup')),
     hasAcls && aclTable(view, client, snapshot.hides_solution));
   const parts = [checks, listenerList(view, snapshot)];
   if (snapshot.mentioned.some((place) => /^listeners?:/.test(place)) && !snapshot.mentioned.some((place) => /^(check|mark|acl):/.test(place))) parts.reverse();
-  const hasTls = client?.attempt.failure === 'unexpected_tls' || view.brokers.some(({ listeners }) => listeners.some(({ protocol }) => protocol.endsWith('SSL')));
   const layout = width >= ROW_WIDTH ? 'is-wide' : width >= COLUMNS_WIDTH ? 'is-medium' : 'is-narrow';
   return {
     processes: null,
     list: view.clients.length > 1 && clientChoice(view.clients, client, (pid) => choose({ client: pid, latestClient: latest?.attempt.pid })),
-    content: h('div', { class: `security ${layout}`, 'data-subject': client?.attempt.pid }, parts, hasTls && h('p', { class: 'security-note' }, t('security-simulated'))),
+    content: h('div', { class: `security ${layout}`, 'data-subject': client?.attempt.pid }, parts),
     summary: client && summary(client),
   };
 }

@@ -23,7 +23,6 @@ export const withCode = (message) =>
  */
 export function accessName({ operation, resource_type: type, name }) {
   if (type === 'Cluster') return t('authorizer-access-cluster', { operation });
-  if (type === 'Topic' && name === '*') return t('authorizer-access-any-topic', { operation });
   return t('authorizer-access', { operation, type: type === 'TransactionalId' ? 'transactional ID' : type.toLowerCase(), name });
 }
 

@@ -39,6 +39,7 @@ impl Causes {
                 | EventKind::Rebalanced { .. }
                 | EventKind::Streams { .. }
                 | EventKind::Service(_)
+                | EventKind::Security(_)
         );
         if nothing_comes_of_it {
             return;

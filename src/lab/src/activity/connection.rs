@@ -2,12 +2,13 @@
 //! Frames that cannot be decoded are skipped.
 
 use super::{
-    Acknowledged, Activity, FetchStart, Refusal, coordination::PendingCommit, members::MemberKey, refused::is_refusal,
-    streams::ClientRole, streams_groups,
+    Acknowledged, Activity, FetchStart, OpenConnection, Refusal, TLS_FRAME, coordination::PendingCommit,
+    members::MemberKey, refused::is_refusal, streams::ClientRole, streams_groups,
 };
 use crate::{ledger::ProduceExchange, messages::msg, protocol::EventKind};
 use bytes::Bytes;
 use ottla_records::{Batch, Batches, Limits};
+use ottla_security::tls_record_size;
 use ottla_wire::{
     ApiKey, ErrorCode, RequestKind, ResponseKind, TopicName, Uuid,
     messages::{FetchRequest, FetchResponse},
@@ -20,13 +21,11 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 pub(super) struct ObservedConnection {
     pub(super) client: Pid,
     pub(super) server: Pid,
-    from_laptop: bool,
+    pub(super) open: OpenConnection,
     /// The role of the client, once it has sent a request.
     role: ClientRole,
     /// The group that a Connect worker is joining on this connection.
     service_group: Option<String>,
-    /// The server's node id.
-    node: Option<i32>,
     /// The server's node id, until its first response.
     unheard: Option<i32>,
     /// The pending requests with their correlation ids, in the order sent. Responses arrive in the same order.
@@ -77,15 +76,14 @@ const MAX_PENDING_REQUESTS: usize = 1000;
 const ANSWER_MS: u64 = 1000;
 
 impl ObservedConnection {
-    pub(super) fn new((client, server): (Pid, Pid), from_laptop: bool, node: Option<i32>) -> ObservedConnection {
+    pub(super) fn new(open: OpenConnection, server: Pid) -> ObservedConnection {
         ObservedConnection {
-            client,
+            client: open.client,
             server,
-            from_laptop,
+            open,
             role: ClientRole::Plain,
             service_group: None,
-            node,
-            unheard: node.filter(|_| from_laptop),
+            unheard: open.is_from_laptop.then_some(open.node),
             waiting: VecDeque::new(),
             readings: BTreeMap::new(),
         }
@@ -112,12 +110,12 @@ impl ObservedConnection {
                 || now < asked.sent.plus_millis(ANSWER_MS)
         };
         let since = self.waiting.iter().find(|(_, asked)| !takes_long(asked)).map(|(_, asked)| asked.sent)?;
-        Some((self.node.filter(|_| self.from_laptop)?, since))
+        Some((self.node()?, since))
     }
 
     /// The server's node id, if the client runs on the laptop.
     pub(super) fn node(&self) -> Option<i32> {
-        self.node.filter(|_| self.from_laptop)
+        self.open.is_from_laptop.then_some(self.open.node)
     }
 
     /// Removes and returns the pending request that a response frame belongs to.
@@ -125,8 +123,11 @@ impl ObservedConnection {
         ottla_wire::peek_correlation_id(frame).and_then(|id| self.take(id))
     }
 
-    /// Returns the API key of a frame sent by `from` (-1 if unknown) and whether the frame is a response.
+    /// Returns the API key of a frame sent by `from` (-1 if unknown, or [`TLS_FRAME`]) and whether the frame is a response.
     pub(super) fn api_of(&mut self, at: Time, from: Pid, frame: &Bytes) -> (i16, bool) {
+        if tls_record_size(frame).is_some() {
+            return (TLS_FRAME, from != self.client);
+        }
         if from == self.client {
             let Some((api_key, version, correlation_id)) = ottla_wire::peek_api(frame) else { return (-1, false) };
             let asked = PendingRequest {
@@ -152,8 +153,8 @@ impl ObservedConnection {
 
 impl Activity {
     pub(super) fn delivered(&mut self, at: Time, connection: ConnectionId, from: Pid, frame: &Bytes) {
-        let Some(talk) = self.talks.get_mut(&connection) else { return };
-        if !talk.from_laptop {
+        let Some(talk) = self.talks.get_mut(&connection).filter(|_| tls_record_size(frame).is_none()) else { return };
+        if !talk.open.is_from_laptop {
             // Frames between nodes are tracked while in flight but not decoded.
             if from != talk.client {
                 talk.answered(frame);
@@ -200,7 +201,7 @@ impl Activity {
             RequestKind::Fetch(_) => kind.1 = true,
             _ => {}
         }
-        let (pid, node) = (talk.client, talk.node);
+        let (pid, node) = (talk.client, talk.node());
         let committing = match &request.body {
             RequestKind::JoinGroup(join) if self.is_service(pid) => {
                 talk.service_group = Some(join.group_id.to_string());
@@ -297,7 +298,10 @@ impl Activity {
                         if topic.error_code == ErrorCode::UnknownTopicOrPartition.code() && !talk.role.creates(&name) {
                             self.client_history.is_unknown(client, &name);
                         }
-                        self.topic_names.insert(*topic.topic_id.as_bytes(), name.to_string());
+                        // A topic that is unknown or not authorized has no id.
+                        if !topic.topic_id.is_nil() {
+                            self.topic_names.insert(*topic.topic_id.as_bytes(), name.to_string());
+                        }
                     }
                 }
             }
@@ -308,10 +312,10 @@ impl Activity {
                     for partition in topic.partition_responses {
                         self.saw_error(partition.error_code);
                         self.refused(at, client, ("Produce", &name), partition.error_code);
-                        self.write_refused((at, client), talk.node, &name, partition.error_code);
+                        self.write_refused((at, client), talk.node(), &name, partition.error_code);
                         self.write_answered((at, client), &name, partition.error_code);
                         if partition.error_code == 0 {
-                            let by = ProduceExchange { at, pid: client, node: talk.node, acks: asked.acks };
+                            let by = ProduceExchange { at, pid: client, node: talk.node(), acks: asked.acks };
                             self.acknowledge(by, &asked, (&name, partition.index), partition.base_offset);
                         } else if is_refusal(ErrorCode::from_code(partition.error_code)) {
                             let place = (name.as_str(), partition.index);

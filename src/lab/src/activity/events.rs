@@ -64,6 +64,7 @@ impl Events {
                 | EventKind::Loaded { .. }
                 | EventKind::Streams { .. }
                 | EventKind::Service(_)
+                | EventKind::Security(_)
         ) {
             self.past.push(Arc::new(line.clone()));
         }
@@ -86,11 +87,12 @@ impl Events {
     /// Logs a trace event if it belongs in the event log.
     pub(super) fn watch(&mut self, world: &World, cluster: &Cluster, event: &TraceEvent) {
         match event {
-            // `Activity::observe` logs these.
+            // `Activity::observe` and the security history log these.
             TraceEvent::Note { note, .. }
                 if note.fact::<StreamsFact>().is_some()
                     || note.fact::<ConnectFact>().is_some()
-                    || note.fact::<SchemaFact>().is_some() => {}
+                    || note.fact::<SchemaFact>().is_some()
+                    || super::secured::is_security_fact(note) => {}
             TraceEvent::Note { at, pid, note } if !crate::severity::describes_output(note) => {
                 let what = note.fact::<Fact>().map(event_kind::from_fact).unwrap_or_default();
                 let node = world.process_info(*pid).map(|info| cluster.node_of(info));

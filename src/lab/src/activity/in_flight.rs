@@ -3,6 +3,9 @@
 use ottla_world::{Pid, Time};
 use std::collections::VecDeque;
 
+/// The `api_key` of a frame of a TLS handshake.
+pub(crate) const TLS_FRAME: i16 = -2;
+
 /// A frame that has been sent and has not arrived yet.
 #[derive(Clone, Debug)]
 pub(crate) struct FrameInFlight {

@@ -6,6 +6,7 @@ use crate::{
     history::History,
     programs::Programs,
     protocol::{CommandMark, EditRequest, EventLine, TerminalChunk, TerminalStream},
+    security::{SecurityHistory, Sources},
     severity,
     xray::Xray,
 };
@@ -19,6 +20,7 @@ impl Lab {
         self.activity = Activity::default();
         self.xray = Xray::default();
         self.programs = Programs::default();
+        self.security = None;
         self.history = History::default();
         self.events.clear();
     }
@@ -104,6 +106,7 @@ impl Lab {
             self.history.observe(&self.world, &self.shells, &self.xray, &event);
             self.programs.observe(&self.world, &self.cluster, &self.shells, &event);
             self.python_exits.observe(&event);
+            self.observe_security(&event);
             self.handle_trace_event(&event, &mut last_note);
             let event = self.signal_as_fault(&event).unwrap_or(event);
             let lines = self.activity.observe(&self.world, &self.cluster, &event);
@@ -111,6 +114,16 @@ impl Lab {
             self.events.extend(lines);
         }
         self.trace = trace;
+    }
+
+    fn observe_security(&mut self, event: &TraceEvent) {
+        let lab = Sources { world: &self.world, cluster: &self.cluster, shells: &self.shells };
+        if self.security.is_none() && self.activity.involves_security(&self.world, &self.cluster, event) {
+            self.security = Some(SecurityHistory::start(lab, &self.activity));
+        }
+        if let Some(report) = self.security.as_mut().and_then(|history| history.observe(lab, event)) {
+            self.activity.report(report);
+        }
     }
 
     /// `last_note` holds the previous event if that was a note, which may describe the text printed next.

@@ -75,10 +75,14 @@ impl Lab {
             streams: streams::instances(self),
             connect: services::workers(self).into(),
             schemas: services::schemas(self, &schemas::Logs { image: image.as_deref(), brokers: &views }).into(),
-            security: None.into(),
+            security: self.has_security().then(|| crate::security::view::view(self)).into(),
             metrics: self.metric_history.cluster_series(),
             is_concealed: self.is_concealed(),
         }
+    }
+
+    fn has_security(&self) -> bool {
+        self.security.is_some() || crate::activity::has_secured_broker(&self.world, &self.cluster)
     }
 
     /// Whether all running brokers are registered, unfenced and have loaded the metadata.
@@ -159,7 +163,11 @@ impl Lab {
 
     fn flight_rows(&self) -> Vec<InFlightFrame> {
         let row = |f: &crate::activity::FrameInFlight| {
-            let api = if f.api_key < 0 { "?" } else { ottla_wire::api::api_name(f.api_key) };
+            let api = match f.api_key {
+                crate::activity::TLS_FRAME => "TLS",
+                ..0 => "?",
+                key => ottla_wire::api::api_name(key),
+            };
             Some(InFlightFrame {
                 from: self.node_of(f.from)?,
                 to: self.node_of(f.to)?,

@@ -8,6 +8,7 @@ use crate::{
     messages::msg,
     programs::terminal_of,
     protocol::{Cause, Change, ClientEvent, EventKind, EventLine, Explanation, Fault, FaultKind, PartitionChange},
+    security::{self, Report},
 };
 use ottla_world::{Pid, Time};
 
@@ -67,6 +68,24 @@ impl<'a> Chain<'a> {
         let id = u64::MAX - self.events.len() as u64;
         let text = said(pid, action, about, number);
         self.events.push(EventLine { id, at_us, node, text, what, because: None, interesting });
+    }
+
+    /// Adds the failed security checks that explain a program's error at this time, if there are any.
+    pub(super) fn failed_checks(&mut self, pid: Pid, at: Time) -> Option<()> {
+        self.lab.security.as_ref()?;
+        for Report { at, node, event, text } in security::why::causes(self.lab, pid, at)? {
+            let (id, what) = (u64::MAX - self.events.len() as u64, EventKind::Security(event));
+            self.events.push(EventLine {
+                id,
+                at_us: at.as_micros(),
+                node,
+                text,
+                what,
+                because: None,
+                interesting: true,
+            });
+        }
+        Some(())
     }
 
     /// Returns the explanation, or `None` if no cause was found.

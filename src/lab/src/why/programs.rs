@@ -19,6 +19,9 @@ const CLIENT_LOGGERS: &str = "(org.apache.kafka.clients.";
 impl Chain<'_> {
     /// Explains why a producer's oldest records are not acknowledged.
     pub(super) fn waits(&mut self, pid: Pid) -> Option<()> {
+        if self.failed_checks(pid, self.lab.now()).is_some() {
+            return Some(());
+        }
         let clients = ottla_shell::all_clients_of(&self.lab.world, pid);
         let views: Vec<_> = clients.iter().filter_map(|clients| Some(clients.producer?.view())).collect();
         let sent = views
@@ -93,6 +96,7 @@ impl Chain<'_> {
             "ILLEGAL_GENERATION" | "UNKNOWN_MEMBER_ID" | "FENCED_INSTANCE_ID" | "FENCED_MEMBER_EPOCH" => {
                 return self.explain_member_removal(pid);
             }
+            _ if error.ends_with("_AUTHORIZATION_FAILED") => return self.failed_checks(pid, at),
             "KAFKA_STORAGE_ERROR" => {
                 let fails = |what: &EventKind| matches!(what, EventKind::Fault(fault) if matches!(fault.what, FaultKind::DiskFails | FaultKind::DiskFull));
                 let line = self.past.newest(until_us, |line| fails(&line.what))?;
@@ -108,6 +112,9 @@ impl Chain<'_> {
         let line: String = line.chars().take(LETTERS).collect();
         let said = self.lab.activity.diagnostics().iter().rev().find(|said| said.line == line)?;
         let (at, pid, at_us) = (said.at, said.pid, said.at.as_micros());
+        if self.failed_checks(pid, at).is_some() {
+            return Some(());
+        }
         let is_framework = self.lab.activity.is_streams_instance(pid) || self.lab.activity.is_service(pid);
         if is_framework && !line.contains(CLIENT_LOGGERS) {
             // Most of a framework's own warnings are about records, and have nothing to do with a fault at the same time.

@@ -1,9 +1,13 @@
 //! The requests and responses of a command, for the X-ray. The first and the most recent are stored, within limits, and
 //! those in between are only counted.
 
-use crate::protocol::ExchangeRow;
+use crate::{activity::TLS_FRAME, protocol::ExchangeRow, security::frames};
 use bytes::Bytes;
-use ottla_wire::guide::{Explained, Part, explain_request, explain_response};
+use ottla_security::tls_record_size;
+use ottla_wire::{
+    ApiKey,
+    guide::{Explained, Part, explain_request, explain_response},
+};
 use ottla_world::Time;
 use std::{collections::VecDeque, sync::Arc};
 
@@ -34,6 +38,8 @@ pub(super) struct Exchange {
     node: i32,
     pub(super) api_key: i16,
     pub(super) version: i16,
+    /// Whether its connection uses TLS.
+    has_tls: bool,
     pub(super) request: Frame,
     pub(super) answer: Option<(Time, Frame)>,
 }
@@ -58,10 +64,13 @@ impl Exchanges {
         Frame { size: bytes.len() as u32, bytes: fits.then(|| bytes.clone()) }
     }
 
-    /// Records a request sent to a node. Returns its number and correlation id, or `None` if the frame is not a
-    /// request.
-    pub(super) fn ask(&mut self, at: Time, node: i32, frame: &Bytes) -> Option<(u32, i32)> {
-        let (api_key, version, correlation_id) = ottla_wire::peek_api(frame)?;
+    /// Records a request sent to a node. Returns its number and correlation id, or `None` if the frame is neither a
+    /// request nor part of a TLS handshake.
+    pub(super) fn ask(&mut self, at: Time, node: i32, frame: &Bytes, has_tls: bool) -> Option<(u32, i32)> {
+        let (api_key, version, correlation_id) = match tls_record_size(frame) {
+            Some(_) => (TLS_FRAME, ExchangeRow::NO_VERSION, i32::MIN),
+            None => ottla_wire::peek_api(frame)?,
+        };
         if self.newest.len() == NEWEST
             && let Some(gone) = self.newest.pop_front()
         {
@@ -69,7 +78,7 @@ impl Exchanges {
         }
         let (number, request) = (self.count, self.frame(self.count, frame));
         self.count += 1;
-        let exchange = Exchange { number, at, node, api_key, version, request, answer: None };
+        let exchange = Exchange { number, at, node, api_key, version, has_tls, request, answer: None };
         if self.first.len() < FIRST {
             Arc::make_mut(&mut self.first).push(exchange);
         } else {
@@ -107,25 +116,48 @@ impl Exchanges {
 
 impl Exchange {
     fn row(&self) -> ExchangeRow {
+        let api = match self.api_key {
+            TLS_FRAME => frames::tls_name(self.request.bytes.as_deref().unwrap_or_default()),
+            key => ottla_wire::api::api_name(key).to_owned(),
+        };
+        let mut errors = self.explained_answer().map(|answer| errors(&answer.parts)).unwrap_or_default();
+        let stored = [&self.request].into_iter().chain(self.answer.as_ref().map(|(_, frame)| frame));
+        for bytes in stored.flat_map(|frame| &frame.bytes).filter(|bytes| tls_record_size(bytes).is_some()) {
+            errors.extend(frames::tls_alert(bytes));
+        }
         ExchangeRow {
             number: self.number,
             at_us: self.at.as_micros(),
             node: self.node,
-            api: ottla_wire::api::api_name(self.api_key).to_owned(),
+            api,
             version: self.version,
             request_bytes: self.request.size,
             answer: self.answer.as_ref().map(|(at, frame)| (at.as_micros(), frame.size)),
-            errors: self.explained_answer().map(|answer| errors(&answer.parts)).unwrap_or_default(),
+            errors,
         }
     }
 
     pub(super) fn explained_request(&self) -> Option<Explained> {
-        self.request.bytes.as_ref().map(explain_request)
+        self.request.bytes.as_ref().map(|bytes| self.explain(bytes, true))
     }
 
     pub(super) fn explained_answer(&self) -> Option<Explained> {
-        let bytes = self.answer.as_ref()?.1.bytes.as_ref()?;
-        Some(explain_response(self.api_key, self.version, bytes))
+        self.answer.as_ref()?.1.bytes.as_ref().map(|bytes| self.explain(bytes, false))
+    }
+
+    fn explain(&self, bytes: &Bytes, is_request: bool) -> Explained {
+        if tls_record_size(bytes).is_some() {
+            return frames::explain_tls(bytes);
+        }
+        let mut explained =
+            if is_request { explain_request(bytes) } else { explain_response(self.api_key, self.version, bytes) };
+        if self.api_key == ApiKey::SaslAuthenticate as i16 {
+            frames::explain_token(&mut explained, bytes, is_request);
+        }
+        if self.has_tls {
+            frames::mark_as_encrypted(&mut explained);
+        }
+        explained
     }
 }
 
@@ -151,14 +183,14 @@ mod tests {
         let mut all = Exchanges::default();
         let request = |size: usize| Bytes::from([vec![0, 3, 0, 12, 0, 0, 0, 7], vec![0; size]].concat());
         for n in 0..1000 {
-            let (number, correlation_id) = all.ask(Time::from_micros(n), 1, &request(1000)).unwrap();
+            let (number, correlation_id) = all.ask(Time::from_micros(n), 1, &request(1000), false).unwrap();
             assert_eq!((u64::from(number), correlation_id), (n, 7));
             all.answer(Time::from_micros(n + 1), number, &request(2000));
             assert!(all.stored_bytes <= MAX_BYTES);
         }
         assert_eq!((all.count, all.left_out(), all.rows().len()), (1000, 700, 300));
         assert!(all.get(0).is_some() && all.get(500).is_none() && all.get(999).is_some());
-        assert_eq!(all.ask(Time::ZERO, 1, &Bytes::from_static(b"abc")), None);
+        assert_eq!(all.ask(Time::ZERO, 1, &Bytes::from_static(b"abc"), false), None);
         all.answer(Time::ZERO, 500, &request(1));
         let kept = all.first.iter().chain(&all.newest);
         let kept = kept.map(|one| one.request.stored_bytes() + one.answer.as_ref().unwrap().1.stored_bytes());

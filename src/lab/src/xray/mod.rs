@@ -18,6 +18,7 @@ use crate::protocol::CommandMark;
 pub(crate) use command_trace::CommandTrace;
 pub(crate) use equivalent::quoted;
 pub use lines::CommandLine;
+use ottla_security::tls_record_size;
 use ottla_shell::Shell;
 use ottla_world::{ConnectionId, Pid, Time, TraceEvent, World};
 use snapshot::ClusterSnapshot;
@@ -50,6 +51,8 @@ struct TracedConnection {
     traced: u64,
     client: Pid,
     node: i32,
+    /// Whether the client has started a TLS handshake.
+    has_tls: bool,
 }
 
 /// The traces of the terminals' commands.
@@ -199,17 +202,21 @@ impl Xray {
             TraceEvent::Opened { connection, client, server, .. } => {
                 let node = cluster.kafka_server(*server);
                 if let (Some(traced), Some(node)) = (self.programs.get(client).copied(), node) {
-                    self.wires.insert(*connection, TracedConnection { traced, client: *client, node });
+                    self.wires.insert(*connection, TracedConnection { traced, client: *client, node, has_tls: false });
                 }
             }
             TraceEvent::Closed { connection, .. } if self.wires.remove(connection).is_some() => {
                 self.waiting.retain(|(other, _), _| other != connection);
             }
             TraceEvent::Sent { at, connection, from, frame, .. } => {
-                let Some(wire) = self.wires.get(connection).filter(|wire| wire.client == *from) else { return };
+                let Some(wire) = self.wires.get_mut(connection).filter(|wire| wire.client == *from) else { return };
+                wire.has_tls |= tls_record_size(frame).is_some();
                 let Some(traced) = self.traces.get_mut(&wire.traced).filter(|traced| !traced.forgotten) else { return };
                 let terminal = traced.terminal;
-                let Some((number, id)) = Arc::make_mut(traced).exchanges.ask(*at, wire.node, frame) else { return };
+                let Some((number, id)) = Arc::make_mut(traced).exchanges.ask(*at, wire.node, frame, wire.has_tls)
+                else {
+                    return;
+                };
                 self.waiting.insert((*connection, id), number);
                 if number == 0 {
                     self.marks.push(CommandMark { terminal, line: wire.traced });
@@ -217,7 +224,12 @@ impl Xray {
             }
             TraceEvent::Delivered { at, connection, from, frame, .. } => {
                 let Some(wire) = self.wires.get(connection).filter(|wire| wire.client != *from) else { return };
-                let id = ottla_wire::peek_correlation_id(frame);
+                // A TLS frame has no correlation id. An alert can also answer a plaintext request.
+                let mut pending = self.waiting.range((*connection, i32::MIN)..=(*connection, i32::MAX));
+                let id = match tls_record_size(frame) {
+                    Some(_) => pending.next().map(|((_, id), _)| *id),
+                    None => ottla_wire::peek_correlation_id(frame),
+                };
                 let number = id.and_then(|id| self.waiting.remove(&(*connection, id)));
                 let traced = self.traces.get_mut(&wire.traced).filter(|traced| !traced.forgotten);
                 if let (Some(number), Some(traced)) = (number, traced) {

@@ -92,6 +92,9 @@ fn metadata(old: &MetadataImage, new: &MetadataImage, rows: &mut Vec<ChangeRow>)
     }
     differences(ChangeKind::Config, &configs(old), &configs(new), rows);
     differences(ChangeKind::Feature, old.features(), new.features(), rows);
+    if [old, new].iter().any(|image| !image.credentials().is_empty() || !image.acls().is_empty()) {
+        crate::security::frames::changes(old, new, rows);
+    }
 }
 
 fn partition_changes(name: &str, old: &PartitionState, new: &PartitionState, rows: &mut Vec<ChangeRow>) {

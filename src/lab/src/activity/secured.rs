@@ -1,0 +1,80 @@
+//! Notices the first use of TLS, SASL or an authorizer. This runs for every event, so it stays small: the code that
+//! follows secured connections is in `crate::security`, which is loaded lazily.
+
+use super::Activity;
+use crate::{
+    Cluster, NodeKind,
+    protocol::{EventKind, LAPTOP},
+    security::Report,
+};
+use ottla_controller::names_secured_protocol;
+use ottla_security::{Denial, LoginEvent, acl::AUTHORIZER_CLASS_NAME, tls_record_size};
+use ottla_wire::ApiKey;
+use ottla_world::{ConnectionId, Note, Pid, TraceEvent, World};
+
+/// A connection to a broker or controller.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct OpenConnection {
+    pub(crate) id: ConnectionId,
+    pub(crate) client: Pid,
+    /// Whether the client is a program rather than a server.
+    pub(crate) is_from_laptop: bool,
+    pub(crate) node: i32,
+    pub(crate) port: u16,
+}
+
+impl OpenConnection {
+    /// Returns `None` for another kind of server, which does not use Kafka's protocol.
+    pub(crate) fn new(
+        world: &World,
+        cluster: &Cluster,
+        id: ConnectionId,
+        (client, server): (Pid, Pid),
+        port: u16,
+    ) -> Option<OpenConnection> {
+        let is_from_laptop = world.process_info(client).is_some_and(|info| cluster.node_of(info) == LAPTOP);
+        Some(OpenConnection { id, client, is_from_laptop, node: cluster.kafka_server(server)?, port })
+    }
+}
+
+impl Activity {
+    pub(crate) fn open_connections(&self) -> impl Iterator<Item = OpenConnection> {
+        self.talks.values().map(|talk| talk.open)
+    }
+
+    /// Whether an event shows that a server or a client is secured.
+    pub(crate) fn involves_security(&self, world: &World, cluster: &Cluster, event: &TraceEvent) -> bool {
+        match event {
+            TraceEvent::Opened { .. } => has_secured_broker(world, cluster),
+            TraceEvent::Sent { connection, from, frame, .. } => {
+                let is_sasl = frame.starts_with(&(ApiKey::SaslHandshake as i16).to_be_bytes());
+                (is_sasl || tls_record_size(frame).is_some())
+                    && self.talks.get(connection).is_some_and(|talk| talk.client == *from)
+            }
+            TraceEvent::Note { note, .. } => is_security_fact(note),
+            _ => false,
+        }
+    }
+
+    /// Logs a failed security check.
+    pub(crate) fn report(&mut self, Report { at, node, event, text }: Report) {
+        self.events.add_event(at, node, EventKind::Security(event), text);
+    }
+}
+
+pub(super) fn is_security_fact(note: &Note) -> bool {
+    note.fact::<LoginEvent>().is_some() || note.fact::<Denial>().is_some()
+}
+
+/// Whether a running broker has an authorizer, or a listener with TLS or SASL.
+pub(crate) fn has_secured_broker(world: &World, cluster: &Cluster) -> bool {
+    cluster.ids(NodeKind::Broker).filter_map(|id| cluster.broker(world, id)).any(|broker| {
+        let config = broker.config();
+        let has = |key, test: fn(&str) -> bool| config.settings.get(key).is_some_and(|value| test(value));
+        // Kafka's sample file maps all four protocols, whether or not a listener has them.
+        let may_be_secured =
+            ["listeners", "listener.security.protocol.map"].into_iter().any(|key| has(key, names_secured_protocol));
+        has(AUTHORIZER_CLASS_NAME, |class| !class.trim().is_empty())
+            || (may_be_secured && config.listeners().iter().any(|listener| listener.security_protocol != 0))
+    })
+}

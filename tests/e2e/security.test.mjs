@@ -1,0 +1,53 @@
+// The diagram's scene for TLS, SASL and ACLs.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { place, press, shows } from './scene.mjs';
+import { open, useSite, violations } from './site.mjs';
+import { SERVER, hasBrokers, output, topic, type } from './terminal.mjs';
+
+useSite();
+
+const MODULE = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
+const BROKER_SETTINGS = `listeners=SASL_SSL://:9092,PLAINTEXT://:9292
+sasl.enabled.mechanisms=PLAIN
+listener.name.sasl_ssl.plain.sasl.jaas.config=${MODULE} user_billing="secret";
+ssl.keystore.type=PEM
+ssl.keystore.location=/etc/kafka/tls/broker.pem
+authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+super.users=User:ANONYMOUS
+offsets.topic.num.partitions=1`;
+const CLIENT_SETTINGS = 'security.protocol=SASL_SSL sasl.mechanism=PLAIN ssl.truststore.type=PEM ssl.truststore.location=/etc/kafka/tls/ca.crt '
+  + `'sasl.jaas.config=${MODULE} username="billing" password="secret";'`;
+const INTERNAL = '--bootstrap-server localhost:9292';
+
+test('the scene follows a client through TLS, SASL and the authorizer, and names the missing ACL', async (t) => {
+  const { page, errors } = await open(t, { path: '#/sandbox', viewport: { width: 1280, height: 720 } });
+  await hasBrokers(page);
+  await page.getByLabel('Broker settings').fill(BROKER_SETTINGS);
+  await page.getByRole('button', { name: 'Create', exact: true }).click();
+  await shows(page, place('mark:client'), /No client yet/);
+  await shows(page, '.gates > header', /SASL_SSL:\/\/localhost:9092 .*It does not encrypt traffic/);
+
+  const allow = (resource) => `kafka-acls.sh ${INTERNAL} --add --allow-principal User:billing --operation Read ${resource}`;
+  const consume = (file) => `kafka-console-consumer.sh ${SERVER} --command-config ${file} --topic orders --group '<b>invoices'`;
+  await type(page, 1, [`printf '%s\\n' ${CLIENT_SETTINGS} > good`, 'sed s/ca.crt/other-ca.crt/ good > bad',
+    `kafka-topics.sh ${INTERNAL} --create --topic orders`, allow('--topic orders'), consume('bad')].join('; '));
+  await shows(page, '.gate', /^TLS Encryption Untrusted issuer CN=Ottla Lab CA .*\|SASL Authentication Not reached\|Authorizer Not reached$/);
+
+  await type(page, 1, consume('good'));
+  await shows(page, place('mark:missing-acl'), /^User:billing Allow Read \(implies Describe\) Group <b>invoices \* This ACL is missing$/);
+  await shows(page, place('acl:billing'), /Topic orders \* Different resource$/);
+  await shows(page, '.scene-summary', /^1 request denied$/);
+  await output(page, 1).getByRole('button', { name: 'Why?' }).last().click();
+  await page.locator('.causes').getByText('This ACL is missing: Allow User:billing Read on Group <b>invoices').waitFor();
+  assert.deepEqual(await violations(page), []);
+
+  await type(page, 1, `${allow("--group '<b>invoices'")}; ${consume('good')}`);
+  await shows(page, '.acls .is-allows', /Topic orders \* Allows this request\|.*Allowed Read group <b>invoices$/);
+  await shows(page, place('listener:SASL_SSL'), /Consumer · Terminal 1/);
+  await press(page, 'console-consumer · billing Failed');
+  await shows(page, '.acls > footer', /would now allow this request/);
+  await press(page, 'Topics');
+  await topic(page, 'orders').waitFor();
+  assert.deepEqual(errors, []);
+});
