@@ -3,7 +3,8 @@
 use crate::{connections::RequestId, controller_channel::Purpose, node::Broker};
 use bytes::Bytes;
 use ottla_controller::acls::{creation_result, deletion_result};
-use ottla_controller::serialize_principal;
+use ottla_controller::{controller_listener, listener_protocol, serialize_principal};
+use ottla_security::SecurityProtocol;
 use ottla_wire::{
     ApiKey, ErrorCode, Request, RequestKind, ResponseKind,
     messages::{
@@ -56,7 +57,8 @@ impl Broker {
         body: RequestKind,
         timeout_ms: u64,
     ) {
-        if self.authorization.is_some() {
+        let settings = &self.config.settings;
+        if listener_protocol(settings, &controller_listener(settings)) != SecurityProtocol::Plaintext {
             self.controller_client.call(now, purpose, version, body, timeout_ms);
         } else if let Some(envelope) = envelope(Bytes::new(), (version, None), &body) {
             // Kafka sends no Envelope here either. The broker is anonymous both ways, and saved runs depend on this frame.

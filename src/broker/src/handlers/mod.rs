@@ -108,24 +108,30 @@ impl Broker {
             RequestKind::ShareAcknowledge(body) => self.share_acknowledge(cx, id, version, &body),
             RequestKind::DescribeShareGroupOffsets(body) => self.describe_share_offsets(cx, id, version, &body),
             body if self.state_request(cx, id, &body) => {}
-            _ if has_unknown_kind(&request.body) => self.connections.reject(cx, id),
+            _ => self.security_or_group_request(cx, id, request),
+        }
+    }
+
+    /// Handles the ACL requests, refuses those for features that this broker lacks, and passes on the group requests.
+    fn security_or_group_request(&mut self, cx: &mut Context<'_>, id: RequestId, request: Request) {
+        let (version, body) = (request.version, &request.body);
+        match body {
+            _ if has_unknown_kind(body) => self.connections.reject(cx, id),
             RequestKind::DescribeAcls(body) if has_authorizer(&self.config.settings) => {
-                self.respond(cx, id, describe_acls(&self.image, &body).into());
+                self.respond(cx, id, describe_acls(&self.image, body).into());
             }
             RequestKind::CreateAcls(_) | RequestKind::DeleteAcls(_) if has_authorizer(&self.config.settings) => {
                 self.forward(cx, id, request);
             }
-            _ => match self.refusal(id, version, &request.body) {
-                Some(refusal) => self.respond(cx, id, refusal),
-                None => self.group_request(cx, id, request),
-            },
+            _ => {
+                let (server, principal) =
+                    (Server::Broker(self.config.version), self.connections.authenticated_principal(id));
+                match token_refusal(server, principal, version, body).or_else(|| refusal(version, body)) {
+                    Some(refusal) => self.respond(cx, id, refusal),
+                    None => self.group_request(cx, id, request),
+                }
+            }
         }
-    }
-
-    /// The response to a request for a security feature that this broker does not have.
-    fn refusal(&self, id: RequestId, version: i16, body: &RequestKind) -> Option<ResponseKind> {
-        let principal = self.connections.authenticated_principal(id);
-        token_refusal(Server::Broker(self.config.version), principal, version, body).or_else(|| refusal(version, body))
     }
 
     pub(crate) fn describe_configs(

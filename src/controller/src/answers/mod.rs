@@ -11,4 +11,4 @@ pub use configs::NodeConfigs;
 pub use loggers::{Change, Loggers};
 pub use security::{has_authorizer, has_unknown_kind, refusal};
 pub use tokens::token_refusal;
-pub(crate) use tokens::{can_request_tokens, token_error};
+pub(crate) use tokens::{NO_TIMESTAMP, can_request_tokens, token_error};

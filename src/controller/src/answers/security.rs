@@ -1,7 +1,7 @@
 //! Error responses of a server with no authorizer, no SASL and a static quorum (`KafkaApis`, `ControllerApis`). The error codes
 //! match Kafka's.
 
-use super::token_error;
+use super::{NO_TIMESTAMP, token_error};
 use crate::ANONYMOUS_USER;
 use ottla_security::acl::AUTHORIZER_CLASS_NAME;
 use ottla_wire::{
@@ -59,7 +59,14 @@ pub fn refusal(version: i16, request: &RequestKind) -> Option<ResponseKind> {
             let (code, text) = static_quorum_error("removing");
             RemoveRaftVoterResponse::default().with_error_code(code).with_error_message(text).into()
         }
-        _ => return token_error(version, request, ANONYMOUS_USER, ErrorCode::DelegationTokenRequestNotAllowed),
+        _ => {
+            return token_error(
+                version,
+                request,
+                ANONYMOUS_USER,
+                (ErrorCode::DelegationTokenRequestNotAllowed, NO_TIMESTAMP),
+            );
+        }
     })
 }
 

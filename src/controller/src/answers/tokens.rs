@@ -12,6 +12,7 @@ use ottla_wire::{
 };
 
 const USER_TYPE: &str = "User";
+pub(crate) const NO_TIMESTAMP: i64 = -1;
 
 /// Whether a client on a secured listener has authenticated, which TLS without a client certificate does not do.
 pub(crate) fn can_request_tokens(principal: &KafkaPrincipal) -> bool {
@@ -29,16 +30,21 @@ pub fn token_refusal(
     let has_invalid_renewer = matches!(request, RequestKind::CreateDelegationToken(request)
         if request.renewers.iter().any(|renewer| &*renewer.principal_type != USER_TYPE));
     let error = match has_invalid_renewer && server != Server::Controller {
-        true => ErrorCode::InvalidPrincipalType,
-        false => ErrorCode::DelegationTokenAuthDisabled,
+        true => (ErrorCode::InvalidPrincipalType, NO_TIMESTAMP),
+        // A KRaft controller leaves the timestamps at their default.
+        false => (ErrorCode::DelegationTokenAuthDisabled, if server.has_zookeeper() { NO_TIMESTAMP } else { 0 }),
     };
     token_error(version, request, user, error)
 }
 
 /// The error response to a user's token request. Returns `None` for other requests.
-pub(crate) fn token_error(version: i16, request: &RequestKind, user: &str, error: ErrorCode) -> Option<ResponseKind> {
-    // Kafka's controller leaves the timestamps at their default.
-    let (code, timestamp_ms) = (error.code(), if error == ErrorCode::DelegationTokenAuthDisabled { 0 } else { -1 });
+pub(crate) fn token_error(
+    version: i16,
+    request: &RequestKind,
+    user: &str,
+    (error, timestamp_ms): (ErrorCode, i64),
+) -> Option<ResponseKind> {
+    let code = error.code();
     Some(match request {
         RequestKind::CreateDelegationToken(request) => with_principals(version, request, user)
             .with_error_code(code)

@@ -1,7 +1,7 @@
 //! Screens the requests that change topics, or read or change configurations. Both controllers and brokers serve them.
 
 use super::{Check, Screening, authorization_error, refuse_items};
-use crate::answers::{can_request_tokens, token_error};
+use crate::answers::{NO_TIMESTAMP, can_request_tokens, token_error};
 use ottla_security::{
     acl::{CLUSTER_NAME, ResourceType},
     authorization::Server,
@@ -69,7 +69,7 @@ pub fn screen(check: &mut Check<'_>, version: i16, body: &mut RequestKind) -> Sc
                 version,
                 body,
                 principal.name(),
-                ErrorCode::DelegationTokenAuthorizationFailed,
+                (ErrorCode::DelegationTokenAuthorizationFailed, NO_TIMESTAMP),
             ))
         }
         _ => screen_configs(check, body),
@@ -92,9 +92,9 @@ fn deletion_error(check: &mut Check<'_>, name: Option<&TopicName>, id: Uuid) -> 
     Some(row.with_error_message(message(check, TOPIC_REFUSED)))
 }
 
-/// The message for a refused change. Brokers in ZooKeeper mode send none.
+/// The message for a refused change. Only controllers send one.
 fn message(check: &Check<'_>, error: ErrorCode) -> Option<StrBytes> {
-    (!check.server.has_zookeeper()).then(|| str_bytes(error.message()))
+    (check.server == Server::Controller).then(|| str_bytes(error.message()))
 }
 
 /// The error for a configuration resource that the client may not use. The handlers reject resources of unknown types.
@@ -160,6 +160,9 @@ pub fn filter(check: &mut Check<'_>, response: &mut ResponseKind) {
                 if !check.would_allow(ApiKey::DescribeConfigs, ResourceType::Topic, &topic.name) {
                     (topic.num_partitions, topic.replication_factor, topic.configs) = (-1, -1, Some(Vec::new()));
                     topic.topic_config_error_code = TOPIC_REFUSED.code();
+                    if check.server.has_zookeeper() {
+                        topic.topic_id = Uuid::nil();
+                    }
                 }
             }
         }

@@ -73,13 +73,15 @@ pub fn request_resources(body: &RequestKind) -> (Option<&str>, Option<&str>) {
 /// The error of a request whose client may not use the cluster, the transactional ID or the group.
 pub fn whole_request_error(check: &mut Check<'_>, body: &RequestKind) -> Option<ApiError> {
     if let Some(operation) = check.requirement.cluster_operation() {
-        return (!check.allows_cluster()).then(|| {
-            // `...` replaces the details of Java's request object.
-            let reason = match check.server.has_zookeeper() {
-                true => "is not authorized".to_owned(),
-                false => format!("needs {operation} permission"),
-            };
-            ApiError::new(ErrorCode::ClusterAuthorizationFailed, format!("Request Request(processor=0, ...) {reason}."))
+        let code = ErrorCode::ClusterAuthorizationFailed;
+        // `...` replaces the fields of Java's request object.
+        return (!check.allows_cluster()).then(|| match body {
+            _ if !check.server.has_zookeeper() => {
+                ApiError::new(code, format!("Request Request(...) needs {operation} permission."))
+            }
+            RequestKind::ElectLeaders(_) | RequestKind::AlterUserScramCredentials(_) => ApiError::silent(code),
+            RequestKind::UpdateFeatures(_) => code.into(),
+            _ => ApiError::new(code, "Request Request(...) is not authorized."),
         });
     }
     let (transactional_id, group) = request_resources(body);

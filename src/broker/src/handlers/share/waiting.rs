@@ -235,5 +235,6 @@ fn acknowledge_error(acks: &AcknowledgeStatus) -> Option<&RequestError> {
 }
 
 fn error_fields(err: Option<&RequestError>) -> (i16, Option<StrBytes>) {
-    (err.map_or(0, |err| err.error.code()), err.map(|err| str_bytes(&err.text)))
+    let message = err.filter(|err| err.error != ErrorCode::TopicAuthorizationFailed).map(|err| str_bytes(&err.text));
+    (err.map_or(0, |err| err.error.code()), message)
 }
