@@ -22,6 +22,12 @@ from rig import isolate
 WORKLOADS = {100: 2_000_000, 1000: 400_000}
 PARTITIONS = 3
 IDLE_S = 5
+ACL_COUNT = 1000
+# The cluster has no ACL, so the client can add ACLs. Its topics have some, so every request depends on them.
+AUTHORIZER = [
+    "--config=authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+    "--config=allow.everyone.if.no.acl.found=true",
+]
 
 
 def tool(name: str, *arguments: str) -> str:
@@ -80,8 +86,8 @@ def apache_kafka() -> Iterator[list[int]]:
 
 
 @contextmanager
-def ottla_serve(binary: Path) -> Iterator[list[int]]:
-    command = [str(binary), "serve", "--controllers", "1", "--data"]
+def ottla_serve(binary: Path, *options: str) -> Iterator[list[int]]:
+    command = [str(binary), "serve", "--controllers", "1", *options, "--data"]
     with (
         tempfile.TemporaryDirectory() as data,
         subprocess.Popen([*command, data], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as server,
@@ -94,23 +100,47 @@ def ottla_serve(binary: Path) -> Iterator[list[int]]:
             server.kill()
 
 
+def add_acls() -> None:
+    """Allows ten users everything on 100 names. Half are prefixes, and most differ from the runs' topics only at the end."""
+    principals = [f"--allow-principal=User:{name}" for name in ["ANONYMOUS", *(f"app-{n}" for n in range(9))]]
+    others = [f"run-{size_bytes}-x{n}" for size_bytes in WORKLOADS for n in range(25)]
+    for pattern_type, names in {"literal": others, "prefixed": ["run-", "warm-up-", *others[2:]]}.items():
+        topics = [f"--topic={name}" for name in names]
+        tool("kafka-acls", "--add", "--operation=All", f"--resource-pattern-type={pattern_type}", *principals, *topics)
+    if (count := tool("kafka-acls", "--list").count("permissionType=ALLOW")) != ACL_COUNT:
+        raise RigError(f"the cluster has {count} ACLs, not {ACL_COUNT}")
+
+
+@contextmanager
+def ottla_serve_with_acls(binary: Path) -> Iterator[list[int]]:
+    with ottla_serve(binary, *AUTHORIZER) as pids:
+        add_acls()
+        yield pids
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("ottla", type=Path, help="an optimized ottla binary")
     parser.add_argument("--runs", type=int, default=3)
+    parser.add_argument("--acls", action="store_true", help=f"compare Ottla with and without {ACL_COUNT} ACLs instead")
     arguments = parser.parse_args()
     isolate({ClusterSpec.version})
     # Exit through the context managers, which stop the servers.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     os.environ["RIG_DEFAULT_JVM"] = "1"
+    if arguments.acls:
+        servers = {"Ottla": ottla_serve(arguments.ottla), "Ottla with ACLs": ottla_serve_with_acls(arguments.ottla)}
+    else:
+        servers = {"Kafka": apache_kafka(), "Ottla": ottla_serve(arguments.ottla)}
     try:
-        kafka = measure("Apache Kafka", apache_kafka(), arguments.runs)
-        ottla = measure("Ottla", ottla_serve(arguments.ottla), arguments.runs)
+        baseline, subject = (measure(name, server, arguments.runs) for name, server in servers.items())
     except (RigError, OSError, subprocess.SubprocessError) as error:
         print(error, file=sys.stderr)
         return 1
-    for label, value in ottla.items():
-        print(f"{label}: Ottla {value:,.2f}, Kafka {kafka[label]:,.2f}; ratio {value / kafka[label]:.3f}")
+    baseline_name, name = servers
+    for label, value in subject.items():
+        base = baseline[label]
+        print(f"{label}: {name} {value:,.2f}, {baseline_name} {base:,.2f}; ratio {value / base:.3f}")
     return 0
 
 

@@ -20,10 +20,12 @@ pub fn page(profile: Profile, name: &str) -> Result<()> {
     run("page benchmark", node.env("DIST", dist).current_dir(setup::end_to_end_dir()))
 }
 
-/// Builds the `ottla` binary as `cargo install` does but without Python, and compares it with Apache Kafka.
-pub fn serve() -> Result<()> {
+/// Builds the `ottla` binary as `cargo install` does but without Python, and compares it with Apache Kafka, or with itself
+/// `with_acls`.
+pub fn serve(with_acls: bool) -> Result<()> {
     let mut build = cargo(&["build", "--locked", "--release", "--package", "ottla-native"]);
     run("release build", build.arg("--no-default-features"))?;
     let mut python = Command::new("python3");
-    run("benchmark", python.arg(root().join("tests/rig/throughput.py")).arg(executable("release", "ottla")))
+    python.arg(root().join("tests/rig/throughput.py")).arg(executable("release", "ottla"));
+    run("benchmark", python.args(with_acls.then_some("--acls")))
 }

@@ -49,6 +49,7 @@ Usage: cargo xtask COMMAND [OPTIONS]
     --load               Measure responsiveness under load instead
     --quick              Measure a development build
   bench-serve          Compare the start time, memory and CPU time of `ottla serve` and Apache Kafka
+    --acls             Compare `ottla serve` with and without an authorizer that has 1,000 ACLs instead
   tidy                 Check the repository's rules: file sizes, doc comments, crate layering
   setup                Install the wasm target, the npm packages and the browsers
   first-calls          No longer needed; does nothing
@@ -69,7 +70,7 @@ const COMMANDS: [(&str, &[&str], bool); 13] = [
     ("test-wasm", &[], false),
     ("bench-wasm", &[], false),
     ("bench-page", &["--challenge", "--code", "--connect", "--console", "--load", "--quick", "--streams"], false),
-    ("bench-serve", &[], false),
+    ("bench-serve", &["--acls"], false),
     ("first-calls", &[], false),
     ("test-e2e", &["--quick"], true),
     ("tidy", &[], false),
@@ -130,7 +131,7 @@ fn dispatch(args: &[String]) -> Result<()> {
         Some("bench-page") if has("--code") => bench::page(quick(), "code"),
         Some("bench-page") if has("--console") => bench::page(quick(), "console"),
         Some("bench-page") => bench::page(quick(), if has("--load") { "busy" } else { "arrival" }),
-        Some("bench-serve") => bench::serve(),
+        Some("bench-serve") => bench::serve(has("--acls")),
         Some("first-calls") => {
             println!("{FIRST_CALLS}");
             Ok(())
