@@ -114,12 +114,22 @@ class Cluster:
         for node in nodes:
             self._wait_for_port(node)
         deadline = time.monotonic() + START_TIMEOUT_S
-        while self._tool("kafka-broker-api-versions", *BOOTSTRAP).stdout.count("(id: ") < len(self.brokers):
+        options = [*BOOTSTRAP, *self._login_options()]
+        while self._tool("kafka-broker-api-versions", *options).stdout.count("(id: ") < len(self.brokers):
             if time.monotonic() > deadline:
                 raise RigError("not all brokers registered")
             time.sleep(0.3)
         if not self.kafka.archive.exists():
-            self._tool("kafka-consumer-groups", *BOOTSTRAP, "--list", RIG_NEW_ARCHIVE="1")
+            self._tool("kafka-consumer-groups", *options, "--list", RIG_NEW_ARCHIVE="1")
+
+    def _login_options(self) -> list[str]:
+        """Options with which a tool logs in as the brokers do, if the settings put SASL PLAIN on their listener."""
+        jaas = self.spec.settings.get("listener.name.plaintext.plain.sasl.jaas.config")
+        if not jaas:
+            return []
+        path = self.folder / "admin.properties"
+        path.write_text(f"security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config={jaas}\n")
+        return ["--command-config", str(path)]
 
     def _properties(self, node: str) -> dict[str, object]:
         if node == ZOOKEEPER:

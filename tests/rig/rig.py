@@ -27,6 +27,7 @@ def parse_arguments() -> argparse.Namespace:
     run.add_argument("--brokers", type=int, default=ClusterSpec.brokers)
     run.add_argument("--controllers", type=int, default=ClusterSpec.controllers)
     run.add_argument("--jmx", action="store_true", help="open JMX on port 9998 plus each node's ID")
+    run.add_argument("--config", type=Path, help="a file with one KEY=VALUE a line, for every node")
     run.add_argument("command", nargs="+", help="put -- before it")
     transcripts = commands.add_parser("record", help="run transcripts and rewrite their recorded output")
     transcripts.add_argument("files", nargs="+", type=Path)
@@ -55,6 +56,11 @@ def mount_certificates(folder: Path) -> None:
     subprocess.run(["mount", "-t", "overlay", "overlay", "-o", f"lowerdir={folder}:/etc", "/etc"], check=True)
 
 
+def read_settings(path: Path | None) -> dict[str, str]:
+    lines = path.read_text().splitlines() if path else []
+    return dict(line.split("=", 1) for line in lines if line and not line.startswith("#"))
+
+
 def run_command(spec: ClusterSpec, command: list[str]) -> int:
     isolate({spec.version})
     with Cluster(spec) as cluster:
@@ -81,7 +87,8 @@ def main() -> int:
     arguments = parse_arguments()
     try:
         if arguments.action == "run":
-            spec = ClusterSpec(arguments.version, arguments.brokers, arguments.controllers, jmx=arguments.jmx)
+            settings = read_settings(arguments.config)
+            spec = ClusterSpec(arguments.version, arguments.brokers, arguments.controllers, settings, arguments.jmx)
             return run_command(spec, arguments.command)
         if arguments.action == "record":
             return record_files(arguments.files)

@@ -2,6 +2,8 @@
 
 #![allow(clippy::duplicate_mod, reason = "each suite declares the shared modules")]
 
+#[path = "authorization.rs"]
+mod authorization;
 #[path = "beside_zookeeper.rs"]
 mod beside_zookeeper;
 #[path = "compaction_storm.rs"]

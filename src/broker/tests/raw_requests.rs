@@ -6,6 +6,11 @@ mod common;
 #[allow(dead_code, reason = "shared with `examples/record_requests.rs`")]
 mod raw;
 
+use common::Cluster;
+use ottla_wire::{
+    KafkaVersion,
+    api::{Role, advertised, api_name},
+};
 use raw::{
     Session,
     compare::Comparison,
@@ -26,6 +31,21 @@ const SETTINGS: &[(&str, &str)] = &[
     ("group.initial.rebalance.delay.ms", "0"),
 ];
 
+/// Starts a cluster like the one on which a script was recorded.
+fn start_cluster(script: &str) -> Cluster {
+    let version = match script {
+        "no_acls" | "some_acls" => KafkaVersion::V4_3,
+        "no_acls_3_9" => KafkaVersion::V3_9,
+        "no_acls_2_8" => KafkaVersion::V2_8,
+        _ => return Cluster::start(1, 3, SETTINGS),
+    };
+    let settings = [SETTINGS, &common::secured_settings(version)].concat();
+    match version.has_zookeeper() {
+        true => Cluster::start_with_zookeeper(version, 1, &settings),
+        false => Cluster::start(1, 1, &settings),
+    }
+}
+
 /// Whether a known difference covers `path`.
 fn covers(known: &str, path: &str) -> bool {
     known == "answer" || path.strip_prefix(known).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
@@ -36,7 +56,7 @@ fn check(name: &str) {
     let script = Script::read(name);
     let mut comparison = Comparison::new(&script);
     let (mut failures, mut count) = (String::new(), 0);
-    for (at, response) in Session::run(&mut Simulated::start(SETTINGS), &script) {
+    for (at, response) in Session::run(&mut Simulated::new(start_cluster(name)), &script) {
         let Step::Request(request) = &script.steps[at] else { continue };
         let differences = comparison.compare(&request.expected(), &response);
         let is_explained = |path: &str| request.known_differences.iter().any(|(known, _)| covers(known, path));
@@ -68,4 +88,15 @@ macro_rules! files {
     };
 }
 
-files!(configs controller groups members records streams topics transactions);
+files!(configs controller groups members no_acls no_acls_2_8 no_acls_3_9 records some_acls streams topics transactions);
+
+#[test]
+fn every_api_is_recorded_for_a_user_without_acls() {
+    let script = Script::read("no_acls");
+    for (role, node) in [(Role::Broker, "1"), (Role::Controller, "4")] {
+        for name in advertised(role).map(|(api_key, ..)| api_name(api_key)) {
+            let is_recorded = |step: &Step| matches!(step, Step::Request(request) if request.api == name && request.node == node && request.label.is_empty());
+            assert!(script.steps.iter().any(is_recorded), "{name} on the {role:?}");
+        }
+    }
+}

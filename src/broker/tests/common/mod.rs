@@ -88,6 +88,15 @@ pub fn port(node_id: i32) -> u16 {
     }
 }
 
+/// The settings of a cluster with one broker, an authorizer, and the SASL PLAIN users `admin` and `app`.
+pub fn secured_settings(version: KafkaVersion) -> Vec<(&'static str, &'static str)> {
+    let text = match version.has_zookeeper() {
+        true => include_str!("../../../../tests/requests/secured-zookeeper.properties"),
+        false => include_str!("../../../../tests/requests/secured.properties"),
+    };
+    text.lines().filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once('=')).collect()
+}
+
 impl Cluster {
     /// Starts a KRaft cluster. `settings` applies to both brokers and controllers.
     pub fn start(controllers: i32, brokers: i32, settings: &[(&str, &str)]) -> Cluster {
@@ -142,6 +151,11 @@ impl Cluster {
             (1..=brokers).all(|id| c.view(id).is_some_and(is_ready))
         });
         cluster
+    }
+
+    /// Removes a setting for the nodes that start from now on.
+    pub fn remove_setting(&mut self, key: &str) {
+        self.settings.remove(key);
     }
 
     /// Starts or restarts a node.

@@ -55,6 +55,7 @@ impl Comparison {
                 }
             }
             _ if expected == actual => {}
+            (Value::Text(expected), Value::Text(actual)) if is_abbreviation(actual, expected) => {}
             _ if self.ids.iter().any(|id| id == name) && self.is_same(&expected.unquoted(), &actual.unquoted()) => {}
             _ => into.push((path.to_owned(), expected.to_string(), actual.to_string())),
         }
@@ -67,4 +68,9 @@ impl Comparison {
             && !none(actual)
             && self.id_mapping.entry(expected.to_owned()).or_insert_with(|| actual.to_owned()) == actual
     }
+}
+
+/// Whether a message is Kafka's with `...` in place of a Java object's fields.
+fn is_abbreviation(actual: &str, expected: &str) -> bool {
+    actual.split_once("(...)").is_some_and(|(start, end)| expected.starts_with(start) && expected.ends_with(end))
 }

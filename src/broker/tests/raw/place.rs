@@ -41,8 +41,7 @@ pub struct Simulated {
 }
 
 impl Simulated {
-    pub fn start(settings: &[(&str, &str)]) -> Simulated {
-        let cluster = Cluster::start(1, 3, settings);
+    pub fn new(cluster: Cluster) -> Simulated {
         Simulated { cluster, connections: BTreeMap::new(), arrived: BTreeMap::new() }
     }
 }
