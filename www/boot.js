@@ -32,6 +32,8 @@ async function boot() {
     ottlaLoadCode: loadCode,
     ottlaLoadStreams: () => import('./topology/element.js').then(({ ready }) => ready),
     ottlaLoadServices: () => import('./services/element.js').then(({ ready }) => ready),
+    ottlaConfirmLink: async (/** @type {string} */ link) => (await import('./passwords/warning.js')).confirmLink(link),
+    ottlaConfirmDownload: async (/** @type {[string, Blob]} */ ...file) => (await import('./passwords/warning.js')).confirmDownload(...file),
     // The Code view's mount point reports a failed download.
     ottlaCodeTask: (/** @type {[string, string, string]} */ ...task) => loadCode().then((view) => view.perform(...task), () => {}),
   });

@@ -1,4 +1,5 @@
 // Downloads a source file, together with the files that it needs to run on a real machine.
+import { confirmDownload } from '../passwords/warning.js';
 import { save, zip } from '../zip.js';
 
 /** @typedef {import('../zip.js').Entry} Entry */
@@ -25,6 +26,6 @@ export async function download(path, text, dataFiles) {
     return /** @type {Entry} */ ([`${module}.py`, await response.text()]);
   }));
   const needed = name.endsWith('.py') ? [...standIns, ...dataFiles.filter(([other]) => text.includes(other))] : [];
-  if (needed.length > 0) save(name.replace(/\.py$/, '.zip'), zip([[name, text], ...needed]));
-  else save(name, [text]);
+  const [file, parts] = needed.length > 0 ? [name.replace(/\.py$/, '.zip'), zip([[name, text], ...needed])] : [name, [text]];
+  if (await confirmDownload(file, new Blob(parts))) save(file, parts);
 }

@@ -2,7 +2,7 @@
 //!
 //! The lab's own files are not modified, and only the files of an earlier export are overwritten.
 
-use crate::{files, messages::msg, serve};
+use crate::{files, messages::msg, passwords::Detector, serve};
 use ottla_lab::{ExportedFile, Lab, LabJournal};
 use std::{
     fs, io,
@@ -42,7 +42,10 @@ fn run(from: &Path, folder: &Path) -> Result<(), String> {
     check(folder)?;
     let lab = if from.is_dir() { open_data_dir(from)? } else { replay_journal(from)? };
     let exported = lab.export().map_err(|e| e.to_string())?;
-    write(folder, &exported).map_err(|e| format!("{}: {e}", folder.display()))
+    write(folder, &exported).map_err(|e| format!("{}: {e}", folder.display()))?;
+    let detector = Detector::new();
+    exported.iter().for_each(|file| detector.warn(&folder.join(file.name), &file.data));
+    Ok(())
 }
 
 /// Starts the cluster that is stored in a data directory of `ottla serve`.

@@ -55,6 +55,7 @@ fn test(options: &Options) -> Result<TestReport, String> {
     _ = writeln!(io::stdout(), "{}", render(&report));
     if let (Some(path), Some(failure)) = (&options.journal, &report.failure) {
         fs::write(path, &failure.journal).map_err(|error| format!("{}: {error}", path.display()))?;
+        crate::passwords::Detector::new().warn(path, failure.journal.as_bytes());
     }
     Ok(report)
 }

@@ -11,6 +11,7 @@ mod lesson_test;
 mod lesson_try;
 mod outcome;
 mod page;
+mod passwords;
 #[cfg(feature = "python")]
 mod python;
 mod replay;

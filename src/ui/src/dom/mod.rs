@@ -1,6 +1,7 @@
 //! Wrappers around browser APIs. An unavailable API disables only the feature that needs it.
 
 pub mod listen;
+pub mod passwords;
 pub mod resize;
 pub mod storage;
 pub mod upload;
@@ -8,7 +9,7 @@ pub mod visibility;
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::JsFuture;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{
     Blob, BlobPropertyBag, Document, Element, HtmlAnchorElement, HtmlDocument, HtmlElement, HtmlTextAreaElement,
     ScrollIntoViewOptions, ScrollLogicalPosition, Url, Window,
@@ -193,9 +194,14 @@ pub fn download(name: &str, text: &str) {
     }
 }
 
-/// Downloads a blob as a file.
+/// Downloads a blob as a file. If it contains a password, the user is asked first.
 pub fn offer_file(name: &str, blob: &Blob) {
-    drop(try_offer(name, blob));
+    let (name, blob) = (name.to_owned(), blob.clone());
+    spawn_local(async move {
+        if passwords::confirm_download(&name, &blob).await {
+            drop(try_offer(&name, &blob));
+        }
+    });
 }
 
 fn try_offer(name: &str, blob: &Blob) -> Result<(), JsValue> {

@@ -1,7 +1,7 @@
 //! The Share dialog, and the landing view of a shared run. A link's message is always rendered as plain text.
 
 use super::{
-    kit::{Button, CopyButton, Dialog, on_some},
+    kit::{Button, CopyButton, Dialog, on_some, use_act},
     panes::PaneFrame,
 };
 use crate::{
@@ -13,7 +13,7 @@ use crate::{
     text::share as words,
 };
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
-use yew::prelude::*;
+use yew::{platform::spawn_local, prelude::*};
 
 /// The Share dialog.
 pub fn share(state: &State, act: &Callback<Action>) -> Html {
@@ -37,16 +37,7 @@ pub fn share(state: &State, act: &Callback<Action>) -> Html {
                 <Button label={crate::text::settings::DOWNLOAD} class="is-main" on={act.reform(|_| Action::Engine(InspectRequest::DownloadJournal.into()))} />
             </>
         },
-        link => {
-            let link = link.as_ref().and_then(|link| link.as_ref().ok()).map(|link| dom::address(&Route::run(link)));
-            html! {
-                <>
-                    <code class="share-link" tabindex="0">{ link.clone() }</code>
-                    <CopyButton text={link.clone().unwrap_or_default()} label={words::COPY} in_words=true disabled={link.is_none()} class="is-main" />
-                    <p class="muted">{ words::about(link.map_or(0, |link| link.len())) }</p>
-                </>
-            }
-        }
+        link => html! { <ShareLink link={link.clone().and_then(Result::ok)} /> },
     };
     html! {
         <Dialog title={words::TITLE}>
@@ -58,6 +49,40 @@ pub fn share(state: &State, act: &Callback<Action>) -> Html {
                 { link }
             </div>
         </Dialog>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ShareLinkProps {
+    /// The encoded run, once the engine has sent it.
+    link: Option<String>,
+}
+
+/// The link and its Copy button. The link is shown once the run has no password or the user has accepted that.
+#[component]
+fn ShareLink(props: &ShareLinkProps) -> Html {
+    let (act, is_confirmed) = (use_act(), use_state(|| false));
+    // The run does not change while the dialog is open, so only the first link is checked.
+    let is_asked = use_mut_ref(|| false);
+    let confirmed = is_confirmed.setter();
+    use_effect_with(props.link.clone(), move |link| {
+        if let Some(link) = link.clone().filter(|_| !is_asked.replace(true)) {
+            spawn_local(async move {
+                if dom::passwords::confirm_link(&link).await {
+                    confirmed.set(true)
+                } else {
+                    act.emit(Action::Dialog(None))
+                }
+            });
+        }
+    });
+    let link = props.link.as_ref().filter(|_| *is_confirmed).map(|link| dom::address(&Route::run(link)));
+    html! {
+        <>
+            <code class="share-link" tabindex="0">{ link.clone() }</code>
+            <CopyButton text={link.clone().unwrap_or_default()} label={words::COPY} in_words=true disabled={link.is_none()} class="is-main" />
+            <p class="muted">{ words::about(link.map_or(0, |link| link.len())) }</p>
+        </>
     }
 }
 

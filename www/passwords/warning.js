@@ -1,0 +1,79 @@
+// Asks before a link or a download that contains a password leaves the page. Loaded on first use; see `www/boot.js`.
+import { h } from '../console/dom.js';
+import { t } from './messages.js';
+import { scanDownload, scanLink } from './scan.js';
+
+/** @import { Finding } from './scan.js' */
+
+const MAX_LISTED = 8;
+
+/** @param {Finding} finding */
+function describe(finding) {
+  switch (finding.place) {
+    case 'typed': return t('passwords-typed', { terminal: finding.terminal, line: finding.line });
+    case 'file': return t('passwords-file', { path: finding.path, line: finding.line });
+    case 'key-store': return t('passwords-key-store', { path: finding.path });
+    default: return t(`passwords-${finding.place}`);
+  }
+}
+
+/**
+ * One list item for each place. A file that was saved several times is in a run as often.
+ * @param {Finding[]} findings
+ */
+function list(findings) {
+  const distinct = [...new Map(findings.map((finding) => [JSON.stringify(finding), finding])).values()];
+  const item = (/** @type {Finding} */ finding) => h('li', { style: 'overflow-wrap: anywhere' },
+    describe(finding), 'name' in finding && [': ', h('code', {}, finding.name)]);
+  const more = distinct.length - MAX_LISTED;
+  return h('ul', { style: 'margin-block-end: var(--space-3)' },
+    distinct.slice(0, MAX_LISTED).map(item), more > 0 && h('li', {}, t('passwords-more', { count: more })));
+}
+
+/**
+ * Shows the warning if there are findings, and resolves to whether to go on.
+ * @param {Finding[]} findings
+ * @param {{ title: string, about: string, accept: string }} words
+ * @returns {Promise<boolean>}
+ */
+function ask(findings, { title, about, accept }) {
+  if (findings.length === 0) return Promise.resolve(true);
+  const dialog = document.createElement('dialog');
+  const attributes = { class: 'dialog', role: 'alertdialog', 'aria-labelledby': 'passwords-title', 'aria-describedby': 'passwords-about' };
+  for (const [name, value] of Object.entries(attributes)) dialog.setAttribute(name, value);
+  dialog.append(h('div', { class: 'dialog-body' },
+    h('header', { class: 'dialog-head' }, h('h2', { id: 'passwords-title' }, title)),
+    h('p', { id: 'passwords-about' }, about),
+    list(findings),
+    h('p', { class: 'muted' }, t('passwords-advice')),
+    h('div', { style: 'display: flex; flex-wrap: wrap; gap: var(--space-2); margin-block-start: var(--space-3)' },
+      h('button', { type: 'button', class: 'button is-main', autofocus: true, onclick: () => dialog.close() }, t('passwords-cancel')),
+      h('button', { type: 'button', class: 'button is-danger', onclick: () => dialog.close('accept') }, accept))));
+  // The page's shortcuts must not act behind the dialog.
+  dialog.addEventListener('keydown', (event) => event.stopPropagation());
+  document.body.append(dialog);
+  dialog.showModal();
+  return new Promise((resolve) => {
+    dialog.addEventListener('close', () => {
+      dialog.remove();
+      resolve(dialog.returnValue === 'accept');
+    });
+  });
+}
+
+/**
+ * Resolves to whether the link may be shown.
+ * @param {string} link The part after `#/run/`.
+ */
+export const confirmLink = async (link) => ask(await scanLink(link), {
+  title: t('passwords-link-title'), about: t('passwords-link-about'), accept: t('passwords-link-accept'),
+});
+
+/**
+ * Resolves to whether the file may be downloaded.
+ * @param {string} name
+ * @param {Blob} blob
+ */
+export const confirmDownload = async (name, blob) => ask(await scanDownload(name, blob), {
+  title: t('passwords-download-title'), about: t('passwords-download-about', { name }), accept: t('passwords-download-accept'),
+});
