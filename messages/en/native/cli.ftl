@@ -122,7 +122,7 @@ cli-serve-other-size-zookeeper = it contains a cluster of { $brokers } brokers a
 cli-serve-other-size = it contains a cluster of { $brokers } brokers and { $controllers } controllers, which cannot be resized
 cli-serve-bad-property = { $text } is not of the form KEY=VALUE
 cli-serve-unknown-property = Kafka has no setting { $key }
-cli-serve-managed-property = [ottla] { $key }: ottla serve manages this setting. Use --brokers, --controllers, --base-port, --external-listener or --data instead.
+cli-serve-managed-property = [ottla] { $key }: ottla serve manages this setting. Use --brokers, --controllers, --base-port, --external-listener, --security-protocol or --data instead.
 cli-data-foreign = { $directory } is not empty and is not an Ottla data directory (it has no { $file }); use a new or empty directory
 cli-data-damaged = { $file } is damaged: { $reason }
 cli-data-other-version = { $file } was written by another version of Ottla; open it with that version: { $reason }

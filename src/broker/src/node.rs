@@ -118,6 +118,11 @@ impl BrokerNode {
         self.security.as_deref()
     }
 
+    /// Whether a connection to a secured listener has completed its handshakes.
+    pub fn has_logged_in(&self, connection: ConnectionId) -> bool {
+        self.secure_connections.as_ref().is_some_and(|connections| connections.is_open(connection))
+    }
+
     /// The broker's startup configuration.
     pub fn config(&self) -> &BrokerConfig {
         &self.config

@@ -76,6 +76,11 @@ impl Lab {
         self.world.stop_hashing_inputs();
     }
 
+    /// Gives the terminals a file that is neither stored nor recorded in the journal, unless the path exists.
+    pub fn preinstall(&mut self, path: &str, data: &[u8]) {
+        self.world.disk_mut(self.cluster.laptop()).preinstall(path, data);
+    }
+
     /// Opens a connection to a port from outside; see [`ottla_world::World::connect_outside`].
     pub fn connect_outside(&mut self, port: u16) -> ConnectionId {
         self.world.connect_outside(self.cluster.laptop(), port)
@@ -102,6 +107,12 @@ impl Lab {
         let brokers = self.cluster.ids(NodeKind::Broker).filter_map(|id| self.cluster.broker(&self.world, id));
         let queued: usize = brokers.map(|broker| broker.queued_requests(connection)).sum();
         queued + self.world.unread_outside(connection) as usize
+    }
+
+    /// Whether a connection to a secured listener has completed its handshakes.
+    pub fn has_logged_in(&self, connection: ConnectionId) -> bool {
+        let mut brokers = self.cluster.ids(NodeKind::Broker).filter_map(|id| self.cluster.broker(&self.world, id));
+        brokers.any(|broker| broker.has_logged_in(connection))
     }
 
     /// Runs a `fault` command with these arguments and returns its output.

@@ -14,6 +14,10 @@ mod harness;
 mod lifecycle;
 #[path = "serve/schema_registry.rs"]
 mod schema_registry;
+#[path = "serve/security.rs"]
+mod security;
+#[path = "serve/tls_client.rs"]
+mod tls_client;
 
 use ottla_wire::{
     RequestKind, ResponseKind, decode_response, encode_request, length_prefixed,

@@ -261,6 +261,10 @@ func check(name string, capability func()) {
 }
 
 func main() {
+	if os.Args[1] == "secured" {
+		secured(os.Args[2], os.Args[3])
+		return
+	}
 	s := &suite{server: os.Args[1]}
 	s.admin = kadm.NewClient(s.client())
 	check("metadata", s.metadata)

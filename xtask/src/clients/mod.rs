@@ -5,6 +5,7 @@
 mod install;
 mod makers;
 mod registry;
+mod security;
 mod server;
 pub mod solutions;
 
@@ -94,12 +95,17 @@ fn build_server(profile: &str) -> Result<()> {
     run("the server", build.args(["--package", "ottla-native", "--bin", "ottla"]))
 }
 
-/// Runs the clients' suites, the Schema Registry clients and the lessons' Python solutions, side by side.
+/// Runs the clients' suites, the Schema Registry clients, the clients of a secured cluster and the lessons' Python solutions, side by side.
 ///
 /// # Errors
 /// Something can't be started, a capability fails, or a solution's result differs from the lab's.
 pub fn run_suites() -> Result<()> {
-    parallel(vec![Box::new(check_capabilities), Box::new(registry::check), Box::new(solutions::in_python)])
+    parallel(vec![
+        Box::new(check_capabilities),
+        Box::new(registry::check),
+        Box::new(security::check),
+        Box::new(solutions::in_python),
+    ])
 }
 
 /// Runs all suites, side by side, and prints which client can do what.

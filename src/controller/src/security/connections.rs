@@ -83,6 +83,11 @@ impl SecureConnections {
         &self.security
     }
 
+    /// Whether a connection has completed its handshakes.
+    pub fn is_open(&self, connection: ConnectionId) -> bool {
+        matches!(self.states.get(&connection), Some(State::Open))
+    }
+
     /// The time at which the boundary needs [`Input::Wake`].
     pub fn next_wakeup(&self) -> Option<Time> {
         self.next_wakeup

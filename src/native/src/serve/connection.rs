@@ -6,13 +6,15 @@
 use bytes::{Bytes, BytesMut};
 use ottla_wire::{FrameSplitter, length_prefixed};
 use ottla_world::ConnectionId;
-use std::sync::{
-    Arc,
-    atomic::{AtomicBool, AtomicUsize, Ordering},
+use std::{
+    sync::{
+        Arc,
+        atomic::{AtomicBool, AtomicUsize, Ordering},
+    },
+    time::{Duration, Instant},
 };
 use tokio::{
-    io::{AsyncReadExt, AsyncWriteExt},
-    net::{TcpStream, tcp::OwnedReadHalf, tcp::OwnedWriteHalf},
+    io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt},
     sync::{
         Semaphore,
         mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel},
@@ -36,6 +38,11 @@ const MAX_UNREAD_FRAMES: usize = 4;
 /// Reading pauses while this many response bytes are unsent.
 const MAX_UNSENT_BYTES: usize = 1 << 20;
 
+/// The time that a client has for its TLS handshake, and again for its SASL exchange.
+pub const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(30);
+/// The number of bytes that a client may send before it has logged in. This is the default of `sasl.server.max.receive.size`.
+const MAX_LOGIN_BYTES: usize = 512 << 10;
+
 /// The framing rules of a port.
 #[derive(Clone, Copy, Debug)]
 pub struct Port {
@@ -43,6 +50,16 @@ pub struct Port {
     pub max_bytes: i32,
     /// Whether a connection may start with a ZooKeeper four-letter command instead of a frame.
     pub allows_four_letter_words: bool,
+    /// Whether a client has to log in with SASL.
+    pub needs_login: bool,
+}
+
+/// The state that the reader task shares with the writer task and the server.
+#[derive(Debug)]
+struct Flags {
+    /// Set before a four-letter command is forwarded.
+    is_unframed: AtomicBool,
+    is_logging_in: AtomicBool,
 }
 
 /// The server's end of a connection.
@@ -55,39 +72,45 @@ pub struct ClientConnection {
     /// The number of forwarded frames whose permits have not been released.
     forwarded: usize,
     reader: JoinHandle<()>,
+    flags: Arc<Flags>,
+    connected_at: Instant,
 }
 
 impl ClientConnection {
     /// Spawns the reader and writer tasks. Their events are converted with `wrap_event` and sent to `events`.
     pub fn new<T: Send + 'static>(
-        stream: TcpStream,
+        (input, output): (impl AsyncRead + Unpin + Send + 'static, impl AsyncWrite + Unpin + Send + 'static),
         connection: ConnectionId,
         port: Port,
         events: UnboundedSender<T>,
         wrap_event: fn(ConnectionId, ConnectionEvent) -> T,
     ) -> ClientConnection {
-        // Disable Nagle's algorithm: frames are small, and the client waits for them.
-        stream.set_nodelay(true).ok();
-        let (input, output) = stream.into_split();
         let (responses, response_queue) = unbounded_channel();
         let (permits, unsent_bytes) = (Arc::new(Semaphore::new(MAX_UNREAD_FRAMES)), Arc::<AtomicUsize>::default());
         let (unsent, to_server) = (unsent_bytes.clone(), events.clone());
-        let is_unframed = Arc::<AtomicBool>::default();
-        let writer_is_unframed = is_unframed.clone();
+        let flags = Arc::new(Flags { is_unframed: false.into(), is_logging_in: port.needs_login.into() });
+        let (reader_flags, writer_flags) = (flags.clone(), flags.clone());
         tokio::spawn(async move {
             let on_drained = || to_server.send(wrap_event(connection, ConnectionEvent::Drained)).is_ok();
             // Write errors are ignored, because the reader task detects the disconnect.
-            write(output, response_queue, &unsent, &writer_is_unframed, on_drained).await.ok();
+            write(output, response_queue, &unsent, &writer_flags.is_unframed, on_drained).await.ok();
         });
         let reader_permits = permits.clone();
         let reader = tokio::spawn(async move {
-            read(input, port, &is_unframed, &reader_permits, |frame| {
+            read(input, port, &reader_flags, &reader_permits, |frame| {
                 drop(events.send(wrap_event(connection, ConnectionEvent::Frame(frame))))
             })
             .await;
             drop(events.send(wrap_event(connection, ConnectionEvent::Disconnected)));
         });
-        ClientConnection { responses, unsent_bytes, permits, forwarded: 0, reader }
+        ClientConnection { responses, unsent_bytes, permits, forwarded: 0, reader, flags, connected_at: Instant::now() }
+    }
+
+    /// Lifts the limits on a client that is logging in once `has_logged_in` holds. Returns whether its time has run out.
+    pub fn poll_login(&self, has_logged_in: impl FnOnce() -> bool) -> bool {
+        let is_logging_in = self.flags.is_logging_in.load(Ordering::Relaxed) && !has_logged_in();
+        self.flags.is_logging_in.store(is_logging_in, Ordering::Relaxed);
+        is_logging_in && self.connected_at.elapsed() > HANDSHAKE_TIMEOUT
     }
 
     /// Sends a frame.
@@ -123,23 +146,23 @@ impl Drop for ClientConnection {
     }
 }
 
-/// Reads frames until the connection ends. Sets `is_unframed` before it forwards a four-letter command.
+/// Reads frames until the connection ends.
 async fn read(
-    mut input: OwnedReadHalf,
+    mut input: impl AsyncRead + Unpin,
     port: Port,
-    is_unframed: &AtomicBool,
+    flags: &Flags,
     permits: &Semaphore,
     mut on_frame: impl FnMut(Bytes),
 ) {
     let (mut splitter, mut allows_four_letter_words) =
         (FrameSplitter::with_limit(port.max_bytes), port.allows_four_letter_words);
-    let mut buffer = BytesMut::with_capacity(64 * 1024);
+    let (mut buffer, mut read_bytes) = (BytesMut::with_capacity(64 * 1024), 0usize);
     loop {
         let Ok(permit) = permits.acquire().await else { return };
         permit.forget();
         let frame = loop {
             if allows_four_letter_words && let Some(word) = splitter.take_word() {
-                is_unframed.store(true, Ordering::Relaxed);
+                flags.is_unframed.store(true, Ordering::Relaxed);
                 break word;
             }
             match splitter.next() {
@@ -152,6 +175,10 @@ async fn read(
                 Ok(read) if read > 0 => splitter.push(&buffer),
                 _ => return,
             }
+            read_bytes = read_bytes.saturating_add(buffer.len());
+            if read_bytes > MAX_LOGIN_BYTES && flags.is_logging_in.load(Ordering::Relaxed) {
+                return;
+            }
         };
         allows_four_letter_words = false;
         on_frame(frame);
@@ -160,7 +187,7 @@ async fn read(
 
 /// Writes frames until the server drops its end.
 async fn write(
-    mut output: OwnedWriteHalf,
+    mut output: impl AsyncWrite + Unpin,
     mut response_queue: UnboundedReceiver<Bytes>,
     unsent_bytes: &AtomicUsize,
     is_unframed: &AtomicBool,
@@ -171,6 +198,8 @@ async fn write(
             true => output.write_all(&frame).await?,
             false => output.write_all(&length_prefixed(&frame)).await?,
         }
+        // TLS may have buffered the end of the frame.
+        output.flush().await?;
         let before = unsent_bytes.fetch_sub(frame.len(), Ordering::Relaxed);
         if before >= MAX_UNSENT_BYTES && before - frame.len() < MAX_UNSENT_BYTES && !on_drained() {
             break;

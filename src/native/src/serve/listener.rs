@@ -68,7 +68,11 @@ fn available<T>(v4: io::Result<T>, v6: io::Result<T>) -> io::Result<impl Iterato
 async fn accept(socket: TcpListener, on_accept: impl Fn(TcpStream)) {
     loop {
         match socket.accept().await {
-            Ok((stream, _)) => on_accept(stream),
+            Ok((stream, _)) => {
+                // Disable Nagle's algorithm: messages are small, and the client waits for them.
+                stream.set_nodelay(true).ok();
+                on_accept(stream);
+            }
             // Errors such as "too many open files" are transient.
             Err(_) => tokio::time::sleep(ACCEPT_BACKOFF).await,
         }

@@ -15,6 +15,7 @@ mod options;
 mod output;
 mod process;
 mod schema_registry;
+mod security;
 mod server;
 mod startup;
 mod web;
@@ -27,6 +28,7 @@ use free_ports::Reservation;
 use ottla_lab::{HealthError, Lab, LabError};
 use ottla_wire::config::server_absences_in;
 use process::Parent;
+use security::Security;
 use server::Server;
 use std::{io, path::Path, process::ExitCode};
 use thiserror::Error;
@@ -40,6 +42,8 @@ enum ServeError {
     Port(u16, io::Error),
     #[error("{}", msg!(cli_serve_topic_failed, topic = _0, reason = _1))]
     Topic(String, String),
+    #[error("{}", msg!(cli_serve_users_failed, reason = _0))]
+    Users(String),
     #[error("{}", msg!(cli_serve_no_broker, reason = _0))]
     NoBroker(HealthError),
     #[error("{}", msg!(cli_serve_registry_no_port, port = _0, error = _1))]
@@ -69,7 +73,10 @@ pub fn main(options: &Options) -> ExitCode {
 /// # Errors
 /// The directory holds no valid cluster, or a server has locked it.
 pub fn reopen(dir: &Path) -> Result<Lab, String> {
-    let (_lock, config, disks) = DataDir::open_existing(dir).map_err(|e| e.to_string())?;
+    let (_lock, mut config, disks) = DataDir::open_existing(dir).map_err(|e| e.to_string())?;
+    if security::remove(&mut config, dir) {
+        output::log(msg!(cli_serve_export_unsecured));
+    }
     let start = clock::since_ms(config.start_ms);
     let mut lab = Lab::reopen(config, disks, start).map_err(|e| e.to_string())?;
     lab.set_disk_budget(None);
@@ -80,7 +87,7 @@ pub fn reopen(dir: &Path) -> Result<Lab, String> {
 fn run(options: &Options) -> Result<(), ServeError> {
     // Identify the parent first, because it may exit while the data is loading.
     let parent = options.exit_with_parent.then(Parent::current);
-    let mut reservation = Reservation::default();
+    let (mut reservation, mut security) = (Reservation::default(), None);
     let mut configure = |stored| {
         let mut config = match stored {
             Some(stored) => options.restored_config(stored)?,
@@ -89,12 +96,20 @@ fn run(options: &Options) -> Result<(), ServeError> {
         if options.base_port == Some(0) {
             reservation = Reservation::choose(&mut config).map_err(|error| msg!(cli_serve_no_free_ports, error))?;
         }
+        security = Security::new(options, &config)?;
         Ok(config)
     };
-    let (data, config, disks) = match &options.data {
+    let (data, mut config, disks) = match &options.data {
         None => (None, configure(None).map_err(ServeError::Options)?, Default::default()),
         Some(dir) => DataDir::open(dir, configure).map(|(data, config, disks)| (Some(data), config, disks))?,
     };
+    if let Some(dir) = &options.data {
+        Security::save(security.as_ref(), dir).map_err(ServeError::Options)?;
+    }
+    if let Some(security) = &security {
+        security.prepare().map_err(ServeError::Options)?;
+        security.configure(&mut config);
+    }
     // The time between two runs counts, for example toward retention.
     let start = clock::since_ms(config.start_ms);
     let mut lab = Lab::reopen(config, disks, start)?;
@@ -108,8 +123,9 @@ fn run(options: &Options) -> Result<(), ServeError> {
         lab.be_quiet();
     }
     server_absences_in(lab.config().version, &lab.config().settings).for_each(output::log);
+    security.iter().for_each(|security| security.install_console_files(&mut lab));
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    let served = runtime.block_on(Server::new(lab, data, reservation, options).run(options, parent));
+    let served = runtime.block_on(Server::new(lab, data, reservation, security, options).run(options, parent));
     // Tasks that still read from a client are not waited for.
     runtime.shutdown_background();
     served

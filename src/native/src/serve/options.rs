@@ -1,6 +1,9 @@
 //! The command-line options of `ottla serve` and their validation.
 
-use super::startup::TopicSpec;
+use super::{
+    security::{AUTHORIZER_SETTINGS, SecurityOptions, option_for_property},
+    startup::TopicSpec,
+};
 use crate::messages::msg;
 use bytesize::ByteSize;
 use ottla_lab::{ExternalListener, LabConfig};
@@ -49,6 +52,8 @@ pub struct Options {
     pub schema_registry: bool,
     #[arg(long, value_name = "PORT", requires = "schema_registry", help = msg!(cli_serve_schema_registry_port))]
     pub schema_registry_port: Option<u16>,
+    #[command(flatten)]
+    pub(super) security: SecurityOptions,
 }
 
 fn help_with_default(what: &str, default: impl std::fmt::Display) -> String {
@@ -104,6 +109,10 @@ fn memory_size(text: &str) -> Result<ByteSize, &'static str> {
 /// from `--data`.
 fn setting(text: &str) -> Result<(String, String), String> {
     let (key, value) = text.split_once('=').ok_or_else(|| msg!(cli_serve_bad_property, text))?;
+    // `check` refuses these later, because clap's error would repeat a password.
+    if option_for_property(key).is_some() {
+        return Ok((key.to_owned(), value.to_owned()));
+    }
     let mut versions = KafkaVersion::ALL.into_iter().filter(|v| config_key_in(*v, ConfigKind::Broker, key).is_some());
     let newest = versions.next_back().unwrap_or_default();
     if versions.all(|older| check(older, key, value).is_err()) {
@@ -114,6 +123,13 @@ fn setting(text: &str) -> Result<(String, String), String> {
 
 fn check(version: KafkaVersion, key: &str, value: &str) -> Result<(), String> {
     let known = config_key_in(version, ConfigKind::Broker, key).or_else(|| config_key(ConfigKind::Broker, key));
+    let is_default = known.is_some_and(|known| known.default.unwrap_or_default().eq_ignore_ascii_case(value.trim()));
+    if let Some(option) = option_for_property(key).filter(|_| !is_default) {
+        return Err(msg!(cli_serve_security_property, key, option));
+    }
+    if AUTHORIZER_SETTINGS.contains(&key) {
+        return Ok(());
+    }
     validate(known.ok_or_else(|| msg!(cli_serve_unknown_property, key))?, value).map_err(|e| e.to_string())?;
     if ottla_lab::MANAGED_SETTINGS.contains(&key) {
         return Err(msg!(cli_serve_managed_property, key));
@@ -162,7 +178,6 @@ mod tests {
             (&["--config", "num.partition=1"], "no setting"),
             (&["--config", "num.partitions=x"], "num.partitions"),
             (&["--config", "listeners=PLAINTEXT://:9999"], "--base-port"),
-            (&["--config", "authorizer.class.name=a.B"], "Authorizers and ACLs are not supported"),
         ] {
             let error = parse(args).unwrap_err();
             assert!(error.contains(word), "{error}");

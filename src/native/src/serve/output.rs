@@ -1,7 +1,7 @@
 //! Prints the server's messages. Unlike `println!`, these functions ignore write errors, so the server keeps running if its
 //! output is closed.
 
-use super::control::Reply;
+use super::{control::Reply, security::Security};
 use ottla_lab::LabConfig;
 use serde_json::json;
 use std::{
@@ -26,8 +26,16 @@ impl Output {
         }
     }
 
-    pub(super) fn ready(self, config: &LabConfig, console_port: Option<u16>, registry_port: Option<u16>) {
+    pub(super) fn ready(
+        self,
+        config: &LabConfig,
+        security: Option<&Security>,
+        console_port: Option<u16>,
+        registry_port: Option<u16>,
+    ) {
+        security.and_then(Security::warning).into_iter().for_each(log);
         if self == Output::Text {
+            security.map(Security::instructions).into_iter().for_each(print);
             return print("ready");
         }
         let addresses = |host: &str, first: u16| -> Vec<String> {
@@ -40,7 +48,9 @@ impl Output {
         if let Some(listener) = &config.external_listener {
             line["external_bootstrap_servers"] = addresses(&listener.host, listener.base_port).join(",").into();
         }
-        if let Some(zookeeper) = config.node_settings().remove("zookeeper.connect") {
+        if let Some(security) = security {
+            security.describe(&mut line);
+        } else if let Some(zookeeper) = config.node_settings().remove("zookeeper.connect") {
             line["zookeeper"] = zookeeper.into();
         }
         if let Some(port) = console_port {

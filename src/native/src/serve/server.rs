@@ -14,6 +14,7 @@ use super::{
     output::{self, Output},
     process::{self, Parent, ProcessEvent},
     schema_registry::{Exchange, SchemaRegistry},
+    security::{Accepted, Security},
     startup,
     web::{self, Job, LabHandle, Terminal},
 };
@@ -22,12 +23,15 @@ use ottla_lab::{
     Lab, NodeKind,
     protocol::{LAPTOP, LabInput, NodeAction},
 };
+use ottla_security::{SecurityProtocol, tls_record_size};
 use ottla_world::{ConnectionId, Input, Time};
 use std::{
     collections::BTreeMap,
+    io,
     time::{Duration, Instant},
 };
 use tokio::{
+    io::{AsyncRead, AsyncWrite},
     net::TcpStream,
     sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel},
 };
@@ -47,6 +51,8 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(30);
 #[derive(Debug)]
 enum Event {
     Connected(u16, TcpStream),
+    /// A TLS handshake has ended.
+    Handshake(u16, io::Result<Box<Accepted>>),
     Connection(ConnectionId, ConnectionEvent),
     Job(Job),
     Registry(Exchange),
@@ -70,6 +76,7 @@ pub(super) struct Server {
     is_verbose: bool,
     terminal: Terminal,
     registry: Option<SchemaRegistry>,
+    security: Option<Security>,
     stopping: Option<Stopping>,
 }
 
@@ -81,7 +88,13 @@ struct Stopping {
 }
 
 impl Server {
-    pub(super) fn new(mut lab: Lab, data: Option<DataDir>, reservation: Reservation, options: &Options) -> Server {
+    pub(super) fn new(
+        mut lab: Lab,
+        data: Option<DataDir>,
+        reservation: Reservation,
+        security: Option<Security>,
+        options: &Options,
+    ) -> Server {
         if data.is_some() {
             lab.track_writes();
         }
@@ -104,6 +117,7 @@ impl Server {
             is_verbose: options.verbose,
             terminal,
             registry: None,
+            security,
             stopping: None,
         }
     }
@@ -114,7 +128,7 @@ impl Server {
         process::watch(parent, move |event| drop(events.send(Event::Process(event))))?;
         let console_port = options.console.then(|| self.start_console(options.console_port)).transpose()?;
         self.registry = options.schema_registry.then(|| self.bind_registry(options)).transpose()?;
-        startup::start(&mut self.lab, &options.topics, self.registry.as_mut(), |lab, ms| {
+        startup::start(&mut self.lab, &options.topics, self.security.as_ref(), self.registry.as_mut(), |lab, ms| {
             let until = lab.now().plus_millis(ms);
             while step(lab, &mut self.data, until)? {}
             lab.run_until(until);
@@ -143,14 +157,17 @@ impl Server {
         let events = self.sender.clone();
         let lab = LabHandle::new(move |job| drop(events.send(Event::Job(job))));
         let external_host = self.lab.config().external_listener.as_ref().map(|listener| listener.host.clone());
-        let port = web::start(port, external_host, lab, self.terminal.clone()).map_err(ServeError::Options)?;
+        let login = self.security.as_ref().and_then(|security| security.console.clone());
+        let port = web::start(port, external_host, login, lab, self.terminal.clone()).map_err(ServeError::Options)?;
         self.output.status(msg!(cli_serve_console_address, port));
         Ok(port)
     }
 
     fn bind_registry(&self, options: &Options) -> Result<SchemaRegistry, ServeError> {
         let events = self.sender.clone();
-        let registry = SchemaRegistry::bind(options, move |exchange| drop(events.send(Event::Registry(exchange))))?;
+        let login = self.security.as_ref().and_then(|security| security.registry.as_ref());
+        let registry =
+            SchemaRegistry::bind(options, login, move |exchange| drop(events.send(Event::Registry(exchange))))?;
         self.output.status(msg!(cli_serve_registry_address, port = registry.port()));
         Ok(registry)
     }
@@ -180,9 +197,14 @@ impl Server {
         self.memory.enforce(&mut self.lab);
         self.log_events();
         self.terminal.collect(&mut self.lab);
+        if self.protocol().has_sasl() {
+            self.check_logins();
+        }
         for input in self.lab.take_outside() {
             self.registry.iter_mut().for_each(|registry| registry.handle(&mut self.lab, &input));
             match input {
+                // The client has had a real handshake instead.
+                Input::Frame { frame, .. } if self.protocol().has_tls() && tls_record_size(&frame).is_some() => {}
                 Input::Frame { connection, frame } => {
                     if let Some(client) = self.connections.get(&connection) {
                         client.send(frame);
@@ -246,15 +268,23 @@ impl Server {
 
     fn handle(&mut self, event: Event) {
         match event {
-            Event::Connected(port, stream) => {
-                let limits = Port {
-                    max_bytes: self.lab.largest_request_at(port),
-                    allows_four_letter_words: self.lab.takes_words_at(port),
-                };
-                let connection = self.lab.connect_outside(port);
-                let client = ClientConnection::new(stream, connection, limits, self.sender.clone(), Event::Connection);
-                self.connections.insert(connection, client);
+            Event::Connected(port, stream) => match self.security.as_ref().and_then(|security| security.tls.clone()) {
+                Some(tls) => {
+                    let events = self.sender.clone();
+                    tokio::spawn(async move {
+                        drop(events.send(Event::Handshake(port, tls.accept(stream).await.map(Box::new))))
+                    });
+                }
+                None => drop(self.connect(port, stream.into_split())),
+            },
+            Event::Handshake(port, Ok(accepted)) => {
+                let connection = self.connect(port, tokio::io::split(accepted.stream));
+                accepted.modelled.into_iter().for_each(|frame| self.lab.send_outside(connection, frame));
             }
+            Event::Handshake(port, Err(error)) if self.is_verbose => {
+                output::log(msg!(cli_serve_handshake_failed, port, error))
+            }
+            Event::Handshake(..) => {}
             Event::Connection(connection, ConnectionEvent::Frame(frame)) => {
                 if let Some(client) = self.connections.get_mut(&connection) {
                     client.record_forwarded();
@@ -279,10 +309,49 @@ impl Server {
         }
     }
 
+    fn protocol(&self) -> SecurityProtocol {
+        self.security.as_ref().map(Security::protocol).unwrap_or_default()
+    }
+
+    /// Closes the connections that have not logged in in time.
+    fn check_logins(&mut self) {
+        self.connections.retain(|connection, client| {
+            let is_late = client.poll_login(|| self.lab.has_logged_in(*connection));
+            if is_late {
+                self.lab.close_outside(*connection);
+            }
+            !is_late
+        });
+    }
+
+    /// Connects the halves of a client's socket to the node at `port`.
+    fn connect(
+        &mut self,
+        port: u16,
+        halves: (impl AsyncRead + Unpin + Send + 'static, impl AsyncWrite + Unpin + Send + 'static),
+    ) -> ConnectionId {
+        let limits = Port {
+            max_bytes: self.lab.largest_request_at(port),
+            allows_four_letter_words: self.lab.takes_words_at(port),
+            needs_login: self.protocol().has_sasl(),
+        };
+        let connection = self.lab.connect_outside(port);
+        let client = ClientConnection::new(halves, connection, limits, self.sender.clone(), Event::Connection);
+        self.connections.insert(connection, client);
+        connection
+    }
+
     /// Opens the ports of nodes that accept connections, and closes the others. Returns a message for each change.
     async fn update_listeners(&mut self) -> Result<Vec<String>, ServeError> {
         let mut changes = Vec::new();
-        let wanted: BTreeMap<u16, i32> = self.lab.listening_nodes().map(|(id, port)| (port, id)).collect();
+        let mut wanted: BTreeMap<u16, i32> = self.lab.listening_nodes().map(|(id, port)| (port, id)).collect();
+        if self.security.is_some() {
+            // ZooKeeper, the controllers and any other listener could be a way around the login or the ACLs.
+            let config = self.lab.config();
+            wanted.retain(|port, _| {
+                port.checked_sub(config.base_port).is_some_and(|index| u32::from(index) < config.brokers)
+            });
+        }
         let unwanted: Vec<u16> = self.ports.keys().copied().filter(|port| !wanted.contains_key(port)).collect();
         for port in unwanted {
             if let Some(listener) = self.ports.remove(&port) {
@@ -317,7 +386,12 @@ impl Server {
         if !self.is_ready && self.lab.is_ready() {
             self.is_ready = true;
             self.lab.notices().iter().for_each(output::log);
-            self.output.ready(self.lab.config(), console_port, self.registry.as_ref().map(SchemaRegistry::port));
+            self.output.ready(
+                self.lab.config(),
+                self.security.as_ref(),
+                console_port,
+                self.registry.as_ref().map(SchemaRegistry::port),
+            );
         }
     }
 

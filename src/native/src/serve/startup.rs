@@ -1,16 +1,16 @@
-//! Starts the cluster, creates the topics of `--topic` and starts the Schema Registry, without waiting in real time for elections
+//! Starts the cluster, creates the users and the topics of the options and starts the Schema Registry, without waiting in real time for elections
 //! and session timeouts.
 
-use super::{ServeError, clock, output, schema_registry::SchemaRegistry};
+use super::{ServeError, clock, output, schema_registry::SchemaRegistry, security::Security};
 use crate::messages::msg;
 use ottla_lab::{
     Lab,
     protocol::{LabInput, NodeAction},
 };
 use ottla_wire::{
-    ErrorCode, ResponseKind, decode_response, encode_request,
-    messages::{ApiKey, CreateTopicsRequest, create_topics_request::CreatableTopic},
-    topic_name, topic_name_fault,
+    ErrorCode, RequestKind, ResponseKind, decode_response, encode_request,
+    messages::{CreateTopicsRequest, create_topics_request::CreatableTopic},
+    request_api_key, topic_name, topic_name_fault,
 };
 use ottla_world::Input;
 use std::str::FromStr;
@@ -48,13 +48,14 @@ impl FromStr for TopicSpec {
     }
 }
 
-/// Runs the lab until it is healthy and has the topics and the registry. `run_for_ms` advances it and saves its writes.
+/// Runs the lab until it is healthy and has the users, the topics and the registry. `run_for_ms` advances it and saves its writes.
 ///
 /// If the cluster does not become healthy but at least one broker is ready, startup continues, so that the user can repair the
 /// cluster.
 pub(super) fn start(
     lab: &mut Lab,
     topics: &[TopicSpec],
+    security: Option<&Security>,
     registry: Option<&mut SchemaRegistry>,
     mut run_for_ms: impl FnMut(&mut Lab, u64) -> Result<(), ServeError>,
 ) -> Result<(), ServeError> {
@@ -89,29 +90,29 @@ pub(super) fn start(
         }
         output::log(msg!(cli_serve_unhealthy, reason));
     }
-    for topic in topics {
-        let mut result = Err(msg!(cli_serve_no_response).to_owned());
+    let first_port = security.map_or(lab.config().base_port, |_| Security::internal_port(lab.config()));
+    let mut send = |lab: &mut Lab, version: i16, request: RequestKind| {
+        let login = security.into_iter().flat_map(Security::server_login);
+        let requests: Vec<_> = login.chain([(version, request)]).collect();
         // With ZooKeeper, only the broker that is the controller accepts the request.
-        for port in (lab.config().base_port..).take(lab.config().brokers as usize) {
-            let connection = lab.connect_outside(port);
-            lab.send_outside(connection, topic.request());
-            let mut response = None;
-            run_until(lab, &mut |lab| {
-                response = lab.take_outside().iter().find_map(creation_result);
-                response.is_some()
-            })?;
-            lab.close_outside(connection);
-            result = match response {
-                None | Some((ErrorCode::NotController, _)) => continue,
-                Some((ErrorCode::None | ErrorCode::TopicAlreadyExists, _)) => Ok(()),
-                Some((_, message)) => Err(message),
-            };
-            break;
+        for port in (first_port..).take(lab.config().brokers as usize) {
+            match exchange(lab, port, &requests, &mut run_until)?.as_ref().and_then(outcome) {
+                None | Some((ErrorCode::NotController, _)) => {}
+                Some((ErrorCode::None | ErrorCode::TopicAlreadyExists, _)) => return Ok(Ok(())),
+                Some((_, message)) => return Ok(Err(message)),
+            }
         }
-        result.map_err(|reason| ServeError::Topic(topic.name.clone(), reason))?;
+        Ok::<_, ServeError>(Err(msg!(cli_serve_no_response).to_owned()))
+    };
+    for request in security.map(Security::credential_requests).unwrap_or_default() {
+        send(lab, 0, request)?.map_err(ServeError::Users)?;
+    }
+    for topic in topics {
+        send(lab, CREATE_TOPICS_VERSION, topic.request())?
+            .map_err(|reason| ServeError::Topic(topic.name.clone(), reason))?;
     }
     if let Some(registry) = registry {
-        registry.spawn(lab);
+        registry.spawn(lab, security);
         run_until(lab, &mut |lab| registry.is_ready(lab) || registry.has_exited(lab))?;
         if !registry.is_ready(lab) {
             return Err(ServeError::Registry(registry.take_log(lab).trim_end().to_owned()));
@@ -120,25 +121,62 @@ pub(super) fn start(
     run_until(lab, &mut |lab| lab.check_health().is_ok())
 }
 
+/// Sends requests with their versions on a new connection, each after the previous response. Returns the last response, or `None`
+/// if one did not arrive.
+fn exchange(
+    lab: &mut Lab,
+    port: u16,
+    requests: &[(i16, RequestKind)],
+    run_until: &mut impl FnMut(&mut Lab, &mut dyn FnMut(&mut Lab) -> bool) -> Result<(), ServeError>,
+) -> Result<Option<ResponseKind>, ServeError> {
+    let (connection, mut response) = (lab.connect_outside(port), None);
+    for (version, request) in requests {
+        lab.send_outside(
+            connection,
+            encode_request(*version, 0, None, request).expect("the version has all these fields"),
+        );
+        response = None;
+        run_until(lab, &mut |lab| {
+            lab.take_outside().into_iter().any(|input| match input {
+                Input::Frame { connection: from, frame } if from == connection => {
+                    response = decode_response(request_api_key(request), *version, &frame).ok().map(|(_, body)| body);
+                    true
+                }
+                Input::Closed { connection: from } | Input::ConnectFailed { connection: from, .. } => {
+                    from == connection
+                }
+                _ => false,
+            })
+        })?;
+        if response.is_none() {
+            break;
+        }
+    }
+    lab.close_outside(connection);
+    Ok(response)
+}
+
 impl TopicSpec {
-    fn request(&self) -> bytes::Bytes {
+    fn request(&self) -> RequestKind {
         let topic = CreatableTopic::default()
             .with_name(topic_name(&self.name))
             .with_num_partitions(self.partitions.into())
             .with_replication_factor(self.replication_factor);
-        let request = CreateTopicsRequest::default().with_topics(vec![topic]).with_timeout_ms(PHASE_TIMEOUT_MS.into());
-        encode_request(CREATE_TOPICS_VERSION, 0, None, &request.into()).expect("the version has all these fields")
+        CreateTopicsRequest::default().with_topics(vec![topic]).with_timeout_ms(PHASE_TIMEOUT_MS.into()).into()
     }
 }
 
-/// The error code and message, if the input is a CreateTopics response.
-fn creation_result(input: &Input) -> Option<(ErrorCode, String)> {
-    let Input::Frame { frame, .. } = input else { return None };
-    let (_, ResponseKind::CreateTopics(response)) =
-        decode_response(ApiKey::CreateTopics, CREATE_TOPICS_VERSION, frame).ok()?
-    else {
-        return None;
+/// The first error of a response with its message, or else its success.
+fn outcome(response: &ResponseKind) -> Option<(ErrorCode, String)> {
+    let results: Vec<_> = match response {
+        ResponseKind::CreateTopics(body) => {
+            body.topics.iter().map(|row| (row.error_code, &row.error_message)).collect()
+        }
+        ResponseKind::AlterUserScramCredentials(body) => {
+            body.results.iter().map(|row| (row.error_code, &row.error_message)).collect()
+        }
+        _ => return None,
     };
-    let topic = response.topics.first()?;
-    Some((ErrorCode::from_code(topic.error_code), topic.error_message.as_deref().unwrap_or_default().to_owned()))
+    let (code, message) = results.into_iter().min_by_key(|(code, _)| *code == 0)?;
+    Some((ErrorCode::from_code(code), message.as_deref().unwrap_or_default().to_owned()))
 }

@@ -1,6 +1,13 @@
 //! A real client's HTTP connection to the Schema Registry.
 
-use crate::{messages::msg, page, serve::access};
+use crate::{
+    messages::msg,
+    page,
+    serve::{
+        access,
+        security::{CHALLENGE, Login},
+    },
+};
 use bytes::{Bytes, BytesMut};
 use ottla_http::{ParseError, Request, Response, Scan, scan_request};
 use serde_json::json;
@@ -26,16 +33,19 @@ pub struct Exchange {
 }
 
 /// Answers the connection's requests in order, until it is closed, idle or invalid.
-pub async fn serve(mut stream: TcpStream, on_request: impl Fn(Exchange)) -> io::Result<()> {
-    stream.set_nodelay(true)?;
+pub async fn serve(mut stream: TcpStream, login: Option<Login>, on_request: impl Fn(Exchange)) -> io::Result<()> {
     let mut buffer = BytesMut::new();
     let refusal = loop {
         let request = match timeout(IDLE_TIMEOUT, read_request(&mut stream, &mut buffer)).await?? {
             Ok(request) => request,
             Err(error) => break error.to_response(),
         };
-        if let Err(forbidden) = access::check(&page::http::Request::read(&request[..])?, None) {
+        let head = page::http::Request::read(&request[..])?;
+        if let Err(forbidden) = access::check(&head, None) {
             break error_response(403, &forbidden.to_string());
+        }
+        if login.as_ref().is_some_and(|login| !login.accepts(&head)) {
+            break error_response(401, msg!(cli_serve_login_required)).with_header(CHALLENGE.0, CHALLENGE.1);
         }
         let is_last = Request::parse(&request).is_none_or(|request| request.closes_connection());
         let (sender, response) = oneshot::channel();

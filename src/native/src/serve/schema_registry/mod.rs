@@ -4,7 +4,13 @@ mod connection;
 
 pub(super) use connection::Exchange;
 
-use super::{Options, ServeError, free_ports::Reservation, listener::Listener, output};
+use super::{
+    Options, ServeError,
+    free_ports::Reservation,
+    listener::Listener,
+    output,
+    security::{Login, Security},
+};
 use crate::messages::msg;
 use bytes::Bytes;
 use ottla_lab::{Lab, Spawned};
@@ -33,11 +39,13 @@ impl SchemaRegistry {
     /// Opens the port until the program ends, and passes each request to `on_request`.
     pub(super) fn bind(
         options: &Options,
+        login: Option<&Login>,
         on_request: impl Fn(Exchange) + Clone + Send + Sync + 'static,
     ) -> Result<SchemaRegistry, ServeError> {
         let bind = |port| {
-            let on_request = on_request.clone();
-            let on_accept = move |stream| drop(tokio::spawn(connection::serve(stream, on_request.clone())));
+            let (on_request, login) = (on_request.clone(), login.cloned());
+            let on_accept =
+                move |stream| drop(tokio::spawn(connection::serve(stream, login.clone(), on_request.clone())));
             Listener::bind(port, &Reservation::default(), on_accept).map(|_| port)
         };
         let default_port = if options.base_port == Some(0) { 0 } else { DEFAULT_PORT };
@@ -54,11 +62,13 @@ impl SchemaRegistry {
     }
 
     /// Starts the registry in the lab. It listens on the same port there, so the console's commands also work in a real terminal.
-    pub(super) fn spawn(&mut self, lab: &mut Lab) {
+    pub(super) fn spawn(&mut self, lab: &mut Lab, security: Option<&Security>) {
+        let protocol = security.map(Security::protocol).unwrap_or_default().name();
         let ports = (lab.config().base_port..).take(lab.config().brokers as usize);
-        let brokers: Vec<_> = ports.map(|port| format!("PLAINTEXT://localhost:{port}")).collect();
+        let brokers: Vec<_> = ports.map(|port| format!("{protocol}://localhost:{port}")).collect();
         let (port, brokers) = (self.port, brokers.join(","));
-        let properties = format!("listeners=http://localhost:{port}\nkafkastore.bootstrap.servers={brokers}\n");
+        let properties = format!("listeners=http://localhost:{port}\nkafkastore.bootstrap.servers={brokers}\n")
+            + &security.map(Security::registry_properties).unwrap_or_default();
         self.process = Some(lab.spawn_script("schema-registry-start <(cat)", Some(&properties)));
     }
 

@@ -6,7 +6,10 @@ mod terminal;
 pub use handle::{Job, LabHandle};
 pub use terminal::Terminal;
 
-use super::access;
+use super::{
+    access,
+    security::{CHALLENGE, Login},
+};
 use crate::{
     messages::msg,
     page::{
@@ -49,6 +52,7 @@ const SECURITY_HEADERS: [(&str, &str); 2] = [
 pub fn start(
     port: Option<u16>,
     external_host: Option<String>,
+    login: Option<Login>,
     lab: LabHandle,
     terminal: Terminal,
 ) -> Result<u16, String> {
@@ -56,7 +60,7 @@ pub fn start(
     let failed = |error| msg!(cli_serve_console_no_port, port = port.unwrap_or(DEFAULT_PORT), error);
     let listener = port.map_or_else(|| bind(DEFAULT_PORT).or_else(|_| bind(0)), bind).map_err(failed)?;
     let port = listener.local_addr().map_err(failed)?.port();
-    let web = Web { lab, terminal, external_host };
+    let web = Web { lab, terminal, external_host, login };
     thread::spawn(move || server::accept(&listener, &|stream| web.handle(stream)));
     Ok(port)
 }
@@ -65,6 +69,8 @@ struct Web {
     lab: LabHandle,
     terminal: Terminal,
     external_host: Option<String>,
+    /// The login that every request needs, if the cluster is secured.
+    login: Option<Login>,
 }
 
 impl Web {
@@ -76,6 +82,11 @@ impl Web {
         let mut response = match read_body(&request, reader) {
             _ if let Err(forbidden) = access::check(&request, self.external_host.as_deref()) => {
                 Response { status: "403 Forbidden", ..text("text/plain", format!("{forbidden}\n")) }
+            }
+            _ if self.login.as_ref().is_some_and(|login| !login.accepts(&request)) => {
+                let mut response = text("text/plain", format!("{}\n", msg!(cli_serve_login_required)));
+                response.headers.push((CHALLENGE.0, CHALLENGE.1.into()));
+                Response { status: "401 Unauthorized", ..response }
             }
             Ok(body) => self.route(&request, body).unwrap_or_else(|| Response::error("503 Service Unavailable")),
             Err(status) => Response::error(status),
