@@ -101,7 +101,7 @@ def ottla_serve(binary: Path, *options: str) -> Iterator[list[int]]:
 
 
 def add_acls() -> None:
-    """Allows ten users everything on 100 names. Half are prefixes, and most differ from the runs' topics only at the end."""
+    """Allows ten users everything on 100 names. Half are prefixes, and most resemble the runs' topics."""
     principals = [f"--allow-principal=User:{name}" for name in ["ANONYMOUS", *(f"app-{n}" for n in range(9))]]
     others = [f"run-{size_bytes}-x{n}" for size_bytes in WORKLOADS for n in range(25)]
     for pattern_type, names in {"literal": others, "prefixed": ["run-", "warm-up-", *others[2:]]}.items():

@@ -9,20 +9,21 @@ use ottla_security::{
     acl::{AclOperation, AuthorizerKind, ResourceType},
 };
 use ottla_wire::{
-    ErrorCode, KafkaVersion, RequestKind, ResponseKind, decode_response, encode_request,
+    ApiKey, ErrorCode, KafkaVersion, RequestKind, ResponseKind, decode_response, encode_request,
     messages::{
-        AlterClientQuotasRequest, CreateAclsRequest, CreateTopicsRequest, DescribeTopicPartitionsRequest,
+        AlterClientQuotasRequest, CreateAclsRequest, CreateTopicsRequest, DescribeTopicPartitionsRequest, FetchRequest,
         MetadataRequest, ProduceRequest, SaslAuthenticateRequest, SaslHandshakeRequest,
         alter_client_quotas_request::{EntityData, EntryData, OpData},
         create_acls_request::AclCreation,
         create_topics_request::CreatableTopic,
+        fetch_request::{FetchPartition, FetchTopic},
         metadata_request::MetadataRequestTopic,
         produce_request::{PartitionProduceData, TopicProduceData},
     },
     request_api_key, str_bytes, throttle_time_ms, topic_name,
     zk::{self, ControlledShutdownRequest, ControlledShutdownResponse},
 };
-use ottla_world::{Signal, TraceEvent};
+use ottla_world::{Input, Signal, TraceEvent};
 
 const AUTHORIZER: &str = "authorizer.class.name";
 const STANDARD: (&str, &str) = (AUTHORIZER, AuthorizerKind::Standard.class_name());
@@ -48,6 +49,19 @@ fn create(topic: &str, partitions: i32) -> RequestKind {
 fn metadata(topic: &str) -> RequestKind {
     let topic = MetadataRequestTopic::default().with_name(Some(topic_name(topic)));
     MetadataRequest::default().with_topics(Some(vec![topic])).into()
+}
+
+/// Adds an ACL for another user, which closes a resource that was open by default.
+fn reserve_for_admin(cluster: &mut Cluster, resource_type: ResourceType, name: &str) {
+    let acl = AclCreation::default()
+        .with_resource_type(resource_type.code())
+        .with_resource_name(str_bytes(name))
+        .with_resource_pattern_type(3)
+        .with_principal(str_bytes("User:admin"))
+        .with_host(str_bytes("*"))
+        .with_operation(AclOperation::All.code())
+        .with_permission_type(3);
+    cluster.call(11, 3, &CreateAclsRequest::default().with_creations(vec![acl]).into());
 }
 
 fn take_denials(cluster: &mut Cluster) -> Vec<Denial> {
@@ -141,15 +155,7 @@ fn a_quorum_forms_only_among_super_users() {
 fn the_first_cluster_acl_locks_out_brokers_that_are_not_super_users() {
     let mut cluster = Cluster::start(1, 2, &[STANDARD, OPEN_BY_DEFAULT, ("broker.session.timeout.ms", "3000")]);
     cluster.create_at("orders", &[1, 2]);
-    let acl = AclCreation::default()
-        .with_resource_type(ResourceType::Cluster.code())
-        .with_resource_name(str_bytes("kafka-cluster"))
-        .with_resource_pattern_type(3)
-        .with_principal(str_bytes("User:admin"))
-        .with_host(str_bytes("*"))
-        .with_operation(AclOperation::All.code())
-        .with_permission_type(3);
-    cluster.call(11, 3, &CreateAclsRequest::default().with_creations(vec![acl]).into());
+    reserve_for_admin(&mut cluster, ResourceType::Cluster, "kafka-cluster");
     cluster.world.collect_log_entries();
     cluster.run_ms(4000);
     let controller = cluster.world.process::<ControllerNode>(cluster.pids[&11]).unwrap();
@@ -174,4 +180,31 @@ fn a_client_cannot_send_the_requests_of_a_zookeeper_broker() {
                 Cluster:LITERAL:kafka-cluster for request = ControlledShutdown with resourceRefCount = 1 \
                 (kafka.authorizer.logger)";
     assert_eq!(take_log(&mut cluster, "kafka.authorizer.logger"), [line]);
+}
+
+#[test]
+fn a_waiting_fetch_does_not_read_a_topic_that_another_connection_adds_to_its_session() {
+    let mut cluster = Cluster::start(1, 1, &[STANDARD, OPEN_BY_DEFAULT]);
+    let [open, hidden] = ["open", "hidden"].map(|name| cluster.create(name, 1, 1, &[]));
+    reserve_for_admin(&mut cluster, ResourceType::Topic, "hidden");
+    cluster.run_ms(600);
+    let fetch = |(session_id, epoch), topic, wait_ms| -> RequestKind {
+        let topic = FetchTopic::default().with_topic_id(topic).with_partitions(vec![FetchPartition::default()]);
+        let request = FetchRequest::default().with_session_id(session_id).with_session_epoch(epoch);
+        request.with_min_bytes(1).with_max_wait_ms(wait_ms).with_topics(vec![topic]).into()
+    };
+    let ResponseKind::Fetch(first) = cluster.call(1, 13, &fetch((0, 0), open, 0)) else { panic!("not a fetch") };
+    let connection = cluster.world.connect_outside(cluster.laptop, common::port(1));
+    let waiting = encode_request(13, 1, None, &fetch((first.session_id, 1), open, 500)).unwrap();
+    cluster.world.send_outside(connection, waiting);
+    cluster.run_ms(100);
+    cluster.call(1, 13, &fetch((first.session_id, 2), hidden, 0));
+    cluster.run_ms(600);
+    let Some(Input::Frame { frame, .. }) = cluster.world.take_outside().pop() else { panic!("no response") };
+    let ResponseKind::Fetch(response) = decode_response(ApiKey::Fetch, 13, &frame).unwrap().1 else {
+        panic!("not a fetch")
+    };
+    let errors: Vec<_> =
+        response.responses.iter().map(|topic| (topic.topic_id, topic.partitions[0].error_code)).collect();
+    assert_eq!(errors, [(hidden, ErrorCode::TopicAuthorizationFailed.code())]);
 }

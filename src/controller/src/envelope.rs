@@ -25,7 +25,7 @@ pub fn serialize_principal(principal: &KafkaPrincipal) -> Bytes {
 pub(crate) fn deserialize_principal(bytes: &[u8]) -> Option<KafkaPrincipal> {
     let rest = bytes.strip_prefix(PREFIX)?;
     let (varint, rest) = rest.split_at(rest.iter().take(4).position(|byte| *byte < 0x80)? + 1);
-    let length = varint.iter().rev().fold(0_usize, |length, byte| length << 7 | usize::from(byte & 0x7f));
+    let length = varint.iter().rev().fold(0_usize, |length, byte| (length << 7) | usize::from(byte & 0x7f));
     Some(KafkaPrincipal::user(std::str::from_utf8(rest.get(..length.checked_sub(1)?)?).ok()?))
 }
 

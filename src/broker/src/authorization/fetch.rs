@@ -13,7 +13,8 @@ use ottla_wire::{ApiKey, TopicName, Uuid};
 use ottla_world::Context;
 use std::collections::BTreeSet;
 
-/// Records in `params` the topics that a fetch may not read.
+/// Records in `params` the topics that a fetch may not read. A waiting fetch is checked again if its session has changed,
+/// because a request on another connection can add topics to it.
 pub(crate) fn restrict(
     broker: &mut Broker,
     cx: &mut Context<'_>,
@@ -21,6 +22,12 @@ pub(crate) fn restrict(
     params: &mut FetchParams,
     scope: &mut FetchScope,
 ) {
+    if let FetchScope::Session(session) = scope {
+        let epoch = broker.sessions.get_mut(*session).map(|session| session.epoch);
+        if std::mem::replace(&mut params.checked_epoch, epoch) == epoch {
+            return;
+        }
+    }
     let Some(connection) = broker.connections.connection_of(id) else { return };
     let caller = super::caller_on(broker, connection, ApiKey::Fetch as i16);
     let Some(authorization) = &mut broker.authorization else { return };

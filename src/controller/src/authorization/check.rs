@@ -108,7 +108,7 @@ impl Check<'_> {
         };
         let supported = resource_type.operations().iter().filter(is_supported);
         let allowed = supported.filter(|operation| self.has(**operation, resource_type, name));
-        allowed.fold(0, |bits, operation| bits | 1 << operation.code())
+        allowed.fold(0, |bits, operation| bits | (1 << operation.code()))
     }
 
     /// The bit field for the cluster. It is 0 for a client that may not describe the cluster.

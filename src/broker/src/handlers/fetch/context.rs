@@ -44,6 +44,8 @@ pub(crate) struct FetchParams {
     pub(crate) client: FetchClient,
     pub(crate) min_bytes: u64,
     pub(crate) max_bytes: u64,
+    /// The session's epoch when the authorizer checked its topics.
+    pub(crate) checked_epoch: Option<i32>,
 }
 
 /// A partition to read.
@@ -94,7 +96,12 @@ impl FetchParams {
             refused_topics: BTreeSet::new(),
         };
         let bytes = |n: i32| u64::try_from(n).unwrap_or(0);
-        FetchParams { client, min_bytes: bytes(request.min_bytes), max_bytes: bytes(request.max_bytes) }
+        FetchParams {
+            client,
+            min_bytes: bytes(request.min_bytes),
+            max_bytes: bytes(request.max_bytes),
+            checked_epoch: None,
+        }
     }
 }
 

@@ -87,7 +87,10 @@ impl Broker {
 
     /// Completes a delayed fetch if it is satisfied or has timed out.
     pub(crate) fn try_fetch(&mut self, cx: &mut Context<'_>, id: RequestId) {
-        let Some(delayed) = self.purgatory.fetches.remove(&id) else { return };
+        let Some(mut delayed) = self.purgatory.fetches.remove(&id) else { return };
+        if self.authorization.is_some() && matches!(delayed.scope, FetchScope::Session(_)) {
+            authorization::fetch::restrict(self, cx, id, &mut delayed.params, &mut delayed.scope);
+        }
         let results = self.read_partitions(cx, &delayed.params, &delayed.scope, false);
         if results.respond_now || results.bytes >= delayed.params.min_bytes || delayed.deadline <= cx.now() {
             self.send_fetch_response(cx, id, (&delayed.params.client, &delayed.scope), results);

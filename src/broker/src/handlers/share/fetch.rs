@@ -72,9 +72,12 @@ impl Broker {
         let mut topic_partitions = self.shares.sessions.partitions(&member).to_vec();
         let refused = self.refused_topics(cx, (id, ApiKey::ShareFetch), &topic_partitions, &all_acks);
         let acks = self.apply_acknowledgements(cx, &member, (all_acks, &refused), renews);
-        let refused = topic_partitions.iter().filter(|(topic, _)| refused.contains(topic));
-        let failed =
-            refused.map(|topic_partition| (*topic_partition, ErrorCode::TopicAuthorizationFailed.into())).collect();
+        let error = |topic| match self.image.topic_by_id(topic) {
+            // The authorizer could not check this topic, so it must not be read if it appears while the fetch waits.
+            None => self.authorization.is_some().then_some(ErrorCode::UnknownTopicOrPartition),
+            Some(_) => refused.contains(&topic).then_some(ErrorCode::TopicAuthorizationFailed),
+        };
+        let failed = topic_partitions.iter().filter_map(|at| Some((*at, error(at.0)?.into()))).collect();
         let fetches = epoch != FINAL_EPOCH && !renews && request.max_records > 0 && request.max_bytes > 0;
         let fetch = (fetches && !topic_partitions.is_empty()).then(|| {
             // Rotate the partitions for fairness.
