@@ -32,8 +32,8 @@ mod tests {
         let mut image = MetadataImage::default();
         let rows = [
             (4, "", "max.connections", "5"),
-            (4, "1", "ssl.keystore.location", "/keys"),
-            (4, "2", "ssl.truststore.location", "/keys"),
+            (4, "1", "sasl.kerberos.service.name", "kafka"),
+            (4, "2", "sasl.kerberos.kinit.cmd", "kinit"),
             (4, "1", "log.retention.ms", "1000"),
             (32, "shoppers", "streams.num.standby.replicas", "1"),
         ];
@@ -45,6 +45,6 @@ mod tests {
         let mut notices: Vec<String> = unsupported_config_warnings(&image, 1).collect();
         notices.sort();
         let names = notices.iter().map(|text| text["[ottla] ".len()..].split(':').next().unwrap()).collect::<Vec<_>>();
-        assert_eq!(names, ["max.connections", "ssl.keystore.location"]);
+        assert_eq!(names, ["max.connections", "sasl.kerberos.service.name"]);
     }
 }
