@@ -16,10 +16,12 @@ mod tools;
 pub mod librdkafka {
     pub use crate::tools::kcat::{
         addresses::{Server, Servers},
-        errors::broker_error,
+        direct_request::{AttemptEnd, DirectRequest, Refused},
+        errors::{GROUP_REFUSAL, broker_error, transactional_id_refusal},
         metadata_request::connect_failure,
         partitioner::Partitioner,
         properties::{GLOBAL, NEWER, Property, Side, TOPIC, find},
+        security::{FailureKind, LoginFailure, Release, SecurityError, describe_failure, read_security},
         settings::Settings,
     };
 }

@@ -97,6 +97,7 @@ const MODULES: &[(&str, &str)] = &[
     ("kafka._client", include_str!("../python/kafka/_client.py")),
     ("kafka._config", include_str!("../python/kafka/_config.py")),
     ("kafka._error_table", include_str!("../python/kafka/_error_table.py")),
+    ("kafka._security", include_str!("../python/kafka/_security.py")),
     ("kafka.admin", include_str!("../python/kafka/admin.py")),
     ("kafka.consumer", include_str!("../python/kafka/consumer/__init__.py")),
     ("kafka.consumer._settings", include_str!("../python/kafka/consumer/_settings.py")),

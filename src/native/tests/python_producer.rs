@@ -192,7 +192,7 @@ fn unreachable_brokers_are_logged_and_unsupported_properties_are_refused() {
             &run("{'bootstrap.servers': 'localhost:1'}"),
             &run("{}"),
             &run("{'debug': 'all'}"),
-            &run("{'security.protocol': 'SASL_SSL'}"),
+            &run("{'security.protocol': 'SASL_SSL', 'sasl.mechanism': 'OAUTHBEARER'}"),
         ],
         &[
             "group.id is a consumer property",
@@ -203,7 +203,7 @@ fn unreachable_brokers_are_logged_and_unsupported_properties_are_refused() {
             "code=_ALL_BROKERS_DOWN",
             "No `bootstrap.servers` configured",
             "line 1: The configuration property debug is not supported",
-            "TLS and SASL are not supported",
+            "The SASL mechanism OAUTHBEARER is not supported",
         ],
     );
 }

@@ -11,7 +11,7 @@ use crate::{
     error::{KafkaError, Local},
 };
 use operation::{Operation, Step};
-use ottla_client::{Admin, CallId};
+use ottla_client::{Admin, CallId, ConnectionFailure};
 use ottla_interpreter::Value;
 use ottla_world::{Context, Input};
 use std::collections::BTreeMap;
@@ -33,8 +33,9 @@ pub struct PyAdmin {
 impl PyAdmin {
     /// A client that connects with its first request.
     pub fn new(cx: &mut Context<'_>, config: &Config) -> Result<PyAdmin, Exception> {
-        let client =
-            Admin::with_resolver(&config.client_settings(), cx.resolver()).map_err(|error| rejected(&error))?;
+        let client = Admin::with_resolver(&config.client_settings(), cx.resolver())
+            .map_err(|error| rejected(&error))?
+            .with_security(config.security());
         let (pending, responses) = Default::default();
         Ok(PyAdmin { client, timeout_ms: config.millis("socket.timeout.ms"), started: 0, pending, responses })
     }
@@ -42,6 +43,11 @@ impl PyAdmin {
     /// The underlying client.
     pub fn client(&self) -> &Admin {
         &self.client
+    }
+
+    /// Removes and returns the latest connections that failed.
+    pub fn take_connection_failures(&mut self) -> Vec<ConnectionFailure> {
+        self.client.take_connection_failures()
     }
 
     /// Whether all its operations have finished.

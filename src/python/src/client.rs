@@ -17,9 +17,13 @@ use crate::{
     producer::PyProducer,
     values::count,
 };
-use ottla_client::Node;
+use ottla_client::{ConnectionFailure, Node};
 use ottla_interpreter::{Call, Value};
-use ottla_kafkatools::Clients;
+use ottla_kafkatools::{
+    Clients,
+    librdkafka::{Refused, Server},
+};
+use ottla_security::ClientSecurity;
 use ottla_world::{Context, Input, Time};
 use std::collections::BTreeMap;
 
@@ -40,6 +44,7 @@ struct Client {
     /// The request of `list_topics()`, while that call is in progress.
     query: Option<MetadataQuery>,
     creates_topics: bool,
+    security: Option<ClientSecurity>,
 }
 
 /// The open clients, by id.
@@ -61,21 +66,34 @@ impl ClientTable {
         for client in self.open.values_mut() {
             client.log.observe(cx, input, || client.kind.brokers());
             client.run(cx, |client, cx| {
-                client.query.iter_mut().for_each(|query| query.handle(cx, input));
+                if let Some((server, refused)) = client.query.as_mut().and_then(|query| query.handle(cx, input)) {
+                    client.log.report_login(cx, &server, &refused, &client.kind.brokers());
+                }
                 match &mut client.kind {
                     Kind::Producer(producer) => producer.handle(cx, input, &mut client.log),
                     Kind::Consumer(consumer) => consumer.handle(cx, input, &mut client.log),
                     Kind::Admin(admin) => admin.handle(cx, input),
+                }
+                for ConnectionFailure { node, elapsed_ms, stage, cause } in client.kind.take_connection_failures() {
+                    let (server, refused) =
+                        (Server { host: node.host, port: node.port }, Refused { cause, stage, elapsed_ms });
+                    client.log.report_login(cx, &server, &refused, &client.kind.brokers());
                 }
             });
         }
     }
 
     /// Attempts a call of the module `producer`, `consumer` or `admin`.
-    pub fn call(&mut self, cx: &mut Context<'_>, module: &str, request: &Request<'_>) -> Result<Progress, Exception> {
+    pub fn call(
+        &mut self,
+        cx: &mut Context<'_>,
+        cwd: &str,
+        module: &str,
+        request: &Request<'_>,
+    ) -> Result<Progress, Exception> {
         let args = request.args;
         if request.method == "new" {
-            return self.create(cx, module, args);
+            return self.create(cx, cwd, module, args);
         }
         let id = usize::try_from(args.int(0)?).unwrap_or(0);
         let closed = || Exception::Builtin("RuntimeError", "Producer has been closed".to_owned());
@@ -108,7 +126,7 @@ impl ClientTable {
     }
 
     /// Creates a client. The arguments are its properties, and whether it has an `error_cb` and a `logger`.
-    fn create(&mut self, cx: &mut Context<'_>, module: &str, args: Args<'_>) -> Result<Progress, Exception> {
+    fn create(&mut self, cx: &mut Context<'_>, cwd: &str, module: &str, args: Args<'_>) -> Result<Progress, Exception> {
         if self.open.len() >= MAX_CLIENTS {
             self.make_room(cx);
         }
@@ -123,7 +141,7 @@ impl ClientTable {
             "consumer" => Role::Consumer,
             _ => Role::Admin,
         };
-        let config = Config::read(role, args.list(0)?, cx.resolver())?;
+        let config = Config::read(role, args.list(0)?, cx, cwd)?;
         let id = self.created + 1;
         let mut log = ClientLog::new(&config, id, args.flag(1));
         if args.flag(2) {
@@ -140,7 +158,10 @@ impl ClientTable {
         let kind = created.expect("apart() runs its closure")?;
         config.warnings().iter().for_each(|(level, fact, text)| log.line(cx, *level, fact, text));
         log.forward(cx, outputs);
-        self.open.insert(id, Client { kind, log, query: None, creates_topics: config.creates_topics() });
+        self.open.insert(
+            id,
+            Client { kind, log, query: None, creates_topics: config.creates_topics(), security: config.security() },
+        );
         self.created = id;
         Ok(Progress::Done(count(id), Outcome::Returned))
     }
@@ -196,6 +217,14 @@ pub fn is_continuation(call: &Call) -> bool {
 }
 
 impl Kind {
+    fn take_connection_failures(&mut self) -> Vec<ConnectionFailure> {
+        match self {
+            Kind::Producer(producer) => producer.take_connection_failures(),
+            Kind::Consumer(consumer) => consumer.take_connection_failures(),
+            Kind::Admin(admin) => admin.take_connection_failures(),
+        }
+    }
+
     fn brokers(&self) -> Vec<&Node> {
         match self {
             Kind::Producer(producer) => producer.client().brokers(),
@@ -246,7 +275,8 @@ impl Client {
                 self.log.addresses(&self.kind.brokers()),
                 topic,
                 self.creates_topics,
-                self.log.client_id(),
+                &self.log,
+                self.security.clone(),
             )
         });
         let progress = query.progress(cx, deadline)?;

@@ -1,5 +1,6 @@
 //! A client's configuration, with librdkafka's names, defaults and errors.
 
+mod security;
 mod support;
 mod warnings;
 
@@ -7,11 +8,13 @@ use crate::{
     call::{Args, Exception},
     error::{KafkaError, Local},
 };
+use ottla_command::files::Files;
 use ottla_interpreter::Value;
 use ottla_kafkatools::librdkafka::{
     GLOBAL, NEWER, Partitioner, Property, Server, Servers, Settings, Side, TOPIC, find,
 };
-use ottla_world::Resolver;
+use ottla_security::ClientSecurity;
+use ottla_world::Context;
 use std::{collections::BTreeMap, net::IpAddr};
 
 /// The kind of client. To librdkafka, an admin client is a producer.
@@ -43,6 +46,7 @@ pub struct Config {
     /// The properties that the program named, including empty ones and those of the other kind of client.
     named: Vec<&'static Property>,
     servers: Servers,
+    security: Option<ClientSecurity>,
     /// Ottla's clients reject a bootstrap server that does not resolve, whereas librdkafka keeps trying it. They get a placeholder
     /// address instead, which stands for this host, or for no server at all.
     placeholders: BTreeMap<String, Option<String>>,
@@ -57,14 +61,15 @@ fn invalid(reason: impl Into<String>) -> Exception {
 }
 
 impl Config {
-    /// Reads `[name, value]` pairs of strings.
-    pub fn read(role: Role, pairs: &[Value], resolver: Resolver<'_>) -> Result<Config, Exception> {
+    /// Reads `[name, value]` pairs of strings, and the files that they name.
+    pub fn read(role: Role, pairs: &[Value], cx: &Context<'_>, cwd: &str) -> Result<Config, Exception> {
         let mut config = Config {
             role,
             settings: Settings::default(),
             newer: BTreeMap::new(),
             named: Vec::new(),
             servers: Servers::default(),
+            security: None,
             placeholders: BTreeMap::new(),
         };
         for pair in pairs {
@@ -77,7 +82,12 @@ impl Config {
         for property in &config.named {
             config.given(property).map_or(Ok(()), |value| support::check(property, value))?;
         }
-        config.servers = Servers::read(config.text("bootstrap.servers").unwrap_or_default(), "plaintext");
+        if config.settings.is_secured() {
+            config.security = security::read(&config, Files::new(cx), cwd)?;
+        }
+        config.servers =
+            Servers::read(config.text("bootstrap.servers").unwrap_or_default(), config.settings.protocol());
+        let resolver = cx.resolver();
         let resolves =
             |host: &str| host == "localhost" || host.parse::<IpAddr>().is_ok() || resolver.address(host).is_some();
         let unresolved = config.servers.all.iter().filter(|server| !resolves(&server.host));
@@ -95,10 +105,6 @@ impl Config {
         if !self.role.uses(property) {
             return Ok(());
         }
-        // Otherwise the user would first be asked to complete a SASL configuration that the lab then refuses.
-        if property.name == "security.protocol" {
-            support::check(property, &taken)?;
-        }
         let result = if find(NEWER, name).is_some() {
             self.newer.insert(property.name, taken);
             Ok(())
@@ -112,6 +118,12 @@ impl Config {
 
     /// Why librdkafka rejects this combination of properties.
     fn conflict(&self) -> Option<String> {
+        // The package's own build has no Kerberos.
+        if self.settings.protocol().starts_with("sasl_") && self.text("sasl.mechanisms") == Some("GSSAPI") {
+            let text = "No provider for SASL mechanism GSSAPI: recompile librdkafka with libsasl2 or openssl support. Current \
+                        build options: PLAIN SASL_SCRAM OAUTHBEARER";
+            return Some(text.to_owned());
+        }
         if self.role == Role::Consumer {
             // Under KIP-848, the broker sets the session timeout.
             let is_classic = self.text("group.protocol") != Some("consumer");
@@ -213,6 +225,16 @@ impl Config {
     /// The bootstrap servers.
     pub fn servers(&self) -> &[Server] {
         &self.servers.all
+    }
+
+    /// The TLS and SASL configuration.
+    pub fn security(&self) -> Option<ClientSecurity> {
+        self.security.clone()
+    }
+
+    /// What precedes a broker's address in log lines, such as `ssl://`.
+    pub fn scheme(&self) -> String {
+        self.settings.scheme()
     }
 
     /// The hosts that the placeholder addresses in [`Config::client_settings`] stand for.

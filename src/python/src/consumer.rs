@@ -10,7 +10,7 @@ use crate::call::{Exception, Progress, Request};
 use crate::config::Config;
 use crate::log::ClientLog;
 use crate::values::group_metadata_value;
-use ottla_client::{Consumer, RdConsumer, RdWarning};
+use ottla_client::{ConnectionFailure, Consumer, RdConsumer, RdWarning};
 use ottla_interpreter::Value;
 use ottla_world::{Context, Input, Time};
 
@@ -32,6 +32,11 @@ impl PyConsumer {
             group: config.text("group.id").unwrap_or_default().to_owned(),
             resets_to_beginning: config.text("auto.offset.reset") == Some("smallest"),
         })
+    }
+
+    /// Removes and returns the latest connections that failed.
+    pub fn take_connection_failures(&mut self) -> Vec<ConnectionFailure> {
+        self.client.take_connection_failures()
     }
 
     /// Does the work of librdkafka's background threads.

@@ -8,6 +8,7 @@ mod consumer;
 mod convert;
 mod exchange;
 mod producer;
+mod security;
 
 use crate::{
     Outcome,
@@ -15,8 +16,10 @@ use crate::{
 };
 use consumer::KafkaConsumer;
 use exchange::Exchange;
+use ottla_command::files::Files;
 use ottla_interpreter::Value;
 use ottla_kafkatools::Clients;
+use ottla_security::ClientSecurity;
 use ottla_world::{Context, Input, Time};
 use producer::KafkaProducer;
 use std::collections::BTreeMap;
@@ -32,6 +35,8 @@ pub struct KafkaPython {
     producers: BTreeMap<u64, KafkaProducer>,
     consumers: BTreeMap<u64, KafkaConsumer>,
     created: u64,
+    /// The TLS and SASL configurations, to which calls refer by index.
+    securities: Vec<ClientSecurity>,
     /// The admin or bootstrap request that the program is waiting for.
     exchange: Option<Exchange>,
     /// The program is completing futures, so it needs no further signal.
@@ -52,7 +57,13 @@ impl KafkaPython {
     }
 
     /// Attempts a call of the module `producer`, `consumer` or `admin`.
-    pub fn call(&mut self, cx: &mut Context<'_>, module: &str, request: &Request<'_>) -> Result<Progress, Exception> {
+    pub fn call(
+        &mut self,
+        cx: &mut Context<'_>,
+        cwd: &str,
+        module: &str,
+        request: &Request<'_>,
+    ) -> Result<Progress, Exception> {
         let (id, continuation) = (request.args.int(0)?.unsigned_abs(), Args(request.args.list(1).unwrap_or_default()));
         let request = Request {
             args: Args(request.args.0.get(2..).unwrap_or_default()),
@@ -60,7 +71,13 @@ impl KafkaPython {
             ..*request
         };
         let progress = match (module, request.method, self.producers.get_mut(&id), self.consumers.get_mut(&id)) {
-            ("admin", ..) => admin::call(cx, &request, &mut self.exchange)?,
+            ("admin", "security", ..) => {
+                Progress::Idle(security::register(&mut self.securities, request.args, Files::new(cx), cwd)?)
+            }
+            ("admin", ..) => {
+                let security = self.security(request.args.get(4));
+                admin::call(cx, &request, security, &mut self.exchange)?
+            }
             (_, "new", ..) => self.create(cx, module, request.args)?,
             ("producer", "send", ..) => self.take_reports(),
             (.., Some(producer), _) => producer.call(cx, &request)?,
@@ -85,7 +102,12 @@ impl KafkaPython {
         })
     }
 
-    /// The first argument is a list of `[name, value]` settings.
+    fn security(&self, index: &Value) -> Option<ClientSecurity> {
+        let Value::Int(index) = index else { return None };
+        self.securities.get(usize::try_from(*index).ok()?).cloned()
+    }
+
+    /// The first argument is a list of `[name, value]` settings, and the last is the index of the security configuration.
     fn create(&mut self, cx: &mut Context<'_>, module: &str, args: Args<'_>) -> Result<Progress, Exception> {
         if self.producers.len() + self.consumers.len() >= MAX_CLIENTS {
             let text = format!("A program may have {MAX_CLIENTS} Kafka clients. Create a client once and reuse it.");
@@ -93,11 +115,12 @@ impl KafkaPython {
         }
         let settings = convert::rows(args.get(0), |pair| Ok((pair.str(0)?.to_owned(), pair.str(1)?.to_owned())))?;
         let settings = settings.into_iter().collect();
+        let security = args.0.last().and_then(|index| self.security(index));
         self.created += 1;
         if module == "producer" {
-            self.producers.insert(self.created, KafkaProducer::new(cx, &settings)?);
+            self.producers.insert(self.created, KafkaProducer::new(cx, &settings, security)?);
         } else {
-            self.consumers.insert(self.created, KafkaConsumer::new(cx, &settings, args)?);
+            self.consumers.insert(self.created, KafkaConsumer::new(cx, &settings, security, args)?);
         }
         Ok(Progress::Done(Value::Int(-self.created.cast_signed()), Outcome::Returned))
     }

@@ -4,12 +4,14 @@ use crate::{
     config::Config,
     error::{KafkaError, Local},
 };
-use ottla_client::{Level, Node};
+use ottla_client::{DisconnectCause, Level, Node};
 use ottla_interpreter::Value;
 use ottla_kafkatools::{
     Cause, Diagnostic, Diagnostics,
-    librdkafka::{Server, connect_failure},
+    librdkafka::{FailureKind, Refused, Release, Server, connect_failure, describe_failure},
 };
+use ottla_security::tls_record_size;
+use ottla_wire::{ApiKey, peek_api};
 use ottla_world::{ConnectionId, Context, Fd, Input, Output, Time};
 use std::{
     cell::RefCell,
@@ -27,7 +29,9 @@ const MAX_LINES: usize = 1000;
 struct Connection {
     server: Server,
     since: Time,
+    /// Whether it has had a response or, with TLS or SASL, has completed the handshakes.
     is_up: bool,
+    has_asked_versions: bool,
 }
 
 /// The last reported failure of a broker that has not been reached since.
@@ -44,6 +48,8 @@ pub struct ClientLog {
     client_id: String,
     /// Such as `rdkafka#producer-1`.
     name: String,
+    /// What precedes a broker's address in its name. It is empty for a plaintext client.
+    scheme: String,
     max_level: i64,
     logs_disconnects: bool,
     names_threads: bool,
@@ -65,6 +71,7 @@ impl ClientLog {
         ClientLog {
             name: format!("{client_id}#{}-{number}", config.role().name()),
             client_id,
+            scheme: config.scheme(),
             max_level: config.number("log_level"),
             logs_disconnects: config.flag("log.connection.close"),
             names_threads: config.flag("log.thread.name"),
@@ -81,6 +88,11 @@ impl ClientLog {
     /// `client.id`.
     pub fn client_id(&self) -> &str {
         &self.client_id
+    }
+
+    /// What precedes a broker's address in its name, such as `ssl://`.
+    pub fn scheme(&self) -> &str {
+        &self.scheme
     }
 
     /// Prints a line in librdkafka's format. `level` is a syslog level: 3 is an error and 4 a warning.
@@ -149,8 +161,12 @@ impl ClientLog {
                         None => {}
                     }
                     let server = Server { host: host.clone(), port: *port };
-                    self.connections.insert(*connection, Connection { server, since: cx.now(), is_up: false });
+                    self.connections.insert(
+                        *connection,
+                        Connection { server, since: cx.now(), is_up: false, has_asked_versions: false },
+                    );
                 }
+                Output::Send { connection, frame, .. } => self.observe_request(*connection, frame),
                 Output::Close { connection } => drop(self.connections.remove(connection)),
                 _ => {}
             }
@@ -158,24 +174,59 @@ impl ClientLog {
         }
     }
 
+    fn observe_request(&mut self, id: ConnectionId, frame: &bytes::Bytes) {
+        let Some(connection) = self.connections.get_mut(&id).filter(|connection| !connection.is_up) else { return };
+        match peek_api(frame).and_then(|(key, ..)| ApiKey::try_from(key).ok()) {
+            Some(ApiKey::ApiVersions) => connection.has_asked_versions = true,
+            Some(ApiKey::SaslHandshake | ApiKey::SaslAuthenticate) | None => {}
+            Some(_) if self.scheme.is_empty() => {}
+            Some(_) => self.mark_up(id),
+        }
+    }
+
+    fn mark_up(&mut self, id: ConnectionId) {
+        if let Some(connection) = self.connections.get_mut(&id).filter(|connection| !connection.is_up) {
+            connection.is_up = true;
+            self.failures.remove(&connection.server.to_string());
+            self.are_all_down = false;
+        }
+    }
+
+    /// Reports a TLS or SASL handshake that failed. [`ClientLog::observe`] sees all other failures.
+    pub fn report_login(&mut self, cx: &mut Context<'_>, server: &Server, refused: &Refused, brokers: &[&Node]) {
+        if !matches!(refused.cause, DisconnectCause::Login(_) | DisconnectCause::ClosedDuringLogin) {
+            return;
+        }
+        let failure = describe_failure(&refused.cause, refused.stage, Release::Python);
+        let code = match failure.kind {
+            FailureKind::Transport => Local::Transport,
+            FailureKind::Ssl => Local::Ssl,
+            FailureKind::Authentication => Local::Authentication,
+        };
+        let since = Time::from_micros(cx.now().as_micros().saturating_sub(refused.elapsed_ms * 1000));
+        let connection = Connection { server: server.clone(), since, is_up: false, has_asked_versions: true };
+        self.report(cx, &connection, KafkaError::with_reason(code, failure.reason), failure.state, brokers);
+    }
+
     /// Reports a connection of this client that failed or was closed by the broker.
     pub fn observe<'a>(&mut self, cx: &mut Context<'_>, input: &Input, brokers: impl FnOnce() -> Vec<&'a Node>) {
         match input {
-            Input::Frame { connection, .. } => {
-                if let Some(connection) = self.connections.get_mut(connection).filter(|connection| !connection.is_up) {
-                    connection.is_up = true;
-                    self.failures.remove(&connection.server.to_string());
-                    self.are_all_down = false;
-                }
-            }
+            Input::Frame { .. } if !self.scheme.is_empty() => {}
+            Input::Frame { connection, frame } if tls_record_size(frame).is_none() => self.mark_up(*connection),
             Input::ConnectFailed { connection, error } => {
                 let Some(connection) = self.connections.remove(connection) else { return };
                 let (kind, reason) = connect_failure(&connection.server, *error);
                 let code = if kind.starts_with("Host") { Local::Resolve } else { Local::Transport };
                 self.report(cx, &connection, KafkaError::with_reason(code, reason), "CONNECT", &brokers());
             }
-            Input::Closed { connection } => {
+            // A plaintext client gets a frame of TLS only when a TLS listener closes the connection.
+            Input::Closed { connection } | Input::Frame { connection, .. } => {
                 let Some(connection) = self.connections.remove(connection) else { return };
+                // A failed handshake is reported with its cause, and a lookup tries again with ApiVersions.
+                let is_reported_later = !self.scheme.is_empty() || !connection.has_asked_versions;
+                if !connection.is_up && is_reported_later && matches!(input, Input::Closed { .. }) {
+                    return;
+                }
                 let error = KafkaError::with_reason(Local::Transport, "Disconnected: connection closed by peer");
                 let state = if connection.is_up { "UP" } else { "APIVERSION_QUERY" };
                 self.report(cx, &connection, error, state, &brokers());
@@ -202,11 +253,12 @@ impl ClientLog {
         self.failures
             .insert(server.to_string(), Failure { reason: error.reason.clone(), reported: now, suppressed: 0 });
         let node = brokers.iter().find(|node| node.id >= 0 && node.host == server.host && node.port == server.port);
-        let broker = format!("{server}/{}", node.map_or("bootstrap".to_owned(), |node| node.id.to_string()));
+        let broker =
+            format!("{}{server}/{}", self.scheme, node.map_or("bootstrap".to_owned(), |node| node.id.to_string()));
         let after_ms = now.millis_since(connection.since);
         let reason = format!("{broker}: {} (after {after_ms}ms in state {state}{suppressed})", error.reason);
         let line = format!("[thrd:{broker}]: {reason}");
-        if !connection.is_up {
+        if !error.reason.starts_with("Disconnected") {
             self.line(cx, 3, "FAIL", &line);
             self.error(KafkaError { reason, ..error });
         } else if self.logs_disconnects {

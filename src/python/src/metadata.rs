@@ -4,17 +4,18 @@ use crate::{
     Outcome,
     call::{Exception, Progress, is_due},
     error::{KafkaError, Local},
+    log::ClientLog,
     values::optional,
 };
-use bytes::Bytes;
 use ottla_interpreter::Value;
-use ottla_kafkatools::librdkafka::Server;
+use ottla_kafkatools::librdkafka::{AttemptEnd, DirectRequest, Refused, Server};
+use ottla_security::ClientSecurity;
 use ottla_wire::{
     ApiKey, ErrorCode, RequestKind, ResponseKind, decode_response, encode_request,
     messages::{BrokerId, MetadataRequest, MetadataResponse, metadata_request::MetadataRequestTopic},
     topic_name,
 };
-use ottla_world::{ConnectionId, Context, Input, Time};
+use ottla_world::{Context, Input, Time};
 
 /// The newest version that Kafka 2.8 supports.
 const VERSION: i16 = 11;
@@ -28,8 +29,11 @@ const ATTEMPT_MS: u64 = 5000;
 pub struct MetadataQuery {
     /// The brokers to try; the first is the current one.
     servers: Vec<Server>,
-    frame: Bytes,
-    connection: Option<ConnectionId>,
+    /// What precedes a broker's address in its name.
+    scheme: String,
+    request: DirectRequest,
+    /// Whether a broker has refused a handshake.
+    is_refused: bool,
     next_attempt: Time,
     response: Option<Value>,
 }
@@ -41,51 +45,48 @@ impl MetadataQuery {
         servers: Vec<Server>,
         topic: Option<&str>,
         creates: bool,
-        client_id: &str,
+        log: &ClientLog,
+        security: Option<ClientSecurity>,
     ) -> MetadataQuery {
         let topics = topic.map(|name| vec![MetadataRequestTopic::default().with_name(Some(topic_name(name)))]);
         let request = MetadataRequest::default().with_topics(topics).with_allow_auto_topic_creation(creates);
-        let frame = encode_request(VERSION, 1, Some(client_id), &RequestKind::Metadata(request)).unwrap_or_default();
-        let mut query = MetadataQuery { servers, frame, connection: None, next_attempt: Time::ZERO, response: None };
+        let frame =
+            encode_request(VERSION, 1, Some(log.client_id()), &RequestKind::Metadata(request)).unwrap_or_default();
+        let (request, scheme) = (DirectRequest::new(frame, log.client_id(), security), log.scheme().to_owned());
+        let mut query =
+            MetadataQuery { servers, scheme, request, is_refused: false, next_attempt: Time::ZERO, response: None };
         query.connect(cx);
         query
     }
 
     fn connect(&mut self, cx: &mut Context<'_>) {
-        self.close(cx);
-        self.connection = self.servers.first().map(|server| cx.connect(&server.host, server.port));
+        if let Some(server) = self.servers.first() {
+            self.request.connect(cx, &server.host, server.port);
+        }
         self.next_attempt = cx.now().plus_millis(ATTEMPT_MS);
     }
 
-    fn close(&mut self, cx: &mut Context<'_>) {
-        self.connection.take().into_iter().for_each(|connection| cx.close(connection));
-    }
-
-    /// Takes any input of the process.
-    pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) {
-        match input {
-            Input::Connected { connection } if self.connection == Some(*connection) => {
-                cx.send(*connection, self.frame.clone())
-            }
-            Input::ConnectFailed { connection, .. } | Input::Closed { connection }
-                if self.connection == Some(*connection) =>
-            {
-                (self.connection, self.next_attempt) = (None, cx.now().plus_millis(RETRY_MS));
-            }
-            Input::Frame { connection, frame } if self.connection == Some(*connection) => {
-                self.close(cx);
-                if let (Ok((_, ResponseKind::Metadata(response))), Some(server)) =
-                    (decode_response(ApiKey::Metadata, VERSION, frame), self.servers.first())
-                {
-                    self.response = Some(to_value(&response, server));
+    /// Takes any input of the process. Returns the broker that has ended a connection before responding, if any.
+    pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Option<(Server, Refused)> {
+        match self.request.handle(cx, input) {
+            Some(AttemptEnd::Response(frame)) => {
+                if let Ok((_, ResponseKind::Metadata(response))) = decode_response(ApiKey::Metadata, VERSION, &frame) {
+                    self.response = Some(to_value(&response, self.servers.first()?, &self.scheme));
                 }
             }
-            _ if self.next_attempt <= cx.now() && !self.servers.is_empty() => {
+            Some(end) => {
+                self.next_attempt = cx.now().plus_millis(RETRY_MS);
+                let AttemptEnd::Refused(refused) = end else { return None };
+                self.is_refused = true;
+                return Some((self.servers.first()?.clone(), refused));
+            }
+            None if self.next_attempt <= cx.now() && !self.servers.is_empty() => {
                 self.servers.rotate_left(1);
                 self.connect(cx);
             }
-            _ => {}
+            None => {}
         }
+        None
     }
 
     /// When the next broker is tried.
@@ -101,14 +102,15 @@ impl MetadataQuery {
         if !is_due(deadline, cx.now()) {
             return Ok(Progress::Wait(deadline));
         }
-        let code = if self.connection.is_some() { Local::TimedOut } else { Local::Transport };
-        self.close(cx);
+        let code =
+            if self.request.connection().is_some() && !self.is_refused { Local::TimedOut } else { Local::Transport };
+        self.request.close(cx);
         Err(KafkaError::new(code).prefixed("Failed to get metadata").into())
     }
 }
 
 /// The arguments of Python's `ClusterMetadata`.
-fn to_value(response: &MetadataResponse, server: &Server) -> Value {
+fn to_value(response: &MetadataResponse, server: &Server, scheme: &str) -> Value {
     let id = |id: &BrokerId| Value::Int(id.0.into());
     let ids = |ids: &[BrokerId]| Value::List(ids.iter().map(id).collect());
     let error = |code: i16| {
@@ -139,6 +141,6 @@ fn to_value(response: &MetadataResponse, server: &Server) -> Value {
         Value::List(brokers.collect()),
         Value::List(topics.collect()),
         Value::Int(origin.unwrap_or(-1).into()),
-        Value::Str(format!("{server}/{}", origin.map_or("bootstrap".to_owned(), |id| id.to_string()))),
+        Value::Str(format!("{scheme}{server}/{}", origin.map_or("bootstrap".to_owned(), |id| id.to_string()))),
     ])
 }

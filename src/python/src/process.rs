@@ -239,9 +239,9 @@ impl PythonProcess {
         let request = Request { method, args, since, is_new, is_resumed: false, follows_error: false };
         match (module, method) {
             ("producer" | "consumer" | "admin", _) if KafkaPython::owns(args) => {
-                self.kafka_python.call(cx, module, &request)
+                self.kafka_python.call(cx, &self.invocation.cwd, module, &request)
             }
-            ("producer" | "consumer" | "admin", _) => self.clients.call(cx, module, &request),
+            ("producer" | "consumer" | "admin", _) => self.clients.call(cx, &self.invocation.cwd, module, &request),
             ("ledger", "charge") => {
                 let clients = self.kafka_python.extend_view(self.clients.view());
                 let group = clients.consumer.and_then(|consumer| consumer.group());

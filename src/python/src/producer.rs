@@ -12,7 +12,7 @@ use crate::{
     log::ClientLog,
     values::count,
 };
-use ottla_client::{Producer, ProducerRecord};
+use ottla_client::{ConnectionFailure, Producer, ProducerRecord};
 use ottla_interpreter::Value;
 use ottla_world::{Context, Input, Time};
 use queue::RecordQueue;
@@ -39,7 +39,8 @@ impl PyProducer {
         }
         let limits = Limits::read(config);
         let client = Producer::with_resolver(&settings::for_client(config, &limits), cx.resolver());
-        let mut client = client.map_err(|error| rejected(&error))?.with_librdkafka_rules();
+        let mut client =
+            client.map_err(|error| rejected(&error))?.with_librdkafka_rules().with_security(config.security());
         client.poll(cx);
         let transaction =
             config.is_set("transactional.id").then(|| Transaction::new(config.millis("transaction.timeout.ms")));
@@ -49,6 +50,11 @@ impl PyProducer {
     /// The underlying client.
     pub fn client(&self) -> &Producer {
         &self.client
+    }
+
+    /// Removes and returns the latest connections that failed.
+    pub fn take_connection_failures(&mut self) -> Vec<ConnectionFailure> {
+        self.client.take_connection_failures()
     }
 
     /// Whether `close()` has returned.

@@ -1,5 +1,6 @@
 //! Errors as the chains of Java exceptions that Kafka prints.
 
+use crate::messages::msg;
 use std::fmt::{Display, Formatter, Result};
 
 pub(crate) const KAFKA: &str = "org.apache.kafka.common.KafkaException";
@@ -46,6 +47,11 @@ pub enum SecurityConfigError {
 impl SecurityConfigError {
     pub(crate) fn new(class: &'static str, message: impl Into<String>) -> SecurityConfigError {
         SecurityConfigError::Invalid(vec![JavaException::new(class, message)])
+    }
+
+    /// The error for a setting that Ottla cannot honor.
+    pub fn unsupported_setting(key: &str) -> SecurityConfigError {
+        SecurityConfigError::Unsupported(msg!(unsupported_setting, key = key).to_string())
     }
 
     /// Makes this error the cause of another exception.

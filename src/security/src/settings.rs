@@ -1,6 +1,6 @@
 //! The settings and files from which security is configured.
 
-use crate::{SecurityConfigError, messages::msg};
+use crate::SecurityConfigError;
 use bytes::Bytes;
 
 /// The properties of a Java client or a server, and the files that it can read.
@@ -36,10 +36,6 @@ impl Scope<'_> {
     /// Fails if one of the settings has a value.
     pub fn refuse(&self, keys: &[&str]) -> Result<(), SecurityConfigError> {
         let set = keys.iter().find(|key| self.get(key).is_some_and(|value| !value.is_empty()));
-        set.map_or(Ok(()), |key| Err(unsupported_setting(key)))
+        set.map_or(Ok(()), |key| Err(SecurityConfigError::unsupported_setting(key)))
     }
-}
-
-pub(crate) fn unsupported_setting(key: &str) -> SecurityConfigError {
-    SecurityConfigError::Unsupported(msg!(unsupported_setting, key = key).to_string())
 }

@@ -308,6 +308,11 @@ impl Consumer {
         Some((state.high_watermark? - state.position?.offset).max(0))
     }
 
+    /// The ID of a partition's leader, if it is known.
+    pub fn leader(&self, partition: &TopicPartition) -> Option<i32> {
+        self.network.metadata.topics.get(partition.topic.as_str())?.partitions.get(&partition.partition)?.leader
+    }
+
     /// Whether the member has finished joining its group. Always true if no group manages the assignment.
     pub fn is_stable(&self) -> bool {
         !self.subscription.is_group_managed() || self.coordinator.state == MemberState::Stable

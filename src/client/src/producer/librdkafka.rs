@@ -34,7 +34,8 @@ impl Producer {
             return TopicState::Exists(info.partitions.values().map(|partition| partition.leader.is_some()).collect());
         }
         let error = metadata.errors.get(topic).copied();
-        if error.is_some_and(ErrorCode::is_retriable) {
+        // An ACL can be added at any time.
+        if error.is_some_and(|error| error.is_retriable() || error == ErrorCode::TopicAuthorizationFailed) {
             metadata.request_update();
         }
         error.map_or(TopicState::Unknown, TopicState::Failed)

@@ -67,6 +67,11 @@ class Brokers:
             address = server.strip().rpartition("://")[2]
             host, colon, port = address.rpartition(":")
             self.servers.append((host.strip("[]") or "localhost", int(port)) if colon else (address, 9092))
+        self.security = None
+        if config["security_protocol"] != "PLAINTEXT":
+            from kafka._security import register
+
+            self.security = register(config)
 
     def connect(self) -> None:
         failure = f"Unable to bootstrap from {self.config['bootstrap_servers']}"
@@ -74,9 +79,17 @@ class Brokers:
 
     def request(self, method: str, fields: Any, timeout_ms: Any, failure: Any = None, broker: Any = None) -> Any:
         servers = [self.by_id[broker]] if broker in self.by_id else list(self.by_id.values()) or self.servers
+        timeout, client_id = to_seconds(timeout_ms), str(self.config["client_id"])
+        # With settings that cannot work, the library keeps trying until the timeout.
+        is_broken = isinstance(self.security, str)
         response = ask(
-            NO_CLIENT, "admin." + method, to_seconds(timeout_ms), servers, str(self.config["client_id"]), fields
+            NO_CLIENT, "admin." + method, timeout, [] if is_broken else servers, client_id, fields, self.security
         )
+        if is_broken or isinstance(response, str):
+            from kafka._security import log_failure
+
+            log_failure(response or self.security)
+            response = None
         if response is None:
             raise kafka_error("KafkaTimeoutError", failure or f"Request timed out after {timeout_ms} ms")
         return response

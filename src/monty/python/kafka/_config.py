@@ -57,13 +57,17 @@ _COMMON = {
     "bootstrap_timeout_ms": 30000,
     "security_protocol": "PLAINTEXT",
 }
-# A program cannot observe these in the lab. The library ignores those of TLS and SASL on a plaintext connection.
+# A program cannot observe these in the lab.
 _WITHOUT_EFFECT = (
     "client_dns_lookup max_in_flight_requests_per_connection metrics_enabled metrics_num_samples "
     "metrics_sample_window_ms receive_buffer_bytes receive_message_max_bytes send_buffer_bytes socket_options "
-    "sasl_kerberos_domain_name sasl_kerberos_name sasl_kerberos_service_name sasl_mechanism sasl_oauth_token_provider "
-    "sasl_plain_password sasl_plain_username ssl_cafile ssl_certfile ssl_check_hostname ssl_ciphers ssl_context "
-    "ssl_crlfile ssl_keyfile ssl_password "
+    "sasl_kerberos_domain_name sasl_kerberos_name sasl_kerberos_service_name sasl_oauth_token_provider ssl_ciphers "
+    "ssl_password "
+)
+# `_security` reads these, unless the connections are plaintext.
+_SECURITY = (
+    "sasl_mechanism sasl_plain_password sasl_plain_username ssl_cafile ssl_certfile ssl_check_hostname ssl_context "
+    "ssl_crlfile ssl_keyfile "
 )
 _REFUSED = "kafka_client metric_reporters proxy_url selector socks5_proxy"
 
@@ -74,7 +78,7 @@ def refuse(what: str, advice: str = "See") -> Any:
 
 def read_config(given: dict[str, Any], defaults: dict[str, Any], is_producer: bool = False) -> dict[str, Any]:
     config = _COMMON | NETWORK | defaults
-    others = (_WITHOUT_EFFECT + _REFUSED).split()
+    others = (_WITHOUT_EFFECT + _SECURITY + _REFUSED).split()
     unknown = {name: value for name, value in given.items() if name not in config and name not in others}
     if unknown and is_producer:
         raise ValueError(f"Unrecognized configs: {unknown}")
@@ -86,8 +90,6 @@ def read_config(given: dict[str, Any], defaults: dict[str, Any], is_producer: bo
         if isinstance(value, str) and type(config.get(name)) in (int, float) and (name, value) != ("acks", "all"):
             refuse(f"{name}={value!r}", "kafka-python needs a number here, not a string; see")
     config.update(given)
-    if config["security_protocol"] != "PLAINTEXT":
-        refuse(f"security_protocol={config['security_protocol']!r}", "The lab has no TLS or SASL; see")
     version = config["api_version"]
     if isinstance(version, str):
         version = config["api_version"] = None if version == "auto" else [int(part) for part in version.split(".")]
@@ -99,7 +101,7 @@ def read_config(given: dict[str, Any], defaults: dict[str, Any], is_producer: bo
 def engine_settings(brokers: Any, names: dict[str, Any], overrides: dict[str, Any]) -> list[Any]:
     """The settings under Java's names. Unless `api_version` is set, this first waits for a broker."""
     config = brokers.config
-    if config["api_version"] is None:
+    if config["api_version"] is None or isinstance(brokers.security, str):
         brokers.connect()
     values = {name: config[name] for name in NETWORK | names} | overrides
     values["bootstrap_servers"] = ",".join([f"{host}:{port}" for host, port in brokers.servers])

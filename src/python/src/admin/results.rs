@@ -62,10 +62,14 @@ pub fn detailed_error(java: &JavaError) -> KafkaError {
     }
 }
 
-/// The same for requests in which the broker sends no message for an unknown topic.
+/// The same for requests in which the broker sends no message for an unknown topic, and sometimes none for a missing ACL.
 fn topic_error(java: &JavaError) -> KafkaError {
     let error = KafkaError::from_java(java);
-    if error.is(ErrorCode::UnknownTopicOrPartition) { error } else { detailed_error(java) }
+    if error.is(ErrorCode::UnknownTopicOrPartition) || java.text() == ErrorCode::TopicAuthorizationFailed.message() {
+        error
+    } else {
+        detailed_error(java)
+    }
 }
 
 fn each<K, V>(

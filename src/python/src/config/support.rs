@@ -36,9 +36,6 @@ pub fn check(property: &Property, value: &str) -> Result<(), Exception> {
         "request.required.acks" if !matches!(value, "0" | "1") => {
             format!("Brokers reject acks={value}. Use 0, 1 or all.")
         }
-        "security.protocol" => {
-            "TLS and SASL are not supported. Remove security.protocol; see docs/python-clients.md.".to_owned()
-        }
         name if UNSUPPORTED.contains(&name) => {
             format!("The configuration property {name} is not supported. Remove it; see docs/python-clients.md.")
         }

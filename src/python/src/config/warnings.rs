@@ -35,7 +35,6 @@ impl Config {
     }
 
     fn combination_warnings(&self) -> Vec<String> {
-        let is_named = |name| self.named.iter().any(|property| property.name == name);
         let mut texts = Vec::new();
         let (backoff, max) = (self.number("retry.backoff.ms"), self.number("retry.backoff.max.ms"));
         if backoff > max {
@@ -51,18 +50,7 @@ impl Config {
                  1000ms to avoid blocking and timing out sub-sequent requests"
             ));
         }
-        let mechanism = self.text("sasl.mechanisms").unwrap_or_default();
-        if is_named("sasl.mechanisms") {
-            texts.push(format!(
-                "property `sasl.mechanism` set to `{mechanism}` but `security.protocol` is not configured for SASL: recommend \
-                 setting `security.protocol` to SASL_SSL or SASL_PLAINTEXT"
-            ));
-        }
-        if is_named("sasl.username") && mechanism != "PLAIN" && !mechanism.starts_with("SCRAM") {
-            texts.push(
-                "property `sasl.username` only applies when `sasl.mechanism` is set to PLAIN or SCRAM-SHA-..".into(),
-            );
-        }
+        texts.extend(self.settings.unused_sasl());
         texts
     }
 }

@@ -7,6 +7,7 @@ use crate::values::{Message, Partition};
 use bytes::Bytes;
 use ottla_client::{ConsumeError, Consumer, PartitionOffset, RdError, RdMessage, RecordTimestampType, TopicPartition};
 use ottla_interpreter::Value;
+use ottla_kafkatools::librdkafka::GROUP_REFUSAL;
 use ottla_wire::ErrorCode;
 
 /// Logical offsets from here down count back from the end of the log (`RD_KAFKA_OFFSET_TAIL`).
@@ -126,6 +127,13 @@ fn error_message(client: &Consumer, error: ConsumeError) -> Message {
         ConsumeError::OutOfRange(at, broker) => {
             let text = format!("{} (broker {broker})", out_of_range_text());
             (Some(at), KafkaError::with_reason(Local::AutoOffsetReset, text))
+        }
+        ConsumeError::FetchRefused(at, broker) => {
+            let error = KafkaError::new(ErrorCode::TopicAuthorizationFailed);
+            (Some(at), error.prefixed(&format!("Fetch from broker {broker} failed")))
+        }
+        ConsumeError::Other(error) if error.is("GroupAuthorizationException") => {
+            (None, KafkaError::with_reason(ErrorCode::GroupAuthorizationFailed, GROUP_REFUSAL))
         }
         ConsumeError::MaxPollExceeded(by_ms) => {
             (None, KafkaError::with_reason(Local::MaxPollExceeded, max_poll_text(client, by_ms)))

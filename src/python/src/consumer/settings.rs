@@ -47,7 +47,7 @@ pub(super) fn create_client(cx: &mut Context<'_>, config: &Config) -> Result<RdC
         auto_offset_store: config.flag("enable.auto.offset.store"),
         partition_eof: config.flag("enable.partition.eof"),
     };
-    RdConsumer::new(cx, &settings, options).map_err(|error| rejected(&error))
+    Ok(RdConsumer::new(cx, &settings, options).map_err(|error| rejected(&error))?.with_security(config.security()))
 }
 
 /// librdkafka's explanation of group properties that cannot be combined.

@@ -10,6 +10,8 @@ use crate::{
     values::optional,
 };
 use ottla_interpreter::Value;
+use ottla_kafkatools::librdkafka::DirectRequest;
+use ottla_security::ClientSecurity;
 use ottla_wire::{
     ApiKey, RequestKind, ResponseKind, decode_response, encode_request,
     messages::{
@@ -25,11 +27,13 @@ use ottla_wire::{
 };
 use ottla_world::Context;
 
-/// Returns the response, or `None` after the timeout. The arguments are the timeout, the brokers, the client id and the request's
-/// fields.
+/// Returns the response. After the timeout it returns `None`, or the log line for a refused connection.
+///
+/// The arguments are the timeout, the brokers, the client id, the request's fields and the index of `security`.
 pub(super) fn call(
     cx: &mut Context<'_>,
     request: &Request<'_>,
+    security: Option<ClientSecurity>,
     exchange: &mut Option<Exchange>,
 ) -> Result<Progress, Exception> {
     // The newest versions that Kafka 2.8 supports.
@@ -45,7 +49,7 @@ pub(super) fn call(
         let servers = rows(args.get(1), |row| Ok((row.str(0)?.to_owned(), u16::try_from(row.int(1)?).unwrap_or(0))))?;
         let frame = encode_request(version, 1, Some(args.str(2)?), &body(key, Args(args.list(3)?))?);
         let frame = frame.map_err(|error| Exception::Builtin("ValueError", error.to_string()))?;
-        *exchange = Some(Exchange::start(cx, servers, frame));
+        *exchange = Some(Exchange::start(cx, servers, DirectRequest::new(frame, args.str(2)?, security)));
     }
     let Some(mut ended) = exchange.take_if(|exchange| exchange.response.is_some() || is_due(deadline, cx.now())) else {
         // Only a request without an effect can be repeated after a signal.
@@ -54,7 +58,8 @@ pub(super) fn call(
     };
     ended.close(cx);
     let response = ended.response.and_then(|frame| decode_response(key, version, &frame).ok());
-    Ok(Progress::Done(optional(response, |(_, response)| response_value(&response)), Outcome::Returned))
+    let value = response.map(|(_, response)| response_value(&response)).or(ended.login_error.map(Value::Str));
+    Ok(Progress::Done(value.unwrap_or_default(), Outcome::Returned))
 }
 
 fn body(key: ApiKey, fields: Args<'_>) -> Result<RequestKind, Exception> {

@@ -12,6 +12,7 @@ use crate::{
 use commit::Commits;
 use ottla_client::{PartitionOffset, RdConsumer, RdError, RdOptions};
 use ottla_interpreter::Value;
+use ottla_security::ClientSecurity;
 use ottla_wire::ErrorCode;
 use ottla_world::{Context, Input, Time};
 use std::collections::BTreeMap;
@@ -35,6 +36,7 @@ impl KafkaConsumer {
     pub(super) fn new(
         cx: &mut Context<'_>,
         settings: &BTreeMap<String, String>,
+        security: Option<ClientSecurity>,
         args: Args<'_>,
     ) -> Result<KafkaConsumer, Exception> {
         let options = RdOptions {
@@ -43,7 +45,10 @@ impl KafkaConsumer {
             auto_offset_store: false,
             partition_eof: false,
         };
-        let mut client = RdConsumer::with_optional_group(cx, settings, options).map_err(|error| rejected(&error))?;
+        let mut client = RdConsumer::with_optional_group(cx, settings, options)
+            .map_err(|error| rejected(&error))?
+            .with_security(security)
+            .with_repeated_refusals();
         client.enable_commit_callback();
         let commits = Commits::new(cx.now(), args.int(1).ok().map(i64::unsigned_abs));
         Ok(KafkaConsumer {
@@ -116,6 +121,10 @@ impl KafkaConsumer {
             _ => {
                 if request.is_new {
                     self.client.query_committed(cx, &partitions);
+                }
+                if let Some(error) = self.client.group_refusal().map(Error::from_java) {
+                    self.client.cancel_query();
+                    return Ok(error.raise());
                 }
                 match self.client.take_query_result().transpose() {
                     Ok(offsets) => offsets.as_deref().map(convert::offsets_value),

@@ -35,6 +35,18 @@ impl Error {
             "NetworkException" | "DisconnectException" => "KafkaConnectionError",
             "CommitFailedException" => "CommitFailedError",
             "TransactionAbortedException" => return Error::Client("TransactionAbortedError", String::new()),
+            // The message of these two is the name of the resource, which Java's message ends with.
+            name @ ("TopicAuthorizationException" | "GroupAuthorizationException") => {
+                let code = if name.starts_with('T') {
+                    ErrorCode::TopicAuthorizationFailed
+                } else {
+                    ErrorCode::GroupAuthorizationFailed
+                };
+                return Error::Broker(
+                    code,
+                    error.text().split_once(": ").map(|(_, name)| name.trim_matches(['[', ']']).to_owned()),
+                );
+            }
             _ => match ErrorCode::ALL.iter().find(|code| !code.is_none() && code.exception_class() == error.class) {
                 Some(code) => {
                     return Error::Broker(*code, error.message.clone().filter(|text| text != code.message()));

@@ -10,6 +10,7 @@ use crate::{
 };
 use ottla_client::{Producer, ProducerEvent, ProducerRecord, SendId, TopicState};
 use ottla_interpreter::Value;
+use ottla_security::ClientSecurity;
 use ottla_wire::ErrorCode;
 use ottla_world::{Context, Input};
 use std::collections::{BTreeMap, VecDeque};
@@ -30,9 +31,13 @@ pub(super) struct KafkaProducer {
 }
 
 impl KafkaProducer {
-    pub(super) fn new(cx: &mut Context<'_>, settings: &BTreeMap<String, String>) -> Result<KafkaProducer, Exception> {
+    pub(super) fn new(
+        cx: &mut Context<'_>,
+        settings: &BTreeMap<String, String>,
+        security: Option<ClientSecurity>,
+    ) -> Result<KafkaProducer, Exception> {
         let client = Producer::with_resolver(settings, cx.resolver()).map_err(|error| rejected(&error))?;
-        let mut client = client.with_older_transactions();
+        let mut client = client.with_older_transactions().with_security(security);
         client.poll(cx);
         let (futures, reports, transaction) = Default::default();
         Ok(KafkaProducer { client, futures, reports, transaction })
@@ -88,6 +93,10 @@ impl KafkaProducer {
         Ok(match self.client.look_up_topic(cx.now(), request.args.str(1)?) {
             TopicState::Exists(leaders) if request.method == "produce" => self.produce(cx, request, &leaders)?,
             TopicState::Exists(leaders) => Progress::Idle(Value::List(leaders.into_iter().map(Value::Bool).collect())),
+            TopicState::Failed(code @ ErrorCode::TopicAuthorizationFailed) => {
+                self.client.poll(cx);
+                Error::Broker(code, Some(request.args.str(1)?.to_owned())).raise()
+            }
             _ if is_due(deadline, cx.now()) => {
                 Error::timeout(format!("Failed to update metadata after {:.1} secs.", request.args.float(0)?)).raise()
             }

@@ -24,6 +24,8 @@ const MAX_REPORTS: usize = 1000;
 const MAX_REPORT_BYTES: u64 = 1 << 20;
 /// A batch times out as a whole, so it accepts records only during this fraction of `message.timeout.ms`.
 const BATCHES_PER_TIMEOUT: u64 = 50;
+/// How often librdkafka asks for the metadata of a topic that has an error.
+const TOPIC_SCAN_MS: u64 = 1000;
 /// The exception classes with which Ottla's producer fails purged batches.
 const PURGED_IN_QUEUE: &str = "TransactionAbortedException";
 const PURGED_IN_FLIGHT: &str = "PurgedInFlightException";
@@ -61,6 +63,8 @@ struct Topic {
     seen: Time,
     /// The partition of records without a key, and until when.
     sticky: Option<(u32, Time)>,
+    /// Until when `produce()` fails because the broker has refused a record for lack of an ACL.
+    refused_until: Time,
 }
 
 /// The first record that the broker rejected or that timed out in a batch, and how many of its partition failed with it.
@@ -158,9 +162,19 @@ impl RecordQueue {
             return Err(Exception::Builtin("BufferError", "Local: Queue full".to_owned()));
         }
         let name = &entry.record.topic;
-        let topic =
-            self.topics.entry(name.clone()).or_insert(Topic { unassigned: VecDeque::new(), seen: now, sticky: None });
+        let topic = self.topics.entry(name.clone()).or_insert(Topic {
+            unassigned: VecDeque::new(),
+            seen: now,
+            sticky: None,
+            refused_until: Time::ZERO,
+        });
         match client.look_up_topic(now, name) {
+            state
+                if now < topic.refused_until
+                    || matches!(state, TopicState::Failed(ErrorCode::TopicAuthorizationFailed)) =>
+            {
+                return Err(KafkaError::new(ErrorCode::TopicAuthorizationFailed).into());
+            }
             TopicState::Exists(leaders)
                 if entry.record.partition.is_some_and(|partition| !has_partition(&leaders, partition)) =>
             {
@@ -284,6 +298,11 @@ impl RecordQueue {
                     self.report(cx.now(), entry, Ok((offset, timestamp_ms)));
                 }
                 ProducerEvent::Failed { error, .. } => {
+                    if let Some(topic) =
+                        self.topics.get_mut(&entry.record.topic).filter(|_| error.is("TopicAuthorizationException"))
+                    {
+                        topic.refused_until = cx.now().plus_millis(TOPIC_SCAN_MS);
+                    }
                     let partition =
                         TopicPartition::new(entry.record.topic.as_str(), entry.record.partition.unwrap_or(-1));
                     let failure = first.get_or_insert(BatchFailure { partition: partition.clone(), records: 0 });

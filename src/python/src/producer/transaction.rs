@@ -10,6 +10,7 @@ use crate::{
 };
 use ottla_client::{JavaError, OffsetAndMetadata, Producer, TransactionCall, TransactionState};
 use ottla_interpreter::Value;
+use ottla_kafkatools::librdkafka::transactional_id_refusal;
 use ottla_wire::ErrorCode;
 use ottla_world::{Context, Time};
 
@@ -116,7 +117,12 @@ impl Transaction {
         };
         let is_fatal =
             client.transaction_state() != Some(TransactionState::AbortableError) || self.state == State::WaitPid;
-        let error = describe(cause, is_fatal, batch, failed_call.as_ref().map(|(call, _)| *call));
+        let mut error = describe(cause, is_fatal, batch, failed_call.as_ref().map(|(call, _)| *call));
+        if error.is(ErrorCode::TransactionalIdAuthorizationFailed) && self.state == State::WaitPid {
+            let broker =
+                client.brokers().first().map(|node| format!("{}{}:{}/{}", log.scheme(), node.host, node.port, node.id));
+            error.reason = transactional_id_refusal(&broker.unwrap_or_default());
+        }
         let is_news = match &self.state {
             State::Failed(known) => error.is_fatal && !known.is_fatal,
             State::BeginAbort | State::AbortingTransaction => error.is_fatal,
@@ -131,6 +137,10 @@ impl Transaction {
     fn fail(&mut self, cx: &mut Context<'_>, error: KafkaError, log: &ClientLog) {
         if error.is_fatal {
             log.line(cx, 1, "TXNERR", &format!("[thrd:main]: Fatal transaction error: {}", error.reason));
+            if error.is(ErrorCode::TransactionalIdAuthorizationFailed) {
+                let code = KafkaError::new(ErrorCode::TransactionalIdAuthorizationFailed).reason;
+                log.line(cx, 0, "FATAL", &format!("[thrd:main]: Fatal error: {code}: {}", error.reason));
+            }
             self.unreported = Some(error.clone());
         } else {
             let text =

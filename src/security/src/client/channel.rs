@@ -2,7 +2,7 @@
 
 use crate::{
     AuthenticationFailure, ClientSecurity, ClientTls, LoginEvent, LoginLayer, Refusal, RefusalReason, SaslCredentials,
-    TlsAlert, TlsLibrary, TlsRecord,
+    TlsAlert, TlsRecord,
     sasl::{ClientExchange, ClientLogin},
     tls::{Purpose, verify_chain, verify_host_name},
     tls_record_size,
@@ -152,7 +152,7 @@ impl ClientChannel {
                     return Err(AuthenticationFailure::Certificate(problem));
                 }
                 let presented = tls.key_store.as_ref().zip(client_issuers).filter(|(store, issuers)| {
-                    tls.library == TlsLibrary::OpenSsl
+                    tls.ignores_accepted_issuers
                         || issuers.is_empty()
                         || store
                             .chain()

@@ -25,6 +25,8 @@ pub struct ClientTls {
     pub trusted: Vec<Certificate>,
     /// The client's certificate and key.
     pub key_store: Option<KeyStore>,
+    /// Whether the client presents its certificate even if the server does not list the issuer. Java does not.
+    pub ignores_accepted_issuers: bool,
     /// Whether the server's certificate is checked at all.
     pub verifies_certificate: bool,
     /// Whether the certificate must be for the host name that the client connects to.
@@ -38,8 +40,7 @@ pub struct ClientTls {
 /// An implementation of TLS.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TlsLibrary {
-    /// The JDK. Any certificate in the trust store ends a chain, and a client presents its certificate only if the server
-    /// trusts the issuer.
+    /// The JDK. Any certificate in the trust store ends a chain.
     Java,
     /// OpenSSL, in librdkafka and Python. A chain must end at a self-signed certificate.
     OpenSsl,
@@ -118,6 +119,7 @@ impl ClientTls {
         Ok(ClientTls {
             trusted,
             key_store,
+            ignores_accepted_issuers: false,
             verifies_certificate: true,
             verifies_host_name: algorithm.is_none_or(|name| !name.is_empty()),
             versions: TlsVersions { has_1_3, ..versions },

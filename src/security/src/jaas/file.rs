@@ -12,7 +12,11 @@ pub(super) type Sections = BTreeMap<String, Vec<LoginModule>>;
 pub(super) fn parse(text: &str) -> Result<Sections, String> {
     let mut tokens = Tokenizer::new(text, true);
     let mut parser = Parser { next: tokens.next_token(), tokens };
-    parser.sections().map_err(|message| format!("Configuration Error:\n\t{message}"))
+    parser.sections()
+}
+
+fn syntax_error(detail: &str) -> String {
+    format!("Configuration Error:\n\t{detail}")
 }
 
 struct Parser<'a> {
@@ -33,7 +37,7 @@ impl Parser<'_> {
             self.advance();
             self.symbol(';')?;
             if sections.insert(name.clone(), modules).is_some() {
-                return Err(format!("Can not specify multiple entries for {name}"));
+                return Err(syntax_error(&format!("Can not specify multiple entries for {name}")));
             }
         }
         Ok(sections)
@@ -43,7 +47,7 @@ impl Parser<'_> {
         let class = self.text("module class name")?;
         let flag = self.text("controlFlag")?;
         if !is_control_flag(&flag) {
-            return Err(format!("Invalid control flag, {}", flag.to_ascii_uppercase()));
+            return Err(syntax_error(&format!("Invalid control flag, {}", flag.to_ascii_uppercase())));
         }
         let mut options = BTreeMap::new();
         while self.next != Token::Symbol(';') {
@@ -81,11 +85,11 @@ impl Parser<'_> {
 
     fn unexpected(&self, expected: &str) -> String {
         let line = self.tokens.line;
-        match &self.next {
+        syntax_error(&match &self.next {
             Token::End => format!("expected [{expected}], read [end of file]"),
             Token::Symbol('{' | '}' | ';' | '=') => format!("Line {line}: expected [{expected}]"),
             Token::Text(found) => format!("Line {line}: expected [{expected}], found [{found}]"),
             _ => format!("Line {line}: expected [{expected}], found [null]"),
-        }
+        })
     }
 }

@@ -6,7 +6,7 @@ use crate::{
     exception::{ILLEGAL_ARGUMENT, KAFKA},
     jaas::{self, LoginModule},
     messages::msg,
-    settings::{Scope, unsupported_setting},
+    settings::Scope,
 };
 use ottla_wire::java::unsized_hash_map_order;
 use std::collections::BTreeMap;
@@ -76,7 +76,7 @@ impl ServerLogin {
             let reauthentication = "connections.max.reauth.ms";
             let lifetime = scope.prefixed(&format!("{}.{reauthentication}", name.to_ascii_lowercase()));
             if lifetime.or_else(|| scope.get(reauthentication)).is_some_and(|ms| ms != "0") {
-                return Err(unsupported_setting(reauthentication));
+                return Err(SecurityConfigError::unsupported_setting(reauthentication));
             }
             // The first module that has a user decides.
             for module in
@@ -120,7 +120,7 @@ fn load_modules(scope: Scope<'_>, mechanism: Option<&str>) -> Result<Vec<LoginMo
     scope.refuse(&CLASS_SETTINGS)?;
     let has_prefixed = |key: &&str| scope.prefixed(&format!("{}.{key}", mechanism.to_ascii_lowercase())).is_some();
     if let Some(key) = CLASS_SETTINGS.into_iter().find(has_prefixed) {
-        return Err(unsupported_setting(key));
+        return Err(SecurityConfigError::unsupported_setting(key));
     }
     if let Some(unknown) = modules.iter().find(|module| ![PLAIN_MODULE, SCRAM_MODULE].contains(&module.class.as_str()))
     {

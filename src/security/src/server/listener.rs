@@ -4,7 +4,7 @@ use crate::{
     Certificate, KeyStore, SecurityConfigError, SecurityProtocol, SecuritySettings, TlsLibrary, TlsVersions,
     exception::KAFKA,
     sasl::ServerLogin,
-    settings::{Scope, unsupported_setting},
+    settings::Scope,
     tls::{PrincipalMapper, Purpose, Stores, verify_chain},
 };
 use ottla_wire::KafkaVersion;
@@ -73,7 +73,7 @@ impl ListenerSecurity {
         let scope = Scope { settings, listener: Some(name) };
         let builder = scope.get("principal.builder.class");
         if builder.is_some_and(|class| !class.ends_with(".authenticator.DefaultKafkaPrincipalBuilder")) {
-            return Err(unsupported_setting("principal.builder.class"));
+            return Err(SecurityConfigError::unsupported_setting("principal.builder.class"));
         }
         let login = protocol.has_sasl().then(|| ServerLogin::read(scope)).transpose()?;
         let tls = protocol.has_tls().then(|| ServerTls::read(scope, protocol)).transpose();

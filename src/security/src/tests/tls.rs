@@ -12,6 +12,7 @@ fn openssl_client(chain: &str, key: &str) -> ClientSecurity {
     let tls = ClientTls {
         trusted: Certificate::from_pem(pem("ca.crt").as_bytes()).unwrap(),
         key_store: KeyStore::from_pem(pem(chain).as_bytes(), pem(key).as_bytes()).ok(),
+        ignores_accepted_issuers: true,
         verifies_certificate: true,
         verifies_host_name: true,
         versions: TlsVersions::ALL,

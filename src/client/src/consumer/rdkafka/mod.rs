@@ -23,7 +23,7 @@ use crate::{ConsumerGroupMetadata, JavaError, LogLine, Node, TopicPartition};
 use assignment::{Assigned, KnownPartition};
 use commit::{Commits, PendingCommit};
 use group::Group;
-use ottla_wire::{RequestKind, ResponseKind};
+use ottla_wire::{ErrorCode, RequestKind, ResponseKind};
 use ottla_world::{Context, Input, Time};
 use query::Query;
 use queue::QueueEntry;
@@ -68,6 +68,8 @@ pub struct RdConsumer {
     polled_at: Time,
     has_fatal_error: bool,
     warnings: Vec<RdWarning>,
+    /// The authorization errors that were reported and still apply, or `None` if each occurrence is reported.
+    refusals: Option<Vec<ConsumeError>>,
 }
 
 impl RdConsumer {
@@ -118,6 +120,7 @@ impl RdConsumer {
             polled_at: cx.now(),
             has_fatal_error: false,
             warnings: Vec::new(),
+            refusals: Some(Vec::new()),
         };
         consumer.run(cx);
         consumer
@@ -134,6 +137,17 @@ impl RdConsumer {
     pub fn with_security(mut self, security: Option<ottla_security::ClientSecurity>) -> RdConsumer {
         self.core.network.set_security(security);
         self
+    }
+
+    /// Reports an authorization error after every attempt, as kafka-python does. librdkafka reports it once.
+    #[must_use]
+    pub fn with_repeated_refusals(self) -> RdConsumer {
+        RdConsumer { refusals: None, ..self }
+    }
+
+    /// The error of the last coordinator lookup, if the user may not access the group.
+    pub fn group_refusal(&self) -> Option<&JavaError> {
+        self.core.coordinator.refusal.as_ref()
     }
 
     /// Removes and returns the latest connections that failed, if [`RdConsumer::with_security`] was called.
@@ -289,7 +303,14 @@ impl RdConsumer {
         subscription.metadata_changed(&network.metadata, false);
         let version = network.metadata.update_version;
         let is_usable = !network.metadata.is_bootstrap;
-        if let Some(error) = network.take_fatal_error() {
+        let error = network.take_fatal_error();
+        // A subscribed topic that the user may not describe is reported as unavailable instead.
+        let is_refused = |at: &TopicPartition| {
+            network.metadata.errors.get(at.topic.as_str()) == Some(&ErrorCode::TopicAuthorizationFailed)
+        };
+        if let Some(error) =
+            error.filter(|error| !error.is_authorization_error() || self.assigned.keys().any(is_refused))
+        {
             self.report(ConsumeError::Other(error));
         }
         if std::mem::replace(&mut self.metadata_version, version) != version && is_usable {

@@ -8,6 +8,9 @@ use crate::network::Outcome;
 use ottla_wire::{ErrorCode, ResponseKind, messages::FetchResponse};
 use ottla_world::Context;
 
+/// The default of `fetch.error.backoff.ms`.
+const FETCH_ERROR_BACKOFF_MS: u64 = 500;
+
 /// An entry of the queue.
 #[derive(Clone, Debug)]
 pub(super) enum QueueEntry {
@@ -125,6 +128,15 @@ impl RdConsumer {
         if self.queue.iter().any(is_same) {
             return;
         }
+        let is_refusal = matches!(&error, ConsumeError::Other(error) if error.is_authorization_error());
+        if let Some(reported) =
+            self.refusals.as_mut().filter(|_| is_refusal || matches!(error, ConsumeError::FetchRefused(..)))
+        {
+            if reported.contains(&error) {
+                return;
+            }
+            reported.push(error.clone());
+        }
         // This error goes to the front, because the rebalance that follows it discards the queued records.
         let is_urgent = matches!(error, ConsumeError::MaxPollExceeded(_));
         self.queue.insert(if is_urgent { 0 } else { self.queue.len() }, QueueEntry::Message(RdMessage::Error(error)));
@@ -170,7 +182,23 @@ impl RdConsumer {
             let state = self.core.subscription.partitions.get(&fetched.partition);
             let is_from_leader = state.is_some_and(|state| state.preferred_replica.is_none());
             match fetched.error {
-                ErrorCode::None => self.core.buffered.push_back(fetched),
+                ErrorCode::None => {
+                    let still_applies = |error: &ConsumeError| match error {
+                        ConsumeError::FetchRefused(at, _) => at.partition != fetched.partition,
+                        _ => self.core.coordinator.refusal.is_some(),
+                    };
+                    self.refusals.iter_mut().for_each(|reported| reported.retain(still_applies));
+                    self.core.buffered.push_back(fetched);
+                }
+                ErrorCode::TopicAuthorizationFailed => {
+                    if let Some(state) = self.core.subscription.partitions.get_mut(&fetched.partition) {
+                        state.retry_at = cx.now().plus_millis(FETCH_ERROR_BACKOFF_MS);
+                    }
+                    self.report(ConsumeError::FetchRefused(
+                        PartitionOffset::new(&fetched.partition, fetched.offset),
+                        broker,
+                    ));
+                }
                 ErrorCode::OffsetOutOfRange if is_from_leader => {
                     let at = PartitionOffset::new(&fetched.partition, fetched.offset);
                     if self.core.subscription.request_reset(&fetched.partition, None) {

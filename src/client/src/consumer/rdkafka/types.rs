@@ -106,6 +106,8 @@ pub enum ConsumeError {
     NoCommittedOffset(TopicPartition),
     /// The position is out of range on the given broker, and `auto.offset.reset` is `error`.
     OutOfRange(PartitionOffset, i32),
+    /// The user may not read the partition from the given broker. The consumer retries.
+    FetchRefused(PartitionOffset, i32),
     /// The application exceeded `max.poll.interval.ms` by this many milliseconds.
     MaxPollExceeded(u64),
     /// The coordinator rejected the join. The consumer retries.

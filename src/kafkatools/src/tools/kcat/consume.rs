@@ -1,13 +1,16 @@
 //! kcat's consumer modes, `-C` and `-G`. The end of a partition is reported each time it is reached.
 
 use super::{
+    errors::{GROUP_REFUSAL, delivery_error},
     format::write,
     metadata_request::log,
     options::{Options, StartOffset},
     stdout::Stdout,
 };
 use crate::tools::tool::Tool;
-use ottla_client::{Consumer, ConsumerEvent, ConsumerRecord, JavaError, OffsetAndMetadata, TopicPartition};
+use ottla_client::{
+    ConnectionFailure, Consumer, ConsumerEvent, ConsumerRecord, JavaError, OffsetAndMetadata, TopicPartition,
+};
 use ottla_world::{Input, Sink, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -90,7 +93,9 @@ impl KcatConsumer {
         let defaults =
             [("auto.offset.reset", "latest"), ("enable.auto.commit", "false"), ("isolation.level", "read_committed")];
         let settings = options.settings.client(&options.servers.to_string(), &defaults);
-        let mut consumer = Consumer::with_resolver(&settings, tool.cx.resolver())?.without_fetch_sessions();
+        let mut consumer = Consumer::with_resolver(&settings, tool.cx.resolver())?
+            .without_fetch_sessions()
+            .with_security(options.security.clone());
         let names: Vec<TopicPartition> = partitions.keys().cloned().collect();
         consumer.assign(&names);
         for (partition, (leader, bounds)) in partitions {
@@ -137,7 +142,9 @@ impl KcatConsumer {
         ];
         let mut settings = options.settings.client(&options.servers.to_string(), &defaults);
         settings.insert("group.id".to_owned(), group.to_owned());
-        let mut consumer = Consumer::with_resolver(&settings, tool.cx.resolver())?.without_fetch_sessions();
+        let mut consumer = Consumer::with_resolver(&settings, tool.cx.resolver())?
+            .without_fetch_sessions()
+            .with_security(options.security.clone());
         match options.operands.iter().any(|topic| topic.starts_with('^')) {
             true => consumer.subscribe_pattern(&pattern(&options.operands))?,
             false => consumer.subscribe(&options.operands)?,
@@ -231,6 +238,12 @@ impl KcatConsumer {
                     partitions.iter().for_each(|partition| _ = self.reported_ends.remove(partition));
                     self.report_rebalance(tool, "revoked", &partitions);
                 }
+                // kcat exits at once, without leaving its group.
+                ConsumerEvent::Failed { error } if error.is_authorization_error() => {
+                    tool.error_line(format!("% ERROR: {}", self.describe_refusal(&error)));
+                    self.stdout.flush(tool);
+                    return Some(1);
+                }
                 ConsumerEvent::Failed { error } => {
                     tool.error_line(format!("% ERROR: {}", error.text()));
                     if !options.continues_on_error {
@@ -247,6 +260,19 @@ impl KcatConsumer {
             self.commit(tool);
         }
         self.code.filter(|_| self.consumer.is_closed()).inspect(|_| self.stdout.flush(tool))
+    }
+
+    fn describe_refusal(&self, error: &JavaError) -> String {
+        let assigned = self.consumer.assignment();
+        let refused = assigned.iter().find(|at| error.text().ends_with(&format!("[{}]", at.topic)));
+        match refused {
+            _ if error.is("GroupAuthorizationException") => format!("Consumer error: {GROUP_REFUSAL}"),
+            Some(at) => {
+                let (broker, reason) = (self.consumer.leader(at).unwrap_or(-1), delivery_error(error));
+                format!("Topic {} [{}] error: Fetch from broker {broker} failed: {reason}", at.topic, at.partition)
+            }
+            None => format!("Consumer error: {}", delivery_error(error)),
+        }
     }
 
     fn print(&mut self, tool: &mut Tool<'_, '_>, options: &Options, records: Vec<ConsumerRecord>) {
@@ -327,6 +353,11 @@ impl KcatConsumer {
         if exits {
             self.close(tool, 0);
         }
+    }
+
+    /// Removes and returns the latest connections that failed.
+    pub fn take_connection_failures(&mut self) -> Vec<ConnectionFailure> {
+        self.consumer.take_connection_failures()
     }
 
     /// The next wakeup time.

@@ -68,6 +68,15 @@ pub fn broker_error(code: i16) -> String {
     format!("Broker: {}", known.copied().unwrap_or_else(|| ErrorCode::from_code(code).name()))
 }
 
+/// librdkafka's message for a group that the user may not access.
+pub const GROUP_REFUSAL: &str = "FindCoordinator response error: Group authorization failed.";
+
+/// librdkafka's message for a transactional ID that the user may not access. `broker` is the name of the one that refused it.
+pub fn transactional_id_refusal(broker: &str) -> String {
+    let error = broker_error(ErrorCode::TransactionalIdAuthorizationFailed.code());
+    format!("Failed to find transaction coordinator: {broker}: {error}: Transactional Id authorization failed.")
+}
+
 /// librdkafka's message for a failed delivery.
 pub fn delivery_error(error: &JavaError) -> String {
     let name = error.simple_name();

@@ -13,11 +13,11 @@ fn partition_error(code: i16) -> String {
 }
 
 /// The ID and name of the responding server. It has a broker ID only if a broker advertises the same address.
-fn origin(reply: &MetadataReply) -> (i32, String) {
+pub fn origin(reply: &MetadataReply) -> (i32, String) {
     let mut brokers = reply.metadata.brokers.iter();
     match brokers.find(|broker| format!("{}:{}", &*broker.host, broker.port) == reply.server) {
-        Some(broker) => (broker.node_id.0, format!("{}/{}", reply.server, broker.node_id.0)),
-        None => (-1, format!("{}/bootstrap", reply.server)),
+        Some(broker) => (broker.node_id.0, format!("{}{}/{}", reply.scheme, reply.server, broker.node_id.0)),
+        None => (-1, format!("{}{}/bootstrap", reply.scheme, reply.server)),
     }
 }
 

@@ -1,31 +1,37 @@
 //! kcat's initial Metadata request. It tries the `-b` servers in turn until one responds or the timeout expires.
 
-use super::{addresses::Server, options::Options};
+use super::{
+    addresses::Server,
+    direct_request::{AttemptEnd, DirectRequest},
+    options::Options,
+    security::{Release, describe_failure},
+};
 use crate::tools::tool::Tool;
 use ottla_wire::{
     ApiKey, RequestKind, ResponseKind,
     messages::{MetadataRequest, MetadataResponse, metadata_request::MetadataRequestTopic},
     topic_name,
 };
-use ottla_world::{ConnectError, ConnectionId, Input, Time};
+use ottla_world::{ConnectError, Input, Time};
 use std::net::IpAddr;
 
 /// A request version that old brokers also support.
 const VERSION: i16 = 11;
 /// The delay before trying the next server, in milliseconds.
 const RETRY_MS: u64 = 1000;
+const CLIENT_ID: &str = "rdkafka";
 
 /// A metadata lookup in progress.
 #[derive(Clone, Debug)]
 pub struct MetadataLookup {
     /// The bootstrap servers and their failure counts.
     servers: Vec<(Server, u32)>,
-    topic: Option<String>,
-    auto_create: bool,
+    /// What precedes an address in log lines, such as `ssl://`.
+    scheme: String,
+    request: DirectRequest,
     /// The client type in log lines: `producer` or `consumer`.
     role: &'static str,
     current: usize,
-    connection: Option<ConnectionId>,
     retry_at: Option<Time>,
     deadline: Time,
     errors: Vec<String>,
@@ -39,6 +45,8 @@ pub struct MetadataReply {
     pub metadata: MetadataResponse,
     /// The bootstrap server's address, such as `localhost:9092`.
     pub server: String,
+    /// What precedes the address in the server's name, such as `ssl://`.
+    pub scheme: String,
 }
 
 /// The status of a lookup.
@@ -61,13 +69,15 @@ impl MetadataLookup {
         auto_create: bool,
         timeout_ms: u64,
     ) -> MetadataLookup {
+        let topics = topic.map(|name| vec![MetadataRequestTopic::default().with_name(Some(topic_name(name)))]);
+        let request = MetadataRequest::default().with_topics(topics).with_allow_auto_topic_creation(auto_create);
+        let frame = ottla_wire::encode_request(VERSION, 1, Some(CLIENT_ID), &RequestKind::Metadata(request));
         MetadataLookup {
             servers: options.servers.all.iter().map(|server| (server.clone(), 0)).collect(),
-            topic: topic.map(str::to_owned),
-            auto_create,
+            scheme: options.settings.scheme(),
+            request: DirectRequest::new(frame.unwrap_or_default(), CLIENT_ID, options.security.clone()),
             role: options.role(),
             current: 0,
-            connection: None,
             retry_at: None,
             deadline: tool.cx.now().plus_millis(timeout_ms),
             errors: Vec::new(),
@@ -77,34 +87,37 @@ impl MetadataLookup {
 
     /// Handles an input and reconnects if a retry is due.
     pub fn advance(&mut self, tool: &mut Tool<'_, '_>, input: &Input) -> Outcome {
-        match input {
-            Input::Connected { connection } if self.connection == Some(*connection) => self.send(tool, *connection),
-            Input::ConnectFailed { connection, error } if self.connection == Some(*connection) => {
-                self.on_connect_failed(tool, *error);
-            }
-            Input::Closed { connection } if self.connection == Some(*connection) => self.on_disconnected(tool),
-            Input::Frame { connection, frame } if self.connection == Some(*connection) => {
-                tool.cx.close(*connection);
-                let reply = ottla_wire::decode_response(ApiKey::Metadata, VERSION, frame);
-                if let Ok((_, ResponseKind::Metadata(metadata))) = reply {
-                    self.connection = None;
-                    let server = self.servers[self.current].0.to_string();
-                    return Outcome::Received(Box::new(MetadataReply { metadata, server }));
+        match self.request.handle(tool.cx, input) {
+            Some(AttemptEnd::Response(frame)) => {
+                if let Ok((_, ResponseKind::Metadata(metadata))) =
+                    ottla_wire::decode_response(ApiKey::Metadata, VERSION, &frame)
+                {
+                    let (server, scheme) = (self.servers[self.current].0.to_string(), self.scheme.clone());
+                    return Outcome::Received(Box::new(MetadataReply { metadata, server, scheme }));
                 }
                 self.schedule_retry(tool);
             }
-            _ => {}
+            Some(AttemptEnd::Unreachable(error)) => {
+                let (kind, reason) = connect_failure(&self.servers[self.current].0, error);
+                self.report_failure(tool, 3, kind, &reason, "0ms in state CONNECT");
+            }
+            Some(AttemptEnd::Refused(refused)) => {
+                let failure = describe_failure(&refused.cause, refused.stage, Release::Kcat);
+                let after = format!("{}ms in state {}", refused.elapsed_ms, failure.state);
+                self.report_failure(tool, failure.level, failure.kind.text(), &failure.reason, &after);
+            }
+            None => {}
         }
         let now = tool.cx.now();
         if now >= self.deadline {
             return Outcome::TimedOut;
         }
-        if self.connection.is_none()
+        if self.request.connection().is_none()
             && self.retry_at.is_none_or(|at| at <= now)
             && let Some((Server { host, port }, _)) = self.servers.get(self.current)
         {
             self.retry_at = None;
-            self.connection = Some(tool.cx.connect(host, *port));
+            self.request.connect(tool.cx, host, *port);
         }
         Outcome::Waiting
     }
@@ -114,44 +127,21 @@ impl MetadataLookup {
         Some(self.retry_at.map_or(self.deadline, |at| at.min(self.deadline)))
     }
 
-    fn send(&self, tool: &mut Tool<'_, '_>, connection: ConnectionId) {
-        let topic = |name: &String| MetadataRequestTopic::default().with_name(Some(topic_name(name)));
-        let topics = self.topic.as_ref().map(|name| vec![topic(name)]);
-        let request = MetadataRequest::default().with_topics(topics).with_allow_auto_topic_creation(self.auto_create);
-        let frame = ottla_wire::encode_request(VERSION, 1, Some("rdkafka"), &RequestKind::Metadata(request));
-        if let Ok(frame) = frame {
-            tool.cx.send(connection, frame);
-        }
-    }
-
     fn schedule_retry(&mut self, tool: &Tool<'_, '_>) {
-        self.connection = None;
         self.current = (self.current + 1) % self.servers.len();
         self.retry_at = Some(tool.cx.now().plus_millis(RETRY_MS));
     }
 
-    fn on_connect_failed(&mut self, tool: &mut Tool<'_, '_>, error: ConnectError) {
-        let Some((server, _)) = self.servers.get(self.current) else { return };
-        let (kind, reason) = connect_failure(server, error);
-        self.report_failure(tool, 3, kind, &reason, "CONNECT");
-    }
-
-    /// Handles a connection that the server closed without responding. This happens if `-b` points at ZooKeeper, for example.
-    fn on_disconnected(&mut self, tool: &mut Tool<'_, '_>) {
-        let reason = "Disconnected while requesting ApiVersion: might be caused by incorrect security.protocol configuration \
-                   (connecting to a SSL listener?) or broker version is < 0.10 (see api.version.request)";
-        self.report_failure(tool, 6, "Broker transport failure", reason, "APIVERSION_QUERY");
-    }
-
-    fn report_failure(&mut self, tool: &mut Tool<'_, '_>, level: u8, kind: &str, reason: &str, state: &str) {
+    fn report_failure(&mut self, tool: &mut Tool<'_, '_>, level: u8, kind: &str, reason: &str, after: &str) {
         let Some((server, failures)) = self.servers.get_mut(self.current) else { return };
         let suppressed = match *failures {
             0 => String::new(),
             count => format!(", {count} identical error(s) suppressed"),
         };
         *failures += 1;
-        let text = format!("{server}/bootstrap: {reason} (after 0ms in state {state}{suppressed})");
-        let line = format!("[thrd:{server}/bootstrap]: {text}");
+        let name = format!("{}{server}/bootstrap", self.scheme);
+        let text = format!("{name}: {reason} (after {after}{suppressed})");
+        let line = format!("[thrd:{name}]: {text}");
         if !self.quiet {
             log(tool, level, "FAIL", self.role, &line);
         }

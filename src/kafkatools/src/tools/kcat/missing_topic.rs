@@ -1,5 +1,5 @@
 //! Fails `kcat -P` records whose topic does not exist: after `topic.metadata.propagation.max.ms` or `message.timeout.ms`, or
-//! without delay if the name is invalid.
+//! without delay if the name is invalid or the user may not describe the topic.
 
 use super::{errors::broker_error, input::InputBuffer, options::Options};
 use crate::tools::tool::Tool;
@@ -37,7 +37,7 @@ impl MissingTopic {
         self.wakes_at = Some(expires_at).filter(|at| *at > now);
         let timeout_ms = match ErrorCode::from_code(self.error) {
             ErrorCode::None => u64::MAX,
-            ErrorCode::InvalidTopicException => 0,
+            ErrorCode::InvalidTopicException | ErrorCode::TopicAuthorizationFailed => 0,
             _ => options.settings.propagation_ms(),
         };
         let is_missing = self.error != 0 && now >= self.started.plus_millis(timeout_ms);
@@ -45,7 +45,9 @@ impl MissingTopic {
             self.buffered_bytes = input.buffered_bytes();
         } else if let Some(raw) = input.next_record_after(self.buffered_bytes, &options.delimiter) {
             let bytes = raw.bytes.len();
-            tool.error_line(format!("% ERROR: Failed to produce message ({bytes} bytes): Local: Unknown topic"));
+            let is_refused = self.error == ErrorCode::TopicAuthorizationFailed.code();
+            let reason = if is_refused { broker_error(self.error) } else { "Local: Unknown topic".to_owned() };
+            tool.error_line(format!("% ERROR: Failed to produce message ({bytes} bytes): {reason}"));
             return Some(1);
         }
         // kcat handles no delivery reports while it reads input.

@@ -2,6 +2,7 @@
 
 pub mod addresses;
 mod consume;
+pub mod direct_request;
 pub mod errors;
 mod format;
 mod input;
@@ -13,6 +14,7 @@ pub mod partitioner;
 mod produce;
 pub mod properties;
 mod query;
+pub mod security;
 pub mod settings;
 mod state;
 mod stdout;

@@ -51,6 +51,8 @@ pub struct Options {
     pub mode: Mode,
     /// The bootstrap servers.
     pub servers: Servers,
+    /// The TLS and SASL configuration, once kcat has read its files.
+    pub security: Option<ottla_security::ClientSecurity>,
     /// The topic (`-t`).
     pub topic: Option<String>,
     /// The partitions and timestamps to look up, from each `-t` that follows `-Q`.
@@ -425,6 +427,7 @@ impl Options {
         Ok(Options {
             mode,
             servers: Servers::read(&brokers, partial.settings.protocol()),
+            security: None,
             topic: partial.topic,
             queries: partial.queries,
             partition: args.value('p').map(|text| atoi(text) as i32).filter(|partition| *partition >= 0),

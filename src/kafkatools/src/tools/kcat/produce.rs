@@ -1,13 +1,15 @@
 //! kcat's producer mode, `-P`. Each file or delimited piece of input becomes one record.
 
 use super::{
-    errors::delivery_error,
+    errors::{delivery_error, transactional_id_refusal},
     input::{InputBuffer, READ_BYTES, RawRecord},
+    metadata::origin,
+    metadata_request::{MetadataReply, log},
     options::Options,
 };
 use crate::tools::tool::Tool;
 use bytes::Bytes;
-use ottla_client::{JavaError, Producer, ProducerEvent, ProducerRecord, TransactionCall};
+use ottla_client::{ConnectionFailure, JavaError, Producer, ProducerEvent, ProducerRecord, TransactionCall};
 use ottla_world::{Input, Time};
 
 /// How long keyless records stick to one partition: the default of `sticky.partitioning.linger.ms`.
@@ -20,11 +22,19 @@ pub struct KcatProducer {
     /// Pairs of partition and leader ID.
     leaders: Vec<(i32, i32)>,
     partitions: u32,
+    /// The name of the broker that sent the metadata, and that of its thread.
+    broker: String,
+    thread: String,
     /// The sticky partition and its expiry time.
     sticky: Option<(u32, Time)>,
     sent: u64,
     failed: bool,
     transactional: bool,
+    /// Whether `init_transactions()` is in progress. kcat blocks in it, so the notice for the end of the input waits.
+    is_initializing: bool,
+    end_notice: Option<&'static str>,
+    /// Whether the broker has refused a record for lack of an ACL.
+    is_refused: bool,
     ending: bool,
     closing: bool,
 }
@@ -40,6 +50,18 @@ fn split(raw: RawRecord, options: &Options) -> (Option<Vec<u8>>, Option<Vec<u8>>
     (Some(key).filter(is_non_null).or_else(|| options.key.clone()), Some(value).filter(is_non_null))
 }
 
+/// Prints the fatal error for a transactional ID that the user may not access.
+fn report_refused_id(tool: &mut Tool<'_, '_>, options: &Options, broker: &str) {
+    let reason = transactional_id_refusal(broker);
+    if !options.quiet {
+        let text = format!("[thrd:main]: Fatal transaction error: {reason} (TRANSACTIONAL_ID_AUTHORIZATION_FAILED)");
+        log(tool, 1, "TXNERR", "producer", &text);
+    }
+    let text = format!("[thrd:main]: Fatal error: Broker: Transactional Id authorization failed: {reason}");
+    log(tool, 0, "FATAL", "producer", &text);
+    tool.error_line(format!("% ERROR: init_transactions(): {reason}"));
+}
+
 impl KcatProducer {
     /// Creates the producer. `leaders` lists the topic's partitions with their leader IDs.
     ///
@@ -48,6 +70,7 @@ impl KcatProducer {
     pub fn new(
         tool: &mut Tool<'_, '_>,
         options: &Options,
+        reply: &MetadataReply,
         leaders: Vec<(i32, i32)>,
     ) -> Result<KcatProducer, JavaError> {
         let defaults = [("acks", "all"), ("enable.idempotence", "false"), ("linger.ms", "5")];
@@ -56,7 +79,9 @@ impl KcatProducer {
         if transactional {
             settings.insert("enable.idempotence".to_owned(), "true".to_owned());
         }
-        let mut producer = Producer::with_resolver(&settings, tool.cx.resolver())?.with_older_transactions();
+        let mut producer = Producer::with_resolver(&settings, tool.cx.resolver())?
+            .with_older_transactions()
+            .with_security(options.security.clone());
         if transactional {
             tool.eprintln("% Using transactional producer");
             producer.init_transactions(tool.cx);
@@ -71,10 +96,15 @@ impl KcatProducer {
             producer,
             leaders,
             partitions,
+            broker: origin(reply).1,
+            thread: format!("{}{}/bootstrap", reply.scheme, reply.server),
             sticky: None,
             sent: 0,
             failed: false,
             transactional,
+            is_initializing: transactional,
+            end_notice: None,
+            is_refused: false,
             ending: false,
             closing: false,
         })
@@ -187,11 +217,11 @@ impl KcatProducer {
         self.ending = true;
         match (self.transactional, is_interrupted) {
             (true, true) => {
-                tool.eprintln("% Aborting transaction due to termination signal");
+                self.end_notice = Some("% Aborting transaction due to termination signal");
                 self.producer.abort_transaction(tool.cx);
             }
             (true, false) => {
-                tool.eprintln("% Committing transaction");
+                self.end_notice = Some("% Committing transaction");
                 self.producer.commit_transaction(tool.cx);
             }
             (false, _) => self.producer.flush(tool.cx),
@@ -202,9 +232,30 @@ impl KcatProducer {
     pub fn advance(&mut self, tool: &mut Tool<'_, '_>, options: &Options, input: &Input) -> Option<u8> {
         self.producer.handle(tool.cx, input);
         self.producer.poll(tool.cx);
+        let calls = self.producer.take_transaction_events();
+        if let Some(init) = calls.iter().find(|event| event.call == TransactionCall::Init) {
+            if init.result.as_ref().is_err_and(|error| error.is("TransactionalIdAuthorizationException")) {
+                report_refused_id(tool, options, &self.broker);
+                return Some(1);
+            }
+            self.is_initializing = false;
+        }
+        if let Some(notice) = self.end_notice.take_if(|_| !self.is_initializing) {
+            tool.eprintln(notice);
+        }
         for event in self.producer.take_events() {
             match event {
                 ProducerEvent::Failed { error, .. } => {
+                    // librdkafka forgets the partitions of a topic that it may not write to.
+                    if error.is("TopicAuthorizationException")
+                        && !std::mem::replace(&mut self.is_refused, true)
+                        && !options.quiet
+                    {
+                        let (topic, count) = (options.topic.as_deref().unwrap_or_default(), self.partitions);
+                        let text =
+                            format!("[thrd:{}]: Topic {topic} partition count changed from {count} to 0", self.thread);
+                        log(tool, 5, "PARTCNT", "producer", &text);
+                    }
                     self.report_delivery_failure(tool, options, &delivery_error(&error));
                 }
                 ProducerEvent::Delivered { partition, offset, .. } if options.verbosity > 2 => {
@@ -215,9 +266,11 @@ impl KcatProducer {
                 ProducerEvent::Delivered { .. } => {}
             }
         }
-        for event in self.producer.take_transaction_events() {
+        for event in calls {
             if let Err(error) = &event.result {
-                tool.error_line(format!("% ERROR: {}", error.text()));
+                let reason =
+                    if error.is_authorization_error() { delivery_error(error) } else { error.text().to_owned() };
+                tool.error_line(format!("% ERROR: {reason}"));
                 self.failed = true;
                 self.producer.close(tool.cx);
             } else if matches!(event.call, TransactionCall::Commit | TransactionCall::Abort) {
@@ -235,6 +288,11 @@ impl KcatProducer {
         // Discard the Java-style log lines, which librdkafka would not print.
         self.producer.take_log();
         self.producer.is_closed().then_some(self.code())
+    }
+
+    /// Removes and returns the latest connections that failed.
+    pub fn take_connection_failures(&mut self) -> Vec<ConnectionFailure> {
+        self.producer.take_connection_failures()
     }
 
     /// The next wakeup time.

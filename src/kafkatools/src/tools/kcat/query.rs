@@ -5,7 +5,9 @@ use super::{
     options::{Options, StartOffset},
 };
 use crate::tools::tool::Tool;
-use ottla_client::{Admin, AdminRequest, AdminResponse, CallId, JavaError, OffsetSpec, TopicPartition};
+use ottla_client::{
+    Admin, AdminRequest, AdminResponse, CallId, ConnectionFailure, JavaError, OffsetSpec, TopicPartition,
+};
 use ottla_world::{Input, Time};
 use std::collections::{BTreeMap, VecDeque};
 
@@ -48,7 +50,8 @@ impl Query {
         queue: Vec<BTreeMap<TopicPartition, OffsetSpec>>,
     ) -> Result<Query, JavaError> {
         let admin =
-            Admin::with_resolver(&options.settings.client(&options.servers.to_string(), &[]), tool.cx.resolver())?;
+            Admin::with_resolver(&options.settings.client(&options.servers.to_string(), &[]), tool.cx.resolver())?
+                .with_security(options.security.clone());
         Ok(Query { admin, queue: queue.into(), responses: Vec::new(), pending: None, read_committed: false })
     }
 
@@ -95,6 +98,11 @@ impl Query {
                 Err(error) => return Some(Err(error)),
             }
         }
+    }
+
+    /// Removes and returns the latest connections that failed.
+    pub fn take_connection_failures(&mut self) -> Vec<ConnectionFailure> {
+        self.admin.take_connection_failures()
     }
 
     /// The next wakeup time.

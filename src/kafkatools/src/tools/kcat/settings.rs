@@ -31,7 +31,6 @@ const JAVA_NAMES: &[(&str, &str)] = &[
     ("message.send.max.retries", "retries"),
     ("partition.assignment.strategy", "partition.assignment.strategy"),
     ("request.timeout.ms", "request.timeout.ms"),
-    ("security.protocol", "security.protocol"),
     ("session.timeout.ms", "session.timeout.ms"),
     ("transactional.id", "transactional.id"),
 ];
@@ -171,6 +170,35 @@ impl Settings {
     /// The value of `security.protocol`.
     pub fn protocol(&self) -> &str {
         self.value("security.protocol").unwrap_or("plaintext")
+    }
+
+    /// Whether `security.protocol` has TLS or SASL.
+    pub fn is_secured(&self) -> bool {
+        self.protocol() != "plaintext"
+    }
+
+    /// What precedes a broker's address in its name: the protocol, unless that is plaintext.
+    pub fn scheme(&self) -> String {
+        if self.is_secured() { format!("{}://", self.protocol()) } else { String::new() }
+    }
+
+    /// Warnings for SASL properties that have no effect, without the word `Configuration` at their start.
+    pub fn unused_sasl(&self) -> Vec<String> {
+        let (mechanism, mut texts) = (self.value("sasl.mechanisms"), Vec::new());
+        if let Some(mechanism) = mechanism.filter(|_| !self.protocol().starts_with("sasl_")) {
+            texts.push(format!(
+                "property `sasl.mechanism` set to `{mechanism}` but `security.protocol` is not configured for SASL: recommend \
+                 setting `security.protocol` to SASL_SSL or SASL_PLAINTEXT"
+            ));
+        }
+        if self.global.contains_key("sasl.username")
+            && !mechanism.is_some_and(|name| name == "PLAIN" || name.starts_with("SCRAM"))
+        {
+            texts.push(
+                "property `sasl.username` only applies when `sasl.mechanism` is set to PLAIN or SCRAM-SHA-..".into(),
+            );
+        }
+        texts
     }
 
     /// The time to wait for a new topic to appear in metadata (`topic.metadata.propagation.max.ms`).

@@ -9,9 +9,11 @@ use super::{
     options::{EarlyExit, Mode, Options, StartOffset, StartupContext, VERSION, usage},
     produce::KcatProducer,
     query::{Query, bounds_by_partition, spec},
+    security::{LoginFailure, Release, SecurityError, describe_failure, read_security},
 };
 use crate::tools::tool::{Clients, Main, Tool};
-use ottla_client::{JavaError, TopicPartition};
+use ottla_client::{DisconnectCause, JavaError, TopicPartition};
+use ottla_command::files::{Files, resolve};
 use ottla_wire::schema::quoted;
 use ottla_world::{Input, Signal, Source, Time};
 use std::collections::BTreeMap;
@@ -32,6 +34,8 @@ pub struct Kcat {
     absent_topic: MissingTopic,
     /// Whether "All broker connections are down" has been reported.
     all_brokers_down: bool,
+    /// The last logged reason for a failed login, by broker name.
+    failed_logins: BTreeMap<String, String>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -39,6 +43,8 @@ enum Phase {
     #[default]
     Starting,
     FetchingMetadata(MetadataLookup),
+    /// Asking why this topic of `-G` is not in the list of all topics.
+    ExplainingTopic(MetadataLookup, String),
     /// Waiting for topic auto-creation. Metadata is requested again at this time.
     AwaitingTopic(Time),
     /// Looking up offsets for `-Q`. Holds the partitions in output order.
@@ -61,8 +67,11 @@ impl Main for Kcat {
             Input::Signal(signal) => self.signal(tool, *signal),
             _ => {}
         }
-        if let Some(options) = self.options.take() {
-            self.drive(tool, &options, input);
+        if let Some(mut options) = self.options.take() {
+            if !matches!(self.phase, Phase::Starting) || !self.initialize_or_exit(tool, &mut options) {
+                self.drive(tool, &options, input);
+                self.log_failed_logins(tool, &options);
+            }
             self.options = Some(options);
         }
     }
@@ -72,6 +81,7 @@ impl Main for Kcat {
             Phase::FetchingMetadata(lookup) => {
                 [lookup.next_wakeup(), self.absent_topic.wakes_at].into_iter().flatten().min()
             }
+            Phase::ExplainingTopic(lookup, _) => lookup.next_wakeup(),
             Phase::AwaitingTopic(at) => Some(*at),
             Phase::Querying(query, _) | Phase::ListingOffsets(query, _) => query.next_wakeup(),
             Phase::Produce(producing) => producing.next_wakeup(),
@@ -198,11 +208,21 @@ impl Kcat {
     }
 
     /// Validates the configuration, warns about ignored properties and opens input files. Returns true if kcat has exited.
-    fn initialize_or_exit(&mut self, tool: &mut Tool<'_, '_>, options: &Options) -> bool {
+    fn initialize_or_exit(&mut self, tool: &mut Tool<'_, '_>, options: &mut Options) -> bool {
         let role = options.role();
         if let Some(reason) = options.settings.refusal(options.consumes()) {
             self.fail(tool, &format!("Failed to create {role}: {reason}"));
             return true;
+        }
+        if options.settings.is_secured() {
+            let read_file = |path: &str| Files::new(tool.cx).read_all(&resolve(&tool.invocation.cwd, path));
+            match read_security(&options.settings, Release::Kcat, &read_file) {
+                Ok(security) => options.security = security,
+                Err(SecurityError::Invalid(reason) | SecurityError::Unsupported(reason)) => {
+                    self.fail(tool, &format!("Failed to create {role}: {reason}"));
+                    return true;
+                }
+            }
         }
         let mut warn =
             |level: u8, facility: &str, text: &str| log(tool, level, facility, role, &format!("[thrd:app]: {text}"));
@@ -211,6 +231,9 @@ impl Kcat {
         }
         for text in options.settings.ignored(options.consumes(), matches!(options.mode, Mode::Group(_))) {
             warn(4, "CONFWARN", &text);
+        }
+        for text in options.settings.unused_sasl() {
+            warn(4, "CONFWARN", &format!("Configuration {text}"));
         }
         // The coordinator of a group counts as a broker.
         if options.servers.all.is_empty() && options.settings.group().is_none() {
@@ -228,6 +251,28 @@ impl Kcat {
             return true;
         }
         !options.operands.is_empty() && !self.open_files(tool, options)
+    }
+
+    /// Logs the handshakes that failed after the first metadata arrived, such as with a broker's advertised host name.
+    fn log_failed_logins(&mut self, tool: &mut Tool<'_, '_>, options: &Options) {
+        let failures = match &mut self.phase {
+            Phase::Querying(query, _) | Phase::ListingOffsets(query, _) => query.take_connection_failures(),
+            Phase::Produce(producing) => producing.take_connection_failures(),
+            Phase::Consume(consuming) => consuming.take_connection_failures(),
+            _ => return,
+        };
+        for failed in
+            failures.iter().filter(|failed| matches!(failed.cause, DisconnectCause::Login(_)) && !options.quiet)
+        {
+            let LoginFailure { level, reason, state, .. } =
+                describe_failure(&failed.cause, failed.stage, Release::Kcat);
+            let id = if failed.node.id < 0 { "bootstrap".to_owned() } else { failed.node.id.to_string() };
+            let name = format!("{}{}:{}/{id}", options.settings.scheme(), failed.node.host, failed.node.port);
+            if self.failed_logins.insert(name.clone(), reason.clone()).as_ref() != Some(&reason) {
+                let text = format!("[thrd:{name}]: {name}: {reason} (after {}ms in state {state})", failed.elapsed_ms);
+                log(tool, level, "FAIL", options.role(), &text);
+            }
+        }
     }
 
     /// Loads the input files. Returns false if kcat has exited.
@@ -287,7 +332,6 @@ impl Kcat {
             return;
         }
         match std::mem::take(&mut self.phase) {
-            Phase::Starting if self.initialize_or_exit(tool, options) => {}
             Phase::Starting => match &options.mode {
                 Mode::Group(_) if options.operands.is_empty() => {
                     self.fail(tool, "Failed to subscribe to 0 topics: Local: Invalid argument or configuration\n");
@@ -309,6 +353,10 @@ impl Kcat {
                     self.on_metadata(tool, options, &reply);
                 }
                 Outcome::TimedOut => self.on_metadata_timeout(tool, options),
+            },
+            Phase::ExplainingTopic(mut lookup, topic) => match lookup.advance(tool, input) {
+                Outcome::Waiting => self.phase = Phase::ExplainingTopic(lookup, topic),
+                outcome => self.explain_topic(tool, options, &topic, outcome),
             },
             Phase::AwaitingTopic(at) if at <= tool.cx.now() => {
                 self.phase = Kcat::lookup(tool, options);
@@ -415,7 +463,7 @@ impl Kcat {
             }
             Mode::Query => self.query(tool, options, reply),
             Mode::Produce => match metadata::partitions(&reply.metadata, topic.unwrap_or_default()) {
-                Ok(partitions) if !partitions.is_empty() => KcatProducer::new(tool, options, partitions)
+                Ok(partitions) if !partitions.is_empty() => KcatProducer::new(tool, options, reply, partitions)
                     .map(|producing| self.phase = Phase::Produce(Box::new(producing))),
                 // The Metadata request itself triggers auto-creation, if enabled.
                 _ => {
@@ -425,22 +473,42 @@ impl Kcat {
                 }
             },
             Mode::Consume => self.list_offsets(tool, options, reply),
-            Mode::Group(ref group) => {
-                let exists = |topic: &String| metadata::partitions(&reply.metadata, topic).is_ok();
-                let named = options.operands.iter().filter(|topic| !topic.starts_with('^'));
-                if let Some(missing) = named.into_iter().find(|topic| !exists(topic)) {
-                    let reason = "Broker: Unknown topic or partition";
-                    let text = format!("Subscribed topic not available: {missing}: {reason}");
-                    return self.fail(tool, &format!("Topic {missing} [0] error: {text}"));
-                }
-                KcatConsumer::group(tool, options, group)
-                    .map(|consuming| self.phase = Phase::Consume(Box::new(consuming)))
-            }
+            Mode::Group(ref group) => self.join_group(tool, options, group, reply),
         };
         match started {
             Ok(()) if matches!(self.phase, Phase::Done) => {}
             Ok(()) => self.drive(tool, options, &Input::Wake),
             Err(error) => self.fail(tool, error.text()),
+        }
+    }
+
+    /// `-G`: subscribes, unless a topic is not available.
+    fn join_group(
+        &mut self,
+        tool: &mut Tool<'_, '_>,
+        options: &Options,
+        group: &str,
+        reply: &MetadataReply,
+    ) -> Result<(), JavaError> {
+        let mut named = options.operands.iter().filter(|topic| !topic.starts_with('^'));
+        let Some(missing) = named.find(|topic| metadata::partitions(&reply.metadata, topic).is_err()) else {
+            self.phase = Phase::Consume(Box::new(KcatConsumer::group(tool, options, group)?));
+            return Ok(());
+        };
+        // The list of all topics omits those that the user may not describe, so only a lookup by name gives the reason.
+        let lookup = MetadataLookup::new(tool, options, Some(missing), false, UNLIMITED_TIMEOUT_MS);
+        self.phase = Phase::ExplainingTopic(lookup, missing.clone());
+        Ok(())
+    }
+
+    /// Fails with the error of a subscribed topic, or starts again if the topic has appeared.
+    fn explain_topic(&mut self, tool: &mut Tool<'_, '_>, options: &Options, topic: &str, outcome: Outcome) {
+        let Outcome::Received(reply) = outcome else { return self.on_metadata_timeout(tool, options) };
+        match metadata::partitions(&reply.metadata, topic) {
+            Ok(_) => self.phase = Phase::AwaitingTopic(tool.cx.now().plus_millis(METADATA_RETRY_MS)),
+            Err(reason) => {
+                self.fail(tool, &format!("Topic {topic} [0] error: Subscribed topic not available: {topic}: {reason}"))
+            }
         }
     }
 

@@ -33,7 +33,7 @@ class KafkaConsumer:
         self._auto_commits = overrides["enable_auto_commit"]
         interval = int(config["auto_commit_interval_ms"]) if self._auto_commits else None
         is_cooperative = "Cooperative" in overrides["partition_assignment_strategy"]
-        self._id = ask(NO_CLIENT, "consumer.new", settings, interval, is_cooperative)
+        self._id = ask(NO_CLIENT, "consumer.new", settings, interval, is_cooperative, self._brokers.security)
         self._state = _Subscription(self._id, config, is_cooperative)
         self._unread: dict[Any, Any] = {}  # the records of each partition that iteration has yet to return
         self._epochs: dict[Any, int] = {}  # the leader epoch of the last record that it returned from this batch

@@ -33,7 +33,8 @@ class KafkaProducer:
             _counts["producers"] += 1
             config["client_id"] = f"kafka-python-producer-{_counts['producers']}"
         _resolve_config(config, "enable_idempotence" in configs)
-        self._id = ask(NO_CLIENT, "producer.new", engine_settings(Brokers(config), PRODUCER, _UNLIMITED))
+        brokers = Brokers(config)
+        self._id = ask(NO_CLIENT, "producer.new", engine_settings(brokers, PRODUCER, _UNLIMITED), brokers.security)
         self._closed = self._is_closing = self._is_initialized = False
         _exit_functions.append(lambda: self._is_closing or self.close(1))
 

@@ -103,11 +103,13 @@ impl KafkaConsumer {
                 return self.commit(cx, &Request { is_new: false, ..*request });
             }
             Some((_, Some(error))) => return Ok(error.raise()),
-            None if !is_due(deadline, cx.now()) => return Ok(Progress::Wait(deadline)),
+            None if !is_due(deadline, cx.now()) && self.client.group_refusal().is_none() => {
+                return Ok(Progress::Wait(deadline));
+            }
             None => {}
         }
         self.commits.pending.retain(|(_, recipient)| *recipient != Recipient::Caller);
-        Ok(Error::timeout("None").raise())
+        Ok(self.client.group_refusal().map_or_else(|| Error::timeout("None"), Error::from_java).raise())
     }
 
     /// Returns false if the commit has ended without a request.

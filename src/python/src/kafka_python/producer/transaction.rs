@@ -27,6 +27,7 @@ fn transaction_error(error: &JavaError) -> Error {
         Error::Broker(ErrorCode::ProducerFenced | ErrorCode::InvalidProducerEpoch, _) => {
             Error::Broker(ErrorCode::ProducerFenced, None)
         }
+        Error::Broker(code @ ErrorCode::TransactionalIdAuthorizationFailed, _) => Error::Broker(code, None),
         other => other,
     }
 }
