@@ -43,7 +43,7 @@ test('the scene follows a client through TLS, SASL and the authorizer, and names
   assert.deepEqual(await violations(page), []);
 
   await type(page, 1, `${allow("--group '<b>invoices'")}; ${consume('good')}`);
-  await shows(page, '.acls .is-allows', /Topic orders \* Allows this request\|.*Allowed Read group <b>invoices$/);
+  await shows(page, '.acls .is-allows', /Topic orders \* Allows this request\|.*Allowed: Read group <b>invoices$/);
   await shows(page, place('listener:SASL_SSL'), /Consumer · Terminal 1/);
   await press(page, 'console-consumer · billing Failed');
   await shows(page, '.acls > footer', /would now allow this request/);

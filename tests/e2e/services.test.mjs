@@ -15,7 +15,7 @@ async function start(t, ...commands) {
   site.sent.clear();
   const { page, errors } = await open(t, { path: '#/sandbox', viewport: { width: 1280, height: 720 } });
   await hasBrokers(page);
-  assert.deepEqual([...site.sent.keys()].filter((file) => /^(services|scene)\//.test(file)), []);
+  assert.deepEqual([...site.sent.keys()].filter((file) => /^(services|security|scene)\//.test(file)), []);
   await type(page, 1, commands.join('; '));
   return { page, errors };
 }

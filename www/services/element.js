@@ -1,12 +1,12 @@
 // The element `<ottla-services>`, which draws the scenes `connect`, `schemas` and `security`.
 import { h } from '../console/dom.js';
 import { SceneElement, define, toggle } from '../scene/element.js';
-import { reveal } from '../scene/reveal.js';
+import { hasChanged, reveal } from '../scene/reveal.js';
 import { connect } from './connect.js';
 import { History } from './history.js';
 import { t } from './messages.js';
 import { schemas } from './schemas.js';
-import { security } from './security/scene.js';
+import { security } from '../security/scene.js';
 
 /** @import { Snapshot } from '../scene/types.js' */
 /** @import { Choices } from './types.js' */
@@ -14,10 +14,11 @@ import { security } from './security/scene.js';
 
 const STYLES = [
   new URL('./services.css', import.meta.url), new URL('./connect.css', import.meta.url),
-  new URL('./schemas.css', import.meta.url), new URL('./security/security.css', import.meta.url),
+  new URL('./schemas.css', import.meta.url), new URL('../security/security.css', import.meta.url),
 ];
 const SCENES = { connect, schemas, security, topics: connect };
 const FAILURE = ':is(.pipe-error.is-fatal, .dead-letters.has-record, .wire-client.is-failed, .gate[data-check="failed"]):not(.is-covered)';
+const DECISIVE_ACL = '.acls:not(.is-covered) :is(.is-missing, .is-denies):not(.is-covered)';
 
 /**
  * The scenes that the user can choose from, and the one that is shown.
@@ -54,9 +55,12 @@ class ServicesElement extends SceneElement {
           scenes.length > 1 && scenes.map((name) => toggle(t(`scene-${name}`), name === scene, () => choose({ scene: name }))))),
       scene !== 'topics' && content,
     ].flat(), scene !== 'topics' && summary);
-    const highlight = this.querySelector('[data-meant]');
-    const target = this.querySelector(FAILURE) ?? this.querySelector('.is-row .pipe-offsets') ?? highlight;
-    reveal(this, stage, { target, subject: [target?.className, target?.closest('[data-subject]')?.getAttribute('data-subject')], highlight });
+    const [highlight, failure, acl] = ['[data-meant]', FAILURE, DECISIVE_ACL].map((selector) => this.querySelector(selector));
+    const target = acl ?? failure ?? this.querySelector('.is-row .pipe-offsets') ?? highlight;
+    const client = this.querySelector('[data-client]')?.getAttribute('data-client');
+    // A new client's checks are at the top.
+    if (client && hasChanged(stage, client) && !highlight) stage.scrollTop = 0;
+    reveal(this, stage, { target, subject: [target?.className, client], highlight: highlight ?? (acl && failure) });
   };
 }
 

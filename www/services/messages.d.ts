@@ -19,7 +19,6 @@ export type Variables = {
   'acl-literal': 'name' | 'type';
   'acl-match': never;
   'acl-missing': never;
-  'acl-not-needed': never;
   'acl-operation': never;
   'acl-overruled': never;
   'acl-permission': never;
@@ -37,6 +36,7 @@ export type Variables = {
   'advice-denied-now': never;
   'advice-deny': never;
   'advice-group': never;
+  'advice-idempotence': never;
   'advice-producer': never;
   'advice-silent': never;
   'advice-transactional': never;

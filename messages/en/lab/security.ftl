@@ -8,6 +8,7 @@ security-no-login = { $server } disconnected { $client } that did not log in
 security-login-failed = { $server } refused the login of { $client }
 security-denied = { $server } denied { $principal } { $operation } on { $resource }
 security-hidden = { $server } left { $resource } out of a list, because { $principal } may not describe it
+security-idempotence = an idempotent producer without Write on any topic gets CLUSTER_AUTHORIZATION_FAILED
 security-acl = { $permission } { $principal } { $operation } on { $resource }
 security-prefix = { $resource_type } prefix { $name }
 security-missing-acl = this ACL is missing: { $acl }

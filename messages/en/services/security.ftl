@@ -122,8 +122,7 @@ acl-denies = Denies this request
 acl-allows = Allows this request
 acl-allows-now = Allows this request now
 acl-overruled = Matches, but Deny wins
-acl-not-needed = Matches, but a super user needs no ACL
-acl-allowed-other = Allowed { $access }
+acl-allowed-other = Allowed: { $access }
 acl-different-principal = Different principal
 acl-different-resource = Different resource
 acl-different-principal-resource = Different principal and resource
@@ -137,6 +136,7 @@ advice-group = The consumer needs Describe to find the group’s coordinator and
 advice-consumer = The consumer needs Describe to find the topic’s partitions and Read to fetch records.
 advice-producer = The producer needs Describe to find the topic’s partitions and Write to send records.
 advice-transactional = The producer needs Describe to find its transaction coordinator and Write to use the transactional ID.
+advice-idempotence = An idempotent producer needs Write on a topic to get a producer ID. Without it, the error is `CLUSTER_AUTHORIZATION_FAILED`.
 advice-silent = A client cannot tell a resource that it may not describe from one that does not exist.
 
 ## The listeners

@@ -179,12 +179,18 @@ fn silent_forwarded_and_repeated_denials_belong_to_their_client() {
     run(lab, &format!("kafka-topics.sh {SERVER} --command-config billing --create --topic drafts"));
     assert_eq!(latest(lab).missing.unwrap().operation, "Create");
     assert_eq!(events(lab), ["controller 11 denied User:billing Create on Topic drafts"]);
+    assert!(why(lab)[0].starts_with("controller 11 denied"));
 
     run(lab, &format!("seq 20 | kafka-console-producer.sh {SERVER} --command-config billing --topic orders"));
     let missing = latest(lab).missing.unwrap();
     assert_eq!([missing.operation, missing.name], ["Write", "orders"]);
     assert_eq!(events(lab).len(), 1);
     assert_eq!((lab.activity().acknowledged_records(), lab.view().ledger.lost), (0, 0));
+
+    acls(lab, "--allow-principal User:billing --operation Describe --topic orders");
+    run(lab, &format!("echo tea | kafka-console-producer.sh {SERVER} --command-config billing --topic orders"));
+    let causes = why(lab);
+    assert!(causes[0].contains("idempotent") && causes[2].ends_with("Write on Topic orders"), "{causes:?}");
 }
 
 #[test]

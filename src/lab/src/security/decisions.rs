@@ -83,6 +83,7 @@ impl SecurityHistory {
         if self.clients.contains_key(&pid) {
             let client = self.meet(lab, pid)?;
             row = write_for_idempotence(lab, at, client, &to, denial).unwrap_or(row);
+            client.denied_by.insert(row.api.clone(), server);
             record(client, &to, vec![row.clone()], !is_counted);
         }
         let text = denial_text(&node_name(lab.cluster, server), denial.principal.as_str(), &row);

@@ -68,6 +68,8 @@ pub(super) struct Client {
     pub(super) attempts: Vec<Attempt>,
     /// When it last failed a check.
     pub(super) failed_at: Option<Time>,
+    /// The server that last denied a request of each API. For a forwarded request, it is a controller.
+    pub(super) denied_by: BTreeMap<String, i32>,
 }
 
 /// What a program uses Kafka for, according to its own clients.

@@ -51,6 +51,10 @@ pub(crate) fn causes(lab: &Lab, pid: Pid, at: Time) -> Option<Vec<Report>> {
         if named.contains(&acl) {
             continue;
         }
+        if row.api == "InitProducerId" && row.resource_type == "Topic" {
+            add(row.at_us, SecurityEvent::Denied, msg!(security_idempotence).to_owned());
+        }
+        let server = node_name(&lab.cluster, client.denied_by.get(&row.api).copied().unwrap_or(attempt.node));
         add(row.at_us, SecurityEvent::Denied, denial_text(&server, principal.as_str(), row));
         if acl.is_deny {
             add(row.at_us, SecurityEvent::Denied, msg!(security_deny_acl, acl = acl_text(&acl)));

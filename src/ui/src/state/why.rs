@@ -106,4 +106,23 @@ mod tests {
         state.answer(Some(Box::new(why)));
         assert_eq!(state.inspected, None);
     }
+
+    #[test]
+    fn a_challenge_hides_the_missing_acl_but_not_the_denial() {
+        let cause = |event| {
+            let (what, text) = (EventKind::Security(event), "text".to_owned());
+            Cause {
+                event: EventLine { id: 1, at_us: 0, node: None, text, what, because: None, interesting: true },
+                place: None,
+            }
+        };
+        for (lesson, expected) in [(None, ["text", "text"]), (Some("challenge-producers".into()), ["text", YOURS])] {
+            let mut state = State::new(lesson, SavedState::default());
+            state.apply(Action::Inspect(Some(Inspected::Why(Symptom::Refused(1), None))));
+            let chain = vec![cause(SecurityEvent::Denied), cause(SecurityEvent::MissingAcl)];
+            state.answer(Some(Box::new(Explanation { chain, instead: None })));
+            let Some(Inspected::Why(_, Some(answer))) = &state.inspected else { panic!("{:?}", state.inspected) };
+            assert!(answer.causes.iter().map(|cause| &cause.event.text).eq(expected));
+        }
+    }
 }

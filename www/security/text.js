@@ -1,8 +1,8 @@
 // The names and formatted messages that the parts of the scene `security` share.
-import { h } from '../../console/dom.js';
-import { t } from '../messages.js';
+import { h } from '../console/dom.js';
+import { t } from '../services/messages.js';
 
-/** @import { Access, Attempt, ClientChecks } from '../../types/view.js' */
+/** @import { Access, Attempt, ClientChecks } from '../types/view.js' */
 
 /**
  * Protects the backticks in a user's text from `withCode`.

@@ -1,11 +1,11 @@
 // Each broker's listeners, with the clients that are connected to them.
-import { h } from '../../console/dom.js';
-import { places } from '../format.js';
-import { t } from '../messages.js';
+import { h } from '../console/dom.js';
+import { places } from '../services/format.js';
+import { t } from '../services/messages.js';
 import { clientKind, whereItRuns } from './text.js';
 
-/** @import { Snapshot } from '../../scene/types.js' */
-/** @import { Listener, SecurityView } from '../../types/view.js' */
+/** @import { Snapshot } from '../scene/types.js' */
+/** @import { Listener, SecurityView } from '../types/view.js' */
 
 const MAX_CLIENTS = 4;
 

@@ -1,15 +1,15 @@
 // The scene `security`: a client, the three checks of its listener, the ACLs, and the listeners of all brokers.
-import { h } from '../../console/dom.js';
-import { places, programOf, toolOf, verdict } from '../format.js';
-import { t } from '../messages.js';
+import { h } from '../console/dom.js';
+import { places, programOf, toolOf, verdict } from '../services/format.js';
+import { t } from '../services/messages.js';
 import { aclTable } from './acls.js';
 import { clientChecks, idleChecks } from './checks.js';
 import { listenerList } from './listeners.js';
 import { plaintextView } from './plaintext.js';
 import { clientKind, hasFailed, literal, shownAccess, whereItRuns, withCode } from './text.js';
 
-/** @import { ClientChecks, SecurityView } from '../../types/view.js' */
-/** @import { Context, Drawing } from '../types.js' */
+/** @import { ClientChecks, SecurityView } from '../types/view.js' */
+/** @import { Context, Drawing } from '../services/types.js' */
 
 /** Widths in CSS pixels. Below the first, the client is above the checks. Below the second, the checks are stacked too. */
 const [ROW_WIDTH, COLUMNS_WIDTH] = [760, 520];
@@ -94,7 +94,7 @@ export function security({ snapshot, choices, choose, width }) {
   return {
     processes: null,
     list: view.clients.length > 1 && clientChoice(view.clients, client, (pid) => choose({ client: pid, latestClient: latest?.attempt.pid })),
-    content: h('div', { class: `security ${layout}`, 'data-subject': client?.attempt.pid }, parts),
+    content: h('div', { class: `security ${layout}`, 'data-client': client?.attempt.pid }, parts),
     summary: client && summary(client),
   };
 }

@@ -1,10 +1,10 @@
 // A listener with its three checks in order: TLS, SASL and the authorizer.
-import { h } from '../../console/dom.js';
-import { places } from '../format.js';
-import { t } from '../messages.js';
+import { h } from '../console/dom.js';
+import { places } from '../services/format.js';
+import { t } from '../services/messages.js';
 import { accessName, literal, shownAccess, withCode } from './text.js';
 
-/** @import { Attempt, BrokerListeners, CertificateRow, Check, ClientChecks, Listener } from '../../types/view.js' */
+/** @import { Attempt, BrokerListeners, CertificateRow, Check, ClientChecks, Listener } from '../types/view.js' */
 /** @typedef {{ label?: string, value?: string, place?: string, detail?: string }} Finding What a check's card says. */
 
 const LABELS = /** @type {const} */ ({ absent: 'check-absent', not_reached: 'check-not-reached', pending: 'check-pending', passed: 'check-passed', failed: 'check-failed' });

@@ -1,10 +1,10 @@
 // The table of ACLs. Each row says why it does or does not match the request, and a dashed row is the ACL to add.
-import { h } from '../../console/dom.js';
-import { places } from '../format.js';
-import { t } from '../messages.js';
+import { h } from '../console/dom.js';
+import { places } from '../services/format.js';
+import { t } from '../services/messages.js';
 import { accessName, literal, shownAccess, withCode } from './text.js';
 
-/** @import { Access, AclMatch, AclRow, ClientChecks, SecurityView } from '../../types/view.js' */
+/** @import { Access, AclMatch, AclRow, ClientChecks, SecurityView } from '../types/view.js' */
 /** @typedef {{ text: string, tone?: 'allows' | 'denies' | 'missing', place?: string }} Verdict */
 
 /** The ACL to add follows the closest ones, so that it stays in view in a long table. */
@@ -37,7 +37,6 @@ function verdictOf({ acl, differences, allowed }, client, access) {
     return other ? { text: t('acl-allowed-other', { access: accessName(other) }), tone: 'allows' } : { text: difference(differences) };
   }
   const place = 'mark:matching-acl';
-  if (client.rule_now === 'super_user') return { text: t('acl-not-needed'), place };
   if (acl.is_deny) return { text: t('acl-denies'), tone: 'denies', place };
   if (!isAllowedNow(client)) return { text: t('acl-overruled') };
   return { text: t(access.is_allowed ? 'acl-allows' : 'acl-allows-now'), tone: 'allows', place };
@@ -72,6 +71,7 @@ function advice(client, access, missing) {
   if (access.is_allowed !== isAllowedNow(client)) return t(access.is_allowed ? 'advice-denied-now' : 'advice-allowed-now');
   if (client.rule_now === 'deny_acl') return t('advice-deny');
   if (access.is_silent) return t('advice-silent');
+  if (missing?.resource_type === 'Topic' && access.api === 'InitProducerId') return t('advice-idempotence');
   if (!missing || missing.operation === access.operation) return undefined;
   if (missing.resource_type === 'Group') return missing.operation === 'Read' && client.is_consumer && t('advice-group');
   if (missing.resource_type === 'TransactionalId') return t('advice-transactional');
@@ -84,7 +84,8 @@ function advice(client, access, missing) {
  * @param {boolean} hidesSolution
  */
 export function aclTable(view, client, hidesSolution) {
-  const access = shownAccess(client);
+  // The authorizer does not read a super user's ACLs.
+  const access = client?.rule_now === 'super_user' ? undefined : shownAccess(client);
   const missing = client && !hidesSolution ? client.missing : null;
   const rows = client && access ? client.acls.map((match) => row(match.acl, verdictOf(match, client, access), access.operation)) : view.acls.map((acl) => row(acl));
   const [total, more] = [view.acl_count, view.acl_count - rows.length];

@@ -1,7 +1,7 @@
 // The view of a cluster without TLS, SASL or an authorizer. The engine sends none, so that such a lab never loads its security code.
 
-/** @import { Snapshot } from '../../scene/types.js' */
-/** @import { ClientChecks, SecurityView } from '../../types/view.js' */
+/** @import { Snapshot } from '../scene/types.js' */
+/** @import { ClientChecks, SecurityView } from '../types/view.js' */
 
 const PLAINTEXT = 'PLAINTEXT';
 
