@@ -121,10 +121,16 @@ fn non_default_value(key: &ConfigKey) -> String {
 const CLIENTS: [(&str, ConfigKind); 3] =
     [("producer", ConfigKind::Producer), ("consumer", ConfigKind::Consumer), ("admin", ConfigKind::Admin)];
 
-/// The error from creating a client with this setting, if any.
+/// The error from creating a client with this setting, if any. The client uses SASL and TLS, so that it reads their settings.
 fn client_error(kind: ConfigKind, name: &str, value: &str) -> Option<String> {
-    let mut config = BTreeMap::from([("bootstrap.servers".to_owned(), "localhost:9092".to_owned())]);
-    config.insert(name.to_owned(), value.to_owned());
+    let config = [
+        ("bootstrap.servers", "localhost:9092"),
+        ("security.protocol", "SASL_SSL"),
+        ("sasl.mechanism", "PLAIN"),
+        ("sasl.jaas.config", "org.apache.kafka.common.security.plain.PlainLoginModule required username=a password=b;"),
+        (name, value),
+    ];
+    let config = BTreeMap::from_iter(config.map(|(name, value)| (name.to_owned(), value.to_owned())));
     let error: Option<JavaError> = match kind {
         ConfigKind::Producer => Producer::new(&config).err(),
         ConfigKind::Consumer => Consumer::new(&config).err(),

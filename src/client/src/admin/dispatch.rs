@@ -162,6 +162,9 @@ impl Admin {
                     self.call_failed(cx, call, CallError::fatal(error));
                 }
                 Outcome::Disconnected | Outcome::TimedOut | Outcome::Sent => {
+                    if self.is_legacy && call.kind == CallKind::Refresh {
+                        self.give_up_after_last_server(&call);
+                    }
                     let text = format!(
                         "Cancelled {} request with correlation id {} due to node {} being disconnected",
                         call.name, completion.correlation_id, completion.node
@@ -375,9 +378,18 @@ impl Admin {
         }
     }
 
+    /// The legacy client asks each bootstrap server once.
+    fn give_up_after_last_server(&mut self, call: &Call) {
+        let servers: Vec<String> = self.brokers().iter().map(ToString::to_string).collect();
+        if call.tries as usize + 1 >= servers.len() {
+            let text = format!("Request METADATA failed on brokers [{}]", servers.join(", "));
+            self.set_fatal_error(JavaError::new("java.lang.RuntimeException", text));
+        }
+    }
+
     /// Fails all calls with `error` until a metadata refresh succeeds.
     fn set_fatal_error(&mut self, error: JavaError) {
-        if !self.network.config.logs_bootstrap_disconnects {
+        if !self.is_legacy {
             let text = format!("Fatal error during metadata update\n{}", error.with_causes());
             self.network.log.warn(METADATA_LOGGER, text);
         }

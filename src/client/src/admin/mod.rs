@@ -57,6 +57,8 @@ pub struct Admin {
     network: NetworkClient,
     /// Whether `bootstrap.controllers` is set, so that the client connects directly to the controllers.
     uses_bootstrap_controllers: bool,
+    /// See [`Admin::with_legacy_rules`].
+    is_legacy: bool,
     refresh: Refresh,
     operations: BTreeMap<CallId, Operation>,
     /// Calls that are waiting for a node or for a retry.
@@ -118,6 +120,7 @@ impl Admin {
         Ok(Admin {
             network,
             uses_bootstrap_controllers,
+            is_legacy: false,
             refresh: Refresh::default(),
             operations: BTreeMap::new(),
             pending: Vec::new(),
@@ -134,9 +137,10 @@ impl Admin {
         })
     }
 
-    /// Logs as the client of `kafka-broker-api-versions.sh` does, which has the consumer's network client.
+    /// Logs and gives up as the client of `kafka-broker-api-versions.sh` does, which is built on the consumer's network client.
     #[must_use]
-    pub fn with_legacy_log(mut self) -> Admin {
+    pub fn with_legacy_rules(mut self) -> Admin {
+        self.is_legacy = true;
         self.network.log = Log::new("[LegacyAdminClient clientId=admin-1] ".to_owned());
         self.network.config.logs_bootstrap_disconnects = true;
         self

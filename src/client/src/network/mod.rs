@@ -39,7 +39,7 @@ pub(crate) struct NetworkConfig {
     pub(crate) max_in_flight: u64,
     /// Whether to refresh metadata automatically. The admin client does its own refreshes.
     pub(crate) auto_refresh: bool,
-    /// Whether the loss of a bootstrap server is logged. The admin client logs its fatal errors instead.
+    /// Whether the loss of a bootstrap server is logged.
     pub(crate) logs_bootstrap_disconnects: bool,
     /// The time to wait for metadata before rebootstrapping. `None` unless `metadata.recovery.strategy=rebootstrap`.
     pub(crate) rebootstrap_after_ms: Option<u64>,

@@ -26,7 +26,7 @@ pub use log::{error_line, log_line};
 pub use options::{Argument, Kind, OptionSpec, Parsed, flag, optional, required_arg};
 pub use properties::{parse_key_values, parse_properties};
 pub use random::{Random, SplittableRandom};
-pub use throwable::{stack_trace, throwable};
+pub use throwable::{execution, stack_trace, throwable};
 
 /// The Kafka version that the latest tools print for `--version`.
 pub const VERSION: &str = "4.3.1";

@@ -13,6 +13,11 @@ pub fn stack_trace(error: &JavaError) -> String {
     text
 }
 
+/// Wraps an error as `Future.get` does.
+pub fn execution(error: JavaError) -> JavaError {
+    JavaError::new("java.util.concurrent.ExecutionException", error.to_string()).caused_by(error)
+}
+
 /// Creates an exception from a fully qualified class name.
 pub fn throwable(class: &str, message: impl Into<String>) -> JavaError {
     JavaError::new(class, message)

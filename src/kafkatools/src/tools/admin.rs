@@ -72,7 +72,7 @@ impl AdminTool<'_, '_, '_> {
             error
         };
         self.open(config).map_err(unwrapped)?;
-        *self.admin = self.admin.take().map(Admin::with_legacy_log);
+        *self.admin = self.admin.take().map(Admin::with_legacy_rules);
         Ok(())
     }
 }

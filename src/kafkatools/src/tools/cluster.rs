@@ -8,7 +8,7 @@ use crate::{
     java::{
         Kind, OptionSpec,
         argparse::{Arguments, CommandSpec, GroupSpec, HELP, command, exactly_one},
-        flag, required_arg,
+        execution, flag, required_arg,
     },
     messages::msg,
 };
@@ -133,13 +133,12 @@ impl AdminCommand for Cluster {
                 );
                 io.tool.log_error(line, LOGGER);
                 io.tool.error_line(error.to_string());
-                let outer = JavaError::new("java.util.concurrent.ExecutionException", error.to_string());
-                io.tool.eprintln_trace(&outer.caused_by(error));
+                io.tool.eprintln_trace(&execution(error));
                 Step::Exit(1)
             }
             (_, Ok(_)) => Step::Exit(1),
             (_, Err(error)) => {
-                io.tool.die(&error);
+                io.tool.die(&if error.is("UnsupportedVersionException") { error } else { execution(error) });
                 Step::Exit(1)
             }
         }

@@ -2,7 +2,7 @@
 
 use super::admin::{AdminCommand, AdminResult, AdminTool, Step};
 use crate::{
-    java::{Kind, OptionSpec, flag, hash_set_order, partition_hash, required, required_arg},
+    java::{Kind, OptionSpec, execution, flag, hash_set_order, partition_hash, required, required_arg},
     messages::msg,
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, LogDir, ResultMap};
@@ -66,22 +66,21 @@ impl AdminCommand for LogDirs {
                 io.tool.println("Querying brokers for log directories information");
                 Step::Send(AdminRequest::DescribeLogDirs { brokers: self.broker_ids.clone() })
             }
-            Ok(AdminResponse::LogDirs(results)) => {
-                io.tool.println(format!("Received log directory information from brokers {}", join(&self.broker_ids)));
-                match self.json(results, io.tool.version()) {
-                    Ok(json) => {
-                        io.tool.println(json);
-                        Step::Exit(0)
-                    }
-                    Err(error) => {
-                        io.tool.die(&error);
-                        Step::Exit(1)
-                    }
+            Ok(AdminResponse::LogDirs(results)) => match self.json(results, io.tool.version()) {
+                Ok(json) => {
+                    let brokers = join(&self.broker_ids);
+                    io.tool.println(format!("Received log directory information from brokers {brokers}"));
+                    io.tool.println(json);
+                    Step::Exit(0)
                 }
-            }
+                Err(error) => {
+                    io.tool.die(&execution(error));
+                    Step::Exit(1)
+                }
+            },
             Ok(_) => Step::Exit(1),
             Err(error) => {
-                io.tool.die(&error);
+                io.tool.die(&execution(error));
                 Step::Exit(1)
             }
         }
@@ -116,6 +115,7 @@ impl LogDirs {
             None => BTreeMap::new(),
         };
         config.insert("bootstrap.servers".into(), parsed.value("bootstrap-server")?.unwrap_or_default().to_owned());
+        config.entry("client.id".to_owned()).or_insert_with(|| "log-dirs-tool".to_owned());
         let words = |text: Option<&str>| -> Vec<String> {
             let text = text.unwrap_or_default();
             text.split(',').map(str::trim).filter(|word| !word.is_empty()).map(str::to_owned).collect()

@@ -3,6 +3,7 @@
 mod before_login;
 mod between_servers;
 mod credentials;
+mod java_clients;
 mod migration;
 mod settings;
 mod startup;

@@ -2,6 +2,7 @@
 //! trace and exits with code 0.
 
 use super::options::TABLE;
+pub use crate::java::execution;
 use crate::{
     java::OptionSpec,
     tools::admin::{AdminTool, Step},
@@ -59,11 +60,6 @@ pub fn print_exception(io: &mut AdminTool<'_, '_, '_>, kind: &str, error: &JavaE
 /// Prints an error message without a stack trace.
 pub fn print_error(io: &mut AdminTool<'_, '_, '_>, message: &str) {
     io.tool.println(format!("\nError: {message}"));
-}
-
-/// Wraps an error in an `ExecutionException`, like `Future.get`.
-pub fn execution(error: JavaError) -> JavaError {
-    JavaError::new("java.util.concurrent.ExecutionException", error.to_string()).caused_by(error)
 }
 
 /// Wraps an error in a `RuntimeException`.

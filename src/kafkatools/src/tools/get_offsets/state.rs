@@ -6,7 +6,7 @@ use super::{
     options::{TABLE, offset_spec},
 };
 use crate::{
-    java::{Parsed, required},
+    java::{Parsed, execution, required},
     tools::admin::{AdminCommand, AdminResult, AdminTool, Step},
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, OffsetSpec, TopicPartition};
@@ -35,11 +35,6 @@ fn fail_with_trace(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
     io.tool.error_line(format!("Error occurred: {}", error.message.as_deref().unwrap_or("null")));
     io.tool.eprintln_trace(error);
     Step::Exit(1)
-}
-
-/// Wraps an error in an `ExecutionException`, like `Future.get`.
-fn execution(error: JavaError) -> JavaError {
-    JavaError::new("java.util.concurrent.ExecutionException", error.to_string()).caused_by(error)
 }
 
 impl AdminCommand for GetOffsets {

@@ -55,7 +55,9 @@ impl AdminCommand for LeaderElection {
                 };
                 io.tool.println(shown);
                 let class = "org.apache.kafka.tools.AdminCommandFailedException";
-                die(io, &JavaError::new(class, shown).caused_by(error))
+                // Kafka leaves out the cause if the election is not authorized.
+                let cause = (!error.is_authorization_error()).then(|| Box::new(error));
+                die(io, &JavaError { cause, ..JavaError::new(class, shown) })
             }
         }
     }

@@ -250,7 +250,7 @@ impl Running {
                     self.join_ms += now.millis_since(self.join_started);
                 }
                 ConsumerEvent::Revoked { .. } | ConsumerEvent::Lost { .. } => self.join_started = now,
-                ConsumerEvent::Failed { error } if !self.closing => return tool.uncaught(&error),
+                ConsumerEvent::Failed { error } if !self.closing => return tool.die(&error),
                 _ => {}
             }
         }

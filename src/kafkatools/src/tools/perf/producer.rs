@@ -303,6 +303,7 @@ impl Running {
     }
 
     fn transaction_results(&mut self, tool: &mut Tool<'_, '_>) {
+        self.producer.take_log().iter().for_each(|line| tool.log(line));
         for event in self.producer.take_transaction_events() {
             match (event.result, event.call) {
                 (Err(_), _) if tool.has_exited() => {}

@@ -1,6 +1,7 @@
 //! Parses, validates and formats reassignment plans as JSON.
 
 use super::moves::Dirs;
+pub use crate::java::execution;
 use crate::java::json::{array, check_version, field, int, optional_field, parse, text as string, try_parse};
 use ottla_client::{JavaError, TopicPartition};
 use ottla_wire::KafkaVersion;
@@ -11,11 +12,6 @@ use std::collections::BTreeMap;
 pub type Rows = Vec<(TopicPartition, Vec<i32>)>;
 /// Replicas by partition.
 pub type Plan = BTreeMap<TopicPartition, Vec<i32>>;
-
-/// Wraps an error in an `ExecutionException`, like `Future.get`.
-pub fn execution(error: JavaError) -> JavaError {
-    JavaError::new("java.util.concurrent.ExecutionException", error.to_string()).caused_by(error)
-}
 
 /// Creates an `AdminCommandFailedException`.
 pub fn command_failed(message: impl Into<String>) -> JavaError {

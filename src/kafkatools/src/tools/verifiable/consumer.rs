@@ -16,6 +16,8 @@ use ottla_wire::schema::quoted;
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;
 
+const LOGGER: &str = "org.apache.kafka.tools.VerifiableConsumer";
+
 /// The tool's command-line definition.
 pub const TOOL: CommandSpec = command(
     "verifiable-consumer",
@@ -275,7 +277,11 @@ impl Running {
                     };
                     print_event(tool, "offsets_committed", &format!("\"offsets\":[{}],{outcome}", rows.join(",")));
                 }
-                ConsumerEvent::Failed { error } if self.closing.is_none() => return tool.uncaught(&error),
+                ConsumerEvent::Failed { error } if self.closing.is_none() => {
+                    self.consumer.take_log().iter().for_each(|line| tool.log(line));
+                    tool.log_exception("Error during processing, terminating consumer process: ", &error, LOGGER);
+                    self.close(tool, 0, false);
+                }
                 ConsumerEvent::Failed { .. } | ConsumerEvent::OutOfRange { .. } => {}
             }
         }

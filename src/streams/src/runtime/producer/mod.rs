@@ -154,6 +154,8 @@ impl StreamsProducer {
         let consequence = if is_fencing(&error) {
             "Written offsets would not be recorded and no more records would be sent since the producer is fenced, \
              indicating the task may be migrated out"
+        } else if error.is_authorization_error() || error.is_authentication_error() {
+            "Written offsets would not be recorded and no more records would be sent since this is a fatal error."
         } else if error.is_retriable() {
             "The broker is either slow or in bad state (like not having enough replicas) in responding the request, or \
              the connection to broker was interrupted sending the request or receiving the response."
