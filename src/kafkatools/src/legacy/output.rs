@@ -34,6 +34,9 @@ const COMMON_REWRITES: &[Rewrite] = &[
 const REWRITES_2_8: &[Rewrite] = &[
     ("kafka-", "The metadata response from the cluster reported a recoverable issue with", "Error while fetching metadata with"),
     ("kafka-", "Node may not be available.", "Broker may not be available."),
+    ("kafka-", "(1) Firewall blocking Kafka TLS traffic (eg it may only allow HTTPS traffic), (2)",
+        "(1) Authentication failed due to invalid credentials with brokers older than 1.0.0, \
+         (2) Firewall blocking Kafka TLS traffic (eg it may only allow HTTPS traffic), (3)"),
     ("kafka-", "org.apache.kafka.tools.AdminOperationException", "kafka.admin.AdminOperationException"),
     ("kafka-", FAILED, "kafka.common.AdminCommandFailedException"),
     ("kafka-broker-api-versions", "AlterPartition(56)", "AlterIsr(56)"),
@@ -54,6 +57,7 @@ const REWRITES_2_8: &[Rewrite] = &[
 const REWRITES_3_9: &[Rewrite] = &[
     ("kafka-", FAILED, "org.apache.kafka.server.common.AdminCommandFailedException"),
     ("kafka-", "org.apache.kafka.tools.AdminOperationException", "org.apache.kafka.server.common.AdminOperationException"),
+    ("kafka-", "Fatal error during metadata update", "Metadata update failed due to authentication error"),
     ("kafka-broker-api-versions", "ListConfigResources(74)", "ListClientMetricsResources(74)"),
     ("kafka-configs", ABOUT_CONFIGS, "broker, ip or client-metrics"),
     ("kafka-configs", ENTITIES, "users, brokers, ips, broker-loggers, client-metrics with a"),
