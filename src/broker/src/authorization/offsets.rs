@@ -1,9 +1,12 @@
 //! Screens the requests that read or change a group's offsets.
 
 use ottla_controller::authorization::{Check, Screening, refuse_items};
-use ottla_security::acl::ResourceType::{Group, Topic};
+use ottla_security::{
+    acl::ResourceType::{Group, Topic},
+    authorization::Server,
+};
 use ottla_wire::{
-    ErrorCode, RequestKind, StrBytes, TopicName, Uuid,
+    ErrorCode, KafkaVersion, RequestKind, StrBytes, TopicName, Uuid,
     later::LAG,
     messages::{
         self as m, alter_share_group_offsets_response as altered,
@@ -97,6 +100,8 @@ fn screen_single_fetch(check: &mut Check<'_>, version: i16, request: &mut m::Off
         let topics = request.topics.iter().flatten().map(|topic| topic_error(topic, GROUP_REFUSED));
         let response = match version {
             ERROR_CODE_VERSION.. => response.with_error_code(GROUP_REFUSED),
+            // Kafka 3.9 puts the error in the top-level field, which this version lacks.
+            1 if check.server == Server::Broker(KafkaVersion::V3_9) => response,
             _ => response.with_topics(topics.collect()),
         };
         return Screening::refused(Some(response.into()));

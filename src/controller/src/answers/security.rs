@@ -1,5 +1,5 @@
-//! Error responses of a server with no authorizer, no SASL and a static quorum (`KafkaApis`, `ControllerApis`). The error codes
-//! match Kafka's.
+//! Error responses to ACL requests without an authorizer, SASL requests outside a login, and changes to a static quorum
+//! (`KafkaApis`, `ControllerApis`). The error codes match Kafka's.
 
 use super::{NO_TIMESTAMP, token_error};
 use crate::ANONYMOUS_USER;

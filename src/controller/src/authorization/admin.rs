@@ -32,7 +32,10 @@ pub fn screen(check: &mut Check<'_>, version: i16, body: &mut RequestKind) -> Sc
         RequestKind::CreateTopics(request) => {
             let errors = refuse_items(&mut request.topics, |topic| {
                 (!check.allows(ResourceType::Topic, &topic.name)).then(|| {
-                    let row = CreatableTopicResult::default().with_name(topic.name.clone());
+                    let mut row = CreatableTopicResult::default().with_name(topic.name.clone());
+                    if check.server.has_zookeeper() && !may_describe_configs(check, &topic.name) {
+                        row.topic_config_error_code = TOPIC_REFUSED.code();
+                    }
                     row.with_error_code(TOPIC_REFUSED.code())
                         .with_error_message(Some(str_bytes("Authorization failed.")))
                 })
@@ -74,6 +77,10 @@ pub fn screen(check: &mut Check<'_>, version: i16, body: &mut RequestKind) -> Sc
         }
         _ => screen_configs(check, body),
     }
+}
+
+fn may_describe_configs(check: &Check<'_>, topic: &str) -> bool {
+    check.would_allow(ApiKey::DescribeConfigs, ResourceType::Topic, topic)
 }
 
 fn deletion_error(check: &mut Check<'_>, name: Option<&TopicName>, id: Uuid) -> Option<DeletableTopicResult> {
@@ -157,7 +164,7 @@ pub fn filter(check: &mut Check<'_>, response: &mut ResponseKind) {
     match response {
         ResponseKind::CreateTopics(response) => {
             for topic in response.topics.iter_mut().filter(|topic| topic.error_code == 0) {
-                if !check.would_allow(ApiKey::DescribeConfigs, ResourceType::Topic, &topic.name) {
+                if !may_describe_configs(check, &topic.name) {
                     (topic.num_partitions, topic.replication_factor, topic.configs) = (-1, -1, Some(Vec::new()));
                     topic.topic_config_error_code = TOPIC_REFUSED.code();
                     if check.server.has_zookeeper() {

@@ -125,7 +125,7 @@ impl Running {
         self.poll(cx);
     }
 
-    /// Whether this controller has replayed a record that was written after it started, and so everything before that.
+    /// Whether this controller has replayed past the end that its log had at startup. It may still be behind the leader.
     pub(super) fn has_caught_up(&self) -> bool {
         self.committed.offset() >= self.initial_end_offset
     }
