@@ -2,8 +2,10 @@
 
 mod common;
 
-use common::Cluster;
+use bytes::Bytes;
+use common::{Cluster, ZOOKEEPER, producer::TransactionalProducer};
 use ottla_controller::ControllerNode;
+use ottla_records::{BatchBuilder, Compression, TimestampType};
 use ottla_security::{
     Denial,
     acl::{AclOperation, AuthorizerKind, ResourceType},
@@ -11,19 +13,20 @@ use ottla_security::{
 use ottla_wire::{
     ApiKey, ErrorCode, KafkaVersion, RequestKind, ResponseKind, decode_response, encode_request,
     messages::{
-        AlterClientQuotasRequest, CreateAclsRequest, CreateTopicsRequest, DescribeTopicPartitionsRequest, FetchRequest,
-        MetadataRequest, ProduceRequest, SaslAuthenticateRequest, SaslHandshakeRequest,
+        AlterClientQuotasRequest, CreateAclsRequest, CreateTopicsRequest, DescribeTopicPartitionsRequest,
+        DescribeTransactionsRequest, FetchRequest, MetadataRequest, ProduceRequest, SaslAuthenticateRequest,
+        SaslHandshakeRequest,
         alter_client_quotas_request::{EntityData, EntryData, OpData},
         create_acls_request::AclCreation,
-        create_topics_request::CreatableTopic,
+        create_topics_request::{CreatableReplicaAssignment, CreatableTopic},
         fetch_request::{FetchPartition, FetchTopic},
         metadata_request::MetadataRequestTopic,
         produce_request::{PartitionProduceData, TopicProduceData},
     },
-    request_api_key, str_bytes, throttle_time_ms, topic_name,
+    request_api_key, str_bytes, throttle_time_ms, topic_name, transactional_id,
     zk::{self, ControlledShutdownRequest, ControlledShutdownResponse},
 };
-use ottla_world::{Input, Signal, TraceEvent};
+use ottla_world::{Fault, Input, Signal, TraceEvent};
 
 const AUTHORIZER: &str = "authorizer.class.name";
 const STANDARD: (&str, &str) = (AUTHORIZER, AuthorizerKind::Standard.class_name());
@@ -51,17 +54,27 @@ fn metadata(topic: &str) -> RequestKind {
     MetadataRequest::default().with_topics(Some(vec![topic])).into()
 }
 
-/// Adds an ACL for another user, which closes a resource that was open by default.
-fn reserve_for_admin(cluster: &mut Cluster, resource_type: ResourceType, name: &str) {
+fn batch() -> Bytes {
+    let mut builder = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
+    builder.append(0, None, Some(b"first"), &[]);
+    builder.build(0, -1)
+}
+
+fn allow(principal: &str, operation: AclOperation, resource_type: ResourceType, name: &str) -> RequestKind {
     let acl = AclCreation::default()
         .with_resource_type(resource_type.code())
         .with_resource_name(str_bytes(name))
         .with_resource_pattern_type(3)
-        .with_principal(str_bytes("User:admin"))
+        .with_principal(str_bytes(principal))
         .with_host(str_bytes("*"))
-        .with_operation(AclOperation::All.code())
+        .with_operation(operation.code())
         .with_permission_type(3);
-    cluster.call(11, 3, &CreateAclsRequest::default().with_creations(vec![acl]).into());
+    CreateAclsRequest::default().with_creations(vec![acl]).into()
+}
+
+/// Adds an ACL for another user, which closes a resource that was open by default.
+fn reserve_for_admin(cluster: &mut Cluster, resource_type: ResourceType, name: &str) {
+    cluster.call(11, 3, &allow("User:admin", AclOperation::All, resource_type, name));
 }
 
 fn take_denials(cluster: &mut Cluster) -> Vec<Denial> {
@@ -207,4 +220,85 @@ fn a_waiting_fetch_does_not_read_a_topic_that_another_connection_adds_to_its_ses
     let errors: Vec<_> =
         response.responses.iter().map(|topic| (topic.topic_id, topic.partitions[0].error_code)).collect();
     assert_eq!(errors, [(hidden, ErrorCode::TopicAuthorizationFailed.code())]);
+}
+
+#[test]
+fn a_consumer_cannot_keep_a_dead_follower_in_the_isr_through_a_fetch_session() {
+    let mut settings = common::secured_settings(KafkaVersion::V4_3);
+    settings.push(("replica.lag.time.max.ms", "1000"));
+    let mut cluster = Cluster::start(1, 2, &settings);
+    let replicas = CreatableReplicaAssignment::default().with_broker_ids(vec![1.into(), 2.into()]);
+    let topic = CreatableTopic::default().with_name(topic_name("orders")).with_assignments(vec![replicas]);
+    let topic = topic.with_num_partitions(-1).with_replication_factor(-1);
+    let creation = CreateTopicsRequest::default().with_topics(vec![topic]).with_timeout_ms(5000);
+    call_as(&mut cluster, "admin", 7, &[creation.into()]);
+    call_as(&mut cluster, "admin", 3, &[allow("User:app", AclOperation::Read, ResourceType::Topic, "orders")]);
+    cluster.run_ms(1000);
+    let isr = |cluster: &Cluster| cluster.view(1).unwrap().metadata.partition("orders", 0).unwrap().isr.clone();
+    assert_eq!(isr(&cluster), [1, 2]);
+    cluster.signal(2, Signal::Kill);
+    // A follower that has every record stays in the ISR anyway.
+    let data = vec![PartitionProduceData::default().with_records(Some(batch()))];
+    let data = TopicProduceData::default().with_name(topic_name("orders")).with_partition_data(data);
+    call_as(&mut cluster, "admin", 9, &[ProduceRequest::default().with_acks(1).with_topic_data(vec![data]).into()]);
+
+    let topic = FetchTopic::default().with_topic_id(cluster.view(1).unwrap().metadata.topic("orders").unwrap().id);
+    let fetch = FetchRequest::default().with_topics(vec![topic.with_partitions(vec![FetchPartition::default()])]);
+    let as_follower = fetch.clone().with_replica_id(2.into()).with_session_epoch(0);
+    let [ResponseKind::Fetch(first)] = &call_as(&mut cluster, "app", 13, &[as_follower.into()])[..] else {
+        panic!("not a fetch")
+    };
+    assert_eq!(first.responses[0].partitions[0].error_code, ErrorCode::TopicAuthorizationFailed.code());
+    for epoch in 1..=12 {
+        let as_consumer = fetch.clone().with_session_id(first.session_id).with_session_epoch(epoch);
+        call_as(&mut cluster, "app", 13, &[as_consumer.into()]);
+        cluster.run_ms(250);
+    }
+    assert_eq!(isr(&cluster), [1]);
+}
+
+#[test]
+fn a_transactional_batch_behind_another_batch_does_not_start_a_transaction() {
+    let mut settings = vec![STANDARD, OPEN_BY_DEFAULT, ("transaction.state.log.num.partitions", "1")];
+    settings.extend([("transaction.state.log.replication.factor", "1"), ("transaction.state.log.min.isr", "1")]);
+    let mut cluster = Cluster::start(1, 1, &settings);
+    let topic_id = cluster.create("orders", 1, 1, &[]);
+    let mut owner = TransactionalProducer::begin(&mut cluster, "billing", 60_000);
+    cluster.call(11, 3, &allow("User:*", AclOperation::Describe, ResourceType::TransactionalId, "billing"));
+    cluster.run_ms(600);
+
+    let records = [batch(), owner.batch(&["second"])].concat();
+    let data = vec![PartitionProduceData::default().with_records(Some(records.into()))];
+    let data = TopicProduceData::default().with_topic_id(topic_id).with_partition_data(data);
+    let produce = ProduceRequest::default().with_transactional_id(Some(transactional_id("billing"))).with_acks(1);
+    let ResponseKind::Produce(response) = cluster.call(1, 13, &produce.with_topic_data(vec![data]).into()) else {
+        panic!("not a produce")
+    };
+    assert_eq!(response.responses[0].partition_responses[0].error_code, ErrorCode::InvalidRecord.code());
+    let describe = DescribeTransactionsRequest::default().with_transactional_ids(vec![transactional_id("billing")]);
+    let ResponseKind::DescribeTransactions(response) = cluster.call(1, 0, &describe.into()) else {
+        panic!("not a description")
+    };
+    assert_eq!(&*response.transaction_states[0].transaction_state, "Empty");
+}
+
+#[test]
+fn a_zookeeper_broker_sees_the_changes_that_are_made_while_it_reads_the_acls() {
+    let settings = [(AUTHORIZER, AuthorizerKind::ZooKeeper.class_name()), ("super.users", "User:ANONYMOUS")];
+    let mut cluster = Cluster::start_with_zookeeper(KafkaVersion::V3_9, 2, &settings);
+    cluster.call(1, 3, &allow("User:app", AclOperation::Read, ResourceType::Topic, "orders"));
+    cluster.signal(2, Signal::Terminate);
+    cluster.until("broker 2 has stopped", 10_000, |cluster| !cluster.world.is_alive(cluster.pids[&2]));
+    cluster.world.cause(&Fault::SlowLink { from: cluster.host(ZOOKEEPER), to: cluster.host(2), extra_us: 400_000 });
+    cluster.start_node(2);
+    for user in 0..12 {
+        let user = Some(str_bytes(&format!("user-{user}")));
+        let user = EntityData::default().with_entity_type(str_bytes("user")).with_entity_name(user);
+        let rate = OpData::default().with_key(str_bytes("producer_byte_rate")).with_value(1000.0);
+        let entry = EntryData::default().with_entity(vec![user]).with_ops(vec![rate]);
+        cluster.call(1, 1, &AlterClientQuotasRequest::default().with_entries(vec![entry]).into());
+        cluster.run_ms(200);
+    }
+    cluster.run_ms(4000);
+    assert_eq!(cluster.view(2).unwrap().metadata.quotas().len(), 12);
 }

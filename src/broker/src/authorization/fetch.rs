@@ -61,6 +61,12 @@ pub(crate) fn restrict(
             }
         }
     });
+    // Idle partitions in a follower's session keep it in the ISR, so a refused client must not own such a session.
+    if let (FetchScope::Session(session), Some((follower, _))) = (&*scope, client.follower)
+        && let Some(session) = sessions.get_mut(*session)
+    {
+        session.follower = reads_any.then_some(follower);
+    }
     if client.refused_topics.is_empty() {
         return;
     }

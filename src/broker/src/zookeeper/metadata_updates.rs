@@ -81,9 +81,8 @@ impl ZkBroker {
             (PendingRequest::ListConfigChanges, Ok(Answer::Children { mut names, .. })) => {
                 names.sort();
                 // At startup the broker reads all configs anyway, so earlier notifications are skipped.
-                let is_first = self.broker_epoch < 0;
-                let known = std::mem::replace(&mut self.changes, names.clone());
-                for name in names.iter().filter(|name| !is_first && !known.contains(*name)) {
+                let Some(known) = self.changes.replace(names.clone()) else { return };
+                for name in names.iter().filter(|name| !known.contains(*name)) {
                     self.send(PendingRequest::ReadConfigChange, Request::get(child_of(CONFIG_CHANGES, name), false));
                 }
             }

@@ -96,8 +96,8 @@ pub(crate) struct ZkBroker {
     session_ms: u32,
     session: Session,
     pending: BTreeMap<RequestId, (PendingRequest, Request)>,
-    /// The names of the config change notifications that have been seen.
-    changes: Vec<String>,
+    /// The names of the config change notifications that have been seen, or `None` before the first listing.
+    changes: Option<Vec<String>>,
     updates: VecDeque<MetadataChange>,
     /// Metadata records that have not been applied to the image yet.
     unapplied: Vec<MetadataRecord>,
@@ -136,7 +136,7 @@ impl ZkBroker {
             connect,
             session_ms,
             pending: BTreeMap::new(),
-            changes: Vec::new(),
+            changes: None,
             updates: VecDeque::new(),
             unapplied: Vec::new(),
             offset: 0,

@@ -41,10 +41,9 @@ impl Broker {
             let Some(known) = known else { continue };
             for data in &topic.partition_data {
                 let records = data.records.clone().unwrap_or_default();
-                for batch in Batches::new(records)
-                    .map_while(Result::ok)
-                    .filter(|b| b.header.has_producer_id() && b.header.is_transactional())
-                {
+                // A second batch is invalid. It must not start a transaction, since the authorizer sees only the first.
+                let first = Batches::new(records).next().and_then(Result::ok);
+                if let Some(batch) = first.filter(|b| b.header.has_producer_id() && b.header.is_transactional()) {
                     let batch_producer = Producer { id: batch.header.producer_id, epoch: batch.header.producer_epoch };
                     if *producer.get_or_insert(batch_producer) != batch_producer {
                         return self.reject_produce(cx, id, &request, ErrorCode::InvalidProducerIdMapping);
