@@ -29,11 +29,11 @@ export const SECRET_NAME = /(?:passw(?:or)?d|passphrase|secret|[._-](?:pass|pwd|
 export const CREDENTIALS = [
   /-----BEGIN (?<name>[A-Z ]{0,20}PRIVATE KEY)-----/g,
   // The users of a JAAS entry for PLAIN, on the entry's first line or on a later one.
-  /LoginModule\s.{0,1000}?(?<name>\buser_[\w.@-]+)\s*=\s*(?=(?<value>.{1,40}))/g,
+  /LoginModule(?:(?!LoginModule).){0,1000}?\s(?<name>user_[\w.@-]{1,200})\s*=\s*(?=(?<value>.{1,40}))/g,
   /^\s*(?<name>user_(?!(?:id|name|agent|email|type)=)[\w.@-]+)=(?<value>\\?"[^"]*")\s*(?:[;\\]|user_|$)/g,
   // HTTP authentication.
   /(?<name>\b[a-z]{2,12}:\/\/)[^\s/:@]{0,200}:(?<value>[^\s/@]{1,200})@/g,
-  /\bcurl\s.{0,1000}?(?<=\s)(?<name>-u|--user)[\s=]*[^\s:]+:(?=(?<value>.{1,40}))/g,
+  /\bcurl(?:(?!curl).){0,1000}?\s(?<name>-u|--user)[\s=]{0,9}[^\s:]{1,200}:(?=(?<value>.{1,40}))/g,
   /(?<name>Authorization)["']?:\s*["']?(?:Basic|Bearer) (?=(?<value>.{1,40}))/gi,
 ];
 

@@ -45,6 +45,7 @@ cli-serve-anonymous-super-user = User:ANONYMOUS cannot be a super user with --ss
 cli-serve-needs-login = on a secured cluster, { $option } must act as a user who logs in with SASL. Add { $option }-user NAME, or remove { $option }.
 cli-serve-unknown-login = { $option }-user: the password of { $name } is not known. Give it with --user or --users-file.
 cli-serve-console-not-super = the console shows all data whatever the ACLs allow, so its user must be a super user. Add --super-user { $name }.
+cli-serve-node-failed = node { $id } cannot start: { $reason }
 cli-serve-users-failed = cannot create the users: { $reason }
 cli-serve-login-required = This server needs the name and password of the user that it acts as, with HTTP Basic authentication.
 

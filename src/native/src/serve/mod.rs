@@ -113,6 +113,9 @@ fn run(options: &Options) -> Result<(), ServeError> {
     // The time between two runs counts, for example toward retention.
     let start = clock::since_ms(config.start_ms);
     let mut lab = Lab::reopen(config, disks, start)?;
+    if let Some((id, reason)) = lab.start_errors().next() {
+        return Err(ServeError::Options(msg!(cli_serve_node_failed, id, reason)));
+    }
     // Disable the disk budget, because a broker exits when it is exceeded. `--max-memory` rejects records instead.
     lab.set_disk_budget(None);
     lab.stop_hashing_inputs();

@@ -22,7 +22,8 @@ use std::{
 
 /// Has every character that JAAS or a properties file escapes.
 const PASSWORD: &str = r#"p"a\s;s=é'$"#;
-const DENIED: i16 = ErrorCode::TopicAuthorizationFailed.code();
+/// `TOPIC_AUTHORIZATION_FAILED`.
+const DENIED: i16 = 29;
 
 fn start(folder: &Folder, options: &str) -> JsonServer {
     let (certificates, users) = (folder.0.join("certificates"), folder.0.join("users"));
