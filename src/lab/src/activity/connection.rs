@@ -11,7 +11,7 @@ use ottla_records::{Batch, Batches, Limits};
 use ottla_security::tls_record_size;
 use ottla_wire::{
     ApiKey, ErrorCode, RequestKind, ResponseKind, TopicName, Uuid,
-    messages::{FetchRequest, FetchResponse},
+    messages::{FetchRequest, FetchResponse, MetadataResponse},
 };
 use ottla_world::{ConnectionId, Pid, Time};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -291,20 +291,7 @@ impl Activity {
             ResponseKind::JoinGroup(r) if r.error_code == 0 => {
                 self.service_joined(at, talk.service_group.take(), r.generation_id)
             }
-            ResponseKind::Metadata(metadata) => {
-                self.routes.metadata(client, &metadata.brokers);
-                for topic in metadata.topics {
-                    if let Some(name) = topic.name {
-                        if topic.error_code == ErrorCode::UnknownTopicOrPartition.code() && !talk.role.creates(&name) {
-                            self.client_history.is_unknown(client, &name);
-                        }
-                        // A topic that is unknown or not authorized has no id.
-                        if !topic.topic_id.is_nil() {
-                            self.topic_names.insert(*topic.topic_id.as_bytes(), name.to_string());
-                        }
-                    }
-                }
-            }
+            ResponseKind::Metadata(metadata) => self.metadata(talk, metadata),
             ResponseKind::Produce(produce) => {
                 for topic in produce.responses {
                     let name = self.topic_names.get(topic.topic_id.as_bytes()).cloned();
@@ -352,6 +339,20 @@ impl Activity {
                 }
             }
             _ => {}
+        }
+    }
+
+    fn metadata(&mut self, talk: &ObservedConnection, metadata: MetadataResponse) {
+        self.routes.metadata(talk.client, &metadata.brokers);
+        for topic in metadata.topics {
+            let Some(name) = topic.name else { continue };
+            if topic.error_code == ErrorCode::UnknownTopicOrPartition.code() && !talk.role.creates(&name) {
+                self.client_history.is_unknown(talk.client, &name);
+            }
+            // A topic that is unknown or not authorized has no id.
+            if !topic.topic_id.is_nil() {
+                self.topic_names.insert(*topic.topic_id.as_bytes(), name.to_string());
+            }
         }
     }
 

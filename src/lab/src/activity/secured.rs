@@ -7,8 +7,8 @@ use crate::{
     protocol::{EventKind, LAPTOP},
     security::Report,
 };
-use ottla_controller::names_secured_protocol;
-use ottla_security::{Denial, LoginEvent, acl::AUTHORIZER_CLASS_NAME, tls_record_size};
+use ottla_controller::{answers::has_authorizer, has_secured_listener};
+use ottla_security::{Denial, LoginEvent, tls_record_size};
 use ottla_wire::ApiKey;
 use ottla_world::{ConnectionId, Note, Pid, TraceEvent, World};
 
@@ -66,15 +66,10 @@ pub(super) fn is_security_fact(note: &Note) -> bool {
     note.fact::<LoginEvent>().is_some() || note.fact::<Denial>().is_some()
 }
 
-/// Whether a running broker has an authorizer, or a listener with TLS or SASL.
+/// Whether a running broker has an authorizer, or uses TLS or SASL.
 pub(crate) fn has_secured_broker(world: &World, cluster: &Cluster) -> bool {
     cluster.ids(NodeKind::Broker).filter_map(|id| cluster.broker(world, id)).any(|broker| {
-        let config = broker.config();
-        let has = |key, test: fn(&str) -> bool| config.settings.get(key).is_some_and(|value| test(value));
-        // Kafka's sample file maps all four protocols, whether or not a listener has them.
-        let may_be_secured =
-            ["listeners", "listener.security.protocol.map"].into_iter().any(|key| has(key, names_secured_protocol));
-        has(AUTHORIZER_CLASS_NAME, |class| !class.trim().is_empty())
-            || (may_be_secured && config.listeners().iter().any(|listener| listener.security_protocol != 0))
+        let settings = &broker.config().settings;
+        has_authorizer(settings) || has_secured_listener(settings)
     })
 }
