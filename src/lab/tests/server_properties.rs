@@ -99,7 +99,7 @@ fn a_bad_file_fails_the_start_and_loses_nothing() {
         ("listeners=9092", "Unable to parse a listener name from 9092"),
         ("listeners=PLAINTEXT://:9093", "Address already in use"),
         ("log.dirs=/tmp/other", "must keep its ID, its role and its data directory /node-1"),
-        ("authorizer.class.name=Mine", "[ottla] authorizer.class.name"),
+        ("authorizer.class.name=Mine", "[ottla] Set authorizer.class.name="),
     ];
     for (line, error) in cases {
         let lab = &mut stopped.clone();

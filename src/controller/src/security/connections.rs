@@ -139,11 +139,9 @@ impl SecureConnections {
     /// The first state of an accepted connection, or `None` if the server has no such listener.
     fn accept(&self, connection: ConnectionId, port: u16) -> Option<State> {
         let ServerSecurity { listeners, controller_listener, .. } = &*self.security;
-        // A controller listens on its port in `controller.quorum.voters`, whatever `listeners` says.
-        let (.., security) = match self.log.is_controller {
-            true => listeners.iter().find(|(name, ..)| name == controller_listener)?,
-            false => listeners.iter().find(|(_, other, _)| *other == port)?,
-        };
+        // A controller listens on its port in `controller.quorum.voters`, even if `listeners` does not have that port.
+        let by_name = || listeners.iter().find(|(name, ..)| self.log.is_controller && name == controller_listener);
+        let (.., security) = listeners.iter().find(|(_, other, _)| *other == port).or_else(by_name)?;
         let accepting = |security| State::Accepting(Box::new(ServerChannel::new(security, connection)), port);
         Some(security.as_ref().map_or(State::Open, accepting))
     }

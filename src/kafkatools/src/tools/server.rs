@@ -9,6 +9,7 @@ use crate::{
 };
 use ottla_client::{JavaError, Level};
 use ottla_command::{calendar::DateTime, files::resolve};
+use ottla_security::jaas_file_in;
 use ottla_world::{Context, Fd, Input, Pid, ProcessInfo, Signal, Sink, Stdio, Time};
 use std::collections::BTreeMap;
 
@@ -126,11 +127,14 @@ fn properties(tool: &mut Tool<'_, '_>, file: &str, rest: &[String]) -> Option<BT
 
 /// The JVM system properties that matter to the server, each with `-D` before its name.
 fn system_properties(tool: &Tool<'_, '_>, properties: &BTreeMap<String, String>) -> BTreeMap<String, String> {
-    let name =
-        if server(tool).start == START_ZOOKEEPER { "-Djute.maxbuffer" } else { "-Djava.security.auth.login.config" };
     let options = tool.invocation.env.variables.get("KAFKA_OPTS").map_or("", String::as_str);
-    let options = options.split_whitespace().filter_map(|word| word.split_once('=')).filter(|(key, _)| *key == name);
-    let mut found: BTreeMap<_, _> = options.map(|(key, value)| (key.to_owned(), value.to_owned())).collect();
+    let (name, value) = if server(tool).start == START_ZOOKEEPER {
+        let limit = options.split_whitespace().rev().find_map(|word| word.strip_prefix("-Djute.maxbuffer="));
+        ("-Djute.maxbuffer", limit)
+    } else {
+        ("-Djava.security.auth.login.config", Some(options).filter(|text| !text.is_empty()).and_then(jaas_file_in))
+    };
+    let mut found = BTreeMap::from_iter(value.map(|value| (name.to_owned(), value.to_owned())));
     // The paths of the JAAS file and the key stores are relative to the working directory.
     let has_path = |key: &String| key.ends_with("store.location") || key.ends_with("login.config");
     if properties.keys().chain(found.keys()).any(has_path) {

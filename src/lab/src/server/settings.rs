@@ -1,6 +1,6 @@
 //! Recognizes the server settings that concern security.
 
-use ottla_controller::{has_secured_listener, without_listener_prefix};
+use ottla_controller::{answers::has_authorizer, has_secured_listener, without_listener_prefix};
 use std::collections::BTreeMap;
 
 /// The prefix of the lab's own settings `ottla.scram.user.NAME=PASSWORD`, which stand for `kafka-storage.sh --add-scram`.
@@ -14,6 +14,5 @@ pub(crate) fn is_security_setting(key: &str) -> bool {
 
 /// Whether a server has an authorizer or a secured listener, so that its security must be loaded.
 pub(crate) fn has_security(settings: &BTreeMap<String, String>) -> bool {
-    settings.get("authorizer.class.name").is_some_and(|class| !class.trim().is_empty())
-        || has_secured_listener(settings)
+    has_authorizer(settings) || has_secured_listener(settings)
 }

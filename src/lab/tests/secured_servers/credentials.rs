@@ -28,7 +28,9 @@ fn credentials_survive_failover_and_restarts() {
         }
         // With ZooKeeper, a quota shares the znode with the credential.
         alter(&mut lab, "a/b", "--add-config producer_byte_rate=100000");
-        ok(&mut lab, "fault kill controller; sleep 22; fault heal; sleep 8");
+        for id in if version.has_zookeeper() { 1..=2 } else { 11..=13 } {
+            ok(&mut lab, &format!("fault stop {id}; sleep 3; fault start {id}; sleep 4"));
+        }
         alter(&mut lab, "gone", &format!("--delete-config {MECHANISM}"));
         let users = ok(&mut lab, &format!("kafka-configs.sh {CLIENT} --describe --entity-type users"));
         assert_contains(&users, "SCRAM credential configs for user-principal 'a/b' are SCRAM-SHA-256=iterations=4096");
