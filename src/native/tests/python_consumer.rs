@@ -140,9 +140,9 @@ fn synchronous_commits_survive_the_failure_of_every_broker_in_turn() {
 fn unsupported_features_are_refused_with_their_line() {
     let source = "import sys
 from confluent_kafka import Consumer, TopicPartition
-c = Consumer({'group.id': 'g', 'security.protocol': sys.argv[1]})
+c = Consumer({'group.id': 'g', 'security.protocol': sys.argv[1], 'ssl.cipher.suites': 'x'})
 c.assign([TopicPartition('t', 0, -2001)])
 ";
     let output = run(1, source, &["python3 p.py ssl 2>&1 | cat; python3 p.py plaintext 2>&1 | cat"]);
-    assert_in_order(&output, &["[ottla] p.py, line 3: ", "security.protocol", "[ottla] p.py, line 4: ", "OFFSET_TAIL"]);
+    assert_in_order(&output, &["[ottla] p.py, line 3: ", "ssl.cipher.suites", "[ottla] p.py, line 4: ", "OFFSET_TAIL"]);
 }

@@ -37,7 +37,7 @@ issue() {
         -startdate 20000101000000Z -enddate "${year}1231235959Z" -out "$name.crt" 2> /dev/null
 }
 
-ca=(basicConstraints=critical,CA:TRUE keyUsage=critical,keyCertSign)
+ca=('basicConstraints=critical,CA:TRUE' 'keyUsage=critical,keyCertSign')
 leaf=basicConstraints=CA:FALSE
 hosts=DNS:localhost,IP:127.0.0.1,IP:::1,DNS:kafka$(printf ',DNS:kafka-%s' {1..9})
 issue ca ca ca '/CN=Ottla Lab CA' 2999 "${ca[@]}"

@@ -1,3 +1,5 @@
+//! JAAS properties and files.
+
 use super::*;
 
 const SASL: &str = "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN";

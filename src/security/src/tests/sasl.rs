@@ -1,3 +1,5 @@
+//! PLAIN and SCRAM logins, and the requests that a listener answers before one.
+
 use super::*;
 use ottla_wire::{
     ResponseKind, decode_response, encode_message,

@@ -1,3 +1,5 @@
+//! The checks of the modelled handshake, and PEM input.
+
 use super::*;
 use SecurityProtocol::{SaslSsl, Ssl};
 
