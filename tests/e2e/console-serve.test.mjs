@@ -46,7 +46,7 @@ test('the live view follows a real producer, and the views are accessible', asyn
   await consoleOf(page).getByRole('row').nth(1).click();
   await shows(page, 'CreateTime');
   assert.deepEqual(await violations(page), []);
-  for (const [name, text] of [['Produce', 'Preview'], [/^Overview/, 'KRaft quorum'], ['Quotas', 'No quotas']]) {
+  for (const [name, text] of [['Produce', 'Preview'], [/^Overview/, 'KRaft quorum'], ['Quotas', 'No quotas'], ['Security', 'No authorizer']]) {
     await button(page, name).click();
     await shows(page, text);
     assert.deepEqual(await violations(page), [], text);

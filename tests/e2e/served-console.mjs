@@ -11,9 +11,19 @@ const OTTLA = process.env.OTTLA ?? fileURLToPath(new URL('../../target/debug/ott
 
 /** The address of the console. */
 export let url;
-let ottla, browser;
+let ottla, browser, httpCredentials;
 
-const post = async (path, body) => (await fetch(`${url}api/${path}`, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) })).json();
+/** Sends this name and password with all later requests. */
+export function logIn(username, password) {
+  httpCredentials = { username, password };
+}
+
+async function post(path, body) {
+  const login = httpCredentials && { Authorization: `Basic ${btoa(`${httpCredentials.username}:${httpCredentials.password}`)}` };
+  const headers = { 'Content-Type': 'application/json', ...login };
+  return (await fetch(`${url}api/${path}`, { method: 'POST', headers, body: JSON.stringify(body) })).json();
+}
+
 export const query = async (name, args = {}) => (await post('query', { [name]: args })).ok;
 
 /** Runs a line in the server's terminal, and returns its output. */
@@ -25,7 +35,7 @@ export async function run(line) {
 }
 
 export async function openConsole(t, { hash = '', ...options } = {}) {
-  const context = await browser.newContext({ viewport: WIDE, hasTouch: true, ...options });
+  const context = await browser.newContext({ viewport: WIDE, hasTouch: true, httpCredentials, ...options });
   const page = await context.newPage();
   const errors = [];
   page.on('pageerror', (error) => errors.push(String(error)));

@@ -1,10 +1,12 @@
 // The console's frame: navigation, polling and keyboard shortcuts around one view and the command bar.
+import { aclsView, addAclView } from './acls.js';
 import { alerts } from './alerts.js';
 import { CommandBar } from './bar.js';
 import { brokerView } from './config.js';
 import { connectorView, connectorsView } from './connectors.js';
 import { h, patch } from './dom.js';
 import { groupView, groupsView } from './groups.js';
+import { missingFile, protocol } from './login.js';
 import { logsView } from './logs.js';
 import { t } from './messages.js';
 import { metricsView } from './metrics.js';
@@ -13,16 +15,17 @@ import { quotasView } from './quotas.js';
 import { subjectView, subjectsView } from './subjects.js';
 import { topicView } from './topic.js';
 import { createTopicView, topicsView } from './topics.js';
-import { empty, input } from './widgets.js';
+import { setPasswordView, usersView } from './users.js';
+import { empty, input, notice } from './widgets.js';
 
 /** @import { Cluster } from '../types/lab.js' */
-/** @import { Backend, Page, View } from './types.js' */
+/** @import { Action, Backend, Page, View } from './types.js' */
 
 const POLL_MS = 400;
 const STYLES = [
   new URL('./console.css', import.meta.url), new URL('./views.css', import.meta.url), new URL('./records.css', import.meta.url),
 ];
-const SECTIONS = /** @type {const} */ (['overview', 'topics', 'groups', 'metrics', 'quotas', 'logs', 'connectors', 'subjects']);
+const SECTIONS = /** @type {const} */ (['overview', 'topics', 'groups', 'metrics', 'quotas', 'logs', 'connectors', 'subjects', 'security']);
 const MAX_SUGGESTIONS = 20;
 /** @type {Record<string, [section: string, create: (page: Page, ...args: string[]) => View]>} */
 const VIEWS = {
@@ -31,6 +34,8 @@ const VIEWS = {
   groups: ['groups', groupsView], group: ['groups', groupView], metrics: ['metrics', metricsView], quotas: ['quotas', quotasView],
   logs: ['logs', logsView], connectors: ['connectors', connectorsView], connector: ['connectors', connectorView],
   subjects: ['subjects', subjectsView], subject: ['subjects', subjectView],
+  security: ['security', aclsView], acls: ['security', aclsView], 'add-acl': ['security', addAclView],
+  users: ['security', usersView], 'set-password': ['security', setPasswordView],
 };
 
 /**
@@ -40,6 +45,18 @@ const VIEWS = {
  */
 export function createConsole(backend, route) {
   return new Console(backend, route);
+}
+
+/**
+ * Adds a notice to an action whose command cannot log in. A more serious notice stays.
+ * @param {Cluster} cluster
+ * @param {Action} action
+ * @returns {Action}
+ */
+function withLoginNotice(cluster, action) {
+  const id = missingFile(cluster, action.command);
+  if (!id || action.notice?.level === 'loss' || action.notice?.level === 'invalid') return action;
+  return { ...action, notice: notice('refused', id, { protocol: protocol(cluster) }) };
 }
 
 class Console {
@@ -157,8 +174,8 @@ class Console {
         this.#backend.onNavigate?.(route);
       },
       refresh: () => this.#update(),
-      show: (action) => bar.show(action),
-      propose: (action) => bar.propose(action),
+      show: (action) => bar.show(withLoginNotice(this.#page?.cluster ?? cluster, action)),
+      propose: (action) => bar.propose(withLoginNotice(this.#page?.cluster ?? cluster, action)),
       preview: (command) => bar.preview(command),
       submit: () => bar.submit(),
     };

@@ -1,7 +1,8 @@
 // The CLI command behind each view and button, for the cluster's Kafka version.
+import { bootstrapBroker, javaLogin, kcatLogin } from './login.js';
 import { RAW_BYTE, option, printf, quote } from './quote.js';
 
-/** @import { Cluster, Filter } from '../types/lab.js' */
+/** @import { Acl, Cluster, Filter } from '../types/lab.js' */
 /** @import { Command, Draft, QuotaEntity } from './types.js' */
 
 /** Characters that can separate records, or a key from its value, in the order of preference. */
@@ -9,15 +10,16 @@ const KEY_SEPARATORS = [':', '|', '\t', '\x1f'];
 const RECORD_SEPARATORS = ['\n', '\x1e'];
 /** How long the Avro console consumer waits for a further record. */
 const AVRO_TIMEOUT_MS = 5000;
+/** @type {Record<string, string>} What some tools called `--command-config` before Kafka 4.2. */
+const OLD_CONFIG_OPTIONS = { 'console-producer': 'producer.config', 'leader-election': 'admin.config' };
+/** @type {Record<string, string>} */
+const ACL_RESOURCE_OPTIONS = { Topic: 'topic', Group: 'group', TransactionalId: 'transactional-id', DelegationToken: 'delegation-token', User: 'user-principal' };
 
 /**
  * The address of a broker that works, if there is one.
  * @param {Cluster} cluster
  */
-export function bootstrap({ brokers }) {
-  const broker = brokers.find((each) => each.state === 'running' && each.is_ready) ?? brokers[0];
-  return `localhost:${broker?.port ?? 9092}`;
-}
+export const bootstrap = (cluster) => `localhost:${bootstrapBroker(cluster)?.port ?? 9092}`;
 
 /** @param {(string | false | undefined)[]} parts */
 const line = (...parts) => /** @type {Command} */ (parts.filter(Boolean));
@@ -28,7 +30,15 @@ const line = (...parts) => /** @type {Command} */ (parts.filter(Boolean));
  * @param {string} name
  * @param {...(string | false | undefined)} options
  */
-export const tool = (cluster, name, ...options) => line(`kafka-${name}.sh`, `--bootstrap-server ${bootstrap(cluster)}`, ...options);
+export const tool = (cluster, name, ...options) =>
+  line(`kafka-${name}.sh`, `--bootstrap-server ${bootstrap(cluster)}`, javaLogin(cluster, OLD_CONFIG_OPTIONS[name]), ...options);
+
+/**
+ * @param {Cluster} cluster
+ * @param {string} mode `-C` or `-P`.
+ * @param {string} topic
+ */
+const kcat = (cluster, mode, topic) => [`kcat ${mode}`, kcatLogin(cluster), `-b ${bootstrap(cluster)}`, `-t ${quote(topic)}`];
 
 /**
  * Except with `--create`, `kafka-topics.sh` reads `--topic` as a regular expression: deleting `a.b` would also delete `a-b`.
@@ -72,6 +82,26 @@ export const groupTool = (cluster, { id, kind }, ...options) =>
   tool(cluster, kind === 'share' || kind === 'streams' ? `${kind}-groups` : 'consumer-groups', option('group', id), ...options);
 
 /**
+ * The option of `kafka-acls.sh` that names a resource.
+ * @param {string} type
+ * @param {string} name
+ */
+export const aclResource = (type, name) => (type === 'Cluster' ? '--cluster' : option(ACL_RESOURCE_OPTIONS[type], name));
+
+/**
+ * Adds or removes an ACL.
+ * @param {Cluster} cluster
+ * @param {string} action
+ * @param {Acl} acl Its operation is empty if `options` has `--producer` or `--consumer`.
+ * @param {...(string | false)} options
+ */
+export function acls(cluster, action, { principal, is_allow: isAllow, operation, host, resource_type: type, name, is_prefixed: isPrefixed }, ...options) {
+  const side = isAllow ? 'allow' : 'deny';
+  return tool(cluster, 'acls', action, option(`${side}-principal`, principal), host !== '*' && option(`${side}-host`, host),
+    operation && `--operation ${operation}`, aclResource(type, name), ...options, isPrefixed && '--resource-pattern-type prefixed');
+}
+
+/**
  * A request to the REST API of Connect or the Schema Registry. Without a `method`, it prints the response with jq.
  * @param {string} address
  * @param {string[]} path
@@ -90,7 +120,7 @@ export function curl(address, path, { method, query } = {}) {
  * @param {...(string | false)} options
  */
 const avroConsumer = (cluster, topic, ...options) => line(
-  'kafka-avro-console-consumer', `--bootstrap-server ${bootstrap(cluster)}`, option('topic', topic),
+  'kafka-avro-console-consumer', `--bootstrap-server ${bootstrap(cluster)}`, javaLogin(cluster, 'consumer.config'), option('topic', topic),
   option(Number.parseFloat(cluster.version) >= 4.2 ? 'formatter-property' : 'property', `schema.registry.url=http://localhost:${cluster.registry_port ?? 8081}`),
   ...options,
 );
@@ -134,7 +164,7 @@ export function consume(cluster, topic, { start, partition, filter, hasUncommitt
   const select = conditions(filter).join(' and ');
   const isLive = start === 'end';
   return line(
-    'kcat -C', `-b ${bootstrap(cluster)}`, `-t ${quote(topic)}`, partition && `-p ${partition}`, `-o ${start}`,
+    ...kcat(cluster, '-C', topic), partition && `-p ${partition}`, `-o ${start}`,
     hasUncommitted && '-X isolation.level=read_uncommitted', isLive ? '-u' : '-e', '-q -J',
     select && '| jq -c', select && quote(`select(${select})`),
   );
@@ -148,7 +178,7 @@ export function consume(cluster, topic, { start, partition, filter, hasUncommitt
 export function consumeOne(cluster, topic, { partition, offset, transaction, is_avro: isAvro }) {
   if (isAvro) return avroConsumer(cluster, topic, `--partition ${partition}`, `--offset ${offset}`, '--max-messages 1');
   return line(
-    'kcat -C', `-b ${bootstrap(cluster)}`, `-t ${quote(topic)}`, `-p ${partition}`, `-o ${offset}`,
+    ...kcat(cluster, '-C', topic), `-p ${partition}`, `-o ${offset}`,
     transaction !== null && '-X isolation.level=read_uncommitted', '-c 1', '-e', '-q -J',
   );
 }
@@ -213,7 +243,7 @@ function withKcat(cluster, topic, { key, value, headers, partition }) {
   const text = `${key ?? ''}${isSplit ? keySeparator : ''}${value ?? ''}`;
   const end = separator(RECORD_SEPARATORS, text);
   const command = line(
-    'kcat -P', `-b ${bootstrap(cluster)}`, `-t ${quote(topic)}`,
+    ...kcat(cluster, '-P', topic),
     partition === '' ? key !== null && '-X partitioner=murmur2_random' : `-p ${partition}`,
     isSplit && `-K ${quote(keySeparator)}`, end !== '\n' && `-D ${quote(end)}`, value === null && '-Z',
     // `-Z` also turns an empty key into null, which `-k` then replaces.

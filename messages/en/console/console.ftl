@@ -16,6 +16,7 @@ section-metrics = Metrics
 section-quotas = Quotas
 section-connectors = Connectors
 section-subjects = Schemas
+section-security = Security
 engine-timeout = The cluster is not responding.
 server-unreachable = Cannot connect to ottla serve. Check that it is still running. The console keeps trying.
 server-error = ottla serve answered with HTTP status { $status }.
@@ -493,6 +494,91 @@ quota-request_percentage = The request handler and network thread time that the 
 quota-controller_mutation_rate = The partitions per second that the clients may create or delete.
 no-quotas = No quotas
 no-quotas-text = Clients are not throttled. Enter a limit above to set a quota.
+
+## Security
+
+no-admin-properties = ~/admin.properties does not exist
+no-admin-properties-text = The listener uses { $protocol }. Create this file with the Java client's security settings, or edit the command to use another file.
+no-kcat-conf = ~/kcat.conf does not exist
+no-kcat-conf-text = The listener uses { $protocol }. Create this file with kcat's settings, such as security.protocol, sasl.mechanism, sasl.username, sasl.password and ssl.ca.location.
+acls = ACLs
+acl-count = { $count ->
+    [one] 1 ACL
+   *[other] { $count } ACLs
+}
+acl-principal = Principal
+acl-permission = Permission
+acl-operation = Operation
+acl-resource = Resource
+acl-resource-type = Resource type
+acl-resource-name = Resource name
+acl-pattern-type = Pattern type
+acl-host = Host
+acl-group = Group
+acl-access = Access
+acl-allow = Allow
+acl-deny = Deny
+acl-any = (any)
+acl-all = all
+acl-prefix = prefix
+acl-literal = Literal: the whole name
+acl-prefixed = Prefixed: the start of the name
+acl-name-filter = Lists every ACL that applies to this name, including prefixes and wildcards
+acl-default-allow = A resource without ACLs is open to everyone (allow.everyone.if.no.acl.found=true).
+acl-default-deny = A request is refused unless an ACL allows it and none denies it.
+acl-super-users = Super users are exempt: { $names }.
+acl-add = Add ACL
+acl-remove = Remove ACL
+acl-allow-removal = { $principal } will lose { $operation } on { $type } { $name }
+acl-allow-removal-text = Running clients are refused at once, unless another rule allows the operation.
+acl-deny-removal = { $principal } will no longer be denied { $operation } on { $type } { $name }
+acl-deny-removal-text = Any Allow ACL for the operation then applies.
+acl-role-allow = Allow one operation
+acl-role-deny = Deny one operation
+acl-role-producer = Producer: Write, Describe and Create on a topic
+acl-role-consumer = Consumer: Read and Describe on a topic, Read on a group
+acl-principal-hint = Case-sensitive. User:* is every user.
+acl-name-hint = The literal name * is every resource of the type.
+acl-host-hint = The client's IP address, not its host name.
+acl-incomplete = The ACL is incomplete
+acl-incomplete-text = Enter a principal and the name of each resource.
+acl-needs-authorizer = The brokers have no authorizer
+acl-needs-authorizer-text = They reject every ACL request with SecurityDisabledException.
+acl-star = This * is an ordinary character
+acl-star-text = Only the literal name * is a wildcard. To match the start of names, remove the * and select Prefixed.
+acl-closes = This ACL closes the resource to other users
+acl-closes-text = allow.everyone.if.no.acl.found applies only while no ACL matches a resource.
+acl-super-user = { $principal } is a super user
+acl-super-user-text = ACLs do not apply to it.
+no-acls = No ACLs
+no-acls-text = Select Add ACL to give a user access to a topic or a group.
+no-acl-matches = No ACL matches the filters
+no-authorizer = No authorizer
+no-authorizer-text = Every client may do everything. To use ACLs, start the servers with authorizer.class.name={ $name } and list your administrator in super.users.
+no-authorizer-served = Every client may do everything. To use ACLs, start ottla serve with --super-user NAME and a way to log in.
+users = Users
+super-user = super user
+search-users = Search users
+user-credentials = Credentials
+user-no-credentials = none stored
+user-plain = From the listener's JAAS configuration. Changing it needs a restart.
+user-iterations = { $count } iterations
+user-mechanism = Mechanism
+user-mechanism-hint = The listener must have it in sasl.enabled.mechanisms.
+user-password = Password
+user-password-hint = It is part of the command, so the terminal and a shared run show it.
+user-name-hint = A new user, or one whose password you replace.
+user-set = Set SCRAM password
+user-remove = Remove credential
+user-removal = { $name } will no longer be able to log in with { $mechanism }
+user-removal-text = Open connections and the user's ACLs stay.
+user-incomplete = The credential is incomplete
+user-incomplete-text = Enter a user and a password.
+user-password-invalid = kafka-configs.sh cannot set this password
+user-password-invalid-text = Remove commas, equals signs, square brackets, and spaces at either end.
+no-users = No users
+no-users-text = A user is listed once it has a SCRAM or PLAIN password, an ACL or a quota, or is a super user.
+no-user-matches = No user matches the search
 
 ## Metrics
 

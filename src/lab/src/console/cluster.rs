@@ -7,6 +7,7 @@ use crate::{
     views,
 };
 use ottla_controller::MetadataImage;
+use ottla_shell::files::resolve;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -32,6 +33,10 @@ pub(super) struct Cluster {
     connect: Vec<services::ConnectCluster>,
     /// The port of the Schema Registry, if one serves requests.
     registry_port: Option<u16>,
+    /// Whether the home directory has the file from which Java tools read their settings for a secured listener.
+    has_admin_properties: bool,
+    /// The same for kcat.
+    has_kcat_conf: bool,
     last_command: Option<LastCommand>,
 }
 
@@ -40,6 +45,8 @@ pub(super) struct Cluster {
 struct Broker {
     id: i32,
     port: u16,
+    /// The security protocol of that port, if the broker is running.
+    protocol: Option<&'static str>,
     #[cfg_attr(test, ts(type = "import('./view.js').NodeState"))]
     state: NodeState,
     #[cfg_attr(test, ts(type = "import('./view.js').HostFaults"))]
@@ -94,6 +101,8 @@ pub(super) fn describe(lab: &Lab) -> Cluster {
         quotas: image.quotas().iter().map(quota).collect(),
         connect: services::connect_clusters(lab),
         registry_port: services::find_registry(lab).map(|(_, port)| port),
+        has_admin_properties: lab.laptop_files().exists(&resolve("", "admin.properties")),
+        has_kcat_conf: lab.laptop_files().exists(&resolve("", "kcat.conf")),
         last_command: last_command(lab),
     };
     if cluster.is_concealed {
@@ -127,9 +136,11 @@ fn broker(lab: &Lab, image: &MetadataImage, id: i32) -> Broker {
     let process = lab.cluster.broker(&lab.world, id);
     let user_topics = || image.topics().filter(|topic| !topics::is_internal(&topic.name));
     let partitions = || user_topics().flat_map(|topic| topic.partitions.values());
+    let port = lab.cluster.nodes.get(&id).and_then(|node| node.port_as(NodeKind::Broker)).unwrap_or_default();
     Broker {
         id,
-        port: lab.cluster.nodes.get(&id).and_then(|node| node.port_as(NodeKind::Broker)).unwrap_or_default(),
+        port,
+        protocol: lab.listener_at(port).map(|(_, protocol)| protocol.name()),
         state: lab.cluster.state(&lab.world, id),
         faults: lab.host_faults(id),
         is_ready: image.is_alive(id) && process.is_some_and(ottla_broker::BrokerNode::is_ready),

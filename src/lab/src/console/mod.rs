@@ -11,6 +11,7 @@ mod groups;
 mod logs;
 mod messages;
 mod metrics;
+mod security;
 mod services;
 mod topics;
 #[cfg(test)]
@@ -55,6 +56,10 @@ enum Query {
     Subjects {},
     /// The versions of a subject.
     Subject { name: String },
+    /// The authorizer's settings and the matching ACLs.
+    Acls(security::AclSearch),
+    /// The users, without their secrets.
+    Users {},
 }
 
 /// Why a query has no result.
@@ -124,6 +129,8 @@ fn answer(lab: &Lab, request: &str) -> Result<String, QueryError> {
         Query::Logs(search) => ok(logs::search(lab, &search)),
         Query::Subjects {} => ok(services::subjects(lab)),
         Query::Subject { name } => ok(services::subject(lab, &name)),
+        Query::Acls(search) => ok(security::acls(lab, &search)?),
+        Query::Users {} => ok(security::users(lab)),
     })
 }
 

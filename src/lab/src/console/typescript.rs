@@ -1,6 +1,8 @@
 //! Generates and checks `www/types/lab.d.ts`.
 
-use super::{Query, QueryError, Response, cluster, config, groups, logs, messages, metrics, services, topics};
+use super::{
+    Query, QueryError, Response, cluster, config, groups, logs, messages, metrics, security, services, topics,
+};
 use crate::{Lab, SourceError};
 
 /// The result of each query.
@@ -19,10 +21,17 @@ struct Results {
     logs: logs::Logs,
     subjects: Option<Vec<services::SubjectSummary>>,
     subject: Option<services::Subject>,
+    acls: security::AclList,
+    users: Vec<security::User>,
 }
 
 /// Compiles only while [`Results`] has the types that the handlers return.
-fn _results(lab: &Lab, scan: &messages::Scan, search: &logs::LogSearch) -> Result<Results, QueryError> {
+fn _results(
+    lab: &Lab,
+    scan: &messages::Scan,
+    search: &logs::LogSearch,
+    acl_search: &security::AclSearch,
+) -> Result<Results, QueryError> {
     Ok(Results {
         cluster: cluster::describe(lab),
         topic: topics::describe(lab, "")?,
@@ -37,6 +46,8 @@ fn _results(lab: &Lab, scan: &messages::Scan, search: &logs::LogSearch) -> Resul
         logs: logs::search(lab, search),
         subjects: services::subjects(lab),
         subject: services::subject(lab, ""),
+        acls: security::acls(lab, acl_search)?,
+        users: security::users(lab),
     })
 }
 

@@ -27,7 +27,7 @@ pub fn uploaded_bytes(entries: &[JournalEntry<LabInput>]) -> u64 {
 }
 
 impl Lab {
-    fn laptop_files(&self) -> Files<'_> {
+    pub(crate) fn laptop_files(&self) -> Files<'_> {
         Files::seen_from(&self.world, self.cluster.laptop())
     }
 
