@@ -96,7 +96,10 @@ pub(super) fn send_requests(zk: &mut ZkBroker) {
 pub(super) fn handle_request(broker: &mut Broker, cx: &mut Context<'_>, id: RequestId, body: &RequestKind) {
     let (change, pending) = match body {
         RequestKind::CreateAcls(request) => {
-            let acls: Vec<_> = validate_creations(request).into_iter().map(|acl| acl.and_then(validate)).collect();
+            let acls: Vec<_> = validate_creations(request)
+                .into_iter()
+                .map(|acl| acl.and_then(|acl| validate(broker.config.version, acl)))
+                .collect();
             (AclChange::Create(acls.iter().flatten().cloned().collect()), PendingChange::Create(acls))
         }
         RequestKind::DeleteAcls(request) => {
@@ -111,8 +114,12 @@ pub(super) fn handle_request(broker: &mut Broker, cx: &mut Context<'_>, id: Requ
     flush(broker, cx);
 }
 
-fn validate(acl: AclBinding) -> Result<AclBinding, ApiError> {
+fn validate(version: KafkaVersion, acl: AclBinding) -> Result<AclBinding, ApiError> {
     match acl {
+        // Kafka 2.8 does not check the name, and ZooKeeper refuses the path.
+        _ if version == KafkaVersion::V2_8 && acl.pattern.name.contains('/') => {
+            Err(ErrorCode::UnknownServerError.into())
+        }
         _ if !is_storable(&acl) => Err(ApiError::new(ErrorCode::InvalidRequest, "Failed to create ACL")),
         _ if !acl.entry.principal.contains(':') => Err(ApiError::silent(ErrorCode::UnknownServerError)),
         acl => Ok(acl),

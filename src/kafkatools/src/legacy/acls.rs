@@ -12,9 +12,10 @@ use crate::{
 };
 use ottla_client::JavaError;
 use ottla_security::acl::{
-    AUTHORIZER_CLASS_NAME, AclBinding, Authorizer, AuthorizerError, AuthorizerKind,
-    zookeeper::{AclChange, Purpose, ZkAclStore, is_storable},
+    AUTHORIZER_CLASS_NAME, AclBinding, Authorizer, AuthorizerError, AuthorizerKind, ResourcePattern,
+    zookeeper::{AclChange, Purpose, ZkAclStore, is_storable, path_of},
 };
+use ottla_wire::KafkaVersion;
 use ottla_zookeeper::ZkError;
 
 /// The `kafka-acls` tool without a broker.
@@ -49,19 +50,25 @@ fn configure(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<String, JavaErr
         .ok_or_else(|| throwable("org.apache.kafka.common.config.ConfigException", text))
 }
 
-/// Prints the error of one ACL. The tool continues after it.
-fn print_failure(tool: &mut Tool<'_, '_>, error: &JavaError) {
-    tool.println(format!("Error while adding ACLs: {}", error.text()));
-    tool.println_trace(error);
+/// The error for a resource name with a slash. Kafka 2.8 does not check the name, and ZooKeeper refuses the path.
+fn invalid_name(version: KafkaVersion, pattern: &ResourcePattern) -> JavaError {
+    let wrap =
+        |cause: JavaError| throwable("org.apache.kafka.common.errors.ApiException", cause.to_string()).caused_by(cause);
+    if version == KafkaVersion::V2_8 {
+        let text = format!("KeeperErrorCode = NoNode for {}", path_of(pattern));
+        return wrap(throwable("org.apache.zookeeper.KeeperException$NoNodeException", text));
+    }
+    let text = format!("ACL binding contains invalid resource name: {}", pattern.name);
+    throwable("org.apache.kafka.common.errors.InvalidRequestException", "Failed to create ACL")
+        .caused_by(wrap(throwable("java.lang.IllegalArgumentException", text)))
 }
 
+/// Prints an error for each ACL that cannot be stored, and returns the others. The tool continues with those.
 fn storable(tool: &mut Tool<'_, '_>, mut acls: Vec<AclBinding>) -> Vec<AclBinding> {
     for acl in acls.extract_if(.., |acl| !is_storable(acl)) {
-        let text = format!("ACL binding contains invalid resource name: {}", acl.pattern.name);
-        let cause = throwable("java.lang.IllegalArgumentException", text);
-        let cause = throwable("org.apache.kafka.common.errors.ApiException", cause.to_string()).caused_by(cause);
-        let error = throwable("org.apache.kafka.common.errors.InvalidRequestException", "Failed to create ACL");
-        print_failure(tool, &error.caused_by(cause));
+        let error = invalid_name(tool.version(), &acl.pattern);
+        tool.println(format!("Error while adding ACLs: {}", error.text()));
+        tool.println_trace(&error);
     }
     acls
 }

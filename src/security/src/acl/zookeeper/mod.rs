@@ -10,4 +10,4 @@ mod znodes;
 mod tests;
 
 pub use store::{AclChange, ChangeOutcome, Purpose, ZkAclStore};
-pub use znodes::is_storable;
+pub use znodes::{is_storable, path_of};

@@ -43,7 +43,8 @@ fn store_of(pattern: &ResourcePattern) -> (PatternType, &'static str, &'static s
     STORES[usize::from(pattern.pattern_type != PatternType::Literal)]
 }
 
-pub(super) fn path_of(pattern: &ResourcePattern) -> String {
+/// The path of a pattern's znode.
+pub fn path_of(pattern: &ResourcePattern) -> String {
     format!("{}/{}/{}", store_of(pattern).1, pattern.resource_type.pascal_name(), pattern.name)
 }
 
