@@ -98,14 +98,6 @@ macro_rules! filter_conversions {
 filter_conversions!(DeleteAclsFilter, from_delete_filter, to_delete_filter);
 filter_conversions!(DescribeAclsRequest, from_describe_request, to_describe_request);
 
-/// The ACL that a DeleteAcls response reports.
-pub fn from_deleted(acl: &DeleteAclsMatchingAcl) -> AclBinding {
-    AclBinding {
-        pattern: ResourcePattern::from_codes(acl.resource_type, &acl.resource_name, acl.pattern_type),
-        entry: AccessControlEntry::from_codes(&acl.principal, &acl.host, acl.operation, acl.permission_type),
-    }
-}
-
 /// A deleted ACL in a DeleteAcls response.
 pub fn to_deleted(AclBinding { pattern, entry }: &AclBinding) -> DeleteAclsMatchingAcl {
     DeleteAclsMatchingAcl::default()
