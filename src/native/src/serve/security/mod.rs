@@ -20,13 +20,16 @@ pub(super) use tls::{Accepted, Tls};
 use super::Options;
 use crate::messages::msg;
 use options::{ClientAuth, PLAIN};
+use ottla_controller::answers::has_authorizer;
 use ottla_lab::LabConfig;
-use ottla_security::SecurityProtocol;
+use ottla_security::{
+    SecurityProtocol,
+    acl::{AUTHORIZER_CLASS_NAME, AuthorizerKind},
+};
 use profile::Profile;
 use std::path::Path;
 use users::{SERVER_USER, Secret, Users, jaas_entry, login_options};
 
-const AUTHORIZER: &str = "authorizer.class.name";
 const SUPER_USERS: &str = "super.users";
 const ANONYMOUS: &str = "User:ANONYMOUS";
 /// Settings of the authorizer, which Kafka's list of broker settings does not have.
@@ -59,7 +62,7 @@ impl Security {
         let stored = options.data.as_deref().map(Profile::load).transpose()?.unwrap_or_default();
         let (given, was_secured) = (&options.security, stored.protocol().has_sasl());
         let mut profile = stored.with(given)?;
-        profile.has_authorizer |= config.settings.get(AUTHORIZER).is_some_and(|class| !class.trim().is_empty());
+        profile.has_authorizer |= has_authorizer(&config.settings);
         if !profile.is_secured() {
             return Ok(None);
         }
@@ -180,13 +183,9 @@ impl Security {
         }
         if self.profile.has_authorizer {
             set(SUPER_USERS, &[&[format!("User:{SERVER_USER}")], &self.super_users[..]].concat().join(";"));
-            let class = match has_zookeeper {
-                true => "kafka.security.authorizer.AclAuthorizer",
-                false => "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-            };
-            let configured = config.settings.entry(AUTHORIZER.to_owned()).or_default();
-            if configured.trim().is_empty() {
-                class.clone_into(configured);
+            if !has_authorizer(&config.settings) {
+                let class = AuthorizerKind::for_version(config.version).class_name();
+                config.settings.insert(AUTHORIZER_CLASS_NAME.to_owned(), class.to_owned());
             }
         }
     }
@@ -195,7 +194,7 @@ impl Security {
 /// Removes the authorizer of `--config` from a stored cluster that is opened without its listeners. Returns whether the cluster
 /// is secured when it is served.
 pub(super) fn remove(config: &mut LabConfig, dir: &Path) -> bool {
-    config.settings.retain(|key, _| key != AUTHORIZER && !AUTHORIZER_SETTINGS.contains(&key.as_str()));
+    config.settings.retain(|key, _| key != AUTHORIZER_CLASS_NAME && !AUTHORIZER_SETTINGS.contains(&key.as_str()));
     dir.join(profile::FILE).exists()
 }
 
