@@ -1,3 +1,5 @@
+//! Tests of the checks, limits and records of CreateAcls and DeleteAcls.
+
 use super::{changes::MAX_RECORDS, *};
 use crate::{
     MetadataRecord,

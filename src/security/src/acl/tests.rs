@@ -1,3 +1,5 @@
+//! Tests of the authorizers' rules, and of the index against a scan of all ACLs.
+
 use super::{AclOperation::*, ResourceType::*, *};
 use crate::KafkaPrincipal;
 use ottla_wire::KafkaVersion;

@@ -1,3 +1,5 @@
+//! Tests of the ACL znodes, and of writes that conflict or fail.
+
 use super::{znodes::*, *};
 use crate::acl::{AccessControlEntry, AclBinding, AclOperation, ResourcePattern, ResourceType};
 use ottla_wire::KafkaVersion;
