@@ -126,7 +126,7 @@ test('only a subject that the course lacks is reported as not covered', () => {
   }
   const covered = index.lessons.flatMap(({ title, settings }) => [title, ...settings]);
   assert.deepEqual(covered.filter((query) => search.find(query).uncovered), []);
-  assert.deepEqual(search.find('how do I enable SSL').groups, []);
+  assert.deepEqual(search.find('how do I enable Kubernetes').groups, []);
 });
 
 test('the dialog reports an uncovered subject, a corrected typo and an unknown word', async (t) => {

@@ -63,6 +63,7 @@ measure-value = { $name ->
         [one] record
        *[other] records
     }
+    [longest_pause] A producer of { $first } has gone { $value } s without an acknowledgement
     [batches] Topic { $first } has { $value } acknowledged { $value ->
         [one] batch
        *[other] batches

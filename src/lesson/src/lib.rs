@@ -31,6 +31,7 @@ mod auto_pause;
 mod predicate;
 mod progress;
 mod schemas;
+mod security;
 mod session;
 mod step;
 mod task;

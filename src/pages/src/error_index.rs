@@ -13,6 +13,7 @@ use std::{collections::BTreeMap, path::Path};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Area {
     Connecting,
+    Security,
     Producing,
     Consuming,
     #[serde(rename = "Kafka Streams")]

@@ -77,6 +77,7 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("aborted TOPIC", |r| r.count_outcome(TransactionOutcome::Aborted)),
     ("uncommitted TOPIC", |r| r.count_outcome(TransactionOutcome::Open)),
     ("acknowledged TOPIC", |r| text(r.acknowledged().sum::<u32>())),
+    ("longest_pause TOPIC", |r| text(r.longest_pause_ms() / 1000)),
     ("batches TOPIC", |r| text(r.acknowledged().count())),
     ("lost TOPIC", |r| text(r.facts.ledger.lost_in(r.first))),
     ("duplicates TOPIC", |r| text(r.facts.ledger.duplicated_in(r.first))),
@@ -245,6 +246,18 @@ impl<'a> Reading<'a> {
             .leader_records(self.first, self.second.parse().ok()?)
             .into_iter()
             .find(|one| one.offset == offset)
+    }
+
+    /// The longest time in which the topic got no acknowledgement although its latest producer was still running.
+    fn longest_pause_ms(self) -> u64 {
+        let partitions = self.facts.activity.acknowledged().iter().filter(|((topic, _), _)| topic == self.first);
+        let mut times: Vec<_> =
+            partitions.flat_map(|(_, batches)| batches).map(|batch| (batch.at, batch.pid)).collect();
+        times.sort_unstable();
+        let running = times.last().map(|(_, pid)| *pid).filter(|pid| self.facts.lab.world().is_alive(*pid));
+        times.extend(running.map(|pid| (self.facts.lab.now(), pid)));
+        let pauses = times.windows(2).filter(|pair| pair[0].1 == pair[1].1);
+        pauses.map(|pair| pair[1].0.millis_since(pair[0].0)).max().unwrap_or(0)
     }
 
     /// The number of records in each acknowledged batch.

@@ -32,6 +32,7 @@ mod reading;
 mod records;
 mod replication;
 mod schemas;
+mod security;
 mod segments;
 mod share_groups;
 #[cfg(test)]
@@ -176,6 +177,8 @@ concerns! {
     Document: documents::DocumentPredicate,
     /// Schemas and Avro.
     Schema: schemas::SchemaPredicate,
+    /// Security.
+    Security: security::SecurityPredicate,
     /// Transactions.
     Transaction: transactions::TransactionPredicate,
     /// Metrics and restarts.

@@ -9,6 +9,7 @@ use super::{
 use crate::{
     comparison::{Comparison, NONE, SyntaxError},
     messages::msg,
+    security::checks,
 };
 use ottla_lab::{Action, ActionId, Lab, ProgramRun};
 use ottla_view::Mistake;
@@ -111,7 +112,7 @@ impl ClientRequirement {
                 produced += program.records;
                 program.records = produced;
             }
-            match self.judge_program(attempts.lab, id, &program) {
+            match self.judge_program(attempts, id, &program) {
                 Ok(met) => return Ok(met),
                 Err(status) if status.is_running || attempts.is_new(id) => last = Err(status),
                 Err(_) => {}
@@ -120,18 +121,27 @@ impl ClientRequirement {
         last
     }
 
-    fn judge_program(&self, lab: &Lab, id: ActionId, program: &Program<'_>) -> Judgement {
-        let run = program.run;
+    fn judge_program(&self, attempts: Attempts<'_>, id: ActionId, program: &Program<'_>) -> Judgement {
+        let (lab, run) = (attempts.lab, program.run);
         let status = run.exit.map(|(_, status)| status);
         let has_run_for =
             |ms| run.connected.is_some_and(|at| run.exit.map_or(lab.now(), |(end, _)| end) >= at.plus_millis(ms));
         let unmet = || self.comparisons.iter().filter(|comparison| !program.meets(comparison));
-        let has_outcome = ["exit", "output", "records"].iter().any(|subject| self.get(subject).is_some());
+        let has_outcome =
+            ["exit", "output", "records", "refused", "denied"].iter().any(|subject| self.get(subject).is_some());
         if program.has_role()
             && unmet().next().is_none()
             && (has_outcome || status == Some(0) || has_run_for(SETTLE_MS))
         {
             return Ok(Met { action: id, ..Met::default() });
+        }
+        if let Some(refusal) = attempts.refusal(run) {
+            // If the task asks for this refusal, something else about the program is wrong.
+            let is_wanted = ["refused", "denied"]
+                .iter()
+                .filter_map(|subject| self.get(subject))
+                .any(|comparison| !comparison.accepts(NONE) && program.meets(comparison));
+            return differs(self.difference(program).filter(|_| is_wanted).unwrap_or(refusal));
         }
         if let Some(mistake) = unreachable(lab, id, run) {
             return open(Some(mistake));
@@ -157,6 +167,7 @@ impl ClientRequirement {
         let is_punctuation = wanted.chars().all(|character| character.is_ascii_punctuation());
         let wanted = if is_punctuation { format!("`{wanted}`") } else { wanted };
         match (property.starts_with("--"), &*actual, &*wanted) {
+            _ if checks::PROPERTIES.contains(&&**property) => checks::difference(property, &actual, &wanted),
             (true, NONE, "true") => msg!(client_needs_option, option = property),
             (true, NONE, _) => msg!(client_needs_value, option = property, wanted),
             (true, _, NONE) => msg!(client_extra_option, option = property),

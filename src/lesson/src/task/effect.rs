@@ -129,6 +129,9 @@ impl Effect {
         if let Some(error) = program.and_then(|run| http::failure(lab, run).or_else(|| service::failure(lab, run))) {
             return differs(if self.state.is_some() { format!("{error} {difference}") } else { error });
         }
+        if let Some(refusal) = program.and_then(|run| attempts.refusal(run)) {
+            return differs(refusal);
+        }
         let starts_service = program.is_some_and(service::is_started_by);
         let settled = match action {
             Action::Program(run) if starts_service && run.exit.is_none() => id.at(),
@@ -175,7 +178,7 @@ fn has_edited_file(run: &ProgramRun) -> bool {
         }
 }
 
-/// Whether a program sent a request that changes topics, records, settings or groups.
+/// Whether a program sent a request that changes topics, records, settings, groups, users or ACLs.
 pub(crate) fn changes_cluster(lab: &Lab, run: &ProgramRun) -> bool {
     use ApiKey::*;
     const WRITES: &[ApiKey] = &[
@@ -192,6 +195,9 @@ pub(crate) fn changes_cluster(lab: &Lab, run: &ProgramRun) -> bool {
         OffsetDelete,
         DeleteGroups,
         InitProducerId,
+        CreateAcls,
+        DeleteAcls,
+        AlterUserScramCredentials,
     ];
     lab.activity().behavior(run.pid).is_some_and(|behavior| {
         let used = |api: &ApiKey| behavior.apis.contains(&(*api as i16));

@@ -80,6 +80,11 @@ impl<'a> Attempts<'a> {
         id > self.opened && id.at() >= self.since && self.claimed.iter().all(|claimed| id > *claimed)
     }
 
+    /// Why TLS, SASL or the authorizer refused a program.
+    fn refusal(self, run: &ProgramRun) -> Option<String> {
+        self.facts.view.security.get().and_then(|_| crate::security::checks::refusal(self.lab, run))
+    }
+
     /// The programs of this step, and earlier ones that still run, unless they have completed another task.
     fn unclaimed_programs(self) -> impl Iterator<Item = (ActionId, &'a ProgramRun)> {
         self.actions().filter_map(move |(id, action)| match action {

@@ -10,6 +10,7 @@ use crate::{
     information::LATEST,
     measure::simple_name,
     messages::msg,
+    security::checks,
 };
 use ottla_lab::{Action, ActionId, Behavior, ClientSetup, FetchStart, Lab, ProgramRun, SentRecord};
 use ottla_wire::config::{ConfigKind, config_key_in};
@@ -86,6 +87,7 @@ impl<'a> Program<'a> {
         let is_setting = |kind| config_key_in(ottla_lab::KafkaVersion::default(), kind, name).is_some();
         name.starts_with("--")
             || PROPERTIES.contains(&name)
+            || checks::PROPERTIES.contains(&name)
             || is_setting(ConfigKind::Producer)
             || is_setting(ConfigKind::Consumer)
     }
@@ -182,6 +184,7 @@ impl<'a> Program<'a> {
             name if name.starts_with("--") => {
                 vec![or_none(option(name).as_deref().map(|value| if value.is_empty() { "true" } else { value }))]
             }
+            name if checks::PROPERTIES.contains(&name) => checks::values(self.lab, self.run, name),
             name if self.role == Role::Application => vec![or_none(self.streams_property(name).as_deref())],
             name => vec![or_none(self.setting(name))],
         }

@@ -1,0 +1,94 @@
+//! What a program met at the three checks of a secured listener: TLS, SASL and the authorizer.
+
+use crate::{comparison::NONE, messages::msg};
+use ottla_lab::{Lab, ProgramRun};
+use ottla_view::security::{Access, Attempt, Failure};
+
+/// The properties of a program that [`values`] reads.
+pub(crate) const PROPERTIES: &[&str] =
+    &["principal", "user", "listener", "security.protocol", "certificate_name", "verifies", "refused", "denied"];
+
+/// The values of one of the [`PROPERTIES`]. There are none until it is known.
+pub(crate) fn values(lab: &Lab, run: &ProgramRun, property: &str) -> Vec<String> {
+    let mut values: Vec<String> = Vec::new();
+    for attempt in attempts(lab, run) {
+        match property {
+            "principal" => values.extend(attempt.principal.clone()),
+            "user" => values.extend(attempt.user.clone()),
+            "listener" => values.push(attempt.listener.clone()),
+            "security.protocol" => values.push(attempt.protocol.clone()),
+            "certificate_name" => values.extend(attempt.server_certificate.iter().flat_map(|own| own.names.clone())),
+            "verifies" => values.push((!skips_verification(lab, run)).to_string()),
+            "refused" => values.extend(attempt.failure.map(|failure| failure_name(failure).to_owned())),
+            _ => values.extend(attempt.accesses.iter().filter(|access| !access.is_allowed).map(access_name)),
+        }
+    }
+    let has_passed = match property {
+        "refused" => values.is_empty(),
+        "denied" => denial(lab, run).is_none(),
+        _ => false,
+    };
+    if has_passed && attempts(lab, run).any(|attempt| attempt.principal.is_some()) {
+        values.insert(0, NONE.to_owned());
+    }
+    values
+}
+
+/// Which check refused a program, and why.
+pub(crate) fn refusal(lab: &Lab, run: &ProgramRun) -> Option<String> {
+    if let Some((attempt, failure)) = attempts(lab, run).find_map(|attempt| Some((attempt, attempt.failure?))) {
+        return Some(msg!(security_refused, reason = failure_name(failure), protocol = attempt.protocol));
+    }
+    let (attempt, access) = denial(lab, run)?;
+    Some(msg!(security_denied, principal = attempt.principal.as_deref()?, access = access_name(access)))
+}
+
+/// The sentence for a property that does not have the value that a task needs.
+pub(crate) fn difference(property: &str, actual: &str, wanted: &str) -> String {
+    msg!(security_differs, property, actual, wanted)
+}
+
+fn attempts<'a>(lab: &'a Lab, run: &ProgramRun) -> impl Iterator<Item = &'a Attempt> + use<'a> {
+    let pid = run.pid.0;
+    lab.security().attempts().filter(move |attempt| attempt.pid == pid)
+}
+
+/// A denial that the program was told about, as opposed to a resource that was left out of a list.
+fn denial<'a>(lab: &'a Lab, run: &ProgramRun) -> Option<(&'a Attempt, &'a Access)> {
+    let is_reported = |access: &&Access| !access.is_allowed && !access.is_silent;
+    attempts(lab, run).find_map(|attempt| Some((attempt, attempt.accesses.iter().find(is_reported)?)))
+}
+
+fn access_name(access: &Access) -> String {
+    format!("{} {} {}", access.operation, access.resource_type, access.name)
+}
+
+/// Whether the command line, or a file that it names, turns off librdkafka's check of the broker's certificate.
+fn skips_verification(lab: &Lab, run: &ProgramRun) -> bool {
+    let turns_off = |line: &str| {
+        let value = line.split_once("enable.ssl.certificate.verification").map(|(_, rest)| rest.to_lowercase());
+        value.is_some_and(|value| value.trim_start_matches(['=', ' ', ':', '"', '\'']).starts_with(['f', '0']))
+    };
+    let mut files = run.command.split(' ').filter_map(|word| lab.download(word).ok());
+    turns_off(&run.command)
+        || files
+            .any(|text| String::from_utf8_lossy(&text).lines().any(|line| !line.starts_with('#') && turns_off(line)))
+}
+
+/// A client cannot tell an unknown user from a wrong password, so they share a name.
+fn failure_name(failure: Failure) -> &'static str {
+    match failure {
+        Failure::MissingTls => "missing_tls",
+        Failure::UnexpectedTls => "unexpected_tls",
+        Failure::UntrustedIssuer => "untrusted_issuer",
+        Failure::HostNameMismatch => "host_name_mismatch",
+        Failure::MissingClientCertificate => "missing_client_certificate",
+        Failure::RejectedClientCertificate => "rejected_client_certificate",
+        Failure::CertificateExpired | Failure::OtherTls => "other_tls",
+        Failure::MissingSasl => "missing_sasl",
+        Failure::UnexpectedSasl => "unexpected_sasl",
+        Failure::UnsupportedMechanism => "unsupported_mechanism",
+        Failure::UnknownUser | Failure::WrongPassword => "invalid_credentials",
+        Failure::OtherSasl => "other_sasl",
+    }
+}
