@@ -67,7 +67,7 @@ fn access_is_judged_by_the_decisions_of_the_authorizer() {
         (
             "allowed_only",
             "a",
-            "'Read Topic payments*', 'Read Topic pay'",
+            "'Read Topic payments*', 'Read Topic pay', 'Describe Topic payroll'",
             "User:a is allowed Read on a future topic that starts with \"pay\", which is too much.",
         ),
         ("allowed_only", "b", "'Read Group *'", ""),
