@@ -1,5 +1,5 @@
-//! The authorized operations bit field in responses, with one bit per `AclOperation`. There is no authorizer, so every
-//! operation is allowed.
+//! The authorized operations bit field in responses, with one bit per `AclOperation`. These are the values when every
+//! operation is allowed; an authorizer clears the other bits.
 
 const CREATE: i32 = 1 << 5;
 const DELETE: i32 = 1 << 6;
