@@ -60,7 +60,7 @@ pub struct ExchangeRow {
 }
 
 impl ExchangeRow {
-    /// The version of a frame that is not a Kafka request: part of a TLS handshake, or a raw SASL token.
+    /// The version of a frame that is not a Kafka request: part of a TLS handshake.
     pub const NO_VERSION: i16 = -1;
 
     /// Whether it is part of a TLS handshake.
