@@ -120,7 +120,7 @@ fn conceal(cluster: &mut Cluster) {
     for broker in &mut cluster.brokers {
         (broker.state, broker.faults) = (observed(broker.state), HostFaults::default());
         if broker.state == NodeState::Down {
-            (broker.is_ready, broker.is_controller, broker.size_bytes) = (false, false, None);
+            (broker.is_ready, broker.is_controller, broker.size_bytes, broker.protocol) = (false, false, None, None);
         }
     }
     for card in &mut cluster.controllers {
