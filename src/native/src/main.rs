@@ -51,7 +51,7 @@ enum Command {
     #[command(about = msg!(cli_sh))]
     Sh(sh::Options),
     #[command(about = msg!(cli_serve))]
-    Serve(serve::Options),
+    Serve(Box<serve::Options>),
     #[command(about = msg!(cli_export))]
     Export(export::Options),
     #[command(about = msg!(cli_page))]
