@@ -234,7 +234,7 @@ mod tests {
     fn unsupported_and_invalid_settings_are_refused() {
         let check =
             |setting: &str| check_settings(&Script::parse(&format!("# config: {setting}\n$ true\n? 0\n")).unwrap());
-        assert!(check("authorizer.class.name=x").unwrap_err().starts_with("[ottla] authorizer.class.name: "));
+        assert!(check("metric.reporters=x").unwrap_err().starts_with("[ottla] metric.reporters: "));
         assert!(check("num.partitions=0").unwrap_err().starts_with("Invalid value 0"));
         assert_eq!(check("num.partitions=2"), Ok(()));
     }
