@@ -62,7 +62,8 @@ function tlsFinding(attempt) {
   if (attempt.tls === 'absent') return { value: t('check-absent'), detail: t('tls-absent') };
   if (attempt.tls === 'pending' || !server) return { value: t(attempt.tls === 'pending' ? 'check-in-progress' : 'check-passed') };
   const host = hostOf(attempt);
-  const oneWay = isFor(server, host) ? t('tls-passed') : t('tls-passed-unverified', { host: literal(host) });
+  const isVerified = isFor(server, host) && !/enable\.ssl\.certificate\.verification=[f0]/i.test(attempt.command);
+  const oneWay = isVerified ? t('tls-passed') : t('tls-passed-unverified', { host: literal(host) });
   const value = server.names.find((name) => name === host) ?? server.names[0] ?? server.subject;
   return { label: t('tls-broker-certificate'), value, detail: client ? t('tls-passed-mutual', { subject: literal(client.subject) }) : oneWay };
 }
@@ -97,6 +98,12 @@ function authorizerFinding(client) {
 }
 
 /**
+ * Lets a certificate's subject wrap between its parts.
+ * @param {string} text
+ */
+const breakAfterCommas = (text) => text.split(',').flatMap((part, index) => (index > 0 ? [',', h('wbr', {}), part] : [part]));
+
+/**
  * @param {'tls' | 'sasl' | 'authorizer'} layer
  * @param {Check} check
  * @param {Finding} finding
@@ -107,7 +114,7 @@ function card(layer, check, finding) {
     h('header', {},
       h('span', { class: 'gate-result', role: 'img', 'aria-label': t(LABELS[check]) }),
       h('h4', {}, t(`check-${layer}`)), layer !== 'authorizer' && h('small', {}, t(`check-${layer}-purpose`))),
-    value && h('p', { 'data-place': place }, label && h('small', {}, label), h('b', { title: value }, value)),
+    value && h('p', { 'data-place': place }, label && h('small', {}, label), h('b', { title: value }, breakAfterCommas(value))),
     detail && h('small', {}, withCode(detail)));
 }
 
