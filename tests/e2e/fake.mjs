@@ -1,5 +1,9 @@
 // An engine that only repeats what it is given: the components are tested on every state that a real engine may be in, and
 // on some that it should never reach.
+import { gzipSync } from 'node:zlib';
+
+// The page searches a link for passwords before it shows it, so this one is valid. It is stored uncompressed, to be long.
+const LINK = `1.${gzipSync(`{}\n{"lab":{"config":{}}}${'\n'.repeat(400)}`, { level: 0 }).toString('base64url')}`;
 
 /// The page's worker says `messages` once a lab is opened, and echoes typed lines. Gives the list of what it is sent. When the page is loaded
 /// again the lab is a kept one.
@@ -51,7 +55,7 @@ export async function fakeEngine(page, messages) {
       if (message.visit) waiting ? waiting.push(visit) : visit();
       if (message === 'undo') look(messages.find((message) => message.line).line.moments.findLast((moment) => moment.what.did).at_us, true);
       if (message === 'now') { post('back_now'); turn(view.now_us); }
-      if (message.share) post({ link: { Ok: '1.' + 'aB3_'.repeat(150) } });
+      if (message.share) post({ link: { Ok: '${LINK}' } });
       const typed = message.input?.type;
       if (typed) post({ terminal: [
         { terminal: typed.terminal, stream: 'typed', text: typed.text + '\\n' },
