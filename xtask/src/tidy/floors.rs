@@ -21,24 +21,11 @@ const PYTHON: &[&str] = &[
     "registry",
     "interpreter",
 ];
-const STREAMS: &[&str] =
-    &["text", "view", "fact", "world", "records", "wire", "security", "client", "command", "kafkatools"];
-const REGISTRY: &[&str] = &[
-    "text",
-    "view",
-    "fact",
-    "world",
-    "records",
-    "wire",
-    "security",
-    "client",
-    "command",
-    "http",
-    "schema",
-    "kafkatools",
-];
+const STREAMS: &[&str] = &["text", "view", "fact", "world", "records", "wire", "client", "command", "kafkatools"];
+const REGISTRY: &[&str] =
+    &["text", "view", "fact", "world", "records", "wire", "client", "command", "http", "schema", "kafkatools"];
 const CONNECT_DATA: &[&str] =
-    &["text", "world", "wire", "security", "client", "command", "http", "schema", "kafkatools", "registry"];
+    &["text", "world", "wire", "client", "command", "http", "schema", "kafkatools", "registry"];
 const CONNECT: &[&str] = &[
     "text",
     "view",
@@ -46,7 +33,6 @@ const CONNECT: &[&str] = &[
     "world",
     "records",
     "wire",
-    "security",
     "client",
     "command",
     "http",
@@ -59,7 +45,6 @@ const TERMINAL: &[&str] = &[
     "world",
     "records",
     "wire",
-    "security",
     "log",
     "client",
     "command",

@@ -87,7 +87,7 @@ pub(super) fn decode_entries(data: &[u8]) -> BTreeSet<AccessControlEntry> {
     json["acls"].as_array().into_iter().flatten().filter_map(decode).collect()
 }
 
-/// The request that tells readers about a change to a pattern.
+/// The request that creates a change notification, so that brokers reload the ACLs of a pattern.
 pub(super) fn notify(pattern: &ResourcePattern) -> Request {
     let ResourcePattern { resource_type, name, pattern_type } = pattern;
     let data = match pattern_type {
