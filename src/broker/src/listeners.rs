@@ -1,7 +1,7 @@
 //! A broker's listeners: the addresses that it binds, those that it advertises, and the listener that a request came in on.
 
 use crate::{BrokerConfig, connections::RequestId, node::Broker};
-use ottla_controller::{MetadataImage, inter_broker_listener, listener_protocol, record::Endpoint};
+use ottla_controller::{MetadataImage, inter_broker_listener, listener_protocol, record::Endpoint, split_listener};
 use ottla_world::Context;
 
 /// The listener name to use if none is configured.
@@ -47,9 +47,8 @@ impl BrokerConfig {
 
     /// Parses one entry such as `INTERNAL://kafka:19092`. The host may be empty, or an IPv6 address in brackets.
     fn parse_endpoint(&self, text: &str) -> Option<Endpoint> {
-        let (name, address) = text.trim().split_once("://")?;
-        let (host, port) = address.rsplit_once(':')?;
-        Some(self.endpoint(name, host.trim_start_matches('[').trim_end_matches(']'), port.parse().ok()?))
+        let (name, host, port) = split_listener(text)?;
+        Some(self.endpoint(name, host.trim_start_matches('[').trim_end_matches(']'), port))
     }
 
     fn broker_endpoints(&self, key: &str) -> Option<Vec<Endpoint>> {

@@ -54,6 +54,13 @@ pub fn without_listener_prefix(key: &str) -> &str {
     name.split_once('.').map(|(_, rest)| rest).filter(|rest| rest.starts_with("sasl.")).unwrap_or(name)
 }
 
+/// Splits an entry of `listeners`, such as `INTERNAL://kafka:19092`, into its name, host and port.
+pub fn split_listener(entry: &str) -> Option<(&str, &str, u16)> {
+    let (name, address) = entry.trim().split_once("://")?;
+    let (host, port) = address.rsplit_once(':')?;
+    Some((name, host, port.parse().ok()?))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -2,6 +2,7 @@
 
 use crate::{
     MetadataRecord, controller_listener, inter_broker_listener, listener_protocol, record::UserScramCredential,
+    split_listener,
 };
 use bytes::Bytes;
 use ottla_fact::Fact;
@@ -64,7 +65,8 @@ impl ServerSecurity {
         let is_broker = version.has_zookeeper() || value("process.roles").is_some_and(|roles| roles.contains("broker"));
         let (inter_broker, controller_listener) = (inter_broker_listener(properties), controller_listener(properties));
         let mut listeners = Vec::new();
-        for (name, port) in value("listeners").unwrap_or("PLAINTEXT://:9092").split(',').filter_map(name_and_port) {
+        for (name, _, port) in value("listeners").unwrap_or("PLAINTEXT://:9092").split(',').filter_map(split_listener) {
+            let name = name.to_uppercase();
             let security =
                 ListenerSecurity::from_settings(settings, &name, listener_protocol(properties, &name), version)?;
             if let Some(security) = security.as_ref().filter(|_| name.eq_ignore_ascii_case(inter_broker)) {
@@ -135,9 +137,4 @@ impl Debug for ServerSecurity {
     fn fmt(&self, f: &mut Formatter<'_>) -> std::fmt::Result {
         f.write_str("ServerSecurity")
     }
-}
-
-fn name_and_port(listener: &str) -> Option<(String, u16)> {
-    let (name, address) = listener.trim().split_once("://")?;
-    Some((name.to_uppercase(), address.rsplit_once(':')?.1.parse().ok()?))
 }

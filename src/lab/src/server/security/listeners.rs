@@ -1,6 +1,7 @@
 //! The listeners of a secured lab. Its settings describe the first broker, and each further broker has the next ports.
 
 use crate::{LabConfig, LabError, messages::msg};
+use ottla_controller::split_listener;
 use ottla_security::SecurityProtocol;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,9 +19,8 @@ struct Listener {
 
 impl Listener {
     fn parse(text: &str) -> Option<Listener> {
-        let (name, address) = text.trim().split_once("://")?;
-        let (host, port) = address.rsplit_once(':')?;
-        Some(Listener { name: name.to_uppercase(), host: host.to_owned(), port: port.parse().ok()? })
+        let (name, host, port) = split_listener(text)?;
+        Some(Listener { name: name.to_uppercase(), host: host.to_owned(), port })
     }
 }
 
