@@ -47,6 +47,7 @@ pub use producer::{
     BatchView, Producer, ProducerEvent, ProducerMetrics, ProducerRecord, ProducerView, QueueView, RequestView, SendId,
     TopicState, TransactionCall, TransactionEvent, TransactionState,
 };
+pub use security::to_java_error;
 pub use sensors::{Sample, Scope, Sensor, Sensors, Series};
 pub use share::{AcknowledgeType, ShareConsumer, ShareConsumerEvent};
 pub use topic_log::{ReadId, TopicLog, TopicLogConfig, TopicLogEvent, TopicLogInfo};

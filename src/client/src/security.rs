@@ -34,8 +34,11 @@ fn missing_store_line(cause: &JavaException) -> Option<LogLine> {
     })
 }
 
-/// Converts a chain of at least one exception, outermost first.
-pub(crate) fn to_java_error(chain: &[JavaException]) -> JavaError {
+/// Converts a chain of exceptions, outermost first.
+///
+/// # Panics
+/// Panics if the chain is empty.
+pub fn to_java_error(chain: &[JavaException]) -> JavaError {
     let errors = chain.iter().rev().map(|exception| JavaError::new(exception.class, exception.message.as_str()));
     errors.reduce(|cause, error| error.caused_by(cause)).expect("a chain has an exception")
 }

@@ -6,7 +6,7 @@ use crate::{
     messages::msg,
     server::{SCRAM_USER_PREFIX, plan::Properties, server_log},
 };
-use ottla_client::JavaError;
+use ottla_client::{JavaError, to_java_error};
 use ottla_controller::security::{ServerFiles, ServerSecurity};
 use ottla_security::{SecurityConfigError, acl::Authorizer};
 use ottla_shell::{files::resolve, stack_trace, validate_server};
@@ -68,12 +68,8 @@ pub(crate) fn built_in(
 }
 
 fn exception(error: SecurityConfigError) -> JavaError {
-    let chain = match error {
-        SecurityConfigError::Unsupported(text) => return JavaError::new(CONFIG_EXCEPTION, text),
-        SecurityConfigError::Invalid(chain) => chain,
-    };
-    let innermost_first = chain.into_iter().rev().map(|exception| JavaError::new(exception.class, exception.message));
-    innermost_first
-        .reduce(|cause, outer| outer.caused_by(cause))
-        .unwrap_or_else(|| JavaError::new(CONFIG_EXCEPTION, ""))
+    match error {
+        SecurityConfigError::Unsupported(text) => JavaError::new(CONFIG_EXCEPTION, text),
+        SecurityConfigError::Invalid(chain) => to_java_error(&chain),
+    }
 }
