@@ -98,8 +98,15 @@ impl Broker {
             }
             (ZkRequest::GetData { path, .. }, result) => {
                 let data = if let Ok(Answer::Data { data, .. }) = result { data } else { None };
-                if let Some(entity) = path.strip_prefix("/config/").and_then(Entity::parse) {
-                    pending_read.nodes.insert(entity, data);
+                if let Some(name) = path.strip_prefix("/config/")
+                    && let Some(entity) = Entity::parse(name)
+                {
+                    // Stored data can have a user's znode with a name that is not URL-encoded. Changes go to the encoded one.
+                    let is_current = data.is_some() && entity.path().as_deref() == Some(name);
+                    let node = pending_read.nodes.entry(entity).or_default();
+                    if is_current || node.is_none() {
+                        *node = data;
+                    }
                 }
             }
             _ => {}

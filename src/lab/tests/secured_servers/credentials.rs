@@ -56,3 +56,16 @@ fn zookeeper_takes_a_user_without_a_login() {
         assert!(stored.contains(",iterations=8192") && !stored.contains("secret"), "{stored}");
     }
 }
+
+#[test]
+fn a_quota_in_a_znode_whose_name_is_not_encoded_can_be_changed_and_deleted() {
+    let mut lab = start(config(KafkaVersion::V3_9, 1, ""));
+    let quota = r#"'{"version":1,"config":{"producer_byte_rate":"1024"}}'"#;
+    ok(&mut lab, &format!("zookeeper-shell.sh localhost:2181 create /config/users/a@b {quota}"));
+    let tool = "kafka-configs.sh --bootstrap-server localhost:9092 --entity-type users --entity-name a@b";
+    assert_contains(&ok(&mut lab, &format!("{tool} --describe")), "producer_byte_rate=1024.0");
+    let changed = ok(&mut lab, &format!("{tool} --alter --add-config producer_byte_rate=2048; {tool} --describe"));
+    assert_contains(&changed, "producer_byte_rate=2048.0");
+    let deleted = ok(&mut lab, &format!("{tool} --alter --delete-config producer_byte_rate; {tool} --describe"));
+    assert!(!deleted.contains("producer_byte_rate="), "{deleted}");
+}
