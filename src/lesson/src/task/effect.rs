@@ -27,6 +27,8 @@ const PROPAGATION_MS: u64 = 1_200;
 const NODE_MS: u64 = 12_000;
 /// How long a client gets after its first fetch or its last record.
 const PROCESSING_MS: u64 = 3_000;
+/// How long the right client gets to bring about a task's state if it keeps running. This outlasts a session timeout.
+const RUNNING_CLIENT_MS: u64 = 60_000;
 
 /// What completes a task.
 #[derive(Clone, Debug)]
@@ -147,6 +149,7 @@ impl Effect {
                     Some(at) => at,
                     None => return running(),
                 },
+                (None, _) => id.at().plus_millis(RUNNING_CLIENT_MS),
                 _ => return running(),
             },
             Action::Line(line) if lab.command_line(line.number).is_some_and(|line| line.status.is_none()) => {

@@ -405,3 +405,14 @@ fn a_mistake_that_the_advice_covers_offers_no_earlier_step() {
     assert!(matches!(task, Some(TaskStatus { mistake: Some(Mistake::Differs(_)), .. })), "{task:?}");
     assert_eq!(go_back_to, None);
 }
+
+#[test]
+fn a_client_that_keeps_running_without_the_tasks_state_gets_feedback() {
+    let lesson = lesson("offsets");
+    let mut walker = at_task(&lesson, "order-producer");
+    // One key fills only one partition, however long the producer runs.
+    walker.run(0, "order-producer --rate 3 --keys ada", 5_000);
+    assert!(walker.status().task.unwrap().is_running);
+    walker.pass(60_000);
+    assert!(matches!(walker.status().task.unwrap().mistake, Some(Mistake::Differs(_))));
+}
