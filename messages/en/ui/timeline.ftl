@@ -48,6 +48,7 @@ timeline-open-run = Open run: { $name }
 timeline-delete-run = Delete run: { $name }
 timeline-lost-count = { $records } lost
 timeline-sentence = { $text }.
+timeline-last-input = Last input: { $input }
 timeline-links-cut = Several links were cut
 timeline-links-healed = Links were healed
 timeline-records-lost =

@@ -12,7 +12,7 @@ use crate::{
     },
     protocol::{HistoryRequest, LinkRefusal, Notice, SessionRequest},
     shared::Shared,
-    text::timeline::{BEGINS, sentence},
+    text::timeline::{BEGINS, sentence, shared_mark},
 };
 
 /// A link being created.
@@ -68,7 +68,7 @@ impl State {
         let says = says.unwrap_or_else(|| {
             let past = &self.line.marks[..self.line.marks.partition_point(|mark| mark.at_us <= self.at_us())];
             let worst = past.iter().rev().find(|mark| mark.kind == Kind::Lost);
-            sentence(worst.or(last(past, u64::MAX)).map_or(BEGINS, |mark| &mark.words))
+            worst.or(last(past, u64::MAX)).map_or_else(|| sentence(BEGINS), shared_mark)
         });
         self.dialog = Some(Dialog::Share);
         self.sharing = Shared::new(LinkDraft { says: says.clone(), with_lesson, link: None });

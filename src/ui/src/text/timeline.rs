@@ -114,6 +114,14 @@ pub fn sentence(text: &str) -> String {
     msg!(timeline_sentence, text = capitalized(text))
 }
 
+/// The default message of a link that ends with this mark. What a user typed stays as it is.
+pub fn shared_mark(mark: &Mark) -> String {
+    match (mark.kind, mark.row) {
+        (Kind::Typed, Row::Terminal(_)) => msg!(timeline_last_input, input = mark.words),
+        _ => sentence(&mark.words),
+    }
+}
+
 /// The marks of a run, oldest first, for the moments that `is_visible` accepts.
 pub fn marks(moments: &[TimelineEntry], is_visible: &dyn Fn(&TimelineEntry) -> bool) -> Vec<Mark> {
     let mut marks = Vec::new();
@@ -370,6 +378,11 @@ mod tests {
             (Kind::Lost, "", "1 acknowledged record was lost from tips"),
         ];
         assert_eq!(labels(&moments), expected.map(|(kind, on, words)| (kind, on.to_owned(), words.to_owned())));
+        let messages: Vec<_> = marks(&moments, &|_| true).iter().map(shared_mark).collect();
+        assert_eq!(
+            (&*messages[0], &*messages[3]),
+            ("Last input: console-producer --topic tips", "Broker 1 was killed.")
+        );
         let inputs: Vec<_> = marks(&moments, &|_| true).into_iter().filter_map(|mark| mark.user_input).collect();
         let expected = ["console-producer --topic tips", "one euro", "fault link 1 2 cut", "broker 1: Kill (kill -9)"];
         assert_eq!(inputs, expected);
