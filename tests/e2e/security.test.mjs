@@ -34,6 +34,11 @@ test('the scene follows a client through TLS, SASL and the authorizer, and names
     `kafka-topics.sh ${INTERNAL} --create --topic orders`, allow('--topic orders'), consume('bad')].join('; '));
   await shows(page, '.gate', /^TLS Encryption Untrusted issuer CN=Ottla Lab CA .*\|SASL Authentication Not reached\|Authorizer Not reached$/);
 
+  await type(page, 1, `sed 's/;$//' good > bad; ${consume('bad')}`);
+  await shows(page, place('mark:client'), /^Client Exited console-consumer It has reached no broker/);
+  await type(page, 1, `(cat good; echo ssl.endpoint.identification.algorithm=) > lax; kafka-topics.sh ${SERVER} --command-config lax --list`);
+  await shows(page, place('check:tls'), /did not check that the certificate is for localhost/);
+
   await type(page, 1, consume('good'));
   await shows(page, place('mark:missing-acl'), /^User:billing Allow Read \(implies Describe\) Group <b>invoices \* This ACL is missing$/);
   await shows(page, place('acl:billing'), /Topic orders \* Different resource$/);

@@ -4,21 +4,13 @@ import { places } from '../services/format.js';
 import { t } from '../services/messages.js';
 import { accessName, literal, shownAccess, withCode } from './text.js';
 
-/** @import { Attempt, BrokerListeners, CertificateRow, Check, ClientChecks, Listener } from '../types/view.js' */
+/** @import { Attempt, BrokerListeners, Check, ClientChecks, Listener } from '../types/view.js' */
 /** @typedef {{ label?: string, value?: string, place?: string, detail?: string }} Finding What a check's card says. */
 
 const LABELS = /** @type {const} */ ({ absent: 'check-absent', not_reached: 'check-not-reached', pending: 'check-pending', passed: 'check-passed', failed: 'check-failed' });
 
 /** @param {Attempt} attempt */
 const hostOf = ({ address }) => address.replace(/:\d+$/, '');
-
-/**
- * Whether a certificate is for a host. A wildcard stands for one label.
- * @param {CertificateRow} certificate
- * @param {string} host
- */
-const isFor = ({ names, subject }, host) => (names.length > 0 ? names : subject.split(',').map((part) => part.replace(/^CN=/, '')))
-  .some((name) => [host, host.replace(/^[^.]+/, '*')].some((form) => form.toLowerCase() === name.toLowerCase()));
 
 /**
  * @param {Attempt} attempt
@@ -62,10 +54,11 @@ function tlsFinding(attempt) {
   if (attempt.tls === 'absent') return { value: t('check-absent'), detail: t('tls-absent') };
   if (attempt.tls === 'pending' || !server) return { value: t(attempt.tls === 'pending' ? 'check-in-progress' : 'check-passed') };
   const host = hostOf(attempt);
-  const isVerified = isFor(server, host) && !/enable\.ssl\.certificate\.verification=[f0]/i.test(attempt.command);
-  const oneWay = isVerified ? t('tls-passed') : t('tls-passed-unverified', { host: literal(host) });
+  const unverified = attempt.skipped_check
+    && (attempt.skipped_check === 'host_name' ? t('tls-passed-any-host', { host: literal(host) }) : t('tls-passed-unverified'));
+  const verified = client ? t('tls-passed-mutual', { subject: literal(client.subject) }) : t('tls-passed');
   const value = server.names.find((name) => name === host) ?? server.names[0] ?? server.subject;
-  return { label: t('tls-broker-certificate'), value, detail: client ? t('tls-passed-mutual', { subject: literal(client.subject) }) : oneWay };
+  return { label: t('tls-broker-certificate'), value, detail: unverified ?? verified };
 }
 
 /**

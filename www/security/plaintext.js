@@ -16,7 +16,7 @@ export function plaintextView({ brokers, processes }) {
   const clients = connected.map(({ pid, command, terminal, writes, reads, connected_to: [node] }) => ({
     attempt: {
       pid, command, node, listener: PLAINTEXT, protocol: PLAINTEXT, address: addressOf(node), at_us: 0,
-      tls: 'absent', sasl: 'absent', authorizer: 'absent', failure: null, server_certificate: null, client_certificate: null,
+      tls: 'absent', sasl: 'absent', authorizer: 'absent', failure: null, server_certificate: null, skipped_check: null, client_certificate: null,
       mechanism: null, user: null, principal: 'User:ANONYMOUS', accesses: [], denied_requests: 0,
     },
     terminal, is_running: true, is_producer: writes.length > 0, is_consumer: reads.length > 0, group: null, topics: [...new Set([...reads, ...writes])],
@@ -27,5 +27,5 @@ export function plaintextView({ brokers, processes }) {
     clients: connected.filter((process) => process.connected_to.includes(id)).map(({ pid }) => pid),
   });
   const isRunning = (/** @type {number} */ id) => brokers.some(([broker, , isUp]) => broker === id && isUp);
-  return { brokers: brokers.map(([id]) => ({ id, has_authorizer: false, listeners: isRunning(id) ? [listenerOf(id)] : [] })), clients, acls: [], acl_count: 0 };
+  return { brokers: brokers.map(([id]) => ({ id, has_authorizer: false, listeners: isRunning(id) ? [listenerOf(id)] : [] })), clients, unconnected: null, acls: [], acl_count: 0 };
 }

@@ -8,7 +8,7 @@ import { listenerList } from './listeners.js';
 import { plaintextView } from './plaintext.js';
 import { clientKind, hasFailed, literal, shownAccess, whereItRuns, withCode } from './text.js';
 
-/** @import { ClientChecks, SecurityView } from '../types/view.js' */
+/** @import { ClientChecks, SecurityView, UnconnectedClient } from '../types/view.js' */
 /** @import { Context, Drawing } from '../services/types.js' */
 
 /** Widths in CSS pixels. Below the first, the client is above the checks. Below the second, the checks are stacked too. */
@@ -22,6 +22,12 @@ const placesOf = ({ attempt, terminal, is_producer: isProducer, is_consumer: isC
 /** @param {boolean} hasHistory Whether exited clients would be shown. */
 const noClient = (hasHistory) => h('div', { class: 'gate-client is-absent', 'data-place': 'mark:client' },
   h('h3', {}, t(hasHistory ? 'security-no-client' : 'security-none-connected')), h('p', {}, t('security-no-client-hint')));
+
+/** @param {UnconnectedClient} client */
+const unconnectedCard = (client) => h('div', { class: 'gate-client is-absent', 'data-place': 'mark:client' },
+  h('h3', {}, t('security-client'), !client.is_running && h('small', {}, t('state-exited'))),
+  h('code', { class: 'one-line', title: client.command }, programOf(client)),
+  h('p', {}, t('security-unconnected-hint', { number: client.terminal + 1 })));
 
 /** @param {ClientChecks} client */
 function clientCard(client) {
@@ -76,15 +82,17 @@ function idleListener({ brokers }) {
 export function security({ snapshot, choices, choose, width }) {
   const view = snapshot.security ?? plaintextView(snapshot);
   const latest = view.clients.filter(({ terminal }) => terminal !== null).at(-1) ?? view.clients.at(-1);
+  const { unconnected } = view;
+  const latestClient = unconnected?.pid ?? latest?.attempt.pid;
   // A choice lasts until the next client starts.
-  const chosen = choices.latestClient === latest?.attempt.pid && view.clients.find(({ attempt }) => attempt.pid === choices.client);
-  const client = chosen || latest;
+  const chosen = choices.latestClient === latestClient && view.clients.find(({ attempt }) => attempt.pid === choices.client);
+  const client = chosen || (unconnected ? undefined : latest);
   const { broker, listener } = idleListener(view);
   const access = shownAccess(client);
   const hasAcls = view.brokers.some((one) => one.has_authorizer);
   const looksUp = hasAcls && access && access.rule !== 'super_user';
   const checks = h('div', { class: 'gate-path' },
-    client ? clientCard(client) : noClient(Boolean(snapshot.security)),
+    client ? clientCard(client) : unconnected ? unconnectedCard(unconnected) : noClient(Boolean(snapshot.security)),
     client ? clientChecks(client, view.brokers) : broker && idleChecks(broker, listener),
     looksUp && h('p', { class: `acl-lookup ${access.is_allowed ? '' : 'is-denied'}` }, t('acls-lookup')),
     hasAcls && aclTable(view, client, snapshot.hides_solution));
@@ -93,8 +101,8 @@ export function security({ snapshot, choices, choose, width }) {
   const layout = width >= ROW_WIDTH ? 'is-wide' : width >= COLUMNS_WIDTH ? 'is-medium' : 'is-narrow';
   return {
     processes: null,
-    list: view.clients.length > 1 && clientChoice(view.clients, client, (pid) => choose({ client: pid, latestClient: latest?.attempt.pid })),
+    list: view.clients.length > (unconnected ? 0 : 1) && clientChoice(view.clients, client, (pid) => choose({ client: pid, latestClient })),
     content: h('div', { class: `security ${layout}`, 'data-client': client?.attempt.pid }, parts),
-    summary: client && summary(client),
+    summary: client ? summary(client) : unconnected && h('span', { class: 'bad' }, t('security-unconnected')),
   };
 }

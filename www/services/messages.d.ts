@@ -196,6 +196,8 @@ export type Variables = {
   'security-terminal': 'number';
   'security-tls-failed': never;
   'security-topic': 'name';
+  'security-unconnected': never;
+  'security-unconnected-hint': 'number';
   'security-user': 'name';
   'show-all': 'count';
   'stages': never;
@@ -227,8 +229,9 @@ export type Variables = {
   'tls-broker-certificate': never;
   'tls-client-certificate': never;
   'tls-passed': never;
+  'tls-passed-any-host': 'host';
   'tls-passed-mutual': 'subject';
-  'tls-passed-unverified': 'host';
+  'tls-passed-unverified': never;
   'topic': never;
   'trace-another': never;
   'trace-consumed': never;

@@ -178,6 +178,10 @@ failure: Failure | null,
  */
 server_certificate: CertificateRow | null,
 /**
+ * What the client did not check in the server's certificate.
+ */
+skipped_check: SkippedCheck | null,
+/**
  * The client's certificate.
  */
 client_certificate: CertificateRow | null,
@@ -941,6 +945,10 @@ brokers: Array<BrokerListeners>,
  */
 clients: Array<ClientChecks>,
 /**
+ * The latest client program, if it has not connected to any server.
+ */
+unconnected: UnconnectedClient | null,
+/**
  * The first ACLs, by principal.
  */
 acls: Array<AclRow>,
@@ -953,6 +961,11 @@ acl_count: number, };
  * The kind of a warning or error in a terminal. It is stored with the terminal's text, so the names are fixed.
  */
 export type Severity = "log_warn" | "log_error" | "failure";
+
+/**
+ * A check of the server's certificate that a client has turned off.
+ */
+export type SkippedCheck = "host_name" | "certificate";
 
 /**
  * An entry of a store, as text that is truncated to 40 characters.
@@ -1355,6 +1368,27 @@ text: string, } };
  * The outcome of the transaction that a record belongs to.
  */
 export type TransactionOutcome = "Open" | "Committed" | "Aborted";
+
+/**
+ * A client program that has rejected its own configuration or has not reached a server.
+ */
+export type UnconnectedClient = {
+/**
+ * The process.
+ */
+pid: number,
+/**
+ * Its command line.
+ */
+command: string,
+/**
+ * The zero-based index of its terminal.
+ */
+terminal: number,
+/**
+ * Whether it is running.
+ */
+is_running: boolean, };
 
 /**
  * A version of a subject.

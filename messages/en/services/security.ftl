@@ -15,6 +15,8 @@ security-topic = topic `{ $name }`
 security-no-client = No client yet
 security-none-connected = No client connected
 security-no-client-hint = Run a client in a terminal.
+security-unconnected = Not connected
+security-unconnected-hint = It has reached no broker. See terminal { $number } for the reason.
 security-denied = { $count ->
     [one] 1 request denied
    *[other] { $count } requests denied
@@ -50,7 +52,8 @@ tls-absent = This listener has no TLS, so anyone on the network can read the tra
 tls-broker-certificate = Broker certificate
 tls-client-certificate = Client certificate
 tls-passed = The client trusts the issuer, and the host name matches.
-tls-passed-unverified = The client accepted it without checking that it is for `{ $host }`.
+tls-passed-any-host = The client trusts the issuer. It did not check that the certificate is for `{ $host }`.
+tls-passed-unverified = The client did not check it, and would accept any certificate.
 tls-passed-mutual = The client accepted it, and sent its own for `{ $subject }`.
 sasl-principal = Principal
 sasl-absent = This listener has no SASL, so clients do not log in.

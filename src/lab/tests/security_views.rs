@@ -4,7 +4,7 @@ use ottla_lab::{
     Lab, LabConfig,
     protocol::{
         ChangeKind, EventKind, FieldRow, LabInput, Symptom,
-        security::{AclPart, Check, Check::*, ClientChecks, Failure, Rule},
+        security::{AclPart, Check, Check::*, ClientChecks, Failure, Rule, SkippedCheck},
     },
 };
 use ottla_security::{
@@ -280,4 +280,38 @@ fn a_plaintext_cluster_has_no_view_until_a_client_tries_tls() {
     run(lab, "printf '%s\\n' security.protocol=SSL request.timeout.ms=2000 default.api.timeout.ms=3000 > billing");
     list(lab, 9092, "");
     assert_eq!(latest(lab).attempt.failure, Some(Failure::UnexpectedTls));
+}
+
+#[test]
+fn an_attempt_names_the_check_that_the_client_turned_off() {
+    let lab = &mut secured();
+    for (script, skipped) in [("", None), ("$a ssl.endpoint.identification.algorithm=", Some(SkippedCheck::HostName))] {
+        list(lab, 9092, script);
+        assert_eq!((latest(lab).attempt.tls, latest(lab).attempt.skipped_check), (Passed, skipped), "{script}");
+    }
+    let login = "security.protocol=SASL_SSL sasl.mechanism=PLAIN sasl.username=admin sasl.password=admin-secret";
+    run(lab, &format!("printf '%s\\n' {login} enable.ssl.certificate.verification=false > k"));
+    run(lab, "kcat -F k -b localhost:9092 -L");
+    assert_eq!((latest(lab).attempt.tls, latest(lab).attempt.skipped_check), (Passed, Some(SkippedCheck::Certificate)));
+    assert_eq!(events(lab), [""; 0]);
+}
+
+#[test]
+fn a_client_that_never_connects_is_shown_until_the_next_one_does() {
+    let lab = &mut secured();
+    let unconnected = |lab: &Lab| lab.view().security.get().unwrap().unconnected.clone().map(|own| own.is_running);
+    // The first has no semicolon after its JAAS entry. The second has a port on which nothing listens.
+    for (port, script) in [(9092, "s/;$//"), (9, "")] {
+        list(lab, port, script);
+        run(lab, "cat nothing");
+        assert_eq!(unconnected(lab), Some(false), "{port}");
+        list(lab, 9092, "");
+        assert_eq!(unconnected(lab), None, "{port}");
+    }
+    lab.apply(&LabInput::Type {
+        terminal: 0,
+        text: "kafka-topics.sh --bootstrap-server localhost:9 --list".to_owned(),
+    });
+    lab.run_for_ms(3_000);
+    assert_eq!(unconnected(lab), Some(true));
 }

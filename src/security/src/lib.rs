@@ -33,7 +33,7 @@ pub use denial::Denial;
 pub use dynamic_update::dynamic_update_refusal;
 pub use exception::{JavaException, SecurityConfigError};
 pub use jaas::jaas_file_in;
-pub use login_event::{LoginEvent, LoginLayer, Refusal, RefusalReason};
+pub use login_event::{LoginEvent, LoginLayer, Refusal, RefusalReason, UnverifiedServer};
 pub use principal::KafkaPrincipal;
 pub use protocol::SecurityProtocol;
 pub use sasl::{SaslCredentials, SaslMechanism, ScramCredential, set_nonce_source};

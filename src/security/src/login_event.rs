@@ -1,4 +1,4 @@
-//! The fact that reports the outcome of a TLS handshake or a SASL login.
+//! The facts that report the outcome of a TLS handshake or a SASL login.
 
 use crate::{Certificate, CertificateProblem, JavaException, KafkaPrincipal, SecurityProtocol, TlsAlert};
 use ottla_world::ConnectionId;
@@ -30,6 +30,15 @@ pub struct LoginEvent {
     pub principal: Option<KafkaPrincipal>,
     /// Why the layer failed, if it did.
     pub refusal: Option<Refusal>,
+}
+
+/// A client's report that it accepted a server's certificate without a check. The server cannot know this.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct UnverifiedServer {
+    /// The connection.
+    pub connection: ConnectionId,
+    /// Whether the client checked the issuer and the validity, and so skipped only the host name.
+    pub has_checked_issuer: bool,
 }
 
 /// A layer below Kafka's protocol.
@@ -92,5 +101,11 @@ impl Display for LoginEvent {
             (None, Some(principal)) => write!(f, " succeeded as {principal}"),
             (None, None) => f.write_str(" succeeded"),
         }
+    }
+}
+
+impl Display for UnverifiedServer {
+    fn fmt(&self, f: &mut Formatter<'_>) -> std::fmt::Result {
+        write!(f, "TLS {} not checked", if self.has_checked_issuer { "host name" } else { "certificate" })
     }
 }

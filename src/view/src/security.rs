@@ -12,10 +12,26 @@ pub struct SecurityView {
     pub brokers: Vec<BrokerListeners>,
     /// The latest client processes, in the order in which they first connected. They may have exited.
     pub clients: Vec<ClientChecks>,
+    /// The latest client program, if it has not connected to any server.
+    pub unconnected: Option<UnconnectedClient>,
     /// The first ACLs, by principal.
     pub acls: Vec<AclRow>,
     /// The number of all ACLs.
     pub acl_count: u32,
+}
+
+/// A client program that has rejected its own configuration or has not reached a server.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct UnconnectedClient {
+    /// The process.
+    pub pid: u32,
+    /// Its command line.
+    pub command: String,
+    /// The zero-based index of its terminal.
+    pub terminal: u32,
+    /// Whether it is running.
+    pub is_running: bool,
 }
 
 /// A broker's listeners.
@@ -101,6 +117,17 @@ pub enum Failure {
     OtherSasl,
 }
 
+/// A check of the server's certificate that a client has turned off.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+pub enum SkippedCheck {
+    /// It accepts a trusted certificate for any host.
+    HostName,
+    /// It accepts any certificate.
+    Certificate,
+}
+
 /// A certificate that was sent in a TLS handshake.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -141,6 +168,8 @@ pub struct Attempt {
     pub failure: Option<Failure>,
     /// The server's certificate.
     pub server_certificate: Option<CertificateRow>,
+    /// What the client did not check in the server's certificate.
+    pub skipped_check: Option<SkippedCheck>,
     /// The client's certificate.
     pub client_certificate: Option<CertificateRow>,
     /// The SASL mechanism that the client asked for.

@@ -8,7 +8,7 @@ use crate::{
     security::Report,
 };
 use ottla_controller::{answers::has_authorizer, has_secured_listener};
-use ottla_security::{Denial, LoginEvent, tls_record_size};
+use ottla_security::{Denial, LoginEvent, UnverifiedServer, tls_record_size};
 use ottla_wire::ApiKey;
 use ottla_world::{ConnectionId, Note, Pid, TraceEvent, World};
 
@@ -63,7 +63,7 @@ impl Activity {
 }
 
 pub(super) fn is_security_fact(note: &Note) -> bool {
-    note.fact::<LoginEvent>().is_some() || note.fact::<Denial>().is_some()
+    note.fact::<LoginEvent>().is_some() || note.fact::<UnverifiedServer>().is_some() || note.fact::<Denial>().is_some()
 }
 
 /// Whether a running broker has an authorizer, or uses TLS or SASL.

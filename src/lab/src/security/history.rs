@@ -11,7 +11,7 @@ use crate::{
     },
 };
 use ottla_client::{Consumer, Producer, ShareConsumer};
-use ottla_security::{Denial, KafkaPrincipal, LoginEvent, SecurityProtocol, tls_record_size};
+use ottla_security::{Denial, KafkaPrincipal, LoginEvent, SecurityProtocol, UnverifiedServer, tls_record_size};
 use ottla_world::{ConnectionId, Pid, Time, TraceEvent, World};
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
@@ -123,6 +123,9 @@ impl SecurityHistory {
             TraceEvent::Note { at, note, .. } => {
                 if let Some(login) = note.fact::<LoginEvent>() {
                     return self.login(lab, *at, login);
+                }
+                if let Some(unverified) = note.fact::<UnverifiedServer>() {
+                    self.unverified(*unverified);
                 }
                 return self.denial(lab, *at, note.fact::<Denial>()?);
             }

@@ -8,10 +8,10 @@ use crate::{
     messages::msg,
     protocol::{
         LAPTOP, SecurityEvent,
-        security::{Attempt, CertificateRow, Failure},
+        security::{Attempt, CertificateRow, Failure, SkippedCheck},
     },
 };
-use ottla_security::{Certificate, CertificateProblem, LoginEvent, LoginLayer, RefusalReason};
+use ottla_security::{Certificate, CertificateProblem, LoginEvent, LoginLayer, RefusalReason, UnverifiedServer};
 use ottla_world::{ConnectionId, Time};
 use std::sync::Arc;
 
@@ -29,6 +29,17 @@ impl SecurityHistory {
         }
         let failure = login.refusal.as_ref().map(|refusal| failure_of(&refusal.reason, login.layer));
         self.outcome(lab, at, login.connection, failure, Some(login))
+    }
+
+    /// Records that a client skipped a check of the server's certificate.
+    pub(super) fn unverified(&mut self, UnverifiedServer { connection, has_checked_issuer }: UnverifiedServer) {
+        if let Some(connection) = self.connections.get(&connection)
+            && let Some(client) = self.clients.get_mut(&connection.client).map(Arc::make_mut)
+            && let Some(attempt) = client.attempt(&connection.to)
+        {
+            attempt.skipped_check =
+                Some(if has_checked_issuer { SkippedCheck::HostName } else { SkippedCheck::Certificate });
+        }
     }
 
     fn outcome(

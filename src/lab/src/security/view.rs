@@ -5,8 +5,8 @@ use super::{
     history::Client,
 };
 use crate::{
-    Lab, NodeKind,
-    protocol::security::{Access, Attempt, BrokerListeners, Check, ClientChecks, SecurityView},
+    Action, ActionId, Lab, NodeKind,
+    protocol::security::{Access, Attempt, BrokerListeners, Check, ClientChecks, SecurityView, UnconnectedClient},
 };
 use ottla_security::{
     KafkaPrincipal,
@@ -20,6 +20,8 @@ const MAX_EXITED: usize = 4;
 const MAX_RUNNING: usize = 6;
 /// The maximum number of ACLs that are listed without a request.
 const MAX_ACLS: usize = 12;
+/// How long a client may take to open its first connection.
+const CONNECT_MS: u64 = 1_000;
 
 pub(crate) fn view(lab: &Lab) -> SecurityView {
     let security = lab.security();
@@ -40,13 +42,40 @@ pub(crate) fn view(lab: &Lab) -> SecurityView {
     SecurityView {
         brokers: lab.cluster.ids(NodeKind::Broker).map(broker).collect(),
         clients: clients.into_iter().filter_map(|(pid, client)| checks(lab, &acls, *pid, client)).collect(),
+        unconnected: unconnected(lab),
         acls: listed.into_iter().take(MAX_ACLS).map(|acl| acl_row(acl)).collect(),
         acl_count: acls.len() as u32,
     }
 }
 
+/// The latest client program, if it has no attempt. Without it, the view would seem to show that program's result.
+fn unconnected(lab: &Lab) -> Option<UnconnectedClient> {
+    let has_attempt = |pid| lab.security.as_ref().is_some_and(|history| history.clients.contains_key(&pid));
+    let (id, run) = lab.actions_after(ActionId::default()).rev().find_map(|(id, action)| match action {
+        Action::Program(run) if has_attempt(run.pid) || is_client(&run.command) => Some((id, run)),
+        _ => None,
+    })?;
+    let has_failed = run.exit.map_or(lab.now() >= id.at().plus_millis(CONNECT_MS), |(_, status)| status != 0);
+    (has_failed && !has_attempt(run.pid)).then(|| UnconnectedClient {
+        pid: run.pid.0,
+        command: run.command.clone(),
+        terminal: run.terminal,
+        is_running: run.exit.is_none(),
+    })
+}
+
+/// Whether a command line is that of a Kafka client, as far as one can tell before it connects.
+fn is_client(command: &str) -> bool {
+    let mut words = command.split(' ');
+    match words.next() {
+        Some("kcat") => true,
+        Some("echo" | "grep" | "pgrep" | "pkill" | "sed") | None => false,
+        Some(_) => words.any(|word| word.starts_with("--bootstrap-server")),
+    }
+}
+
 fn checks(lab: &Lab, acls: &Acls, pid: Pid, client: &Client) -> Option<ClientChecks> {
-    let (attempt, role) = (summary(client)?, &client.role);
+    let (attempt, role) = (summary(lab, client)?, &client.role);
     let mut checks = ClientChecks {
         terminal: client.terminal,
         is_running: lab.world.is_alive(pid),
@@ -87,14 +116,16 @@ fn rank(access: &Access) -> (bool, bool, bool, i64) {
 }
 
 /// A client's most telling attempt, with the accesses of all of them.
-pub(super) fn summary(client: &Client) -> Option<Attempt> {
+pub(super) fn summary(lab: &Lab, client: &Client) -> Option<Attempt> {
     let attempts = || client.attempts.iter().filter(|attempt| !is_superseded(attempt, &client.attempts));
     let mut all: Vec<(&Attempt, &Access)> =
         attempts().flat_map(|attempt| attempt.accesses.iter().map(move |access| (attempt, access))).collect();
     all.sort_by_key(|(_, access)| access.at_us);
     let failed = attempts().filter(|attempt| attempt.failure.is_some()).min_by_key(|attempt| attempt.at_us);
     let deciding = || all.iter().min_by_key(|(_, access)| rank(access)).map(|(attempt, _)| *attempt);
-    let latest = || attempts().min_by_key(|attempt| (attempt.principal.is_none(), Reverse(attempt.at_us)));
+    let latest = || {
+        attempts().min_by_key(|attempt| (attempt.principal.is_none(), !is_open(lab, attempt), Reverse(attempt.at_us)))
+    };
     let mut summary = failed.or_else(deciding).or_else(latest)?.clone();
     summary.denied_requests = client.attempts.iter().map(|attempt| attempt.denied_requests).sum();
     summary.accesses.clear();
@@ -110,6 +141,11 @@ pub(super) fn summary(client: &Client) -> Option<Attempt> {
         summary.accesses.clear();
     }
     Some(summary)
+}
+
+/// Whether the client still has a connection to the attempt's server.
+fn is_open(lab: &Lab, attempt: &Attempt) -> bool {
+    lab.activity.open_connections().any(|open| (open.client.0, open.node) == (attempt.pid, attempt.node))
 }
 
 /// Whether the client has since connected to the same address, where the broker now has another listener or protocol.

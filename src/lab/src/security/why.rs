@@ -29,7 +29,7 @@ const MAX_DENIALS: usize = 3;
 pub(crate) fn causes(lab: &Lab, pid: Pid, at: Time) -> Option<Vec<Report>> {
     let client = lab.security.as_ref()?.clients.get(&pid)?;
     client.failed_at.filter(|last| at <= last.plus_millis(RECENT_MS))?;
-    let (attempt, until_us) = (summary(client)?, at.as_micros() + REPORT_DELAY_US);
+    let (attempt, until_us) = (summary(lab, client)?, at.as_micros() + REPORT_DELAY_US);
     let server = node_name(&lab.cluster, attempt.node);
     let mut reports = Vec::new();
     let mut add = |at_us, event, text| {

@@ -2,7 +2,7 @@
 
 use crate::{comparison::NONE, messages::msg};
 use ottla_lab::{Lab, ProgramRun};
-use ottla_view::security::{Access, Attempt, Failure};
+use ottla_view::security::{Access, Attempt, Failure, SkippedCheck};
 
 /// The properties of a program that [`values`] reads.
 pub(crate) const PROPERTIES: &[&str] =
@@ -18,7 +18,7 @@ pub(crate) fn values(lab: &Lab, run: &ProgramRun, property: &str) -> Vec<String>
             "listener" => values.push(attempt.listener.clone()),
             "security.protocol" => values.push(attempt.protocol.clone()),
             "certificate_name" => values.extend(attempt.server_certificate.iter().flat_map(|own| own.names.clone())),
-            "verifies" => values.push((!skips_verification(lab, run)).to_string()),
+            "verifies" => values.push((attempt.skipped_check != Some(SkippedCheck::Certificate)).to_string()),
             "refused" => values.extend(attempt.failure.map(|failure| failure_name(failure).to_owned())),
             _ => values.extend(attempt.accesses.iter().filter(|access| !access.is_allowed).map(access_name)),
         }
@@ -61,18 +61,6 @@ fn denial<'a>(lab: &'a Lab, run: &ProgramRun) -> Option<(&'a Attempt, &'a Access
 
 fn access_name(access: &Access) -> String {
     format!("{} {} {}", access.operation, access.resource_type, access.name)
-}
-
-/// Whether the command line, or a file that it names, turns off librdkafka's check of the broker's certificate.
-fn skips_verification(lab: &Lab, run: &ProgramRun) -> bool {
-    let turns_off = |line: &str| {
-        let value = line.split_once("enable.ssl.certificate.verification").map(|(_, rest)| rest.to_lowercase());
-        value.is_some_and(|value| value.trim_start_matches(['=', ' ', ':', '"', '\'']).starts_with(['f', '0']))
-    };
-    let mut files = run.command.split(' ').filter_map(|word| lab.download(word).ok());
-    turns_off(&run.command)
-        || files
-            .any(|text| String::from_utf8_lossy(&text).lines().any(|line| !line.starts_with('#') && turns_off(line)))
 }
 
 /// A client cannot tell an unknown user from a wrong password, so they share a name.

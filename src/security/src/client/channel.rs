@@ -2,7 +2,7 @@
 
 use crate::{
     AuthenticationFailure, ClientSecurity, ClientTls, LoginEvent, LoginLayer, Refusal, RefusalReason, SaslCredentials,
-    TlsAlert, TlsRecord,
+    TlsAlert, TlsRecord, UnverifiedServer,
     sasl::{ClientExchange, ClientLogin},
     tls::{Purpose, verify_chain, verify_host_name},
     tls_record_size,
@@ -150,6 +150,12 @@ impl ClientChannel {
                     let alert = TlsRecord::Alert { alert: problem.alert(tls.library), problem: Some(problem.clone()) };
                     cx.send(self.connection, alert.encode());
                     return Err(AuthenticationFailure::Certificate(problem));
+                }
+                if !(tls.verifies_certificate && tls.verifies_host_name) {
+                    cx.note(UnverifiedServer {
+                        connection: self.connection,
+                        has_checked_issuer: tls.verifies_certificate,
+                    });
                 }
                 let presented = tls.key_store.as_ref().zip(client_issuers).filter(|(store, issuers)| {
                     tls.ignores_accepted_issuers
