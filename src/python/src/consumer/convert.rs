@@ -132,6 +132,11 @@ fn error_message(client: &Consumer, error: ConsumeError) -> Message {
             let error = KafkaError::new(ErrorCode::TopicAuthorizationFailed);
             (Some(at), error.prefixed(&format!("Fetch from broker {broker} failed")))
         }
+        ConsumeError::OffsetFetchRefused(at, group) => {
+            let text =
+                format!("Failed to fetch committed offset for group \"{group}\" topic {} [{}]", at.topic, at.partition);
+            (without_offset(&at), KafkaError::new(ErrorCode::TopicAuthorizationFailed).prefixed(&text))
+        }
         ConsumeError::Other(error) if error.is("GroupAuthorizationException") => {
             (None, KafkaError::with_reason(ErrorCode::GroupAuthorizationFailed, GROUP_REFUSAL))
         }

@@ -5,7 +5,7 @@ use crate::TopicPartition;
 use crate::consumer::config::ResetStrategy;
 use crate::consumer::subscription::SubscriptionType;
 use crate::network::Outcome;
-use ottla_wire::RequestKind;
+use ottla_wire::{ErrorCode, RequestKind};
 use ottla_world::{Context, Time};
 use std::collections::BTreeSet;
 
@@ -254,13 +254,16 @@ impl RdConsumer {
 
     pub(super) fn handle_start_offsets(&mut self, cx: &mut Context<'_>, tag: u64, outcome: &Outcome) {
         let offsets = self.read_committed_offsets(cx, outcome).unwrap_or_default();
-        for offset in offsets.iter().filter(|offset| offset.error.is_none()) {
+        for offset in &offsets {
             let partition = &offset.partition;
-            if self
-                .assigned
-                .get(partition)
-                .is_some_and(|assigned| assigned.progress == FetchProgress::AwaitsOffset(tag))
+            if self.assigned.get(partition).is_none_or(|assigned| assigned.progress != FetchProgress::AwaitsOffset(tag))
             {
+                continue;
+            }
+            if offset.error == Some(RdError::Broker(ErrorCode::TopicAuthorizationFailed)) {
+                let group = self.core.config.group_id.clone().unwrap_or_default();
+                self.stop(partition, ConsumeError::OffsetFetchRefused(partition.clone(), group));
+            } else if offset.error.is_none() {
                 self.known.entry(partition.clone()).or_default().committed = Some(offset.clone());
                 if let Some(epoch) = offset.leader_epoch {
                     self.core.network.metadata.update_last_seen_epoch(partition, epoch);

@@ -108,6 +108,8 @@ pub enum ConsumeError {
     OutOfRange(PartitionOffset, i32),
     /// The user may not read the partition from the given broker. The consumer retries.
     FetchRefused(PartitionOffset, i32),
+    /// The user may not describe the topic, so the named group's committed offset is unknown. The partition stops.
+    OffsetFetchRefused(TopicPartition, String),
     /// The application exceeded `max.poll.interval.ms` by this many milliseconds.
     MaxPollExceeded(u64),
     /// The coordinator rejected the join. The consumer retries.

@@ -112,8 +112,9 @@ fn poll_error(error: ConsumeError) -> Option<Error> {
         ConsumeError::OutOfRange(at, _) => {
             Error::Broker(ErrorCode::OffsetOutOfRange, Some(format!("{{{}: {}}}", repr(&at.partition), at.offset)))
         }
-        ConsumeError::FetchRefused(at, _) => {
-            Error::Broker(ErrorCode::TopicAuthorizationFailed, Some(format!("{{'{}'}}", at.partition.topic)))
+        ConsumeError::FetchRefused(PartitionOffset { partition: at, .. }, _)
+        | ConsumeError::OffsetFetchRefused(at, _) => {
+            Error::Broker(ErrorCode::TopicAuthorizationFailed, Some(format!("{{'{}'}}", at.topic)))
         }
         ConsumeError::JoinFailed(code) | ConsumeError::Fatal(code) => Error::Broker(code, None),
         ConsumeError::Other(error) => Error::from_java(&error),
