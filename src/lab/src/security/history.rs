@@ -185,9 +185,10 @@ impl Client {
     }
 }
 
-/// Whether an attempt is for this listener. A broker can restart with another protocol under the same name.
+/// Whether an attempt is for this listener. A broker can restart with another protocol or port under the same name.
 pub(super) fn is_to(attempt: &Attempt, to: &Destination) -> bool {
-    attempt.node == to.node && attempt.listener == to.listener && attempt.protocol == to.protocol.name()
+    let has_port = attempt.address.rsplit(':').next() == to.address.rsplit(':').next();
+    attempt.node == to.node && attempt.listener == to.listener && attempt.protocol == to.protocol.name() && has_port
 }
 
 impl Role {
