@@ -20,12 +20,14 @@ goal-too-wide = { $host ->
     [own] User:{ $user } is allowed { $access }, which is too much.
    *[other] From another host, User:{ $user } is allowed { $access }, which is too much.
 }
+goal-too-wide-acl = User:{ $user } is allowed { $access }, which is too much. The ACL for { $principal } with the operation { $operation } allows it.
 goal-no-scram-user = User { $user } has no credential for the mechanism that its client uses.
 goal-other-password = The { $mechanism } credential of { $user } has a different password.
 goal-listener-used = A client is still connected to a { $protocol } listener.
 goal-listener-differs = { $problem ->
     [down] Broker { $broker } is not running, or has not finished starting.
     [missing] Broker { $broker } has no { $protocol } listener.
+    [port] The { $protocol } listener of broker { $broker } is not on port { $port }, where the clients expect it.
     [unused] Broker { $broker } does not use { $protocol } to reach the other brokers.
    *[others] Broker { $broker } still has a listener that is not { $protocol }.
 }
@@ -48,7 +50,8 @@ security-differs = { $property ->
     [principal] The client connected as `{ $actual }`, and this task needs `{ $wanted }`.
     [user] The client logged in as `{ $actual }`, and this task needs `{ $wanted }`.
     [certificate_name] The broker's certificate is for `{ $actual }`, and this task needs one for `{ $wanted }`.
-    [verifies] The client does not check the broker's certificate, so anyone could pose as the broker.
+    [verifies] The client skips a check of the broker's certificate, so another server could pose as the broker. Remove `ssl.endpoint.identification.algorithm` and `enable.ssl.certificate.verification` from its settings.
+    [mechanism] The client logged in with `{ $actual }`, and this task needs `{ $wanted }`.
     [refused] The client was not refused in the way that this task is about.
     [denied] The authorizer did not deny the request that this task is about.
    *[listener] The client connected to the listener `{ $actual }`, and this task needs `{ $wanted }`.

@@ -11,6 +11,7 @@ use ottla_view::{
     TransactionOutcome,
     streams::TaskState::{Running, Standby},
 };
+use std::collections::BTreeMap;
 
 /// A lab and the arguments of a measure. An argument that is left out is empty.
 #[derive(Clone, Copy)]
@@ -78,6 +79,7 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("uncommitted TOPIC", |r| r.count_outcome(TransactionOutcome::Open)),
     ("acknowledged TOPIC", |r| text(r.acknowledged().sum::<u32>())),
     ("longest_pause TOPIC", |r| text(r.longest_pause_ms() / 1000)),
+    ("longest_without_producer TOPIC", |r| text(r.longest_without_producer_ms() / 1000)),
     ("batches TOPIC", |r| text(r.acknowledged().count())),
     ("lost TOPIC", |r| text(r.facts.ledger.lost_in(r.first))),
     ("duplicates TOPIC", |r| text(r.facts.ledger.duplicated_in(r.first))),
@@ -258,6 +260,26 @@ impl<'a> Reading<'a> {
         times.extend(running.map(|pid| (self.facts.lab.now(), pid)));
         let pauses = times.windows(2).filter(|pair| pair[0].1 == pair[1].1);
         pauses.map(|pair| pair[1].0.millis_since(pair[0].0)).max().unwrap_or(0)
+    }
+
+    /// The longest time between the last acknowledgement of the topic's exited producers and the first one of the next.
+    fn longest_without_producer_ms(self) -> u64 {
+        let (lab, acknowledged) = (self.facts.lab, self.facts.activity.acknowledged());
+        let mut spans = BTreeMap::new();
+        for batch in acknowledged.iter().filter(|((topic, _), _)| topic == self.first).flat_map(|(_, batches)| batches)
+        {
+            let end = if lab.world().is_alive(batch.pid) { lab.now() } else { batch.at };
+            let span = spans.entry(batch.pid).or_insert((batch.at, end));
+            *span = (span.0.min(batch.at), span.1.max(end));
+        }
+        let mut spans: Vec<_> = spans.into_values().chain([(lab.now(), lab.now())]).collect();
+        spans.sort_unstable();
+        let (mut longest, mut until) = (0, spans[0].0);
+        for (start, end) in spans {
+            longest = longest.max(start.max(until).millis_since(until));
+            until = until.max(end);
+        }
+        longest
     }
 
     /// The number of records in each acknowledged batch.

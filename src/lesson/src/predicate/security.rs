@@ -13,7 +13,8 @@ use serde::Deserialize;
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum SecurityPredicate {
     /// The authorizer would allow the user everything in `access`. An entry has the form `Read,Write Topic orders`, and a
-    /// name that ends with `*` stands for future names with that prefix.
+    /// name that ends with `*` stands for future names with that prefix. A Deny ACL for a longer prefix counts against
+    /// it, unless that prefix is the name of a topic.
     Allowed {
         /// The user's name, without `User:`.
         user: String,
@@ -45,7 +46,8 @@ pub enum SecurityPredicate {
         mechanism: Option<String>,
     },
     /// Every broker is unfenced and has a listener with this security protocol. With `inter_broker`, the brokers use it
-    /// for each other. With `only`, they have no other protocol.
+    /// for each other. With `only`, they have no other protocol. With `port`, the first broker has that port, and the
+    /// others have the following ones.
     BrokersListen {
         /// The security protocol.
         protocol: String,
@@ -55,6 +57,9 @@ pub enum SecurityPredicate {
         /// Whether all listeners must have it.
         #[serde(default)]
         only: bool,
+        /// The first broker's advertised port.
+        #[serde(default)]
+        port: Option<u16>,
     },
     /// No client is connected to a listener with this security protocol.
     ListenerUnused {
@@ -82,8 +87,8 @@ impl SecurityPredicate {
             Self::Denied { user, access } => access::require_denied(facts, user, access),
             Self::AllowedOnly { user, access } => access::require_only(facts, user, access),
             Self::ScramUser { user, password, mechanism } => require_user(facts, user, password, mechanism.as_deref()),
-            Self::BrokersListen { protocol, inter_broker, only } => {
-                require_listeners(facts, protocol, *inter_broker, *only)
+            Self::BrokersListen { protocol, inter_broker, only, port } => {
+                require_listeners(facts, protocol, *inter_broker, *only, *port)
             }
             Self::ListenerUnused { protocol } => {
                 let mut listeners =
@@ -111,18 +116,33 @@ fn require_user(facts: &Facts<'_>, user: &str, password: &str, wanted: Option<&s
     Err(problem)
 }
 
-fn require_listeners(facts: &Facts<'_>, protocol: &str, is_inter_broker: bool, is_only: bool) -> Result<(), String> {
-    for broker in &facts.view.brokers {
+fn require_listeners(
+    facts: &Facts<'_>,
+    protocol: &str,
+    is_inter_broker: bool,
+    is_only: bool,
+    first_port: Option<u16>,
+) -> Result<(), String> {
+    for (broker, index) in facts.view.brokers.iter().zip(0..) {
+        let port = first_port.map(|first| (u32::from(first) + index).to_string());
         let listeners = facts.lab.security().listeners(broker.id);
         let (own, others): (Vec<_>, Vec<_>) = listeners.iter().partition(|listener| listener.protocol == protocol);
+        let has_port = |port: &str| own.iter().any(|listener| listener.address.rsplit(':').next() == Some(port));
         let problem = match () {
             () if listeners.is_empty() || !broker.unfenced => "down",
             () if own.is_empty() => "missing",
+            () if !port.as_deref().is_none_or(has_port) => "port",
             () if is_inter_broker && !own.iter().any(|listener| listener.is_inter_broker) => "unused",
             () if is_only && !others.is_empty() => "others",
             () => continue,
         };
-        return Err(msg!(goal_listener_differs, problem, broker = broker.id, protocol));
+        return Err(msg!(
+            goal_listener_differs,
+            problem,
+            broker = broker.id,
+            protocol,
+            port = port.unwrap_or_default()
+        ));
     }
     Ok(())
 }

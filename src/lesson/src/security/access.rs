@@ -80,8 +80,10 @@ impl Entry {
 
 /// Fails with the first entry that the user is not allowed.
 pub(crate) fn require_allowed(facts: &Facts<'_>, user: &str, access: &[String]) -> Result<(), String> {
-    let principal = KafkaPrincipal::user(user);
-    for entry in Entry::parse_all(access)? {
+    let (principal, acls) = (KafkaPrincipal::user(user), facts.lab.security().acls());
+    let listed = Entry::parse_all(access)?;
+    let narrower: Vec<Entry> = listed.iter().flat_map(|entry| narrower_prefixes(facts, &acls, entry)).collect();
+    for entry in listed.iter().chain(&narrower) {
         match entry.decide(facts, &principal, OWN_HOST)? {
             rule if rule.is_allowed() => {}
             Rule::Acl(_) => return Err(msg!(goal_denied_by_acl, user, access = entry.describe())),
@@ -121,6 +123,10 @@ fn refuse_all(facts: &Facts<'_>, user: &str, entries: &[Entry]) -> Result<(), St
     for (host, entry) in hosts.into_iter().flat_map(|host| entries.iter().map(move |entry| (host, entry))) {
         match entry.decide(facts, &principal, host)? {
             Rule::SuperUser => return Err(msg!(goal_super_user, user)),
+            ref rule @ Rule::Acl(ref acl) if rule.is_allowed() && is_general(acl) && host == OWN_HOST => {
+                let (principal, operation) = (&acl.entry.principal, acl.entry.operation.pascal_name());
+                return Err(msg!(goal_too_wide_acl, user, access = entry.describe(), principal, operation));
+            }
             rule if rule.is_allowed() => {
                 let host = if host == OWN_HOST { "own" } else { "other" };
                 return Err(msg!(goal_too_wide, user, access = entry.describe(), host));
@@ -129,6 +135,25 @@ fn refuse_all(facts: &Facts<'_>, user: &str, entries: &[Entry]) -> Result<(), St
         }
     }
     Ok(())
+}
+
+/// Whether an ACL is for all users or all operations, so that a learner would not find it from one of its effects.
+fn is_general(acl: &AclBinding) -> bool {
+    acl.entry.operation == AclOperation::All || acl.entry.principal == "User:*"
+}
+
+/// The longer prefixes that ACLs name within an entry's prefix. A topic's whole name counts as an exception for that topic.
+fn narrower_prefixes(facts: &Facts<'_>, acls: &[AclBinding], entry: &Entry) -> Vec<Entry> {
+    let patterns = acls.iter().map(|acl| &acl.pattern).filter(|pattern| {
+        pattern.pattern_type == PatternType::Prefixed
+            && facts.view.topics.iter().all(|topic| topic.name != pattern.name)
+    });
+    let entries = patterns.map(|pattern| Entry {
+        operation: entry.operation,
+        resource_type: pattern.resource_type,
+        name: with_any_suffix(&pattern.name),
+    });
+    entries.filter(|narrower| entry.covers(narrower)).collect()
 }
 
 /// A name for each set of resources that the ACLs can tell apart. Existing topics come first, as the clearest examples.

@@ -2,11 +2,20 @@
 
 use crate::{comparison::NONE, messages::msg};
 use ottla_lab::{Lab, ProgramRun};
-use ottla_view::security::{Access, Attempt, Failure, SkippedCheck};
+use ottla_view::security::{Access, Attempt, Failure};
 
 /// The properties of a program that [`values`] reads.
-pub(crate) const PROPERTIES: &[&str] =
-    &["principal", "user", "listener", "security.protocol", "certificate_name", "verifies", "refused", "denied"];
+pub(crate) const PROPERTIES: &[&str] = &[
+    "principal",
+    "user",
+    "mechanism",
+    "listener",
+    "security.protocol",
+    "certificate_name",
+    "verifies",
+    "refused",
+    "denied",
+];
 
 /// The values of one of the [`PROPERTIES`]. There are none until it is known.
 pub(crate) fn values(lab: &Lab, run: &ProgramRun, property: &str) -> Vec<String> {
@@ -15,10 +24,11 @@ pub(crate) fn values(lab: &Lab, run: &ProgramRun, property: &str) -> Vec<String>
         match property {
             "principal" => values.extend(attempt.principal.clone()),
             "user" => values.extend(attempt.user.clone()),
+            "mechanism" => values.extend(attempt.mechanism.clone()),
             "listener" => values.push(attempt.listener.clone()),
             "security.protocol" => values.push(attempt.protocol.clone()),
             "certificate_name" => values.extend(attempt.server_certificate.iter().flat_map(|own| own.names.clone())),
-            "verifies" => values.push((attempt.skipped_check != Some(SkippedCheck::Certificate)).to_string()),
+            "verifies" => values.push(attempt.skipped_check.is_none().to_string()),
             "refused" => values.extend(attempt.failure.map(|failure| failure_name(failure).to_owned())),
             _ => values.extend(attempt.accesses.iter().filter(|access| !access.is_allowed).map(access_name)),
         }

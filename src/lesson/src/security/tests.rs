@@ -45,6 +45,9 @@ fn access_is_judged_by_the_decisions_of_the_authorizer() {
         "ACLS --add --deny-principal User:a --operation Read --topic payroll",
         "ACLS --add --allow-principal User:b --operation Read --group '*' --topic 'pay.*'",
         "ACLS --add --allow-principal User:c --allow-host 10.0.0.1 --operation Alter --cluster",
+        "ACLS --add --allow-principal User:f --operation Read --topic p --resource-pattern-type prefixed",
+        "ACLS --add --deny-principal User:f --operation Read --topic pay.c --resource-pattern-type prefixed",
+        "ACLS --add --allow-principal User:e --operation All --topic pay",
     ]);
     let rows = [
         ("allowed", "a", "'Read,Describe Topic pay.*'", ""),
@@ -73,7 +76,20 @@ fn access_is_judged_by_the_decisions_of_the_authorizer() {
         ("allowed_only", "b", "'Read Group *'", ""),
         ("allowed_only", "b", "'Read Group g*'", "User:b is allowed Read on any group, which is too much."),
         ("allowed_only", "c", "", "From another host, User:c is allowed Alter on the cluster, which is too much."),
+        ("allowed", "f", "'Read Topic pay.e*'", ""),
+        (
+            "allowed",
+            "f",
+            "'Read Topic pay.*'",
+            "A Deny ACL refuses User:f Read on a future topic that starts with \"pay.c\", whatever else you allow.",
+        ),
         ("allowed_only", "d", "", ""),
+        (
+            "denied",
+            "e",
+            "'Read Topic pay'",
+            "User:e is allowed Read on the topic pay, which is too much. The ACL for User:e with the operation All allows it.",
+        ),
         ("allowed_only", "ANONYMOUS", "", "User:ANONYMOUS is a super user, so no ACL limits it."),
     ];
     for (name, user, access, message) in rows {
