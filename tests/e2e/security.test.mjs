@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { place, press, shows } from './scene.mjs';
 import { open, useSite, violations } from './site.mjs';
-import { SERVER, hasBrokers, output, topic, type } from './terminal.mjs';
+import { SERVER, hasBrokers, idle, output, topic, type } from './terminal.mjs';
 
 useSite();
 
@@ -54,5 +54,19 @@ test('the scene follows a client through TLS, SASL and the authorizer, and names
   await shows(page, '.acls > footer', /would now allow this request/);
   await press(page, 'Topics');
   await topic(page, 'orders').waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test('a button in the other terminal works at the first click, although that widens the terminal', async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/security-acls' });
+  await shows(page, place('mark:client'), /No client yet/);
+  await type(page, 1, `kafka-topics.sh ${SERVER} --command-config shop.properties --describe --topic orders`);
+  await idle(page, 1);
+  await page.locator('.has-wide-output').waitFor();
+  await type(page, 2, 'true');
+  await page.locator('.has-wide-output').waitFor({ state: 'detached' });
+  await output(page, 1).getByRole('button', { name: 'Why?' }).click({ delay: 100 });
+  await page.locator('.causes').getByText(/This ACL is missing/).waitFor();
+  await page.locator('.has-wide-output').waitFor();
   assert.deepEqual(errors, []);
 });

@@ -136,6 +136,7 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
             dom::focus(&input_id(index));
         }
     });
+    let (onfocusin, onmouseup) = selection(&act, index);
     let sent = Callback::from(move |()| tail.resume());
     let key = |label: &'static str, action: fn(usize) -> Action| {
         html! { <Button {label} class="terminal-key" on={act.reform(move |_| action(index))} /> }
@@ -148,7 +149,7 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
     );
     html! {
         <div {class} id={terminal_id(index)} tabindex="-1" role="group" aria-label={words::name(index)}
-            data-state={props.terminal.queue.state_name()} onfocusin={act.reform(move |_: FocusEvent| Action::Terminal(index))}>
+            data-state={props.terminal.queue.state_name()} {onfocusin} {onmouseup}>
             <div class="terminal-head">
                 <span class="terminal-name">{ words::name(index) }</span>
                 <span class="terminal-status">{ status(&props.terminal) }</span>
@@ -168,6 +169,25 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
             </div>
         </div>
     }
+}
+
+/// Selects a terminal when it gets the focus. That can widen it and move a button away from the pointer, so during a press
+/// it waits for the release.
+fn selection(act: &Callback<Action>, index: usize) -> (Callback<FocusEvent>, Callback<MouseEvent>) {
+    let select_if = |selector: &'static str| {
+        let act = act.clone();
+        move |event: &Event| {
+            if event.target_dyn_into::<Element>().is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
+            {
+                act.emit(Action::Terminal(index));
+            }
+        }
+    };
+    let (focused, released) = (select_if(".terminal:not(:active)"), select_if(".terminal:focus-within"));
+    (
+        Callback::from(move |event: FocusEvent| focused(&event)),
+        Callback::from(move |event: MouseEvent| released(&event)),
+    )
 }
 
 /// The command that runs in a terminal, for its header.
