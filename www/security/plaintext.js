@@ -23,7 +23,7 @@ export function plaintextView({ brokers, processes }) {
     shown: null, rule_now: null, missing: null, acls: [], matching_acls: 0,
   }));
   const listenerOf = (/** @type {number} */ id) => ({
-    name: PLAINTEXT, protocol: PLAINTEXT, address: addressOf(id), mechanisms: [], is_inter_broker: false,
+    name: PLAINTEXT, protocol: PLAINTEXT, address: addressOf(id), mechanisms: [], is_inter_broker: true,
     clients: connected.filter((process) => process.connected_to.includes(id)).map(({ pid }) => pid),
   });
   const isRunning = (/** @type {number} */ id) => brokers.some(([broker, , isUp]) => broker === id && isUp);

@@ -42,6 +42,16 @@ function clientCard(client) {
     topics.length > MAX_TOPICS && h('p', {}, t('more', { count: topics.length - MAX_TOPICS })));
 }
 
+/** @param {ClientChecks} client */
+const labelOf = ({ attempt }) => `${programOf(attempt)} · ${attempt.user ?? attempt.address.replace(/^.*:/, '')}`;
+
+/**
+ * Leaves out a successful run that has exited if a later one has the same label.
+ * @param {ClientChecks[]} clients
+ */
+const withoutRepeats = (clients) => clients.filter((client, index) => client.is_running || hasFailed(client.attempt)
+  || !clients.slice(index + 1).some((later) => labelOf(later) === labelOf(client) && !hasFailed(later.attempt)));
+
 /**
  * The buttons that show an earlier client, the latest first.
  * @param {ClientChecks[]} clients
@@ -53,7 +63,7 @@ const clientChoice = (clients, shown, choose) => h('div', { class: 'scene-choice
     type: 'button', class: 'button', title: `${whereItRuns(client.attempt.pid, client.terminal)}: ${client.attempt.command}`,
     'aria-pressed': String(client === shown), 'data-place': client !== shown && places(...placesOf(client)), onclick: () => choose(client.attempt.pid),
   }, verdict(hasFailed(client.attempt) ? 'bad' : 'good'),
-  h('span', { class: 'one-line' }, [programOf(client.attempt), client.attempt.user].filter(Boolean).join(' · ')),
+  h('span', { class: 'one-line' }, labelOf(client)),
   hasFailed(client.attempt) && h('span', { class: 'sr' }, t('check-failed')))));
 
 /** @param {ClientChecks} client */
@@ -86,6 +96,7 @@ export function security({ snapshot, choices, choose, width }) {
   const latestClient = unconnected?.pid ?? latest?.attempt.pid;
   // A choice lasts until the next client starts.
   const chosen = choices.latestClient === latestClient && view.clients.find(({ attempt }) => attempt.pid === choices.client);
+  const choosable = withoutRepeats(view.clients);
   const client = chosen || (unconnected ? undefined : latest);
   const { broker, listener } = idleListener(view);
   const access = shownAccess(client);
@@ -101,7 +112,7 @@ export function security({ snapshot, choices, choose, width }) {
   const layout = width >= ROW_WIDTH ? 'is-wide' : width >= COLUMNS_WIDTH ? 'is-medium' : 'is-narrow';
   return {
     processes: null,
-    list: view.clients.length > (unconnected ? 0 : 1) && clientChoice(view.clients, client, (pid) => choose({ client: pid, latestClient })),
+    list: choosable.length > (unconnected ? 0 : 1) && clientChoice(choosable, client, (pid) => choose({ client: pid, latestClient })),
     content: h('div', { class: `security ${layout}`, 'data-client': client?.attempt.pid }, parts),
     summary: client ? summary(client) : unconnected && h('span', { class: 'bad' }, t('security-unconnected')),
   };

@@ -25,7 +25,7 @@ security-hidden = { $count ->
     [one] 1 resource hidden
    *[other] { $count } resources hidden
 }
-security-allowed = No request denied
+security-allowed = Nothing denied to this client
 security-tls-failed = TLS handshake failed
 security-sasl-failed = Login failed
 security-simulated = The lab simulates the TLS handshake. It does not encrypt traffic.
@@ -61,10 +61,10 @@ sasl-absent-certificate = This listener has no SASL. The principal is the subjec
 sasl-passed = The client logged in with `{ $mechanism }`.
 sasl-mechanism = Mechanism
 failure-protocol = Wrong security protocol
-failure-missing-tls = The client sent a request without a TLS handshake. It needs `security.protocol={ $protocol }`.
-failure-unexpected-tls = The client started a TLS handshake, but this listener has no TLS. It needs `security.protocol={ $protocol }`.
-failure-missing-sasl = The client sent a request without logging in, so the broker closed the connection. It needs `security.protocol={ $protocol }`.
-failure-unexpected-sasl = The client tried to log in, but this listener has no SASL. It needs `security.protocol={ $protocol }`.
+failure-missing-tls = The client sent a request without a TLS handshake. It needs `security.protocol={ $protocol }` in its settings.
+failure-unexpected-tls = The client started a TLS handshake, but this listener has no TLS. It needs `security.protocol={ $protocol }` in its settings.
+failure-missing-sasl = The client sent a request without logging in, so the broker closed the connection. It needs `security.protocol={ $protocol }` in its settings.
+failure-unexpected-sasl = The client tried to log in, but this listener has no SASL. It needs `security.protocol={ $protocol }` in its settings.
 failure-issuer = Untrusted issuer
 failure-issuer-detail = The issuer of the broker’s certificate is not in the client’s trust store.
 failure-host = Host name mismatch
@@ -72,7 +72,7 @@ failure-host-detail = The client connected to `{ $host }`, but the certificate i
 failure-host-no-names = The client connected to `{ $host }`, but the certificate has no subject alternative names.
 failure-expired-detail = It has expired or is not valid yet.
 failure-none-sent = None sent
-failure-missing-certificate = This listener has `ssl.client.auth=required`. The client needs a certificate from an issuer that the broker trusts.
+failure-missing-certificate = This listener has `ssl.client.auth=required`. The client needs a certificate from an issuer that the broker trusts. A Java client sends no other.
 failure-rejected-certificate = The broker does not trust its issuer, or it is not valid now.
 failure-mechanism = This listener has only `{ $mechanisms }` in `sasl.enabled.mechanisms`.
 failure-mechanism-unknown = It is not in this listener’s `sasl.enabled.mechanisms`.
