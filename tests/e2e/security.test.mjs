@@ -66,7 +66,9 @@ test('a button in the other terminal works at the first click, although that wid
   await type(page, 2, 'true');
   await page.locator('.has-wide-output').waitFor({ state: 'detached' });
   await output(page, 1).getByRole('button', { name: 'Why?' }).click({ delay: 100 });
-  await page.locator('.causes').getByText(/This ACL is missing/).waitFor();
+  await page.locator('.causes').getByText('Root cause').waitFor();
   await page.locator('.has-wide-output').waitFor();
+  // The step's prediction is open, so neither Why nor the scene gives away the ACL.
+  assert.equal(await page.getByText(/This ACL is missing/).count(), 0);
   assert.deepEqual(errors, []);
 });
