@@ -77,10 +77,15 @@ function summary({ attempt }) {
 }
 
 /**
- * The listener to show until a client connects: one that the brokers do not use themselves, if there is one.
+ * The listener to show until a client connects: the one in its command line, or else one that the brokers do not use themselves.
  * @param {SecurityView} view
  */
-function idleListener({ brokers }) {
+function idleListener({ brokers, unconnected }) {
+  const words = unconnected?.command.split(/[ ,=]/) ?? [];
+  for (const broker of brokers) {
+    const listener = broker.listeners.find(({ address }) => words.includes(address));
+    if (listener) return { broker, listener };
+  }
   const broker = brokers.find(({ listeners }) => listeners.length > 0) ?? brokers.at(0);
   return { broker, listener: broker?.listeners.find((one) => !one.is_inter_broker && one.name !== 'CONTROLLER') ?? broker?.listeners.at(0) };
 }
