@@ -11,10 +11,12 @@ import sys
 import tempfile
 import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, contextmanager
+from functools import partial
 from pathlib import Path
 
-from cluster import BOOTSTRAP, Cluster, ClusterSpec, RigError
+from cluster import Cluster, ClusterSpec, RigError
 from distribution import Distribution
 from rig import isolate
 
@@ -22,17 +24,21 @@ from rig import isolate
 WORKLOADS = {100: 2_000_000, 1000: 400_000}
 PARTITIONS = 3
 IDLE_S = 5
+PORT = 9092
+ACL_PORT = 19092
 ACL_COUNT = 1000
 # The cluster has no ACL, so the client can add ACLs. Its topics have some, so every request depends on them.
-AUTHORIZER = [
+ACL_OPTIONS = [
+    f"--base-port={ACL_PORT}",
     "--config=authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
     "--config=allow.everyone.if.no.acl.found=true",
 ]
 
 
-def tool(name: str, *arguments: str) -> str:
+def tool(port: int, name: str, *arguments: str) -> str:
     script = Distribution(ClusterSpec.version).bin / f"{name}.sh"
-    return subprocess.run([script, *BOOTSTRAP, *arguments], check=True, capture_output=True, text=True).stdout
+    command = [str(script), "--bootstrap-server", f"localhost:{port}", *arguments]
+    return subprocess.run(command, check=True, capture_output=True, text=True).stdout
 
 
 def cpu_s(pids: list[int]) -> float:
@@ -46,19 +52,19 @@ def resident_mb(pids: list[int]) -> float:
     return pages * os.sysconf("SC_PAGE_SIZE") / 1e6
 
 
-def produce(pids: list[int], topic: str, size_bytes: int) -> float:
+def produce(topic: str, size_bytes: int, pids: list[int], port: int = PORT) -> float:
     """Produces to a new topic with `acks=all`, and returns the servers' CPU seconds per million records."""
-    tool("kafka-topics", "--create", "--topic", topic, "--partitions", str(PARTITIONS), "--replication-factor", "3")
+    tool(port, "kafka-topics", "--create", "--topic", topic, f"--partitions={PARTITIONS}", "--replication-factor=3")
     records = WORKLOADS[size_bytes]
     load = ["--num-records", str(records), "--record-size", str(size_bytes), "--throughput", "-1"]
     before_s = cpu_s(pids)
-    output = tool("kafka-producer-perf-test", "--topic", topic, *load, "--command-property", "acks=all")
+    output = tool(port, "kafka-producer-perf-test", "--topic", topic, *load, "--command-property", "acks=all")
     per_million_s = (cpu_s(pids) - before_s) * 1e6 / records
     total = re.search(rf"^{records} records sent, ([\d.]+) records/sec.* 99\.9th", output, re.MULTILINE)
     if not total:
         raise RigError(f"not all records were sent:\n{output}")
-    tool("kafka-topics", "--delete", "--topic", topic)
-    print(f"  {topic}: {per_million_s:.2f} CPU s per million, {float(total[1]):,.0f} records/s", flush=True)
+    tool(port, "kafka-topics", "--delete", "--topic", topic)
+    print(f"  {topic} on {port}: {per_million_s:.2f} CPU s per million, {float(total[1]):,.0f} records/s", flush=True)
     return per_million_s
 
 
@@ -72,9 +78,9 @@ def measure(name: str, servers: AbstractContextManager[list[int]], runs: int) ->
         figures["Idle memory, MB"] = resident_mb(pids)
         # The JIT compiler takes more than one run to warm up.
         for size_bytes in WORKLOADS:
-            produce(pids, f"warm-up-{size_bytes}", size_bytes)
+            produce(f"warm-up-{size_bytes}", size_bytes, pids)
         for size_bytes in WORKLOADS:
-            costs = [produce(pids, f"run-{size_bytes}-{run}", size_bytes) for run in range(runs)]
+            costs = [produce(f"run-{size_bytes}-{run}", size_bytes, pids) for run in range(runs)]
             figures[f"CPU seconds per million records of {size_bytes} bytes"] = statistics.median(costs)
     return figures
 
@@ -104,18 +110,32 @@ def add_acls() -> None:
     """Allows ten users everything on 100 names. Half are prefixes, and most resemble the runs' topics."""
     principals = [f"--allow-principal=User:{name}" for name in ["ANONYMOUS", *(f"app-{n}" for n in range(9))]]
     others = [f"run-{size_bytes}-x{n}" for size_bytes in WORKLOADS for n in range(25)]
-    for pattern_type, names in {"literal": others, "prefixed": ["run-", "warm-up-", *others[2:]]}.items():
+    for pattern_type, names in {"literal": others, "prefixed": ["run-", *others[1:]]}.items():
         topics = [f"--topic={name}" for name in names]
-        tool("kafka-acls", "--add", "--operation=All", f"--resource-pattern-type={pattern_type}", *principals, *topics)
-    if (count := tool("kafka-acls", "--list").count("permissionType=ALLOW")) != ACL_COUNT:
+        pattern = f"--resource-pattern-type={pattern_type}"
+        tool(ACL_PORT, "kafka-acls", "--add", "--operation=All", pattern, *principals, *topics)
+    if (count := tool(ACL_PORT, "kafka-acls", "--list").count("permissionType=ALLOW")) != ACL_COUNT:
         raise RigError(f"the cluster has {count} ACLs, not {ACL_COUNT}")
 
 
-@contextmanager
-def ottla_serve_with_acls(binary: Path) -> Iterator[list[int]]:
-    with ottla_serve(binary, *AUTHORIZER) as pids:
+def compare_acls(binary: Path, runs: int) -> None:
+    """Loads both servers at once, because a machine's speed can drift by more than the difference between them."""
+    with ottla_serve(binary) as plain, ottla_serve(binary, *ACL_OPTIONS) as with_acls, ThreadPoolExecutor() as pool:
         add_acls()
-        yield pids
+        for size_bytes in WORKLOADS:
+            ratios = []
+            for run in range(runs):
+                load = partial(produce, f"run-{size_bytes}-{run}", size_bytes)
+                plain_s, with_acls_s = pool.map(load, [plain, with_acls], [PORT, ACL_PORT])
+                ratios.append(with_acls_s / plain_s)
+            spread = f"from {min(ratios):.3f} to {max(ratios):.3f}"
+            print(f"CPU with ACLs, records of {size_bytes} bytes: ratio {statistics.median(ratios):.3f}, {spread}")
+
+
+def compare_kafka(binary: Path, runs: int) -> None:
+    kafka, ottla = measure("Kafka", apache_kafka(), runs), measure("Ottla", ottla_serve(binary), runs)
+    for label, value in ottla.items():
+        print(f"{label}: Ottla {value:,.2f}, Kafka {kafka[label]:,.2f}; ratio {value / kafka[label]:.3f}")
 
 
 def main() -> int:
@@ -128,19 +148,12 @@ def main() -> int:
     # Exit through the context managers, which stop the servers.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     os.environ["RIG_DEFAULT_JVM"] = "1"
-    if arguments.acls:
-        servers = {"Ottla": ottla_serve(arguments.ottla), "Ottla with ACLs": ottla_serve_with_acls(arguments.ottla)}
-    else:
-        servers = {"Kafka": apache_kafka(), "Ottla": ottla_serve(arguments.ottla)}
+    compare = compare_acls if arguments.acls else compare_kafka
     try:
-        baseline, subject = (measure(name, server, arguments.runs) for name, server in servers.items())
+        compare(arguments.ottla, arguments.runs)
     except (RigError, OSError, subprocess.SubprocessError) as error:
         print(error, file=sys.stderr)
         return 1
-    baseline_name, name = servers
-    for label, value in subject.items():
-        base = baseline[label]
-        print(f"{label}: {name} {value:,.2f}, {baseline_name} {base:,.2f}; ratio {value / base:.3f}")
     return 0
 
 
