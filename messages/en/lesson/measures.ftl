@@ -64,6 +64,7 @@ measure-value = { $name ->
        *[other] records
     }
     [longest_pause] A producer of { $first } has gone { $value } s without an acknowledgement
+    [longest_without_producer] The longest time without a producer of { $first } was { $value } s
     [batches] Topic { $first } has { $value } acknowledged { $value ->
         [one] batch
        *[other] batches

@@ -140,3 +140,13 @@ fn users_listeners_and_logins_are_read_from_the_cluster() {
         ],
     );
 }
+
+#[test]
+fn a_time_without_a_producer_is_remembered() {
+    let (start, stop) = ("order-producer --bootstrap-server localhost:9092 --quiet", "pkill -f =old");
+    let (old, new) = (format!("{start} --property client.id=old &"), format!("{start} &"));
+    let predicate: Predicate = toml::Value::from("longest_without_producer orders >= 4").try_into().unwrap();
+    let had_gap = |lines: &[&str]| predicate.verdict(&Facts::from_lab(&lab_after(lines))) == Verdict::Done;
+    assert!(!had_gap(&[&old, &new, stop, "true"]));
+    assert!(had_gap(&[&old, stop, "true", &new]));
+}
