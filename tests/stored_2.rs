@@ -1,6 +1,9 @@
 //! The samples of format 2 in `tests/stored` open whole, and the lesson files of that release still play.
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "stored_2/b91c27ce.rs"]
+mod b91c27ce;
+
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use ottla::{
     engine::{Engine, Replay, RunValues},
@@ -163,8 +166,10 @@ fn a_link_without_a_history_hash_has_its_recorded_outcome() {
 
 #[test]
 fn the_lesson_files_parse_and_their_solutions_win() {
-    for id in ["first-records", "offsets", "acks", "groups", "on-call-2"] {
-        let lesson = Lesson::parse(&sample(&format!("lessons-2/{id}.md"))).unwrap();
+    let format_2 = ["first-records", "offsets", "acks", "groups", "on-call-2"].map(|id| format!("lessons-2/{id}.md"));
+    let b91c27ce = ["first-records", "log-between", "acks"].map(|id| format!("b91c27ce/lessons/{id}.md"));
+    for id in format_2.iter().chain(&b91c27ce) {
+        let lesson = Lesson::parse(&sample(id)).unwrap();
         let mut lab = Lab::new(lesson.lab_config()).unwrap();
         assert!(lab.settle());
         for script in &lesson.setup {

@@ -16,6 +16,8 @@ mod lifecycle;
 mod schema_registry;
 #[path = "serve/security.rs"]
 mod security;
+#[path = "serve/stored.rs"]
+mod stored;
 #[path = "serve/tls_client.rs"]
 mod tls_client;
 

@@ -25,7 +25,7 @@ const ID: &str = "billing";
 const TIMEOUT_MS: i32 = 120_000;
 const TIMEOUT: Duration = Duration::from_millis(TIMEOUT_MS as u64);
 
-pub struct Client(Vec<TcpStream>);
+pub struct Client(pub Vec<TcpStream>);
 
 /// Sends a request to each broker in turn until it succeeds or fails with `POLICY_VIOLATION`, and returns the response. The
 /// closure extracts the error code.
