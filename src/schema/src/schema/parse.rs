@@ -1,5 +1,4 @@
-//! Builds the model from a schema's JSON. `apache-avro`'s own model drops the properties of primitive types and the
-//! order of all attributes, and the registry must return both.
+//! Builds the model from a schema's JSON, and checks each definition as it reads it.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -26,14 +25,16 @@ pub(super) fn parse(text: &str, references: &[Schema]) -> Result<Schema, Error> 
     }
     let first_new = parser.graph.nodes.len();
     let id = parser.read(&json, None)?;
-    let Parser { graph, defined } = parser;
+    let Parser { graph, defined, deferred_error } = parser;
     if let Some((name, _)) = graph.named.iter().find(|(_, id)| !defined.contains(id)) {
         return Err(Error::schema(format!("Undefined schema: {name}")));
+    }
+    if let Some(error) = deferred_error {
+        return Err(error);
     }
     if !print::is_printable(&graph, id) {
         return Err(Error::too_deep("schema", MAX_JSON_DEPTH));
     }
-    validate::validate(&graph, first_new)?;
     default::check_all(&graph, first_new)?;
     Ok(Schema { graph: Arc::new(graph), id })
 }
@@ -43,6 +44,8 @@ pub(super) struct Parser {
     pub(super) graph: Graph,
     /// The named types whose definition is complete. A name may be used before that.
     defined: BTreeSet<usize>,
+    /// An error that Java finds only when it resolves the names, after all others.
+    deferred_error: Option<Error>,
 }
 
 impl Parser {
@@ -56,6 +59,7 @@ impl Parser {
             Json::Object(_) => self.object(json, namespace)?,
             _ => return Err(Error::schema(format!("Schema not yet supported: {json}"))),
         };
+        validate::aliases_and_namespace(&node)?;
         node.props = props(json, TYPE_ATTRIBUTES);
         if node.kind == Type::Enum {
             node.props.retain(|(name, _)| name != "default");
@@ -89,13 +93,21 @@ impl Parser {
             return Err(Error::new(ErrorKind::Limit, format!("A union has more than {MAX_UNION_BRANCHES} branches")));
         }
         let mut node = Node { kind: Type::Union, ..Node::default() };
-        for (position, branch) in branches.iter().enumerate() {
+        for branch in branches {
             if branch.as_array().is_some() {
                 return Err(invalid("Nested union", json));
             }
-            let id = self.read(branch, namespace)?;
-            node.positions.insert(self.graph[id].full_name().to_owned(), position);
-            node.children.push(id);
+            node.children.push(self.read(branch, namespace)?);
+        }
+        for (position, &id) in node.children.iter().enumerate() {
+            let name = self.graph[id].full_name();
+            if node.positions.insert(name.to_owned(), position).is_some() {
+                let error = Error::schema(format!("Duplicate in union:{name}"));
+                if !self.is_placeholder(id) {
+                    return Err(error);
+                }
+                self.deferred_error.get_or_insert(error);
+            }
         }
         Ok(node)
     }
@@ -104,12 +116,26 @@ impl Parser {
         let mut node = named(Type::Record, json, namespace)?;
         let fields =
             json.get("fields").and_then(Json::as_array).ok_or_else(|| invalid("Record has no fields", json))?;
-        for (position, field) in fields.iter().enumerate() {
-            let field = self.field(field, node.name.as_ref().and_then(Name::namespace))?;
-            node.positions.insert(field.name.clone(), position);
-            node.fields.push(field);
+        for field in fields {
+            node.fields.push(self.field(field, node.name.as_ref().and_then(Name::namespace))?);
+        }
+        for (position, field) in node.fields.iter().enumerate() {
+            if let Some(earlier) = node.positions.insert(field.name.clone(), position) {
+                return Err(self.duplicate_field(&node, earlier, position));
+            }
         }
         Ok(node)
+    }
+
+    fn duplicate_field(&self, record: &Node, earlier: usize, later: usize) -> Error {
+        let name = &record.fields[later].name;
+        let [earlier, later] = [earlier, later].map(|position| {
+            let id = record.fields[position].schema;
+            // Java's placeholder for a name that is not yet defined is a record.
+            let kind = if self.is_placeholder(id) { Type::Record } else { self.graph[id].kind };
+            format!("{name} type:{} pos:{position}", kind.java_name())
+        });
+        Error::schema(format!("Duplicate field {name} in record {}: {later} and {earlier}.", record.full_name()))
     }
 
     fn field(&mut self, json: &Json, namespace: Option<&str>) -> Result<FieldNode, Error> {
@@ -124,6 +150,7 @@ impl Parser {
         if let (Type::Float | Type::Double, Some(Json::String(text))) = (self.graph[schema].kind, &default) {
             default = default::parse_double(text).map(Json::from).or(default);
         }
+        validate::name(&name)?;
         let aliases = aliases(json)?.into_iter().map(str::to_owned).collect();
         let (doc, props) = (text(json, "doc").map(str::to_owned), props(json, FIELD_ATTRIBUTES));
         Ok(FieldNode { name, schema, default, aliases, doc, order, props })
@@ -134,6 +161,10 @@ impl Parser {
         let full = Name::new(name, namespace);
         let defined = |name| self.graph.named.get(name).copied().filter(|id| self.defined.contains(id));
         defined(full.full()).or_else(|| defined(name)).unwrap_or_else(|| self.declare(&full))
+    }
+
+    fn is_placeholder(&self, id: usize) -> bool {
+        self.graph[id].name.is_some() && !self.defined.contains(&id)
     }
 
     /// The ID of the type `name`, which is a placeholder until the type is defined.
@@ -165,6 +196,7 @@ impl Parser {
 
 fn named(kind: Type, json: &Json, namespace: Option<&str>) -> Result<Node, Error> {
     let name = Name::new(required_text(json, "name", "No name in schema")?, text(json, "namespace").or(namespace));
+    validate::name(name.simple())?;
     if Type::primitive(name.full()).is_some() {
         return Err(Error::schema(format!("Schemas may not be named after primitives: {}", name.full())));
     }
@@ -179,10 +211,17 @@ fn enumeration(json: &Json, namespace: Option<&str>) -> Result<Node, Error> {
     let symbols = json.get("symbols").and_then(Json::as_array).ok_or_else(|| invalid("Enum has no symbols", json))?;
     for (position, symbol) in symbols.iter().enumerate() {
         let symbol = symbol.as_str().ok_or_else(|| Error::schema("Null name"))?;
-        node.positions.insert(symbol.to_owned(), position);
+        validate::name(symbol)?;
+        if node.positions.insert(symbol.to_owned(), position).is_some() {
+            return Err(Error::schema(format!("Duplicate enum symbol: {symbol}")));
+        }
         node.symbols.push(symbol.to_owned());
     }
     node.enum_default = text(json, "default").map(str::to_owned);
+    if let Some(default) = node.enum_default.as_ref().filter(|default| !node.positions.contains_key(*default)) {
+        let symbols = node.symbols.join(", ");
+        return Err(Error::schema(format!("The Enum Default: {default} is not in the enum symbol set: [{symbols}]")));
+    }
     Ok(node)
 }
 
