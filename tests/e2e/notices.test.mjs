@@ -21,6 +21,7 @@ test('the footer has the trademark sentence and links to the notices', async (t)
     await footer.getByRole('link', { name: 'Licences' }).click();
     await page.waitForURL(`${url}legal/notices.html`);
   }
+  assert.match(await page.locator('details', { hasText: 'Notice: credits' }).textContent(), /Apache Kafka\s+Copyright/);
   await page.locator('summary', { hasText: /^snap / }).click();
   assert.match(await page.locator('details[open]').innerText(), /Copyright.*Redistributions in binary form/s);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
@@ -45,14 +46,14 @@ test('the notices list the crates that the wasm modules name, and the JavaScript
 });
 
 test('the service worker does not download the notices', async () => {
-  assert.doesNotMatch(await readFile(join(DIST, 'sw.js'), 'utf8'), /legal\/|LICENSE/);
+  assert.doesNotMatch(await readFile(join(DIST, 'sw.js'), 'utf8'), /legal\/|LICENSE|NOTICE/);
 });
 
 test('the npm package has the licence and the notices', async (t) => {
-  assert.deepEqual(await readFile(join(DIST, 'LICENSE')), await readFile(new URL('LICENSE', ROOT)));
+  for (const name of ['LICENSE', 'NOTICE']) assert.deepEqual(await readFile(join(DIST, name)), await readFile(new URL(name, ROOT)));
   const cwd = await mkdtemp(join(tmpdir(), 'ottla-package-'));
   t.after(() => rm(cwd, { recursive: true }));
-  for (const path of ['package.json', '.gitignore', 'LICENSE', 'npm']) await cp(new URL(path, ROOT), join(cwd, path), { recursive: true });
+  for (const path of ['package.json', '.gitignore', 'LICENSE', 'NOTICE', 'npm']) await cp(new URL(path, ROOT), join(cwd, path), { recursive: true });
   const { stdout } = await promisify(execFile)('npm', ['pack', '--dry-run', '--json'], { cwd, env: { ...process.env, OTTLA_SITE: DIST } });
-  for (const path of ['LICENSE', 'dist/LICENSE', 'dist/legal/notices.html', 'dist/legal/rust.html']) assert.ok(stdout.includes(`"${path}"`), path);
+  for (const path of ['LICENSE', 'NOTICE', 'dist/LICENSE', 'dist/NOTICE', 'dist/legal/notices.html', 'dist/legal/rust.html']) assert.ok(stdout.includes(`"${path}"`), path);
 });

@@ -68,7 +68,7 @@ async function installsWithNpm(t, spec) {
   const folder = await emptyFolder(t);
   await run('npm', ['install', '--no-audit', '--no-fund', spec], folder);
   const found = await readdir(join(folder, 'node_modules/ottla'));
-  assert.deepEqual(found.sort(), ['LICENSE', 'README.md', 'dist', 'npm', 'package.json']);
+  assert.deepEqual(found.sort(), ['LICENSE', 'NOTICE', 'README.md', 'dist', 'npm', 'package.json']);
   await run(process.execPath, ['-p', "require.resolve('ottla/lab.js')"], folder);
   await servesThePage(t, join(folder, 'node_modules/.bin/ottla'), ['--port', '0'], folder);
 }

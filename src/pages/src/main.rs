@@ -57,6 +57,7 @@ fn site(root: &Path) -> Result<Files, Error> {
     }
     files.insert("topology/project.json".to_owned(), streams_project::json(&root.join("lessons/streams"))?);
     files.insert("LICENSE".to_owned(), notices.license);
+    files.insert("NOTICE".to_owned(), notices.notice);
     files.insert("legal/rust.html".to_owned(), notices.standard_library);
     Ok(files)
 }
@@ -67,6 +68,7 @@ fn binary_notices(root: &Path) -> Result<Files, Error> {
         ("NOTICES.txt".to_owned(), render::binary_notices(root, &notices)?),
         ("NOTICES-rust.html".to_owned(), notices.standard_library),
         ("LICENSE".to_owned(), notices.license),
+        ("NOTICE".to_owned(), notices.notice),
     ]))
 }
 

@@ -24,6 +24,8 @@ pub enum Product {
 pub struct Notices {
     /// Ottla's licence.
     pub license: String,
+    /// Ottla's `NOTICE`, which credits the programs whose output it reproduces.
+    pub notice: String,
     /// The toolchain's notices for the standard library and its dependencies, as an HTML page.
     pub standard_library: String,
     groups: Vec<Group>,
@@ -53,7 +55,8 @@ impl Notices {
         }
         groups.sort_by(|a, b| a.libraries.cmp(&b.libraries));
         let standard_library = read(&cargo::sysroot(root)?.join("share/doc/rust/COPYRIGHT-library.html"))?;
-        Ok(Self { license: read(&root.join("LICENSE"))?, standard_library, groups })
+        let (license, notice) = (read(&root.join("LICENSE"))?, read(&root.join("NOTICE"))?);
+        Ok(Self { license, notice, standard_library, groups })
     }
 }
 
@@ -81,6 +84,16 @@ mod tests {
         assert!(!["ottla-lab", "yew", "ts-rs", "serde_derive", "fluent-syntax"].into_iter().any(lists));
         // From the C sources inside libmimalloc-sys.
         assert!(text.contains("Microsoft Corporation, Daan Leijen"));
+    }
+
+    #[test]
+    fn the_binary_comes_with_the_licence_and_the_notice() {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let files = crate::binary_notices(&root).unwrap();
+        for name in ["LICENSE", "NOTICE"] {
+            assert_eq!(files[name], read(&root.join(name)).unwrap());
+        }
+        assert!(files["NOTICE"].contains("Apache Kafka"));
     }
 
     #[test]
