@@ -81,8 +81,8 @@ fn startup_failures_name_their_cause() {
     };
     expect(lab, "schema-registry-start missing", "Property file missing does not exist");
     expect(lab, &start("/bootstrap/d"), "Set kafkastore.bootstrap.servers");
-    expect(lab, &start("s/9092/9999/"), "Timed out trying to create or validate schema topic");
+    expect(lab, &start("s/9092/9999/"), "Timed out while opening the topic _schemas");
     expect(lab, &start("s/8081/9092/"), "Address already in use");
     run(lab, "echo x | kcat -P -b localhost:9092 -t plain");
-    expect(lab, &start("s/_schemas/plain/"), "Expected cleanup.policy to be 'compact' but it is delete");
+    expect(lab, &start("s/_schemas/plain/"), "The topic plain has cleanup.policy=delete");
 }

@@ -60,7 +60,7 @@ impl RegistryMain {
         let text = ottla_text::text_of(file).unwrap_or_else(|_| String::from_utf8_lossy(file).into_owned());
         match RegistryConfig::new(&parse_properties(&text)).and_then(|config| Registry::new(tool, config)) {
             Ok(registry) => self.registry = Some(Box::new(registry)),
-            Err(error) => fail(tool, "Server configuration failed: ", &error),
+            Err(error) => fail(tool, msg!(launcher_invalid_config), &error),
         }
     }
 }
@@ -98,11 +98,12 @@ impl Main for RegistryMain {
         let was_listening = registry.is_listening();
         match registry.run(tool, input) {
             Ok(()) if registry.is_listening() && !was_listening => {
+                // Scripts and test containers wait for this exact line.
                 let time = DateTime::from_millis(tool.cx.wall_ms()).log4j();
                 tool.println(format!("[{time}] INFO Server started, listening for requests... ({MAIN_CLASS})"));
             }
             Ok(()) => {}
-            Err(error) => fail(tool, "Server died unexpectedly: ", &error),
+            Err(error) => fail(tool, msg!(launcher_start_failed), &error),
         }
     }
 

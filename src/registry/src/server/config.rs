@@ -33,7 +33,7 @@ impl RegistryConfig {
         let level = levels.find_map(|key| Some((key, get(properties, key)?)));
         let default_level = level.map_or(Ok(CompatibilityLevel::Backward), |(key, name)| {
             let level = CompatibilityLevel::parse(name);
-            level.ok_or_else(|| invalid(key, name, "Unknown compatibility level"))
+            level.ok_or_else(|| invalid(key, name, &msg!(config_unknown_level, levels = level_names())))
         })?;
         let is_mode_mutable = match get(properties, "mode.mutability") {
             Some(text) => text
@@ -68,6 +68,11 @@ impl RegistryConfig {
             consumer,
         }
     }
+}
+
+/// The names of all compatibility levels, for an error message.
+pub(super) fn level_names() -> String {
+    CompatibilityLevel::ALL.map(CompatibilityLevel::name).join(", ")
 }
 
 fn get<'a>(properties: &'a Properties, key: &str) -> Option<&'a str> {

@@ -1,5 +1,6 @@
-//! The errors of the REST API.
+//! The errors of the REST API. `docs/schema-registry.md` lists the phrases that must stay Confluent's.
 
+use crate::messages::msg;
 use ottla_http::reason_phrase;
 use ottla_schema::Json;
 use ottla_view::schemas::RejectedSchema;
@@ -50,14 +51,8 @@ impl RestError {
         RestError::new(42205, message)
     }
 
-    /// `problem` continues the sentence, as in `is in read-only mode`.
-    pub fn wrong_mode(subject: Option<&str>, problem: &str) -> RestError {
-        RestError::not_permitted(format!("Subject {} in context  {problem}", subject.unwrap_or("null")))
-    }
-
     pub fn referenced(subject: &str, version: i32) -> RestError {
-        let key = format!("{{magic=1,keytype=SCHEMA,subject={subject},version={version}}}");
-        RestError::new(42206, format!("One or more references exist to the schema {key}."))
+        RestError::new(42206, msg!(server_referenced, subject, version))
     }
 
     pub fn status(&self) -> u16 {

@@ -11,7 +11,6 @@ use ottla_world::{Input, Time};
 use std::collections::BTreeSet;
 
 const LOGGER: &str = "io.confluent.kafka.schemaregistry.storage.KafkaStore";
-const TOPIC_FAILURE: &str = "trying to create or validate schema topic configuration";
 /// Only this many skipped records are logged.
 const MAX_WARNINGS: u32 = 100;
 
@@ -102,13 +101,16 @@ impl KafkaStore {
                 TopicLogEvent::ReadToEnd(read) if self.repair_read == Some(read) => may_repair = true,
                 TopicLogEvent::ReadToEnd(read) => events.push(StoreEvent::ReadToEnd(read)),
                 TopicLogEvent::Sent { result: Err(error), .. } if !self.is_loaded() => {
-                    return Err(failure("Failed to write Noop record to kafka store.").caused_by(error));
+                    return Err(failure(msg!(store_not_writable, topic = config.topic)).caused_by(error));
                 }
                 TopicLogEvent::Sent { send, result } => events.push(StoreEvent::Sent(send, result)),
                 TopicLogEvent::Failed(error) => {
                     let cause = error.cause.as_deref().unwrap_or(&error).clone();
-                    let verb = if cause.is("TimeoutException") { "Timed out" } else { "Failed" };
-                    return Err(failure(format!("{verb} {TOPIC_FAILURE}")).caused_by(cause));
+                    let text = match cause.is("TimeoutException") {
+                        true => msg!(store_open_timeout, topic = config.topic),
+                        false => msg!(store_open_failed, topic = config.topic),
+                    };
+                    return Err(failure(text).caused_by(cause));
                 }
             }
         }
@@ -116,7 +118,9 @@ impl KafkaStore {
             self.repair();
         }
         match self.phase {
-            Phase::Opening if self.load_deadline <= tool.cx.now() => Err(failure(format!("Timed out {TOPIC_FAILURE}"))),
+            Phase::Opening if self.load_deadline <= tool.cx.now() => {
+                Err(failure(msg!(store_open_timeout, topic = config.topic)))
+            }
             Phase::Loading(_) if self.load_deadline <= tool.cx.now() => {
                 Err(failure(msg!(store_load_timeout, topic = config.topic)))
             }
@@ -176,13 +180,10 @@ fn verify_topic(tool: &mut Tool<'_, '_>, config: &RegistryConfig, info: &TopicLo
     let (topic, desired) = (&config.topic, config.replication_factor);
     let TopicLogInfo { partitions, cleanup_policy, replication_factor, .. } = info;
     if *partitions != 1 {
-        return Err(failure(format!("The schema topic {topic} should have only 1 partition but has {partitions}")));
+        return Err(failure(msg!(store_many_partitions, topic, partitions)));
     }
     if !info.is_compact_only() {
-        return Err(failure(format!(
-            "The retention policy of the schema topic {topic} is incorrect. Expected cleanup.policy to be 'compact' but it \
-             is {cleanup_policy}"
-        )));
+        return Err(failure(msg!(store_not_compacted, topic, cleanup_policy)));
     }
     if usize::try_from(desired).is_ok_and(|desired| *replication_factor < desired) {
         let text = msg!(store_few_replicas, topic, replication_factor, desired);

@@ -10,6 +10,7 @@ use super::{
     kafka_store::{KafkaStore, StoreEvent},
     store::{Key, Value},
 };
+use crate::messages::msg;
 use ottla_client::{ReadId, SendId};
 use ottla_fact::SchemaFact;
 use ottla_http::{Request, RequestId};
@@ -74,7 +75,7 @@ impl Writer {
             (StoreEvent::Sent(send, result), Some(sent)) if sent.sends.binary_search(&send).is_ok() => match result {
                 Ok(offset) => _ = sent.offsets.insert(offset),
                 Err(error) if error.is("RecordTooLargeException") && sent.write.operation == Operation::Register => {
-                    self.finish(Err(RestError::new(42209, "Register operation failed because schema is too large")));
+                    self.finish(Err(RestError::new(42209, msg!(server_schema_too_large))));
                 }
                 Err(_) => self.finish(Err(self.jobs[0].operation.failed())),
             },

@@ -51,14 +51,17 @@ impl<'a> Call<'a> {
         }
         let is_reserved = matches!(subject, "" | "__GLOBAL" | "__EMPTY");
         if is_reserved || subject.contains(char::is_control) {
-            return Err(RestError::new(42208, format!("The specified subject '{subject}' is not a valid.")));
+            return Err(RestError::new(42208, msg!(server_invalid_subject, subject)));
         }
         Ok(())
     }
 
     pub fn check_writable(&self) -> RestResult<()> {
         match self.store.mode_in_scope(self.scope()) {
-            Mode::ReadOnly | Mode::ReadOnlyOverride => Err(RestError::wrong_mode(self.scope(), "is in read-only mode")),
+            Mode::ReadOnly | Mode::ReadOnlyOverride => Err(RestError::not_permitted(match self.scope() {
+                Some(subject) => msg!(server_subject_read_only, subject),
+                None => msg!(server_read_only).to_owned(),
+            })),
             Mode::ReadWrite | Mode::Import => Ok(()),
         }
     }
@@ -68,8 +71,8 @@ impl<'a> Call<'a> {
         let text = self.parameters[1].trim();
         let number = if text.eq_ignore_ascii_case("latest") { Some(-1) } else { text.parse().ok() };
         number.filter(|number| *number > 0 || *number == -1).ok_or_else(|| {
-            let allowed = "Allowed values are between [1, 2^31-1] and the string \"latest\"";
-            RestError::new(42202, format!("The specified version '{text}' is not a valid version id. {allowed}"))
+            let advice = msg!(server_version_advice);
+            RestError::new(42202, format!("The specified version '{text}' is not a valid version id. {advice}"))
         })
     }
 

@@ -1,15 +1,15 @@
 //! Deletes subjects and versions. A soft delete leaves the schema readable by its ID, and must precede a permanent delete.
 
 use super::{Operation, Reply, call::Call};
-use crate::server::{
-    error::{RestError, RestResult},
-    json::int,
-    store::{Key, Record, Value, Version},
+use crate::{
+    messages::msg,
+    server::{
+        error::{RestError, RestResult},
+        json::int,
+        store::{Key, Record, Value, Version},
+    },
 };
 use ottla_schema::Json;
-
-const ALREADY_DELETED: &str = "was soft deleted.Set permanent=true to delete permanently";
-const NOT_YET_DELETED: &str = "was not deleted first before being permanently deleted";
 
 pub(super) fn version(call: &Call<'_>) -> RestResult<Reply> {
     let (store, subject, is_permanent) = (call.store, call.subject(), call.flag("permanent"));
@@ -19,14 +19,14 @@ pub(super) fn version(call: &Call<'_>) -> RestResult<Reply> {
     };
     let number = version.number;
     if version.is_deleted && !is_permanent {
-        return Err(RestError::new(40406, format!("Subject '{subject}' Version {number} {ALREADY_DELETED}")));
+        return Err(RestError::new(40406, msg!(server_version_soft_deleted, subject, number)));
     }
     call.check_writable()?;
     if !store.referrers(subject, number, is_permanent).is_empty() {
         return Err(RestError::referenced(subject, number));
     }
     if is_permanent && !version.is_deleted {
-        return Err(RestError::new(40407, format!("Subject '{subject}' Version {number} {NOT_YET_DELETED}")));
+        return Err(RestError::new(40407, msg!(server_version_not_soft_deleted, subject, number)));
     }
     let records = match is_permanent {
         true => tombstones(call, &[version]),
@@ -40,7 +40,7 @@ pub(super) fn subject(call: &Call<'_>) -> RestResult<Reply> {
     call.require_subject(true)?;
     let versions: Vec<Version> = store.versions(subject, is_permanent).collect();
     let Some(latest) = versions.last() else {
-        return Err(RestError::new(40404, format!("Subject '{subject}' {ALREADY_DELETED}")));
+        return Err(RestError::new(40404, msg!(server_subject_soft_deleted, subject)));
     };
     call.check_writable()?;
     for version in &versions {
@@ -48,7 +48,7 @@ pub(super) fn subject(call: &Call<'_>) -> RestResult<Reply> {
             return Err(RestError::referenced(subject, version.number));
         }
         if is_permanent && !version.is_deleted {
-            return Err(RestError::new(40405, format!("Subject '{subject}' {NOT_YET_DELETED}")));
+            return Err(RestError::new(40405, msg!(server_subject_not_soft_deleted, subject)));
         }
     }
     let records = match is_permanent {

@@ -14,6 +14,7 @@ use super::{
     error::{RestError, RestResult},
     store::{Record, Store},
 };
+use crate::messages::msg;
 use call::Call;
 use ottla_http::{Request, Response};
 
@@ -57,23 +58,15 @@ impl Reply {
 
 impl Operation {
     pub fn timed_out(self) -> RestError {
-        let name = match self {
-            Operation::Register => "Register",
-            Operation::DeleteVersion => "Delete Schema Version",
-            Operation::DeleteSubject => "Delete subject",
-            Operation::UpdateMode => "Update mode",
-            Operation::UpdateConfig => return self.failed(),
-        };
-        RestError::new(50002, format!("{name} operation timed out"))
+        // As in Confluent's API, a timeout on `/config` has the code of a failure.
+        RestError::new(if self == Operation::UpdateConfig { 50001 } else { 50002 }, msg!(server_write_timeout))
     }
 
     pub fn failed(self) -> RestError {
         let message = match self {
-            Operation::Register => "Register schema operation failed while writing to the Kafka store",
-            Operation::DeleteVersion => "Delete Schema Version operation failed while writing to the Kafka store",
-            Operation::DeleteSubject => "Error while deleting the subject",
-            Operation::UpdateConfig => "Failed to update compatibility level",
-            Operation::UpdateMode => "Failed to update mode",
+            Operation::Register => msg!(server_schema_not_stored),
+            Operation::DeleteVersion | Operation::DeleteSubject => msg!(server_deletion_not_stored),
+            Operation::UpdateConfig | Operation::UpdateMode => msg!(server_setting_not_stored),
         };
         RestError::new(50001, message)
     }

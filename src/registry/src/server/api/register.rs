@@ -27,7 +27,7 @@ impl Candidate {
         let mut source = SchemaSource::from_json(body)?;
         check_supported(body)?;
         if source.text.trim().is_empty() {
-            return Err(RestError::invalid_schema("Empty schema"));
+            return Err(RestError::invalid_schema(msg!(server_schema_missing)));
         }
         let invalid =
             |details: &str| RestError::invalid_schema(format!("Invalid schema of type AVRO, details: {details}"));
@@ -114,14 +114,12 @@ pub(super) fn register(call: &Call<'_>) -> RestResult<Reply> {
         ..=0 => next_number,
         number => Some(number).filter(|_| is_import || next_number == Some(number)),
     };
-    let number = number.ok_or_else(|| RestError::invalid_schema("Version is not one more than previous version"))?;
+    let number = number.ok_or_else(|| RestError::invalid_schema(msg!(server_version_not_next)))?;
     let source = candidate.source;
     let has_source = |id: &i32| store.schema(*id).is_some_and(|stored| *stored.source == source);
     let id = given_id.or_else(|| store.ids_of(source.guid()).find(has_source)).unwrap_or_else(|| store.next_id());
     if store.schema(id).is_some() && !has_source(&id) {
-        return Err(RestError::not_permitted(format!(
-            "Overwrite new schema with id {id} in context  is not permitted."
-        )));
+        return Err(RestError::not_permitted(msg!(server_id_taken, id)));
     }
 
     let reply = registered(id, number, &source);
@@ -136,8 +134,8 @@ pub(super) fn register(call: &Call<'_>) -> RestResult<Reply> {
 fn check_mode(call: &Call<'_>, given_id: Option<i32>) -> RestResult<bool> {
     call.check_writable()?;
     match (call.store.mode_in_scope(call.scope()) == Mode::Import, given_id.is_some()) {
-        (false, true) => Err(RestError::wrong_mode(call.scope(), "is not in import mode")),
-        (true, false) => Err(RestError::wrong_mode(call.scope(), "is not in read-write mode")),
+        (false, true) => Err(RestError::not_permitted(msg!(server_id_needs_import))),
+        (true, false) => Err(RestError::not_permitted(msg!(server_import_needs_id))),
         (is_import, _) => Ok(is_import),
     }
 }

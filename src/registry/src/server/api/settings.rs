@@ -4,6 +4,7 @@ use super::{Operation, Reply, call::Call};
 use crate::{
     messages::msg,
     server::{
+        config::level_names,
         error::{RestError, RestResult},
         json::{bool_member, member, object, optional, string_member},
         store::{Key, Mode, Record, SubjectConfig, Value},
@@ -31,17 +32,15 @@ fn config_reply(config: SubjectConfig) -> Reply {
 
 pub(super) fn config(call: &Call<'_>) -> RestResult<Reply> {
     let inherited = call.flag("defaultToGlobal").then(|| call.store.config_in_scope(call.scope()));
-    inherited.or_else(|| own_config(call)).map(config_reply).ok_or_else(|| {
-        let subject = call.subject();
-        RestError::new(40408, format!("Subject '{subject}' does not have subject-level compatibility configured"))
-    })
+    let missing = || RestError::new(40408, msg!(server_no_own_level, subject = call.subject()));
+    inherited.or_else(|| own_config(call)).map(config_reply).ok_or_else(missing)
 }
 
 pub(super) fn update_config(call: &Call<'_>) -> RestResult<Reply> {
     let body = call.body()?;
     let invalid_level = || {
-        let names = "none, backward, forward, full, backward_transitive, forward_transitive, and full_transitive";
-        RestError::new(42203, format!("Invalid compatibility level. Valid values are {names}"))
+        let advice = msg!(server_level_advice, levels = level_names());
+        RestError::new(42203, format!("Invalid compatibility level. {advice}"))
     };
     let level = string_member(&body, "compatibility")?;
     let level = level.map(|name| CompatibilityLevel::parse(&name).ok_or_else(invalid_level));
@@ -73,13 +72,12 @@ fn mode_reply(mode: Option<Mode>) -> Reply {
 
 pub(super) fn mode(call: &Call<'_>) -> RestResult<Reply> {
     let inherited = call.flag("defaultToGlobal").then(|| call.store.mode_in_scope(call.scope()));
-    let missing =
-        || RestError::new(40409, format!("Subject '{}' does not have subject-level mode configured", call.subject()));
+    let missing = || RestError::new(40409, msg!(server_no_own_mode, subject = call.subject()));
     Ok(mode_reply(Some(inherited.or_else(|| own_mode(call)).ok_or_else(missing)?)))
 }
 
 pub(super) fn update_mode(call: &Call<'_>) -> RestResult<Reply> {
-    let invalid_mode = || RestError::new(42204, "Invalid mode. Valid values are READWRITE, READONLY and IMPORT.");
+    let invalid_mode = || RestError::new(42204, msg!(server_unknown_mode));
     let mode =
         string_member(&call.body()?, "mode")?.map(|name| Mode::parse(&name).ok_or_else(invalid_mode)).transpose()?;
     let scope = updated_scope(call)?;
@@ -95,7 +93,7 @@ fn clear_for_import(call: &Call<'_>) -> RestResult<Vec<Record>> {
     let store = call.store;
     let subjects: Vec<&str> = call.scope().map_or_else(|| store.subjects().collect(), |subject| vec![subject]);
     if subjects.iter().any(|subject| store.has_subject(subject, false)) {
-        return Err(RestError::not_permitted("Cannot import since found existing subjects"));
+        return Err(RestError::not_permitted(msg!(server_import_not_empty)));
     }
     let mut records = Vec::new();
     for subject in subjects {
@@ -117,5 +115,5 @@ pub(super) fn delete_mode(call: &Call<'_>) -> RestResult<Reply> {
 }
 
 fn check_mode_mutability(call: &Call<'_>) -> RestResult<()> {
-    call.config.is_mode_mutable.then_some(()).ok_or_else(|| RestError::not_permitted("Mode changes are not allowed"))
+    call.config.is_mode_mutable.then_some(()).ok_or_else(|| RestError::not_permitted(msg!(server_mode_fixed)))
 }

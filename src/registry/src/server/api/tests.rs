@@ -162,7 +162,7 @@ fn deletion_has_two_stages_and_respects_references() {
         ("POST /subjects/a/versions", &record("A", ID, ""), r#"{"id":1,"#),
         ("POST /subjects/b/versions", &record("B", r#"{"name":"a","type":"A"}"#, REFERENCE), r#"{"id":2,"#),
         ("GET /subjects/a/versions/1/referencedby", "", "[2]"),
-        ("DELETE /subjects/a", "", "42206"),
+        ("DELETE /subjects/a", "", "42206 Another schema references version 1 of subject 'a'."),
         ("DELETE /subjects/b?permanent=true", "", "40405"),
         ("DELETE /subjects/b/versions/1?permanent=true", "", "40407"),
         ("DELETE /subjects/b/versions/latest", "", "1"),
@@ -192,7 +192,25 @@ fn modes_restrict_writes() {
         ("PUT /mode", r#"{"mode":"READONLY"}"#, r#"{"mode":"READONLY"}"#),
         ("POST /subjects/b/versions", STRING, r#"{"id":1,"#),
         ("POST /subjects/c/versions", STRING, "42205"),
-        ("DELETE /subjects/b", "", "42205"),
+        ("DELETE /subjects/b", "", "42205 Subject 'b' is read-only."),
+        ("DELETE /config", "", "42205 The registry is read-only."),
+    ]);
+}
+
+#[test]
+fn errors_have_the_phrases_that_clients_match() {
+    let incompatible =
+        r#"40901 Schema being registered is incompatible with an earlier schema for subject "a", details: ["#;
+    Harness::new().expect(&[
+        ("GET /subjects/a/versions", "", "40401 Subject 'a' not found."),
+        ("POST /subjects/a/versions", STRING, r#"{"id":1,"#),
+        ("GET /subjects/a/versions/2", "", "40402 Version 2 not found."),
+        ("GET /schemas/ids/2", "", "40403 Schema 2 not found"),
+        ("POST /subjects/a", &record("A", ID, ""), "40403 Schema not found"),
+        ("POST /subjects/a/versions", &record("A", ID, ""), incompatible),
+        ("POST /subjects/a/versions", r#"{"schema":"{"}"#, "42201 Invalid schema"),
+        ("GET /subjects/a/versions/x", "", "42202 The specified version 'x' is not a valid version id."),
+        ("PUT /config", r#"{"compatibility":"x"}"#, "42203 Invalid compatibility level. Use one of NONE, BACKWARD,"),
     ]);
 }
 
