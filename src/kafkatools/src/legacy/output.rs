@@ -62,6 +62,9 @@ const REWRITES_3_9: &[Rewrite] = &[
     ("kafka-configs", ABOUT_CONFIGS, "broker, ip or client-metrics"),
     ("kafka-configs", ENTITIES, "users, brokers, ips, broker-loggers, client-metrics with a"),
     ("kafka-console-consumer", ONE_SOURCE, "Exactly one of --include/--topic is required. "),
+    // Kafka 3.9 lists the actions here instead of the options that select groups.
+    ("kafka-consumer-groups", "[describe] takes one of these options: [group], [all-groups]",
+        "[describe] takes one of these options: [reset-offsets], [describe], [delete], [list]"),
     ("kafka-get-offsets", " / -6 or earliest-pending-upload", ""),
     ("kafka-topics", PAIR, "\"[[bootstrap-server], [config]]\""),
 ];
