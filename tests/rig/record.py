@@ -78,7 +78,8 @@ class Recorder:
         while self.script:
             line = self._next_line()
             if line.startswith("#~ "):
-                options = {key: value for key, _, value in (word.partition("=") for word in line[3:].split())}
+                words = line[3:].partition("#")[0].split()  # A reason may follow the options.
+                options = {key: value for key, _, value in (word.partition("=") for word in words)}
             elif step := STEP.match(line):
                 self._step(step["terminal"], step["kind"], step["rest"], options)
                 options = {}

@@ -8,13 +8,17 @@ use super::{
     script::{Flags, Step},
 };
 
-/// Returns a diff, or `None` if the output matches or the step has the `skip` flag.
+/// Returns a diff, or `None` if the output matches. With the `skip` flag, only the exit status has to match.
 pub fn compare(step: &Step, actual: &[String], masks: &Masks) -> Option<String> {
-    if step.flags.skip {
-        return None;
+    let names = &step.flags.masks;
+    if let Some(name) = names.iter().find(|name| !masks.has(name)) {
+        return Some(format!(
+            "line {}: masks.toml has no mask named `{name}`. Add it, or correct the name.\n",
+            step.line
+        ));
     }
-    let (mut left, masked_left) = normalize(&strip_descriptions(&step.expected), masks);
-    let (mut right, masked_right) = normalize(&strip_descriptions(actual), masks);
+    let (mut left, masked_left) = normalize(&strip_descriptions(&step.expected), masks, names);
+    let (mut right, masked_right) = normalize(&strip_descriptions(actual), masks, names);
     if masked_left || masked_right {
         left.iter_mut().chain(&mut right).for_each(|line| *line = collapse_spaces(line));
     }
@@ -24,13 +28,13 @@ pub fn compare(step: &Step, actual: &[String], masks: &Masks) -> Option<String> 
 }
 
 /// Applies the masks to each line after its prefix (`[name]| `). Also returns whether any mask changed a line.
-fn normalize(lines: &[String], masks: &Masks) -> (Vec<String>, bool) {
+fn normalize(lines: &[String], masks: &Masks, names: &[String]) -> (Vec<String>, bool) {
     let mut changed = false;
     let mut out = Vec::new();
     for line in lines {
         let line = without_colours(line);
         let (prefix, text) = split_prefix(&line);
-        match masks.apply(text) {
+        match masks.apply(text, names) {
             Some(masked) => {
                 changed |= masked != text;
                 out.push(if masked.is_empty() { prefix.to_owned() } else { format!("{prefix} {masked}") });
@@ -59,6 +63,9 @@ fn collapse_spaces(line: &str) -> String {
 }
 
 fn apply_flags(lines: &mut Vec<String>, flags: &Flags) {
+    if flags.skip {
+        lines.retain(|line| split_prefix(line).0.ends_with('?'));
+    }
     if flags.partial {
         let mut seen: Vec<String> = Vec::new();
         lines.retain(|line| {
@@ -95,9 +102,19 @@ mod tests {
     use super::*;
     use crate::transcript::Script;
 
+    const MASKS: &str = r"
+        [[mask]]
+        regex = 'id-\d+'
+        replace = 'ID'
+        [[mask]]
+        name = 'leader'
+        regex = 'leader \d'
+        replace = 'leader N'
+    ";
+
     fn is_match(flags: &str, expected: &str, actual: &[&str]) -> bool {
         let script = Script::parse(&format!("{flags}\n$ x\n{expected}")).unwrap();
-        let masks = Masks::parse("[[mask]]\nregex = 'id-\\d+'\nreplace = 'ID'").unwrap();
+        let masks = Masks::parse(MASKS).unwrap();
         let actual: Vec<String> = actual.iter().map(|s| (*s).to_owned()).collect();
         compare(&script.steps[0], &actual, &masks).is_none()
     }
@@ -113,5 +130,24 @@ mod tests {
         assert!(is_match("#~ partial", "! w\n! w", &["! w"]));
         assert!(is_match("#~ skip", "| a", &["| b"]));
         assert!(is_match("", "|", &["|"]));
+    }
+
+    #[test]
+    fn a_skipped_step_compares_the_exit_status() {
+        for flags in ["#~ skip", "#~ skip # the text is random"] {
+            assert!(is_match(flags, "| a\n| ? 1\n? 0", &["! b?", "? 0"]));
+            assert!(!is_match(flags, "| a\n? 0", &["| a", "? 1"]));
+            assert!(!is_match(flags, "? 0", &["? timeout"]));
+            assert!(!is_match(flags, "[p]? 130", &["[p]? 0"]));
+            assert!(!is_match(flags, "[p]| a", &["[p]| a", "[p]? 1"]));
+        }
+    }
+
+    #[test]
+    fn a_named_mask_applies_only_to_steps_that_ask_for_it() {
+        assert!(is_match("#~ mask=leader", "| leader 1 id-1", &["| leader 2 id-2"]));
+        assert!(!is_match("#~ mask=leader", "| leader 1 of a", &["| leader 2 of b"]));
+        assert!(!is_match("", "| leader 1", &["| leader 2"]));
+        assert!(!is_match("#~ mask=unknown", "| a", &["| a"]));
     }
 }

@@ -1,7 +1,7 @@
 //! The masks of `masks.toml`, which hide output that varies between runs. They are applied in file order, to both expected and
-//! actual output.
+//! actual output. A mask with a name applies only to the steps that ask for it.
 
-use fancy_regex::Regex;
+use fancy_regex::{Captures, Regex};
 use serde::Deserialize;
 use thiserror::Error;
 
@@ -19,6 +19,12 @@ pub enum MaskError {
         /// The parser's error message.
         reason: String,
     },
+    /// A mask has both `replace` and `sort`, or neither.
+    #[error("{regex}: a mask needs either `replace` or `sort`")]
+    Edit {
+        /// The mask's expression.
+        regex: String,
+    },
 }
 
 #[derive(Deserialize)]
@@ -28,15 +34,27 @@ struct File {
 
 #[derive(Deserialize)]
 struct Entry {
+    name: Option<String>,
     regex: String,
-    replace: String,
+    replace: Option<String>,
+    sort: Option<String>,
     #[serde(default)]
     drop_line_if_empty: bool,
 }
 
+/// What a mask does with a match.
+enum Edit {
+    Replace(String),
+    /// Sorts the items of the list in the first group.
+    Sort {
+        separator: String,
+    },
+}
+
 struct Mask {
+    name: Option<String>,
     regex: Regex,
-    replace: String,
+    edit: Edit,
     drop_line_if_empty: bool,
 }
 
@@ -47,33 +65,60 @@ impl Masks {
     /// Parses `masks.toml`.
     ///
     /// # Errors
-    /// The TOML or a regular expression is invalid.
+    /// The TOML or a regular expression is invalid, or a mask does not have exactly one of `replace` and `sort`.
     pub fn parse(text: &str) -> Result<Masks, MaskError> {
         let file: File = toml::from_str(text)?;
         let mask = |entry: Entry| {
             let regex = Regex::new(&entry.regex)
                 .map_err(|e| MaskError::Regex { regex: entry.regex.clone(), reason: e.to_string() })?;
-            // `$1T` would refer to a group named `1T`, so rewrite it as `${1}T`.
-            let replace = braced(&entry.replace);
-            Ok(Mask { regex, replace, drop_line_if_empty: entry.drop_line_if_empty })
+            let edit = match (entry.replace, entry.sort) {
+                // `$1T` would refer to a group named `1T`, so rewrite it as `${1}T`.
+                (Some(replace), None) => Edit::Replace(braced(&replace)),
+                (None, Some(separator)) => Edit::Sort { separator },
+                _ => return Err(MaskError::Edit { regex: entry.regex }),
+            };
+            Ok(Mask { name: entry.name, regex, edit, drop_line_if_empty: entry.drop_line_if_empty })
         };
         file.mask.into_iter().map(mask).collect::<Result<_, _>>().map(Masks)
     }
 
-    /// Applies the masks to a line. Returns `None` if a mask drops it.
-    pub fn apply(&self, line: &str) -> Option<String> {
+    /// Whether a mask has this name.
+    pub(super) fn has(&self, name: &str) -> bool {
+        self.0.iter().any(|mask| mask.name.as_deref() == Some(name))
+    }
+
+    /// Applies the unnamed masks and those in `names` to a line. Returns `None` if a mask drops it.
+    pub fn apply(&self, line: &str, names: &[String]) -> Option<String> {
         let mut text = line.to_owned();
-        for mask in &self.0 {
+        for mask in self.0.iter().filter(|mask| mask.name.as_ref().is_none_or(|name| names.contains(name))) {
             if !mask.regex.is_match(&text).unwrap_or(false) {
                 continue;
             }
-            text = mask.regex.replace_all(&text, mask.replace.as_str()).into_owned();
+            let edited = match &mask.edit {
+                Edit::Replace(replace) => mask.regex.replace_all(&text, replace.as_str()),
+                Edit::Sort { separator } => {
+                    mask.regex.replace_all(&text, |found: &Captures<'_, str>| with_sorted_list(found, separator))
+                }
+            };
+            text = edited.into_owned();
             if mask.drop_line_if_empty && text.is_empty() {
                 return None;
             }
         }
         Some(text)
     }
+}
+
+/// Returns the matched text with the items of its first group sorted.
+fn with_sorted_list(found: &Captures<'_, str>, separator: &str) -> String {
+    let Some(whole) = found.get(0) else { return String::new() };
+    let text = whole.as_str();
+    // A group in a lookaround can lie outside the match.
+    let list = found.get(1).filter(|list| whole.start() <= list.start() && list.end() <= whole.end());
+    let Some(list) = list else { return text.to_owned() };
+    let mut items: Vec<&str> = list.as_str().split(separator).collect();
+    items.sort_unstable();
+    [&text[..list.start() - whole.start()], &items.join(separator), &text[list.end() - whole.start()..]].concat()
 }
 
 fn braced(replace: &str) -> String {
@@ -93,16 +138,44 @@ fn braced(replace: &str) -> String {
 mod tests {
     use super::*;
 
+    fn repository_masks() -> Masks {
+        Masks::parse(include_str!("../../../../tests/transcripts/masks.toml")).unwrap()
+    }
+
     #[test]
     fn the_id_mask_hides_ids_but_not_names_of_the_same_length() {
-        let masks = Masks::parse(include_str!("../../../../tests/transcripts/masks.toml")).unwrap();
+        let masks = repository_masks();
         for id in ["Lqk59iCVQROhcK_HkxOqkg", "AAAAAAAAAAAAAAAAAAAAAA", "-3fZ0aHxT1u9bQ_7mWc2Lw"] {
-            assert_eq!(masks.apply(&format!("TopicId: {id}")).as_deref(), Some("TopicId: ID22"));
+            assert_eq!(masks.apply(&format!("TopicId: {id}"), &[]).as_deref(), Some("TopicId: ID22"));
         }
         let names =
             ["ClassNotFoundException", "describeResourceConfig", "--reassignment-missing", "OFFSET_COMMIT_METADATA"];
         for name in names {
-            assert_eq!((name.len(), masks.apply(name).as_deref()), (22, Some(name)));
+            assert_eq!((name.len(), masks.apply(name, &[]).as_deref()), (22, Some(name)));
+        }
+    }
+
+    #[test]
+    fn the_list_masks_hide_the_order_but_not_the_items() {
+        let masks = repository_masks();
+        for line in [
+            "Option [describe] takes one of these options: LIST",
+            "Option [delete-offsets] takes the following options: LIST",
+            "Option [describe] takes at most one of these options: LIST",
+            "Option '[reset-offsets]' requires one of the following scenarios: [LIST]",
+            "Invalid state list 'x'. Valid states are: LIST",
+        ] {
+            let masked = |list: &str| masks.apply(&line.replace("LIST", list), &[]);
+            assert_eq!(masked("[c], [a], [b]"), Some(line.replace("LIST", "[a], [b], [c]")));
+            assert_ne!(masked("[a], [b]"), masked("[a], [c]"));
+        }
+    }
+
+    #[test]
+    fn a_mask_either_replaces_or_sorts() {
+        for edit in ["", "replace = 'x'\nsort = ','"] {
+            let error = Masks::parse(&format!("[[mask]]\nregex = '(a)'\n{edit}")).err().unwrap();
+            assert_eq!(error.to_string(), "(a): a mask needs either `replace` or `sort`");
         }
     }
 
@@ -121,8 +194,8 @@ mod tests {
             drop_line_if_empty = true
         "#;
         let masks = Masks::parse(text).unwrap();
-        assert_eq!(masks.apply("a12ms").as_deref(), Some("ab"));
-        assert_eq!(masks.apply("  at x.y(Z)"), None);
-        assert_eq!(masks.apply("").as_deref(), Some(""));
+        assert_eq!(masks.apply("a12ms", &[]).as_deref(), Some("ab"));
+        assert_eq!(masks.apply("  at x.y(Z)", &[]), None);
+        assert_eq!(masks.apply("", &[]).as_deref(), Some(""));
     }
 }

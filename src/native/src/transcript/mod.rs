@@ -57,8 +57,8 @@ pub fn main(options: &Options) -> ExitCode {
 
 /// Checks every transcript and returns the number of unexpected results.
 ///
-/// Known failures do not apply when Kafka's own tools are used. `strict` ignores the `unordered`, `partial` and `skip` flags,
-/// which shows where they are unnecessary.
+/// Known failures do not apply when Kafka's own tools are used. `strict` ignores the `unordered`, `partial`, `mask` and `skip`
+/// flags, which shows where they are unnecessary.
 fn check_all(paths: &[PathBuf], known: &KnownFailures, tools: Option<&Path>, strict: bool) -> Result<usize, String> {
     let masks_path = Path::new(FOLDER).join("masks.toml");
     let masks = fs::read_to_string(&masks_path).map_err(|e| format!("{}: {e}", masks_path.display()))?;

@@ -44,7 +44,10 @@ pub enum Action {
 pub struct Flags {
     pub unordered: bool,
     pub partial: bool,
+    /// Whether only the exit status is compared.
     pub skip: bool,
+    /// The named masks that apply to this step.
+    pub masks: Vec<String>,
     /// The time without output after which a terminal's output counts as complete.
     pub quiet_ms: Option<u64>,
 }
@@ -145,13 +148,16 @@ impl Script {
 }
 
 impl Flags {
-    fn parse(options: &str) -> Flags {
+    /// Parses the options up to a `#`, which starts the reason for them.
+    fn parse(line: &str) -> Flags {
+        let options = line.split_once('#').map_or(line, |(options, _)| options);
         let mut flags = Flags::default();
         for word in options.split_whitespace() {
             match word.split_once('=').unwrap_or((word, "")) {
                 ("unordered", _) => flags.unordered = true,
                 ("partial", _) => flags.partial = true,
                 ("skip", _) => flags.skip = true,
+                ("mask", name) => flags.masks.push(name.to_owned()),
                 ("quiet", seconds) => flags.quiet_ms = millis(seconds),
                 _ => {}
             }
@@ -215,6 +221,12 @@ fn split_words(text: &str) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn words_in_a_reason_are_not_options() {
+        let flags = Flags::parse("skip quiet=5 # a partial and unordered list, even with quiet=9");
+        assert_eq!(flags, Flags { skip: true, quiet_ms: Some(5000), ..Flags::default() });
+    }
 
     #[test]
     fn parses_headers_steps_and_flags() {
