@@ -11,6 +11,7 @@ mod rust;
 mod scrub;
 mod suites;
 mod text;
+mod transcripts;
 mod vocabulary;
 
 use std::{
@@ -85,6 +86,7 @@ fn check(root: &Path) -> io::Result<Vec<Finding>> {
     let mut findings = Vec::new();
     for source in &sources {
         findings.extend(text::check(source));
+        findings.extend(transcripts::check(source));
         findings.extend(vocabulary::check(source));
         if source.path.ends_with(".rs") {
             findings.extend(rust::check(source));

@@ -1,6 +1,7 @@
 //! Unit tests for acknowledgement batching and share sessions.
 
 use super::{in_flight::batches, session::ShareSession, *};
+use ottla_collections::OrderedMap;
 use ottla_wire::Uuid;
 
 fn record(offset: i64) -> ConsumerRecord {

@@ -5,6 +5,7 @@
 use super::result::{ApiError, ControllerResult};
 use crate::config::ControllerConfig;
 use crate::image::{MetadataImage, QuotaShare};
+use ottla_collections::OrderedMap;
 use ottla_wire::{ErrorCode, ResponseKind, throttle_time_ms};
 use ottla_world::Time;
 use std::collections::BTreeMap;
