@@ -1,5 +1,6 @@
 // Starts the front page, and the window's program once the address asks for the lab. `www/failure.js` reports a failed start.
 import { engineForWorker, loadChunk, loadEngine } from './engine-loader.js';
+import { EngineWorker } from './engine-worker.js';
 import { reloadWithUpdate, showFailure } from './failure.js';
 import { showHome } from './home/main.js';
 import { showPythonStatus } from './interpreter/indicator.js';
@@ -21,7 +22,7 @@ async function boot() {
   // What the window's program imports; see `src/window/src/page.rs`.
   Object.assign(globalThis, {
     ottlaStorageSuffix: suffix,
-    ottlaWorker: () => new URL('./worker.js', import.meta.url).href,
+    ottlaStartWorker: () => new EngineWorker(),
     ottlaText: textOf,
     ottlaEngine: async () => ({ engine: await engineForWorker(), suffix }),
     ottlaEngineChunk: async () => ({ chunk: await loadChunk() }),

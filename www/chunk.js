@@ -1,6 +1,6 @@
 // The engine's lazy chunk: the functions that `src/worker/lazy.rules` moves out of the engine's module, and the text of the manual pages.
 //
-// The window normally downloads the chunk and posts it to the worker; see www/engine-loader.js.
+// The window downloads the chunk and posts it to the worker; see www/engine-loader.js.
 
 export const CHUNK_URL = new URL('./engine_lazy.wasm', import.meta.url).href;
 
@@ -25,18 +25,4 @@ export function manualText(chunk, key) {
   const [catalogue, index] = key.split(':');
   const [section] = WebAssembly.Module.customSections(chunk, `manual/${catalogue}`);
   return new TextDecoder().decode(section).split('\0')[Number(index)];
-}
-
-/**
- * Downloads the chunk while the worker blocks. This is the last resort, for a first visit on which the engine calls a lazy function before
- * the window has the chunk: a call inside wasm cannot wait for a message.
- * @returns {WebAssembly.Module}
- */
-export function downloadChunkSync() {
-  const request = new XMLHttpRequest();
-  request.open('GET', CHUNK_URL, false);
-  request.responseType = 'arraybuffer';
-  request.send();
-  if (request.status !== 200) throw new Error(`${CHUNK_URL}: ${request.status}`);
-  return new WebAssembly.Module(request.response);
 }

@@ -29,12 +29,25 @@ customElements.define('ottla-engine-progress', EngineProgress);
  */
 export function trackEngineDownload(response) {
   receivedBytes = 0;
+  countBytes(response, (bytes) => {
+    receivedBytes = bytes;
+    for (const element of document.querySelectorAll('ottla-engine-progress')) {
+      if (element instanceof EngineProgress) element.update();
+    }
+  });
+}
+
+/**
+ * Reports how many bytes of a response have arrived, without consuming it.
+ * @param {Response} response
+ * @param {(bytes: number) => void} onProgress
+ */
+export function countBytes(response, onProgress) {
+  let total = 0;
   const counter = new WritableStream({
     write(/** @type {Uint8Array} */ bytes) {
-      receivedBytes += bytes.length;
-      for (const element of document.querySelectorAll('ottla-engine-progress')) {
-        if (element instanceof EngineProgress) element.update();
-      }
+      total += bytes.length;
+      onProgress(total);
     },
   });
   // The original response fails too, and that failure is reported.

@@ -13,7 +13,6 @@ const MESSAGES = {
   page: 'Ottla could not start. Check your connection, then reload the page.',
   crash: 'Ottla stopped because of an internal error. Reload the page to continue.',
   engine: 'Ottla could not start the Kafka engine. Check your connection, then reload the page.',
-  chunk: 'Ottla could not download the rest of the Kafka engine, and keeps trying. Check your connection, or reload the page.',
 };
 
 const STYLE = `
@@ -51,7 +50,7 @@ export function showFailure(what, cause) {
  * Removes the screen if it shows this failure.
  * @param {keyof typeof MESSAGES} what
  */
-export function hideFailure(what) {
+function hideFailure(what) {
   if (screen?.dataset.failure === what) screen.remove();
 }
 

@@ -1,5 +1,5 @@
 // The engine's dedicated worker. The window posts the engine's module as the first message, and the lazy chunk as soon as it has it.
-import { downloadChunkSync, linkChunk, manualText } from './chunk.js';
+import { linkChunk, manualText } from './chunk.js';
 import * as python from './interpreter/python.js';
 import { start } from './program.js';
 import { pollLab } from './texts.js';
@@ -22,30 +22,54 @@ addEventListener('unhandledrejection', (event) => {
 let chunk;
 /** @type {WebAssembly.Module | undefined} */
 let linked;
+/** @type {(() => string) | undefined} Returns the record from which another worker continues the run. */
+let recordOfRun;
+
+/** Ends the worker for lack of the chunk. `www/engine-worker.js` starts another when it has arrived. */
+function handOver() {
+  postMessage({ handover: recordOfRun?.() });
+  close();
+  // The exception abandons the engine in the middle of a call. Neither it nor what follows from it is a fault to report.
+  for (const type of ['error', 'unhandledrejection']) addEventListener(type, (event) => event.preventDefault());
+  console.error = () => {};
+  return new Error('the engine needs its lazy chunk');
+}
 
 /**
  * Called by the engine before it uses a lazy function or a manual page. Returns the chunk.
  * @param {import('./program.js').Program} script
  */
 function link(script) {
+  if (!chunk) throw handOver();
   try {
-    linked ??= linkChunk(script, chunk ?? downloadChunkSync());
+    linked ??= linkChunk(script, chunk);
     return linked;
   } catch (cause) {
     // The exception abandons the engine in the middle of a call, so the worker must end even if a promise swallows it.
-    const reason = `a part of the engine could not be downloaded (${cause})`;
+    const reason = `a part of the engine could not be loaded (${cause})`;
     postMessage(JSON.stringify({ Panicked: reason }));
     fail(new Error(reason));
-    // The abandoned engine panics in its next task. That message would mislead, especially if the page was only closed mid-download.
+    // The abandoned engine panics in its next task. That message would mislead.
     console.error = () => {};
     throw cause;
   }
 }
 
 addEventListener('message', async ({ data }) => {
-  if (data?.chunk) chunk = data.chunk;
+  if (data?.chunk) {
+    chunk = data.chunk;
+    postMessage({ hasChunk: true });
+  }
   if (!data?.engine) return;
   Object.assign(globalThis, { ottlaStorageSuffix: data.suffix, ottlaPython: python, ottlaPollLesson: pollLab });
+  Object.assign(globalThis, {
+    ottlaHasChunk: () => chunk !== undefined,
+    ottlaShowChunkWait: () => postMessage({ waitsForChunk: true }),
+    ottlaExchangeHandover(/** @type {() => string} */ record) {
+      recordOfRun = record;
+      return data.handover;
+    },
+  });
   try {
     await start(data.engine, (script) => Object.assign(globalThis, {
       ottlaLinkChunk: () => link(script),

@@ -91,12 +91,10 @@ test('a lab that is removed while it waits for the lazy chunk logs no error', ON
   const { page, frame, errors } = await read(t);
   await frame.getByRole('button', { name: 'Share' }).click();
   const link = await frame.locator('.share-link', { hasText: '#/run/' }).innerText();
-  // No request is answered. The synchronous one is the worker's.
   await page.context().route('**/engine_lazy-*', () => {});
-  const blocked = page.waitForRequest((request) => request.url().includes('/engine_lazy-') && request.resourceType() === 'xhr');
   const lab = page.locator('ottla-lab');
   await lab.evaluate((element, value) => element.setAttribute('run', value), link);
-  await blocked;
+  await frame.locator('[data-chunk=loading]').waitFor();
   const closed = Promise.all(page.workers().map((worker) => worker.waitForEvent('close')));
   await lab.evaluate((element) => element.remove());
   await closed;

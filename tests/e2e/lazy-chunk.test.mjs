@@ -2,33 +2,57 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { exists, waitFor, waitForOutput } from './browsers/tab.mjs';
+import { fileURLToPath } from 'node:url';
+import { exists, waitForOutput } from './browsers/tab.mjs';
 import { advance } from './engine.mjs';
 import { firstLesson } from './first.mjs';
-import { DIST, ONLY_RELEASE, built, open, site, useSite } from './site.mjs';
-import { savedToDisks } from './stored.mjs';
-import { SERVER, sees, type } from './terminal.mjs';
+import { DIST, ONLY_RELEASE, built, open, shot, site, useSite } from './site.mjs';
+import { saved, savedToDisks } from './stored.mjs';
+import { SERVER, enter, hasBrokers, idle, inScrollback, output, reopen, sees, topic, type } from './terminal.mjs';
 
 /** The limit for everything downloaded until the first lesson is won, compressed with brotli. */
-const MAX_DOWNLOAD_BYTES = 3_200_000;
+const MAX_DOWNLOAD_BYTES = 3_600_000;
 const CHUNK = '**/engine_lazy-*.wasm*';
 const LAZY_COMMAND = `seq 6 | awk '{ product = product ? product * $1 : 1 } END { print product }' | jq '. / 16'`;
 
 useSite();
 
+const indicator = (page, state) => page.locator(`[data-chunk=${state}]`);
+const produce = (value) => `echo ${value} | kafka-console-producer.sh ${SERVER} --topic precious`;
+
+/** Opens the site. Its requests for the chunk are answered only after `chunk.release()`. */
+async function openWithoutChunk(t, path) {
+  const chunk = { requests: 0 };
+  const released = new Promise((resolve) => { chunk.release = resolve; });
+  const prepare = (page) => page.route(CHUNK, async (route) => {
+    chunk.requests += 1;
+    await released;
+    await route.continue();
+  });
+  return { ...await open(t, { path, prepare }), chunk };
+}
+
+/** Leaves a consumer running in terminal 2, which has printed one record. */
+async function startConsumer(page) {
+  await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic precious --partitions 1`);
+  await sees(page, 1, 'Created topic precious.');
+  await type(page, 2, `kafka-console-consumer.sh ${SERVER} --topic precious --from-beginning`);
+  await type(page, 1, produce('before'));
+  await sees(page, 2, /^before$/m);
+  await idle(page, 1);
+}
+
+async function assertUndisturbed(page) {
+  assert.equal(await exists(page, '[data-chunk], [data-failure], .notice'), false);
+  assert.doesNotMatch(await page.locator('body').innerText(), /crashed/);
+}
+
 test('the first lesson needs no lazy chunk and stays within the download budget', ONLY_RELEASE, async (t) => {
-  const blocking = [];
-  const prepare = (page) => page.route(CHUNK, (route) => {
-    // The background download stays pending. A synchronous request means that the engine has called a lazy function.
-    if (route.request().resourceType() === 'fetch') return undefined;
-    blocking.push(route.request().url());
-    return route.abort();
-  });
   site.sent.clear();
-  const { page, errors } = await open(t, { path: '#/lesson/first-records', prepare });
-  await firstLesson(page).then(() => advance(page, 60_000)).finally(() => {
-    assert.deepEqual(blocking, [], 'the first lesson calls a function that src/worker/lazy.rules makes lazy');
-  });
+  const { page, errors } = await openWithoutChunk(t, '#/lesson/first-records');
+  const needsChunk = indicator(page, 'loading').waitFor({ timeout: 0 }).then(() => true, () => false);
+  const won = firstLesson(page).then(() => advance(page, 60_000));
+  assert.ok(!await Promise.race([needsChunk, won]), 'the first lesson calls a function that src/worker/lazy.rules makes lazy');
   const bytes = [...site.sent.values()].reduce((sum, size) => sum + size);
   t.diagnostic(`${bytes} bytes until the first lesson is won`);
   assert.ok(bytes <= MAX_DOWNLOAD_BYTES, `${bytes} bytes: make more of the engine lazy in src/worker/lazy.rules`);
@@ -54,20 +78,6 @@ test('manual pages print the text from the chunk', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a command that needs the chunk before the window has it is answered', ONLY_RELEASE, async (t) => {
-  let blocking = 0;
-  const prepare = (page) => page.route(CHUNK, (route) => {
-    if (route.request().resourceType() === 'fetch') return undefined;
-    blocking += 1;
-    return route.continue();
-  });
-  const { page, errors } = await open(t, { path: '#/sandbox', prepare });
-  await type(page, 1, LAZY_COMMAND);
-  await waitForOutput(page, /^45$/m);
-  assert.equal(blocking, 1);
-  assert.deepEqual(errors, []);
-});
-
 test('once the window has the chunk, the engine needs no network', async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
   await page.evaluate(async () => { await globalThis.ottlaEngineChunk(); });
@@ -77,18 +87,127 @@ test('once the window has the chunk, the engine needs no network', async (t) => 
   assert.deepEqual(errors, []);
 });
 
-test('a chunk that cannot be downloaded is reported, and the lab resumes when it arrives', ONLY_RELEASE, async (t) => {
-  const { page } = await open(t, { path: '#/sandbox', prepare: (page) => page.route(CHUNK, (route) => route.abort()) });
-  await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic precious`);
-  await waitForOutput(page, /Created topic precious\./);
-  await savedToDisks(page);
-  assert.equal(await exists(page, '[data-failure]'), false, 'nothing has needed the chunk yet');
+test('a delayed chunk is downloaded once, and the run continues with its programs', ONLY_RELEASE, async (t) => {
+  const { page, errors, chunk } = await openWithoutChunk(t, '#/sandbox');
+  await startConsumer(page);
+  await enter(page, 1, LAZY_COMMAND);
+  await indicator(page, 'loading').getByRole('progressbar').waitFor();
+  await shot(page, 'chunk-loading');
+  await enter(page, 1, produce('typed-meanwhile'));
+  chunk.release();
+  await waitForOutput(page, /^45$/m);
+  await sees(page, 2, /^typed-meanwhile$/m);
+  assert.equal((await output(page, 2).innerText()).match(/^before$/gm).length, 1);
+  await assertUndisturbed(page);
+  assert.equal(chunk.requests, 1);
+  assert.deepEqual(errors, []);
 
-  await type(page, 1, LAZY_COMMAND);
-  await waitFor(page, '[data-failure=chunk] button');
+  // The second worker has saved the whole run.
+  await saved(page, 'sandbox');
+  await page.reload();
+  await hasBrokers(page);
+  await inScrollback(page, 1, /^45$/);
+  await type(page, 1, `kafka-get-offsets.sh ${SERVER} --topic precious`);
+  await sees(page, 1, 'precious:0:2');
+});
+
+test('a refused chunk is retried, and the run continues when it arrives', ONLY_RELEASE, async (t) => {
+  const { page } = await open(t, { path: '#/sandbox', prepare: (page) => page.route(CHUNK, (route) => route.abort()) });
+  await startConsumer(page);
+  assert.equal(await exists(page, '[data-chunk]'), false, 'nothing has needed the chunk yet');
+  await enter(page, 1, LAZY_COMMAND);
+  await indicator(page, 'failed').getByRole('button', { name: 'Reload' }).waitFor();
+  await shot(page, 'chunk-refused');
+  await page.waitForRequest(CHUNK);
   await page.unroute(CHUNK);
-  await waitFor(page, 'html[data-engine=running]');
-  assert.equal(await exists(page, '[data-failure]'), false);
-  await type(page, 1, `kafka-topics.sh ${SERVER} --list | awk '{ print "found " $1 }'`);
-  await waitForOutput(page, /^found precious$/m);
+  await waitForOutput(page, /^45$/m);
+  await type(page, 1, produce('after'));
+  await sees(page, 2, /^after$/m);
+  await assertUndisturbed(page);
+});
+
+test('a lesson keeps its step while it waits for a manual page', async (t) => {
+  const { page, errors, chunk } = await openWithoutChunk(t, '#/lesson/first-records');
+  await firstLesson(page, async (moment) => {
+    if (moment !== 'middle') return;
+    await page.getByRole('button', { name: /^New terminal/ }).click();
+    await enter(page, 4, 'man basename');
+    await indicator(page, 'loading').waitFor();
+    chunk.release();
+    await sees(page, 4, 'Prints the last component of a path.');
+  });
+  await assertUndisturbed(page);
+  assert.deepEqual(errors, []);
+});
+
+test('a lesson whose lab needs the chunk opens when it arrives', ONLY_RELEASE, async (t) => {
+  const { page, errors, chunk } = await openWithoutChunk(t, '#/lesson/zookeeper');
+  await indicator(page, 'loading').waitFor();
+  chunk.release();
+  await hasBrokers(page);
+  await saved(page, 'zookeeper');
+  await assertUndisturbed(page);
+  assert.deepEqual(errors, []);
+});
+
+test('a link opens when the chunk arrives', ONLY_RELEASE, async (t) => {
+  const { page: sender } = await open(t, { path: '#/sandbox' });
+  await startConsumer(sender);
+  await sender.locator('.bar-share').click();
+  const [path] = /#\/run\/\S+/.exec(await sender.locator('.share-link', { hasText: '#/run/' }).textContent());
+  const { page, errors, chunk } = await openWithoutChunk(t, path);
+  await indicator(page, 'loading').waitFor();
+  chunk.release();
+  await inScrollback(page, 2, /^before$/);
+  assert.deepEqual(errors, []);
+});
+
+test('a run that was opened from a file continues too', async (t) => {
+  const { page, errors, chunk } = await openWithoutChunk(t, '#/sandbox');
+  await hasBrokers(page);
+  await page.getByRole('button', { name: 'Settings' }).click();
+  const journal = fileURLToPath(new URL('../stored/journal-1/first-lab.journal', import.meta.url));
+  await page.locator('input[type=file][accept*=".journal"]').setInputFiles(journal);
+  await page.locator('.notice').waitFor();
+  await advance(page, 60_000);
+  await type(page, 1, 'mark=kept');
+  await enter(page, 1, 'basename --help > /dev/null; echo "$mark"');
+  await indicator(page, 'loading').waitFor();
+  chunk.release();
+  await sees(page, 1, /^kept$/m);
+  assert.deepEqual(errors, []);
+});
+
+test('a saved lab waits for the chunk, and is not replaced meanwhile', async (t) => {
+  const { page, errors, chunk } = await openWithoutChunk(t, '#/sandbox');
+  await startConsumer(page);
+  await savedToDisks(page);
+  await page.reload();
+  await indicator(page, 'loading').waitFor();
+  chunk.release();
+  await hasBrokers(page);
+  await type(page, 1, `kafka-get-offsets.sh ${SERVER} --topic precious`);
+  await sees(page, 1, 'precious:0:1');
+  assert.deepEqual(errors, []);
+});
+
+test('a tab that waits for the chunk does not take the storage back from another tab', async (t) => {
+  const { page: first, url, chunk } = await openWithoutChunk(t, '#/sandbox');
+  await startConsumer(first);
+  await savedToDisks(first);
+  await enter(first, 1, 'man basename');
+  await indicator(first, 'loading').waitFor();
+
+  const second = await first.context().newPage();
+  await second.goto(`${url}#/sandbox`);
+  await second.getByRole('button', { name: 'Use this tab' }).click();
+  await topic(second, 'precious').waitFor();
+  await type(second, 1, `kafka-topics.sh ${SERVER} --create --topic second`);
+  await sees(second, 1, 'Created topic second.');
+  chunk.release();
+  await sees(first, 1, 'Prints the last component of a path.');
+  await savedToDisks(second);
+  await first.close();
+  await reopen(second, url);
+  await topic(second, 'second').waitFor();
 });

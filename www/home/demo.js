@@ -26,7 +26,7 @@ class Run {
     this.#figure = figure;
     this.#onEnd = onEnd;
     this.#worker.addEventListener('error', () => onEnd(false));
-    this.#worker.addEventListener('message', ({ data }) => this.#receive(JSON.parse(data)));
+    this.#worker.addEventListener('message', ({ data }) => typeof data === 'string' && this.#receive(JSON.parse(data)));
     for (const part of engine) this.#worker.postMessage(part);
   }
 

@@ -107,8 +107,12 @@ fn fill_dist(profile: Profile, with_python: bool) -> Result<PathBuf> {
     copy_tree(&texts(), &dist)?;
     run("pages", Command::new(executable("xtask", "pages")).arg(root()).arg(&dist))?;
     copy_tree(&root().join("www"), &dist)?;
-    let engine_bytes = fs::metadata(dist.join("engine_bg.wasm"))?.len();
-    fill_in(&dist.join("engine-progress.js"), "ENGINE_BYTES = 0;", &format!("ENGINE_BYTES = {engine_bytes};"))?;
+    for (module, script, constant) in
+        [("engine_bg.wasm", "engine-progress.js", "ENGINE_BYTES"), ("engine_lazy.wasm", "engine-loader.js", "CHUNK_BYTES")]
+    {
+        let bytes = fs::metadata(dist.join(module))?.len();
+        fill_in(&dist.join(script), &format!("{constant} = 0;"), &format!("{constant} = {bytes};"))?;
+    }
     if with_python {
         python_module::install(profile, &dist)?;
     }

@@ -84,7 +84,15 @@ impl<In: Serialize> Client<In> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
         options.set_name(name);
-        let worker = Worker::new_with_options(url, &options)?;
+        Ok(Self::connect(Worker::new_with_options(url, &options)?, on_message, on_death))
+    }
+
+    /// Like [`Client::spawn`], for a worker that has just been started.
+    pub(crate) fn connect<Out: DeserializeOwned + 'static>(
+        worker: Worker,
+        on_message: impl Fn(Out) + 'static,
+        on_death: impl FnOnce(WorkerFailure) + 'static,
+    ) -> Self {
         let waiting: Waiting = Rc::new(RefCell::new(Some(Vec::new())));
         let crash_reporter =
             Rc::new(CrashReporter { on_death: RefCell::new(Some(Box::new(on_death))), words: RefCell::default() });
@@ -92,14 +100,7 @@ impl<In: Serialize> Client<In> {
         worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
         let on_error = error_handler(crash_reporter.clone());
         worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
-        Ok(Self {
-            worker,
-            waiting,
-            crash_reporter,
-            messages: PhantomData,
-            _on_message: on_message,
-            _on_error: on_error,
-        })
+        Self { worker, waiting, crash_reporter, messages: PhantomData, _on_message: on_message, _on_error: on_error }
     }
 
     /// Posts the promise's value, which the worker needs to start, once it resolves. A rejection is reported as a

@@ -17,7 +17,7 @@ use ottla_view::{
         Update,
     },
 };
-use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsValue, prelude::wasm_bindgen};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 use crate::{
@@ -52,9 +52,9 @@ extern "C" {
     /// Fetches the text of a lesson.
     #[wasm_bindgen(js_name = ottlaText)]
     fn lesson_text(lesson: &str) -> Promise;
-    /// The URL of the worker's script, provided by `www/boot.js`.
-    #[wasm_bindgen(js_name = ottlaWorker)]
-    fn worker_address() -> String;
+    /// Starts the engine's worker; see `www/engine-worker.js`.
+    #[wasm_bindgen(js_name = ottlaStartWorker, catch)]
+    fn start_worker() -> Result<web_sys::Worker, JsValue>;
 }
 
 /// State that lives as long as the window.
@@ -209,10 +209,9 @@ fn spawn_engine() {
         window.has_responded.set(false);
     });
     // Handle a crash in a separate task: the worker's handlers must not be dropped while one of them is running.
-    let spawned =
-        Client::spawn(&worker_address(), "engine", handle_update, |death| spawn_local(async move { died(death) }));
-    match spawned {
-        Ok(client) => {
+    match start_worker() {
+        Ok(worker) => {
+            let client = Client::connect(worker, handle_update, |death| spawn_local(async move { died(death) }));
             client.hand(engine_module());
             client.hand(engine_chunk());
             WINDOW.with(|window| *window.engine.borrow_mut() = Some(client));

@@ -22,6 +22,12 @@ impl<Out> Clone for Port<Out> {
 }
 
 impl<Out: Serialize> Port<Out> {
+    /// The port of this worker. From now on, a panic's message is posted to the window too.
+    pub(crate) fn new() -> Self {
+        post_panics();
+        Self { scope: js_sys::global().unchecked_into(), messages: PhantomData }
+    }
+
     /// Posts a message to the window.
     pub fn post(&self, message: &Out) {
         self.post_text(&encode(&FromWorker::Message(message)));
@@ -74,9 +80,7 @@ where
     Out: Serialize + 'static,
     Handler: FnMut(In) + 'static,
 {
-    post_panics();
-    let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
-    let port = Port { scope: scope.clone(), messages: PhantomData };
+    let port = Port::new();
     let handler = RefCell::new(start(port.clone()));
     let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
         let Some(text) = event.data().as_string() else { return }; // a file
@@ -85,7 +89,7 @@ where
             Err(error) => web_sys::console::error_1(&format!("no message: {error}").into()),
         }
     });
-    scope.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
+    port.scope.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
     on_message.forget(); // needed for the lifetime of the worker
     port.post_text(&encode(&FromWorker::<Out>::Ready));
 }

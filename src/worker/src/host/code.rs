@@ -1,6 +1,6 @@
 //! Serves the Code view, and runs Test under faults and the checks of challenges in time slices.
 
-use super::{Shared, now_ms, python};
+use super::{Shared, handover, now_ms, python};
 use gloo_timers::future::TimeoutFuture;
 use ottla_view::messages::{CodeRequest, CodeUpdate, Request};
 use wasm_bindgen_futures::spawn_local;
@@ -22,6 +22,7 @@ pub(super) fn handle(shared: &Shared, request: &Request) {
         python::preload();
     }
     let updates = engine.handle_request(request);
+    handover::request_applied();
     if engine.has_unstored_code() {
         host.keeping.hurry();
     }

@@ -4,21 +4,21 @@
 //! behind.
 
 mod code;
+mod handover;
 mod labs;
 mod lessons;
 mod opening;
 pub mod python;
+mod recorded;
 mod saving;
 
-use self::{opening::OpenRequest, saving::SaveQueue};
+use self::{handover::Call, opening::OpenRequest, recorded::RecordedRun, saving::SaveQueue};
 use crate::{
-    engine::{Engine, LinkTarget, reference},
+    engine::{Engine, reference},
     messages::msg,
     port::{self, Port},
 };
 use gloo_timers::callback::Interval;
-use ottla_lab::Link;
-use ottla_lesson::Lesson;
 use ottla_view::messages::{
     ClockRequest, FilesUpdate, InspectRequest, InspectUpdate, LessonRequest, Notice, Request, SessionRequest,
     SessionUpdate, Update,
@@ -76,30 +76,42 @@ impl Host {
 /// Serves the window's messages for the lifetime of the worker.
 pub fn start() {
     ottla_interpreter::register(&python::WasmInstances);
-    port::serve(|port| {
-        let host = Rc::new(RefCell::new(Host {
-            port,
-            engine: None,
-            keeping: SaveQueue::default(),
-            opening: false,
-            open_request: None,
-            next: None,
-            last_tick_ms: now_ms(),
-            asked_ms: 0.0,
-            after_crash: false,
-            open_count: 0,
-            is_test_scheduled: false,
-            awaited_id: None,
-        }));
-        host.borrow().post_all(&[
-            Update::Session(SessionUpdate::Ready),
-            Update::Session(SessionUpdate::Commands(reference::names())),
-        ]);
-        let ticking = host.clone();
-        Interval::new(TICK_MS, move || tick(&ticking)).forget();
-        let taking = host.clone();
-        port::on_file(move |file| labs::open_file(&taking, file));
-        move |message| take(&host, message)
+    let host = Rc::new(RefCell::new(Host {
+        port: Port::new(),
+        engine: None,
+        keeping: SaveQueue::default(),
+        opening: false,
+        open_request: None,
+        next: None,
+        last_tick_ms: 0.0,
+        asked_ms: 0.0,
+        after_crash: false,
+        open_count: 0,
+        is_test_scheduled: false,
+        awaited_id: None,
+    }));
+    let Some(handover) = handover::start() else {
+        host.borrow().post_all(&[SessionUpdate::Ready.into(), SessionUpdate::Commands(reference::names()).into()]);
+        return serve(host);
+    };
+    spawn_local(async move {
+        handover.resume(&host).await;
+        serve(host);
+    });
+}
+
+fn serve(host: Shared) {
+    host.borrow_mut().last_tick_ms = now_ms();
+    let ticking = host.clone();
+    Interval::new(TICK_MS, move || tick(&ticking)).forget();
+    let taking = host.clone();
+    port::on_file(move |file| labs::open_file(&taking, file));
+    port::serve(|_: Port<Update>| {
+        move |request| {
+            handover::request_started(&request);
+            dispatch(&host, request, false);
+            handover::request_finished();
+        }
     });
 }
 
@@ -109,7 +121,8 @@ fn now_ms() -> f64 {
     scope.performance().expect_throw("a worker has a clock").now()
 }
 
-fn take(host: &Shared, message: Request) {
+/// Handles a request. `is_announced` means that the previous worker has sent the updates that precede it.
+fn dispatch(host: &Shared, message: Request, is_announced: bool) {
     match message {
         Request::Session(request) => handle_session(host, request),
         Request::Code(_) | Request::Challenge(_) => code::handle(host, &message),
@@ -123,6 +136,7 @@ fn take(host: &Shared, message: Request) {
         Request::Inspect(InspectRequest::Console { id, .. }) => {
             let mut host = host.borrow_mut();
             let answer = host.engine.as_mut().map(|engine| engine.handle_request(&message));
+            handover::request_applied();
             host.post_all(&answer.unwrap_or_else(|| vec![InspectUpdate::Console { id, response: None }.into()]));
         }
         other => {
@@ -133,8 +147,12 @@ fn take(host: &Shared, message: Request) {
             let rests =
                 matches!(other, Request::Clock(ClockRequest::Pause) | Request::Clock(ClockRequest::Hidden(true)));
             let foretold = host_now.engine.as_mut().map(|engine| engine.before_request(&other)).unwrap_or_default();
-            host_now.post_all(&foretold);
+            if !is_announced {
+                host_now.post_all(&foretold);
+            }
+            handover::request_announced();
             let messages = host_now.engine.as_mut().map(|engine| engine.handle_request(&other)).unwrap_or_default();
+            handover::request_applied();
             host_now.post_all(&messages);
             host_now.keeping.hurry();
             drop(host_now);
@@ -148,6 +166,7 @@ fn take(host: &Shared, message: Request) {
 fn handle_session(host: &Shared, request: SessionRequest) {
     if matches!(request, SessionRequest::DownloadFile(_) | SessionRequest::Labs(_) | SessionRequest::Export) {
         host.borrow_mut().engine.iter_mut().for_each(Engine::write_drafts);
+        handover::called(Call::WriteDrafts);
     }
     match request {
         SessionRequest::Panic => panic!("asked to"),
@@ -178,10 +197,8 @@ fn handle_session(host: &Shared, request: SessionRequest) {
         SessionRequest::Manual(name) => {
             host.borrow().port.post(&SessionUpdate::Manual(reference::page(&name).map(Box::new)).into());
         }
-        SessionRequest::OpenRun(text) => {
-            open_run(host, text, None, |text| Engine::open_run(text).map(|engine| (engine, None)))
-        }
-        SessionRequest::OpenLink(text) => open_link(host, text),
+        SessionRequest::OpenRun(text) => recorded::open(host, RecordedRun::Journal(text)),
+        SessionRequest::OpenLink(text) => recorded::open(host, RecordedRun::Link(text)),
         SessionRequest::Export => export(&host.borrow()),
         SessionRequest::AwaitApplied { id } => {
             let mut host = host.borrow_mut();
@@ -240,60 +257,6 @@ fn download(host: &Host, path: String) {
     }
 }
 
-/// Opens the text of a journal or a link.
-type OpenRun = fn(&str) -> Result<(Engine, Option<LinkTarget>), String>;
-
-/// Opens a link once its lesson has arrived, unless another lab or run is requested first.
-fn open_link(shared: &Shared, text: String) {
-    let open: OpenRun = |text| Engine::open_link(text).map(|(engine, target)| (engine, Some(target)));
-    let Some(id) = Link::parse(&text).ok().and_then(|link| link.lesson) else {
-        return open_run(shared, text, None, open);
-    };
-    shared.borrow_mut().open_count += 1;
-    let (shared, open_count) = (shared.clone(), shared.borrow().open_count);
-    spawn_local(async move {
-        let is_superseded = || shared.borrow().open_count != open_count;
-        // The run does not depend on its lesson, so it also opens if the download fails.
-        let lesson = lessons::download(&id, is_superseded).await.unwrap_or_default();
-        if !is_superseded() {
-            open_run(&shared, text, lesson, open);
-        }
-    });
-}
-
-/// Plays a recorded run in place of the lab. The saved lab is not changed.
-fn open_run(shared: &Shared, text: String, lesson: Option<Lesson>, open: OpenRun) {
-    saving::flush(shared);
-    let opened = python::without_download(|| {
-        let (mut engine, arrival) = open(&text)?;
-        let mut updates = engine.initial_updates();
-        updates.extend([engine.journal_update(), SessionUpdate::Notice(Notice::RecordedRun).into()]);
-        updates.extend(arrival.map(|arrival| engine.show_link(arrival, lesson.clone())).unwrap_or_default());
-        Ok((engine, updates))
-    });
-    let mut host = shared.borrow_mut();
-    host.open_count += 1;
-    match opened {
-        Some(Err(reason)) => host.notice(Notice::DamagedRun(reason)),
-        _ if host.opening => {}
-        Some(Ok((engine, updates))) => {
-            host.post_all(&updates);
-            host.engine = Some(engine);
-            host.last_tick_ms = now_ms();
-        }
-        None => {
-            let (shared, open_count) = (shared.clone(), host.open_count);
-            spawn_local(async move {
-                let is_superseded = || shared.borrow().open_count != open_count;
-                python::ready_unless(is_superseded).await;
-                if !is_superseded() {
-                    open_run(&shared, text, lesson, open);
-                }
-            });
-        }
-    }
-}
-
 fn tick(shared: &Shared) {
     let mut host = shared.borrow_mut();
     host.acknowledge_applied();
@@ -302,10 +265,15 @@ fn tick(shared: &Shared) {
     host.last_tick_ms = now;
     let elapsed_us = if host.keeping.is_behind() { 0 } else { elapsed_us };
     let Some(engine) = &mut host.engine else { return };
-    python::hold_time(engine.lab());
-    let messages = engine.advance(elapsed_us);
+    let messages = advance(engine, elapsed_us);
     engine.takes(core::arch::wasm32::memory_size::<0>() * PAGE_BYTES);
+    handover::called(Call::Advance(elapsed_us));
     host.post_all(&messages);
     drop(host);
     saving::keep(shared, now);
+}
+
+fn advance(engine: &mut Engine, elapsed_us: u64) -> Vec<Update> {
+    python::hold_time(engine.lab());
+    engine.advance(elapsed_us)
 }

@@ -2,7 +2,9 @@
 //! and nothing is written while the storage itself is failing.
 
 use super::{
-    Host, Shared, lessons, now_ms, python,
+    Host, Shared,
+    handover::{self, Opened},
+    lessons, now_ms, python,
     saving::{disconnect, flush, store, writer},
 };
 use crate::{
@@ -17,6 +19,7 @@ use gloo_timers::future::TimeoutFuture;
 use ottla_lab::LabConfig;
 use ottla_lesson::Lesson;
 use ottla_view::messages::Notice;
+use serde::{Deserialize, Serialize};
 use std::{collections::BTreeMap, rc::Rc};
 use wasm_bindgen_futures::spawn_local;
 
@@ -33,7 +36,7 @@ const INCIDENT_REPLAY_BUDGET_MS: f64 = 30_000.0;
 const MAX_REPLAY_GAP_MS: f64 = 200.0;
 
 /// A request to open a lab.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct OpenRequest {
     pub lesson: Option<String>,
     pub owns_storage: bool,
@@ -44,6 +47,7 @@ pub(super) struct OpenRequest {
     /// The variant in which a new lab of a challenge starts.
     pub variant: Option<u64>,
     /// A lab imported from a file.
+    #[serde(skip)]
     pub given: Option<StoredLab>,
     /// The sandbox's configuration.
     pub sandbox: LabConfig,
@@ -58,6 +62,11 @@ impl OpenRequest {
 
     pub fn lab(&self) -> &str {
         self.lesson.as_deref().unwrap_or(SANDBOX)
+    }
+
+    /// The request without what applies only once, which describes the lab while it is open.
+    fn lasting(&self) -> OpenRequest {
+        OpenRequest { given: None, code: None, afresh: false, keeps_previous: false, ..self.clone() }
     }
 }
 
@@ -81,6 +90,7 @@ pub(super) fn open(host: &Shared, mut open_request: OpenRequest) {
     }
     // Save the previous lab's pending changes.
     flush(host);
+    handover::lab_requested(&open_request);
     {
         let mut host = host.borrow_mut();
         host.open_count += 1;
@@ -92,8 +102,7 @@ pub(super) fn open(host: &Shared, mut open_request: OpenRequest) {
         if host.engine.take().is_some() {
             host.asked_ms = now_ms();
         }
-        host.open_request =
-            Some(OpenRequest { given: None, code: None, afresh: false, keeps_previous: false, ..open_request.clone() });
+        host.open_request = Some(open_request.lasting());
     }
     let shared = host.clone();
     spawn_local(async move {
@@ -135,12 +144,17 @@ async fn open_now(shared: &Shared, open_request: OpenRequest, lesson: Option<&Le
     if let Some(given) = &open_request.given {
         found.stored = Some(given.clone());
     }
+    if found.stored.is_some() && !handover::has_chunk() {
+        handover::wait_for_chunk(|| shared.borrow().next.is_some()).await;
+        return retry(shared, open_request);
+    }
     let code = open_request.code.clone().or(found.code.take());
     let after_crash = std::mem::take(&mut shared.borrow_mut().after_crash);
     let Some(mut opened) =
         python::without_download(|| open_engine(&open_request, lesson.cloned(), &found, after_crash))
     else {
-        return retry_with_python(shared, open_request).await;
+        python::ready_unless(|| shared.borrow().next.is_some()).await;
+        return retry(shared, open_request);
     };
     // Saved branches are replayed later, in a request that cannot wait.
     if found.values.may_have_python_branch() {
@@ -155,7 +169,7 @@ async fn open_now(shared: &Shared, open_request: OpenRequest, lesson: Option<&Le
     match opened {
         Ok(mut engine) => {
             engine.restore_code(open_request.lab(), code.as_deref());
-            begin(&mut host, engine, found);
+            begin(&mut host, engine, found, code);
         }
         Err(reason) => {
             web_sys::console::error_1(&reason.as_str().into());
@@ -164,9 +178,27 @@ async fn open_now(shared: &Shared, open_request: OpenRequest, lesson: Option<&Le
     }
 }
 
-/// Waits for the Python interpreter and repeats the request, unless another lab is requested first.
-async fn retry_with_python(shared: &Shared, mut open_request: OpenRequest) {
-    python::ready_unless(|| shared.borrow().next.is_some()).await;
+/// Creates the lab that the previous worker had open, without telling the page. It replaces what that worker has saved.
+pub(super) async fn repeat(shared: &Shared, open_request: OpenRequest, opened: Opened) -> Option<Engine> {
+    shared.borrow_mut().open_request = Some(open_request.lasting());
+    let open_request = OpenRequest { afresh: true, ..open_request.lasting() };
+    let lesson = match &open_request.lesson {
+        Some(id) => lessons::download_with_retries(id, || false).await,
+        None => None,
+    };
+    let is_saved = opened.is_saved && open_request.owns_storage;
+    let found = if is_saved { find(shared, &open_request).await } else { Found::default() };
+    let mut engine = open_engine(&open_request, lesson, &found, false).ok()?;
+    engine.restore_code(open_request.lab(), opened.code.as_deref());
+    engine.initial_updates();
+    engine.journal_update();
+    engine.make_up_for(opened.waited_us);
+    found.notice.into_iter().for_each(|notice| shared.borrow().notice(notice));
+    Some(engine)
+}
+
+/// Repeats a request that had to wait for a download, unless another lab has been requested meanwhile.
+fn retry(shared: &Shared, mut open_request: OpenRequest) {
     let mut host = shared.borrow_mut();
     open_request.owns_storage &= owns_storage(&host);
     host.next.get_or_insert(open_request);
@@ -206,12 +238,16 @@ fn open_engine(
     Ok(engine)
 }
 
-fn begin(host: &mut Host, mut engine: Engine, found: Found) {
+fn begin(host: &mut Host, mut engine: Engine, found: Found, code: Option<String>) {
     host.post_all(&engine.initial_updates());
     host.port.post(&engine.journal_update());
     found.notice.into_iter().for_each(|notice| host.notice(notice));
     host.last_tick_ms = now_ms();
-    engine.make_up_for(((host.last_tick_ms - host.asked_ms) * 1000.0) as u64);
+    let waited_us = ((host.last_tick_ms - host.asked_ms) * 1000.0) as u64;
+    engine.make_up_for(waited_us);
+    if host.next.is_none() {
+        handover::lab_opened(Opened { is_saved: found.place.is_some(), code, waited_us });
+    }
     host.engine = Some(engine);
 }
 

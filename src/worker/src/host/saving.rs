@@ -3,7 +3,11 @@
 //! Transactions are written in order, and a failed one is retried before any other. If writes are abandoned, the next
 //! batch stores the full state, so there is never a gap. Transient errors are retried and not reported.
 
-use super::{Host, Shared, now_ms};
+use super::{
+    Host, Shared,
+    handover::{self, Call},
+    now_ms,
+};
 use crate::store::{Batch, Store, StoreError, StoreOp};
 use gloo_timers::future::TimeoutFuture;
 use ottla_view::messages::{Notice, SessionUpdate};
@@ -71,6 +75,11 @@ impl SaveQueue {
         self.awaited = Some(AwaitedSave { id, is_queued: false });
     }
 
+    /// Writes with the token of the worker that this one replaces.
+    pub(super) fn adopt_writer(&mut self, writer: Option<u64>) {
+        self.writer = writer;
+    }
+
     fn waiting_bytes(&self) -> usize {
         let bytes = |op: &StoreOp| match op {
             StoreOp::Chunk { data, .. } => data.len(),
@@ -100,6 +109,7 @@ pub(super) async fn writer(host: &Shared) -> Result<(Rc<Store>, u64), StoreError
         None => store.claim().await?,
     };
     host.borrow_mut().keeping.writer = Some(writer);
+    handover::storage_claimed(writer);
     Ok((store, writer))
 }
 
@@ -110,6 +120,7 @@ pub(super) fn disconnect(host: &Shared) {
 
 /// Gives up the storage to another tab. This tab's lab continues in memory.
 pub(super) fn release(shared: &Shared) {
+    handover::storage_released();
     let mut host = shared.borrow_mut();
     host.keeping = SaveQueue { writing: host.keeping.writing, ..SaveQueue::default() };
     if let Some(open_request) = &mut host.open_request {
@@ -126,6 +137,7 @@ pub(super) fn flush(shared: &Shared) {
         && engine.keeper().is_some()
     {
         engine.sync();
+        handover::called(Call::Sync);
     }
     collect(&mut shared.borrow_mut());
     write(shared);

@@ -1,0 +1,74 @@
+// The engine's worker, as the window's program sees it.
+//
+// A worker that needs the lazy chunk before it has arrived ends with a record of its run; see `src/worker/src/host/handover.rs`. This
+// class then waits for the chunk and starts another worker, which continues the run. The window's program sees only a pause.
+import { waitForChunk } from './engine-loader.js';
+
+export class EngineWorker {
+  /** @type {((event: MessageEvent) => void) | null} */
+  onmessage = null;
+  /** @type {((event: Event) => void) | null} */
+  onerror = null;
+
+  /** @type {Worker | undefined} */
+  #worker = this.#start();
+  /** @type {object | undefined} The message with the engine's module. */
+  #startMessage;
+  /** @type {string[] | undefined} Every request, until the worker has the chunk. */
+  #requests = [];
+  /** @type {(string | File)[] | undefined} The messages that wait for the next worker. */
+  #backlog;
+  #isTerminated = false;
+
+  /** @param {string | File | object} message A request, a lab file, the engine's module or the chunk. */
+  postMessage(message) {
+    if (typeof message === 'object' && 'engine' in message) this.#startMessage = message;
+    if (typeof message === 'string') this.#requests?.push(message);
+    if (!this.#backlog) this.#worker?.postMessage(message);
+    else if (typeof message === 'string' || message instanceof File) this.#backlog.push(message);
+  }
+
+  terminate() {
+    this.#isTerminated = true;
+    this.#stop();
+  }
+
+  #start() {
+    const worker = new Worker(new URL('./worker.js', import.meta.url), { type: 'module', name: 'engine' });
+    worker.onmessage = (event) => this.#receive(event);
+    worker.onerror = (event) => this.onerror?.(event);
+    return worker;
+  }
+
+  #stop() {
+    if (!this.#worker) return;
+    Object.assign(this.#worker, { onmessage: null, onerror: null }).terminate();
+    this.#worker = undefined;
+  }
+
+  /** @param {MessageEvent} event */
+  #receive(event) {
+    const { data } = event;
+    if (data.handover) this.#replace(data.handover);
+    else if (data.waitsForChunk) waitForChunk();
+    else if (data.hasChunk) this.#requests = undefined;
+    else if (data === '"Ready"' && this.#backlog) this.#sendBacklog();
+    else this.onmessage?.(event);
+  }
+
+  /** @param {string} handover */
+  async #replace(handover) {
+    this.#stop();
+    this.#backlog = this.#requests?.slice(JSON.parse(handover).received) ?? [];
+    this.#requests = undefined;
+    const chunk = await waitForChunk();
+    if (this.#isTerminated) return;
+    this.#worker = this.#start();
+    this.#worker.postMessage({ ...this.#startMessage, chunk, handover });
+  }
+
+  #sendBacklog() {
+    for (const message of this.#backlog ?? []) this.#worker?.postMessage(message);
+    this.#backlog = undefined;
+  }
+}
