@@ -25,7 +25,7 @@ const listen = () => {
       globalThis.engine = this;
       this.addEventListener('message', ({ data }) => {
         const { rewinds } = globalThis;
-        if (typeof data !== 'string' || !data.startsWith('{"Message":{"view":')) return;
+        if (typeof data !== 'string' || !data.startsWith('{"Message":{"diagram":')) return;
         rewinds.now_us = Number(data.slice(0, 60).match(/"now_us":(\d+)/)?.[1] ?? 0);
         if (rewinds.asked) rewinds.took.push(performance.now() - rewinds.asked);
         rewinds.asked = 0;

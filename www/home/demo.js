@@ -44,7 +44,7 @@ class Run {
     if (envelope === 'Ready') this.send({ open: { lesson: null, owns_storage: false } });
     else if (!envelope.Message) this.#onEnd(false);
     else if (envelope.Message.opened) this.#begin();
-    else if (envelope.Message.view) this.#show(envelope.Message.view);
+    else if (envelope.Message.diagram) this.#show(envelope.Message.diagram.lab);
   }
 
   #begin() {

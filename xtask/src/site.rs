@@ -107,9 +107,10 @@ fn fill_dist(profile: Profile, with_python: bool) -> Result<PathBuf> {
     copy_tree(&texts(), &dist)?;
     run("pages", Command::new(executable("xtask", "pages")).arg(root()).arg(&dist))?;
     copy_tree(&root().join("www"), &dist)?;
-    for (module, script, constant) in
-        [("engine_bg.wasm", "engine-progress.js", "ENGINE_BYTES"), ("engine_lazy.wasm", "engine-loader.js", "CHUNK_BYTES")]
-    {
+    for (module, script, constant) in [
+        ("engine_bg.wasm", "engine-progress.js", "ENGINE_BYTES"),
+        ("engine_lazy.wasm", "engine-loader.js", "CHUNK_BYTES"),
+    ] {
         let bytes = fs::metadata(dist.join(module))?.len();
         fill_in(&dist.join(script), &format!("{constant} = 0;"), &format!("{constant} = {bytes};"))?;
     }

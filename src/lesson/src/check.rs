@@ -4,8 +4,9 @@
 //! may complete it, and each task must pass the generated attempts. Its code is tested by [`Tester`].
 
 use crate::{
-    AutoPause, Block, ErrorIndex, Lesson, PauseReason, Session, Step, Term, alternatives::check_alternatives,
-    attempts::check_attempts, audit::Audit, check_code::Tester, code::upload, glossary, lint::lint, walk::Walker,
+    AutoPause, Block, ErrorIndex, Lesson, LessonDefinition, PauseReason, Session, Step, Term,
+    alternatives::check_alternatives, attempts::check_attempts, audit::Audit, check_code::Tester, code::upload,
+    glossary, lint::lint, walk::Walker,
 };
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::TerminalStream;
@@ -95,6 +96,17 @@ pub fn check_with_errors(lesson: &Lesson, glossary: &[Term], errors: Option<&Err
 
 /// As [`check_with_glossary`], with options.
 pub fn check_with_options(lesson: &Lesson, glossary: &[Term], options: CheckOptions<'_>) -> Vec<Finding> {
+    LessonDefinition::from(lesson.clone()).check(glossary, options)
+}
+
+impl LessonDefinition {
+    /// Checks the lesson and returns all problems found.
+    pub fn check(&self, glossary: &[Term], options: CheckOptions<'_>) -> Vec<Finding> {
+        find_problems(self, glossary, options)
+    }
+}
+
+fn find_problems(lesson: &LessonDefinition, glossary: &[Term], options: CheckOptions<'_>) -> Vec<Finding> {
     let mut findings = lint(lesson, glossary);
     let tester = Tester::new(lesson, options.max_runs);
     findings.extend(tester.check());
@@ -176,8 +188,8 @@ fn terminal_output(lab: &mut Lab) -> String {
 }
 
 /// Checks that the lesson starts unsolved and without feedback, and that each goal has three hints.
-fn start(lesson: &Lesson, lab: &Lab) -> Vec<Finding> {
-    let mut session = Session::new(lesson.clone(), BTreeSet::new());
+fn start(lesson: &LessonDefinition, lab: &Lab) -> Vec<Finding> {
+    let mut session = Session::from_definition(lesson.clone(), BTreeSet::new());
     let (goals, said) = session.look(lab);
     let mut findings = Vec::new();
     if !goals.iter().any(|goal| !goal.done) {
@@ -193,8 +205,8 @@ fn start(lesson: &Lesson, lab: &Lab) -> Vec<Finding> {
 }
 
 /// Plays steps. If they do not win, returns what is missing.
-fn play(lesson: &Lesson, mut lab: Lab, steps: &[Step]) -> Result<(), String> {
-    let mut session = Session::new(lesson.clone(), BTreeSet::new());
+fn play(lesson: &LessonDefinition, mut lab: Lab, steps: &[Step]) -> Result<(), String> {
+    let mut session = Session::from_definition(lesson.clone(), BTreeSet::new());
     for step in steps {
         take(&mut lab, step);
         session.look(&lab);
@@ -218,8 +230,8 @@ fn win(session: &mut Session, lab: &mut Lab, mut second: impl FnMut(&mut Lab)) -
 
 /// Plays the solution as a slow learner, who answers each prediction when time pauses for it and reads for a minute
 /// before each step. Time runs during that minute unless the lesson pauses it.
-fn read_slowly(lesson: &Lesson, mut lab: Lab) -> Result<(), String> {
-    let mut session = Session::new(lesson.clone(), BTreeSet::new());
+fn read_slowly(lesson: &LessonDefinition, mut lab: Lab) -> Result<(), String> {
+    let mut session = Session::from_definition(lesson.clone(), BTreeSet::new());
     let mut auto_pause = AutoPause::new(lesson, lab.now());
     for step in &lesson.solution {
         let ms = if let Step::Sleep(seconds) = step { seconds.saturating_mul(1000) + LOOK_MS } else { READING_MS };
@@ -328,7 +340,7 @@ S
     #[test]
     fn false_sentences_missing_places_refused_hints_and_second_verdicts_are_found() {
         let findings = |text: &str| {
-            let lesson = Lesson::parse(text).unwrap();
+            let lesson = LessonDefinition::parse(text).unwrap();
             let options = CheckOptions { is_quick: true, ..CheckOptions::default() };
             walk(&Tester::new(&lesson, None), &open(&lesson).unwrap(), options)
         };

@@ -1,6 +1,6 @@
 //! The part of `ottla lesson check` that runs Test under faults on a lesson's starter, solution and wrong solutions.
 
-use crate::{Finding, Lesson, TestResult, code::violation_named};
+use crate::{Finding, LessonDefinition, TestResult, code::violation_named};
 use ottla_lab::fault_test::{FaultTest, RunResult};
 use ottla_prose::{SOLUTION, STARTER, TestTask};
 use ottla_view::Violation;
@@ -10,7 +10,7 @@ type Files = BTreeMap<String, String>;
 
 /// Tests versions of a lesson's code. It makes only the runs that a question needs, and none of them twice.
 pub(crate) struct Tester<'l> {
-    pub(crate) lesson: &'l Lesson,
+    pub(crate) lesson: &'l LessonDefinition,
     /// The number of runs that count as a pass, if it is lower than the lesson's.
     max_runs: Option<u32>,
     /// The tests so far, by the digest of their files.
@@ -18,7 +18,7 @@ pub(crate) struct Tester<'l> {
 }
 
 impl<'l> Tester<'l> {
-    pub(crate) fn new(lesson: &'l Lesson, max_runs: Option<u32>) -> Tester<'l> {
+    pub(crate) fn new(lesson: &'l LessonDefinition, max_runs: Option<u32>) -> Tester<'l> {
         Tester { lesson, max_runs, tests: RefCell::default() }
     }
 

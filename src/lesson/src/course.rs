@@ -1,6 +1,6 @@
 //! The lesson files, embedded at build time. Every lesson in the course is included.
 
-use crate::{Lesson, LessonError};
+use crate::{LessonDefinition, LessonError};
 
 /// The id and text of each lesson.
 const TEXTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/texts.rs"));
@@ -14,30 +14,30 @@ fn existing_text(id: &str) -> Result<&'static str, LessonError> {
     lesson_text(id).ok_or_else(|| LessonError::Missing(format!("there is no lesson {id}")))
 }
 
-impl Lesson {
+impl LessonDefinition {
     /// Parses the lesson with this id.
     ///
     /// # Errors
     /// Fails if there is no such lesson or its file is invalid.
-    pub fn by_id(id: &str) -> Result<Lesson, LessonError> {
-        Lesson::parse(existing_text(id)?)
+    pub fn by_id(id: &str) -> Result<LessonDefinition, LessonError> {
+        LessonDefinition::parse(existing_text(id)?)
     }
 
     /// Loads the part of a lesson that a lab needs: everything except its prose, solution and wrong solutions.
     ///
     /// # Errors
     /// Fails if there is no such lesson.
-    pub fn played(id: &str) -> Result<Lesson, LessonError> {
-        Lesson::from_lab_part(&ottla_prose::lab_part(existing_text(id)?).map_err(LessonError::Missing)?)
+    pub fn played(id: &str) -> Result<LessonDefinition, LessonError> {
+        LessonDefinition::from_lab_part(&ottla_prose::lab_part(existing_text(id)?).map_err(LessonError::Missing)?)
     }
 
     /// Reads the output of [`ottla_prose::lab_part`].
     ///
     /// # Errors
     /// Fails if the JSON does not describe a valid lesson.
-    pub fn from_lab_part(json: &str) -> Result<Lesson, LessonError> {
+    pub fn from_lab_part(json: &str) -> Result<LessonDefinition, LessonError> {
         let (head, steps) = serde_json::from_str(json).map_err(|error| LessonError::Missing(error.to_string()))?;
-        Lesson::from_parts(head, steps)
+        LessonDefinition::from_parts(head, steps)
     }
 }
 
@@ -48,11 +48,11 @@ mod tests {
     #[test]
     fn every_lesson_reads_and_is_named_as_its_file() {
         for (id, _) in TEXTS {
-            let lesson = Lesson::by_id(id).unwrap_or_else(|e| panic!("{id}: {e}"));
+            let lesson = LessonDefinition::by_id(id).unwrap_or_else(|e| panic!("{id}: {e}"));
             assert_eq!(lesson.id, *id);
-            let played = Lesson::played(id).unwrap_or_else(|e| panic!("{id}: {e}"));
-            let of = |lesson: &Lesson| {
-                let Lesson { lab, setup, goals, answers, waits, .. } = lesson.clone();
+            let played = LessonDefinition::played(id).unwrap_or_else(|e| panic!("{id}: {e}"));
+            let of = |lesson: &LessonDefinition| {
+                let crate::Lesson { lab, setup, goals, answers, waits, .. } = &lesson.lesson;
                 format!("{lab:?}{setup:?}{goals:?}{answers:?}{waits:?}")
             };
             assert_eq!(of(&played), of(&lesson), "{id}");
@@ -67,7 +67,7 @@ mod tests {
             let earlier = paths.iter().filter(|other| Some(other.id) == path.after);
             let mut taken: Vec<&str> = earlier.flat_map(ottla_prose::LearningPath::ids).collect();
             for id in path.ids() {
-                for needed in Lesson::by_id(id).unwrap().needs {
+                for needed in LessonDefinition::by_id(id).unwrap().lesson.needs {
                     assert!(taken.contains(&needed.as_str()), "path {}: {id} needs {needed}", path.id);
                 }
                 taken.push(id);

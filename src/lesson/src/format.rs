@@ -3,7 +3,7 @@
 //! Unknown keys and missing parts are errors that name their location.
 
 use crate::{
-    Challenge, Predicate, WrongCode,
+    Challenge, LessonDefinition, Predicate, WrongCode,
     step::{Step, StepError},
 };
 use ottla_lab::{KafkaVersion, LabConfig, fault_test::TestSpec};
@@ -155,7 +155,7 @@ pub(crate) struct Head {
     challenge: Option<serde_json::Value>,
 }
 
-/// A lesson.
+/// The parts of a lesson that every release has. See [`LessonDefinition`].
 #[derive(Clone, Debug)]
 pub struct Lesson {
     /// Its id in links and file names.
@@ -200,20 +200,20 @@ pub struct Lesson {
     pub challenge: Option<Arc<Challenge>>,
 }
 
-impl Lesson {
+impl LessonDefinition {
     /// Reads a lesson file, and its source files from `code/ID/` beside it.
     ///
     /// # Errors
-    /// Fails if a file cannot be read, or like [`Lesson::parse`].
-    pub fn load(path: &Path) -> Result<Lesson, LessonError> {
-        Lesson::parse(&read_lesson(path)?)
+    /// Fails if a file cannot be read, or like [`LessonDefinition::parse`].
+    pub fn load(path: &Path) -> Result<LessonDefinition, LessonError> {
+        LessonDefinition::parse(&read_lesson(path)?)
     }
 
     /// Parses a lesson file.
     ///
     /// # Errors
     /// Fails if the file is malformed or incomplete.
-    pub fn parse(text: &str) -> Result<Lesson, LessonError> {
+    pub fn parse(text: &str) -> Result<LessonDefinition, LessonError> {
         let text = plain(text);
         let (head, body) = halves(&text).ok_or(LessonError::NoHead)?;
         let head: Head = toml::from_str(head).map_err(Box::new)?;
@@ -225,7 +225,7 @@ impl Lesson {
     }
 
     /// Builds a lesson from its front matter and blocks.
-    pub(crate) fn from_parts(head: Head, mut blocks: Vec<Block>) -> Result<Lesson, LessonError> {
+    pub(crate) fn from_parts(head: Head, mut blocks: Vec<Block>) -> Result<LessonDefinition, LessonError> {
         let steps = |all: &[String]| all.iter().map(|s| Step::parse(s)).collect::<Result<Vec<_>, _>>();
         let solution = if head.solution.is_empty() { asked(&blocks) } else { steps(&head.solution)? };
         let wrong = head.wrong.iter().map(|w| Ok((w.name.clone(), steps(&w.run)?)));
@@ -251,12 +251,15 @@ impl Lesson {
             conceal_until: head.conceal_until,
             challenge: None,
         };
-        match head.challenge {
-            Some(table) => Challenge::attach(table, lesson),
-            None => Ok(lesson),
-        }
+        let lesson = match head.challenge {
+            Some(table) => Challenge::attach(table, lesson)?,
+            None => lesson,
+        };
+        Ok(LessonDefinition { lesson })
     }
+}
 
+impl Lesson {
     fn complete(&self) -> Result<(), LessonError> {
         let missing = |text: &str| Err(LessonError::Missing(format!("{}: {text}", self.id)));
         if !self.blocks.iter().any(|b| matches!(b, Block::Remember(_) | Block::Summary(_))) {

@@ -14,6 +14,7 @@ mod comparison;
 mod compat;
 mod connect;
 mod course;
+mod definition;
 mod error_index;
 mod facts;
 mod format;
@@ -45,6 +46,7 @@ pub use challenge::{
 pub use check::{CheckOptions, Finding, check, check_with_errors, check_with_glossary, check_with_options};
 pub use code::{TestResult, WrongCode, add_imported_files};
 pub use course::lesson_text;
+pub use definition::LessonDefinition;
 pub use error_index::ErrorIndex;
 pub use facts::Facts;
 pub use format::{Answer, Goal, Lesson, LessonError, LessonLab, Missed, Wait, WrongSolution};

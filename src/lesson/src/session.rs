@@ -2,7 +2,7 @@
 //! except that editing the code takes back a passed test until its step is finished.
 
 use crate::{
-    Facts, Goal, Lesson, TestResult, Verdict,
+    Facts, Goal, Lesson, LessonDefinition, TestResult, Verdict,
     challenge::SOLVED,
     code::{TestResults, add_imported_files, digest, text_in},
     messages::msg,
@@ -56,7 +56,7 @@ pub struct SavedSession {
 /// Progress in one lesson.
 #[derive(Clone, Debug)]
 pub struct Session {
-    lesson: Arc<Lesson>,
+    lesson: Arc<LessonDefinition>,
     tasks: Arc<[Task]>,
     progress: Progress,
     done: BTreeSet<String>,
@@ -81,6 +81,11 @@ pub struct Session {
 impl Session {
     /// Creates a session in which these goals are already reached.
     pub fn new(lesson: Lesson, done: BTreeSet<String>) -> Session {
+        Session::from_definition(lesson.into(), done)
+    }
+
+    /// Like [`Session::new`], with everything in the lesson's file.
+    pub fn from_definition(lesson: LessonDefinition, done: BTreeSet<String>) -> Session {
         let (tasks, lesson) = (tasks(&lesson).into(), Arc::new(lesson));
         Session {
             claims: claims(&lesson).into(),
@@ -124,6 +129,11 @@ impl Session {
 
     /// The lesson.
     pub fn lesson(&self) -> &Lesson {
+        &self.lesson
+    }
+
+    /// Everything in the lesson's file.
+    pub fn definition(&self) -> &LessonDefinition {
         &self.lesson
     }
 

@@ -53,7 +53,7 @@ pub(crate) struct Walker<'l> {
 
 impl<'l> Walker<'l> {
     pub(crate) fn quick(tester: &'l Tester<'l>, lab: Lab) -> Walker<'l> {
-        let session = Session::new(tester.lesson.clone(), BTreeSet::new());
+        let session = Session::from_definition(tester.lesson.clone(), BTreeSet::new());
         Walker { tester, lab, session, auto_pause: None, audit: None, position: 0, steps: 0, tasks: 0, questions: 0 }
     }
 

@@ -1,7 +1,7 @@
 //! `ottla lesson check`: runs lessons and reports where their behaviour differs from their text.
 
 use crate::{files, messages::msg};
-use ottla_lesson::{CheckOptions, ErrorIndex, Lesson, LessonError, check_with_options, glossary, parse_glossary};
+use ottla_lesson::{CheckOptions, ErrorIndex, LessonDefinition, LessonError, glossary, parse_glossary};
 use std::{
     path::{Path, PathBuf},
     process::ExitCode,
@@ -25,10 +25,10 @@ pub fn runs(text: &str) -> Result<u32, &'static str> {
 }
 
 /// Loads a lesson from a file. If there is no such file, `name` may be the ID of a built-in lesson.
-pub fn load(name: &Path) -> Result<Lesson, LessonError> {
+pub fn load(name: &Path) -> Result<LessonDefinition, LessonError> {
     match name.to_str() {
-        Some(id) if !name.is_file() && ottla_lesson::lesson_text(id).is_some() => Lesson::by_id(id),
-        _ => Lesson::load(name),
+        Some(id) if !name.is_file() && ottla_lesson::lesson_text(id).is_some() => LessonDefinition::by_id(id),
+        _ => LessonDefinition::load(name),
     }
 }
 
@@ -85,8 +85,8 @@ fn findings(path: &Path, options: CheckOptions<'_>) -> Vec<String> {
     } else {
         glossary()
     };
-    match (Lesson::load(path), terms) {
-        (Ok(lesson), Ok(terms)) => check_with_options(&lesson, &terms, options).into_iter().map(|f| f.0).collect(),
+    match (LessonDefinition::load(path), terms) {
+        (Ok(lesson), Ok(terms)) => lesson.check(&terms, options).into_iter().map(|f| f.0).collect(),
         (Err(error), _) => vec![error.to_string()],
         (_, Err(reason)) => vec![reason],
     }

@@ -5,7 +5,7 @@ use ottla_lab::{
     fault_test::{FaultTest, TestPlan},
     protocol::TestReport,
 };
-use ottla_lesson::{Lesson, add_imported_files};
+use ottla_lesson::{LessonDefinition, add_imported_files};
 use std::{
     collections::BTreeMap,
     fs,
@@ -64,7 +64,7 @@ fn test(options: &Options) -> Result<TestReport, String> {
 ///
 /// A version name replaces all files. A path replaces the lesson's file of the same name, or its only file, and adds the files
 /// that it imports.
-fn code(lesson: &Lesson, arguments: &[PathBuf]) -> Result<BTreeMap<String, String>, String> {
+fn code(lesson: &LessonDefinition, arguments: &[PathBuf]) -> Result<BTreeMap<String, String>, String> {
     let mut sources = lesson.code.version("solution");
     let imported: Vec<_> = arguments.iter().flat_map(|path| imported_by(path)).collect();
     for path in arguments {

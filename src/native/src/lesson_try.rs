@@ -2,7 +2,7 @@
 
 use crate::messages::msg;
 use ottla_lab::{Lab, protocol::messages::CheckOutcome};
-use ottla_lesson::{Lesson, Step, attempt_variant, prove_variant};
+use ottla_lesson::{LessonDefinition, Step};
 use std::{
     error::Error,
     io::{self, Read},
@@ -38,7 +38,7 @@ pub fn main(options: &Options) -> ExitCode {
 fn run(options: &Options) -> Result<bool, Box<dyn Error>> {
     let lesson = crate::lesson::load(&options.challenge)?;
     if options.prove {
-        let findings = prove_variant(&lesson, options.variant, false);
+        let findings = lesson.prove_variant(options.variant, false);
         findings.iter().for_each(|finding| println!("{}", finding.0));
         return Ok(findings.is_empty());
     }
@@ -56,8 +56,8 @@ fn read_steps() -> Result<Vec<Step>, Box<dyn Error>> {
     Ok(text.lines().filter(|line| !line.trim().is_empty()).map(step).collect::<Result<_, _>>()?)
 }
 
-fn attempt(lesson: &Lesson, steps: Vec<Step>, options: &Options) -> Result<bool, Box<dyn Error>> {
-    let (mut lab, mut check) = attempt_variant(lesson, options.variant, steps).map_err(|finding| finding.0)?;
+fn attempt(lesson: &LessonDefinition, steps: Vec<Step>, options: &Options) -> Result<bool, Box<dyn Error>> {
+    let (mut lab, mut check) = lesson.attempt_variant(options.variant, steps).map_err(|finding| finding.0)?;
     print_terminals(&mut lab);
     if options.no_check {
         return Ok(true);

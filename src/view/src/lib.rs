@@ -9,6 +9,7 @@ mod command_detection;
 mod compact_json;
 mod compat;
 pub mod connect;
+mod diagram;
 pub mod envelope;
 mod event;
 mod fault_test;
@@ -42,6 +43,7 @@ pub use cluster::{
     replicas,
 };
 pub use command_detection::is_command;
+pub use diagram::DiagramView;
 pub use event::{
     Change, ClientEvent, EventKind, Fault, FaultKind, MissedDeadline, PartitionChange, QuorumRole, Reason,
     SecurityEvent, ServiceEvent, StreamsEvent,

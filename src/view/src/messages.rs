@@ -12,6 +12,7 @@ mod lesson;
 mod notice;
 mod session;
 mod terminal;
+mod worker;
 
 #[allow(deprecated)]
 pub use crate::compat::{FromEngine, ToEngine};
@@ -27,6 +28,7 @@ pub use lesson::{GoalRow, LessonRequest, LessonUpdate};
 pub use notice::{Notice, RecoveryReason};
 pub use session::{ClusterSpec, CommandName, LabsRequest, SavedLab, SessionRequest, SessionUpdate};
 pub use terminal::{InputRequest, LeaderChange, TerminalUpdate};
+pub use worker::{DiagramUpdate, WorkerRequest, WorkerUpdate};
 
 use group::grouped;
 
@@ -34,7 +36,7 @@ use group::grouped;
 pub use crate::compat::{KeptLab, NoLink, OtherLeader, WaitsFor};
 
 grouped! {
-    /// A message from the window to the worker.
+    /// A message from the window to the worker, as a type that never gains a variant. It converts to [`WorkerRequest`].
     pub enum Request {
         /// Opening and storing labs.
         Session(SessionRequest),
@@ -58,7 +60,7 @@ grouped! {
 }
 
 grouped! {
-    /// A message from the worker to the window.
+    /// A message from the worker to the window, as a type that never gains a variant. It converts to [`WorkerUpdate`].
     pub enum Update {
         /// Opening and storing labs.
         Session(SessionUpdate),

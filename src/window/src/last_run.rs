@@ -5,7 +5,7 @@
 use ottla_view::{
     LabInput,
     envelope::decode,
-    messages::{ClusterUpdate, HistoryUpdate, LessonUpdate, SessionUpdate, Update},
+    messages::{ClusterUpdate, DiagramUpdate, HistoryUpdate, LessonUpdate, SessionUpdate, Update, WorkerUpdate},
 };
 use ottla_world::{JournalEntry, Time};
 use serde::de::IgnoredAny;
@@ -30,14 +30,18 @@ pub struct LastRun {
 impl LastRun {
     /// Updates the copy from an engine message.
     pub fn record(&mut self, message: &Update) {
+        self.follow(&message.clone().into());
+    }
+
+    pub(crate) fn follow(&mut self, message: &WorkerUpdate) {
         match message {
-            Update::Session(SessionUpdate::Opened { .. })
-            | Update::Lesson(LessonUpdate::Again { .. })
-            | Update::History(HistoryUpdate::Begun)
-            | Update::History(HistoryUpdate::GoesOnWith { .. }) => *self = Self::default(),
-            Update::Session(SessionUpdate::Run(lines)) => self.lines.extend_from_slice(lines),
-            Update::Cluster(ClusterUpdate::View(view)) => self.now_us = view.now_us,
-            Update::Cluster(ClusterUpdate::Clock { speed, .. }) => self.speed = *speed,
+            WorkerUpdate::Session(SessionUpdate::Opened { .. })
+            | WorkerUpdate::Lesson(LessonUpdate::Again { .. })
+            | WorkerUpdate::History(HistoryUpdate::Begun)
+            | WorkerUpdate::History(HistoryUpdate::GoesOnWith { .. }) => *self = Self::default(),
+            WorkerUpdate::Session(SessionUpdate::Run(lines)) => self.lines.extend_from_slice(lines),
+            WorkerUpdate::Diagram(DiagramUpdate::Shown(view)) => self.now_us = view.now_us,
+            WorkerUpdate::Cluster(ClusterUpdate::Clock { speed, .. }) => self.speed = *speed,
             _ => {}
         }
     }

@@ -13,8 +13,8 @@ use ottla_ui::{
 use ottla_view::{
     LabInput,
     messages::{
-        ClockRequest, CodeUpdate, InputRequest, InspectUpdate, LessonUpdate, Request, SessionRequest, SessionUpdate,
-        Update,
+        ClockRequest, CodeUpdate, InputRequest, InspectUpdate, LessonUpdate, SessionRequest, SessionUpdate,
+        WorkerRequest, WorkerUpdate,
     },
 };
 use wasm_bindgen::{JsValue, prelude::wasm_bindgen};
@@ -61,7 +61,7 @@ extern "C" {
 #[derive(Default)]
 struct Window {
     page: RefCell<Option<Page>>,
-    engine: RefCell<Option<Client<Request>>>,
+    engine: RefCell<Option<Client<WorkerRequest>>>,
     lock: RefCell<Option<TabLock>>,
     /// The open lesson, which a replacement worker reopens.
     lesson: RefCell<Option<String>>,
@@ -86,10 +86,10 @@ pub fn start() {
     let Some(root) = root else { return };
     spawn_engine();
     page_cache::watch(stop_if_owner);
-    let page = Page::start(root, asked);
+    let page = Page::start_with_engine(root, asked, forward);
     WINDOW.with(|window| *window.page.borrow_mut() = Some(page));
     visibility::watch(|hidden| send(&ClockRequest::Hidden(hidden).into()));
-    queries::relay(|query| send(&query));
+    queries::relay(|query| send(&query.into()));
     automation::relay(|request| {
         WINDOW.with(|window| {
             if let Some(page) = &*window.page.borrow() {
@@ -111,23 +111,7 @@ fn asked(request: WindowRequest) {
             let text = JsFuture::from(lesson_text(&lesson)).await.ok().and_then(|text| text.as_string());
             tell(WindowEvent::Text { lesson, text });
         }),
-        WindowRequest::Engine(message) => {
-            if let Request::Session(SessionRequest::OpenLesson { lesson }) = &message {
-                WINDOW.with(|window| window.lesson.borrow_mut().clone_from(lesson));
-            }
-            // The page opens terminals by itself; every other input comes from the learner.
-            if matches!(&message, Request::Input(InputRequest::Apply(input)) if *input != LabInput::OpenTerminal) {
-                protect_storage();
-            }
-            match message {
-                // A worker that only lists labs does not yet know whether it owns the storage.
-                Request::Session(SessionRequest::OpenLesson { .. }) if WINDOW.with(|window| window.given_up.get()) => {
-                    open(false)
-                }
-                Request::Session(SessionRequest::Reset) if WINDOW.with(|window| window.given_up.get()) => open(true),
-                message => send(&message),
-            }
-        }
+        WindowRequest::Engine(request) => forward(request.into()),
         WindowRequest::OpenFile(file) => WINDOW.with(|window| {
             if let Some(engine) = &*window.engine.borrow() {
                 engine.send_file(&file);
@@ -141,6 +125,25 @@ fn asked(request: WindowRequest) {
             send(&ClockRequest::Hidden(true).into()); // makes the engine save everything
             spawn_local(update::switch());
         }
+    }
+}
+
+/// Passes a request from the UI to the engine.
+fn forward(message: WorkerRequest) {
+    if let WorkerRequest::Session(SessionRequest::OpenLesson { lesson }) = &message {
+        WINDOW.with(|window| window.lesson.borrow_mut().clone_from(lesson));
+    }
+    // The page opens terminals by itself; every other input comes from the learner.
+    if matches!(&message, WorkerRequest::Input(InputRequest::Apply(input)) if *input != LabInput::OpenTerminal) {
+        protect_storage();
+    }
+    match message {
+        // A worker that only lists labs does not yet know whether it owns the storage.
+        WorkerRequest::Session(SessionRequest::OpenLesson { .. }) if WINDOW.with(|window| window.given_up.get()) => {
+            open(false)
+        }
+        WorkerRequest::Session(SessionRequest::Reset) if WINDOW.with(|window| window.given_up.get()) => open(true),
+        message => send(&message),
     }
 }
 
@@ -223,26 +226,26 @@ fn spawn_engine() {
     }
 }
 
-fn handle_update(message: Update) {
+fn handle_update(message: WorkerUpdate) {
     WINDOW.with(|window| {
         window.has_responded.set(true);
-        window.run.borrow_mut().record(&message);
+        window.run.borrow_mut().follow(&message);
     });
     match &message {
-        Update::Inspect(InspectUpdate::Console { id, response })
-        | Update::Code(CodeUpdate::CodeResponse { id, response }) => {
+        WorkerUpdate::Inspect(InspectUpdate::Console { id, response })
+        | WorkerUpdate::Code(CodeUpdate::CodeResponse { id, response }) => {
             return queries::answer(*id, response.as_deref());
         }
-        Update::Session(SessionUpdate::Ready) if WINDOW.with(|window| window.given_up.get()) => {}
-        Update::Session(SessionUpdate::Ready) => mark("running"),
-        Update::Session(SessionUpdate::StorageLost) => lost(),
-        Update::Lesson(LessonUpdate::Goals(rows)) => {
+        WorkerUpdate::Session(SessionUpdate::Ready) if WINDOW.with(|window| window.given_up.get()) => {}
+        WorkerUpdate::Session(SessionUpdate::Ready) => mark("running"),
+        WorkerUpdate::Session(SessionUpdate::StorageLost) => lost(),
+        WorkerUpdate::Lesson(LessonUpdate::Goals(rows)) => {
             framed::tell(&WINDOW.with(|window| framed::goals(window.lesson.borrow().as_deref(), rows)));
         }
-        Update::Session(SessionUpdate::GoesTo { lesson }) => {
+        WorkerUpdate::Session(SessionUpdate::GoesTo { lesson }) => {
             WINDOW.with(|window| window.lesson.borrow_mut().clone_from(lesson))
         }
-        Update::Session(SessionUpdate::Opened { .. }) => {
+        WorkerUpdate::Session(SessionUpdate::Opened { .. }) => {
             WINDOW.with(|window| {
                 window.failures.borrow_mut().opened();
                 window.given_up.set(false);
@@ -254,7 +257,11 @@ fn handle_update(message: Update) {
         }
         _ => {}
     }
-    tell(WindowEvent::Engine(Box::new(message)));
+    WINDOW.with(|window| {
+        if let Some(page) = &*window.page.borrow() {
+            page.receive(message);
+        }
+    });
 }
 
 /// Replaces a crashed worker. After repeated crashes, the replacement only lists, downloads and deletes labs.
@@ -292,7 +299,7 @@ fn now_ms() -> f64 {
     web_sys::window().and_then(|window| window.performance()).map_or(0.0, |clock| clock.now())
 }
 
-fn send(message: &Request) {
+fn send(message: &WorkerRequest) {
     WINDOW.with(|window| {
         if let Some(engine) = &*window.engine.borrow() {
             engine.send(message);

@@ -28,6 +28,7 @@ use crate::{
 use detail::Detail;
 use ottla_broker::{BrokerStateName, BrokerView, PartitionView, ReplicaRole};
 use ottla_controller::{ControllerView, MetadataImage, ReplicaProgress};
+use ottla_view::DiagramView;
 use ottla_world::Pid;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,6 +42,11 @@ impl Lab {
     /// and divergence is not computed. The partitions in `looked_at`, such as `orders-7`, always have full detail.
     pub fn picture(&self, looked_at: &BTreeSet<String>) -> LabView {
         self.view_with(|topics| Detail::for_topics(topics, looked_at))
+    }
+
+    /// What the page receives: [`Lab::picture`], and the parts of the diagram that a [`LabView`] does not have.
+    pub fn diagram(&self, looked_at: &BTreeSet<String>) -> DiagramView {
+        self.picture(looked_at).into()
     }
 
     fn view_with<'a>(&self, detail: impl Fn(&[TopicRow]) -> Detail<'a>) -> LabView {

@@ -1,7 +1,7 @@
 //! `ottla lesson check` for a challenge: each cause's solutions must pass, and everything else that the author lists must fail.
 
 use super::{Challenge, SolutionCheck, action::Action, run::Run, spec::Variant};
-use crate::{Block, CheckOptions, Finding, Lesson, Step, check::open};
+use crate::{Block, CheckOptions, Finding, Lesson, LessonDefinition, Step, check::open};
 use ottla_lab::Lab;
 use ottla_prose::{ChallengeKind, MAX_VARIANT};
 use ottla_view::messages::CheckOutcome;
@@ -18,54 +18,71 @@ struct Case {
 }
 
 /// Returns all problems of a challenge.
-pub(crate) fn prove(lesson: &Lesson, challenge: &Challenge, options: CheckOptions<'_>) -> Vec<Finding> {
+pub(crate) fn prove(lesson: &LessonDefinition, challenge: &Challenge, options: CheckOptions<'_>) -> Vec<Finding> {
     let mut findings = lint(lesson, challenge);
     if findings.is_empty() {
         // The first variants use every cause and every value.
         let values = challenge.template.brief.values.values().map(Vec::len);
         let count = if options.is_quick { 1 } else { values.fold(challenge.variant.causes.len(), usize::max) as u32 };
         for number in 1..=count.min(MAX_VARIANT) {
-            findings.extend(prove_variant(lesson, number, options.is_quick).into_iter().map(|finding| finding.0));
+            findings.extend(lesson.prove_variant(number, options.is_quick).into_iter().map(|finding| finding.0));
         }
     }
     findings.into_iter().map(Finding).collect()
 }
 
-/// Plays all cases of one variant. `is_quick` leaves only doing nothing and the first solution.
+/// Like [`LessonDefinition::prove_variant`].
 pub fn prove_variant(lesson: &Lesson, number: u32, is_quick: bool) -> Vec<Finding> {
-    let (challenge, lab) = match open_variant(lesson, number) {
-        Ok(opened) => opened,
-        Err(Finding(reason)) => return vec![Finding(format!("variant {number}: {reason}"))],
-    };
-    let cases = cases(&challenge.variant).into_iter().take(if is_quick { 2 } else { usize::MAX });
-    let problems = cases.filter_map(|Case { name, actions, must_pass }| {
-        let mut run = Run::new(lab.clone(), actions, &challenge.variant.functions);
-        if let CheckOutcome::Failed(reason) = run.finish() {
-            return Some(format!("{name} cannot be played: {reason}"));
-        }
-        match first_failure(SolutionCheck::new(challenge.clone(), &run.lab)) {
-            Some(reason) => must_pass.then(|| format!("{name} fails: {reason}")),
-            None => (!must_pass).then(|| format!("{name} passes")),
-        }
-    });
-    problems.map(|problem| Finding(format!("variant {number} ({}): {problem}", challenge.variant.cause().id))).collect()
+    LessonDefinition::from(lesson.clone()).prove_variant(number, is_quick)
 }
 
-/// Opens a variant and takes these steps. Returns the lab and its check, which has not started yet.
+/// Like [`LessonDefinition::attempt_variant`].
 ///
 /// # Errors
-/// Fails if the lesson is not a challenge, or its setup fails.
+/// Fails like that method.
 pub fn attempt_variant(lesson: &Lesson, number: u32, steps: Vec<Step>) -> Result<(Lab, SolutionCheck), Finding> {
-    let (challenge, lab) = open_variant(lesson, number)?;
-    let mut run = Run::new(lab, steps.into_iter().map(Action::Step).collect(), "");
-    if let CheckOutcome::Failed(reason) = run.finish() {
-        return Err(Finding(reason));
-    }
-    let check = SolutionCheck::new(challenge, &run.lab);
-    Ok((run.lab, check))
+    LessonDefinition::from(lesson.clone()).attempt_variant(number, steps)
 }
 
-fn open_variant(lesson: &Lesson, number: u32) -> Result<(Arc<Challenge>, Lab), Finding> {
+impl LessonDefinition {
+    /// Plays all cases of one variant. `is_quick` leaves only doing nothing and the first solution.
+    pub fn prove_variant(&self, number: u32, is_quick: bool) -> Vec<Finding> {
+        let (challenge, lab) = match open_variant(self, number) {
+            Ok(opened) => opened,
+            Err(Finding(reason)) => return vec![Finding(format!("variant {number}: {reason}"))],
+        };
+        let cases = cases(&challenge.variant).into_iter().take(if is_quick { 2 } else { usize::MAX });
+        let problems = cases.filter_map(|Case { name, actions, must_pass }| {
+            let mut run = Run::new(lab.clone(), actions, &challenge.variant.functions);
+            if let CheckOutcome::Failed(reason) = run.finish() {
+                return Some(format!("{name} cannot be played: {reason}"));
+            }
+            match first_failure(SolutionCheck::new(challenge.clone(), &run.lab)) {
+                Some(reason) => must_pass.then(|| format!("{name} fails: {reason}")),
+                None => (!must_pass).then(|| format!("{name} passes")),
+            }
+        });
+        problems
+            .map(|problem| Finding(format!("variant {number} ({}): {problem}", challenge.variant.cause().id)))
+            .collect()
+    }
+
+    /// Opens a variant and takes these steps. Returns the lab and its check, which has not started yet.
+    ///
+    /// # Errors
+    /// Fails if the lesson is not a challenge, or its setup fails.
+    pub fn attempt_variant(&self, number: u32, steps: Vec<Step>) -> Result<(Lab, SolutionCheck), Finding> {
+        let (challenge, lab) = open_variant(self, number)?;
+        let mut run = Run::new(lab, steps.into_iter().map(Action::Step).collect(), "");
+        if let CheckOutcome::Failed(reason) = run.finish() {
+            return Err(Finding(reason));
+        }
+        let check = SolutionCheck::new(challenge, &run.lab);
+        Ok((run.lab, check))
+    }
+}
+
+fn open_variant(lesson: &LessonDefinition, number: u32) -> Result<(Arc<Challenge>, Lab), Finding> {
     let lesson = lesson.clone().into_variant(number.into()).map_err(|error| Finding(error.to_string()))?;
     let challenge = lesson.challenge.clone().ok_or_else(|| Finding("the lesson has no [challenge]".to_owned()))?;
     let mut lab = open(&lesson)?;

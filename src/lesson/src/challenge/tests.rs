@@ -41,7 +41,7 @@ S
 "#;
 
 fn findings(text: &str) -> String {
-    match Lesson::parse(text) {
+    match crate::LessonDefinition::parse(text) {
         Ok(lesson) => format!("{:?}", prove(&lesson, lesson.challenge.as_ref().unwrap(), CheckOptions::default())),
         Err(error) => error.to_string(),
     }

@@ -1,6 +1,6 @@
 //! Verdicts on attempts in the course's own lessons. `lesson check` generates such attempts for every task.
 
-use crate::{Block, Lesson, Step, check::open, check_code::Tester, walk::Walker};
+use crate::{Block, LessonDefinition, Step, check::open, check_code::Tester, walk::Walker};
 use ottla_lab::protocol::LabInput;
 use ottla_prose::{Outcome, TaskCheck};
 use ottla_view::{LessonStatus, Mistake, TaskStatus};
@@ -8,7 +8,7 @@ use ottla_view::{LessonStatus, Mistake, TaskStatus};
 const SERVER: &str = "--bootstrap-server localhost:9092";
 
 /// A learner who has followed the lesson up to the first task that contains `text`.
-fn at_task<'l>(lesson: &'l Lesson, text: &str) -> Walker<'l> {
+fn at_task<'l>(lesson: &'l LessonDefinition, text: &str) -> Walker<'l> {
     let mut walker = Walker::quick(Box::leak(Box::new(Tester::new(lesson, None))), open(lesson).unwrap());
     loop {
         let (_, task) = walker.next_task().unwrap().expect("the lesson has such a task");
@@ -39,9 +39,9 @@ fn difference(walker: &mut Walker<'_>, terminal: u32, command: &str) -> String {
 }
 
 /// A lesson as an earlier release would have it, whose tasks name no effects.
-fn without_effects(id: &str, outcome: Option<Outcome>) -> Lesson {
+fn without_effects(id: &str, outcome: Option<Outcome>) -> LessonDefinition {
     let mut lesson = lesson(id);
-    for block in &mut lesson.blocks {
+    for block in &mut lesson.lesson.blocks {
         if let Block::Check(check) = block {
             *check = TaskCheck { expect: outcome, free: check.free.take(), ..TaskCheck::default() };
         }
@@ -49,8 +49,8 @@ fn without_effects(id: &str, outcome: Option<Outcome>) -> Lesson {
     lesson
 }
 
-fn lesson(id: &str) -> Lesson {
-    Lesson::by_id(id).unwrap()
+fn lesson(id: &str) -> LessonDefinition {
+    LessonDefinition::by_id(id).unwrap()
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn the_steps_of_a_recorded_run_are_inferred() {
     let lesson = lesson("first-records");
     let mut walker = at_task(&lesson, "--from-beginning");
     let LessonStatus { step, done, .. } = walker.status();
-    let mut inferred = crate::Session::new(lesson.clone(), Default::default());
+    let mut inferred = crate::Session::from_definition(lesson.clone(), Default::default());
     inferred.infer_progress(&walker.lab);
     let status = inferred.status(&walker.lab, false);
     assert_eq!((status.step, status.done), (step, done));
@@ -238,7 +238,7 @@ fn an_outage_offers_the_step_in_which_it_happened() {
     walker.run(1, "fault stop 2; fault stop 3; sleep 6; fault start 2; fault start 3", 20_000);
     walker.status();
     walker.session.open_step(step + 1, &walker.lab);
-    let mut reloaded = crate::Session::new(lesson.clone(), Default::default());
+    let mut reloaded = crate::Session::from_definition(lesson.clone(), Default::default());
     reloaded.restore(serde_json::from_str(&serde_json::to_string(&walker.session.save()).unwrap()).unwrap());
     reloaded.look(&walker.lab);
     assert!(reloaded.missed().iter().any(|(missed, _)| *missed == step + 1));

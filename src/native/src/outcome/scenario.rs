@@ -2,7 +2,7 @@
 
 use super::OutcomeError;
 use ottla_lab::LabConfig;
-use ottla_lesson::Lesson;
+use ottla_lesson::LessonDefinition;
 use serde::{Deserialize, Serialize};
 use std::{collections::BTreeMap, path::Path};
 
@@ -23,7 +23,7 @@ pub struct Scenario {
 impl Scenario {
     /// Builds the scenario for a lesson's solution. It runs one instance of each program, after all input is produced.
     pub fn from_lesson(path: &Path) -> Result<Scenario, OutcomeError> {
-        let lesson = Lesson::load(path)?;
+        let lesson = LessonDefinition::load(path)?;
         let test = lesson.test.as_ref().ok_or(OutcomeError::NoTest)?;
         let (mut files, records) = (lesson.code.version("solution"), test.input.generate());
         if let Some(file) = &test.input.file {

@@ -118,7 +118,7 @@ mod tests {
 
     fn picture(view: LabView) -> ClusterSnapshot {
         let mut picture = ClusterSnapshot::default();
-        picture.renew(view);
+        picture.renew(view.into());
         picture
     }
 

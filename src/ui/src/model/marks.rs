@@ -77,13 +77,13 @@ mod tests {
         }
         view.brokers[0].replicas[0].is_leader = true;
         let mut picture = ClusterSnapshot::default();
-        picture.renew(view);
+        picture.renew(view.into());
         let colours: Vec<String> =
             ["ada", "bob", "cleo", "dan", "eli"].iter().map(|key| picture.marks.key(Some(key))).collect();
         assert_eq!(colours, ["key-0", "key-1", "key-2", "key-3", "key-4"], "no two of the first seven are alike");
         assert_eq!((picture.marks.letter(40), picture.marks.key(None).as_str()), ('A', "key-none"));
         let before = picture.marks.clone();
-        picture.renew(sample::view());
+        picture.renew(sample::view().into());
         assert!(before == picture.marks);
     }
 }

@@ -14,7 +14,7 @@ use super::{
 use crate::{
     host::WindowEvent,
     model::route::Route,
-    protocol::{ClockRequest, ClusterSpec, LabsRequest, Request},
+    protocol::{ClockRequest, ClusterSpec, LabsRequest, WorkerRequest, WorkerUpdate},
 };
 use ottla_view::LabInput;
 
@@ -23,10 +23,12 @@ use ottla_view::LabInput;
 pub enum Action {
     /// An event from the host.
     Host(WindowEvent),
+    /// A message from the engine.
+    Update(Box<WorkerUpdate>),
     /// The URL fragment changed.
     Route(Route),
     /// Forwards a message to the engine.
-    Engine(Request),
+    Engine(WorkerRequest),
     /// Forwards a user input to the lab.
     Lab(LabInput),
     /// The user entered a line in a terminal.

@@ -16,13 +16,13 @@ use crate::{
     host::{WindowEvent, WindowRequest},
     model::{path, route::Route, vocabulary::Vocabulary},
     protocol::{
-        ClusterUpdate, CodeUpdate, InspectRequest, InspectUpdate, LabsRequest, LessonRequest, LessonUpdate, Notice,
-        Request, SessionRequest, SessionUpdate, TerminalUpdate, Update,
+        ClusterUpdate, CodeUpdate, DiagramUpdate, InspectRequest, InspectUpdate, LabsRequest, LessonRequest,
+        LessonUpdate, Notice, SessionRequest, SessionUpdate, TerminalUpdate, WorkerRequest, WorkerUpdate,
     },
     shared::Shared,
     text::pause::past,
 };
-use ottla_view::{LabInput, LabView};
+use ottla_view::{DiagramView, LabInput};
 
 /// The id of the diagram's element.
 pub const STAGE: &str = "stage";
@@ -42,6 +42,7 @@ impl State {
         self.touch(&action);
         match action {
             Action::Host(event) => self.host(event),
+            Action::Update(update) => self.heard(*update),
             Action::Route(route) => self.route(&route),
             Action::Engine(message) => vec![engine(message)],
             Action::Lab(input) => vec![lab(input)],
@@ -176,7 +177,7 @@ impl State {
 
     fn host(&mut self, event: WindowEvent) -> Vec<Effect> {
         match event {
-            WindowEvent::Engine(message) => return self.heard(*message),
+            WindowEvent::Engine(message) => return self.heard((*message).into()),
             WindowEvent::Died { words, restarting, run } => self.died(words, restarting, run),
             WindowEvent::Text { lesson, text } => return self.text(&lesson, text.as_deref()),
             WindowEvent::ForgetsSoon if !self.settings.warned_of_eviction => {
@@ -229,21 +230,26 @@ impl State {
         }
     }
 
-    fn heard(&mut self, message: Update) -> Vec<Effect> {
+    fn heard(&mut self, message: WorkerUpdate) -> Vec<Effect> {
         match message {
-            Update::Session(update) => self.session_update(update),
-            Update::Terminal(update) => self.terminal_update(update),
-            Update::Cluster(update) => self.cluster_update(update),
-            Update::Lesson(update) => self.lesson_update(update),
-            Update::History(update) => self.handle_history_update(update),
-            Update::Files(update) => self.files_update(update),
-            Update::Inspect(update) => self.inspect_update(update),
-            Update::Challenge(update) => self.challenge_update(update),
-            Update::Code(CodeUpdate::TestRun(seed)) => {
+            WorkerUpdate::Session(update) => self.session_update(update),
+            WorkerUpdate::Terminal(update) => self.terminal_update(update),
+            WorkerUpdate::Cluster(update) => self.cluster_update(update),
+            WorkerUpdate::Lesson(update) => self.lesson_update(update),
+            WorkerUpdate::History(update) => self.handle_history_update(update),
+            WorkerUpdate::Files(update) => self.files_update(update),
+            WorkerUpdate::Inspect(update) => self.inspect_update(update),
+            WorkerUpdate::Challenge(update) => self.challenge_update(update),
+            WorkerUpdate::Code(CodeUpdate::TestRun(seed)) => {
                 self.handle_test_run(seed);
                 if seed.is_none() { self.show_report() } else { Vec::new() }
             }
-            Update::Code(_) => Vec::new(),
+            WorkerUpdate::Diagram(DiagramUpdate::Shown(view)) => self.see(*view),
+            WorkerUpdate::Diagram(DiagramUpdate::Compared(view)) => {
+                self.set_compared_view(*view);
+                Vec::new()
+            }
+            _ => Vec::new(),
         }
     }
 
@@ -291,7 +297,7 @@ impl State {
 
     fn cluster_update(&mut self, update: ClusterUpdate) -> Vec<Effect> {
         match update {
-            ClusterUpdate::View(view) => return self.see(*view),
+            ClusterUpdate::View(view) => return self.see((*view).into()),
             ClusterUpdate::Clock { playing, speed, waits } => {
                 self.time(Clock { playing, speed, waits, watches: false });
             }
@@ -443,7 +449,7 @@ impl State {
         first.chain(begun).chain(typed.into_iter().map(lab)).chain(link).chain(files).collect()
     }
 
-    fn see(&mut self, view: LabView) -> Vec<Effect> {
+    fn see(&mut self, view: DiagramView) -> Vec<Effect> {
         self.vocabulary
             .renew(Vocabulary { commands: self.vocabulary.commands.clone(), ..Vocabulary::from_view(&view) });
         if self.line.visit.is_none() {
@@ -576,8 +582,8 @@ impl State {
     }
 }
 
-pub(super) fn engine(message: impl Into<Request>) -> Effect {
-    Effect::Host(WindowRequest::Engine(message.into()))
+pub(super) fn engine(message: impl Into<WorkerRequest>) -> Effect {
+    Effect::Engine(message.into())
 }
 
 #[cfg(test)]

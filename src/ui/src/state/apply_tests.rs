@@ -4,8 +4,8 @@ use super::*;
 use crate::{
     course::Stored,
     protocol::{
-        ClockRequest, ClusterUpdate, GoalRow, InputRequest, LessonRequest, LessonUpdate, Request, SessionRequest,
-        SessionUpdate, TerminalUpdate, Update,
+        ClockRequest, ClusterUpdate, GoalRow, InputRequest, LessonRequest, LessonUpdate, SessionRequest, SessionUpdate,
+        TerminalUpdate, Update, WorkerRequest,
     },
     state::{SavedState, sample, terminal::Turn},
 };
@@ -37,7 +37,7 @@ fn heard(message: Update) -> Action {
 fn inputs(effects: Vec<Effect>) -> Vec<Effect> {
     effects
         .into_iter()
-        .filter(|effect| matches!(effect, Effect::Host(WindowRequest::Engine(Request::Input(InputRequest::Apply(_))))))
+        .filter(|effect| matches!(effect, Effect::Engine(WorkerRequest::Input(InputRequest::Apply(_)))))
         .collect()
 }
 
@@ -307,9 +307,7 @@ fn a_lesson_begins_when_its_lab_is_there() {
     let mut state = State::new(Some("first-records".into()), SavedState::default());
     let asked = state.apply(Action::Route(Route::Lesson("acks".into())));
     assert!(asked.contains(&Effect::Host(WindowRequest::Text { lesson: "acks".into() })), "{asked:?}");
-    let begins = |effects: Vec<Effect>| {
-        effects.contains(&Effect::Host(WindowRequest::Engine(LessonRequest::Begin { step: 0 }.into())))
-    };
+    let begins = |effects: Vec<Effect>| effects.contains(&Effect::Engine(LessonRequest::Begin { step: 0 }.into()));
     assert!(begins(state.apply(opened(Some("acks")))), "the engine knows the steps before the text arrives");
     assert_eq!(state.apply(text("first-records")), [], "that of the lesson before comes late");
     assert!(!begins(state.apply(text("acks"))));
@@ -341,7 +339,7 @@ fn happened(at_us: u64, what: ottla_view::EventKind) -> EventLine {
 }
 
 fn seen(now_us: u64) -> Action {
-    heard(ClusterUpdate::View(Box::new(LabView { now_us, ..sample::view() })).into())
+    heard(ClusterUpdate::View(Box::new(ottla_view::LabView { now_us, ..sample::view() })).into())
 }
 
 /// The times of the events that the timeline shows.
@@ -393,7 +391,7 @@ fn the_line_of_time_answers_no_open_question() {
 
 #[test]
 fn time_slows_for_what_the_step_is_about() {
-    let speed = |speed| Effect::Host(WindowRequest::Engine(ClockRequest::Speed(speed).into()));
+    let speed = |speed| Effect::Engine(ClockRequest::Speed(speed).into());
     let refused = |at_us, topic: &str| {
         let what = ottla_view::EventKind::WriteRefused { topic: topic.into(), pid: 9, error: "E".into() };
         heard(ClusterUpdate::Events(vec![happened(at_us, what)]).into())

@@ -5,10 +5,9 @@ use super::{
     timeline::TimelineAction, variant::PendingLab,
 };
 use crate::{
-    host::WindowRequest,
     protocol::{
         ChallengeRequest, ChallengeUpdate, ChallengeVariant, CheckReport, CodeRequest, HistoryRequest, InputRequest,
-        Request,
+        WorkerRequest,
     },
     shared::Shared,
 };
@@ -205,10 +204,8 @@ impl State {
     /// Marks the report as out of date if these effects change the learner's own run.
     pub(super) fn watch_report(&mut self, effects: &[Effect]) {
         let changes_run = |effect: &Effect| match effect {
-            Effect::Host(WindowRequest::Engine(Request::Input(InputRequest::Apply(input)))) => {
-                *input != LabInput::OpenTerminal
-            }
-            Effect::Host(WindowRequest::Engine(Request::History(HistoryRequest::GoOnWith { .. }))) => true,
+            Effect::Engine(WorkerRequest::Input(InputRequest::Apply(input))) => *input != LabInput::OpenTerminal,
+            Effect::Engine(WorkerRequest::History(HistoryRequest::GoOnWith { .. })) => true,
             _ => false,
         };
         self.challenge.is_stale |= self.test_run().is_none() && effects.iter().any(changes_run);

@@ -6,7 +6,7 @@ use crate::{
     shared::{Shared, renew_all},
 };
 use ottla_view::{
-    BrokerCard, ClientCard, ClusterState, ControllerCard, EndedClient, GroupRow, InFlightFrame, LabView, LedgerRow,
+    BrokerCard, ClientCard, ClusterState, ControllerCard, DiagramView, EndedClient, GroupRow, InFlightFrame, LedgerRow,
     LinkRow, NetworkView, Opaque, OrderLedgerCard, ProducerHistory, SearchCard, Series, TopicRow, ZnodeRow,
     connect::ConnectWorker, schemas::SchemasView, security::SecurityView, streams::StreamsInstance,
 };
@@ -62,7 +62,8 @@ pub struct ClusterSnapshot {
 
 impl ClusterSnapshot {
     /// Updates the parts from a new view.
-    pub fn renew(&mut self, view: LabView) {
+    pub fn renew(&mut self, diagram: DiagramView) {
+        let view = diagram.lab;
         self.now_us = view.now_us;
         self.wall_ms = view.wall_ms;
         renew_all(&mut self.brokers, view.brokers);
@@ -131,7 +132,7 @@ mod tests {
         let mut view = sample::view();
         view.now_us += 1;
         view.brokers[1].unfenced = false;
-        picture.renew(view);
+        picture.renew(view.into());
         assert!(picture.brokers[0] == before.brokers[0] && picture.topics == before.topics);
         assert!(picture.brokers[1] != before.brokers[1] && picture != before);
     }

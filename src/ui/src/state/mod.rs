@@ -324,6 +324,8 @@ pub struct SavedState {
 pub enum Effect {
     /// Sends a request to the host.
     Host(WindowRequest),
+    /// Sends a request to the engine.
+    Engine(crate::protocol::WorkerRequest),
     /// Saves the layout.
     KeepLayout,
     /// Saves and applies the settings.

@@ -82,7 +82,7 @@ fn group() -> GroupRow {
 /// The sample view, split into its parts.
 pub fn picture() -> ClusterSnapshot {
     let mut picture = ClusterSnapshot::default();
-    picture.renew(view());
+    picture.renew(view().into());
     picture
 }
 

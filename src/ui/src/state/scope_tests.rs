@@ -2,7 +2,7 @@
 
 use crate::{
     course::Stored,
-    host::{WindowEvent, WindowRequest},
+    host::WindowEvent,
     model::route::Route,
     protocol::{HistoryUpdate, LessonUpdate, Notice, RecoveryReason, SessionRequest, SessionUpdate, Update},
     state::{Dialog, Effect, Inspected, SavedState, State, action::Action, notices::PageNotice},
@@ -137,7 +137,7 @@ fn going_back_from_a_link_to_the_same_lesson_opens_the_learners_lab() {
     receive(&mut state, HistoryUpdate::Linked { says: "Look.".into(), lesson: Some(LESSON.into()) }.into());
     let effects = state.apply(Action::Route(Route::Lesson(LESSON.into())));
     let own = SessionRequest::OpenLesson { lesson: Some(LESSON.into()) }.into();
-    assert!(effects.contains(&Effect::Host(WindowRequest::Engine(own))), "{effects:?}");
+    assert!(effects.contains(&Effect::Engine(own)), "{effects:?}");
     assert_eq!(state.linked.says, None);
 }
 

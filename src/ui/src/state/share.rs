@@ -161,7 +161,9 @@ mod tests {
     use super::*;
     use crate::{
         host::{WindowEvent, WindowRequest},
-        protocol::{ClusterUpdate, HistoryRequest, HistoryUpdate, Request, SessionRequest, SessionUpdate, Update},
+        protocol::{
+            ClusterUpdate, HistoryRequest, HistoryUpdate, SessionRequest, SessionUpdate, Update, WorkerRequest,
+        },
         state::{SavedState, action::Action, sample},
     };
     use ottla_view::{LabInput, LabView, RewindPosition};
@@ -179,7 +181,7 @@ mod tests {
         let mut state = State::new(Some("first-records".into()), SavedState::default());
         state.apply(Action::Route(Route::Run("abc".into())));
         let effects = state.apply(opened("first-records"));
-        let ask = || Effect::Host(WindowRequest::Engine(SessionRequest::OpenLink("abc".into()).into()));
+        let ask = || Effect::Engine(SessionRequest::OpenLink("abc".into()).into());
         assert!(effects.contains(&ask()), "the page was opened with it: {effects:?}");
         state.apply(Action::Step(2));
         let saved = (*state.progress).clone();
@@ -200,7 +202,7 @@ mod tests {
 
         let effects = state.apply(Action::Home);
         let open = SessionRequest::OpenLesson { lesson: Some("first-records".into()) }.into();
-        assert!(effects.contains(&Effect::Host(WindowRequest::Engine(open))), "{effects:?}");
+        assert!(effects.contains(&Effect::Engine(open)), "{effects:?}");
         state.apply(opened("first-records"));
         assert_eq!((state.step(), &*state.progress), (0, &saved));
     }
@@ -209,10 +211,7 @@ mod tests {
     fn a_link_says_what_happened() {
         let mut state = State::new(None, SavedState::default());
         let share = |says: &str, with_lesson| {
-            [Effect::Host(WindowRequest::Engine(Request::History(HistoryRequest::Share {
-                says: says.into(),
-                with_lesson,
-            })))]
+            [Effect::Engine(WorkerRequest::History(HistoryRequest::Share { says: says.into(), with_lesson }))]
         };
         assert_eq!(state.apply(Action::Share(None, true)), share("Start of the run.", true));
         state.apply(heard(HistoryUpdate::Link(Err(LinkRefusal::TooLong)).into()));

@@ -4,7 +4,7 @@ use super::{Effect, Engine, State, action::Action, apply::engine, layout::Pane, 
 use crate::{
     host::WindowRequest,
     model::steps::{StepProgress, StepRow},
-    protocol::{InputRequest, LessonRequest, Request},
+    protocol::{InputRequest, LessonRequest, WorkerRequest},
     shared::Shared,
 };
 use ottla_prose::Block;
@@ -170,9 +170,7 @@ impl State {
 
     /// An input while the history is shown starts a new branch there.
     pub(super) fn branch_on_input(&mut self, effects: &[Effect]) -> Vec<Effect> {
-        let is_input = |effect: &Effect| {
-            matches!(effect, Effect::Host(WindowRequest::Engine(Request::Input(InputRequest::Apply(_)))))
-        };
+        let is_input = |effect: &Effect| matches!(effect, Effect::Engine(WorkerRequest::Input(InputRequest::Apply(_))));
         if !effects.iter().any(is_input) {
             return Vec::new();
         }

@@ -1,18 +1,18 @@
 //! Playback state. A terminal that is waiting for a response while time is paused shows a hint.
 
 use super::{Clock, State, action::Action};
-use crate::protocol::{ClockRequest, Request};
+use crate::protocol::{ClockRequest, WorkerRequest};
 use ottla_view::LabInput;
 
 impl State {
     /// Plays or pauses, overriding any automatic pause. Returns the message for the engine.
-    pub(super) fn play(&mut self, playing: bool) -> Request {
+    pub(super) fn play(&mut self, playing: bool) -> WorkerRequest {
         self.time(Clock { playing, waits: None, ..self.clock });
         if playing { ClockRequest::Play.into() } else { ClockRequest::Pause.into() }
     }
 
     /// Sets the playback speed. Returns the message for the engine.
-    pub(super) fn run_at(&mut self, speed: u32) -> Request {
+    pub(super) fn run_at(&mut self, speed: u32) -> WorkerRequest {
         self.clock.speed = speed;
         self.cancel_slowdown();
         ClockRequest::Speed(speed).into()

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     model::timeline::{Mark, last},
-    protocol::{HistoryRequest, HistoryUpdate, Request},
+    protocol::{HistoryRequest, HistoryUpdate, WorkerRequest},
     shared::Shared,
     text::timeline::marks,
 };
@@ -130,7 +130,7 @@ impl State {
             HistoryUpdate::OtherRuns(runs) => return self.handle_other_runs(runs),
             HistoryUpdate::Compared(both) => self.compared(both),
             HistoryUpdate::Question(question) => self.handle_question(question),
-            HistoryUpdate::Beside(view) => self.set_compared_view(*view),
+            HistoryUpdate::Beside(view) => self.set_compared_view((*view).into()),
             HistoryUpdate::Link(link) => self.sharing.make_mut().link = Some(link),
         }
         Vec::new()
@@ -176,9 +176,9 @@ impl State {
         }
         self.line.asked_us = Some(to_us.min(newest_us));
         vec![engine(if to_us >= newest_us {
-            Request::History(HistoryRequest::Now)
+            WorkerRequest::History(HistoryRequest::Now)
         } else {
-            Request::History(HistoryRequest::Visit { at_us: to_us })
+            WorkerRequest::History(HistoryRequest::Visit { at_us: to_us })
         })]
     }
 

@@ -3,11 +3,11 @@
 use super::*;
 use crate::{
     course::Stored,
-    host::{WindowEvent, WindowRequest},
+    host::WindowEvent,
     model::complete::complete,
     protocol::{
-        ClusterUpdate, HistoryRequest, HistoryUpdate, LessonRequest, LessonUpdate, Request, SessionUpdate,
-        TerminalUpdate, Update,
+        ClusterUpdate, HistoryRequest, HistoryUpdate, LessonRequest, LessonUpdate, SessionUpdate, TerminalUpdate,
+        Update, WorkerRequest,
     },
     state::{SavedState, action::Action, sample},
 };
@@ -33,15 +33,15 @@ fn typed(at_us: u64, text: &str) -> TimelineEntry {
 }
 
 /// Extracts the messages sent to the engine.
-fn asked(effects: Vec<Effect>) -> Vec<Request> {
+fn asked(effects: Vec<Effect>) -> Vec<WorkerRequest> {
     let message = |effect| match effect {
-        Effect::Host(WindowRequest::Engine(message)) => Some(message),
+        Effect::Engine(message) => Some(message),
         _ => None,
     };
     effects.into_iter().filter_map(message).collect()
 }
 
-fn travel(state: &mut State, way: TimelineAction) -> Vec<Request> {
+fn travel(state: &mut State, way: TimelineAction) -> Vec<WorkerRequest> {
     asked(state.apply(Action::Travel(way)))
 }
 
@@ -68,24 +68,24 @@ fn one_goes_from_event_to_event_and_back_to_now() {
     let visit = RewindPosition { now_us: 4_500_000, undone: false };
     assert_eq!(
         travel(&mut state, TimelineAction::Event { next: false }),
-        [Request::History(HistoryRequest::Visit { at_us: 4 * SECOND })]
+        [WorkerRequest::History(HistoryRequest::Visit { at_us: 4 * SECOND })]
     );
     // Until the engine responds, only the latest seek is queued.
     assert_eq!(travel(&mut state, TimelineAction::Event { next: false }), []);
     assert_eq!(travel(&mut state, TimelineAction::To(2 * SECOND)), []);
     assert_eq!(
         asked(state.apply(visiting(4 * SECOND, visit))),
-        [Request::History(HistoryRequest::Visit { at_us: 2 * SECOND })]
+        [WorkerRequest::History(HistoryRequest::Visit { at_us: 2 * SECOND })]
     );
     assert_eq!(asked(state.apply(visiting(2 * SECOND, visit))), []);
     assert_eq!((state.at_us(), state.newest_us()), (2 * SECOND, 4_500_000));
     assert!(state.terminals.all.iter().all(|terminal| terminal.is_past));
     assert_eq!(
         travel(&mut state, TimelineAction::Event { next: true }),
-        [Request::History(HistoryRequest::Visit { at_us: 3 * SECOND })]
+        [WorkerRequest::History(HistoryRequest::Visit { at_us: 3 * SECOND })]
     );
     state.apply(visiting(3 * SECOND, visit));
-    assert_eq!(travel(&mut state, TimelineAction::Now), [Request::History(HistoryRequest::Now)]);
+    assert_eq!(travel(&mut state, TimelineAction::Now), [WorkerRequest::History(HistoryRequest::Now)]);
     state.apply(heard(HistoryUpdate::BackNow.into()));
     assert!(state.line.visit.is_none() && !state.terminals.all[0].is_past);
     assert_eq!(state.at_us(), 4_500_000);
@@ -95,7 +95,7 @@ fn one_goes_from_event_to_event_and_back_to_now() {
 fn what_was_taken_back_stands_at_its_prompt() {
     let mut state = state(&["ls", "date"]);
     assert_eq!(state.line.last_undoable(state.at_us()), Some("date"));
-    assert_eq!(travel(&mut state, TimelineAction::Undo), [Request::History(HistoryRequest::Undo)]);
+    assert_eq!(travel(&mut state, TimelineAction::Undo), [WorkerRequest::History(HistoryRequest::Undo)]);
     state.apply(visiting(4 * SECOND, RewindPosition { now_us: 4_500_000, undone: true }));
     assert_eq!(state.terminals.all[0].offers.words, ["date"]);
     assert_eq!(state.line.next(state.at_us()).map(|mark| mark.words.as_str()), Some("date"));
@@ -123,7 +123,7 @@ fn only_the_engine_completes_a_task() {
     let mut state = state(&[create]);
     assert_eq!(progress(&state), [(0, 0); 2]);
     assert!(state.apply(verdict(0, &[0])).contains(&Effect::KeepProgress));
-    assert_eq!(asked(state.apply(Action::Step(1))), [Request::Lesson(LessonRequest::Begin { step: 1 })]);
+    assert_eq!(asked(state.apply(Action::Step(1))), [WorkerRequest::Lesson(LessonRequest::Begin { step: 1 })]);
     state.apply(verdict(0, &[0]));
     assert_eq!(progress(&state), [(1, 1); 2], "a verdict that crossed the request is ignored");
     state.apply(verdict(1, &[0, 1]));
@@ -174,7 +174,7 @@ fn a_branch_leaves_the_original_run_as_it_is() {
         moments: Vec::new(),
     };
     state.apply(heard(HistoryUpdate::OtherRuns(vec![own]).into()));
-    assert_eq!(travel(&mut state, TimelineAction::Left), [Request::History(HistoryRequest::GoOnWith { run: 1 })]);
+    assert_eq!(travel(&mut state, TimelineAction::Left), [WorkerRequest::History(HistoryRequest::GoOnWith { run: 1 })]);
     state.apply(heard(HistoryUpdate::GoesOnWith { terminals: 2 }.into()));
     state.apply(verdict(0, &[]));
     assert_eq!((progress(&state), state.notices.all()), ([(0, 0); 2], &[][..]));

@@ -2,7 +2,6 @@
 
 use super::{Effect, State, action::Action, layout::Pane, runs, terminal::Keys};
 use crate::{
-    host::WindowRequest,
     protocol::InputRequest,
     state::terminal::{Turn, elsewhere},
 };
@@ -120,7 +119,7 @@ pub fn input_id(terminal: usize) -> String {
 }
 
 pub(super) fn lab(input: LabInput) -> Effect {
-    Effect::Host(WindowRequest::Engine(InputRequest::Apply(input).into()))
+    Effect::Engine(InputRequest::Apply(input).into())
 }
 
 pub(super) fn typed(terminal: usize, keys: Vec<Keys>) -> Vec<Effect> {

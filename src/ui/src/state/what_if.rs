@@ -3,7 +3,7 @@
 
 use super::{Effect, State, apply::engine, cluster::ClusterSnapshot, timeline::TimelineAction};
 use crate::protocol::HistoryRequest;
-use ottla_view::{Branch, Comparison, LabView, Variation};
+use ottla_view::{Branch, Comparison, DiagramView, Variation};
 
 /// The state of a what-if run.
 #[derive(Clone, Debug, Default)]
@@ -83,7 +83,7 @@ impl State {
     }
 
     /// Updates the other run's view.
-    pub(super) fn set_compared_view(&mut self, view: LabView) {
+    pub(super) fn set_compared_view(&mut self, view: DiagramView) {
         self.what_if.beside.renew(view);
     }
 

@@ -17,6 +17,7 @@ use crate::{
     dom::{self, listen::Listener, storage},
     host::WindowRequest,
     model::route::Route,
+    protocol::WorkerRequest,
     state::{
         Dialog, Effect, State, action::Action, files::FileAction, layout::Pane, prediction::PredictionAction,
         timeline::TimelineAction, what_if::WhatIfAction,
@@ -32,6 +33,8 @@ use yew::prelude::*;
 pub struct AppProps {
     /// Receives the UI's requests to the host.
     pub host: Callback<WindowRequest>,
+    /// Receives its requests to the engine.
+    pub engine: Callback<WorkerRequest>,
 }
 
 /// The root component.
@@ -73,8 +76,10 @@ impl Component for App {
         }
         if matches!(route, Route::Tool(_) | Route::Run(_) | Route::Console | Route::Variant(..)) {
             for effect in state.apply(Action::Route(route)) {
-                if let Effect::Host(request) = effect {
-                    cx.props().host.emit(request);
+                match effect {
+                    Effect::Host(request) => cx.props().host.emit(request),
+                    Effect::Engine(request) => cx.props().engine.emit(request),
+                    _ => {}
                 }
             }
         }
@@ -225,6 +230,7 @@ impl App {
         match effect {
             Effect::Focus(_) | Effect::FocusTerminal(_) | Effect::FocusBack => self.focus = Some(effect),
             Effect::Host(request) => cx.props().host.emit(request),
+            Effect::Engine(request) => cx.props().engine.emit(request),
             Effect::KeepLayout => storage::write(storage::LAYOUT, &state.layout),
             Effect::KeepProgress => {
                 // Another tab may have saved more progress in the meantime.

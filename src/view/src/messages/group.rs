@@ -146,6 +146,7 @@ mod tests {
             variant_names::<InspectRequest>(),
             variant_names::<FilesRequest>(),
             variant_names::<CodeRequest>(),
+            variant_names::<ChallengeRequest>(),
         ];
         let updates = [
             variant_names::<SessionUpdate>(),
@@ -156,8 +157,10 @@ mod tests {
             variant_names::<InspectUpdate>(),
             variant_names::<FilesUpdate>(),
             variant_names::<CodeUpdate>(),
+            variant_names::<ChallengeUpdate>(),
+            variant_names::<DiagramUpdate>(),
         ];
-        for groups in [requests, updates] {
+        for groups in [&requests[..], &updates] {
             let names = groups.concat();
             assert!(groups.iter().all(|group| !group.is_empty()));
             assert_eq!(names.iter().collect::<BTreeSet<_>>().len(), names.len(), "{names:?}");

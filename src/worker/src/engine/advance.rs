@@ -3,7 +3,7 @@
 use super::{AT_ONCE, Engine, clock};
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_lesson::PauseReason;
-use ottla_view::messages::{ClusterUpdate, Update};
+use ottla_view::messages::{ClusterUpdate, WorkerUpdate};
 use ottla_world::Time;
 
 /// The maximum startup delay to compensate for, in microseconds, and how many times faster than real time that
@@ -17,9 +17,9 @@ const JUMP_SLICE_MS: u64 = 1_000;
 
 impl Engine {
     /// Advances virtual time after `elapsed_us` of real time. Does nothing while the page is hidden.
-    pub fn advance(&mut self, elapsed_us: u64) -> Vec<Update> {
+    pub(crate) fn advance_time(&mut self, elapsed_us: u64) -> Vec<WorkerUpdate> {
         if let Some(test_run) = self.test_engine() {
-            return test_run.advance(elapsed_us);
+            return test_run.advance_time(elapsed_us);
         }
         if self.clock.is_resting() {
             return Vec::new();
@@ -33,7 +33,7 @@ impl Engine {
     }
 
     /// Advances virtual time by `ms` at once, or until something holds it.
-    pub(super) fn advance_by(&mut self, ms: u64) -> Vec<Update> {
+    pub(super) fn advance_by(&mut self, ms: u64) -> Vec<WorkerUpdate> {
         let until = self.lab.now().plus_millis(ms.min(JUMP_LIMIT_MS));
         let mut all = Vec::new();
         loop {
@@ -63,7 +63,7 @@ impl Engine {
     }
 
     /// Returns to the present when playback of the history reaches it. A comparison pauses there instead.
-    pub(super) fn arrive(&mut self) -> Option<Vec<Update>> {
+    pub(super) fn arrive(&mut self) -> Option<Vec<WorkerUpdate>> {
         let is_there = self.clock.is_playing() && self.times.until()? <= self.lab.now();
         is_there.then(|| {
             if self.times.is_compared() { self.set_clock(false, self.clock.speed()) } else { self.return_to_present() }
@@ -96,13 +96,13 @@ impl Engine {
         }
     }
 
-    pub(super) fn set_clock(&mut self, playing: bool, speed: u32) -> Vec<Update> {
+    pub(super) fn set_clock(&mut self, playing: bool, speed: u32) -> Vec<WorkerUpdate> {
         self.clock.set(playing, speed);
         self.waits = self.waits_for();
         vec![self.clock_message()]
     }
 
-    pub(super) fn clock_message(&self) -> Update {
+    pub(super) fn clock_message(&self) -> WorkerUpdate {
         ClusterUpdate::Clock { playing: self.clock.is_playing(), speed: self.clock.speed(), waits: self.waits }.into()
     }
 

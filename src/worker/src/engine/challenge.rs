@@ -3,7 +3,9 @@
 use super::{AT_ONCE, Engine, history::Player, playback::Playback, snapshot::Snapshot};
 use ottla_lab::protocol::LabInput;
 use ottla_lesson::{AutoPause, Session, SolutionCheck};
-use ottla_view::messages::{ChallengeRequest, ChallengeUpdate, HistoryRequest, InputRequest, Request, Update};
+use ottla_view::messages::{
+    ChallengeRequest, ChallengeUpdate, HistoryRequest, InputRequest, WorkerRequest, WorkerUpdate,
+};
 
 /// The latest check, and the moment that it copies.
 #[derive(Debug)]
@@ -26,21 +28,20 @@ impl Engine {
         (has_input || self.newest().starts_from_disks()) && !self.session.as_ref().is_some_and(Session::is_won)
     }
 
-    pub(super) fn variant_update(&self) -> Option<Update> {
+    pub(super) fn variant_update(&self) -> Option<WorkerUpdate> {
         let session = self.session.as_ref()?;
         let variant = session.lesson().challenge.as_ref()?.describe(self.newest(), session.is_won());
         Some(ChallengeUpdate::Variant(Box::new(variant)).into())
     }
 
     /// Whether a request would show or heal a concealed fault, or change how a challenge started.
-    pub(super) fn is_forbidden(&self, request: &Request) -> bool {
+    pub(super) fn is_forbidden(&self, request: &WorkerRequest) -> bool {
         match request {
-            Request::History(HistoryRequest::Differently(_)) => {
+            WorkerRequest::History(HistoryRequest::Differently(_)) => {
                 self.variant().is_some() || self.newest().is_concealed()
             }
-            Request::History(HistoryRequest::Guess) | Request::Input(InputRequest::Apply(LabInput::HealAll)) => {
-                self.newest().is_concealed()
-            }
+            WorkerRequest::History(HistoryRequest::Guess)
+            | WorkerRequest::Input(InputRequest::Apply(LabInput::HealAll)) => self.newest().is_concealed(),
             _ => false,
         }
     }
@@ -61,7 +62,7 @@ impl Engine {
         }
     }
 
-    pub(super) fn handle_challenge(&mut self, request: &ChallengeRequest) -> Vec<Update> {
+    pub(super) fn handle_challenge(&mut self, request: &ChallengeRequest) -> Vec<WorkerUpdate> {
         match *request {
             ChallengeRequest::StartCheck => self.start_check(),
             ChallengeRequest::CancelCheck => {
@@ -74,7 +75,7 @@ impl Engine {
         }
     }
 
-    fn start_check(&mut self) -> Vec<Update> {
+    fn start_check(&mut self) -> Vec<WorkerUpdate> {
         let challenge = self.session.as_ref().and_then(|session| session.lesson().challenge.clone());
         let Some(challenge) = challenge.filter(|challenge| !challenge.is_interrupted(self.newest())) else {
             return self.variant_update().into_iter().chain([ChallengeUpdate::Check(None).into()]).collect();
@@ -95,7 +96,7 @@ impl Engine {
     }
 
     /// Continues the check for a few milliseconds.
-    pub(super) fn advance_check(&mut self) -> Vec<Update> {
+    pub(super) fn advance_check(&mut self) -> Vec<WorkerUpdate> {
         let Some(report) =
             self.check.as_mut().and_then(|check| check.runs.advance().map(|_| check.runs.report().clone()))
         else {
@@ -111,7 +112,7 @@ impl Engine {
         all
     }
 
-    fn open_check_run(&mut self, requirement: u32, run: u32) -> Option<Vec<Update>> {
+    fn open_check_run(&mut self, requirement: u32, run: u32) -> Option<Vec<WorkerUpdate>> {
         let Check { runs, start } = &**self.check.as_ref()?;
         let inputs = runs.failed_run(requirement as usize, run as usize)?;
         let (first_terminal, mut player) = (start.terminals, Player::new(start.clone()));

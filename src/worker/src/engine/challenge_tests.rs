@@ -6,13 +6,14 @@ use crate::{
     store::memory::MemoryStore,
 };
 use ottla_lab::LabConfig;
-use ottla_lesson::Lesson;
+use ottla_lesson::LessonDefinition;
+use ottla_view::messages::Update;
 use ottla_view::messages::{ChallengeVariant, CheckOutcome, CheckReport, ClusterUpdate, CodeRequest};
 
 const ID: &str = "challenge-producers";
 
 fn open(variant: u64) -> Engine {
-    let lesson = in_variant(Some(Lesson::played(ID).unwrap()), Some(variant)).unwrap();
+    let lesson = in_variant(Some(LessonDefinition::played(ID).unwrap()), Some(variant)).unwrap();
     Engine::open_lesson(lesson, None, LabConfig::default()).unwrap()
 }
 

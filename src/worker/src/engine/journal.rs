@@ -1,25 +1,25 @@
 //! Sends the run's journal to the window, which needs it for a crash report.
 
 use super::Engine;
-use ottla_view::messages::{InputRequest, Request, SessionUpdate, Update};
+use ottla_view::messages::{InputRequest, SessionUpdate, WorkerRequest, WorkerUpdate};
 use ottla_world::JournalEntry;
 
 impl Engine {
     /// The journal so far. It is sent after the greeting, because for a reopened lab it contains the disks and would
     /// delay the first view.
-    pub fn journal_update(&mut self) -> Update {
+    pub(crate) fn journal_message(&mut self) -> SessionUpdate {
         let header = serde_json::to_string(&self.lab.header()).expect("a header has string keys only");
         self.reported = Some(0);
-        SessionUpdate::Run([vec![header], self.unsent_journal_lines()].concat()).into()
+        SessionUpdate::Run([vec![header], self.unsent_journal_lines()].concat())
     }
 
     /// The journal update to send before handling `message`. It includes the pending input, so that the window has the
     /// full run even if that input crashes the engine.
-    pub fn before_request(&mut self, message: &Request) -> Vec<Update> {
+    pub(crate) fn announce(&mut self, message: &WorkerRequest) -> Vec<WorkerUpdate> {
         if let Some(test_run) = self.test_engine() {
-            return test_run.before_request(message);
+            return test_run.announce(message);
         }
-        let Request::Input(InputRequest::Apply(input)) = message else { return Vec::new() };
+        let WorkerRequest::Input(InputRequest::Apply(input)) = message else { return Vec::new() };
         if self.is_forbidden(message) {
             return Vec::new();
         }

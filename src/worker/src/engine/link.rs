@@ -7,8 +7,8 @@ use super::{
     playback::Playback,
 };
 use ottla_lab::{LabJournal, Link, LinkError, protocol::LabInput, recorded_hash};
-use ottla_lesson::Lesson;
-use ottla_view::messages::{HistoryUpdate, LinkRefusal, Notice, SessionUpdate, Update};
+use ottla_lesson::LessonDefinition;
+use ottla_view::messages::{HistoryUpdate, LinkRefusal, Notice, SessionUpdate, WorkerUpdate};
 use ottla_world::Time;
 
 /// The contents of a link other than its main run.
@@ -20,6 +20,12 @@ pub struct LinkTarget {
     lesson: Option<String>,
     /// The right-hand run of a comparison.
     compared: Option<LabJournal>,
+}
+
+impl LinkTarget {
+    pub(super) fn embedded_lesson(&self) -> Option<LessonDefinition> {
+        embedded_lesson(self.lesson.as_deref()).unwrap_or_default()
+    }
 }
 
 impl Engine {
@@ -36,14 +42,8 @@ impl Engine {
         Ok((engine, arrival))
     }
 
-    /// Rewinds to the link's time and returns the messages that follow the greeting.
-    pub fn link_updates(&mut self, arrival: LinkTarget) -> Vec<Update> {
-        let loaded = embedded_lesson(arrival.lesson.as_deref()).unwrap_or_default();
-        self.show_link(arrival, loaded)
-    }
-
-    /// Like [`Engine::link_updates`], with the link's lesson loaded by the caller.
-    pub(crate) fn show_link(&mut self, arrival: LinkTarget, loaded: Option<Lesson>) -> Vec<Update> {
+    /// Rewinds to the link's time and returns the messages that follow the first ones. `loaded` is the link's lesson.
+    pub(crate) fn show_link(&mut self, arrival: LinkTarget, loaded: Option<LessonDefinition>) -> Vec<WorkerUpdate> {
         let LinkTarget { at_us, says, lesson, compared } = arrival;
         if let Ok(Some(lesson)) = in_variant(loaded, Some(self.lab.config().seed)) {
             self.attach_lesson(lesson);
@@ -61,7 +61,7 @@ impl Engine {
     }
 
     /// A link to the open run, or to both runs of a comparison, at the moment that is shown.
-    pub(super) fn share(&self, says: &str, with_lesson: bool) -> Update {
+    pub(super) fn share(&self, says: &str, with_lesson: bool) -> WorkerUpdate {
         let lesson = self.session.as_ref().filter(|_| with_lesson).map(|session| session.lesson().id.clone());
         let link = self.newest().comparison_link(self.compared_journal().as_ref(), self.lab.now(), lesson, says);
         HistoryUpdate::Link(link.map_err(|error| match error {

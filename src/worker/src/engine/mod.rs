@@ -14,6 +14,7 @@ mod link;
 mod open;
 mod playback;
 pub mod reference;
+mod released;
 mod requests;
 mod restore;
 mod resume;
@@ -39,10 +40,10 @@ use code::CodeState;
 use history::History;
 use ottla_lab::{
     Lab,
-    protocol::{LabView, LessonStatus, Running},
+    protocol::{LessonStatus, Running},
 };
 use ottla_lesson::{AutoPause, GoalState, PauseReason, Session};
-use ottla_view::messages::Update;
+use ottla_view::{DiagramView, messages::WorkerUpdate};
 use playback::Playback;
 use run::RunWriter;
 use screen::Screen;
@@ -89,7 +90,7 @@ pub struct Engine {
     reported: Option<usize>,
     since_view_us: u64,
     since_goals_us: u64,
-    last_view: LabView,
+    last_view: DiagramView,
     /// The partitions that the page shows in detail, such as `orders-7`.
     looked_at: BTreeSet<String>,
     last_running: Vec<Option<Running>>,
@@ -105,7 +106,7 @@ pub struct Engine {
     /// The screen from before a reload, until it is sent to the page.
     past: Option<Screen>,
     /// Extra greeting messages for a reopened lab.
-    opening: Vec<Update>,
+    opening: Vec<WorkerUpdate>,
     /// The learner's source files and their test.
     code: CodeState,
     /// The latest check of a challenge's solution.

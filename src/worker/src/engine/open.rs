@@ -5,12 +5,12 @@ use super::{
     playback::Playback, run::RunWriter, screen::Screen,
 };
 use crate::{messages::msg, store::StoredLab};
-use ottla_lab::{
-    Lab, LabConfig, LabError,
-    protocol::{LabInput, LabView},
+use ottla_lab::{Lab, LabConfig, LabError, protocol::LabInput};
+use ottla_lesson::{AutoPause, LessonDefinition, Session};
+use ottla_view::{
+    DiagramView,
+    messages::{DiagramUpdate, Notice, SessionUpdate, WorkerUpdate},
 };
-use ottla_lesson::{AutoPause, Lesson, Session};
-use ottla_view::messages::{Notice, SessionUpdate, Update};
 use ottla_world::Time;
 use std::collections::BTreeSet;
 
@@ -33,7 +33,7 @@ impl Engine {
 
     /// Like [`Engine::open_with`], with a lesson that the caller has loaded.
     pub(crate) fn open_lesson(
-        lesson: Option<Lesson>,
+        lesson: Option<LessonDefinition>,
         stored: Option<&StoredLab>,
         sandbox: LabConfig,
     ) -> Result<Engine, String> {
@@ -43,7 +43,7 @@ impl Engine {
             Some(stored) => {
                 Lab::reopen(stored.meta.config.clone(), stored.disks.clone(), Time::from_micros(stored.meta.now_us))
             }
-            None => Lab::new(lesson.as_ref().map_or(sandbox, Lesson::lab_config)),
+            None => Lab::new(lesson.as_ref().map_or(sandbox, |lesson| lesson.lab_config())),
         };
         let mut lab = lab.map_err(|e: LabError| e.to_string())?;
         lab.settle();
@@ -56,7 +56,7 @@ impl Engine {
             lab.apply(&LabInput::OpenTerminal);
         }
         let auto_pause = lesson.as_ref().map(|lesson| AutoPause::new(lesson, lab.now())).unwrap_or_default();
-        let session = lesson.map(|lesson| Session::new(lesson, done));
+        let session = lesson.map(|lesson| Session::from_definition(lesson, done));
         Ok(Engine { restored: stored.is_some(), ..Engine::over(lab, session, auto_pause, terminals) })
     }
 
@@ -90,7 +90,7 @@ impl Engine {
             reported: None,
             since_view_us: VIEW_EVERY_US,
             since_goals_us: GOALS_EVERY_US,
-            last_view: LabView::default(),
+            last_view: DiagramView::default(),
             looked_at: BTreeSet::new(),
             last_running: Vec::new(),
             last_goals: Vec::new(),
@@ -109,7 +109,7 @@ impl Engine {
     }
 
     /// The initial messages for a page that has just opened this lab.
-    pub fn initial_updates(&mut self) -> Vec<Update> {
+    pub(crate) fn first_messages(&mut self) -> Vec<WorkerUpdate> {
         self.start_history();
         let lesson = self.session.as_ref().map(|s| s.lesson().id.clone());
         let (restored, terminals) = (self.restored, self.terminals);
@@ -117,32 +117,37 @@ impl Engine {
         all.extend(self.variant_update());
         if self.lab.is_concealed() {
             // The page must know of the concealment before any event arrives.
-            all.push(ottla_view::messages::ClusterUpdate::View(Box::new(self.lab.picture(&self.looked_at))).into());
+            all.push(DiagramUpdate::Shown(Box::new(self.lab.diagram(&self.looked_at))).into());
         }
         all.extend(self.past());
         all.append(&mut self.opening);
         all.extend(self.news(AT_ONCE));
         all.extend(self.left_runs());
         let other_version = self.playback.other_version.take();
-        all.extend(other_version.map(|version| Update::Session(SessionUpdate::Notice(Notice::OtherVersion(version)))));
+        all.extend(
+            other_version.map(|version| WorkerUpdate::Session(SessionUpdate::Notice(Notice::OtherVersion(version)))),
+        );
         all
     }
 }
 
 /// Looks a lesson up in the embedded course. The worker must not reach this, or every lesson would be linked into the engine.
-pub(super) fn embedded_lesson(id: Option<&str>) -> Result<Option<Lesson>, String> {
-    id.map(Lesson::played).transpose().map_err(|error| error.to_string())
+pub(super) fn embedded_lesson(id: Option<&str>) -> Result<Option<LessonDefinition>, String> {
+    id.map(LessonDefinition::played).transpose().map_err(|error| error.to_string())
 }
 
 /// Gives a challenge the variant of a lab with this seed.
-pub(crate) fn in_variant(lesson: Option<Lesson>, seed: Option<u64>) -> Result<Option<Lesson>, String> {
+pub(crate) fn in_variant(
+    lesson: Option<LessonDefinition>,
+    seed: Option<u64>,
+) -> Result<Option<LessonDefinition>, String> {
     match (lesson, seed) {
         (Some(lesson), Some(seed)) => lesson.into_variant(seed).map(Some).map_err(|error| error.to_string()),
         (lesson, _) => Ok(lesson),
     }
 }
 
-fn set_up(lab: &mut Lab, lesson: &Lesson) -> Result<(), String> {
+fn set_up(lab: &mut Lab, lesson: &LessonDefinition) -> Result<(), String> {
     for script in &lesson.setup {
         let Some(spawned) = lab.apply(&LabInput::Run { script: script.clone(), stdin: None }) else { continue };
         let limit = lab.now().plus_millis(60_000);

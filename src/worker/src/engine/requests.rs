@@ -4,15 +4,15 @@ use super::{AT_ONCE, Engine, MAX_WATCHED_PARTITIONS};
 use ottla_view::{
     LabInput,
     messages::{
-        ClockRequest, HistoryRequest, InputRequest, InspectRequest, InspectUpdate, LessonRequest, Request,
-        TerminalUpdate, Update,
+        ClockRequest, HistoryRequest, InputRequest, InspectRequest, InspectUpdate, LessonRequest, TerminalUpdate,
+        WorkerRequest, WorkerUpdate,
     },
 };
 
 impl Engine {
     /// Handles a message from the page. The host handles the messages that open another lab, access storage or trigger
     /// a panic.
-    pub fn handle_request(&mut self, message: &Request) -> Vec<Update> {
+    pub(crate) fn respond(&mut self, message: &WorkerRequest) -> Vec<WorkerUpdate> {
         if let Some(updates) = self.handle_in_test_run(message) {
             return updates;
         }
@@ -25,19 +25,19 @@ impl Engine {
             self.follow_disk();
         }
         match message {
-            Request::Input(request) => self.handle_input(request),
-            Request::Clock(request) => self.handle_clock(request),
-            Request::Lesson(request) => self.handle_lesson(request),
-            Request::History(request) => self.handle_history(request),
-            Request::Inspect(request) => self.handle_inspect(request),
-            Request::Files(request) => vec![self.handle_files(request).into()],
-            Request::Code(request) => self.handle_code(request),
-            Request::Challenge(request) => self.handle_challenge(request),
-            Request::Session(_) => Vec::new(),
+            WorkerRequest::Input(request) => self.handle_input(request),
+            WorkerRequest::Clock(request) => self.handle_clock(request),
+            WorkerRequest::Lesson(request) => self.handle_lesson(request),
+            WorkerRequest::History(request) => self.handle_history(request),
+            WorkerRequest::Inspect(request) => self.handle_inspect(request),
+            WorkerRequest::Files(request) => vec![self.handle_files(request).into()],
+            WorkerRequest::Code(request) => self.handle_code(request),
+            WorkerRequest::Challenge(request) => self.handle_challenge(request),
+            _ => Vec::new(),
         }
     }
 
-    fn handle_input(&mut self, request: &InputRequest) -> Vec<Update> {
+    fn handle_input(&mut self, request: &InputRequest) -> Vec<WorkerUpdate> {
         match request {
             InputRequest::Apply(input) => self.input(input),
             InputRequest::Complete { terminal, before } => {
@@ -46,7 +46,7 @@ impl Engine {
         }
     }
 
-    fn handle_clock(&mut self, request: &ClockRequest) -> Vec<Update> {
+    fn handle_clock(&mut self, request: &ClockRequest) -> Vec<WorkerUpdate> {
         match request {
             ClockRequest::Play => {
                 self.auto_pause.let_go(&self.lab);
@@ -66,7 +66,7 @@ impl Engine {
         }
     }
 
-    fn handle_lesson(&mut self, request: &LessonRequest) -> Vec<Update> {
+    fn handle_lesson(&mut self, request: &LessonRequest) -> Vec<WorkerUpdate> {
         match request {
             LessonRequest::Predict { question, .. } => {
                 self.auto_pause.answered(*question);
@@ -85,7 +85,7 @@ impl Engine {
         }
     }
 
-    fn handle_inspect(&mut self, request: &InspectRequest) -> Vec<Update> {
+    fn handle_inspect(&mut self, request: &InspectRequest) -> Vec<WorkerUpdate> {
         match request {
             InspectRequest::Look(partitions) => {
                 self.looked_at = partitions.iter().take(MAX_WATCHED_PARTITIONS).cloned().collect();
@@ -99,7 +99,7 @@ impl Engine {
                 .xray_exchange(*line, *number)
                 .map(Box::new)
                 .map(InspectUpdate::XrayExchange)
-                .map(Update::from)
+                .map(WorkerUpdate::from)
                 .into_iter()
                 .collect(),
             InspectRequest::Why(_) if self.newest().is_concealed() => vec![InspectUpdate::Why(None).into()],
@@ -116,7 +116,7 @@ impl Engine {
     }
 
     /// Branches if the history is shown, and lets a typed line find the editor's text on the disk.
-    pub(super) fn prepare_input(&mut self, input: &LabInput) -> Vec<Update> {
+    pub(super) fn prepare_input(&mut self, input: &LabInput) -> Vec<WorkerUpdate> {
         self.follow_disk();
         let updates = self.begin_run();
         self.playback.leave();
@@ -128,7 +128,7 @@ impl Engine {
     }
 
     /// Applies a user's input to the lab.
-    fn input(&mut self, input: &LabInput) -> Vec<Update> {
+    fn input(&mut self, input: &LabInput) -> Vec<WorkerUpdate> {
         let mut all = self.prepare_input(input);
         if *input == LabInput::OpenTerminal {
             self.terminals += 1;
@@ -136,7 +136,7 @@ impl Engine {
         self.auto_pause.stepped(input, self.lab.now());
         self.times.does(&self.lab, input);
         self.lab.apply(input);
-        all.extend(self.upload_outcome(input).map(Update::from));
+        all.extend(self.upload_outcome(input).map(WorkerUpdate::from));
         if let (Some(until), late_us @ 1..) = (self.clock.target(self.lab.now(), 0), std::mem::take(&mut self.late_us))
         {
             self.pass(until + late_us);
@@ -147,12 +147,12 @@ impl Engine {
 }
 
 /// Whether a request shows the lab's files or hands them out.
-fn reads_files(request: &Request) -> bool {
+fn reads_files(request: &WorkerRequest) -> bool {
     matches!(
         request,
-        Request::Files(_)
-            | Request::Input(InputRequest::Complete { .. })
-            | Request::History(HistoryRequest::Share { .. })
-            | Request::Inspect(InspectRequest::DownloadJournal)
+        WorkerRequest::Files(_)
+            | WorkerRequest::Input(InputRequest::Complete { .. })
+            | WorkerRequest::History(HistoryRequest::Share { .. })
+            | WorkerRequest::Inspect(InspectRequest::DownloadJournal)
     )
 }

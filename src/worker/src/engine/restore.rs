@@ -6,7 +6,7 @@ use ottla_lab::{
     Lab,
     protocol::{LabInput, LabView, PartitionRow},
 };
-use ottla_view::messages::{LeaderChange, TerminalUpdate, Update};
+use ottla_view::messages::{LeaderChange, TerminalUpdate, WorkerUpdate};
 
 /// The timeout for replicas to rejoin the ISR, and for a command to finish, in milliseconds of virtual time.
 const SETTLE_TIMEOUT_MS: u64 = 20_000;
@@ -27,7 +27,7 @@ impl Engine {
     }
 
     /// The saved terminal text, and the partitions whose leader differs from the saved one.
-    pub(super) fn past(&mut self) -> Option<Update> {
+    pub(super) fn past(&mut self) -> Option<WorkerUpdate> {
         let screen = self.past.take()?;
         let view = self.lab.view();
         let now =

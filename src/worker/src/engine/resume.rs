@@ -10,8 +10,8 @@ use super::{
 };
 use crate::store::{StorageSlot, StoreOp, StoredLab};
 use ottla_lab::{DiskContents, Lab, LabConfig, LabJournal, protocol::LabInput};
-use ottla_lesson::{AutoPause, Lesson, Session};
-use ottla_view::messages::{Notice, RecoveryReason, SessionUpdate, Update};
+use ottla_lesson::{AutoPause, LessonDefinition, Session};
+use ottla_view::messages::{Notice, RecoveryReason, SessionUpdate, WorkerUpdate};
 use ottla_world::{Content, JournalEntry, JournalHeader, Time};
 use serde::{Deserialize, Serialize};
 
@@ -63,7 +63,7 @@ impl Engine {
 
     /// Like [`Engine::reopen`], with a lesson that the caller has loaded.
     pub(crate) fn reopen_lesson(
-        lesson: Option<Lesson>,
+        lesson: Option<LessonDefinition>,
         saved: &StoredLab,
         place: StorageSlot,
         values: &RunValues,
@@ -84,7 +84,7 @@ impl Engine {
         Ok(engine)
     }
 
-    fn recovery_notice(&self, reason: RecoveryReason) -> Update {
+    fn recovery_notice(&self, reason: RecoveryReason) -> WorkerUpdate {
         SessionUpdate::Notice(Notice::Recovered {
             reason,
             can_restart_step: self.session.is_some() && !self.is_step_start_lost(None),
@@ -104,7 +104,11 @@ struct StoredRun<'a> {
 }
 
 impl StoredRun<'_> {
-    fn resume(&self, lesson: Option<Lesson>, is_late: &mut dyn FnMut() -> bool) -> Result<Engine, RecoveryReason> {
+    fn resume(
+        &self,
+        lesson: Option<LessonDefinition>,
+        is_late: &mut dyn FnMut() -> bool,
+    ) -> Result<Engine, RecoveryReason> {
         let text = self.values.journal.as_deref().and_then(|text| run::read(text, self.place));
         let journal = text.and_then(|text| LabJournal::parse(text).ok()).ok_or(RecoveryReason::NoJournal)?;
         if journal.header.other_version().is_some() {
@@ -113,7 +117,7 @@ impl StoredRun<'_> {
         let (lab, recovery) = self.origin(&journal)?;
         let is_untouched = !journal.entries.iter().skip(lab.entries().len()).any(|entry| is_user_input(&entry.input));
         let auto_pause = lesson.as_ref().map(|lesson| AutoPause::new(lesson, lab.now())).unwrap_or_default();
-        let session = lesson.map(|lesson| Session::new(lesson, Default::default()));
+        let session = lesson.map(|lesson| Session::from_definition(lesson, Default::default()));
         let mut engine = Engine::over(lab, session, auto_pause, 0);
         let screen = recovery.as_ref().map(|recovery| recovery.screen.clone()).unwrap_or_default();
 
@@ -126,7 +130,7 @@ impl StoredRun<'_> {
             return Err(RecoveryReason::EngineChanged);
         }
         if let (None, Some(session)) = (&self.progress.session, &mut player.moment.session) {
-            *session = Session::new(session.lesson().clone(), self.saved.meta.goals.clone());
+            *session = Session::from_definition(session.definition().clone(), self.saved.meta.goals.clone());
         }
 
         engine.opening = player.take_resume_messages();
@@ -177,7 +181,7 @@ impl StoredRun<'_> {
     }
 
     /// Starts the cluster from the stored disks, as after a power cut.
-    fn recover(&self, lesson: Option<Lesson>, reason: RecoveryReason) -> Result<Engine, String> {
+    fn recover(&self, lesson: Option<LessonDefinition>, reason: RecoveryReason) -> Result<Engine, String> {
         let mut saved = self.saved.clone();
         // The record is only written when the disks change, so they are the same at the resume point.
         saved.meta.now_us = self.now_us();

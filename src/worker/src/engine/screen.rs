@@ -3,7 +3,7 @@
 
 use crate::store::{StorageSlot, StoreOp};
 use ottla_lab::protocol::{CommandMark, LabView, Severity, TerminalChunk, TerminalStream};
-use ottla_view::messages::{TerminalUpdate, Update};
+use ottla_view::messages::{TerminalUpdate, WorkerUpdate};
 use serde::{Deserialize, Serialize};
 
 /// The format version that this release writes.
@@ -124,8 +124,11 @@ impl Screen {
     }
 
     /// The messages that fill empty terminals with this text and its X-ray buttons.
-    pub(super) fn messages(&self) -> [Update; 2] {
-        [Update::Terminal(TerminalUpdate::Output(self.chunks())), Update::Terminal(TerminalUpdate::Marks(self.marks()))]
+    pub(super) fn messages(&self) -> [WorkerUpdate; 2] {
+        [
+            WorkerUpdate::Terminal(TerminalUpdate::Output(self.chunks())),
+            WorkerUpdate::Terminal(TerminalUpdate::Marks(self.marks())),
+        ]
     }
 
     fn pieces(&self) -> impl Iterator<Item = (u32, &Piece)> {

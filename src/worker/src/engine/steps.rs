@@ -1,13 +1,13 @@
 //! The steps and tasks of the open lesson. The engine alone decides on them, and sends the page each new verdict.
 
 use super::{AT_ONCE, Engine};
-use ottla_lesson::{Lesson, Session};
-use ottla_view::messages::{LessonUpdate, PauseReason, Update};
+use ottla_lesson::{LessonDefinition, Session};
+use ottla_view::messages::{LessonUpdate, PauseReason, WorkerUpdate};
 use std::collections::BTreeSet;
 
 impl Engine {
     /// The learner opens a step. Paging through the steps while looking at the history changes nothing.
-    pub(super) fn begin_step(&mut self, step: u32) -> Vec<Update> {
+    pub(super) fn begin_step(&mut self, step: u32) -> Vec<WorkerUpdate> {
         if self.times.is_away() {
             return Vec::new();
         }
@@ -21,7 +21,7 @@ impl Engine {
     }
 
     /// Continues from the progress that an earlier release stored in the window, unless the engine has its own.
-    pub(super) fn import_progress(&mut self, step: u32, tasks: &[u32]) -> Vec<Update> {
+    pub(super) fn import_progress(&mut self, step: u32, tasks: &[u32]) -> Vec<WorkerUpdate> {
         let Some(session) = &mut self.session else { return Vec::new() };
         session.import(step, tasks, &self.lab);
         let step = session.step();
@@ -29,25 +29,25 @@ impl Engine {
     }
 
     /// Goes back to the start of `step`, or of the open step. What was done since stays available as another branch.
-    pub(super) fn restart_step(&mut self, step: Option<u32>) -> Vec<Update> {
+    pub(super) fn restart_step(&mut self, step: Option<u32>) -> Vec<WorkerUpdate> {
         if !self.rewind_to_step_start(step) {
             return Vec::new();
         }
         let mut all = vec![LessonUpdate::Again { terminals: self.terminals }.into()];
         all.extend(self.screen.messages());
-        all.push(self.journal_update());
+        all.push(self.journal_message().into());
         all.extend(self.run_updates());
         all.extend(self.news(AT_ONCE));
         all
     }
 
     /// Shows a lesson beside a shared run. A link has no record of the steps, so they are inferred from what was done.
-    pub(super) fn attach_lesson(&mut self, lesson: Lesson) {
-        self.session.insert(Session::new(lesson, BTreeSet::new())).infer_progress(&self.lab);
+    pub(super) fn attach_lesson(&mut self, lesson: LessonDefinition) {
+        self.session.insert(Session::from_definition(lesson, BTreeSet::new())).infer_progress(&self.lab);
     }
 
     /// The verdict on the moment that is shown, if it has changed.
-    pub(super) fn progress(&mut self) -> Option<Update> {
+    pub(super) fn progress(&mut self) -> Option<WorkerUpdate> {
         let is_past = self.times.is_away();
         if let Some(newest) = self.times.newest().and_then(|newest| newest.session.as_ref()) {
             self.session.get_or_insert_with(|| newest.clone()).rewind(newest, &self.lab);

@@ -229,12 +229,12 @@ fn pictures_of_many_replicas_come_less_often_and_hold_their_last_records_only() 
     let pictures = pictures.collect::<Vec<_>>();
     assert_eq!(pictures.len(), 2, "one in 900 ms");
     let all = engine.lab().view();
-    let last = |view: &LabView| {
+    let last = |view: &ottla_view::LabView| {
         let replicas = view.brokers.iter().flat_map(|broker| &broker.replicas);
         replicas.map(|replica| replica.cells.last().cloned()).collect::<Vec<_>>()
     };
     assert_eq!(last(pictures[1]), last(&all));
-    let max = |view: &LabView| view.brokers.iter().flat_map(|b| &b.replicas).map(|r| r.cells.len()).max();
+    let max = |view: &ottla_view::LabView| view.brokers.iter().flat_map(|b| &b.replicas).map(|r| r.cells.len()).max();
     assert!(max(pictures[1]) == Some(1) && max(&all) > Some(1));
     // An inspected partition is sent immediately, in full detail.
     let fullest = all.brokers[0].replicas.iter().max_by_key(|replica| replica.cells.len()).unwrap();

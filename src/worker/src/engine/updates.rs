@@ -3,11 +3,13 @@
 use super::{Engine, GOALS_EVERY_US, SLOWEST_VIEW_EVERY_US, VIEW_EVERY_US, VIEW_EVERY_US_PER_REPLICA};
 use ottla_lab::protocol::replicas;
 use ottla_lesson::GoalState;
-use ottla_view::messages::{ClusterUpdate, GoalRow, LessonUpdate, Notice, SessionUpdate, TerminalUpdate, Update};
+use ottla_view::messages::{
+    ClusterUpdate, DiagramUpdate, GoalRow, LessonUpdate, Notice, SessionUpdate, TerminalUpdate, WorkerUpdate,
+};
 
 impl Engine {
     /// Collects the updates for the page: terminal text immediately, views and goals at intervals.
-    pub(super) fn news(&mut self, elapsed_us: u64) -> Vec<Update> {
+    pub(super) fn news(&mut self, elapsed_us: u64) -> Vec<WorkerUpdate> {
         let is_past = self.times.is_away();
         let lines = if is_past { Vec::new() } else { self.unsent_journal_lines() };
         let mut has_acted = !lines.is_empty();
@@ -35,7 +37,7 @@ impl Engine {
         }
         // In the history, these were already sent when they happened.
         if !is_past {
-            all.extend(editing.into_iter().map(TerminalUpdate::Edit).map(Update::from));
+            all.extend(editing.into_iter().map(TerminalUpdate::Edit).map(WorkerUpdate::from));
             if !events.is_empty() {
                 self.times.happened(&events);
                 all.push(ClusterUpdate::Events(events).into());
@@ -44,12 +46,12 @@ impl Engine {
         self.since_view_us = self.since_view_us.saturating_add(elapsed_us);
         if self.since_view_us >= self.view_every_us() {
             self.since_view_us = 0;
-            let view = self.lab.picture(&self.looked_at);
+            let view = self.lab.diagram(&self.looked_at);
             if view != self.last_view {
                 self.screen.see(&view);
                 self.times.booked(&view);
                 self.last_view = view.clone();
-                all.push(ClusterUpdate::View(Box::new(view)).into());
+                all.push(DiagramUpdate::Shown(Box::new(view)).into());
                 all.extend(self.beside());
             }
         }
@@ -81,13 +83,13 @@ impl Engine {
         (replicas * VIEW_EVERY_US_PER_REPLICA).clamp(VIEW_EVERY_US, SLOWEST_VIEW_EVERY_US)
     }
 
-    pub(super) fn goals(&mut self) -> Vec<Update> {
+    pub(super) fn goals(&mut self) -> Vec<WorkerUpdate> {
         self.share_drafts();
         let Some(session) = &mut self.session else { return Vec::new() };
         let (goals, said) = session.look(&self.lab);
         let is_past = self.times.is_away();
-        let mut all: Vec<Update> =
-            said.into_iter().filter(|_| !is_past).map(LessonUpdate::Say).map(Update::from).collect();
+        let mut all: Vec<WorkerUpdate> =
+            said.into_iter().filter(|_| !is_past).map(LessonUpdate::Say).map(WorkerUpdate::from).collect();
         if goals != self.last_goals {
             self.last_goals = goals.clone();
             all.push(LessonUpdate::Goals(goals.into_iter().map(row).collect()).into());

@@ -2,26 +2,26 @@
 
 use super::{Shared, handover, now_ms, python};
 use gloo_timers::future::TimeoutFuture;
-use ottla_view::messages::{CodeRequest, CodeUpdate, Request};
+use ottla_view::messages::{CodeRequest, CodeUpdate, WorkerRequest};
 use wasm_bindgen_futures::spawn_local;
 
 /// The length of a time slice, in milliseconds. Browsers wait at least 4 ms between two slices.
 const SLICE_MS: f64 = 60.0;
 
 /// Handles a request. The view polls, so only a change of the code triggers a save.
-pub(super) fn handle(shared: &Shared, request: &Request) {
+pub(super) fn handle(shared: &Shared, request: &WorkerRequest) {
     let host = &mut *shared.borrow_mut();
     let Some(engine) = &mut host.engine else {
-        if let Request::Code(CodeRequest::CodeQuery { id, .. }) = *request {
+        if let WorkerRequest::Code(CodeRequest::CodeQuery { id, .. }) = *request {
             host.port.post(&CodeUpdate::CodeResponse { id, response: None }.into());
         }
         return;
     };
-    let needs_python = matches!(request, Request::Code(CodeRequest::CodeQuery { .. }));
+    let needs_python = matches!(request, WorkerRequest::Code(CodeRequest::CodeQuery { .. }));
     if needs_python {
         python::preload();
     }
-    let updates = engine.handle_request(request);
+    let updates = engine.respond(request);
     handover::request_applied();
     if engine.has_unstored_code() {
         host.keeping.hurry();
@@ -48,7 +48,7 @@ fn run_slice(shared: &Shared) -> bool {
     let Some(engine) = &mut host.engine else { return false };
     let deadline_ms = now_ms() + SLICE_MS;
     while engine.is_testing() && now_ms() < deadline_ms {
-        engine.advance_test().iter().for_each(|update| host.port.post(update));
+        engine.test_slice().iter().for_each(|update| host.port.post(update));
     }
     engine.is_testing()
 }

@@ -14,7 +14,7 @@ use super::{
 use gloo_timers::future::TimeoutFuture;
 use ottla_view::{
     envelope::{decode, encode},
-    messages::{Request, SessionRequest},
+    messages::{SessionRequest, WorkerRequest},
 };
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
@@ -111,7 +111,7 @@ fn edit(change: impl FnOnce(&mut Handover)) {
     }
 }
 
-pub(super) fn request_started(request: &Request) {
+pub(super) fn request_started(request: &WorkerRequest) {
     if has_chunk() {
         return;
     }
@@ -120,8 +120,8 @@ pub(super) fn request_started(request: &Request) {
         record.received += 1;
         (record.current, record.is_current_announced) = (Some(json), false);
         match *request {
-            Request::Session(SessionRequest::AwaitApplied { id }) => record.awaited[0] = Some(id),
-            Request::Session(SessionRequest::AwaitSaved { id }) => record.awaited[1] = Some(id),
+            WorkerRequest::Session(SessionRequest::AwaitApplied { id }) => record.awaited[0] = Some(id),
+            WorkerRequest::Session(SessionRequest::AwaitSaved { id }) => record.awaited[1] = Some(id),
             _ => {}
         }
     });
@@ -184,8 +184,8 @@ impl Handover {
                 (Call::OpenRun(run), _) => engine = run.repeat().await,
                 (Call::Request(json), Some(engine)) => {
                     let request = parse(&json);
-                    engine.before_request(&request);
-                    engine.handle_request(&request);
+                    engine.announce(&request);
+                    engine.respond(&request);
                 }
                 (Call::Advance(elapsed_us), Some(engine)) => drop(super::advance(engine, elapsed_us)),
                 (Call::Sync, Some(engine)) => engine.sync(),
@@ -206,6 +206,6 @@ impl Handover {
     }
 }
 
-fn parse(json: &str) -> Request {
+fn parse(json: &str) -> WorkerRequest {
     decode(json).expect_throw("both workers are of one build")
 }

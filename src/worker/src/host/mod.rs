@@ -20,8 +20,8 @@ use crate::{
 };
 use gloo_timers::callback::Interval;
 use ottla_view::messages::{
-    ClockRequest, FilesUpdate, InspectRequest, InspectUpdate, LessonRequest, Notice, Request, SessionRequest,
-    SessionUpdate, Update,
+    ClockRequest, FilesUpdate, InspectRequest, InspectUpdate, LessonRequest, Notice, SessionRequest, SessionUpdate,
+    WorkerRequest, WorkerUpdate,
 };
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::{JsCast, UnwrapThrowExt};
@@ -34,7 +34,7 @@ const TICK_MS: u32 = 33;
 const PAGE_BYTES: usize = 64 << 10;
 
 struct Host {
-    port: Port<Update>,
+    port: Port<WorkerUpdate>,
     engine: Option<Engine>,
     keeping: SaveQueue,
     opening: bool,
@@ -58,7 +58,7 @@ struct Host {
 type Shared = Rc<RefCell<Host>>;
 
 impl Host {
-    fn post_all(&self, messages: &[Update]) {
+    fn post_all(&self, messages: &[WorkerUpdate]) {
         messages.iter().for_each(|message| self.port.post(message));
     }
 
@@ -106,7 +106,7 @@ fn serve(host: Shared) {
     Interval::new(TICK_MS, move || tick(&ticking)).forget();
     let taking = host.clone();
     port::on_file(move |file| labs::open_file(&taking, file));
-    port::serve(|_: Port<Update>| {
+    port::serve(|_: Port<WorkerUpdate>| {
         move |request| {
             handover::request_started(&request);
             dispatch(&host, request, false);
@@ -122,36 +122,38 @@ fn now_ms() -> f64 {
 }
 
 /// Handles a request. `is_announced` means that the previous worker has sent the updates that precede it.
-fn dispatch(host: &Shared, message: Request, is_announced: bool) {
+fn dispatch(host: &Shared, message: WorkerRequest, is_announced: bool) {
     match message {
-        Request::Session(request) => handle_session(host, request),
-        Request::Code(_) | Request::Challenge(_) => code::handle(host, &message),
-        Request::Lesson(LessonRequest::TryAgain) if is_step_start_lost(host, None) => {
+        WorkerRequest::Session(request) => handle_session(host, request),
+        WorkerRequest::Code(_) | WorkerRequest::Challenge(_) => code::handle(host, &message),
+        WorkerRequest::Lesson(LessonRequest::TryAgain) if is_step_start_lost(host, None) => {
             handle_session(host, SessionRequest::Reset)
         }
-        Request::Lesson(LessonRequest::GoBackTo { step }) if is_step_start_lost(host, Some(step)) => {
+        WorkerRequest::Lesson(LessonRequest::GoBackTo { step }) if is_step_start_lost(host, Some(step)) => {
             handle_session(host, SessionRequest::Reset)
         }
         // The console polls, so its queries must not trigger a save as other requests do.
-        Request::Inspect(InspectRequest::Console { id, .. }) => {
+        WorkerRequest::Inspect(InspectRequest::Console { id, .. }) => {
             let mut host = host.borrow_mut();
-            let answer = host.engine.as_mut().map(|engine| engine.handle_request(&message));
+            let answer = host.engine.as_mut().map(|engine| engine.respond(&message));
             handover::request_applied();
             host.post_all(&answer.unwrap_or_else(|| vec![InspectUpdate::Console { id, response: None }.into()]));
         }
         other => {
-            if matches!(other, Request::History(_)) {
+            if matches!(other, WorkerRequest::History(_)) {
                 python::check_again();
             }
             let mut host_now = host.borrow_mut();
-            let rests =
-                matches!(other, Request::Clock(ClockRequest::Pause) | Request::Clock(ClockRequest::Hidden(true)));
-            let foretold = host_now.engine.as_mut().map(|engine| engine.before_request(&other)).unwrap_or_default();
+            let rests = matches!(
+                other,
+                WorkerRequest::Clock(ClockRequest::Pause) | WorkerRequest::Clock(ClockRequest::Hidden(true))
+            );
+            let foretold = host_now.engine.as_mut().map(|engine| engine.announce(&other)).unwrap_or_default();
             if !is_announced {
                 host_now.post_all(&foretold);
             }
             handover::request_announced();
-            let messages = host_now.engine.as_mut().map(|engine| engine.handle_request(&other)).unwrap_or_default();
+            let messages = host_now.engine.as_mut().map(|engine| engine.respond(&other)).unwrap_or_default();
             handover::request_applied();
             host_now.post_all(&messages);
             host_now.keeping.hurry();
@@ -273,7 +275,7 @@ fn tick(shared: &Shared) {
     saving::keep(shared, now);
 }
 
-fn advance(engine: &mut Engine, elapsed_us: u64) -> Vec<Update> {
+fn advance(engine: &mut Engine, elapsed_us: u64) -> Vec<WorkerUpdate> {
     python::hold_time(engine.lab());
-    engine.advance(elapsed_us)
+    engine.advance_time(elapsed_us)
 }

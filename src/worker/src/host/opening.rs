@@ -17,7 +17,7 @@ use crate::{
 };
 use gloo_timers::future::TimeoutFuture;
 use ottla_lab::LabConfig;
-use ottla_lesson::Lesson;
+use ottla_lesson::LessonDefinition;
 use ottla_view::messages::Notice;
 use serde::{Deserialize, Serialize};
 use std::{collections::BTreeMap, rc::Rc};
@@ -134,7 +134,7 @@ fn owns_storage(host: &Host) -> bool {
     host.open_request.as_ref().is_some_and(|current| current.owns_storage)
 }
 
-async fn open_now(shared: &Shared, open_request: OpenRequest, lesson: Option<&Lesson>) {
+async fn open_now(shared: &Shared, open_request: OpenRequest, lesson: Option<&LessonDefinition>) {
     let mut found = if open_request.owns_storage {
         settle(shared).await;
         find(shared, &open_request).await
@@ -190,8 +190,8 @@ pub(super) async fn repeat(shared: &Shared, open_request: OpenRequest, opened: O
     let found = if is_saved { find(shared, &open_request).await } else { Found::default() };
     let mut engine = open_engine(&open_request, lesson, &found, false).ok()?;
     engine.restore_code(open_request.lab(), opened.code.as_deref());
-    engine.initial_updates();
-    engine.journal_update();
+    engine.first_messages();
+    engine.journal_message();
     engine.make_up_for(opened.waited_us);
     found.notice.into_iter().for_each(|notice| shared.borrow().notice(notice));
     Some(engine)
@@ -207,7 +207,7 @@ fn retry(shared: &Shared, mut open_request: OpenRequest) {
 
 fn open_engine(
     open_request: &OpenRequest,
-    lesson: Option<Lesson>,
+    lesson: Option<LessonDefinition>,
     found: &Found,
     after_crash: bool,
 ) -> Result<Engine, String> {
@@ -239,8 +239,8 @@ fn open_engine(
 }
 
 fn begin(host: &mut Host, mut engine: Engine, found: Found, code: Option<String>) {
-    host.post_all(&engine.initial_updates());
-    host.port.post(&engine.journal_update());
+    host.post_all(&engine.first_messages());
+    host.port.post(&engine.journal_message().into());
     found.notice.into_iter().for_each(|notice| host.notice(notice));
     host.last_tick_ms = now_ms();
     let waited_us = ((host.last_tick_ms - host.asked_ms) * 1000.0) as u64;

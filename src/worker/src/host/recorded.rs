@@ -7,8 +7,8 @@ use super::{
 };
 use crate::engine::Engine;
 use ottla_lab::Link;
-use ottla_lesson::Lesson;
-use ottla_view::messages::{Notice, SessionUpdate, Update};
+use ottla_lesson::LessonDefinition;
+use ottla_view::messages::{Notice, SessionUpdate, WorkerUpdate};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen_futures::spawn_local;
 
@@ -26,13 +26,13 @@ impl RecordedRun {
     }
 
     /// The run's engine, and its first updates for the page.
-    fn engine(&self, lesson: Option<Lesson>) -> Result<(Engine, Vec<Update>), String> {
+    fn engine(&self, lesson: Option<LessonDefinition>) -> Result<(Engine, Vec<WorkerUpdate>), String> {
         let (mut engine, target) = match self {
             RecordedRun::Journal(text) => (Engine::open_run(text)?, None),
             RecordedRun::Link(text) => Engine::open_link(text).map(|(engine, target)| (engine, Some(target)))?,
         };
-        let mut updates = engine.initial_updates();
-        updates.extend([engine.journal_update(), SessionUpdate::Notice(Notice::RecordedRun).into()]);
+        let mut updates = engine.first_messages();
+        updates.extend([engine.journal_message().into(), SessionUpdate::Notice(Notice::RecordedRun).into()]);
         updates.extend(target.map(|target| engine.show_link(target, lesson)).unwrap_or_default());
         Ok((engine, updates))
     }
@@ -63,7 +63,7 @@ pub(super) fn open(shared: &Shared, run: RecordedRun) {
     });
 }
 
-fn open_now(shared: &Shared, run: RecordedRun, lesson: Option<Lesson>) {
+fn open_now(shared: &Shared, run: RecordedRun, lesson: Option<LessonDefinition>) {
     saving::flush(shared);
     let opened = python::without_download(|| run.engine(lesson.clone()));
     if opened.is_some() {

@@ -11,7 +11,7 @@ use crate::store::StoreOp;
 use ottla_lab::{Lab, fault_test::FaultTest};
 use ottla_view::{
     FileError, LabInput, TestReport,
-    messages::{CodeRequest, CodeUpdate, Update},
+    messages::{CodeRequest, CodeUpdate, WorkerUpdate},
 };
 
 /// The name of the value that holds a lab's source files.
@@ -67,7 +67,7 @@ impl Engine {
         std::mem::take(&mut workspace.is_changed).then(|| StoreOp::Put { key, value: workspace.to_stored() })
     }
 
-    pub(super) fn handle_code(&mut self, request: &CodeRequest) -> Vec<Update> {
+    pub(super) fn handle_code(&mut self, request: &CodeRequest) -> Vec<WorkerUpdate> {
         match request {
             CodeRequest::CodeQuery { id, query } => {
                 let (response, mut all) = query::answer(self, query);
@@ -113,7 +113,7 @@ impl Engine {
     }
 
     /// The lesson's verdict after the code or a test result has changed.
-    fn code_verdict(&mut self) -> Vec<Update> {
+    fn code_verdict(&mut self) -> Vec<WorkerUpdate> {
         let mut all = self.goals();
         all.extend(self.progress());
         all

@@ -2,7 +2,7 @@
 
 use super::{Engine, check_write, state, test_run};
 use ottla_lab::{MAX_EDITED_BYTES, MAX_EDITED_FILES, fault_test::FaultTest};
-use ottla_view::{FileError, messages::Update};
+use ottla_view::{FileError, messages::WorkerUpdate};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
@@ -41,7 +41,7 @@ enum Refusal {
 }
 
 /// The response to a query, and the updates for the rest of the page. A refused query gets `{"error": reason}`.
-pub(super) fn answer(engine: &mut Engine, query: &str) -> (String, Vec<Update>) {
+pub(super) fn answer(engine: &mut Engine, query: &str) -> (String, Vec<WorkerUpdate>) {
     let result = match serde_json::from_str(query) {
         Ok(Query::State { digest }) => return (state::to_json(engine, &digest), Vec::new()),
         Ok(Query::Edit { lab, .. }) if lab != engine.code.lab => Err(Refusal::OtherLab),
@@ -58,7 +58,7 @@ pub(super) fn answer(engine: &mut Engine, query: &str) -> (String, Vec<Update>) 
     (json!({ "error": result.as_ref().err() }).to_string(), result.unwrap_or_default())
 }
 
-fn edit(engine: &mut Engine, path: &str, text: String) -> Result<Vec<Update>, Refusal> {
+fn edit(engine: &mut Engine, path: &str, text: String) -> Result<Vec<WorkerUpdate>, Refusal> {
     if text.len() > MAX_EDITED_BYTES {
         return Err(Refusal::TooLarge);
     }
@@ -78,7 +78,7 @@ fn edit(engine: &mut Engine, path: &str, text: String) -> Result<Vec<Update>, Re
     Ok(engine.code_verdict())
 }
 
-fn start_test(engine: &mut Engine) -> Result<Vec<Update>, Refusal> {
+fn start_test(engine: &mut Engine) -> Result<Vec<WorkerUpdate>, Refusal> {
     engine.share_drafts();
     let plan = engine.session.as_ref().and_then(|session| session.test_plan(&engine.lab)).ok_or(Refusal::NoTest)?;
     engine.code.test = Some(Box::new(FaultTest::new(plan)));
@@ -92,7 +92,7 @@ impl Engine {
     }
 
     /// Continues that test for a few milliseconds. Returns the lesson's verdict once the test has finished.
-    pub fn advance_test(&mut self) -> Vec<Update> {
+    pub(crate) fn test_slice(&mut self) -> Vec<WorkerUpdate> {
         if self.is_checking() {
             return self.advance_check();
         }

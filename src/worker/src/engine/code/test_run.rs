@@ -4,7 +4,9 @@
 use super::Engine;
 use crate::engine::{AT_ONCE, history::Player, link::play};
 use ottla_lab::LabJournal;
-use ottla_view::messages::{ClockRequest, CodeUpdate, HistoryUpdate, LessonRequest, LessonUpdate, Request, Update};
+use ottla_view::messages::{
+    ClockRequest, CodeUpdate, HistoryUpdate, LessonRequest, LessonUpdate, WorkerRequest, WorkerUpdate,
+};
 use ottla_world::Time;
 
 /// A failing run that is open.
@@ -14,7 +16,7 @@ pub(super) struct TestRun {
 }
 
 /// Shows the failing run of the last test, at the moment of its fault. Returns `None` if there is no such run.
-pub(super) fn open(own: &mut Engine) -> Option<Vec<Update>> {
+pub(super) fn open(own: &mut Engine) -> Option<Vec<WorkerUpdate>> {
     let report = own.code.report.clone()?;
     let failure = report.failure.as_ref()?;
     let journal = LabJournal::parse(&failure.journal).ok()?;
@@ -36,8 +38,9 @@ impl Engine {
         number: u32,
         mut engine: Engine,
         mut player: Player,
-    ) -> Vec<Update> {
-        let events = player.take_resume_messages().into_iter().filter(|update| matches!(update, Update::Cluster(_)));
+    ) -> Vec<WorkerUpdate> {
+        let events =
+            player.take_resume_messages().into_iter().filter(|update| matches!(update, WorkerUpdate::Cluster(_)));
         engine.was_played(player);
         let mut all = self.return_to_own_run();
         all.push(CodeUpdate::TestRun(Some(number)).into());
@@ -48,7 +51,7 @@ impl Engine {
     }
 
     /// Shows the newest moment of the learner's own run.
-    pub(in crate::engine) fn return_to_own_run(&mut self) -> Vec<Update> {
+    pub(in crate::engine) fn return_to_own_run(&mut self) -> Vec<WorkerUpdate> {
         let mut all = self.close_test_run();
         all.extend(self.leave_what_if());
         all.extend(self.return_to_present());
@@ -66,53 +69,53 @@ impl Engine {
     }
 
     /// Handles a request while a test run is shown. Returns `None` if the request is for the learner's own run.
-    pub(in crate::engine) fn handle_in_test_run(&mut self, request: &Request) -> Option<Vec<Update>> {
+    pub(in crate::engine) fn handle_in_test_run(&mut self, request: &WorkerRequest) -> Option<Vec<WorkerUpdate>> {
         let step = self.session.as_ref().map(|session| session.step());
         let engine = &mut self.code.test_run.as_mut()?.engine;
         match request {
-            Request::Code(_)
-            | Request::Challenge(_)
-            | Request::Session(_)
-            | Request::Lesson(LessonRequest::Hint { .. }) => None,
-            Request::Lesson(LessonRequest::Predict { question, .. }) => {
+            WorkerRequest::Code(_)
+            | WorkerRequest::Challenge(_)
+            | WorkerRequest::Session(_)
+            | WorkerRequest::Lesson(LessonRequest::Hint { .. }) => None,
+            WorkerRequest::Lesson(LessonRequest::Predict { question, .. }) => {
                 self.auto_pause.answered(*question);
                 Some(Vec::new())
             }
             // The page confirms the open step after each branch.
-            Request::Lesson(LessonRequest::Begin { step: opened }) if Some(*opened) == step => {
+            WorkerRequest::Lesson(LessonRequest::Begin { step: opened }) if Some(*opened) == step => {
                 self.last_status = None;
                 Some(self.progress().into_iter().collect())
             }
-            Request::Lesson(_) => {
+            WorkerRequest::Lesson(_) => {
                 let mut all = self.close_test_run();
-                all.retain(|update| !matches!(update, Update::Lesson(LessonUpdate::Progress(_))));
-                all.extend(self.handle_request(request));
+                all.retain(|update| !matches!(update, WorkerUpdate::Lesson(LessonUpdate::Progress(_))));
+                all.extend(self.respond(request));
                 Some(all)
             }
             _ => {
-                if let Request::Clock(ClockRequest::Hidden(hidden)) = request {
+                if let WorkerRequest::Clock(ClockRequest::Hidden(hidden)) = request {
                     self.clock.rest(*hidden);
                 }
-                Some(engine.handle_request(request))
+                Some(engine.respond(request))
             }
         }
     }
 
     /// Returns to the learner's own run.
-    pub(super) fn close_test_run(&mut self) -> Vec<Update> {
+    pub(super) fn close_test_run(&mut self) -> Vec<WorkerUpdate> {
         let Some(mut run) = self.code.test_run.take() else { return Vec::new() };
-        let mut all: Vec<Update> = run.engine.leave_what_if().into_iter().collect();
+        let mut all: Vec<WorkerUpdate> = run.engine.leave_what_if().into_iter().collect();
         all.push(CodeUpdate::TestRun(None).into());
         all.extend(self.all_updates());
         all
     }
 
     /// The updates that make a page show this run in place of another.
-    fn all_updates(&mut self) -> Vec<Update> {
+    fn all_updates(&mut self) -> Vec<WorkerUpdate> {
         self.forget_sent_updates();
         let mut all = vec![HistoryUpdate::GoesOnWith { terminals: self.terminals }.into()];
         all.extend(self.screen.messages());
-        all.push(self.journal_update());
+        all.push(self.journal_message().into());
         all.extend(self.run_updates());
         all.push(self.clock_message());
         all.extend(self.news(AT_ONCE));

@@ -3,6 +3,7 @@
 use super::*;
 use crate::store::memory::MemoryStore;
 use ottla_lab::MAX_EDITED_BYTES;
+use ottla_view::messages::Update;
 use ottla_view::messages::{HistoryRequest, HistoryUpdate, InputRequest, LessonRequest, TerminalUpdate};
 use serde_json::{Value, json};
 

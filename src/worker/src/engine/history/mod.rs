@@ -21,7 +21,7 @@ use ottla_lab::{Lab, protocol::LabInput};
 use ottla_lesson::Session;
 use ottla_view::{
     EventLine, LabView, RewindPosition, TerminalChunk,
-    messages::{HistoryRequest, HistoryUpdate, Notice, SessionUpdate, Update},
+    messages::{HistoryRequest, HistoryUpdate, Notice, SessionUpdate, WorkerUpdate},
 };
 use ottla_world::{JournalEntry, Time};
 
@@ -104,14 +104,14 @@ impl History {
     }
 
     /// Takes the timeline update for the page, if there is one.
-    pub(super) fn news(&mut self) -> Option<Update> {
+    pub(super) fn news(&mut self) -> Option<WorkerUpdate> {
         self.line.news()
     }
 }
 
 impl Engine {
     /// Handles the page's messages about history, branches, predictions and sharing.
-    pub(super) fn handle_history(&mut self, message: &HistoryRequest) -> Vec<Update> {
+    pub(super) fn handle_history(&mut self, message: &HistoryRequest) -> Vec<WorkerUpdate> {
         match message {
             HistoryRequest::Visit { at_us } => self.visit(*at_us),
             HistoryRequest::Now if self.times.is_compared() => self.visit(u64::MAX),
@@ -181,7 +181,7 @@ impl Engine {
     }
 
     /// Shows the lab as it was at `at_us`.
-    pub(super) fn visit(&mut self, at_us: u64) -> Vec<Update> {
+    pub(super) fn visit(&mut self, at_us: u64) -> Vec<WorkerUpdate> {
         let Some(begin) = self.times.checkpoints.begin() else { return Vec::new() };
         let at = Time::from_micros(at_us).max(begin);
         let newest = self.newest();
@@ -195,7 +195,7 @@ impl Engine {
     }
 
     /// Rewinds to just before the last user action that precedes the moment shown.
-    pub(super) fn undo(&mut self) -> Vec<Update> {
+    pub(super) fn undo(&mut self) -> Vec<WorkerUpdate> {
         let entries = self.lab.entries();
         let Some(mut inputs) = entries.iter().rposition(|entry| is_user_input(&entry.input)) else { return Vec::new() };
         // A command of several lines is one action.
@@ -214,7 +214,7 @@ impl Engine {
         checkpoints.moment(away.as_ref().map_or(&self.lab, |away| &away.newest.lab), at, inputs)
     }
 
-    fn look_at(&mut self, moment: Snapshot, undone: bool) -> Vec<Update> {
+    fn look_at(&mut self, moment: Snapshot, undone: bool) -> Vec<WorkerUpdate> {
         self.follow_what_if(moment.lab.now());
         let shown = self.show(moment);
         match &mut self.times.away {
@@ -236,7 +236,7 @@ impl Engine {
     }
 
     /// Returns to the newest state of the open run.
-    pub(super) fn return_to_present(&mut self) -> Vec<Update> {
+    pub(super) fn return_to_present(&mut self) -> Vec<WorkerUpdate> {
         let Some(away) = self.times.away.take() else { return Vec::new() };
         drop(self.show(*away.newest));
         self.clock.set(away.is_playing, self.clock.speed());
@@ -246,7 +246,7 @@ impl Engine {
     }
 
     /// Starts a new branch if an input is about to be applied in the past.
-    pub(super) fn begin_run(&mut self) -> Vec<Update> {
+    pub(super) fn begin_run(&mut self) -> Vec<WorkerUpdate> {
         let Some(away) = self.times.away.take() else { return Vec::new() };
         self.playback.leave();
         self.clock.set(away.is_playing, self.clock.speed());
@@ -255,7 +255,7 @@ impl Engine {
     }
 
     /// Starts a new branch at the moment that is shown.
-    fn part(&mut self) -> Vec<Update> {
+    fn part(&mut self) -> Vec<WorkerUpdate> {
         if self.times.is_away() {
             return self.begin_run();
         }
@@ -264,11 +264,11 @@ impl Engine {
         self.begun()
     }
 
-    fn begun(&mut self) -> Vec<Update> {
-        let mut all: Vec<Update> = self
+    fn begun(&mut self) -> Vec<WorkerUpdate> {
+        let mut all: Vec<WorkerUpdate> = self
             .leave_what_if()
             .into_iter()
-            .chain([Update::History(HistoryUpdate::Begun), self.journal_update()])
+            .chain([WorkerUpdate::History(HistoryUpdate::Begun), self.journal_message().into()])
             .collect();
         all.extend(self.run_updates());
         all.push(self.clock_message());
@@ -276,8 +276,8 @@ impl Engine {
     }
 
     /// Ends the side-by-side comparison.
-    pub(super) fn leave_what_if(&mut self) -> Option<Update> {
-        self.times.what_if.take().map(|_| Update::History(HistoryUpdate::Compared(None)))
+    pub(super) fn leave_what_if(&mut self) -> Option<WorkerUpdate> {
+        self.times.what_if.take().map(|_| WorkerUpdate::History(HistoryUpdate::Compared(None)))
     }
 
     /// Makes the previously open run an inactive branch and continues from the lab that is shown.
@@ -290,18 +290,18 @@ impl Engine {
     }
 
     /// The messages with the whole timeline and the list of other branches.
-    pub(super) fn run_updates(&mut self) -> Vec<Update> {
+    pub(super) fn run_updates(&mut self) -> Vec<WorkerUpdate> {
         self.times.line.resend_all();
         let line = self.times.line.news();
         line.into_iter().chain([self.other_runs()]).collect()
     }
 
-    fn other_runs(&self) -> Update {
+    fn other_runs(&self) -> WorkerUpdate {
         HistoryUpdate::OtherRuns(self.times.others.rows(self.newest())).into()
     }
 
     /// Switches to another branch.
-    pub(super) fn go_on_with(&mut self, run: u32) -> Vec<Update> {
+    pub(super) fn go_on_with(&mut self, run: u32) -> Vec<WorkerUpdate> {
         let notice = self.wake(run, Time::MAX);
         let Some(other) = self.times.others.take(run) else { return Vec::new() };
         let compared = self.leave_what_if();
@@ -312,22 +312,24 @@ impl Engine {
         self.times.others.add(left, checkpoints, line);
         self.expect_step_start();
         self.force_full_save();
-        let mut all: Vec<Update> = compared.into_iter().collect();
+        let mut all: Vec<WorkerUpdate> = compared.into_iter().collect();
         all.push(HistoryUpdate::GoesOnWith { terminals: self.terminals }.into());
         all.extend(self.screen.messages());
-        all.push(self.journal_update());
+        all.push(self.journal_message().into());
         all.extend(self.run_updates());
         all.push(self.clock_message());
         all.extend(self.news(AT_ONCE));
         // The branch may have been saved by another version and replayed by this one.
         let other_version = self.playback.other_version.take();
-        all.extend(other_version.map(|version| Update::Session(SessionUpdate::Notice(Notice::OtherVersion(version)))));
+        all.extend(
+            other_version.map(|version| WorkerUpdate::Session(SessionUpdate::Notice(Notice::OtherVersion(version)))),
+        );
         all.extend(notice);
         all
     }
 
     /// Deletes another branch.
-    pub(super) fn drop_run(&mut self, run: u32) -> Vec<Update> {
+    pub(super) fn drop_run(&mut self, run: u32) -> Vec<WorkerUpdate> {
         drop(self.times.others.take(run));
         vec![self.other_runs()]
     }

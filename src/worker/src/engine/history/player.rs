@@ -9,7 +9,7 @@ use crate::engine::snapshot::Snapshot;
 use ottla_lab::protocol::LabInput;
 use ottla_view::{
     EditRequest, EventLine,
-    messages::{ClusterUpdate, HistoryUpdate, TerminalUpdate, Update},
+    messages::{ClusterUpdate, HistoryUpdate, TerminalUpdate, WorkerUpdate},
 };
 use ottla_world::{JournalEntry, Time};
 use std::{collections::VecDeque, rc::Rc};
@@ -163,7 +163,7 @@ impl Player {
     }
 
     /// What a page needs to look as it did at the end of the run.
-    pub(in crate::engine) fn take_resume_messages(&mut self) -> Vec<Update> {
+    pub(in crate::engine) fn take_resume_messages(&mut self) -> Vec<WorkerUpdate> {
         let began = self.checkpoints.begin().unwrap_or(Time::ZERO);
         let last_input = self.moment.lab.entries().iter().rfind(|entry| is_user_input(&entry.input));
         let resumed = HistoryUpdate::Resumed {
@@ -173,8 +173,8 @@ impl Player {
         }
         .into();
         let events = ClusterUpdate::Events(std::mem::take(&mut self.events).into()).into();
-        let editors = std::mem::take(&mut self.editing).into_iter().map(TerminalUpdate::Edit).map(Update::from);
-        [resumed, Update::Terminal(TerminalUpdate::Marks(self.moment.screen.marks())), events]
+        let editors = std::mem::take(&mut self.editing).into_iter().map(TerminalUpdate::Edit).map(WorkerUpdate::from);
+        [resumed, WorkerUpdate::Terminal(TerminalUpdate::Marks(self.moment.screen.marks())), events]
             .into_iter()
             .chain(editors)
             .collect()

@@ -8,7 +8,7 @@ use ottla_lab::{
 };
 use ottla_view::{
     ClusterState as _, LastReader, PredictionKind, Question,
-    messages::{HistoryUpdate, Update},
+    messages::{HistoryUpdate, WorkerUpdate},
 };
 use ottla_world::{Pid, ProcessState};
 
@@ -22,7 +22,7 @@ const OTHERS: u64 = 2;
 
 impl Engine {
     /// Generates a question about what happens next, if there is a suitable one.
-    pub(in crate::engine) fn guess(&mut self) -> Update {
+    pub(in crate::engine) fn guess(&mut self) -> WorkerUpdate {
         HistoryUpdate::Question(question(&self.lab).map(Box::new)).into()
     }
 }
@@ -54,7 +54,7 @@ fn answered(lab: &Lab, asked: Question) -> Option<Question> {
             answers.push(answer);
         }
     }
-    answers.sort_unstable_by_key(|answer| (answer.is_none(), *answer));
+    answers.sort_by_key(|answer| (answer.is_none(), *answer));
     let right = answers.iter().position(|answer| *answer == next)? as u32;
     (answers.len() > 1).then_some(Question { answers, right, then_us, ..asked })
 }

@@ -9,7 +9,7 @@ use crate::{
 };
 use ottla_lab::{Lab, LabJournal, recorded_hash};
 use ottla_lesson::Session;
-use ottla_view::messages::{Notice, SessionUpdate, Update};
+use ottla_view::messages::{Notice, SessionUpdate, WorkerUpdate};
 use ottla_world::Time;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -79,12 +79,12 @@ impl Engine {
     }
 
     /// The list of inactive branches, for a page that has just opened.
-    pub(in crate::engine) fn left_runs(&self) -> Option<Update> {
+    pub(in crate::engine) fn left_runs(&self) -> Option<WorkerUpdate> {
         (!self.times.others.is_empty()).then(|| self.other_runs())
     }
 
     /// Adds a run that came with a link, and shows it beside the open one.
-    pub(in crate::engine) fn compare_with(&mut self, journal: &LabJournal) -> Vec<Update> {
+    pub(in crate::engine) fn compare_with(&mut self, journal: &LabJournal) -> Vec<WorkerUpdate> {
         let end = journal.entries.last().map_or(Time::ZERO, |last| last.at);
         let Some(Player { moment, checkpoints, line, .. }) = self.played(journal, end, &LessonProgress::default())
         else {
@@ -105,7 +105,7 @@ impl Engine {
 
     /// Prepares another branch to be shown from time `from` on. It is replayed if it has only a journal, or no
     /// checkpoint that early. Returns a notice if the replay differs from the saved branch.
-    pub(super) fn wake(&mut self, run: u32, from: Time) -> Option<Update> {
+    pub(super) fn wake(&mut self, run: u32, from: Time) -> Option<WorkerUpdate> {
         let (journal, end, progress) = self.times.others.unknown(run, from)?;
         let Some(player) = self.played(&journal, end, &progress) else {
             drop(self.times.others.take(run));
@@ -135,7 +135,10 @@ impl Engine {
         end: Time,
         progress: &LessonProgress,
     ) -> Option<Player> {
-        let session = self.session.as_ref().map(|session| Session::new(session.lesson().clone(), BTreeSet::new()));
+        let session = self
+            .session
+            .as_ref()
+            .map(|session| Session::from_definition(session.definition().clone(), BTreeSet::new()));
         let (lab, mut playback, _) = Playback::from_journal(journal.clone()).ok()?;
         playback.leave();
         let auto_pause = self.auto_pause.clone();
@@ -145,6 +148,6 @@ impl Engine {
 }
 
 /// Only a recorded hash counts: a what-if run differs on purpose from the disk digests that it inherits.
-fn divergence_notice(journal: &LabJournal, replay: &Lab) -> Option<Update> {
+fn divergence_notice(journal: &LabJournal, replay: &Lab) -> Option<WorkerUpdate> {
     (recorded_hash(journal).is_some() && replay.is_astray()).then(|| SessionUpdate::Notice(Notice::Astray).into())
 }

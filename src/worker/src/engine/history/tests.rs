@@ -109,7 +109,7 @@ fn what_is_done_in_the_past_begins_a_run_and_leaves_the_other_as_it_was() {
     assert_eq!(left.did, Some(LabInput::Type { terminal: 0, text: "echo otherwise".into() }));
     engine.handle_request(&HistoryRequest::GoOnWith { run: left.id }.into());
     assert_eq!(engine.lab().state_hash(), begun_hash);
-    let run = others(&engine.run_updates())[0].id;
+    let run = others(&crate::engine::released::updates(engine.run_updates()))[0].id;
     assert_eq!(
         engine.handle_request(&HistoryRequest::Drop { run }.into()),
         [Update::History(HistoryUpdate::OtherRuns(Vec::new()))]
@@ -149,7 +149,7 @@ fn other_runs_are_there_again_after_a_reload() {
             if let Update::History(HistoryUpdate::OtherRuns(rows)) = m { Some(rows.clone()) } else { None }
         })
     };
-    let [before] = runs(&engine.run_updates()).unwrap().try_into().unwrap();
+    let [before] = runs(&crate::engine::released::updates(engine.run_updates())).unwrap().try_into().unwrap();
     engine.sync();
     store.take(engine.take_batch(3_000));
 
@@ -247,7 +247,7 @@ fn undo_removes_the_last_input_and_then_the_one_before() {
 fn the_line_tells_what_was_done_and_what_was_lost() {
     let (mut engine, moments) = played(7);
     let all = engine.run_updates();
-    let Some(Update::History(HistoryUpdate::Line { anew: true, moments: line })) = all.first() else {
+    let Some(WorkerUpdate::History(HistoryUpdate::Line { anew: true, moments: line })) = all.first() else {
         panic!("{all:?}")
     };
     assert!(line.is_sorted_by_key(|moment| moment.at_us));

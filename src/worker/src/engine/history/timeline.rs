@@ -5,7 +5,7 @@ use crate::engine::files::for_timeline;
 use ottla_lab::{Lab, protocol::*};
 use ottla_view::{
     TimelineEntry, TimelineEvent,
-    messages::{HistoryUpdate, Update},
+    messages::{HistoryUpdate, WorkerUpdate},
 };
 use ottla_world::{JournalEntry, Time};
 use std::collections::BTreeMap;
@@ -174,7 +174,7 @@ impl Timeline {
     }
 
     /// Takes the timeline update for the page, if there is one.
-    pub(super) fn news(&mut self) -> Option<Update> {
+    pub(super) fn news(&mut self) -> Option<WorkerUpdate> {
         let unsent = std::mem::take(&mut self.unsent);
         if std::mem::take(&mut self.anew) {
             return Some(HistoryUpdate::Line { anew: true, moments: self.moments.clone() }.into());

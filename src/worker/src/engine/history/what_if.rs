@@ -6,7 +6,7 @@ use crate::engine::snapshot::Snapshot;
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::{
     Comparison, RunOutcome, Variation,
-    messages::{HistoryUpdate, Update},
+    messages::{DiagramUpdate, HistoryUpdate, WorkerUpdate},
 };
 use ottla_world::{JournalEntry, Time};
 
@@ -25,7 +25,7 @@ pub(in crate::engine) struct WhatIf {
 
 impl Engine {
     /// Replays the open run with one change and adds the result as a branch.
-    pub(in crate::engine) fn differently(&mut self, change: &Variation) -> Vec<Update> {
+    pub(in crate::engine) fn differently(&mut self, change: &Variation) -> Vec<WorkerUpdate> {
         if let Some(mut player) = self.changed(change) {
             self.copy_progress_to(&mut player);
             let Player { moment, checkpoints, line, .. } = player;
@@ -102,7 +102,7 @@ impl Engine {
     }
 
     /// Shows another branch beside the open run, or ends the comparison.
-    pub(in crate::engine) fn compare(&mut self, run: Option<u32>) -> Vec<Update> {
+    pub(in crate::engine) fn compare(&mut self, run: Option<u32>) -> Vec<WorkerUpdate> {
         drop(self.leave_what_if());
         let parted = run.and_then(|id| Some((id, self.times.others.row(id, self.newest())?.from_us)));
         let mut notice = None;
@@ -138,9 +138,9 @@ impl Engine {
     }
 
     /// The view of the compared run.
-    pub(in crate::engine) fn beside(&self) -> Option<Update> {
+    pub(in crate::engine) fn beside(&self) -> Option<WorkerUpdate> {
         let what_if = self.times.what_if.as_ref()?;
-        Some(HistoryUpdate::Beside(Box::new(what_if.shown.lab.picture(&self.looked_at))).into())
+        Some(DiagramUpdate::Compared(Box::new(what_if.shown.lab.diagram(&self.looked_at))).into())
     }
 
     fn comparison(&mut self, run: u32) -> Option<Comparison> {

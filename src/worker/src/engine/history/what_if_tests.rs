@@ -6,7 +6,7 @@ use super::{
 };
 use ottla_view::{
     Branch, BranchDifference, Comparison, Variation,
-    messages::{HistoryUpdate, InputRequest, Update},
+    messages::{HistoryUpdate, InputRequest},
 };
 
 /// Plays lines, each given as its terminal, its text and the milliseconds to run afterwards.
@@ -29,11 +29,11 @@ fn lines_with(engine: &Engine, words: &str) -> Vec<(u64, LabInput)> {
 }
 
 fn beside(engine: &mut Engine, change: Variation) -> (Branch, Comparison) {
-    let Update::History(HistoryUpdate::OtherRuns(mut runs)) = engine.differently(&change).remove(0) else {
+    let WorkerUpdate::History(HistoryUpdate::OtherRuns(mut runs)) = engine.differently(&change).remove(0) else {
         panic!("no runs")
     };
     let run = runs.pop().unwrap();
-    let Update::History(HistoryUpdate::Compared(Some(both))) = engine.compare(Some(run.id)).remove(0) else {
+    let WorkerUpdate::History(HistoryUpdate::Compared(Some(both))) = engine.compare(Some(run.id)).remove(0) else {
         panic!("not compared")
     };
     engine.compare(None);
