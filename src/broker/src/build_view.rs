@@ -6,6 +6,7 @@ use crate::{
     node::Broker,
     replica::{Partition, Role},
 };
+use ottla_collections::StableSort;
 use std::collections::BTreeMap;
 
 fn marks_of(p: &Partition) -> ReplicaMarks<'_> {
@@ -45,7 +46,7 @@ impl Broker {
     pub(crate) fn view(&self) -> BrokerView {
         let mut partitions: Vec<PartitionView> =
             self.replicas.partitions.values().map(|p| self.partition_view(p)).collect();
-        partitions.sort_by(|a, b| (&a.topic, a.partition).cmp(&(&b.topic, b.partition)));
+        partitions.stable_sort_by(|a, b| (&a.topic, a.partition).cmp(&(&b.topic, b.partition)));
         BrokerView {
             node_id: self.config.node_id,
             state: self.lifecycle.state(),

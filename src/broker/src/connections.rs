@@ -5,6 +5,7 @@
 
 use crate::{BrokerConfig, RequestMetrics, RequestType};
 use bytes::Bytes;
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_controller::{ANONYMOUS_USER, IdleConnections};
 use ottla_security::KafkaPrincipal;
 use ottla_wire::{
@@ -13,7 +14,7 @@ use ottla_wire::{
     streams::{self, StreamsResponse},
 };
 use ottla_world::{ConnectionId, Context, Time};
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::VecDeque;
 
 /// Identifies a request in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -55,14 +56,14 @@ pub(crate) struct Connections {
     /// `socket.request.max.bytes`.
     max_request_bytes: u64,
     idle: IdleConnections,
-    peers: BTreeMap<ConnectionId, Peer>,
-    waiting: BTreeMap<RequestId, InFlightRequest>,
+    peers: OrderedMap<ConnectionId, Peer>,
+    waiting: OrderedMap<RequestId, InFlightRequest>,
     ready: VecDeque<ConnectionId>,
     /// Throttled connections and when their throttle ends. Those with no entry in `peers` are closed at that time.
-    muted: BTreeMap<ConnectionId, Time>,
+    muted: OrderedMap<ConnectionId, Time>,
     next: u64,
     /// The broker's requests to itself, and their responses.
-    local_requests: BTreeSet<RequestId>,
+    local_requests: OrderedSet<RequestId>,
     local_responses: VecDeque<(RequestId, ResponseKind)>,
     pub(crate) metrics: RequestMetrics,
 }
@@ -73,12 +74,12 @@ impl Connections {
         Connections {
             max_request_bytes: config.number("socket.request.max.bytes"),
             idle: IdleConnections::new(idle_ms),
-            peers: BTreeMap::new(),
-            waiting: BTreeMap::new(),
+            peers: OrderedMap::new(),
+            waiting: OrderedMap::new(),
             ready: VecDeque::new(),
-            muted: BTreeMap::new(),
+            muted: OrderedMap::new(),
             next: 0,
-            local_requests: BTreeSet::new(),
+            local_requests: OrderedSet::new(),
             local_responses: VecDeque::new(),
             metrics: RequestMetrics::default(),
         }

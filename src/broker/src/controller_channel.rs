@@ -5,10 +5,11 @@
 //! to the new one.
 
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_controller::ControllerAddress;
 use ottla_wire::{ApiKey, RequestKind, ResponseKind};
 use ottla_world::{ConnectionId, Context, Input, Time};
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 /// Why a request was sent, which determines how its response is handled.
 #[derive(Clone, Debug, PartialEq)]
@@ -46,7 +47,7 @@ pub(crate) struct ControllerChannel {
     connection: Option<ConnectionId>,
     open: bool,
     queue: VecDeque<Call>,
-    in_flight: BTreeMap<i32, Call>,
+    in_flight: OrderedMap<i32, Call>,
     next_correlation_id: i32,
     retry_at: Option<Time>,
 }

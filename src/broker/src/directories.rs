@@ -3,10 +3,10 @@
 //! At most one request is in flight.
 
 use crate::{controller_channel::Purpose, node::Broker};
+use ottla_collections::OrderedMap;
 use ottla_wire::messages::assign_replicas_to_dirs_request::{DirectoryData, PartitionData, TopicData};
 use ottla_wire::{BrokerId, RequestKind, Uuid, messages::AssignReplicasToDirsRequest};
 use ottla_world::Time;
-use std::collections::BTreeMap;
 
 /// The request timeout in milliseconds (`request.timeout.ms`).
 const TIMEOUT_MS: u64 = 60_000;
@@ -18,7 +18,7 @@ impl Broker {
             return;
         }
         let (me, directory_id) = (self.config.node_id, self.lifecycle.directory_id());
-        let mut misassigned: BTreeMap<Uuid, Vec<PartitionData>> = BTreeMap::new();
+        let mut misassigned: OrderedMap<Uuid, Vec<PartitionData>> = OrderedMap::new();
         for ((topic, index), partition) in &self.replicas.partitions {
             if partition.state.directory(me).is_some_and(|directory| directory != directory_id) {
                 misassigned.entry(*topic).or_default().push(PartitionData::default().with_partition_index(*index));

@@ -8,6 +8,7 @@ use crate::{
     replica::{Proposal, Role, TopicIdPartition},
     server_log,
 };
+use ottla_collections::StableSort;
 use ottla_fact::{Fact, LogFact};
 use ottla_wire::{
     BrokerId, ErrorCode, RequestKind,
@@ -30,7 +31,7 @@ impl Broker {
     pub(crate) fn propose_isr(&mut self, cx: &mut Context<'_>, topic_partition: TopicIdPartition, mut isr: Vec<i32>) {
         // Match Java's set order, which is ascending for small IDs. ZooKeeper mode keeps the order in which followers joined.
         if self.observer.zookeeper().is_none() {
-            isr.sort_unstable();
+            isr.stable_sort();
         }
         let Some(partition) = self.replicas.partitions.get_mut(&topic_partition) else { return };
         let partition_epoch = partition.state.partition_epoch;

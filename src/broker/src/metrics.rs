@@ -4,10 +4,10 @@ use crate::{
     node::Broker,
     replica::{Partition, ReplicaManager, Role, TopicIdPartition},
 };
+use ottla_collections::OrderedMap;
 use ottla_controller::{ControllerMetrics, Meter};
 use ottla_wire::{ErrorCode, Uuid};
 use ottla_world::Time;
-use std::collections::BTreeMap;
 
 /// A meter of Kafka's `BrokerTopicMetrics`. Each meter has a broker-wide instance, and a per-topic instance that is created on
 /// the topic's first event.
@@ -31,7 +31,7 @@ pub enum TopicMeter {
 #[derive(Clone, Debug)]
 pub struct BrokerMeters {
     all_topics: [Meter; 6],
-    by_topic: BTreeMap<(Uuid, TopicMeter), Meter>,
+    by_topic: OrderedMap<(Uuid, TopicMeter), Meter>,
     /// Bytes fetched from leaders.
     pub replication_bytes_in: Meter,
     /// Bytes sent to followers.
@@ -43,7 +43,7 @@ pub struct BrokerMeters {
     /// Unclean leader elections that this broker performed as the ZooKeeper controller.
     pub(crate) unclean_elections: Meter,
     /// The lag of each follower replica behind its leader's high watermark at its last fetch. Replicas with no lag are omitted.
-    follower_lag: BTreeMap<TopicIdPartition, i64>,
+    follower_lag: OrderedMap<TopicIdPartition, i64>,
 }
 
 impl BrokerMeters {
@@ -51,13 +51,13 @@ impl BrokerMeters {
         let meter = Meter::new(now);
         BrokerMeters {
             all_topics: [meter; 6],
-            by_topic: BTreeMap::new(),
+            by_topic: OrderedMap::new(),
             replication_bytes_in: meter,
             replication_bytes_out: meter,
             isr_shrinks: meter,
             isr_expands: meter,
             unclean_elections: meter,
-            follower_lag: BTreeMap::new(),
+            follower_lag: OrderedMap::new(),
         }
     }
 

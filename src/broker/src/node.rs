@@ -24,6 +24,7 @@ use crate::{
     zookeeper::ZkBroker,
 };
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_controller::{
     ControllerAddress, MetadataImage, MetadataObserver, MetadataRecord, MetadataUpdate, ObserverConfig,
     answers::{Loggers, has_authorizer},
@@ -38,12 +39,7 @@ use ottla_wire::{
     messages::{ApiVersionsRequest, ApiVersionsResponse},
 };
 use ottla_world::{ConnectionId, Context, Input, Output, Process, Signal, Time};
-use std::{
-    any::Any,
-    collections::{BTreeMap, BTreeSet},
-    ops::Range,
-    sync::Arc,
-};
+use std::{any::Any, collections::BTreeSet, ops::Range, sync::Arc};
 
 /// A Kafka broker, as a process in a simulated world.
 #[derive(Clone, Debug)]
@@ -79,10 +75,10 @@ pub(crate) struct Broker {
     pub(crate) creating: BTreeSet<String>,
     pub(crate) creation_errors: crate::handlers::CreationErrors,
     /// The local results of configuration changes that are awaiting the controller's response.
-    pub(crate) preprocessed_configs: BTreeMap<RequestId, Preprocessed>,
+    pub(crate) preprocessed_configs: OrderedMap<RequestId, Preprocessed>,
     pub(crate) loggers: Loggers,
     /// The retry time of each ISR proposal, by partition and the partition epoch on which the proposal is based.
-    pub(crate) isr_retries: BTreeMap<(TopicIdPartition, i32), Time>,
+    pub(crate) isr_retries: OrderedMap<(TopicIdPartition, i32), Time>,
     pub(crate) log_tasks: LogTasks,
     next_checkpoint: Time,
     next_shrink: Time,
@@ -324,13 +320,13 @@ impl Broker {
             shares: Shares::new(config),
             pending_replies: Vec::new(),
             creating: BTreeSet::new(),
-            creation_errors: BTreeMap::new(),
-            preprocessed_configs: BTreeMap::new(),
+            creation_errors: OrderedMap::new(),
+            preprocessed_configs: OrderedMap::new(),
             loggers: Loggers::default(),
             next_checkpoint: now.plus_millis(config.number("replica.high.watermark.checkpoint.interval.ms")),
             next_shrink: now.plus_millis(config.number("replica.lag.time.max.ms") / 2),
             log_tasks: LogTasks::new(now, config),
-            isr_retries: BTreeMap::new(),
+            isr_retries: OrderedMap::new(),
             idle: None,
             serving: false,
             stopping: false,

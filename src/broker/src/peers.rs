@@ -5,10 +5,11 @@
 
 use crate::connections::RequestId;
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_controller::MetadataImage;
 use ottla_wire::{RequestKind, ResponseKind};
 use ottla_world::{ConnectionId, Context, Input, Time};
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 #[derive(Clone, Debug)]
 struct Call<E> {
@@ -24,7 +25,7 @@ struct Peer<E> {
     connection: Option<ConnectionId>,
     open: bool,
     queue: VecDeque<Call<E>>,
-    in_flight: BTreeMap<i32, Call<E>>,
+    in_flight: OrderedMap<i32, Call<E>>,
     next_correlation_id: i32,
 }
 
@@ -37,10 +38,10 @@ pub(crate) struct Peers<E> {
     me: i32,
     client_id: String,
     timeout_ms: u64,
-    peers: BTreeMap<i32, Peer<E>>,
+    peers: OrderedMap<i32, Peer<E>>,
     /// Requests addressed to this broker itself.
     local_queue: VecDeque<(E, i16, RequestKind)>,
-    local_started: BTreeMap<RequestId, E>,
+    local_started: OrderedMap<RequestId, E>,
     completed: VecDeque<Completion<E>>,
 }
 
@@ -51,9 +52,9 @@ impl<E> Peers<E> {
             me,
             client_id: format!("broker-{me}-{role}"),
             timeout_ms,
-            peers: BTreeMap::new(),
+            peers: OrderedMap::new(),
             local_queue: VecDeque::new(),
-            local_started: BTreeMap::new(),
+            local_started: OrderedMap::new(),
             completed: VecDeque::new(),
         }
     }
@@ -149,7 +150,7 @@ impl<E> Peer<E> {
             connection: None,
             open: false,
             queue: VecDeque::new(),
-            in_flight: BTreeMap::new(),
+            in_flight: OrderedMap::new(),
             next_correlation_id: 0,
         }
     }

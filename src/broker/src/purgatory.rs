@@ -6,19 +6,19 @@ use crate::{
     handlers::{DelayedMarkers, FetchParams, FetchScope},
     replica::TopicIdPartition,
 };
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::messages::{DeleteRecordsResponse, ProduceResponse};
 use ottla_world::Time;
-use std::collections::{BTreeMap, BTreeSet};
 
 /// A produce request with acks=all that waits for its replicas.
 #[derive(Clone, Debug)]
 pub(crate) struct DelayedProduce {
     pub(crate) deadline: Time,
     /// The high watermark each partition has to reach.
-    pub(crate) pending_partitions: BTreeMap<TopicIdPartition, i64>,
+    pub(crate) pending_partitions: OrderedMap<TopicIdPartition, i64>,
     pub(crate) response: ProduceResponse,
     /// Each partition's topic index and partition index in the response.
-    pub(crate) slots: BTreeMap<TopicIdPartition, (usize, usize)>,
+    pub(crate) slots: OrderedMap<TopicIdPartition, (usize, usize)>,
 }
 
 /// A fetch that is waiting for `min_bytes` of data.
@@ -34,13 +34,13 @@ pub(crate) struct DelayedFetch {
 pub(crate) struct DelayedDelete {
     pub(crate) deadline: Time,
     /// The log start offset that each partition must reach, and its topic index and partition index in the response.
-    pub(crate) pending_partitions: BTreeMap<TopicIdPartition, (i64, usize, usize)>,
+    pub(crate) pending_partitions: OrderedMap<TopicIdPartition, (i64, usize, usize)>,
     pub(crate) response: DeleteRecordsResponse,
 }
 
 impl DelayedFetch {
     /// Whether any of the fetch's partitions changed.
-    fn is_woken(&self, moved: &BTreeSet<TopicIdPartition>, sessions: &FetchSessions) -> bool {
+    fn is_woken(&self, moved: &OrderedSet<TopicIdPartition>, sessions: &FetchSessions) -> bool {
         match &self.scope {
             FetchScope::Session(id) => sessions.is_woken(*id),
             FetchScope::Sessionless(_) => self.scope.topic_partitions().any(|partition| moved.contains(&partition)),
@@ -51,10 +51,10 @@ impl DelayedFetch {
 /// All delayed requests.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Purgatory {
-    pub(crate) produces: BTreeMap<RequestId, DelayedProduce>,
-    pub(crate) fetches: BTreeMap<RequestId, DelayedFetch>,
-    pub(crate) deletes: BTreeMap<RequestId, DelayedDelete>,
-    pub(crate) markers: BTreeMap<RequestId, DelayedMarkers>,
+    pub(crate) produces: OrderedMap<RequestId, DelayedProduce>,
+    pub(crate) fetches: OrderedMap<RequestId, DelayedFetch>,
+    pub(crate) deletes: OrderedMap<RequestId, DelayedDelete>,
+    pub(crate) markers: OrderedMap<RequestId, DelayedMarkers>,
 }
 
 /// The delayed requests to retry.
@@ -83,7 +83,7 @@ impl Purgatory {
     }
 
     /// The requests that wait for a partition in `moved` or have timed out.
-    pub(crate) fn due(&self, moved: &BTreeSet<TopicIdPartition>, sessions: &FetchSessions, now: Time) -> DueRequests {
+    pub(crate) fn due(&self, moved: &OrderedSet<TopicIdPartition>, sessions: &FetchSessions, now: Time) -> DueRequests {
         let produces = self.produces.iter();
         let produces = produces.filter(|(_, p)| {
             p.deadline <= now || p.pending_partitions.keys().any(|partition| moved.contains(partition))

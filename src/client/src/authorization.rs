@@ -1,12 +1,12 @@
 //! The exceptions with which the Java clients report a missing ACL.
 
 use crate::JavaError;
+use ottla_collections::OrderedSet;
 use ottla_wire::java::unsized_hash_map_order;
-use std::collections::BTreeSet;
 
 /// Formats topic names as a Java `HashSet` does.
 pub(crate) fn format_topics<'a>(topics: impl IntoIterator<Item = &'a str>) -> String {
-    let topics: BTreeSet<&str> = topics.into_iter().collect();
+    let topics: OrderedSet<&str> = topics.into_iter().collect();
     format!("[{}]", unsized_hash_map_order(topics).join(", "))
 }
 

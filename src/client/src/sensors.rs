@@ -3,9 +3,9 @@
 //! Recording starts when the client first handles an input or polls, or earlier if [`Sensors::enable`] is called.
 
 use crate::TopicPartition;
+use ottla_collections::OrderedMap;
 use ottla_wire::ResponseKind;
 use ottla_world::Time;
-use std::collections::BTreeMap;
 
 /// The default of `metrics.sample.window.ms`. As with the default of `metrics.num.samples`, two windows are retained.
 const WINDOW_MS: u64 = 30_000;
@@ -158,7 +158,7 @@ pub struct Sensors {
     /// The time of the client's current input, or `None` while recording is off.
     now: Option<Time>,
     rebalance_start: Option<Time>,
-    series: BTreeMap<(Scope, Sensor), Series>,
+    series: OrderedMap<(Scope, Sensor), Series>,
 }
 
 impl Sensors {

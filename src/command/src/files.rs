@@ -4,6 +4,7 @@
 //! root.
 
 use bytes::Bytes;
+use ottla_collections::StableSort;
 use ottla_world::{Context, Disk, HostId, OtherDisks, World};
 
 /// The name of the marker file that lets a directory exist while it is empty. A hidden directory with this name stores the
@@ -113,7 +114,7 @@ impl<'a> Files<'a> {
         let mut found = entries(self.disk(name), name);
         if name.is_empty() {
             found.extend(self.foreign_directories());
-            found.sort();
+            found.stable_sort();
             found.dedup();
         }
         found
@@ -251,7 +252,7 @@ pub fn entries(disk: &Disk, name: &str) -> Vec<(String, bool)> {
         }
     }
     // Names sort differently from full paths: `a-0.x/…` comes before `a-0/…`, but `a-0` comes before `a-0.x`.
-    entries.sort();
+    entries.stable_sort();
     entries
 }
 

@@ -2,22 +2,26 @@
 //!
 //! Connections are scanned only when the oldest could have expired, regardless of traffic.
 
+use ottla_collections::OrderedMap;
 use ottla_world::{ConnectionId, Time};
-use std::collections::BTreeMap;
 
 /// The time of the last activity on each connection.
 #[derive(Clone, Debug)]
 pub struct IdleConnections {
     /// The idle timeout, or `None` if it is disabled.
     limit_ms: Option<u64>,
-    last_active: BTreeMap<ConnectionId, Time>,
+    last_active: OrderedMap<ConnectionId, Time>,
     next_check: Time,
 }
 
 impl IdleConnections {
     /// Creates an empty tracker. A negative limit disables expiry.
     pub fn new(limit_ms: i64) -> IdleConnections {
-        IdleConnections { limit_ms: u64::try_from(limit_ms).ok(), last_active: BTreeMap::new(), next_check: Time::ZERO }
+        IdleConnections {
+            limit_ms: u64::try_from(limit_ms).ok(),
+            last_active: OrderedMap::new(),
+            next_check: Time::ZERO,
+        }
     }
 
     /// Records activity on a connection.

@@ -50,6 +50,7 @@ pub(crate) use in_flight::{FrameInFlight, TLS_FRAME};
 use lags::{GroupPositions, Lags};
 pub(crate) use members::Place;
 pub use members::{AssignmentSpan, FetchStats, Generation, Member, MemberEvent, MemberStep, Members};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_fact::{ControllerFact, Fact, LogFact};
 use ottla_records::Batch;
 use ottla_world::{ConnectionId, Pid, Time, TraceEvent, World};
@@ -159,18 +160,18 @@ const REMEMBERED: usize = 20_000;
 /// The observed history of a lab.
 #[derive(Clone, Debug, Default)]
 pub struct Activity {
-    talks: BTreeMap<ConnectionId, ObservedConnection>,
+    talks: OrderedMap<ConnectionId, ObservedConnection>,
     flights: FramesInFlight,
-    topic_names: BTreeMap<[u8; 16], String>,
+    topic_names: OrderedMap<[u8; 16], String>,
     acknowledged: AcknowledgedBatches,
     acknowledged_records: u64,
     reads: DeliveredRecords,
     read_records: u64,
     fetched_again: u64,
-    records_of: BTreeMap<Pid, u64>,
-    positions: BTreeMap<Pid, BTreeMap<(String, i32), i64>>,
-    kinds: BTreeMap<Pid, (bool, bool)>,
-    groups: BTreeMap<Pid, String>,
+    records_of: OrderedMap<Pid, u64>,
+    positions: OrderedMap<Pid, OrderedMap<(String, i32), i64>>,
+    kinds: OrderedMap<Pid, (bool, bool)>,
+    groups: OrderedMap<Pid, String>,
     commands: Vec<Command>,
     behaviors: behavior::Behaviors,
     node_faults: Vec<NodeFault>,
@@ -194,9 +195,9 @@ pub struct Activity {
     ledger: Ledger,
     events: Events,
     services: Arc<services::Services>,
-    streams_instances: BTreeSet<Pid>,
+    streams_instances: OrderedSet<Pid>,
     record_formats: streams::RecordFormats,
-    source_topics: BTreeMap<Pid, streams_groups::SourceTopics>,
+    source_topics: OrderedMap<Pid, streams_groups::SourceTopics>,
 }
 
 impl Activity {
@@ -345,7 +346,7 @@ impl Activity {
     }
 
     /// The groups by id, as their current or last coordinator has them.
-    pub(crate) fn coordinated(&self, world: &World, cluster: &Cluster) -> BTreeMap<String, Coordinated> {
+    pub(crate) fn coordinated(&self, world: &World, cluster: &Cluster) -> OrderedMap<String, Coordinated> {
         self.coordinated.now(world, cluster)
     }
 
@@ -359,7 +360,7 @@ impl Activity {
     }
 
     /// The processes a process has connections to.
-    pub(crate) fn peers_of(&self, pid: Pid) -> BTreeSet<Pid> {
+    pub(crate) fn peers_of(&self, pid: Pid) -> OrderedSet<Pid> {
         self.talks.values().filter(|t| t.client == pid).map(|t| t.server).collect()
     }
 
@@ -500,7 +501,7 @@ impl Activity {
 }
 
 fn unheard(
-    talks: &BTreeMap<ConnectionId, ObservedConnection>,
+    talks: &OrderedMap<ConnectionId, ObservedConnection>,
     client_history: &ClientHistory,
     now: Time,
     pid: Pid,

@@ -7,13 +7,14 @@ use crate::{
     server::{self, ServerNode, ServerPlan, ZooKeeperServer},
 };
 use ottla_broker::{BrokerConfig, BrokerNode};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_controller::{ControllerConfig, ControllerNode};
 use ottla_log::CLEAN_SHUTDOWN_FILE;
 use ottla_shell::files::KAFKA_HOME;
 use ottla_wire::KafkaVersion;
 use ottla_world::{Fault, HostId, Pid, Process, ProcessInfo, ProcessState, Rng, Signal, Sink, SpawnSpec, Stdio, World};
 use ottla_zookeeper as zookeeper;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// The role of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -83,14 +84,14 @@ pub struct Cluster {
     config: LabConfig,
     cluster_id: String,
     laptop: HostId,
-    pub(crate) nodes: BTreeMap<i32, Node>,
+    pub(crate) nodes: OrderedMap<i32, Node>,
 }
 
 impl Cluster {
     /// Adds all hosts to a world; nothing runs yet.
     pub(crate) fn build(world: &mut World, config: &LabConfig) -> Cluster {
         let laptop = world.add_host("laptop");
-        let mut nodes = BTreeMap::new();
+        let mut nodes = OrderedMap::new();
         let mut add = |id: i32, kind, name: String, port: u16| {
             let host = world.add_host(&name);
             world.assign_port(port, host);
@@ -117,7 +118,7 @@ impl Cluster {
     /// The hosts that share the disk budget: the laptop and the brokers.
     pub(crate) fn budgeted(&self) -> Vec<HostId> {
         let brokers = self.nodes.values().filter(|node| node.kind == NodeKind::Broker).map(|node| node.host);
-        let hosts: BTreeSet<HostId> = [self.laptop].into_iter().chain(brokers).collect();
+        let hosts: OrderedSet<HostId> = [self.laptop].into_iter().chain(brokers).collect();
         hosts.into_iter().collect()
     }
 

@@ -8,13 +8,14 @@ use crate::{
     protocol::{LabInput, NodeAction},
     xray::Xray,
 };
+use ottla_collections::OrderedMap;
 use ottla_shell::{
     Shell, WRAPPERS,
     files::{Files, resolve},
 };
 use ottla_world::{ExitStatus, Fault, Pid, Signal, Time, TraceEvent, World};
 use serde::{Deserialize, Serialize};
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 /// Older actions are dropped, except for programs that still run.
 const MAX_ACTIONS: usize = 2_000;
@@ -88,9 +89,9 @@ pub struct InjectedFault {
 /// The most recent actions. Checkpoints share the ones that no longer change.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct History {
-    actions: Arc<BTreeMap<ActionId, Arc<Action>>>,
-    running: BTreeMap<Pid, ActionId>,
-    unconnected: BTreeMap<Pid, ActionId>,
+    actions: Arc<OrderedMap<ActionId, Arc<Action>>>,
+    running: OrderedMap<Pid, ActionId>,
+    unconnected: OrderedMap<Pid, ActionId>,
     count: u64,
     /// The console's latest view and when it was refreshed. Browsing is not an input, so a replay does not have it.
     pub(crate) console_view: Option<(ActionId, Vec<String>)>,

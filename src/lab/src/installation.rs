@@ -12,7 +12,8 @@ use ottla_shell::{
 };
 use ottla_wire::KafkaVersion;
 use ottla_world::{Disk, World};
-use std::{collections::BTreeMap, fmt::Write as _};
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
 
 /// Installs Kafka. Files that exist are left alone.
 pub(crate) fn install(world: &mut World, cluster: &Cluster) {

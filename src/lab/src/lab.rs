@@ -23,6 +23,7 @@ use crate::{
     xray::Xray,
 };
 use disks::is_vital;
+use ottla_collections::OrderedMap;
 use ottla_shell::program::{Invocation, environment};
 use ottla_world::{
     CaptureId, JournalEntry, JournalHeader, Pid, SpawnSpec, Stdio, TerminalId, Time, TraceEvent, World, WorldConfig,
@@ -50,9 +51,9 @@ pub struct Lab {
     chunks: Vec<TerminalChunk>,
     events: Vec<EventLine>,
     /// Script output that has not been taken yet.
-    written: BTreeMap<Stream, Vec<u8>>,
-    printed: BTreeMap<Stream, u64>,
-    exits: BTreeMap<Pid, u8>,
+    written: OrderedMap<Stream, Vec<u8>>,
+    printed: OrderedMap<Stream, u64>,
+    exits: OrderedMap<Pid, u8>,
     stopped_at_interesting: bool,
     is_astray: bool,
     is_concealed: bool,
@@ -139,9 +140,9 @@ impl Lab {
             terminals: Vec::new(),
             chunks: Vec::new(),
             events: Vec::new(),
-            written: BTreeMap::new(),
-            printed: BTreeMap::new(),
-            exits: BTreeMap::new(),
+            written: OrderedMap::new(),
+            printed: OrderedMap::new(),
+            exits: OrderedMap::new(),
             stopped_at_interesting: false,
             is_astray: false,
             is_concealed: false,

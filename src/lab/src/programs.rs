@@ -5,8 +5,9 @@ use crate::{
     Cluster,
     protocol::{EndedClient, LAPTOP},
 };
+use ottla_collections::OrderedMap;
 use ottla_world::{Pid, ProcessInfo, TraceEvent, World};
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 /// The maximum number of exited programs to store.
 const MAX_ENDED_PROGRAMS: usize = 40;
@@ -14,7 +15,7 @@ const MAX_ENDED_PROGRAMS: usize = 40;
 /// The programs that have a Kafka client. Checkpoints share them, copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Programs {
-    running: Arc<BTreeMap<Pid, EndedClient>>,
+    running: Arc<OrderedMap<Pid, EndedClient>>,
     ended: Arc<Vec<EndedClient>>,
 }
 

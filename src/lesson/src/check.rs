@@ -8,6 +8,7 @@ use crate::{
     alternatives::check_alternatives, attempts::check_attempts, audit::Audit, check_code::Tester, code::upload,
     glossary, lint::lint, walk::Walker,
 };
+use ottla_collections::StableSort;
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::TerminalStream;
 use std::collections::BTreeSet;
@@ -183,7 +184,7 @@ fn walk<'l>(tester: &'l Tester<'l>, lab: &Lab, options: CheckOptions<'_>) -> Vec
 /// Everything that programs have printed, one terminal after the other.
 fn terminal_output(lab: &mut Lab) -> String {
     let mut chunks = lab.take_chunks();
-    chunks.sort_by_key(|chunk| chunk.terminal);
+    chunks.stable_sort_by_key(|chunk| chunk.terminal);
     chunks.into_iter().filter(|chunk| chunk.stream != TerminalStream::Typed).map(|chunk| chunk.text).collect()
 }
 

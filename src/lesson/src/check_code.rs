@@ -1,6 +1,7 @@
 //! The part of `ottla lesson check` that runs Test under faults on a lesson's starter, solution and wrong solutions.
 
 use crate::{Finding, LessonDefinition, TestResult, code::violation_named};
+use ottla_collections::OrderedMap;
 use ottla_lab::fault_test::{FaultTest, RunResult};
 use ottla_prose::{SOLUTION, STARTER, TestTask};
 use ottla_view::Violation;
@@ -14,7 +15,7 @@ pub(crate) struct Tester<'l> {
     /// The number of runs that count as a pass, if it is lower than the lesson's.
     max_runs: Option<u32>,
     /// The tests so far, by the digest of their files.
-    tests: RefCell<BTreeMap<u32, FaultTest>>,
+    tests: RefCell<OrderedMap<u32, FaultTest>>,
 }
 
 impl<'l> Tester<'l> {

@@ -1,9 +1,10 @@
 //! Compares `lessons/errors.toml`, the site's error index, with what a lesson prints.
 
 use crate::Finding;
+use ottla_collections::OrderedSet;
 use ottla_wire::ErrorCode;
 use serde::Deserialize;
-use std::{collections::BTreeSet, iter};
+use std::iter;
 
 /// Exceptions that only wrap another one or carry a message, so they identify no particular error.
 const GENERIC_EXCEPTIONS: [&str; 8] = [
@@ -80,8 +81,9 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// The Java exceptions and Kafka error codes that a text names.
-fn error_names(text: &str) -> BTreeSet<&str> {
-    let codes: BTreeSet<&str> = ErrorCode::ALL.iter().filter(|code| !code.is_none()).map(|code| code.name()).collect();
+fn error_names(text: &str) -> OrderedSet<&str> {
+    let codes: OrderedSet<&str> =
+        ErrorCode::ALL.iter().filter(|code| !code.is_none()).map(|code| code.name()).collect();
     let is_exception = |word: &str| word.ends_with("Exception") && !GENERIC_EXCEPTIONS.contains(&word);
     words(text).filter(|word| is_exception(word) || codes.contains(word)).collect()
 }

@@ -6,11 +6,12 @@ use crate::{
     Challenge, LessonDefinition, Predicate, WrongCode,
     step::{Step, StepError},
 };
+use ottla_collections::OrderedSet;
 use ottla_lab::{KafkaVersion, LabConfig, fault_test::TestSpec};
 use ottla_prose::{Block, LessonCode, LessonFile, StepHead, blocks, halves, read_lesson};
 use ottla_text::plain;
 use serde::Deserialize;
-use std::{collections::BTreeSet, path::Path, sync::Arc};
+use std::{path::Path, sync::Arc};
 use thiserror::Error;
 
 /// An error from parsing a lesson file.
@@ -337,7 +338,7 @@ impl Lesson {
 
 /// Derives a solution from the tasks in the text. A terminal's running program is interrupted before its next command.
 fn asked(blocks: &[Block]) -> Vec<Step> {
-    let mut used = BTreeSet::new();
+    let mut used = OrderedSet::new();
     let mut all = Vec::new();
     for block in blocks {
         match block {

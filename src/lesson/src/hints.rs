@@ -1,6 +1,7 @@
 //! Finds the hints that are commands, and the tasks that they are for.
 
 use crate::{Lesson, task::Task};
+use ottla_collections::StableSort;
 
 /// Each hint that is a command, with its task's number. Placeholders such as `NAME` get that task's values.
 pub(crate) fn commands(lesson: &Lesson, tasks: &[Task]) -> Vec<(u32, String)> {
@@ -22,7 +23,7 @@ pub(crate) fn commands(lesson: &Lesson, tasks: &[Task]) -> Vec<(u32, String)> {
             }
         }
     }
-    all.sort();
+    all.stable_sort();
     all.dedup();
     all
 }

@@ -1,9 +1,9 @@
 //! Queries on the Schema Registry and on Avro records, for predicates and measures.
 
 use crate::Facts;
+use ottla_collections::OrderedMap;
 use ottla_schema::{Schema, Value, decode, wire};
 use ottla_view::schemas::{SubjectRow, VersionRow};
-use std::collections::BTreeMap;
 
 /// A record whose value the running registry can decode.
 pub(crate) struct AvroRecord {
@@ -36,9 +36,9 @@ impl Facts<'_> {
 
     pub(crate) fn avro_records(&self, topic: &str) -> Vec<AvroRecord> {
         let subjects = self.view.registry().into_iter().flat_map(|registry| &registry.subjects);
-        let texts: BTreeMap<i32, &str> =
+        let texts: OrderedMap<i32, &str> =
             subjects.flat_map(|subject| &subject.versions).map(|row| (row.id, &*row.schema.text)).collect();
-        let mut schemas = BTreeMap::new();
+        let mut schemas = OrderedMap::new();
         let records = self.records_of(topic).unwrap_or_default();
         let decoded = records.iter().filter_map(|(_, record)| {
             let (schema_id, payload) = wire::split(record.value.as_deref()?).ok()?;

@@ -7,6 +7,7 @@ use crate::{
     program::{CATALOGUE, Catalogue, CommandInfo, CommandKind},
 };
 use ottla_bash::{FIND_TESTS, flags_of, quoted, shell::commands};
+use ottla_collections::StableSort;
 use ottla_kafkatools::commands_of;
 use ottla_wire::config::{group_configs, topic_configs};
 
@@ -268,7 +269,7 @@ pub fn complete_in(catalogue: Catalogue, before: &str, candidates: &Candidates<'
         quoted(&candidate) + end
     };
     let mut words: Vec<String> = matching.take(10 * MAX_COMPLETIONS).map(render).collect();
-    words.sort();
+    words.stable_sort();
     words.dedup();
     words.truncate(MAX_COMPLETIONS);
     Completions { from: last.at, words }

@@ -5,7 +5,8 @@
 //! only in containers. A container separates networks only: files, links and faults still belong to a process's host.
 
 use crate::{HostId, Pid};
-use std::{collections::BTreeMap, net::Ipv4Addr};
+use ottla_collections::OrderedMap;
+use std::net::Ipv4Addr;
 
 /// The name by which containers reach the machine that runs them.
 const DOCKER_HOST: &str = "host.docker.internal";
@@ -25,10 +26,10 @@ pub(crate) struct Container {
 pub(crate) struct Containers {
     entries: Vec<Container>,
     /// The container index of each process that entered a container.
-    entered: BTreeMap<Pid, usize>,
+    entered: OrderedMap<Pid, usize>,
 }
 
-pub(crate) static NO_CONTAINERS: Containers = Containers { entries: Vec::new(), entered: BTreeMap::new() };
+pub(crate) static NO_CONTAINERS: Containers = Containers { entries: Vec::new(), entered: OrderedMap::new() };
 
 impl Containers {
     pub(crate) fn add(&mut self, name: &str, host: Option<HostId>) {

@@ -138,8 +138,8 @@ pub fn check(manifest: &Source) -> Vec<Finding> {
     let allowed = MAY_USE.iter().find(|(name, _)| *name == folder).map_or(&[] as &[&str], |(_, allowed)| allowed);
     let mut findings = Vec::new();
     for (index, used) in dependencies(&manifest.text) {
-        // Any crate may compile its messages and check its TypeScript declarations.
-        if !matches!(used, "catalog" | "typescript") && !allowed.contains(&used) {
+        // Any crate may compile its messages, use the collections and check its TypeScript declarations.
+        if !matches!(used, "catalog" | "collections" | "typescript") && !allowed.contains(&used) {
             findings.push(manifest.finding(index + 1, format!("may not use ottla-{used}")));
         }
     }

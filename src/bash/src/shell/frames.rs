@@ -16,6 +16,7 @@ use crate::{
 };
 use ottla_command::{devices::forget_pipes, program::Invocation};
 use ottla_world::{Context, Ends, Fd, Time};
+use std::collections::BTreeMap;
 use std::{collections::VecDeque, sync::Arc};
 
 /// A unit of pending work.
@@ -208,7 +209,7 @@ impl Shell {
 
     /// Reads the next command of a script.
     fn step_script(&mut self, cx: &mut Context<'_>, mut script: Script) {
-        let none = std::collections::BTreeMap::new();
+        let none = BTreeMap::new();
         let uses_aliases = self.interactive || self.options.has("expand_aliases");
         match script.next(if uses_aliases { &self.aliases } else { &none }) {
             Next::End => {}

@@ -1,6 +1,7 @@
 //! Job control for background and stopped pipelines. An interactive shell reports finished jobs at the prompt and removes them.
 
 use super::state::{Shell, Waiting};
+use ottla_collections::StableSort;
 use ottla_world::{Context, ExitStatus, Fd, Pid, ProcessState, Signal};
 
 /// A background or stopped pipeline.
@@ -170,7 +171,7 @@ impl Jobs {
     /// The index of the current job (`back` = 0) or an earlier one. Stopped jobs rank first, then newer ones.
     fn current(&self, back: usize) -> Option<usize> {
         let mut indices: Vec<usize> = (0..self.list.len()).collect();
-        indices.sort_by_key(|at| std::cmp::Reverse((self.list[*at].stopped, *at)));
+        indices.stable_sort_by_key(|at| std::cmp::Reverse((self.list[*at].stopped, *at)));
         indices.get(back).copied()
     }
 

@@ -1,5 +1,7 @@
 //! The options of `set` and `shopt`. Unsupported bash options are rejected.
 
+use ottla_collections::StableSort;
+
 /// The shell's options.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Options {
@@ -191,7 +193,7 @@ impl Options {
         let mut rows: Vec<(&str, bool)> = options.table().iter().map(|(name, _, value)| (*name, **value)).collect();
         rows.extend(NO_OP_OPTIONS.iter().map(|(name, _, on)| (*name, *on)));
         rows.push(("hints", !self.no_hints));
-        rows.sort_unstable();
+        rows.stable_sort();
         rows.into_iter().map(|(name, on)| format!("{name:<15}\t{}\n", state(on))).collect()
     }
 
@@ -203,7 +205,7 @@ impl Options {
         set.extend(if interactive { "imH".chars() } else { "".chars() });
         let end = if interactive || from_stdin { "s" } else { "c" };
         // Sort lowercase before uppercase.
-        set.sort_unstable_by_key(|letter| (letter.is_uppercase(), *letter));
+        set.stable_sort_by_key(|letter| (letter.is_uppercase(), *letter));
         set.into_iter().chain(end.chars()).collect()
     }
 }

@@ -3,8 +3,8 @@
 
 use super::options::Options;
 use crate::lang::{has_glob, matches_glob};
+use ottla_collections::OrderedSet;
 use ottla_command::files::{Files, resolve};
-use std::collections::BTreeSet;
 
 type Pattern = [(char, bool)];
 
@@ -65,7 +65,7 @@ fn match_component(files: Files<'_>, base: &str, prefix: &str, component: &Patte
 
 /// Expands `**` to the directories under `prefix`, skipping hidden paths. As the last component, it also matches files.
 fn match_globstar(files: Files<'_>, base: &str, prefix: &str, last: bool) -> Vec<String> {
-    let mut found = BTreeSet::new();
+    let mut found = OrderedSet::new();
     for path in files.all_below(&resolve(base, prefix)) {
         if path.split('/').any(|name| name.starts_with('.')) {
             continue;

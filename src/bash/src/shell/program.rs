@@ -10,6 +10,7 @@ use super::{
     streams::{Stdin, Streams},
 };
 use crate::{lang::escaped, utilities::WRAPPERS};
+use ottla_collections::StableSort;
 use ottla_command::{
     catalogue::CommandKind,
     devices::is_stdin,
@@ -212,7 +213,7 @@ impl Shell {
         };
         ends.writers.retain(|pipe| !is_stdio(pipe));
         for list in [&mut ends.readers, &mut ends.writers] {
-            list.sort_unstable();
+            list.stable_sort();
             list.dedup();
         }
         ends

@@ -14,6 +14,7 @@ use super::{
     variables::Variables,
 };
 use crate::lang::{List, Pipeline, SyntaxError};
+use ottla_collections::OrderedMap;
 use ottla_command::{
     catalogue::Catalogue,
     catalogue::path_of,
@@ -104,7 +105,7 @@ pub struct Shell {
     pub(super) variables: Variables,
     pub(super) cwd: String,
     pub(super) options: Options,
-    pub(super) functions: BTreeMap<String, Function>,
+    pub(super) functions: OrderedMap<String, Function>,
     pub(super) aliases: BTreeMap<String, String>,
     pub(super) origin: Origin,
     /// The file being executed, if any.
@@ -112,7 +113,7 @@ pub struct Shell {
     /// The directory stack.
     pub(super) directories: Vec<String>,
     /// The values set by `ulimit` and `umask`.
-    pub(super) limits: BTreeMap<char, String>,
+    pub(super) limits: OrderedMap<char, String>,
     /// The position of `getopts`: argument index and offset.
     pub(super) getopts_position: (usize, usize),
     /// The value of `$_`: the last word of the previous command.
@@ -242,12 +243,12 @@ impl Shell {
             variables,
             cwd,
             options: Options::initial(),
-            functions: BTreeMap::new(),
+            functions: OrderedMap::new(),
             aliases: BTreeMap::new(),
             origin,
             source,
             directories: Vec::new(),
-            limits: BTreeMap::new(),
+            limits: OrderedMap::new(),
             getopts_position: (0, 0),
             last_word: String::new(),
             traps: Traps::default(),

@@ -1,8 +1,8 @@
 //! The shell's file descriptors. Duplicated descriptors share a read position.
 
 use bytes::{Bytes, BytesMut};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_world::{Context, Fd, PipeId, Sink, Source, Stdio, TerminalId};
-use std::collections::{BTreeMap, BTreeSet};
 
 /// An input source.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -34,7 +34,7 @@ pub(super) struct Streams {
     pub(super) stdout: Sink,
     pub(super) stderr: Sink,
     /// Descriptors 3 and above.
-    pub(super) others: BTreeMap<u32, OpenDescriptor>,
+    pub(super) others: OrderedMap<u32, OpenDescriptor>,
     /// Whether standard output is closed: `>&-`.
     pub(super) is_closed: bool,
 }
@@ -42,7 +42,7 @@ pub(super) struct Streams {
 impl Default for Streams {
     fn default() -> Self {
         let (stdin, stdout, stderr) = (Stdin::Null, Sink::Null, Sink::Null);
-        Streams { stdin, stdout, stderr, others: BTreeMap::new(), is_closed: false }
+        Streams { stdin, stdout, stderr, others: OrderedMap::new(), is_closed: false }
     }
 }
 
@@ -153,11 +153,11 @@ pub(super) struct PipeBuffer {
 /// The open input files and pipe buffers.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Inputs {
-    files: BTreeMap<u32, OpenFile>,
+    files: OrderedMap<u32, OpenFile>,
     next: u32,
     /// The regular files, from which programs consume only what they use.
-    on_disk: BTreeSet<u32>,
-    pipes: BTreeMap<PipeId, PipeBuffer>,
+    on_disk: OrderedSet<u32>,
+    pipes: OrderedMap<PipeId, PipeBuffer>,
 }
 
 impl Inputs {
@@ -175,7 +175,7 @@ impl Inputs {
     /// A copy for a subshell, without the pipe buffers.
     pub(super) fn for_subshell(&self) -> Inputs {
         let (files, on_disk) = (self.files.clone(), self.on_disk.clone());
-        Inputs { files, next: self.next, on_disk, pipes: BTreeMap::new() }
+        Inputs { files, next: self.next, on_disk, pipes: OrderedMap::new() }
     }
 
     /// Opens the content of a regular file as an input.

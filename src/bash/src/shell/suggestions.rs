@@ -1,6 +1,7 @@
 //! Suggests similar command names after a typo.
 
 use super::commands;
+use ottla_collections::StableSort;
 use ottla_command::catalogue::{Catalogue, CommandInfo, CommandKind};
 
 /// The maximum number of suggestions.
@@ -51,7 +52,7 @@ pub(super) fn suggest(word: &str, catalogue: Catalogue) -> Vec<String> {
         })
         .filter(|(distance, name)| *distance <= max && name.len() > 1)
         .collect();
-    found.sort();
+    found.stable_sort();
     let nearest = found.first().map_or(0, |(distance, _)| *distance);
     found
         .into_iter()

@@ -8,6 +8,7 @@ use crate::{
     lang::{parse, parse_at},
     messages::msg,
 };
+use ottla_collections::StableSort;
 use ottla_world::{Context, Fd, Signal};
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -147,7 +148,7 @@ impl Shell {
         let names: Vec<String> = names.iter().filter_map(|word| canonical_name(word)).collect();
         let mut rows: Vec<(&String, &String)> = self.traps.commands.iter().collect();
         rows.retain(|(name, _)| names.is_empty() || names.contains(name));
-        rows.sort_by_key(|(name, _)| number_of(name));
+        rows.stable_sort_by_key(|(name, _)| number_of(name));
         let row = |(name, command): (&String, &String)| {
             let prefix = if matches!(name.as_str(), "EXIT" | "ERR" | "RETURN") { "" } else { "SIG" };
             format!("trap -- '{}' {prefix}{name}\n", command.replace('\'', r"'\''"))

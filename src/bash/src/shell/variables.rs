@@ -1,8 +1,9 @@
 //! Shell variables, arrays and their attributes. Children inherit the exported scalars.
 
 use crate::lang::escaped;
+use ottla_collections::OrderedMap;
 use ottla_command::{catalogue::Catalogue, program::Environment};
-use std::{collections::BTreeMap, fmt};
+use std::fmt;
 
 /// The value of a variable.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -13,9 +14,9 @@ pub(super) enum Value {
     /// A scalar.
     Text(String),
     /// An indexed array.
-    Indexed(BTreeMap<i64, String>),
+    Indexed(OrderedMap<i64, String>),
     /// An associative array, in bash's hash order.
-    Associative(BTreeMap<(u32, String), String>),
+    Associative(OrderedMap<(u32, String), String>),
 }
 
 /// A variable's value and attributes.
@@ -47,7 +48,7 @@ const MAX_REFERENCES: usize = 8;
 /// The shell's variables.
 #[derive(Clone, Default)]
 pub(super) struct Variables {
-    map: BTreeMap<String, Variable>,
+    map: OrderedMap<String, Variable>,
     /// The positional parameters `$1`, `$2`, …
     pub(super) positional: Vec<String>,
     /// The command catalogue, which children inherit with the environment.
@@ -179,7 +180,7 @@ impl Variables {
     pub(super) fn clear(&mut self, name: &str) {
         if let Some(variable) = self.map.get_mut(&self.resolve_nameref(name)) {
             variable.value = match variable.value {
-                Value::Associative(_) => Value::Associative(BTreeMap::new()),
+                Value::Associative(_) => Value::Associative(OrderedMap::new()),
                 _ => Value::None,
             };
         }
@@ -190,8 +191,8 @@ impl Variables {
         let variable = self.map.entry(self.resolve_nameref(name)).or_default();
         match (&variable.value, associative) {
             (Value::Associative(_), true) | (Value::Indexed(_), false) => {}
-            (_, true) => variable.value = Value::Associative(BTreeMap::new()),
-            (_, false) => variable.value = Value::Indexed(BTreeMap::new()),
+            (_, true) => variable.value = Value::Associative(OrderedMap::new()),
+            (_, false) => variable.value = Value::Indexed(OrderedMap::new()),
         }
     }
 

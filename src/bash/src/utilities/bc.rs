@@ -11,7 +11,7 @@ use super::{
 };
 use crate::messages::msg;
 use functions::{Function, Local};
-use std::collections::BTreeMap;
+use ottla_collections::OrderedMap;
 
 /// The step limit for one input line or multi-line block.
 const MAX_STEPS: u32 = 100_000;
@@ -27,8 +27,8 @@ const LEVELS: &[&[&str]] = &[&["||"], &["&&"], COMPARISONS, &["+", "-"], &["*", 
 #[derive(Clone, Debug)]
 pub struct Bc {
     /// The variables by name. Array elements are stored as `NAME[INDEX]`.
-    variables: BTreeMap<String, BigDecimal>,
-    functions: BTreeMap<String, Function>,
+    variables: OrderedMap<String, BigDecimal>,
+    functions: OrderedMap<String, Function>,
     /// Whether the math library is loaded (`-l`).
     library: bool,
     /// Buffered input that does not form a complete statement yet.
@@ -42,7 +42,7 @@ pub fn bc(args: &[String]) -> Parsed<Bc> {
     let settings = [("scale", if args.has('l') { 20 } else { 0 }), ("ibase", 10), ("obase", 10)];
     let variables = settings.into_iter().map(|(name, value)| (name.to_owned(), BigDecimal::from_int(value)));
     let (variables, library) = (variables.collect(), args.has('l'));
-    Ok((Bc { variables, functions: BTreeMap::new(), library, text: String::new(), line: 1 }, args.operands))
+    Ok((Bc { variables, functions: OrderedMap::new(), library, text: String::new(), line: 1 }, args.operands))
 }
 
 /// The reason that a statement stopped early.

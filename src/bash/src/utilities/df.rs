@@ -1,6 +1,7 @@
 //! `df`: reports disk usage for the terminals' host and for each node.
 
 use super::{io::Io, ls_du::human, one_shot::args};
+use ottla_collections::StableSort;
 use ottla_command::{
     files::{Files, resolve},
     program::Invocation,
@@ -44,7 +45,7 @@ pub fn df(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
 fn all_mounts(files: Files<'_>) -> Vec<String> {
     let mut mounts = vec![String::new()];
     mounts.extend(files.all_entries("").into_iter().map(|(name, _)| name).filter(|name| files.is_foreign(name)));
-    mounts.sort_by_key(String::len);
+    mounts.stable_sort_by_key(String::len);
     mounts
 }
 

@@ -1,6 +1,7 @@
 //! `ls` and `du`. Node directories on other hosts are visible too.
 
 use super::{io::Io, one_shot::args};
+use ottla_collections::StableSort;
 use ottla_command::{
     calendar::DateTime,
     files::{Files, permissions, resolve},
@@ -111,7 +112,7 @@ impl Listing {
             false => Files::new(io.cx).len(path).unwrap_or(0),
         };
         if self.by_size {
-            entries.sort_by_key(|(_, path, directory)| std::cmp::Reverse(length(io, path, *directory)));
+            entries.stable_sort_by_key(|(_, path, directory)| std::cmp::Reverse(length(io, path, *directory)));
         }
         if self.reverse {
             entries.reverse();

@@ -6,6 +6,7 @@ use super::{
     one_shot::args,
     regex::{Dialect, Flags, MatchScope, Regex},
 };
+use ottla_collections::StableSort;
 use ottla_command::{calendar::DateTime, catalogue::Catalogue, program::Invocation};
 use ottla_world::{Pid, ProcessInfo, ProcessState, Signal};
 
@@ -85,7 +86,7 @@ pub fn jps(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         lines.push((row.pid.0, format!("{class} {arguments}").trim_end().to_owned()));
     }
     lines.push((io.cx.pid().0, if args.has('l') { "jdk.jcmd/sun.tools.jps.Jps" } else { "Jps" }.to_owned()));
-    lines.sort();
+    lines.stable_sort();
     for (pid, name) in lines {
         io.line(if args.has('q') { pid.to_string() } else { format!("{pid} {name}") });
     }
@@ -156,14 +157,14 @@ fn matching_processes(io: &mut Io<'_, '_>, catalogue: Catalogue, args: &Args) ->
     let subject = |row: &Row| if args.has('f') { row.command() } else { row.program.clone() };
     let mut rows = other_processes(io, catalogue);
     rows.retain(|row| pattern.is_match(subject(row).as_bytes()).unwrap_or(false) != args.has('v'));
-    rows.sort_by_key(|row| (row.started_ms, row.pid));
+    rows.stable_sort_by_key(|row| (row.started_ms, row.pid));
     if args.has('n') {
         rows.drain(..rows.len().saturating_sub(1));
     }
     if args.has('o') {
         rows.truncate(1);
     }
-    rows.sort_by_key(|row| row.pid);
+    rows.stable_sort_by_key(|row| row.pid);
     Ok(rows)
 }
 

@@ -6,6 +6,7 @@ use super::{
     float,
     io::Io,
 };
+use ottla_collections::StableSort;
 use ottla_command::{calendar::MONTHS, files::resolve};
 use std::cmp::Ordering;
 
@@ -314,9 +315,9 @@ impl Filter for Sort {
             let hash = |line: &[u8]| {
                 line.iter().fold(salt, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(0x100_0000_01b3))
             };
-            lines.sort_by_key(|line| (hash(line), line.clone()));
+            lines.stable_sort_by_key(|line| (hash(line), line.clone()));
         } else {
-            lines.sort_by(|a, b| self.compare(a, b));
+            lines.stable_sort_by(|a, b| self.compare(a, b));
         }
         if self.args.has('u') {
             lines.dedup_by(|a, b| self.compare(a, b) == Ordering::Equal);

@@ -8,10 +8,10 @@ use crate::{
     node::Broker,
     replica::TopicIdPartition,
 };
+use ottla_collections::{OrderedSet, StableSort};
 use ottla_controller::authorization::Check;
 use ottla_wire::{ApiKey, TopicName, Uuid};
 use ottla_world::Context;
-use std::collections::BTreeSet;
 
 /// Records in `params` the topics that a fetch may not read. A waiting fetch is checked again if its session has changed,
 /// because a request on another connection can add topics to it.
@@ -71,7 +71,7 @@ pub(crate) fn restrict(
         return;
     }
     match scope {
-        FetchScope::Sessionless(partitions) => partitions.sort_by_key(|partition| client.is_refused(partition)),
+        FetchScope::Sessionless(partitions) => partitions.stable_sort_by_key(|partition| client.is_refused(partition)),
         // Idle partitions are not read, so they would not get their error.
         FetchScope::Session(session) => {
             let is_refused = |id: Uuid| client.refused_topics.contains(&(TopicName::default(), id));
@@ -94,9 +94,9 @@ pub(crate) fn refused_share_topics(
     broker: &mut Broker,
     cx: &mut Context<'_>,
     (id, api): (RequestId, ApiKey),
-    partitions: &BTreeSet<TopicIdPartition>,
-) -> BTreeSet<Uuid> {
-    let mut topics: BTreeSet<Uuid> = partitions.iter().map(|(topic, _)| *topic).collect();
+    partitions: &OrderedSet<TopicIdPartition>,
+) -> OrderedSet<Uuid> {
+    let mut topics: OrderedSet<Uuid> = partitions.iter().map(|(topic, _)| *topic).collect();
     check(broker, cx, (id, api as i16), |check| {
         topics.retain(|topic| {
             !may_read(check, *topic, partitions.range((*topic, i32::MIN)..=(*topic, i32::MAX)).count())

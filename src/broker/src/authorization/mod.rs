@@ -14,26 +14,26 @@ mod topics;
 mod transactions;
 
 use crate::{connections::RequestId, node::Broker};
+use ottla_collections::OrderedMap;
 use ottla_controller::authorization::{Authorization, Caller, Check, Screening, admin, whole_request_error};
 use ottla_security::{acl::Authorizer, authorization::Server};
 use ottla_wire::{ApiKey, ErrorCode, Request, RequestKind, ResponseKind, response_api_key, zk};
 use ottla_world::{ConnectionId, Context};
-use std::collections::BTreeMap;
 
 /// A broker's authorizer, and what it must remember about requests in progress.
 #[derive(Clone, Debug)]
 pub(crate) struct BrokerAuthorization {
     shared: Authorization,
     /// The errors that belong in the responses to partly allowed requests.
-    item_errors: BTreeMap<RequestId, Box<ResponseKind>>,
+    item_errors: OrderedMap<RequestId, Box<ResponseKind>>,
     /// The sender of each consumer group's latest heartbeat, until the group's regexes have been resolved.
-    subscribers: BTreeMap<String, Caller>,
+    subscribers: OrderedMap<String, Caller>,
 }
 
 impl BrokerAuthorization {
     pub(crate) fn start(cx: &mut Context<'_>, config: &crate::BrokerConfig) -> Option<Box<BrokerAuthorization>> {
         let shared = Authorization::start(cx, Server::Broker(config.version), &config.settings)?;
-        Some(Box::new(BrokerAuthorization { shared, item_errors: BTreeMap::new(), subscribers: BTreeMap::new() }))
+        Some(Box::new(BrokerAuthorization { shared, item_errors: OrderedMap::new(), subscribers: OrderedMap::new() }))
     }
 
     pub(crate) fn authorizer(&self) -> &Authorizer {

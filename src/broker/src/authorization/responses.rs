@@ -1,5 +1,6 @@
 //! Changes a handler's response to what its client may see.
 
+use ottla_collections::OrderedSet;
 use ottla_controller::authorization::{Check, admin};
 use ottla_security::acl::ResourceType::{self, Group, Topic, TransactionalId};
 use ottla_wire::{
@@ -21,7 +22,7 @@ pub(super) fn limit_operations(check: &Check<'_>, operations: &mut i32, resource
 
 /// Whether the client may see all these topics. Every denial is reported.
 pub(super) fn allows_topics<'a>(check: &mut Check<'_>, topics: impl Iterator<Item = &'a str>) -> bool {
-    let topics: std::collections::BTreeSet<&str> = topics.collect();
+    let topics: OrderedSet<&str> = topics.collect();
     topics.into_iter().filter(|topic| !check.allows(Topic, topic)).count() == 0
 }
 

@@ -5,6 +5,7 @@ use super::{
     responses::{allows_topics, limit_operations},
 };
 use crate::{connections::RequestId, node::Broker};
+use ottla_collections::StableSort;
 use ottla_controller::authorization::Check;
 use ottla_security::acl::ResourceType::{Group, Topic};
 use ottla_wire::{
@@ -76,7 +77,7 @@ pub(crate) fn filter_groups(
     if check(broker, cx, (id, StreamsApi::Describe as i16), filter).is_none() {
         groups.clear();
     }
-    groups.sort_by_key(|group| group.error_code != ErrorCode::GroupAuthorizationFailed.code());
+    groups.stable_sort_by_key(|group| group.error_code != ErrorCode::GroupAuthorizationFailed.code());
 }
 
 fn filter_group(check: &mut Check<'_>, group: &mut DescribedGroup) {

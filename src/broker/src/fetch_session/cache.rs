@@ -4,9 +4,10 @@
 
 use super::{Session, next_epoch};
 use crate::replica::TopicIdPartition;
+use ottla_collections::OrderedMap;
 use ottla_wire::{ErrorCode, messages::FetchRequest};
 use ottla_world::{ConnectionId, Rng, Time};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// No session (`FetchMetadata.INVALID_SESSION_ID`).
 pub(crate) const NO_SESSION: i32 = 0;
@@ -33,17 +34,17 @@ pub(crate) enum Kind {
 pub(crate) struct FetchSessions {
     /// `max.incremental.fetch.session.cache.slots`.
     slots: usize,
-    sessions: BTreeMap<i32, Session>,
+    sessions: OrderedMap<i32, Session>,
     woken: BTreeSet<i32>,
     /// Session IDs by the connection of their last request. A detached session has no idle partitions and never needs waking,
     /// so an abandoned session costs only its slot.
-    attached: BTreeMap<ConnectionId, i32>,
+    attached: OrderedMap<ConnectionId, i32>,
 }
 
 impl FetchSessions {
     pub(crate) fn new(slots: u64) -> FetchSessions {
         let slots = usize::try_from(slots).unwrap_or(usize::MAX);
-        FetchSessions { slots, sessions: BTreeMap::new(), woken: BTreeSet::new(), attached: BTreeMap::new() }
+        FetchSessions { slots, sessions: OrderedMap::new(), woken: BTreeSet::new(), attached: OrderedMap::new() }
     }
 
     pub(crate) fn get_mut(&mut self, id: i32) -> Option<&mut Session> {

@@ -10,12 +10,12 @@ mod cache;
 pub(crate) use cache::{FetchSessions, Kind, NO_SESSION};
 
 use crate::replica::TopicIdPartition;
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     Uuid,
     messages::{fetch_request::FetchPartition, fetch_response::PartitionData},
 };
 use ottla_world::Time;
-use std::collections::BTreeMap;
 
 /// A session's state for one partition (`CachedPartition`).
 #[derive(Clone, Debug)]
@@ -41,9 +41,9 @@ pub(crate) struct Session {
     created: Time,
     /// The time of the session's last fetch request.
     pub(crate) last_fetch: Time,
-    partitions: BTreeMap<TopicIdPartition, CachedPartition>,
+    partitions: OrderedMap<TopicIdPartition, CachedPartition>,
     /// The partitions that are not idle, in read order.
-    active: BTreeMap<u64, TopicIdPartition>,
+    active: OrderedMap<u64, TopicIdPartition>,
     next_order_key: u64,
 }
 
@@ -58,7 +58,7 @@ pub(crate) fn next_epoch(epoch: i32) -> i32 {
 
 impl Session {
     fn new(id: i32, follower: Option<i32>, now: Time) -> Session {
-        let (partitions, active) = (BTreeMap::new(), BTreeMap::new());
+        let (partitions, active) = (OrderedMap::new(), OrderedMap::new());
         Session { id, epoch: 1, follower, created: now, last_fetch: now, partitions, active, next_order_key: 0 }
     }
 

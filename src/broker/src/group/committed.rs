@@ -5,8 +5,8 @@ use super::codec::{
     put_varint, uuid_of,
 };
 use bytes::{BufMut, Bytes, BytesMut};
+use ottla_collections::OrderedMap;
 use ottla_wire::Uuid;
-use std::collections::BTreeMap;
 
 /// The `OffsetCommitValue` version that includes the topic ID.
 const OFFSET_VALUE: i16 = 4;
@@ -27,12 +27,12 @@ pub(crate) struct Committed {
 }
 
 /// Committed offsets by topic and partition.
-pub(crate) type GroupOffsets = BTreeMap<(String, i32), Committed>;
+pub(crate) type GroupOffsets = OrderedMap<(String, i32), Committed>;
 
 /// The offsets of all groups of a partition of `__consumer_offsets`.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Offsets {
-    by_group: BTreeMap<String, GroupOffsets>,
+    by_group: OrderedMap<String, GroupOffsets>,
 }
 
 impl Offsets {

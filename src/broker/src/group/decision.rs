@@ -6,9 +6,9 @@ pub(super) use crate::refusal::RequestError;
 use super::{record::GroupRecord, share::StateWork, streams::HeartbeatResult};
 use crate::connections::RequestId;
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_fact::{MemberFact, MissedDeadline};
 use ottla_wire::ResponseKind;
-use std::collections::BTreeMap;
 
 /// Records to append and the responses that depend on them.
 #[derive(Clone, Debug)]
@@ -28,7 +28,7 @@ pub(crate) struct Decision {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum AfterWrite {
     /// Send the leader's assignment to the members.
-    Assignment { partition: i32, group: String, generation: i32, assignments: BTreeMap<String, Bytes> },
+    Assignment { partition: i32, group: String, generation: i32, assignments: OrderedMap<String, Bytes> },
     /// Complete a downgrade to a classic group: start the sessions, and rebalance if needed.
     Downgrade { partition: i32, group: String, rebalances: bool },
     /// Send requests to share coordinators.

@@ -8,6 +8,7 @@ use super::{
     shard::Shard,
 };
 use crate::{connections::RequestId, handlers::OFFSETS_TOPIC};
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ErrorCode, GroupId, ResponseKind, acl_ops,
     indexmap::IndexSet,
@@ -22,7 +23,6 @@ use ottla_wire::{
     },
     str_bytes,
 };
-use std::collections::BTreeMap;
 
 /// From this version on, DescribeGroups returns `GROUP_ID_NOT_FOUND` for an unknown group (KIP-1043).
 const NOT_FOUND_VERSION: i16 = 6;
@@ -130,7 +130,7 @@ impl GroupCoordinator {
         let names: IndexSet<&GroupId> = r.groups_names.iter().collect();
         let names: Vec<GroupId> = self.by_partition(names).into_iter().cloned().collect();
         let decisions = self.delete_states(ctx, &names);
-        decisions.unwrap_or_else(|| self.delete_now(ctx.id, &names, &BTreeMap::new()))
+        decisions.unwrap_or_else(|| self.delete_now(ctx.id, &names, &OrderedMap::new()))
     }
 
     /// Deletes the groups, except those that have an error in `failed`.
@@ -138,9 +138,9 @@ impl GroupCoordinator {
         &self,
         request: RequestId,
         groups: &[GroupId],
-        failed: &BTreeMap<String, ErrorCode>,
+        failed: &OrderedMap<String, ErrorCode>,
     ) -> Vec<Decision> {
-        let mut records: BTreeMap<i32, Vec<GroupRecord>> = BTreeMap::new();
+        let mut records: OrderedMap<i32, Vec<GroupRecord>> = OrderedMap::new();
         let mut rows = Vec::new();
         for id in groups {
             let error = match self.group(id) {

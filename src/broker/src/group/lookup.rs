@@ -1,5 +1,6 @@
 //! The group coordinator's read-only view of cluster metadata.
 
+use ottla_collections::StableSort;
 use ottla_controller::{MetadataImage, image::ConfigResource};
 use ottla_wire::Uuid;
 
@@ -50,7 +51,7 @@ impl TopicLookup for MetadataImage {
     fn racks(&self, id: Uuid, partition: i32) -> Vec<String> {
         let replicas = self.partition_by_id(id, partition).map(|state| state.replicas.as_slice()).unwrap_or_default();
         let mut racks: Vec<String> = replicas.iter().filter_map(|id| self.broker(*id)?.rack.clone()).collect();
-        racks.sort();
+        racks.stable_sort();
         racks
     }
 

@@ -40,11 +40,11 @@ use crate::{BrokerConfig, GroupView, connections::RequestId};
 use bytes::Bytes;
 use config::GroupConfig;
 use decision::{Outcome, RequestError};
+use ottla_collections::OrderedMap;
 use ottla_wire::{RequestKind, ResponseKind, java};
 use ottla_world::{Rng, Time};
 use record::GroupRecord;
 use shard::Shard;
-use std::collections::BTreeMap;
 
 /// The sender, time and environment of a request.
 pub(crate) struct RequestContext<'a> {
@@ -91,7 +91,7 @@ impl UpdateContext<'_> {
 #[derive(Clone, Debug)]
 pub(crate) struct GroupCoordinator {
     config: GroupConfig,
-    shards: BTreeMap<i32, Shard>,
+    shards: OrderedMap<i32, Shard>,
 }
 
 /// The host address reported for every client.
@@ -99,7 +99,7 @@ pub(crate) const CLIENT_HOST: &str = "/127.0.0.1";
 
 impl GroupCoordinator {
     pub(crate) fn new(config: &BrokerConfig) -> GroupCoordinator {
-        GroupCoordinator { config: GroupConfig::from(config), shards: BTreeMap::new() }
+        GroupCoordinator { config: GroupConfig::from(config), shards: OrderedMap::new() }
     }
 
     /// The partition whose leader coordinates a group.

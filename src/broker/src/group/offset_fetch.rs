@@ -2,6 +2,7 @@
 //! the group exists.
 
 use super::{Decision, GroupCoordinator, RequestContext, kinds::Group, record::Committed};
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ErrorCode, ResponseKind,
     messages::{
@@ -14,7 +15,6 @@ use ottla_wire::{
     },
     str_bytes, topic_name,
 };
-use std::collections::BTreeMap;
 
 type TopicPartitions = Vec<(String, Vec<i32>)>;
 
@@ -83,7 +83,7 @@ impl GroupCoordinator {
         }
         let offsets = shard.offsets.for_group(group);
         let requested = requested.unwrap_or_else(|| {
-            let mut by_topic: BTreeMap<String, Vec<i32>> = BTreeMap::new();
+            let mut by_topic: OrderedMap<String, Vec<i32>> = OrderedMap::new();
             offsets.keys().for_each(|(topic, p)| by_topic.entry(topic.clone()).or_default().push(*p));
             by_topic.into_iter().collect()
         });

@@ -7,6 +7,7 @@ use super::{
     kinds::Group,
     record::{Committed, GroupRecord},
 };
+use ottla_collections::StableSort;
 use ottla_wire::{
     ErrorCode, ResponseKind,
     messages::{
@@ -56,11 +57,11 @@ impl GroupCoordinator {
                 rows.push(row.with_error_code(code));
             }
             let row = OffsetCommitResponseTopic::default().with_name(topic.name.clone()).with_topic_id(topic.topic_id);
-            rows.sort_by_key(|row| !is_missing(row.error_code));
+            rows.stable_sort_by_key(|row| !is_missing(row.error_code));
             topics.push(row.with_partitions(rows));
         }
         // Unknown topics and partitions come first in the response.
-        topics.sort_by_key(|topic| !topic.partitions.iter().any(|row| is_missing(row.error_code)));
+        topics.stable_sort_by_key(|topic| !topic.partitions.iter().any(|row| is_missing(row.error_code)));
         let response = ResponseKind::OffsetCommit(OffsetCommitResponse::default().with_topics(topics));
         vec![Decision { partition, records, replies: vec![(ctx.id, response)], after_write: None, log: Vec::new() }]
     }
@@ -133,14 +134,14 @@ impl GroupCoordinator {
                 let row = OffsetDeleteResponsePartition::default().with_partition_index(p.partition_index);
                 rows.push(row.with_error_code(error.code()));
             }
-            rows.sort_by_key(|row| !is_missing(row.error_code));
+            rows.stable_sort_by_key(|row| !is_missing(row.error_code));
             topics.push(OffsetDeleteResponseTopic::default().with_name(topic.name.clone()).with_partitions(rows));
         }
         // In ZooKeeper mode, an empty group is deleted with its last offset.
         if ctx.kafka.has_zookeeper() && records.len() == offsets.len() && group.check_delete().is_ok() {
             records.extend(group.tombstones());
         }
-        topics.sort_by_key(|topic| !topic.partitions.iter().any(|row| is_missing(row.error_code)));
+        topics.stable_sort_by_key(|topic| !topic.partitions.iter().any(|row| is_missing(row.error_code)));
         let response = ResponseKind::OffsetDelete(OffsetDeleteResponse::default().with_topics(topics));
         vec![Decision { partition, records, replies: vec![(ctx.id, response)], after_write: None, log: Vec::new() }]
     }

@@ -2,11 +2,12 @@
 
 use super::codec::{RecordError, get_i32, get_list, get_tag_0, get_uuid, put_list, put_tag_0};
 use bytes::{BufMut, Bytes, BytesMut};
+use ottla_collections::OrderedMap;
 use ottla_wire::Uuid;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// Partitions by topic id.
-pub(crate) type Partitions = BTreeMap<Uuid, BTreeSet<i32>>;
+pub(crate) type Partitions = OrderedMap<Uuid, BTreeSet<i32>>;
 
 /// Encodes each topic ID with its partitions and no tagged fields.
 pub(crate) fn put_partitions(out: &mut BytesMut, by_topic: &Partitions) {

@@ -9,6 +9,7 @@ use super::{
     record::{Committed, GroupRecord},
 };
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ErrorCode,
     messages::{
@@ -19,7 +20,6 @@ use ottla_wire::{
     },
 };
 use ottla_world::mutation::{self, Mutation};
-use std::collections::BTreeMap;
 
 /// An offset that waits for the end of its transaction.
 #[derive(Clone, Debug)]
@@ -37,7 +37,7 @@ type GroupPartition = (String, (String, i32));
 /// The offsets of open transactions in a partition of `__consumer_offsets`, by producer.
 #[derive(Clone, Debug, Default)]
 pub(super) struct PendingOffsets {
-    by_producer: BTreeMap<i64, BTreeMap<GroupPartition, Pending>>,
+    by_producer: OrderedMap<i64, OrderedMap<GroupPartition, Pending>>,
     next: u64,
 }
 

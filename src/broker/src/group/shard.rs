@@ -17,26 +17,26 @@ use super::{
     update::RecordedGroup,
 };
 use crate::connections::RequestId;
+use ottla_collections::OrderedMap;
 use ottla_wire::{ErrorCode, ResponseKind};
 use ottla_world::{
     Time,
     mutation::{self, Mutation},
 };
-use std::collections::BTreeMap;
 
 type Replies = Vec<(RequestId, ResponseKind)>;
 
 /// A partition of `__consumer_offsets` that this broker leads.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Shard {
-    pub(super) groups: BTreeMap<String, Group>,
+    pub(super) groups: OrderedMap<String, Group>,
     pub(super) offsets: Offsets,
     /// Offsets in open transactions.
     pub(super) pending: PendingOffsets,
     /// The timers of consumer, share and streams groups.
     pub(super) timers: Timers,
     /// When each share group may retry initializing its share partition state.
-    pub(super) states_due: BTreeMap<String, Time>,
+    pub(super) states_due: OrderedMap<String, Time>,
     /// When to next check for expired offsets; `None` while loading.
     pub(super) next_cleanup: Option<Time>,
 }

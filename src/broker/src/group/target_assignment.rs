@@ -1,7 +1,7 @@
 //! The target assignment of a consumer, share or streams group.
 
 use super::partitions::Partitions;
-use std::collections::BTreeMap;
+use ottla_collections::OrderedMap;
 
 /// The partitions or tasks that each member should have.
 #[derive(Clone, Debug)]
@@ -10,12 +10,12 @@ pub(crate) struct TargetAssignment<T = Partitions> {
     pub(crate) epoch: i32,
     /// The wall-clock time at which the assignment was computed, or 0 if unknown.
     computed_at_ms: i64,
-    pub(crate) members: BTreeMap<String, T>,
+    pub(crate) members: OrderedMap<String, T>,
 }
 
 impl<T> Default for TargetAssignment<T> {
     fn default() -> Self {
-        TargetAssignment { epoch: 1, computed_at_ms: 0, members: BTreeMap::new() }
+        TargetAssignment { epoch: 1, computed_at_ms: 0, members: OrderedMap::new() }
     }
 }
 

@@ -2,8 +2,8 @@
 //!
 //! A member has at most one timer of each kind. Leftover timers of removed members have no effect.
 
+use ottla_collections::OrderedMap;
 use ottla_world::Time;
-use std::collections::BTreeMap;
 
 /// The kind of timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -50,7 +50,7 @@ pub(crate) enum TimerChange {
 /// The timers of a shard.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Timers {
-    deadlines: BTreeMap<(String, String, u8), (Time, TimerKind)>,
+    deadlines: OrderedMap<(String, String, u8), (Time, TimerKind)>,
 }
 
 impl Timers {

@@ -5,6 +5,7 @@
 //! lists the resources in request order.
 
 use crate::{connections::RequestId, node::Broker, refusal::RequestError};
+use ottla_collections::OrderedMap;
 use ottla_controller::{answers::Change, image::ConfigResource};
 use ottla_wire::{
     ErrorCode, KafkaVersion, Request, RequestKind, ResponseKind, StrBytes,
@@ -180,7 +181,7 @@ impl Preprocessed {
     /// Combines the local results and the controller's results in request order.
     fn reassemble(self, response: ResponseKind) -> ResponseKind {
         let is_legacy = matches!(response, ResponseKind::AlterConfigs(_));
-        let results: BTreeMap<Key, (i16, Option<StrBytes>)> = match response {
+        let results: OrderedMap<Key, (i16, Option<StrBytes>)> = match response {
             ResponseKind::IncrementalAlterConfigs(body) => body
                 .responses
                 .into_iter()

@@ -8,6 +8,7 @@ use crate::{
     purgatory::DelayedDelete,
     replica::{Partition, Role, TopicIdPartition},
 };
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ErrorCode, ResponseKind,
     messages::{
@@ -17,14 +18,13 @@ use ottla_wire::{
     },
 };
 use ottla_world::Context;
-use std::collections::BTreeMap;
 
 /// The special offset that means "delete up to the high watermark" (`DeleteRecordsRequest.HIGH_WATERMARK`).
 const HIGH_WATERMARK: i64 = -1;
 
 impl Broker {
     pub(crate) fn delete_records(&mut self, cx: &mut Context<'_>, id: RequestId, request: &DeleteRecordsRequest) {
-        let (mut pending_partitions, mut topics) = (BTreeMap::new(), Vec::new());
+        let (mut pending_partitions, mut topics) = (OrderedMap::new(), Vec::new());
         for topic in &request.topics {
             let mut rows = Vec::new();
             for requested in &topic.partitions {
@@ -82,7 +82,7 @@ impl Broker {
     pub(crate) fn try_delete(&mut self, cx: &mut Context<'_>, id: RequestId) {
         let Some(mut delayed) = self.purgatory.deletes.remove(&id) else { return };
         let timed_out = delayed.deadline <= cx.now();
-        let mut remaining = BTreeMap::new();
+        let mut remaining = OrderedMap::new();
         for (topic_partition, (start, topic, row)) in std::mem::take(&mut delayed.pending_partitions) {
             let low = self.low_watermark(topic_partition);
             let result = &mut delayed.response.topics[topic].partitions[row];

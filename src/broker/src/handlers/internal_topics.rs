@@ -2,6 +2,7 @@
 
 use super::metadata::{CREATE_TOPICS_VERSION, creation_failures};
 use crate::{connections::RequestId, controller_channel::Purpose, node::Broker};
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind,
     messages::{
@@ -13,14 +14,13 @@ use ottla_wire::{
     topic_name,
 };
 use ottla_world::Time;
-use std::collections::BTreeMap;
 
 const TIMEOUT_MS: u16 = 30_000;
 /// The number of failed topics that a status names.
 const MAX_REPORTED: usize = 3;
 
 /// The error message of each topic whose creation failed, and the time from which it may be retried.
-pub(crate) type CreationErrors = BTreeMap<String, (String, Time)>;
+pub(crate) type CreationErrors = OrderedMap<String, (String, Time)>;
 
 impl Broker {
     /// Requests the topics that are not being created and have not failed recently. Adds recent failures to the response.

@@ -2,6 +2,7 @@
 //! log directory, so logs never move.
 
 use crate::{connections::RequestId, node::Broker, replica::Partition};
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ErrorCode, ResponseKind,
     java::{order_as_map, order_by_hash, string_hash, topic_partition_hash},
@@ -13,7 +14,6 @@ use ottla_wire::{
     str_bytes, topic_name,
 };
 use ottla_world::Context;
-use std::collections::BTreeMap;
 
 /// The volume size reported for a disk with no capacity limit, typical of a laptop.
 const VOLUME_BYTES: i64 = 512 << 30;
@@ -54,7 +54,7 @@ impl Broker {
             None => true,
             Some(topics) => topics.iter().any(|t| *t.topic.0 == *p.topic && t.partitions.contains(&p.index)),
         };
-        let mut topics: BTreeMap<&str, Vec<DescribeLogDirsPartition>> = BTreeMap::new();
+        let mut topics: OrderedMap<&str, Vec<DescribeLogDirsPartition>> = OrderedMap::new();
         // Match Kafka's order: it iterates a hash table of logs and groups them into a map.
         let mut logs: Vec<&Partition> = self.replicas.partitions.values().collect();
         order_by_hash(&mut logs, |p| topic_partition_hash(&p.topic, p.index), 16);

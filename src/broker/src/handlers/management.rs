@@ -2,6 +2,7 @@
 //! ZooKeeper mode, quotas and credentials are read from ZooKeeper.
 
 use crate::{connections::RequestId, node::Broker};
+use ottla_collections::{OrderedMap, OrderedSet, StableSort};
 use ottla_controller::image::{ConfigResource, MetadataImage, quota_entity_hash};
 use ottla_wire::{
     ErrorCode, ResponseKind, StrBytes,
@@ -17,7 +18,6 @@ use ottla_wire::{
     str_bytes,
 };
 use ottla_world::Context;
-use std::collections::{BTreeMap, BTreeSet};
 
 type Entity = [(String, Option<String>)];
 
@@ -66,12 +66,12 @@ impl Broker {
         request: &DescribeUserScramCredentialsRequest,
     ) {
         let requested: Vec<&str> = request.users.iter().flatten().map(|user| &*user.name).collect();
-        let mut found: BTreeMap<&str, Vec<CredentialInfo>> = BTreeMap::new();
+        let mut found: OrderedMap<&str, Vec<CredentialInfo>> = OrderedMap::new();
         for credential in image.credentials().values() {
             let info = CredentialInfo::default().with_mechanism(credential.mechanism);
             found.entry(&credential.name).or_default().push(info.with_iterations(credential.iterations));
         }
-        let users: BTreeSet<&str> = match requested.as_slice() {
+        let users: OrderedSet<&str> = match requested.as_slice() {
             [] => found.keys().copied().collect(),
             some => some.iter().copied().collect(),
         };
@@ -117,7 +117,7 @@ impl Broker {
                 2 => {
                     // Kafka stores topics in a tree ordered by hash code.
                     let mut names: Vec<&String> = self.image.topic_ids().keys().collect();
-                    names.sort_by_key(|name| string_hash(name));
+                    names.stable_sort_by_key(|name| string_hash(name));
                     found.extend(names.into_iter().map(|name| (2, name.clone())));
                 }
                 4 | 8 => found.extend(self.image.brokers().keys().map(|broker| (*kind, broker.to_string()))),

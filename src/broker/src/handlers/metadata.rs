@@ -2,6 +2,7 @@
 
 use super::transactions::TRANSACTION_TOPIC;
 use crate::{connections::RequestId, controller_channel::Purpose, node::Broker};
+use ottla_collections::StableSort;
 use ottla_controller::image::{PartitionState, TopicImage};
 use ottla_fact::{BrokerFact, Fact};
 use ottla_wire::{
@@ -97,7 +98,7 @@ impl Broker {
         };
         let mut brokers: Vec<MetadataResponseBroker> = self.image.alive_brokers().filter_map(broker).collect();
         if self.config.version.has_zookeeper() && brokers.len() <= 3 {
-            brokers.sort_by_key(|broker| long_map_slot(broker.node_id.0));
+            brokers.stable_sort_by_key(|broker| long_map_slot(broker.node_id.0));
         }
         let all_topics =
             request.topics.is_none() || (version == 0 && request.topics.as_ref().is_some_and(Vec::is_empty));
@@ -131,7 +132,7 @@ impl Broker {
         }
         if auto_create {
             // Invalid topics come before topics that are being created.
-            topics.sort_by_key(|topic| match ErrorCode::from_code(topic.error_code) {
+            topics.stable_sort_by_key(|topic| match ErrorCode::from_code(topic.error_code) {
                 ErrorCode::InvalidTopicException => 1,
                 ErrorCode::UnknownTopicOrPartition => 2,
                 _ => 0,

@@ -7,6 +7,7 @@ use crate::{
     node::Broker,
     replica::{Partition, Role},
 };
+use ottla_collections::OrderedMap;
 use ottla_log::{Lookup, SegmentView};
 use ottla_wire::{
     ErrorCode, ResponseKind,
@@ -17,7 +18,6 @@ use ottla_wire::{
     },
 };
 use ottla_world::Context;
-use std::collections::BTreeMap;
 
 impl Broker {
     /// Returns the partition if this broker is its leader. Debugging requests set `any_replica` to accept a follower too.
@@ -56,7 +56,7 @@ impl Broker {
         let mut topics = Vec::new();
         for topic in &request.topics {
             let mut rows = Vec::new();
-            let mut occurrences: BTreeMap<i32, usize> = BTreeMap::new();
+            let mut occurrences: OrderedMap<i32, usize> = OrderedMap::new();
             topic
                 .partitions
                 .iter()

@@ -10,6 +10,7 @@ use crate::{
     server_log,
 };
 use bytes::Bytes;
+use ottla_collections::{OrderedMap, OrderedSet, StableSort};
 use ottla_fact::{Fact, LogFact};
 use ottla_log::{AppendOrigin, LogError, Verification, VerificationGuard};
 use ottla_records::Compression;
@@ -24,7 +25,6 @@ use ottla_wire::{
 };
 use ottla_world::Context;
 use ottla_world::mutation::{self, Mutation};
-use std::collections::{BTreeMap, BTreeSet};
 
 /// The first Produce version that uses topic IDs (KIP-516).
 const BY_ID_VERSION: i16 = 13;
@@ -40,8 +40,8 @@ impl Broker {
     ) {
         let (acks, by_id) = (request.acks, version >= BY_ID_VERSION);
         let unknown = if by_id { ErrorCode::UnknownTopicId } else { ErrorCode::UnknownTopicOrPartition };
-        let mut pending_partitions = BTreeMap::new();
-        let mut slots = BTreeMap::new();
+        let mut pending_partitions = OrderedMap::new();
+        let mut slots = OrderedMap::new();
         let mut responses = Vec::new();
         for topic in self.known_first(request.topic_data, by_id) {
             let known = if by_id { self.image.topic_by_id(topic.topic_id) } else { self.image.topic(&topic.name) };
@@ -105,7 +105,7 @@ impl Broker {
     /// Moves unknown topics to the end.
     fn known_first(&self, mut topics: Vec<TopicProduceData>, by_id: bool) -> Vec<TopicProduceData> {
         if topics.len() > 1 {
-            topics.sort_by_key(|topic| match by_id {
+            topics.stable_sort_by_key(|topic| match by_id {
                 true => self.image.topic_by_id(topic.topic_id).is_none(),
                 false => self.image.topic(&topic.name).is_none(),
             });
@@ -115,7 +115,7 @@ impl Broker {
 
     /// Sends the response, adding the current leader and its endpoint to `NOT_LEADER_OR_FOLLOWER` errors (KIP-951).
     fn respond_produce(&mut self, cx: &mut Context<'_>, id: RequestId, mut response: ProduceResponse) {
-        let mut leaders = BTreeSet::new();
+        let mut leaders = OrderedSet::new();
         let moved = |row: &PartitionProduceResponse| row.error_code == ErrorCode::NotLeaderOrFollower.code();
         for topic in response.responses.iter_mut().filter(|topic| topic.partition_responses.iter().any(moved)) {
             let known = match topic.topic_id.is_nil() {

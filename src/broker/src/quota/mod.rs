@@ -6,11 +6,11 @@
 mod rate;
 
 use crate::{BrokerConfig, connections::RequestId, node::Broker};
+use ottla_collections::OrderedMap;
 use ottla_controller::{CLIENT_ADDRESS, MetadataImage, image::QuotaShare};
 use ottla_wire::{ResponseKind, messages::FetchResponse, throttle_time_ms};
 use ottla_world::{ConnectionId, Context, Time};
 use rate::{Rate, Window};
-use std::collections::BTreeMap;
 
 /// How long an unused rate is retained, in milliseconds.
 const UNUSED_MS: u64 = 3_600_000;
@@ -46,14 +46,14 @@ impl Quota {
 #[derive(Clone, Debug)]
 pub(crate) struct ClientQuotas {
     window: Window,
-    rates: BTreeMap<(Quota, QuotaShare), Rate>,
+    rates: OrderedMap<(Quota, QuotaShare), Rate>,
 }
 
 impl ClientQuotas {
     pub(crate) fn new(config: &BrokerConfig) -> ClientQuotas {
         let samples = config.number("quota.window.num").max(1);
         let sample_ms = config.number("quota.window.size.seconds").max(1).saturating_mul(1000);
-        ClientQuotas { window: Window { samples, sample_ms }, rates: BTreeMap::new() }
+        ClientQuotas { window: Window { samples, sample_ms }, rates: OrderedMap::new() }
     }
 
     /// Records usage and returns the throttle time in milliseconds.

@@ -2,6 +2,7 @@
 
 use super::{Partition, ReplicaManager, Role, TopicIdPartition};
 use crate::server_log;
+use ottla_collections::OrderedSet;
 use ottla_controller::{MetadataImage, image::PartitionState};
 use ottla_fact::{Fact, LogFact};
 use ottla_log::{
@@ -40,7 +41,7 @@ impl ReplicaManager {
             }
         }
         let mut changed = Vec::new();
-        let mut assigned: BTreeSet<TopicIdPartition> = BTreeSet::new();
+        let mut assigned: OrderedSet<TopicIdPartition> = OrderedSet::new();
         for topic in image.topics() {
             let me = self.me;
             for (index, state) in topic.partitions.iter().filter(|(_, s)| s.replicas.contains(&me)) {

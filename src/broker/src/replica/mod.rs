@@ -16,6 +16,7 @@ pub(crate) use partition::{Eligible, Partition, Proposal, Role};
 
 use crate::{BrokerConfig, BrokerMeters, server_log};
 use checkpoints::Checkpoints;
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_controller::{MetadataImage, image::ConfigResource};
 use ottla_fact::{Fact, LogFact};
 use ottla_log::{LogConfig, LogError};
@@ -25,7 +26,7 @@ use ottla_wire::{
     config::{ConfigKind, config_keys_in, defaults_in, number_of},
 };
 use ottla_world::{Context, Disk, Time};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use throttle::Throttles;
 
 /// The partitions that have a replica on this broker, with their checkpoints, quotas and meters.
@@ -33,13 +34,13 @@ use throttle::Throttles;
 pub(crate) struct ReplicaManager {
     pub(crate) me: i32,
     log_dir: String,
-    pub(crate) partitions: BTreeMap<TopicIdPartition, Partition>,
+    pub(crate) partitions: OrderedMap<TopicIdPartition, Partition>,
     checkpoints: Checkpoints,
     /// Files of deleted logs that are awaiting removal.
     pub(crate) files_to_delete: Vec<String>,
     clean: bool,
     /// Partitions that changed since delayed requests were last checked.
-    pub(crate) moved: BTreeSet<TopicIdPartition>,
+    pub(crate) moved: OrderedSet<TopicIdPartition>,
     /// Broker-wide log settings by the topic setting's name.
     broker_defaults: BTreeMap<String, String>,
     /// The brokers that are eligible for the ISR.
@@ -69,13 +70,13 @@ impl ReplicaManager {
         ReplicaManager {
             me: *me,
             log_dir: log_dir.to_owned(),
-            partitions: BTreeMap::new(),
+            partitions: OrderedMap::new(),
             checkpoints: Checkpoints::load(disk, log_dir),
             files_to_delete: Vec::new(),
             clean,
-            moved: BTreeSet::new(),
+            moved: OrderedSet::new(),
             broker_defaults,
-            eligible: Eligible { epochs: BTreeMap::new(), lag_ms, version: *version },
+            eligible: Eligible { epochs: OrderedMap::new(), lag_ms, version: *version },
             throttles: Throttles::new(settings),
             reconfigured: true,
             started: false,

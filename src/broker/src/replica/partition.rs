@@ -1,6 +1,7 @@
 //! A partition's local replica (`Partition`): its log, role, ISR and high watermark. Only the leader tracks followers.
 
 use super::{FollowerFetch, FollowerState};
+use ottla_collections::OrderedMap;
 use ottla_controller::image::PartitionState;
 use ottla_fact::PartitionName;
 use ottla_log::PartitionLog;
@@ -237,7 +238,7 @@ impl Partition {
 /// The epochs of the brokers that are eligible for the ISR, meaning that they are unfenced and not shutting down.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Eligible {
-    pub(crate) epochs: BTreeMap<i32, i64>,
+    pub(crate) epochs: OrderedMap<i32, i64>,
     /// `replica.lag.time.max.ms`.
     pub(crate) lag_ms: u64,
     /// The Kafka version whose behaviour applies.

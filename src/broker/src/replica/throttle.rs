@@ -5,6 +5,7 @@
 //! `replication.quota.window.size.seconds`, 11 seconds by default.
 
 use super::TopicIdPartition;
+use ottla_collections::OrderedMap;
 use ottla_controller::{MetadataImage, image::ConfigResource};
 use ottla_wire::{
     Uuid,
@@ -67,13 +68,13 @@ enum ThrottledReplicas {
 pub(crate) struct ReplicationQuota {
     /// The limit in bytes per second, if any.
     rate: Option<u64>,
-    topics: BTreeMap<Uuid, ThrottledReplicas>,
+    topics: OrderedMap<Uuid, ThrottledReplicas>,
     window: Window,
 }
 
 impl ReplicationQuota {
     fn new(settings: &BTreeMap<String, String>) -> ReplicationQuota {
-        ReplicationQuota { rate: None, topics: BTreeMap::new(), window: Window::new(settings) }
+        ReplicationQuota { rate: None, topics: OrderedMap::new(), window: Window::new(settings) }
     }
 
     /// Whether a partition is in the throttled replicas list.

@@ -8,9 +8,9 @@ use super::{
     state::{RequestError, ShareKey, ShareState, StateOp, UNKNOWN, combine},
 };
 use crate::BrokerConfig;
+use ottla_collections::OrderedMap;
 use ottla_wire::{ErrorCode, Uuid, java};
 use ottla_world::Time;
-use std::collections::BTreeMap;
 
 /// A share partition's current state.
 #[derive(Clone, Debug)]
@@ -23,9 +23,9 @@ struct StoredState {
 /// A partition of `__share_group_state` that this broker leads.
 #[derive(Clone, Debug, Default)]
 struct Shard {
-    states: BTreeMap<ShareKey, StoredState>,
+    states: OrderedMap<ShareKey, StoredState>,
     /// The offset of each share partition's latest snapshot. Records before the lowest are redundant.
-    offsets: BTreeMap<ShareKey, i64>,
+    offsets: OrderedMap<ShareKey, i64>,
 }
 
 /// The share coordinator, with one shard for each `__share_group_state` partition that this broker leads.
@@ -36,7 +36,7 @@ pub(crate) struct ShareCoordinator {
     cold_after_ms: i64,
     /// When to next snapshot cold partitions.
     next_snapshot_at: Option<Time>,
-    shards: BTreeMap<i32, Shard>,
+    shards: OrderedMap<i32, Shard>,
 }
 
 /// Records to be written.
@@ -52,7 +52,7 @@ impl ShareCoordinator {
             updates_per_snapshot: config.number("share.coordinator.snapshot.update.records.per.snapshot"),
             cold_after_ms: i64::from(config.int("share.coordinator.cold.partition.snapshot.interval.ms")),
             next_snapshot_at: None,
-            shards: BTreeMap::new(),
+            shards: OrderedMap::new(),
         }
     }
 

@@ -3,6 +3,7 @@
 
 use super::state::{DeliveryState, RequestError, ShareState, StateBatch, StateOp};
 use crate::replica::TopicIdPartition;
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind, Uuid,
     later::DELIVERY_COMPLETE_COUNT,
@@ -19,7 +20,6 @@ use ottla_wire::{
     },
     str_bytes,
 };
-use std::collections::BTreeMap;
 
 /// The result for one share partition.
 pub(crate) type StateResult = Result<ShareState, RequestError>;
@@ -62,7 +62,7 @@ fn by_topic<T, P, M>(
     partition: impl Fn(i32, T) -> P,
     topic: impl Fn(Uuid, Vec<P>) -> M,
 ) -> Vec<M> {
-    let mut topics: BTreeMap<Uuid, Vec<P>> = BTreeMap::new();
+    let mut topics: OrderedMap<Uuid, Vec<P>> = OrderedMap::new();
     for ((id, index), row) in rows {
         topics.entry(id).or_default().push(partition(index, row));
     }
@@ -269,7 +269,7 @@ fn summary_row(index: i32, result: StateResult) -> summary_result::PartitionResu
 }
 
 /// Parses a state response into per-partition results. Returns an empty map for other responses.
-pub(crate) fn read_response(body: &ResponseKind) -> BTreeMap<TopicIdPartition, StateResult> {
+pub(crate) fn read_response(body: &ResponseKind) -> OrderedMap<TopicIdPartition, StateResult> {
     fn row(code: i16, message: Option<&ottla_wire::StrBytes>, state: ShareState) -> StateResult {
         match ErrorCode::from_code(code) {
             ErrorCode::None => Ok(state),
@@ -310,6 +310,6 @@ pub(crate) fn read_response(body: &ResponseKind) -> BTreeMap<TopicIdPartition, S
             complete: DELIVERY_COMPLETE_COUNT.get(&p.unknown_tagged_fields) as i32,
             batches: Vec::new(),
         }),
-        _ => BTreeMap::new(),
+        _ => OrderedMap::new(),
     }
 }

@@ -27,12 +27,12 @@ use crate::{
 };
 use coordinator::ShareCoordinator;
 use offsets::{EndOffsetsCall, PendingDescribe};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_world::{Context, Time};
 use partitions::SharePartitions;
 use persister::Persister;
 use session::ShareSessions;
 use state_requests::PendingStateResponse;
-use std::collections::{BTreeMap, BTreeSet};
 use tasks::StateTasks;
 
 /// The topic that share coordinators write to.
@@ -60,12 +60,12 @@ pub(crate) struct Shares {
     pub(crate) partitions: SharePartitions,
     pub(crate) sessions: ShareSessions,
     /// Pending ShareFetch and ShareAcknowledge requests.
-    pub(crate) requests: BTreeMap<RequestId, ShareRequest>,
+    pub(crate) requests: OrderedMap<RequestId, ShareRequest>,
     /// Whether pending requests should be retried.
     pub(crate) needs_retry: bool,
     state_tasks: StateTasks,
     /// Pending DescribeShareGroupOffsets requests.
-    pending_describe: BTreeMap<u64, PendingDescribe>,
+    pending_describe: OrderedMap<u64, PendingDescribe>,
     last_describe_id: u64,
     /// The client that fetches end offsets from other leaders.
     end_offsets: Peers<EndOffsetsCall>,
@@ -79,17 +79,17 @@ impl Shares {
             persister: Persister::new(config),
             partitions: SharePartitions::default(),
             sessions: ShareSessions::new(config.number("group.share.max.share.sessions")),
-            requests: BTreeMap::new(),
+            requests: OrderedMap::new(),
             needs_retry: false,
             state_tasks: StateTasks::default(),
-            pending_describe: BTreeMap::new(),
+            pending_describe: OrderedMap::new(),
             last_describe_id: 0,
             end_offsets: Peers::new(config.node_id, "partition-metadata-client", config.number("request.timeout.ms")),
         }
     }
 
     /// Marks pending requests for retry if any of their partitions changed.
-    pub(crate) fn wake_requests(&mut self, moved: &BTreeSet<TopicIdPartition>) {
+    pub(crate) fn wake_requests(&mut self, moved: &OrderedSet<TopicIdPartition>) {
         let is_affected =
             |request: &ShareRequest| request.topic_partitions().any(|topic_partition| moved.contains(&topic_partition));
         self.needs_retry |= !self.requests.is_empty() && self.requests.values().any(is_affected);

@@ -4,6 +4,7 @@
 
 use super::{ShareKey, StateOp, StateResult, state::UNKNOWN, tasks::TaskPurpose};
 use crate::{connections::RequestId, node::Broker, replica::TopicIdPartition};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::{
     BrokerId, ErrorCode, RequestKind, ResponseKind, Uuid,
     later::LAG,
@@ -19,7 +20,6 @@ use ottla_wire::{
     str_bytes, topic_name,
 };
 use ottla_world::{Context, Input};
-use std::collections::{BTreeMap, BTreeSet};
 
 /// The ListOffsets version sent to other brokers.
 const LIST_OFFSETS_VERSION: i16 = 10;
@@ -34,9 +34,9 @@ pub(super) struct PendingDescribe {
     id: RequestId,
     version: i16,
     /// Each group's response entry, prefilled with unknown topics, and the partitions to describe.
-    groups: Vec<(GroupRow, BTreeSet<TopicIdPartition>)>,
+    groups: Vec<(GroupRow, OrderedSet<TopicIdPartition>)>,
     summaries: Vec<(ShareKey, StateResult)>,
-    end_offsets: BTreeMap<TopicIdPartition, Result<i64, ErrorCode>>,
+    end_offsets: OrderedMap<TopicIdPartition, Result<i64, ErrorCode>>,
     /// The number of outstanding ListOffsets requests.
     pending_calls: usize,
 }
@@ -64,7 +64,7 @@ impl Broker {
         for group in &r.groups {
             let mut missing = Vec::new();
             let mut group_row = GroupRow::default().with_group_id(group.group_id.clone());
-            let topic_partitions: BTreeSet<TopicIdPartition> = match &group.topics {
+            let topic_partitions: OrderedSet<TopicIdPartition> = match &group.topics {
                 None => match self.groups.initialized_states(&group.group_id) {
                     Ok(entries) => {
                         let known = entries.into_iter().filter(|(topic, _)| self.image.topic_by_id(*topic).is_some());
@@ -75,7 +75,7 @@ impl Broker {
                     Err(err) => {
                         group_row.error_code = err.error.code();
                         group_row.error_message = Some(str_bytes(&err.text));
-                        BTreeSet::new()
+                        OrderedSet::new()
                     }
                 },
                 Some(topics) => topics
@@ -103,7 +103,7 @@ impl Broker {
             version,
             groups,
             summaries: Vec::new(),
-            end_offsets: BTreeMap::new(),
+            end_offsets: OrderedMap::new(),
             pending_calls: 0,
         };
         self.start_state_task(cx, ops, TaskPurpose::Describe(pending_describe));
@@ -119,10 +119,10 @@ impl Broker {
         let has_lag = |result: &StateResult| {
             result.as_ref().is_ok_and(|state| state.start_offset != UNKNOWN && state.complete != -1)
         };
-        let topic_partitions: BTreeSet<TopicIdPartition> =
+        let topic_partitions: OrderedSet<TopicIdPartition> =
             summaries.iter().filter(|(_, result)| has_lag(result)).map(|(key, _)| key.topic_partition).collect();
         pending_describe.summaries = summaries;
-        let mut by_leader: BTreeMap<i32, Vec<TopicIdPartition>> = BTreeMap::new();
+        let mut by_leader: OrderedMap<i32, Vec<TopicIdPartition>> = OrderedMap::new();
         for topic_partition in topic_partitions {
             if let Some(p) = self.replicas.partitions.get(&topic_partition).filter(|p| p.is_leader()) {
                 pending_describe.end_offsets.insert(topic_partition, Ok(p.log.high_watermark()));
@@ -151,7 +151,7 @@ impl Broker {
     }
 
     fn end_offsets_request(&self, topic_partitions: &[TopicIdPartition]) -> RequestKind {
-        let mut topics: BTreeMap<Uuid, Vec<ListOffsetsPartition>> = BTreeMap::new();
+        let mut topics: OrderedMap<Uuid, Vec<ListOffsetsPartition>> = OrderedMap::new();
         for (topic, partition) in topic_partitions {
             let epoch = self.image.partition_by_id(*topic, *partition).map_or(-1, |state| state.leader_epoch);
             let requested = ListOffsetsPartition::default()
@@ -179,7 +179,7 @@ impl Broker {
         while let Some(((describe_id, topic_partitions), result)) = self.shares.end_offsets.next_response() {
             let end_offsets = match &result {
                 Some(ResponseKind::ListOffsets(response)) => self.parse_end_offsets(response),
-                _ => BTreeMap::new(),
+                _ => OrderedMap::new(),
             };
             let Some(pending_describe) = self.shares.pending_describe.get_mut(&describe_id) else { continue };
             pending_describe.pending_calls -= 1;
@@ -194,8 +194,11 @@ impl Broker {
         }
     }
 
-    fn parse_end_offsets(&self, response: &ListOffsetsResponse) -> BTreeMap<TopicIdPartition, Result<i64, ErrorCode>> {
-        let mut end_offsets = BTreeMap::new();
+    fn parse_end_offsets(
+        &self,
+        response: &ListOffsetsResponse,
+    ) -> OrderedMap<TopicIdPartition, Result<i64, ErrorCode>> {
+        let mut end_offsets = OrderedMap::new();
         for topic in &response.topics {
             let Some(id) = self.image.topic(&topic.name).map(|known| known.id) else { continue };
             for p in &topic.partitions {
@@ -222,10 +225,10 @@ impl Broker {
         let PendingDescribe { id, version, groups, summaries, end_offsets, .. } = pending_describe;
         let mut rows = Vec::new();
         for (mut group, topic_partitions) in groups {
-            let mut topics: BTreeMap<Uuid, Vec<PartitionRow>> = BTreeMap::new();
+            let mut topics: OrderedMap<Uuid, Vec<PartitionRow>> = OrderedMap::new();
             let is_in_group =
                 |key: &ShareKey| key.group == *group.group_id.0 && topic_partitions.contains(&key.topic_partition);
-            let summaries: BTreeMap<TopicIdPartition, &StateResult> = summaries
+            let summaries: OrderedMap<TopicIdPartition, &StateResult> = summaries
                 .iter()
                 .filter(|(key, _)| is_in_group(key))
                 .map(|(key, result)| (key.topic_partition, result))
@@ -254,7 +257,7 @@ impl Broker {
 fn described_partition(
     topic_partition: TopicIdPartition,
     result: &StateResult,
-    end_offsets: &BTreeMap<TopicIdPartition, Result<i64, ErrorCode>>,
+    end_offsets: &OrderedMap<TopicIdPartition, Result<i64, ErrorCode>>,
     version: i16,
 ) -> PartitionRow {
     let Ok(state) = result else { return row(topic_partition.1, UNKNOWN, -1, version) };

@@ -9,10 +9,10 @@ use super::{
     state::{StateBatch, UNKNOWN},
 };
 use crate::{handlers::AcknowledgeStatus, node::Broker, replica::TopicIdPartition};
+use ottla_collections::OrderedMap;
 use ottla_log::Lookup;
 use ottla_wire::ErrorCode;
 use ottla_world::{ConnectionId, Context, Time};
-use std::collections::BTreeMap;
 
 /// A share partition that is loading or ready.
 #[derive(Clone, Debug)]
@@ -25,7 +25,7 @@ pub(crate) enum Entry {
 /// The share partitions that this broker has loaded or is loading.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SharePartitions {
-    pub(crate) entries: BTreeMap<ShareKey, Entry>,
+    pub(crate) entries: OrderedMap<ShareKey, Entry>,
     last_write: u64,
 }
 

@@ -8,9 +8,9 @@ use super::{
     messages::{StateApi, read_response, request},
 };
 use crate::{BrokerConfig, handlers::SHARE_KEY_TYPE, node::Broker, peers::Peers};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::{ErrorCode, ResponseKind, java::uuid_from_text};
 use ottla_world::{Context, Input, Time};
-use std::collections::{BTreeMap, BTreeSet};
 
 /// The initial and maximum backoff (`REQUEST_BACKOFF_MS`, `REQUEST_BACKOFF_MAX_MS`).
 const BACKOFF_MS: (u64, u64) = (1000, 30_000);
@@ -116,9 +116,9 @@ impl Broker {
         let now = cx.now();
         self.shares.persister.has_new = false;
         self.handle_state_responses(now);
-        let mut by_node: BTreeMap<i32, Vec<StateCall>> = BTreeMap::new();
+        let mut by_node: OrderedMap<i32, Vec<StateCall>> = OrderedMap::new();
         // An operation waits behind earlier ones for the same share partition.
-        let mut blocked: BTreeSet<ShareKey> = BTreeSet::new();
+        let mut blocked: OrderedSet<ShareKey> = OrderedSet::new();
         for call in std::mem::take(&mut self.shares.persister.waiting) {
             if call.not_before > now || blocked.contains(&call.key) {
                 blocked.insert(call.key.clone());

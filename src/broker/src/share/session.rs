@@ -2,9 +2,9 @@
 //! most one session, and each request must have the next session epoch.
 
 use crate::replica::TopicIdPartition;
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::ErrorCode;
 use ottla_world::ConnectionId;
-use std::collections::{BTreeMap, BTreeSet};
 
 /// The epoch that opens a session.
 pub(crate) const INITIAL_EPOCH: i32 = 0;
@@ -30,7 +30,7 @@ struct Session {
 #[derive(Clone, Debug)]
 pub(crate) struct ShareSessions {
     max_sessions: u64,
-    sessions: BTreeMap<Member, Session>,
+    sessions: OrderedMap<Member, Session>,
 }
 
 fn next_epoch(epoch: i32) -> i32 {
@@ -39,7 +39,7 @@ fn next_epoch(epoch: i32) -> i32 {
 
 impl ShareSessions {
     pub(crate) fn new(max_sessions: u64) -> ShareSessions {
-        ShareSessions { max_sessions, sessions: BTreeMap::new() }
+        ShareSessions { max_sessions, sessions: OrderedMap::new() }
     }
 
     /// Opens a session, replacing any existing one.
@@ -75,7 +75,7 @@ impl ShareSessions {
         &mut self,
         member: &Member,
         added: &[TopicIdPartition],
-        forgotten: &BTreeSet<TopicIdPartition>,
+        forgotten: &OrderedSet<TopicIdPartition>,
     ) {
         if let Some(session) = self.sessions.get_mut(member) {
             let new = added.iter().filter(|topic_partition| !session.partitions.contains(topic_partition)).copied();

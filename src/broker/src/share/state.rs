@@ -4,8 +4,8 @@
 pub(crate) use crate::refusal::RequestError;
 
 use crate::replica::TopicIdPartition;
+use ottla_collections::{OrderedSet, StableSort};
 use ottla_wire::java::uuid_text;
-use std::collections::BTreeSet;
 
 /// Identifies a share partition by its group and topic partition (`SharePartitionKey`).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -102,9 +102,9 @@ pub(crate) fn combine(known: &[StateBatch], new: &[StateBatch], start_offset: i6
     let mut batches: Vec<StateBatch> = known.iter().chain(new).copied().collect();
     batches.retain(|batch| batch.last >= start_offset && batch.first <= batch.last);
     batches.iter_mut().for_each(|batch| batch.first = batch.first.max(start_offset));
-    let edges: BTreeSet<i64> = batches.iter().flat_map(|batch| [batch.first, batch.last.saturating_add(1)]).collect();
+    let edges: OrderedSet<i64> = batches.iter().flat_map(|batch| [batch.first, batch.last.saturating_add(1)]).collect();
     let edges: Vec<i64> = edges.into_iter().collect();
-    batches.sort_by_key(|batch| batch.first);
+    batches.stable_sort_by_key(|batch| batch.first);
     let (mut merged, mut overlapping): (Vec<StateBatch>, Vec<StateBatch>) = (Vec::new(), Vec::new());
     let mut remaining = batches.into_iter().peekable();
     for pair in edges.windows(2) {

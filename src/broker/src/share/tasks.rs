@@ -6,9 +6,9 @@ use crate::{
     group::{Continuation, StateWork},
     node::Broker,
 };
+use ottla_collections::OrderedMap;
 use ottla_wire::ErrorCode;
 use ottla_world::Context;
-use std::collections::BTreeMap;
 
 /// The purpose of a task, which determines how its results are handled.
 #[derive(Clone, Debug)]
@@ -28,7 +28,7 @@ struct StateTask {
 /// The pending tasks, by ID.
 #[derive(Clone, Debug, Default)]
 pub(super) struct StateTasks {
-    tasks: BTreeMap<u64, StateTask>,
+    tasks: OrderedMap<u64, StateTask>,
     last: u64,
 }
 

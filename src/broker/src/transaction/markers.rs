@@ -5,9 +5,9 @@ use super::{
     TransactionCoordinator, Write,
     state::{Producer, TransactionState, TransactionVersion},
 };
+use ottla_collections::OrderedMap;
 use ottla_wire::{ErrorCode, TopicPartition};
 use ottla_world::Time;
-use std::collections::BTreeMap;
 
 /// The destination of a partition's marker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,12 +66,12 @@ impl TransactionCoordinator {
         now: Time,
         wall_ms: i64,
         destination: impl Fn(&TopicPartition) -> MarkerDestination,
-    ) -> (BTreeMap<i32, Vec<TxnMarkers>>, Vec<Write>) {
+    ) -> (OrderedMap<i32, Vec<TxnMarkers>>, Vec<Write>) {
         if self.retry_at.is_some_and(|at| at <= now) {
             self.retry_at = None;
-            self.due.append(&mut self.backing_off);
+            self.due.extend(std::mem::take(&mut self.backing_off));
         }
-        let (mut txn_markers, mut writes) = (BTreeMap::new(), Vec::new());
+        let (mut txn_markers, mut writes) = (OrderedMap::new(), Vec::new());
         for (partition, id) in std::mem::take(&mut self.due) {
             let Some(shard) = self.shards.get_mut(&partition) else { continue };
             let coordinator_epoch = shard.epoch;
@@ -79,7 +79,7 @@ impl TransactionCoordinator {
                 continue;
             };
             let mut leaderless = false;
-            let mut by_leader: BTreeMap<i32, Vec<TopicPartition>> = BTreeMap::new();
+            let mut by_leader: OrderedMap<i32, Vec<TopicPartition>> = OrderedMap::new();
             transaction.missing_markers.retain(|at, is_sent| {
                 if *is_sent {
                     return true;

@@ -20,13 +20,13 @@ pub(crate) use list::{Filter, compile_anchored};
 pub(crate) use markers::{MarkerDestination, MarkerResult, TxnMarkers};
 
 use crate::BrokerConfig;
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::{ErrorCode, TopicPartition, java};
 use ottla_world::{
     Time,
     mutation::{self, Mutation},
 };
 use state::{Metadata, Producer, TransactionState, TransactionVersion};
-use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 /// A record to append, which takes effect once committed.
@@ -74,12 +74,12 @@ struct Transaction {
     /// Whether a write is pending.
     is_writing: bool,
     /// For a prepared transaction, the partitions that still need a marker, and whether it has been sent.
-    missing_markers: BTreeMap<TopicPartition, bool>,
+    missing_markers: OrderedMap<TopicPartition, bool>,
 }
 
 impl Transaction {
     fn new(current: Metadata) -> Transaction {
-        Transaction { current, is_writing: false, missing_markers: BTreeMap::new() }
+        Transaction { current, is_writing: false, missing_markers: OrderedMap::new() }
     }
 
     /// Whether a write is pending or the transaction is completing.
@@ -92,7 +92,7 @@ impl Transaction {
 #[derive(Clone, Debug, Default)]
 struct Shard {
     epoch: i32,
-    transactions: BTreeMap<String, Transaction>,
+    transactions: OrderedMap<String, Transaction>,
 }
 
 /// The coordinator's settings (`TransactionConfig`).
@@ -109,11 +109,11 @@ struct Settings {
 #[derive(Clone, Debug)]
 pub(crate) struct TransactionCoordinator {
     settings: Settings,
-    shards: BTreeMap<i32, Shard>,
+    shards: OrderedMap<i32, Shard>,
     /// Prepared transactions that are ready for their next step, by partition and ID.
-    due: BTreeSet<(i32, String)>,
+    due: OrderedSet<(i32, String)>,
     /// Prepared transactions that are backing off until `retry_at`.
-    backing_off: BTreeSet<(i32, String)>,
+    backing_off: OrderedSet<(i32, String)>,
     retry_at: Option<Time>,
     /// The time of the next check for timed-out transactions, if one is scheduled.
     next_abort: Option<Time>,
@@ -131,9 +131,9 @@ impl TransactionCoordinator {
         };
         TransactionCoordinator {
             settings,
-            shards: BTreeMap::new(),
-            due: BTreeSet::new(),
-            backing_off: BTreeSet::new(),
+            shards: OrderedMap::new(),
+            due: OrderedSet::new(),
+            backing_off: OrderedSet::new(),
             retry_at: None,
             next_abort: None,
             next_expiry: None,
@@ -146,14 +146,14 @@ impl TransactionCoordinator {
     }
 
     /// The loaded partitions with their coordinator epochs.
-    pub(crate) fn led(&self) -> BTreeMap<i32, i32> {
+    pub(crate) fn led(&self) -> OrderedMap<i32, i32> {
         self.shards.iter().map(|(partition, shard)| (*partition, shard.epoch)).collect()
     }
 
     /// Starts loading a partition. The caller then replays its records and calls `loaded`.
     pub(crate) fn load(&mut self, partition: i32, epoch: i32) {
         self.unload(partition);
-        self.shards.insert(partition, Shard { epoch, transactions: BTreeMap::new() });
+        self.shards.insert(partition, Shard { epoch, transactions: OrderedMap::new() });
     }
 
     /// Unloads a partition after losing its leadership.

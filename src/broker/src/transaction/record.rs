@@ -7,8 +7,9 @@ use crate::group::codec::{
     put_varint, take,
 };
 use bytes::{Buf, BufMut, Bytes, BytesMut};
+use ottla_collections::OrderedMap;
 use ottla_wire::TopicPartition;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 const KEY: i16 = 0;
 /// The value version without tagged fields, used by `transaction.version` 0.
@@ -38,7 +39,7 @@ fn value(state: &Metadata, flexible: bool) -> Bytes {
     out.put_i16(state.producer.epoch);
     out.put_i32(state.timeout_ms);
     out.put_i8(state.state as i8);
-    let mut topics: BTreeMap<&str, Vec<i32>> = BTreeMap::new();
+    let mut topics: OrderedMap<&str, Vec<i32>> = OrderedMap::new();
     state.partitions.iter().for_each(|at| topics.entry(&at.topic).or_default().push(at.partition));
     let is_null = state.state == TransactionState::Empty;
     match (flexible, is_null) {

@@ -3,6 +3,7 @@
 
 use super::{PendingRequest, ZkBroker};
 use crate::{connections::RequestId, node::Broker};
+use ottla_collections::OrderedMap;
 use ottla_controller::{
     MetadataRecord,
     acls::{creation_result, deletion_result, validate_creations},
@@ -18,10 +19,7 @@ use ottla_wire::{
 };
 use ottla_world::Context;
 use ottla_zookeeper::{Answer, ZkError};
-use std::{
-    collections::{BTreeMap, VecDeque},
-    sync::Arc,
-};
+use std::{collections::VecDeque, sync::Arc};
 
 /// What the response to a client needs besides the outcome of its change.
 #[derive(Clone, Debug)]
@@ -37,13 +35,13 @@ pub(super) struct ZkAcls {
     /// The clients that wait for their changes, in the store's order.
     waiting: VecDeque<(RequestId, PendingChange)>,
     /// The IDs under which each pattern's ACLs are in the image. ZooKeeper has no such IDs, so they are a counter.
-    ids: BTreeMap<ResourcePattern, Vec<Uuid>>,
+    ids: OrderedMap<ResourcePattern, Vec<Uuid>>,
     next_id: u128,
 }
 
 impl ZkAcls {
     pub(super) fn new(version: KafkaVersion) -> ZkAcls {
-        ZkAcls { store: ZkAclStore::new(version), waiting: VecDeque::new(), ids: BTreeMap::new(), next_id: 0 }
+        ZkAcls { store: ZkAclStore::new(version), waiting: VecDeque::new(), ids: OrderedMap::new(), next_id: 0 }
     }
 
     /// The records that bring the image up to date with the store.

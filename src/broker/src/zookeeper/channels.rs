@@ -3,12 +3,13 @@
 //! Requests to a broker are sent one at a time. Each is retried until it gets a response or its channel is dropped.
 
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     KafkaVersion,
     zk::{self, Request, Response},
 };
 use ottla_world::{ConnectionId, Context, Input, Time};
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 /// The backoff before reconnecting to a broker, in milliseconds.
 const BACKOFF_MS: u64 = 100;
@@ -40,12 +41,12 @@ struct Channel<E> {
 pub(super) struct Channels<E> {
     version: KafkaVersion,
     client_id: String,
-    channels: BTreeMap<i32, Channel<E>>,
+    channels: OrderedMap<i32, Channel<E>>,
 }
 
 impl<E> Channels<E> {
     pub(super) fn new(version: KafkaVersion, me: i32) -> Channels<E> {
-        Channels { version, client_id: me.to_string(), channels: BTreeMap::new() }
+        Channels { version, client_id: me.to_string(), channels: OrderedMap::new() }
     }
 
     /// Queues a request for the broker that listens at this address.

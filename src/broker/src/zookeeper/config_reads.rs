@@ -7,6 +7,7 @@
 use super::PendingRequest;
 use crate::{connections::RequestId, node::Broker};
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_controller::{
     MetadataImage,
     image::ConfigResource,
@@ -15,7 +16,7 @@ use ottla_controller::{
 use ottla_wire::RequestKind;
 use ottla_world::Context;
 use ottla_zookeeper::{Answer, Request as ZkRequest, ZkError, child_of};
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 const USERS: &str = "/config/users";
 /// The parent znodes of the quotas.
@@ -29,13 +30,13 @@ pub(super) struct PendingRead {
     /// The number of pending reads.
     pending_ops: usize,
     /// The data that was read, or `None` for a znode that does not exist.
-    nodes: BTreeMap<Entity, Option<Bytes>>,
+    nodes: OrderedMap<Entity, Option<Bytes>>,
 }
 
 impl Broker {
     /// Reads the relevant znodes, then handles a config or quota request.
     pub(crate) fn start_config_read(&mut self, cx: &mut Context<'_>, requester: RequestId, body: RequestKind) {
-        let mut pending_read = PendingRead { requester, body, pending_ops: 0, nodes: BTreeMap::new() };
+        let mut pending_read = PendingRead { requester, body, pending_ops: 0, nodes: OrderedMap::new() };
         let zk_requests = match &pending_read.body {
             RequestKind::DescribeClientQuotas(_) | RequestKind::AlterClientQuotas(_) => {
                 // Cached quotas count as deleted unless their znodes are found.

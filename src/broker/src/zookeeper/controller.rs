@@ -13,6 +13,7 @@ use super::{
     znode_cache::ZnodeCache,
 };
 use crate::{BrokerConfig, node::Broker};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_controller::{
     ControllerConfig, MetadataImage, MetadataRecord,
     control::{greetings, orders},
@@ -29,13 +30,10 @@ use ottla_wire::{
 };
 use ottla_world::{ConnectionId, Context, Time};
 use ottla_zookeeper::{Answer, Request, WatchedEvent, ZkError};
-use std::{
-    collections::{BTreeMap, BTreeSet, VecDeque},
-    sync::Arc,
-};
+use std::{collections::VecDeque, sync::Arc};
 
 /// The partition states in ZooKeeper, with their znode versions.
-type States = BTreeMap<(String, i32), (PartitionNode, i32)>;
+type States = OrderedMap<(String, i32), (PartitionNode, i32)>;
 
 /// A request to the controller from a broker or a client.
 #[derive(Clone, Debug)]
@@ -99,7 +97,7 @@ pub(super) struct ZkController {
     /// Pending requests from the controller to the broker in which it runs.
     local_requests: Vec<zk::Request>,
     /// Topics that brokers were told are deleted but that are still in ZooKeeper.
-    pending_deletions: BTreeSet<Uuid>,
+    pending_deletions: OrderedSet<Uuid>,
     /// The time of the next preferred leader rebalance, and the interval in milliseconds.
     next_rebalance: Option<(Time, u64)>,
     offset: i64,
@@ -120,7 +118,7 @@ impl ZkController {
             step: None,
             channels: Channels::new(config.version, config.node_id),
             local_requests: Vec::new(),
-            pending_deletions: BTreeSet::new(),
+            pending_deletions: OrderedSet::new(),
             next_rebalance: balances.then(|| (now.plus_millis(interval_ms), interval_ms)),
             offset: 0,
         }
@@ -286,7 +284,7 @@ impl Broker {
                     partitions.into_keys().map(|id| (name.to_owned(), id)).collect::<Vec<_>>()
                 });
                 let states: Vec<(String, i32)> = states.collect();
-                zk_controller.stage = Stage::States { pending_states: states.len(), read: BTreeMap::new() };
+                zk_controller.stage = Stage::States { pending_states: states.len(), read: OrderedMap::new() };
                 for (topic, id) in states {
                     let path = state_path(&topic, id);
                     self.zk_broker()

@@ -6,6 +6,7 @@
 use super::{PendingRequest, ZkBroker};
 use crate::{node::Broker, source::MetadataSource};
 use bytes::Bytes;
+use ottla_collections::StableSort;
 use ottla_controller::{
     control::{heard_leaders, heard_metadata},
     znodes::{CONFIG_CHANGES, Entity, config_records},
@@ -79,7 +80,7 @@ impl ZkBroker {
     ) {
         match (purpose, result) {
             (PendingRequest::ListConfigChanges, Ok(Answer::Children { mut names, .. })) => {
-                names.sort();
+                names.stable_sort();
                 // At startup the broker reads all configs anyway, so earlier notifications are skipped.
                 let Some(known) = self.changes.replace(names.clone()) else { return };
                 for name in names.iter().filter(|name| !known.contains(*name)) {

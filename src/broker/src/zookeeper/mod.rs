@@ -38,6 +38,7 @@ use channels::Channels;
 use config_reads::PendingRead;
 use controller::ZkController;
 use metadata_updates::MetadataChange;
+use ottla_collections::OrderedMap;
 use ottla_controller::{
     ControllerAddress, MetadataImage, MetadataRecord, MetadataUpdate, answers::has_authorizer, znodes::Write,
 };
@@ -47,10 +48,7 @@ use ottla_world::{Context, Input, Time};
 use ottla_zookeeper::{
     Answer, ConnectString, CreateMode, Request, RequestId, Session, SessionEvent, WatchedEvent, ZkError,
 };
-use std::{
-    collections::{BTreeMap, VecDeque},
-    sync::Arc,
-};
+use std::{collections::VecDeque, sync::Arc};
 use to_controller::ControllerClient;
 
 /// The default of `zookeeper.session.timeout.ms`.
@@ -95,7 +93,7 @@ pub(crate) struct ZkBroker {
     connect: ConnectString,
     session_ms: u32,
     session: Session,
-    pending: BTreeMap<RequestId, (PendingRequest, Request)>,
+    pending: OrderedMap<RequestId, (PendingRequest, Request)>,
     /// The names of the config change notifications that have been seen, or `None` before the first listing.
     changes: Option<Vec<String>>,
     updates: VecDeque<MetadataChange>,
@@ -113,9 +111,9 @@ pub(crate) struct ZkBroker {
     controller_epoch: i32,
     zk_controller: Option<Box<ZkController>>,
     controller_client: ControllerClient,
-    tasks: BTreeMap<u64, Task>,
+    tasks: OrderedMap<u64, Task>,
     next_task: u64,
-    pending_reads: BTreeMap<connections::RequestId, PendingRead>,
+    pending_reads: OrderedMap<connections::RequestId, PendingRead>,
     /// Pending requests for automatic topic creation.
     pending_creations: Vec<RequestKind>,
     /// `None` without an authorizer.
@@ -135,7 +133,7 @@ impl ZkBroker {
             session: Session::from_connect_string(connect.clone(), session_ms),
             connect,
             session_ms,
-            pending: BTreeMap::new(),
+            pending: OrderedMap::new(),
             changes: None,
             updates: VecDeque::new(),
             unapplied: Vec::new(),
@@ -147,9 +145,9 @@ impl ZkBroker {
             controller_epoch: 0,
             zk_controller: None,
             controller_client: ControllerClient::new(config),
-            tasks: BTreeMap::new(),
+            tasks: OrderedMap::new(),
             next_task: 0,
-            pending_reads: BTreeMap::new(),
+            pending_reads: OrderedMap::new(),
             pending_creations: Vec::new(),
             acls: has_authorizer(&config.settings).then(|| Box::new(ZkAcls::new(config.version))),
         };

@@ -3,6 +3,7 @@
 //! A plan depends only on the current state, so a new controller continues wherever the previous one stopped.
 
 use super::znode_cache::ZnodeCache;
+use ottla_collections::OrderedSet;
 use ottla_controller::{
     MetadataRecord,
     controller::Controller,
@@ -23,7 +24,6 @@ use ottla_wire::{
     },
     topic_name,
 };
-use std::collections::BTreeSet;
 
 /// A step for the controller to perform.
 #[derive(Clone, Debug)]
@@ -96,7 +96,7 @@ fn deletion(controller: &Controller, cache: &ZnodeCache) -> Option<Plan> {
 pub(super) fn next_pending_deletion(
     controller: &Controller,
     cache: &ZnodeCache,
-    announced: &BTreeSet<Uuid>,
+    announced: &OrderedSet<Uuid>,
 ) -> Option<Uuid> {
     let known = cache.names(DELETED_TOPICS).filter_map(|name| controller.image().topic(name));
     known.map(|topic| topic.id).find(|id| !announced.contains(id))
@@ -118,7 +118,7 @@ fn elections(controller: &Controller, cache: &ZnodeCache) -> Vec<MetadataRecord>
 
 /// Takes partitions offline while their topic's deletion is pending, except those being reassigned. Each loses its leader, and
 /// its ISR keeps only the last member.
-pub(super) fn take_offline(controller: &Controller, cache: &ZnodeCache, pending: &BTreeSet<Uuid>) -> Option<Plan> {
+pub(super) fn take_offline(controller: &Controller, cache: &ZnodeCache, pending: &OrderedSet<Uuid>) -> Option<Plan> {
     let topics = pending.iter().filter_map(|id| controller.image().topic_by_id(*id));
     let mut records = Vec::new();
     for topic in topics.filter(|topic| is_marked_for_deletion(cache, topic)) {

@@ -3,9 +3,10 @@
 //! The controller makes no decision while a read is pending. Every cached znode has a watch, so no change is missed.
 
 use bytes::Bytes;
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_controller::znodes::{BROKER_IDS, DELETED_TOPICS, PREFERRED_ELECTION, REASSIGNMENT, TOPICS};
 use ottla_zookeeper::{Answer, EventKind, Request, Stat, WatchedEvent, ZkError, name_of, parent_of};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The znodes whose children are watched, and whether the children's data is read too.
 const PARENTS: [(&str, bool); 3] = [(BROKER_IDS, true), (TOPICS, true), (DELETED_TOPICS, false)];
@@ -18,8 +19,8 @@ pub(super) type Node = (Bytes, Stat);
 /// The znodes as they were last read.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ZnodeCache {
-    children: BTreeMap<String, BTreeSet<String>>,
-    nodes: BTreeMap<String, Node>,
+    children: OrderedMap<String, BTreeSet<String>>,
+    nodes: OrderedMap<String, Node>,
     pending_reads: usize,
 }
 
@@ -87,7 +88,7 @@ impl ZnodeCache {
 
     /// Returns the reads that refresh the cache after the controller itself has written these znodes.
     pub(super) fn refresh<'a>(&mut self, paths: impl Iterator<Item = &'a str>) -> Vec<Request> {
-        let mut reads = BTreeSet::new();
+        let mut reads = OrderedSet::new();
         for path in paths {
             if ADMIN_ZNODES.contains(&path) {
                 reads.insert((path, 0));

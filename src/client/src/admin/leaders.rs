@@ -8,6 +8,7 @@ use super::cluster::by_topic;
 use super::request::{AdminRequest, OffsetSpec};
 use super::response::{AdminResponse, ListedOffset};
 use crate::{JavaError, TopicPartition};
+use ottla_collections::OrderedSet;
 use ottla_wire::{
     BrokerId, ErrorCode, RequestKind, ResponseKind,
     messages::delete_records_request::{DeleteRecordsPartition, DeleteRecordsTopic},
@@ -17,7 +18,7 @@ use ottla_wire::{
     topic_name,
 };
 use ottla_world::{Context, Time};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 const LIST_OFFSETS_LOGGER: &str = "org.apache.kafka.clients.admin.internals.ListOffsetsHandler";
 const LEADERS_LOGGER: &str = "org.apache.kafka.clients.admin.internals.PartitionLeaderStrategy";
@@ -72,7 +73,7 @@ pub(super) fn handle_lookup_response(
     admin.network.metadata.add_nodes(response);
     let mut by_leader: BTreeMap<i32, Vec<TopicPartition>> = BTreeMap::new();
     let mut to_retry: Vec<TopicPartition> = Vec::new();
-    let mut failed: BTreeSet<&str> = BTreeSet::new();
+    let mut failed: OrderedSet<&str> = OrderedSet::new();
     let operation = call.operation.and_then(|id| admin.operations.get(&id));
     let lists_offsets = matches!(operation.map(|o| &o.request), Some(AdminRequest::ListOffsets { .. }));
     for partition in partitions {

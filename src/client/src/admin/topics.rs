@@ -6,6 +6,7 @@ use super::call::{Call, CallError, CallKind, CallResult, Operation, Target};
 use super::request::{AdminRequest, NewPartitions, NewTopic};
 use super::response::{AdminResponse, CreatedTopic, PartitionDescription, TopicDescription, TopicListing};
 use crate::JavaError;
+use ottla_collections::StableSort;
 use ottla_wire::{
     BrokerId, ErrorCode, RequestKind, ResponseKind, Uuid,
     messages::create_partitions_request::{CreatePartitionsAssignment, CreatePartitionsTopic},
@@ -176,7 +177,7 @@ fn to_topic_description(topic: &MetadataResponseTopic) -> Result<TopicDescriptio
         offline: from_broker_ids(&p.offline_replicas),
     };
     let mut partitions: Vec<PartitionDescription> = topic.partitions.iter().map(partition).collect();
-    partitions.sort_by_key(|p| p.partition);
+    partitions.stable_sort_by_key(|p| p.partition);
     let name = topic.name.as_ref().map(|name| name.to_string()).unwrap_or_default();
     Ok(TopicDescription { name, id: topic.topic_id, is_internal: topic.is_internal, partitions })
 }
@@ -187,7 +188,7 @@ pub(super) fn build_page_request(request: &AdminRequest, from: Option<&(String, 
         return (RequestKind::DescribeTopicPartitions(DescribeTopicPartitionsRequest::default()), (0, 0));
     };
     let mut names: Vec<&String> = topics.iter().filter(|name| from.is_none_or(|(first, _)| *name >= first)).collect();
-    names.sort();
+    names.stable_sort();
     names.dedup();
     let cursor = from.map(|(topic, partition)| {
         Cursor::default().with_topic_name(topic_name(topic)).with_partition_index(*partition)
@@ -224,7 +225,7 @@ pub(super) fn handle_page_response(
             last_known_elr: p.last_known_elr.as_deref().map(from_broker_ids),
             offline: from_broker_ids(&p.offline_replicas),
         }));
-        topic_description.partitions.sort_by_key(|p| p.partition);
+        topic_description.partitions.stable_sort_by_key(|p| p.partition);
         topic_description.partitions.dedup_by_key(|p| p.partition);
     }
     if let (Some(cursor), Some(id)) = (&response.next_cursor, call.operation) {

@@ -8,10 +8,11 @@ use super::record::{ConsumerRecord, batch_leader_epoch};
 use super::subscription::FetchState;
 use crate::{JavaError, TopicPartition};
 use bytes::Bytes;
+use ottla_collections::{OrderedSet, StableSort};
 use ottla_records::{Batch, Batches, ControlType, Limits, Record};
 use ottla_wire::{ErrorCode, messages::fetch_response::PartitionData};
 use ottla_world::Context;
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::VecDeque;
 
 const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.FetchCollector";
 
@@ -49,7 +50,7 @@ impl CompletedFetch {
             .flatten()
             .map(|aborted| (aborted.first_offset, aborted.producer_id.0))
             .collect();
-        aborted.sort_unstable();
+        aborted.stable_sort();
         CompletedFetch {
             partition: target.partition.clone(),
             offset: target.offset,
@@ -77,7 +78,7 @@ impl CompletedFetch {
         let CompletedFetch { partition, offset, records, aborted, parsed, .. } = self;
         parsed.get_or_insert_with(|| {
             let mut parsed = ParsedRecords { next_offset: *offset, ..ParsedRecords::default() };
-            let mut aborted_producers: BTreeSet<i64> = BTreeSet::new();
+            let mut aborted_producers: OrderedSet<i64> = OrderedSet::new();
             let mut aborted = aborted.iter().peekable();
             for batch in Batches::new(records.clone()) {
                 let batch = match batch {

@@ -7,6 +7,7 @@ use super::subscription::FetchState;
 use super::{Consumer, PendingRequest};
 use crate::network::Outcome;
 use crate::{JavaError, TopicPartition, authorization};
+use ottla_collections::{OrderedMap, StableSort};
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind, group_id,
     java::string_hash,
@@ -61,7 +62,7 @@ pub(crate) fn format_offsets(offsets: &Offsets) -> String {
         format!("{partition}=OffsetAndMetadata{{offset={}, leaderEpoch={epoch}, metadata='{}'}}", o.offset, o.metadata)
     };
     let mut sorted: Vec<(&TopicPartition, &OffsetAndMetadata)> = offsets.iter().collect();
-    sorted.sort_by_key(|(partition, _)| bucket(partition));
+    sorted.stable_sort_by_key(|(partition, _)| bucket(partition));
     format!("{{{}}}", sorted.into_iter().map(format_entry).collect::<Vec<_>>().join(", "))
 }
 
@@ -160,7 +161,7 @@ impl Consumer {
 
     /// Builds the OffsetCommit request for `offsets` with the given generation and member ID.
     pub(super) fn commit_request(&self, offsets: &Offsets, (generation, member): (i32, &str)) -> OffsetCommitRequest {
-        let mut topics: BTreeMap<&str, Vec<OffsetCommitRequestPartition>> = BTreeMap::new();
+        let mut topics: OrderedMap<&str, Vec<OffsetCommitRequestPartition>> = OrderedMap::new();
         for (partition, offset) in offsets {
             let committed = OffsetCommitRequestPartition::default()
                 .with_partition_index(partition.partition)
@@ -401,7 +402,7 @@ impl Consumer {
         partitions: &[TopicPartition],
         require_stable: bool,
     ) -> OffsetFetchRequest {
-        let mut topics: BTreeMap<&str, Vec<i32>> = BTreeMap::new();
+        let mut topics: OrderedMap<&str, Vec<i32>> = OrderedMap::new();
         for partition in partitions {
             topics.entry(&partition.topic).or_default().push(partition.partition);
         }
@@ -464,7 +465,7 @@ impl Consumer {
         response: &OffsetFetchResponse,
     ) -> bool {
         let topics = response.groups.iter().flat_map(|group| &group.topics);
-        let results: BTreeMap<TopicPartition, (ErrorCode, i64, i32, &str)> = topics
+        let results: OrderedMap<TopicPartition, (ErrorCode, i64, i32, &str)> = topics
             .flat_map(|topic| {
                 topic.partitions.iter().map(move |p| {
                     let key = TopicPartition::new(topic.name.to_string(), p.partition_index);

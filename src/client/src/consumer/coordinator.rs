@@ -7,6 +7,7 @@ use super::protocol::LastAssignment;
 use super::{Consumer, PendingRequest};
 use crate::network::{Outcome, coordinator_node_id};
 use crate::{JavaError, Node};
+use ottla_collections::OrderedMap;
 use ottla_fact::{Fact, MemberFact, MissedDeadline};
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind, group_id,
@@ -14,7 +15,7 @@ use ottla_wire::{
     str_bytes,
 };
 use ottla_world::{Context, Time};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 pub(super) const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.ConsumerCoordinator";
 /// The logger for coordinator discovery under the KIP-848 protocol.
@@ -61,7 +62,7 @@ pub(crate) struct Coordinator {
     pub(super) join_retry_at: Time,
     pub(super) pending_assignment: Option<PendingAssignment>,
     /// The partition counts that the leader used for the last assignment.
-    pub(super) snapshot: Option<BTreeMap<String, i32>>,
+    pub(super) snapshot: Option<OrderedMap<String, i32>>,
     pub(super) joined_topics: Option<BTreeSet<String>>,
     heartbeat_in_flight: bool,
     heartbeat_at: Time,

@@ -7,12 +7,13 @@ use super::subscription::{FetchState, PartitionState};
 use super::{Consumer, PendingRequest};
 use crate::network::Outcome;
 use crate::{Node, TopicPartition};
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ApiKey, ErrorCode, RequestKind, ResponseKind, Uuid, messages::FetchRequest,
     messages::fetch_request::FetchPartition, str_bytes,
 };
 use ottla_world::{Context, Time};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The highest Fetch version used, which identifies topics by ID.
 const FETCH_VERSION: i16 = 17;
@@ -41,7 +42,7 @@ impl Consumer {
         }
         let now = cx.now();
         let buffered = self.buffered_nodes(now);
-        let mut by_node: BTreeMap<i32, (Node, Vec<FetchTarget>)> = BTreeMap::new();
+        let mut by_node: OrderedMap<i32, (Node, Vec<FetchTarget>)> = OrderedMap::new();
         let mut leaderless = false;
         for (partition, state) in &self.subscription.partitions {
             let Some(position) = state.position.filter(|_| state.state == FetchState::Fetching) else { continue };
@@ -98,7 +99,7 @@ impl Consumer {
         let by_id = targets.iter().all(|f| !topic_id_for(&f.partition.topic).is_nil());
         let max_version = if by_id { FETCH_VERSION } else { FETCH_BY_NAME_VERSION };
         let Some(version) = self.network.version(node.id, ApiKey::Fetch, 4, max_version) else { return };
-        let mut partitions = BTreeMap::new();
+        let mut partitions = OrderedMap::new();
         for f in &targets {
             let mut fetch_partition = FetchPartition::default()
                 .with_partition(f.partition.partition)

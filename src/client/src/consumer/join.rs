@@ -10,6 +10,7 @@ use super::{Consumer, PendingRequest, protocol, streams};
 use crate::network::Outcome;
 use crate::{JavaError, TopicPartition};
 use bytes::Bytes;
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind, group_id,
     messages::join_group_request::JoinGroupRequestProtocol,
@@ -19,13 +20,13 @@ use ottla_wire::{
     str_bytes,
 };
 use ottla_world::{Context, Time};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The input for the assignment that the group leader has yet to compute.
 #[derive(Clone, Debug)]
 pub(crate) struct PendingAssignment {
     assignor: Assignor,
-    members: BTreeMap<String, MemberSubscription>,
+    members: OrderedMap<String, MemberSubscription>,
     /// If set, the assignment waits for metadata newer than this version.
     after_update: Option<u64>,
 }
@@ -50,14 +51,14 @@ impl Consumer {
         self.coordinator.rejoin_needed
     }
 
-    fn partition_counts<'a>(&self, topics: impl Iterator<Item = &'a String>) -> BTreeMap<String, i32> {
+    fn partition_counts<'a>(&self, topics: impl Iterator<Item = &'a String>) -> OrderedMap<String, i32> {
         let count = |topic: &String| Some((topic.clone(), self.network.metadata.partition_count(topic)?));
         topics.filter_map(count).collect()
     }
 
     /// Like `partition_counts`, with -1 for missing topics so that their creation counts as a change (Kafka's
     /// `MetadataSnapshot`).
-    fn metadata_snapshot<'a>(&self, topics: impl Iterator<Item = &'a String>) -> BTreeMap<String, i32> {
+    fn metadata_snapshot<'a>(&self, topics: impl Iterator<Item = &'a String>) -> OrderedMap<String, i32> {
         topics.map(|topic| (topic.clone(), self.network.metadata.partition_count(topic).unwrap_or(-1))).collect()
     }
 
@@ -204,7 +205,7 @@ impl Consumer {
         let Some(assignor) = self.coordinator.protocol.filter(|_| is_leader) else {
             return self.send_sync(cx, Vec::new());
         };
-        let members: BTreeMap<String, MemberSubscription> = response
+        let members: OrderedMap<String, MemberSubscription> = response
             .members
             .iter()
             .map(|member| {
@@ -213,7 +214,7 @@ impl Consumer {
                 (member.member_id.to_string(), MemberSubscription { instance_id, ..decoded })
             })
             .collect();
-        let topics: BTreeSet<&String> = members.values().flat_map(|m| &m.topics).collect();
+        let topics: OrderedSet<&String> = members.values().flat_map(|m| &m.topics).collect();
         let unknown = topics.iter().any(|topic| self.network.metadata.partition_count(topic).is_none());
         topics.into_iter().for_each(|topic| self.network.metadata.add_topic(topic, Time::MAX));
         let after_update = unknown.then(|| self.network.metadata.request_update_without_backoff());

@@ -6,9 +6,10 @@ use super::record::ConsumerEvent;
 use super::subscription::SubscriptionType;
 use super::{Consumer, StreamsTasks, heartbeat::SentFields};
 use crate::{JavaError, TopicPartition};
+use ottla_collections::OrderedMap;
 use ottla_wire::{Uuid, java};
 use ottla_world::{Context, Time};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The state of a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,14 +49,14 @@ impl Phase {
 pub(crate) struct LocalAssignment {
     /// The local epoch, or -1 before the first assignment.
     pub(super) epoch: i32,
-    pub(super) partitions: BTreeMap<Uuid, BTreeSet<i32>>,
+    pub(super) partitions: OrderedMap<Uuid, BTreeSet<i32>>,
     /// What a streams group assigns instead of partitions.
     pub(super) tasks: StreamsTasks,
 }
 
 impl LocalAssignment {
     fn none() -> LocalAssignment {
-        LocalAssignment { epoch: -1, partitions: BTreeMap::new(), tasks: StreamsTasks::default() }
+        LocalAssignment { epoch: -1, partitions: OrderedMap::new(), tasks: StreamsTasks::default() }
     }
 }
 
@@ -170,7 +171,7 @@ impl Consumer {
     }
 
     /// Stores the target assignment from the coordinator (`processAssignmentReceived`).
-    pub(super) fn set_target_assignment(&mut self, partitions: BTreeMap<Uuid, BTreeSet<i32>>) {
+    pub(super) fn set_target_assignment(&mut self, partitions: OrderedMap<Uuid, BTreeSet<i32>>) {
         let membership = &mut self.membership;
         if membership.target.epoch < 0 || membership.target.partitions != partitions {
             membership.target =

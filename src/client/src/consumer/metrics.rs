@@ -1,8 +1,8 @@
 //! Consumer metrics for the performance test and the diagram, named after Kafka's `consumer-fetch-manager-metrics`.
 
 use crate::{Scope, Sensor, Sensors, TopicPartition};
+use ottla_collections::OrderedMap;
 use ottla_world::Time;
-use std::collections::BTreeMap;
 
 /// Totals since the consumer was created.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -66,7 +66,7 @@ impl super::Consumer {
         if !self.network.sensors.is_enabled() || first == self.buffered.len() {
             return;
         }
-        let mut sizes: BTreeMap<Scope, (usize, usize)> = BTreeMap::new();
+        let mut sizes: OrderedMap<Scope, (usize, usize)> = OrderedMap::new();
         for fetched in self.buffered.range_mut(first..) {
             let (records, bytes) = fetched.measure(self.config.read_committed, self.config.check_crcs);
             for scope in [Scope::Client, Scope::Topic(fetched.partition.topic.clone())] {

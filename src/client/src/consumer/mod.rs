@@ -46,6 +46,7 @@ use config::{ConsumerConfig, ResetStrategy};
 use coordinator::{Coordinator, MemberState};
 use fetcher::FetchTarget;
 use membership::Membership;
+use ottla_collections::OrderedMap;
 use ottla_wire::RequestKind;
 use ottla_world::{
     Context, Input, Resolver, Time,
@@ -87,7 +88,7 @@ pub struct Consumer {
     metadata_max_age_ms: u64,
     network: NetworkClient,
     request_queue: UnsentRequests,
-    pending_requests: BTreeMap<u64, PendingRequest>,
+    pending_requests: OrderedMap<u64, PendingRequest>,
     subscription: SubscriptionState,
     coordinator: Coordinator,
     membership: Membership,
@@ -97,9 +98,9 @@ pub struct Consumer {
     /// See [`Consumer::commit_on_revocation`].
     revocation_offsets: commit::Offsets,
     /// The request tag of each fetch in flight, keyed by node ID.
-    fetching: BTreeMap<i32, u64>,
+    fetching: OrderedMap<i32, u64>,
     /// Fetch sessions by node.
-    sessions: BTreeMap<i32, session::FetchSession>,
+    sessions: OrderedMap<i32, session::FetchSession>,
     uses_fetch_sessions: bool,
     /// Nodes whose fetches are waiting for the reconnect backoff.
     reconnects: BTreeSet<i32>,
@@ -151,7 +152,7 @@ impl Consumer {
             metadata_max_age_ms: common.metadata_max_age_ms,
             network,
             request_queue: UnsentRequests::default(),
-            pending_requests: BTreeMap::new(),
+            pending_requests: OrderedMap::new(),
             subscription: SubscriptionState::new(config.reset),
             config,
             coordinator: Coordinator::new(),
@@ -159,8 +160,8 @@ impl Consumer {
             streams: None,
             custom: None,
             revocation_offsets: BTreeMap::new(),
-            fetching: BTreeMap::new(),
-            sessions: BTreeMap::new(),
+            fetching: OrderedMap::new(),
+            sessions: OrderedMap::new(),
             uses_fetch_sessions: true,
             reconnects: BTreeSet::new(),
             buffered: VecDeque::new(),

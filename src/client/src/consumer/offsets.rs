@@ -6,6 +6,7 @@ use super::subscription::{FetchState, Position};
 use super::{Consumer, PendingRequest};
 use crate::network::Outcome;
 use crate::{JavaError, Node, TopicPartition};
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     BrokerId, ErrorCode, RequestKind, ResponseKind,
     messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic},
@@ -14,7 +15,6 @@ use ottla_wire::{
     topic_name,
 };
 use ottla_world::Context;
-use std::collections::BTreeMap;
 
 const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.OffsetFetcherUtils";
 
@@ -32,7 +32,7 @@ impl Consumer {
 
     fn send_to_leaders(&mut self, cx: &mut Context<'_>, partitions: Vec<TopicPartition>, resets: bool) {
         let now = cx.now();
-        let mut by_node: BTreeMap<i32, (Node, Vec<PartitionLookup>)> = BTreeMap::new();
+        let mut by_node: OrderedMap<i32, (Node, Vec<PartitionLookup>)> = OrderedMap::new();
         for partition in partitions {
             let leader = self.network.metadata.leader(&partition).map(|(node, epoch)| (node.clone(), epoch));
             let Some(state) = self.subscription.partitions.get_mut(&partition) else { continue };
@@ -64,7 +64,7 @@ impl Consumer {
     }
 
     fn build_list_offsets(&self, cx: &Context<'_>, lookups: Vec<PartitionLookup>) -> RequestKind {
-        let mut topics: BTreeMap<String, Vec<ListOffsetsPartition>> = BTreeMap::new();
+        let mut topics: OrderedMap<String, Vec<ListOffsetsPartition>> = OrderedMap::new();
         for (partition, state, epoch) in lookups {
             let timestamp = match state {
                 FetchState::AwaitReset(ResetStrategy::Earliest) => -2,
@@ -88,7 +88,7 @@ impl Consumer {
     }
 
     fn epochs_request(&self, lookups: Vec<PartitionLookup>) -> RequestKind {
-        let mut topics: BTreeMap<String, Vec<OffsetForLeaderPartition>> = BTreeMap::new();
+        let mut topics: OrderedMap<String, Vec<OffsetForLeaderPartition>> = OrderedMap::new();
         for (partition, _, epoch) in lookups {
             let position = self.subscription.partitions.get(&partition).and_then(|state| state.position);
             let requested = OffsetForLeaderPartition::default()

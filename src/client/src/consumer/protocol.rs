@@ -4,6 +4,7 @@
 use super::assignor::{Assignor, MemberSubscription};
 use crate::TopicPartition;
 use bytes::{Buf, BufMut, Bytes, BytesMut};
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     Encodable,
     messages::consumer_protocol_assignment::TopicPartition as AssignedTopic,
@@ -11,12 +12,11 @@ use ottla_wire::{
     messages::{ConsumerProtocolAssignment, ConsumerProtocolSubscription},
     str_bytes, topic_name,
 };
-use std::collections::BTreeMap;
 
 const VERSION: i16 = 3;
 
-fn by_topic<'a>(partitions: impl IntoIterator<Item = &'a TopicPartition>) -> BTreeMap<&'a str, Vec<i32>> {
-    let mut topics: BTreeMap<&str, Vec<i32>> = BTreeMap::new();
+fn by_topic<'a>(partitions: impl IntoIterator<Item = &'a TopicPartition>) -> OrderedMap<&'a str, Vec<i32>> {
+    let mut topics: OrderedMap<&str, Vec<i32>> = OrderedMap::new();
     for partition in partitions {
         topics.entry(&partition.topic).or_default().push(partition.partition);
     }

@@ -4,16 +4,16 @@
 //! fetch is a full fetch.
 
 use crate::TopicPartition;
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ErrorCode, TopicName, Uuid,
     messages::fetch_request::{FetchPartition, FetchTopic, ForgottenTopic},
     messages::{FetchRequest, FetchResponse},
     topic_name,
 };
-use std::collections::BTreeMap;
 
 /// The partitions to fetch, each with its topic ID (nil in versions that use names) and request entry.
-pub(super) type SessionPartitions = BTreeMap<TopicPartition, (Uuid, FetchPartition)>;
+pub(super) type SessionPartitions = OrderedMap<TopicPartition, (Uuid, FetchPartition)>;
 
 /// The client's state of a fetch session, which may not be established yet.
 #[derive(Clone, Debug, Default)]
@@ -37,7 +37,7 @@ impl FetchSession {
         if self.epoch == 0 {
             self.partitions.clear();
         }
-        let mut forgotten: BTreeMap<(String, Uuid), Vec<i32>> = BTreeMap::new();
+        let mut forgotten: OrderedMap<(String, Uuid), Vec<i32>> = OrderedMap::new();
         for (partition, (id, _)) in &self.partitions {
             if next_partitions.get(partition).is_none_or(|(new_id, _)| new_id != id) {
                 forgotten.entry((partition.topic.clone(), *id)).or_default().push(partition.partition);
@@ -84,7 +84,7 @@ impl FetchSession {
 
 /// Groups partitions by topic for a Fetch request.
 pub(super) fn to_fetch_topics(next_partitions: SessionPartitions) -> Vec<FetchTopic> {
-    let mut topics: BTreeMap<(String, Uuid), Vec<FetchPartition>> = BTreeMap::new();
+    let mut topics: OrderedMap<(String, Uuid), Vec<FetchPartition>> = OrderedMap::new();
     for (partition, (id, fetch_partition)) in next_partitions {
         topics.entry((partition.topic, id)).or_default().push(fetch_partition);
     }

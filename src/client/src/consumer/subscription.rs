@@ -6,9 +6,11 @@ use super::config::ResetStrategy;
 use super::record::OffsetAndMetadata;
 use crate::network::metadata::Metadata;
 use crate::{JavaError, TopicPartition};
+use ottla_collections::OrderedMap;
 use ottla_world::Time;
 use regex::Regex;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 /// The next offset to fetch, with the current leader and its epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -90,7 +92,7 @@ pub(crate) struct SubscriptionState {
     pub(crate) kind: SubscriptionType,
     /// The subscribed topics, or the topics that currently match the pattern.
     pub(crate) topics: BTreeSet<String>,
-    pub(crate) partitions: BTreeMap<TopicPartition, PartitionState>,
+    pub(crate) partitions: OrderedMap<TopicPartition, PartitionState>,
     /// Whether fetching is suspended because partitions are about to be revoked.
     pub(crate) pending_revocation: bool,
     default_reset: Option<ResetStrategy>,
@@ -102,7 +104,7 @@ impl SubscriptionState {
         SubscriptionState {
             kind: SubscriptionType::None,
             topics: BTreeSet::new(),
-            partitions: BTreeMap::new(),
+            partitions: OrderedMap::new(),
             pending_revocation: false,
             default_reset,
             metadata_version: 0,

@@ -4,10 +4,11 @@
 use super::backoff::Backoff;
 use super::metadata::MetadataRequestContext;
 use crate::{JavaError, Node};
+use ottla_collections::OrderedMap;
 use ottla_security::ClientChannel;
 use ottla_wire::{ApiKey, streams::StreamsApi};
 use ottla_world::{ConnectionId, Rng, Time};
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 /// The origin of a request, which determines how its response is handled.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,7 +59,7 @@ pub(crate) struct NodeConnection {
     pub(crate) node: Node,
     pub(crate) state: State,
     pub(crate) connection: Option<ConnectionId>,
-    pub(crate) versions: BTreeMap<i16, (i16, i16)>,
+    pub(crate) versions: OrderedMap<i16, (i16, i16)>,
     pub(crate) in_flight: VecDeque<InFlight>,
     pub(crate) last_attempt: Option<Time>,
     /// The time of the last activity, for the idle timeout.
@@ -82,7 +83,7 @@ impl NodeConnection {
             node,
             state: State::Disconnected,
             connection: None,
-            versions: BTreeMap::new(),
+            versions: OrderedMap::new(),
             in_flight: VecDeque::new(),
             last_attempt: None,
             last_used: Time::ZERO,
@@ -129,7 +130,7 @@ impl NodeConnection {
     }
 
     /// Stores the node's API versions and marks the connection ready.
-    pub(crate) fn ready(&mut self, versions: BTreeMap<i16, (i16, i16)>) {
+    pub(crate) fn ready(&mut self, versions: OrderedMap<i16, (i16, i16)>) {
         self.state = State::Ready;
         self.versions = versions;
         self.failed_attempts = 0;

@@ -6,6 +6,7 @@ use super::{
 };
 use crate::{Node, Sensor};
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_security::tls_record_size;
 use ottla_wire::java::hash_map_order;
 use ottla_wire::{
@@ -14,7 +15,7 @@ use ottla_wire::{
     str_bytes, throttle_time_ms,
 };
 use ottla_world::{ConnectError, ConnectionId, Context, Input};
-use std::{collections::BTreeMap, net::IpAddr};
+use std::net::IpAddr;
 
 /// The highest ApiVersions version that the client supports.
 const API_VERSIONS_VERSION: i16 = 4;
@@ -210,7 +211,7 @@ impl NetworkClient {
 
     fn warn_of_errors(&mut self, correlation_id: i32, response: &MetadataResponse) {
         let failed = response.topics.iter().filter(|t| t.error_code != 0);
-        let errors: BTreeMap<&str, ErrorCode> =
+        let errors: OrderedMap<&str, ErrorCode> =
             failed.filter_map(|t| Some((t.name.as_ref()?.as_str(), ErrorCode::from_code(t.error_code)))).collect();
         if errors.is_empty() {
             return;

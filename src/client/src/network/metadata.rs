@@ -6,6 +6,7 @@
 
 use super::backoff::Backoff;
 use crate::{JavaError, Node, TopicPartition, authorization, log::Log};
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ErrorCode, Uuid,
     messages::metadata_request::MetadataRequestTopic,
@@ -14,7 +15,7 @@ use ottla_wire::{
     topic_name,
 };
 use ottla_world::{Rng, Time};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 const LOGGER: &str = "org.apache.kafka.clients.Metadata";
 
@@ -31,7 +32,7 @@ pub(crate) struct PartitionInfo {
 pub(crate) struct TopicInfo {
     pub(crate) id: Uuid,
     pub(crate) is_internal: bool,
-    pub(crate) partitions: BTreeMap<i32, PartitionInfo>,
+    pub(crate) partitions: OrderedMap<i32, PartitionInfo>,
 }
 
 /// The topics to request in a refresh.
@@ -40,7 +41,7 @@ pub(crate) enum TrackedTopics {
     /// All topics, as needed for a pattern subscription.
     All,
     /// These topics, each with its expiry time (`metadata.max.idle.ms`).
-    Topics(BTreeMap<String, Time>),
+    Topics(OrderedMap<String, Time>),
 }
 
 /// The context of an in-flight Metadata request, passed to `update` with the response.
@@ -58,13 +59,13 @@ pub(crate) struct Metadata {
     allow_auto_creation: bool,
     bootstrap: Vec<Node>,
     pub(crate) is_bootstrap: bool,
-    pub(crate) nodes: BTreeMap<i32, Node>,
+    pub(crate) nodes: OrderedMap<i32, Node>,
     pub(crate) controller: Option<i32>,
     pub(crate) cluster_id: Option<String>,
-    pub(crate) topics: BTreeMap<String, TopicInfo>,
+    pub(crate) topics: OrderedMap<String, TopicInfo>,
     pub(crate) tracked: TrackedTopics,
     new_topics: BTreeSet<String>,
-    epochs: BTreeMap<TopicPartition, i32>,
+    epochs: OrderedMap<TopicPartition, i32>,
     /// Whether the cache ever accepted an older leader epoch. This can happen after a rebootstrap, because a topic that is no
     /// longer cached is treated as new (`Metadata.updateLatestMetadata`).
     pub(crate) epoch_regressed: bool,
@@ -73,7 +74,7 @@ pub(crate) struct Metadata {
     /// Topics that the client may not describe, and that have not been reported to the application yet.
     unauthorized_topics: BTreeSet<String>,
     /// The error of each topic in the last response.
-    pub(crate) errors: BTreeMap<String, ErrorCode>,
+    pub(crate) errors: OrderedMap<String, ErrorCode>,
     /// A non-retriable metadata error.
     pub(crate) fatal: Option<JavaError>,
     need_full: bool,
@@ -96,17 +97,17 @@ impl Metadata {
             allow_auto_creation,
             bootstrap,
             is_bootstrap: true,
-            nodes: BTreeMap::new(),
+            nodes: OrderedMap::new(),
             controller: None,
             cluster_id: None,
-            topics: BTreeMap::new(),
-            tracked: TrackedTopics::Topics(BTreeMap::new()),
+            topics: OrderedMap::new(),
+            tracked: TrackedTopics::Topics(OrderedMap::new()),
             new_topics: BTreeSet::new(),
-            epochs: BTreeMap::new(),
+            epochs: OrderedMap::new(),
             epoch_regressed: false,
             invalid_topics: BTreeSet::new(),
             unauthorized_topics: BTreeSet::new(),
-            errors: BTreeMap::new(),
+            errors: OrderedMap::new(),
             fatal: None,
             need_full: true,
             need_partial: false,
@@ -242,7 +243,7 @@ impl Metadata {
     }
 
     fn update_topics(&mut self, now: Time, is_partial: bool, topics: &[MetadataResponseTopic]) {
-        let mut updated_topics: BTreeMap<String, TopicInfo> = BTreeMap::new();
+        let mut updated_topics: OrderedMap<String, TopicInfo> = OrderedMap::new();
         self.errors.clear();
         self.invalid_topics.clear();
         self.unauthorized_topics.clear();
@@ -283,7 +284,7 @@ impl Metadata {
     fn update_topic(&mut self, name: &str, topic: &MetadataResponseTopic) -> TopicInfo {
         let old = self.topics.get(name).cloned();
         let is_new_id = old.as_ref().is_none_or(|old| old.id != topic.topic_id) && !topic.topic_id.is_nil();
-        let mut info = TopicInfo { id: topic.topic_id, is_internal: topic.is_internal, partitions: BTreeMap::new() };
+        let mut info = TopicInfo { id: topic.topic_id, is_internal: topic.is_internal, partitions: OrderedMap::new() };
         for partition in &topic.partitions {
             let old = old.as_ref().and_then(|old| old.partitions.get(&partition.partition_index));
             let latest = self.update_partition(name, is_new_id, old, partition);
@@ -453,7 +454,7 @@ impl Metadata {
     }
 }
 
-fn broker_nodes(response: &MetadataResponse) -> BTreeMap<i32, Node> {
+fn broker_nodes(response: &MetadataResponse) -> OrderedMap<i32, Node> {
     let node = |b: &ottla_wire::messages::metadata_response::MetadataResponseBroker| {
         let port = u16::try_from(b.port).unwrap_or(0);
         let rack = b.rack.as_ref().map(ToString::to_string);

@@ -15,6 +15,7 @@ use crate::{JavaError, Node, Sensor, Sensors, log::Log};
 use backoff::Backoff;
 use connection::{Api, InFlight, NodeConnection, RequestOrigin, State};
 use metadata::Metadata;
+use ottla_collections::OrderedMap;
 use ottla_security::ClientSecurity;
 use ottla_wire::{
     ApiKey, RequestKind, ResponseKind, encode_request, fit_request, request_api_key, streams::StreamsResponse,
@@ -22,7 +23,6 @@ use ottla_wire::{
 use ottla_world::{ConnectionId, Context, Time};
 pub(crate) use refresh::downgrade_metadata_request;
 use security::ConnectionFailure;
-use std::collections::BTreeMap;
 
 const LOGGER: &str = "org.apache.kafka.clients.NetworkClient";
 
@@ -57,7 +57,7 @@ pub(crate) struct Features {
     /// The finalized features epoch, or -1 before the first response.
     pub(crate) epoch: i64,
     /// The finalized level of each feature, such as `transaction.version`.
-    pub(crate) levels: BTreeMap<String, i16>,
+    pub(crate) levels: OrderedMap<String, i16>,
 }
 
 /// The outcome of a request.
@@ -117,8 +117,8 @@ pub(crate) struct NetworkClient {
     /// The number of requests sent and their total size in bytes.
     pub(crate) sent: (u64, u64),
     pub(crate) sensors: Sensors,
-    nodes: BTreeMap<i32, NodeConnection>,
-    by_connection: BTreeMap<ConnectionId, i32>,
+    nodes: OrderedMap<i32, NodeConnection>,
+    by_connection: OrderedMap<ConnectionId, i32>,
     completions: Vec<Completion>,
     next_correlation_id: i32,
     next_tag: u64,
@@ -142,11 +142,11 @@ impl NetworkClient {
             config,
             metadata,
             log,
-            features: Features { epoch: -1, levels: BTreeMap::new() },
+            features: Features { epoch: -1, levels: OrderedMap::new() },
             sent: (0, 0),
             sensors: Sensors::default(),
-            nodes: BTreeMap::new(),
-            by_connection: BTreeMap::new(),
+            nodes: OrderedMap::new(),
+            by_connection: OrderedMap::new(),
             completions: Vec::new(),
             next_correlation_id: 0,
             next_tag: 0,

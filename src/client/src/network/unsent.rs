@@ -3,9 +3,9 @@
 
 use super::{Completion, NetworkClient, Outcome, Outgoing};
 use crate::Node;
+use ottla_collections::OrderedMap;
 use ottla_wire::{RequestKind, request_api_key, streams::StreamsRequest};
 use ottla_world::{Context, Time};
-use std::collections::BTreeMap;
 
 #[derive(Clone, Debug)]
 enum Body {
@@ -30,7 +30,7 @@ struct UnsentRequest {
 pub(crate) struct UnsentRequests {
     unsent: Vec<UnsentRequest>,
     /// Maps the network client's tag of each sent request to the caller's tag.
-    sent: BTreeMap<u64, u64>,
+    sent: OrderedMap<u64, u64>,
     completed: Vec<Completion>,
     next_tag: u64,
 }

@@ -9,13 +9,14 @@ use super::transaction::Transaction;
 use crate::TopicPartition;
 use crate::network::metadata::Metadata;
 use bytes::Bytes;
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_records::{
     BatchBuilder, Batches, Compression, Limits, RecordHeader, TimestampType, increment_sequence,
     record_size_upper_bound,
 };
 use ottla_world::{Rng, Time};
 use std::cmp::Ordering;
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeSet, VecDeque};
 
 /// A record that is ready to be appended to a batch.
 #[derive(Clone, Debug)]
@@ -48,9 +49,9 @@ pub(crate) struct DrainContext<'a> {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Accumulator {
     /// All incomplete batches, both queued and in flight.
-    pub(crate) batches: BTreeMap<BatchId, ProducerBatch>,
-    queues: BTreeMap<TopicPartition, VecDeque<BatchId>>,
-    pub(crate) sticky: BTreeMap<String, StickyPartitioner>,
+    pub(crate) batches: OrderedMap<BatchId, ProducerBatch>,
+    queues: OrderedMap<TopicPartition, VecDeque<BatchId>>,
+    pub(crate) sticky: OrderedMap<String, StickyPartitioner>,
     next_batch: u64,
     used_bytes: u64,
     /// Whether a send is waiting for memory. Overrides `linger.ms`.
@@ -60,13 +61,13 @@ pub(crate) struct Accumulator {
     /// Whether the transaction is being committed or aborted. Overrides `linger.ms`.
     pub(crate) completing: bool,
     /// The batches that a flush is waiting for.
-    flushing: BTreeSet<BatchId>,
+    flushing: OrderedSet<BatchId>,
     /// Partitions with a batch in flight, when `max.in.flight.requests.per.connection` is 1.
     pub(crate) muted: BTreeSet<TopicPartition>,
     /// For each node, the partition whose batch most recently did not fit in a request. Later drains start there.
-    resume_at: BTreeMap<i32, TopicPartition>,
+    resume_at: OrderedMap<i32, TopicPartition>,
     /// Each topic's estimated compression ratio, in parts per million (`CompressionRatioEstimator`).
-    ratios_ppm: BTreeMap<String, u64>,
+    ratios_ppm: OrderedMap<String, u64>,
 }
 
 impl Accumulator {

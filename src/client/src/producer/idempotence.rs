@@ -3,11 +3,12 @@
 
 use super::batch::{BatchId, ProducerBatch};
 use crate::TopicPartition;
+use ottla_collections::OrderedMap;
 use ottla_records::{decrement_sequence, increment_sequence};
 use ottla_wire::ErrorCode;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-type Batches = BTreeMap<BatchId, ProducerBatch>;
+type Batches = OrderedMap<BatchId, ProducerBatch>;
 
 /// The sequence state of one partition.
 #[derive(Clone, Debug)]
@@ -38,10 +39,10 @@ pub(crate) struct IdempotenceState {
     pub(crate) producer: Option<(i64, i16)>,
     /// Whether the producer is transactional, in which case only the coordinator bumps its epoch.
     is_transactional: bool,
-    partitions: BTreeMap<TopicPartition, PartitionEntry>,
+    partitions: OrderedMap<TopicPartition, PartitionEntry>,
     to_rewrite: BTreeSet<TopicPartition>,
     /// Partitions with an expired batch that may or may not have been written, and the sequence number after that batch.
-    unresolved: BTreeMap<TopicPartition, i32>,
+    unresolved: OrderedMap<TopicPartition, i32>,
 }
 
 impl IdempotenceState {

@@ -28,6 +28,7 @@ use crate::{JavaError, Jvm, LogLine, log::Log};
 use accumulator::Accumulator;
 use config::ProducerConfig;
 use idempotence::IdempotenceState;
+use ottla_collections::OrderedMap;
 use ottla_world::{Context, Input, Resolver, Time};
 use sender::{InFlightProduce, InitProducer};
 use sends::WaitingSend;
@@ -53,7 +54,7 @@ pub struct Producer {
     rejected_calls: Vec<TransactionEvent>,
     init: InitProducer,
     waiting: VecDeque<WaitingSend>,
-    in_flight: BTreeMap<u64, InFlightProduce>,
+    in_flight: OrderedMap<u64, InFlightProduce>,
     next_send: u64,
     metrics: ProducerMetrics,
     events: Vec<ProducerEvent>,
@@ -115,7 +116,7 @@ impl Producer {
             accumulator: Accumulator::default(),
             init: InitProducer::default(),
             waiting: VecDeque::new(),
-            in_flight: BTreeMap::new(),
+            in_flight: OrderedMap::new(),
             next_send: 0,
             metrics: ProducerMetrics::default(),
             events: Vec::new(),

@@ -8,6 +8,7 @@ use super::transaction::Transaction;
 use crate::TopicPartition;
 use crate::network::{Outcome, Outgoing};
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_records::Compression;
 use ottla_wire::{
     ApiKey, ErrorCode, ProducerId, RequestKind, ResponseKind, Uuid,
@@ -16,7 +17,6 @@ use ottla_wire::{
     topic_name, transactional_id,
 };
 use ottla_world::{Context, Time};
-use std::collections::BTreeMap;
 
 /// The highest Produce version used, which identifies topics by ID.
 const PRODUCE_VERSION: i16 = 13;
@@ -30,7 +30,7 @@ const PRODUCE_VERSION_BEFORE_TRANSACTION_V2: i16 = 11;
 pub(super) struct InFlightProduce {
     pub(super) node: i32,
     pub(super) sent: Time,
-    pub(super) batches: BTreeMap<TopicPartition, BatchId>,
+    pub(super) batches: OrderedMap<TopicPartition, BatchId>,
 }
 
 /// The state of the InitProducerId request.
@@ -141,8 +141,8 @@ impl Producer {
         if drained.is_empty() {
             return;
         }
-        let mut batches = BTreeMap::new();
-        let mut topics: BTreeMap<String, Vec<(i32, Bytes)>> = BTreeMap::new();
+        let mut batches = OrderedMap::new();
+        let mut topics: OrderedMap<String, Vec<(i32, Bytes)>> = OrderedMap::new();
         let mut records = 0;
         for id in drained {
             let Some(batch) = self.accumulator.batches.get_mut(&id) else { continue };
@@ -169,7 +169,7 @@ impl Producer {
         self.in_flight.insert(tag, InFlightProduce { node, sent: now, batches });
     }
 
-    fn produce_request(&self, node: i32, topics: BTreeMap<String, Vec<(i32, Bytes)>>) -> Outgoing {
+    fn produce_request(&self, node: i32, topics: OrderedMap<String, Vec<(i32, Bytes)>>) -> Outgoing {
         let topic_id_for = |topic: &str| self.network.metadata.topics.get(topic).map_or(Uuid::nil(), |t| t.id);
         // Older versions tell the broker that partitions are added to the transaction beforehand (KIP-890).
         let is_transaction_v1 = self.transaction.as_ref().is_some_and(|transaction| !transaction.is_v2);

@@ -8,6 +8,7 @@ use super::{
 };
 use crate::network::Outcome;
 use crate::{ConsumerRecord, JavaError, Node, TopicPartition};
+use ottla_collections::OrderedMap;
 use ottla_records::{Batches, Limits};
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind, Uuid, group_id,
@@ -16,7 +17,7 @@ use ottla_wire::{
     str_bytes,
 };
 use ottla_world::Context;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.ShareFetchCollector";
 
@@ -42,10 +43,12 @@ impl ShareConsumer {
     /// Sends a fetch or pending acknowledgements to each broker that has no request in flight.
     pub(super) fn send_requests(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
-        let mut by_leader: BTreeMap<i32, (Node, BTreeMap<TopicPartition, Uuid>)> = BTreeMap::new();
+        let mut by_leader: OrderedMap<i32, (Node, OrderedMap<TopicPartition, Uuid>)> = OrderedMap::new();
         for (partition, id) in self.assigned_partitions().collect::<Vec<_>>() {
             match self.network.metadata.leader(&partition).map(|(node, _)| node.clone()) {
-                Some(node) => drop(by_leader.entry(node.id).or_insert((node, BTreeMap::new())).1.insert(partition, id)),
+                Some(node) => {
+                    by_leader.entry(node.id).or_insert((node, OrderedMap::new())).1.insert(partition, id);
+                }
                 None => drop(self.network.metadata.request_update()),
             }
         }
@@ -69,7 +72,7 @@ impl ShareConsumer {
         }
     }
 
-    fn send_fetch(&mut self, cx: &mut Context<'_>, node: &Node, partitions: BTreeMap<TopicPartition, Uuid>) {
+    fn send_fetch(&mut self, cx: &mut Context<'_>, node: &Node, partitions: OrderedMap<TopicPartition, Uuid>) {
         let session = self.sessions.entry(node.id).or_default();
         let has_renewals = session.has_renewals();
         let (topics, forgotten) = session.fetch(partitions);
@@ -242,7 +245,7 @@ impl ShareConsumer {
             let last = range.last_offset.min(range.first_offset.saturating_add(1 << 20));
             (range.first_offset..=last).map(|offset| (offset, range.delivery_count))
         });
-        let mut acquired: BTreeMap<i64, i16> = acquired.collect();
+        let mut acquired: OrderedMap<i64, i16> = acquired.collect();
         if acquired.is_empty() {
             return;
         }

@@ -2,7 +2,7 @@
 //! sent in offset order to the broker that delivered the records.
 
 use crate::{ConsumerRecord, TopicPartition};
-use std::collections::BTreeMap;
+use ottla_collections::OrderedMap;
 
 /// The type of a record's acknowledgement (Kafka's `AcknowledgeType`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,7 +21,7 @@ pub enum AcknowledgeType {
 const GAP: i8 = 0;
 
 /// Acknowledgement types by offset.
-pub(super) type Acknowledgements = BTreeMap<i64, i8>;
+pub(super) type Acknowledgements = OrderedMap<i64, i8>;
 
 /// An acquired record that was returned to the application.
 #[derive(Clone, Debug)]
@@ -34,12 +34,12 @@ struct AcquiredRecord {
 #[derive(Clone, Debug, Default)]
 pub(super) struct InFlight {
     /// The broker that last delivered records for each partition.
-    source_nodes: BTreeMap<TopicPartition, i32>,
-    acquired: BTreeMap<(TopicPartition, i64), AcquiredRecord>,
+    source_nodes: OrderedMap<TopicPartition, i32>,
+    acquired: OrderedMap<(TopicPartition, i64), AcquiredRecord>,
     /// Acquired offsets that have no record.
-    gaps: BTreeMap<TopicPartition, Acknowledgements>,
+    gaps: OrderedMap<TopicPartition, Acknowledgements>,
     /// Records whose locks are being renewed. They are returned to the application again on success.
-    renewing: BTreeMap<(TopicPartition, i64), ConsumerRecord>,
+    renewing: OrderedMap<(TopicPartition, i64), ConsumerRecord>,
 }
 
 impl InFlight {
@@ -82,7 +82,7 @@ impl InFlight {
         let (acknowledged, unacknowledged) =
             std::mem::take(&mut self.acquired).into_iter().partition(|(_, acquired)| acquired.ack_type.is_some());
         self.acquired = unacknowledged;
-        let acknowledged: BTreeMap<(TopicPartition, i64), AcquiredRecord> = acknowledged;
+        let acknowledged: OrderedMap<(TopicPartition, i64), AcquiredRecord> = acknowledged;
         for ((partition, offset), AcquiredRecord { record, ack_type }) in acknowledged {
             let Some(ack_type) = ack_type else { continue };
             if ack_type == AcknowledgeType::Renew {

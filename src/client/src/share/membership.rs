@@ -4,13 +4,13 @@
 use super::{PendingRequest, ShareConsumer};
 use crate::network::{Outcome, coordinator_node_id};
 use crate::{JavaError, Node, TopicPartition, authorization};
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind, Uuid, group_id, java,
     messages::{FindCoordinatorRequest, ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse},
     str_bytes, topic_name,
 };
 use ottla_world::{Context, Time};
-use std::collections::BTreeMap;
 
 const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.ShareHeartbeatRequestManager";
 const MEMBERSHIP_LOGGER: &str = "org.apache.kafka.clients.consumer.internals.ShareMembershipManager";
@@ -33,7 +33,7 @@ pub(super) struct Membership {
     lookup_at: Time,
     heartbeat_at: Time,
     /// The assigned partitions by topic ID, or `None` without an assignment.
-    assigned: Option<BTreeMap<Uuid, Vec<i32>>>,
+    assigned: Option<OrderedMap<Uuid, Vec<i32>>>,
     /// Incremented when the member leaves on a poll timeout, so that responses to earlier heartbeats can be ignored.
     leave_count: u64,
     /// The `max.poll.interval.ms` deadline, or `None` while the application is polling.
@@ -310,7 +310,7 @@ impl ShareConsumer {
         membership.heartbeat_at = now.plus_millis(u64::try_from(response.heartbeat_interval_ms).unwrap_or(0).max(1));
         let Some(assignment) = &response.assignment else { return };
         let topics = assignment.topic_partitions.iter();
-        let assigned: BTreeMap<Uuid, Vec<i32>> = topics.map(|t| (t.topic_id, t.partitions.clone())).collect();
+        let assigned: OrderedMap<Uuid, Vec<i32>> = topics.map(|t| (t.topic_id, t.partitions.clone())).collect();
         if membership.assigned.as_ref() == Some(&assigned) {
             return;
         }

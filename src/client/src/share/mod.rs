@@ -20,6 +20,7 @@ use close::CloseState;
 use config::ShareConfig;
 use in_flight::InFlight;
 use membership::Membership;
+use ottla_collections::OrderedMap;
 use ottla_wire::RequestKind;
 use ottla_world::{Context, Input, Resolver, Time};
 use session::ShareSession;
@@ -67,10 +68,10 @@ pub struct ShareConsumer {
     config: ShareConfig,
     network: NetworkClient,
     request_queue: UnsentRequests,
-    pending_requests: BTreeMap<u64, PendingRequest>,
+    pending_requests: OrderedMap<u64, PendingRequest>,
     topics: BTreeSet<String>,
     membership: Membership,
-    sessions: BTreeMap<i32, ShareSession>,
+    sessions: OrderedMap<i32, ShareSession>,
     /// Fetched records that have not been returned to the application yet.
     buffered: VecDeque<ConsumerRecord>,
     in_flight: InFlight,
@@ -116,10 +117,10 @@ impl ShareConsumer {
         Ok(ShareConsumer {
             network: NetworkClient::new(network, metadata, Log::new(prefix)),
             request_queue: UnsentRequests::default(),
-            pending_requests: BTreeMap::new(),
+            pending_requests: OrderedMap::new(),
             topics: BTreeSet::new(),
             membership: Membership::default(),
-            sessions: BTreeMap::new(),
+            sessions: OrderedMap::new(),
             buffered: VecDeque::new(),
             in_flight: InFlight::default(),
             should_fetch: false,

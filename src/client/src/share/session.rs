@@ -3,6 +3,7 @@
 
 use super::in_flight::{Acknowledgements, batches};
 use crate::TopicPartition;
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ErrorCode, Uuid,
     messages::{
@@ -11,14 +12,13 @@ use ottla_wire::{
     },
 };
 use ottla_world::Time;
-use std::collections::BTreeMap;
 
 /// The epoch that closes a session.
 pub(super) const FINAL_EPOCH: i32 = -1;
 const RENEW: i8 = 4;
 
 /// Acknowledgements by partition.
-pub(super) type PartitionAcknowledgements = BTreeMap<TopicPartition, Acknowledgements>;
+pub(super) type PartitionAcknowledgements = OrderedMap<TopicPartition, Acknowledgements>;
 
 /// The client's state of a share session, which may not be established yet.
 #[derive(Clone, Debug)]
@@ -26,7 +26,7 @@ pub(super) struct ShareSession {
     /// The epoch of the next request. 0 opens a session.
     pub(super) epoch: i32,
     /// The partitions in the session, with their topic IDs.
-    pub(super) partitions: BTreeMap<TopicPartition, Uuid>,
+    pub(super) partitions: OrderedMap<TopicPartition, Uuid>,
     /// The acknowledgements to send with the next request.
     pub(super) unsent_acks: PartitionAcknowledgements,
     /// The acknowledgements in flight.
@@ -39,7 +39,7 @@ impl Default for ShareSession {
     fn default() -> ShareSession {
         ShareSession {
             epoch: 0,
-            partitions: BTreeMap::new(),
+            partitions: OrderedMap::new(),
             unsent_acks: PartitionAcknowledgements::new(),
             sent: PartitionAcknowledgements::new(),
             has_in_flight: false,
@@ -53,12 +53,12 @@ pub(super) type Changes = (Vec<FetchTopic>, Vec<ForgottenTopic>);
 
 impl ShareSession {
     /// Updates the session's partitions and builds the next ShareFetch's topics, including pending acknowledgements.
-    pub(super) fn fetch(&mut self, next_partitions: BTreeMap<TopicPartition, Uuid>) -> Changes {
+    pub(super) fn fetch(&mut self, next_partitions: OrderedMap<TopicPartition, Uuid>) -> Changes {
         if self.epoch == 0 {
             self.partitions.clear();
         }
         let is_new = |(partition, id): &(&TopicPartition, &Uuid)| self.partitions.get(*partition) != Some(*id);
-        let mut rows: BTreeMap<(Uuid, i32), Vec<AcknowledgementBatch>> = next_partitions
+        let mut rows: OrderedMap<(Uuid, i32), Vec<AcknowledgementBatch>> = next_partitions
             .iter()
             .filter(is_new)
             .map(|(partition, id)| ((*id, partition.partition), Vec::new()))
@@ -72,14 +72,14 @@ impl ShareSession {
             };
             rows.insert((*id, partition.partition), batches(acks).into_iter().map(batch).collect());
         }
-        let mut forgotten: BTreeMap<Uuid, Vec<i32>> = BTreeMap::new();
+        let mut forgotten: OrderedMap<Uuid, Vec<i32>> = OrderedMap::new();
         for (partition, id) in
             self.partitions.iter().filter(|(partition, id)| next_partitions.get(*partition) != Some(*id))
         {
             forgotten.entry(*id).or_default().push(partition.partition);
         }
         self.partitions = next_partitions;
-        let mut topics: BTreeMap<Uuid, Vec<FetchPartition>> = BTreeMap::new();
+        let mut topics: OrderedMap<Uuid, Vec<FetchPartition>> = OrderedMap::new();
         for ((id, index), batches) in rows {
             let row = FetchPartition::default().with_partition_index(index).with_acknowledgement_batches(batches);
             topics.entry(id).or_default().push(row);
@@ -93,7 +93,7 @@ impl ShareSession {
     /// Builds the topics of a ShareAcknowledge request from the pending acknowledgements, and marks them as in flight.
     pub(super) fn acknowledge(&mut self) -> Vec<AcknowledgeTopic> {
         self.sent = std::mem::take(&mut self.unsent_acks);
-        let mut topics: BTreeMap<Uuid, Vec<AcknowledgePartition>> = BTreeMap::new();
+        let mut topics: OrderedMap<Uuid, Vec<AcknowledgePartition>> = OrderedMap::new();
         for (partition, acks) in &self.sent {
             let Some(id) = self.partitions.get(partition) else { continue };
             let batch = |(first, last, types)| {

@@ -42,7 +42,7 @@ fn acknowledgements_are_batched() {
 
 #[test]
 fn session_sends_only_changes() {
-    let to_partitions = |entries: &[(i32, u128)]| -> BTreeMap<TopicPartition, Uuid> {
+    let to_partitions = |entries: &[(i32, u128)]| -> OrderedMap<TopicPartition, Uuid> {
         entries.iter().map(|(index, id)| (TopicPartition::new("jobs", *index), Uuid::from_u128(*id))).collect()
     };
     let mut session = ShareSession::default();

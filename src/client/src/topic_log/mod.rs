@@ -10,10 +10,11 @@ use crate::{
     ProducerRecord, SendId, TopicPartition, log::Log,
 };
 use bytes::Bytes;
+use ottla_collections::OrderedSet;
 use ottla_world::{Context, Input, Resolver, Time};
 use reads::Reads;
 use setup::Setup;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 const LOGGER: &str = "org.apache.kafka.connect.util.KafkaBasedLog";
 
@@ -93,7 +94,7 @@ pub struct TopicLog {
     /// `None` once the topic is open.
     setup: Option<Setup>,
     reads: Reads,
-    incomplete_sends: BTreeSet<SendId>,
+    incomplete_sends: OrderedSet<SendId>,
     is_closed: bool,
     events: Vec<TopicLogEvent>,
     log: Log,
@@ -128,7 +129,7 @@ impl TopicLog {
             setup: Some(Setup::new(topic, limit_replication_factor)),
             admin,
             reads: Reads::new(),
-            incomplete_sends: BTreeSet::new(),
+            incomplete_sends: OrderedSet::new(),
             is_closed: false,
             events: Vec::new(),
             log: Log::default(),

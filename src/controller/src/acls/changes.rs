@@ -5,6 +5,7 @@ use crate::{
     MetadataImage, MetadataRecord,
     controller::{ApiError, ControllerResult, RandomSource, random_id},
 };
+use ottla_collections::OrderedSet;
 use ottla_security::acl::{
     AclBinding, AclBindingFilter, AclOperation, AclPermissionType, PatternType, ResourceType, wire,
 };
@@ -12,7 +13,7 @@ use ottla_wire::{
     ErrorCode, ResponseKind,
     messages::{CreateAclsRequest, CreateAclsResponse, DeleteAclsRequest, DeleteAclsResponse},
 };
-use std::{collections::BTreeSet, sync::Arc};
+use std::sync::Arc;
 
 /// The most records that one request can write (`QuorumController.MAX_RECORDS_PER_USER_OP`).
 pub(super) const MAX_RECORDS: usize = 10_000;
@@ -26,7 +27,7 @@ pub(crate) fn create_acls(
     request: &CreateAclsRequest,
 ) -> Outcome {
     let acls: Vec<_> = validate_creations(request).into_iter().map(|acl| acl.and_then(validate_acl)).collect();
-    let mut seen = BTreeSet::new();
+    let mut seen = OrderedSet::new();
     let new: Vec<_> = acls.iter().flatten().filter(|acl| !image.acls().contains(acl) && seen.insert(*acl)).collect();
     if new.len() > MAX_RECORDS {
         return Err(ApiError::new(ErrorCode::PolicyViolation, "Unable to perform excessively large batch operation."));
@@ -60,7 +61,7 @@ fn validate_acl(acl: AclBinding) -> Result<AclBinding, ApiError> {
 
 /// Handles DeleteAcls. An ACL that several filters select is reported for each, and removed once.
 pub(crate) fn delete_acls(image: &MetadataImage, request: &DeleteAclsRequest) -> Outcome {
-    let (mut ids, mut results) = (BTreeSet::new(), Vec::new());
+    let (mut ids, mut results) = (OrderedSet::new(), Vec::new());
     for filter in request.filters.iter().map(wire::from_delete_filter) {
         if let Err(error) = validate_filter(&filter) {
             results.push(deletion_result(Err(&error)));

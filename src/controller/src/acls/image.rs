@@ -1,14 +1,15 @@
 //! The ACLs in a metadata image.
 
 use crate::MetadataRecord;
+use ottla_collections::OrderedMap;
 use ottla_security::acl::{AclBinding, Acls};
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 use uuid::Uuid;
 
 /// The ACLs by the IDs that records refer to, and indexed for the authorizer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct AclsImage {
-    pub(crate) by_id: BTreeMap<Uuid, Arc<AclBinding>>,
+    pub(crate) by_id: OrderedMap<Uuid, Arc<AclBinding>>,
     pub(crate) index: Acls,
 }
 

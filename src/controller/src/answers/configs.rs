@@ -6,6 +6,7 @@
 use super::Loggers;
 use crate::image::{ConfigResource, MetadataImage};
 use crate::without_listener_prefix;
+use ottla_collections::{OrderedSet, StableSort};
 use ottla_wire::{
     ErrorCode, KafkaVersion, StrBytes,
     config::{
@@ -20,7 +21,7 @@ use ottla_wire::{
     },
     str_bytes, topic_name_fault,
 };
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 const DYNAMIC_TOPIC: i8 = 1;
 const DYNAMIC_BROKER: i8 = 2;
@@ -124,7 +125,9 @@ impl DescribeContext<'_> {
             }
             ConfigResource::Topic(name) => {
                 let mut keys: Vec<&ConfigKey> = config_keys_in(self.version, ConfigKind::Topic).collect();
-                keys.sort_by_key(|key| DEFINED_FIRST.iter().position(|name| *name == key.name).unwrap_or(usize::MAX));
+                keys.stable_sort_by_key(|key| {
+                    DEFINED_FIRST.iter().position(|name| *name == key.name).unwrap_or(usize::MAX)
+                });
                 let configs = keys.into_iter().map(|key| self.topic_config(&name, key));
                 // The only topic config without a default is internal, so it is omitted.
                 Ok(in_hash_order(
@@ -262,7 +265,7 @@ impl DescribeContext<'_> {
     fn broker_configs(&self) -> Vec<DescribeConfigsResourceResult> {
         let public_names =
             config_keys_in(self.version, ConfigKind::Broker).filter(|key| !key.is_internal).map(|key| key.name);
-        let mut names: BTreeSet<&str> = public_names.collect();
+        let mut names: OrderedSet<&str> = public_names.collect();
         names.extend(self.node.given.keys().map(String::as_str));
         for resource in [ConfigResource::Broker(self.node.node_id), ConfigResource::DefaultBroker] {
             names.extend(self.node.image.configs(&resource).into_iter().flatten().map(|(name, _)| name.as_str()));

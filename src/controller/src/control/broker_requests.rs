@@ -4,6 +4,7 @@
 
 use crate::image::{MetadataImage, PartitionState, TopicImage};
 use crate::record::MetadataRecord;
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::{
     TopicIdPartition, Uuid,
     zk::{
@@ -12,7 +13,7 @@ use ottla_wire::{
         UpdateMetadataRequest, UpdateMetadataTopic,
     },
 };
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The sentinel leader ID and leader epoch of a partition that is being deleted (`LeaderAndIsr.LeaderDuringDelete`,
 /// `EpochDuringDelete`).
@@ -32,7 +33,7 @@ struct Sender<'a> {
 /// The initial requests to `brokers`: a full UpdateMetadata, then LeaderAndIsr for each broker's replicas.
 pub fn greetings(image: &MetadataImage, (id, epoch): (i32, i32), brokers: &[i32]) -> BrokerRequests {
     let sender = Sender { image, id, epoch };
-    let partition_keys = |is_affected: &dyn Fn(&PartitionState) -> bool| -> BTreeSet<TopicIdPartition> {
+    let partition_keys = |is_affected: &dyn Fn(&PartitionState) -> bool| -> OrderedSet<TopicIdPartition> {
         let states =
             image.topics().flat_map(|topic| topic.partitions.iter().map(move |(id, state)| (topic.id, *id, state)));
         states.filter(|(_, _, state)| is_affected(state)).map(|(topic, id, _)| (topic, id)).collect()
@@ -56,8 +57,8 @@ pub fn orders(
     sender: (i32, i32),
     records: &[MetadataRecord],
 ) -> BrokerRequests {
-    let mut changed: BTreeSet<TopicIdPartition> = BTreeSet::new();
-    let (mut new, mut deleted) = (BTreeSet::new(), Vec::new());
+    let mut changed: OrderedSet<TopicIdPartition> = OrderedSet::new();
+    let (mut new, mut deleted) = (OrderedSet::new(), Vec::new());
     let (mut registered, mut broker_removed) = (Vec::new(), false);
     for record in records {
         match record {
@@ -76,7 +77,7 @@ pub fn orders(
     let sender = Sender { image: after, id, epoch };
     let mut requests = greetings(after, (id, epoch), &registered);
     for broker in after.brokers().keys() {
-        let (mut hosted, mut created, mut stopped) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
+        let (mut hosted, mut created, mut stopped) = (OrderedSet::new(), OrderedSet::new(), OrderedMap::new());
         for partition_key in &changed {
             let state = |image: &MetadataImage| {
                 image.partition_by_id(partition_key.0, partition_key.1).cloned().unwrap_or_default()
@@ -111,7 +112,7 @@ pub fn orders(
         for topic in &deleted {
             requests.push((*broker, sender.topic_deletion_request(*broker, topic)));
             let hosted = topic.partitions.iter().filter(|(_, state)| state.replicas.contains(broker));
-            let hosted: BTreeMap<TopicIdPartition, (i32, bool)> =
+            let hosted: OrderedMap<TopicIdPartition, (i32, bool)> =
                 hosted.map(|(index, _)| ((topic.id, *index), (DURING_DELETE, true))).collect();
             if !hosted.is_empty() {
                 requests.push((*broker, sender.stop_replica_request(*broker, before, &hosted)));
@@ -127,8 +128,11 @@ impl Sender<'_> {
     }
 
     /// Groups partitions by topic.
-    fn by_topic(&self, partition_keys: &BTreeSet<TopicIdPartition>) -> Vec<(&TopicImage, Vec<(i32, &PartitionState)>)> {
-        let mut topics: BTreeMap<Uuid, Vec<(i32, &PartitionState)>> = BTreeMap::new();
+    fn by_topic(
+        &self,
+        partition_keys: &OrderedSet<TopicIdPartition>,
+    ) -> Vec<(&TopicImage, Vec<(i32, &PartitionState)>)> {
+        let mut topics: OrderedMap<Uuid, Vec<(i32, &PartitionState)>> = OrderedMap::new();
         for (topic, index) in partition_keys {
             if let Some(state) = self.image.partition_by_id(*topic, *index) {
                 topics.entry(*topic).or_default().push((*index, state));
@@ -140,7 +144,7 @@ impl Sender<'_> {
     fn leader_and_isr_request(
         &self,
         broker: i32,
-        partition_keys: &BTreeSet<TopicIdPartition>,
+        partition_keys: &OrderedSet<TopicIdPartition>,
         is_new: bool,
     ) -> Request {
         let partition = |(index, state): (i32, &PartitionState)| LeaderAndIsrPartition {
@@ -180,7 +184,7 @@ impl Sender<'_> {
         })
     }
 
-    fn update_metadata_request(&self, broker: i32, partition_keys: &BTreeSet<TopicIdPartition>) -> Request {
+    fn update_metadata_request(&self, broker: i32, partition_keys: &OrderedSet<TopicIdPartition>) -> Request {
         let topics = self.by_topic(partition_keys).into_iter().map(|(topic, states)| UpdateMetadataTopic {
             name: topic.name.clone(),
             id: topic.id,
@@ -242,7 +246,7 @@ impl Sender<'_> {
         &self,
         broker: i32,
         names: &MetadataImage,
-        partition_keys: &BTreeMap<TopicIdPartition, (i32, bool)>,
+        partition_keys: &OrderedMap<TopicIdPartition, (i32, bool)>,
     ) -> Request {
         let mut topics: Vec<StopReplicaTopic> = Vec::new();
         for ((id, index), (leader_epoch, delete)) in partition_keys {

@@ -7,6 +7,7 @@ use super::partition_change::Election;
 use super::result::{ApiError, ControllerResult};
 use crate::image::PartitionState;
 use crate::record::{MetadataRecord, NO_LEADER_CHANGE};
+use ottla_collections::StableSort;
 use ottla_wire::messages::alter_partition_request::{BrokerState, PartitionData};
 use ottla_wire::messages::alter_partition_response as response;
 use ottla_wire::messages::{AlterPartitionRequest, AlterPartitionResponse};
@@ -65,7 +66,7 @@ impl Controller {
         // Kafka's leader keeps the ISR in a Java `HashSet`, which yields small IDs in ascending order. ZooKeeper clusters,
         // which have no features, keep the order in which followers joined.
         if !self.image.features().is_empty() {
-            isr.sort_unstable();
+            isr.stable_sort();
         }
         let unclean = self.unclean_election_enabled(&topic.name);
         let change = self

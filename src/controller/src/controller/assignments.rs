@@ -7,6 +7,7 @@ use super::active::Controller;
 use super::placement::{PlacementError, RandomSource, UsableBroker, place};
 use super::result::ApiError;
 use crate::record::{MetadataRecord, Partition, UNASSIGNED_DIRECTORY};
+use ottla_collections::StableSort;
 use ottla_wire::ErrorCode;
 use uuid::Uuid;
 
@@ -71,7 +72,7 @@ impl Controller {
             return fail("The manual partition assignment includes an empty replica list.".to_owned());
         }
         let mut sorted = replicas.to_vec();
-        sorted.sort_unstable();
+        sorted.stable_sort();
         for (index, id) in sorted.iter().enumerate() {
             // In ZooKeeper mode, an offline broker cannot be distinguished from one that never existed.
             if self.image.broker(*id).is_none() && !self.version.has_zookeeper() {

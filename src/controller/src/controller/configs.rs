@@ -8,6 +8,7 @@ use super::result::{ApiError, ControllerResult};
 use crate::image::ConfigResource;
 use crate::record::{Config, MetadataRecord};
 use crate::{names_secured_protocol, without_listener_prefix};
+use ottla_collections::OrderedMap;
 use ottla_security::dynamic_update_refusal;
 use ottla_wire::config::{
     ClientMetricsError, ConfigKey, ConfigKind, ConfigType, absence_in, config_key, config_key_in, group_absence,
@@ -64,7 +65,7 @@ impl Controller {
 
     fn alter_resource(&self, request: &AlterConfigsResource) -> Result<Vec<MetadataRecord>, ApiError> {
         let resource = ConfigResource::from_parts(request.resource_type, &request.resource_name);
-        let mut changes: BTreeMap<String, Option<String>> = BTreeMap::new();
+        let mut changes: OrderedMap<String, Option<String>> = OrderedMap::new();
         for config in &request.configs {
             if changes.contains_key(config.name.as_str()) {
                 return Err(ApiError::new(ErrorCode::InvalidRequest, "Error due to duplicate config keys"));
@@ -78,7 +79,7 @@ impl Controller {
     fn config_records(
         &self,
         resource: &ConfigResource,
-        changes: &BTreeMap<String, Option<String>>,
+        changes: &OrderedMap<String, Option<String>>,
     ) -> Result<Vec<MetadataRecord>, ApiError> {
         self.validate_changes(resource, changes)?;
         self.check_supported(resource, changes)?;
@@ -107,7 +108,7 @@ impl Controller {
     fn check_supported(
         &self,
         resource: &ConfigResource,
-        changes: &BTreeMap<String, Option<String>>,
+        changes: &OrderedMap<String, Option<String>>,
     ) -> Result<(), ApiError> {
         let unsupported_reason = |(name, value): (&String, &Option<String>)| {
             let value = value.as_deref().filter(|value| self.image.config(resource, name) != Some(*value))?;
@@ -138,7 +139,7 @@ impl Controller {
                 .with_resource_name(resource.resource_name.clone());
             let target = ConfigResource::from_parts(resource.resource_type, &resource.resource_name);
             let current = self.image.configs(&target).into_iter().flat_map(|configs| configs.keys());
-            let mut changes: BTreeMap<String, Option<String>> = current.map(|key| (key.clone(), None)).collect();
+            let mut changes: OrderedMap<String, Option<String>> = current.map(|key| (key.clone(), None)).collect();
             let to_change = |c: &AlterableLegacy| (c.name.to_string(), c.value.as_ref().map(|value| value.to_string()));
             changes.extend(resource.configs.iter().map(to_change));
             responses.push(match checked.and_then(|()| self.config_records(&target, &changes)) {
@@ -208,7 +209,7 @@ impl Controller {
     fn merged_configs(
         &self,
         resource: &ConfigResource,
-        changes: &BTreeMap<String, Option<String>>,
+        changes: &OrderedMap<String, Option<String>>,
     ) -> BTreeMap<String, String> {
         let mut merged = self.image.configs(resource).cloned().unwrap_or_default();
         for (key, value) in changes {
@@ -223,7 +224,7 @@ impl Controller {
     fn validate_changes(
         &self,
         resource: &ConfigResource,
-        changes: &BTreeMap<String, Option<String>>,
+        changes: &OrderedMap<String, Option<String>>,
     ) -> Result<(), ApiError> {
         let mut merged = self.merged_configs(resource, changes);
         let min_isr = changes.get(MIN_ISR).filter(|_| self.image.elr_enabled());

@@ -8,7 +8,6 @@ use crate::image::{MetadataImage, QuotaShare};
 use ottla_collections::OrderedMap;
 use ottla_wire::{ErrorCode, ResponseKind, throttle_time_ms};
 use ottla_world::Time;
-use std::collections::BTreeMap;
 
 /// The client quota key for the mutation rate.
 const KEY: &str = "controller_mutation_rate";
@@ -24,14 +23,14 @@ struct Bucket {
 #[derive(Clone, Debug)]
 pub(crate) struct MutationQuotas {
     window_seconds: f64,
-    buckets: BTreeMap<QuotaShare, Bucket>,
+    buckets: OrderedMap<QuotaShare, Bucket>,
 }
 
 impl MutationQuotas {
     pub(crate) fn new(config: &ControllerConfig) -> MutationQuotas {
         let [samples, seconds] = ["controller.quota.window.num", "controller.quota.window.size.seconds"]
             .map(|key| config.number(key).max(1));
-        MutationQuotas { window_seconds: samples as f64 * seconds as f64, buckets: BTreeMap::new() }
+        MutationQuotas { window_seconds: samples as f64 * seconds as f64, buckets: OrderedMap::new() }
     }
 
     /// Refills the client's token bucket and returns the quota available to a request. `is_strict` is false for versions that
@@ -113,7 +112,7 @@ mod tests {
             MetadataRecord::ClientQuota(quota)
         };
         image.replay(0, &quota(2.0));
-        let mut quotas = MutationQuotas { window_seconds: 11.0, buckets: BTreeMap::new() };
+        let mut quotas = MutationQuotas { window_seconds: 11.0, buckets: Default::default() };
         // (second, strict, partitions, expected result, throttle time in ms)
         let table = [
             (0, true, 30, Ok(()), 0),

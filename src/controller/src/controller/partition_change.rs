@@ -6,6 +6,7 @@
 
 use crate::image::PartitionState;
 use crate::record::{NO_LEADER, NO_LEADER_CHANGE, PartitionChange};
+use ottla_collections::StableSort;
 use ottla_world::mutation::{self, Mutation};
 use uuid::Uuid;
 
@@ -161,7 +162,7 @@ impl<'a> PartitionChangeBuilder<'a> {
         }
         // Match Java's `HashSet`, which yields small IDs in ascending order.
         let mut candidates: Vec<i32> = self.elr.iter().chain(&self.partition.isr).copied().collect();
-        candidates.sort_unstable();
+        candidates.stable_sort();
         candidates.dedup();
         candidates.retain(|id| !self.isr.contains(id) && self.unclean_shutdown != Some(*id));
         self.elr = candidates;

@@ -3,8 +3,8 @@
 //!
 //! Given the same random numbers, the placement is identical to Kafka's.
 
+use ottla_collections::{OrderedMap, StableSort};
 use ottla_wire::java::hash_map_order;
-use std::collections::BTreeMap;
 use thiserror::Error;
 
 /// A source of random numbers.
@@ -70,7 +70,7 @@ struct BrokerList {
 impl BrokerList {
     fn initialize(&mut self, random: &mut dyn RandomSource) {
         if !self.brokers.is_empty() {
-            self.brokers.sort_unstable();
+            self.brokers.stable_sort();
             self.offset = random.next_int(self.brokers.len() as u32) as usize;
         }
     }
@@ -119,7 +119,7 @@ struct RackList<'a> {
 
 impl<'a> RackList<'a> {
     fn new(random: &'a mut dyn RandomSource, brokers: &[UsableBroker]) -> RackList<'a> {
-        let mut by_name: BTreeMap<Option<String>, Rack> = BTreeMap::new();
+        let mut by_name: OrderedMap<Option<String>, Rack> = OrderedMap::new();
         for broker in brokers {
             let rack = by_name.entry(broker.rack.clone()).or_default();
             let list = if broker.fenced { &mut rack.fenced } else { &mut rack.unfenced };
@@ -130,13 +130,13 @@ impl<'a> RackList<'a> {
         let texts: Vec<String> = names.iter().map(text).collect();
         let hashed = hash_map_order(texts.iter().map(String::as_str));
         let mut racks: Vec<(Option<String>, Rack)> = by_name.into_iter().collect();
-        racks.sort_by_key(|(name, _)| hashed.iter().position(|other| *other == text(name)));
+        racks.stable_sort_by_key(|(name, _)| hashed.iter().position(|other| *other == text(name)));
         for (_, rack) in &mut racks {
             rack.fenced.initialize(random);
             rack.unfenced.initialize(random);
         }
         let mut order: Vec<usize> = (0..racks.len()).collect();
-        order.sort_by(|a, b| racks[*a].0.cmp(&racks[*b].0));
+        order.stable_sort_by(|a, b| racks[*a].0.cmp(&racks[*b].0));
         let offset = if racks.is_empty() { 0 } else { random.next_int(racks.len() as u32) as usize };
         let unfenced = brokers.iter().filter(|broker| !broker.fenced).count() as u32;
         RackList { random, racks, order, unfenced, total: brokers.len() as u64, epoch: 0, offset }

@@ -4,6 +4,7 @@ use super::active::Controller;
 use super::result::{ApiError, ControllerResult};
 use crate::image::{QuotaEntity, quota_entity_hash};
 use crate::record::{ClientQuota, MetadataRecord};
+use ottla_collections::OrderedMap;
 use ottla_wire::messages::alter_client_quotas_request::{EntryData, OpData};
 use ottla_wire::messages::alter_client_quotas_response as response;
 use ottla_wire::messages::{AlterClientQuotasRequest, AlterClientQuotasResponse};
@@ -12,7 +13,7 @@ use ottla_wire::{
     java::{order_by_hash, string_hash},
     str_bytes,
 };
-use std::{collections::BTreeMap, net::IpAddr};
+use std::net::IpAddr;
 
 /// The quota keys for users and client IDs, and whether each value must be an integer.
 const CLIENT_KEYS: &[(&str, bool)] = &[
@@ -31,7 +32,7 @@ impl Controller {
         request: &AlterClientQuotasRequest,
     ) -> ControllerResult<AlterClientQuotasResponse> {
         let mut records = Vec::new();
-        let mut results: BTreeMap<QuotaEntity, Result<(), ApiError>> = BTreeMap::new();
+        let mut results: OrderedMap<QuotaEntity, Result<(), ApiError>> = OrderedMap::new();
         for entry in &request.entries {
             let entity = entity_of(entry);
             let is_duplicate = |op: &OpData| entry.ops.iter().filter(|other| other.key == op.key).count() > 1;
@@ -93,7 +94,7 @@ impl Controller {
 fn entity_of(entry: &EntryData) -> QuotaEntity {
     let name = |name: &StrBytes| name.to_string();
     let parts = entry.entity.iter().map(|part| (part.entity_type.to_string(), part.entity_name.as_ref().map(name)));
-    parts.collect::<BTreeMap<_, _>>().into_iter().collect()
+    parts.collect::<OrderedMap<_, _>>().into_iter().collect()
 }
 
 /// Formats an entity like Java's `Map.toString`.

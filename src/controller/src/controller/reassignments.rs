@@ -8,6 +8,7 @@ use super::partition_change::Election;
 use super::result::{ApiError, ControllerResult};
 use crate::image::{PartitionState, TopicImage};
 use crate::record::MetadataRecord;
+use ottla_collections::StableSort;
 use ottla_wire::messages::alter_partition_reassignments_request::ReassignablePartition;
 use ottla_wire::messages::alter_partition_reassignments_response as reassign_response;
 use ottla_wire::messages::list_partition_reassignments_response::{
@@ -184,6 +185,6 @@ impl Controller {
 
 fn sorted(ids: impl Iterator<Item = i32>) -> Vec<i32> {
     let mut ids: Vec<i32> = ids.collect();
-    ids.sort_unstable();
+    ids.stable_sort();
     ids
 }

@@ -4,13 +4,13 @@
 use super::active::Controller;
 use super::result::{ApiError, ControllerResult};
 use crate::record::{MetadataRecord, UserScramCredential};
+use ottla_collections::OrderedMap;
 use ottla_wire::java::{order_by_hash, string_hash};
 use ottla_wire::messages::alter_user_scram_credentials_request::{ScramCredentialDeletion, ScramCredentialUpsertion};
 use ottla_wire::messages::alter_user_scram_credentials_response::AlterUserScramCredentialsResult;
 use ottla_wire::messages::{AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponse};
 use ottla_wire::scram::{MAX_ITERATIONS, MIN_ITERATIONS, ScramMechanism};
 use ottla_wire::{ErrorCode, str_bytes};
-use std::collections::BTreeMap;
 
 type Change = Result<MetadataRecord, ApiError>;
 
@@ -22,7 +22,7 @@ impl Controller {
     ) -> ControllerResult<AlterUserScramCredentialsResponse> {
         let deletions = request.deletions.iter().map(|deletion| (&deletion.name, self.delete_credential(deletion)));
         let upsertions = request.upsertions.iter().map(|upsertion| (&upsertion.name, set_credential(upsertion)));
-        let mut users: BTreeMap<String, Change> = BTreeMap::new();
+        let mut users: OrderedMap<String, Change> = OrderedMap::new();
         for (user, change) in deletions.chain(upsertions) {
             let duplicate_error = || {
                 let text = "A user credential cannot be altered twice in the same request";

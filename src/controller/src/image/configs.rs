@@ -1,5 +1,6 @@
 //! Dynamic configs in the metadata image. Only overrides are stored, not defaults.
 
+use ottla_collections::OrderedMap;
 use std::collections::BTreeMap;
 
 /// The resource that a config applies to (`ConfigResource`).
@@ -69,4 +70,4 @@ impl ConfigSource {
     }
 }
 
-pub(super) type Configs = BTreeMap<ConfigResource, BTreeMap<String, String>>;
+pub(super) type Configs = OrderedMap<ConfigResource, BTreeMap<String, String>>;

@@ -19,6 +19,7 @@ pub use quota::QuotaShare;
 pub use topic::{PartitionState, TopicImage};
 
 use crate::{acls::AclsImage, record::UserScramCredential};
+use ottla_collections::OrderedMap;
 use ottla_security::acl::{AclBinding, Acls};
 use ottla_wire::java::string_hash;
 use std::{collections::BTreeMap, sync::Arc};
@@ -41,7 +42,7 @@ pub struct MetadataImage {
     offset: i64,
     brokers: BTreeMap<i32, BrokerRegistration>,
     controllers: BTreeMap<i32, ControllerRegistration>,
-    topics: BTreeMap<Uuid, Arc<TopicImage>>,
+    topics: OrderedMap<Uuid, Arc<TopicImage>>,
     topic_ids: BTreeMap<String, Uuid>,
     configs: configs::Configs,
     features: BTreeMap<String, i16>,
@@ -59,9 +60,9 @@ impl Default for MetadataImage {
             offset: -1,
             brokers: BTreeMap::new(),
             controllers: BTreeMap::new(),
-            topics: BTreeMap::new(),
+            topics: OrderedMap::new(),
             topic_ids: BTreeMap::new(),
-            configs: BTreeMap::new(),
+            configs: OrderedMap::new(),
             features: BTreeMap::new(),
             quotas: BTreeMap::new(),
             credentials: BTreeMap::new(),

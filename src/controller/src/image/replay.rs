@@ -4,7 +4,8 @@
 use super::{BrokerRegistration, ConfigResource, ControllerRegistration, MetadataImage, PartitionState, TopicImage};
 use crate::acls::AclsImage;
 use crate::record::{ClientQuota, Config, MetadataRecord, Partition, PartitionChange, Topic};
-use std::{collections::BTreeMap, sync::Arc};
+use std::collections::BTreeMap;
+use std::sync::Arc;
 use uuid::Uuid;
 
 impl MetadataImage {

@@ -5,6 +5,7 @@ use crate::image::MetadataImage;
 use crate::quorum::Quorum;
 use crate::raft::Progress;
 use crate::rpc::METADATA_TOPIC;
+use ottla_collections::StableSort;
 use ottla_wire::api::{Role, advertised, advertised_beside_zookeeper, is_software_name};
 use ottla_wire::java::{order_by_hash, string_hash, unsized_hash_map_order};
 use ottla_wire::messages::api_versions_response::{ApiVersion, FinalizedFeatureKey, SupportedFeatureKey};
@@ -52,7 +53,7 @@ pub fn api_versions(
     // Kafka inserts `metadata.version` last, into a `HashMap` with eight buckets.
     let is_last = |name: &str| name == "metadata.version";
     let mut levels: Vec<(&String, &i16)> = image.features().iter().filter(|(_, level)| **level != 0).collect();
-    levels.sort_by_key(|(name, _)| is_last(name));
+    levels.stable_sort_by_key(|(name, _)| is_last(name));
     order_by_hash(&mut levels, |(name, _)| string_hash(name), 8);
     ApiVersionsResponse::default()
         .with_api_keys(advertised(role).map(api).collect())

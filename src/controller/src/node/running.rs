@@ -17,12 +17,13 @@ use crate::record::BatchContent;
 use crate::rpc::{PeerResponse, PeerState, Peers, PeersEvent};
 use crate::security::ServerSecurity;
 use crate::{Meter, is_unclean_election};
+use ottla_collections::OrderedMap;
 use ottla_fact::{ControllerFact, Fact, Reason};
 use ottla_security::{KafkaPrincipal, authorization::Server};
 use ottla_wire::config::{ConfigKind, number_of};
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind, Uuid};
 use ottla_world::{ConnectionId, Context, Input, Signal, Time};
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 /// How long a stopping leader waits for the voters to acknowledge its resignation.
 const STOP_TIMEOUT_MS: u64 = 300;
@@ -44,7 +45,7 @@ pub(super) struct Running {
     /// Tracks idle inbound connections.
     idle: IdleConnections,
     /// The principals of the inbound connections, if the listener is secured.
-    pub(super) principals: BTreeMap<ConnectionId, KafkaPrincipal>,
+    pub(super) principals: OrderedMap<ConnectionId, KafkaPrincipal>,
     security: Option<Arc<ServerSecurity>>,
     stop: Option<(Signal, Time)>,
     pub(super) unclean_elections: Meter,
@@ -99,7 +100,7 @@ impl Running {
             incarnation_id,
             mutations,
             idle: IdleConnections::new(idle_ms),
-            principals: BTreeMap::new(),
+            principals: OrderedMap::new(),
             security,
             stop: None,
         })

@@ -16,6 +16,7 @@ use crate::rpc::{
     Completion, FAST_FETCH_VERSION, PeerResponse, PeerState, Peers, PeersEvent, raft_request_kind, raft_response_from,
     raft_version, write_fetch_request,
 };
+use ottla_collections::OrderedMap;
 use ottla_fact::{Fact, QuorumFact};
 use ottla_wire::{ApiKey, Uuid};
 use ottla_world::{Context, FlushId, Input, Time};
@@ -49,7 +50,7 @@ pub struct Quorum {
     flush: Option<(FlushId, i64)>,
     delayed: Vec<DelayedFetch>,
     /// The log directory IDs that replicas sent in their fetches, for DescribeQuorum.
-    directories: std::collections::BTreeMap<i32, Uuid>,
+    directories: OrderedMap<i32, Uuid>,
     /// The next committed offset to deliver.
     next_committed: i64,
     /// Progress since the last snapshot.

@@ -6,6 +6,7 @@
 use super::role::{Progress, Role};
 use super::{FetchRequest, Raft, RaftResult};
 use bytes::Bytes;
+use ottla_collections::StableSort;
 use ottla_fact::QuorumFact;
 use ottla_world::mutation::{self, Mutation};
 use ottla_world::{Disk, Time};
@@ -83,7 +84,7 @@ impl Raft {
         let majority = self.majority();
         let Role::Leader(leader) = &mut self.role else { return };
         let mut end_offsets: Vec<i64> = leader.voters.values().map(|p| p.end_offset.unwrap_or(-1)).collect();
-        end_offsets.sort_unstable_by(|a, b| b.cmp(a));
+        end_offsets.stable_sort_by(|a, b| b.cmp(a));
         let needed = if mutation::is(Mutation::CommitsWithoutMajority) { 1 } else { majority };
         let offset = end_offsets[needed - 1];
         if offset > leader.epoch_start_offset && leader.high_watermark.is_none_or(|current| offset > current) {

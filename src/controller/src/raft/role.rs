@@ -17,13 +17,14 @@
 
 use super::log::EpochAndOffset;
 use crate::view::RoleName;
+use ottla_collections::OrderedMap;
 use ottla_world::Time;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The votes of one election.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Votes {
-    voters: BTreeMap<i32, Option<bool>>,
+    voters: OrderedMap<i32, Option<bool>>,
 }
 
 impl Votes {

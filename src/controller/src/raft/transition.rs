@@ -5,10 +5,12 @@
 use super::role::{Follower, Leader, Progress, Role, Votes};
 use super::store::{self, ElectionState};
 use super::{Raft, RaftResult};
+use ottla_collections::StableSort;
 use ottla_fact::QuorumFact;
 use ottla_world::mutation::{self, Mutation};
 use ottla_world::{Disk, Time};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 impl Raft {
     /// Restores the role at startup (`QuorumState.initialize`).
@@ -176,7 +178,7 @@ impl Raft {
     fn successors(&self) -> Vec<i32> {
         let end = |id: &i32| self.leader().and_then(|leader| leader.voters.get(id)?.end_offset).unwrap_or(-1);
         let mut others: Vec<i32> = self.other_voters().collect();
-        others.sort_by_key(|id| (std::cmp::Reverse(end(id)), *id));
+        others.stable_sort_by_key(|id| (std::cmp::Reverse(end(id)), *id));
         others
     }
 

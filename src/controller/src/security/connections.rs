@@ -3,6 +3,7 @@
 use super::{ServerSecurity, SocketLog, log::Peer};
 use crate::MetadataImage;
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_security::{
     AuthenticationFailure, ClientChannel, ClientProgress, ClientSecurity, KafkaPrincipal, LoginEvent, ScramCredential,
     ServerChannel, ServerProgress, ServerState,
@@ -13,7 +14,7 @@ use ottla_wire::{
     str_bytes,
 };
 use ottla_world::{ConnectionId, Context, Input, Output, Time};
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 /// The time until a server learns of its own failed login and may try again (`reconnect.backoff.max.ms`).
 const LOGIN_BACKOFF_MS: u64 = 1000;
@@ -66,7 +67,7 @@ pub struct SecureConnections {
     security: Arc<ServerSecurity>,
     destinations: Destinations,
     log: SocketLog,
-    states: BTreeMap<ConnectionId, State>,
+    states: OrderedMap<ConnectionId, State>,
     /// No delayed refusal or backoff ends before this time.
     next_wakeup: Option<Time>,
 }
@@ -75,7 +76,7 @@ impl SecureConnections {
     /// Creates the boundary of a server's controller or broker.
     pub fn new(security: Arc<ServerSecurity>, node_id: i32, is_controller: bool, destinations: Destinations) -> Self {
         let log = SocketLog { version: security.version, node_id, is_controller };
-        SecureConnections { security, destinations, log, states: BTreeMap::new(), next_wakeup: None }
+        SecureConnections { security, destinations, log, states: OrderedMap::new(), next_wakeup: None }
     }
 
     /// The server's configuration.

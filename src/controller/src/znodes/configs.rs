@@ -9,6 +9,7 @@ use super::paths::CONFIG_CHANGES;
 use super::writes::Write;
 use crate::image::{ConfigResource, MetadataImage, QuotaEntity};
 use crate::record::{ClientQuota, Config, MetadataRecord};
+use ottla_collections::OrderedMap;
 use ottla_security::user_znode::{desanitize, sanitize};
 use ottla_wire::{java::unsized_hash_map_order, schema::quoted, scram::ScramMechanism};
 use std::collections::BTreeMap;
@@ -153,7 +154,7 @@ pub fn config_records(image: &MetadataImage, entity: &Entity, data: Option<&[u8]
 /// Converts config, quota and credential records to ZooKeeper writes: each entity's full znode and a change notification.
 /// Entities in `named` are written even if no record changes them.
 pub fn config_writes(image: &MetadataImage, records: &[MetadataRecord], named: &[Entity]) -> Vec<Write> {
-    let mut changed: BTreeMap<Entity, Settings> =
+    let mut changed: OrderedMap<Entity, Settings> =
         named.iter().map(|entity| (entity.clone(), entity.settings(image))).collect();
     for record in records {
         let (entity, key, value) = match record {

@@ -7,7 +7,7 @@ use super::nodes::{PartitionNode, TopicNode};
 use super::paths::{DELETED_TOPICS, state_path, topic_path};
 use crate::image::{ConfigResource, MetadataImage, PartitionState, TopicImage};
 use crate::record::MetadataRecord;
-use std::collections::{BTreeMap, BTreeSet};
+use ottla_collections::{OrderedMap, OrderedSet};
 
 /// A ZooKeeper write operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,7 +44,7 @@ pub fn administered(image: &MetadataImage, records: &[MetadataRecord]) -> Vec<Wr
     let mut after = image.clone();
     records.iter().for_each(|record| after.replay(image.offset(), record));
     let mut writes = Vec::new();
-    let mut expanded_topics = BTreeSet::new();
+    let mut expanded_topics = OrderedSet::new();
     for record in records {
         match record {
             MetadataRecord::Topic(topic) => {
@@ -84,10 +84,10 @@ pub fn decided(image: &MetadataImage, controller_epoch: i32, records: &[Metadata
     let image = &with_new_topics;
     let state = |state: &PartitionState| PartitionNode::from_state(state, controller_epoch).to_json();
     // Parent znodes must be created before their children.
-    let (mut parents, mut nodes, mut states, mut deletions) = (BTreeMap::new(), Vec::new(), Vec::new(), Vec::new());
-    let mut reassigned: BTreeMap<_, TopicImage> = BTreeMap::new();
+    let (mut parents, mut nodes, mut states, mut deletions) = (OrderedMap::new(), Vec::new(), Vec::new(), Vec::new());
+    let mut reassigned: OrderedMap<_, TopicImage> = OrderedMap::new();
     // Tracks the latest state, because a partition can change more than once.
-    let mut latest: BTreeMap<_, PartitionState> = BTreeMap::new();
+    let mut latest: OrderedMap<_, PartitionState> = OrderedMap::new();
     for record in records {
         match record {
             MetadataRecord::Partition(partition) => {

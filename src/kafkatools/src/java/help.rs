@@ -4,6 +4,7 @@ use super::{
     options::{Argument, OptionSpec},
     wrap,
 };
+use ottla_collections::StableSort;
 
 const TOTAL_WIDTH: usize = 80;
 const GAP: usize = 2;
@@ -11,7 +12,7 @@ const GAP: usize = 2;
 /// Formats the help text for an option table. `width` is the width of the real tool's help, if known.
 pub fn help(width: Option<usize>, table: &[OptionSpec]) -> String {
     let mut options: Vec<&OptionSpec> = table.iter().collect();
-    options.sort_by_key(|o| o.name);
+    options.stable_sort_by_key(|o| o.name);
     let title = if options.iter().any(|option| option.required) { "Option (* = required)" } else { "Option" };
     let rows: Vec<(String, String)> = options.into_iter().map(row).collect();
     let widest =

@@ -8,6 +8,7 @@ use crate::{
     java::{Kind, OptionSpec, flag, required_arg},
     messages::msg,
 };
+use ottla_collections::StableSort;
 use ottla_wire::KafkaVersion::{self, V2_8, V3_9};
 use std::{collections::BTreeMap, sync::LazyLock};
 
@@ -25,7 +26,7 @@ fn patch_table(current: &[OptionSpec], removed: &[&str], added: &[OptionSpec]) -
     let is_retained =
         |option: &&OptionSpec| !removed.contains(&option.name) && !added.iter().any(|o| o.name == option.name);
     let mut table: Vec<OptionSpec> = current.iter().filter(is_retained).chain(added).copied().collect();
-    table.sort_by_key(|option| option.name);
+    table.stable_sort_by_key(|option| option.name);
     table
 }
 

@@ -5,6 +5,7 @@ use super::znodes::{Responses, Round, ZnodeCommand, json, names};
 use crate::java::Parsed;
 use crate::tools::Tool;
 use ottla_client::{JavaError, TopicPartition};
+use ottla_collections::StableSort;
 use ottla_zookeeper::{CreateMode, Request};
 
 const PATH: &str = "/admin/preferred_replica_election";
@@ -56,7 +57,7 @@ impl ZnodeCommand for PreferredElection {
             1 => Round::Send(vec![Request::children("/brokers/topics", false)]),
             2 => {
                 self.topics = names(responses.first());
-                self.topics.sort();
+                self.topics.stable_sort();
                 let topic = |topic: &String| Request::get(format!("/brokers/topics/{topic}"), false);
                 Round::Send(self.topics.iter().map(topic).chain([Request::exists("/admin", false)]).collect())
             }
@@ -100,7 +101,7 @@ impl PreferredElection {
             let numbers = node["partitions"].as_object().into_iter().flatten();
             existing.extend(numbers.filter_map(|(number, _)| Some(TopicPartition::new(topic, number.parse().ok()?))));
         }
-        existing.sort();
+        existing.stable_sort();
         let requested = self.requested.take().unwrap_or_else(|| existing.clone());
         let (selected, absent): (Vec<_>, Vec<_>) =
             requested.into_iter().partition(|partition| existing.contains(partition));

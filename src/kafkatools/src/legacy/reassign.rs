@@ -10,6 +10,7 @@ use crate::{
     messages::msg,
 };
 use ottla_client::{JavaError, TopicPartition};
+use ottla_collections::StableSort;
 use ottla_zookeeper::{Answer, CreateMode, Request};
 use std::collections::BTreeSet;
 
@@ -130,7 +131,7 @@ impl Reassign {
 
     fn run_action(&self, tool: &mut Tool<'_, '_>, responses: &Responses) -> Result<Round, JavaError> {
         let mut live_brokers: Vec<i32> = names(responses.first()).iter().filter_map(|id| id.parse().ok()).collect();
-        live_brokers.sort_unstable();
+        live_brokers.stable_sort();
         let assignment = self.replicas(responses.get(2..).unwrap_or_default());
         if self.parsed.has("generate") {
             return self.generate(tool, &live_brokers, &assignment);

@@ -6,6 +6,7 @@ use crate::{
     messages::msg,
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, Node};
+use ottla_collections::StableSort;
 use ottla_wire::{
     KafkaVersion,
     api::{Role, advertised, api_name},
@@ -91,7 +92,7 @@ impl AdminCommand for BrokerApiVersions {
         match result {
             Ok(AdminResponse::Cluster(cluster)) => {
                 self.nodes = cluster.nodes;
-                self.nodes.sort_by_key(|node| node.id);
+                self.nodes.stable_sort_by_key(|node| node.id);
                 order_by_hash(&mut self.nodes, |node| node_hash(node, version), 16);
                 self.nodes.reverse();
                 self.next()

@@ -13,6 +13,7 @@ use crate::{
     messages::msg,
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, Node};
+use ottla_collections::StableSort;
 
 const LOGGER: &str = "org.apache.kafka.clients.admin.KafkaAdminClient";
 const SERVER: OptionSpec = required_arg("bootstrap-server", Kind::String, "", msg!(option_bootstrap)).letter("b");
@@ -146,7 +147,7 @@ impl AdminCommand for Cluster {
 }
 
 fn endpoints(mut nodes: Vec<Node>, are_controllers: bool) -> Vec<String> {
-    nodes.sort_by_key(|node| node.id);
+    nodes.stable_sort_by_key(|node| node.id);
     let host = nodes.iter().map(|node| node.host.len()).max().unwrap_or(100);
     let rack = nodes.iter().filter_map(|node| node.rack.as_deref()).map(str::len).max().unwrap_or(10);
     let row = |[id, host_name, port, rack_name, state, kind]: [&str; 6]| {

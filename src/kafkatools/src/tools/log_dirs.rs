@@ -6,6 +6,7 @@ use crate::{
     messages::msg,
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, LogDir, ResultMap};
+use ottla_collections::StableSort;
 use ottla_wire::{
     KafkaVersion,
     java::{order_by_hash, string_hash},
@@ -53,7 +54,7 @@ impl AdminCommand for LogDirs {
         match result {
             Ok(AdminResponse::Cluster(cluster)) => {
                 let mut existing: Vec<i32> = cluster.nodes.iter().map(|node| node.id).collect();
-                existing.sort_unstable();
+                existing.stable_sort();
                 let unknown: Vec<i32> = self.broker_ids.iter().filter(|id| !existing.contains(id)).copied().collect();
                 if !unknown.is_empty() {
                     let (unknown, existing) = (join(&unknown), join(&existing));
@@ -127,7 +128,7 @@ impl LogDirs {
             self.broker_ids.push(word.parse().map_err(number)?);
         }
         // Java's `HashSet` iterates small integers in ascending order.
-        self.broker_ids.sort_unstable();
+        self.broker_ids.stable_sort();
         self.broker_ids.dedup();
         Ok(Step::Send(AdminRequest::DescribeCluster { include_fenced_brokers: false }))
     }

@@ -3,6 +3,7 @@
 
 use super::{HttpCall, Place};
 use ottla_client::{Consumer, Producer, ShareConsumer};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_records::{Batch, Limits};
 use ottla_world::{HostId, Pid, Sink, Time, TraceEvent, World};
 use std::{
@@ -48,7 +49,7 @@ pub struct Behavior {
     /// The beginning of what it wrote to pipes and files.
     pub redirected: String,
     inspections: u32,
-    batch_crcs: BTreeSet<u32>,
+    batch_crcs: OrderedSet<u32>,
 }
 
 /// The settings and topics of a client.
@@ -88,7 +89,7 @@ pub struct SentRecord {
 
 /// The behavior of the latest programs. Checkpoints share what no longer changes.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Behaviors(Arc<BTreeMap<Pid, Arc<Behavior>>>);
+pub(super) struct Behaviors(Arc<OrderedMap<Pid, Arc<Behavior>>>);
 
 impl Behaviors {
     pub(super) fn get(&self, pid: Pid) -> Option<&Behavior> {

@@ -3,6 +3,7 @@
 
 use super::{cached::Cached, members::Place};
 use crate::blocks::Blocks;
+use ottla_collections::OrderedMap;
 use ottla_world::{Pid, Time};
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -65,12 +66,12 @@ const REMEMBERED: usize = 2000;
 pub struct ClientHistory {
     refusals: Arc<Vec<Refusal>>,
     creations: Arc<Vec<TopicCreation>>,
-    waits: BTreeMap<Place, Blocks<i64, EmptyFetch>>,
+    waits: OrderedMap<Place, Blocks<i64, EmptyFetch>>,
     all_waits: Cached<BTreeMap<Place, BTreeMap<i64, EmptyFetch>>>,
-    answered: Arc<BTreeMap<Pid, BTreeSet<i32>>>,
+    answered: Arc<OrderedMap<Pid, BTreeSet<i32>>>,
     unknown: Arc<BTreeMap<Pid, BTreeSet<String>>>,
     named: Arc<Vec<TransactionalProducer>>,
-    left: Arc<BTreeMap<Pid, BTreeMap<i32, Time>>>,
+    left: Arc<OrderedMap<Pid, OrderedMap<i32, Time>>>,
 }
 
 impl ClientHistory {

@@ -7,6 +7,7 @@ use super::{
 };
 use crate::{ledger::ProduceExchange, messages::msg, protocol::EventKind};
 use bytes::Bytes;
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_records::{Batch, Batches, Limits};
 use ottla_security::tls_record_size;
 use ottla_wire::{
@@ -14,7 +15,8 @@ use ottla_wire::{
     messages::{FetchRequest, FetchResponse, MetadataResponse},
 };
 use ottla_world::{ConnectionId, Pid, Time};
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::BTreeSet;
+use std::collections::VecDeque;
 
 /// A connection from `client` to `server`.
 #[derive(Clone, Debug)]
@@ -31,7 +33,7 @@ pub(super) struct ObservedConnection {
     /// The pending requests with their correlation ids, in the order sent. Responses arrive in the same order.
     waiting: VecDeque<(i32, PendingRequest)>,
     /// The partitions being fetched. Within a fetch session, requests and responses list only what changed (KIP-227).
-    readings: BTreeMap<(String, i32), PartitionFetch>,
+    readings: OrderedMap<(String, i32), PartitionFetch>,
 }
 
 /// The fetch state of one partition.
@@ -56,7 +58,7 @@ struct PendingRequest {
     /// For `Produce`: the topic, partition and batches.
     written: Vec<(String, i32, Bytes)>,
     /// For `ListOffsets`: the requested timestamp of each partition.
-    times: BTreeMap<(String, i32), i64>,
+    times: OrderedMap<(String, i32), i64>,
     /// For an offset commit: the group and offsets.
     committing: Option<PendingCommit>,
 }
@@ -85,7 +87,7 @@ impl ObservedConnection {
             service_group: None,
             unheard: open.is_from_laptop.then_some(open.node),
             waiting: VecDeque::new(),
-            readings: BTreeMap::new(),
+            readings: OrderedMap::new(),
         }
     }
 
@@ -137,7 +139,7 @@ impl ObservedConnection {
                 at: Time::ZERO,
                 acks: 0,
                 written: Vec::new(),
-                times: BTreeMap::new(),
+                times: OrderedMap::new(),
                 committing: None,
             };
             if self.waiting.len() >= MAX_PENDING_REQUESTS {
@@ -435,7 +437,7 @@ impl Activity {
         (at, pid): (Time, Pid),
         wanted: i64,
         place: (String, i32),
-        (records, mut hidden): (Bytes, BTreeSet<(i64, i64)>),
+        (records, mut hidden): (Bytes, OrderedSet<(i64, i64)>),
     ) {
         self.story.begin(pid, &place, wanted);
         let mut next = wanted;

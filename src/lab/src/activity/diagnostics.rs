@@ -1,9 +1,11 @@
 //! A bounded history of warnings and errors. A program that repeats one message cannot displace other messages.
 
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_shell::{Cause, Diagnostics};
 use ottla_world::{Pid, Time};
-use std::{collections::BTreeMap, sync::Arc};
+use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// A warning or an error.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,7 +39,7 @@ type Kinds = BTreeMap<String, u64>;
 #[derive(Clone, Debug, Default)]
 pub(super) struct DiagnosticLog {
     lines: Arc<Vec<LoggedDiagnostic>>,
-    kinds: Arc<BTreeMap<Pid, Kinds>>,
+    kinds: Arc<OrderedMap<Pid, Kinds>>,
 }
 
 impl DiagnosticLog {

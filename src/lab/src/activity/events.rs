@@ -6,9 +6,10 @@ use crate::{
     messages::msg,
     protocol::{EventKind, EventLine},
 };
+use ottla_collections::OrderedMap;
 use ottla_fact::{ConnectFact, Fact, SchemaFact, StreamsFact};
 use ottla_world::{Fault, HostId, Pid, Signal, Time, TraceEvent, World};
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 /// The minimum interval between identical client events, in milliseconds.
 const AGAIN_MS: u64 = 1000;
@@ -26,7 +27,7 @@ pub(super) struct Events {
     new: Vec<EventLine>,
     causes: Causes,
     /// When each rate-limited message was last logged.
-    last_logged: BTreeMap<String, Time>,
+    last_logged: OrderedMap<String, Time>,
     /// The most recent events that can be part of an explanation.
     past: BoundedLog<Arc<EventLine>>,
 }
@@ -37,7 +38,7 @@ impl Default for Events {
             next: 0,
             new: Vec::new(),
             causes: Causes::default(),
-            last_logged: BTreeMap::new(),
+            last_logged: OrderedMap::new(),
             past: BoundedLog::newest(REMEMBERED),
         }
     }

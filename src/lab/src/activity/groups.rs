@@ -3,8 +3,9 @@
 
 use crate::{Cluster, NodeKind};
 use ottla_broker::{BrokerNode, GroupView};
+use ottla_collections::OrderedMap;
 use ottla_world::{Time, World};
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 /// The sampling interval, in milliseconds.
 const LOOK_MS: u64 = 200;
@@ -23,7 +24,7 @@ pub(crate) struct Coordinated {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Groups {
     look_at: Time,
-    all: Arc<BTreeMap<String, Coordinated>>,
+    all: Arc<OrderedMap<String, Coordinated>>,
 }
 
 impl Groups {
@@ -40,11 +41,11 @@ impl Groups {
     }
 
     /// Returns the current groups, with the last known state for those that have no coordinator.
-    pub(super) fn now(&self, world: &World, cluster: &Cluster) -> BTreeMap<String, Coordinated> {
+    pub(super) fn now(&self, world: &World, cluster: &Cluster) -> OrderedMap<String, Coordinated> {
         let brokers = || cluster.ids(NodeKind::Broker).filter_map(|id| Some((id, cluster.broker(world, id)?)));
         // A broker that was paused may still consider itself the coordinator after another has taken over.
         let epoch = |group: &str, by: i32| cluster.broker(world, by).and_then(|broker| broker.coordinates(group));
-        let mut all: BTreeMap<String, Coordinated> = BTreeMap::new();
+        let mut all: OrderedMap<String, Coordinated> = OrderedMap::new();
         for (by, group) in brokers().flat_map(|(id, broker)| broker.groups().into_iter().map(move |group| (id, group)))
         {
             let id = group.group_id.clone();

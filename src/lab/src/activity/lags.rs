@@ -11,8 +11,9 @@ use crate::{
     views::readable_end,
 };
 use ottla_broker::BrokerNode;
+use ottla_collections::OrderedMap;
 use ottla_world::{Pid, Time, World};
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 /// The sampling interval, in milliseconds.
 const LOOK_MS: u64 = 200;
@@ -27,15 +28,15 @@ impl Sampled for OffsetsAt {
 
 /// Each consumer's group and fetch positions.
 pub(super) struct GroupPositions<'a> {
-    pub(super) groups: &'a BTreeMap<Pid, String>,
-    pub(super) positions: &'a BTreeMap<Pid, BTreeMap<(String, i32), i64>>,
+    pub(super) groups: &'a OrderedMap<Pid, String>,
+    pub(super) positions: &'a OrderedMap<Pid, OrderedMap<(String, i32), i64>>,
 }
 
 /// The offsets of all groups over time. Checkpoints share them, copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lags {
     look_at: Time,
-    past: Arc<BTreeMap<GroupPartition, Samples<OffsetsAt>>>,
+    past: Arc<OrderedMap<GroupPartition, Samples<OffsetsAt>>>,
 }
 
 impl Lags {
@@ -53,7 +54,7 @@ impl Lags {
         self.look_at = now.plus_millis(LOOK_MS);
         let brokers = || cluster.ids(NodeKind::Broker).filter_map(|id| cluster.broker(world, id));
         // Position and committed offset.
-        let mut found: BTreeMap<GroupPartition, (Option<i64>, Option<i64>)> = BTreeMap::new();
+        let mut found: OrderedMap<GroupPartition, (Option<i64>, Option<i64>)> = OrderedMap::new();
         for (group, (topic, partition), offset) in brokers().flat_map(BrokerNode::committed_offsets) {
             found.entry((group.to_owned(), topic.clone(), *partition)).or_default().1 = Some(offset);
         }

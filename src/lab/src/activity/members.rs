@@ -9,6 +9,7 @@ pub(super) use threads::MemberKey;
 
 use super::bounded_log::BoundedLog;
 use bytes::Bytes;
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_world::{Pid, Time};
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -135,7 +136,7 @@ pub struct Members {
     steps: BoundedLog<MemberStep>,
     holds: Arc<Vec<AssignmentSpan>>,
     generations: Arc<Vec<Generation>>,
-    members: Arc<BTreeMap<Pid, Member>>,
+    members: Arc<OrderedMap<Pid, Member>>,
     fetching: Arc<BTreeMap<Pid, FetchStats>>,
     threads: threads::StreamThreads,
 }
@@ -263,7 +264,7 @@ impl Members {
         let group = member.group.clone();
         let new: Vec<Place> = places.difference(&member.held).cloned().collect();
         let holds = Arc::make_mut(&mut self.holds);
-        let mut robbed: BTreeSet<Pid> = BTreeSet::new();
+        let mut robbed: OrderedSet<Pid> = OrderedSet::new();
         for hold in holds.iter_mut().filter(|hold| hold.to.is_none() && hold.group == group) {
             let place = (hold.topic.clone(), hold.partition);
             let is_lost = if hold.pid == pid { !places.contains(&place) } else { new.contains(&place) };

@@ -2,9 +2,10 @@
 //! committed metadata is recorded, and an idle cluster is not polled.
 
 use crate::{Cluster, views};
+use ottla_collections::OrderedMap;
 use ottla_controller::{MetadataImage, image::PartitionState};
 use ottla_world::{Time, World};
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 /// A partition's state in the metadata at one point in time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -56,7 +57,7 @@ const REMEMBERED: usize = 20_000;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Partitions {
     steps: Arc<Vec<PartitionStep>>,
-    last: Arc<BTreeMap<(String, i32), (TopicId, PartitionState)>>,
+    last: Arc<OrderedMap<(String, i32), (TopicId, PartitionState)>>,
     offset: i64,
     look_at: Option<Time>,
     until: Time,

@@ -4,8 +4,9 @@
 use super::samples::Samples;
 use crate::protocol::ProducerHistory;
 use ottla_client::ProducerMetrics;
+use ottla_collections::OrderedMap;
 use ottla_world::{Pid, Time, World};
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 /// The sampling interval, in milliseconds.
 const LOOK_MS: u64 = 1000;
@@ -27,7 +28,7 @@ struct ProducerSamples {
 pub(super) struct ProducerHistories {
     look_at: Time,
     looked_at: Time,
-    all: Arc<BTreeMap<Pid, ProducerSamples>>,
+    all: Arc<OrderedMap<Pid, ProducerSamples>>,
 }
 
 impl ProducerHistories {

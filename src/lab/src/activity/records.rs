@@ -3,8 +3,10 @@
 //! Checkpoints are clones, so the data is either shared or compact. The full collections are built on demand.
 
 use super::{Acknowledged, REMEMBERED, ReadRecord, bounded_log::BoundedLog, cached::Cached};
+use ottla_collections::OrderedMap;
 use ottla_world::Pid;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 /// The maximum number of batches to store, across all partitions.
 const BATCHES: usize = 5 * REMEMBERED;
@@ -46,7 +48,7 @@ impl AcknowledgedBatches {
 /// The records delivered to consumers, as ranges of consecutive offsets per consumer and partition.
 #[derive(Clone, Debug, Default)]
 pub(super) struct DeliveredRecords {
-    runs: BTreeMap<(Pid, String, i32), BTreeMap<i64, i64>>,
+    runs: OrderedMap<(Pid, String, i32), OrderedMap<i64, i64>>,
     len: usize,
     all: Cached<BTreeSet<ReadRecord>>,
 }
@@ -93,7 +95,7 @@ mod tests {
         let (mut handed, place) = (DeliveredRecords::default(), ("t".to_owned(), 0));
         let new: Vec<bool> = [3, 5, 4, 4, 0, 3, 1, 2].map(|offset| handed.insert(Pid(7), &place, offset)).into();
         assert_eq!(new, [true, true, true, false, true, false, true, true]);
-        assert_eq!(handed.runs.values().next().unwrap(), &BTreeMap::from([(0, 5)]));
+        assert_eq!(handed.runs.values().next().unwrap(), &OrderedMap::from([(0, 5)]));
         assert!(handed.clone().all().iter().map(|read| read.offset).eq(0..6));
         assert!(handed.insert(Pid(7), &place, 9) && handed.all().len() == 7);
     }

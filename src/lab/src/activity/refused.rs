@@ -2,12 +2,10 @@
 //! client's card. A rejection expires soon after a later write succeeds.
 
 use super::Activity;
+use ottla_collections::OrderedMap;
 use ottla_wire::{ErrorCode, ResponseKind};
 use ottla_world::{Pid, Time};
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    sync::Arc,
-};
+use std::{collections::BTreeSet, sync::Arc};
 
 /// How long a rejection stays visible despite later successful writes, in milliseconds. A producer may write to several
 /// brokers of which only one rejects.
@@ -30,7 +28,7 @@ pub(crate) struct Refused {
 
 /// The last rejection of each producer. Checkpoints share them, copy-on-write.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Refusals(Arc<BTreeMap<Pid, Refused>>);
+pub(super) struct Refusals(Arc<OrderedMap<Pid, Refused>>);
 
 impl Refusals {
     pub(super) fn refuse(&mut self, (at, pid): (Time, Pid), error: ErrorCode, topics: impl Iterator<Item = String>) {

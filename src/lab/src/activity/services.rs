@@ -6,6 +6,7 @@ use crate::{
     messages::msg,
     protocol::{EventKind, LAPTOP, ServiceEvent, schemas::SchemaUse},
 };
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_fact::{ConnectFact, ConnectFactKind, SchemaFact};
 use ottla_shell::{connect, registry};
 use ottla_world::{Pid, Time, World};
@@ -21,13 +22,13 @@ const MAX_USES: usize = 16;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Services {
     /// The processes that have connected to a broker. They may have exited.
-    pids: BTreeSet<Pid>,
+    pids: OrderedSet<Pid>,
     /// The topics in which they store their state. These stay internal after the processes exit.
     topics: BTreeSet<String>,
     /// The worker that last started each task.
     task_workers: BTreeMap<String, String>,
     /// The latest generation of each group that a worker has joined.
-    generations: BTreeMap<String, i32>,
+    generations: OrderedMap<String, i32>,
     uses: Vec<SchemaUse>,
 }
 

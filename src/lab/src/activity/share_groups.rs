@@ -2,9 +2,10 @@
 //! members' own frames.
 
 use super::{Activity, bounded_log::BoundedLog};
+use ottla_collections::OrderedMap;
 use ottla_wire::{RequestKind, Uuid, messages::ShareFetchResponse};
 use ottla_world::{Pid, Time};
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 /// A record that a member of a share group acquired.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,7 +79,7 @@ const DEALT: usize = 64;
 pub struct ShareHistory {
     acquired: BoundedLog<AcquiredRecord>,
     acknowledged: BoundedLog<AcknowledgedRecord>,
-    dealt: Arc<BTreeMap<GroupPartition, BTreeMap<i64, LastDelivery>>>,
+    dealt: Arc<OrderedMap<GroupPartition, OrderedMap<i64, LastDelivery>>>,
 }
 
 impl Default for ShareHistory {

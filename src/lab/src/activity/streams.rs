@@ -2,11 +2,12 @@
 
 use super::Activity;
 use crate::protocol::{EventKind, LAPTOP, StreamsEvent};
+use ottla_collections::OrderedMap;
 use ottla_fact::{StreamsFact, StreamsFactKind};
 use ottla_records::Record;
 use ottla_shell::streams::{Topology, topology_of};
 use ottla_world::{Pid, Time, World};
-use std::{collections::BTreeMap, fmt::Debug, rc::Rc};
+use std::{fmt::Debug, rc::Rc};
 
 /// Renders the records of a topic. As a trait object, it keeps the lazily loaded Streams types out of [`Activity`].
 pub(crate) trait RecordFormat: Debug {
@@ -21,7 +22,7 @@ impl RecordFormat for Topology {
 }
 
 /// The formats of the topics that Streams instances produce to, by topic. They outlast the instances.
-pub(super) type RecordFormats = Rc<BTreeMap<String, Rc<dyn RecordFormat>>>;
+pub(super) type RecordFormats = Rc<OrderedMap<String, Rc<dyn RecordFormat>>>;
 
 /// The role of the client that opened a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,15 +5,16 @@ use super::{
     members::{MemberKey, Place},
 };
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ErrorCode,
     streams::{self, StreamsApi, StreamsRequest, StreamsResponse, Subtopology, TaskIds},
 };
 use ottla_world::Time;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The topics that each sub-topology consumes, by sub-topology id. A member sends them only when it joins.
-pub(super) type SourceTopics = BTreeMap<String, Vec<String>>;
+pub(super) type SourceTopics = OrderedMap<String, Vec<String>>;
 
 pub(super) const HEARTBEAT_KEY: i16 = StreamsApi::Heartbeat as i16;
 

@@ -11,7 +11,8 @@ use crate::{
 };
 use ottla_broker::{GroupKind, GroupView, SharePartitionView, ShareRecordState};
 use serde::Serialize;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 /// How far back the lag history goes, and the time between its points.
 const HISTORY_US: u64 = 60_000_000;

@@ -1,6 +1,7 @@
 //! Searches the nodes' `server.log` files.
 
 use crate::{Lab, node_log};
+use ottla_collections::StableSort;
 use serde::{Deserialize, Serialize};
 
 const MAX_ENTRIES: usize = 300;
@@ -57,7 +58,7 @@ pub(super) fn search(lab: &Lab, search: &LogSearch) -> Logs {
             entries.push(LogEntry { node, time, level, text });
         }
     }
-    entries.sort_by(|a, b| a.time.cmp(&b.time));
+    entries.stable_sort_by(|a, b| a.time.cmp(&b.time));
     entries.drain(..entries.len().saturating_sub(MAX_ENTRIES));
     Logs { entries, matches }
 }

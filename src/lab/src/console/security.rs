@@ -3,6 +3,7 @@
 use super::QueryError;
 use crate::{Lab, NodeKind, views};
 use ottla_broker::BrokerNode;
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_security::ListenerSecurity;
 use ottla_security::acl::{
     AccessControlEntryFilter, AclBinding, AclBindingFilter, AclOperation, Authorizer, AuthorizerKind, PatternType,
@@ -10,7 +11,6 @@ use ottla_security::acl::{
 };
 use ottla_wire::scram::ScramMechanism;
 use serde::{Deserialize, Serialize};
-use std::collections::{BTreeMap, BTreeSet};
 
 /// The most ACLs, and the most principals, in one result.
 const MAX_ROWS: usize = 200;
@@ -90,7 +90,7 @@ pub(super) fn acls(lab: &Lab, search: &AclSearch) -> Result<AclList, QueryError>
         pattern: ResourcePatternFilter { resource_type, name: given(&search.name), pattern_type: PatternType::Match },
         entry: AccessControlEntryFilter { principal: given(&search.principal), ..AccessControlEntryFilter::ANY },
     };
-    let principals: BTreeSet<&String> = image.acls().iter().map(|acl| &acl.entry.principal).collect();
+    let principals: OrderedSet<&String> = image.acls().iter().map(|acl| &acl.entry.principal).collect();
     let settings = |authorizer: &Authorizer| AuthorizerSettings {
         super_users: authorizer.super_users().to_vec(),
         is_open: authorizer.allows_everyone_if_no_acl_found(),
@@ -121,10 +121,10 @@ fn row(acl: &AclBinding) -> Acl {
 
 /// Kafka has no list of users, so this has every name that a credential, an ACL, a quota or `super.users` mentions.
 pub(super) fn users(lab: &Lab) -> Vec<User> {
-    fn user<'a>(users: &'a mut BTreeMap<String, User>, name: &str) -> &'a mut User {
+    fn user<'a>(users: &'a mut OrderedMap<String, User>, name: &str) -> &'a mut User {
         users.entry(name.to_owned()).or_insert_with(|| User { name: name.to_owned(), ..User::default() })
     }
-    let (image, mut users) = (views::metadata(lab).unwrap_or_default(), BTreeMap::new());
+    let (image, mut users) = (views::metadata(lab).unwrap_or_default(), OrderedMap::new());
     for ((name, mechanism), credential) in image.credentials() {
         let mechanism = ScramMechanism::from_code(*mechanism);
         user(&mut users, name).scram.extend(mechanism.map(|mechanism| (mechanism.name(), credential.iterations)));

@@ -11,8 +11,9 @@ use super::{
 };
 use crate::{Lab, NodeKind, messages::msg, xray::quoted};
 use ottla_broker::{GroupKind, GroupView};
+use ottla_collections::OrderedMap;
 use ottla_controller::{MetadataImage, image::ConfigResource};
-use std::{collections::BTreeMap, fmt::Write as _};
+use std::fmt::Write as _;
 
 /// The script's function definitions.
 const HEAD: &str = include_str!("load.sh");
@@ -164,7 +165,7 @@ fn quotas(out: &mut String, image: &MetadataImage, differences: &mut Differences
 /// Writes the committed offsets, translated so that they point to the same records.
 fn groups(out: &mut String, lab: &Lab, topics: &[Topic], differences: &mut Differences) {
     let brokers = lab.cluster.ids(NodeKind::Broker).filter_map(|id| lab.cluster.broker(&lab.world, id));
-    let groups: BTreeMap<String, GroupView> =
+    let groups: OrderedMap<String, GroupView> =
         brokers.flat_map(|broker| broker.view().groups).map(|group| (group.group_id.clone(), group)).collect();
     let taken = |topic: &str, partition: i32| {
         let topic = topics.iter().find(|one| one.name == topic)?;

@@ -7,6 +7,7 @@ use super::{
     upgrade::{Scope, upgrade},
 };
 use crate::Lab;
+use ottla_collections::{OrderedMap, StableSort};
 use ottla_controller::{MetadataImage, image::ConfigResource};
 use std::collections::BTreeMap;
 
@@ -50,7 +51,7 @@ fn records(
     image: &MetadataImage,
     mut room: usize,
     differences: &mut Differences,
-) -> BTreeMap<(String, i32), ExportedPartition> {
+) -> OrderedMap<(String, i32), ExportedPartition> {
     let mut replicas = Vec::new();
     for topic in image.topics_by_name().filter(|topic| !INTERNAL.contains(&topic.name.as_str())) {
         for (partition, state) in &topic.partitions {
@@ -61,9 +62,9 @@ fn records(
         }
     }
     // Smallest first, so that their unused budget goes to the larger ones.
-    replicas.sort_by(|a, b| (a.0, a.1, a.2).cmp(&(b.0, b.1, b.2)));
+    replicas.stable_sort_by(|a, b| (a.0, a.1, a.2).cmp(&(b.0, b.1, b.2)));
     let (now_ms, count) = (lab.world.wall_ms(lab.cluster.laptop()), replicas.len());
-    let mut all = BTreeMap::new();
+    let mut all = OrderedMap::new();
     for (at, (_, topic, partition, replica)) in replicas.into_iter().enumerate() {
         let taken = replica.take(topic, partition, room / (count - at), now_ms);
         room -= taken.lines.len();

@@ -10,12 +10,10 @@ use crate::{
     messages::msg,
     protocol::{EventLine, LAPTOP},
 };
+use ottla_collections::OrderedMap;
 use ottla_records::BatchHeader;
 use ottla_world::{Pid, Time};
-use std::{
-    collections::{BTreeMap, VecDeque},
-    sync::Arc,
-};
+use std::{collections::VecDeque, sync::Arc};
 
 /// The maximum number of acknowledged batches stored individually per partition.
 pub(super) const PROMISES: usize = 2000;
@@ -154,7 +152,7 @@ pub(super) struct Account {
     pub(super) sent: AllSent,
     /// The arrival order and base offset of each producer's most recently acknowledged batches, by process and producer
     /// id. The producers of one process have no order among each other.
-    recent: BTreeMap<(Pid, i64), VecDeque<(u64, i64)>>,
+    recent: OrderedMap<(Pid, i64), VecDeque<(u64, i64)>>,
     next_number: u64,
     /// The offset up to which the leader's log has been scanned.
     pub(super) read_to: Option<i64>,

@@ -30,27 +30,26 @@ use crate::{
 };
 use account::Account;
 pub(crate) use entry::EntryDetails;
+use ottla_collections::OrderedMap;
 use ottla_records::BatchHeader;
 use ottla_world::{Pid, Time, World};
-use std::{
-    collections::{BTreeMap, BTreeSet, VecDeque},
-    sync::Arc,
-};
+use std::collections::BTreeSet;
+use std::{collections::VecDeque, sync::Arc};
 
 /// The number of recent event log lines stored to explain later losses.
 const LINES: usize = 128;
 
 /// Each group's highest fetch position in a partition, and the member that reached it.
-type Furthest = BTreeMap<String, (i64, Pid)>;
+type Furthest = OrderedMap<String, (i64, Pid)>;
 
 /// The acknowledged records and their outcomes.
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
     /// Shared with checkpoints, copy-on-write.
-    accounts: BTreeMap<Place, Arc<Account>>,
+    accounts: OrderedMap<Place, Arc<Account>>,
     read: u64,
     /// Shared with checkpoints, copy-on-write.
-    furthest: BTreeMap<Place, Arc<Furthest>>,
+    furthest: OrderedMap<Place, Arc<Furthest>>,
     /// Partitions whose leader's log may have grown since the last scan.
     grown: BTreeSet<Place>,
     /// Partitions whose new leader's log has yet to be compared with the acknowledgements.

@@ -8,6 +8,7 @@ use super::{
 };
 use crate::protocol::{LedgerEntryKind, LedgerEntryRow, LedgerEventRow, LedgerPartitionRow, LedgerRow};
 use ottla_broker::PartitionView;
+use ottla_collections::StableSort;
 
 /// The maximum number of entries in a view. The newest are included.
 const SHOWN: usize = 60;
@@ -26,7 +27,7 @@ impl Ledger {
             .iter()
             .flat_map(|(place, account)| account.entries.iter().map(move |entry| entry_row(place, entry)));
         let mut entries: Vec<LedgerEntryRow> = entries.collect();
-        entries.sort_by_key(|entry| entry.events.last().map_or(0, |event| event.at_us));
+        entries.stable_sort_by_key(|entry| entry.events.last().map_or(0, |event| event.at_us));
         let entries = entries.split_off(entries.len().saturating_sub(SHOWN));
         LedgerRow {
             acknowledged: sum(|p| p.by_leader + p.by_all),
@@ -65,7 +66,7 @@ fn partition_row(place: &Place, account: &Account, leader: Option<(&PartitionVie
 fn durable_end(view: &PartitionView, min_isr: i32) -> Option<i64> {
     let mut ends: Vec<i64> = view.followers.values().map(|follower| follower.log_end_offset).collect();
     ends.push(view.log_end_offset);
-    ends.sort_unstable();
+    ends.stable_sort();
     let wanted = usize::try_from(min_isr.max(1)).ok()?;
     ends.len().checked_sub(wanted).map(|at| ends[at])
 }

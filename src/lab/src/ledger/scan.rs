@@ -12,9 +12,10 @@ use crate::{
     protocol::{Change, EventKind, Fault},
 };
 use ottla_broker::ReplicaMarks;
+use ottla_collections::OrderedMap;
 use ottla_records::{BatchHeader, Batches};
 use ottla_world::{Disk, Time, World};
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 /// The number of bytes per read.
 const CHUNK_BYTES: u64 = 1 << 20;
@@ -41,7 +42,7 @@ impl Ledger {
         let Some(account) = self.accounts.get_mut(place).map(Arc::make_mut) else { return };
         let (start, end) = (marks.log.log_start_offset(), marks.log_end_offset);
         let oldest = account.promises.iter().next().map_or(end, |((base, _), _)| base);
-        let mut batches: BTreeMap<i64, BatchHeader> = BTreeMap::new();
+        let mut batches: OrderedMap<i64, BatchHeader> = OrderedMap::new();
         each_batch(&marks, disk, oldest.max(start), |header| {
             batches.insert(header.base_offset, *header);
         });

@@ -2,7 +2,7 @@
 
 use super::{MetricHistory, catalog};
 use crate::protocol::Series;
-use std::collections::BTreeMap;
+use ottla_collections::OrderedMap;
 
 /// How the values of two nodes are combined.
 type Combine = fn(i64, i64) -> i64;
@@ -24,13 +24,13 @@ impl MetricHistory {
 
     fn combined(&self, name: &str, combine: Combine) -> Option<Series> {
         let index = catalog().iter().position(|info| info.name == name)?;
-        let mut changes: BTreeMap<u64, Vec<_>> = BTreeMap::new();
+        let mut changes: OrderedMap<u64, Vec<_>> = OrderedMap::new();
         for (owner, samples) in self.owners() {
             for (at, point) in samples[index].iter() {
                 changes.entry(at.as_micros()).or_default().push((owner, point.0.map(|value| value as i64)));
             }
         }
-        let (mut values, mut points) = (BTreeMap::new(), Vec::new());
+        let (mut values, mut points) = (OrderedMap::new(), Vec::new());
         for (at_us, changed) in changes {
             values.extend(changed);
             points.push((at_us, values.values().copied().flatten().reduce(combine)));

@@ -2,8 +2,9 @@
 
 use super::{FaultMarker, MetricOwner, catalog, reading::Reading};
 use crate::{Cluster, Sampled, Samples};
+use ottla_collections::OrderedMap;
 use ottla_world::{Pid, Time, World};
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 const INTERVAL_MS: u64 = 1_000;
 /// After `IDLE_AFTER_MS` without an input or a changed value, samples are this far apart.
@@ -27,12 +28,12 @@ impl Sampled for Point {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct MetricHistory {
     /// Each owner's samples, in the order of the catalog.
-    samples: BTreeMap<MetricOwner, Arc<Vec<Samples<Point>>>>,
+    samples: OrderedMap<MetricOwner, Arc<Vec<Samples<Point>>>>,
     markers: Arc<Vec<FaultMarker>>,
     next_sample: Time,
     last_activity: Time,
     /// The `JMX_PORT` of each Java program or server that was started with one.
-    pub(super) jmx_ports: BTreeMap<Pid, u16>,
+    pub(super) jmx_ports: OrderedMap<Pid, u16>,
 }
 
 impl MetricHistory {

@@ -15,6 +15,7 @@ pub(crate) use history::MetricHistory;
 pub use jmx::jmx_port;
 
 use crate::Lab;
+use ottla_collections::StableSort;
 use reading::Reading;
 
 /// The process that reports a metric.
@@ -80,7 +81,7 @@ impl Lab {
                 }
             }
         }
-        all.sort_by_key(|series| catalog().iter().position(|info| std::ptr::eq(info, series.info)));
+        all.stable_sort_by_key(|series| catalog().iter().position(|info| std::ptr::eq(info, series.info)));
         all
     }
 

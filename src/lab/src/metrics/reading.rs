@@ -7,6 +7,7 @@ use super::{
 use crate::{Cluster, NodeKind};
 use ottla_broker::{BrokerMetrics, BrokerNode};
 use ottla_client::{Scope, Sensor, Sensors};
+use ottla_collections::StableSort;
 use ottla_controller::{ControllerMetrics, Meter};
 use ottla_wire::KafkaVersion;
 use ottla_world::{Pid, Time, World};
@@ -114,7 +115,7 @@ impl<'w> Reading<'w> {
                 Some((vec![("topic", topic.name.clone())], Value::Meter(meter)))
             }));
         }
-        beans.sort_by(|a, b| a.0.cmp(&b.0));
+        beans.stable_sort_by(|a, b| a.0.cmp(&b.0));
         beans
     }
 }

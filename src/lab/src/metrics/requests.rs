@@ -2,6 +2,7 @@
 
 use super::{jmx, reading::Value};
 use ottla_broker::{Histogram, RequestMetrics, RequestTimes, RequestType};
+use ottla_collections::StableSort;
 use ottla_shell::jmx::Attribute;
 use ottla_wire::{ApiKey, java::double_text};
 use ottla_world::Time;
@@ -59,7 +60,7 @@ pub(super) fn attributes(metrics: &RequestMetrics, now: Time) -> Vec<Attribute> 
 
 fn statistics(histogram: &Histogram, count: u64) -> Vec<(&'static str, String)> {
     let mut sorted = histogram.recent.clone();
-    sorted.sort_unstable();
+    sorted.stable_sort();
     let mean = histogram.sum / count.max(1) as f64;
     let variance = (histogram.sum_of_squares - mean * histogram.sum).max(0.0) / (count.max(2) - 1) as f64;
     let summary =

@@ -5,11 +5,12 @@
 mod facts;
 
 use crate::Cluster;
+use ottla_collections::OrderedSet;
 use ottla_controller::security::SecurityLogLine;
 use ottla_fact::LogLine;
 use ottla_shell::calendar::DateTime;
 use ottla_world::{Note, Pid, Time, World};
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::VecDeque;
 
 const DIRECTORY: &str = "logs";
 /// The size at which a log drops its older half.
@@ -29,7 +30,7 @@ pub(crate) fn path(node: i32) -> String {
 pub(crate) struct NodeLogs {
     recent_problems: VecDeque<(Time, Pid, LogLine)>,
     /// The broker processes that have completed their startup.
-    started: BTreeSet<Pid>,
+    started: OrderedSet<Pid>,
 }
 
 impl NodeLogs {

@@ -2,6 +2,7 @@
 
 use super::history::Role;
 use crate::protocol::security::{Access as AccessRow, AclMatch, AclPart, AclRow, Rule as RuleName};
+use ottla_collections::StableSort;
 use ottla_controller::CLIENT_ADDRESS;
 use ottla_security::{
     KafkaPrincipal,
@@ -89,7 +90,7 @@ pub(super) fn missing(role: &Role, access: &Access<'_>) -> AclRow {
 pub(super) fn closest(acls: &Acls, access: &Access<'_>, accesses: &[AccessRow]) -> (Vec<AclMatch>, u32) {
     let mut ranked: Vec<_> = acls.iter().map(|acl| (rank(acl, &access.mismatches(acl)), acl)).collect();
     let matching = ranked.iter().filter(|((differs, ..), _)| !differs).count();
-    ranked.sort_by_key(|(rank, _)| *rank);
+    ranked.stable_sort_by_key(|(rank, _)| *rank);
     let rows = ranked.into_iter().take(MAX_MATCHES).map(|(_, acl)| {
         let mut differences: Vec<AclPart> = access.mismatches(acl).into_iter().map(part).collect();
         differences.dedup();

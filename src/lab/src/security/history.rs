@@ -11,10 +11,11 @@ use crate::{
     },
 };
 use ottla_client::{Consumer, Producer, ShareConsumer};
+use ottla_collections::OrderedMap;
 use ottla_security::{Denial, KafkaPrincipal, LoginEvent, SecurityProtocol, UnverifiedServer, tls_record_size};
 use ottla_world::{ConnectionId, Pid, Time, TraceEvent, World};
 use std::{
-    collections::{BTreeMap, BTreeSet, VecDeque},
+    collections::{BTreeSet, VecDeque},
     sync::Arc,
 };
 
@@ -69,7 +70,7 @@ pub(super) struct Client {
     /// When it last failed a check.
     pub(super) failed_at: Option<Time>,
     /// The server that last denied a request of each API. For a forwarded request, it is a controller.
-    pub(super) denied_by: BTreeMap<String, i32>,
+    pub(super) denied_by: OrderedMap<String, i32>,
 }
 
 /// What a program uses Kafka for, according to its own clients.
@@ -85,11 +86,11 @@ pub(super) struct Role {
 /// The history of the security checks. Checkpoints share each client's part, copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SecurityHistory {
-    pub(super) clients: BTreeMap<Pid, Arc<Client>>,
-    pub(super) connections: BTreeMap<ConnectionId, Connection>,
+    pub(super) clients: OrderedMap<Pid, Arc<Client>>,
+    pub(super) connections: OrderedMap<ConnectionId, Connection>,
     closed: VecDeque<ConnectionId>,
     /// When each process last had each kind of failure.
-    recent: Arc<BTreeMap<(Pid, String), Time>>,
+    recent: Arc<OrderedMap<(Pid, String), Time>>,
 }
 
 impl SecurityHistory {

@@ -2,11 +2,12 @@
 
 use crate::{Cluster, Lab, protocol::security::Listener};
 use ottla_broker::BrokerConfig;
+use ottla_collections::OrderedSet;
 use ottla_controller::{controller_listener, listener_protocol, record::Endpoint};
 use ottla_security::{SecurityProtocol, acl::Authorizer};
 use ottla_wire::KafkaVersion;
 use ottla_world::World;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 const MECHANISMS: &str = "sasl.enabled.mechanisms";
 const DEFAULT_MECHANISM: &str = "GSSAPI";
@@ -60,7 +61,7 @@ pub(super) fn of_broker(lab: &Lab, node: i32) -> Vec<Listener> {
             address: address(config, endpoint),
             mechanisms: if protocol.has_sasl() { mechanisms(config, &endpoint.name) } else { Vec::new() },
             is_inter_broker: config.inter_broker_listener().eq_ignore_ascii_case(&endpoint.name),
-            clients: clients.collect::<BTreeSet<_>>().into_iter().collect(),
+            clients: clients.collect::<OrderedSet<_>>().into_iter().collect(),
         }
     };
     config.listeners().iter().map(listener).collect()

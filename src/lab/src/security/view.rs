@@ -8,6 +8,7 @@ use crate::{
     Action, ActionId, Lab, NodeKind,
     protocol::security::{Access, Attempt, BrokerListeners, Check, ClientChecks, SecurityView, UnconnectedClient},
 };
+use ottla_collections::StableSort;
 use ottla_security::{
     KafkaPrincipal,
     acl::{Acls, Rule},
@@ -36,9 +37,9 @@ pub(crate) fn view(lab: &Lab) -> SecurityView {
     // A lesson's setup has no terminal.
     let exited = all().filter(|(pid, client)| !lab.world.is_alive(**pid) && client.terminal.is_some()).take(MAX_EXITED);
     let mut clients: Vec<_> = running.chain(exited).collect();
-    clients.sort_by_key(|(pid, _)| **pid);
+    clients.stable_sort_by_key(|(pid, _)| **pid);
     let mut listed: Vec<_> = acls.iter().collect();
-    listed.sort_by_key(|acl| &acl.entry.principal);
+    listed.stable_sort_by_key(|acl| &acl.entry.principal);
     SecurityView {
         brokers: lab.cluster.ids(NodeKind::Broker).map(broker).collect(),
         clients: clients.into_iter().filter_map(|(pid, client)| checks(lab, &acls, *pid, client)).collect(),
@@ -120,7 +121,7 @@ pub(super) fn summary(lab: &Lab, client: &Client) -> Option<Attempt> {
     let attempts = || client.attempts.iter().filter(|attempt| !is_superseded(attempt, &client.attempts));
     let mut all: Vec<(&Attempt, &Access)> =
         attempts().flat_map(|attempt| attempt.accesses.iter().map(move |access| (attempt, access))).collect();
-    all.sort_by_key(|(_, access)| access.at_us);
+    all.stable_sort_by_key(|(_, access)| access.at_us);
     let failed = attempts().filter(|attempt| attempt.failure.is_some()).min_by_key(|attempt| attempt.at_us);
     let deciding = || all.iter().min_by_key(|(_, access)| rank(access)).map(|(attempt, _)| *attempt);
     let latest = || {

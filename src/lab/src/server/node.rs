@@ -11,13 +11,11 @@ use super::{
 };
 use bytes::Bytes;
 use ottla_broker::{BrokerConfig, BrokerNode};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_controller::{ControllerConfig, ControllerNode, record::Endpoint, security::SecurityLogLine};
 use ottla_fact::{BrokerFact, Fact, QuorumFact};
 use ottla_world::{ConnectionId, Context, FlushId, Input, Note, Output, Process, Signal, Time};
-use std::{
-    any::Any,
-    collections::{BTreeMap, BTreeSet, VecDeque},
-};
+use std::{any::Any, collections::VecDeque};
 
 /// A role of the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,10 +43,10 @@ pub(crate) struct ServerNode {
     discovery: Option<Discovery>,
     cluster_id_lookup: Option<Box<ClusterIdLookup>>,
     /// The role that owns each external connection.
-    owners: BTreeMap<ConnectionId, Role>,
+    owners: OrderedMap<ConnectionId, Role>,
     /// The connections from the broker to the controller in the same process.
-    inner: BTreeSet<ConnectionId>,
-    flushes: BTreeMap<FlushId, Role>,
+    inner: OrderedSet<ConnectionId>,
+    flushes: OrderedMap<FlushId, Role>,
     /// Frames between the two roles that are waiting for a flush.
     held: Vec<(FlushId, Role, ConnectionId, Bytes)>,
     /// The deadline for the broker's connection to ZooKeeper.
@@ -73,9 +71,9 @@ impl ServerNode {
             controller: None,
             discovery: None,
             cluster_id_lookup: None,
-            owners: BTreeMap::new(),
-            inner: BTreeSet::new(),
-            flushes: BTreeMap::new(),
+            owners: OrderedMap::new(),
+            inner: OrderedSet::new(),
+            flushes: OrderedMap::new(),
             held: Vec::new(),
             reaches_until: None,
             stop: None,

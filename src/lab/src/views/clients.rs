@@ -8,10 +8,11 @@ use crate::{
     protocol::{ClientCard, ClientKind, EndedClient, MemberRow, PositionRow, ProducerPartitionRow, ProducerRow},
 };
 use ottla_client::{BatchView, Consumer, Producer, ProducerView, QueueView, ShareConsumer, TopicPartition};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_controller::{MetadataImage, image::ConfigResource};
 use ottla_shell::Clients;
 use ottla_world::{Pid, ProcessInfo, Time};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The resource type of group configs (`ConfigResource.Type.GROUP`).
 const GROUP_RESOURCE: i8 = 32;
@@ -183,8 +184,8 @@ fn combine_producers(mut first: ProducerRow, second: ProducerRow) -> ProducerRow
 
 /// A consumer's positions: in its assigned partitions if it is a group member, otherwise in those that it has fetched.
 fn positions(lab: &Lab, pid: Pid, member: Option<&Member>, consumers: &[&Consumer]) -> Vec<PositionRow> {
-    let fetched: BTreeMap<&(String, i32), i64> = lab.activity.positions_of(pid).map(|(p, at)| (p, *at)).collect();
-    let places: BTreeSet<&(String, i32)> = match member {
+    let fetched: OrderedMap<&(String, i32), i64> = lab.activity.positions_of(pid).map(|(p, at)| (p, *at)).collect();
+    let places: OrderedSet<&(String, i32)> = match member {
         Some(member) => member.held.iter().collect(),
         None => fetched.keys().copied().collect(),
     };

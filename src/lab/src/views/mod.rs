@@ -27,10 +27,11 @@ use crate::{
 };
 use detail::Detail;
 use ottla_broker::{BrokerStateName, BrokerView, PartitionView, ReplicaRole};
+use ottla_collections::{OrderedMap, StableSort};
 use ottla_controller::{ControllerView, MetadataImage, ReplicaProgress};
 use ottla_view::DiagramView;
 use ottla_world::Pid;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 impl Lab {
     /// A full view of the lab's current state.
@@ -55,7 +56,7 @@ impl Lab {
         let detail = detail(&topics);
         let ids = || self.cluster.ids(NodeKind::Broker);
         let views = ids().filter_map(|id| Some((id, self.cluster.broker(&self.world, id)?.view())));
-        let views: BTreeMap<i32, BrokerView> = views.collect();
+        let views: OrderedMap<i32, BrokerView> = views.collect();
         let cards = ids().map(|id| self.broker_card(image.as_deref(), id, views.get(&id), detail));
         let mut brokers: Vec<BrokerCard> = cards.collect();
         if let Some(image) = image.as_deref() {
@@ -99,7 +100,7 @@ impl Lab {
         })
     }
 
-    fn ledger_row(&self, brokers: &BTreeMap<i32, BrokerView>, image: Option<&MetadataImage>) -> LedgerRow {
+    fn ledger_row(&self, brokers: &OrderedMap<i32, BrokerView>, image: Option<&MetadataImage>) -> LedgerRow {
         self.ledger().row(|topic, partition| {
             let image = image?;
             let leader = image.partition(topic, partition).filter(|state| state.has_leader())?.leader;
@@ -121,7 +122,7 @@ impl Lab {
         if let Some(image) = image {
             // A broker that has just started has not loaded its logs yet.
             replicas.extend(offline::strips(self, image, id, &replicas, detail));
-            replicas.sort_by(|a, b| (&a.topic, a.partition).cmp(&(&b.topic, b.partition)));
+            replicas.stable_sort_by(|a, b| (&a.topic, a.partition).cmp(&(&b.topic, b.partition)));
         }
         BrokerCard {
             id,

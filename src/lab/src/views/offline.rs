@@ -7,11 +7,12 @@ use super::{
     stored::StoredLog,
 };
 use crate::{Lab, protocol::ReplicaStrip};
+use ottla_collections::OrderedSet;
 use ottla_controller::{MetadataImage, image::PartitionState};
 use ottla_log::{HighWatermarks, LogStartOffsets};
 use ottla_records::Batches;
 use ottla_world::Disk;
-use std::{cell::LazyCell, collections::BTreeSet};
+use std::cell::LazyCell;
 
 /// Builds strips from a node's disk for the replicas that the metadata assigns to it and that are not in `loaded`.
 pub(super) fn strips(
@@ -22,7 +23,7 @@ pub(super) fn strips(
     detail: Detail<'_>,
 ) -> Vec<ReplicaStrip> {
     let Some(host) = lab.cluster.host(node) else { return Vec::new() };
-    let loaded: BTreeSet<(&str, i32)> = loaded.iter().map(|strip| (strip.topic.as_str(), strip.partition)).collect();
+    let loaded: OrderedSet<(&str, i32)> = loaded.iter().map(|strip| (strip.topic.as_str(), strip.partition)).collect();
     let is_missing = |topic: &str, partition: i32, state: &PartitionState| {
         state.replicas.contains(&node) && !loaded.contains(&(topic, partition))
     };

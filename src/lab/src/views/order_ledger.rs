@@ -5,9 +5,9 @@ use crate::{
     Lab,
     protocol::{OrderLedgerCard, OrderLedgerRow},
 };
+use ottla_collections::OrderedMap;
 use ottla_shell::{LedgerServer, OrderLedger};
 use ottla_world::Pid;
-use std::collections::BTreeMap;
 
 /// The number of most recent entries to show.
 const SHOWN: usize = 30;
@@ -27,7 +27,7 @@ impl Lab {
 pub(super) fn card(lab: &Lab) -> Option<OrderLedgerCard> {
     let (pid, server) = lab.ledger_server()?;
     let book = server.resource();
-    let mut times: BTreeMap<&str, u32> = BTreeMap::new();
+    let mut times: OrderedMap<&str, u32> = OrderedMap::new();
     let row = |(number, entry): (u64, &ottla_shell::Entry), time| OrderLedgerRow {
         number,
         order: entry.order.clone(),

@@ -9,9 +9,9 @@ use crate::{
     protocol::{BrokerCard, MAX_CELLS, RecordCell, ReplicaStrip, SegmentBar, TransactionOutcome},
 };
 use ottla_broker::{BrokerView, PartitionView, ReplicaRole};
+use ottla_collections::OrderedMap;
 use ottla_controller::MetadataImage;
 use ottla_records::{Batch, EndTransactionMarker, Record};
-use std::collections::BTreeMap;
 
 /// The maximum number of segments per strip.
 const SEGMENTS: usize = 12;
@@ -129,7 +129,7 @@ fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], max: 
     let producer_of = lab.ledger().producers_of(topic, partition);
     let (mut cells, mut markers): Cells = Default::default();
     // The outcome in each producer's next marker.
-    let mut fates: BTreeMap<i64, TransactionOutcome> = BTreeMap::new();
+    let mut fates: OrderedMap<i64, TransactionOutcome> = OrderedMap::new();
     for batch in batches.iter().rev() {
         if cells.len() >= max {
             break;

@@ -6,11 +6,11 @@ use crate::{
     protocol::schemas::{MAX_WIRE_BYTES, SchemasView, WireLayout, WireRecord},
 };
 use ottla_broker::{BrokerView, PartitionView, ReplicaRole};
+use ottla_collections::OrderedMap;
 use ottla_controller::MetadataImage;
 use ottla_records::Record;
 use ottla_shell::registry::{layout, registry_of, schema_of};
 use ottla_world::Pid;
-use std::collections::BTreeMap;
 
 /// The maximum number of topics with records in the view, and of records from each.
 const MAX_TOPICS: usize = 8;
@@ -23,7 +23,7 @@ const MAX_DECODED_BYTES: usize = 4000;
 /// The sources of a view's records.
 pub(super) struct Logs<'a> {
     pub(super) image: Option<&'a MetadataImage>,
-    pub(super) brokers: &'a BTreeMap<i32, BrokerView>,
+    pub(super) brokers: &'a OrderedMap<i32, BrokerView>,
 }
 
 /// `registry` is the oldest registry process.
@@ -48,7 +48,7 @@ fn latest_records(lab: &Lab, registry: Option<Pid>, logs: &Logs<'_>, topic: &str
         let state = || logs.image.and_then(|image| image.partition(topic, log.partition));
         log.topic == topic && log.role == ReplicaRole::Leader && state().is_some_and(|state| state.leader == *id)
     };
-    let mut latest = BTreeMap::new();
+    let mut latest = OrderedMap::new();
     for (id, log) in replicas.filter(is_leader).filter(|(_, log)| log.log_end_offset > 0).take(MAX_PARTITIONS) {
         for (record, size) in tail(lab, id, log) {
             latest.insert((record.timestamp, log.partition, record.offset), (record.value, size));

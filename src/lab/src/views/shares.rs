@@ -5,14 +5,15 @@ use crate::{
     protocol::{ShareAcknowledgement, ShareDeliveryRow, ShareDeliveryState, SharePartitionRow, ShareRecordRange},
 };
 use ottla_broker::{ShareRecordState, ShareRunView};
+use ottla_collections::{OrderedMap, StableSort};
 use std::collections::BTreeMap;
 
 /// The share partitions by group. Members are identified by client id.
-pub(super) fn by_group(lab: &Lab) -> BTreeMap<String, Vec<SharePartitionRow>> {
+pub(super) fn by_group(lab: &Lab) -> OrderedMap<String, Vec<SharePartitionRow>> {
     let views = || lab.cluster.ids(NodeKind::Broker).filter_map(|id| Some(lab.cluster.broker(&lab.world, id)?.view()));
     let members = views().flat_map(|view| view.groups).flat_map(|group| group.members);
     let names: BTreeMap<String, String> = members.map(|member| (member.member_id, member.client_id)).collect();
-    let mut all: BTreeMap<String, Vec<SharePartitionRow>> = BTreeMap::new();
+    let mut all: OrderedMap<String, Vec<SharePartitionRow>> = OrderedMap::new();
     for partition in views().flat_map(|view| view.shares) {
         let run = |run: ShareRunView| ShareRecordRange {
             first: run.first,
@@ -46,6 +47,6 @@ pub(super) fn by_group(lab: &Lab) -> BTreeMap<String, Vec<SharePartitionRow>> {
             runs: partition.runs.into_iter().map(run).collect(),
         });
     }
-    all.values_mut().for_each(|list| list.sort_by(|a, b| (&a.topic, a.partition).cmp(&(&b.topic, b.partition))));
+    all.values_mut().for_each(|list| list.stable_sort_by(|a, b| (&a.topic, a.partition).cmp(&(&b.topic, b.partition))));
     all
 }

@@ -5,9 +5,9 @@ use crate::{
     Lab, NodeKind,
     protocol::{ControllerCard, ZnodeRow},
 };
+use ottla_collections::{OrderedMap, StableSort};
 use ottla_controller::znodes::{BROKER_IDS, CONTROLLER, CONTROLLER_EPOCH, broker_of_controller};
 use ottla_zookeeper::{Node, ServerView, Tree};
-use std::collections::BTreeMap;
 
 /// A session counts as silent when less than this percentage of its timeout remains. A healthy client pings after a
 /// third of the timeout.
@@ -56,12 +56,12 @@ pub(super) fn znodes(lab: &Lab) -> Option<Vec<ZnodeRow>> {
     let ids = tree.node(BROKER_IDS).into_iter().flat_map(Node::children).filter_map(|name| name.parse().ok());
     let brokers = ids.map(|id: i32| row(format!("{BROKER_IDS}/{id}"), id));
     let mut brokers: Vec<ZnodeRow> = brokers.collect();
-    brokers.sort_by_key(|row| row.value);
+    brokers.stable_sort_by_key(|row| row.value);
     Some(controller.into_iter().chain(epoch).chain(brokers).collect())
 }
 
 /// The silent sessions, with the seconds until they expire.
-fn silent(tree: &Tree, views: &[ServerView]) -> BTreeMap<i64, u32> {
+fn silent(tree: &Tree, views: &[ServerView]) -> OrderedMap<i64, u32> {
     let known = views.iter().flat_map(|view| &view.known_sessions);
     let left = known.filter_map(|(id, left_ms)| {
         let (left_ms, whole_ms) = ((*left_ms)?, u64::try_from(*tree.sessions().get(id)?).ok()?);

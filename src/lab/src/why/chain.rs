@@ -10,6 +10,7 @@ use crate::{
     protocol::{Cause, Change, ClientEvent, EventKind, EventLine, Explanation, Fault, FaultKind, PartitionChange},
     security::{self, Report},
 };
+use ottla_collections::StableSort;
 use ottla_world::{Pid, Time};
 
 /// The maximum length of a chain. A longer one retains the newest causes and the root cause.
@@ -91,7 +92,7 @@ impl<'a> Chain<'a> {
     /// Returns the explanation, or `None` if no cause was found.
     pub(super) fn finish(mut self) -> Option<Explanation> {
         // The sort is stable, so among simultaneous events the effect stays before its cause.
-        self.events.sort_by_key(|event| std::cmp::Reverse(event.at_us));
+        self.events.stable_sort_by_key(|event| std::cmp::Reverse(event.at_us));
         if self.events.len() > MAX_CAUSES {
             let last = self.events.pop();
             self.events.truncate(MAX_CAUSES - 1);

@@ -18,6 +18,7 @@ use crate::{
     protocol::{Explanation, LedgerEntryKind, Symptom},
 };
 use chain::Chain;
+use ottla_collections::StableSort;
 use ottla_world::Pid;
 
 /// The maximum number of ledger entries to report as problems.
@@ -55,7 +56,7 @@ impl Lab {
             LedgerEntryKind::OutOfOrder => 2,
         };
         let mut entries: Vec<_> = view.ledger.entries.iter().rev().filter(|entry| !entry.found_again).collect();
-        entries.sort_by_key(|entry| rank(entry.kind));
+        entries.stable_sort_by_key(|entry| rank(entry.kind));
         let records = entries.into_iter().take(NEWEST).map(|entry| {
             Symptom::Records(entry.kind, format!("{}-{}", entry.topic, entry.partition), entry.first_offset)
         });

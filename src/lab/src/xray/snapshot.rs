@@ -3,6 +3,7 @@
 use crate::protocol::{ChangeKind, ChangeRow};
 use crate::{Cluster, NodeKind};
 use ottla_broker::ReplicaRole;
+use ottla_collections::StableSort;
 use ottla_controller::{
     MetadataImage,
     image::{ConfigResource, PartitionState},
@@ -64,7 +65,7 @@ impl ClusterSnapshot {
         differences(ChangeKind::LogStart, &marks(self, |log| log.0), &marks(later, |log| log.0), &mut logs);
         differences(ChangeKind::LogEnd, &marks(self, |log| log.1), &marks(later, |log| log.1), &mut logs);
         rows.extend(logs.into_iter().filter(known));
-        rows.sort_by_key(|row| row.name.starts_with("__"));
+        rows.stable_sort_by_key(|row| row.name.starts_with("__"));
         rows.truncate(MAX_CHANGES);
         rows
     }

@@ -1,10 +1,11 @@
 //! "Check my solution": plays the runs of every requirement, each on its own copy of the learner's lab.
 
 use super::{Challenge, run::Run};
+use ottla_collections::OrderedMap;
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::messages::{CheckOutcome, CheckReport, RequirementReport};
 use ottla_world::JournalEntry;
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 /// A check in progress, or a finished one. It does a few milliseconds of work at a time; drop it to cancel.
 #[derive(Debug)]
@@ -14,7 +15,7 @@ pub struct SolutionCheck {
     report: CheckReport,
     run: Option<Run>,
     /// The inputs that each failed run added, by requirement and run.
-    failures: BTreeMap<(usize, usize), Vec<JournalEntry<LabInput>>>,
+    failures: OrderedMap<(usize, usize), Vec<JournalEntry<LabInput>>>,
 }
 
 impl SolutionCheck {
@@ -28,7 +29,7 @@ impl SolutionCheck {
         let (report, mut start) = (CheckReport { requirements: requirements.collect() }, lab.clone());
         start.stop_tracking_disks();
         start.take_chunks();
-        SolutionCheck { challenge, start, report, run: None, failures: BTreeMap::new() }
+        SolutionCheck { challenge, start, report, run: None, failures: OrderedMap::new() }
     }
 
     /// The results so far.

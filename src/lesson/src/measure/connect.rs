@@ -2,9 +2,9 @@
 
 use super::readings::Reading;
 use crate::{connect::has_joined, task::KILLED};
+use ottla_collections::OrderedMap;
 use ottla_prose::tool;
 use serde_json::{Map, Value};
-use std::collections::BTreeMap;
 
 impl Reading<'_> {
     /// The number of workers that have started, in the given group or in total.
@@ -45,7 +45,7 @@ impl Reading<'_> {
 
     /// How many more records of the topic have a line of the file as their value than the file has such lines.
     pub(super) fn repeated_lines(self) -> Option<i64> {
-        let mut surplus: BTreeMap<String, i64> = BTreeMap::new();
+        let mut surplus: OrderedMap<String, i64> = OrderedMap::new();
         self.facts.lines_of(self.first)?.into_iter().for_each(|line| *surplus.entry(line).or_default() -= 1);
         for line in self.facts.values_of(self.second)? {
             surplus.entry(line).and_modify(|count| *count += 1);

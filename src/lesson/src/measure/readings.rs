@@ -2,6 +2,7 @@
 
 use super::streams::{seconds_since_midnight, stream_time_ms};
 use crate::{Facts, connect::state_name};
+use ottla_collections::{OrderedMap, StableSort};
 use ottla_lab::{
     LogRecord,
     metrics::MetricOwner,
@@ -11,7 +12,6 @@ use ottla_view::{
     TransactionOutcome,
     streams::TaskState::{Running, Standby},
 };
-use std::collections::BTreeMap;
 
 /// A lab and the arguments of a measure. An argument that is left out is empty.
 #[derive(Clone, Copy)]
@@ -62,7 +62,7 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
         let programs = r.facts.activity.commands().iter().filter_map(|run| r.facts.activity.behavior(run.pid));
         let mut sent: Vec<_> =
             programs.flat_map(|program| &program.sent).filter(|sent| sent.topic == r.first).collect();
-        sent.sort_by_key(|record| record.at);
+        sent.stable_sort_by_key(|record| record.at);
         sent.dedup_by(|retry, first| (&retry.key, &retry.value) == (&first.key, &first.value));
         excerpt(sent.get(r.second.parse::<usize>().ok()?.checked_sub(1)?)?.value.as_ref()?.as_bytes())
     }),
@@ -89,7 +89,7 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("idle_members GROUP", |r| text(r.group()?.members.iter().filter(|member| member.assigned.is_empty()).count())),
     ("assignment GROUP", |r| {
         let mut sizes: Vec<usize> = r.group()?.members.iter().map(|member| member.assigned.len()).collect();
-        sizes.sort_unstable();
+        sizes.stable_sort();
         text(sizes.iter().rev().map(usize::to_string).collect::<Vec<_>>().join(","))
     }),
     ("group_state GROUP", |r| text(&r.group()?.state)),
@@ -255,7 +255,7 @@ impl<'a> Reading<'a> {
         let partitions = self.facts.activity.acknowledged().iter().filter(|((topic, _), _)| topic == self.first);
         let mut times: Vec<_> =
             partitions.flat_map(|(_, batches)| batches).map(|batch| (batch.at, batch.pid)).collect();
-        times.sort_unstable();
+        times.stable_sort();
         let running = times.last().map(|(_, pid)| *pid).filter(|pid| self.facts.lab.world().is_alive(*pid));
         times.extend(running.map(|pid| (self.facts.lab.now(), pid)));
         let pauses = times.windows(2).filter(|pair| pair[0].1 == pair[1].1);
@@ -265,7 +265,7 @@ impl<'a> Reading<'a> {
     /// The longest time between the last acknowledgement of the topic's exited producers and the first one of the next.
     fn longest_without_producer_ms(self) -> u64 {
         let (lab, acknowledged) = (self.facts.lab, self.facts.activity.acknowledged());
-        let mut spans = BTreeMap::new();
+        let mut spans = OrderedMap::new();
         for batch in acknowledged.iter().filter(|((topic, _), _)| topic == self.first).flat_map(|(_, batches)| batches)
         {
             let end = if lab.world().is_alive(batch.pid) { lab.now() } else { batch.at };
@@ -273,7 +273,7 @@ impl<'a> Reading<'a> {
             *span = (span.0.min(batch.at), span.1.max(end));
         }
         let mut spans: Vec<_> = spans.into_values().chain([(lab.now(), lab.now())]).collect();
-        spans.sort_unstable();
+        spans.stable_sort();
         let (mut longest, mut until) = (0, spans[0].0);
         for (start, end) in spans {
             longest = longest.max(start.max(until).millis_since(until));

@@ -7,9 +7,9 @@ use crate::{
     messages::msg,
     task::{ADDRESS, Arguments},
 };
+use ottla_collections::OrderedSet;
 use ottla_lab::Command;
 use serde::Deserialize;
-use std::collections::BTreeSet;
 
 /// A tool that exits sooner than this, as after a usage error, has not waited for a broker.
 const WAIT_MS: u64 = 1_500;
@@ -48,7 +48,7 @@ impl AddressPredicate {
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             AddressPredicate::AskedEachBroker {} => {
-                let asked: BTreeSet<u16> = facts.alone().map(|(port, _)| port).collect();
+                let asked: OrderedSet<u16> = facts.alone().map(|(port, _)| port).collect();
                 let ports = facts.view.brokers.iter().map(|b| b.port).filter(|port| !asked.contains(port));
                 let left: Vec<String> = ports.map(|port| format!("localhost:{port}")).collect();
                 done_if(left.is_empty(), || msg!(goal_bootstrap_unused, addresses = left.join(", ")))

@@ -3,9 +3,9 @@
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_world::Pid;
 use serde::Deserialize;
-use std::collections::{BTreeMap, BTreeSet};
 
 /// A predicate about batching and compression.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -46,7 +46,7 @@ pub enum BatchingPredicate {
 #[derive(Clone, Debug, Default)]
 struct ProduceCost {
     records: u64,
-    requests: BTreeSet<(u64, i32)>,
+    requests: OrderedSet<(u64, i32)>,
 }
 
 impl BatchingPredicate {
@@ -77,7 +77,7 @@ impl BatchingPredicate {
 
 impl Facts<'_> {
     fn fewer_requests(&self, topic: &str, times: u32, records: u32) -> Verdict {
-        let mut spent: BTreeMap<Pid, ProduceCost> = BTreeMap::new();
+        let mut spent: OrderedMap<Pid, ProduceCost> = OrderedMap::new();
         for ((_, partition), batches) in self.activity.acknowledged().iter().filter(|((t, _), _)| t == topic) {
             for batch in batches {
                 let spent = spent.entry(batch.pid).or_default();
@@ -102,7 +102,7 @@ impl Facts<'_> {
 
     /// The codec with the fewest bytes per record. The error lists the codecs that have not been measured yet.
     fn sizes(&self, measured: &str, codecs: &[String], records: u32) -> Result<&'static str, String> {
-        let mut sizes: BTreeMap<&'static str, (u64, u64)> = BTreeMap::new();
+        let mut sizes: OrderedMap<&'static str, (u64, u64)> = OrderedMap::new();
         let places = self.activity.acknowledged().iter().filter(|((topic, _), _)| topic.starts_with(measured));
         for batch in places.flat_map(|(_, batches)| batches) {
             let (written, bytes) = sizes.entry(batch.codec).or_default();

@@ -3,10 +3,10 @@
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_lab::{AssignmentSpan, Generation};
 use ottla_world::{Pid, Time};
 use serde::Deserialize;
-use std::collections::{BTreeMap, BTreeSet};
 
 /// A predicate about consumers at work.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -66,7 +66,7 @@ const MEASURED_MS: u64 = 10_000;
 const SETTLED_MS: i64 = 1000;
 
 /// The owner of each partition.
-type Assignment = BTreeMap<(String, i32), Pid>;
+type Assignment = OrderedMap<(String, i32), Pid>;
 
 impl ConsumingPredicate {
     /// Describes the predicate in a sentence, assuming that it holds.
@@ -94,7 +94,7 @@ impl ConsumingPredicate {
             }
             ConsumingPredicate::MostForetold { topic, assignor } => {
                 facts.check_prediction(topic, assignor, assignor, 2, |now, _| {
-                    let mut of: BTreeMap<Pid, i64> = BTreeMap::new();
+                    let mut of: OrderedMap<Pid, i64> = OrderedMap::new();
                     now.values().for_each(|pid| *of.entry(*pid).or_default() += 1);
                     of.into_values().max().unwrap_or(0)
                 })
@@ -131,7 +131,7 @@ impl Facts<'_> {
     }
 
     fn booked_again(&self, topic: &str, orders: u32, wanted: std::ops::RangeInclusive<u32>) -> Verdict {
-        let mut times: BTreeMap<&str, u32> = BTreeMap::new();
+        let mut times: OrderedMap<&str, u32> = OrderedMap::new();
         for record in self.lab.book().into_iter().flat_map(|book| book.entries()).map(|entry| entry.record.as_str()) {
             if record.rsplit_once('-').is_some_and(|(of, _)| of == topic) {
                 *times.entry(record).or_default() += 1;
@@ -167,7 +167,7 @@ impl Facts<'_> {
                 msg!(goal_prediction_pending, name, number, assignor, members)
             }
         };
-        let groups: BTreeSet<&str> = self.generations(assignor).map(|one| one.group.as_str()).collect();
+        let groups: OrderedSet<&str> = self.generations(assignor).map(|one| one.group.as_str()).collect();
         for group in groups {
             let Some((at, now, before)) = self.assignment_of(group, members) else { continue };
             let truth = truth(&now, &before);
@@ -192,8 +192,8 @@ impl Facts<'_> {
             let then = |hold: &&&AssignmentSpan| hold.from <= moment && hold.to.is_none_or(|to| to > moment);
             holds.iter().filter(then).map(|hold| ((hold.topic.clone(), hold.partition), hold.pid)).collect()
         };
-        let moments: BTreeSet<Time> = holds.iter().map(|hold| hold.from).collect();
-        let whole = holds.iter().map(|hold| (&hold.topic, hold.partition)).collect::<BTreeSet<_>>().len();
+        let moments: OrderedSet<Time> = holds.iter().map(|hold| hold.from).collect();
+        let whole = holds.iter().map(|hold| (&hold.topic, hold.partition)).collect::<OrderedSet<_>>().len();
         let mut before = Assignment::new();
         for moment in moments {
             let now = at(moment);
@@ -201,7 +201,7 @@ impl Facts<'_> {
             if now.len() < whole {
                 continue;
             }
-            if now.values().collect::<BTreeSet<_>>().len() >= members {
+            if now.values().collect::<OrderedSet<_>>().len() >= members {
                 return Some((moment, now, before));
             }
             before = now;

@@ -2,6 +2,7 @@
 
 use super::{Verdict, connect::quote, topics::no_topic};
 use crate::{Facts, messages::msg};
+use ottla_collections::StableSort;
 use ottla_lab::{Document, LogRecord};
 use ottla_view::connect::{ConnectTask, ConnectorType};
 use serde::Deserialize;
@@ -141,7 +142,7 @@ impl Facts<'_> {
     fn newest_documents(&self, index: &str) -> Vec<(&String, &Document)> {
         let documents = self.lab.documents().and_then(|all| all.shared_indices().get(index));
         let mut all: Vec<_> = documents.into_iter().flatten().map(|(id, document)| (id, document.as_ref())).collect();
-        all.sort_by_key(|(_, document)| std::cmp::Reverse(document.sequence));
+        all.stable_sort_by_key(|(_, document)| std::cmp::Reverse(document.sequence));
         all
     }
 

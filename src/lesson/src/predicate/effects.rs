@@ -3,9 +3,9 @@
 
 use super::{Verdict, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_lab::Entry;
 use serde::Deserialize;
-use std::collections::{BTreeMap, BTreeSet};
 
 /// A predicate about effects.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -91,7 +91,7 @@ impl EffectPredicate {
 
 /// The number of records that one group entered more than once.
 fn repeated(entries: &[Entry]) -> u64 {
-    let mut times: BTreeMap<(&str, &str), u32> = BTreeMap::new();
+    let mut times: OrderedMap<(&str, &str), u32> = OrderedMap::new();
     entries.iter().for_each(|entry| *times.entry((&entry.record, &entry.by)).or_default() += 1);
     times.values().filter(|times| **times > 1).count() as u64
 }
@@ -108,7 +108,7 @@ const KILLED: u8 = 137;
 
 impl Facts<'_> {
     /// The partitions and offsets of a topic's records in the ledger, optionally only those that one group entered.
-    fn booked(&self, topic: &str, group: Option<&str>) -> BTreeSet<(i32, i64)> {
+    fn booked(&self, topic: &str, group: Option<&str>) -> OrderedSet<(i32, i64)> {
         let entries = self.lab.book().map_or(&[][..], |book| book.entries());
         let by = entries.iter().filter(|entry| group.is_none_or(|group| entry.by == group));
         let places = by.filter_map(|entry| place(&entry.record)).filter(|(name, ..)| *name == topic);
@@ -154,9 +154,9 @@ impl Facts<'_> {
     fn never_booked(&self, topic: &str, group: &str, passed: bool) -> Verdict {
         let booked = self.booked(topic, Some(group));
         let alive = |pid| self.lab.world().is_alive(pid);
-        let runs: BTreeSet<u32> = self.runs("order-processor", &[]).map(|run| run.pid.0).collect();
+        let runs: OrderedSet<u32> = self.runs("order-processor", &[]).map(|run| run.pid.0).collect();
         let reads = self.activity.reads().iter().filter(|read| read.topic == topic && runs.contains(&read.pid.0));
-        let held: BTreeSet<(i32, i64)> =
+        let held: OrderedSet<(i32, i64)> =
             reads.clone().filter(|read| alive(read.pid)).map(|read| (read.partition, read.offset)).collect();
         let lost = reads.map(|read| (read.partition, read.offset)).filter(|(partition, offset)| {
             let place = &(*partition, *offset);

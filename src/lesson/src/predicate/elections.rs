@@ -3,10 +3,10 @@
 
 use super::{Verdict, done_if, replication::NOTED_MS, topics::no_topic};
 use crate::{Facts, messages::msg};
+use ottla_collections::OrderedMap;
 use ottla_lab::{PartitionStep, protocol::NodeState};
 use ottla_world::{Fault, Signal, Time};
 use serde::Deserialize;
-use std::collections::BTreeMap;
 
 /// A predicate about elections.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -160,7 +160,7 @@ impl Facts<'_> {
     }
 
     fn leader_changes(&self, topic: &str) -> u64 {
-        let mut leaders: BTreeMap<i32, i32> = BTreeMap::new();
+        let mut leaders: OrderedMap<i32, i32> = OrderedMap::new();
         let mut changes = 0;
         for step in self.steps(topic) {
             if let Some(leader) = step.after.leader {

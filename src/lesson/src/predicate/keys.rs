@@ -2,8 +2,9 @@
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
+use ottla_collections::OrderedMap;
 use serde::Deserialize;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// A predicate about keys.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -72,8 +73,8 @@ impl KeyPredicate {
 }
 
 impl Facts<'_> {
-    fn places_of_keys(&self, topic: &str) -> BTreeMap<Option<String>, BTreeSet<i32>> {
-        let mut places: BTreeMap<Option<String>, BTreeSet<i32>> = BTreeMap::new();
+    fn places_of_keys(&self, topic: &str) -> OrderedMap<Option<String>, BTreeSet<i32>> {
+        let mut places: OrderedMap<Option<String>, BTreeSet<i32>> = OrderedMap::new();
         for record in self.written_since_created(topic) {
             places.entry(record.key.clone()).or_default().insert(record.partition);
         }
@@ -81,7 +82,7 @@ impl Facts<'_> {
     }
 
     fn predicted(&self, topic: &str, at_least: u32) -> Verdict {
-        let mut first: BTreeMap<&str, bool> = BTreeMap::new();
+        let mut first: OrderedMap<&str, bool> = OrderedMap::new();
         for record in self.written_since_created(topic) {
             if let Some(key) = &record.key {
                 first.entry(key).or_insert_with(|| record.value.trim().parse() == Ok(record.partition));

@@ -3,10 +3,10 @@
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
+use ottla_collections::{OrderedMap, StableSort};
 use ottla_lab::{AssignmentSpan, MemberEvent, MemberStep};
 use ottla_world::{Pid, Time};
 use serde::Deserialize;
-use std::collections::BTreeMap;
 
 /// A predicate about members of groups.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -168,13 +168,13 @@ impl<'a> Facts<'a> {
     }
 
     fn consumption_paused(&self, group: &str, at_least_ms: u64) -> Verdict {
-        let mut by_member: BTreeMap<Pid, Vec<(Time, Time)>> = BTreeMap::new();
+        let mut by_member: OrderedMap<Pid, Vec<(Time, Time)>> = OrderedMap::new();
         for hold in self.holds(group) {
             by_member.entry(hold.pid).or_default().push((hold.from, hold.to.unwrap_or(Time::MAX)));
         }
         let mut longest = None;
         for (pid, spans) in &mut by_member {
-            spans.sort();
+            spans.stable_sort();
             let mut busy_until = spans[0].1;
             for (from, to) in spans.iter().copied() {
                 let left = |step: &MemberStep| {
@@ -252,7 +252,7 @@ impl<'a> Facts<'a> {
 
     fn restarted(&self, group: &str) -> Verdict {
         let mut ended: Vec<(&str, i32)> = Vec::new();
-        let mut last: BTreeMap<Pid, (&str, i32)> = BTreeMap::new();
+        let mut last: OrderedMap<Pid, (&str, i32)> = OrderedMap::new();
         let mut came_back = None;
         for step in self.member_steps(group) {
             match &step.what {

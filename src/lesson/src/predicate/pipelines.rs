@@ -3,6 +3,7 @@
 
 use super::{Verdict, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
+use ottla_collections::OrderedMap;
 use ottla_lab::LogRecord;
 use ottla_world::{Pid, Time};
 use serde::Deserialize;
@@ -123,8 +124,8 @@ impl Facts<'_> {
     }
 
     /// For each distinct document text in an index, the number of documents with it and their highest version.
-    fn documents(&self, index: &str) -> BTreeMap<String, (u32, u64)> {
-        let mut all: BTreeMap<String, (u32, u64)> = BTreeMap::new();
+    fn documents(&self, index: &str) -> OrderedMap<String, (u32, u64)> {
+        let mut all: OrderedMap<String, (u32, u64)> = OrderedMap::new();
         let documents = self.lab.documents().and_then(|documents| documents.shared_indices().get(index));
         for document in documents.into_iter().flat_map(|index| index.values()) {
             let (times, version) = all.entry(document.text.clone()).or_default();
@@ -160,7 +161,7 @@ impl Facts<'_> {
         let Some(records) = self.records_of(from) else { return Verdict::Missing(no_topic(from)) };
         let Some(counts) = self.records_of(to) else { return Verdict::Missing(no_topic(to)) };
         let text = |bytes: Option<&[u8]>| String::from_utf8_lossy(bytes.unwrap_or_default()).into_owned();
-        let mut wanted: BTreeMap<String, u64> = BTreeMap::new();
+        let mut wanted: OrderedMap<String, u64> = OrderedMap::new();
         records.iter().for_each(|(_, record)| *wanted.entry(text(record.key.as_deref())).or_default() += 1);
         let last = counts.iter().map(|(_, record)| (text(record.key.as_deref()), text(record.value.as_deref())));
         let found: BTreeMap<String, String> = last.collect();
@@ -184,7 +185,7 @@ impl Facts<'_> {
         if written < u64::from(at_least) {
             return Verdict::Missing(msg!(goal_records_produced, count = written, wanted = at_least));
         }
-        let mut read: BTreeMap<Pid, u64> = BTreeMap::new();
+        let mut read: OrderedMap<Pid, u64> = OrderedMap::new();
         let reads = self.activity.reads().iter().filter(|read| read.topic == topic);
         reads.for_each(|one| *read.entry(one.pid).or_default() += 1);
         let late = self.activity.commands().iter().filter(|command| command.at > last);

@@ -3,10 +3,10 @@
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_lab::{MemberEvent, protocol::GroupRow};
 use ottla_world::{Pid, Time};
 use serde::Deserialize;
-use std::collections::{BTreeMap, BTreeSet};
 
 /// A predicate about groups' offsets.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -251,7 +251,8 @@ impl Facts<'_> {
         let Some(group) = self.view.groups.iter().find(|row| row.id == id) else {
             return Verdict::Missing(msg!(goal_no_group, group = id));
         };
-        let moments: BTreeSet<u64> = group.past.iter().flat_map(|past| past.points.iter().map(|(at, _)| *at)).collect();
+        let moments: OrderedSet<u64> =
+            group.past.iter().flat_map(|past| past.points.iter().map(|(at, _)| *at)).collect();
         let worst = moments.into_iter().map(|at| (Self::lag(group, at), at)).max_by_key(|(lag, at)| (*lag, *at));
         let (max, at_us) = worst.unwrap_or((0, 0));
         let now = Self::lag(group, self.view.now_us);
@@ -259,7 +260,7 @@ impl Facts<'_> {
             let holds = self.holds(id);
             let then =
                 holds.iter().filter(|h| h.from.as_micros() <= at_us && h.to.is_none_or(|to| to.as_micros() > at_us));
-            then.map(|hold| hold.pid).collect::<BTreeSet<_>>().len()
+            then.map(|hold| hold.pid).collect::<OrderedSet<_>>().len()
         };
         let (then, today) = (members(at_us), members(self.view.now_us));
         let is_small = now <= today as i64;
@@ -307,7 +308,7 @@ impl Facts<'_> {
     }
 
     fn given_twice(&self, group: &str) -> u64 {
-        let mut to: BTreeMap<(&str, i32, i64), BTreeSet<Pid>> = BTreeMap::new();
+        let mut to: OrderedMap<(&str, i32, i64), OrderedSet<Pid>> = OrderedMap::new();
         for record in self.activity.story().handed().iter().filter(|r| self.group_of(r.pid) == Some(group)) {
             to.entry((&record.topic, record.partition, record.offset)).or_default().insert(record.pid);
         }

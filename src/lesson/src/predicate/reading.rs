@@ -3,10 +3,11 @@
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
+use ottla_collections::OrderedMap;
 use ottla_lab::ObservedRecord;
 use ottla_world::Pid;
 use serde::Deserialize;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// A predicate about start offsets and ordering.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -176,8 +177,8 @@ impl<'a> Facts<'a> {
         })
     }
 
-    fn by_consumer(&self, topic: &str) -> BTreeMap<Pid, Vec<&'a ObservedRecord>> {
-        let mut all: BTreeMap<Pid, Vec<&ObservedRecord>> = BTreeMap::new();
+    fn by_consumer(&self, topic: &str) -> OrderedMap<Pid, Vec<&'a ObservedRecord>> {
+        let mut all: OrderedMap<Pid, Vec<&ObservedRecord>> = OrderedMap::new();
         for record in self.handed(topic) {
             all.entry(record.pid).or_default().push(record);
         }
@@ -205,7 +206,7 @@ impl<'a> Facts<'a> {
         let consumers = self.by_consumer(topic);
         let mut max = 0;
         for records in consumers.values() {
-            let mut of_key: BTreeMap<&str, (u64, i64)> = BTreeMap::new();
+            let mut of_key: OrderedMap<&str, (u64, i64)> = OrderedMap::new();
             for record in records {
                 let Some(key) = &record.key else { continue };
                 let (count, newest) = of_key.entry(key).or_insert((0, i64::MIN));

@@ -3,9 +3,9 @@
 
 use super::{Verdict, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
+use ottla_collections::OrderedMap;
 use ottla_world::Time;
 use serde::Deserialize;
-use std::collections::BTreeMap;
 
 /// A predicate about records.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -103,7 +103,7 @@ impl Facts<'_> {
     }
 
     fn max_read(&self, topic: &str) -> u64 {
-        let mut by_consumer: BTreeMap<u32, u64> = BTreeMap::new();
+        let mut by_consumer: OrderedMap<u32, u64> = OrderedMap::new();
         for read in self.activity.reads().iter().filter(|r| r.topic == topic) {
             *by_consumer.entry(read.pid.0).or_default() += 1;
         }

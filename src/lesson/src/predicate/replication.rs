@@ -3,10 +3,10 @@
 
 use super::{Verdict, comma_separated, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
+use ottla_collections::OrderedMap;
 use ottla_lab::{Acknowledged, EmptyFetch};
 use ottla_world::{Fault, Signal, Time};
 use serde::Deserialize;
-use std::collections::BTreeMap;
 
 /// A predicate about replication.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -163,7 +163,7 @@ fn ends_process(fault: &Fault) -> bool {
 impl Facts<'_> {
     fn leaves(&self, topic: &str) -> Vec<Leave> {
         let mut leaves: Vec<Leave> = Vec::new();
-        let mut joined: BTreeMap<(i32, i32), Time> = BTreeMap::new();
+        let mut joined: OrderedMap<(i32, i32), Time> = OrderedMap::new();
         for step in self.activity.partition_steps().iter().filter(|step| step.topic == topic) {
             let Some(before) = &step.before else { continue };
             for node in step.after.isr.iter().filter(|node| !before.isr.contains(node)) {
@@ -246,7 +246,7 @@ impl Facts<'_> {
         let mut max = 0;
         for p in &row.partitions {
             let strips = self.view.brokers.iter().flat_map(|b| b.replicas.iter().map(move |r| (b.id, r)));
-            let ends: BTreeMap<i32, i64> = strips
+            let ends: OrderedMap<i32, i64> = strips
                 .filter(|(_, r)| r.topic == topic && r.partition == p.partition)
                 .map(|(id, r)| (id, r.log_end_offset))
                 .collect();

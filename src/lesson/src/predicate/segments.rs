@@ -2,10 +2,10 @@
 
 use super::{Verdict, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
+use ottla_collections::OrderedSet;
 use ottla_lab::{LogRecord, ObservedRecord};
 use ottla_world::Time;
 use serde::Deserialize;
-use std::collections::BTreeSet;
 
 /// A predicate about segments.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -92,7 +92,7 @@ impl Log {
 
     /// The first record before the active segment whose key occurs again before that segment.
     fn superseded(&self) -> Option<&LogRecord> {
-        let mut later = BTreeSet::new();
+        let mut later = OrderedSet::new();
         let below = self.records.iter().filter(|r| r.segment < self.active);
         let mut found = None;
         for record in below.rev() {

@@ -2,10 +2,10 @@
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_lab::{AcknowledgeType, AcknowledgedRecord, AcquiredRecord};
 use ottla_world::Pid;
 use serde::Deserialize;
-use std::collections::{BTreeMap, BTreeSet};
 
 /// A predicate about share groups.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -57,11 +57,11 @@ impl SharingPredicate {
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             SharingPredicate::PartitionShared { topic, members } => {
-                let mut readers: BTreeMap<(&str, i32), BTreeSet<Pid>> = BTreeMap::new();
+                let mut readers: OrderedMap<(&str, i32), OrderedSet<Pid>> = OrderedMap::new();
                 for acquired in facts.acquired(topic) {
                     readers.entry((&acquired.group, acquired.partition)).or_default().insert(acquired.pid);
                 }
-                let max = readers.values().map(BTreeSet::len).max().unwrap_or(0) as u64;
+                let max = readers.values().map(OrderedSet::len).max().unwrap_or(0) as u64;
                 done_if(max >= u64::from(*members), || {
                     msg!(goal_partition_shared, count = max, wanted = members, topic)
                 })

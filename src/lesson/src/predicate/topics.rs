@@ -2,9 +2,9 @@
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
+use ottla_collections::OrderedSet;
 use ottla_lab::protocol::TopicRow;
 use serde::Deserialize;
-use std::collections::BTreeSet;
 
 /// A predicate about topics.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -124,7 +124,7 @@ impl Facts<'_> {
             creations.any(|creation| creation.topics.iter().any(|name| name == topic))
         };
         let written = self.activity.acknowledged().keys().map(|(topic, _)| topic.as_str());
-        let written: BTreeSet<&str> = written.filter(|topic| self.topic(topic).is_some() && !asked(topic)).collect();
+        let written: OrderedSet<&str> = written.filter(|topic| self.topic(topic).is_some() && !asked(topic)).collect();
         written.len() as u64
     }
 

@@ -3,10 +3,10 @@
 
 use super::{Verdict, done_if, topics::no_topic};
 use crate::{Facts, messages::msg};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_lab::protocol::{RecordCell, ReplicaStrip, TransactionOutcome};
 use ottla_world::Pid;
 use serde::Deserialize;
-use std::collections::{BTreeMap, BTreeSet};
 
 /// A predicate about transactions.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -80,7 +80,7 @@ impl TransactionPredicate {
             }
             TransactionPredicate::NothingHangs { topic } => facts.nothing_hangs(topic),
             TransactionPredicate::UncommittedRead { topic } => {
-                let loose: BTreeSet<(i32, i64)> =
+                let loose: OrderedSet<(i32, i64)> =
                     facts.with_fate(topic, |fate| fate != TransactionOutcome::Committed).collect();
                 let mut reads = facts.activity.reads().iter().filter(|read| read.topic == *topic);
                 done_if(reads.any(|read| loose.contains(&(read.partition, read.offset))), || {
@@ -152,13 +152,14 @@ impl Facts<'_> {
     }
 
     fn aborted_skipped(&self, topic: &str) -> Verdict {
-        let aborted: BTreeSet<(i32, i64)> = self.with_fate(topic, |fate| fate == TransactionOutcome::Aborted).collect();
-        let mut read: BTreeMap<Pid, BTreeSet<(i32, i64)>> = BTreeMap::new();
+        let aborted: OrderedSet<(i32, i64)> =
+            self.with_fate(topic, |fate| fate == TransactionOutcome::Aborted).collect();
+        let mut read: OrderedMap<Pid, OrderedSet<(i32, i64)>> = OrderedMap::new();
         for record in self.activity.reads().iter().filter(|read| read.topic == topic) {
             read.entry(record.pid).or_default().insert((record.partition, record.offset));
         }
         let skipped = read.values().any(|read| {
-            aborted.is_disjoint(read)
+            aborted.iter().all(|place| !read.contains(place))
                 && aborted.iter().any(|(partition, offset)| {
                     let of = |at: &&(i32, i64)| at.0 == *partition;
                     read.iter().filter(of).any(|at| at.1 < *offset) && read.iter().filter(of).any(|at| at.1 > *offset)
@@ -168,9 +169,9 @@ impl Facts<'_> {
     }
 
     /// How often each record of `from` occurs among the committed records of `to`, by key and value.
-    fn copies(&self, from: &str, to: &str) -> BTreeMap<KeyAndValue<'_>, u64> {
+    fn copies(&self, from: &str, to: &str) -> OrderedMap<KeyAndValue<'_>, u64> {
         let read = self.leading(from).flat_map(|r| &r.cells);
-        let mut copies: BTreeMap<KeyAndValue<'_>, u64> = read.map(|cell| (key_and_value(cell), 0)).collect();
+        let mut copies: OrderedMap<KeyAndValue<'_>, u64> = read.map(|cell| (key_and_value(cell), 0)).collect();
         for cell in self.leading(to).flat_map(|r| &r.cells) {
             if matches!(cell.fate, None | Some(TransactionOutcome::Committed))
                 && let Some(times) = copies.get_mut(&key_and_value(cell))

@@ -8,14 +8,14 @@ use crate::PartitionLog;
 use crate::names::LOG_SUFFIX;
 use crate::segment::Headers;
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_records::{Limits, RecordError};
 use ottla_world::Disk;
-use std::collections::BTreeMap;
 
 /// A map from each record key to its latest offset.
 #[derive(Debug, Default)]
 pub(super) struct OffsetMap {
-    offsets: BTreeMap<Bytes, i64>,
+    offsets: OrderedMap<Bytes, i64>,
     latest_offset: i64,
 }
 
@@ -29,7 +29,7 @@ impl OffsetMap {
         end: i64,
         max_keys: u64,
     ) -> Result<Self, RecordError> {
-        let mut map = Self { offsets: BTreeMap::new(), latest_offset: start - 1 };
+        let mut map = Self { offsets: OrderedMap::new(), latest_offset: start - 1 };
         let mut transactions = CleanedTransactions::default();
         transactions.add_aborted_transactions(log.producers.aborted_transactions(start, end));
         for (index, segment) in log.closed.iter().enumerate() {

@@ -5,8 +5,9 @@
 
 use crate::AbortedTransaction;
 use crate::segment::end_transaction_marker;
+use ottla_collections::{OrderedMap, OrderedSet, StableSort};
 use ottla_records::Batch;
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::VecDeque;
 
 /// Whether transaction state allows a batch to be discarded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -23,9 +24,9 @@ pub(super) struct CleanedTransactions {
     /// Aborted transactions that the pass has not reached, sorted by first offset.
     pending_aborted: VecDeque<AbortedTransaction>,
     /// Ongoing aborted transactions by producer ID, each with a flag for whether one of its batches was seen.
-    aborted: BTreeMap<i64, (AbortedTransaction, bool)>,
+    aborted: OrderedMap<i64, (AbortedTransaction, bool)>,
     /// The IDs of producers with a batch in an ongoing transaction that was not aborted.
-    committed: BTreeSet<i64>,
+    committed: OrderedSet<i64>,
     /// Aborted transactions that still had a batch. They stay in the transaction index for consumers.
     retained: Vec<AbortedTransaction>,
 }
@@ -33,9 +34,9 @@ pub(super) struct CleanedTransactions {
 impl CleanedTransactions {
     /// Adds the aborted transactions of the next range to be read.
     pub(super) fn add_aborted_transactions(&mut self, transactions: impl Iterator<Item = AbortedTransaction>) {
-        let pending_offsets: BTreeSet<i64> = self.pending_aborted.iter().map(|txn| txn.first_offset).collect();
+        let pending_offsets: OrderedSet<i64> = self.pending_aborted.iter().map(|txn| txn.first_offset).collect();
         self.pending_aborted.extend(transactions.filter(|txn| !pending_offsets.contains(&txn.first_offset)));
-        self.pending_aborted.make_contiguous().sort_by_key(|txn| txn.first_offset);
+        self.pending_aborted.make_contiguous().stable_sort_by_key(|txn| txn.first_offset);
     }
 
     /// Classifies a batch. Batches must be passed in offset order.

@@ -6,15 +6,15 @@ use super::{
     AbortedTransaction, BatchMetadata, CompletedTransaction, ProducerState, ProducerStateManager, VerificationCheck,
 };
 use crate::{AppendOrigin, LogError};
+use ottla_collections::OrderedMap;
 use ottla_records::{BatchHeader, EndTransactionMarker, NO_PRODUCER_EPOCH};
 use ottla_world::mutation::{self, Mutation};
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// Producer state updates to apply after an append.
 #[derive(Debug, Default)]
 pub(crate) struct ProducerUpdates {
-    updated: BTreeMap<i64, ProducerState>,
+    updated: OrderedMap<i64, ProducerState>,
     /// The first offset and producer ID of each transaction that this append starts.
     started: Vec<(i64, i64)>,
     completed: Vec<CompletedTransaction>,

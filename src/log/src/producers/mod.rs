@@ -16,7 +16,7 @@ pub use state::{BatchMetadata, ProducerState};
 pub use verification::{FirstBatch, Verification, VerificationGuard};
 pub(crate) use verification::{VerificationCheck, Verifications};
 
-use std::collections::BTreeMap;
+use ottla_collections::OrderedMap;
 use std::sync::Arc;
 
 /// An aborted transaction, whose records `read_committed` consumers skip (`AbortedTxn`).
@@ -44,11 +44,11 @@ pub(crate) struct CompletedTransaction {
 /// The producer state of one partition. Clones share their data until it is modified.
 #[derive(Debug, Clone, Default)]
 pub struct ProducerStateManager {
-    producers: Arc<BTreeMap<i64, ProducerState>>,
+    producers: Arc<OrderedMap<i64, ProducerState>>,
     /// First offset of each open transaction, with its producer.
-    ongoing: Arc<BTreeMap<i64, i64>>,
+    ongoing: Arc<OrderedMap<i64, i64>>,
     /// First and last offset of transactions whose marker is not below the high watermark yet.
-    unreplicated: Arc<BTreeMap<i64, i64>>,
+    unreplicated: Arc<OrderedMap<i64, i64>>,
     aborted: Arc<Vec<AbortedTransaction>>,
 }
 

@@ -5,8 +5,8 @@
 
 use super::{ProducerState, ProducerStateManager};
 use crate::LogError;
+use ottla_collections::OrderedMap;
 use ottla_records::BatchHeader;
-use std::collections::BTreeMap;
 
 /// Identifies one verification with the transaction coordinator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -37,7 +37,7 @@ struct Entry {
 /// Pending verifications by producer ID.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Verifications {
-    entries: BTreeMap<i64, Entry>,
+    entries: OrderedMap<i64, Entry>,
     last_guard_id: u64,
 }
 

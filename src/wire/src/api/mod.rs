@@ -6,6 +6,7 @@
 mod zookeeper;
 
 use kafka_protocol::messages::ApiKey;
+use ottla_collections::StableSort;
 
 use crate::frame::STREAMS_APIS;
 pub use crate::frame::codec_versions;
@@ -170,7 +171,7 @@ pub fn advertised(role: Role) -> impl Iterator<Item = (i16, i16, i16)> {
     };
     let streams = if role == Role::Broker { &STREAMS_APIS[..] } else { &[] };
     let mut entries: Vec<_> = table(role).iter().map(to_entry).chain(streams.iter().copied()).collect();
-    entries.sort_unstable();
+    entries.stable_sort();
     entries.into_iter()
 }
 

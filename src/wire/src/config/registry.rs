@@ -1,6 +1,7 @@
 //! Config lookup by name. The keys of each kind are unique and sorted by name.
 
 use super::{ConfigKey, broker, client, topic};
+use ottla_collections::StableSort;
 use std::{collections::BTreeMap, sync::LazyLock};
 
 /// The component that a config belongs to.
@@ -28,7 +29,7 @@ static ADMIN: Keys = LazyLock::new(|| sorted(client::ADMIN));
 
 fn sorted(tables: &'static [&'static [ConfigKey]]) -> Vec<&'static ConfigKey> {
     let mut keys: Vec<&ConfigKey> = tables.iter().copied().flatten().collect();
-    keys.sort_unstable_by_key(|key| key.name);
+    keys.stable_sort_by_key(|key| key.name);
     keys
 }
 

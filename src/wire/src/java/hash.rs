@@ -2,6 +2,8 @@
 //!
 //! String hashes match Java's, including for characters outside the Basic Multilingual Plane.
 
+use ottla_collections::StableSort;
+
 /// Computes Java's `String.hashCode` over the string's UTF-16 code units.
 pub fn string_hash(text: &str) -> i32 {
     text.encode_utf16().fold(0i32, |hash, unit| hash.wrapping_mul(31).wrapping_add(i32::from(unit)))
@@ -47,7 +49,7 @@ pub fn order_by_hash<T>(keys: &mut [T], hash: impl Fn(&T) -> i32, min: u64) {
     let count = keys.len() as u64;
     let capacity = count.next_power_of_two().max(min);
     let capacity = if 4 * count > 3 * capacity { 2 * capacity } else { capacity };
-    keys.sort_by_key(|key| {
+    keys.stable_sort_by_key(|key| {
         let hash = hash(key) as u32;
         u64::from(hash ^ (hash >> 16)) & (capacity - 1)
     });
@@ -62,7 +64,7 @@ pub fn order_as_timeline<T>(keys: &mut [T], hash: impl Fn(&T) -> i32) {
         bits += 1;
     }
     keys.reverse();
-    keys.sort_by_key(|key| i64::from(hash(key)).wrapping_mul(MULTIPLIER).cast_unsigned() >> (64 - bits));
+    keys.stable_sort_by_key(|key| i64::from(hash(key)).wrapping_mul(MULTIPLIER).cast_unsigned() >> (64 - bits));
 }
 
 #[cfg(test)]

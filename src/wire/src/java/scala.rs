@@ -2,6 +2,7 @@
 //!
 //! The order matches Scala 2.13 unless two keys have the same hash.
 
+use ottla_collections::StableSort;
 use std::collections::BTreeMap;
 
 /// Sorts keys into the iteration order of a `mutable.HashMap`. Its table doubles at a load factor of 0.75, and each bucket is
@@ -11,7 +12,7 @@ pub fn order_as_mutable_map<T>(keys: &mut [T], hash: impl Fn(&T) -> i32) {
     while 4 * keys.len() >= 3 * buckets {
         buckets *= 2;
     }
-    keys.sort_by_key(|key| {
+    keys.stable_sort_by_key(|key| {
         let hash = hash(key) as u32;
         let hash = hash ^ (hash >> 16);
         (hash as usize & (buckets - 1), hash as i32)

@@ -4,7 +4,8 @@
 //! only once.
 
 use bytes::Bytes;
-use std::{cell::RefCell, collections::BTreeMap};
+use ottla_collections::OrderedMap;
+use std::cell::RefCell;
 use twox_hash::XxHash3_128;
 
 /// Bytes in one extent: 32 KiB.
@@ -46,7 +47,7 @@ const MIN_CHANGES: usize = 64;
 
 #[derive(Debug, Default)]
 struct Pool {
-    by_hash: BTreeMap<u128, Bytes>,
+    by_hash: OrderedMap<u128, Bytes>,
     /// The number of extents added or released since unused extents were last freed.
     changes: usize,
 }

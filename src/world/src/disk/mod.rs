@@ -23,7 +23,8 @@ pub use extent::{EXTENT_BYTES, Extent};
 use crate::{Digest, Rng};
 use bytes::Bytes;
 use file::File;
-use std::{collections::BTreeMap, sync::Arc};
+use ottla_collections::OrderedMap;
+use std::sync::Arc;
 use thiserror::Error;
 
 /// A disk I/O error.
@@ -43,7 +44,7 @@ pub enum DiskError {
 /// The disk of one host. Paths are `/`-separated, and are either absolute or relative to the host's root directory.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
-    files: BTreeMap<Arc<str>, File>,
+    files: OrderedMap<Arc<str>, File>,
     /// The total size of all files that are not preinstalled.
     used_bytes: u64,
     /// The number of files with unflushed changes.

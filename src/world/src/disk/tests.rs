@@ -1,6 +1,7 @@
 //! Tests of disk durability, change tracking and faults.
 
 use super::*;
+use std::collections::BTreeMap;
 
 fn after_power_cut(disk: &Disk) -> Vec<(String, Vec<u8>)> {
     let mut disk = disk.clone();

@@ -7,7 +7,7 @@ use crate::{
     HostId,
     disk::{Allowance, Content, EXTENT_BYTES, LOW_BYTES},
 };
-use std::collections::BTreeSet;
+use ottla_collections::OrderedSet;
 
 /// The space beyond the budget that is reserved for essential files.
 const RESERVE_BYTES: u64 = 64 << 20;
@@ -70,7 +70,7 @@ impl World {
     }
 
     fn unique_bytes(&self, hosts: &[HostId]) -> u64 {
-        let mut extents = BTreeSet::new();
+        let mut extents = OrderedSet::new();
         let contents = || hosts.iter().flat_map(|host| self.disk(*host).contents());
         extents.extend(contents().flat_map(Content::extents).map(crate::Extent::hash));
         extents.len() as u64 * EXTENT_BYTES + contents().map(|file| file.len() % EXTENT_BYTES).sum::<u64>()

@@ -6,7 +6,7 @@
 use super::{World, network::Segment};
 use crate::{ConnectionId, HostId, Input, Pid};
 use bytes::Bytes;
-use std::collections::BTreeMap;
+use ottla_collections::OrderedMap;
 
 /// The pseudo-PID that owns the client end of external connections. No process has this ID.
 const EXTERNAL_PID: Pid = Pid(0);
@@ -17,7 +17,7 @@ pub(super) struct ExternalClients {
     /// Inputs waiting for [`World::take_outside`], in order.
     inputs: Vec<Input>,
     /// The number of inbound frames that no process has read yet, per connection.
-    unread: BTreeMap<ConnectionId, u32>,
+    unread: OrderedMap<ConnectionId, u32>,
 }
 
 impl ExternalClients {

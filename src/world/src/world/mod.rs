@@ -31,8 +31,10 @@ use disk_budget::DiskBudget;
 use event::Event;
 use external::ExternalClients;
 use network::Connection;
+use ottla_collections::OrderedMap;
 use queue::Queue;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
+use std::collections::VecDeque;
 use streams::Pipe;
 
 /// The initial configuration of a world.
@@ -117,17 +119,17 @@ pub struct World {
     ids: Ids,
     hosts: Vec<Host>,
     budget: Option<DiskBudget>,
-    ports: BTreeMap<u16, HostId>,
+    ports: OrderedMap<u16, HostId>,
     listeners: Listeners,
     containers: Containers,
-    links: BTreeMap<(HostId, HostId), Link>,
-    connections: BTreeMap<ConnectionId, Connection>,
-    slots: BTreeMap<Pid, Slot>,
+    links: OrderedMap<(HostId, HostId), Link>,
+    connections: OrderedMap<ConnectionId, Connection>,
+    slots: OrderedMap<Pid, Slot>,
     infos: BTreeMap<Pid, ProcessInfo>,
-    flushes: BTreeMap<FlushId, PendingFlush>,
+    flushes: OrderedMap<FlushId, PendingFlush>,
     terminals: Vec<Terminal>,
-    pipes: BTreeMap<PipeId, Pipe>,
-    captures: BTreeMap<CaptureId, Vec<u8>>,
+    pipes: OrderedMap<PipeId, Pipe>,
+    captures: OrderedMap<CaptureId, Vec<u8>>,
     /// Pending requests from `Context::ask_host`.
     host_requests: Vec<(Pid, Vec<String>)>,
     external_clients: ExternalClients,
@@ -157,17 +159,17 @@ impl World {
             ids: Ids::default(),
             hosts: Vec::new(),
             budget: None,
-            ports: BTreeMap::new(),
-            listeners: BTreeMap::new(),
+            ports: OrderedMap::new(),
+            listeners: OrderedMap::new(),
             containers: Containers::default(),
-            links: BTreeMap::new(),
-            connections: BTreeMap::new(),
-            slots: BTreeMap::new(),
+            links: OrderedMap::new(),
+            connections: OrderedMap::new(),
+            slots: OrderedMap::new(),
             infos: BTreeMap::new(),
-            flushes: BTreeMap::new(),
+            flushes: OrderedMap::new(),
             terminals: Vec::new(),
-            pipes: BTreeMap::new(),
-            captures: BTreeMap::new(),
+            pipes: OrderedMap::new(),
+            captures: OrderedMap::new(),
             host_requests: Vec::new(),
             external_clients: ExternalClients::default(),
             trace: None,

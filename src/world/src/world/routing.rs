@@ -5,9 +5,10 @@ use crate::{
     ConnectError, HostId, Pid, Resolver, TraceEvent,
     containers::{Interface, Target},
 };
+use ottla_collections::OrderedMap;
 
 /// The listeners, by port and host.
-pub(crate) type Listeners = std::collections::BTreeMap<(u16, HostId), Listener>;
+pub(crate) type Listeners = OrderedMap<(u16, HostId), Listener>;
 
 /// A process that accepts connections on a port.
 #[derive(Clone, Copy, Debug)]

@@ -11,6 +11,7 @@ mod tests;
 use crate::quorum::History;
 use crate::tree::Tree;
 use crate::txn::Txn;
+use ottla_collections::StableSort;
 use ottla_world::{Disk, DiskError, Rng};
 
 /// The number of snapshots to retain, along with the logs that follow them (`autopurge.snapRetainCount`).
@@ -75,7 +76,7 @@ impl Storage {
         let prefix = format!("{}/{kind}", self.dir);
         let number = |path: &str| i64::from_str_radix(path.strip_prefix(&prefix)?, 16).ok();
         let mut files: Vec<_> = disk.list(&prefix).filter_map(|path| Some((number(path)?, path.to_owned()))).collect();
-        files.sort();
+        files.stable_sort();
         files
     }
 

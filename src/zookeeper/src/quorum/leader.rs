@@ -5,6 +5,7 @@
 use super::{Packet, first_zxid};
 use crate::jute::Writer;
 use crate::server::Primary;
+use ottla_collections::StableSort;
 use ottla_world::{ConnectionId, Context, Time};
 use std::collections::BTreeMap;
 
@@ -74,7 +75,7 @@ impl Leader {
     pub(crate) fn flushed_by_majority(&self, own: i64) -> i64 {
         let synced = self.learners.values().filter(|learner| learner.stage == Stage::Synced);
         let mut acked: Vec<i64> = synced.map(|learner| learner.acked).chain([own]).collect();
-        acked.sort_unstable_by(|a, b| b.cmp(a));
+        acked.stable_sort_by(|a, b| b.cmp(a));
         acked.get(self.majority - 1).copied().unwrap_or(0)
     }
 

@@ -1,7 +1,7 @@
 //! `awk` arrays. `for (key in array)` iterates in the hash order of Debian's `mawk`.
 
 use super::value::Value;
-use std::collections::BTreeMap;
+use ottla_collections::{OrderedMap, StableSort};
 
 /// The initial number of hash buckets.
 const INITIAL_BUCKETS: u32 = 64;
@@ -19,7 +19,7 @@ struct Element {
 /// An associative array.
 #[derive(Clone, Debug, Default)]
 pub struct Array {
-    elements: BTreeMap<String, Element>,
+    elements: OrderedMap<String, Element>,
     access_count: u64,
     /// Whether the array has ever been indexed by a string.
     has_string_keys: bool,
@@ -70,7 +70,7 @@ impl Array {
         };
         let mut keys: Vec<_> =
             self.elements.iter().map(|(key, element)| (sort_key(key, element), key.clone())).collect();
-        keys.sort();
+        keys.stable_sort();
         keys.into_iter().map(|(_, key)| key).collect()
     }
 }

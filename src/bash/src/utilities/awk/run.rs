@@ -14,7 +14,8 @@ use crate::{
         regex::{Dialect, Flags, Regex},
     },
 };
-use std::{collections::BTreeMap, sync::Arc};
+use ottla_collections::OrderedMap;
+use std::sync::Arc;
 
 /// The step limit for one record, or for the `BEGIN` or `END` rules. Processing 16 bytes of text costs one step.
 const MAX_STEPS: u64 = 1_000_000;
@@ -37,16 +38,16 @@ struct Local {
 #[derive(Clone, Debug, Default)]
 pub struct Machine {
     pub(super) program: Arc<Program>,
-    variables: BTreeMap<String, Value>,
-    pub(super) arrays: BTreeMap<String, Array>,
-    calls: Vec<BTreeMap<String, Local>>,
+    variables: OrderedMap<String, Value>,
+    pub(super) arrays: OrderedMap<String, Array>,
+    calls: Vec<OrderedMap<String, Local>>,
     /// The current function's return value.
     pub(super) return_value: Value,
     pub(super) record: String,
     pub(super) fields: Vec<String>,
     steps: u64,
     pub(super) streams: Streams,
-    patterns: BTreeMap<String, Regex>,
+    patterns: OrderedMap<String, Regex>,
     /// The time, in milliseconds since 1970.
     pub now_ms: i64,
     /// The state of `rand`.
@@ -341,7 +342,7 @@ impl Machine {
             return Err(msg!(unsupported_recursion).into());
         }
         let depth = self.calls.len();
-        let mut locals = BTreeMap::new();
+        let mut locals = OrderedMap::new();
         for (at, name) in function.names.iter().enumerate() {
             // Local arrays are named by call depth and dropped on return.
             let local_array = format!("{depth} {name}");

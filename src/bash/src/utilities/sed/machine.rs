@@ -5,9 +5,9 @@ use crate::utilities::{
     io::Io,
     regex::{Match, Regex},
 };
+use ottla_collections::OrderedMap;
 use ottla_command::files::{Files, resolve};
 use ottla_world::Fd;
-use std::collections::BTreeMap;
 
 /// The maximum number of commands per input line, including the cycles that `D` restarts.
 const MAX_STEPS: u32 = 1_000_000;
@@ -51,7 +51,7 @@ pub struct Machine {
     suspended: Option<(Vec<u8>, usize)>,
     after: Vec<QueuedOutput>,
     /// The read offset of the `R` command in each file.
-    read: BTreeMap<String, usize>,
+    read: OrderedMap<String, usize>,
     /// Whether a substitution succeeded since the last input line or conditional branch.
     replaced: bool,
     regex: Option<Regex>,

@@ -3,11 +3,9 @@
 //! A partition moves only if that reduces the load difference between its old and new owner.
 
 use super::{GroupSpec, Partitions};
+use ottla_collections::{OrderedMap, OrderedSet, StableSort};
 use ottla_wire::Uuid;
-use std::{
-    cmp::Reverse,
-    collections::{BTreeMap, BTreeSet},
-};
+use std::cmp::Reverse;
 
 /// The maximum number of balancing rounds. Overlapping subscriptions can be slow to converge, so Kafka also has a limit.
 const ROUNDS: usize = 16;
@@ -15,12 +13,12 @@ const ROUNDS: usize = 16;
 /// An assignment in progress. Members are indexed in member ID order.
 struct Balance<'a> {
     spec: &'a GroupSpec,
-    subscribers: BTreeMap<Uuid, Vec<usize>>,
-    owners: BTreeMap<Uuid, Vec<Option<usize>>>,
+    subscribers: OrderedMap<Uuid, Vec<usize>>,
+    owners: OrderedMap<Uuid, Vec<Option<usize>>>,
     loads: Vec<usize>,
 }
 
-pub(super) fn assign(spec: &GroupSpec) -> BTreeMap<String, Partitions> {
+pub(super) fn assign(spec: &GroupSpec) -> OrderedMap<String, Partitions> {
     let mut balance = Balance::new(spec);
     let topics = balance.topics_in_order();
     for topic in &topics {
@@ -39,8 +37,8 @@ pub(super) fn assign(spec: &GroupSpec) -> BTreeMap<String, Partitions> {
 impl Balance<'_> {
     /// Starts from the previous assignment, limited to topics that each member still subscribes to.
     fn new(spec: &GroupSpec) -> Balance<'_> {
-        let mut subscribers: BTreeMap<Uuid, Vec<usize>> = BTreeMap::new();
-        let mut owners: BTreeMap<Uuid, Vec<Option<usize>>> =
+        let mut subscribers: OrderedMap<Uuid, Vec<usize>> = OrderedMap::new();
+        let mut owners: OrderedMap<Uuid, Vec<Option<usize>>> =
             spec.counts.iter().map(|(topic, count)| (*topic, vec![None; *count as usize])).collect();
         let mut loads = vec![0; spec.members.len()];
         for (index, member) in spec.members.values().enumerate() {
@@ -62,7 +60,7 @@ impl Balance<'_> {
     fn topics_in_order(&self) -> Vec<Uuid> {
         let mut topics: Vec<(&Uuid, usize)> =
             self.subscribers.iter().map(|(topic, subscribers)| (topic, subscribers.len())).collect();
-        topics.sort_by(|(a, count_a), (b, count_b)| {
+        topics.stable_sort_by(|(a, count_a), (b, count_b)| {
             // Cross-multiply to avoid fractions.
             let (left, right) = (self.spec.count(**a) as usize * count_b, self.spec.count(**b) as usize * count_a);
             Reverse(left).cmp(&Reverse(right)).then(count_a.cmp(count_b)).then(a.cmp(b))
@@ -75,7 +73,7 @@ impl Balance<'_> {
     }
 
     fn assign_unowned(&mut self, topic: Uuid) {
-        let unassigned: BTreeSet<usize> =
+        let unassigned: OrderedSet<usize> =
             (0..self.owners[&topic].len()).filter(|p| self.owners[&topic][*p].is_none()).collect();
         for partition in unassigned {
             if let Some(subscriber) = self.least_loaded(topic) {
@@ -112,9 +110,9 @@ impl Balance<'_> {
         moved
     }
 
-    fn target(&self) -> BTreeMap<String, Partitions> {
+    fn target(&self) -> OrderedMap<String, Partitions> {
         let ids: Vec<&String> = self.spec.members.keys().collect();
-        let mut target: BTreeMap<String, Partitions> =
+        let mut target: OrderedMap<String, Partitions> =
             ids.iter().map(|id| ((*id).clone(), Partitions::new())).collect();
         for (topic, owners) in &self.owners {
             for (partition, owner) in owners.iter().enumerate() {

@@ -7,8 +7,8 @@ mod range;
 mod uniform;
 
 use super::partitions::Partitions;
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::Uuid;
-use std::collections::{BTreeMap, BTreeSet};
 
 /// The names of the built-in assignors. The first is the default (`group.consumer.assignors`).
 pub(crate) const BUILT_IN: &[&str] = &["uniform", "range"];
@@ -18,7 +18,7 @@ pub(crate) const BUILT_IN: &[&str] = &["uniform", "range"];
 pub(crate) struct MemberSubscription {
     pub(crate) instance_id: Option<String>,
     /// The subscribed topics, all of which exist.
-    pub(crate) topics: BTreeSet<Uuid>,
+    pub(crate) topics: OrderedSet<Uuid>,
     /// The previous target assignment.
     pub(crate) previous_assignment: Partitions,
 }
@@ -26,9 +26,9 @@ pub(crate) struct MemberSubscription {
 /// A group to assign (`GroupSpec`).
 #[derive(Clone, Debug, Default)]
 pub(crate) struct GroupSpec {
-    pub(crate) members: BTreeMap<String, MemberSubscription>,
+    pub(crate) members: OrderedMap<String, MemberSubscription>,
     /// The partition count of each subscribed topic.
-    pub(crate) counts: BTreeMap<Uuid, i32>,
+    pub(crate) counts: OrderedMap<Uuid, i32>,
 }
 
 impl GroupSpec {
@@ -44,9 +44,9 @@ impl GroupSpec {
 }
 
 /// Computes each member's target assignment. An unknown name selects the default assignor.
-pub(crate) fn assign(name: &str, spec: &GroupSpec) -> BTreeMap<String, Partitions> {
+pub(crate) fn assign(name: &str, spec: &GroupSpec) -> OrderedMap<String, Partitions> {
     match name {
-        _ if spec.members.is_empty() => BTreeMap::new(),
+        _ if spec.members.is_empty() => OrderedMap::new(),
         "range" => range::assign(spec),
         _ if spec.is_homogeneous() => uniform::assign(spec),
         _ => heterogeneous::assign(spec),

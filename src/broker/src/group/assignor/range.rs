@@ -2,8 +2,8 @@
 //! together.
 
 use super::{GroupSpec, Partitions};
+use ottla_collections::{OrderedMap, StableSort};
 use ottla_wire::Uuid;
-use std::collections::BTreeMap;
 
 /// A topic's unassigned partitions.
 struct RemainingPartitions {
@@ -13,15 +13,15 @@ struct RemainingPartitions {
 }
 
 /// Assigns ranges to static members first, in instance ID order, and then to dynamic members, in member ID order.
-pub(super) fn assign(spec: &GroupSpec) -> BTreeMap<String, Partitions> {
+pub(super) fn assign(spec: &GroupSpec) -> OrderedMap<String, Partitions> {
     let mut members: Vec<_> = spec.members.iter().collect();
-    members.sort_by_key(|(id, m)| (m.instance_id.is_none(), m.instance_id.as_ref(), *id));
+    members.stable_sort_by_key(|(id, m)| (m.instance_id.is_none(), m.instance_id.as_ref(), *id));
     let rest = |(topic, count): (&Uuid, &i32)| {
         let subscribers = spec.members.values().filter(|m| m.topics.contains(topic)).count().max(1) as i32;
         (*topic, RemainingPartitions { next: 0, quota: count / subscribers, extra: count % subscribers })
     };
-    let mut left: BTreeMap<Uuid, RemainingPartitions> = spec.counts.iter().map(rest).collect();
-    let mut target = BTreeMap::new();
+    let mut left: OrderedMap<Uuid, RemainingPartitions> = spec.counts.iter().map(rest).collect();
+    let mut target = OrderedMap::new();
     for (id, member) in members {
         let mut assigned = Partitions::new();
         for topic in &member.topics {

@@ -1,16 +1,17 @@
 //! Table-driven tests for the assignors.
 
 use super::{GroupSpec, MemberSubscription, assign};
+use ottla_collections::OrderedMap;
 use ottla_wire::Uuid;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 fn topic(name: char) -> Uuid {
     Uuid::from_u128(name as u128)
 }
 
 /// Parses an assignment. For example, `a012b3` is partitions 0, 1 and 2 of topic `a` and partition 3 of topic `b`.
-fn parse(text: &str) -> BTreeMap<Uuid, BTreeSet<i32>> {
-    let (mut all_partitions, mut current) = (BTreeMap::new(), Uuid::nil());
+fn parse(text: &str) -> OrderedMap<Uuid, BTreeSet<i32>> {
+    let (mut all_partitions, mut current) = (OrderedMap::new(), Uuid::nil());
     for ch in text.chars() {
         if let Some(digit) = ch.to_digit(10) {
             all_partitions.entry(current).or_insert_with(BTreeSet::new).insert(digit as i32);
@@ -21,7 +22,7 @@ fn parse(text: &str) -> BTreeMap<Uuid, BTreeSet<i32>> {
     all_partitions
 }
 
-fn show(all_partitions: &BTreeMap<Uuid, BTreeSet<i32>>) -> String {
+fn show(all_partitions: &OrderedMap<Uuid, BTreeSet<i32>>) -> String {
     let format_topic = |(topic, partitions): (&Uuid, &BTreeSet<i32>)| {
         let name = topic.as_u128() as u8 as char;
         partitions.iter().fold(name.to_string(), |text, p| text + &p.to_string())

@@ -3,16 +3,16 @@
 //! Partition counts differ by at most one, and each member keeps its previous partitions up to its quota.
 
 use super::{GroupSpec, Partitions};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::Uuid;
-use std::collections::{BTreeMap, BTreeSet};
 
-pub(super) fn assign(spec: &GroupSpec) -> BTreeMap<String, Partitions> {
+pub(super) fn assign(spec: &GroupSpec) -> OrderedMap<String, Partitions> {
     let Some(topics) = spec.members.values().next().map(|m| &m.topics).filter(|topics| !topics.is_empty()) else {
-        return BTreeMap::new();
+        return OrderedMap::new();
     };
     let all_partitions: Vec<(Uuid, i32)> =
         topics.iter().flat_map(|t| (0..spec.count(*t)).map(move |p| (*t, p))).collect();
-    let previous_assignment: BTreeSet<(Uuid, i32)> =
+    let previous_assignment: OrderedSet<(Uuid, i32)> =
         spec.members.values().flat_map(|m| topic_partitions(&m.previous_assignment)).collect();
     let mut unassigned: Vec<(Uuid, i32)> = all_partitions
         .iter()
@@ -22,7 +22,7 @@ pub(super) fn assign(spec: &GroupSpec) -> BTreeMap<String, Partitions> {
     let quota = all_partitions.len() / spec.members.len();
     // The number of members that get an extra partition.
     let mut extras = all_partitions.len() % spec.members.len();
-    let (mut target, mut unfilled) = (BTreeMap::new(), Vec::new());
+    let (mut target, mut unfilled) = (OrderedMap::new(), Vec::new());
     for (index, (id, member)) in spec.members.iter().enumerate() {
         let mut takes_extra = extras > 0;
         let mut remaining = quota + usize::from(takes_extra);

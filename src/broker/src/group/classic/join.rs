@@ -8,12 +8,12 @@ use super::{
     ClassicGroup, ClassicGroupState, Member, sync,
 };
 use bytes::Bytes;
+use ottla_collections::{OrderedMap, StableSort};
 use ottla_wire::{
     ErrorCode, ResponseKind, StrBytes,
     messages::{JoinGroupRequest, JoinGroupResponse, join_group_response::JoinGroupResponseMember},
     str_bytes,
 };
-use std::collections::BTreeMap;
 
 /// From this version on, a new dynamic member must rejoin with the member ID that it is given (KIP-394).
 pub(in crate::group) const MEMBER_ID_REQUIRED_VERSION: i16 = 4;
@@ -95,7 +95,7 @@ impl GroupCoordinator {
         let group = shard.groups.entry(name).or_insert_with(|| Group::Classic(ClassicGroup::new(&r.group_id, wall_ms)));
         let Group::Classic(group) = group else { return reject(ErrorCode::UnknownMemberId) };
         // A new group is written to the log as empty, before its first member joins.
-        before.push(group.record(&BTreeMap::new()));
+        before.push(group.record(&OrderedMap::new()));
         let creation = Outcome { records: before, ..Outcome::default() };
         let mut out = Outcome::default();
         let joining = JoinParams::new(ctx.version, r);
@@ -287,7 +287,7 @@ impl ClassicGroup {
         let mut members: Vec<&Member> = Vec::new();
         if leader == id {
             members.extend(self.members.values());
-            members.sort_by_key(|m| m.joined);
+            members.stable_sort_by_key(|m| m.joined);
         }
         JoinGroupResponse::default()
             .with_generation_id(self.generation)

@@ -19,9 +19,11 @@ use super::{
 };
 use crate::{GroupKind, GroupView, MemberView, connections::RequestId};
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_wire::ErrorCode;
 use ottla_world::Time;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 /// The group's state (`ClassicGroupState`). There is no `Dead` state, because dead groups are removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -133,9 +135,9 @@ pub(crate) struct ClassicGroup {
     pub(crate) protocol: Option<String>,
     pub(crate) generation: i32,
     pub(crate) leader: Option<String>,
-    pub(crate) members: BTreeMap<String, Member>,
+    pub(crate) members: OrderedMap<String, Member>,
     /// Member IDs that were issued but have not yet been used to join, with their expiry times.
-    pub(crate) pending_members: BTreeMap<String, Time>,
+    pub(crate) pending_members: OrderedMap<String, Time>,
     /// Members of this generation that must still send SyncGroup before `sync_deadline`.
     pub(crate) pending_syncs: BTreeSet<String>,
     pub(crate) sync_deadline: Option<Time>,
@@ -157,8 +159,8 @@ impl ClassicGroup {
             protocol: None,
             generation: 0,
             leader: None,
-            members: BTreeMap::new(),
-            pending_members: BTreeMap::new(),
+            members: OrderedMap::new(),
+            pending_members: OrderedMap::new(),
             pending_syncs: BTreeSet::new(),
             sync_deadline: None,
             join_timer: None,
@@ -262,7 +264,7 @@ impl ClassicGroup {
             first.protocols.iter().map(|(name, _)| name.as_str()).filter(|name| self.is_common(name)).collect();
         let preferred =
             |m: &Member| m.protocols.iter().map(|(name, _)| name.clone()).find(|n| candidates.contains(&n.as_str()));
-        let mut votes: BTreeMap<String, u64> = BTreeMap::new();
+        let mut votes: OrderedMap<String, u64> = OrderedMap::new();
         for name in self.members.values().filter_map(preferred) {
             *votes.entry(name).or_default() += 1;
         }
@@ -302,7 +304,7 @@ impl ClassicGroup {
     }
 
     /// Builds the group's metadata record with the given assignments.
-    pub(in crate::group) fn record(&self, assignments: &BTreeMap<String, Bytes>) -> GroupRecord {
+    pub(in crate::group) fn record(&self, assignments: &OrderedMap<String, Bytes>) -> GroupRecord {
         let member = |m: &Member| StoredMember {
             member_id: m.id.clone(),
             instance_id: m.instance_id.clone(),

@@ -5,10 +5,10 @@ use super::{
     super::{Clock, Outcome},
     ClassicGroup, ClassicGroupState, JoinTimer, Member, join, sync,
 };
+use ottla_collections::OrderedMap;
 use ottla_fact::MissedDeadline;
 use ottla_wire::{ErrorCode, ResponseKind};
 use ottla_world::mutation::{self, Mutation};
-use std::collections::BTreeMap;
 
 impl ClassicGroup {
     /// Starts a join phase, or completes the current one if all members have joined.
@@ -112,7 +112,7 @@ impl ClassicGroup {
             count => format!("Stabilized group {} generation {} with {count} members.", self.id, self.generation),
         });
         if self.members.is_empty() {
-            out.records.push(self.record(&BTreeMap::new()));
+            out.records.push(self.record(&OrderedMap::new()));
             return;
         }
         let responses: Vec<ResponseKind> = self.members.keys().map(|id| self.join_response(id)).collect();

@@ -5,12 +5,12 @@ use super::{
     ClassicGroup, ClassicGroupState,
 };
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ErrorCode, ResponseKind,
     messages::{SyncGroupRequest, SyncGroupResponse},
     str_bytes,
 };
-use std::collections::BTreeMap;
 
 /// From this version on, the request includes the protocol type and name.
 const PROTOCOL_NAME_VERSION: i16 = 5;
@@ -52,7 +52,7 @@ impl GroupCoordinator {
         if group.leader.as_deref() != Some(&*r.member_id) {
             return Vec::new();
         }
-        let assignments: BTreeMap<String, Bytes> =
+        let assignments: OrderedMap<String, Bytes> =
             r.assignments.iter().map(|a| (a.member_id.to_string(), a.assignment.clone())).collect();
         let records = vec![group.record(&assignments)];
         let (group, generation) = (group.id.clone(), group.generation);
@@ -100,7 +100,7 @@ impl ClassicGroup {
         &mut self,
         clock: Clock,
         generation: i32,
-        assignments: &BTreeMap<String, Bytes>,
+        assignments: &OrderedMap<String, Bytes>,
         delay_ms: u64,
         result: Result<(), ErrorCode>,
         out: &mut Outcome,
@@ -138,7 +138,7 @@ impl ClassicGroup {
         }
     }
 
-    fn assign(&mut self, clock: Clock, assignments: &BTreeMap<String, Bytes>, out: &mut Outcome) {
+    fn assign(&mut self, clock: Clock, assignments: &OrderedMap<String, Bytes>, out: &mut Outcome) {
         let ids: Vec<String> = self.members.keys().cloned().collect();
         for id in ids {
             let assignment = assignments.get(&id).cloned().unwrap_or_default();

@@ -11,6 +11,7 @@ use super::{
     record::{Owned, Subscription},
     step::GroupUpdate,
 };
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ErrorCode, ResponseKind, Uuid, java,
     messages::{
@@ -19,7 +20,6 @@ use ottla_wire::{
     },
     str_bytes,
 };
-use std::collections::BTreeMap;
 
 /// From this version on, consumers generate their own member IDs (KIP-1082).
 const OWN_MEMBER_ID_VERSION: i16 = 1;
@@ -261,7 +261,7 @@ fn is_subset(owned: &Partitions, assigned: &Owned) -> bool {
 }
 
 fn assignment(assigned: &Owned) -> Assignment {
-    let row = |(topic, partitions): (&Uuid, &BTreeMap<i32, i32>)| {
+    let row = |(topic, partitions): (&Uuid, &OrderedMap<i32, i32>)| {
         TopicPartitions::default().with_topic_id(*topic).with_partitions(partitions.keys().copied().collect())
     };
     Assignment::default().with_topic_partitions(assigned.iter().map(row).collect())

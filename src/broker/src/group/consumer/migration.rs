@@ -14,8 +14,9 @@ use super::{
     step::GroupUpdate,
 };
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_wire::{ErrorCode, Uuid};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 fn upgrade_error(group: &str, reason: &str) -> RequestError {
     let text = format!("Cannot upgrade classic group {group} to consumer group because {reason}.");
@@ -85,7 +86,7 @@ impl<'a> GroupUpdate<'a> {
     /// Converts a non-empty classic group into a consumer group. Its members keep their assignments.
     pub(super) fn upgraded(env: UpdateContext<'a>, group: &ClassicGroup) -> Result<GroupUpdate<'a>, RequestError> {
         let epoch = group.generation;
-        let mut members = BTreeMap::new();
+        let mut members = OrderedMap::new();
         for (id, member) in &group.members {
             members.insert(id.clone(), convert_member(group, member, env)?);
         }
@@ -120,7 +121,7 @@ impl GroupUpdate<'_> {
     /// Converts the group into a classic group, in which each member has its target assignment.
     pub(super) fn downgrade(&mut self, partition: i32, rebalances: bool) {
         let mut classic = ClassicGroup::new(&self.id, self.env.clock.wall_ms);
-        let mut assignments: BTreeMap<String, Bytes> = BTreeMap::new();
+        let mut assignments: OrderedMap<String, Bytes> = OrderedMap::new();
         for (id, member) in &self.members {
             let details = member.subscription.clone();
             let Some(metadata) = details.classic else { continue };

@@ -17,9 +17,10 @@ pub(super) mod step;
 pub(crate) use commit::{CommitCheck, MEMBER_EPOCH_VERSION};
 
 use super::{TopicLookup, record::GroupRecord, target_assignment::TargetAssignment};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::Uuid;
 use record::{ConsumerRecord, CurrentAssignment, MemberState, Owned, Resolved, Subscription};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The member epoch that means leaving the group (`LEAVE_GROUP_MEMBER_EPOCH`).
 const LEAVE_EPOCH: i32 = -1;
@@ -84,9 +85,9 @@ pub(crate) struct ConsumerGroup {
     /// The group epoch, incremented when a new target assignment is needed.
     pub(crate) epoch: i32,
     pub(crate) metadata_hash: i64,
-    pub(crate) members: BTreeMap<String, ConsumerMember>,
+    pub(crate) members: OrderedMap<String, ConsumerMember>,
     pub(crate) target: TargetAssignment,
-    pub(crate) regexes: BTreeMap<String, Resolved>,
+    pub(crate) regexes: OrderedMap<String, Resolved>,
 }
 
 impl ConsumerGroup {
@@ -95,9 +96,9 @@ impl ConsumerGroup {
             id: id.to_owned(),
             epoch: 1,
             metadata_hash: 0,
-            members: BTreeMap::new(),
+            members: OrderedMap::new(),
             target: TargetAssignment::default(),
-            regexes: BTreeMap::new(),
+            regexes: OrderedMap::new(),
         }
     }
 
@@ -158,7 +159,7 @@ impl ConsumerGroup {
     }
 
     /// The IDs of the existing topics in a subscription. An unresolved regex matches nothing.
-    pub(crate) fn topics_of(&self, subscription: &Subscription, lookup: &dyn TopicLookup) -> BTreeSet<Uuid> {
+    pub(crate) fn topics_of(&self, subscription: &Subscription, lookup: &dyn TopicLookup) -> OrderedSet<Uuid> {
         let by_pattern = self.regexes.get(&subscription.regex).into_iter().flat_map(|resolved| &resolved.topics);
         subscription.topics.iter().chain(by_pattern).filter_map(|name| lookup.topic_id(name)).collect()
     }
@@ -177,7 +178,7 @@ impl ConsumerGroup {
 
     /// The assignor that most members request, if any. Ties are broken by name (`preferredServerAssignor`).
     pub(crate) fn preferred_assignor(&self) -> Option<&str> {
-        let mut votes: BTreeMap<&str, usize> = BTreeMap::new();
+        let mut votes: OrderedMap<&str, usize> = OrderedMap::new();
         for name in self.members.values().filter_map(|m| m.subscription.assignor.as_deref()) {
             *votes.entry(name).or_default() += 1;
         }

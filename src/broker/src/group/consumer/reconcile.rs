@@ -11,6 +11,7 @@ use super::{
     record::{CurrentAssignment, MemberState, Owned},
     step::GroupUpdate,
 };
+use ottla_collections::OrderedSet;
 use ottla_wire::Uuid;
 use std::collections::BTreeSet;
 
@@ -48,11 +49,11 @@ impl GroupUpdate<'_> {
         &self,
         id: &str,
         current: &CurrentAssignment,
-        topics: &BTreeSet<Uuid>,
+        topics: &OrderedSet<Uuid>,
         owned: Option<&Partitions>,
     ) -> CurrentAssignment {
         let target = self.target.members.get(id).cloned().unwrap_or_default();
-        let target_partitions: BTreeSet<(Uuid, i32)> = target
+        let target_partitions: OrderedSet<(Uuid, i32)> = target
             .iter()
             .filter(|(topic, _)| topics.contains(*topic))
             .flat_map(|(t, by_topic)| by_topic.iter().map(|p| (*t, *p)))
@@ -90,7 +91,7 @@ impl GroupUpdate<'_> {
 /// Revokes partitions of unsubscribed topics without waiting for a new target. Returns `None` if there are none.
 fn drop_topics(
     current: &CurrentAssignment,
-    topics: &BTreeSet<Uuid>,
+    topics: &OrderedSet<Uuid>,
     owned: Option<&Partitions>,
 ) -> Option<CurrentAssignment> {
     let (assigned, removed) = split(&current.assigned, |(topic, _)| topics.contains(&topic));

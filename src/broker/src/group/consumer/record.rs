@@ -10,8 +10,9 @@ use super::super::{
     partitions::{Partitions, get_partitions, put_partitions},
 };
 use bytes::{BufMut, Bytes, BytesMut};
+use ottla_collections::OrderedMap;
 use ottla_wire::Uuid;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 const GROUP: i16 = 3;
 /// The key type of a record that only Kafka versions before 4.1 write. The group's metadata hash replaced it.
@@ -23,7 +24,7 @@ const CURRENT: i16 = 8;
 const REGEX: i16 = 16;
 
 /// A member's partitions, each with the epoch at which it was assigned.
-pub(crate) type Owned = BTreeMap<Uuid, BTreeMap<i32, i32>>;
+pub(crate) type Owned = OrderedMap<Uuid, OrderedMap<i32, i32>>;
 
 /// The group epoch and metadata hash (`ConsumerGroupMetadataValue`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -339,7 +340,7 @@ fn get_owned(from: &mut Bytes, member_epoch: i32) -> Result<Owned, RecordError> 
         let epochs = epochs.unwrap_or_default().into_iter().chain(std::iter::repeat(member_epoch));
         Ok((topic, partitions.into_iter().zip(epochs).collect()))
     })?;
-    Ok(topics.into_iter().filter(|(_, partitions): &(Uuid, BTreeMap<i32, i32>)| !partitions.is_empty()).collect())
+    Ok(topics.into_iter().filter(|(_, partitions): &(Uuid, OrderedMap<i32, i32>)| !partitions.is_empty()).collect())
 }
 
 impl Resolved {

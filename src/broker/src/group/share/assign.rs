@@ -4,15 +4,15 @@
 
 use super::{super::partitions::Partitions, ShareGroup};
 use crate::{group::TopicLookup, replica::TopicIdPartition};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::Uuid;
-use std::collections::{BTreeMap, BTreeSet};
 
 /// Assigned partitions by member ID.
-type Assignments<'a> = BTreeMap<&'a str, BTreeSet<TopicIdPartition>>;
+type Assignments<'a> = OrderedMap<&'a str, OrderedSet<TopicIdPartition>>;
 
 /// Computes each member's target assignment. Only partitions with initialized state are assigned.
-pub(crate) fn assign(group: &ShareGroup, lookup: &dyn TopicLookup) -> BTreeMap<String, Partitions> {
-    let mut subscribers: BTreeMap<Uuid, Vec<&str>> = BTreeMap::new();
+pub(crate) fn assign(group: &ShareGroup, lookup: &dyn TopicLookup) -> OrderedMap<String, Partitions> {
+    let mut subscribers: OrderedMap<Uuid, Vec<&str>> = OrderedMap::new();
     for (id, member) in &group.members {
         for topic in member.metadata.topics.iter().filter_map(|name| lookup.topic_id(name)) {
             subscribers.entry(topic).or_default().push(id);
@@ -33,7 +33,7 @@ pub(crate) fn assign(group: &ShareGroup, lookup: &dyn TopicLookup) -> BTreeMap<S
         }
         false => subscribers.iter().map(|(topic, ids)| (ids.clone(), partitions_of(topic))).collect(),
     };
-    let mut target: BTreeMap<String, Partitions> =
+    let mut target: OrderedMap<String, Partitions> =
         group.members.keys().map(|id| (id.clone(), Partitions::new())).collect();
     for (members, partitions) in rounds {
         for (id, topic_partitions) in distribute(&members, &partitions, &group.target.members) {
@@ -50,7 +50,7 @@ pub(crate) fn assign(group: &ShareGroup, lookup: &dyn TopicLookup) -> BTreeMap<S
 fn distribute<'a>(
     members: &[&'a str],
     partitions: &[TopicIdPartition],
-    previous: &BTreeMap<String, Partitions>,
+    previous: &OrderedMap<String, Partitions>,
 ) -> Assignments<'a> {
     if members.is_empty() || partitions.is_empty() {
         return Assignments::new();
@@ -61,8 +61,8 @@ fn distribute<'a>(
             |index: usize| (members_per_partition * partitions.len() * index).div_ceil(members.len());
         cumulative_quota(index + 1) - cumulative_quota(index)
     };
-    let quota: BTreeMap<&str, usize> = members.iter().enumerate().map(|(index, id)| (*id, quota(index))).collect();
-    let mut count: BTreeMap<TopicIdPartition, usize> =
+    let quota: OrderedMap<&str, usize> = members.iter().enumerate().map(|(index, id)| (*id, quota(index))).collect();
+    let mut count: OrderedMap<TopicIdPartition, usize> =
         partitions.iter().map(|topic_partition| (*topic_partition, 0)).collect();
     let mut assignments = Assignments::new();
     // Keep previous assignments while both the member and the partition are within their quotas.
@@ -108,7 +108,7 @@ mod tests {
             ((*id).to_owned(), Partitions::from([(topic, partitions.iter().copied().collect())]))
         };
         let previous = previous.iter().map(old).collect();
-        let row = |(id, topic_partitions): (&str, BTreeSet<TopicIdPartition>)| {
+        let row = |(id, topic_partitions): (&str, OrderedSet<TopicIdPartition>)| {
             (id.to_owned(), topic_partitions.into_iter().map(|(_, p)| p).collect())
         };
         distribute(members, &topic_partitions, &previous).into_iter().map(row).collect()

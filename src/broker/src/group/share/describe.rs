@@ -15,7 +15,8 @@ use ottla_wire::{
     },
     str_bytes, topic_name,
 };
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 /// The only share group assignor.
 const ASSIGNOR: &str = "simple";

@@ -18,9 +18,10 @@ pub(in crate::group) use step::ShareGroupUpdate;
 pub(crate) use work::{Continuation, StateWork};
 
 use super::{record::GroupRecord, target_assignment::TargetAssignment};
+use ottla_collections::OrderedMap;
 use record::{CurrentAssignment, MemberMetadata, ShareGroupRecord};
 use states::States;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// Protocol type of all share groups (`ShareGroup.PROTOCOL_TYPE`).
 pub(crate) const PROTOCOL_TYPE: &str = "share";
@@ -39,7 +40,7 @@ pub(crate) struct ShareGroup {
     /// The group epoch, incremented when a new target assignment is needed.
     pub(crate) epoch: i32,
     pub(crate) metadata_hash: i64,
-    pub(crate) members: BTreeMap<String, ShareMember>,
+    pub(crate) members: OrderedMap<String, ShareMember>,
     pub(crate) target: TargetAssignment,
     pub(crate) states: States,
 }
@@ -50,7 +51,7 @@ impl ShareGroup {
             id: id.to_owned(),
             epoch: 1,
             metadata_hash: 0,
-            members: BTreeMap::new(),
+            members: OrderedMap::new(),
             target: TargetAssignment::default(),
             states: States::default(),
         }

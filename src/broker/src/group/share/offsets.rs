@@ -16,6 +16,7 @@ use crate::{
     replica::TopicIdPartition,
     share::{ShareKey, StateOp},
 };
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ErrorCode, GroupId, ResponseKind, Uuid,
     messages::{
@@ -29,7 +30,7 @@ use ottla_wire::{
     },
     str_bytes, topic_name,
 };
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The share coordinators' results.
 type StateResults = Vec<(ShareKey, Result<(), RequestError>)>;
@@ -186,7 +187,7 @@ impl GroupCoordinator {
         groups: &[GroupId],
     ) -> Option<Vec<Decision>> {
         let topics = ctx.topics;
-        let (mut records, mut ops) = (BTreeMap::<i32, Outcome>::new(), Vec::new());
+        let (mut records, mut ops) = (OrderedMap::<i32, Outcome>::new(), Vec::new());
         for group in groups {
             let Ok(Some(share)) = self.share_group(group, true) else { continue };
             if !share.members.is_empty() {
@@ -258,7 +259,7 @@ impl GroupCoordinator {
         mut response: DeleteShareGroupOffsetsResponse,
         results: &StateResults,
     ) -> Vec<Decision> {
-        let mut topics: BTreeMap<Uuid, ErrorCode> = BTreeMap::new();
+        let mut topics: OrderedMap<Uuid, ErrorCode> = OrderedMap::new();
         for (key, result) in results {
             let error = result.as_ref().err().map_or(ErrorCode::None, |err| err.error);
             let topic_entry = topics.entry(key.topic_partition.0).or_insert(ErrorCode::None);
@@ -302,7 +303,7 @@ impl GroupCoordinator {
     }
 
     /// The group's partitions whose state is initialized.
-    pub(crate) fn initialized_states(&self, group: &str) -> Result<BTreeMap<Uuid, BTreeSet<i32>>, RequestError> {
+    pub(crate) fn initialized_states(&self, group: &str) -> Result<OrderedMap<Uuid, BTreeSet<i32>>, RequestError> {
         let share = self.share_group(group, true)?;
         let topics = share.into_iter().flat_map(|share| &share.states.initialized);
         Ok(topics.map(|(id, topic)| (*id, topic.partitions.clone())).collect())
@@ -311,7 +312,7 @@ impl GroupCoordinator {
 
 /// Adds per-partition errors to an AlterShareGroupOffsets response.
 fn with_errors(mut response: AlterShareGroupOffsetsResponse, results: &StateResults) -> AlterShareGroupOffsetsResponse {
-    let failed: BTreeMap<TopicIdPartition, &RequestError> =
+    let failed: OrderedMap<TopicIdPartition, &RequestError> =
         results.iter().filter_map(|(key, result)| Some((key.topic_partition, result.as_ref().err()?))).collect();
     for topic in &mut response.responses {
         for partition in &mut topic.partitions {

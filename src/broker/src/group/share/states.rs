@@ -2,8 +2,9 @@
 //! initialized partitions are assigned.
 
 use crate::{group::TopicLookup, replica::TopicIdPartition};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::Uuid;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// A topic's name and a set of its partitions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -13,7 +14,7 @@ pub(crate) struct Topic {
 }
 
 /// Partitions by topic ID.
-pub(crate) type Topics = BTreeMap<Uuid, Topic>;
+pub(crate) type Topics = OrderedMap<Uuid, Topic>;
 
 /// The partitions whose state is initializing, initialized or being deleted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -21,7 +22,7 @@ pub(crate) struct States {
     pub(crate) initializing: Topics,
     pub(crate) initialized: Topics,
     /// Names of topics whose states are being deleted.
-    pub(crate) deleting: BTreeMap<Uuid, String>,
+    pub(crate) deleting: OrderedMap<Uuid, String>,
 }
 
 fn has(topics: &Topics, topic_partition: TopicIdPartition) -> bool {
@@ -88,13 +89,13 @@ impl States {
 
     /// Marks all state for deletion and returns the partitions that may have any (`shareGroupBuildPartitionDeleteRequest`).
     pub(crate) fn delete_all(&mut self, lookup: &dyn TopicLookup) -> Vec<TopicIdPartition> {
-        let mut removed: BTreeSet<TopicIdPartition> =
+        let mut removed: OrderedSet<TopicIdPartition> =
             topic_partitions(&self.initialized).chain(topic_partitions(&self.initializing)).collect();
         for topic in self.deleting.keys() {
             removed.extend((0..lookup.partition_count(*topic)).map(|partition| (*topic, partition)));
         }
         let topics = self.initialized.iter().chain(&self.initializing);
-        let mut deleting: BTreeMap<Uuid, String> = topics.map(|(id, topic)| (*id, topic.name.clone())).collect();
+        let mut deleting: OrderedMap<Uuid, String> = topics.map(|(id, topic)| (*id, topic.name.clone())).collect();
         deleting
             .extend(std::mem::take(&mut self.deleting).into_iter().filter(|(id, _)| lookup.partition_count(*id) > 0));
         *self = States { deleting, ..States::default() };

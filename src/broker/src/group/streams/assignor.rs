@@ -5,7 +5,7 @@ use super::{
     tasks::{Role, Task, Tasks},
     topics::TaskCount,
 };
-use std::collections::BTreeMap;
+use ottla_collections::{OrderedMap, StableSort};
 
 pub(super) struct MemberSpec<'a> {
     pub(super) process_id: &'a str,
@@ -16,7 +16,7 @@ pub(super) struct MemberSpec<'a> {
 /// Returns the tasks of each member, in the order of `members`.
 pub(super) fn assign(
     members: &[MemberSpec<'_>],
-    subtopologies: &BTreeMap<String, TaskCount>,
+    subtopologies: &OrderedMap<String, TaskCount>,
     standby_replicas: usize,
 ) -> Vec<Tasks> {
     let mut placement = Placement::new(members);
@@ -35,14 +35,14 @@ pub(super) fn assign(
     for role in [Role::Active, Role::Standby] {
         active.retain(|task| !placement.keep(task, role, active_count));
     }
-    active.sort();
+    active.stable_sort();
     active.iter().for_each(|task| placement.spread(task));
     // The active tasks that moved are the last ones, so their previous owners get the first standby tasks.
     standby.reverse();
     standby.retain(|task| {
         !placement.keep(task, Role::Active, total_count) && !placement.keep(task, Role::Standby, total_count)
     });
-    standby.sort();
+    standby.stable_sort();
     standby.iter().rev().for_each(|task| placement.spread(task));
     placement.tasks
 }
@@ -58,12 +58,12 @@ struct Process {
 struct Placement<'a> {
     members: &'a [MemberSpec<'a>],
     tasks: Vec<Tasks>,
-    processes: BTreeMap<&'a str, Process>,
+    processes: OrderedMap<&'a str, Process>,
 }
 
 impl<'a> Placement<'a> {
     fn new(members: &'a [MemberSpec<'a>]) -> Placement<'a> {
-        let mut processes: BTreeMap<&str, Process> = BTreeMap::new();
+        let mut processes: OrderedMap<&str, Process> = OrderedMap::new();
         members.iter().for_each(|member| processes.entry(member.process_id).or_default().threads += 1);
         Placement { members, tasks: vec![Tasks::new(); members.len()], processes }
     }
@@ -107,6 +107,7 @@ impl<'a> Placement<'a> {
 mod tests {
     use super::*;
     use ottla_world::Rng;
+    use std::collections::BTreeMap;
 
     /// Assigns a stateless and a stateful sub-topology to (process ID, previous tasks) pairs.
     fn run(members: &[(String, Tasks)], count: i32, replicas: usize) -> Vec<Tasks> {

@@ -9,6 +9,7 @@ use crate::{
     GroupKind, GroupView, MemberView,
     group::{GroupCoordinator, TopicLookup, kinds::Group},
 };
+use ottla_collections::{OrderedSet, StableSort};
 use ottla_wire::{
     ErrorCode, GroupId, acl_ops, group_id,
     java::{order_as_timeline, string_hash},
@@ -17,7 +18,7 @@ use ottla_wire::{
         Subtopology, TopicInfo,
     },
 };
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 impl GroupCoordinator {
     pub(crate) fn describe_streams_groups(
@@ -64,10 +65,10 @@ impl StreamsGroup {
 
     /// A sub-topology with sorted topics. Internal topics have their real partition counts once the topology is validated.
     fn described_subtopology(&self, subtopology: &Subtopology, topics: &dyn TopicLookup) -> DescribedSubtopology {
-        let names = |names: &[String]| names.iter().cloned().collect::<BTreeSet<_>>().into_iter().collect();
+        let names = |names: &[String]| names.iter().cloned().collect::<OrderedSet<_>>().into_iter().collect();
         let internal = |infos: &[TopicInfo]| {
             let mut infos = infos.to_vec();
-            infos.sort_by(|a, b| a.name.cmp(&b.name));
+            infos.stable_sort_by(|a, b| a.name.cmp(&b.name));
             for info in infos.iter_mut().filter(|_| self.metadata.validated_topology_epoch.is_some()) {
                 info.partitions = topics.topic_id(&info.name).map_or(info.partitions, |id| topics.partition_count(id));
             }
@@ -113,7 +114,7 @@ impl StreamsGroup {
                 by_topic.entry(topic.to_owned()).or_default().push(task.partition);
             }
         }
-        by_topic.values_mut().for_each(|partitions| partitions.sort_unstable());
+        by_topic.values_mut().for_each(|partitions| partitions.stable_sort());
         by_topic
     }
 

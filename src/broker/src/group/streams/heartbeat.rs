@@ -12,6 +12,7 @@ use crate::group::{
     AfterWrite, CLIENT_HOST, Decision, GroupCoordinator, Outcome, RequestContext, RequestError, UpdateContext,
     kinds::Group, timers::TimerKind,
 };
+use ottla_collections::StableSort;
 use ottla_wire::{
     ErrorCode,
     streams::{MemberMetadata, StreamsGroupHeartbeatRequest as Request, TaskIds, Topology},
@@ -149,7 +150,7 @@ impl StreamsUpdate<'_> {
             user_endpoint: r.user_endpoint.clone().or(old.user_endpoint),
             client_tags: r.client_tags.clone().unwrap_or(old.client_tags),
         };
-        new.client_tags.sort_by(|a, b| a.key.cmp(&b.key));
+        new.client_tags.stable_sort_by(|a, b| a.key.cmp(&b.key));
         let has_changed = stored != Some(&new);
         if has_changed {
             self.write(StreamsRecord::Member(r.member_id.clone(), Some(new)));

@@ -24,9 +24,10 @@ use super::{
     target_assignment::TargetAssignment,
     update::{RecordedGroup, Update},
 };
+use ottla_collections::OrderedMap;
 use ottla_wire::streams::{MemberMetadata, Subtopology, Topology};
 use record::{CurrentAssignment, GroupMetadata, StreamsRecord};
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 use tasks::Tasks;
 
 pub(super) const PROTOCOL_TYPE: &str = "streams";
@@ -64,7 +65,7 @@ pub(super) struct StreamsGroup {
     id: String,
     metadata: GroupMetadata,
     topology: Option<Arc<Topology>>,
-    members: BTreeMap<String, Member>,
+    members: OrderedMap<String, Member>,
     target: TargetAssignment<Tasks>,
     transient: Transient,
 }
@@ -78,7 +79,7 @@ impl RecordedGroup for StreamsGroup {
             id: id.to_owned(),
             metadata: GroupMetadata { epoch: 1, metadata_hash: 0, validated_topology_epoch: None, standby_replicas: 0 },
             topology: None,
-            members: BTreeMap::new(),
+            members: OrderedMap::new(),
             target: TargetAssignment::default(),
             transient: Transient::default(),
         }

@@ -1,7 +1,7 @@
 //! Sets of tasks, and their conversion to and from the lists in messages.
 
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::streams::{Assignment, TaskIds};
-use std::collections::{BTreeMap, BTreeSet};
 
 /// The role in which a member runs a task. Kafka 4.3 assigns no warm-up tasks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,10 +24,10 @@ impl Task {
     }
 }
 
-pub(super) type Tasks = BTreeSet<Task>;
+pub(super) type Tasks = OrderedSet<Task>;
 
 /// Tasks with the member epoch at which each was assigned. Standby tasks commit no offsets, so their epoch is 0.
-pub(super) type TaskEpochs = BTreeMap<Task, i32>;
+pub(super) type TaskEpochs = OrderedMap<Task, i32>;
 
 pub(super) fn from_lists(active: &[TaskIds], standby: &[TaskIds]) -> Tasks {
     let mut tasks = Tasks::new();

@@ -3,12 +3,12 @@
 
 use super::topology::{input_topics, internal_topics};
 use crate::group::{RequestError, TopicLookup};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::{
     ErrorCode,
     java::unsized_hash_map_order,
     streams::{CopartitionGroup, Status, Subtopology, TopicInfo},
 };
-use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of active tasks in a group. It bounds the assignor's time and memory.
 const MAX_TASKS: i64 = 100_000;
@@ -24,7 +24,7 @@ pub(super) struct TaskCount {
 #[derive(Debug, Default)]
 pub(super) struct ConfiguredTopology {
     /// The tasks by sub-topology ID. There are none while there is a `problem`.
-    pub(super) tasks: BTreeMap<String, TaskCount>,
+    pub(super) tasks: OrderedMap<String, TaskCount>,
     /// The reason why the group is not ready.
     pub(super) problem: Option<Status>,
     /// The internal topics to create, with their partition counts.
@@ -38,14 +38,14 @@ enum Failure {
     Partitioning(String),
 }
 
-type Counts<'a> = BTreeMap<&'a str, i32>;
+type Counts<'a> = OrderedMap<&'a str, i32>;
 
 pub(super) fn configure(
     subtopologies: &[Subtopology],
     topics: &dyn TopicLookup,
 ) -> Result<ConfiguredTopology, RequestError> {
     let sources = subtopologies.iter().flat_map(|subtopology| &subtopology.source_topics).map(String::as_str);
-    let missing: BTreeSet<&str> = sources.filter(|topic| topics.topic_id(topic).is_none()).collect();
+    let missing: OrderedSet<&str> = sources.filter(|topic| topics.topic_id(topic).is_none()).collect();
     if !missing.is_empty() {
         let text = format!("Source topics {} are missing.", summary(&Vec::from_iter(missing)));
         return Ok(not_ready(Status::MISSING_SOURCE_TOPICS, text));
@@ -88,7 +88,7 @@ impl<'a> Planner<'a> {
         for subtopology in self.subtopologies {
             subtopology.copartition_groups.iter().try_for_each(|group| self.copartition(subtopology, group))?;
         }
-        let mut tasks = BTreeMap::new();
+        let mut tasks = OrderedMap::new();
         for subtopology in self.subtopologies {
             let (id, changelogs) = (&subtopology.subtopology_id, &subtopology.state_changelog_topics);
             let count = input_topics(subtopology).filter_map(|topic| self.count(topic)).max();
@@ -170,7 +170,7 @@ impl<'a> Planner<'a> {
 
     /// Checks the partition counts of the internal topics that exist, and returns the others.
     fn missing_topics(&self) -> Result<Vec<TopicInfo>, Failure> {
-        let mut missing = BTreeMap::new();
+        let mut missing = OrderedMap::new();
         for topic in self.subtopologies.iter().flat_map(internal_topics) {
             let name = topic.name.as_str();
             let partitions = self.planned.get(name).copied().unwrap_or(topic.partitions);

@@ -2,6 +2,7 @@
 
 use super::{StreamsGroup, tasks::Task};
 use crate::group::{TopicLookup, metadata_hash::metadata_hash};
+use ottla_collections::StableSort;
 use ottla_wire::streams::{Subtopology, TopicInfo};
 
 /// A sub-topology's source topics and the repartition topics that it reads.
@@ -17,7 +18,7 @@ pub(super) fn internal_topics(subtopology: &Subtopology) -> impl Iterator<Item =
 
 pub(super) fn sorted_by_id(subtopologies: &[Subtopology]) -> Vec<&Subtopology> {
     let mut sorted: Vec<_> = subtopologies.iter().collect();
-    sorted.sort_by_key(|subtopology| &subtopology.subtopology_id);
+    sorted.stable_sort_by_key(|subtopology| &subtopology.subtopology_id);
     sorted
 }
 

@@ -5,12 +5,12 @@ use crate::{
     group::{RequestError, consumer::STATIC_LEAVE_EPOCH},
     handlers::is_internal,
 };
+use ottla_collections::OrderedSet;
 use ottla_wire::{
     ErrorCode,
     streams::{StreamsGroupHeartbeatRequest as Request, Subtopology, Topology},
     topic_name_fault,
 };
-use std::collections::BTreeSet;
 
 /// The maximum number of sub-topologies. Deriving partition counts can take one pass over the topology for each.
 const MAX_SUBTOPOLOGIES: usize = 1000;
@@ -30,7 +30,7 @@ fn topic_name_error(topology: &Topology) -> Option<String> {
         let names = topology.subtopologies.iter().flat_map(|s| {
             s.source_topics.iter().chain(&s.repartition_sink_topics).chain(internal_topics(s).map(|topic| &topic.name))
         });
-        let mut seen = BTreeSet::new();
+        let mut seen = OrderedSet::new();
         let names: Vec<&str> = names.map(String::as_str).filter(|name| predicate(name) && seen.insert(*name)).collect();
         (!names.is_empty()).then(|| names.join(","))
     };
@@ -80,7 +80,7 @@ fn topology_error(topology: &Topology) -> Option<String> {
     if subtopologies.len() > MAX_SUBTOPOLOGIES {
         return Some(format!("The topology has more than {MAX_SUBTOPOLOGIES} subtopologies."));
     }
-    let mut ids = BTreeSet::new();
+    let mut ids = OrderedSet::new();
     let is_valid =
         topology.epoch >= 0 && subtopologies.iter().all(|s| is_well_formed(s) && ids.insert(s.subtopology_id.as_str()));
     (!is_valid).then(|| ErrorCode::StreamsInvalidTopology.message().to_owned())

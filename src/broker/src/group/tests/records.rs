@@ -10,9 +10,10 @@ use super::super::{
     record::{Committed, GroupRecord},
 };
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_wire::Uuid;
 use proptest::prelude::*;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 fn committed() -> Committed {
     Committed {
@@ -107,8 +108,8 @@ fn consumer_group_records_round_trip() {
         epoch: 5,
         previous_epoch: 4,
         state: MemberState::UnrevokedPartitions,
-        assigned: Owned::from([(topic, BTreeMap::from([(0, 2), (3, 5)]))]),
-        revoking: Owned::from([(topic, BTreeMap::from([(1, 2)]))]),
+        assigned: Owned::from([(topic, OrderedMap::from([(0, 2), (3, 5)]))]),
+        revoking: Owned::from([(topic, OrderedMap::from([(1, 2)]))]),
     };
     let resolved = Resolved { topics: BTreeSet::from(["payments".to_owned()]), version: 8, timestamp_ms: 9 };
     let id = || "m".to_owned();
@@ -117,7 +118,7 @@ fn consumer_group_records_round_trip() {
         ConsumerRecord::Member(id(), Some(Subscription { classic: Some(classic), ..subscription.clone() })),
         ConsumerRecord::Member(id(), Some(subscription)),
         ConsumerRecord::TargetEpoch(Some((3, 77))),
-        ConsumerRecord::Target(id(), Some(BTreeMap::from([(topic, BTreeSet::from([0, 2]))]))),
+        ConsumerRecord::Target(id(), Some(OrderedMap::from([(topic, BTreeSet::from([0, 2]))]))),
         ConsumerRecord::Current(id(), Some(current)),
         ConsumerRecord::Regex("pay.*".into(), Some(resolved)),
         ConsumerRecord::Group(None),

@@ -8,6 +8,7 @@ use crate::{
     node::Broker,
     replica::TopicIdPartition,
 };
+use ottla_collections::OrderedSet;
 use ottla_wire::{
     ErrorCode, Uuid,
     messages::{
@@ -16,7 +17,6 @@ use ottla_wire::{
     },
 };
 use ottla_world::{ConnectionId, Context};
-use std::collections::BTreeSet;
 
 /// The fetcher's identity and isolation level (`FetchParams`).
 #[derive(Clone, Debug)]
@@ -29,7 +29,7 @@ pub(crate) struct FetchClient {
     /// The consumer's rack, if its request version supports fetching from followers (KIP-392).
     pub(crate) rack: Option<String>,
     /// The topics that the authorizer refused, as in [`PartitionFetch`].
-    pub(crate) refused_topics: BTreeSet<(TopicName, Uuid)>,
+    pub(crate) refused_topics: OrderedSet<(TopicName, Uuid)>,
 }
 
 impl FetchClient {
@@ -93,7 +93,7 @@ impl FetchParams {
             committed: request.isolation_level == 1,
             by_id: version >= 13,
             rack: (version >= 11 && follower.is_none()).then(|| request.rack_id.to_string()),
-            refused_topics: BTreeSet::new(),
+            refused_topics: OrderedSet::new(),
         };
         let bytes = |n: i32| u64::try_from(n).unwrap_or(0);
         FetchParams {

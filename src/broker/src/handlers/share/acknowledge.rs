@@ -13,13 +13,13 @@ use crate::{
         session::{INITIAL_EPOCH, Member},
     },
 };
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::{
     ApiKey, ErrorCode, ResponseKind, Uuid,
     later::IS_RENEW_ACK,
     messages::{ShareAcknowledgeRequest, ShareAcknowledgeResponse},
 };
 use ottla_world::Context;
-use std::collections::{BTreeMap, BTreeSet};
 
 const RENEW: i8 = 4;
 
@@ -66,7 +66,7 @@ impl Broker {
         let refused = self.refused_topics(cx, (id, ApiKey::ShareAcknowledge), &[], &all_acks);
         let acks = self.apply_acknowledgements(cx, &member, (all_acks, &refused), renews);
         let kind = Kind::Acknowledge;
-        let request = ShareRequest { kind, version, member, epoch, acks, fetch: None, result: BTreeMap::new() };
+        let request = ShareRequest { kind, version, member, epoch, acks, fetch: None, result: OrderedMap::new() };
         self.try_share_request(cx, id, request);
     }
 
@@ -77,9 +77,9 @@ impl Broker {
         request: (RequestId, ApiKey),
         fetched: &[TopicIdPartition],
         all_acks: &Acknowledgements,
-    ) -> BTreeSet<Uuid> {
+    ) -> OrderedSet<Uuid> {
         if self.authorization.is_none() {
-            return BTreeSet::new();
+            return OrderedSet::new();
         }
         let partitions = fetched.iter().chain(all_acks.iter().map(|(topic_partition, _)| topic_partition));
         authorization::fetch::refused_share_topics(self, cx, request, &partitions.copied().collect())
@@ -90,10 +90,10 @@ impl Broker {
         &mut self,
         cx: &mut Context<'_>,
         member: &Member,
-        (all_acks, refused): (Acknowledgements, &BTreeSet<Uuid>),
+        (all_acks, refused): (Acknowledgements, &OrderedSet<Uuid>),
         renews: bool,
-    ) -> BTreeMap<TopicIdPartition, AcknowledgeStatus> {
-        let mut statuses = BTreeMap::new();
+    ) -> OrderedMap<TopicIdPartition, AcknowledgeStatus> {
+        let mut statuses = OrderedMap::new();
         for (topic_partition, acks) in all_acks.into_iter().filter(|(_, acks)| !acks.is_empty()) {
             let status = match refused.contains(&topic_partition.0) {
                 true => Err(ErrorCode::TopicAuthorizationFailed.into()),

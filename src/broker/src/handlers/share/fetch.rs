@@ -16,6 +16,7 @@ use crate::{
     },
 };
 use bytes::Bytes;
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_records::{Batch, Batches};
 use ottla_wire::{
     ApiKey, ErrorCode, ResponseKind,
@@ -23,7 +24,6 @@ use ottla_wire::{
     messages::{ShareFetchRequest, ShareFetchResponse},
 };
 use ottla_world::Context;
-use std::collections::{BTreeMap, BTreeSet};
 
 impl Broker {
     pub(crate) fn share_fetch(
@@ -67,7 +67,7 @@ impl Broker {
             self.shares.sessions.advance_epoch(&member, epoch)?;
             let forgotten = request.forgotten_topics_data.iter();
             let forgotten = forgotten.flat_map(|topic| topic.partitions.iter().map(|index| (topic.topic_id, *index)));
-            self.shares.sessions.update(&member, &requested, &forgotten.collect::<BTreeSet<TopicIdPartition>>());
+            self.shares.sessions.update(&member, &requested, &forgotten.collect::<OrderedSet<TopicIdPartition>>());
         }
         let mut topic_partitions = self.shares.sessions.partitions(&member).to_vec();
         let refused = self.refused_topics(cx, (id, ApiKey::ShareFetch), &topic_partitions, &all_acks);
@@ -97,7 +97,7 @@ impl Broker {
             }
         });
         let kind = Kind::Fetch { is_first };
-        Ok(ShareRequest { kind, version, member, epoch, acks, fetch, result: BTreeMap::new() })
+        Ok(ShareRequest { kind, version, member, epoch, acks, fetch, result: OrderedMap::new() })
     }
 
     /// Reads and acquires the available records. Returns `None` if the fetch must wait for more.
@@ -106,9 +106,9 @@ impl Broker {
         cx: &mut Context<'_>,
         member: &Member,
         fetch: &Fetch,
-    ) -> Option<BTreeMap<TopicIdPartition, PartitionResult>> {
+    ) -> Option<OrderedMap<TopicIdPartition, PartitionResult>> {
         let now = cx.now();
-        let mut result: BTreeMap<TopicIdPartition, PartitionResult> = BTreeMap::new();
+        let mut result: OrderedMap<TopicIdPartition, PartitionResult> = OrderedMap::new();
         let mut readable: Vec<(TopicIdPartition, i64)> = Vec::new();
         let error_result = |err: RequestError| PartitionResult { err: Some(err), ..PartitionResult::default() };
         for topic_partition in &fetch.topic_partitions {

@@ -12,6 +12,7 @@ use crate::{
     },
 };
 use bytes::Bytes;
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::{
     BrokerId, ErrorCode, ResponseKind, StrBytes, Uuid,
     later::ACQUISITION_LOCK_TIMEOUT_MS,
@@ -22,7 +23,8 @@ use ottla_wire::{
     str_bytes,
 };
 use ottla_world::{Context, Time};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 /// The status of a partition's acknowledgements.
 #[derive(Clone, Debug)]
@@ -43,7 +45,7 @@ pub(crate) struct Fetch {
     pub(crate) exact: bool,
     pub(crate) batch_size: i64,
     /// Share partitions that could not be loaded.
-    pub(crate) failed: BTreeMap<TopicIdPartition, RequestError>,
+    pub(crate) failed: OrderedMap<TopicIdPartition, RequestError>,
 }
 
 /// The fetch result for one partition.
@@ -71,10 +73,10 @@ pub(crate) struct ShareRequest {
     pub(crate) version: i16,
     pub(crate) member: Member,
     pub(crate) epoch: i32,
-    pub(crate) acks: BTreeMap<TopicIdPartition, AcknowledgeStatus>,
+    pub(crate) acks: OrderedMap<TopicIdPartition, AcknowledgeStatus>,
     /// The pending fetch, or `None` if it has completed or there is nothing to fetch.
     pub(crate) fetch: Option<Fetch>,
-    pub(crate) result: BTreeMap<TopicIdPartition, PartitionResult>,
+    pub(crate) result: OrderedMap<TopicIdPartition, PartitionResult>,
 }
 
 impl ShareRequest {
@@ -130,7 +132,7 @@ impl Broker {
 
     fn build_share_fetch_response(&mut self, id: RequestId, request: ShareRequest, is_first: bool) -> ResponseKind {
         let lock_ms = self.share_config(&request.member.group).limits().lock_ms;
-        let mut topic_partitions: BTreeSet<TopicIdPartition> = request.acks.keys().copied().collect();
+        let mut topic_partitions: OrderedSet<TopicIdPartition> = request.acks.keys().copied().collect();
         let must_include = |result: &PartitionResult| is_first || result.err.is_some() || !result.acquired.is_empty();
         topic_partitions.extend(
             request

@@ -6,6 +6,7 @@ use crate::{
     node::Broker,
     transaction::{Filter, compile_anchored, state::TransactionState},
 };
+use ottla_collections::OrderedMap;
 use ottla_log::ProducerState as LogProducerState;
 use ottla_wire::{
     ErrorCode, ProducerId, ResponseKind, StrBytes, TransactionalId,
@@ -19,7 +20,6 @@ use ottla_wire::{
     str_bytes, topic_name, topic_name_fault,
 };
 use ottla_world::Context;
-use std::collections::BTreeMap;
 
 /// State names that are valid in a filter but never stored.
 const TRANSIENT_STATES: [&str; 2] = ["Dead", "PrepareEpochFence"];
@@ -66,7 +66,7 @@ impl Broker {
             let row = Described::default().with_transactional_id(transactional_id.clone());
             rows.push(match self.transactions.coordinator.describe(transactional_id) {
                 Ok(found) => {
-                    let mut topics: BTreeMap<String, Vec<i32>> = BTreeMap::new();
+                    let mut topics: OrderedMap<String, Vec<i32>> = OrderedMap::new();
                     found.partitions.into_iter().for_each(|at| topics.entry(at.topic).or_default().push(at.partition));
                     let topic = |(name, partitions): (String, _)| {
                         TopicData::default().with_topic(topic_name(&name)).with_partitions(partitions)

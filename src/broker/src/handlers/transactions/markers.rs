@@ -7,6 +7,7 @@ use crate::{
     replica::TopicIdPartition,
     transaction::{MarkerResult, TxnMarkers},
 };
+use ottla_collections::OrderedMap;
 use ottla_log::{AppendOrigin, Verification};
 use ottla_records::EndTransactionMarker;
 use ottla_wire::{
@@ -22,7 +23,6 @@ use ottla_wire::{
     topic_name,
 };
 use ottla_world::{Context, Time};
-use std::collections::BTreeMap;
 
 /// The WriteTxnMarkers version that brokers of a Kafka version send.
 pub(super) const fn version(kafka: KafkaVersion) -> i16 {
@@ -41,7 +41,7 @@ pub(crate) struct DelayedMarkers {
 /// Builds the WriteTxnMarkers request for one broker.
 pub(super) fn request(txn_markers: &[TxnMarkers]) -> RequestKind {
     let marker = |pending_markers: &TxnMarkers| {
-        let mut topics: BTreeMap<&str, Vec<i32>> = BTreeMap::new();
+        let mut topics: OrderedMap<&str, Vec<i32>> = OrderedMap::new();
         pending_markers.topic_partitions.iter().for_each(|at| topics.entry(&at.topic).or_default().push(at.partition));
         let topic = |(name, partitions): (&str, _)| {
             WritableTxnMarkerTopic::default().with_name(topic_name(name)).with_partition_indexes(partitions)

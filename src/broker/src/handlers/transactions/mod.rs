@@ -23,13 +23,13 @@ use crate::{
         DecisionContext, MarkerDestination, TransactionCoordinator, Write, record, state::TransactionVersion,
     },
 };
+use ottla_collections::OrderedMap;
 use ottla_fact::{CoordinatorState, Fact, LogFact, PartitionName};
 use ottla_log::Verification as LogVerification;
 use ottla_records::{BatchBuilder, Compression, Limits, TimestampType};
 use ottla_wire::{ApiKey, ErrorCode, Request, TopicPartition};
 use ottla_world::{Context, Time};
 use requests::PendingAddPartitions;
-use std::collections::BTreeMap;
 use verify::Verification;
 
 pub(crate) use super::groups::OFFSETS_TOPIC;
@@ -52,9 +52,9 @@ pub(crate) struct Transactions {
     /// Records that are not committed yet.
     writes: Vec<PendingWrite>,
     /// AddPartitionsToTxn requests that are still waiting for the results of some transactions.
-    pending_adds: BTreeMap<RequestId, PendingAddPartitions>,
+    pending_adds: OrderedMap<RequestId, PendingAddPartitions>,
     /// Requests that are waiting for partition verification.
-    verifying: BTreeMap<RequestId, Verification>,
+    verifying: OrderedMap<RequestId, Verification>,
 }
 
 #[derive(Clone, Debug)]
@@ -72,8 +72,8 @@ impl Transactions {
             coordinator: TransactionCoordinator::new(config),
             peers: Peers::new(config.node_id, "txn-marker-sender", config.number("request.timeout.ms")),
             writes: Vec::new(),
-            pending_adds: BTreeMap::new(),
-            verifying: BTreeMap::new(),
+            pending_adds: OrderedMap::new(),
+            verifying: OrderedMap::new(),
         }
     }
 
@@ -214,7 +214,7 @@ impl Broker {
     /// Loads or unloads `__transaction_state` partitions after leadership changes. A new leader epoch forces a reload, even on
     /// the same broker.
     pub(crate) fn update_transaction_leadership(&mut self, cx: &mut Context<'_>) {
-        let mut led = BTreeMap::new();
+        let mut led = OrderedMap::new();
         if let Some(topic) = self.image.topic(TRANSACTION_TOPIC) {
             let range = (topic.id, i32::MIN)..=(topic.id, i32::MAX);
             let leader_state = self.replicas.partitions.range(range).filter(|(_, p)| p.is_leader());

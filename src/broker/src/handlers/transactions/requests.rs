@@ -10,6 +10,7 @@ use crate::{
         state::{Producer, TransactionVersion},
     },
 };
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ErrorCode, ProducerId, ResponseKind, TopicPartition, TransactionalId,
     java::{order_by_hash, string_hash},
@@ -24,7 +25,7 @@ use ottla_wire::{
     topic_name,
 };
 use ottla_world::Context;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The request that is waiting for a write.
 #[derive(Clone, Debug)]
@@ -239,7 +240,7 @@ fn result_of(
     transactional_id: TransactionalId,
     results: impl Iterator<Item = (TopicPartition, ErrorCode)>,
 ) -> AddPartitionsToTxnResult {
-    let mut topics: BTreeMap<String, Vec<AddPartitionsToTxnPartitionResult>> = BTreeMap::new();
+    let mut topics: OrderedMap<String, Vec<AddPartitionsToTxnPartitionResult>> = OrderedMap::new();
     for (TopicPartition { topic, partition }, error) in results {
         let row = AddPartitionsToTxnPartitionResult::default().with_partition_index(partition);
         topics.entry(topic).or_default().push(row.with_partition_error_code(error.code()));

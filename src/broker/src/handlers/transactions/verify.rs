@@ -5,6 +5,7 @@
 
 use super::PeerRequest;
 use crate::{connections::RequestId, node::Broker, replica::TopicIdPartition, transaction::state::Producer};
+use ottla_collections::OrderedMap;
 use ottla_log::{FirstBatch, VerificationGuard};
 use ottla_wire::{
     ErrorCode, ProducerId, RequestKind, ResponseKind, TopicPartition, TransactionalId,
@@ -18,7 +19,6 @@ use ottla_world::{
     Context, Time,
     mutation::{self, Mutation},
 };
-use std::collections::BTreeMap;
 
 /// The AddPartitionsToTxn version that brokers send.
 const VERSION: i16 = 5;
@@ -49,7 +49,7 @@ pub(crate) struct Verification {
     producer: Producer,
     support: SupportedOperation,
     batches: Vec<Unverified>,
-    requested: BTreeMap<TopicPartition, TopicIdPartition>,
+    requested: OrderedMap<TopicPartition, TopicIdPartition>,
     verified: Verified,
     /// The deadline for retrying after `CONCURRENT_TRANSACTIONS`.
     retry_until: Time,
@@ -59,8 +59,8 @@ pub(crate) struct Verification {
 /// The verification results by partition.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Verified {
-    pub(crate) guards: BTreeMap<TopicIdPartition, VerificationGuard>,
-    pub(crate) errors: BTreeMap<TopicIdPartition, ErrorCode>,
+    pub(crate) guards: OrderedMap<TopicIdPartition, VerificationGuard>,
+    pub(crate) errors: OrderedMap<TopicIdPartition, ErrorCode>,
 }
 
 /// The first transactional batch that a request has for a partition.
@@ -116,8 +116,8 @@ impl Broker {
         producer: Producer,
         support: SupportedOperation,
         batches: &[Unverified],
-    ) -> (BTreeMap<TopicPartition, TopicIdPartition>, Verified) {
-        let (mut requested, mut verified) = (BTreeMap::new(), Verified::default());
+    ) -> (OrderedMap<TopicPartition, TopicIdPartition>, Verified) {
+        let (mut requested, mut verified) = (OrderedMap::new(), Verified::default());
         for Unverified { topic_partition, name, base_sequence } in batches {
             let Some(partition) = self.replicas.partitions.get_mut(topic_partition).filter(|p| p.is_leader()) else {
                 // The append reports the error.
@@ -250,7 +250,7 @@ impl DeferredRequest {
 }
 
 fn verification_request(verification: &Verification) -> RequestKind {
-    let mut topics: BTreeMap<&str, Vec<i32>> = BTreeMap::new();
+    let mut topics: OrderedMap<&str, Vec<i32>> = OrderedMap::new();
     verification.requested.keys().for_each(|at| topics.entry(&at.topic).or_default().push(at.partition));
     let topic = |(name, partitions): (&str, _)| {
         AddPartitionsToTxnTopic::default().with_name(topic_name(name)).with_partitions(partitions)

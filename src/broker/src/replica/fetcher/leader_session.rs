@@ -8,6 +8,7 @@ use crate::{
     replica::{Partition, ReplicaManager, TopicIdPartition},
     server_log::{self, FetchFailure},
 };
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::{
     BrokerId, ErrorCode, RequestKind, Uuid,
     messages::{
@@ -17,7 +18,6 @@ use ottla_wire::{
     topic_name,
 };
 use ottla_world::{ConnectionId, Context, Time};
-use std::collections::{BTreeMap, BTreeSet};
 
 /// A follower's fetch position for one partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,7 +57,7 @@ pub(super) struct SessionState {
     /// The epoch of the next request; 0 for a full fetch.
     epoch: i32,
     /// The positions last sent to the leader.
-    partitions: BTreeMap<TopicIdPartition, FetchPosition>,
+    partitions: OrderedMap<TopicIdPartition, FetchPosition>,
 }
 
 impl SessionState {
@@ -109,11 +109,11 @@ pub(super) struct LeaderFetcher {
     pub(super) not_before: Option<Time>,
     pub(super) session: SessionState,
     /// The partitions to fetch from this leader.
-    pub(super) assigned: BTreeSet<TopicIdPartition>,
+    pub(super) assigned: OrderedSet<TopicIdPartition>,
     /// The partitions that may need updating in the session.
-    pub(super) changed: BTreeSet<TopicIdPartition>,
+    pub(super) changed: OrderedSet<TopicIdPartition>,
     /// Throttled replicas that are lagging. Each fetch checks the replication quota for them.
-    pub(super) throttled: BTreeSet<TopicIdPartition>,
+    pub(super) throttled: OrderedSet<TopicIdPartition>,
     correlation_id: i32,
     /// The address of the latest connection attempt.
     address: String,
@@ -157,7 +157,7 @@ impl LeaderFetcher {
         let (true, None, Some(connection)) = (self.open, self.pending_since, self.connection) else { return };
         let (now, quota) = (cx.now(), &replicas.throttles.follower);
         let is_delayed = |topic_partition: &TopicIdPartition| quota.should_throttle(*topic_partition, now);
-        let waiting: BTreeSet<TopicIdPartition> =
+        let waiting: OrderedSet<TopicIdPartition> =
             self.throttled.iter().filter(|topic_partition| is_delayed(topic_partition)).copied().collect();
         if waiting.len() == self.assigned.len() {
             // Every partition is throttled, so back off (`AbstractFetcherThread.maybeFetch`).
@@ -181,15 +181,15 @@ impl LeaderFetcher {
         &mut self,
         replicas: &ReplicaManager,
         context: &FetchContext<'_>,
-        waiting: &BTreeSet<TopicIdPartition>,
+        waiting: &OrderedSet<TopicIdPartition>,
     ) -> FetchRequest {
         let is_full = self.session.epoch == 0;
         if is_full {
             self.session.partitions.clear();
             self.changed.clone_from(&self.assigned);
         }
-        let mut topics: BTreeMap<Uuid, Vec<FetchPartition>> = BTreeMap::new();
-        let mut forgotten: BTreeMap<Uuid, Vec<i32>> = BTreeMap::new();
+        let mut topics: OrderedMap<Uuid, Vec<FetchPartition>> = OrderedMap::new();
+        let mut forgotten: OrderedMap<Uuid, Vec<i32>> = OrderedMap::new();
         for topic_partition in std::mem::take(&mut self.changed) {
             let should_fetch = self.assigned.contains(&topic_partition) && !waiting.contains(&topic_partition);
             let position = replicas.partitions.get(&topic_partition).filter(|_| should_fetch).map(FetchPosition::now);

@@ -10,11 +10,11 @@ use super::{ReplicaManager, Role, TopicIdPartition};
 use crate::server_log::FetchFailure;
 use bytes::Bytes;
 use leader_session::{FetchPosition, LeaderFetcher};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_controller::MetadataImage;
 use ottla_wire::{ApiKey, ErrorCode, KafkaVersion, ResponseKind, messages::fetch_response::PartitionData};
 use ottla_world::{Context, Input, Time};
 use process::ProcessError;
-use std::collections::{BTreeMap, BTreeSet};
 
 /// The first Fetch version that uses topic IDs.
 pub(super) const BY_ID: i16 = 13;
@@ -43,13 +43,13 @@ pub(crate) struct FetchSettings {
 pub(crate) struct Fetchers {
     settings: FetchSettings,
     client_id: String,
-    by_leader: BTreeMap<i32, LeaderFetcher>,
+    by_leader: OrderedMap<i32, LeaderFetcher>,
     /// The leader from which each partition is fetched.
-    leader_of: BTreeMap<TopicIdPartition, i32>,
+    leader_of: OrderedMap<TopicIdPartition, i32>,
     /// Partitions that are backing off after an error, with the retry time and the error's leader epoch.
-    delayed: BTreeMap<TopicIdPartition, (Time, i32)>,
+    delayed: OrderedMap<TopicIdPartition, (Time, i32)>,
     /// Partitions to re-evaluate.
-    touched: BTreeSet<TopicIdPartition>,
+    touched: OrderedSet<TopicIdPartition>,
 }
 
 impl Fetchers {
@@ -58,15 +58,15 @@ impl Fetchers {
         Fetchers {
             settings,
             client_id,
-            by_leader: BTreeMap::new(),
-            leader_of: BTreeMap::new(),
-            delayed: BTreeMap::new(),
-            touched: BTreeSet::new(),
+            by_leader: OrderedMap::new(),
+            leader_of: OrderedMap::new(),
+            delayed: OrderedMap::new(),
+            touched: OrderedSet::new(),
         }
     }
 
     /// Marks partitions whose leader, role or log changed.
-    pub(crate) fn touch(&mut self, moved: &BTreeSet<TopicIdPartition>) {
+    pub(crate) fn touch(&mut self, moved: &OrderedSet<TopicIdPartition>) {
         self.touched.extend(moved);
     }
 

@@ -7,10 +7,10 @@ mod sticky;
 mod tests;
 
 use crate::TopicPartition;
-use std::collections::BTreeMap;
+use ottla_collections::{OrderedMap, StableSort};
 
 /// The assigned partitions, keyed by member ID.
-pub(crate) type Assignment = BTreeMap<String, Vec<TopicPartition>>;
+pub(crate) type Assignment = OrderedMap<String, Vec<TopicPartition>>;
 
 /// The subscription that a member sent in JoinGroup.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -64,8 +64,8 @@ impl Assignor {
     /// Assigns partitions to members. `partitions` has each topic's partition count; topics missing from it are skipped.
     pub(crate) fn assign(
         self,
-        partitions: &BTreeMap<String, i32>,
-        members: &BTreeMap<String, MemberSubscription>,
+        partitions: &OrderedMap<String, i32>,
+        members: &OrderedMap<String, MemberSubscription>,
     ) -> Assignment {
         match self {
             Assignor::Range => range::assign(partitions, members),
@@ -81,9 +81,9 @@ impl Assignor {
 
 /// Returns the member IDs in the order of `MemberInfo.compareTo`: static members by instance ID, then dynamic members by member
 /// ID.
-fn sorted_members(members: &BTreeMap<String, MemberSubscription>) -> Vec<&String> {
+fn sorted_members(members: &OrderedMap<String, MemberSubscription>) -> Vec<&String> {
     let mut ids: Vec<&String> = members.keys().collect();
-    ids.sort_by_key(|id| match &members[*id].instance_id {
+    ids.stable_sort_by_key(|id| match &members[*id].instance_id {
         Some(instance) => (false, instance.clone()),
         None => (true, (*id).clone()),
     });
@@ -93,7 +93,7 @@ fn sorted_members(members: &BTreeMap<String, MemberSubscription>) -> Vec<&String
 /// Removes partitions that another member still owns. They move in the next rebalance
 /// (`CooperativeStickyAssignor.adjustAssignment`).
 fn adjust_assignment(mut assignment: Assignment, owned: &Assignment) -> Assignment {
-    let owners: BTreeMap<&TopicPartition, &String> =
+    let owners: OrderedMap<&TopicPartition, &String> =
         owned.iter().flat_map(|(id, partitions)| partitions.iter().map(move |partition| (partition, id))).collect();
     for (id, partitions) in &mut assignment {
         partitions.retain(|partition| owners.get(partition).is_none_or(|owner| *owner == id));

@@ -3,9 +3,12 @@
 
 use super::{Assignment, MemberSubscription, sorted_members};
 use crate::TopicPartition;
-use std::collections::BTreeMap;
+use ottla_collections::OrderedMap;
 
-pub(super) fn assign(partitions: &BTreeMap<String, i32>, members: &BTreeMap<String, MemberSubscription>) -> Assignment {
+pub(super) fn assign(
+    partitions: &OrderedMap<String, i32>,
+    members: &OrderedMap<String, MemberSubscription>,
+) -> Assignment {
     let sorted = sorted_members(members);
     let mut assignment: Assignment = members.keys().map(|id| (id.clone(), Vec::new())).collect();
     for (topic, count) in partitions {

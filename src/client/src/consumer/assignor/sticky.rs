@@ -3,11 +3,12 @@
 
 use super::{Assignment, MemberSubscription};
 use crate::TopicPartition;
+use ottla_collections::{OrderedMap, StableSort};
 use ottla_wire::java::hash_map_order;
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeSet, VecDeque};
 
-type Members = BTreeMap<String, MemberSubscription>;
-type PartitionCounts = BTreeMap<String, i32>;
+type Members = OrderedMap<String, MemberSubscription>;
+type PartitionCounts = OrderedMap<String, i32>;
 
 pub(super) fn assign(partitions: &PartitionCounts, members: &Members) -> Assignment {
     let subscribed_topics = |m: &MemberSubscription| m.topics.iter().cloned().collect::<BTreeSet<String>>();
@@ -30,7 +31,7 @@ fn all_partitions(partitions: &PartitionCounts, topics: &BTreeSet<String>) -> Ve
 /// The owned partitions that each member may keep. If several members claim a partition, the highest generation wins; on a tie,
 /// none keeps it (`allSubscriptionsEqual`).
 pub(super) fn valid_owned_partitions(partitions: &PartitionCounts, members: &Members) -> Assignment {
-    let mut claims: BTreeMap<&TopicPartition, (i32, u32)> = BTreeMap::new();
+    let mut claims: OrderedMap<&TopicPartition, (i32, u32)> = OrderedMap::new();
     for member in members.values() {
         for partition in &member.owned {
             let (max_generation, count) = claims.entry(partition).or_insert((member.generation, 0));
@@ -46,7 +47,7 @@ pub(super) fn valid_owned_partitions(partitions: &PartitionCounts, members: &Mem
             exists && member.topics.contains(&p.topic) && claims.get(p) == Some(&(member.generation, 1))
         };
         let mut owned: Vec<TopicPartition> = member.owned.iter().filter(is_valid).cloned().collect();
-        owned.sort_by(|a, b| (a.partition, &a.topic).cmp(&(b.partition, &b.topic)));
+        owned.stable_sort_by(|a, b| (a.partition, &a.topic).cmp(&(b.partition, &b.topic)));
         owned
     };
     members.iter().map(|(id, m)| (id.clone(), owned(m))).collect()
@@ -79,8 +80,8 @@ fn constrained_assign(partitions: &[TopicPartition], owned: Assignment) -> Assig
         };
         assignment.insert(id.to_owned(), previous[..retained_count].to_vec());
     }
-    under_min_quota.sort();
-    at_min_quota.sort();
+    under_min_quota.stable_sort();
+    at_min_quota.stable_sort();
     let already_assigned: BTreeSet<TopicPartition> = assignment.values().flatten().cloned().collect();
     let unassigned = partitions.iter().filter(|p| !already_assigned.contains(p)).cloned();
     assign_round_robin(unassigned, &mut assignment, under_min_quota, at_min_quota.into(), min_quota);
@@ -119,7 +120,7 @@ fn general_assign(partitions: &PartitionCounts, members: &Members, owned: Assign
     let subscribers = |p: &TopicPartition| members.keys().filter(|id| is_subscribed(id, p)).count();
     let topics: BTreeSet<String> = members.values().flat_map(|m| m.topics.iter().cloned()).collect();
     let mut sorted = all_partitions(partitions, &topics);
-    sorted.sort_by_key(|p| (subscribers(p), p.clone()));
+    sorted.stable_sort_by_key(|p| (subscribers(p), p.clone()));
     let mut assignment = owned;
     let already_assigned: BTreeSet<TopicPartition> = assignment.values().flatten().cloned().collect();
     for partition in sorted.iter().filter(|p| !already_assigned.contains(p)) {

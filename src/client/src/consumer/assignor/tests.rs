@@ -4,7 +4,7 @@ use super::*;
 
 /// Parses a list of members. `c1{ab}` is member c1, subscribed to topics a and b. The suffix `=a0,b1@3` gives the partitions
 /// that it owned in generation 3, and the prefix `i1!` gives its instance ID.
-fn members(text: &str) -> BTreeMap<String, MemberSubscription> {
+fn members(text: &str) -> OrderedMap<String, MemberSubscription> {
     let member = |word: &str| {
         let (head, owned) = word.split_once('=').unwrap_or((word, "@-1"));
         let (owned, generation) = owned.split_once('@').unwrap_or((owned, "1"));

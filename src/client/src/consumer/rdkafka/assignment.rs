@@ -5,9 +5,9 @@ use crate::TopicPartition;
 use crate::consumer::config::ResetStrategy;
 use crate::consumer::subscription::SubscriptionType;
 use crate::network::Outcome;
+use ottla_collections::OrderedSet;
 use ottla_wire::{ErrorCode, RequestKind};
 use ottla_world::{Context, Time};
-use std::collections::BTreeSet;
 
 /// The fetch state of an assigned partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -129,7 +129,7 @@ impl RdConsumer {
     }
 
     fn add_all(&mut self, cx: &mut Context<'_>, partitions: &[PartitionOffset]) -> Result<(), AssignError> {
-        let mut seen = BTreeSet::new();
+        let mut seen = OrderedSet::new();
         for PartitionOffset { partition, offset, .. } in partitions {
             if *offset < PartitionOffset::BEGINNING
                 && !matches!(*offset, PartitionOffset::STORED | PartitionOffset::INVALID)

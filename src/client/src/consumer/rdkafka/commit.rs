@@ -4,6 +4,7 @@ use super::{CommitResult, PartitionOffset, RdConsumer, RdError, RdOptions, Reque
 use crate::OffsetAndMetadata;
 use crate::consumer::Consumer;
 use crate::network::Outcome;
+use ottla_collections::StableSort;
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind, messages::OffsetCommitResponse};
 use ottla_world::{Context, Time};
 use std::collections::VecDeque;
@@ -248,7 +249,7 @@ impl RdConsumer {
                 known.committed = Some(offset.clone());
             }
         }
-        offsets.sort_by(|a, b| a.partition.cmp(&b.partition));
+        offsets.stable_sort_by(|a, b| a.partition.cmp(&b.partition));
         let result = CommitResult { offsets, error };
         if origin == Origin::Synchronous {
             self.commits.synchronous_result = Some(result);

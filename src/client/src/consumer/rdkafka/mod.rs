@@ -23,6 +23,7 @@ use crate::{ConsumerGroupMetadata, JavaError, LogLine, Node, TopicPartition};
 use assignment::{Assigned, KnownPartition};
 use commit::{Commits, PendingCommit};
 use group::Group;
+use ottla_collections::OrderedMap;
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind};
 use ottla_world::{Context, Input, Time};
 use query::Query;
@@ -50,12 +51,12 @@ enum Request {
 pub struct RdConsumer {
     core: Consumer,
     options: RdOptions,
-    requests: BTreeMap<u64, Request>,
+    requests: OrderedMap<u64, Request>,
     group: Group,
     /// The application's assignment.
-    assigned: BTreeMap<TopicPartition, Assigned>,
+    assigned: OrderedMap<TopicPartition, Assigned>,
     /// Every partition that was ever assigned.
-    known: BTreeMap<TopicPartition, KnownPartition>,
+    known: OrderedMap<TopicPartition, KnownPartition>,
     /// The partitions that the application paused. They stay paused across rebalances.
     paused: BTreeSet<TopicPartition>,
     /// The records and errors that are waiting to be polled.
@@ -107,10 +108,10 @@ impl RdConsumer {
         let mut consumer = RdConsumer {
             core,
             options,
-            requests: BTreeMap::new(),
+            requests: OrderedMap::new(),
             group: Group::new(),
-            assigned: BTreeMap::new(),
-            known: BTreeMap::new(),
+            assigned: OrderedMap::new(),
+            known: OrderedMap::new(),
             paused: BTreeSet::new(),
             queue: VecDeque::new(),
             commits: Commits::new(cx.now(), &options),

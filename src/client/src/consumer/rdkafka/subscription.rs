@@ -3,6 +3,7 @@
 use super::{ConsumeError, RdConsumer, RdError};
 use crate::consumer::subscription::SubscriptionType;
 use crate::network::metadata::TrackedTopics;
+use ottla_collections::OrderedSet;
 use ottla_wire::ErrorCode;
 use ottla_world::{Context, Time};
 use regex::Regex;
@@ -25,7 +26,7 @@ pub(super) struct Subscription {
 
 impl Subscription {
     fn parse(topics: &[String], matches_whole_name: bool) -> Option<Subscription> {
-        let distinct: BTreeSet<&String> = topics.iter().collect();
+        let distinct: OrderedSet<&String> = topics.iter().collect();
         if topics.is_empty() || distinct.len() < topics.len() || topics.iter().any(String::is_empty) {
             return None;
         }

@@ -5,6 +5,7 @@ use crate::TopicPartition;
 use crate::consumer::coordinator::MemberState;
 use crate::consumer::{Consumer, protocol};
 use bytes::Bytes;
+use ottla_collections::OrderedMap;
 use ottla_wire::messages::{
     JoinGroupResponse, join_group_request::JoinGroupRequestProtocol, sync_group_request::SyncGroupRequestAssignment,
 };
@@ -72,7 +73,7 @@ impl Consumer {
             return;
         }
         self.set_rebalance_step(None);
-        self.coordinator.snapshot = Some(BTreeMap::new());
+        self.coordinator.snapshot = Some(OrderedMap::new());
         let assignments = assignments.into_iter().map(|(member, assignment)| {
             SyncGroupRequestAssignment::default()
                 .with_member_id(str_bytes(&member))

@@ -4,6 +4,7 @@
 use super::Transaction;
 use crate::consumer::OffsetAndMetadata;
 use crate::{ConsumerGroupMetadata, TopicPartition};
+use ottla_collections::OrderedMap;
 use ottla_wire::{
     ProducerId, RequestKind, group_id,
     messages::add_partitions_to_txn_request::AddPartitionsToTxnTopic,
@@ -159,7 +160,7 @@ impl Transaction {
     }
 
     fn pending_topics(&self) -> Vec<AddPartitionsToTxnTopic> {
-        let mut topics: BTreeMap<&str, Vec<i32>> = BTreeMap::new();
+        let mut topics: OrderedMap<&str, Vec<i32>> = OrderedMap::new();
         for partition in &self.pending_partitions {
             topics.entry(&partition.topic).or_default().push(partition.partition);
         }
@@ -170,7 +171,7 @@ impl Transaction {
     }
 
     fn offsets_request(&self, group: &ConsumerGroupMetadata) -> TxnOffsetCommitRequest {
-        let mut topics: BTreeMap<&str, Vec<TxnOffsetCommitRequestPartition>> = BTreeMap::new();
+        let mut topics: OrderedMap<&str, Vec<TxnOffsetCommitRequestPartition>> = OrderedMap::new();
         for (partition, offset) in &self.pending_offsets {
             topics.entry(&partition.topic).or_default().push(
                 TxnOffsetCommitRequestPartition::default()

@@ -1,6 +1,7 @@
 //! Loads and recovers the metadata log at startup, discarding torn writes and corrupt data.
 
 use super::{EpochAndOffset, LogSettings, MetadataLog, MetadataLogError, Segment, snapshots};
+use ottla_collections::StableSort;
 use ottla_records::Batches;
 use ottla_world::Disk;
 
@@ -46,7 +47,7 @@ impl MetadataLog {
         let prefix = format!("{}/", self.dir);
         let base = |path: &str| path.strip_prefix(&prefix)?.strip_suffix(".log")?.parse().ok();
         let mut base_offsets: Vec<i64> = disk.list(&prefix).filter_map(base).filter(|base| *base >= 0).collect();
-        base_offsets.sort_unstable();
+        base_offsets.stable_sort();
         base_offsets
     }
 

@@ -5,6 +5,7 @@
 use super::{EpochAndOffset, MetadataLog, MetadataLogError};
 use crate::record::{SnapshotContent, read_snapshot};
 use bytes::Bytes;
+use ottla_collections::StableSort;
 use ottla_world::Disk;
 
 /// A snapshot file. It covers all records below `id.offset`, the last of which has epoch `id.epoch`.
@@ -45,7 +46,7 @@ pub(super) fn find(disk: &mut Disk, dir: &str) -> Vec<Snapshot> {
             Err(_) => drop(disk.remove(&path(dir, id))),
         }
     }
-    found.sort_by_key(|snapshot| snapshot.id.offset);
+    found.stable_sort_by_key(|snapshot| snapshot.id.offset);
     found
 }
 

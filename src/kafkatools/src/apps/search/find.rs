@@ -2,6 +2,7 @@
 
 use super::documents::{Document, SharedIndex};
 use crate::messages::msg;
+use ottla_collections::StableSort;
 use serde_json::{Map, Value};
 
 /// A search query.
@@ -65,7 +66,7 @@ impl Query {
     pub(super) fn find<'a>(&self, index: &'a SharedIndex) -> Vec<(&'a String, &'a Document, u64)> {
         let scored = index.iter().map(|(id, document)| (id, document.as_ref(), self.score(document)));
         let mut found: Vec<_> = scored.filter(|(.., score)| *score > 0).collect();
-        found.sort_by_key(|(_, document, score)| (u64::MAX - score, document.sequence));
+        found.stable_sort_by_key(|(_, document, score)| (u64::MAX - score, document.sequence));
         found
     }
 }

@@ -7,6 +7,7 @@ use super::{
     layout::{help, usage, wrap_justified},
     similar::suggestions,
 };
+use ottla_collections::StableSort;
 
 /// The reason that parsing stopped.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -130,7 +131,7 @@ impl Parser<'_> {
                 Err(self.error(None, &message).with_suggestions(&suggestions(word, &names)))
             }
             _ => {
-                candidates.sort_by_key(|command| command.name);
+                candidates.stable_sort_by_key(|command| command.name);
                 let names: Vec<&str> = candidates.iter().map(|command| command.name).collect();
                 Err(self.error(None, &format!("ambiguous command: {word} could match {}", names.join(", "))))
             }
@@ -154,7 +155,7 @@ impl Parser<'_> {
             [] => Ok(None),
             [(_, option)] => Ok(Some(option)),
             _ => {
-                candidates.sort_by(|a, b| a.0.cmp(&b.0));
+                candidates.stable_sort_by(|a, b| a.0.cmp(&b.0));
                 let names: Vec<String> = candidates.into_iter().map(|(flag, _)| flag).collect();
                 Err(self.error(command, &format!("ambiguous option: {flag} could match {}", names.join(", "))))
             }

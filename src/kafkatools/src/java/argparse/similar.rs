@@ -1,5 +1,7 @@
 //! "Did you mean" suggestions. Like argparse4j, this uses git's edit distance weights.
 
+use ottla_collections::StableSort;
+
 /// Suggestions must be closer than this edit distance.
 const THRESHOLD: usize = 7;
 const SUBSTITUTION_COST: usize = 2;
@@ -12,7 +14,7 @@ pub fn suggestions(word: &str, names: &[(String, &str)]) -> String {
         .iter()
         .map(|(shown, body)| (if body.starts_with(word) { 0 } else { distance(word, body) }, shown.as_str()))
         .collect();
-    ranked.sort_unstable();
+    ranked.stable_sort();
     let Some((min, _)) = ranked.first().copied().filter(|(min, _)| *min < THRESHOLD) else { return String::new() };
     let lines = ranked.iter().take_while(|(distance, _)| *distance == min).map(|(_, shown)| format!("\t{shown}\n"));
     format!("\nDid you mean:\n{}", lines.collect::<String>())

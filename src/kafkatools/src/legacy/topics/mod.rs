@@ -14,6 +14,7 @@ use crate::tools::{
 };
 use describe::Topic;
 use ottla_client::JavaError;
+use ottla_collections::StableSort;
 use ottla_wire::Uuid;
 use ottla_wire::java::uuid_text;
 use ottla_zookeeper::{CreateMode, Request};
@@ -104,9 +105,9 @@ impl Topics {
             }
             State::Listing => {
                 self.brokers = names(responses.first()).iter().filter_map(|name| name.parse().ok()).collect();
-                self.brokers.sort_unstable();
+                self.brokers.stable_sort();
                 let mut topics = names(responses.get(1));
-                topics.sort();
+                topics.stable_sort();
                 self.start_action(tool, topics, &names(responses.get(2)).into_iter().collect())
             }
             State::ReadingTopics => {

@@ -4,6 +4,7 @@ use super::ZooKeeperShell;
 use super::command::{Failure, Next, PERMS, Step, parse_acl};
 use super::table::Parsed;
 use crate::tools::Tool;
+use ottla_collections::StableSort;
 use ottla_wire::KafkaVersion;
 use ottla_zookeeper::{Answer, Request, Stat, ZkError, child_of, java_date};
 
@@ -27,7 +28,7 @@ impl ZooKeeperShell {
                 // A descendant may have been deleted during the traversal.
                 let names = match response {
                     Ok(Answer::Children { mut names, .. }) => {
-                        names.sort();
+                        names.stable_sort();
                         names
                     }
                     Err(error) if found.is_empty() => return Err(self.failure(&command, error, &path)),
@@ -85,7 +86,7 @@ impl ZooKeeperShell {
         match response {
             Answer::Created { path, .. } => tool.eprintln(format!("Created {path}")),
             Answer::Children { mut names, stat } => {
-                names.sort();
+                names.stable_sort();
                 let stat = stat.filter(|_| wants_stat || command.name == "ls2");
                 let list = format!("[{}]", names.join(", "));
                 // Kafka 2.8's shell prints the newline after the stat.

@@ -15,6 +15,7 @@ use ottla_client::{
     AdminRequest, AdminResponse, AlterConfigOp, ConfigEntry, ConfigResource, ConfigResourceType, ConfigSource,
     JavaError,
 };
+use ottla_collections::StableSort;
 use ottla_wire::{KafkaVersion, config::described_place, java::unsized_hash_map_order};
 use std::collections::BTreeMap;
 
@@ -231,7 +232,7 @@ impl Configs {
                     let hashed = unsized_hash_map_order(names.iter().map(String::as_str));
                     names = hashed.into_iter().map(str::to_owned).collect();
                 } else if entity_type != "broker" {
-                    names.sort();
+                    names.stable_sort();
                 }
                 self.describe(names)
             }
@@ -330,7 +331,7 @@ impl Configs {
 
     /// All broker IDs, plus the cluster default if no broker was named.
     fn brokers(&self, mut ids: Vec<i32>) -> Vec<String> {
-        ids.sort_unstable();
+        ids.stable_sort();
         let default = self.entities.name().is_none().then(String::new);
         ids.iter().map(ToString::to_string).chain(default).collect()
     }
@@ -346,10 +347,10 @@ impl Configs {
             _ => ConfigSource::Group,
         };
         entries.retain(|entry| all || entry.source == dynamic_source);
-        entries.sort_by(|a, b| a.name.cmp(&b.name));
+        entries.stable_sort_by(|a, b| a.name.cmp(&b.name));
         if version == KafkaVersion::V2_8 {
             // Kafka 2.8 prints configs in the broker's order.
-            entries.sort_by_key(|entry| described_place(version, &entry.name));
+            entries.stable_sort_by_key(|entry| described_place(version, &entry.name));
         }
         entries.iter().map(row).collect()
     }

@@ -7,6 +7,7 @@ use super::{
 };
 use crate::tools::admin::AdminTool;
 use ottla_client::{JavaError, TopicPartition};
+use ottla_collections::StableSort;
 use ottla_wire::{ErrorCode, java::unsized_hash_map_order};
 use std::collections::BTreeMap;
 
@@ -71,7 +72,7 @@ pub fn print_deleted_offsets(
         let key = format!("{}{}", partition.topic, partition.partition);
         rows.push((key, vec![partition.topic.clone(), number, status]));
     }
-    rows.sort();
+    rows.stable_sort();
     let rows: Vec<Vec<String>> = rows.into_iter().map(|(_, row)| row).collect();
     if version.has_zookeeper() {
         return io.tool.print(by_version::deleted_offsets(version, &rows).as_bytes());

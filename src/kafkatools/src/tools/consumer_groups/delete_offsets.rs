@@ -8,6 +8,7 @@ use super::{
 };
 use crate::tools::admin::{AdminResult, AdminTool};
 use ottla_client::{AdminRequest, AdminResponse, ResultMap, TopicPartition};
+use ottla_collections::StableSort;
 
 /// A deletion of committed offsets in progress.
 #[derive(Clone, Debug, Default)]
@@ -83,7 +84,7 @@ impl OffsetDeletion {
             }
         }
         self.topics.clear();
-        self.partitions.sort();
+        self.partitions.stable_sort();
         self.partitions.dedup();
         Ok(())
     }

@@ -2,6 +2,7 @@
 
 use super::table::{Column, fixed, growing, lines};
 use ottla_client::{GroupDescription, ListedOffset, MemberDescription, OffsetAndMetadata, TopicPartition};
+use ottla_collections::StableSort;
 use std::collections::{BTreeMap, BTreeSet};
 
 const NONE: &str = "-";
@@ -64,7 +65,7 @@ pub fn offsets(group: &GroupDescription, offsets: &Offsets, verbose: bool) -> Ve
         cells
     };
     let mut members: Vec<&MemberDescription> = group.members.iter().collect();
-    members.sort_by_key(|member| std::cmp::Reverse(member.assignment.len()));
+    members.stable_sort_by_key(|member| std::cmp::Reverse(member.assignment.len()));
     let mut rows: Vec<Vec<String>> = Vec::new();
     let mut owned: BTreeSet<&TopicPartition> = BTreeSet::new();
     for member in members {

@@ -10,6 +10,7 @@ use ottla_client::{
     Admin, AdminRequest, AdminResponse, Consumer, ConsumerEvent, JavaError, NewTopic, Producer, ProducerEvent,
     ProducerRecord, TopicPartition,
 };
+use ottla_collections::StableSort;
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;
 
@@ -280,7 +281,7 @@ impl Running {
         }
         let sum: u64 = self.latencies_us.iter().sum();
         tool.println(format!("Avg latency: {:.4} ms", sum as f64 / self.options.records as f64 / 1000.0));
-        self.latencies_us.sort_unstable();
+        self.latencies_us.stable_sort();
         let at = |permille: usize| self.latencies_us[self.latencies_us.len() * permille / 1000] / 1000;
         tool.println(format!("Percentiles: 50th = {}, 99th = {}, 99.9th = {}", at(500), at(990), at(999)));
         self.commit_and_exit(tool, Ok(()));

@@ -1,6 +1,7 @@
 //! `kcat -L`: lists brokers, topics and partitions in the order of the Metadata response.
 
 use super::{errors::broker_error, metadata_request::MetadataReply};
+use ottla_collections::StableSort;
 use ottla_wire::{
     messages::{MetadataResponse, metadata_response::MetadataResponsePartition},
     schema::quoted,
@@ -121,6 +122,6 @@ pub fn partitions(metadata: &MetadataResponse, topic: &str) -> Result<Vec<(i32, 
     }
     let mut partitions: Vec<(i32, i32)> =
         found.partitions.iter().map(|partition| (partition.partition_index, partition.leader_id.0)).collect();
-    partitions.sort_unstable();
+    partitions.stable_sort();
     Ok(partitions)
 }

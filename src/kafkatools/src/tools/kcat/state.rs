@@ -13,6 +13,7 @@ use super::{
 };
 use crate::tools::tool::{Clients, Main, Tool};
 use ottla_client::{DisconnectCause, JavaError, TopicPartition};
+use ottla_collections::StableSort;
 use ottla_command::files::{Files, resolve};
 use ottla_wire::schema::quoted;
 use ottla_world::{Input, Signal, Source, Time};
@@ -524,7 +525,7 @@ impl Kcat {
         }
         let requested = options.queries.iter().map(|(tp, time)| (tp.clone(), spec(*time))).collect();
         let mut order: Vec<TopicPartition> = options.queries.iter().map(|(tp, _)| tp.clone()).collect();
-        order.sort();
+        order.stable_sort();
         self.phase = Phase::Querying(Box::new(Query::new(tool, options, vec![requested])?), order);
         Ok(())
     }

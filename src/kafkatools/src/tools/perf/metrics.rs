@@ -2,6 +2,7 @@
 
 use crate::{legacy, tools::tool::Tool};
 use ottla_client::{Scope, Sensor, Sensors, Series};
+use ottla_collections::StableSort;
 use ottla_command::pad;
 use ottla_wire::KafkaVersion::{self, V2_8, V3_9, V4_3};
 use ottla_world::Time;
@@ -284,7 +285,7 @@ impl Report {
             rows.extend(info.map(|(name, value)| (key(&format!("app-info:{name}"), &Scope::Client), value.to_owned())));
         }
         rows.push((key("kafka-metrics-count:count", &Scope::Client), format!("{}.000", rows.len() + 1)));
-        rows.sort();
+        rows.stable_sort();
         let width = rows.iter().map(|(name, _)| name.chars().count()).max().unwrap_or(0);
         tool.println(format!("\n{}   Value", pad::left("Metric Name", width)));
         rows.iter().for_each(|(name, value)| tool.println(format!("{} : {value}", pad::left(name, width))));

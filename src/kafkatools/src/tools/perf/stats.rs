@@ -1,6 +1,8 @@
 //! Producer throughput and latency statistics (`ProducerPerformance.Stats`), overall and per reporting window. Percentiles use
 //! a bounded sample.
 
+use ottla_collections::StableSort;
+
 /// The target number of latency samples. Rounding can make the actual number up to twice as large.
 const SAMPLES: u64 = 500_000;
 const MIB: f64 = 1024.0 * 1024.0;
@@ -91,7 +93,7 @@ impl Stats {
     /// The final summary line.
     pub fn total(&self, now_ms: u64) -> String {
         let mut sorted = self.latencies_ms.clone();
-        sorted.sort_unstable();
+        sorted.stable_sort();
         let at = |permille: u64| sorted.get((sorted.len() as u64 * permille / 1000) as usize).copied().unwrap_or(0);
         let (rate, mib, average) = self.overall.rates(now_ms.saturating_sub(self.start_ms).max(1));
         format!(

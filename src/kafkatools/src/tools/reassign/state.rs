@@ -13,6 +13,7 @@ use crate::{
     tools::admin::{AdminCommand, AdminResult, AdminTool, Step},
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, PartitionReassignment, TopicDescription, TopicPartition};
+use ottla_collections::StableSort;
 use ottla_wire::KafkaVersion;
 use ottla_world::Time;
 use std::collections::{BTreeMap, BTreeSet};
@@ -152,7 +153,7 @@ impl Reassign {
             }
             AdminResponse::Cluster(cluster) => {
                 self.brokers = cluster.nodes.iter().map(|node| node.id).collect();
-                self.brokers.sort_unstable();
+                self.brokers.stable_sort();
                 self.on_brokers()
             }
             AdminResponse::TopicDescriptions(results) => {

@@ -2,6 +2,7 @@
 
 use crate::tools::consumer_groups::table::{fixed, growing, lines};
 use ottla_client::{GroupDescription, GroupListing, JavaError, MemberDescription, SharePosition, TopicPartition};
+use ottla_collections::StableSort;
 use std::collections::{BTreeMap, BTreeSet};
 
 fn or_none(value: Option<impl ToString>) -> String {
@@ -61,7 +62,7 @@ pub fn members(group: &GroupDescription, verbose: bool) -> Vec<String> {
     if members.is_empty() {
         return Vec::new();
     }
-    members.sort_by(|a, b| a.member_id.cmp(&b.member_id));
+    members.stable_sort_by(|a, b| a.member_id.cmp(&b.member_id));
     let mut columns = vec![growing("GROUP", 15), growing("CONSUMER-ID", 15), growing("HOST", 15)];
     columns.extend([growing("CLIENT-ID", 15), fixed("#PARTITIONS", 12)]);
     if verbose {

@@ -19,6 +19,7 @@ use crate::{
 use ottla_client::{
     AdminRequest, AdminResponse, GroupDescription, GroupListing, JavaError, SharePosition, TopicPartition,
 };
+use ottla_collections::StableSort;
 use ottla_wire::java::unsized_hash_map_order;
 use std::collections::BTreeMap;
 
@@ -127,7 +128,7 @@ impl ShareGroups {
     }
 
     fn describe_groups(&mut self, mut groups: Vec<String>) -> Step {
-        groups.sort();
+        groups.stable_sort();
         groups.dedup();
         match groups.is_empty() {
             true => Step::Exit(0),

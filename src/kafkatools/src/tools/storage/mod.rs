@@ -18,6 +18,7 @@ use crate::{
 };
 use bootstrap::{BootstrapRecords, meta_text, voters_snapshot};
 use ottla_client::JavaError;
+use ottla_collections::StableSort;
 use ottla_command::files::{Files, resolve};
 use ottla_wire::{
     Uuid,
@@ -175,7 +176,7 @@ impl Directories {
         if !all.contains(&metadata) {
             all.push(metadata.clone());
         }
-        all.sort();
+        all.stable_sort();
         Directories { all, metadata }
     }
 }
@@ -237,7 +238,7 @@ fn levels(arguments: &Arguments) -> Result<(i16, BTreeMap<String, i16>), Command
             CommandError::Exception(JavaError::new("java.lang.RuntimeException", text))
         })?;
         let mut known: Vec<&str> = versions::default_levels(metadata).map(|(known, _)| known).collect();
-        known.sort_unstable();
+        known.stable_sort();
         if !known.contains(&name) {
             return line(format!("Unsupported feature: {name}. Supported features are: {}", known.join(", ")));
         }

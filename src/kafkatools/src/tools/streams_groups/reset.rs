@@ -14,6 +14,7 @@ use crate::{
     },
 };
 use ottla_client::{AdminRequest, AdminResponse};
+use ottla_collections::StableSort;
 use ottla_wire::java::unsized_hash_map_order;
 use std::collections::VecDeque;
 
@@ -39,7 +40,7 @@ enum Stage {
 impl GroupReset {
     /// Prepares to reset these groups.
     pub fn new(mut groups: Vec<String>) -> GroupReset {
-        groups.sort();
+        groups.stable_sort();
         groups.dedup();
         let ordered = unsized_hash_map_order(groups.iter().map(String::as_str));
         GroupReset { remaining: ordered.into_iter().map(str::to_owned).collect(), ..GroupReset::default() }

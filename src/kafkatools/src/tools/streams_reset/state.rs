@@ -15,6 +15,7 @@ use crate::{
     },
 };
 use ottla_client::{AdminRequest, AdminResponse, GroupDescription, JavaError, OffsetAndMetadata, TopicPartition};
+use ottla_collections::StableSort;
 use ottla_wire::java::unsized_hash_map_order;
 use std::collections::BTreeMap;
 
@@ -226,7 +227,7 @@ impl StreamsResetter {
         if topics.is_empty() || self.parsed.has("dry-run") {
             return self.finish(tool, &[]);
         }
-        topics.sort();
+        topics.stable_sort();
         topics.dedup();
         Ok(self.send(State::DeletingTopics(topics.clone()), AdminRequest::DeleteTopics { topics }))
     }

@@ -4,6 +4,7 @@ use crate::java::Parsed;
 use ottla_client::{
     ConfigEntry, ConfigSource, PartitionDescription, PartitionReassignment, TopicDescription, TopicPartition,
 };
+use ottla_collections::StableSort;
 use ottla_wire::{KafkaVersion, config::described_place, java::uuid_text};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -56,7 +57,7 @@ impl DescribeData {
             let mut overrides: Vec<&ConfigEntry> =
                 configs.iter().filter(|c| c.source != ConfigSource::Default).collect();
             // Match Java's hash map order.
-            overrides.sort_by_key(|c| described_place(version, &c.name));
+            overrides.stable_sort_by_key(|c| described_place(version, &c.name));
             if is_unfiltered && (!overridden || !overrides.is_empty()) {
                 rows.push(self.header(topic, &overrides));
             }

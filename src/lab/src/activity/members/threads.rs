@@ -2,11 +2,10 @@
 //! separate member.
 
 use super::{Members, Place};
+use ottla_collections::OrderedMap;
 use ottla_world::Pid;
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    sync::Arc,
-};
+use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// A process, and the number of a stream thread in it. The number is `None` for other programs.
 pub(in crate::activity) type MemberKey = (Pid, Option<u32>);
@@ -17,7 +16,7 @@ pub(super) struct StreamThread {
     owned: BTreeSet<Place>,
 }
 
-pub(super) type StreamThreads = Arc<BTreeMap<MemberKey, StreamThread>>;
+pub(super) type StreamThreads = Arc<OrderedMap<MemberKey, StreamThread>>;
 
 impl Members {
     /// Returns the state of a stream thread, or `None` for another program.
@@ -32,7 +31,11 @@ impl Members {
         if let Some(process) = self.members.get(&key.0) {
             // Another process may have taken a partition from a thread that does not know it yet.
             let threads = self.threads.iter().filter(|((pid, _), _)| *pid == key.0);
-            owned.extend(threads.flat_map(|(_, thread)| thread.owned.intersection(&process.held)).cloned());
+            owned.extend(
+                threads
+                    .flat_map(|(_, thread)| thread.owned.iter().filter(|partition| process.held.contains(partition)))
+                    .cloned(),
+            );
         }
         owned
     }

@@ -1,9 +1,10 @@
 //! The listeners of a secured lab. Its settings describe the first broker, and each further broker has the next ports.
 
 use crate::{LabConfig, LabError, messages::msg};
+use ottla_collections::OrderedSet;
 use ottla_controller::split_listener;
 use ottla_security::SecurityProtocol;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 const MAP: &str = "listener.security.protocol.map";
 const ADVERTISED: &str = "advertised.listeners";
@@ -47,7 +48,7 @@ impl SecuredListeners<'_> {
             return Err(invalid(msg!(error_listener_first_port, port = config.base_port)));
         }
         let zookeepers = config.zookeepers().flat_map(|(_, ports)| ports);
-        let mut used: BTreeSet<u16> = config.voters().map(|(_, port)| port).chain(zookeepers).collect();
+        let mut used: OrderedSet<u16> = config.voters().map(|(_, port)| port).chain(zookeepers).collect();
         for Listener { name, port, .. } in listeners {
             if name == "CONTROLLER" {
                 return Err(invalid(msg!(error_listener_controller).to_owned()));

@@ -6,6 +6,7 @@ use super::{
 };
 use crate::{ErrorCode, WireError};
 use bytes::Bytes;
+use ottla_collections::StableSort;
 
 /// Builds the error response to a streams group request. A heartbeat gets UNSUPPORTED_VERSION. For a describe request,
 /// `group_error` supplies each group's error code and message.
@@ -21,7 +22,7 @@ pub fn refuse_streams(
         && let StreamsRequest::Describe(mut request) = decode_request(frame)?.body
     {
         // Empty group IDs come first.
-        request.group_ids.sort_by_key(|group| !group.is_empty());
+        request.group_ids.stable_sort_by_key(|group| !group.is_empty());
         let entry = |group: &String| {
             let (error, message) = group_error(group);
             DescribedGroup::error(group, error, message)

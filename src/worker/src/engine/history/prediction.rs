@@ -2,6 +2,7 @@
 //! correct answer is what happens without further input, and the wrong answers are plausible alternatives.
 
 use super::Engine;
+use ottla_collections::StableSort;
 use ottla_lab::{
     Lab,
     protocol::{AssignmentSpanRow, GroupRow, LabInput, LabView, NodeState, OffsetHistory, PartitionRow},
@@ -54,7 +55,7 @@ fn answered(lab: &Lab, asked: Question) -> Option<Question> {
             answers.push(answer);
         }
     }
-    answers.sort_by_key(|answer| (answer.is_none(), *answer));
+    answers.stable_sort_by_key(|answer| (answer.is_none(), *answer));
     let right = answers.iter().position(|answer| *answer == next)? as u32;
     (answers.len() > 1).then_some(Question { answers, right, then_us, ..asked })
 }
