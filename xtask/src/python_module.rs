@@ -23,12 +23,16 @@ const STACK_BYTES: usize = 8 << 20;
 const MAX_MEMORY_BYTES: usize = 512 << 20;
 
 fn output_dir(profile: Profile) -> PathBuf {
-    target_dir().join("python").join(WASM).join(profile.name())
+    target_dir().join("python").join(WASM).join(cargo_profile(profile))
+}
+
+fn cargo_profile(profile: Profile) -> &'static str {
+    if profile == Profile::Page { "page-python" } else { profile.name() }
 }
 
 /// Compiles the module.
 pub fn compile(profile: Profile) -> Result<()> {
-    let mut command = cargo(&["rustc", "--locked", "--profile", profile.name(), "--target", WASM]);
+    let mut command = cargo(&["rustc", "--locked", "--profile", cargo_profile(profile), "--target", WASM]);
     command.args(["--package", "ottla-monty", "--bin", "interpreter", "--target-dir"]).arg(target_dir().join("python"));
     command.arg("--").arg(format!("-Clink-arg=-zstack-size={STACK_BYTES}"));
     run("Python wasm", command.arg(format!("-Clink-arg=--max-memory={MAX_MEMORY_BYTES}")))

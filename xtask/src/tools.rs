@@ -30,6 +30,11 @@ impl Purpose {
 /// Builds the tools and the page generator into `target/xtask`.
 pub fn build(purpose: Purpose) -> Result<()> {
     let mut command = cargo(&["build", "--quiet", "--locked", "--profile", "xtask"]);
+    if purpose == Purpose::Development {
+        // The first page should not wait for the splitter, or for optimizations that only compression needs.
+        command.args(["bindgen", "pack", "pages", "seal"].iter().flat_map(|bin| ["--bin", bin]));
+        command.args(["--config", "profile.xtask.package.tools.opt-level=0"]);
+    }
     run("tools", command.args(["--package", "tools", "--package", "ottla-pages", "--features", purpose.features()]))
 }
 

@@ -8,6 +8,7 @@ const ALL: &str = "all.rs";
 pub fn check(sources: &[Source]) -> Vec<Finding> {
     let mut findings = Vec::new();
     for manifest in sources.iter().filter(|source| source.path.ends_with("Cargo.toml")) {
+        findings.extend(unrun_examples(manifest, sources));
         let folder = format!("{}tests/", manifest.path.trim_end_matches("Cargo.toml"));
         let name = |source: &Source| Some(source.path.strip_prefix(&folder)?.strip_suffix(".rs")?.to_owned());
         let all = sources.iter().find(|source| source.path.strip_prefix(&folder) == Some(ALL));
@@ -33,9 +34,34 @@ pub fn check(sources: &[Source]) -> Vec<Finding> {
     findings
 }
 
+/// Rust examples in the doc comments of a crate that has `doctest = false`.
+fn unrun_examples(manifest: &Source, sources: &[Source]) -> Vec<Finding> {
+    let folder = manifest.path.trim_end_matches("Cargo.toml");
+    let is_in_crate = |path: &str| if folder.is_empty() { path == "src/lib.rs" } else { path.starts_with(folder) };
+    let has_example = |source: &&Source| {
+        let comments =
+            source.text.lines().filter_map(|line| line.trim().strip_prefix("///").or(line.strip_prefix("//!")));
+        let fences = comments.filter_map(|comment| comment.trim().strip_prefix("```"));
+        fences.step_by(2).any(|language| matches!(language, "" | "rust" | "no_run" | "should_panic"))
+    };
+    let files = sources.iter().filter(|source| manifest.text.contains("doctest = false") && is_in_crate(&source.path));
+    let rule = || format!("its example never runs: remove `doctest = false` from {}", manifest.path);
+    files.filter(has_example).map(|source| source.finding(0, rule())).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_example_needs_doctests() {
+        let count = |manifest: &str, text: &str| {
+            check(&[Source::of("src/a/Cargo.toml", manifest), Source::of("src/a/src/lib.rs", text)]).len()
+        };
+        assert_eq!(count("doctest = false", "//! ```\n//! a();\n//! ```"), 1);
+        assert_eq!(count("doctest = false", "//! ```text\n//! a\n//! ```"), 0);
+        assert_eq!(count("", "//! ```\n//! a();\n//! ```"), 0);
+    }
 
     #[test]
     fn a_suite_is_a_part_or_a_program() {
