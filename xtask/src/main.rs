@@ -5,6 +5,7 @@ mod bench;
 mod clients;
 mod examples;
 mod process;
+mod progress;
 mod python_module;
 mod scripts;
 mod serve;

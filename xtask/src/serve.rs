@@ -8,7 +8,7 @@ use std::{
 };
 
 use crate::{
-    process::{Result, WASM, target_dir},
+    process::Result,
     python_module,
     server::{self, Audience, Builds, Site, sources},
     site::{self, Profile},
@@ -18,13 +18,7 @@ use crate::{
 pub fn serve(address: &str, profile: Profile, watch: bool) -> Result<()> {
     let listener = server::listen(address)?;
     let url = format!("http://{}/", listener.local_addr()?);
-    let is_first = !target_dir().join(WASM).join(profile.name()).exists();
-    let time = match (is_first, profile) {
-        (false, _) => "Only changed crates are rebuilt.",
-        (true, Profile::Page) => "The first build takes up to 6 minutes on 2 cores.",
-        (true, _) => "The first release build takes up to 20 minutes on 2 cores.",
-    };
-    eprintln!("Building the site. It will be served at {url}\n{time}");
+    eprintln!("Building the site. It will be served at {url}");
     let sources = sources();
     let build = builder(profile);
     let dir = build()?;

@@ -11,6 +11,7 @@ use std::{
 
 use crate::{
     process::{Job, Result, WASM, cargo, executable, parallel, root, run, target_dir},
+    progress::build_with_progress,
     python_module, setup,
     tools::{self, Purpose},
 };
@@ -68,12 +69,13 @@ pub fn wasm(profile: Profile) -> Result<()> {
 
 fn window_and_engine(profile: Profile) -> Result<()> {
     let mut command = cargo(&["build", "--locked", "--profile", profile.name()]);
-    command.args(PROGRAMS.iter().flat_map(|(package, bin)| ["--package", package, "--bin", bin]));
-    command.args(["--target", WASM]).env("OTTLA_TEXTS", texts()).env("OTTLA_MANUAL", manual(profile));
+    command.args(PROGRAMS.iter().flat_map(|(_, bin)| ["--bin", bin]));
+    command.env("OTTLA_TEXTS", texts()).env("OTTLA_MANUAL", manual(profile));
     if profile == Profile::Release {
         command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", RELEASE_RUSTFLAGS);
     }
-    run("site wasm", &mut command)
+    let packages = PROGRAMS.iter().flat_map(|(package, _)| ["--package", package]);
+    build_with_progress("site wasm", &mut command, &Vec::from_iter(packages.chain(["--target", WASM])))
 }
 
 /// The folder into which the window's build script writes the lesson texts and their index.
@@ -138,7 +140,9 @@ fn bindings(profile: Profile, bin: &str) -> Result<PathBuf> {
     let (bindgen, split, rules) =
         (executable("xtask", "bindgen"), executable("xtask", "split"), root().join(LAZY_RULES));
     let version = |path: &Path| fs::metadata(path).and_then(|meta| Ok((meta.modified()?, meta.len())));
-    let inputs = format!("{:?}", [version(&compiled)?, version(&bindgen)?, version(&split)?, version(&rules)?]);
+    let is_split = bin == ENGINE && profile == Profile::Release;
+    let splitter = if is_split { Some([version(&split)?, version(&rules)?]) } else { None };
+    let inputs = format!("{:?}", (version(&compiled)?, version(&bindgen)?, splitter));
     let cache = target_dir().join("bound").join(format!("{profile:?}"));
     let (dir, inputs_file) = (cache.join(bin), cache.join(format!("{bin}.txt")));
     if fs::read_to_string(&inputs_file).is_ok_and(|cached| cached == inputs) {
@@ -148,7 +152,6 @@ fn bindings(profile: Profile, bin: &str) -> Result<PathBuf> {
         fs::write(&inputs_file, "")?; // An interrupted run must not look complete.
         fs::remove_dir_all(&dir)?;
     }
-    let is_split = bin == ENGINE && profile == Profile::Release;
     let keep_names = is_split.then_some("--names");
     run(&format!("wasm-bindgen {bin}"), Command::new(bindgen).arg(compiled).arg(&dir).args(keep_names))?;
     let mut modules = vec![dir.join(format!("{bin}_bg.wasm"))];
