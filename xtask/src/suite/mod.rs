@@ -1,6 +1,7 @@
 //! `cargo xtask test`: runs named stages, continues after a failure and ends with a summary.
 //!
 //! Stages run one at a time. The client and browser tests depend on real time, so nothing may compile beside them.
+mod api;
 pub mod browser;
 pub mod needs;
 mod stages;

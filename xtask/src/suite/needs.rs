@@ -18,6 +18,7 @@ pub enum Need {
     NodePackages,
     Clients,
     Linters,
+    SemverChecks,
     /// A JDK, Maven and `venv`. Each example installs its own libraries.
     ExampleTools,
     /// What librdkafka's own tests are built with.
@@ -41,6 +42,7 @@ impl Need {
             Need::NodePackages => setup::node_packages(),
             Need::Clients => clients::install(),
             Need::Linters => scripts::install_linters(),
+            Need::SemverChecks => super::api::install_checker(),
             // `cargo build` would compile the engine again, because the tests enable other features of its dependencies.
             Need::Binary => run("test build", &mut cargo(&["test", "--workspace", "--locked", "--quiet", "--no-run"])),
             Need::ReleaseBinary => {
@@ -78,6 +80,7 @@ impl Need {
                 "Kafka clients and promtool, with pip, npm, Go, Maven and apt-get download, into target/ and tests/clients/",
             ),
             Need::Linters => Some("ruff, mypy, ShellCheck and the pytest example's libraries, with pip, into target/"),
+            Need::SemverChecks => Some("cargo-semver-checks, with cargo, into target/"),
             Need::ExampleTools => Some("the examples' libraries, with pip and Maven, into examples/target/ and ~/.m2/"),
             _ => None,
         }

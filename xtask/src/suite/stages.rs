@@ -1,7 +1,7 @@
 //! The stages of `cargo xtask test`, in the order in which they run.
-use std::process::Command;
+use std::{fs, process::Command};
 
-use super::{Stage, browser, needs::Need::*, verdicts};
+use super::{Stage, api, browser, needs::Need::*, verdicts};
 use crate::{
     clients, examples,
     process::{Result, WASM, cargo, executable, root, run},
@@ -33,7 +33,7 @@ pub const CI: &[Stage] = &[
     Stage { name: "scripts", about: "ruff, mypy and ShellCheck", needs: &[Clients, Linters], check: scripts::lint },
     Stage {
         name: "lessons",
-        about: "The full check of four lessons, with commands, faults and code, and of one challenge",
+        about: "The full check of four lessons, with commands, faults and code, and of every challenge",
         needs: &[Binary],
         check: sample_lessons,
     },
@@ -72,6 +72,12 @@ pub const CI: &[Stage] = &[
 
 /// The stages that `--all` adds.
 pub const SLOW: &[Stage] = &[
+    Stage {
+        name: "api",
+        about: "The public Rust items of the last release still work",
+        needs: &[SemverChecks],
+        check: api::check,
+    },
     Stage {
         name: "e2e-all",
         about: "Every end-to-end variant, every lesson in Chromium, and WebKitGTK",
@@ -164,9 +170,23 @@ fn clippy() -> Result<()> {
 }
 
 fn sample_lessons() -> Result<()> {
-    let files = ["first-records", "broker-dies", "groups", "python-commit", "challenge-pipelines"]
-        .map(|id| format!("lessons/{id}.md"));
+    let mut files =
+        Vec::from(["first-records", "broker-dies", "groups", "python-commit"].map(|id| format!("lessons/{id}.md")));
+    files.extend(challenges()?);
     ottla("debug", &format!("{LESSON_CHECK} --runs 10 {}", files.join(" ")))
+}
+
+/// The lesson files that have a `[challenge]` table.
+fn challenges() -> Result<Vec<String>> {
+    let mut files = Vec::new();
+    for entry in fs::read_dir(root().join("lessons"))? {
+        let file = format!("lessons/{}", entry?.file_name().display());
+        if file.ends_with(".md") && fs::read_to_string(root().join(&file))?.lines().any(|line| line == "[challenge]") {
+            files.push(file);
+        }
+    }
+    files.sort();
+    if files.is_empty() { Err("no lesson has a [challenge] table".into()) } else { Ok(files) }
 }
 
 fn simulation() -> Result<()> {
