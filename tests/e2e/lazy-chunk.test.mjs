@@ -170,6 +170,7 @@ test('a run that was opened from a file continues too', async (t) => {
   await page.locator('input[type=file][accept*=".journal"]').setInputFiles(journal);
   await page.locator('.notice').waitFor();
   await advance(page, 60_000);
+  await page.getByRole('button', { name: /^Play/ }).first().click();
   await type(page, 1, 'mark=kept');
   await enter(page, 1, 'basename --help > /dev/null; echo "$mark"');
   await indicator(page, 'loading').waitFor();
