@@ -5,12 +5,12 @@ use crate::Node;
 use crate::consumer::heartbeat::HeartbeatProtocol;
 use crate::consumer::membership::Phase;
 use crate::consumer::{Consumer, PendingRequest};
-use ottla_collections::OrderedMap;
 use ottla_wire::ErrorCode;
 use ottla_wire::streams::{
     Status, StreamsGroupHeartbeatRequest, StreamsGroupHeartbeatResponse, StreamsResponse, TaskIds, Topology,
 };
 use ottla_world::Context;
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 pub(crate) const STREAMS_PROTOCOL: HeartbeatProtocol = HeartbeatProtocol {
@@ -29,7 +29,7 @@ const NOT_READY: [i8; 4] = [
     Status::ASSIGNMENT_DELAYED,
 ];
 
-type Tasks = OrderedMap<String, BTreeSet<i32>>;
+type Tasks = BTreeMap<String, BTreeSet<i32>>;
 
 /// The tasks of a member of a streams group, as partitions by sub-topology ID.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
