@@ -65,16 +65,25 @@ fn baseline() -> Result<PathBuf> {
 /// Writes one JSON file for each library of a workspace, and another for those that have items only in the browser.
 fn document(workspace: &Path, output: &Path) -> Result<()> {
     clear(output)?;
-    // Cargo cannot tell the crates of two workspaces apart, so each has its own target folder.
-    let target = if workspace == root() { work_dir().join("target") } else { workspace.join("target") };
-    let browser = ["--target", WASM, "--package", "ottla", "--package", "ottla-window", "--package", "ottla-worker"];
-    for (args, docs, prefix) in
-        [(&["--workspace"][..], target.join("doc"), ""), (&browser, target.join(WASM).join("doc"), "wasm-")]
-    {
+    let target = work_dir().join("target");
+    let browser = ["--package", "ottla", "--package", "ottla-window", "--package", "ottla-worker"];
+    let builds: [(&[&str], &[&str], PathBuf, &str); 2] = [
+        (&["--workspace"], &[], target.join("doc"), ""),
+        (&browser, &["--target", WASM], target.join(WASM).join("doc"), "wasm-"),
+    ];
+    for (packages, platform, docs, prefix) in builds {
         // The output of a removed crate must not stay.
         clear(&docs)?;
+        // Both workspaces share their compiled dependencies, but cargo would also take one's crates for the other's.
+        let mut clean = cargo(&["clean", "--quiet", "--workspace"]);
+        run("cargo clean", clean.args(platform).arg("--target-dir").arg(&target).current_dir(workspace))?;
         let mut doc = cargo(&["doc", "--locked", "--quiet", "--lib", "--no-deps"]);
-        doc.args(args).arg("--target-dir").arg(&target).current_dir(workspace).env("CARGO_INCREMENTAL", "0");
+        doc.args(packages)
+            .args(platform)
+            .arg("--target-dir")
+            .arg(&target)
+            .current_dir(workspace)
+            .env("CARGO_INCREMENTAL", "0");
         run("rustdoc", doc.env("RUSTC_BOOTSTRAP", "1").env("RUSTDOCFLAGS", RUSTDOC_FLAGS))?;
         for name in json_files(&docs)? {
             fs::copy(docs.join(&name), output.join(format!("{prefix}{name}")))?;
