@@ -14,6 +14,8 @@ const isEmbedded = parent !== window;
 async function boot() {
   textOf().catch(() => {}); // The lesson pane reports a failure.
   const page = fetchHalf('window');
+  const progress = import('./progress/lab.js');
+  progress.catch(() => {}); // Reported when the lab starts.
   const engine = page.then(loadEngine);
   const chunk = engine.then(loadChunk);
   chunk.catch(() => {}); // Whatever needs the failed download reports it.
@@ -39,6 +41,7 @@ async function boot() {
     ottlaCodeTask: (/** @type {[string, string, string]} */ ...task) => loadCode().then((view) => view.perform(...task), () => {}),
   });
   await showHome(async () => [{ chunk: await chunk }, { engine: await engine, suffix }]);
+  Object.assign(globalThis, { ottlaProgress: (await progress).labProgress });
   await start(await page);
   dispatchEvent(new Event('ottla-started'));
 }

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { parseProgress } from '../../www/progress/format.js';
+import { parseExported, parseProgress } from '../../www/progress/format.js';
 import { mergeProgress } from '../../www/progress/merge.js';
 import { retry } from './retry.mjs';
 import { DIST, WIDE, built, looks, open, shot, useSite, violations } from './site.mjs';
@@ -73,6 +73,38 @@ test('a merge keeps the best of both sides, unknown fields, and the step of the 
   assert.equal(merge(imported, local).result, 'solved');
   assert.equal(merge({ done: true }, SHOWN).result, undefined);
   assert.deepEqual([merge(local, { restarts: 1 }).answers, merge({ restarts: 1 }, local).answers], [{}, {}]);
+});
+
+test('two tabs lose nothing, and a restart clears only the answers', () => {
+  const merge = (...sides) => JSON.parse(JSON.stringify(mergeProgress(...sides.map((lessons) => ({ lessons }))).lessons));
+  const one = merge({ a: { done: true, reached: 2 }, b: { answers: { 0: 2 } } }, { a: { reached: 1 }, b: { answers: { 0: 1 } }, c: { hints: 3 } });
+  assert.deepEqual([one.a.done, one.a.reached, one.b.answers, one.c.hints], [true, 2, { 0: 2 }, 3]);
+  assert.deepEqual(merge(one, {}), one);
+  const local = { result: 'solution_shown', variant: 2, help: { 2: { solution: true } }, answers: { 0: 1 }, ...MISSED };
+  assert.deepEqual(merge({ a: local }, { a: { result: 'solved', variant: 3, help: { 2: { hints: 3 } }, restarts: 1 } }).a, {
+    result: 'solved', done: true, variant: 2, help: { 2: { hints: 3, solution: true } }, restarts: 1, answers: {}, reached: 0, hints: 0, ...MISSED,
+  });
+});
+
+test('only progress is imported', () => {
+  const text = JSON.stringify(LEARNER, null, 2);
+  for (const file of [text, `\ufeff${text.replaceAll('\n', '\r\n')}\r\n`]) assert.deepEqual(parseExported(file), LEARNER);
+  assert.deepEqual(['', '{}', '[]', 'null', '{"name":"x"}', '{"lessons":[]}', '{"lessons":{"a":1}}', 'PK\x03'].filter(parseExported), []);
+});
+
+test('the lab remembers a lesson that was opened by its address, imports a file and keeps unknown fields', async (t) => {
+  const { page, errors } = await openWith(t, '#/lesson/lag', { last: 'retries', lessons: { lag: { note: 1 } } }, { ready: true });
+  await retry(async () => assert.equal((await saved(page)).last, 'lag'));
+  await press(page, 'Settings');
+  const choose = (text) => page.locator('input[accept="application/json,.json"]').last()
+    .setInputFiles({ name: 'file', mimeType: 'application/json', buffer: Buffer.from(text) });
+  await choose(JSON.stringify(LEARNER));
+  await retry(async () => assert.equal((await saved(page)).lessons.retries?.done, true));
+  const { last, lessons } = await exported(page);
+  assert.deepEqual([last, lessons.lag.note, lessons.batching.missed], ['lag', 1, MISSED.missed]);
+  await choose('{}');
+  await page.locator('.notice', { hasText: 'progress' }).waitFor({ state: 'attached' });
+  assert.deepEqual(errors, []);
 });
 
 test('lessons and challenges are counted separately, and follow another tab', async (t) => {

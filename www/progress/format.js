@@ -1,4 +1,4 @@
-// The format of saved and exported progress. It accepts only what `src/ui/src/state/progress.rs` can parse, and keeps unknown fields.
+// The format of saved and exported progress. It accepts only what the lab of every release can parse, and keeps unknown fields.
 
 /**
  * @typedef {typeof RESULTS[number]} Result
@@ -74,4 +74,13 @@ export function parseProgress(text) {
   } catch {
     return undefined;
   }
+}
+
+/**
+ * @param {string} text
+ * @returns {Progress | undefined} Undefined for any other file, including JSON without `lessons`.
+ */
+export function parseExported(text) {
+  const progress = parseProgress(text.replace(/^\ufeff/, ''));
+  return progress?.lessons && progress;
 }

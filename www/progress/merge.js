@@ -1,4 +1,4 @@
-// Merges imported progress, by the rules of `Progress::merge` in `src/ui/src/state/progress.rs`.
+// Merges the progress of two tabs, or of a file. Progress never decreases, but a restart clears older answers.
 import { RESULTS } from './format.js';
 
 /**

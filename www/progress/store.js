@@ -1,10 +1,11 @@
-// Reads and changes the saved progress. A value that cannot be parsed is never overwritten.
+// Reads and changes the saved progress. A value that cannot be parsed is never lost.
 import { storageKey } from '../dom.js';
 import { parseProgress } from './format.js';
 
 /** @typedef {import('./format.js').Progress} Progress */
 
 const KEY = 'ottla-progress';
+const UNREADABLE_KEY = 'ottla-progress-unreadable';
 
 /** @type {((progress: Progress) => Progress)[]} Changes that could not be saved. They apply until the page is closed. */
 let unsaved = [];
@@ -35,9 +36,19 @@ export const exportedText = () => (unsaved.length === 0 && readSaved().unreadabl
  */
 export function updateProgress(change) {
   unsaved.push(change);
-  if (readSaved().problem) return false;
+  return !readSaved().problem && replaceProgress(readProgress());
+}
+
+/**
+ * Saves progress that includes the latest `readProgress()`. An unreadable value is copied to another key first.
+ * @param {Progress} progress
+ * @returns {boolean} Whether it was saved.
+ */
+export function replaceProgress(progress) {
   try {
-    localStorage.setItem(storageKey(KEY), JSON.stringify(readProgress()));
+    const { unreadable } = readSaved();
+    if (unreadable !== undefined) localStorage.setItem(storageKey(UNREADABLE_KEY), unreadable);
+    localStorage.setItem(storageKey(KEY), JSON.stringify(progress));
     unsaved = [];
     return true;
   } catch {

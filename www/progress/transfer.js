@@ -1,6 +1,6 @@
 // Exports and imports the progress file, which the lab's Settings also read and write.
 import { element, find, message } from '../dom.js';
-import { parseProgress } from './format.js';
+import { parseExported } from './format.js';
 import { mergeProgress } from './merge.js';
 import { exportedText, updateProgress } from './store.js';
 
@@ -26,8 +26,8 @@ async function importFile(file) {
   if (file.size > MAX_FILE_MB * 2 ** 20) return 'import-too-large';
   const buffer = await file.arrayBuffer().catch(() => undefined);
   if (!buffer) return 'import-failed';
-  const imported = parseProgress(decode(new Uint8Array(buffer)));
-  if (!imported?.lessons) return 'import-invalid';
+  const imported = parseExported(decode(new Uint8Array(buffer)));
+  if (!imported) return 'import-invalid';
   return updateProgress((progress) => mergeProgress(progress, imported)) ? 'import-done' : 'import-unsaved';
 }
 

@@ -2,6 +2,7 @@
 
 pub mod listen;
 pub mod passwords;
+pub mod progress;
 pub mod resize;
 pub mod storage;
 pub mod upload;

@@ -1,7 +1,6 @@
-//! Saves the layout, settings, progress and command history in `localStorage`. An unreadable value is treated as
-//! missing.
+//! Saves the layout, settings and command history in `localStorage`. An unreadable value is treated as missing.
 
-use crate::state::{SavedState, progress::Progress, settings::Theme};
+use crate::state::{SavedState, settings::Theme};
 use ottla_view::envelope::decode;
 use serde::{Serialize, de::DeserializeOwned};
 use web_sys::Storage;
@@ -12,29 +11,18 @@ pub const THEME: &str = "ottla-theme";
 pub const LAYOUT: &str = "ottla-layout";
 /// The storage key for the settings.
 pub const SETTINGS: &str = "ottla-settings";
-/// The storage key for course progress.
-pub const PROGRESS: &str = "ottla-progress";
-const UNREADABLE_PROGRESS: &str = "ottla-progress-unreadable";
 /// The storage key for the command history.
 pub const HISTORY: &str = "ottla-history";
 
 /// Loads the state saved by earlier visits.
 pub fn load_saved() -> SavedState {
-    let mut saved =
-        SavedState { layout: read(LAYOUT), settings: read(SETTINGS), progress: read(PROGRESS), history: read(HISTORY) };
+    let progress = super::progress::load();
+    let mut saved = SavedState { layout: read(LAYOUT), settings: read(SETTINGS), progress, history: read(HISTORY) };
     // An embedding page can choose the theme in the URL. `www/theme.js` follows the same rule.
     let theme =
         super::asked("theme").or_else(|| storage().and_then(|storage| storage.get_item(&storage_name(THEME)).ok()?));
     saved.settings.theme = Theme::from_name(theme.as_deref());
     saved
-}
-
-/// Loads the saved progress, which another tab may have updated. The caller is about to replace it, so an unreadable value is
-/// copied to another key first.
-pub fn progress() -> Progress {
-    let Some(storage) = storage() else { return Progress::default() };
-    let Ok(Some(text)) = storage.get_item(&storage_name(PROGRESS)) else { return Progress::default() };
-    decode(&text).inspect_err(|_| drop(storage.set_item(&storage_name(UNREADABLE_PROGRESS), &text))).unwrap_or_default()
 }
 
 /// Saves a value.

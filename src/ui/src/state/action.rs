@@ -6,7 +6,6 @@ use super::{
     layout::{Pane, Separator},
     notices::PageNotice,
     prediction::PredictionAction,
-    progress::Progress,
     settings::Theme,
     timeline::TimelineAction,
     what_if::WhatIfAction,
@@ -197,8 +196,8 @@ pub enum Action {
     ExportProgress,
     /// Imports course progress from a file's contents.
     ImportProgress(String),
-    /// Another tab saved this progress.
-    ReachedElsewhere(Progress),
+    /// Another tab has changed the local storage.
+    SavedElsewhere,
 }
 
 impl Action {

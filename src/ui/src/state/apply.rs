@@ -5,7 +5,6 @@ use super::{
     action::Action,
     layout::Pane,
     notices::PageNotice,
-    progress::Progress,
     runs,
     typing::lab,
     variant::PendingLab,
@@ -103,7 +102,7 @@ impl State {
             | Action::Hint(_)
             | Action::ExportProgress
             | Action::ImportProgress(_)
-            | Action::ReachedElsewhere(_) => self.course(action),
+            | Action::SavedElsewhere => self.course(action),
             Action::Step(_) | Action::AllSteps(_) | Action::TryAgain | Action::GoBackTo(_) => self.go_step(&action),
         }
     }
@@ -560,23 +559,9 @@ impl State {
                 self.record_hint();
                 vec![Effect::KeepProgress, engine(LessonRequest::Hint { goal })]
             }
-            Action::ReachedElsewhere(progress) => {
-                self.progress.make_mut().merge(&progress);
-                Vec::new()
-            }
-            Action::ExportProgress => {
-                // Progress is plain data, so serializing it cannot fail.
-                let text = serde_json::to_string_pretty(&*self.progress).unwrap_or_default();
-                vec![Effect::Download { name: "ottla-progress.json".to_owned(), text }]
-            }
-            Action::ImportProgress(text) => {
-                let Some(progress) = Progress::import(&text) else {
-                    self.notices.tell(PageNotice::NotImported);
-                    return Vec::new();
-                };
-                self.progress.make_mut().merge(&progress);
-                vec![Effect::KeepProgress]
-            }
+            Action::SavedElsewhere => vec![Effect::MergeProgress],
+            Action::ExportProgress => vec![Effect::ExportProgress],
+            Action::ImportProgress(text) => vec![Effect::ImportProgress(text)],
             _ => Vec::new(),
         }
     }

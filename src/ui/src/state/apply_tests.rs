@@ -293,12 +293,12 @@ fn views_feed_completion() {
 fn progress_travels_as_a_file() {
     let mut state = state();
     state.apply(Action::Predict { question: 0, answer: 1, words: "b".into() });
-    let effects = state.apply(Action::ExportProgress);
-    let [Effect::Download { text, .. }] = effects.as_slice() else { panic!("a file") };
+    assert_eq!(state.apply(Action::ExportProgress), [Effect::ExportProgress]);
     let mut other = State::new(None, SavedState::default());
-    assert_eq!(other.apply(Action::ImportProgress(text.clone())), [Effect::KeepProgress]);
+    assert_eq!(other.apply(Action::ImportProgress("x".into())), [Effect::ImportProgress("x".into())]);
+    other.finish_import(Some((*state.progress).clone()));
+    other.finish_import(None);
     assert_eq!(*other.progress, *state.progress);
-    assert_eq!(other.apply(Action::ImportProgress("x".into())), []);
     assert_eq!(other.notices.all(), [PageNotice::NotImported]);
 }
 

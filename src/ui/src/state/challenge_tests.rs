@@ -6,7 +6,7 @@ use crate::{
     host::{ChallengeResult, WindowEvent},
     model::route::Route,
     protocol::{CheckOutcome, ClusterUpdate, LessonUpdate, RequirementReport, SessionRequest, SessionUpdate, Update},
-    state::{SavedState, notices::PageNotice, progress::Progress, results::Missed, sample, typing::lab},
+    state::{SavedState, notices::PageNotice, results::Missed, sample, typing::lab},
 };
 use ottla_view::{LabView, LessonStatus};
 
@@ -118,29 +118,19 @@ fn a_project_that_was_completed_without_a_result_stays_completed() {
 }
 
 #[test]
-fn a_restart_asks_a_missed_prediction_again_even_after_a_merge() {
+fn a_restart_asks_a_missed_prediction_again() {
     let mut state = reading("acks");
     let correct = state.blocks.iter().find_map(|block| match block {
         Block::Predict { correct, .. } => Some(*correct),
         _ => None,
     });
     state.record_prediction("acks", 0, u32::from(correct == Some(0)));
-    let stored = (*state.progress).clone();
-    assert_eq!(stored.lessons["acks"].missed[&0], Missed { wrong: 1, cleared: 0 });
+    assert_eq!(state.progress.lessons["acks"].missed[&0], Missed { wrong: 1, cleared: 0 });
     state.apply(Action::Reset);
-    state.apply(Action::ReachedElsewhere(stored));
+    assert_eq!(state.progress.lessons["acks"].restarts, 1, "so that a merge does not restore the answer");
     assert!(state.progress.lessons["acks"].answers.is_empty());
     state.record_prediction("acks", 0, correct.unwrap());
     assert_eq!(state.progress.lessons["acks"].missed[&0], Missed { wrong: 1, cleared: 1 });
-}
-
-#[test]
-fn results_are_merged_and_exported() {
-    let import = |fields: &str| Progress::import(&format!(r#"{{"lessons":{{"a":{{{fields}}}}}}}"#)).unwrap();
-    let mut here = import(r#""result":"solution_shown","variant":2,"help":{"2":{"solution":true}},"answers":{"0":1}"#);
-    here.merge(&import(r#""result":"solved","variant":3,"help":{"2":{"hints":3}},"restarts":1"#));
-    let merged = r#""result":"solved","done":true,"variant":2,"help":{"2":{"hints":3,"solution":true}},"restarts":1"#;
-    assert_eq!(Progress::import(&serde_json::to_string(&here).unwrap()), Some(import(merged)));
 }
 
 #[test]

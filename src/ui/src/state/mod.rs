@@ -332,6 +332,12 @@ pub enum Effect {
     KeepSettings,
     /// Saves the progress.
     KeepProgress,
+    /// Adds the saved progress to the one in memory.
+    MergeProgress,
+    /// Downloads the progress as a file.
+    ExportProgress,
+    /// Adds the progress in a file's contents.
+    ImportProgress(String),
     /// Saves the command history.
     KeepHistory,
     /// Downloads a file.

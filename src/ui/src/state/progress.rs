@@ -1,8 +1,13 @@
 //! The learner's progress in the course. Goals that were met stay counted after the lab is discarded.
+//!
+//! These types are the lab's copy in memory. `www/progress` validates, merges and stores it.
 
-use super::results::{Help, Missed};
+use super::{
+    State,
+    notices::PageNotice,
+    results::{Help, Missed},
+};
 use crate::{host::ChallengeResult, protocol::GoalRow};
-use ottla_view::envelope::decode;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -97,43 +102,26 @@ impl Progress {
         news
     }
 
-    /// Merges progress from another tab or a file. Existing progress never decreases, but a restart clears older answers.
-    pub fn merge(&mut self, other: &Progress) {
-        for (lesson, there) in &other.lessons {
-            let here = self.lesson_mut(lesson);
-            here.reached = here.reached.max(there.reached);
-            here.done |= there.done;
-            here.hints = here.hints.max(there.hints);
-            here.merge_results(there);
-            if there.restarts > here.restarts {
-                (here.restarts, here.answers) = (there.restarts, BTreeMap::new());
-            }
-            for (question, answer) in there.answers.iter().filter(|_| there.restarts == here.restarts) {
-                here.answers.entry(*question).or_insert(*answer);
-            }
-        }
-        if self.last.is_none() {
-            self.last.clone_from(&other.last);
-        }
-        if self.path.is_none() {
-            self.path.clone_from(&other.path);
-        }
-    }
-
-    /// Parses an exported progress file. Other files are rejected because they have no `lessons` map.
-    pub fn import(text: &str) -> Option<Progress> {
-        #[derive(Deserialize)]
-        struct Exported {
-            #[serde(rename = "lessons")]
-            _lessons: BTreeMap<String, LessonProgress>,
-        }
-        let text = text.trim_start_matches('\u{feff}');
-        decode::<Exported>(text).and_then(|_| decode(text)).ok()
-    }
-
     /// Counts how many of these lessons are completed.
     pub fn done_of<'a>(&self, lessons: impl Iterator<Item = &'a str>) -> usize {
         lessons.filter(|lesson| self.standing(lesson) == CompletionStatus::Done).count()
+    }
+}
+
+impl State {
+    /// Continues with the outcome of [`Effect::MergeProgress`](super::Effect::MergeProgress).
+    pub fn replace_progress(&mut self, merged: Option<Progress>) {
+        if let Some(merged) = merged {
+            self.progress.renew(merged);
+        }
+    }
+
+    /// Continues with the outcome of an import, which is `None` if the file has no progress.
+    pub fn finish_import(&mut self, merged: Option<Progress>) {
+        if merged.is_none() {
+            self.notices.tell(PageNotice::NotImported);
+        }
+        self.replace_progress(merged);
     }
 }
 
@@ -163,38 +151,6 @@ mod tests {
         progress.lesson_mut("a").done = true;
         assert_eq!((progress.standing("a"), progress.standing("b")), (CompletionStatus::Done, CompletionStatus::New));
         assert_eq!(progress.done_of(["a", "b"].into_iter()), 1);
-    }
-
-    #[test]
-    fn two_tabs_lose_nothing() {
-        let (mut one, mut other) = (Progress::default(), Progress::default());
-        one.goals("a", &[goal(true), goal(true)]);
-        one.lesson_mut("a").done = true;
-        one.lesson_mut("b").answers.insert(0, 2);
-        other.goals("a", &[goal(true), goal(false)]);
-        other.lesson_mut("b").answers.insert(0, 1);
-        other.lesson_mut("c").hints = 3;
-        one.merge(&other);
-        assert!(one.lessons["a"].done && one.lessons["a"].reached == 2);
-        assert_eq!((one.lessons["b"].answers[&0], one.lessons["c"].hints), (2, 3));
-        let before = one.clone();
-        one.merge(&Progress::default());
-        assert_eq!(one, before);
-    }
-
-    #[test]
-    fn only_progress_is_imported() {
-        let mut progress = Progress::default();
-        progress.lesson_mut("a").hints = 1;
-        let text = serde_json::to_string_pretty(&progress).unwrap();
-        for text in [text.clone(), format!("\u{feff}{}\r\n", text.replace('\n', "\r\n"))] {
-            assert_eq!(Progress::import(&text).as_ref(), Some(&progress));
-        }
-        for foreign in
-            ["", "{}", "[]", "null", "{\"name\":\"x\"}", "{\"lessons\":[]}", "{\"lessons\":{\"a\":1}}", "PK\u{3}"]
-        {
-            assert_eq!(Progress::import(foreign), None, "{foreign}");
-        }
     }
 
     #[test]

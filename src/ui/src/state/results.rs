@@ -50,19 +50,6 @@ impl LessonProgress {
         self.result = best.filter(|best| best.is_solved() || !self.done);
     }
 
-    pub(super) fn merge_results(&mut self, other: &LessonProgress) {
-        self.record_result(other.result);
-        self.variant = self.variant.or(other.variant);
-        for (variant, there) in &other.help {
-            let here = self.help.entry(*variant).or_default();
-            *here = Help { hints: here.hints.max(there.hints), solution: here.solution || there.solution };
-        }
-        for (question, there) in &other.missed {
-            let here = self.missed.entry(*question).or_default();
-            *here = Missed { wrong: here.wrong.max(there.wrong), cleared: here.cleared.max(there.cleared) };
-        }
-    }
-
     fn record_answer(&mut self, question: u32, is_correct: bool) {
         if !is_correct {
             let missed = self.missed.entry(question).or_default();

@@ -270,7 +270,7 @@ impl State {
         self.events.make_mut().retain(|event| event.at_us <= now_us);
         self.line.moments.retain(|moment| moment.at_us <= now_us);
         self.line.hidden = None;
-        self.trail.branch(&mut self.progress);
+        self.trail.branch(&mut self.progress, self.lesson.as_deref());
         self.rebase_event_times(now_us);
         self.dismiss_shared_message();
         if self.trail.theirs.is_none() {
@@ -290,6 +290,7 @@ impl State {
 
     /// Inserts new timeline entries.
     pub(super) fn add_timeline_entries(&mut self, replace: bool, moments: Vec<TimelineEntry>) {
+        self.starts.record_history(&moments);
         if replace {
             self.line.moments.clear();
         }

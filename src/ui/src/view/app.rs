@@ -67,6 +67,9 @@ impl Component for App {
         let route = Route::parse(&dom::hash());
         let (lesson, unknown) = course::lesson_of(&route, saved.progress.last.as_deref());
         let mut state = State::new(lesson.clone(), saved);
+        if matches!(route, Route::Lesson(_) | Route::Variant(..)) && unknown.is_none() {
+            state.progress.make_mut().last.clone_from(&lesson);
+        }
         if let Some(lesson) = lesson.clone() {
             cx.props().host.emit(WindowRequest::Text { lesson });
         }
@@ -84,7 +87,7 @@ impl Component for App {
             }
         }
         let hash = act.reform(|_: Event| Action::Route(Route::parse(&dom::hash())));
-        let saved = act.reform(|_: Event| Action::ReachedElsewhere(storage::progress()));
+        let saved = act.reform(|_: Event| Action::SavedElsewhere);
         let plan = Rc::new(KeyPlan::default());
         let keys = {
             let (act, plan) = (act.clone(), plan.clone());
@@ -232,12 +235,10 @@ impl App {
             Effect::Host(request) => cx.props().host.emit(request),
             Effect::Engine(request) => cx.props().engine.emit(request),
             Effect::KeepLayout => storage::write(storage::LAYOUT, &state.layout),
-            Effect::KeepProgress => {
-                // Another tab may have saved more progress in the meantime.
-                let mut progress = (*state.progress).clone();
-                progress.merge(&storage::progress());
-                storage::write(storage::PROGRESS, &progress);
-            }
+            Effect::KeepProgress => dom::progress::save(&state.progress),
+            Effect::ExportProgress => dom::progress::export(&state.progress),
+            Effect::MergeProgress => self.state.replace_progress(dom::progress::merged(&state.progress)),
+            Effect::ImportProgress(text) => self.state.finish_import(dom::progress::import(&state.progress, &text)),
             Effect::KeepHistory => storage::write(storage::HISTORY, &state.terminals.history.all()),
             Effect::KeepSettings => {
                 storage::write(storage::SETTINGS, &state.settings);
