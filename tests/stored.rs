@@ -70,7 +70,9 @@ fn labs_of_the_page_in_format_1() {
     let text = typed(&mut sandbox, &format!("{group} | awk '{{ sum += $4 }} END {{ print \"committed\", sum }}'"), 8);
     assert!(text.contains("committed 600"), "{text}");
 
-    let mut lesson = Engine::open(Some("first-records"), Some(&first_lab("first-records"))).unwrap();
+    let unchanged = ottla_lesson::LessonDefinition::load(&stored("b91c27ce/lessons/first-records.md")).unwrap();
+    let mut lesson =
+        Engine::open_lesson(Some(unchanged), Some(&first_lab("first-records")), Default::default()).unwrap();
     let goals = lesson
         .initial_updates()
         .into_iter()

@@ -3,6 +3,8 @@
 
 #[path = "stored_2/b91c27ce.rs"]
 mod b91c27ce;
+#[path = "stored_2/revisions.rs"]
+mod revisions;
 
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use ottla::{
@@ -10,7 +12,7 @@ use ottla::{
     store::memory::MemoryStore,
 };
 use ottla_lab::{Lab, LabJournal, protocol::LabInput};
-use ottla_lesson::{Lesson, Session};
+use ottla_lesson::{Lesson, LessonDefinition, Session};
 use ottla_view::messages::{
     HistoryRequest, HistoryUpdate, LessonUpdate, Notice, SessionUpdate, TerminalUpdate, Update,
 };
@@ -40,12 +42,22 @@ fn database(page: &str) -> MemoryStore {
     }
 }
 
+/// A lesson as it was at b91c27ce, if its file is among the samples. Otherwise the present one.
+fn stored_lesson(id: &str) -> LessonDefinition {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/stored/b91c27ce/lessons/{id}.md"));
+    if path.exists() { LessonDefinition::load(&path) } else { LessonDefinition::played(id) }.unwrap()
+}
+
 /// Reopens a lab, by replay or from its disks, and returns the engine with its greeting.
 fn reopen(page: &str, lesson: Option<&str>, replays: bool) -> (Engine, Vec<Update>) {
-    let (store, lab) = (database(page), lesson.unwrap_or("sandbox"));
+    reopen_from(&database(page), lesson.map(stored_lesson), replays)
+}
+
+fn reopen_from(store: &MemoryStore, lesson: Option<LessonDefinition>, replays: bool) -> (Engine, Vec<Update>) {
+    let lab = lesson.as_ref().map_or("sandbox", |lesson| &lesson.id);
     let (place, kept) = store.open(lab).unwrap();
     let values = RunValues::read(lab, |key| store.values.get(&key).cloned());
-    let mut engine = Engine::reopen(lesson, &kept, place, &values, Replay::Until(&mut || !replays)).unwrap();
+    let mut engine = Engine::reopen_lesson(lesson, &kept, place, &values, Replay::Until(&mut || !replays)).unwrap();
     let greeting = engine.initial_updates();
     (engine, greeting)
 }

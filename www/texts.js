@@ -1,9 +1,12 @@
 // Each lesson is a file that is fetched when the lesson opens. It has the text for the window, and the lab for the worker.
 // @ts-expect-error The build generates this module.
-import { LESSONS as FILES } from './lessons.js';
+import { LESSONS as FILES, REVISIONS as GENERATED_REVISIONS } from './lessons.js';
 
 /** @type {Record<string, string>} The file of each lesson, in the order of the course. */
 const LESSONS = FILES;
+
+/** @type {import('./progress/revisions.js').Revisions} */
+export const REVISIONS = GENERATED_REVISIONS;
 
 /** @type {Map<string, Promise<string>>} */
 const texts = new Map();

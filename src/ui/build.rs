@@ -2,7 +2,7 @@
 //!
 //! Lesson titles are compiled in. Each lesson is written to a file that is fetched when it opens: an array of two JSON
 //! strings, with its text for the window and its lab for the worker.
-//! `OTTLA_TEXTS` names the output directory for the texts and their index, `lessons.js`.
+//! `OTTLA_TEXTS` names the output directory for the texts and their index, `lessons.js`, which also has the revisions.
 
 use ottla_prose::{Chapter, Definitions, Prose, course, lab_part, read_lesson};
 use std::{env, fmt::Write as _, fs, path::PathBuf};
@@ -19,6 +19,7 @@ fn main() {
     drop(fs::remove_dir_all(&site));
     fs::create_dir_all(site.join("lessons")).expect("the site's folder can be written to");
     let (mut table, mut list) = (String::from("&[\n"), String::from("export const LESSONS = {\n"));
+    let mut revisions = String::from("export const REVISIONS = {\n");
     let glossary = lessons.join("glossary.toml");
     println!("cargo::rerun-if-changed={}", glossary.display());
     if lessons.join("code").is_dir() {
@@ -39,8 +40,13 @@ fn main() {
         let Prose { title, minutes, .. } = prose;
         writeln!(table, "Stored {{ id: {id:?}, title: {title:?}, minutes: {minutes} }},")
             .expect("a text takes any text");
+        let ottla_prose::Revision { steps, questions, .. } =
+            ottla_prose::Revision::parse(&text).expect("its lab was parsed");
+        writeln!(revisions, "  '{id}': {{ steps: {steps}, questions: {questions:?} }},")
+            .expect("a text takes any text");
         writeln!(list, "  '{id}': './lessons/{id}.json',").expect("a text takes any text");
     }
     fs::write(out.join("lessons.rs"), table + "]").expect("cargo's folder can be written to");
-    fs::write(site.join("lessons.js"), list + "};\n").expect("the site's folder can be written to");
+    fs::write(site.join("lessons.js"), format!("{list}}};\n{revisions}}};\n"))
+        .expect("the site's folder can be written to");
 }

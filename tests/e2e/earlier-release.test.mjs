@@ -5,7 +5,8 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { hasVariant, progressOf, run } from './challenge.mjs';
 import { retry } from './retry.mjs';
-import { open, settles, useSite } from './site.mjs';
+import { REVISIONS, editLesson, hasChanged, newVersionButton } from './revisions.mjs';
+import { open, settles, shot, useSite } from './site.mjs';
 import { restore, saved, storedValue } from './stored.mjs';
 import { SERVER, hasBrokers, inScrollback, sees, topic } from './terminal.mjs';
 
@@ -13,7 +14,12 @@ useSite();
 
 const sample = (name) => readFile(new URL(`../stored/b91c27ce/${name}`, import.meta.url), 'utf8');
 const shows = (page, selector, pattern) => retry(async () => assert.match(await page.locator(selector).innerText(), pattern));
-const hasOpenStep = (page, name) => page.locator('.step.is-open h3', { hasText: name }).waitFor();
+const SAMPLE = JSON.parse(JSON.parse(await sample('page.json')).local_storage['ottla-progress']).lessons;
+/** The step, tasks and answers that the lab gets for a lesson. */
+const inLab = (page, id) => page.evaluate((id) => {
+  const { step, deeds, answers } = JSON.parse(globalThis.ottlaProgress.load()).lessons[id];
+  return { step, deeds, answers };
+}, id);
 const hasRecord = (page, lane, offset) => page.locator(`.stage [data-place~="record:${lane}@${offset}"]`).first().waitFor();
 
 async function restored(t) {
@@ -32,9 +38,14 @@ test('the progress has its completed lesson, challenge results and questions to 
   }
 
   await page.goto(`${url}review.html`);
-  await shows(page, '#review', /^Question 1 of 2[^]*You start a consumer now/);
-  await page.getByRole('button', { name: 'Skip' }).click();
-  await shows(page, '#review', /^Question 2 of 2[^]*How many of the nine orders/);
+  // A question that was edited since is another question.
+  const due = Object.entries({ 'first-records': 'You start a consumer now', offsets: 'How many of the nine orders' })
+    .filter(([id]) => REVISIONS[id].questions.includes(0));
+  for (const [index, [, question]] of due.entries()) {
+    await shows(page, '#review', new RegExp(`^Question ${index + 1} of ${due.length}[^]*${question}`));
+    await page.getByRole('button', { name: 'Skip' }).click();
+  }
+  await shows(page, '#review', due.length > 0 ? /0 of \d correctly/ : /Nothing to review/);
   assert.deepEqual(errors, []);
 });
 
@@ -54,31 +65,64 @@ test('challenges open in their variant, with their help and result', async (t) =
   assert.deepEqual(errors, []);
 });
 
-/** Expands the finished step that has the lesson's first prediction, and returns the answer that is marked as the learner's. */
-async function chosenAnswer(page) {
-  await page.locator('.step.is-done .step-toggle', { hasText: 'Predict' }).click();
-  const prediction = page.locator('.step.is-done .predict');
-  return prediction.locator('.choice:has(.icon) > span').first().innerText();
-}
-
-test('half-finished lessons open at their step, with their answers, records and terminals', async (t) => {
+test('half-finished lessons have their records and terminals, and their step and answers unless those have changed', async (t) => {
   const { page, errors, url } = await restored(t);
-  await page.goto(`${url}#/lesson/first-records`);
-  await hasOpenStep(page, 'Start two consumers');
-  await settles(page, () => page.locator('.step.is-open .deed-done').count(), 1);
+  for (const [id, lane, offset] of [['first-records', 'greetings-0', 2], ['log-between', 'orders-0', 9], ['acks', 'payments-0', 0]]) {
+    await page.goto(`${url}#/lesson/${id}`);
+    await hasRecord(page, lane, offset);
+    if (id === 'first-records') await inScrollback(page, 1, 'how are you');
+    await saved(page, id);
+    assert.equal(await newVersionButton(page).count(), Number(hasChanged(id)), id);
+    const { step, deeds } = hasChanged(id) ? { step: 0, deeds: [] } : SAMPLE[id];
+    const answered = REVISIONS[id].questions.map((key, number) => [number, SAMPLE[id].answers[key]]).filter(([, answer]) => answer !== undefined);
+    assert.deepEqual(await inLab(page, id), { step, deeds, answers: Object.fromEntries(answered) }, id);
+  }
+  assert.deepEqual(errors, []);
+});
+
+test('an edited lesson keeps its old lab and progress, applies none of it, and starts its new version on request', async (t) => {
+  const { page, errors, url } = await restored(t);
+  const id = 'first-records';
+  await editLesson(page, id);
+  await page.goto(`${url}#/lesson/${id}`);
+  await newVersionButton(page).waitFor();
   await hasRecord(page, 'greetings-0', 2);
-  await inScrollback(page, 1, 'how are you');
-  assert.equal(await chosenAnswer(page), 'The three records');
+  await saved(page, id);
+  assert.deepEqual(await inLab(page, id), { step: 0, deeds: [], answers: {} });
+  assert.deepEqual(await progressOf(page, id), SAMPLE[id]);
+  await shot(page, 'outdated-lab');
 
-  await page.goto(`${url}#/lesson/log-between`);
-  await hasOpenStep(page, 'Predict what a new consumer requires');
-  await hasRecord(page, 'orders-0', 9);
-  await settles(page, () => page.locator('.step.is-open .answer').count(), 3);
+  await newVersionButton(page).click();
+  await newVersionButton(page).waitFor({ state: 'detached' });
+  await saved(page, id);
+  await page.reload();
+  await hasBrokers(page);
+  await saved(page, id);
+  assert.deepEqual([await newVersionButton(page).count(), await topic(page, 'greetings').getByText('goodbye').count()], [0, 0]);
+  assert.deepEqual((await progressOf(page, id)).missed, SAMPLE[id].missed);
 
-  await page.goto(`${url}#/lesson/acks`);
-  await hasOpenStep(page, 'Kill the leader');
-  await hasRecord(page, 'payments-0', 0);
-  assert.equal(await chosenAnswer(page), 'The tip is lost and the payment survives');
+  await page.getByRole('button', { name: 'Settings' }).click();
+  const archived = page.getByRole('listitem').filter({ hasText: 'Archived: a new version of the lesson was started' });
+  await archived.getByRole('button', { name: 'Open' }).click();
+  await newVersionButton(page).waitFor();
+  await hasRecord(page, 'greetings-0', 2);
+
+  await page.goto(`${url}review.html`);
+  await shows(page, '#review', REVISIONS.offsets.questions.includes(0) ? /^Question 1 of 1[^]*nine orders/ : /Nothing to review/);
+  assert.deepEqual(errors, []);
+});
+
+test('an edited challenge starts its new version in the same variant, with its help and result', async (t) => {
+  const { page, errors, url } = await restored(t);
+  const id = 'challenge-troubleshooting';
+  await editLesson(page, id);
+  await page.goto(`${url}#/lesson/${id}`);
+  await hasVariant(page, 1);
+  await newVersionButton(page).click();
+  await newVersionButton(page).waitFor({ state: 'detached' });
+  await hasVariant(page, 1);
+  await saved(page, id);
+  assert.deepEqual(await progressOf(page, id), SAMPLE[id]);
   assert.deepEqual(errors, []);
 });
 

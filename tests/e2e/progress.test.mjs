@@ -4,7 +4,9 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { parseExported, parseProgress } from '../../www/progress/format.js';
 import { mergeProgress } from '../../www/progress/merge.js';
+import { fromLab, toLab } from '../../www/progress/revisions.js';
 import { retry } from './retry.mjs';
+import { REVISIONS } from './revisions.mjs';
 import { DIST, WIDE, built, looks, open, shot, useSite, violations } from './site.mjs';
 
 useSite({ prefix: '/some/path/' });
@@ -86,6 +88,28 @@ test('two tabs lose nothing, and a restart clears only the answers', () => {
   });
 });
 
+test('tabs and files of different builds share only the answers to the same question', () => {
+  const [NEW_STEPS, NEW_QUESTION] = [2 ** 31, 2 ** 31 + 1];
+  // The new build has merged two steps, edited question 0 and moved question 1 to the front.
+  const [before, after] = [{ a: { steps: 0, questions: [0, 1] } }, { a: { steps: NEW_STEPS, questions: [1, NEW_QUESTION] } }];
+  const store = (a, old, build) => parseProgress(JSON.stringify(mergeProgress(fromLab({ lessons: { a } }, old, build), old)));
+  const load = (progress, build) => JSON.parse(JSON.stringify(toLab(progress, build))).lessons.a;
+  const entry = { done: true, reached: 1, hints: 0, step: 3, deeds: [0, 1], answers: { 0: 2, 1: 0 }, ...MISSED };
+  const old = { lessons: { a: entry, removed: entry } };
+  assert.deepEqual(load(old, before), entry);
+  const fresh = load(old, after);
+  assert.deepEqual(fresh, { ...entry, step: 0, deeds: [], answers: { 0: 0 }, missed: {} });
+  assert.deepEqual(store(fresh, old, after), old);
+
+  const worked = { ...fresh, step: 1, deeds: [0], answers: { 0: 0, 1: 1 } };
+  const newer = store(worked, old, after);
+  assert.deepEqual(newer.lessons.a, { ...entry, revision: NEW_STEPS, step: 1, deeds: [0], answers: { ...entry.answers, [NEW_QUESTION]: 1 } });
+  assert.deepEqual(load(newer, before), { ...entry, revision: NEW_STEPS, step: 0, deeds: [] });
+  assert.deepEqual(load(store(entry, newer, before), after), { ...worked, step: 0, deeds: [] });
+  assert.deepEqual(load(mergeProgress(newer, old), after), load(newer, after));
+  assert.deepEqual(load(mergeProgress(old, newer), before).step, 3);
+});
+
 test('only progress is imported', () => {
   const text = JSON.stringify(LEARNER, null, 2);
   for (const file of [text, `\ufeff${text.replaceAll('\n', '\r\n')}\r\n`]) assert.deepEqual(parseExported(file), LEARNER);
@@ -143,9 +167,9 @@ test('import accepts UTF-8 and UTF-16, refuses other files, and writes what the 
   assert.deepEqual((await saved(page)).lessons.keys.note, [1.5, 'é']);
   await page.locator('#next a').click();
   await press(page, 'Settings');
-  const fromLab = await exported(page);
-  assert.deepEqual([fromLab.path, fromLab.lessons.keys.done, fromLab.lessons[CHALLENGE].result], ['basics', true, 'solution_shown']);
-  assert.deepEqual(parseProgress(JSON.stringify(fromLab)), fromLab);
+  const labFile = await exported(page);
+  assert.deepEqual([labFile.path, labFile.lessons.keys.done, labFile.lessons[CHALLENGE].result], ['basics', true, 'solution_shown']);
+  assert.deepEqual(parseProgress(JSON.stringify(labFile)), labFile);
   assert.deepEqual(errors, []);
 });
 
@@ -173,7 +197,8 @@ test('the lab keeps a copy of progress that it cannot read', async (t) => {
 
 test('offline, a right answer removes a question from the review and a wrong one keeps it', async (t) => {
   const [first, batching, lag] = await Promise.all(['first-records', 'batching', 'lag'].map(firstPrediction));
-  const lessons = { 'first-records': { answers: { 0: first.wrong } }, batching: MISSED, lag: { answers: { 0: lag.correct, 99: 0 } }, removed: MISSED };
+  const [key] = REVISIONS['first-records'].questions;
+  const lessons = { 'first-records': { answers: { [key]: first.wrong } }, batching: MISSED, lag: { answers: { 0: lag.correct, 99: 0 } }, removed: MISSED };
   const { page } = await openWith(t, '', { lessons }, { serviceWorkers: 'allow' });
   await page.waitForFunction(() => navigator.serviceWorker.controller);
   await page.context().setOffline(true);
@@ -188,7 +213,7 @@ test('offline, a right answer removes a question from the review and a wrong one
   await press(page, 'Finish review');
   await shows(page, '#review', /1 of 2 correctly\.\s+1 question remains/);
   const after = (await saved(page)).lessons;
-  assert.deepEqual([after['first-records'].missed[0], after.batching.missed[0]], [{ wrong: 1, cleared: 1 }, { wrong: 2, cleared: 0 }]);
+  assert.deepEqual([after['first-records'].missed[key], after.batching.missed[0]], [{ wrong: 1, cleared: 1 }, { wrong: 2, cleared: 0 }]);
   await page.getByRole('link', { name: 'Show your progress' }).click();
   await shows(page, '#missed', /Batching[^]*Review 1 question$/);
 });

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { retry } from './retry.mjs';
+import { hasChanged, newVersionButton } from './revisions.mjs';
 import { ONLY_WHOLE, open, settles, shot, useSite } from './site.mjs';
 import { restore, saved, storedValue } from './stored.mjs';
 import * as terminal from './terminal.mjs';
@@ -120,7 +121,7 @@ test('the labs, progress and history of format 2 open, twice', async (t) => {
     await page.goto(`${url}#/lesson/acks`);
     await record(page, 'payments', 'table five').waitFor();
     await inScrollback(page, 3, 'fault kill 1');
-    await settles(page, () => stepsDone(page), 4);
+    await (hasChanged('acks') ? newVersionButton(page).waitFor() : settles(page, () => stepsDone(page), 4));
     await page.goto(`${url}#/sandbox`);
     await topic(page, 'orders').waitFor();
     await type(page, 1, `kafka-console-consumer.sh ${SERVER} --topic orders --from-beginning --max-messages 600 | wc -l | sed 's/^/visit ${visit}: /'`);

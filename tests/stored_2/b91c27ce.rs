@@ -1,16 +1,16 @@
 //! The labs and the link in `tests/stored/b91c27ce`: half-finished lessons, challenges, and Connect with a registry.
 
-use super::{SERVER, has_notice, output, records, reopen, sample};
+use super::{SERVER, database, has_notice, output, records, reopen, reopen_from, sample, stored_lesson};
 use ottla::engine::Engine;
 use ottla_lab::{Lab, protocol::LabInput};
-use ottla_lesson::{Block, Lesson};
+use ottla_lesson::{LessonDefinition, Session};
 use ottla_view::{
     LessonStatus,
-    messages::{ClockRequest, HistoryUpdate, InputRequest, LessonRequest, LessonUpdate, Update},
+    messages::{ClockRequest, HistoryUpdate, InputRequest, LessonUpdate, Update},
 };
 use serde_json::{Value, json};
 
-const PAGE: &str = "b91c27ce/page.json";
+pub(super) const PAGE: &str = "b91c27ce/page.json";
 
 /// Reopens a lesson's lab. If it may replay, it must do so without a recovery.
 fn reopen_lesson(id: &str, replays: bool) -> (Engine, Vec<Update>) {
@@ -19,7 +19,7 @@ fn reopen_lesson(id: &str, replays: bool) -> (Engine, Vec<Update>) {
     (engine, updates)
 }
 
-fn status(updates: &[Update]) -> &LessonStatus {
+pub(super) fn status(updates: &[Update]) -> &LessonStatus {
     let last = updates.iter().rev().find_map(|update| match update {
         Update::Lesson(LessonUpdate::Progress(status)) => Some(status),
         _ => None,
@@ -27,11 +27,9 @@ fn status(updates: &[Update]) -> &LessonStatus {
     last.unwrap()
 }
 
-/// The name of the open step in the current lesson file.
+/// The name of the open step in the stored lesson file.
 fn open_step(id: &str, updates: &[Update]) -> String {
-    let blocks = Lesson::by_id(id).unwrap().blocks.into_iter();
-    let mut names = blocks.filter_map(|block| if let Block::Step(head) = block { Some(head.name) } else { None });
-    names.nth(status(updates).step as usize).unwrap()
+    stored_lesson(id).steps().nth(status(updates).step as usize).unwrap().name.clone()
 }
 
 fn met_goals(updates: &[Update]) -> Vec<&str> {
@@ -65,6 +63,21 @@ fn half_finished_lessons_have_their_step_tasks_and_goals() {
 }
 
 #[test]
+fn the_present_lessons_continue_their_labs_unless_they_have_changed() {
+    for id in ["first-records", "log-between", "acks", "offsets"] {
+        let lesson = LessonDefinition::played(id).unwrap();
+        let has_changed = lesson.revision.steps != stored_lesson(id).revision.steps;
+        let (engine, updates) = reopen_from(&database(PAGE), Some(lesson), true);
+        let has_verdict = updates.iter().any(|update| matches!(update, Update::Lesson(_)));
+        assert_eq!(
+            (engine.is_outdated(), has_verdict, has_notice(&updates)),
+            (has_changed, !has_changed, false),
+            "{id}"
+        );
+    }
+}
+
+#[test]
 fn half_finished_lessons_have_their_records_and_programs() {
     for replays in [true, false] {
         let [first, log, acks] = ["first-records", "log-between", "acks"].map(|id| reopen_lesson(id, replays).0);
@@ -85,9 +98,7 @@ fn half_finished_lessons_have_their_records_and_programs() {
 
 /// Takes the next step of `acks`. It loses the tip only if the links are still cut and both producers still run.
 fn kill_the_leader(engine: &mut Engine) -> Vec<Update> {
-    // The window stores the answers. Until it has sent this one, the question pauses time.
-    let answer = "The tip is lost and the payment survives".to_owned();
-    engine.handle_request(&LessonRequest::Predict { question: 0, answer }.into());
+    // The prediction is in a finished step, so time runs although the engine has no answer.
     let input = LabInput::Type { terminal: 2, text: "fault kill 1".to_owned() };
     let mut updates = engine.handle_request(&InputRequest::Apply(input).into());
     updates.extend(engine.handle_request(&ClockRequest::Advance { ms: 20_000 }.into()));
@@ -102,8 +113,14 @@ fn acks_continues_from_the_stored_lab_and_from_the_link() {
     assert!(updates.iter().any(
         |update| matches!(update, Update::History(HistoryUpdate::Linked { lesson: Some(id), .. }) if id == "acks")
     ));
-    for mut engine in [reopen_lesson("acks", true).0, linked] {
-        assert_eq!(met_goals(&kill_the_leader(&mut engine)), ["lost", "kept"]);
+    let mut stored = reopen_lesson("acks", true).0;
+    assert_eq!(met_goals(&kill_the_leader(&mut stored)), ["lost", "kept"]);
+    // A link is shown with the present lesson, whose goals may be others.
+    kill_the_leader(&mut linked);
+    let mut session = Session::from_definition(stored_lesson("acks"), Default::default());
+    session.look(linked.lab());
+    assert_eq!(Vec::from_iter(session.done()), ["kept", "lost"]);
+    for engine in [stored, linked] {
         assert_eq!(records(engine.lab(), "tips"), "one euro\n");
         assert_eq!(records(engine.lab(), "payments"), "table four\ntable five\n");
     }

@@ -7,6 +7,9 @@ import { textOf } from '../texts.js';
  * @typedef {{ Objective?: string, Prose?: string, Run?: { command: string } }} Block
  */
 
+/** The kinds of blocks that the preview shows or ends at. It skips all other elements of the text. */
+const READ_BLOCKS = ['Objective', 'Prose', 'Run', 'Type', 'Find', 'Edit', 'Test', 'Predict', 'Look', 'When', 'Summary', 'Remember', 'Production'];
+
 /**
  * Fills the loading screen with the title and the text up to the first task of the lesson in the address.
  * @param {HTMLElement} home The front page, whose course map has the titles.
@@ -23,7 +26,7 @@ export async function showPreview(home) {
   }
   /** @type {Block[]} */
   const blocks = JSON.parse(await textOf(link.dataset.lesson));
-  for (const block of blocks.filter((block) => !('Step' in block))) {
+  for (const block of blocks.filter((block) => READ_BLOCKS.some((kind) => kind in block))) {
     // A challenge's brief has placeholders, whose values depend on the variant.
     const html = block.Objective ?? (link.dataset.kind === 'challenge' ? undefined : block.Prose);
     if (block.Run) pane.append(element('pre', {}, element('code', {}, block.Run.command)));

@@ -6,7 +6,7 @@
  * @typedef {{ wrong?: number, cleared?: number }} Missed
  * @typedef {{ done?: boolean, reached?: number, hints?: number, step?: number, deeds?: number[], restarts?: number,
  *   answers?: Record<string, number>, missed?: Record<string, Missed>, result?: Result | null, variant?: number | null,
- *   help?: Record<string, Help> }} LessonProgress
+ *   help?: Record<string, Help>, revision?: number }} LessonProgress
  * @typedef {{ lessons?: Record<string, LessonProgress>, last?: string | null, path?: string | null }} Progress
  * @typedef {(value: any) => boolean} Test
  */
@@ -39,6 +39,7 @@ const isLesson = fields({
   hints: isCount,
   step: isCount,
   deeds: (value) => Array.isArray(value) && value.every(isCount),
+  revision: isCount,
   restarts: isCount,
   answers: byNumber(isCount),
   missed: byNumber(fields({ wrong: isCount, cleared: isCount })),

@@ -1,19 +1,24 @@
 // The saved progress for the lab, which keeps a copy in memory; see `src/ui/src/dom/progress.rs`. Each function takes that copy as JSON.
+import { REVISIONS } from '../texts.js';
 import { parseExported } from './format.js';
 import { mergeProgress } from './merge.js';
+import { fromLab, toLab } from './revisions.js';
 import { readProgress, replaceProgress, updateProgress } from './store.js';
 
 /**
  * Adds what other tabs have saved in the meantime.
  * @param {string} copy
  */
-const withSaved = (copy) => mergeProgress(JSON.parse(copy), readProgress());
+function withSaved(copy) {
+  const saved = readProgress();
+  return mergeProgress(fromLab(JSON.parse(copy), saved, REVISIONS), saved);
+}
 
 export const labProgress = {
-  load: () => JSON.stringify(readProgress()),
+  load: () => JSON.stringify(toLab(readProgress(), REVISIONS)),
 
   /** @param {string} copy */
-  merge: (copy) => JSON.stringify(withSaved(copy)),
+  merge: (copy) => JSON.stringify(toLab(withSaved(copy), REVISIONS)),
 
   /** @param {string} copy */
   save: (copy) => replaceProgress(withSaved(copy)),

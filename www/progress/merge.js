@@ -39,9 +39,10 @@ function mergeLesson(local, imported) {
     done,
     reached: max(local.reached, imported.reached),
     hints: max(local.hints, imported.hints),
-    // These two describe this browser's saved lab, which a file does not contain.
+    // These three describe this browser's saved lab, which a file does not contain.
     step: local.step,
     deeds: local.deeds,
+    revision: local.revision,
     restarts: restarts || undefined,
     answers: { ...latestAnswers(imported), ...latestAnswers(local) },
     missed: mergeEntries(local.missed, imported.missed, (a, b) => ({ wrong: max(a.wrong, b.wrong), cleared: max(a.cleared, b.cleared) })),

@@ -2,7 +2,7 @@
 //!
 //! Time always runs for a few seconds after each input, so that a command can answer. It then pauses at a question that has
 //! been reached, and while one of the lesson's `[[wait]]` conditions holds. A question of a later step is not on screen yet,
-//! so it lets the learner's commands finish.
+//! so it lets the learner's commands finish. One of a finished step has no answer if it was edited since, and never pauses time.
 
 use crate::{Block, Facts, Lesson, PauseReason, Session, Wait};
 use ottla_lab::{Lab, protocol::LabInput};
@@ -101,15 +101,16 @@ impl AutoPause {
         }
         (self.step, self.next_task) = (step, next_task);
         for question in &mut self.questions {
-            question.is_reached = next_task >= question.tasks_before && (question.step <= step || has_goals);
+            let is_near = question.step == step || (question.step > step && has_goals);
+            question.is_reached = next_task >= question.tasks_before && is_near;
         }
     }
 
     /// Records that the learner opened a step. A question at its start counts as reached.
     pub fn opened(&mut self, step: u32, now: Time) {
         for question in self.questions.iter_mut().filter(|question| question.step <= step) {
-            question.is_reached = question.step < step || !question.follows_task;
-            if question.step == step && question.is_reached {
+            question.is_reached = question.step == step && !question.follows_task;
+            if question.is_reached {
                 question.after_ms = question.after_ms.min(READ_MS);
             }
         }

@@ -55,7 +55,7 @@ mod tests {
                 let crate::Lesson { lab, setup, goals, answers, waits, .. } = &lesson.lesson;
                 format!("{lab:?}{setup:?}{goals:?}{answers:?}{waits:?}")
             };
-            assert_eq!(of(&played), of(&lesson), "{id}");
+            assert_eq!((of(&played), &played.revision), (of(&lesson), &lesson.revision), "{id}");
             assert!(lesson.needs.iter().all(|n| lesson_text(n).is_some()), "{id} needs a lesson that is not there");
         }
     }

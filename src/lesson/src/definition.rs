@@ -7,6 +7,8 @@ use std::{ops::Deref, path::Path};
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct LessonDefinition {
+    /// The version that stored progress is compared with.
+    pub revision: ottla_prose::Revision,
     /// The lab, goals, text and code.
     pub lesson: Lesson,
 }
@@ -24,7 +26,7 @@ impl LessonDefinition {
 
 impl From<Lesson> for LessonDefinition {
     fn from(lesson: Lesson) -> Self {
-        Self { lesson }
+        Self { lesson, revision: Default::default() }
     }
 }
 

@@ -154,6 +154,9 @@ pub(crate) struct Head {
     test: Option<TestSpec>,
     conceal_until: Option<String>,
     challenge: Option<serde_json::Value>,
+    /// Computed, never written by an author.
+    #[serde(default)]
+    revision: ottla_prose::Revision,
 }
 
 /// The parts of a lesson that every release has. See [`LessonDefinition`].
@@ -218,7 +221,8 @@ impl LessonDefinition {
         let text = plain(text);
         let (head, body) = halves(&text).ok_or(LessonError::NoHead)?;
         let head: Head = toml::from_str(head).map_err(Box::new)?;
-        let lesson = Self::from_parts(head, blocks(body).map_err(LessonError::Body)?)?;
+        let mut lesson = Self::from_parts(head, blocks(body).map_err(LessonError::Body)?)?;
+        lesson.revision = ottla_prose::Revision::parse(&text).map_err(LessonError::Missing)?;
         lesson.complete()?;
         lesson.validate_conditions()?;
         lesson.check_code()?;
@@ -256,7 +260,7 @@ impl LessonDefinition {
             Some(table) => Challenge::attach(table, lesson)?,
             None => lesson,
         };
-        Ok(LessonDefinition { lesson })
+        Ok(LessonDefinition { lesson, revision: head.revision })
     }
 }
 

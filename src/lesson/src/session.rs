@@ -51,6 +51,9 @@ pub struct SavedSession {
     results: Results,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     missed_in: BTreeMap<u32, u32>,
+    /// The revision of the sentences that `results` and `feedback_given` count; `None` is 0.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    sentences: Option<u32>,
 }
 
 /// Progress in one lesson.
@@ -117,11 +120,15 @@ impl Session {
             files_at_step: self.files_at_step.clone(),
             results: self.results.clone(),
             missed_in: self.missed_in.clone(),
+            sentences: Some(self.lesson.revision.sentences).filter(|revision| *revision != 0),
         }
     }
 
-    /// Continues from stored progress.
-    pub fn restore(&mut self, saved: SavedSession) {
+    /// Continues from stored progress. If the lesson's sentences have changed since, they are evaluated again.
+    pub fn restore(&mut self, mut saved: SavedSession) {
+        if saved.sentences.unwrap_or(0) != self.lesson.revision.sentences {
+            (saved.results, saved.feedback_given) = Default::default();
+        }
         (self.done, self.hints, self.said) = (saved.goals, saved.hints, saved.feedback_given);
         (self.progress, self.tests, self.files_at_step) = (saved.progress, saved.tests, saved.files_at_step);
         (self.results, self.missed_in, self.goals_met) = (saved.results, saved.missed_in, None);

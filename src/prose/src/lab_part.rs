@@ -1,8 +1,9 @@
 //! The part of a lesson that its lab needs, as JSON, so that the site needs no TOML or Markdown parser.
 
-use crate::{Block, CommandHint, blocks, halves};
+use crate::{Block, CommandHint, Revision, blocks, halves};
 
 /// Extracts the front matter and the blocks that involve the lab: commands and predictions. Returns them as a JSON array of two.
+/// The front matter gains the key `revision`, because the rest is not enough to compute it.
 ///
 /// # Errors
 /// Fails if the text is not a lesson.
@@ -10,6 +11,9 @@ pub fn lab_part(text: &str) -> Result<String, String> {
     let text = ottla_text::plain(text);
     let (head, body) = halves(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
     let mut head: toml::Table = toml::from_str(head).map_err(|error| error.to_string())?;
+    let blocks = blocks(body)?;
+    let revision = toml::Value::try_from(Revision::from_parts(&head, &blocks)?).map_err(|error| error.to_string())?;
+    head.insert("revision".to_owned(), revision);
     // Only the check needs these, and it reads the original file.
     for checked in ["wrong", "solution"] {
         head.insert(checked.to_owned(), toml::Value::Array(Vec::new()));
@@ -30,7 +34,7 @@ pub fn lab_part(text: &str) -> Result<String, String> {
                 | Block::Remember(_)
         )
     };
-    let steps: Vec<Block> = blocks(body)?.into_iter().filter(is_played).map(without_prose).collect();
+    let steps: Vec<Block> = blocks.into_iter().filter(is_played).map(without_prose).collect();
     serde_json::to_string(&(head, steps)).map_err(|error| error.to_string())
 }
 

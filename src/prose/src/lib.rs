@@ -15,6 +15,7 @@ mod course;
 mod definitions;
 mod lab_part;
 mod prose;
+mod revision;
 mod scene;
 
 pub use block::{Block, CommandHint, DocLink, Reference, StepHead};
@@ -32,6 +33,7 @@ pub use course::{Chapter, LearningPath, counts_as_challenge, course, is_challeng
 pub use definitions::Definitions;
 pub use lab_part::lab_part;
 pub use prose::{Prose, halves};
+pub use revision::Revision;
 pub use scene::{MARKS, Mark, Metric, PLACES, Place, PlaceError, Scene, Show};
 
 #[allow(deprecated)]

@@ -28,7 +28,7 @@ pub use lesson::{GoalRow, LessonRequest, LessonUpdate};
 pub use notice::{Notice, RecoveryReason};
 pub use session::{ClusterSpec, CommandName, LabsRequest, SavedLab, SessionRequest, SessionUpdate};
 pub use terminal::{InputRequest, LeaderChange, TerminalUpdate};
-pub use worker::{DiagramUpdate, WorkerRequest, WorkerUpdate};
+pub use worker::{DiagramUpdate, RevisionUpdate, WorkerRequest, WorkerUpdate};
 
 use group::grouped;
 

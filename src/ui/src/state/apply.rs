@@ -29,6 +29,9 @@ pub const STAGE: &str = "stage";
 impl State {
     /// Applies an action and returns the side effects to perform.
     pub fn apply(&mut self, action: Action) -> Vec<Effect> {
+        if self.refuse_if_outdated(&action) {
+            return Vec::new();
+        }
         let mut effects = self.change(action);
         effects.extend(self.branch_on_input(&effects));
         self.watch_report(&effects);
@@ -238,6 +241,7 @@ impl State {
             WorkerUpdate::History(update) => self.handle_history_update(update),
             WorkerUpdate::Files(update) => self.files_update(update),
             WorkerUpdate::Inspect(update) => self.inspect_update(update),
+            WorkerUpdate::Revision(crate::protocol::RevisionUpdate::OutdatedLab) => self.handle_outdated_lab(),
             WorkerUpdate::Challenge(update) => self.challenge_update(update),
             WorkerUpdate::Code(CodeUpdate::TestRun(seed)) => {
                 self.handle_test_run(seed);

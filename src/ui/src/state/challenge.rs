@@ -91,6 +91,10 @@ impl State {
 
     /// The scene of the challenge or of the open step.
     pub fn scene(&self) -> Option<&Scene> {
+        // The lesson's scenes may not include the topics of an outdated lab.
+        if self.is_outdated {
+            return None;
+        }
         self.brief().map(|brief| &brief.scene).or_else(|| self.steps.scene(self.step()))
     }
 

@@ -11,6 +11,7 @@ mod fork;
 pub mod layout;
 pub mod new_cluster;
 pub mod notices;
+mod outdated;
 pub mod prediction;
 pub mod progress;
 pub mod results;
@@ -216,6 +217,8 @@ pub struct State {
     requested_step: Option<u32>,
     /// Another lesson's lab has been requested and has not opened yet.
     is_leaving: bool,
+    /// The open lab was saved with another revision of the lesson.
+    is_outdated: bool,
     /// A manual page has been requested and has not arrived yet.
     awaits_manual: bool,
     /// When the lab started, and when the learner last acted.
@@ -284,6 +287,7 @@ impl State {
             status: Shared::default(),
             requested_step: None,
             is_leaving: false,
+            is_outdated: false,
             awaits_manual: false,
             moments: watch::Moments::default(),
             line: timeline::Timeline::default(),

@@ -26,6 +26,8 @@ pub enum PageNotice {
     NotImported,
     /// The lesson's cluster restarted from its stored disks, and only the whole lesson can be restarted.
     RecoveredLesson(RecoveryReason),
+    /// The lab was saved with another revision of its lesson.
+    OutdatedLab,
     /// The browser will delete the site's data after seven days without a visit.
     ForgetsSoon,
     /// A newer build of the site is ready.
@@ -60,6 +62,7 @@ impl PageNotice {
             | Self::RecoveredLesson(_)
             | Self::Engine(Notice::Recovered { .. } | Notice::OtherVersion(_) | Notice::Astray) => Scope::Run,
             Self::Theirs
+            | Self::OutdatedLab
             | Self::Engine(
                 Notice::RecordedRun
                 | Notice::DamagedLab(_)

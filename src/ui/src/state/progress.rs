@@ -1,6 +1,7 @@
 //! The learner's progress in the course. Goals that were met stay counted after the lab is discarded.
 //!
-//! These types are the lab's copy in memory. `www/progress` validates, merges and stores it.
+//! These types are the lab's copy in memory. `www/progress` validates, merges and stores it, and leaves out what
+//! belongs to another revision of a lesson.
 
 use super::{
     State,

@@ -24,6 +24,7 @@ impl State {
     /// Another lab replaces the open one.
     pub(super) fn clear_lab_state(&mut self) {
         self.clear_run_state();
+        self.leave_outdated_lab();
         self.notices.end(Scope::Lab);
         (self.events, self.goals, self.challenge) = Default::default();
         self.dialog.take_if(|dialog| *dialog == Dialog::Solution);

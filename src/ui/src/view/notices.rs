@@ -96,6 +96,7 @@ fn parts(page_notice: &PageNotice) -> (String, Option<Help>) {
         PageNotice::RecoveredLesson(reason) => {
             (recovered(*reason), Some((msg!(resume_restart_lesson), || Action::Again)))
         }
+        PageNotice::OutdatedLab => (msg!(outdated_lab).into(), Some((msg!(outdated_start), || Action::Reset))),
         PageNotice::AheadOfLeftRun { left_step } => (
             msg!(fork_ahead, step = left_step + 1),
             Some((msg!(fork_go_back), || Action::Travel(TimelineAction::Left))),

@@ -159,6 +159,7 @@ mod tests {
             variant_names::<CodeUpdate>(),
             variant_names::<ChallengeUpdate>(),
             variant_names::<DiagramUpdate>(),
+            variant_names::<RevisionUpdate>(),
         ];
         for groups in [&requests[..], &updates] {
             let names = groups.concat();

@@ -58,6 +58,8 @@ grouped! {
         Code(CodeUpdate),
         /// The variant of a challenge, and its check.
         Challenge(ChallengeUpdate),
+        /// Whether the saved lab fits its lesson.
+        Revision(RevisionUpdate),
     }
 }
 
@@ -71,6 +73,16 @@ pub enum DiagramUpdate {
     /// The view of the run that it is compared with.
     #[serde(rename = "compared_diagram")]
     Compared(Box<DiagramView>),
+}
+
+/// An update about the revision of the open lab's lesson.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum RevisionUpdate {
+    /// The lab that has opened was saved with another revision, so no goals or verdicts follow. [`SessionRequest::Reset`]
+    /// archives it and starts the present one.
+    OutdatedLab,
 }
 
 impl From<Request> for WorkerRequest {
@@ -139,6 +151,7 @@ impl WorkerUpdate {
             Self::Files(update) => update.into(),
             Self::Code(update) => update.into(),
             Self::Challenge(update) => update.into(),
+            Self::Revision(_) => return None,
         })
     }
 }

@@ -77,7 +77,9 @@ impl Engine {
 
     fn start_check(&mut self) -> Vec<WorkerUpdate> {
         let challenge = self.session.as_ref().and_then(|session| session.lesson().challenge.clone());
-        let Some(challenge) = challenge.filter(|challenge| !challenge.is_interrupted(self.newest())) else {
+        let Some(challenge) =
+            challenge.filter(|challenge| !self.is_outdated() && !challenge.is_interrupted(self.newest()))
+        else {
             return self.variant_update().into_iter().chain([ChallengeUpdate::Check(None).into()]).collect();
         };
         let mut all = self.return_to_own_run();

@@ -18,6 +18,7 @@ mod released;
 mod requests;
 mod restore;
 mod resume;
+mod revision;
 mod run;
 mod saving;
 mod screen;
@@ -32,6 +33,8 @@ pub use link::LinkTarget;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use open::in_variant;
 pub use resume::Replay;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use revision::stored_revision;
 pub use run::{RunValues, run_key};
 pub use screen::screen_key;
 
@@ -84,6 +87,8 @@ pub struct Engine {
     playback: Playback,
     terminals: u32,
     restored: bool,
+    /// The revision that the lab was saved with, if its lesson has another one.
+    outdated_revision: Option<u32>,
     /// The real time that input typed during startup has waited for the lab, in microseconds.
     late_us: u64,
     /// The number of journal entries sent to the window, or `None` before the header is sent.

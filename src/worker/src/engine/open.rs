@@ -2,14 +2,14 @@
 
 use super::{
     AT_ONCE, Clock, Engine, GOALS_EVERY_US, TERMINALS, VIEW_EVERY_US, code::CodeState, history::History,
-    playback::Playback, run::RunWriter, screen::Screen,
+    playback::Playback, revision::stored_goals, run::RunWriter, screen::Screen,
 };
 use crate::{messages::msg, store::StoredLab};
 use ottla_lab::{Lab, LabConfig, LabError, protocol::LabInput};
 use ottla_lesson::{AutoPause, LessonDefinition, Session};
 use ottla_view::{
     DiagramView,
-    messages::{DiagramUpdate, Notice, SessionUpdate, WorkerUpdate},
+    messages::{DiagramUpdate, Notice, RevisionUpdate, SessionUpdate, WorkerUpdate},
 };
 use ottla_world::Time;
 use std::collections::BTreeSet;
@@ -32,7 +32,10 @@ impl Engine {
     }
 
     /// Like [`Engine::open_with`], with a lesson that the caller has loaded.
-    pub(crate) fn open_lesson(
+    ///
+    /// # Errors
+    /// Fails like [`Engine::open`].
+    pub fn open_lesson(
         lesson: Option<LessonDefinition>,
         stored: Option<&StoredLab>,
         sandbox: LabConfig,
@@ -47,7 +50,7 @@ impl Engine {
         };
         let mut lab = lab.map_err(|e: LabError| e.to_string())?;
         lab.settle();
-        let done = stored.map(|stored| stored.meta.goals.clone()).unwrap_or_default();
+        let done = stored.map(|stored| stored_goals(&stored.meta)).unwrap_or_default();
         let terminals = stored.map_or(TERMINALS, |stored| stored.meta.terminals.clamp(TERMINALS, 8));
         if let (None, Some(lesson)) = (stored, &lesson) {
             set_up(&mut lab, lesson)?;
@@ -57,7 +60,11 @@ impl Engine {
         }
         let auto_pause = lesson.as_ref().map(|lesson| AutoPause::new(lesson, lab.now())).unwrap_or_default();
         let session = lesson.map(|lesson| Session::from_definition(lesson, done));
-        Ok(Engine { restored: stored.is_some(), ..Engine::over(lab, session, auto_pause, terminals) })
+        let mut engine = Engine { restored: stored.is_some(), ..Engine::over(lab, session, auto_pause, terminals) };
+        if let Some(stored) = stored {
+            engine.check_revision(&stored.meta);
+        }
+        Ok(engine)
     }
 
     /// Opens a recorded run at its beginning, paused, so that it can be watched from the first event.
@@ -86,6 +93,7 @@ impl Engine {
             waits: None,
             terminals,
             restored: false,
+            outdated_revision: None,
             late_us: 0,
             reported: None,
             since_view_us: VIEW_EVERY_US,
@@ -119,6 +127,7 @@ impl Engine {
             // The page must know of the concealment before any event arrives.
             all.push(DiagramUpdate::Shown(Box::new(self.lab.diagram(&self.looked_at))).into());
         }
+        all.extend(self.is_outdated().then(|| RevisionUpdate::OutdatedLab.into()));
         all.extend(self.past());
         all.append(&mut self.opening);
         all.extend(self.news(AT_ONCE));

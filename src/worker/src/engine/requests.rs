@@ -27,6 +27,7 @@ impl Engine {
         match message {
             WorkerRequest::Input(request) => self.handle_input(request),
             WorkerRequest::Clock(request) => self.handle_clock(request),
+            WorkerRequest::Lesson(_) if self.is_outdated() => Vec::new(),
             WorkerRequest::Lesson(request) => self.handle_lesson(request),
             WorkerRequest::History(request) => self.handle_history(request),
             WorkerRequest::Inspect(request) => self.handle_inspect(request),

@@ -4,6 +4,7 @@ use super::{
     Engine,
     history::{LessonProgress, Player, is_user_input},
     open::{embedded_lesson, in_variant},
+    revision::stored_goals,
     run::{self, ResumePoint, RunValues, recovery_key},
     screen::Screen,
     snapshot::Snapshot,
@@ -62,7 +63,10 @@ impl Engine {
     }
 
     /// Like [`Engine::reopen`], with a lesson that the caller has loaded.
-    pub(crate) fn reopen_lesson(
+    ///
+    /// # Errors
+    /// As [`Engine::open`].
+    pub fn reopen_lesson(
         lesson: Option<LessonDefinition>,
         saved: &StoredLab,
         place: StorageSlot,
@@ -87,7 +91,7 @@ impl Engine {
     fn recovery_notice(&self, reason: RecoveryReason) -> WorkerUpdate {
         SessionUpdate::Notice(Notice::Recovered {
             reason,
-            can_restart_step: self.session.is_some() && !self.is_step_start_lost(None),
+            can_restart_step: self.session.is_some() && !self.is_outdated() && !self.is_step_start_lost(None),
         })
         .into()
     }
@@ -119,6 +123,7 @@ impl StoredRun<'_> {
         let auto_pause = lesson.as_ref().map(|lesson| AutoPause::new(lesson, lab.now())).unwrap_or_default();
         let session = lesson.map(|lesson| Session::from_definition(lesson, Default::default()));
         let mut engine = Engine::over(lab, session, auto_pause, 0);
+        engine.check_revision(&self.saved.meta);
         let screen = recovery.as_ref().map(|recovery| recovery.screen.clone()).unwrap_or_default();
 
         let last_input = journal.entries.last().map_or(Time::ZERO, |entry| entry.at);
@@ -130,7 +135,7 @@ impl StoredRun<'_> {
             return Err(RecoveryReason::EngineChanged);
         }
         if let (None, Some(session)) = (&self.progress.session, &mut player.moment.session) {
-            *session = Session::from_definition(session.definition().clone(), self.saved.meta.goals.clone());
+            *session = Session::from_definition(session.definition().clone(), stored_goals(&self.saved.meta));
         }
 
         engine.opening = player.take_resume_messages();

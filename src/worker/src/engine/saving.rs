@@ -40,7 +40,7 @@ impl Engine {
     pub fn take_batch(&mut self, saved_ms: i64) -> Option<Batch> {
         self.keeper.as_ref()?;
         let (progress, paused) = (self.newest_progress(), !self.is_newest_playing());
-        let code = self.take_code_op();
+        let (code, revision) = (self.take_code_op(), self.revision_entry());
         let keeper = self.keeper.as_mut()?;
         let branches = self.times.take_op(keeper.place());
         // While the history is shown, it is still the newest moment that is stored.
@@ -52,7 +52,7 @@ impl Engine {
             config: lab.config().clone(),
             now_us: lab.now().as_micros(),
             terminals,
-            goals: session.as_ref().map(|session| session.done().clone()).unwrap_or_default(),
+            goals: session.iter().flat_map(|session| session.done()).cloned().chain(revision).collect(),
         };
         let mut values = self.run_writer.take_ops(lab, keeper.place(), paused, progress);
         values.extend(branches.into_iter().chain(code).chain(screen.take_op(keeper.place(), saved_ms)));

@@ -48,6 +48,9 @@ impl Engine {
 
     /// The verdict on the moment that is shown, if it has changed.
     pub(super) fn progress(&mut self) -> Option<WorkerUpdate> {
+        if self.is_outdated() {
+            return None;
+        }
         let is_past = self.times.is_away();
         if let Some(newest) = self.times.newest().and_then(|newest| newest.session.as_ref()) {
             self.session.get_or_insert_with(|| newest.clone()).rewind(newest, &self.lab);

@@ -85,7 +85,7 @@ impl Engine {
 
     pub(super) fn goals(&mut self) -> Vec<WorkerUpdate> {
         self.share_drafts();
-        let Some(session) = &mut self.session else { return Vec::new() };
+        let (Some(session), None) = (&mut self.session, self.outdated_revision) else { return Vec::new() };
         let (goals, said) = session.look(&self.lab);
         let is_past = self.times.is_away();
         let mut all: Vec<WorkerUpdate> =

@@ -213,6 +213,8 @@ fn handle_session(host: &Shared, request: SessionRequest) {
 
 /// Replaces the lab with a new one. A sandbox keeps its configuration, and a challenge its variant unless another is given.
 fn restart(shared: &Shared, variant: Option<u64>) {
+    // An outdated lab is archived, so its disk needs the editor's text. It opened with the chunk, so no handover repeats this.
+    shared.borrow_mut().engine.iter_mut().filter(|engine| engine.is_outdated()).for_each(Engine::write_drafts);
     // The page means the lab that it asked for last, even if another one is still opening.
     let latest = shared.borrow().next.clone().or_else(|| shared.borrow().open_request.clone()).unwrap_or_default();
     let mut request = OpenRequest { afresh: true, given: None, keeps_previous: variant.is_some(), ..latest };

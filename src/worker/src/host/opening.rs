@@ -8,11 +8,11 @@ use super::{
     saving::{disconnect, flush, store, writer},
 };
 use crate::{
-    engine::{Engine, Replay, RunValues, code_key, in_variant},
+    engine::{Engine, Replay, RunValues, code_key, in_variant, stored_revision},
     messages::msg,
     store::{
-        LabAssembler, LabKey, StorageSlot, Store, StoreError, StoreOp, StoredLab, Summary, Unreadable, current,
-        format_1, set_aside,
+        LabAssembler, LabKey, LabRecord, StorageSlot, Store, StoreError, StoreOp, StoredLab, Summary, Unreadable,
+        current, format_1, set_aside,
     },
 };
 use gloo_timers::future::TimeoutFuture;
@@ -137,7 +137,7 @@ fn owns_storage(host: &Host) -> bool {
 async fn open_now(shared: &Shared, open_request: OpenRequest, lesson: Option<&LessonDefinition>) {
     let mut found = if open_request.owns_storage {
         settle(shared).await;
-        find(shared, &open_request).await
+        find(shared, &open_request, lesson).await
     } else {
         Found { notice: Some(Notice::SecondTab), ..Found::default() }
     };
@@ -187,7 +187,7 @@ pub(super) async fn repeat(shared: &Shared, open_request: OpenRequest, opened: O
         None => None,
     };
     let is_saved = opened.is_saved && open_request.owns_storage;
-    let found = if is_saved { find(shared, &open_request).await } else { Found::default() };
+    let found = if is_saved { find(shared, &open_request, lesson.as_ref()).await } else { Found::default() };
     let mut engine = open_engine(&open_request, lesson, &found, false).ok()?;
     engine.restore_code(open_request.lab(), opened.code.as_deref());
     engine.first_messages();
@@ -262,10 +262,11 @@ async fn settle(shared: &Shared) {
 }
 
 /// Looks up the lab, retrying on errors because browsers' storage fails transiently.
-async fn find(shared: &Shared, open_request: &OpenRequest) -> Found {
+async fn find(shared: &Shared, open_request: &OpenRequest, lesson: Option<&LessonDefinition>) -> Found {
+    let revision = lesson.map_or(0, |lesson| lesson.revision.steps);
     let mut wait_ms = FIRST_WAIT_MS;
     for tries in 1.. {
-        match try_find(shared, open_request).await {
+        match try_find(shared, open_request, revision).await {
             Ok(found) => return found,
             Err(error) if tries == TRIES || error == StoreError::Newer => {
                 return Found { notice: Some(Notice::MemoryOnly(error.to_string())), ..Found::default() };
@@ -278,7 +279,7 @@ async fn find(shared: &Shared, open_request: &OpenRequest) -> Found {
     Found::default()
 }
 
-async fn try_find(shared: &Shared, open_request: &OpenRequest) -> Result<Found, StoreError> {
+async fn try_find(shared: &Shared, open_request: &OpenRequest, revision: u32) -> Result<Found, StoreError> {
     let (store, writer) = writer(shared).await?;
     let labs = store.labs().await?;
     let place = StorageSlot::fresh(next_number(&labs), open_request.lab());
@@ -292,8 +293,11 @@ async fn try_find(shared: &Shared, open_request: &OpenRequest) -> Result<Found, 
         store.commit(writer, 0, &[StoreOp::Delete { key: code_key(open_request.lab()) }]).await?;
         return Ok(Found { place: Some(place), ..Found::default() });
     }
-    if open_request.keeps_previous {
-        put_aside(&store, writer, &key, &text, open_request.lab(), msg!(error_replaced_by_variant)).await?;
+    // A restart could not create a lab of another revision again, so that is archived too.
+    let is_outdated = LabRecord::present(&text).map_or(0, |point| stored_revision(&point.meta)) != revision;
+    if open_request.keeps_previous || (open_request.afresh && is_outdated) {
+        let reason = if is_outdated { msg!(error_replaced_by_revision) } else { msg!(error_replaced_by_variant) };
+        put_aside(&store, writer, &key, &text, open_request.lab(), reason).await?;
         return Ok(Found { place: Some(place), code, ..Found::default() });
     }
     if open_request.afresh {

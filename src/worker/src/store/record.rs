@@ -46,7 +46,7 @@ pub struct Meta {
     pub now_us: u64,
     /// How many terminals were open.
     pub terminals: u32,
-    /// The goals reached.
+    /// The goals reached. An entry such as `@revision:2752916132` holds the revision of the lab's lesson.
     pub goals: BTreeSet<String>,
 }
 

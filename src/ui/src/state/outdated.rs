@@ -1,0 +1,74 @@
+//! A saved lab of another revision of the lesson. The engine does not judge it, so the lesson is shown for reading until the learner
+//! starts the new version.
+
+use super::{Effect, State, action::Action, challenge::ChallengeAction, notices::PageNotice};
+
+impl State {
+    /// The engine has opened such a lab.
+    pub(super) fn handle_outdated_lab(&mut self) -> Vec<Effect> {
+        if self.is_leaving {
+            return Vec::new();
+        }
+        (self.is_outdated, self.requested_step) = (true, None);
+        if let Some(progress) = self.lesson_progress_mut() {
+            (progress.step, progress.tasks) = Default::default();
+        }
+        self.offer_new_version();
+        vec![Effect::KeepProgress]
+    }
+
+    /// Repeats the offer in place of an action that needs the lesson's verdict. Returns whether it did.
+    pub(super) fn refuse_if_outdated(&mut self, action: &Action) -> bool {
+        let needs_verdict = matches!(
+            action,
+            Action::Step(_) | Action::TryAgain | Action::GoBackTo(_) | Action::Challenge(ChallengeAction::Check)
+        );
+        if self.is_outdated && needs_verdict {
+            self.offer_new_version();
+        }
+        self.is_outdated && needs_verdict
+    }
+
+    /// Another lab replaces the open one.
+    pub(super) fn leave_outdated_lab(&mut self) {
+        self.all_steps &= !std::mem::take(&mut self.is_outdated);
+    }
+
+    fn offer_new_version(&mut self) {
+        self.all_steps = true;
+        self.notices.tell(PageNotice::OutdatedLab);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{
+        protocol::{RevisionUpdate, SessionRequest, SessionUpdate, WorkerUpdate},
+        state::{SavedState, apply::engine},
+    };
+
+    fn receive(state: &mut State, update: impl Into<WorkerUpdate>) {
+        state.apply(Action::Update(Box::new(update.into())));
+    }
+
+    #[test]
+    fn an_outdated_lab_has_no_progress_and_offers_the_new_version_until_it_starts() {
+        let mut state = State::new(Some("acks".into()), SavedState::default());
+        let progress = state.progress.make_mut().lesson_mut("acks");
+        (progress.step, progress.tasks, progress.done) = (2, [0, 1].into(), true);
+        let opened = |restored| SessionUpdate::Opened { lesson: Some("acks".into()), restored, terminals: 2 };
+        receive(&mut state, opened(true));
+        receive(&mut state, RevisionUpdate::OutdatedLab);
+        state.apply(Action::Dismiss(PageNotice::OutdatedLab));
+        assert_eq!(state.apply(Action::Step(1)), []);
+        let progress = &state.progress.lessons["acks"];
+        assert_eq!((progress.step, progress.tasks.len(), progress.done), (0, 0, true));
+        assert_eq!((state.all_steps, state.notices.all()), (true, &[PageNotice::OutdatedLab][..]));
+
+        assert_eq!(state.apply(Action::Reset), [engine(SessionRequest::Reset)]);
+        receive(&mut state, opened(false));
+        assert!(!state.all_steps && state.notices.all().is_empty());
+        assert_ne!(state.apply(Action::Step(0)), []);
+    }
+}

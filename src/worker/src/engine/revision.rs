@@ -1,0 +1,48 @@
+//! Labs that were saved with another revision of their lesson.
+//!
+//! Such a lab runs and is saved as usual, but the lesson does not judge it: its stored steps and tasks mean other ones, and its
+//! setup may differ. They stay as they were stored. A lab keeps its revision for life, so that also covers its other branches.
+
+use super::Engine;
+use crate::store::Meta;
+use ottla_lesson::{AutoPause, LessonDefinition};
+use std::collections::BTreeSet;
+
+/// Starts the entry of [`Meta::goals`] that holds the revision. `Meta` cannot gain a field, and it is all that an archived lab or
+/// a lab file has besides its disks. Revision 0 has no entry.
+const PREFIX: &str = "@revision:";
+
+/// The revision of the lesson that a lab was created with.
+pub(crate) fn stored_revision(meta: &Meta) -> u32 {
+    meta.goals.iter().find_map(|entry| entry.strip_prefix(PREFIX)?.parse().ok()).unwrap_or(0)
+}
+
+/// The goals that were reached in a lab.
+pub(super) fn stored_goals(meta: &Meta) -> BTreeSet<String> {
+    meta.goals.iter().filter(|entry| !entry.starts_with(PREFIX)).cloned().collect()
+}
+
+impl Engine {
+    /// Whether the lab was saved with another revision of its lesson. The engine then sends no goals and no verdicts.
+    pub fn is_outdated(&self) -> bool {
+        self.outdated_revision.is_some()
+    }
+
+    /// Compares the lesson with the one that the lab was saved with.
+    pub(super) fn check_revision(&mut self, meta: &Meta) {
+        let stored = stored_revision(meta);
+        if self.definition().is_some_and(|lesson| lesson.revision.steps != stored) {
+            (self.outdated_revision, self.auto_pause) = (Some(stored), AutoPause::default());
+        }
+    }
+
+    /// The entry to store with the goals.
+    pub(super) fn revision_entry(&self) -> Option<String> {
+        let revision = self.outdated_revision.or(self.definition().map(|lesson| lesson.revision.steps))?;
+        (revision != 0).then(|| format!("{PREFIX}{revision}"))
+    }
+
+    fn definition(&self) -> Option<&LessonDefinition> {
+        self.session.as_ref().map(|session| session.definition())
+    }
+}
