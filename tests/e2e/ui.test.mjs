@@ -87,24 +87,6 @@ test('Tab completes; Escape, then Tab leaves', async (t) => {
   await settles(page, () => input.evaluate((element) => document.activeElement === element), false);
 });
 
-test('nano opens an editor; Escape asks before it drops changes, Ctrl-S keeps them', async (t) => {
-  const { page, sent } = await start(t);
-  const open = (pid) => page.evaluate((pid) => window.engineSays({ edit: { pid, file: 'a.txt', text: 'one\n' } }), pid);
-  await open(7);
-  const text = page.getByLabel('Contents of a.txt');
-  await text.waitFor();
-  await settles(page, () => text.inputValue(), 'one\n');
-  await text.fill('two\n');
-  await text.press('Escape');
-  await page.getByText('You have unsaved changes').waitFor();
-  await text.press('Control+s');
-  await told(page, sent, { input: { edited: { pid: 7, text: 'two\n' } } });
-  await text.waitFor({ state: 'detached' });
-  await open(8);
-  await text.press('Escape');
-  await told(page, sent, { input: { edited: { pid: 8, text: null } } });
-});
-
 test('a click runs a command of the lesson', async (t) => {
   const { page, sent, region } = await start(t);
   await region('Lesson').getByRole('button', { name: 'Continue anyway' }).click();

@@ -6,6 +6,7 @@ import {
   historyKeymap, indentOnInput, indentUnit, indentWithTab, isolateHistory, javaLanguage, keymap, lineNumbers, pythonLanguage,
   syntaxHighlighting, tags,
 } from './codemirror.js';
+import { isJson, plainTextHighlighting } from './plain-text.js';
 
 /**
  * @typedef {import('./types.js').Mark} Mark
@@ -106,7 +107,8 @@ export class Editor {
     const extensions = [
       name.endsWith('.py') ? pythonLanguage : [],
       name.endsWith('.java') ? javaLanguage : [],
-      syntaxHighlighting(HIGHLIGHTING), lineNumbers(), history(), indentOnInput(), indentUnit.of('    '), bracketMatching(),
+      /\.(py|java)$/.test(name) ? [] : [plainTextHighlighting(name), EditorView.lineWrapping],
+      syntaxHighlighting(HIGHLIGHTING), lineNumbers(), history(), indentOnInput(), indentUnit.of(isJson(name) ? '  ' : '    '), bracketMatching(),
       marksField, replaceSelection,
       keymap.of([{ key: 'Mod-Enter', run }, ...defaultKeymap, ...historyKeymap, ...(isReadOnly ? [] : [indentWithTab])]),
       EditorState.readOnly.of(isReadOnly),

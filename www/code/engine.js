@@ -37,3 +37,8 @@ export function stop({ terminal, pid }, isForced) {
   const input = isForced || terminal === null ? { kill_client: { pid } } : { interrupt: { terminal } };
   dispatchEvent(new CustomEvent('ottla-lab-input', { detail: JSON.stringify(input) }));
 }
+
+/** Asks the page to close the Code view. */
+export function closeView() {
+  dispatchEvent(new CustomEvent('ottla-code-close', { detail: '' }));
+}

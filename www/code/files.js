@@ -14,7 +14,13 @@ import { query } from './engine.js';
 /** How long an accepted edit stays in local storage. */
 const BACKUP_MS = 5_000;
 
-/** The source files of a lab. */
+/**
+ * Replaces halves of surrogate pairs, which JSON cannot carry to the worker.
+ * @param {string} text
+ */
+const wellFormed = (text) => text.replace(/\p{Surrogate}/gu, '\ufffd');
+
+/** The source files of a lab, and the other text files that are open. */
 export class Files {
   /** Identifies the worker's files as they were last received. */
   digest = '';
@@ -31,6 +37,8 @@ export class Files {
   #refusals = new Map();
   /** @type {Promise<void> | undefined} */
   #sending;
+  /** @type {WeakMap<Edit, Promise<{ error: import('./types.js').EditError | null }>>} */
+  #responses = new WeakMap();
 
   /** @param {import('../types/worker.js').State} state The lab's first state, with its files. */
   constructor(state) {
@@ -54,6 +62,14 @@ export class Files {
   /** @param {string} path */
   #version(path) {
     return this.#files.get(path)?.version ?? 0;
+  }
+
+  /**
+   * The size limit of a file, in bytes.
+   * @param {string} path
+   */
+  maxBytes(path) {
+    return this.#state.tabs.includes(path) ? this.#state.max_tab_bytes : this.#state.max_bytes;
   }
 
   /**
@@ -123,23 +139,50 @@ export class Files {
     return this.#sending;
   }
 
+  /** Sends the pending edits without waiting for earlier responses, so that they reach the worker before the next command. */
+  flush() {
+    for (const [path, edit] of this.#pending) if (!this.#refusals.has(path)) this.#post(path, edit);
+  }
+
+  /**
+   * Forgets the text of a file that the worker has not accepted.
+   * @param {string} path
+   */
+  discard(path) {
+    for (const edits of [this.#pending, this.#backup, this.#refusals]) edits.delete(path);
+    this.#writeBackup();
+  }
+
+  /**
+   * Sends an edit, unless it has been sent.
+   * @param {string} path
+   * @param {Edit} edit
+   */
+  #post(path, edit) {
+    const isTooLarge = new Blob([edit.text]).size > this.maxBytes(path);
+    const text = wellFormed(edit.text);
+    /** @type {Promise<{ error: import('./types.js').EditError | null }>} */
+    const response = this.#responses.get(edit) ?? (isTooLarge ? Promise.resolve({ error: 'too_large' }) : query({ edit: { lab: this.#state.lab, path, text } }));
+    this.#responses.set(edit, response);
+    return response;
+  }
+
   async #sendAll() {
     for (;;) {
       const [path, edit] = [...this.#pending].find(([path]) => !this.#refusals.has(path)) ?? [];
       if (path === undefined || !edit) return;
-      const isTooLarge = new Blob([edit.text]).size > this.#state.max_bytes;
-      // JSON cannot carry half of a surrogate pair to the worker.
-      const text = edit.text.replace(/\p{Surrogate}/gu, '\ufffd');
-      /** @type {{ error: import('./types.js').EditError | null }} */
-      const { error } = isTooLarge ? { error: 'too_large' } : await query({ edit: { lab: this.#state.lab, path, text } });
-      if (error === 'timeout' || error === 'other_lab') return;
+      const { error } = await this.#post(path, edit);
+      if (error === 'timeout' || error === 'other_lab') {
+        this.#responses.delete(edit);
+        return;
+      }
       if (this.#pending.get(path) !== edit) continue;
       if (error) {
         this.#refusals.set(path, error);
         continue;
       }
       this.#pending.delete(path);
-      this.#accept(path, text);
+      this.#accept(path, wellFormed(edit.text));
       setTimeout(() => this.#backup.get(path) === edit && this.#backup.delete(path) && this.#writeBackup(), BACKUP_MS);
     }
   }

@@ -7,7 +7,11 @@ export type Variables = {
   'code-blocked-in': 'call';
   'code-cancel': never;
   'code-close': never;
+  'code-close-editor': never;
+  'code-close-tab': 'name';
+  'code-commands-wait': never;
   'code-create': never;
+  'code-discard': never;
   'code-download': never;
   'code-download-failed': never;
   'code-editor': never;
@@ -23,6 +27,8 @@ export type Variables = {
   'code-milliseconds': 'count';
   'code-new-file': never;
   'code-no-files': never;
+  'code-not-saved': never;
+  'code-not-written': never;
   'code-open-run': never;
   'code-outdated': never;
   'code-passed': 'count';
@@ -48,6 +54,8 @@ export type Variables = {
   'code-run-passed': 'seed';
   'code-running': never;
   'code-running-earlier': never;
+  'code-save': never;
+  'code-saved': never;
   'code-seconds': 'count';
   'code-show-results': never;
   'code-shrinking': never;

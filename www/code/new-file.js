@@ -55,4 +55,4 @@ export class NewFileForm {
  * @param {Problem} problem
  * @param {number} [maxBytes]
  */
-export const describeProblem = (problem, maxBytes = 0) => t(`code-problem-${problem}`, { limit: maxBytes / 1000 });
+export const describeProblem = (problem, maxBytes = 0) => t(`code-problem-${problem}`, { limit: Math.floor(maxBytes / 1000) });

@@ -5,7 +5,7 @@
 
 /**
  * @typedef {Exclude<Refusal, 'no_run' | 'no_test'> | 'timeout'} EditError Why the worker did not apply an edit.
- * @typedef {EditError | 'exists' | 'unwritable' | `unreadable_${SourceError}`} Problem Why a file cannot be created, edited or saved.
+ * @typedef {EditError | 'exists' | `unreadable_${SourceError}`} Problem Why a file cannot be created, edited or saved.
  */
 
 /** @typedef {import('../types/view.js').Violation | null} Outcome A run's violation, or `null` if it passed. */

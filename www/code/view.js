@@ -5,11 +5,12 @@ import { textOf } from '../texts.js';
 import { button } from './controls.js';
 import { download } from './download.js';
 import { Editor } from './editor.js';
-import { isRunnable, query, run, stop } from './engine.js';
+import { closeView, isRunnable, query, run, stop } from './engine.js';
 import { Files } from './files.js';
 import { NewFileForm, TEMPLATE, describeProblem } from './new-file.js';
 import { ReportPanel } from './report.js';
 import { failureMarks, programStatus } from './status.js';
+import { TabRow } from './tabs.js';
 
 /**
  * @typedef {import('../types/prose.js').CodeFile} LessonFile
@@ -28,12 +29,13 @@ const pause = () => new Promise((resolve) => { setTimeout(resolve, POLL_MS); });
 export class CodeView {
   node = h('div', { class: 'code-view' });
   #root = this.node.attachShadow({ mode: 'open' });
-  #header = h('div', { class: 'header' });
+  #tabs = new TabRow({ select: (path) => this.#select(path, this.#isJava), close: (path) => this.#closeTab(path, false) });
+  #tools = h('div', { class: 'tools' });
   #empty = h('div', { class: 'empty', hidden: true });
   #notice = h('div', { class: 'notice', role: 'status' });
   #footer = h('div', { class: 'footer' });
   #announcer = h('p', { class: 'sr', role: 'status' });
-  #section = h('section', { class: 'editor', 'aria-label': t('code-editor'), tabindex: -1, hidden: true });
+  #section = h('section', { class: 'editor', part: 'editor', 'aria-label': t('code-editor'), tabindex: -1, hidden: true });
   #editor = new Editor(this.#root, { onEdit: (text) => this.#edit(text), onRun: () => this.#run() });
   #form = new NewFileForm((path) => this.#create(path), () => this.#section.focus());
   #report = new ReportPanel({
@@ -48,9 +50,11 @@ export class CodeView {
   /** @type {LessonFile[]} */
   #lessonFiles = [];
   #path = '';
+  /** @type {State['selection']} The file that `nano` or a step has opened, until it is displayed. */
+  #selection = null;
   #isJava = false;
   #isReportOpen = false;
-  /** @type {{ text: string, previous?: string } | undefined} A message about the open file, and the text that Undo restores. */
+  /** @type {{ text: string, previous?: string, isBad?: boolean } | undefined} A message about the open file, and the text that Undo restores. */
   #message;
   /** @type {Map<number, number>} When each program first got Ctrl-C, by process id. */
   #interrupted = new Map();
@@ -59,7 +63,11 @@ export class CodeView {
 
   constructor() {
     const styles = h('link', { rel: 'stylesheet', href: new URL('./code.css', import.meta.url).href });
-    this.#section.append(this.#header, this.#form.node, this.#editor.node, this.#empty, h('p', { id: 'keys' }, t('code-keys')), this.#notice, this.#footer);
+    const add = button('', () => this.#form.open(''), { class: 'is-quiet', icon: 'add', label: t('code-new-file') });
+    this.#report.node.setAttribute('part', 'report');
+    this.#section.addEventListener('keydown', (event) => this.#saveOnShortcut(event), { capture: true });
+    this.#editor.node.addEventListener('focusout', () => this.#files.flush());
+    this.#section.append(h('div', { class: 'header' }, this.#tabs.node, add, this.#tools), this.#form.node, this.#editor.node, this.#empty, h('p', { id: 'keys' }, t('code-keys')), this.#notice, this.#footer);
     this.#root.append(styles, this.#section, this.#report.node, this.#announcer);
     this.node.style.visibility = 'hidden';
     styles.onload = styles.onerror = () => { this.node.style.visibility = ''; };
@@ -99,10 +107,21 @@ export class CodeView {
     return this.#editor.focus();
   }
 
+  /**
+   * The worker sends a selection only once, so it is kept even if the rest of the state is outdated.
+   * @param {string} digest
+   * @returns {Promise<State & { error?: string }>}
+   */
+  async #queryState(digest) {
+    const state = await query({ state: { digest } });
+    if (state.selection) this.#selection = { ...state.selection, takes_focus: state.selection.takes_focus || this.#selection?.takes_focus };
+    return state;
+  }
+
   /** @returns {Promise<boolean>} Whether the view is now up to date. */
   async #poll() {
     const [files, { changes, digest = '' }] = [this.#files, this.#files];
-    const state = /** @type {State & { error?: string }} */ (await query({ state: { digest } }));
+    const state = await this.#queryState(digest);
     if (state.error || files !== this.#files || changes !== files.changes) return false;
     const before = this.#state;
     if (state.lab !== before.lab || state.lesson !== before.lesson) return this.#openLab();
@@ -114,22 +133,36 @@ export class CodeView {
     this.#isReportOpen &&= !hasStarted || state.progress !== null;
     const place = before.progress && !state.progress && state.report?.failure?.place;
     if (place && !this.#editor.node.matches(':focus-within')) [this.#path, this.#isJava] = [place.file, false];
-    this.#render();
+    this.#showSelection();
     if (before.is_test_run && !state.is_test_run && document.activeElement === document.body) this.#report.node.focus();
     return true;
   }
 
   async #openLab() {
     const files = this.#files;
-    const state = /** @type {State & { error?: string }} */ (await query({ state: { digest: '' } }));
+    const state = await this.#queryState('');
     if (state.error) return false;
     const blocks = state.lesson ? await textOf(state.lesson).then((text) => JSON.parse(text ?? '[]'), () => []) : [];
     if (files !== this.#files) return false;
     [this.#state, this.#files, this.#lessonFiles] = [state, new Files(state), blocks.at(-1)?.Code ?? []];
     [this.#path, this.#isJava, this.#isReportOpen, this.#message, this.#form.node.hidden] = ['', false, false, undefined, true];
     this.#editor.clear();
-    this.#render();
+    this.#showSelection();
     return true;
+  }
+
+  /** Renders the view, with the file that `nano` or a step has opened. */
+  #showSelection() {
+    // Until the styles have loaded, the view is invisible and cannot take the focus.
+    const selection = this.#selection;
+    if (!selection || !this.#paths.includes(selection.path) || this.node.style.visibility) return this.#render();
+    this.#selection = null;
+    this.#select(selection.path, false);
+    return selection.takes_focus ? this.#focus() : undefined;
+  }
+
+  #focus() {
+    (this.#editor.node.hidden ? this.#section : this.#editor).focus();
   }
 
   /** @param {import('../types/worker.js').Query} request */
@@ -139,7 +172,22 @@ export class CodeView {
   }
 
   get #paths() {
-    return [...new Set([...this.#lessonFiles.map(({ name }) => name), ...this.#files.paths])];
+    const { tabs } = this.#state;
+    return [...new Set([...this.#lessonFiles.map(({ name }) => name), ...this.#files.paths.filter((path) => !tabs.includes(path)), ...tabs])];
+  }
+
+  /** Whether the open file is a text file that `nano` or a step has opened, and not a source file. */
+  get #isTab() {
+    return this.#state.tabs.includes(this.#path);
+  }
+
+  get #isSaved() {
+    // Without a digest, the worker's state describes the text before the last keystroke.
+    return this.#files.isSent(this.#path) && this.#files.digest !== '' && !this.#state.unsaved.includes(this.#path);
+  }
+
+  get #awaited() {
+    return this.#state.awaited.find(({ path }) => path === this.#path);
   }
 
   get #lessonFile() {
@@ -155,7 +203,7 @@ export class CodeView {
   }
 
   get #canRun() {
-    return isRunnable(this.#path) && !this.#java && this.#programs.length === 0 && !this.#files.problem(this.#path);
+    return isRunnable(this.#path) && !this.#isTab && !this.#java && this.#programs.length === 0 && !this.#files.problem(this.#path);
   }
 
   /**
@@ -196,7 +244,63 @@ export class CodeView {
     return error;
   }
 
+  /** @param {KeyboardEvent} event */
+  #saveOnShortcut(event) {
+    // A layout without Latin letters has the shortcut on the same key.
+    const isS = /^[a-z]$/i.test(event.key) ? event.key.toLowerCase() === 's' : event.code === 'KeyS';
+    if (!isS || !(event.ctrlKey || event.metaKey) || event.altKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    this.#save();
+  }
+
+  async #save() {
+    const path = this.#path;
+    if (this.#editor.node.hidden) return;
+    await this.#files.send();
+    if (this.#files.isSent(path)) await this.#tryToSave({ save: { path } });
+  }
+
+  /**
+   * @param {import('../types/worker.js').Query} request
+   * @returns {Promise<boolean>} Whether the text reached the disk. If not, the file is shown with the reason.
+   */
+  async #tryToSave(request) {
+    const { error } = await query(request);
+    await this.#poll();
+    if (!error) return true;
+    const { unsaved, tabs } = this.#state;
+    if (!unsaved.includes(this.#path)) this.#path = tabs.find((path) => unsaved.includes(path)) ?? this.#path;
+    this.#message = { text: error === 'unwritable' ? t('code-not-written') : describeProblem(error), isBad: true };
+    this.#render();
+    return false;
+  }
+
+  /**
+   * @param {string} path
+   * @param {boolean} discards Whether to give up text that cannot be saved.
+   */
+  async #closeTab(path, discards) {
+    if (discards) this.#files.discard(path);
+    await this.#files.send();
+    if (!this.#files.isSent(path)) return this.#select(path, false);
+    const wasLast = this.#paths.length === 1;
+    if (!await this.#tryToSave({ close_tab: { path, discards } })) return undefined;
+    this.#message = undefined;
+    return wasLast ? closeView() : this.#focus();
+  }
+
+  async #close() {
+    await this.#files.send();
+    const unsent = this.#state.tabs.find((path) => !this.#files.isSent(path));
+    if (unsent) this.#select(unsent, false);
+    else if (await this.#tryToSave('close_editor')) closeView();
+  }
+
   async #run() {
+    // This frees the terminal in which `nano` waits.
+    if (this.#isTab || this.#awaited) await this.#save();
+    if (this.#isTab) return;
     await this.#files.send();
     await this.#ask('close_test_run');
     if (this.#canRun && this.#files.isSent(this.#path)) run(this.#path, this.#state.is_at_home);
@@ -246,7 +350,7 @@ export class CodeView {
 
   #render() {
     const [state, paths] = [this.#state, this.#paths];
-    if (!paths.includes(this.#path)) this.#path = paths[0] ?? '';
+    if (!paths.includes(this.#path)) this.#path = state.tabs.at(-1) ?? paths[0] ?? '';
     const [path, java, problem] = [this.#path, this.#java, this.#files.problem(this.#path)];
     const hasText = path !== '' && !problem?.startsWith('unreadable');
     [this.#section.hidden, this.#editor.node.hidden, this.#empty.hidden] = [false, !hasText, hasText];
@@ -274,6 +378,7 @@ export class CodeView {
    */
   #status(hasReport) {
     const [state, path] = [this.#state, this.#path];
+    if (this.#isTab) return { marks: [], text: this.#isSaved && !this.#awaited ? t('code-saved') : '' };
     if (this.#java) return { marks: [], text: t('code-read-only') };
     // Until the next poll, the worker's state describes the text before the last keystroke.
     if (!this.#files.isSent(path) || !this.#files.digest) return { marks: [], text: '' };
@@ -288,29 +393,41 @@ export class CodeView {
   /** @param {boolean} hasText */
   #renderHeader(hasText) {
     const [file, java] = [this.#lessonFile, this.#java];
-    const tab = (/** @type {string} */ path) =>
-      button(path === this.#path ? java?.name ?? path : path, () => this.#select(path, this.#isJava), { class: 'tab', isPressed: path === this.#path });
     const language = (/** @type {string} */ name, /** @type {boolean} */ isJava) =>
       button(name, () => this.#select(this.#path, isJava), { isPressed: isJava === (java !== undefined) });
     const reset = () => this.#replace(file?.starter ?? '', t('code-was-reset'));
-    patch(this.#header,
-      h('div', { class: 'tabs', role: 'group', 'aria-label': t('code-files') },
-        this.#paths.map(tab), button('', () => this.#form.open(''), { class: 'is-quiet', icon: 'add', label: t('code-new-file') })),
-      h('div', { class: 'tools' },
-        file?.java && h('div', { class: 'switch', role: 'group', 'aria-label': t('code-language') }, language('Python', false), language('Java', true)),
-        file && button(t('code-reset'), reset, { class: 'is-quiet', label: t('code-reset-label'), isDisabled: java !== undefined }),
-        hasText && button(t('code-download'), () => this.#download(), { class: 'is-quiet' })));
+    const canSave = hasText && (this.#isTab || this.#awaited !== undefined);
+    patch(this.#tools,
+      h('span', { class: 'saved' }, canSave && (this.#isSaved ? !this.#awaited && t('code-saved') : t('code-not-saved'))),
+      canSave && button(t('code-save'), () => this.#save(), { class: 'is-quiet' }),
+      file?.java && h('div', { class: 'switch', role: 'group', 'aria-label': t('code-language') }, language('Python', false), language('Java', true)),
+      file && button(t('code-reset'), reset, { class: 'is-quiet', label: t('code-reset-label'), isDisabled: java !== undefined }),
+      hasText && button('', () => this.#download(), { class: 'is-quiet', icon: 'download', label: t('code-download') }),
+      this.#lessonFiles.length === 0 && button('', () => this.#close(), { class: 'is-quiet', icon: 'close', label: t('code-close-editor') }));
+    this.#tabs.render(this.#paths.map((path) => {
+      const isSelected = path === this.#path;
+      return { path, name: (isSelected && java?.name) || path, isSelected, canClose: this.#state.tabs.includes(path) };
+    }));
   }
 
   /** @param {import('./types.js').Problem | undefined} problem */
   #renderNotice(problem) {
-    const { text, previous } = problem ? { text: describeProblem(problem, this.#state.max_bytes), previous: undefined } : this.#message ?? {};
+    const path = this.#path;
+    const waiting = this.#awaited?.has_followers ? { text: t('code-commands-wait') } : {};
+    /** @type {{ text?: string, previous?: string, isBad?: boolean }} */
+    const { text, previous, isBad } = problem ? { text: this.#describe(problem), isBad: true } : this.#message ?? waiting;
     const undo = () => {
       this.#replace(previous ?? '');
       this.#editor.focus();
     };
-    this.#notice.classList.toggle('is-bad', problem !== undefined);
-    patch(this.#notice, text && h('p', {}, text), previous !== undefined && button(t('code-undo'), undo));
+    this.#notice.classList.toggle('is-bad', isBad === true);
+    patch(this.#notice, text && h('p', {}, text), previous !== undefined && button(t('code-undo'), undo),
+      isBad && this.#isTab && !this.#isSaved && button(t('code-discard'), () => this.#closeTab(path, true)));
+  }
+
+  /** @param {import('./types.js').Problem} problem */
+  #describe(problem) {
+    return problem === 'unwritable' && this.#isTab ? t('code-not-written') : describeProblem(problem, this.#files.maxBytes(this.#path));
   }
 
   /**
@@ -321,6 +438,7 @@ export class CodeView {
     const [state, programs] = [this.#state, this.#programs];
     if (state.programs.length === 0) this.#interrupted.clear();
     const canShowReport = !hasReport && !state.is_test_run && (state.progress ?? state.report) !== null;
+    this.#footer.hidden = this.#isTab;
     patch(this.#footer,
       button(t('code-run'), () => this.#run(), { icon: 'run', isDisabled: !this.#canRun }),
       button(t(this.#offersKill ? 'code-kill' : 'code-stop'), () => this.#stop(), { icon: 'stop', isDisabled: programs.length === 0 }),

@@ -1,4 +1,4 @@
-### Terminals, the file editor and the clipboard.
+### Terminals and the clipboard.
 
 terminal-choose = Terminal tabs
 terminal-open = New terminal
@@ -25,11 +25,5 @@ terminal-not-run = [ottla] This command did not run because the lab was replaced
 terminal-name = Terminal { $number }
 terminal-input = Terminal { $number } input
 terminal-output = Terminal { $number } output
-terminal-editor-hint = Ctrl-S saves and closes. Escape closes without saving.
-terminal-editor-unsaved = You have unsaved changes. Close again to discard them, or press Ctrl-S to save.
-terminal-editor-save = Save and close
-terminal-editor-close = Close
-terminal-editor-title = Edit { $file }
-terminal-editor-contents = Contents of { $file }
 terminal-copied = Copied
 terminal-copy-failed = The browser blocked clipboard access. Select the text and copy it manually

@@ -16,7 +16,9 @@ use crate::messages::msg;
 
 pub use error_message::ErrorMessage;
 pub use utilities::JqPredicate;
-pub use utilities::{CONTAINER_REQUEST, CONTAINER_STOPPING, FIND_TESTS, SMALL_TOOLS, WRAPPERS, flags_of, quoted};
+pub use utilities::{
+    CONTAINER_REQUEST, CONTAINER_STOPPING, FIND_TESTS, SMALL_TOOLS, WRAPPERS, edited_file, flags_of, quoted,
+};
 
 /// The error for a feature of bash that this shell does not implement.
 fn unsupported(feature: &str) -> String {

@@ -2,7 +2,7 @@
 
 use crate::{Lab, programs::terminal_of};
 use ottla_shell::python::{Exited, Status, status_of};
-use ottla_world::{Note, TraceEvent};
+use ottla_world::{Note, Pid, TraceEvent};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, VecDeque};
 
@@ -74,16 +74,18 @@ impl Lab {
         files
     }
 
+    /// The zero-based index of the terminal in whose foreground a process runs.
+    pub fn foreground_terminal(&self, pid: Pid) -> Option<u32> {
+        let terminal = terminal_of(&self.world, &self.shells, self.world.process_info(pid)?)?;
+        let id = self.terminals.get(terminal as usize)?;
+        self.world.terminal(*id).foreground().contains(&pid).then_some(terminal)
+    }
+
     /// The running Python programs.
     pub fn python_programs(&self) -> impl Iterator<Item = PythonProgram<'_>> {
         self.world.processes().filter_map(|info| {
             let status = status_of(&self.world, info.pid)?;
-            let is_foreground = |terminal: &u32| {
-                let id = self.terminals.get(*terminal as usize);
-                id.is_some_and(|id| self.world.terminal(*id).foreground().contains(&info.pid))
-            };
-            let terminal = terminal_of(&self.world, &self.shells, info).filter(is_foreground);
-            Some(PythonProgram { pid: info.pid.0, terminal, status })
+            Some(PythonProgram { pid: info.pid.0, terminal: self.foreground_terminal(info.pid), status })
         })
     }
 

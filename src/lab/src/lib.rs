@@ -66,6 +66,7 @@ pub use ottla_shell::shell::BUILTINS;
 pub use ottla_shell::{
     Cause, CommandInfo, Document, Documents, Entry, OrderLedger, commands, is_command, lang, manual,
 };
+pub use ottla_shell::{edited_file, files::resolve as resolve_path};
 pub use ottla_wire::KafkaVersion;
 pub use ottla_world::text_of;
 pub use replay::{ENGINE_VERSION, LabJournal, recorded_hash};

@@ -11,7 +11,7 @@ pub mod shell;
 #[cfg(test)]
 mod tests;
 
-pub use ottla_bash::{CONTAINER_REQUEST, CONTAINER_STOPPING, ErrorMessage, JqPredicate, WRAPPERS, lang};
+pub use ottla_bash::{CONTAINER_REQUEST, CONTAINER_STOPPING, ErrorMessage, JqPredicate, WRAPPERS, edited_file, lang};
 pub use ottla_command::{calendar, files};
 pub use ottla_kafkatools::{
     Cause, Clients, Diagnostic, Diagnostics, Document, Documents, Entry, Index, LedgerServer, OrderLedger, SERVICES,

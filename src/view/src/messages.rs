@@ -4,6 +4,7 @@
 mod challenge;
 mod cluster;
 mod code;
+mod editor;
 mod files;
 mod group;
 mod history;
@@ -21,6 +22,7 @@ pub use challenge::{
 };
 pub use cluster::{ClockRequest, ClusterUpdate, PauseReason};
 pub use code::{CodeRequest, CodeUpdate};
+pub use editor::{EditorRequest, EditorUpdate};
 pub use files::{FilesRequest, FilesUpdate};
 pub use history::{HistoryRequest, HistoryUpdate, LinkRefusal};
 pub use inspect::{InspectRequest, InspectUpdate};

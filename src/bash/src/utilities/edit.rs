@@ -2,11 +2,12 @@
 //! reader, and writes the file only if the user saves.
 
 use super::{io::Io, ready};
+use bytes::Bytes;
 use ottla_command::{
     files::{Files, has_place, resolve},
     program::{Invocation, Program},
 };
-use ottla_world::{Context, Input, Process, Sink, Time};
+use ottla_world::{Context, Input, Pid, Process, Sink, Time, World};
 use std::any::Any;
 
 /// The maximum size of a file to edit, in bytes.
@@ -16,11 +17,19 @@ const MAX_BYTES: usize = 1 << 20;
 struct Edit {
     invocation: Invocation,
     path: String,
+    /// The contents of the file when it was opened; `None` until then.
+    original: Option<Bytes>,
 }
 
 /// Creates the editor process.
 pub fn start(invocation: &Invocation) -> Program {
-    ready(Edit { invocation: invocation.clone(), path: String::new() }, false)
+    ready(Edit { invocation: invocation.clone(), path: String::new(), original: None }, false)
+}
+
+/// If the process is a `nano` that waits for the host's editor: the path of its file, and the contents that it opened.
+pub fn edited_file(world: &World, pid: Pid) -> Option<(&str, &[u8])> {
+    let edit = world.process::<Edit>(pid)?;
+    Some((&edit.path, edit.original.as_deref()?))
 }
 
 impl Edit {
@@ -50,6 +59,7 @@ impl Edit {
         }
         let Ok(text) = std::str::from_utf8(&data) else { return Err(format!("{file}: not a text file")) };
         cx.ask_host(vec!["edit".to_owned(), file.clone(), text.to_owned()]);
+        self.original = Some(data);
         Ok(())
     }
 }

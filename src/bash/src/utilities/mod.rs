@@ -65,6 +65,7 @@ mod xxd;
 mod yes;
 
 pub use containers::{CONTAINER_REQUEST, CONTAINER_STOPPING};
+pub use edit::edited_file;
 pub use find::FIND_TESTS;
 pub use jq::JqPredicate;
 pub use pages::flags_of;

@@ -67,13 +67,6 @@ pub enum Action {
         /// Whether to run it in another terminal rather than discard it.
         run_elsewhere: bool,
     },
-    /// Closes the file editor.
-    Edited {
-        /// The editor's process id.
-        pid: u32,
-        /// The new contents; `None` discards the changes.
-        text: Option<String>,
-    },
     /// Clears a terminal.
     Clear(usize),
     /// Selects a terminal.

@@ -21,7 +21,7 @@ use crate::{
     shared::Shared,
     text::pause::past,
 };
-use ottla_view::{DiagramView, LabInput};
+use ottla_view::DiagramView;
 
 /// The id of the diagram's element.
 pub const STAGE: &str = "stage";
@@ -32,7 +32,8 @@ impl State {
         if self.refuse_if_outdated(&action) {
             return Vec::new();
         }
-        let mut effects = self.change(action);
+        let mut effects: Vec<Effect> = self.leave_editor(&action).into_iter().collect();
+        effects.extend(self.change(action));
         effects.extend(self.branch_on_input(&effects));
         self.watch_report(&effects);
         self.watch_fork();
@@ -51,10 +52,6 @@ impl State {
             Action::Shortcut(_) => Vec::new(),
             Action::Console(action) => self.console_action(action),
             Action::Challenge(action) => self.challenge_action(action),
-            Action::Edited { pid, text } => {
-                self.editing.retain(|editing| editing.pid != pid);
-                vec![lab(LabInput::Edited { pid, text })]
-            }
             Action::Line { .. }
             | Action::Paste { .. }
             | Action::EndOfInput(_)
@@ -243,6 +240,7 @@ impl State {
             WorkerUpdate::Inspect(update) => self.inspect_update(update),
             WorkerUpdate::Revision(crate::protocol::RevisionUpdate::OutdatedLab) => self.handle_outdated_lab(),
             WorkerUpdate::Challenge(update) => self.challenge_update(update),
+            WorkerUpdate::Editor(update) => self.editor_update(update),
             WorkerUpdate::Code(CodeUpdate::TestRun(seed)) => {
                 self.handle_test_run(seed);
                 if seed.is_none() { self.show_report() } else { Vec::new() }
@@ -293,7 +291,8 @@ impl State {
             TerminalUpdate::Output(chunks) => self.terminals.print(chunks),
             TerminalUpdate::Marks(marks) => self.terminals.mark(&marks),
             TerminalUpdate::Offers(offers) => self.terminals.offer(offers),
-            TerminalUpdate::Edit(editing) => self.editing.push(Shared::new(editing)),
+            // `EditorUpdate::EditorStarted` accompanies it.
+            TerminalUpdate::Edit(_) => {}
         }
         Vec::new()
     }

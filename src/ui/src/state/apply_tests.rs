@@ -9,6 +9,7 @@ use crate::{
     },
     state::{SavedState, sample, terminal::Turn},
 };
+use ottla_view::LabInput;
 use ottla_view::{EventLine, ManualPage, Running, TerminalChunk, TerminalStream};
 
 fn state() -> State {

@@ -1,9 +1,13 @@
-//! The page's part of the Code view: the lesson's starter code, and whether a run of Test under faults is shown.
+//! The page's part of the Code view: the lesson's starter code, the files that `nano` or a step opens, and whether a
+//! run of Test under faults is shown.
 
-use super::{Effect, State, apply::engine, watch::Moments};
+use super::{Effect, State, action::Action, apply::engine, layout::Pane, watch::Moments};
 use crate::{protocol::CodeRequest, shared::Shared};
 use ottla_prose::{Block, CodeFile};
-use ottla_view::EventLine;
+use ottla_view::{
+    EventLine,
+    messages::{EditorRequest, EditorUpdate},
+};
 
 /// A test run that is shown, and what the page needs to return to the learner's own run.
 #[derive(Clone, Debug)]
@@ -29,6 +33,41 @@ impl State {
         (!starters.is_empty()).then(|| engine(CodeRequest::Starters(starters)))
     }
 
+    /// Opens the editor on a file until the next step, without moving the focus. `path` is relative to the home directory.
+    /// The lab must be open.
+    pub fn open_file(&mut self, path: &str) -> Vec<Effect> {
+        let step = self.step();
+        self.show_code_in(step);
+        vec![engine(EditorRequest::OpenTab { path: path.to_owned(), step: u32::try_from(step).unwrap_or(0) })]
+    }
+
+    pub(super) fn editor_update(&mut self, update: EditorUpdate) -> Vec<Effect> {
+        match update {
+            // The files of a test run are not the learner's.
+            EditorUpdate::EditorStarted(path) if self.test_run().is_none() => {
+                let mut effects = self.open_file(&path);
+                effects.extend(self.apply(Action::Show(Pane::Cluster)));
+                return effects;
+            }
+            EditorUpdate::EditorRestored { step } => self.show_code_in(step as usize),
+            _ => {}
+        }
+        Vec::new()
+    }
+
+    /// Ends the `nano` that may be holding the terminal for which the learner has a new command. Lines that were entered
+    /// together with `nano` are not new, so they keep waiting for it.
+    pub(super) fn leave_editor(&self, action: &Action) -> Option<Effect> {
+        let terminal = match action {
+            Action::Line { terminal, .. } | Action::Paste { terminal, .. } => *terminal,
+            // In the history, a lesson's command starts no branch until it has been typed.
+            Action::Run { terminal, .. } if self.line.visit.is_none() => *terminal,
+            _ => return None,
+        };
+        self.terminals.all.get(terminal)?.queue.running().filter(|running| !running.reads)?;
+        Some(engine(EditorRequest::LeaveEditor { terminal: u32::try_from(terminal).ok()? }))
+    }
+
     /// The seed of the test run that is shown.
     pub fn test_run(&self) -> Option<u32> {
         self.test_run.as_ref()?.seed
@@ -45,5 +84,52 @@ impl State {
         if let Some(run) = self.test_run.take_if(|run| run.seed.is_none()) {
             (self.events, self.moments) = (run.own_events, run.own_moments);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{
+        protocol::{SessionUpdate, TerminalUpdate, WorkerUpdate},
+        state::{SavedState, console::ConsoleAction},
+    };
+    use ottla_view::Running;
+
+    fn receive(state: &mut State, update: impl Into<WorkerUpdate>) -> Vec<Effect> {
+        state.apply(Action::Update(Box::new(update.into())))
+    }
+
+    fn sandbox() -> State {
+        let mut state = State::new(None, SavedState::default());
+        receive(&mut state, SessionUpdate::Opened { lesson: None, restored: false, terminals: 1 });
+        state
+    }
+
+    #[test]
+    fn opening_a_file_shows_the_editor_and_moves_no_focus() {
+        let mut state = sandbox();
+        assert_eq!(state.open_file("a.avsc"), [engine(EditorRequest::OpenTab { path: "a.avsc".into(), step: 0 })]);
+        assert!(state.shows_code());
+        assert_eq!(state.apply(Action::Console(ConsoleAction::CloseCode)), [Effect::FocusTerminal(0)]);
+        assert!(!state.shows_code());
+    }
+
+    #[test]
+    fn a_restored_editor_opens_only_in_its_step() {
+        for (step, is_shown) in [(0, true), (1, false)] {
+            let mut state = sandbox();
+            receive(&mut state, EditorUpdate::EditorRestored { step });
+            assert_eq!(state.shows_code(), is_shown);
+        }
+    }
+
+    #[test]
+    fn only_a_new_command_leaves_nano() {
+        let (mut state, leave) = (sandbox(), engine(EditorRequest::LeaveEditor { terminal: 0 }));
+        assert!(!state.apply(Action::Paste { terminal: 0, text: "nano a\ncat a".into() }).contains(&leave));
+        receive(&mut state, TerminalUpdate::Running(vec![Some(Running { command: "nano a".into(), reads: false })]));
+        assert_eq!(state.apply(Action::Line { terminal: 0, text: "ls".into() }).first(), Some(&leave));
+        assert_eq!(state.apply(Action::Run { terminal: 0, command: "ls".into() }).first(), Some(&leave));
     }
 }

@@ -19,6 +19,8 @@ pub enum ConsoleAction {
     Show(bool),
     /// Opens the Code view.
     ShowCode,
+    /// Closes the Code view, which has saved its tabs.
+    CloseCode,
     /// Runs a command in an idle terminal.
     Run(String),
 }
@@ -63,12 +65,23 @@ impl State {
             .console
             .choice
             .filter(|choice| self.line.visit.is_some() || choice.step.is_none_or(|step| step == self.step()));
-        match choice {
-            Some(choice) => choice.view,
-            None if self.scene().is_some_and(|scene| scene.show == Show::Console) => View::Console,
-            None if !self.code_files().is_empty() => View::Code,
-            None => View::Cluster,
+        choice.map_or_else(|| self.lesson_view(), |choice| choice.view)
+    }
+
+    /// The view that the lesson asks for.
+    fn lesson_view(&self) -> View {
+        if self.scene().is_some_and(|scene| scene.show == Show::Console) {
+            View::Console
+        } else if self.code_files().is_empty() {
+            View::Cluster
+        } else {
+            View::Code
         }
+    }
+
+    /// Opens the Code view for as long as `step` is open.
+    pub(super) fn show_code_in(&mut self, step: usize) {
+        self.console.choice = Some(Choice { view: View::Code, step: Some(step) });
     }
 
     /// Whether the Code view is open.
@@ -97,8 +110,12 @@ impl State {
                 Vec::new()
             }
             ConsoleAction::ShowCode => {
-                self.console.choice = Some(Choice { view: View::Code, step: Some(self.step()) });
+                self.show_code_in(self.step());
                 self.apply(Action::Show(Pane::Cluster))
+            }
+            ConsoleAction::CloseCode => {
+                self.console_action(ConsoleAction::Show(self.lesson_view() == View::Console));
+                self.apply(Action::Go(Pane::Terminals))
             }
             ConsoleAction::Run(command) => self.run_from_console(command),
         }

@@ -55,7 +55,7 @@ use crate::{
     shared::Shared,
 };
 use ottla_prose::Block;
-use ottla_view::{EditRequest, EventLine, ManualPage, Symptom, is_command};
+use ottla_view::{EventLine, ManualPage, Symptom, is_command};
 
 /// The maximum number of entries in the event log.
 pub const MAX_EVENTS: usize = 500;
@@ -205,8 +205,6 @@ pub struct State {
     pub manual: Shared<ManualPage>,
     /// The available commands; empty until the engine has sent them.
     pub commands: Shared<Vec<CommandName>>,
-    /// The files being edited. The first one is shown.
-    pub editing: Vec<Shared<EditRequest>>,
     /// Whether letter keys act as page shortcuts. This ends when a terminal is used.
     pub page_keys: bool,
     /// The learner has opened a step while the cluster was starting.
@@ -281,7 +279,6 @@ impl State {
             script: Shared::default(),
             manual: Shared::default(),
             commands: Shared::default(),
-            editing: Vec::new(),
             page_keys: false,
             has_gone_on: false,
             status: Shared::default(),

@@ -16,7 +16,6 @@ impl State {
         self.asked = None;
         self.said.clear();
         self.missed.clear();
-        self.editing.clear();
         (self.status, self.requested_step) = Default::default();
         self.notices.end(Scope::Run);
     }

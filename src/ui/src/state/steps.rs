@@ -156,7 +156,6 @@ impl State {
         self.events = Shared::default();
         self.goals = Shared::default();
         self.missed.clear();
-        self.editing.clear();
         self.reset_event_times()
     }
 

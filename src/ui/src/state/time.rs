@@ -35,7 +35,7 @@ impl State {
             | Action::Interrupt(terminal)
             | Action::EndOfInput(terminal) => Some(*terminal),
             Action::Lab(LabInput::Suspend { terminal }) => usize::try_from(*terminal).ok(),
-            Action::Lab(_) | Action::Edited { .. } => None,
+            Action::Lab(_) => None,
             _ => return,
         };
         self.touched = true;

@@ -236,7 +236,6 @@ impl State {
 
     /// Completes a seek, and sends the next one if another was requested meanwhile.
     fn arrive(&mut self) -> Vec<Effect> {
-        self.editing.clear();
         self.asked = None;
         let asked_us = self.line.asked_us.take();
         let mut effects = self.watch_ends();

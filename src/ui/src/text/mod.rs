@@ -38,4 +38,4 @@ pub mod xray;
 pub use faults::link_words;
 pub use names::{client_kind, event, frame_name, host_name, node_name, node_state};
 pub use page::*;
-pub use terminal::{copy, editor};
+pub use terminal::copy;

@@ -1,4 +1,4 @@
-//! Terminals, the file editor and the clipboard. Terminal indexes count from 0 and are shown from 1.
+//! Terminals and the clipboard. Terminal indexes count from 0 and are shown from 1.
 
 use crate::messages::msg;
 
@@ -44,25 +44,6 @@ pub fn input(index: usize) -> String {
 
 pub fn output(index: usize) -> String {
     msg!(terminal_output, number = index + 1)
-}
-
-/// The editor for the lab's files.
-pub mod editor {
-    use crate::messages::msg;
-
-    pub const HINT: &str = msg!(terminal_editor_hint);
-    pub const WARNING: &str = msg!(terminal_editor_unsaved);
-    pub const KEEP: &str = msg!(terminal_editor_save);
-    pub const DROP: &str = msg!(terminal_editor_close);
-
-    pub fn title(file: &str) -> String {
-        msg!(terminal_editor_title, file)
-    }
-
-    /// The accessible name of the text area.
-    pub fn text(file: &str) -> String {
-        msg!(terminal_editor_contents, file)
-    }
 }
 
 /// The result of copying to the clipboard.

@@ -8,7 +8,6 @@ use super::{
     panes::panes,
     prediction::guess,
     rewind_banner::past,
-    terminal::Editor,
     timeline::timeline,
     what_if::what_if_view,
 };
@@ -163,7 +162,6 @@ impl Component for App {
                 { timeline(state, &self.act) }
                 { dialogs(state, &self.act) }
                 if state.page_keys { { page_keys() } }
-                if let Some(editing) = state.editing.first() { <Editor key={editing.pid} editing={editing.clone()} /> }
             </ContextProvider<Callback<Action>>>
         }
     }
@@ -204,7 +202,7 @@ impl App {
         if key == text::pause::KEY {
             return play();
         }
-        if !self.state.settings.keys || self.state.dialog.is_some() || !self.state.editing.is_empty() {
+        if !self.state.settings.keys || self.state.dialog.is_some() {
             return None;
         }
         match key {

@@ -17,6 +17,8 @@ use yew::prelude::*;
 const RUN_EVENT: &str = "ottla-console-run";
 /// The event's `detail` is a `LabInput`, as JSON.
 const INPUT_EVENT: &str = "ottla-lab-input";
+/// The Code view has saved its tabs and can be closed.
+const CLOSE_EVENT: &str = "ottla-code-close";
 
 #[wasm_bindgen]
 extern "C" {
@@ -52,6 +54,7 @@ pub fn LazyView(props: &LazyViewProps) -> Html {
             spawn_local(async move { is_loaded.set(Some(JsFuture::from(loading).await.is_ok())) });
             let listeners = [
                 listen(RUN_EVENT, &act, |command| Some(Action::Console(ConsoleAction::Run(command)))),
+                listen(CLOSE_EVENT, &act, |_| Some(Action::Console(ConsoleAction::CloseCode))),
                 listen(INPUT_EVENT, &act, |input| decode(&input).ok().map(Action::Lab)),
             ];
             move || drop(listeners)

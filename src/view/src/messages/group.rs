@@ -146,6 +146,7 @@ mod tests {
             variant_names::<InspectRequest>(),
             variant_names::<FilesRequest>(),
             variant_names::<CodeRequest>(),
+            variant_names::<EditorRequest>(),
             variant_names::<ChallengeRequest>(),
         ];
         let updates = [
@@ -157,6 +158,7 @@ mod tests {
             variant_names::<InspectUpdate>(),
             variant_names::<FilesUpdate>(),
             variant_names::<CodeUpdate>(),
+            variant_names::<EditorUpdate>(),
             variant_names::<ChallengeUpdate>(),
             variant_names::<DiagramUpdate>(),
             variant_names::<RevisionUpdate>(),

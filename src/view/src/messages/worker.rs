@@ -2,9 +2,10 @@
 //! and their groups cannot gain variants.
 
 use super::{
-    ChallengeRequest, ChallengeUpdate, ClockRequest, ClusterUpdate, CodeRequest, CodeUpdate, FilesRequest, FilesUpdate,
-    HistoryRequest, HistoryUpdate, InputRequest, InspectRequest, InspectUpdate, LessonRequest, LessonUpdate, Request,
-    SessionRequest, SessionUpdate, TerminalUpdate, Update, group, group::grouped,
+    ChallengeRequest, ChallengeUpdate, ClockRequest, ClusterUpdate, CodeRequest, CodeUpdate, EditorRequest,
+    EditorUpdate, FilesRequest, FilesUpdate, HistoryRequest, HistoryUpdate, InputRequest, InspectRequest,
+    InspectUpdate, LessonRequest, LessonUpdate, Request, SessionRequest, SessionUpdate, TerminalUpdate, Update, group,
+    group::grouped,
 };
 use crate::DiagramView;
 use serde::{Deserialize, Serialize};
@@ -29,6 +30,8 @@ grouped! {
         Files(FilesRequest),
         /// Source files and Test under faults.
         Code(CodeRequest),
+        /// The editor's tabs for other text files.
+        Editor(EditorRequest),
         /// Checking the solution of a challenge.
         Challenge(ChallengeRequest),
     }
@@ -56,6 +59,8 @@ grouped! {
         Files(FilesUpdate),
         /// Source files and Test under faults.
         Code(CodeUpdate),
+        /// The editor's tabs for other text files.
+        Editor(EditorUpdate),
         /// The variant of a challenge, and its check.
         Challenge(ChallengeUpdate),
         /// Whether the saved lab fits its lesson.
@@ -131,6 +136,7 @@ impl WorkerRequest {
             Self::Inspect(request) => request.into(),
             Self::Files(request) => request.into(),
             Self::Code(request) => request.into(),
+            Self::Editor(_) => return None,
             Self::Challenge(request) => request.into(),
         })
     }
@@ -150,6 +156,7 @@ impl WorkerUpdate {
             Self::Inspect(update) => update.into(),
             Self::Files(update) => update.into(),
             Self::Code(update) => update.into(),
+            Self::Editor(_) => return None,
             Self::Challenge(update) => update.into(),
             Self::Revision(_) => return None,
         })

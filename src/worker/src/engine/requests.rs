@@ -33,6 +33,7 @@ impl Engine {
             WorkerRequest::Inspect(request) => self.handle_inspect(request),
             WorkerRequest::Files(request) => vec![self.handle_files(request).into()],
             WorkerRequest::Code(request) => self.handle_code(request),
+            WorkerRequest::Editor(request) => self.handle_editor(request),
             WorkerRequest::Challenge(request) => self.handle_challenge(request),
             _ => Vec::new(),
         }

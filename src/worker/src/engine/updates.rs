@@ -37,6 +37,7 @@ impl Engine {
         }
         // In the history, these were already sent when they happened.
         if !is_past {
+            all.extend(self.editor_updates(&editing.iter().map(|request| request.pid).collect::<Vec<_>>()));
             all.extend(editing.into_iter().map(TerminalUpdate::Edit).map(WorkerUpdate::from));
             if !events.is_empty() {
                 self.times.happened(&events);

@@ -18,7 +18,8 @@ pub(super) fn handle(shared: &Shared, request: &WorkerRequest) {
         return;
     };
     let needs_python = matches!(request, WorkerRequest::Code(CodeRequest::CodeQuery { .. }));
-    if needs_python {
+    // Editing a configuration file is no reason to download the interpreter.
+    if needs_python && engine.has_source_files() {
         python::preload();
     }
     let updates = engine.respond(request);

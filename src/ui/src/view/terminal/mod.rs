@@ -1,12 +1,10 @@
 //! The terminals pane. A wide page shows two terminals side by side, including the selected one.
 
-mod editor;
 mod input;
 mod output;
 mod queued;
 mod tail;
 
-pub use self::editor::Editor;
 use self::{input::InputLine, output::Output, tail::Tail};
 use super::{
     kit::{Button, Glyph, time_stands, use_act},

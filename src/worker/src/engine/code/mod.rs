@@ -1,11 +1,15 @@
-//! The engine's side of the Code view: the learner's source files, Test under faults, and the failing run that it opens.
+//! The engine's side of the Code view: the learner's source files, the tabs of other text files, Test under faults, and the
+//! failing run that it opens.
 
+mod nano;
 mod query;
 mod state;
+mod tabs;
 mod test_run;
+mod text_file;
 mod workspace;
 
-use self::{test_run::TestRun, workspace::Workspace};
+use self::{tabs::Selection, test_run::TestRun, workspace::Workspace};
 use super::Engine;
 use crate::store::StoreOp;
 use ottla_lab::{Lab, fault_test::FaultTest};
@@ -25,6 +29,10 @@ pub(super) struct CodeState {
     /// The lesson or sandbox whose files these are; `None` in a shared or recorded run.
     lab: Option<String>,
     workspace: Workspace,
+    /// The next state of the Code view takes it.
+    selection: Option<Selection>,
+    /// The step in which the restored editor was open, until the window has been told.
+    restored_step: Option<u32>,
     /// The test in progress.
     test: Option<Box<FaultTest>>,
     /// The result of the last test.
@@ -36,7 +44,7 @@ pub(super) struct CodeState {
 impl CodeState {
     /// Makes the next batch store the files again.
     pub(super) fn store_again(&mut self) {
-        self.workspace.is_changed |= !self.workspace.files().is_empty();
+        self.workspace.is_changed |= !self.workspace.files().is_empty() || !self.workspace.tabs.is_empty();
     }
 }
 
@@ -46,6 +54,13 @@ impl Engine {
         self.code.lab = Some(lab.to_owned());
         self.code.workspace = stored.map(Workspace::parse).unwrap_or_default();
         self.switch_workspace();
+        self.restore_tabs();
+    }
+
+    /// Whether the lab has source files, which may need the Python interpreter.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn has_source_files(&self) -> bool {
+        !self.code.workspace.files().is_empty()
     }
 
     /// The stored form of the source files, if they are those of `lab`.
@@ -91,6 +106,11 @@ impl Engine {
         self.session.iter().flat_map(|session| &session.lesson().files).map(|file| file.name.clone()).collect()
     }
 
+    /// Whether the workspace is responsible for a path.
+    fn is_source(&self, path: &str) -> bool {
+        path.ends_with(".py") || self.lesson_files().iter().any(|name| name == path)
+    }
+
     /// Lets the workspace adopt what terminals have changed at the newest moment of the open run.
     pub(super) fn follow_disk(&mut self) {
         let names = self.lesson_files();
@@ -129,12 +149,19 @@ impl Engine {
         let drafts: Vec<(String, String)> =
             self.code.workspace.drafts().map(|(path, text)| (path.to_owned(), text.to_owned())).collect();
         for (path, text) in drafts {
-            if check_write(self.newest(), &path, &text).is_ok() {
-                self.apply_at_newest(&LabInput::Upload { path, content: text.as_bytes().into() });
+            if let Some(input) = upload(self.newest(), &path, &text) {
+                self.apply_at_newest(&input);
             }
         }
         self.follow_disk();
     }
+}
+
+/// The input that writes the editor's text to a file, if the lab would accept it.
+fn upload(lab: &Lab, path: &str, text: &str) -> Option<LabInput> {
+    let text = text_file::encode(lab, path, text);
+    check_write(lab, path, &text).ok()?;
+    Some(LabInput::Upload { path: path.to_owned(), content: text.as_bytes().into() })
 }
 
 /// Checks that the lab would accept a file.
@@ -143,5 +170,7 @@ fn check_write(lab: &Lab, path: &str, text: &str) -> Result<String, FileError> {
     lab.check_upload(directory, name, text.len() as u64).map(|target| target.path)
 }
 
+#[cfg(test)]
+mod tabs_tests;
 #[cfg(test)]
 mod tests;

@@ -1,6 +1,6 @@
 //! The queries of the Code view. `www/code/engine.js` sends them.
 
-use super::{Engine, check_write, state, test_run};
+use super::{Engine, check_write, nano::Exit, state, test_run, text_file::MAX_TAB_BYTES};
 use ottla_lab::{MAX_EDITED_BYTES, MAX_EDITED_FILES, fault_test::FaultTest};
 use ottla_view::{FileError, messages::WorkerUpdate};
 use serde::{Deserialize, Serialize};
@@ -20,6 +20,17 @@ enum Query {
         path: String,
         text: String,
     },
+    /// Writes a file to the disk now. A `nano` that waits for it exits.
+    Save {
+        path: String,
+    },
+    /// Saves a file and closes its tab. If it cannot be saved, the tab stays unless `discards` is set.
+    CloseTab {
+        path: String,
+        discards: bool,
+    },
+    /// Saves all tabs, so that the editor can close.
+    CloseEditor,
     StartTest,
     CancelTest,
     OpenTestRun,
@@ -38,14 +49,32 @@ enum Refusal {
     OtherLab,
     TooLarge,
     TooManyFiles,
+    Unwritable,
 }
 
 /// The response to a query, and the updates for the rest of the page. A refused query gets `{"error": reason}`.
 pub(super) fn answer(engine: &mut Engine, query: &str) -> (String, Vec<WorkerUpdate>) {
+    // A file that cannot be saved may still have ended a `nano`.
+    let mut updates = Vec::new();
     let result = match serde_json::from_str(query) {
         Ok(Query::State { digest }) => return (state::to_json(engine, &digest), Vec::new()),
         Ok(Query::Edit { lab, .. }) if lab != engine.code.lab => Err(Refusal::OtherLab),
         Ok(Query::Edit { path, text, .. }) => edit(engine, &path, text),
+        Ok(Query::Save { path }) => {
+            updates = engine.save(&path, Exit::Saved);
+            check_saved(engine, &path)
+        }
+        Ok(Query::CloseTab { path, discards }) => {
+            if discards {
+                engine.remove_tab(&path);
+            }
+            updates = engine.save(&path, Exit::Left);
+            check_saved(engine, &path).inspect(|_| engine.remove_tab(&path))
+        }
+        Ok(Query::CloseEditor) => {
+            updates = engine.save_all();
+            close_editor(engine)
+        }
         Ok(Query::StartTest) => start_test(engine),
         Ok(Query::CancelTest) => {
             engine.code.test = None;
@@ -55,22 +84,44 @@ pub(super) fn answer(engine: &mut Engine, query: &str) -> (String, Vec<WorkerUpd
         Ok(Query::CloseTestRun) => Ok(engine.close_test_run()),
         Err(_) => Err(Refusal::InvalidQuery),
     };
-    (json!({ "error": result.as_ref().err() }).to_string(), result.unwrap_or_default())
+    let response = json!({ "error": result.as_ref().err() }).to_string();
+    updates.extend(result.unwrap_or_default());
+    (response, updates)
+}
+
+fn check_saved(engine: &Engine, path: &str) -> Result<Vec<WorkerUpdate>, Refusal> {
+    if engine.code.workspace.draft(path).is_some() { Err(Refusal::Unwritable) } else { Ok(Vec::new()) }
+}
+
+fn close_editor(engine: &mut Engine) -> Result<Vec<WorkerUpdate>, Refusal> {
+    let workspace = &mut engine.code.workspace;
+    if workspace.tabs.open.iter().any(|tab| tab.draft.is_some()) {
+        return Err(Refusal::Unwritable);
+    }
+    workspace.is_changed |= !std::mem::take(&mut workspace.tabs).is_empty();
+    Ok(Vec::new())
 }
 
 fn edit(engine: &mut Engine, path: &str, text: String) -> Result<Vec<WorkerUpdate>, Refusal> {
-    if text.len() > MAX_EDITED_BYTES {
+    let is_tab = engine.code.workspace.tabs.has(path);
+    if text.len() > if is_tab { MAX_TAB_BYTES } else { MAX_EDITED_BYTES } {
         return Err(Refusal::TooLarge);
+    }
+    if is_tab {
+        engine.edit_tab(path, text);
+        return Ok(Vec::new());
     }
     let files = engine.code.workspace.files();
     if !files.contains_key(path) {
         if files.len() >= MAX_EDITED_FILES {
             return Err(Refusal::TooManyFiles);
         }
-        let is_allowed = path.ends_with(".py") || engine.lesson_files().iter().any(|name| name == path);
         let is_plain = !path.split('/').any(|name| matches!(name, "" | "." | ".."));
         let target = check_write(engine.newest(), path, "");
-        if !is_allowed || !is_plain || !(target.as_deref() == Ok(path) || target == Err(FileError::RunLimit)) {
+        if !engine.is_source(path)
+            || !is_plain
+            || !(target.as_deref() == Ok(path) || target == Err(FileError::RunLimit))
+        {
             return Err(Refusal::InvalidName);
         }
     }

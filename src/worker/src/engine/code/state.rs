@@ -1,7 +1,7 @@
 //! What the Code view displays, as JSON. Lines are counted from 1.
 
-use super::{Engine, check_write, workspace::Workspace};
-use ottla_lab::{Lab, MAX_EDITED_BYTES, SourceError};
+use super::{Engine, check_write, nano, tabs::Selection, text_file, workspace::Workspace};
+use ottla_lab::{Lab, MAX_EDITED_BYTES, SourceError, SourceText};
 use ottla_view::{TestProgress, TestReport};
 use serde::Serialize;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -14,8 +14,18 @@ pub(super) struct State<'a> {
     lesson: Option<&'a str>,
     /// Whether this tab saves the lab.
     is_stored: bool,
-    /// The size limit of a file.
+    /// The size limit of a source file.
     max_bytes: usize,
+    /// The size limit of a file in `tabs`.
+    max_tab_bytes: usize,
+    /// The other text files that are open, in the order in which they were opened.
+    tabs: Vec<&'a str>,
+    /// The file to switch to. It is sent once.
+    selection: Option<Selection>,
+    /// The files whose latest text is not on the disk.
+    unsaved: Vec<&'a str>,
+    /// The files that `nano` waits for.
+    awaited: Vec<AwaitedFile<'a>>,
     /// Identifies `files`.
     digest: String,
     /// Sent only if they have changed.
@@ -41,13 +51,21 @@ pub(super) struct State<'a> {
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+struct AwaitedFile<'a> {
+    path: &'a str,
+    /// Whether other commands run once it is saved.
+    has_followers: bool,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct LabFile<'a> {
     path: &'a str,
     text: Option<&'a str>,
     /// Why there is no text.
     #[cfg_attr(test, ts(type = "import('./lab.js').SourceError | null"))]
     error: Option<&'a SourceError>,
-    /// Counts the changes that did not come from the editor.
+    /// Changes when the file is changed outside the editor.
     version: u32,
 }
 
@@ -83,11 +101,17 @@ struct Exit<'a> {
 /// The state of the Code view. `known_digest` identifies the files that it already has.
 pub(super) fn to_json(engine: &mut Engine, known_digest: &str) -> String {
     engine.share_drafts();
+    let selection = engine.code.selection.take();
     let (code, workspace) = (&engine.code, &engine.code.workspace);
     let shown = code.test_run.as_ref().map_or(&*engine, |run| &run.engine);
-    let digest = digest(workspace);
-    let files = (digest != known_digest).then(|| files(workspace));
-    let unwritable = workspace.drafts().filter(|(path, text)| check_write(engine.newest(), path, text).is_err());
+    let newest = engine.newest();
+    let on_disk: Vec<SourceText> = workspace.tabs.open.iter().map(|tab| text_file::read(newest, &tab.path)).collect();
+    let files = files(workspace, &on_disk);
+    let digest = hash(&serde_json::to_string(&files).expect("files have no maps")).to_string();
+    let files = (digest != known_digest).then_some(files);
+    let awaited =
+        nano::waiting(newest).map(|nano| AwaitedFile { path: nano.path, has_followers: nano.has_followers(newest) });
+    let unwritable = workspace.drafts().filter(|(path, text)| check_write(newest, path, text).is_err());
     let session = engine.session.as_ref();
     let is_current =
         |report: &TestReport| session.is_some_and(|session| session.code_digest(&engine.lab) == report.code);
@@ -96,6 +120,11 @@ pub(super) fn to_json(engine: &mut Engine, known_digest: &str) -> String {
         lesson: session.map(|session| session.lesson().id.as_str()),
         is_stored: engine.keeper.is_some(),
         max_bytes: MAX_EDITED_BYTES,
+        max_tab_bytes: text_file::MAX_TAB_BYTES,
+        tabs: workspace.tabs.open.iter().map(|tab| tab.path.as_str()).collect(),
+        selection,
+        unsaved: workspace.drafts().map(|(path, _)| path).collect(),
+        awaited: awaited.collect(),
         digest,
         files,
         unwritable: unwritable.map(|(path, _)| path).collect(),
@@ -113,20 +142,28 @@ pub(super) fn to_json(engine: &mut Engine, known_digest: &str) -> String {
     serde_json::to_string(&state).expect("the state has no maps")
 }
 
-fn digest(workspace: &Workspace) -> String {
+fn hash(text: &str) -> u64 {
     let mut hasher = DefaultHasher::new();
-    workspace.to_json().hash(&mut hasher);
-    hasher.finish().to_string()
+    text.hash(&mut hasher);
+    hasher.finish()
 }
 
-fn files(workspace: &Workspace) -> Vec<LabFile<'_>> {
-    let rows = workspace.files().iter().map(|(path, file)| LabFile {
+/// The source files, and then the tabs. `on_disk` has the text of each tab's file.
+fn files<'a>(workspace: &'a Workspace, on_disk: &'a [SourceText]) -> Vec<LabFile<'a>> {
+    let sources = workspace.files().iter().filter(|(path, _)| !workspace.tabs.has(path)).map(|(path, file)| LabFile {
         path,
         text: file.text.as_deref().ok(),
         error: file.text.as_ref().err(),
         version: file.version,
     });
-    rows.collect()
+    let tabs = workspace.tabs.open.iter().zip(on_disk).map(|(tab, text)| LabFile {
+        path: &tab.path,
+        text: tab.draft.as_deref().or(text.as_deref().ok()),
+        error: text.as_ref().err().filter(|_| tab.draft.is_none()),
+        // A file that the view does not know has version 0.
+        version: hash(text.as_deref().unwrap_or_default()) as u32 | 1,
+    });
+    sources.chain(tabs).collect()
 }
 
 fn programs<'a>(lab: &'a Lab, workspace: &Workspace) -> Vec<Program<'a>> {

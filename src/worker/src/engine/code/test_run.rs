@@ -5,7 +5,7 @@ use super::Engine;
 use crate::engine::{AT_ONCE, history::Player, link::play};
 use ottla_lab::LabJournal;
 use ottla_view::messages::{
-    ClockRequest, CodeUpdate, HistoryUpdate, LessonRequest, LessonUpdate, WorkerRequest, WorkerUpdate,
+    ClockRequest, CodeUpdate, EditorRequest, HistoryUpdate, LessonRequest, LessonUpdate, WorkerRequest, WorkerUpdate,
 };
 use ottla_world::Time;
 
@@ -74,6 +74,7 @@ impl Engine {
         let engine = &mut self.code.test_run.as_mut()?.engine;
         match request {
             WorkerRequest::Code(_)
+            | WorkerRequest::Editor(EditorRequest::OpenTab { .. })
             | WorkerRequest::Challenge(_)
             | WorkerRequest::Session(_)
             | WorkerRequest::Lesson(LessonRequest::Hint { .. }) => None,

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 const LESSON: &str = "python-commit";
 
-fn open(lesson: Option<&str>) -> Engine {
+pub(super) fn open(lesson: Option<&str>) -> Engine {
     let mut engine = Engine::open(lesson, None).unwrap();
     engine.restore_code("lab", None);
     engine.initial_updates();
@@ -17,7 +17,7 @@ fn open(lesson: Option<&str>) -> Engine {
     engine
 }
 
-fn ask(engine: &mut Engine, query: &Value) -> Value {
+pub(super) fn ask(engine: &mut Engine, query: &Value) -> Value {
     match engine.handle_request(&CodeRequest::CodeQuery { id: 1, query: query.to_string() }.into()).pop() {
         Some(Update::Code(CodeUpdate::CodeResponse { response: Some(json), .. })) => json.parse().unwrap(),
         other => panic!("not a response: {other:?}"),
@@ -25,16 +25,16 @@ fn ask(engine: &mut Engine, query: &Value) -> Value {
 }
 
 /// Returns why the edit was refused.
-fn edit(engine: &mut Engine, path: &str, text: &str) -> Value {
+pub(super) fn edit(engine: &mut Engine, path: &str, text: &str) -> Value {
     ask(engine, &json!({ "edit": { "lab": "lab", "path": path, "text": text } }))["error"].take()
 }
 
-fn state(engine: &mut Engine) -> Value {
+pub(super) fn state(engine: &mut Engine) -> Value {
     ask(engine, &json!({ "state": { "digest": "" } }))
 }
 
 /// Each file as `path=text` or `path=error`.
-fn files(engine: &mut Engine) -> Vec<String> {
+pub(super) fn files(engine: &mut Engine) -> Vec<String> {
     let row = |file: &Value| {
         format!("{}={}", file["path"].as_str().unwrap(), file["text"].as_str().or(file["error"].as_str()).unwrap())
     };
@@ -42,7 +42,7 @@ fn files(engine: &mut Engine) -> Vec<String> {
 }
 
 /// Types a line as the worker's host does, and returns the terminals' output.
-fn run(engine: &mut Engine, line: &str) -> String {
+pub(super) fn run(engine: &mut Engine, line: &str) -> String {
     let request = InputRequest::Apply(LabInput::Type { terminal: 0, text: line.to_owned() }).into();
     let mut updates = engine.before_request(&request);
     updates.extend(engine.handle_request(&request));
@@ -54,7 +54,7 @@ fn run(engine: &mut Engine, line: &str) -> String {
     chunks.map(|chunk| chunk.text).collect()
 }
 
-fn uploads(engine: &Engine) -> usize {
+pub(super) fn uploads(engine: &Engine) -> usize {
     engine.newest().entries().iter().filter(|entry| matches!(entry.input, LabInput::Upload { .. })).count()
 }
 

@@ -3,12 +3,13 @@
 //! The workspace outlives runs, so rewinding or restarting never discards code. It follows changes that a terminal makes
 //! to the disk. Typing in the editor changes only the workspace, until something is about to read the disk.
 
+use super::tabs::Tabs;
 use ottla_lab::{Lab, SourceText};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// A file of the workspace.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct SourceFile {
     pub(super) text: SourceText,
     /// Counts the changes that did not come from the editor.
@@ -20,6 +21,8 @@ pub(super) struct SourceFile {
 #[serde(deny_unknown_fields)]
 struct StoredWorkspace {
     files: BTreeMap<String, StoredFile>,
+    #[serde(default, skip_serializing_if = "Tabs::is_empty")]
+    tabs: Tabs,
     /// An earlier value that could not be read.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     unreadable: Option<String>,
@@ -38,7 +41,9 @@ pub(super) struct Workspace {
     files: BTreeMap<String, SourceFile>,
     /// The files as they were last seen on the disk of the open run.
     on_disk: BTreeMap<String, SourceText>,
-    /// Whether `files` has changed since it was stored.
+    /// The other text files that are open.
+    pub(super) tabs: Tabs,
+    /// Whether `files` or `tabs` has changed since it was stored.
     pub(super) is_changed: bool,
     /// A stored value that could not be read. It is stored again with the files, so that saving does not destroy it.
     unreadable: Option<String>,
@@ -47,9 +52,9 @@ pub(super) struct Workspace {
 impl Workspace {
     /// Reads a stored workspace. An unreadable one has no files.
     pub(super) fn parse(json: &str) -> Workspace {
-        let StoredWorkspace { files, unreadable } = serde_json::from_str(json)
+        let StoredWorkspace { files, tabs, unreadable } = serde_json::from_str(json)
             .unwrap_or_else(|_| StoredWorkspace { unreadable: Some(json.to_owned()), ..StoredWorkspace::default() });
-        let mut workspace = Workspace { unreadable, ..Workspace::default() };
+        let mut workspace = Workspace { tabs, unreadable, ..Workspace::default() };
         for (path, StoredFile { text, version }) in files {
             workspace.files.insert(path, SourceFile { text: Ok(text), version });
         }
@@ -58,18 +63,14 @@ impl Workspace {
 
     /// The stored form. It omits files that cannot be edited, which are on the lab's disk.
     pub(super) fn to_stored(&self) -> String {
-        let mut stored = StoredWorkspace { unreadable: self.unreadable.clone(), ..StoredWorkspace::default() };
+        let (tabs, unreadable) = (self.tabs.clone(), self.unreadable.clone());
+        let mut stored = StoredWorkspace { files: BTreeMap::new(), tabs, unreadable };
         for (path, file) in &self.files {
             if let Ok(text) = &file.text {
                 stored.files.insert(path.clone(), StoredFile { text: text.clone(), version: file.version });
             }
         }
         serde_json::to_string(&stored).expect("paths are strings")
-    }
-
-    /// All files as JSON, to detect changes.
-    pub(super) fn to_json(&self) -> String {
-        serde_json::to_string(&self.files).expect("paths are strings")
     }
 
     pub(super) fn files(&self) -> &BTreeMap<String, SourceFile> {
@@ -90,6 +91,7 @@ impl Workspace {
 
     /// Adopts what has changed on the disk since the last call.
     pub(super) fn follow(&mut self, lab: &Lab, lesson_files: &[String]) {
+        self.is_changed |= self.tabs.follow(lab);
         let before = self.read_disk(lab, lesson_files);
         if before == self.on_disk {
             return;
@@ -127,7 +129,15 @@ impl Workspace {
     /// The path and text of each file that differs from the disk.
     pub(super) fn drafts(&self) -> impl Iterator<Item = (&str, &str)> {
         let differing = self.files.iter().filter(|(path, file)| self.on_disk.get(*path) != Some(&file.text));
-        differing.filter_map(|(path, file)| Some((path.as_str(), file.text.as_deref().ok()?)))
+        let sources = differing.filter_map(|(path, file)| Some((path.as_str(), file.text.as_deref().ok()?)));
+        let tabs = self.tabs.open.iter().filter_map(|tab| Some((tab.path.as_str(), tab.draft.as_deref()?)));
+        // A source file that was too large for the workspace is edited in a tab until that is closed.
+        sources.filter(|(path, _)| !self.tabs.has(path)).chain(tabs)
+    }
+
+    /// The text of a file, if it differs from the disk.
+    pub(super) fn draft(&self, path: &str) -> Option<&str> {
+        self.drafts().find_map(|(other, text)| (other == path).then_some(text))
     }
 
     /// The text of each file that can be edited.
@@ -149,6 +159,13 @@ mod tests {
         let stored = r#"{"files":{"a.py":{"text":"pass","version":2}}}"#;
         let workspace = Workspace::parse(stored);
         assert_eq!((workspace.text("a.py"), workspace.to_stored().as_str()), (Some("pass"), stored));
+    }
+
+    #[test]
+    fn the_stored_form_of_tabs_is_frozen() {
+        let stored = r#"{"files":{},"tabs":{"open":[{"path":"a","draft":"x"}],"shown":{"path":"a","step":1}}}"#;
+        let workspace = Workspace::parse(stored);
+        assert_eq!((workspace.draft("a"), workspace.to_stored().as_str()), (Some("x"), stored));
     }
 
     #[test]

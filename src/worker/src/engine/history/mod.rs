@@ -163,6 +163,12 @@ impl Engine {
         lab.apply(input);
     }
 
+    /// Runs the events that are due at the newest moment of the open run, without advancing its time.
+    pub(super) fn settle_newest(&mut self) {
+        let lab = self.times.away.as_mut().map_or(&mut self.lab, |away| &mut away.newest.lab);
+        lab.run_until(lab.now());
+    }
+
     /// Changes the lesson's session at the moment that is shown and at the newest moment.
     pub(super) fn update_sessions(&mut self, update: impl FnMut(&mut Session)) {
         let newest = self.times.newest().and_then(|newest| newest.session.as_mut());

@@ -1,0 +1,36 @@
+//! Messages about the files that `nano` or a lesson's step opens in the Code view.
+
+use serde::{Deserialize, Serialize};
+
+/// A request about the editor's tabs.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum EditorRequest {
+    /// Shows a file in a tab.
+    OpenTab {
+        /// Its path from the home directory.
+        path: String,
+        /// The step during which a reload opens the editor again.
+        step: u32,
+    },
+    /// The learner has a new command for a terminal. If `nano` is waiting there, it saves its file and exits.
+    LeaveEditor {
+        /// The zero-based terminal index.
+        terminal: u32,
+    },
+}
+
+/// A reason to open the editor.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum EditorUpdate {
+    /// `nano` has opened the file at this path from the home directory.
+    EditorStarted(String),
+    /// The editor was open when the lab was saved.
+    EditorRestored {
+        /// The step that it was open in.
+        step: u32,
+    },
+}

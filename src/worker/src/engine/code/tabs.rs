@@ -1,0 +1,210 @@
+//! The tabs of the files that `nano` or a lesson's step opens.
+//!
+//! Unlike a source file, such a file belongs to the run: its tab shows the disk, so restarting a step restores it. Only text that is
+//! not saved yet is held here.
+
+use super::{
+    Engine, check_write,
+    nano::{self, Exit, Nano},
+    text_file,
+};
+use crate::engine::AT_ONCE;
+use ottla_lab::{Lab, MAX_EDITED_FILES};
+use ottla_view::{
+    LabInput,
+    messages::{EditorRequest, EditorUpdate, WorkerUpdate},
+};
+use serde::{Deserialize, Serialize};
+
+/// The open tabs. This is also their stored form, which is frozen; see docs/stored-formats.md.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Tabs {
+    /// In the order in which they were opened.
+    pub(super) open: Vec<Tab>,
+    /// `None` once the learner has closed the editor.
+    pub(super) shown: Option<Shown>,
+}
+
+/// A text file that is open.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Tab {
+    pub(super) path: String,
+    /// The editor's text, while it differs from the disk.
+    pub(super) draft: Option<String>,
+}
+
+/// The file that was last opened or edited, and the step that was open then.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Shown {
+    pub(super) path: String,
+    step: u32,
+}
+
+/// A file that the Code view has yet to switch to.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct Selection {
+    path: String,
+    takes_focus: bool,
+}
+
+impl Tabs {
+    pub(super) fn is_empty(&self) -> bool {
+        *self == Tabs::default()
+    }
+
+    pub(super) fn has(&self, path: &str) -> bool {
+        self.open.iter().any(|tab| tab.path == path)
+    }
+
+    /// Forgets the drafts that have reached the disk. Returns whether there were any.
+    pub(super) fn follow(&mut self, lab: &Lab) -> bool {
+        let mut is_changed = false;
+        for Tab { path, draft } in &mut self.open {
+            is_changed |= draft.take_if(|draft| text_file::read(lab, path).as_ref() == Ok(draft)).is_some();
+        }
+        is_changed
+    }
+}
+
+impl Engine {
+    pub(in crate::engine) fn handle_editor(&mut self, request: &EditorRequest) -> Vec<WorkerUpdate> {
+        match request {
+            EditorRequest::OpenTab { path, step } => {
+                self.open_tab(&ottla_lab::resolve_path("", path), *step, false);
+                Vec::new()
+            }
+            &EditorRequest::LeaveEditor { terminal } => {
+                let is_there = |nano: &Nano<'_>| nano.terminal == Some(terminal);
+                if !nano::waiting(&self.lab).any(|nano| is_there(&nano)) {
+                    return Vec::new();
+                }
+                let mut all = self.begin_run();
+                all.extend(self.end_nano(is_there, Exit::Left));
+                all
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Opens a tab for each of these `nano` processes, and reports the editor of a lab that was restored.
+    pub(in crate::engine) fn editor_updates(&mut self, started: &[u32]) -> Vec<WorkerUpdate> {
+        let restored = self.code.restored_step.take().map(|step| EditorUpdate::EditorRestored { step });
+        let mut all: Vec<WorkerUpdate> = restored.into_iter().map(WorkerUpdate::from).collect();
+        for pid in started {
+            let path = nano::waiting(&self.lab).find(|nano| nano.pid == *pid).map(|nano| nano.path.to_owned());
+            let Some(path) = path else { continue };
+            self.open_tab(&path, self.open_step(), true);
+            all.push(EditorUpdate::EditorStarted(path).into());
+        }
+        all
+    }
+
+    /// Continues with the stored tabs. A new lab has other files, so it starts without any.
+    pub(super) fn restore_tabs(&mut self) {
+        let workspace = &mut self.code.workspace;
+        if !self.restored && !workspace.tabs.is_empty() {
+            (workspace.tabs, workspace.is_changed) = (Tabs::default(), true);
+        }
+        let shown = workspace.tabs.shown.take();
+        let paths: Vec<String> = nano::waiting(&self.lab).map(|nano| nano.path.to_owned()).collect();
+        let is_unfinished = !paths.is_empty() || workspace.tabs.open.iter().any(|tab| tab.draft.is_some());
+        let step = self.open_step();
+        paths.iter().for_each(|path| self.open_tab(path, step, false));
+        if let Some(shown) = shown {
+            self.open_tab(&shown.path, if is_unfinished { step } else { shown.step }, false);
+        }
+        self.code.restored_step = self.code.workspace.tabs.shown.as_ref().map(|shown| shown.step);
+    }
+
+    fn open_step(&self) -> u32 {
+        self.session.as_ref().map_or(0, |session| session.step())
+    }
+
+    /// Shows a file. A source file already has a tab.
+    fn open_tab(&mut self, path: &str, step: u32, takes_focus: bool) {
+        self.follow_disk();
+        let is_new_source = self.is_source(path) && text_file::is_missing(self.newest(), path);
+        let is_writable = check_write(self.newest(), path, "").is_ok();
+        let workspace = &mut self.code.workspace;
+        if workspace.text(path).is_none() && !workspace.tabs.has(path) {
+            if is_new_source && is_writable && workspace.files().len() < MAX_EDITED_FILES {
+                workspace.edit(path, String::new());
+            } else {
+                let open = &mut workspace.tabs.open;
+                let oldest_saved = open.iter().position(|tab| tab.draft.is_none());
+                if let Some(index) = oldest_saved.filter(|_| open.len() >= MAX_EDITED_FILES) {
+                    open.remove(index);
+                }
+                open.push(Tab { path: path.to_owned(), draft: None });
+            }
+        }
+        (workspace.tabs.shown, workspace.is_changed) = (Some(Shown { path: path.to_owned(), step }), true);
+        let had_focus = self.code.selection.as_ref().is_some_and(|other| other.path == path && other.takes_focus);
+        self.code.selection = Some(Selection { path: path.to_owned(), takes_focus: takes_focus || had_focus });
+    }
+
+    /// Replaces the text of a tab.
+    pub(super) fn edit_tab(&mut self, path: &str, text: String) {
+        let step = self.open_step();
+        let workspace = &mut self.code.workspace;
+        if let Some(tab) = workspace.tabs.open.iter_mut().find(|tab| tab.path == path) {
+            tab.draft = Some(text);
+            (workspace.tabs.shown, workspace.is_changed) = (Some(Shown { path: path.to_owned(), step }), true);
+        }
+        self.follow_disk();
+    }
+
+    /// Writes a file to the disk, through the `nano` that waits for it if there is one.
+    pub(super) fn save(&mut self, path: &str, exit: Exit) -> Vec<WorkerUpdate> {
+        let mut all = self.end_nano(|nano| nano.path == path, exit);
+        let is_new = exit == Exit::Saved && text_file::is_missing(self.newest(), path);
+        let text = self.code.workspace.draft(path).or(is_new.then_some(""));
+        if let Some(upload) = text.and_then(|text| super::upload(self.newest(), path, text)) {
+            all.extend(self.apply_for_editor(&upload));
+        }
+        all
+    }
+
+    /// Removes a tab, with any text that is not saved.
+    pub(super) fn remove_tab(&mut self, path: &str) {
+        let workspace = &mut self.code.workspace;
+        workspace.tabs.open.retain(|tab| tab.path != path);
+        if let Some(shown) = workspace.tabs.shown.take_if(|shown| shown.path == path) {
+            workspace.tabs.shown = workspace.tabs.open.last().map(|tab| Shown { path: tab.path.clone(), ..shown });
+        }
+        workspace.is_changed = true;
+    }
+
+    /// Saves every tab and ends every `nano`, because the editor closes.
+    pub(super) fn save_all(&mut self) -> Vec<WorkerUpdate> {
+        let mut all = self.end_nano(|_| true, Exit::Left);
+        let paths: Vec<String> = self.code.workspace.tabs.open.iter().map(|tab| tab.path.clone()).collect();
+        paths.iter().for_each(|path| all.extend(self.save(path, Exit::Left)));
+        all
+    }
+
+    fn end_nano(&mut self, is_wanted: impl Fn(&Nano<'_>) -> bool, exit: Exit) -> Vec<WorkerUpdate> {
+        self.follow_disk();
+        let (lab, workspace) = (self.newest(), &self.code.workspace);
+        let answer = |nano: Nano<'_>| nano.answer(lab, workspace.draft(nano.path), exit);
+        let inputs: Vec<LabInput> = nano::waiting(lab).filter(is_wanted).map(answer).collect();
+        inputs.iter().flat_map(|input| self.apply_for_editor(input)).collect()
+    }
+
+    /// Applies an input at the newest moment of the open run, and lets it take effect even while time is paused.
+    fn apply_for_editor(&mut self, input: &LabInput) -> Vec<WorkerUpdate> {
+        let is_shown = !self.times.is_away() && self.code.test_run.is_none();
+        if !self.times.is_away() {
+            self.playback.leave();
+            self.auto_pause.stepped(input, self.lab.now());
+        }
+        self.apply_at_newest(input);
+        self.settle_newest();
+        self.follow_disk();
+        if is_shown { self.news(AT_ONCE) } else { Vec::new() }
+    }
+}
