@@ -124,14 +124,14 @@ app-stream-about =
 app-stream-from = REQUIRED: The input topic.
 app-stream-to = REQUIRED: The output topic.
 app-stream-id = The application ID, used as the group.id and the transactional.id.
-app-stream-filter = Keep only records whose field matches. The other operators are !=, <, > and ~ (contains). May be repeated.
+app-stream-filter = Keep only records whose field matches. The other operators are !=, ~ (contains), !~, and for numbers <, <=, > and >=. May be repeated.
 app-stream-select = Keep only these fields.
 app-stream-count-by-key = For each input record, produce its key and the running count for that key.
 app-stream-guarantee = at-least-once produces the output, then commits the offsets. transactions produces in a transaction, then commits the offsets separately. exactly-once commits the output and the offsets in one transaction.
 app-stream-work-ms = The simulated processing time per record, in milliseconds.
 app-stream-needs-topics = an input and an output topic are required: --from A --to B
 app-stream-same-topic = --from and --to must be different topics, or the application would consume its own output forever
-app-bad-filter = --filter must be FIELD=VALUE (or use !=, <, > or ~), not "{ $text }"
+app-bad-filter = --filter must be one condition such as lang=en or spam<=49, not "{ $text }". The operators are =, !=, ~ (contains), !~, and for numbers <, <=, > and >=
 app-stream-started = { $id } reads { $from }, writes { $to }
 app-stream-restored = { $count ->
     [one] counts restored from { $changelog }: { $count } change

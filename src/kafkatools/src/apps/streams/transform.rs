@@ -1,6 +1,7 @@
 //! The stream processor's stateless filter and map.
 
 use crate::{apps::fields::field, messages::msg};
+use std::cmp::Ordering;
 
 /// A condition on a field.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,27 +20,50 @@ pub(super) struct Transform {
 }
 
 /// The comparison operators, longest first.
-const OPERATORS: [&str; 5] = ["!=", "=", "<", ">", "~"];
+const OPERATORS: [&str; 9] = ["!=", "!~", "<=", ">=", "==", "=", "<", ">", "~"];
+
+/// The characters of which operators consist.
+const OPERATOR_CHARS: [char; 5] = ['!', '=', '<', '>', '~'];
 
 impl Condition {
     fn parse(text: &str) -> Option<Condition> {
-        let at = text.find(['!', '=', '<', '>', '~'])?;
+        let at = text.find(OPERATOR_CHARS)?;
         let operator = OPERATORS.into_iter().find(|operator| text[at..].starts_with(operator))?;
         let (field, value) = (text[..at].trim(), text[at + operator.len()..].trim());
-        (!field.is_empty()).then(|| Condition { field: field.to_owned(), operator, value: value.to_owned() })
+        // A mistyped operator or a second condition would otherwise become part of the value, and match nothing.
+        let is_value = match operator {
+            "<" | "<=" | ">" | ">=" => number(value).is_some(),
+            _ => !value.starts_with(['=', '<', '>', '~']) && !value.contains("&&") && !value.contains("||"),
+        };
+        (!field.is_empty() && is_value).then(|| Condition {
+            field: field.to_owned(),
+            operator,
+            value: value.to_owned(),
+        })
     }
 
     fn matches(&self, value: &[u8]) -> bool {
-        let Some(found) = field(value, &self.field) else { return self.operator == "!=" };
-        let numbers = || Some((found.parse::<i64>().ok()?, self.value.parse::<i64>().ok()?));
+        let Some(found) = field(value, &self.field) else { return self.operator.starts_with('!') };
+        let order = || match (found.parse::<i64>(), self.value.parse::<i64>()) {
+            (Ok(found), Ok(bound)) => Some(found.cmp(&bound)),
+            _ => number(&found)?.partial_cmp(&number(&self.value)?),
+        };
+        let contains = || found.to_lowercase().contains(&self.value.to_lowercase());
         match self.operator {
-            "=" => found == self.value,
+            "=" | "==" => found == self.value,
             "!=" => found != self.value,
-            "~" => found.to_lowercase().contains(&self.value.to_lowercase()),
-            "<" => numbers().is_some_and(|(found, bound)| found < bound),
-            _ => numbers().is_some_and(|(found, bound)| found > bound),
+            "~" => contains(),
+            "!~" => !contains(),
+            "<" => order().is_some_and(Ordering::is_lt),
+            "<=" => order().is_some_and(Ordering::is_le),
+            ">" => order().is_some_and(Ordering::is_gt),
+            _ => order().is_some_and(Ordering::is_ge),
         }
     }
+}
+
+fn number(text: &str) -> Option<f64> {
+    text.parse().ok().filter(|number: &f64| number.is_finite())
 }
 
 impl Transform {
@@ -71,6 +95,24 @@ mod tests {
 
     const ORDER: &[u8] = b"order=1 customer=ada amount=30";
     const TWEET: &[u8] = br#"{"text":"Kafka is a log","lang":"en"}"#;
+
+    #[test]
+    fn each_operator_compares_and_a_malformed_filter_is_refused() {
+        let keeps = |filter: &str| Transform::read(&[filter.to_owned()], "").map(|one| one.apply(ORDER).is_some());
+        for filter in
+            ["amount<=30", "amount >= 30", "amount==30", "amount<30.5", "amount>-1", "customer!~bo", "city!~x"]
+        {
+            assert_eq!(keeps(filter), Ok(true), "{filter}");
+        }
+        for filter in ["amount<=29", "amount>=31", "amount==3", "customer!~AD", "customer<=5", "city>=0"] {
+            assert_eq!(keeps(filter), Ok(false), "{filter}");
+        }
+        for filter in
+            ["amount=<30", "amount=>30", "amount<>3", "amount<", "amount<many", "amount<nan", "a=1 && b=2", "a!b"]
+        {
+            assert!(keeps(filter).is_err(), "{filter}");
+        }
+    }
 
     #[test]
     fn filters_and_fields() {
