@@ -1,5 +1,8 @@
 # The output of `help`: headings and a one-line summary of each command.
 
+help-first-commands = Commands to start with:
+help-more = Run `man COMMAND` for examples, or `help --all` for all commands.
+help-no-match = help: no command matches '{ $words }'. Run `help --all` for all commands.
 help-kafka-tools = Kafka tools (the .sh suffix is optional):
 help-registry-tools = Schema Registry:
 help-applications = Sample applications (run one with --help for its options):
@@ -28,7 +31,7 @@ summary-false = fail
 summary-fg = bring a job to the foreground
 summary-getopts = parse a script's options: getopts t:v name
 summary-hash = check that commands exist
-summary-help = list the commands
+summary-help = list the main commands, all of them (--all), or those that match a word
 summary-history = show the command history
 summary-jobs = list jobs
 summary-kill = send a signal to a process: kill -9 PID

@@ -142,7 +142,7 @@ fn a_lab_has_the_scripts_of_its_version() {
         (KafkaVersion::V4_3, [false, false, true, true]),
     ] {
         let mut terminal = Terminal::small(version);
-        let (files, help) = (terminal.enter("ls /opt/kafka/bin"), terminal.enter("help"));
+        let (files, help) = (terminal.enter("ls /opt/kafka/bin"), terminal.enter("help --all"));
         for (script, exists) in scripts.into_iter().zip(expected) {
             let offers = terminal.0.offers(0, script, &terminal.0.view()).words;
             let runs = !terminal.enter(&format!("{script}.sh < /dev/null")).contains("command not found");
@@ -150,6 +150,27 @@ fn a_lab_has_the_scripts_of_its_version() {
             assert_eq!(found, [exists; 4], "{script} in {version}");
         }
     }
+}
+
+#[test]
+fn help_is_short_and_leads_to_the_other_commands() {
+    let mut terminal = Terminal::small(KafkaVersion::V4_3);
+    let help = terminal.enter("help");
+    assert!(help.lines().count() < 10 && !help.contains("ulimit"), "{help}");
+    for text in [
+        "kafka-topics",
+        "kafka-console-producer",
+        "kafka-console-consumer",
+        "kafka-consumer-groups",
+        "fault",
+        "help --all",
+    ] {
+        assert!(help.contains(text), "{text}: {help}");
+    }
+    assert!(terminal.enter("help --all").contains("ulimit"));
+    let found = terminal.enter("help connect kafka-acls.sh");
+    assert!(found.contains("connect-standalone") && found.contains("ACL") && !found.contains("ulimit"), "{found}");
+    assert!(terminal.enter("help nothing").contains("no command matches 'nothing'"));
 }
 
 #[test]

@@ -4,6 +4,7 @@ mod control;
 mod declare;
 mod directory;
 mod getopts;
+mod help;
 mod limits;
 mod process;
 mod read;
@@ -19,9 +20,9 @@ use super::{
     state::{Shell, Waiting},
     streams::Streams,
 };
-use crate::{lang::function_text, messages::msg, utilities};
+use crate::{lang::function_text, utilities};
 use ottla_command::{
-    catalogue::{CommandKind, path_of},
+    catalogue::path_of,
     files::Files,
     script::{Script, script_of},
 };
@@ -133,7 +134,7 @@ impl Shell {
             "fg" | "bg" => self.resume(cx, name, args),
             "wait" => self.wait(cx, args),
             "type" => self.type_builtin(cx, args),
-            "help" => self.help(cx),
+            "help" => self.help(cx, args),
             "history" => self.history_builtin(cx, args),
             "clear" => self.write_out(cx, name, b"\x1b[H\x1b[2J\x1b[3J".to_vec()),
             other => {
@@ -272,24 +273,6 @@ impl Shell {
 
     fn function_text(&self, name: &str) -> String {
         self.functions.get(name).map(|function| function_text(name, &function.text) + "\n").unwrap_or_default()
-    }
-
-    fn help(&mut self, cx: &mut Context<'_>) -> u8 {
-        let mut text = String::new();
-        for (kind, title) in [
-            (CommandKind::Kafka, msg!(help_kafka_tools)),
-            (CommandKind::Registry, msg!(help_registry_tools)),
-            (CommandKind::App, msg!(help_applications)),
-            (CommandKind::Small, msg!(help_utilities)),
-            (CommandKind::Builtin, msg!(help_builtins)),
-        ] {
-            text += &format!("{title}\n");
-            for info in super::commands(self.catalogue()).filter(|info| info.kind == kind) {
-                text += &format!("  {:<24} {}\n", info.name, info.summary);
-            }
-        }
-        self.print(cx, Fd::Stdout, text);
-        0
     }
 }
 
