@@ -2,7 +2,7 @@ goal-holds-asked-each-broker = Each broker has been used as the only bootstrap s
 goal-holds-read-through-another-broker = A consumer bootstrapped from one broker and read { $topic } from another.
 goal-holds-only-dead-addresses = A client was started with only dead brokers as bootstrap servers.
 goal-holds-connected-past-dead-address = A client connected although its first bootstrap server was down.
-goal-bootstrap-unused = Not yet used as the only bootstrap server: { $addresses }.
+goal-bootstrap-unused = These addresses have not been used as the only bootstrap server yet: { $addresses }.
 goal-bootstrap-same-broker = No consumer has bootstrapped from one broker and read { $topic } from another yet.
 goal-bootstrap-dead-untried = No client has been started with only a dead broker as its bootstrap server yet.
 goal-bootstrap-list-untried = No client has connected with a bootstrap list that starts with a dead broker yet.
@@ -20,15 +20,17 @@ goal-holds-written-after-leader-killed = { $count ->
 }
 goal-leader-not-killed = No leader of a partition of { $topic } has been killed yet.
 goal-leader-not-stopped = No leader of a partition of { $topic } has been shut down cleanly yet.
-goal-brokers-running = { $wanted ->
-    [one] { $count } of { $wanted } broker running.
-   *[other] { $count } of { $wanted } brokers running.
+goal-brokers-running = { $count ->
+    [0] No broker is running.
+    [one] 1 broker is running, and this step needs { $wanted }.
+   *[other] { $count } brokers are running, and this step needs { $wanted }.
 }
 goal-server-not-stopped = No server has been shut down cleanly yet.
 goal-leader-alive = The leader of { $topic } is still running.
-goal-acknowledged-since-kill = { $wanted ->
-    [one] { $count } of { $wanted } record acknowledged since the leader was killed.
-   *[other] { $count } of { $wanted } records acknowledged since the leader was killed.
+goal-acknowledged-since-kill = { $count ->
+    [0] No record has been acknowledged since the leader was killed.
+    [one] 1 record has been acknowledged since the leader was killed, and this step needs { $wanted }.
+   *[other] { $count } records have been acknowledged since the leader was killed, and this step needs { $wanted }.
 }
 goal-leader-unchanged = The leader of partition { $partition } is still broker { $broker }.
 goal-partition-leaderless = Partition { $partition } has no leader.
@@ -60,15 +62,17 @@ goal-leader-changes = { $count ->
 goal-never-leaderless = No partition of { $topic } has been without a leader yet.
 goal-no-unclean-election = { $topic } has not had an unclean leader election yet.
 goal-no-clean-election = No leaderless partition of { $topic } has recovered through a clean leader election yet.
-goal-acknowledged-lost = { $wanted ->
-    [one] { $count } of { $wanted } acknowledged record lost.
-   *[other] { $count } of { $wanted } acknowledged records lost.
+goal-acknowledged-lost = { $count ->
+    [0] No acknowledged record has been lost yet.
+    [one] 1 acknowledged record has been lost, and this step needs { $wanted }.
+   *[other] { $count } acknowledged records have been lost, and this step needs { $wanted }.
 }
 goal-not-truncated = No replica of { $topic } has truncated its log yet.
 goal-quorum-has-majority = { $running } of { $all } controllers are running, which is still a majority.
-goal-read-since-election = { $wanted ->
-    [one] { $count } of { $wanted } record read by a consumer started after the election.
-   *[other] { $count } of { $wanted } records read by a consumer started after the election.
+goal-read-since-election = { $count ->
+    [0] No consumer that started after the election has read a record yet.
+    [one] A consumer that started after the election has read 1 record, and this step needs { $wanted }.
+   *[other] A consumer that started after the election has read { $count } records, and this step needs { $wanted }.
 }
 goal-preferred-never-left = Leadership of { $topic } has not moved away from the preferred replicas yet.
 goal-leader-not-preferred = The leader of { $topic }-{ $partition } is broker { $leader }, but the preferred replica is on broker { $preferred }.
@@ -114,17 +118,20 @@ goal-holds-records-logged = { $count ->
 goal-holds-in-sync = Broker { $broker } is in the ISR of { $topic }.
 goal-link-not-cut = The link from node { $from } to node { $to } is not cut.
 goal-node-not-paused = Node { $node } is not paused.
-goal-tool-instances = { $wanted ->
-    [one] { $count } of { $wanted } instance of { $tool } running.
-   *[other] { $count } of { $wanted } instances of { $tool } running.
+goal-tool-instances = { $count ->
+    [0] { $tool } is not running.
+    [one] 1 instance of { $tool } is running, and this step needs { $wanted }.
+   *[other] { $count } instances of { $tool } are running, and this step needs { $wanted }.
 }
-goal-records-unacknowledged = { $wanted ->
-    [one] { $count } of { $wanted } record waiting for an acknowledgement.
-   *[other] { $count } of { $wanted } records waiting for an acknowledgement.
+goal-records-unacknowledged = { $count ->
+    [0] No record is waiting for an acknowledgement.
+    [one] 1 record is waiting for an acknowledgement, and this step needs { $wanted }.
+   *[other] { $count } records are waiting for an acknowledgement, and this step needs { $wanted }.
 }
-goal-records-logged = { $wanted ->
-    [one] { $count } of { $wanted } record in the log.
-   *[other] { $count } of { $wanted } records in the log.
+goal-records-logged = { $count ->
+    [0] The log has no records yet.
+    [one] The log has 1 record, and this step needs { $wanted }.
+   *[other] The log has { $count } records, and this step needs { $wanted }.
 }
 goal-not-in-isr = Broker { $broker } is not in the ISR of { $topic }.
 

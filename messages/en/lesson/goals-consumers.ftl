@@ -10,8 +10,14 @@ goal-fetches-measured = { $count ->
     [one] Process { $pid } sent { $count } fetch request in 10 seconds, and the highest record latency was { $latest } ms.
    *[other] Process { $pid } sent { $count } fetch requests in 10 seconds, and the highest record latency was { $latest } ms.
 }
-goal-orders-partly-booked = { $booked } of { $orders } orders from { $topic } are in the ledger, { $twice } of them twice.
-goal-orders-all-booked = All orders from { $topic } are in the ledger, { $twice } of them twice.
+goal-orders-partly-booked = { $twice ->
+    [0] The ledger has { $booked } of the { $orders } orders from { $topic }.
+   *[other] The ledger has { $booked } of the { $orders } orders from { $topic }, { $twice } of them twice.
+}
+goal-orders-all-booked = { $twice ->
+    [0] All orders from { $topic } are in the ledger, each exactly once.
+   *[other] All orders from { $topic } are in the ledger, { $twice } of them twice.
+}
 goal-prediction-missing = There is no prediction for { $assignor } yet. Produce { $name }=NUMBER to { $topic }.
 goal-prediction-pending = You predicted { $name }={ $number }. No group that uses { $assignor } has { $members } members yet.
 goal-prediction-wrong = You predicted { $name }={ $number }, but group { $group } got a different result.
@@ -31,9 +37,10 @@ goal-holds-read-from-time = A consumer read { $topic } starting at an offset tha
 goal-holds-append-time-read = A consumer read a record of { $topic } with a LogAppendTime timestamp.
 goal-holds-read-from-moved-start = A consumer read { $topic } from its new log start offset.
 goal-holds-read-from-segment = A consumer read { $topic } from the base offset of a later segment.
-goal-same-offset-read = { $wanted ->
-    [one] Offset { $offset } has been read from { $count } of { $wanted } partition.
-   *[other] Offset { $offset } has been read from { $count } of { $wanted } partitions.
+goal-same-offset-read = { $count ->
+    [0] No consumer has read offset { $offset } yet.
+    [one] Offset { $offset } has been read from 1 partition, and this step needs { $wanted }.
+   *[other] Offset { $offset } has been read from { $count } partitions, and this step needs { $wanted }.
 }
 goal-topic-not-read = No consumer has read { $topic } yet.
 goal-read-from-elsewhere = The last consumer started at offset { $offset } of { $topic }-{ $partition }.
@@ -41,9 +48,10 @@ goal-only-create-time = All records read from { $topic } have the producer's tim
 goal-append-time-close = The broker's timestamps on the records read differ from the producer's by at most { $most } ms.
 goal-one-partition-read = No consumer has read records from two partitions of { $topic } yet.
 goal-read-in-order = So far, consumers have received the records of { $topic } in the order they were produced.
-goal-key-read-in-order = { $wanted ->
-    [one] { $count } of { $wanted } record with the same key read in order.
-   *[other] { $count } of { $wanted } records with the same key read in order.
+goal-key-read-in-order = { $count ->
+    [0] No record with a key has been read yet.
+    [one] 1 record of a key has been read in order, and this step needs { $wanted }.
+   *[other] { $count } records of the same key have been read in order, and this step needs { $wanted }.
 }
 goal-no-timestamp-lookup = No offset of { $topic } has been looked up by timestamp yet.
 goal-timestamp-too-late = The timestamp { $timestamp_ms } is later than the last record of { $topic }.

@@ -9,7 +9,11 @@ goal-holds-twin-fenced = A member of group { $group } was fenced by another with
 goal-no-member-left = So far, no consumer has left group { $group } while its process kept running.
 goal-no-member-fenced = No member of group { $group } has been fenced by another with the same group.instance.id yet.
 goal-no-group = Group { $group } does not exist.
-goal-group-size = Group { $group } has { $count } of { $members } members.
+goal-group-size = { $count ->
+    [0] Group { $group } has no members.
+    [one] Group { $group } has 1 member, and this step needs { $members }.
+   *[other] Group { $group } has { $count } members, and this step needs { $members }.
+}
 goal-no-idle-member = Every member of group { $group } has a partition assigned.
 goal-group-not-stable = Group { $group } is not stable yet. Its state is { $state }.
 goal-no-rebalance-pause = No rebalance has paused a member of group { $group } yet.
@@ -43,9 +47,10 @@ goal-group-lag = { $lag ->
    *[other] Group { $group } has a lag of { $lag } records.
 }
 goal-no-commit = Group { $group } has not committed any offsets yet.
-goal-delivered-twice = { $wanted ->
-    [one] { $count } of { $wanted } record delivered to a second member.
-   *[other] { $count } of { $wanted } records delivered to a second member.
+goal-delivered-twice = { $count ->
+    [0] No record has been delivered to a second member yet.
+    [one] 1 record has been delivered to a second member, and this step needs { $wanted }.
+   *[other] { $count } records have been delivered to a second member, and this step needs { $wanted }.
 }
 goal-not-resumed = No second member of group { $group } has resumed from the committed offset yet.
 goal-resumed-elsewhere = The last member started at offset { $offset } of { $topic }-{ $partition }, not at the committed offset { $committed }.
@@ -70,14 +75,16 @@ goal-holds-given-up = { $count ->
    *[other] A record of { $topic } was archived after { $count } delivery attempts.
 }
 goal-holds-record-rejected = A member of a share group rejected a record of { $topic }.
-goal-partition-shared = { $wanted ->
-    [one] { $count } of { $wanted } share group member received records from the same partition of { $topic }.
-   *[other] { $count } of { $wanted } share group members received records from the same partition of { $topic }.
+goal-partition-shared = { $count ->
+    [0] No member of a share group has received a record of { $topic } yet.
+    [one] 1 member of a share group has received records from a partition of { $topic }, and this step needs { $wanted }.
+   *[other] { $count } members of a share group have received records from the same partition of { $topic }, and this step needs { $wanted }.
 }
 goal-not-released = No member of a share group has released a record of { $topic } yet.
 goal-not-redelivered = The released record of { $topic } has not been redelivered yet.
 goal-no-record-rejected = No member of a share group has rejected a record of { $topic } yet.
-goal-delivery-attempts = { $wanted ->
-    [one] { $count } of { $wanted } delivery attempt for a record of { $topic } that is released every time.
-   *[other] { $count } of { $wanted } delivery attempts for a record of { $topic } that is released every time.
+goal-delivery-attempts = { $count ->
+    [0] No record of { $topic } has been delivered and released yet.
+    [one] A record of { $topic } has been delivered and released once, and this step needs { $wanted }.
+   *[other] A record of { $topic } has been delivered and released { $count } times, and this step needs { $wanted }.
 }

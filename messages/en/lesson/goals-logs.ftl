@@ -36,15 +36,17 @@ goal-holds-compacted = { $count ->
    *[other] Compaction has removed at least { $count } records from { $topic }.
 }
 goal-holds-tombstone-vanished = Compaction has removed a tombstone from { $topic }, along with the earlier records for its key.
-goal-segments = { $wanted ->
-    [one] { $count } of { $wanted } segment in the log of { $topic }.
-   *[other] { $count } of { $wanted } segments in the log of { $topic }.
+goal-segments = { $count ->
+    [0] The log of { $topic } has no segments yet.
+    [one] The log of { $topic } has 1 segment, and this step needs { $wanted }.
+   *[other] The log of { $topic } has { $count } segments, and this step needs { $wanted }.
 }
 goal-segment-not-dumped = You have not inspected a .{ $file } file of { $topic } with kafka-dump-log.sh yet.
 goal-key-not-compacted = The key { $key } still has an outdated record at offset { $offset }.
-goal-records-compacted = { $wanted ->
-    [one] { $count } of { $wanted } record removed by compaction.
-   *[other] { $count } of { $wanted } records removed by compaction.
+goal-records-compacted = { $count ->
+    [0] Compaction has not removed any record yet.
+    [one] Compaction has removed 1 record, and this step needs { $wanted }.
+   *[other] Compaction has removed { $count } records, and this step needs { $wanted }.
 }
 goal-no-tombstone = No tombstone (a record with a null value) has been produced to { $topic } yet.
 goal-key-still-present = The key { $key } still has a record at offset { $offset }.

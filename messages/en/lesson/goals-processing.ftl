@@ -10,23 +10,29 @@ goal-holds-repeats-ignored = { $count ->
 goal-holds-killed-before-commit = A processor in group { $group } was killed after it wrote to the ledger and before it committed the offset.
 goal-holds-never-booked = Group { $group } committed the offset of an order from { $topic } that is not in the ledger.
 goal-ledger-not-running = The ledger is not running. Start it with: ledger serve &
-goal-booked-twice = { $wanted ->
-    [one] { $count } of { $wanted } record written to the ledger more than once.
-   *[other] { $count } of { $wanted } records written to the ledger more than once.
+goal-booked-twice = { $count ->
+    [0] No record has been written to the ledger twice yet.
+    [one] 1 record has been written to the ledger more than once, and this step needs { $wanted }.
+   *[other] { $count } records have been written to the ledger more than once, and this step needs { $wanted }.
 }
 goal-ledger-has-duplicates = { $count ->
     [one] { $count } record was written to the ledger more than once.
    *[other] { $count } records were written to the ledger more than once.
 }
-goal-duplicates-ignored = { $wanted ->
-    [one] { $count } of { $wanted } duplicate order ignored by the ledger.
-   *[other] { $count } of { $wanted } duplicate orders ignored by the ledger.
+goal-duplicates-ignored = { $count ->
+    [0] The ledger has not ignored a duplicate order yet.
+    [one] The ledger has ignored 1 duplicate order, and this step needs { $wanted }.
+   *[other] The ledger has ignored { $count } duplicate orders, and this step needs { $wanted }.
 }
-goal-orders-produced = { $wanted ->
-    [one] { $count } of { $wanted } order produced.
-   *[other] { $count } of { $wanted } orders produced.
+goal-orders-produced = { $count ->
+    [0] No order has been produced yet.
+    [one] 1 order has been produced, and this step needs { $wanted }.
+   *[other] { $count } orders have been produced, and this step needs { $wanted }.
 }
-goal-orders-unbooked = Orders not in the ledger yet: { $missing } of { $total }.
+goal-orders-unbooked = { $missing ->
+    [one] 1 order has not been processed yet.
+   *[other] { $missing } orders have not been processed yet.
+}
 goal-processor-not-killed = No order-processor has crashed yet.
 goal-processor-killed-elsewhere = The processor did not crash between writing to the ledger and committing the offset.
 goal-no-order-skipped = Every order before the committed offsets of group { $group } is in the ledger or is still being processed.
@@ -43,11 +49,15 @@ goal-holds-restarted-after-kill = { $program } was killed and restarted.
 goal-index-no-duplicate = Index { $index } contains no duplicate posts yet.
 goal-program-not-killed = { $program } has not been killed yet.
 goal-program-not-restarted = { $program } was killed but has not been restarted yet.
-goal-records-produced = { $wanted ->
-    [one] { $count } of { $wanted } record produced.
-   *[other] { $count } of { $wanted } records produced.
+goal-records-produced = { $count ->
+    [0] No record has been produced yet.
+    [one] 1 record has been produced, and this step needs { $wanted }.
+   *[other] { $count } records have been produced, and this step needs { $wanted }.
 }
-goal-index-incomplete = Posts missing from index { $index }: { $missing } of { $total }. Duplicates: { $twice }.
+goal-index-incomplete = { $missing ->
+    [0] Index { $index } has more than one document for { $twice } of the { $total } posts.
+   *[other] Index { $index } lacks { $missing } of the { $total } posts.
+}
 goal-index-no-redelivery = No post has been delivered a second time yet.
 goal-count-wrong = { $count ->
     [one] { $from } has { $count } record with the key { $key }, but the latest count is { $latest }.
@@ -57,9 +67,10 @@ goal-count-missing = { $count ->
     [one] { $from } has { $count } record with the key { $key }, but there is no count for that key yet.
    *[other] { $from } has { $count } records with the key { $key }, but there is no count for that key yet.
 }
-goal-read-whole = { $wanted ->
-    [one] { $count } of { $wanted } consumer started after the last record and read the whole topic (records: { $written }).
-   *[other] { $count } of { $wanted } consumers started after the last record and read the whole topic (records: { $written }).
+goal-read-whole = { $count ->
+    [0] No consumer that started after the last record has read the whole topic yet.
+    [one] 1 consumer that started after the last record has read the whole topic, and this step needs { $wanted }.
+   *[other] { $count } consumers that started after the last record have read the whole topic, and this step needs { $wanted }.
 }
 goal-dead-letters-empty = The dead-letter topic { $dead_letters } is still empty.
 goal-records-unhandled = { $count ->
@@ -84,7 +95,8 @@ goal-duplicate-output = { $count ->
     [one] { $count } record of { $from } is duplicated in { $to }.
    *[other] { $count } records of { $from } are duplicated in { $to }.
 }
-goal-records-forwarded = { $wanted ->
-    [one] { $count } of { $wanted } record written to { $to }.
-   *[other] { $count } of { $wanted } records written to { $to }.
+goal-records-forwarded = { $count ->
+    [0] No record has been written to { $to } yet.
+    [one] 1 record has been written to { $to }, and this step needs { $wanted }.
+   *[other] { $count } records have been written to { $to }, and this step needs { $wanted }.
 }

@@ -12,10 +12,19 @@ goal-holds-keyless-in-partitions = { $count ->
 }
 goal-key-partitions = So far, records with the key { $key } are only in these partitions: { $partitions }.
 goal-no-keyed-record = No record with a key has been produced to { $topic } yet.
-goal-keyless-partitions = Partitions that have records without a key: { $count } of { $wanted }.
-goal-keys-predicted = { $wanted ->
-    [one] { $right } of { $wanted } key predicted correctly, { $wrong } incorrectly.
-   *[other] { $right } of { $wanted } keys predicted correctly, { $wrong } incorrectly.
+goal-keyless-partitions = { $count ->
+    [0] No record without a key has been produced yet.
+    [one] Records without a key are in 1 partition, and this step needs { $wanted }.
+   *[other] Records without a key are in { $count } partitions, and this step needs { $wanted }.
+}
+goal-keys-predicted = { $right ->
+    [0] You have not predicted the partition of a key correctly yet.
+    [one] You have predicted the partition of 1 key correctly, and this step needs { $wanted }.
+   *[other] You have predicted the partitions of { $right } keys correctly, and this step needs { $wanted }.
+}{ $wrong ->
+    [0] { "" }
+    [one] { " " }1 prediction was wrong.
+   *[other] { " " }{ $wrong } predictions were wrong.
 }
 goal-holds-lost-with-acks = { $count ->
     [one] { $topic } has lost at least { $count } record that was acknowledged with acks={ $acks }.
@@ -37,29 +46,34 @@ goal-holds-repeated-without-harm = { $count ->
     [one] At least { $count } batch was retried without creating duplicates in { $topic }.
    *[other] At least { $count } batches were retried without creating duplicates in { $topic }.
 }
-goal-lost-with-acks = { $wanted ->
-    [one] { $count } of { $wanted } record lost after being acknowledged with acks={ $acks }.
-   *[other] { $count } of { $wanted } records lost after being acknowledged with acks={ $acks }.
+goal-lost-with-acks = { $count ->
+    [0] No record that was acknowledged with acks={ $acks } has been lost yet.
+    [one] 1 record that was acknowledged with acks={ $acks } has been lost, and this step needs { $wanted }.
+   *[other] { $count } records that were acknowledged with acks={ $acks } have been lost, and this step needs { $wanted }.
 }
-goal-survived-failover = { $wanted ->
-    [one] { $count } of { $wanted } record acknowledged by a new leader after the old leader failed.
-   *[other] { $count } of { $wanted } records acknowledged by a new leader after the old leader failed.
+goal-survived-failover = { $count ->
+    [0] No new leader has acknowledged a record after a leader failure yet.
+    [one] A new leader has acknowledged 1 record since the old leader failed, and this step needs { $wanted }.
+   *[other] A new leader has acknowledged { $count } records since the old leader failed, and this step needs { $wanted }.
 }
 goal-records-lost = { $count ->
     [one] { $count } acknowledged record of { $topic } was lost.
    *[other] { $count } acknowledged records of { $topic } were lost.
 }
-goal-duplicated = { $wanted ->
-    [one] { $count } of { $wanted } record duplicated.
-   *[other] { $count } of { $wanted } records duplicated.
+goal-duplicated = { $count ->
+    [0] No record has been duplicated yet.
+    [one] 1 record has been duplicated, and this step needs { $wanted }.
+   *[other] { $count } records have been duplicated, and this step needs { $wanted }.
 }
-goal-out-of-order = { $wanted ->
-    [one] { $count } of { $wanted } record written out of order.
-   *[other] { $count } of { $wanted } records written out of order.
+goal-out-of-order = { $count ->
+    [0] No record has been written out of order yet.
+    [one] 1 record has been written out of order, and this step needs { $wanted }.
+   *[other] { $count } records have been written out of order, and this step needs { $wanted }.
 }
-goal-retried-safely = { $wanted ->
-    [one] { $count } of { $wanted } batch retried without creating a duplicate.
-   *[other] { $count } of { $wanted } batches retried without creating a duplicate.
+goal-retried-safely = { $count ->
+    [0] No batch has been retried without creating a duplicate yet.
+    [one] 1 batch has been retried without creating a duplicate, and this step needs { $wanted }.
+   *[other] { $count } batches have been retried without creating a duplicate, and this step needs { $wanted }.
 }
 goal-has-duplicates = { $count ->
     [one] { $topic } contains { $count } duplicate record.
@@ -79,23 +93,26 @@ goal-holds-records-read = { $count ->
 }
 goal-holds-records-on-every-partition = Every partition of { $topic } has a record.
 goal-holds-nothing-lost = No acknowledged record of { $topic } was lost.
-goal-records-acknowledged = { $wanted ->
-    [one] { $count } of { $wanted } record acknowledged.
-   *[other] { $count } of { $wanted } records acknowledged.
+goal-records-acknowledged = { $count ->
+    [0] No record has been written to { $topic } yet.
+    [one] 1 record has been written to { $topic }, and this step needs { $wanted }.
+   *[other] { $count } records have been written to { $topic }, and this step needs { $wanted }.
 }
-goal-key-acknowledged = { $wanted ->
-    [one] { $count } of { $wanted } record with the key { $key } acknowledged.
-   *[other] { $count } of { $wanted } records with the key { $key } acknowledged.
+goal-key-acknowledged = { $count ->
+    [0] No record with the key { $key } has been written yet.
+    [one] 1 record with the key { $key } has been written, and this step needs { $wanted }.
+   *[other] { $count } records with the key { $key } have been written, and this step needs { $wanted }.
 }
-goal-records-read = { $wanted ->
-    [one] { $count } of { $wanted } record read by one consumer.
-   *[other] { $count } of { $wanted } records read by one consumer.
+goal-records-read = { $count ->
+    [0] No consumer has read a record yet.
+    [one] One consumer has read 1 record, and this step needs { $wanted }.
+   *[other] One consumer has read { $count } records, and this step needs { $wanted }.
 }
 goal-too-few-partitions = { $count ->
     [one] { $topic } has { $count } partition; it needs at least { $wanted }.
    *[other] { $topic } has { $count } partitions; it needs at least { $wanted }.
 }
-goal-partitions-empty = Partitions without a record yet: { $partitions }.
+goal-partitions-empty = These partitions have no record yet: { $partitions }.
 goal-holds-fewer-requests = One producer to { $topic } needed { $times } times fewer requests than another.
 goal-holds-codecs-measured = These codecs were measured: { $codecs }.
 goal-holds-best-codec-chosen = { $topic } uses the codec with the best compression ratio.
@@ -105,8 +122,8 @@ goal-too-few-produced = { $count ->
    *[other] No producer has sent { $count } records to { $topic } yet.
 }
 goal-codecs-unmeasured = { $count ->
-    [one] Codecs not yet measured with { $count } record: { $codecs }.
-   *[other] Codecs not yet measured with { $count } records: { $codecs }.
+    [one] These codecs have not been measured with { $count } record yet: { $codecs }.
+   *[other] These codecs have not been measured with { $count } records yet: { $codecs }.
 }
 goal-no-codec-measured = No codec has been measured yet.
 goal-topic-empty = No record has been produced to { $topic } yet.

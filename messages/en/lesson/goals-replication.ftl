@@ -12,9 +12,10 @@ goal-holds-read-after-waiting = A consumer of { $topic } received a record after
 goal-holds-write-refused = A produce request to { $topic } was rejected with { $error }.
 goal-holds-accepted-after-refusal = { $topic } accepted a record after rejecting one with { $error }.
 goal-not-acknowledged-with = No record of { $topic } has been acknowledged with acks={ $acks } yet.
-goal-acknowledged-while-out = { $wanted ->
-    [one] { $count } of { $wanted } record acknowledged while a running follower was out of the ISR.
-   *[other] { $count } of { $wanted } records acknowledged while a running follower was out of the ISR.
+goal-acknowledged-while-out = { $count ->
+    [0] No record has been acknowledged while a running follower was out of the ISR.
+    [one] 1 record has been acknowledged while a running follower was out of the ISR, and this step needs { $wanted }.
+   *[other] { $count } records have been acknowledged while a running follower was out of the ISR, and this step needs { $wanted }.
 }
 goal-all-replicas-up = All brokers with a replica of { $topic } are still running.
 goal-no-wait-at-watermark = No consumer of { $topic } has waited for a record above the high watermark yet.
@@ -25,9 +26,10 @@ goal-no-follower-left = No running follower has dropped out of the ISR yet.
 goal-follower-still-out = Broker { $broker } has not rejoined the ISR of { $topic }-{ $partition } yet.
 goal-no-follower-left-topic = No running follower has dropped out of the ISR of { $topic } yet.
 goal-replica-behind = The replica of { $topic }-{ $partition } on broker { $broker } has not caught up with the leader.
-goal-records-replicated = { $wanted ->
-    [one] { $count } of { $wanted } record on every replica.
-   *[other] { $count } of { $wanted } records on every replica.
+goal-records-replicated = { $count ->
+    [0] No record is on every replica yet.
+    [one] 1 record is on every replica, and this step needs { $wanted }.
+   *[other] { $count } records are on every replica, and this step needs { $wanted }.
 }
 goal-awaited-record-unread = A consumer waited for offset { $offset } of { $topic }-{ $partition }, but no consumer has read it yet.
 goal-not-accepted-since = No record of { $topic } has been acknowledged with acks=all since the rejection.

@@ -5,7 +5,7 @@ goal-holds-avro-produced = Topic { $topic } has that Avro record.
 goal-holds-schema-has = The latest schema of { $topic } has the field { $field }.
 goal-holds-schema-rejected = The registry has rejected a schema because of the field { $field }.
 goal-holds-subject-enforced = The registry checks the schemas of { $topic }.
-goal-holds-avro-charged = Every Avro order in { $topic } is in the ledger.
+goal-holds-avro-charged = Every Avro order in { $topic } has been charged.
 goal-holds-consumer-failed = A consumer of { $topic } has failed with "{ $error }".
 
 goal-no-registry = No Schema Registry is running. Start one with schema-registry-start -daemon config/schema-registry.properties.
@@ -24,6 +24,6 @@ goal-schema-accepted = The registry has accepted a schema with the field { $fiel
 goal-schema-not-rejected = The registry has not rejected a schema for { $subject } because of a field named { $field }.
 goal-compatibility-off = The compatibility level of { $subject } is NONE, so the registry checks nothing.
 goal-schema-not-a-version = The record at offset { $offset } of { $topic } has a schema that was deleted from { $subject } or never was in it, so the registry does not check new schemas against it.
-goal-order-not-charged = Order { $id }, at offset { $offset } of { $topic }, is not in the ledger.
+goal-order-not-charged = Order { $id }, at offset { $offset } of { $topic }, has not been charged.
 goal-consumer-not-failed = A consumer of { $topic } is running, and has not failed on a record.
 goal-no-failed-consumer = No consumer of { $topic } is running, and none has failed with "{ $error }".

@@ -26,9 +26,10 @@ goal-holds-made-by-writing = { $count ->
 goal-holds-asked-in-vain = A client requested a nonexistent topic and exited without creating it.
 goal-holds-topic-setting = { $topic } has { $key }={ $value }.
 goal-replication-factor-low = { $topic } has a replication factor of { $count }; it needs at least { $wanted }.
-goal-topics-auto-created = { $wanted ->
-    [one] { $count } of { $wanted } topic created automatically by a producer.
-   *[other] { $count } of { $wanted } topics created automatically by a producer.
+goal-topics-auto-created = { $count ->
+    [0] No producer has created a topic automatically yet.
+    [one] Producers have created 1 topic automatically, and this step needs { $wanted }.
+   *[other] Producers have created { $count } topics automatically, and this step needs { $wanted }.
 }
 goal-no-unknown-topic = So far, no client has requested a nonexistent topic and exited without creating it.
 goal-topic-config-differs = { $topic } currently has { $key }={ $value }.

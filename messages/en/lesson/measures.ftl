@@ -1,6 +1,11 @@
-# The current value of a measure, and how it differs from what a lesson needs. A value of "none" means that there is none.
+# The current value of a measure, and how it differs from what a lesson needs. Each measure has a clause in measure-value,
+# and one in measure-absent for when it has no value.
 
 measure-differs = { $state }, and this lesson needs { $wanted }.
+measure-unset = { $state }. The value must be { $wanted }.
+measure-must-be-removed = { $state }, and this lesson needs that setting to be removed.
+measure-must-change = { $state }, which is not what this lesson needs.
+measure-empty = empty
 measure-holds = { $state }.
 measure-still-exists = { $name ->
     [partitions] Topic { $first } still exists.
@@ -32,10 +37,7 @@ measure-value = { $name ->
         [one] partition
        *[other] partitions
     }
-    [setting] { $value ->
-        [none] Topic { $first } does not set { $second }
-       *[other] Topic { $first } has { $second }={ $value }
-    }
+    [setting] Topic { $first } has { $second }={ $value }
     [create_requests] The cluster has received { $value } { $value ->
         [one] request
        *[other] requests
@@ -83,7 +85,6 @@ measure-value = { $name ->
     }
     [first_received] The first offset that the consumer of { $first } received is { $value }
     [members] { $value ->
-        [none] Group { $first } has no members
         [one] Group { $first } has { $value } member
        *[other] Group { $first } has { $value } members
     }
@@ -97,12 +98,14 @@ measure-value = { $name ->
     [generation] The generation of group { $first } is { $value }
     [committed] The committed offsets of group { $first } add up to { $value }
     [lag] The lag of group { $first } is { $value }
-    [latest] { $value ->
-        [none] Topic { $first } has no record with the key { $second }
-       *[other] The latest value of { $second } in { $first } is { $value }
-    }
+    [latest] The latest value of { $second } in { $first } is { $value }
     [contents] Topic { $first } has those records
     [surplus] The totals in { $first } differ from the amounts in { $second } by { $value }
+    [largest_increase] { $value ->
+        [one] So far, each record of { $first } has increased its count by only 1
+       *[other] So far, no record of { $first } has increased its count by more than { $value }
+    }
+    [largest_increase_key] The key with the largest increase in { $first } is { $value }
     [aborted] Topic { $first } has { $value } { $value ->
         [one] aborted record
        *[other] aborted records
@@ -135,26 +138,17 @@ measure-value = { $name ->
         [one] changelog record
        *[other] changelog records
     }
-    [stored] { $value ->
-        [none] { $first } has stored no value for { $second }
-       *[other] The stored value of { $second } is { $value }
-    }
+    [stored] The stored value of { $second } is { $value }
     [cached] The record cache of { $first } is holding back { $value } { $value ->
         [one] update
        *[other] updates
     }
-    [stream_time] { $value ->
-        [none] { $first } has no stream time yet
-       *[other] Stream time is { $value }
-    }
+    [stream_time] Stream time is { $value }
     [windows] The key { $second } has { $value } { $value ->
         [one] window
        *[other] windows
     }
-    [window] { $value ->
-        [none] The key { $second } has no record in a window that starts at { $third }
-       *[other] The result for { $second } in the window that starts at { $third } is { $value }
-    }
+    [window] The result for { $second } in the window that starts at { $third } is { $value }
     [late_records] { $first } has received { $value } { $value ->
         [one] late record
        *[other] late records
@@ -193,53 +187,126 @@ measure-value = { $name ->
         [one] 1 worker has
        *[other] { $value } workers have
     } been killed with SIGKILL
-    [connector_setting] { $value ->
-        [none] The connector { $first } does not set { $second }
-       *[other] The connector { $first } has { $second }={ $value }
-    }
+    [connector_setting] The connector { $first } has { $second }={ $value }
     [task_state] The task of { $first } is { $value }
     [task_worker] The worker of the task of { $first } is { $value }
     [value_converter] The value converter of { $first } is { $value }
-    [transforms] { $value ->
-        [none] The task of { $first } has no transforms
-       *[other] The transforms of { $first } are { $value }
-    }
+    [transforms] The transforms of { $first } are { $value }
     [source_offset] The committed source offset of { $first } is { $value }
     [skipped] The task of { $first } has skipped { $value } { $value ->
         [one] record
        *[other] records
     }
-    [header] { $value ->
-        [none] No record of { $first } has the header { $second }
-       *[other] The latest header { $second } in { $first } is { $value }
-    }
+    [header] The latest header { $second } in { $first } is { $value }
     [lines] { $first } has { $value } { $value ->
         [one] line
        *[other] lines
     }
     [repeated_lines] { $second } repeats { $value } of the lines of { $first }
-    [property] { $value ->
-        [none] { $first } does not set { $second }
-       *[other] { $first } has { $second }={ $value }
-    }
-    [variable] { $value ->
-        [none] The shell variable { $first } is not set
-       *[other] The shell variable { $first } is { $value }
-    }
+    [property] { $first } has { $second }={ $value }
+    [variable] The shell variable { $first } is { $value }
     [subject] The subject of { $first } is { $value }
     [schema_version] The latest schema of { $first } is version { $value }
     [field_default] In the latest schema of { $first }, the default of { $second } is { $value }
     [compatibility] The compatibility level for the values of { $first } is { $value }
-    [unframed_offset] { $value ->
-        [none] Every value in { $first } starts with the magic byte and a schema ID
-       *[other] The value at offset { $value } of { $first } is not in the wire format
-    }
+    [unframed_offset] The value at offset { $value } of { $first } is not in the wire format
     [storage] { $value ->
         [formatted] The storage of { $first } is formatted
         [foreign] The storage of { $first } has the ID of another cluster
        *[other] The storage of { $first } is not formatted
     }
    *[file] The file { $first } has that content
+}
+measure-absent = { $name ->
+    [partitions] Topic { $first } does not exist
+    [replication_factor] Topic { $first } does not exist
+    [led_by] Topic { $first } does not exist
+    [under_replicated] Topic { $first } does not exist
+    [create_requests] Topic { $first } does not exist
+    [kilobytes] Topic { $first } does not exist
+    [contents] Topic { $first } does not exist
+    [leader_epoch] Partition { $first } does not exist
+    [replicas] No broker has a replica of all of { $first }
+    [isr] No broker is in sync for all of { $first }
+    [leader] { $first } has no leader
+    [start_offset] { $first } has no leader
+    [end_offset] { $first } has no leader
+    [last_offset] { $first } has no leader
+    [high_watermark] { $first } has no leader
+    [records] { $first } has no leader
+    [segments] { $first } has no leader
+    [active_segment] { $first } has no leader
+    [aborted] { $first } has no leader
+    [uncommitted] { $first } has no leader
+    [setting] Topic { $first } does not set { $second }
+    [replica_end] Broker { $third } has no replica of { $first }
+    [key] { $first } has no record with a key at offset { $third }
+    [value] { $first } has no record with a value at offset { $third }
+    [sent] Record number { $second } has not been sent to { $first } yet
+    [partitions_of_key] Topic { $first } has no record with the key { $second }
+    [latest] Topic { $first } has no record with the key { $second }
+    [acknowledged] No record of { $first } has been acknowledged yet
+    [longest_pause] No record of { $first } has been acknowledged yet
+    [longest_without_producer] No record of { $first } has been acknowledged yet
+    [batches] No record of { $first } has been acknowledged yet
+    [lost] No record of { $first } has been acknowledged yet
+    [duplicates] No record of { $first } has been acknowledged yet
+    [received] No consumer has received a record of { $first } yet
+    [first_received] No consumer has received a record of { $first } yet
+    [members] Group { $first } has no members
+    [idle_members] Group { $first } does not exist
+    [assignment] Group { $first } does not exist
+    [group_state] Group { $first } does not exist
+    [group_type] Group { $first } does not exist
+    [generation] Group { $first } does not exist
+    [lag] Group { $first } does not exist
+    [committed] Group { $first } has not committed any offsets
+    [surplus] Topic { $first } or topic { $second } does not exist
+    [largest_increase] Topic { $first } has no counts yet
+    [largest_increase_key] Topic { $first } has no counts yet
+    [active_instances] { $first } is not running
+    [active_tasks] { $first } is not running
+    [standby_tasks] { $first } is not running
+    [processed] { $first } is not running
+    [dropped] { $first } is not running
+    [restored] { $first } is not running
+    [cached] { $first } is not running
+    [windows] { $first } is not running
+    [late_records] { $first } is not running
+    [stored] { $first } has stored no value for { $second }
+    [stream_time] { $first } has no stream time yet
+    [window] The key { $second } has no record in a window that starts at { $third }
+    [state] Node { $first } does not exist
+    [controller] There is no active controller
+    [metric] No running process reports the metric { $first }
+    [quota] Client { $second } has no { $first } quota
+    [default_quota] There is no default { $first } quota for clients
+    [ledger_entries] The ledger is not running
+    [ledger_duplicates] The ledger is not running
+    [ledger_ignored] The ledger is not running
+    [documents] Index { $first } does not exist
+    [workers] No Connect worker is running
+    [group_workers] No Connect worker is running
+    [killed_workers] No Connect worker is running
+    [connector_setting] The connector { $first } does not set { $second }
+    [task_state] The connector { $first } has no running task
+    [task_worker] The connector { $first } has no running task
+    [value_converter] The connector { $first } has no running task
+    [skipped] The connector { $first } has no running task
+    [transforms] The task of { $first } has no transforms
+    [source_offset] The connector { $first } has not committed a source offset yet
+    [header] No record of { $first } has the header { $second }
+    [repeated_lines] The file { $first } or the topic { $second } does not exist
+    [property] { $first } does not set { $second }
+    [variable] The shell variable { $first } is not set
+    [subject] The registry has no schema for the values of { $first }
+    [schema_version] The registry has no schema for the values of { $first }
+    [field_default] In the latest schema of { $first }, the field { $second } has no default
+    [compatibility] The registry has no compatibility level for the values of { $first }
+    [unframed_offset] Every value in { $first } starts with the magic byte and a schema ID
+    [storage] The storage of { $first } is not formatted
+    [lines] The file { $first } does not exist
+   *[file] The file { $first } does not exist
 }
 
 wanted-either = { $first } or { $second }

@@ -56,3 +56,11 @@ security-differs = { $property ->
     [denied] The authorizer did not deny the request that this task is about.
    *[listener] The client connected to the listener `{ $actual }`, and this task needs `{ $wanted }`.
 }
+security-absent = { $property ->
+    [principal] The client has not authenticated, and this task needs it to connect as `{ $wanted }`.
+    [user] The client did not log in, and this task needs it to log in as `{ $wanted }`.
+    [mechanism] The client did not log in, and this task needs it to log in with `{ $wanted }`.
+    [certificate_name] The client has not received a certificate from the broker. Connect with TLS.
+    [verifies] The client has not received a certificate from the broker. Connect with TLS.
+   *[listener] The client has not connected to a listener, and this task needs `{ $wanted }`.
+}

@@ -72,11 +72,19 @@ client-extra-option = This task needs a run without `{ $option }`.
 signal-not-killed = The process exited without SIGKILL, and this task needs a crash.
 signal-no-process = No process is running that could receive the signal.
 client-locked-out = A running instance has locked that state directory. Stop it with Ctrl-C first, or choose another `state.dir` if the step needs two instances.
+client-needs-setting = The { $role } does not set `{ $property }`, and this task needs that setting.
+client-other-program = This task needs a different program than `{ $actual }`.
 client-keeps-default = The application leaves `{ $property }` at its default, and this step needs { $wanted }.
 client-differs = { $property ->
     [name] You ran `{ $actual }`, and this task is about `{ $wanted }`.
-    [class] You started `{ $actual }`, and this task is about `{ $wanted }`.
-    [exit] The { $role } exited with status { $actual }, and this task expects { $wanted }.
+    [class] { $actual ->
+        [none] That command did not start `{ $wanted }`.
+       *[other] You started `{ $actual }`, and this task needs `{ $wanted }`.
+    }
+    [exit] { $actual ->
+        [none] The { $role } is still running, and this task needs it to exit.
+       *[other] The { $role } exited with status { $actual }, and this task expects { $wanted }.
+    }
     [running] The { $role } has exited, and this task needs it to keep running.
     [instances] { $actual ->
         [one] This is the only such { $role } that you have running, and this task needs { $wanted }.
@@ -84,7 +92,10 @@ client-differs = { $property ->
     }
     [killed_peers] This { $role } has not taken over from a killed instance. Run two instances, then kill one.
     [output] The { $role } did not print what this task asks for.
-    [bootstrap] The bootstrap address was `{ $actual }`, and this task needs { $wanted }.
+    [bootstrap] { $actual ->
+        [none] The command has no bootstrap address, and this task needs { $wanted }.
+       *[other] The bootstrap address was `{ $actual }`, and this task needs { $wanted }.
+    }
     [container] { $wanted ->
         [none] The { $role } ran in the container `{ $actual }`, and this task needs it on the host.
        *[other] The { $role } has to run in the container `{ $wanted }`.
@@ -106,8 +117,14 @@ client-differs = { $property ->
         [none] The consumer ended before it fetched anything.
        *[other] The consumer started at the { $actual } of the log, and this task needs it to start at the { $wanted }.
     }
-    [partition] The consumer's partition is { $actual }, and this task needs { $wanted }.
-    [offset] The consumer's first offset is { $actual }, and this task needs { $wanted }.
+    [partition] { $actual ->
+        [none] The consumer has not fetched from any partition.
+       *[other] The consumer's partition is { $actual }, and this task needs { $wanted }.
+    }
+    [offset] { $actual ->
+        [none] The consumer has not fetched from any partition.
+       *[other] The consumer's first offset is { $actual }, and this task needs { $wanted }.
+    }
    *[setting] { $actual ->
         [none] The { $role } does not use `{ $property }`, and this task needs { $wanted }.
        *[other] The { $role } has `{ $property }={ $actual }`, and this task needs { $wanted }.

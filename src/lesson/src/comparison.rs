@@ -95,6 +95,20 @@ impl Comparison {
         }
     }
 
+    /// Whether [`Comparison::wanted`] names values, and does not just ask for any value or for another one.
+    pub(crate) fn names_values(&self) -> bool {
+        match &self.expected {
+            Expected::OneOf(all) => all.iter().any(|one| one != NONE),
+            Expected::Between(..) | Expected::Has(_) => true,
+            Expected::NoneOf(_) | Expected::Matches(_) => false,
+        }
+    }
+
+    /// Whether it names the values that a setting must have. `>= 1` only asks for the setting to be there.
+    pub(crate) fn names_setting(&self) -> bool {
+        self.names_values() && !matches!(self.expected, Expected::Between(0 | 1, i64::MAX) | Expected::Has(_))
+    }
+
     /// The accepted values, in words.
     pub(crate) fn wanted(&self) -> String {
         let either = |all: &[String]| {

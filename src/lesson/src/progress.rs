@@ -55,6 +55,8 @@ pub(crate) struct Run<'a> {
     pub(crate) tasks: &'a [Task],
     pub(crate) facts: &'a Facts<'a>,
     pub(crate) code: &'a CodeState,
+    /// Whether the open step has goals, and all are reached.
+    pub(crate) has_reached_goals: bool,
 }
 
 /// The log of a learner's progress.
@@ -128,14 +130,15 @@ impl Progress {
 
     /// Calls `judge` with the actions that count for a task.
     fn with_attempts<T>(&self, run: Run<'_>, task: &Task, judge: impl FnOnce(Attempts<'_>) -> T) -> T {
-        let Run { tasks, facts, code } = run;
+        let Run { tasks, facts, code, has_reached_goals } = run;
         let comes_first = |number: u32| tasks.get(number as usize).is_none_or(|earlier| !task.may_precede(earlier));
         let after =
             self.done().filter(|(number, _)| comes_first(*number)).map(|(_, action)| action).max().unwrap_or_default();
         let claimed: Vec<ActionId> = self.done().map(|(_, action)| action).collect();
         let last = self.0.iter().rfind(|(_, event)| !matches!(event, Event::Detour { .. }));
         let since = Time::from_micros(last.map_or(0, |(at, _)| at.at_us));
-        judge(Attempts { lab: facts.lab, facts, claimed: &claimed, since, after, opened: self.opened_at(), code })
+        let opened = self.opened_at();
+        judge(Attempts { lab: facts.lab, facts, claimed: &claimed, since, after, opened, has_reached_goals, code })
     }
 
     /// Judges a task in the light of the later tasks of its step, which the learner may have done first.

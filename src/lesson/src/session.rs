@@ -210,15 +210,17 @@ impl Session {
 
     /// Derives the steps and tasks from the lab's history, for a run that was recorded without them.
     pub fn infer_progress(&mut self, lab: &Lab) {
-        self.progress =
-            Progress::infer(Run { tasks: &self.tasks, facts: &Facts::from_lab(lab), code: &self.code_state(lab) });
+        let (facts, code) = (&Facts::from_lab(lab), &self.code_state(lab));
+        self.progress = Progress::infer(Run { tasks: &self.tasks, facts, code, has_reached_goals: false });
     }
 
     /// Judges the open step's tasks. `is_held` says that time is paused until the learner does something.
     pub fn status(&mut self, lab: &Lab, is_held: bool) -> LessonStatus {
         let code = self.code_state(lab);
         let facts = Facts { test: code.result.clone(), ..Facts::from_lab(lab) };
-        let run = Run { tasks: &self.tasks, facts: &facts, code: &code };
+        let has_goals = self.lesson.steps().nth(self.step() as usize).is_some_and(|step| !step.goals.is_empty());
+        let has_reached_goals = has_goals && self.has_reached_step_goals();
+        let run = Run { tasks: &self.tasks, facts: &facts, code: &code, has_reached_goals };
         let mut task = self.progress.advance(run);
         if let (Some(refused), Some(goals_met)) = (&task, self.goals_met)
             && self.progress.defer_to_goals(run, refused, goals_met)

@@ -18,6 +18,9 @@ use readings::{MEASURES, Reading};
 /// How much of a record a message quotes.
 const MAX_RECORD_CHARS: usize = 60;
 
+/// The measures whose value the learner sets.
+const SETTINGS: [&str; 5] = ["setting", "connector_setting", "property", "quota", "default_quota"];
+
 /// A measure with its arguments.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Measure {
@@ -46,11 +49,20 @@ impl Measure {
 
     /// The current value as a clause, such as "orders has 3 partitions".
     fn describe(&self, facts: &Facts<'_>) -> String {
+        self.describe_value(self.read(facts).as_deref())
+    }
+
+    fn describe_value(&self, value: Option<&str>) -> String {
         let (name, second, third) = (self.word(0), self.word(2), self.word(3));
         let has_partition = MEASURES[self.index].0.contains("PARTITION") && !second.is_empty();
         let first = if has_partition { format!("{}-{second}", self.word(1)) } else { self.word(1).to_owned() };
         let name = if name == "workers" && !first.is_empty() { "group_workers" } else { name };
-        msg!(measure_value, name, first, second, third, value = self.read(facts).as_deref().unwrap_or(NONE))
+        match value {
+            Some("") if name == "assignment" => msg!(measure_absent, name = "members", first, second, third),
+            Some("") => msg!(measure_value, name, first, second, third, value = msg!(measure_empty)),
+            Some(value) => msg!(measure_value, name, first, second, third, value),
+            None => msg!(measure_absent, name, first, second, third),
+        }
     }
 }
 
@@ -107,7 +119,7 @@ impl MeasurePredicate {
         }
         let (name, first, wanted) = (self.measure.word(0), self.measure.word(1), self.comparison.wanted());
         let is_about_topic = MEASURES[self.measure.index].0.contains("TOPIC");
-        let is_stopped = MEASURES[self.measure.index].0.contains("CLASS")
+        let is_stopped = MEASURES[self.measure.index].0.contains(" CLASS")
             && Reading { facts, first, second: "", third: "" }.instances().is_none();
         let is_about_connector = MEASURES[self.measure.index].0.contains("CONNECTOR");
         if let Some(reason) = facts.why_no_connector(first).filter(|_| is_about_connector) {
@@ -133,6 +145,7 @@ impl MeasurePredicate {
             ("partitions" | "members" | "documents" | "file", Some(_)) if wanted == NONE => {
                 msg!(measure_still_exists, name, first)
             }
+            ("largest_increase", Some(_)) => self.describe(facts),
             // The wanted stream time, converter, chain or level is what the learner has to work out.
             ("storage" | "variable" | "stream_time" | "value_converter" | "transforms", _)
             | ("skipped" | "killed_workers" | "compatibility", _)
@@ -146,7 +159,21 @@ impl MeasurePredicate {
             ("file", None) => msg!(measure_no_file, path = first),
             ("file", Some(_)) => msg!(measure_file_differs, path = first),
             (_, None) if is_about_topic && facts.topic(first).is_none() => msg!(goal_no_topic, topic = first),
-            _ => msg!(measure_differs, state = self.measure.describe(facts), wanted),
+            (_, value) => self.difference(value.as_deref()),
         })
+    }
+
+    /// The value and the wanted one as a sentence. A value that is missing is not compared with a number.
+    fn difference(&self, value: Option<&str>) -> String {
+        let (state, wanted) = (self.measure.describe_value(value), self.comparison.wanted());
+        let is_setting = SETTINGS.contains(&self.measure.word(0));
+        match value {
+            None if is_setting && self.comparison.names_setting() => msg!(measure_unset, state, wanted),
+            None => msg!(measure_holds, state),
+            Some("") if !is_setting => msg!(measure_holds, state),
+            Some(_) if self.comparison.names_values() => msg!(measure_differs, state, wanted),
+            Some(_) if is_setting && wanted == NONE => msg!(measure_must_be_removed, state),
+            Some(_) => msg!(measure_must_change, state),
+        }
     }
 }

@@ -75,6 +75,8 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("latest TOPIC KEY", |r| excerpt(r.pairs(r.first)?.iter().rfind(|(key, _)| key == r.second)?.1.as_bytes())),
     ("contents TOPIC", |r| Some(r.pairs(r.first)?.iter().flat_map(|(key, value)| [key, ":", value, "\n"]).collect())),
     ("surplus TOPIC INPUT [KEY]", |r| text(r.surplus()?)),
+    ("largest_increase TOPIC [CLASS]", |r| text(r.largest_increase()?.1)),
+    ("largest_increase_key TOPIC [CLASS]", |r| excerpt(r.largest_increase()?.0.as_bytes())),
     ("aborted TOPIC", |r| r.count_outcome(TransactionOutcome::Aborted)),
     ("uncommitted TOPIC", |r| r.count_outcome(TransactionOutcome::Open)),
     ("acknowledged TOPIC", |r| text(r.acknowledged().sum::<u32>())),
@@ -115,7 +117,9 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("stream_time CLASS", |r| text(seconds_since_midnight(r.tasks(Running)?.filter_map(stream_time_ms).max()?))),
     ("windows CLASS KEY", |r| text(r.windows()?.count())),
     ("window CLASS KEY START", |r| {
-        text(&r.windows()?.find(|window| r.third.parse() == Ok(seconds_since_midnight(window.start_ms)))?.value)
+        let window = r.windows()?.find(|window| r.third.parse() == Ok(seconds_since_midnight(window.start_ms)))?;
+        // A window that only dropped late records has no result.
+        text(&window.value).filter(|value| !value.is_empty())
     }),
     ("late_records CLASS", |r| text(r.arrivals()?.filter(|arrival| arrival.late > 0).count())),
     ("state NODE", |r| {

@@ -60,6 +60,20 @@ impl<'a> Reading<'a> {
         Some(records.iter().map(|(_, record)| (text(record.key.as_deref()), text(record.value.as_deref()))).collect())
     }
 
+    /// The key whose number grew most from one record of the topic to the next, and by how much. With a class, the values
+    /// in its stores count as the newest records.
+    pub(super) fn largest_increase(self) -> Option<(String, i64)> {
+        let stored = Reading { first: self.second, ..self }.entries().into_iter().flatten();
+        let stored = stored.map(|entry| (entry.key.clone(), entry.value.clone()));
+        let mut latest: BTreeMap<String, i64> = BTreeMap::new();
+        let increases = self.pairs(self.first)?.into_iter().chain(stored).filter_map(|(key, value)| {
+            let number: i64 = value.trim().parse().ok()?;
+            let before = latest.insert(key.clone(), number).unwrap_or(0);
+            Some((key, number.saturating_sub(before)))
+        });
+        increases.max_by_key(|(_, increase)| *increase)
+    }
+
     /// The sum of each key's latest number in the first topic, minus the sum of all its numbers in the second.
     pub(super) fn surplus(self) -> Option<i128> {
         let number = |(key, value): (String, String)| {

@@ -35,6 +35,16 @@ fn measures_read_the_cluster() {
         ("contents t ~ z", "Topic t does not have the record that this step needs. It ends with \"b:y\"."),
         ("partitions t = none", "Topic t still exists."),
         ("partitions u = 1", "Topic u does not exist yet."),
+        ("setting t segment.jitter.xy != none", "Topic t does not set segment.jitter.xy."),
+        (
+            "setting t retention.ms = none",
+            "Topic t has retention.ms=99000000, and this lesson needs that setting to be removed.",
+        ),
+        ("default_quota producer_byte_rate >= 1", "There is no default producer_byte_rate quota for clients."),
+        ("quota producer_byte_rate d = 500", "Client d has no producer_byte_rate quota. The value must be 500."),
+        ("leader t 0 != 2", "The leader of t-0 is 2, which is not what this lesson needs."),
+        ("lag h <= 3", "Group h does not exist."),
+        ("assignment g = 1,1", "Group g has no members."),
         ("end_offset t 0 >= 5", "The end offset of t-0 is 2, and this lesson needs at least 5."),
     ] {
         assert_eq!(verdict(text), Verdict::Missing(message.to_owned()));
@@ -55,8 +65,25 @@ fn wrong_names_and_arguments_are_refused() {
 fn every_measure_has_a_message_and_is_in_the_manual() {
     let messages = include_str!("../../../../messages/en/lesson/measures.ftl");
     let manual = include_str!("../../../../docs/lesson-checks.md");
+    let (present, absent) = messages.split_once("measure-absent =").unwrap();
     for (form, _) in MEASURES {
-        assert!(messages.contains(&format!("[{}]", form.split(' ').next().unwrap())), "{form}");
+        let variant = format!("[{}]", form.split(' ').next().unwrap());
+        assert!(present.contains(&variant) && absent.contains(&variant), "{form}");
         assert!(manual.contains(&format!("`{form}`")), "{form}");
+    }
+}
+
+#[test]
+fn a_missing_or_empty_value_reads_as_a_sentence() {
+    for (form, _) in MEASURES {
+        let measure = Measure::parse(&form.replace(['[', ']'], "").replace(char::is_uppercase, "1")).unwrap();
+        for (comparison, value) in
+            [">= 1", "= 5", "!= none", "~ x"].into_iter().flat_map(|one| [(one, None), (one, Some(""))])
+        {
+            let comparison = Comparison::parse(&format!("x {comparison}")).unwrap();
+            let text = MeasurePredicate { measure: measure.clone(), comparison }.difference(value);
+            let faults = [" none", " ,", " .", "  ", "=,", "needs one", "something else"];
+            assert!(!faults.iter().any(|fault| text.contains(fault)), "{form}: {text}");
+        }
     }
 }

@@ -120,7 +120,7 @@ mod tests {
             &[
                 row(
                     "{ asked_each_broker = {} }",
-                    "Not yet used as the only bootstrap server: localhost:9092, localhost:9093, localhost:9094.",
+                    "These addresses have not been used as the only bootstrap server yet: localhost:9092, localhost:9093, localhost:9094.",
                     "done",
                 ),
                 row(

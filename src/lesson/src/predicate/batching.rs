@@ -152,13 +152,13 @@ mod tests {
                 ),
                 row(
                     r#"{ best_codec_chosen = { topic = "t", measured = "t", codecs = ["none", "gzip"], records = 40 } }"#,
-                    "Codecs not yet measured with 40 records: none, gzip.",
+                    "These codecs have not been measured with 40 records yet: none, gzip.",
                     "done",
                 ),
                 row(
                     r#"{ codecs_measured = { measured = "t", codecs = ["zstd"], records = 40 } }"#,
-                    "Codecs not yet measured with 40 records: zstd.",
-                    "Codecs not yet measured with 40 records: zstd.",
+                    "These codecs have not been measured with 40 records yet: zstd.",
+                    "These codecs have not been measured with 40 records yet: zstd.",
                 ),
             ],
         );

@@ -236,12 +236,12 @@ mod tests {
             &[
                 row(
                     r#"{ booked_again = { topic = "t", orders = 6, at_least = 4 } }"#,
-                    "0 of 6 orders from t are in the ledger, 0 of them twice.",
+                    "The ledger has 0 of the 6 orders from t.",
                     "done",
                 ),
                 row(
                     r#"{ booked_again = { topic = "t", orders = 6, at_least = 1, at_most = 3 } }"#,
-                    "0 of 6 orders from t are in the ledger, 0 of them twice.",
+                    "The ledger has 0 of the 6 orders from t.",
                     "All orders from t are in the ledger, 4 of them twice.",
                 ),
                 row(

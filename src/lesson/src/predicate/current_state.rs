@@ -156,20 +156,16 @@ mod tests {
                 row("{ node_is_paused = { node = 3 } }", "Node 3 is not paused.", "done"),
                 row(
                     r#"{ tool_runs = { tool = "kafka-console-producer", with = ["t"] } }"#,
-                    "0 of 1 instance of kafka-console-producer running.",
+                    "kafka-console-producer is not running.",
                     "done",
                 ),
                 row(
                     r#"{ tool_runs = { tool = "kafka-topics" } }"#,
-                    "0 of 1 instance of kafka-topics running.",
-                    "0 of 1 instance of kafka-topics running.",
+                    "kafka-topics is not running.",
+                    "kafka-topics is not running.",
                 ),
-                row(
-                    r#"{ answers_awaited = { topic = "t" } }"#,
-                    "0 of 1 record waiting for an acknowledgement.",
-                    "done",
-                ),
-                row(r#"{ records_logged = { topic = "t", at_least = 2 } }"#, "0 of 2 records in the log.", "done"),
+                row(r#"{ answers_awaited = { topic = "t" } }"#, "No record is waiting for an acknowledgement.", "done"),
+                row(r#"{ records_logged = { topic = "t", at_least = 2 } }"#, "The log has no records yet.", "done"),
                 row(r#"{ in_sync = { topic = "t", broker = 3 } }"#, "done", "done"),
                 row("{ not = { node_is_paused = { node = 3 } } }", "done", "This must change first: Node 3 is paused."),
                 row(

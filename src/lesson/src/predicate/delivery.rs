@@ -158,8 +158,8 @@ mod tests {
             "@ sleep 12".into(),
         ];
         let steps: Vec<&str> = steps.iter().map(String::as_str).collect();
-        let lost = "0 of 1 record lost after being acknowledged with acks=1.";
-        let kept = "0 of 1 record acknowledged by a new leader after the old leader failed.";
+        let lost = "No record that was acknowledged with acks=1 has been lost yet.";
+        let kept = "No new leader has acknowledged a record after a leader failure yet.";
         check(
             &steps,
             &[
@@ -172,8 +172,8 @@ mod tests {
                 ),
                 row(
                     r#"{ lost_with_acks = { topic = "all", acks = -1, at_least = 1 } }"#,
-                    "0 of 1 record lost after being acknowledged with acks=all.",
-                    "0 of 1 record lost after being acknowledged with acks=all.",
+                    "No record that was acknowledged with acks=all has been lost yet.",
+                    "No record that was acknowledged with acks=all has been lost yet.",
                 ),
             ],
         );
@@ -202,11 +202,11 @@ mod tests {
         let twice = r#"{ duplicated = { topic = "t", at_least = 1 } }"#;
         let once = r#"{ repeated_without_harm = { topic = "safe", at_least = 1 } }"#;
         let harm = r#"{ repeated_without_harm = { topic = "t", at_least = 1 } }"#;
-        let none = "0 of 1 batch retried without creating a duplicate.";
+        let none = "No batch has been retried without creating a duplicate yet.";
         check(
             &steps,
             &[
-                row(twice, "0 of 1 record duplicated.", "done"),
+                row(twice, "No record has been duplicated yet.", "done"),
                 row(once, none, "done"),
                 row(harm, none, "t contains 1 duplicate record."),
             ],

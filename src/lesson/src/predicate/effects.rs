@@ -129,7 +129,7 @@ impl Facts<'_> {
             return Verdict::Missing(msg!(goal_orders_produced, count = all.len() as u64, wanted = at_least));
         }
         let missing = all.iter().filter(|place| !booked.contains(place)).count();
-        done_if(missing == 0, || msg!(goal_orders_unbooked, missing, total = all.len()))
+        done_if(missing == 0, || msg!(goal_orders_unbooked, missing))
     }
 
     /// The group's committed offset for a partition, or 0 before its first commit.
@@ -197,7 +197,10 @@ mod tests {
             &[&START[..], &steps].concat(),
             &rows(&[
                 ("{ all_booked = { topic = \"orders\", at_least = 3 } }", "done"),
-                ("{ all_booked = { topic = \"orders\", at_least = 4 } }", "3 of 4 orders produced."),
+                (
+                    "{ all_booked = { topic = \"orders\", at_least = 4 } }",
+                    "3 orders have been produced, and this step needs 4.",
+                ),
                 ("{ booked_twice = { at_least = 1 } }", "done"),
                 ("{ repeats_ignored = { at_least = 1 } }", "1 record was written to the ledger more than once."),
                 (
@@ -218,8 +221,8 @@ mod tests {
         check(
             &[&START[..], &steps].concat(),
             &rows(&[
-                ("{ all_booked = { topic = \"orders\", at_least = 3 } }", "Orders not in the ledger yet: 2 of 3."),
-                ("{ booked_twice = { at_least = 1 } }", "0 of 1 record written to the ledger more than once."),
+                ("{ all_booked = { topic = \"orders\", at_least = 3 } }", "2 orders have not been processed yet."),
+                ("{ booked_twice = { at_least = 1 } }", "No record has been written to the ledger twice yet."),
                 ("{ never_booked = { topic = \"orders\", group = \"billing\" } }", "done"),
                 (
                     "{ never_booked = { topic = \"orders\", group = \"billing\", passed = true } }",
@@ -240,7 +243,7 @@ mod tests {
             &[&START[..], &steps].concat(),
             &rows(&[
                 ("{ repeats_ignored = { at_least = 3 } }", "done"),
-                ("{ booked_twice = { at_least = 1 } }", "0 of 1 record written to the ledger more than once."),
+                ("{ booked_twice = { at_least = 1 } }", "No record has been written to the ledger twice yet."),
             ]),
         );
     }

@@ -283,7 +283,7 @@ mod tests {
                 ),
                 row(
                     r#"{ acknowledged_lost = { topic = "t", at_least = 1 } }"#,
-                    "0 of 1 acknowledged record lost.",
+                    "No acknowledged record has been lost yet.",
                     "done",
                 ),
                 row(

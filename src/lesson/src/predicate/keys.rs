@@ -127,13 +127,13 @@ mod tests {
                 ),
                 row(
                     r#"{ partitions_predicted = { topic = "t", at_least = 2 } }"#,
-                    "0 of 2 keys predicted correctly, 0 incorrectly.",
-                    "1 of 2 keys predicted correctly, 1 incorrectly.",
+                    "You have not predicted the partition of a key correctly yet.",
+                    "You have predicted the partition of 1 key correctly, and this step needs 2. 1 prediction was wrong.",
                 ),
                 row(
                     r#"{ keyless_in_partitions = { topic = "t", at_least = 1 } }"#,
-                    "Partitions that have records without a key: 0 of 1.",
-                    "Partitions that have records without a key: 0 of 1.",
+                    "No record without a key has been produced yet.",
+                    "No record without a key has been produced yet.",
                 ),
             ],
         );

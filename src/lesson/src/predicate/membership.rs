@@ -294,7 +294,7 @@ mod tests {
                 row(
                     r#"{ idle_member = { group = "g", members = 3 } }"#,
                     "Group g does not exist.",
-                    "Group g has 2 of 3 members.",
+                    "Group g has 2 members, and this step needs 3.",
                 ),
                 row(
                     r#"{ idle_member = { group = "g", members = 2 } }"#,

@@ -299,9 +299,10 @@ fn done_if(done: bool, missing: impl FnOnce() -> String) -> Verdict {
     if done { Verdict::Done } else { Verdict::Missing(missing()) }
 }
 
-/// Formats numbers as Kafka's tools do: `1,2,3`.
+/// Formats numbers as Kafka's tools do: `1,2,3`. An empty list is described in a word.
 fn comma_separated<'a>(numbers: impl IntoIterator<Item = &'a i32>) -> String {
-    numbers.into_iter().map(i32::to_string).collect::<Vec<_>>().join(",")
+    let list = numbers.into_iter().map(i32::to_string).reduce(|all, next| format!("{all},{next}"));
+    list.unwrap_or_else(|| msg!(measure_empty).to_owned())
 }
 
 #[cfg(test)]

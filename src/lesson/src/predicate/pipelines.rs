@@ -190,7 +190,7 @@ impl Facts<'_> {
         reads.for_each(|one| *read.entry(one.pid).or_default() += 1);
         let late = self.activity.commands().iter().filter(|command| command.at > last);
         let whole = late.filter(|command| read.get(&command.pid) == Some(&written)).count() as u64;
-        done_if(whole >= u64::from(readers), || msg!(goal_read_whole, count = whole, wanted = readers, written))
+        done_if(whole >= u64::from(readers), || msg!(goal_read_whole, count = whole, wanted = readers))
     }
 
     fn booked_or_dead_lettered(&self, topic: &str, dead_letters: &str) -> Verdict {
@@ -241,7 +241,7 @@ mod tests {
                 row(
                     r#"{ indexed = { topic = "tweets", index = "more", at_least = 20 } }"#,
                     "Topic tweets does not exist yet.",
-                    "Posts missing from index more: 0 of 20. Duplicates: 20.",
+                    "Index more has more than one document for 20 of the 20 posts.",
                 ),
                 row(
                     r#"{ indexed_twice = { index = "posts" } }"#,
@@ -251,8 +251,8 @@ mod tests {
                 row(r#"{ indexed_twice = { index = "more" } }"#, "Index more contains no duplicate posts yet.", "done"),
                 row(
                     r#"{ read_whole = { topic = "tweets", at_least = 20, readers = 5 } }"#,
-                    "0 of 20 records produced.",
-                    "4 of 5 consumers started after the last record and read the whole topic (records: 20).",
+                    "No record has been produced yet.",
+                    "4 consumers that started after the last record have read the whole topic, and this step needs 5.",
                 ),
                 row(
                     r#"{ restarted_after_kill = { program = "tweet-indexer" } }"#,
@@ -276,7 +276,7 @@ mod tests {
                 row(r#"{ counts_right = { from = "tweets", to = "right", at_least = 20 } }"#, "done"),
                 row(
                     r#"{ counts_right = { from = "tweets", to = "right", at_least = 21 } }"#,
-                    "20 of 21 records produced.",
+                    "20 records have been produced, and this step needs 21.",
                 ),
             ],
         );

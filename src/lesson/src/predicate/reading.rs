@@ -276,11 +276,11 @@ mod tests {
                 row(
                     r#"{ key_read_in_order = { topic = "t", at_least = 3 } }"#,
                     "No consumer has read records from two partitions of t yet.",
-                    "2 of 3 records with the same key read in order.",
+                    "2 records of the same key have been read in order, and this step needs 3.",
                 ),
                 row(
                     r#"{ same_offset_read = { topic = "t", offset = 1, partitions = 2 } }"#,
-                    "Offset 1 has been read from 0 of 2 partitions.",
+                    "No consumer has read offset 1 yet.",
                     "done",
                 ),
             ],

@@ -74,7 +74,7 @@ impl RecordPredicate {
             RecordPredicate::RecordsWritten { topic, at_least } => {
                 let written = facts.written(topic, Time::ZERO);
                 done_if(written >= u64::from(*at_least), || {
-                    msg!(goal_records_acknowledged, count = written, wanted = at_least)
+                    msg!(goal_records_acknowledged, topic, count = written, wanted = at_least)
                 })
             }
             RecordPredicate::KeyWritten { topic, key, at_least } => {
@@ -138,7 +138,9 @@ impl Facts<'_> {
         if lost > 0 {
             return Verdict::Missing(msg!(goal_records_lost, count = lost, topic));
         }
-        done_if(written >= u64::from(at_least), || msg!(goal_records_acknowledged, count = written, wanted = at_least))
+        done_if(written >= u64::from(at_least), || {
+            msg!(goal_records_acknowledged, topic, count = written, wanted = at_least)
+        })
     }
 }
 
@@ -155,7 +157,7 @@ mod tests {
             "[1] kafka-topics.sh --bootstrap-server localhost:9092 --delete --topic t",
             create,
         ];
-        let missing = "0 of 2 records acknowledged.";
+        let missing = "No record has been written to t yet.";
         let when = r#"{ nothing_lost = { topic = "t", at_least = 2 } }"#;
         check(&steps, &[Row { when, before: missing, after: missing }]);
     }
@@ -173,23 +175,31 @@ mod tests {
         check(
             &steps,
             &[
-                row(r#"{ records_written = { topic = "t", at_least = 2 } }"#, "0 of 2 records acknowledged.", "done"),
+                row(
+                    r#"{ records_written = { topic = "t", at_least = 2 } }"#,
+                    "No record has been written to t yet.",
+                    "done",
+                ),
                 row(
                     r#"{ records_read = { topic = "t", at_least = 2 } }"#,
-                    "0 of 2 records read by one consumer.",
+                    "No consumer has read a record yet.",
                     "done",
                 ),
                 row(
                     r#"{ records_read = { topic = "t", at_least = 3 } }"#,
-                    "0 of 3 records read by one consumer.",
-                    "2 of 3 records read by one consumer.",
+                    "No consumer has read a record yet.",
+                    "One consumer has read 2 records, and this step needs 3.",
                 ),
                 row(
                     r#"{ records_on_every_partition = { topic = "t", partitions = 3 } }"#,
                     "Topic t does not exist yet.",
                     "t has 2 partitions; it needs at least 3.",
                 ),
-                row(r#"{ nothing_lost = { topic = "t", at_least = 2 } }"#, "0 of 2 records acknowledged.", "done"),
+                row(
+                    r#"{ nothing_lost = { topic = "t", at_least = 2 } }"#,
+                    "No record has been written to t yet.",
+                    "done",
+                ),
             ],
         );
     }

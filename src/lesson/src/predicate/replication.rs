@@ -380,8 +380,8 @@ mod tests {
                 ),
                 row(
                     r#"{ records_written = { topic = "t", at_least = 3 } }"#,
-                    "0 of 3 records acknowledged.",
-                    "2 of 3 records acknowledged.",
+                    "No record has been written to t yet.",
+                    "2 records have been written to t, and this step needs 3.",
                 ),
             ],
         );
@@ -436,7 +436,7 @@ mod tests {
                 ),
                 row(
                     r#"{ written_while_follower_out = { topic = "t", at_least = 1 } }"#,
-                    "0 of 1 record acknowledged while a running follower was out of the ISR.",
+                    "No record has been acknowledged while a running follower was out of the ISR.",
                     "done",
                 ),
                 row(

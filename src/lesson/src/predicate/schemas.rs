@@ -254,7 +254,7 @@ mod tests {
                     "The registry has accepted a schema with the field a, as version 1 of R.",
                 ),
                 row(r#"{ subject_enforced = { topic = "t" } }"#, "done"),
-                row(r#"{ avro_charged = { topic = "t" } }"#, "Order 1, at offset 0 of t, is not in the ledger."),
+                row(r#"{ avro_charged = { topic = "t" } }"#, "Order 1, at offset 0 of t, has not been charged."),
                 row(r#"["subject t = R", "compatibility t = BACKWARD", "unframed_offset t = 1"]"#, "done"),
                 Row {
                     when: r#"{ consumer_failed = { topic = "t", error = "magic byte" } }"#,

@@ -210,7 +210,7 @@ mod tests {
                 row(
                     r#"{ segments_on_disk = { topic = "t", at_least = 3 } }"#,
                     "Topic t does not exist yet.",
-                    "2 of 3 segments in the log of t.",
+                    "The log of t has 2 segments, and this step needs 3.",
                 ),
                 row(
                     r#"{ segment_dumped = { topic = "t", file = "log" } }"#,
@@ -230,7 +230,7 @@ mod tests {
                 row(
                     r#"{ compacted = { topic = "t", at_least = 1 } }"#,
                     "Topic t does not exist yet.",
-                    "0 of 1 record removed by compaction.",
+                    "Compaction has not removed any record yet.",
                 ),
             ],
         );

@@ -136,7 +136,7 @@ mod tests {
             &[
                 row(
                     r#"{ partition_shared = { topic = "t", members = 2 } }"#,
-                    "0 of 2 share group members received records from the same partition of t.",
+                    "No member of a share group has received a record of t yet.",
                     "done",
                 ),
                 row(
@@ -146,8 +146,8 @@ mod tests {
                 ),
                 row(
                     r#"{ given_up = { topic = "t", deliveries = 5 } }"#,
-                    "0 of 5 delivery attempts for a record of t that is released every time.",
-                    "2 of 5 delivery attempts for a record of t that is released every time.",
+                    "No record of t has been delivered and released yet.",
+                    "A record of t has been delivered and released 2 times, and this step needs 5.",
                 ),
                 row(
                     r#"{ record_rejected = { topic = "t" } }"#,

@@ -167,7 +167,7 @@ mod tests {
             &[
                 row(
                     "{ made_by_writing = { at_least = 1 } }",
-                    "0 of 1 topic created automatically by a producer.",
+                    "No producer has created a topic automatically yet.",
                     "done",
                 ),
                 row(

@@ -250,7 +250,7 @@ mod tests {
         let once = row(
             r#"{ copied_once = { from = "t", to = "t", at_least = 4 } }"#,
             "Topic t does not exist yet.",
-            "2 of 4 records written to t.",
+            "2 records have been written to t, and this step needs 4.",
         );
         let hangs = row(r#"{ nothing_hangs = { topic = "t" } }"#, "Topic t does not exist yet.", "done");
         check(&ended, &[aborted, skipped, once, hangs]);

@@ -55,7 +55,10 @@ pub(crate) fn refusal(lab: &Lab, run: &ProgramRun) -> Option<String> {
 
 /// The sentence for a property that does not have the value that a task needs.
 pub(crate) fn difference(property: &str, actual: &str, wanted: &str) -> String {
-    msg!(security_differs, property, actual, wanted)
+    match actual == NONE && !["refused", "denied"].contains(&property) {
+        true => msg!(security_absent, property, wanted),
+        false => msg!(security_differs, property, actual, wanted),
+    }
 }
 
 fn attempts<'a>(lab: &'a Lab, run: &ProgramRun) -> impl Iterator<Item = &'a Attempt> + use<'a> {

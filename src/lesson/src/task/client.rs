@@ -169,10 +169,17 @@ impl ClientRequirement {
         match (property.starts_with("--"), &*actual, &*wanted) {
             _ if checks::PROPERTIES.contains(&&**property) => checks::difference(property, &actual, &wanted),
             (true, NONE, "true") => msg!(client_needs_option, option = property),
+            (true, NONE, _) if !comparison.names_values() => msg!(client_needs_option, option = property),
             (true, NONE, _) => msg!(client_needs_value, option = property, wanted),
             (true, _, NONE) => msg!(client_extra_option, option = property),
             (true, ..) => msg!(client_option_differs, option = property, actual, wanted),
-            (_, NONE, _) if self.role == Role::Application => msg!(client_keeps_default, property, wanted),
+            (_, NONE, _) if !comparison.names_values() && !Program::is_behavior(property) => {
+                msg!(client_needs_setting, role, property)
+            }
+            _ if property == "name" && !comparison.names_values() => msg!(client_other_program, actual),
+            (_, NONE, _) if self.role == Role::Application && !Program::is_behavior(property) => {
+                msg!(client_keeps_default, property, wanted)
+            }
             _ => msg!(client_differs, role, property, actual, wanted),
         }
     }

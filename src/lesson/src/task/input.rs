@@ -9,6 +9,7 @@ use super::{
 };
 use ottla_lab::{Action, ActionId, Lab, ProgramRun};
 use ottla_view::{Mistake, TaskStatus};
+use ottla_world::Pid;
 
 /// How long the program must survive the line: a producer exits on a line that it cannot parse.
 const SETTLE_MS: u64 = 50;
@@ -42,10 +43,11 @@ impl InputRequirement {
         });
         let (programs, others): (Vec<_>, Vec<_>) = programs.partition(|program| self.fits(lab, program));
         let (mut status, mut last) = (TaskStatus::default(), ActionId::default());
+        let own_runs = runs_of_step(attempts, &programs);
         for program in &programs {
-            let is_open = |record: &Record| {
-                record.id > attempts.after.max(attempts.opened) && !attempts.claimed.contains(&record.id)
-            };
+            let is_own = own_runs.contains(&program.run.pid);
+            let from = if is_own { attempts.after } else { attempts.after.max(attempts.opened) };
+            let is_open = |record: &Record| record.id > from && !attempts.claimed.contains(&record.id);
             for record in records(lab, program).into_iter().filter(is_open) {
                 let mistake = failure(lab, program.run).filter(|_| !record.is_read).or_else(|| self.compare(&record));
                 if record.is_read && mistake.is_none() {
@@ -98,6 +100,20 @@ impl InputRequirement {
             _ => (self.is_exact && record.value.trim() != value).then_some(Mistake::WrongRecord),
         }
     }
+}
+
+/// The producers whose records count even if they were sent before the step opened: the one that completed a task of this
+/// step, and once the step's goals are reached, any that started after the previous step's tasks. A step that starts no
+/// producer has none, because it asks for one more record from an earlier producer.
+fn runs_of_step(attempts: Attempts<'_>, fitting: &[Program<'_>]) -> Vec<Pid> {
+    let runs = attempts.actions().filter_map(|(id, action)| match action {
+        Action::Program(run) if fitting.iter().any(|one| one.run.pid == run.pid) => {
+            Some((run.pid, attempts.claimed.contains(&id)))
+        }
+        _ => None,
+    });
+    let takes_all = attempts.has_reached_goals && runs.clone().any(|(_, is_claimed)| is_claimed);
+    runs.filter(|(_, is_claimed)| *is_claimed || takes_all).map(|(pid, _)| pid).collect()
 }
 
 /// A record that the learner gave to a producer.

@@ -3,6 +3,8 @@
 //! A task is a `:::run` or `:::find` block, or one line of a `:::type` block. It is judged by the effect that its
 //! `:::check` block names. Without one, requirements are derived from its command. `:::edit` and `:::test` blocks are tasks too.
 
+#[cfg(test)]
+mod ahead_tests;
 mod arguments;
 mod client;
 mod code;
@@ -71,6 +73,8 @@ pub(crate) struct Attempts<'a> {
     pub(crate) after: ActionId,
     /// Where the task's step was opened. Of what came before, only lasting effects count, and no mistakes.
     pub(crate) opened: ActionId,
+    /// Whether the step has goals, and all are reached. Producers that ran before it opened have then done its work.
+    pub(crate) has_reached_goals: bool,
     pub(crate) code: &'a CodeState,
 }
 
@@ -155,6 +159,11 @@ impl Task {
     /// Whether it asks for a state of the cluster.
     pub(crate) fn is_change(&self) -> bool {
         self.effect.as_ref().is_some_and(|effect| effect.state.is_some())
+    }
+
+    /// Whether it only asks for a producer to be there, for the lines that follow.
+    fn starts_producer(&self) -> bool {
+        self.client().is_some_and(|client| client.role == Role::Producer && !client.has_result())
     }
 
     /// Whether it means the same if it is done before `earlier`.

@@ -92,6 +92,11 @@ impl<'a> Program<'a> {
             || is_setting(ConfigKind::Consumer)
     }
 
+    /// Whether a property describes what a program did, and is not one of its settings.
+    pub(super) fn is_behavior(name: &str) -> bool {
+        name == "class" || PROPERTIES.contains(&name)
+    }
+
     pub(super) fn name(&self) -> &'a str {
         ottla_prose::tool(&self.run.command)
     }

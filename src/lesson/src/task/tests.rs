@@ -416,3 +416,16 @@ fn a_client_that_keeps_running_without_the_tasks_state_gets_feedback() {
     walker.pass(60_000);
     assert!(matches!(walker.status().task.unwrap().mistake, Some(Mistake::Differs(_))));
 }
+
+#[test]
+fn a_window_that_only_dropped_a_record_has_no_result() {
+    let lesson = lesson("streams-windows");
+    let mut walker = at_task(&lesson, "downtown:20");
+    for line in ["downtown:200", "downtown:20"] {
+        walker.take(&Step::Type(1, line.to_owned()));
+        walker.pass(4000);
+    }
+    let mistake = walker.status().task.unwrap().mistake;
+    let expected = "The key downtown has no record in a window that starts at 20. ";
+    assert!(matches!(&mistake, Some(Mistake::Differs(text)) if text.starts_with(expected)), "{mistake:?}");
+}

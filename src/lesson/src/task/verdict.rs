@@ -13,6 +13,10 @@ const MAX_SHOWN_CHARS: usize = 300;
 
 impl Task {
     pub(crate) fn judge(&self, attempts: Attempts<'_>) -> Judgement {
+        let attempts = match attempts.has_reached_goals && self.starts_producer() {
+            true => Attempts { opened: attempts.after, ..attempts },
+            false => attempts,
+        };
         let judgement = match (self.result_of_records(), &self.effect) {
             (Some(result), _) => self.judge_result(result, attempts),
             (_, Some(effect)) => effect.judge(attempts),
@@ -45,8 +49,10 @@ impl Task {
             return met;
         }
         let is_new = attempts.actions().any(|(id, _)| id == met.action);
+        // Another task may have the same command, and what was typed for that one is no evidence.
+        let earlier = attempts.claimed.iter().copied().filter(|id| *id < met.action).fold(attempts.after, Ord::max);
         met.text = match command_behind(lab, met.action).filter(|_| is_new) {
-            Some(line) if self.text.contains(line.trim()) && self.was_typed(lab, attempts.after) => None,
+            Some(line) if self.text.contains(line.trim()) && self.was_typed(lab, earlier) => None,
             line => Some(line.unwrap_or_default().chars().take(MAX_SHOWN_CHARS).collect()),
         };
         let run = attempts.unclaimed_programs().find(|(id, _)| *id == met.action);
