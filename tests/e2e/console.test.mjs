@@ -93,3 +93,23 @@ test('a broker setting that needs a restart shows its value', async (t) => {
   await consoleOf(page).locator('.panels tbody :is(a, button)').first().click();
   assert.equal(await consoleOf(page).locator('[data-name="node.id"] .config-value').innerText(), '1');
 });
+
+test('with Connect and a registry, the sections and the search box fit one row of a laptop\'s console', async (t) => {
+  const { page, errors } = await open(t, { path: '#/console', viewport: { width: 1366, height: 650 } });
+  await shows(page, 'The cluster is healthy');
+  await type(page, 1, 'schema-registry-start -daemon config/schema-registry.properties; connect-distributed.sh -daemon config/connect-distributed.properties');
+  for (const name of ['Connectors', 'Schemas']) await button(page, name).waitFor();
+  for (const width of [918, 760, 620]) {
+    const found = await page.locator('ottla-console').evaluate((host, size) => {
+      for (const [name, value] of Object.entries({ flex: 'none', width: `${size}px`, '--nav-inset': 'initial' })) host.style.setProperty(name, value);
+      const nav = host.querySelector('.console-host').shadowRoot.querySelector('nav');
+      const [sections, search] = nav.children;
+      return {
+        rows: new Set([...sections.children].map((section) => section.offsetTop)).size,
+        isCut: [nav, sections].some((node) => node.scrollWidth > node.clientWidth) || search.offsetWidth < 100,
+      };
+    }, width);
+    assert.deepEqual(found, { rows: width < 740 ? 2 : 1, isCut: false }, `${width} px`);
+  }
+  assert.deepEqual(errors, []);
+});

@@ -100,6 +100,11 @@ test('a subject shows its versions and a rejection, and a record its bytes', asy
   await shows(page, '.scene-list', /plain/);
   await press(page, 'plain');
   await shows(page, '.wire-records li', /^Offset 0 1\|Offset 1 2 Group billing resumes here$/);
+
+  await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic split --partitions 3; for p in 2 0; do echo x | kcat -P -b localhost:9092 -t split -p $p; done`);
+  await shows(page, '.scene-list', /split/);
+  await press(page, 'split');
+  await shows(page, '.wire-records li', /^Partition 2 · offset 0 x\|Partition 0 · offset 0 x$/);
   assert.deepEqual(errors, []);
 });
 

@@ -269,6 +269,7 @@ export type Variables = {
   'wire-no-records': never;
   'wire-null': never;
   'wire-offset': 'offset';
+  'wire-partition-offset': 'offset' | 'partition';
   'wire-payload': never;
   'wire-position': 'count' | 'offset' | 'partition';
   'wire-rest': never;

@@ -70,11 +70,13 @@ function split(record) {
  * @param {string} topic
  */
 function textRecords({ snapshot }, topic) {
-  const cells = snapshot.logs.filter((log) => log.topic === topic).flatMap(({ partition, cells }) => cells.map((cell) => ({ ...cell, partition })));
+  const logs = snapshot.logs.filter((log) => log.topic === topic);
+  const label = logs.some(({ partition }) => partition > 0) ? 'wire-partition-offset' : 'wire-offset';
+  const cells = logs.flatMap(({ partition, cells }) => cells.map((cell) => ({ ...cell, partition })));
   if (cells.length === 0) return h('p', {}, t('wire-no-records'));
   return h('ol', { class: 'wire-records' }, cells.sort((a, b) => a.timestamp_ms - b.timestamp_ms).slice(-MAX_TEXT_RECORDS).map(({ partition, offset, value, value_bytes: size }) =>
     h('li', { 'data-place': places(`record:${topic}-${partition}@${offset}`) },
-      h('small', {}, t('wire-offset', { offset: String(offset) })),
+      h('small', {}, t(label, { partition: String(partition), offset: String(offset) })),
       h('code', {}, value?.replace(/\p{Cc}/gu, '·') ?? 'null', new TextEncoder().encode(value ?? '').length < size && '…'),
       snapshot.committed.filter((row) => row[1] === topic && row[2] === partition && row[3] === offset)
         .map(([group]) => h('small', { class: 'one-line is-next', title: group }, t('wire-committed', { group }))))));

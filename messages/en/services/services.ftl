@@ -202,6 +202,7 @@ wire-position = partition { $partition } · offset { $offset } · { $count ->
 }
 wire-another = Another record
 wire-offset = Offset { $offset }
+wire-partition-offset = Partition { $partition } · offset { $offset }
 wire-committed = Group { $group } resumes here
 wire-no-records = The topic has no records.
 wire-magic-byte = Magic byte
