@@ -12,11 +12,6 @@ resume-restart-lesson = Restart the lesson
 outdated-lab = This lesson has changed since your lab was saved, so your work in this lab is no longer checked. Starting the new version keeps your results, and archives this lab with its files under Settings.
 outdated-start = Start the new version
 
-## Leaving a branch
-
-fork-ahead = You have completed steps in this run. Your earlier run is still at step { $step }, and going back returns you there. This run stays in the list of runs.
-fork-go-back = Go back anyway
-
 ## Opening a link
 
 link-loading = Loading run…

@@ -1,4 +1,4 @@
-//! The notice that offers to return from a new branch, and warns when returning would undo steps.
+//! The notice that offers to return from a new branch, until returning would undo steps.
 
 use super::{State, notices::PageNotice};
 
@@ -17,15 +17,14 @@ impl State {
         self.notices.tell(notice);
     }
 
-    /// Replaces that notice with a warning once the learner is further in the branch than in the run they left.
+    /// Removes that notice once the learner is further in the branch than in the run they left, which stays in the list of runs.
     pub(super) fn watch_fork(&mut self) {
         if self.line.visit.is_some() {
             return;
         }
         self.fork.step = self.step();
-        let offers_way_back = self.notices.all().contains(&PageNotice::SecondRun);
-        if offers_way_back && self.fork.step > self.fork.left_step {
-            self.notices.tell(PageNotice::AheadOfLeftRun { left_step: self.fork.left_step });
+        if self.fork.step > self.fork.left_step {
+            self.notices.dismiss(&PageNotice::SecondRun);
         }
     }
 }

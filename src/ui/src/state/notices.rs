@@ -34,11 +34,6 @@ pub enum PageNotice {
     Newer,
     /// An input in the history started a new run.
     SecondRun,
-    /// The learner is further in a new branch than in the run they left.
-    AheadOfLeftRun {
-        /// The open step of that run, from 0.
-        left_step: usize,
-    },
     /// The learner is continuing a shared run.
     Theirs,
 }
@@ -58,7 +53,6 @@ impl PageNotice {
     fn scope(&self) -> Scope {
         match self {
             Self::SecondRun
-            | Self::AheadOfLeftRun { .. }
             | Self::RecoveredLesson(_)
             | Self::Engine(Notice::Recovered { .. } | Notice::OtherVersion(_) | Notice::Astray) => Scope::Run,
             Self::Theirs
@@ -87,14 +81,12 @@ impl PageNotice {
     /// Whether two notices are of the same kind, so that one replaces the other.
     fn is_like(&self, other: &Self) -> bool {
         let storage = |page_notice: &Self| matches!(page_notice, Self::Engine(Notice::SecondTab) | Self::TakenAway);
-        let fork = |page_notice: &Self| matches!(page_notice, Self::SecondRun | Self::AheadOfLeftRun { .. });
         std::mem::discriminant(self) == std::mem::discriminant(other)
             && match (self, other) {
                 (Self::Engine(one), Self::Engine(two)) => std::mem::discriminant(one) == std::mem::discriminant(two),
                 _ => true,
             }
             || (storage(self) && storage(other))
-            || (fork(self) && fork(other))
     }
 }
 

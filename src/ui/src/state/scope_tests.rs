@@ -85,13 +85,13 @@ fn notices_about_a_lab_outlive_a_branch_but_not_the_lab() {
 }
 
 #[test]
-fn the_way_back_from_a_branch_warns_once_it_would_undo_steps() {
+fn the_way_back_from_a_branch_is_withdrawn_once_it_would_undo_steps() {
     let mut state = lesson();
     state.apply(Action::Step(1));
     branch(&mut state);
     assert_eq!(state.notices.all(), [PageNotice::SecondRun]);
     state.apply(Action::Step(2));
-    assert_eq!(state.notices.all(), [PageNotice::AheadOfLeftRun { left_step: 1 }]);
+    assert_eq!(state.notices.all(), []);
     branch(&mut state);
     assert_eq!(state.notices.all(), [PageNotice::SecondRun], "the way back now leads to this step");
 }

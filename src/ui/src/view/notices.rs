@@ -97,10 +97,6 @@ fn parts(page_notice: &PageNotice) -> (String, Option<Help>) {
             (recovered(*reason), Some((msg!(resume_restart_lesson), || Action::Again)))
         }
         PageNotice::OutdatedLab => (msg!(outdated_lab).into(), Some((msg!(outdated_start), || Action::Reset))),
-        PageNotice::AheadOfLeftRun { left_step } => (
-            msg!(fork_ahead, step = left_step + 1),
-            Some((msg!(fork_go_back), || Action::Travel(TimelineAction::Left))),
-        ),
         PageNotice::Newer => (words::NEWER.into(), Some((words::RELOAD, || Action::Renew))),
         PageNotice::SecondRun => {
             (words::SECOND_RUN.into(), Some((words::FIRST_RUN, || Action::Travel(TimelineAction::Left))))
