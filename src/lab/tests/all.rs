@@ -53,6 +53,8 @@ mod server_properties;
 mod service_views;
 #[path = "share_groups.rs"]
 mod share_groups;
+#[path = "starts.rs"]
+mod starts;
 #[path = "streams.rs"]
 mod streams;
 #[path = "streams_runtime/main.rs"]

@@ -179,6 +179,8 @@ pub enum Action {
     Console(super::console::ConsoleAction),
     /// Acts on the open challenge.
     Challenge(super::challenge::ChallengeAction),
+    /// Selects or starts one of the sandbox's starting points.
+    Start(super::starts::StartAction),
     /// Requests a hint for a goal.
     Hint(String),
     /// Sets whether letter keys act as page shortcuts instead of going to the terminal.

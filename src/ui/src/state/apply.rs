@@ -34,6 +34,7 @@ impl State {
         }
         let mut effects: Vec<Effect> = self.leave_editor(&action).into_iter().collect();
         effects.extend(self.change(action));
+        effects.extend(self.continue_start(&effects));
         effects.extend(self.branch_on_input(&effects));
         self.watch_report(&effects);
         self.watch_fork();
@@ -84,6 +85,7 @@ impl State {
             | Action::Runs
             | Action::Events => self.panes(action),
             Action::Make(spec) => self.submit_cluster(spec),
+            Action::Start(action) => self.start_action(action),
             Action::Files(action) => self.file_action(action),
             Action::Dialog(dialog) => self.turn_to(dialog),
             Action::Inspect(_) | Action::OpenLane(_) => self.toggle_details(action),
@@ -140,7 +142,7 @@ impl State {
                 self.wake();
                 self.dialog = None;
                 self.terminals.close();
-                [engine(SessionRequest::Reset)].into_iter().chain(self.clear_answers()).collect()
+                [engine(self.reset_request())].into_iter().chain(self.clear_answers()).collect()
             }
             Action::OpenRun(text) => {
                 self.dialog = None;
@@ -286,6 +288,7 @@ impl State {
         match update {
             TerminalUpdate::Running(running) => self.terminals.run(running),
             TerminalUpdate::Past { terminals, others } => {
+                self.starts.record_output(&terminals);
                 self.terminals.recall(terminals, &past(&others));
             }
             TerminalUpdate::Output(chunks) => self.terminals.print(chunks),
@@ -443,6 +446,7 @@ impl State {
         self.clear_lab_state();
         self.trail = Default::default();
         let link = self.link_opens();
+        self.open_starts(restored);
         // A new lab starts at its own speed, so none needs to be restored.
         drop(self.reset_event_times());
         let begun = self.handle_lab_opened(restored);

@@ -89,13 +89,13 @@ impl State {
         }
     }
 
-    /// The scene of the challenge or of the open step.
+    /// The scene of the challenge, of the open step or of the sandbox's starting point.
     pub fn scene(&self) -> Option<&Scene> {
         // The lesson's scenes may not include the topics of an outdated lab.
         if self.is_outdated {
             return None;
         }
-        self.brief().map(|brief| &brief.scene).or_else(|| self.steps.scene(self.step()))
+        self.brief().map(|brief| &brief.scene).or_else(|| self.steps.scene(self.step())).or_else(|| self.start_scene())
     }
 
     /// Whether what-if runs are offered.

@@ -21,6 +21,7 @@ mod scope;
 pub mod settings;
 pub mod share;
 mod space;
+pub mod starts;
 mod steps;
 mod temporary_progress;
 pub mod terminal;
@@ -243,6 +244,8 @@ pub struct State {
     pub is_concealed: bool,
     /// The New cluster form.
     pub new_cluster: new_cluster::NewCluster,
+    /// The sandbox's starting points.
+    starts: starts::Starts,
 }
 
 impl State {
@@ -298,6 +301,7 @@ impl State {
             challenge: challenge::ChallengeState::default(),
             is_concealed: false,
             new_cluster: new_cluster::NewCluster::default(),
+            starts: starts::Starts::default(),
         }
     }
 }

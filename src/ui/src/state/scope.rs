@@ -14,6 +14,7 @@ impl State {
         (self.looked, self.script, self.sharing) = Default::default();
         self.dialog.take_if(|dialog| matches!(dialog, Dialog::Xray | Dialog::Script | Dialog::Share));
         self.asked = None;
+        self.starts.next = None;
         self.said.clear();
         self.missed.clear();
         (self.status, self.requested_step) = Default::default();

@@ -15,6 +15,7 @@ mod rewind_banner;
 mod runs;
 mod share;
 mod stage;
+mod starts;
 mod terminal;
 mod timeline;
 mod what_if;

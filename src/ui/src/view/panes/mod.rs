@@ -63,6 +63,10 @@ pub fn panes(state: &State, act: &Callback<Action>) -> Html {
             else if let Some(pane) = challenge_pane(state) { { pane } }
             else { <LessonPane lesson={state.lesson.clone()} status={state.status.clone()} blocks={state.blocks.clone()} has_no_text={state.has_no_text} steps={state.steps.clone()} all_steps={state.all_steps} can_go_back={!state.is_theirs()} missed={state.missed.clone()} goals={state.goals.clone()} said={state.said.clone()}
                 progress={state.course_seen().clone()} commands={state.commands.clone()} new_cluster={state.new_cluster.clone()} waits={state.clock.waits} full={layout.full == Some(Pane::Lesson)} /> }
+            if let Some(point) = state.starting_point() {
+                <div class="starts-dock">{ super::starts::start_ideas(state) } if state.offers_starts() { <button type="button" class="button" onclick={act.reform(|_| Action::Start(crate::state::starts::StartAction::Run))}>{ super::starts::start_label(point) }</button> }</div>
+            }
+            if state.offers_starts() && state.console_moment().is_none() && !state.shows_code() && !layout.everything { { super::starts::start_cards(state, act) } }
             { separator_bar(Separator::Lesson, layout.percent(Separator::Lesson), act) }
             if state.engine == Engine::Stopped {
                 { safe_start(&state.crash, &state.labs, act) }
