@@ -85,3 +85,18 @@ test('a warning in a terminal has its cause, by keyboard too', async (t) => {
   await page.getByRole('complementary', { name: /^Why / }).waitFor();
   assert.deepEqual(errors, []);
 });
+
+test('a warning without a known cause does not offer Why', async (t) => {
+  const { page, errors } = await open(t, { path: '#/sandbox' });
+  await hasBrokers(page);
+  await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic tips --replica-assignment 2`);
+  await sees(page, 1, 'Created topic tips.');
+  await type(page, 1, 'kafka-topics.sh --bootstrap-server localhost:1234 --list');
+  await sees(page, 1, 'could not be established');
+  await type(page, 2, 'fault kill 1; kafka-topics.sh --bootstrap-server localhost:9092 --list');
+  const why = (terminal) => page.getByRole('log', { name: `Terminal ${terminal} output` }).getByRole('button', { name: 'Why?' });
+  // The later warning has its answer, so the earlier one has been checked too.
+  await why(2).first().waitFor();
+  assert.equal(await why(1).count(), 0);
+  assert.deepEqual(errors, []);
+});

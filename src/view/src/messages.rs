@@ -13,6 +13,7 @@ mod lesson;
 mod notice;
 mod session;
 mod terminal;
+mod why;
 mod worker;
 
 #[allow(deprecated)]
@@ -30,6 +31,7 @@ pub use lesson::{GoalRow, LessonRequest, LessonUpdate};
 pub use notice::{Notice, RecoveryReason};
 pub use session::{ClusterSpec, CommandName, LabsRequest, SavedLab, SessionRequest, SessionUpdate};
 pub use terminal::{InputRequest, LeaderChange, TerminalUpdate};
+pub use why::{WhyRequest, WhyUpdate};
 pub use worker::{DiagramUpdate, RevisionUpdate, WorkerRequest, WorkerUpdate};
 
 use group::grouped;

@@ -95,6 +95,8 @@ pub enum Action {
     Everything,
     /// Opens or closes the details panel.
     Inspect(Option<Inspected>),
+    /// Reports a problem that could get a "Why?" button.
+    Offer(super::why_offers::OfferAction),
     /// Expands or collapses one partition in a large topic.
     OpenLane(Option<String>),
     /// Shows or hides internal topics.

@@ -38,6 +38,7 @@ impl State {
         effects.extend(self.branch_on_input(&effects));
         self.watch_report(&effects);
         self.watch_fork();
+        effects.extend(self.recheck_offers());
         self.renew_marks();
         effects
     }
@@ -84,6 +85,7 @@ impl State {
             | Action::Internal
             | Action::Runs
             | Action::Events => self.panes(action),
+            Action::Offer(action) => self.offer_action(action),
             Action::Make(spec) => self.submit_cluster(spec),
             Action::Start(action) => self.start_action(action),
             Action::Files(action) => self.file_action(action),
@@ -241,6 +243,7 @@ impl State {
             WorkerUpdate::Files(update) => self.files_update(update),
             WorkerUpdate::Inspect(update) => self.inspect_update(update),
             WorkerUpdate::Revision(crate::protocol::RevisionUpdate::OutdatedLab) => self.handle_outdated_lab(),
+            WorkerUpdate::Why(update) => self.offer_update(&update),
             WorkerUpdate::Challenge(update) => self.challenge_update(update),
             WorkerUpdate::Editor(update) => self.editor_update(update),
             WorkerUpdate::Code(CodeUpdate::TestRun(seed)) => {

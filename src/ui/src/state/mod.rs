@@ -32,6 +32,7 @@ mod variant;
 mod watch;
 pub mod what_if;
 mod why;
+pub mod why_offers;
 pub mod xray;
 
 pub use self::{
@@ -226,6 +227,8 @@ pub struct State {
     pub line: timeline::Timeline,
     /// The step in the run that the open one branched from.
     fork: fork::Fork,
+    /// The problems on the page, and which of them can be explained.
+    pub why_offers: why_offers::WhyOffers,
     /// The what-if run shown beside this one.
     pub what_if: what_if::WhatIf,
     /// The progress shown for the history or for a shared run.
@@ -292,6 +295,7 @@ impl State {
             moments: watch::Moments::default(),
             line: timeline::Timeline::default(),
             fork: fork::Fork::default(),
+            why_offers: why_offers::WhyOffers::default(),
             what_if: what_if::WhatIf::default(),
             trail: temporary_progress::TemporaryProgress::default(),
             asked: None,

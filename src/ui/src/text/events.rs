@@ -59,6 +59,11 @@ pub fn in_words(event: &EventLine, events: &[EventLine], internal: bool) -> Opti
     Some(capitalized(&text))
 }
 
+/// Describes an event in a list that leaves none out. An event without a description is shown as its log message.
+pub fn event_or_log_message(event: &EventLine, events: &[EventLine]) -> String {
+    in_words(event, events, true).unwrap_or_else(|| capitalized(&event.text))
+}
+
 fn events_at(events: &[EventLine], at_us: u64) -> &[EventLine] {
     let from = events.partition_point(|event| event.at_us < at_us);
     let to = events.partition_point(|event| event.at_us <= at_us);
@@ -243,6 +248,15 @@ mod tests {
         let [isr_before, isr] = isr.map(<[i32]>::to_vec);
         let topic = topic.to_owned();
         Change::Partition(PartitionChange { topic, partition: 0, leader_before, leader, epoch: 1, isr_before, isr })
+    }
+
+    #[test]
+    fn a_listed_event_always_has_a_text() {
+        let (text, what) = ("created the log of t-0".to_owned(), EventKind::Other);
+        let mut event = EventLine { id: 0, at_us: 1, node: Some(1), text, what, because: None, interesting: false };
+        assert_eq!(event_or_log_message(&event, &[]), "Created the log of t-0");
+        event.what = EventKind::Started;
+        assert_eq!(Some(event_or_log_message(&event, &[])), in_words(&event, &[], true));
     }
 
     #[test]

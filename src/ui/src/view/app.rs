@@ -19,7 +19,7 @@ use crate::{
     protocol::WorkerRequest,
     state::{
         Dialog, Effect, State, action::Action, files::FileAction, layout::Pane, prediction::PredictionAction,
-        timeline::TimelineAction, what_if::WhatIfAction,
+        timeline::TimelineAction, what_if::WhatIfAction, why_offers::Explained,
     },
     text,
 };
@@ -151,7 +151,7 @@ impl Component for App {
             return super::share::loading_run();
         }
         html! {
-            <ContextProvider<Callback<Action>> context={self.act.clone()}>
+            <ContextProvider<Callback<Action>> context={self.act.clone()}><ContextProvider<Explained> context={state.why_offers.explained.clone()}>
                 if !state.what_if.is_open() { <a class="skip" href="#terminals-pane" onclick={self.act.reform(|event: MouseEvent| {
                     event.prevent_default();
                     Action::Go(Pane::Terminals)
@@ -162,7 +162,7 @@ impl Component for App {
                 { timeline(state, &self.act) }
                 { dialogs(state, &self.act) }
                 if state.page_keys { { page_keys() } }
-            </ContextProvider<Callback<Action>>>
+            </ContextProvider<Explained>></ContextProvider<Callback<Action>>>
         }
     }
 }

@@ -261,7 +261,7 @@ fn EventList(props: &EventListProps) -> Html {
                             <td>{ event.node.map(text::node_name) }</td>
                             <td>
                                 { if event.interesting { text::INTERESTING_MARK } else { "" } }
-                                { text::events::in_words(event, &props.events, true) }
+                                { text::events::event_or_log_message(event, &props.events) }
                             </td>
                             <td class="mono">{ &event.text }</td>
                         </tr>

@@ -6,12 +6,19 @@ use super::{kit::Button, lesson::DiagramNote, stage::name, timeline::go};
 use crate::{
     model::time::clock,
     state::{
-        Answer, Inspected, action::Action, cluster::ClusterSnapshot, timeline::TimelineAction, what_if::WhatIfAction,
+        Answer, Inspected,
+        action::Action,
+        cluster::ClusterSnapshot,
+        timeline::TimelineAction,
+        what_if::WhatIfAction,
+        why_offers::{Explained, OfferAction},
     },
-    text::{stage::program, why as words},
+    text::{events::event_or_log_message, stage::program, why as words},
 };
+use gloo_timers::callback::Timeout;
 use ottla_prose::Place;
 use ottla_view::{Cause, LedgerEntryKind, LedgerEntryRow, LedgerRow, NodeState, PositionRow, Symptom};
+use std::{cell::Cell, rc::Rc};
 use yew::prelude::*;
 
 /// A group counts as lagging if a member's lag in a partition exceeds this.
@@ -20,14 +27,52 @@ const FEW: i64 = 8;
 /// The CSS selector for the "Why?" buttons.
 pub const ASK: &str = ".ask-why";
 
-/// A button that asks why a problem occurred.
+/// How long a problem must stay on the page before the engine is asked about it, in milliseconds. In a flood of warnings,
+/// most are replaced sooner.
+const SETTLE_MS: u32 = 100;
+
+/// A button that asks why a problem occurred. It appears only if the engine knows.
 pub fn ask(act: &Callback<Action>, symptom: Symptom, label: impl Into<AttrValue>) -> Html {
+    html! { <WhyButton act={act.clone()} {symptom} label={label.into()} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct WhyButtonProps {
+    act: Callback<Action>,
+    symptom: Symptom,
+    label: AttrValue,
+}
+
+#[component]
+fn WhyButton(WhyButtonProps { act, symptom, label }: &WhyButtonProps) -> Html {
+    let explained = use_context::<Explained>().unwrap_or_default();
+    let report = act.reform(Action::Offer);
+    use_effect_with(symptom.clone(), move |symptom| {
+        let (symptom, is_added) = (symptom.clone(), Rc::new(Cell::new(false)));
+        let timeout = Timeout::new(SETTLE_MS, {
+            let (report, symptom, is_added) = (report.clone(), symptom.clone(), is_added.clone());
+            move || {
+                is_added.set(true);
+                report.emit(OfferAction::Add(symptom));
+            }
+        });
+        move || {
+            drop(timeout);
+            if is_added.get() {
+                report.emit(OfferAction::Remove(symptom));
+            }
+        }
+    });
+    if !explained.contains(symptom) {
+        return Html::default();
+    }
+    let symptom = symptom.clone();
     let onclick = act.reform(move |event: MouseEvent| {
         // Otherwise a click inside a terminal would focus its input.
         event.stop_propagation();
         Action::Inspect(Some(Inspected::Why(symptom.clone(), None)))
     });
-    html! { <button type="button" class="ask-why" {onclick}>{ label.into() }</button> }
+    html! { <button type="button" class="ask-why" {onclick}>{ label }</button> }
 }
 
 /// The "Why?" button for a ledger entry.
@@ -114,7 +159,10 @@ pub fn answer(
 ) -> Html {
     let [because, helps] = words::answer(symptom);
     let said = causes.iter().filter_map(|cause| Some((cause, words::cause(&cause.event, |pid| called(picture, pid))?)));
-    let said: Vec<(&Cause, String)> = said.collect();
+    let mut said: Vec<(&Cause, String)> = said.collect();
+    if said.is_empty() {
+        said = causes.iter().map(|cause| (cause, event_or_log_message(&cause.event, &[]))).collect();
+    }
     let last = said.len().wrapping_sub(1);
     // The latest cause at or before the displayed time.
     let current = said.iter().position(|(cause, _)| cause.event.at_us <= picture.now_us);

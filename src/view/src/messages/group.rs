@@ -148,6 +148,7 @@ mod tests {
             variant_names::<CodeRequest>(),
             variant_names::<EditorRequest>(),
             variant_names::<ChallengeRequest>(),
+            variant_names::<WhyRequest>(),
         ];
         let updates = [
             variant_names::<SessionUpdate>(),
@@ -160,6 +161,7 @@ mod tests {
             variant_names::<CodeUpdate>(),
             variant_names::<EditorUpdate>(),
             variant_names::<ChallengeUpdate>(),
+            variant_names::<WhyUpdate>(),
             variant_names::<DiagramUpdate>(),
             variant_names::<RevisionUpdate>(),
         ];

@@ -4,8 +4,8 @@
 use super::{
     ChallengeRequest, ChallengeUpdate, ClockRequest, ClusterUpdate, CodeRequest, CodeUpdate, EditorRequest,
     EditorUpdate, FilesRequest, FilesUpdate, HistoryRequest, HistoryUpdate, InputRequest, InspectRequest,
-    InspectUpdate, LessonRequest, LessonUpdate, Request, SessionRequest, SessionUpdate, TerminalUpdate, Update, group,
-    group::grouped,
+    InspectUpdate, LessonRequest, LessonUpdate, Request, SessionRequest, SessionUpdate, TerminalUpdate, Update,
+    WhyRequest, WhyUpdate, group, group::grouped,
 };
 use crate::DiagramView;
 use serde::{Deserialize, Serialize};
@@ -34,6 +34,8 @@ grouped! {
         Editor(EditorRequest),
         /// Checking the solution of a challenge.
         Challenge(ChallengeRequest),
+        /// Which problems can be explained.
+        Why(WhyRequest),
     }
 }
 
@@ -63,6 +65,8 @@ grouped! {
         Editor(EditorUpdate),
         /// The variant of a challenge, and its check.
         Challenge(ChallengeUpdate),
+        /// Which problems can be explained.
+        Why(WhyUpdate),
         /// Whether the saved lab fits its lesson.
         Revision(RevisionUpdate),
     }
@@ -138,6 +142,7 @@ impl WorkerRequest {
             Self::Code(request) => request.into(),
             Self::Editor(_) => return None,
             Self::Challenge(request) => request.into(),
+            Self::Why(_) => return None,
         })
     }
 }
@@ -158,6 +163,7 @@ impl WorkerUpdate {
             Self::Code(update) => update.into(),
             Self::Editor(_) => return None,
             Self::Challenge(update) => update.into(),
+            Self::Why(_) => return None,
             Self::Revision(_) => return None,
         })
     }

@@ -2,10 +2,10 @@
 
 use super::{AT_ONCE, Engine, MAX_WATCHED_PARTITIONS};
 use ottla_view::{
-    LabInput,
+    Explanation, LabInput, Symptom,
     messages::{
         ClockRequest, HistoryRequest, InputRequest, InspectRequest, InspectUpdate, LessonRequest, TerminalUpdate,
-        WorkerRequest, WorkerUpdate,
+        WhyRequest, WhyUpdate, WorkerRequest, WorkerUpdate,
     },
 };
 
@@ -31,6 +31,10 @@ impl Engine {
             WorkerRequest::Lesson(request) => self.handle_lesson(request),
             WorkerRequest::History(request) => self.handle_history(request),
             WorkerRequest::Inspect(request) => self.handle_inspect(request),
+            WorkerRequest::Why(WhyRequest::CheckCauses(symptoms)) => {
+                let known = symptoms.iter().map(|symptom| (symptom.clone(), self.why(symptom).is_some()));
+                vec![WhyUpdate::CausesKnown(known.collect()).into()]
+            }
             WorkerRequest::Files(request) => vec![self.handle_files(request).into()],
             WorkerRequest::Code(request) => self.handle_code(request),
             WorkerRequest::Editor(request) => self.handle_editor(request),
@@ -104,8 +108,7 @@ impl Engine {
                 .map(WorkerUpdate::from)
                 .into_iter()
                 .collect(),
-            InspectRequest::Why(_) if self.newest().is_concealed() => vec![InspectUpdate::Why(None).into()],
-            InspectRequest::Why(symptom) => vec![InspectUpdate::Why(self.lab.why(symptom).map(Box::new)).into()],
+            InspectRequest::Why(symptom) => vec![InspectUpdate::Why(self.why(symptom).map(Box::new)).into()],
             &InspectRequest::Script { terminal } => {
                 vec![InspectUpdate::Script { terminal, text: self.lab.script(terminal) }.into()]
             }
@@ -115,6 +118,11 @@ impl Engine {
             }
             InspectRequest::DownloadJournal => vec![InspectUpdate::Journal(self.newest().journal().to_text()).into()],
         }
+    }
+
+    /// The causes of a problem, unless the lesson conceals them.
+    fn why(&self, symptom: &Symptom) -> Option<Explanation> {
+        if self.newest().is_concealed() { None } else { self.lab.why(symptom) }
     }
 
     /// Branches if the history is shown, and lets a typed line find the editor's text on the disk.

@@ -296,3 +296,17 @@ fn groups_keep_their_partitions_while_nobody_types() {
         assert_eq!((group.holds.len(), ended, group.generation), (3, 0, 1), "{}: {:?}", group.id, group.generations);
     }
 }
+
+#[test]
+fn the_engine_says_which_problems_it_can_explain() {
+    use ottla_view::{
+        NodeAction, Symptom,
+        messages::{WhyRequest, WhyUpdate},
+    };
+    let mut engine = Engine::open(None, None).unwrap();
+    engine.handle_request(&InputRequest::Apply(LabInput::Node { node: 1, action: NodeAction::Kill }).into());
+    engine.advance(100_000);
+    let known = vec![(Symptom::Down(1), true), (Symptom::Complaint("WARN unknown".into()), false)];
+    let request = WhyRequest::CheckCauses(known.iter().map(|(symptom, _)| symptom.clone()).collect());
+    assert_eq!(engine.respond(&request.into()), [WhyUpdate::CausesKnown(known).into()]);
+}

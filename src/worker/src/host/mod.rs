@@ -139,6 +139,13 @@ fn dispatch(host: &Shared, message: WorkerRequest, is_announced: bool) {
             handover::request_applied();
             host.post_all(&answer.unwrap_or_else(|| vec![InspectUpdate::Console { id, response: None }.into()]));
         }
+        // The page repeats this query while it shows a problem, so it must not trigger a save either.
+        WorkerRequest::Why(_) => {
+            let mut host = host.borrow_mut();
+            let answer = host.engine.as_mut().map(|engine| engine.respond(&message)).unwrap_or_default();
+            handover::request_applied();
+            host.post_all(&answer);
+        }
         other => {
             if matches!(other, WorkerRequest::History(_)) {
                 python::check_again();

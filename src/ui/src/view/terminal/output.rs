@@ -59,12 +59,14 @@ fn BlockView(props: &BlockViewProps) -> Html {
     let act = use_act();
     let past = props.block.past.then_some("is-past");
     let runs = props.block.lines.chunk_by(|line, next| line.table_row().is_some() && next.table_row().is_some());
-    html! { <div class={classes!("terminal-block", past)}>{ for runs.map(|lines| run_html(lines, &act)) }</div> }
+    // Only the last log line can get a "Why?" button, so that a flood does not cost a query for each line.
+    let asked = props.block.lines.iter().rfind(|line| line.warning().is_some());
+    html! { <div class={classes!("terminal-block", past)}>{ for runs.map(|lines| run_html(lines, asked, &act)) }</div> }
 }
 
 /// The rows of a table, which do not wrap, or one other line. Kafka's tools print the header of a table in capitals.
-fn run_html(lines: &[Line], act: &Callback<Action>) -> Html {
-    let rows = lines.iter().map(|line| line_html(line, act));
+fn run_html(lines: &[Line], asked: Option<&Line>, act: &Callback<Action>) -> Html {
+    let rows = lines.iter().map(|line| line_html(line, asked.is_some_and(|asked| std::ptr::eq(asked, line)), act));
     let Some(first) = lines.first().and_then(Line::table_row) else { return rows.collect() };
     let has_header = first.bytes().all(|byte| !byte.is_ascii_lowercase() && !byte.is_ascii_digit());
     if has_header && first.len() > DENSE_TABLE && Block::holds_table(lines.len()) {
@@ -87,7 +89,7 @@ fn dense_row(row: &str, padding: &[Range<usize>]) -> Html {
     html! { <div class="terminal-row">{ for cells }{ &row[from..] }</div> }
 }
 
-fn line_html(line: &Line, act: &Callback<Action>) -> Html {
+fn line_html(line: &Line, offers_why: bool, act: &Callback<Action>) -> Html {
     if let Some(number) = line.number.filter(|_| line.marked) {
         return html! { <div class="terminal-row">{ pieces(line) }{ look_button(number, &line.typed(), act) }</div> };
     }
@@ -95,7 +97,7 @@ fn line_html(line: &Line, act: &Callback<Action>) -> Html {
         return html! {
             <div class={classes!("terminal-row", "is-error", line.severity.is_some().then_some("is-complaint"))} title={words::STDERR}>
                 <span class="sr">{ words::STDERR_SPOKEN }</span>{ pieces(line) }
-                if let Some(said) = line.warning() { <span aria-live="off">{ ask(act, Symptom::Complaint(said.to_owned()), WHY) }</span> }
+                if let Some(said) = line.warning().filter(|_| offers_why) { <span aria-live="off">{ ask(act, Symptom::Complaint(said.to_owned()), WHY) }</span> }
             </div>
         };
     }

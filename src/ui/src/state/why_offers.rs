@@ -1,0 +1,120 @@
+//! Tracks which of the problems on the page the engine can explain. Only those get a "Why?" button.
+//!
+//! A problem is checked when it appears, and again as time passes: a server may report the cause after the client's error,
+//! and old events are forgotten.
+
+use super::{Effect, State, apply::engine};
+use crate::{
+    protocol::{WhyRequest, WhyUpdate},
+    shared::Shared,
+};
+use ottla_view::Symptom;
+
+/// How much virtual time passes between two checks while the lab runs, in microseconds.
+const RECHECK_US: u64 = 1_000_000;
+/// How many problems are checked again, newest first.
+const MAX_RECHECKED: usize = 24;
+
+/// The problems that the engine can explain.
+pub type Explained = Shared<Vec<Symptom>>;
+
+/// A change of the problems on the page.
+#[derive(Clone, Debug, PartialEq)]
+pub enum OfferAction {
+    /// A problem has appeared.
+    Add(Symptom),
+    /// A problem is no longer shown.
+    Remove(Symptom),
+}
+
+/// The problems on the page.
+#[derive(Clone, Debug, Default)]
+pub struct WhyOffers {
+    /// Oldest first. A problem that is shown twice is listed twice.
+    shown: Vec<Symptom>,
+    /// Those that the engine can explain.
+    pub explained: Explained,
+    /// The virtual time of the last check of all, in microseconds.
+    checked_us: u64,
+}
+
+impl State {
+    pub(super) fn offer_action(&mut self, action: OfferAction) -> Vec<Effect> {
+        let offers = &mut self.why_offers;
+        match action {
+            OfferAction::Add(symptom) => {
+                if offers.shown.is_empty() {
+                    offers.checked_us = self.picture.now_us;
+                }
+                offers.shown.push(symptom.clone());
+                vec![engine(WhyRequest::CheckCauses(vec![symptom]))]
+            }
+            OfferAction::Remove(symptom) => {
+                if let Some(index) = offers.shown.iter().position(|shown| *shown == symptom) {
+                    offers.shown.remove(index);
+                }
+                offers.update(&[]);
+                Vec::new()
+            }
+        }
+    }
+
+    pub(super) fn offer_update(&mut self, update: &WhyUpdate) -> Vec<Effect> {
+        if let WhyUpdate::CausesKnown(results) = update {
+            self.why_offers.update(results);
+        }
+        Vec::new()
+    }
+
+    /// The request that checks the problems again, if enough time has passed or time has stopped at another moment.
+    pub(super) fn recheck_offers(&mut self) -> Option<Effect> {
+        let (offers, now_us) = (&mut self.why_offers, self.picture.now_us);
+        let interval_us = if self.clock.runs() { RECHECK_US } else { 1 };
+        if offers.shown.is_empty() || now_us.abs_diff(offers.checked_us) < interval_us {
+            return None;
+        }
+        offers.checked_us = now_us;
+        Some(engine(WhyRequest::CheckCauses(offers.shown.iter().rev().take(MAX_RECHECKED).cloned().collect())))
+    }
+}
+
+impl WhyOffers {
+    /// Applies the results of a check, and forgets the problems that are no longer shown.
+    fn update(&mut self, results: &[(Symptom, bool)]) {
+        let is_explained = |symptom: &&Symptom| match results.iter().find(|(checked, _)| checked == *symptom) {
+            Some((_, is_known)) => *is_known,
+            None => self.explained.contains(symptom),
+        };
+        let explained = self.shown.iter().filter(is_explained).cloned().collect();
+        self.explained.renew(explained);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::{SavedState, action::Action};
+
+    #[test]
+    fn a_problem_is_offered_only_while_the_engine_can_explain_it() {
+        let mut state = State::new(None, SavedState::default());
+        let (down, warning) = (Symptom::Down(1), Symptom::Complaint("WARN".into()));
+        let check = |all: &[&Symptom]| engine(WhyRequest::CheckCauses(all.iter().copied().cloned().collect()));
+        for symptom in [&down, &warning] {
+            assert_eq!(state.apply(Action::Offer(OfferAction::Add(symptom.clone()))), [check(&[symptom])]);
+        }
+        assert_eq!(*state.why_offers.explained, []);
+        state.offer_update(&WhyUpdate::CausesKnown(vec![(down.clone(), true), (warning.clone(), false)]));
+        assert_eq!(*state.why_offers.explained, std::slice::from_ref(&down));
+
+        state.picture.now_us += RECHECK_US - 1;
+        assert_eq!(state.recheck_offers(), None);
+        state.clock.playing = false;
+        assert_eq!(state.recheck_offers(), Some(check(&[&warning, &down])));
+        assert_eq!(state.recheck_offers(), None);
+        state.offer_update(&WhyUpdate::CausesKnown(vec![(down, false), (warning.clone(), true)]));
+        assert_eq!(*state.why_offers.explained, std::slice::from_ref(&warning));
+        state.apply(Action::Offer(OfferAction::Remove(warning)));
+        assert_eq!(*state.why_offers.explained, []);
+    }
+}
