@@ -2,7 +2,7 @@
 
 use crate::{Block, Facts, Finding, Lesson, Session, places::is_drawn};
 use ottla_lab::Lab;
-use ottla_prose::{Condition, Place, Scene};
+use ottla_prose::{Condition, Place, Scene, Staging, Term, fill_values, quoted_output};
 use ottla_view::LessonStatus;
 
 /// A text that must appear in its step.
@@ -103,6 +103,33 @@ impl Expected<'_> {
             }
         }
         let (place, scene) = self.place.as_ref()?;
-        (!is_drawn(place, scene, lab)).then(|| format!("the diagram does not show {}", place.as_str()))
+        let staging = &session.definition().staging;
+        let result = self.condition.and_then(|(number, _)| status.results.iter().find(|(shown, _)| *shown == number));
+        let moved = result.and_then(|(number, values)| staging.place_in_run(*number, values));
+        let place = moved.as_ref().unwrap_or(place);
+        if place.as_str().starts_with("output:") {
+            let quote = quoted_output(&fill_values(self.html, result.map_or(&[], |(_, values)| values)))?;
+            let mut programs =
+                lab.activity().commands().iter().filter_map(|command| lab.activity().behavior(command.pid));
+            let is_printed = programs.any(|program| program.displayed.contains(&quote));
+            return (!is_printed).then(|| format!("no program has printed {quote:?}"));
+        }
+        let is_shown = is_staged(place, scene, staging, self.step).unwrap_or_else(|| is_drawn(place, scene, lab));
+        (!is_shown).then(|| format!("the diagram does not show {}", place.as_str()))
+    }
+}
+
+/// Whether a step draws a place that depends only on its staging; `None` for any other place.
+fn is_staged(place: &Place, scene: &Scene, staging: &Staging, step: u32) -> Option<bool> {
+    let (step, (kind, which)) = (staging.steps.get(step as usize)?, place.as_str().split_once(':')?);
+    match kind {
+        "actor" => {
+            let actor = staging.actors.iter().find(|actor| actor.place() == place.as_str());
+            Some(actor.is_some_and(|actor| step.actors.as_ref().is_none_or(|names| names.contains(&actor.name))))
+        }
+        "latest" => {
+            Some(step.labels(Term::Latest) && scene.topics.last().map(String::as_str) == which.split('/').next())
+        }
+        _ => (step.outline.as_ref() == Some(place)).then_some(true),
     }
 }

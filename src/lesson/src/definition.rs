@@ -1,6 +1,7 @@
 //! The whole content of a lesson file.
 
 use crate::{Lesson, LessonError};
+use ottla_prose::Staging;
 use std::{ops::Deref, path::Path};
 
 /// Everything in a lesson file. New parts of the format are added here, because [`Lesson`] cannot gain fields.
@@ -11,6 +12,8 @@ pub struct LessonDefinition {
     pub revision: ottla_prose::Revision,
     /// The lab, goals, text and code.
     pub lesson: Lesson,
+    /// How it is presented. [`LessonDefinition::played`] has only the actors.
+    pub staging: Staging,
 }
 
 impl LessonDefinition {
@@ -26,7 +29,7 @@ impl LessonDefinition {
 
 impl From<Lesson> for LessonDefinition {
     fn from(lesson: Lesson) -> Self {
-        Self { lesson, revision: Default::default() }
+        Self { lesson, revision: Default::default(), staging: Staging::default() }
     }
 }
 

@@ -8,7 +8,7 @@ use crate::{
 };
 use ottla_collections::OrderedSet;
 use ottla_lab::{KafkaVersion, LabConfig, fault_test::TestSpec};
-use ottla_prose::{Block, LessonCode, LessonFile, StepHead, blocks, halves, read_lesson};
+use ottla_prose::{Actor, Block, LessonCode, LessonFile, Staging, StepHead, blocks, halves, read_lesson};
 use ottla_text::plain;
 use serde::Deserialize;
 use std::{path::Path, sync::Arc};
@@ -138,6 +138,8 @@ pub(crate) struct Head {
     #[serde(default)]
     solution: Vec<String>,
     #[serde(default)]
+    actor: Vec<Actor>,
+    #[serde(default)]
     goal: Vec<Goal>,
     #[serde(default)]
     wrong: Vec<WrongSolution>,
@@ -222,6 +224,7 @@ impl LessonDefinition {
         let (head, body) = halves(&text).ok_or(LessonError::NoHead)?;
         let head: Head = toml::from_str(head).map_err(Box::new)?;
         let mut lesson = Self::from_parts(head, blocks(body).map_err(LessonError::Body)?)?;
+        lesson.staging = Staging::parse(&text).map_err(LessonError::Missing)?;
         lesson.revision = ottla_prose::Revision::parse(&text).map_err(LessonError::Missing)?;
         lesson.complete()?;
         lesson.validate_conditions()?;
@@ -260,7 +263,9 @@ impl LessonDefinition {
             Some(table) => Challenge::attach(table, lesson)?,
             None => lesson,
         };
-        Ok(LessonDefinition { lesson, revision: head.revision })
+        let mut staging = Staging::default();
+        staging.actors = head.actor;
+        Ok(LessonDefinition { lesson, revision: head.revision, staging })
     }
 }
 

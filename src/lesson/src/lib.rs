@@ -3,6 +3,7 @@
 //! A lesson reads a lab through its views and changes it only with inputs that a user could give. The check fails any
 //! lesson that does not behave as its text says.
 
+mod actors;
 mod alternatives;
 mod attempts;
 mod audit;

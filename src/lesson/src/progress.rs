@@ -75,7 +75,7 @@ impl Progress {
         })
     }
 
-    fn done(&self) -> impl DoubleEndedIterator<Item = (u32, ActionId)> {
+    pub(crate) fn done(&self) -> impl DoubleEndedIterator<Item = (u32, ActionId)> {
         self.0.iter().filter_map(|(_, event)| match event {
             Event::Done { task, met } => Some((*task, met.action)),
             _ => None,

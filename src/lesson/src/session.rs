@@ -245,6 +245,12 @@ impl Session {
         LessonStatus { is_completed, go_back_to, results: self.results.to_vec(), ..status }
     }
 
+    /// What each of the lesson's actors has done in `lab`.
+    pub fn actors(&self, lab: &Lab) -> Vec<ottla_view::ActorCard> {
+        let done = self.progress.done().filter_map(|(task, action)| Some((self.tasks.get(task as usize)?, action)));
+        crate::actors::cards(&self.lesson.staging.actors, &done.collect::<Vec<_>>(), lab)
+    }
+
     pub(crate) fn claims(&self) -> &[Claim] {
         &self.claims
     }

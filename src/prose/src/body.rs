@@ -3,8 +3,8 @@
 //! HTML is generated only from Markdown. Raw HTML in a lesson is shown as text.
 
 use crate::{
-    Block, CommandHint, Condition, Place, Reference, SOLUTION, STARTER, Scene, StepHead, TaskCheck, TestTask,
-    code_digest,
+    Block, CommandHint, Condition, Place, Reference, SOLUTION, STARTER, Staging, TaskCaption, TaskCheck, TestTask,
+    code_digest, condition::take_placeholders, step_head,
 };
 use pulldown_cmark::{Event, Options, Parser, html};
 use serde::Deserialize;
@@ -32,7 +32,15 @@ fn default_delay_seconds() -> u64 {
 /// # Errors
 /// Fails if a `:::` block is unknown, unclosed or malformed.
 pub fn blocks(body: &str) -> Result<Vec<Block>, String> {
-    let (mut out, mut prose) = (Vec::new(), String::new());
+    parse(body).map(|(blocks, _)| blocks)
+}
+
+/// Stands for a placeholder in the template of a place.
+pub(crate) const PLACE_VALUE: &str = "{}";
+
+/// The blocks of a body, and its staging without the actors.
+pub(crate) fn parse(body: &str) -> Result<(Vec<Block>, Staging), String> {
+    let (mut out, mut prose) = (Body::default(), String::new());
     let mut lines = body.lines();
     while let Some(line) = lines.next() {
         let Some(name) = line.strip_prefix(":::") else {
@@ -40,7 +48,7 @@ pub fn blocks(body: &str) -> Result<Vec<Block>, String> {
             prose.push('\n');
             continue;
         };
-        flush(&mut out, &mut prose);
+        flush(&mut out.blocks, &mut prose);
         let mut inner = String::new();
         loop {
             match lines.next() {
@@ -54,16 +62,101 @@ pub fn blocks(body: &str) -> Result<Vec<Block>, String> {
                 None => return Err(format!(":::{name} is not closed")),
             }
         }
-        if name.trim() == "when" {
-            let condition = Condition::attach(&inner, out.last_mut()).map_err(|error| format!(":::when: {error}"))?;
-            out.push(Block::When(condition));
-        } else {
-            out.extend(read(name.trim(), inner.trim_end())?);
-        }
+        out.add(name.trim(), &inner)?;
     }
-    flush(&mut out, &mut prose);
-    link_edits(&mut out)?;
-    Ok(out)
+    flush(&mut out.blocks, &mut prose);
+    out.expect_no_open_place()?;
+    link_edits(&mut out.blocks)?;
+    Ok((out.blocks, out.staging))
+}
+
+/// A body as far as it has been read.
+#[derive(Default)]
+struct Body {
+    blocks: Vec<Block>,
+    staging: Staging,
+    /// The template of the last `:::look`'s place and its placeholders, until a `:::when` takes them.
+    open_place: Option<(String, Vec<(String, String)>)>,
+}
+
+impl Body {
+    /// Adds one `:::` block.
+    fn add(&mut self, name: &str, inner: &str) -> Result<(), String> {
+        let (kind, rest) = first_word(name);
+        if name == "when" {
+            return self.add_condition(inner);
+        }
+        self.expect_no_open_place()?;
+        let inner = inner.trim_end();
+        match kind {
+            "step" => {
+                let (head, staging) =
+                    step_head::parse(rest, inner, self.staging.steps.last().cloned().unwrap_or_default())?;
+                self.blocks.push(Block::Step(head));
+                self.staging.steps.push(staging);
+            }
+            "look" => self.add_look(rest, inner).map_err(|error| format!(":::{name}: {error}"))?,
+            "notes" => self.add_notes(inner).map_err(|error| format!(":::notes: {error}"))?,
+            _ => {
+                let instruction = if matches!(kind, "run" | "type") { first_word(rest).1 } else { "" };
+                let caption = TaskCaption { instruction: instruction.to_owned(), notes: Vec::new() };
+                let blocks = read(name, inner)?;
+                self.staging.tasks.extend(blocks.iter().filter(|block| block.is_task()).map(|_| caption.clone()));
+                self.blocks.extend(blocks);
+            }
+        }
+        Ok(())
+    }
+
+    fn add_look(&mut self, place: &str, inner: &str) -> Result<(), String> {
+        let (template, values) = take_placeholders(place, |_| PLACE_VALUE.to_owned())?;
+        let place = Place::parse(&take_placeholders(place, str::to_owned)?.0).map_err(|error| error.to_string())?;
+        let text = to_html(inner);
+        if place.as_str().starts_with("output:") && !text.contains("<code>") {
+            return Err("quote the output between backticks".to_owned());
+        }
+        self.blocks.push(Block::Look { place, text });
+        self.open_place = (!values.is_empty()).then_some((template, values));
+        Ok(())
+    }
+
+    fn add_condition(&mut self, inner: &str) -> Result<(), String> {
+        let mut condition =
+            Condition::attach(inner, self.blocks.last_mut()).map_err(|error| format!(":::when: {error}"))?;
+        if matches!(self.blocks.last(), Some(Block::Look { .. }))
+            && let Some((template, values)) = self.open_place.take()
+        {
+            let number = self.blocks.iter().filter(|block| matches!(block, Block::When(_))).count();
+            self.staging.places.push((number as u32, template));
+            condition.values.extend(values);
+        }
+        self.blocks.push(Block::When(condition));
+        Ok(())
+    }
+
+    fn expect_no_open_place(&self) -> Result<(), String> {
+        let open = self.open_place.as_ref();
+        open.map_or(Ok(()), |(place, _)| Err(format!(":::look {place}: a place with a placeholder needs a :::when")))
+    }
+
+    fn add_notes(&mut self, inner: &str) -> Result<(), String> {
+        let task = self.blocks.iter().rfind(|block| !matches!(block, Block::Check(_)));
+        let (Some(Block::Run { command, .. } | Block::Find { command, .. }), Some(caption)) =
+            (task, self.staging.tasks.last_mut())
+        else {
+            return Err("it must follow a command".to_owned());
+        };
+        let notes: BTreeMap<String, String> = toml::from_str(inner).map_err(|error| error.to_string())?;
+        if let Some(option) = notes.keys().find(|option| !command.split([' ', '=']).any(|word| word == *option)) {
+            return Err(format!("the command does not have {option}"));
+        }
+        caption.notes = notes.into_iter().collect();
+        Ok(())
+    }
+}
+
+fn first_word(text: &str) -> (&str, &str) {
+    text.split_once(char::is_whitespace).map_or((text, ""), |(first, rest)| (first, rest.trim()))
 }
 
 /// Gives each `:::edit` the digest of its file's starter, so that the engine can judge it without the source.
@@ -93,23 +186,18 @@ fn flush(out: &mut Vec<Block>, prose: &mut String) {
 
 /// Parses the contents of one `:::` block.
 fn read(name: &str, inner: &str) -> Result<Vec<Block>, String> {
-    let (kind, rest) = name.split_once(char::is_whitespace).map_or((name, ""), |(kind, rest)| (kind, rest.trim()));
+    let (kind, rest) = first_word(name);
     Ok(match kind {
-        "run" => vec![Block::Run { terminal: terminal(name, rest)?, command: inner.to_owned() }],
+        "run" => vec![Block::Run { terminal: terminal(name, first_word(rest).0)?, command: inner.to_owned() }],
         "type" => {
-            let terminal = terminal(name, rest)?;
+            let terminal = terminal(name, first_word(rest).0)?;
             inner.lines().map(|line| Block::Type { terminal, line: line.to_owned() }).collect()
         }
         "find" => vec![find(name, rest, inner)?],
-        "step" => vec![Block::Step(step(rest, inner)?)],
         "edit" => vec![edit(rest, inner)?],
         "test" => vec![Block::Test { expect: test_task(rest)?, instruction: to_html(inner) }],
         "file" if rest.is_empty() => return Err(":::file needs a path, such as starter/consumer.py".to_owned()),
         "file" => vec![Block::File { path: rest.to_owned(), text: format!("{inner}\n") }],
-        "look" => {
-            let place = Place::parse(rest).map_err(|error| format!(":::{name}: {error}"))?;
-            vec![Block::Look { place, text: to_html(inner) }]
-        }
         _ => vec![block(name, inner)?],
     })
 }
@@ -117,27 +205,6 @@ fn read(name: &str, inner: &str) -> Result<Vec<Block>, String> {
 fn terminal(name: &str, number: &str) -> Result<u32, String> {
     let number: u32 = number.parse().map_err(|_| format!(":::{name}: which terminal?"))?;
     number.checked_sub(1).ok_or_else(|| "terminals count from 1".to_owned())
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Head {
-    later: Option<String>,
-    scene: Option<Scene>,
-    #[serde(default)]
-    goals: Vec<String>,
-    #[serde(default)]
-    hides: Vec<Place>,
-    mend_everything: Option<bool>,
-}
-
-fn step(name: &str, inner: &str) -> Result<StepHead, String> {
-    if name.is_empty() {
-        return Err(":::step: it has no name".to_owned());
-    }
-    let Head { later, scene, goals, hides, mend_everything } =
-        toml::from_str(inner).map_err(|e| format!(":::step {name}: {e}"))?;
-    Ok(StepHead { name: name.to_owned(), later, scene, goals, hides, mend_everything })
 }
 
 fn find(name: &str, rest: &str, inner: &str) -> Result<Block, String> {

@@ -25,18 +25,34 @@ impl Condition {
             return Err("it must follow text or a :::look".to_owned());
         };
         let parsed = with_predicate_as_json(text, "holds").and_then(toml::Table::try_into);
-        let mut condition = Condition { values: Vec::new(), ..parsed.map_err(|error| error.to_string())? };
-        let mut parts = html.split("{{");
-        let mut marked = parts.next().unwrap_or_default().to_owned();
-        for part in parts {
-            let placeholder = part.split_once("}}").and_then(|(inner, rest)| Some((inner.split_once(": ")?, rest)));
-            let ((usual, measure), rest) = placeholder.ok_or("write a placeholder as {{USUAL VALUE: MEASURE}}")?;
-            condition.values.push((usual.to_owned(), measure.to_owned()));
-            marked.extend([VALUE_START, usual, VALUE_END, rest]);
-        }
+        let condition: Condition = parsed.map_err(|error| error.to_string())?;
+        let (marked, values) = take_placeholders(html, |usual| [VALUE_START, usual, VALUE_END].concat())?;
         *html = marked;
-        Ok(condition)
+        Ok(Condition { values, ..condition })
     }
+}
+
+/// Replaces each placeholder with what `mark` makes of its usual value. Also returns the usual values and the measures.
+pub(crate) fn take_placeholders(
+    text: &str,
+    mark: impl Fn(&str) -> String,
+) -> Result<(String, Vec<(String, String)>), String> {
+    let mut parts = text.split("{{");
+    let (mut marked, mut values) = (parts.next().unwrap_or_default().to_owned(), Vec::new());
+    for part in parts {
+        let placeholder = part.split_once("}}").and_then(|(inner, rest)| Some((inner.split_once(": ")?, rest)));
+        let ((usual, measure), rest) = placeholder.ok_or("write a placeholder as {{USUAL VALUE: MEASURE}}")?;
+        values.push((usual.to_owned(), measure.to_owned()));
+        marked.extend([&mark(usual), rest]);
+    }
+    Ok((marked, values))
+}
+
+/// The output that a sentence quotes: its first inline code, as plain text.
+pub fn quoted_output(html: &str) -> Option<String> {
+    let (code, _) = html.split_once("<code>")?.1.split_once("</code>")?;
+    let code = fill_values(code, &[]).replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"");
+    Some(code.replace("&amp;", "&"))
 }
 
 /// Puts the values of a run into the placeholders of a text. A value may come from the learner, so it is escaped.

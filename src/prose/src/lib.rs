@@ -17,6 +17,8 @@ mod lab_part;
 mod prose;
 mod revision;
 mod scene;
+mod staging;
+mod step_head;
 
 pub use block::{Block, CommandHint, DocLink, Reference, StepHead};
 pub use body::blocks;
@@ -28,13 +30,14 @@ pub use code::{
 #[allow(deprecated)]
 pub use command_name::does;
 pub use command_name::tool;
-pub use condition::{Condition, fill_values};
+pub use condition::{Condition, fill_values, quoted_output};
 pub use course::{Chapter, LearningPath, counts_as_challenge, course, is_challenge, paths};
 pub use definitions::Definitions;
 pub use lab_part::lab_part;
 pub use prose::{Prose, halves};
 pub use revision::Revision;
 pub use scene::{MARKS, Mark, Metric, PLACES, Place, PlaceError, Scene, Show};
+pub use staging::{Actor, ActorRole, Coloring, Figure, Space, Staging, StepStaging, TaskCaption, Term};
 
 #[allow(deprecated)]
 pub use crate::compat::Given;

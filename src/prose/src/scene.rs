@@ -160,6 +160,9 @@ pub const PLACES: &[(&str, &str)] = &[
     ("check", "tls, sasl or authorizer"),
     ("listener", "NAME"),
     ("acl", "USER"),
+    ("actor", "NAME"),
+    ("latest", "TOPIC or TOPIC/KEY"),
+    ("output", "TERMINAL"),
     ("mark", "WORD"),
 ];
 
@@ -261,7 +264,7 @@ impl Place {
             "record" => which.rsplit_once('@').is_some_and(|(lane, offset)| is_lane(lane) && is_number(offset)),
             "copy" => which.rsplit_once('/').is_some_and(|(lane, broker)| is_lane(lane) && is_number(broker)),
             "lane" | "end" => is_lane(which),
-            "broker" | "controller" | "disk" | "subtopology" | "worker" | "version" => is_number(which),
+            "broker" | "controller" | "disk" | "subtopology" | "worker" | "version" | "output" => is_number(which),
             "task" => which.split_once('_').is_some_and(|(id, partition)| is_number(id) && is_number(partition)),
             "check" => matches!(which, "tls" | "sasl" | "authorizer"),
             _ => !which.is_empty(),

@@ -10,11 +10,45 @@ use std::ops::Deref;
 pub struct DiagramView {
     /// The cluster and its clients.
     pub lab: LabView,
+    /// The version of Kafka, such as `4.3`.
+    #[serde(default)]
+    pub version: String,
+    /// What each of the lesson's actors has done, in the order of the lesson file.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub actors: Vec<ActorCard>,
+}
+
+/// The programs that have played an actor. Unless a field says otherwise, it describes the newest one.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ActorCard {
+    /// The process ids of all of them, oldest first. Empty until the actor has run.
+    pub pids: Vec<u32>,
+    /// The zero-based index of its terminal.
+    pub terminal: Option<u32>,
+    /// Its exit status, once it has exited.
+    pub exit: Option<u8>,
+    /// The topics that it produces to or consumes.
+    pub topics: Vec<String>,
+    /// Its `group.id`.
+    pub group: Option<String>,
+    /// Its producer's `acks`.
+    pub acks: Option<String>,
+    /// The records that it has received, or the acknowledged records that all of them have sent to its topics.
+    pub records: u64,
+    /// The value of the last record that it sent, and whether that record was acknowledged.
+    pub last_sent: Option<(String, bool)>,
+    /// If it has fetched from one partition: the first offset, and whether that was the end of the log.
+    pub start: Option<(i64, bool)>,
+    /// The last records that it received, in that order.
+    pub received: Vec<crate::RecordCell>,
+    /// For each of them that has no Kafka client and has exited, the status of its HTTP response, if it got one.
+    pub responses: Vec<Option<u16>>,
 }
 
 impl From<LabView> for DiagramView {
     fn from(lab: LabView) -> Self {
-        Self { lab }
+        Self { lab, ..Self::default() }
     }
 }
 

@@ -43,7 +43,7 @@ pub use cluster::{
     replicas,
 };
 pub use command_detection::is_command;
-pub use diagram::DiagramView;
+pub use diagram::{ActorCard, DiagramView};
 pub use event::{
     Change, ClientEvent, EventKind, Fault, FaultKind, MissedDeadline, PartitionChange, QuorumRole, Reason,
     SecurityEvent, ServiceEvent, StreamsEvent,

@@ -47,7 +47,9 @@ impl Lab {
 
     /// What the page receives: [`Lab::picture`], and the parts of the diagram that a [`LabView`] does not have.
     pub fn diagram(&self, looked_at: &BTreeSet<String>) -> DiagramView {
-        self.picture(looked_at).into()
+        let mut view = DiagramView::from(self.picture(looked_at));
+        view.version = self.config().version.to_string();
+        view
     }
 
     fn view_with<'a>(&self, detail: impl Fn(&[TopicRow]) -> Detail<'a>) -> LabView {

@@ -73,6 +73,14 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
         )
     }),
     ("latest TOPIC KEY", |r| excerpt(r.pairs(r.first)?.iter().rfind(|(key, _)| key == r.second)?.1.as_bytes())),
+    ("newest TOPIC [KEY]", |r| {
+        let has_key = |key: Option<&str>| r.second.is_empty() || key == Some(r.second);
+        let written = r.facts.activity.story().written().iter();
+        let record = written.filter(|one| one.topic == r.first && has_key(one.key.as_deref())).last()?;
+        Some(format!("{}-{}@{}", record.topic, record.partition, record.offset))
+    }),
+    ("highest_key TOPIC", |r| excerpt(r.highest()?.0.as_bytes())),
+    ("highest_value TOPIC", |r| text(r.highest()?.1)),
     ("contents TOPIC", |r| Some(r.pairs(r.first)?.iter().flat_map(|(key, value)| [key, ":", value, "\n"]).collect())),
     ("surplus TOPIC INPUT [KEY]", |r| text(r.surplus()?)),
     ("largest_increase TOPIC [CLASS]", |r| text(r.largest_increase()?.1)),

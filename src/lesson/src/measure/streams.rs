@@ -60,6 +60,15 @@ impl<'a> Reading<'a> {
         Some(records.iter().map(|(_, record)| (text(record.key.as_deref()), text(record.value.as_deref()))).collect())
     }
 
+    /// The key whose latest value is the highest number, and that number.
+    pub(super) fn highest(self) -> Option<(String, i64)> {
+        let latest: BTreeMap<String, String> = self.pairs(self.first)?.into_iter().collect();
+        latest
+            .into_iter()
+            .filter_map(|(key, value)| Some((key, value.trim().parse().ok()?)))
+            .max_by_key(|(_, count)| *count)
+    }
+
     /// The key whose number grew most from one record of the topic to the next, and by how much. With a class, the values
     /// in its stores count as the newest records.
     pub(super) fn largest_increase(self) -> Option<(String, i64)> {

@@ -125,7 +125,7 @@ impl Engine {
         all.extend(self.variant_update());
         if self.lab.is_concealed() {
             // The page must know of the concealment before any event arrives.
-            all.push(DiagramUpdate::Shown(Box::new(self.lab.diagram(&self.looked_at))).into());
+            all.push(DiagramUpdate::Shown(Box::new(self.diagram(&self.lab, self.session.as_ref()))).into());
         }
         all.extend(self.is_outdated().then(|| RevisionUpdate::OutdatedLab.into()));
         all.extend(self.past());

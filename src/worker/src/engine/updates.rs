@@ -1,8 +1,9 @@
 //! Collects the updates for the window: terminal output, events, the cluster view and goals.
 
 use super::{Engine, GOALS_EVERY_US, SLOWEST_VIEW_EVERY_US, VIEW_EVERY_US, VIEW_EVERY_US_PER_REPLICA};
-use ottla_lab::protocol::replicas;
-use ottla_lesson::GoalState;
+use ottla_lab::{Lab, protocol::replicas};
+use ottla_lesson::{GoalState, Session};
+use ottla_view::DiagramView;
 use ottla_view::messages::{
     ClusterUpdate, DiagramUpdate, GoalRow, LessonUpdate, Notice, SessionUpdate, TerminalUpdate, WorkerUpdate,
 };
@@ -47,7 +48,7 @@ impl Engine {
         self.since_view_us = self.since_view_us.saturating_add(elapsed_us);
         if self.since_view_us >= self.view_every_us() {
             self.since_view_us = 0;
-            let view = self.lab.diagram(&self.looked_at);
+            let view = self.diagram(&self.lab, self.session.as_ref());
             if view != self.last_view {
                 self.screen.see(&view);
                 self.times.booked(&view);
@@ -77,6 +78,13 @@ impl Engine {
             all.push(self.clock_message());
         }
         all
+    }
+
+    /// The diagram of a lab, with the actors of its lesson.
+    pub(super) fn diagram(&self, lab: &Lab, session: Option<&Session>) -> DiagramView {
+        let mut view = lab.diagram(&self.looked_at);
+        view.actors = session.filter(|_| !self.is_outdated()).map(|session| session.actors(lab)).unwrap_or_default();
+        view
     }
 
     fn view_every_us(&self) -> u64 {

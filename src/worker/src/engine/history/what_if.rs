@@ -140,7 +140,7 @@ impl Engine {
     /// The view of the compared run.
     pub(in crate::engine) fn beside(&self) -> Option<WorkerUpdate> {
         let what_if = self.times.what_if.as_ref()?;
-        Some(DiagramUpdate::Compared(Box::new(what_if.shown.lab.diagram(&self.looked_at))).into())
+        Some(DiagramUpdate::Compared(Box::new(self.diagram(&what_if.shown.lab, self.session.as_ref()))).into())
     }
 
     fn comparison(&mut self, run: u32) -> Option<Comparison> {

@@ -1,0 +1,132 @@
+//! Decides which programs play a lesson's actors, and describes what they did for the diagram.
+//!
+//! A program that completed an actor's task plays it, whichever tool and terminal the learner used. So does a program with
+//! the actor's role in its terminal, and one whose command line has the words of its `runs`.
+
+use crate::task::Task;
+use ottla_collections::OrderedMap;
+use ottla_lab::{Action, ActionId, Behavior, Lab};
+use ottla_prose::{Actor, ActorRole};
+use ottla_view::{ActorCard, RecordCell};
+use ottla_world::Pid;
+
+/// The most received records that a card lists.
+const MAX_RECEIVED: usize = 24;
+
+/// A program that plays an actor.
+struct Player<'a> {
+    pid: Pid,
+    command: &'a str,
+    terminal: Option<u32>,
+    exit: Option<u8>,
+    behavior: &'a Behavior,
+}
+
+fn has_role(actor: &Actor, behavior: &Behavior) -> bool {
+    match actor.role {
+        ActorRole::Producer => behavior.producer.is_some() && behavior.consumer.is_none(),
+        _ => behavior.consumer.is_some(),
+    }
+}
+
+/// One card per actor. `done` has the completed tasks, each with the action that completed it.
+pub(crate) fn cards(actors: &[Actor], done: &[(&Task, ActionId)], lab: &Lab) -> Vec<ActorCard> {
+    if actors.is_empty() {
+        return Vec::new();
+    }
+    let runs = lab.actions_after(ActionId::default()).filter_map(|(id, action)| match action {
+        Action::Program(run) => Some((run.pid, (id, run))),
+        _ => None,
+    });
+    let runs: OrderedMap<_, _> = runs.collect();
+    let owner = |terminal: u32| actors.iter().position(|actor| actor.terminal == Some(terminal + 1));
+    // The actor of each command line that completed a task. All runs of a loop belong to it.
+    let lines = done.iter().filter_map(|(task, action)| {
+        let (_, run) = runs.values().find(|(id, _)| id == action)?;
+        Some((run.line?, owner(task.terminal)?))
+    });
+    let lines: OrderedMap<u64, usize> = lines.collect();
+    let mut moved = OrderedMap::new();
+    let mut players: Vec<Vec<Player<'_>>> = actors.iter().map(|_| Vec::new()).collect();
+    for command in lab.activity().commands() {
+        let Some(behavior) = lab.activity().behavior(command.pid) else { continue };
+        let run = runs.get(&command.pid).map(|(_, run)| *run);
+        let fits = |actor: &usize| has_role(&actors[*actor], behavior);
+        let by_task = run.and_then(|run| lines.get(&run.line?).copied()).filter(fits);
+        if let (Some(actor), Some(run)) = (by_task, run) {
+            moved.insert(run.terminal, actor);
+        }
+        let by_terminal = || run.and_then(|run| moved.get(&run.terminal).copied().or(owner(run.terminal))).filter(fits);
+        let has_words = |actor: &Actor| actor.runs.as_ref().is_some_and(|words| command.line.contains(words.as_str()));
+        // `pkill -f WORDS` has the words too.
+        let by_words = || actors.iter().position(has_words).filter(|_| !command.line.starts_with("pkill"));
+        if let Some(actor) = by_task.or_else(by_terminal).or_else(by_words) {
+            let (terminal, exit) = (run.map(|run| run.terminal), command.ended.map(|(_, status)| status));
+            players[actor].retain(|earlier| earlier.pid != command.pid);
+            players[actor].push(Player { pid: command.pid, command: &command.line, terminal, exit, behavior });
+        }
+    }
+    actors.iter().zip(&players).map(|(actor, players)| card(actor, players, lab)).collect()
+}
+
+fn card(actor: &Actor, players: &[Player<'_>], lab: &Lab) -> ActorCard {
+    let mut card = ActorCard::default();
+    let Some(newest) = players.iter().rfind(|player| player.exit.is_none()).or(players.last()) else { return card };
+    card.pids =
+        players.iter().map(|player| player.pid.0).filter(|pid| *pid != newest.pid.0).chain([newest.pid.0]).collect();
+    (card.terminal, card.exit) = (newest.terminal, newest.exit);
+    let is_caller = |player: &&Player<'_>| player.exit.is_some() && !has_role(actor, player.behavior);
+    card.responses = players.iter().filter(is_caller).map(|player| player.behavior.http.last()?.status).collect();
+    let is_producer = actor.role == ActorRole::Producer;
+    let Some(client) = (if is_producer { &newest.behavior.producer } else { &newest.behavior.consumer }) else {
+        return card;
+    };
+    let setting = |name: &str| {
+        client.settings.iter().find(|(key, value)| *key == name && !value.is_empty()).map(|(_, value)| value.clone())
+    };
+    (card.topics, card.group, card.acks) =
+        (client.topics.iter().cloned().collect(), setting("group.id"), setting("acks"));
+    if is_producer {
+        add_sent(&mut card, newest, lab);
+    } else {
+        add_received(&mut card, newest, lab);
+    }
+    card
+}
+
+fn add_sent(card: &mut ActorCard, newest: &Player<'_>, lab: &Lab) {
+    let partitions = lab.activity().acknowledged().iter().filter(|((topic, _), _)| card.topics.contains(topic));
+    let batches = partitions.flat_map(|(_, batches)| batches).filter(|batch| card.pids.contains(&batch.pid.0));
+    card.records = batches.map(|batch| u64::from(batch.records)).sum();
+    let acknowledged = lab.activity().story().written().iter().filter(|record| record.pid == newest.pid).last();
+    card.last_sent = newest.behavior.sent.last().map(|sent| match acknowledged.filter(|record| record.at >= sent.at) {
+        Some(record) => (record.value.clone(), true),
+        None => (sent.value.clone().unwrap_or_default(), false),
+    });
+}
+
+fn add_received(card: &mut ActorCard, newest: &Player<'_>, lab: &Lab) {
+    let starts = &newest.behavior.starts;
+    card.start =
+        starts.values().next().filter(|_| starts.len() == 1).map(|at| (at.offset, at.offset >= at.high_watermark));
+    // A console consumer fetches more records than its limit lets it print.
+    let limit = newest.command.split([' ', '=']).skip_while(|word| !matches!(*word, "--max-messages" | "-c")).nth(1);
+    let limit = limit.and_then(|number| number.parse().ok()).unwrap_or(usize::MAX);
+    card.records = lab.activity().records_of(newest.pid).min(limit as u64);
+    let received: Vec<_> =
+        lab.activity().story().handed().iter().filter(|record| record.pid == newest.pid).take(limit).collect();
+    for record in &received[received.len().saturating_sub(MAX_RECEIVED)..] {
+        let batches = lab.activity().acknowledged().get(&(record.topic.clone(), record.partition));
+        let batch = batches.and_then(|batches| batches.iter().rfind(|batch| batch.base_offset <= record.offset));
+        card.received.push(RecordCell {
+            offset: record.offset,
+            key: record.key.clone(),
+            value: (!record.is_tombstone).then(|| record.value.clone()),
+            writer: batch.map(|batch| batch.pid.0),
+            ..RecordCell::default()
+        });
+    }
+}
+
+#[cfg(test)]
+mod tests;

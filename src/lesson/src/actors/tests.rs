@@ -1,0 +1,97 @@
+//! Tests of which programs play an actor.
+
+use crate::{LessonDefinition, Session, Step, check::open};
+use ottla_lab::{Lab, protocol::LabInput};
+use ottla_view::ActorCard;
+
+const LESSON: &str = r#"+++
+id = "a"
+title = "A"
+minutes = 3
+lab = { brokers = 1, controllers = 1, seed = 1 }
+setup = ["kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --partitions 1"]
+actor = [
+  { name = "Web shop", role = "producer", terminal = 1 },
+  { name = "Phone shop", role = "producer", terminal = 2 },
+  { name = "Billing", role = "consumer", terminal = 3 },
+]
+goal = [{ id = "g", text = "G", when = "records t >= 9", hints = ["a", "b", "c"] }]
++++
+:::step One
+goals = ["g"]
+:::
+:::predict
+question = "Q"
+answers = ["a", "b"]
+correct = 0
+because = "B"
+:::
+:::run 1
+order-producer --topic t --count 2
+:::
+:::check
+producer = ["topic = t", "records >= 2"]
+:::
+:::run 2
+order-producer --topic t --count 1
+:::
+:::check
+producer = ["topic = t", "records >= 1"]
+:::
+:::summary
+- S
+:::
+"#;
+
+fn play(steps: &[&str]) -> Vec<ActorCard> {
+    let lesson = LessonDefinition::parse(LESSON).unwrap();
+    let mut lab: Lab = open(&lesson).unwrap();
+    lab.apply(&LabInput::OpenTerminal);
+    let mut session = Session::from_definition(lesson, Default::default());
+    session.open_step(0, &lab);
+    for step in steps {
+        Step::parse(step).unwrap().take(&mut lab);
+        lab.run_for_ms(6000);
+        session.status(&lab, false);
+    }
+    session.actors(&lab)
+}
+
+fn values(card: &ActorCard) -> Vec<&str> {
+    card.received.iter().filter_map(|record| record.value.as_deref()).collect()
+}
+
+#[test]
+fn the_program_that_completes_a_task_plays_its_actor_in_any_terminal() {
+    let cards = play(&[
+        "[2] for n in 1 2; do echo $n | kcat -b localhost:9092 -P -t t; done",
+        "[2] echo 3 | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t",
+    ]);
+    let summary = |card: &ActorCard| (card.pids.len(), card.terminal, card.exit, card.records);
+    assert_eq!(
+        cards.iter().map(summary).collect::<Vec<_>>(),
+        [(2, Some(1), Some(0), 2), (1, Some(1), Some(0), 1), (0, None, None, 0)]
+    );
+    assert_eq!(cards[1].last_sent, Some(("3".to_owned(), true)));
+}
+
+#[test]
+fn a_consumer_lists_what_it_received_and_who_produced_it() {
+    let produce = "[1] printf 'a\\nb\\n' | kcat -b localhost:9092 -P -t t";
+    let consume = "[3] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t";
+    let cards = play(&[produce, consume, "[2] echo c | kcat -b localhost:9092 -P -t t"]);
+    assert_eq!((values(&cards[2]), cards[2].start, cards[2].exit), (vec!["c"], Some((2, true)), None));
+    assert_eq!(cards[2].received[0].writer, cards[1].pids.first().copied());
+
+    let cards = play(&[produce, &format!("{consume} --from-beginning --max-messages 1")]);
+    assert_eq!((values(&cards[2]), cards[2].records, cards[2].exit), (vec!["a"], 1, Some(0)));
+}
+
+#[test]
+fn a_program_without_the_role_plays_nobody() {
+    let cards = play(&[
+        "[1] kafka-topics.sh --bootstrap-server localhost:9092 --list",
+        "[3] echo a | kcat -b localhost:9092 -P -t t",
+    ]);
+    assert!(cards[2].pids.is_empty() && cards[1].pids.is_empty(), "{cards:?}");
+}

@@ -1,0 +1,221 @@
+//! How a lesson is presented: its actors, what each step draws, and the captions of its tasks. None of it changes a verdict.
+
+use crate::{Place, body, halves};
+use serde::{Deserialize, Serialize};
+
+/// The parts of a lesson file that a [`Block`](crate::Block) cannot hold.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Staging {
+    /// The `[[actor]]` tables.
+    pub actors: Vec<Actor>,
+    /// One entry per step.
+    pub steps: Vec<StepStaging>,
+    /// One entry per task.
+    pub tasks: Vec<TaskCaption>,
+    /// The places that depend on the run, each with the number of its `:::when` block. See [`Staging::place_in_run`].
+    pub(crate) places: Vec<(u32, String)>,
+}
+
+/// An application in a lesson's story. Whichever program plays it has its name, letter and colour.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Actor {
+    /// Its name. The page shows it as a chip wherever the text has it.
+    pub name: String,
+    /// What it does with Kafka.
+    pub role: ActorRole,
+    /// The terminal of its tasks, from 1.
+    pub terminal: Option<u32>,
+    /// Words in the command line of other programs that play it, such as one that the setup starts.
+    pub runs: Option<String>,
+    /// The topic beside which it is drawn until it has used one.
+    pub topic: Option<String>,
+}
+
+/// What an actor does with Kafka.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ActorRole {
+    /// It produces records.
+    Producer,
+    /// It consumes records, and may produce others.
+    Consumer,
+}
+
+impl Actor {
+    /// The letter on its records and position markers: a last word of one character, or else its initial.
+    pub fn letter(&self) -> char {
+        let last = self.name.rsplit(' ').next().filter(|word| word.chars().count() == 1);
+        last.unwrap_or(&self.name).chars().next().unwrap_or('?')
+    }
+
+    /// Its place in the diagram, such as `actor:web-shop`.
+    pub fn place(&self) -> String {
+        format!("actor:{}", self.name.to_ascii_lowercase().replace(' ', "-"))
+    }
+}
+
+/// What one step draws, and which pane gets the space.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct StepStaging {
+    /// A scene that [`Show`](crate::Show) does not have. It replaces the one in the step's [`Scene`](crate::Scene).
+    pub figure: Option<Figure>,
+    /// The names of the actors to draw. `None` draws those that have run.
+    pub actors: Option<Vec<String>>,
+    /// What a record's tile shows: `key`, `value`, or the name of a field of its value. Empty for both key and value.
+    pub tiles: String,
+    /// What decides the colour of a record.
+    pub color: Coloring,
+    /// The terms that the diagram labels. `None` labels all but [`Term::Latest`].
+    pub terms: Option<Vec<Term>>,
+    /// The step's goal, which is drawn as a dashed outline until it exists.
+    pub outline: Option<Place>,
+    /// The pane that the step is about.
+    pub space: Option<Space>,
+    /// The file that the step opens in the editor.
+    pub edit: Option<String>,
+    /// What the learner waits for after the last task.
+    pub waiting: Option<String>,
+}
+
+/// The scenes that were added after [`Show`](crate::Show).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Figure {
+    /// The brokers, each with its replica of the topics.
+    Brokers,
+    /// Actors that call each other directly, without a topic.
+    Calls,
+}
+
+/// What decides the colour of a record.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Coloring {
+    /// Its key.
+    #[default]
+    Key,
+    /// Its value.
+    Value,
+    /// The actor that produced it.
+    Producer,
+}
+
+/// A term that the diagram can label.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Term {
+    /// The offset of each record.
+    Offsets,
+    /// The name of each partition.
+    Partitions,
+    /// The leader and the followers of each partition.
+    Leaders,
+    /// The in-sync replicas.
+    Isr,
+    /// The high watermark, and the records beyond it.
+    HighWatermark,
+    /// The log end offset.
+    LogEndOffset,
+    /// A producer's `acks`, and the state of its last record.
+    Acks,
+    /// The position of each consumer.
+    Positions,
+    /// Consumer groups and their assignments.
+    Groups,
+    /// The generations of a group.
+    Generations,
+    /// Transaction markers.
+    Markers,
+    /// The latest value of each key, below the last topic.
+    Latest,
+}
+
+/// The pane that gets most of the space.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Space {
+    /// The diagram.
+    Diagram,
+    /// The terminal.
+    Terminal,
+}
+
+/// What the dock says about a task.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct TaskCaption {
+    /// The instruction of a `:::run` or `:::type` block. It may be empty.
+    pub instruction: String,
+    /// Options of the command, each with a few words on its meaning.
+    pub notes: Vec<(String, String)>,
+}
+
+impl StepStaging {
+    /// Whether the diagram labels a term.
+    pub fn labels(&self, term: Term) -> bool {
+        self.terms.as_ref().map_or(term != Term::Latest, |terms| terms.contains(&term))
+    }
+}
+
+#[derive(Deserialize)]
+struct Head {
+    #[serde(default)]
+    actor: Vec<Actor>,
+}
+
+impl Staging {
+    /// Reads the staging of a lesson file.
+    ///
+    /// # Errors
+    /// Returns a message that says what is malformed.
+    pub fn parse(text: &str) -> Result<Staging, String> {
+        let text = ottla_text::plain(text);
+        let (head, body) = halves(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
+        let Head { actor: actors } = toml::from_str(head).map_err(|error| error.to_string())?;
+        let staging = Staging { actors, ..body::parse(body)?.1 };
+        staging.validate().map(|()| staging)
+    }
+
+    fn validate(&self) -> Result<(), String> {
+        for (index, actor) in self.actors.iter().enumerate() {
+            let Actor { name, terminal, runs, .. } = actor;
+            if !name.starts_with(|first: char| first.is_ascii_uppercase()) || Place::parse(&actor.place()).is_err() {
+                return Err(format!(
+                    "[[actor]] {name:?}: start with a capital, and use only letters, digits and spaces"
+                ));
+            }
+            if terminal.map_or(runs.is_none(), |terminal| !(1..=8).contains(&terminal)) {
+                return Err(format!("[[actor]] {name:?}: give a terminal from 1 to 8, or the words that it runs"));
+            }
+            let clashes = |other: &&Actor| other.name == *name || (terminal.is_some() && other.terminal == *terminal);
+            if let Some(other) = self.actors[..index].iter().find(clashes) {
+                return Err(format!("[[actor]] {name:?} has the name or the terminal of {:?}", other.name));
+            }
+        }
+        let mut listed = self.steps.iter().flat_map(|step| step.actors.iter().flatten());
+        match listed.find(|name| self.actors.iter().all(|actor| actor.name != **name)) {
+            Some(name) => Err(format!(":::step lists the unknown actor {name:?}")),
+            None => Ok(()),
+        }
+    }
+
+    /// The place of the `:::look` before a `:::when` block, given that block's values in a run. `None` if the place has no
+    /// placeholders, or if the values do not make a place.
+    pub fn place_in_run(&self, condition: u32, values: &[String]) -> Option<Place> {
+        let (_, template) = self.places.iter().find(|(number, _)| *number == condition)?;
+        let values = values.get(values.len().checked_sub(template.matches(body::PLACE_VALUE).count())?..)?;
+        let filled = values.iter().fold(template.clone(), |place, value| place.replacen(body::PLACE_VALUE, value, 1));
+        Place::parse(&filled).ok()
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,79 @@
+//! Tests of the staging's syntax.
+
+use super::*;
+use crate::{Block, Prose};
+
+const SHOP: &str = "[[actor]]\nname = \"Web shop\"\nrole = \"producer\"\nterminal = 1\n";
+
+fn file(head: &str, body: &str) -> String {
+    format!("+++\nid = \"a\"\ntitle = \"A\"\nminutes = 3\n{head}+++\n{body}")
+}
+
+#[test]
+fn drawing_keys_last_until_a_step_changes_them() {
+    let body = ":::step One\nscene = { show = \"brokers\" }\ntiles = \"spam\"\nterms = [\"offsets\"]\noutline = \"topic:a\"\n:::\n\
+                :::step Two\ncolor = \"producer\"\n:::\n:::step Three\nscene = { show = \"lanes\" }\ntiles = \"\"\n:::\n";
+    let steps = Staging::parse(&file(SHOP, body)).unwrap().steps;
+    let drawn: Vec<_> =
+        steps.iter().map(|step| (step.figure, &*step.tiles, step.color, step.outline.is_some())).collect();
+    let brokers = Some(Figure::Brokers);
+    assert_eq!(
+        drawn,
+        [
+            (brokers, "spam", Coloring::Key, true),
+            (brokers, "spam", Coloring::Producer, false),
+            (None, "", Coloring::Producer, false)
+        ]
+    );
+    assert!(steps[2].labels(Term::Offsets) && !steps[2].labels(Term::Isr));
+}
+
+#[test]
+fn a_file_without_staging_labels_the_usual_terms() {
+    let steps = Staging::parse(&file("", ":::step One\n:::\n")).unwrap().steps;
+    assert!(steps[0].labels(Term::Isr) && !steps[0].labels(Term::Latest));
+}
+
+#[test]
+fn each_task_has_a_caption() {
+    let body = ":::step One\n:::\n:::run 1 List them.\nls -l\n:::\n:::notes\n-l = \"long\"\n:::\n:::type 1 Send.\na\nb\n:::\n:::run 2\npwd\n:::\n";
+    let tasks = Staging::parse(&file("", body)).unwrap().tasks;
+    assert_eq!(tasks.iter().map(|task| &*task.instruction).collect::<Vec<_>>(), ["List them.", "Send.", "Send.", ""]);
+    assert_eq!(tasks[0].notes, [("-l".to_owned(), "long".to_owned())]);
+}
+
+#[test]
+fn a_place_takes_its_values_from_the_result_of_its_sentence() {
+    let text = file(
+        "",
+        ":::step One\n:::\n:::look record:a-0@{{3: last_offset a 0}}\nThere are {{4: records a}}.\n:::\n:::when\n:::\n",
+    );
+    let blocks = Prose::parse(&text).unwrap().blocks;
+    let [_, Block::Look { place, .. }, Block::When(condition)] = &blocks[..] else { panic!("{blocks:?}") };
+    assert_eq!(place.as_str(), "record:a-0@3");
+    assert_eq!(
+        condition.values.iter().map(|(_, measure)| &**measure).collect::<Vec<_>>(),
+        ["records a", "last_offset a 0"]
+    );
+    let staging = Staging::parse(&text).unwrap();
+    assert_eq!(staging.place_in_run(0, &["5".into(), "4".into()]).unwrap().as_str(), "record:a-0@4");
+    assert_eq!(staging.place_in_run(0, &["5".into(), "\"]".into()]), None);
+}
+
+#[test]
+fn mistakes_are_named() {
+    for (head, body, expected) in [
+        (SHOP, ":::step One\nactors = [\"Shop\"]\n:::\n", "unknown actor \"Shop\""),
+        (&SHOP.repeat(2), "", "has the name or the terminal"),
+        (&SHOP.replace("Web", "web"), "", "start with a capital"),
+        (&SHOP.replace("= 1", "= 0"), "", "a terminal from 1 to 8"),
+        ("", ":::step One\nterms = [\"speed\"]\n:::\n", "unknown variant `speed`"),
+        ("", ":::look lane:a-{{0: leader a}}\nText\n:::\n", "needs a :::when"),
+        ("", ":::look output:1\nNo code\n:::\n", "quote the output"),
+        ("", ":::notes\n-l = \"long\"\n:::\n", "must follow a command"),
+        ("", ":::run 1\nls\n:::\n:::notes\n-l = \"long\"\n:::\n", "does not have -l"),
+    ] {
+        let error = Staging::parse(&file(head, body)).unwrap_err();
+        assert!(error.contains(expected), "{error}");
+    }
+}

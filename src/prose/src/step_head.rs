@@ -1,0 +1,56 @@
+//! Parses the TOML of a `:::step` block.
+
+use crate::{Coloring, Figure, Place, Scene, Space, StepHead, StepStaging, Term};
+use serde::Deserialize;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Keys {
+    later: Option<String>,
+    scene: Option<Scene>,
+    #[serde(default)]
+    goals: Vec<String>,
+    #[serde(default)]
+    hides: Vec<Place>,
+    mend_everything: Option<bool>,
+    actors: Option<Vec<String>>,
+    tiles: Option<String>,
+    color: Option<Coloring>,
+    terms: Option<Vec<Term>>,
+    outline: Option<Place>,
+    space: Option<Space>,
+    edit: Option<String>,
+    waiting: Option<String>,
+}
+
+/// The values of `show` that select a [`Figure`], each with the nearest scene that [`Scene`] can hold.
+const FIGURES: [(&str, Figure, &str); 2] =
+    [("brokers", Figure::Brokers, "placement"), ("calls", Figure::Calls, "lanes")];
+
+/// Parses a step. What it draws is inherited from `before`, key by key.
+pub(crate) fn parse(name: &str, text: &str, before: StepStaging) -> Result<(StepHead, StepStaging), String> {
+    if name.is_empty() {
+        return Err(":::step: it has no name".to_owned());
+    }
+    let named = |error: toml::de::Error| format!(":::step {name}: {error}");
+    let mut table: toml::Table = toml::from_str(text).map_err(named)?;
+    let figure = table.get_mut("scene").and_then(|scene| scene.get_mut("show")).and_then(|show| {
+        let (_, figure, nearest) = FIGURES.iter().find(|(word, ..)| show.as_str() == Some(word))?;
+        *show = (*nearest).into();
+        Some(*figure)
+    });
+    let keys: Keys = table.try_into().map_err(named)?;
+    let staging = StepStaging {
+        figure: if keys.scene.is_some() { figure } else { before.figure },
+        actors: keys.actors.or(before.actors),
+        tiles: keys.tiles.unwrap_or(before.tiles),
+        color: keys.color.unwrap_or(before.color),
+        terms: keys.terms.or(before.terms),
+        outline: keys.outline,
+        space: keys.space,
+        edit: keys.edit,
+        waiting: keys.waiting,
+    };
+    let Keys { later, scene, goals, hides, mend_everything, .. } = keys;
+    Ok((StepHead { name: name.to_owned(), later, scene, goals, hides, mend_everything }, staging))
+}
