@@ -1,10 +1,10 @@
 //! Compiles the UI's message catalogue and the lessons.
 //!
 //! Lesson titles are compiled in. Each lesson is written to a file that is fetched when it opens: an array of two JSON
-//! strings, with its text for the window and its lab for the worker.
+//! strings, with its text for the window and its lab for the worker. The text is its staging, followed by its blocks.
 //! `OTTLA_TEXTS` names the output directory for the texts and their index, `lessons.js`, which also has the revisions.
 
-use ottla_prose::{Chapter, Definitions, Prose, course, lab_part, read_lesson};
+use ottla_prose::{Chapter, Definitions, Prose, Staging, course, lab_part, read_lesson};
 use std::{env, fmt::Write as _, fs, path::PathBuf};
 
 fn main() {
@@ -33,7 +33,10 @@ fn main() {
         let text = read_lesson(&file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
         let mut prose = Prose::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
         definitions.attach(&mut prose.blocks);
+        let staging = Staging::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+        let staging = serde_json::to_string(&staging).expect("the staging is plain data");
         let blocks = serde_json::to_string(&prose.blocks).expect("blocks are plain data");
+        let blocks = blocks.replacen('[', &format!("[{{\"Staging\":{staging}}},"), 1);
         let lab = lab_part(&text).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
         let both = serde_json::to_string(&[blocks, lab]).expect("strings are plain data");
         fs::write(site.join(format!("lessons/{id}.json")), both).expect("the site's folder can be written to");

@@ -3,7 +3,6 @@
 challenge-title = Challenge: { $title }
 challenge-about = Challenge · { $duration }
 challenge-about-variant = Challenge · variant { $variant } · { $duration }
-challenge-project-position = { $path } · Project · { $duration }
 challenge-preparing = The brief and the requirements appear once the cluster has started.
 challenge-requirements = Requirements
 challenge-hint = Show hint { $number } of { $count }

@@ -34,10 +34,7 @@ lesson-broker-settings = Broker settings (optional)
 lesson-broker-settings-about = One name=value per line, as in server.properties. They apply to all brokers and controllers.
 lesson-cluster-refused = The cluster was not created. Your current lab is unchanged.
 lesson-run-command = Run in terminal { $number }: { $command }
-lesson-run-title = Run in terminal { $number }
-lesson-not-yet = Not met: { $reason }
 lesson-hint-first = Show a hint
-lesson-hint-syntax = Show the syntax
-lesson-hint-command = Show the command
-lesson-goal-count = Goals { $done }/{ $total }
+lesson-hint-syntax = Show another hint
+lesson-hint-command = Show the last hint
 lesson-goals-completed = Completed: { $goals }

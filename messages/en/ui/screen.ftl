@@ -2,6 +2,7 @@
 
 nav-home = Home
 nav-search = Search
+nav-menu = Menu
 nav-breadcrumb = Breadcrumb
 nav-lessons = Previous and next lesson
 nav-previous = Previous
@@ -11,8 +12,6 @@ nav-next-lesson = Next lesson: { $title }
 
 ## Lesson pane
 
-pane-lesson-position = { $path } · Lesson { $number } of { $count } · { $duration }
-pane-lesson-optional = { $path } · Optional lesson · { $duration }
 pane-lesson-duration = { $minutes ->
     [one] 1 minute
    *[other] { $minutes } minutes
@@ -28,6 +27,8 @@ command-in-terminal = in Terminal { $number }
 ## End of a lesson
 
 summary-complete = Lesson complete
+summary-path-progress = { $path }: { $done } of { $count } lessons completed
+summary-reference = Settings, commands and documentation
 summary-title = Summary
 summary-settings = Related settings
 summary-commands = Related commands
@@ -43,22 +44,52 @@ summary-open-sandbox = Open the sandbox
 ## Terminals
 
 terminal-status-idle = idle
+terminal-of-actor = { $actor } in terminal { $number }
+terminal-menu = Terminal actions
+terminal-stop = Stop (Ctrl-C)
+terminal-stop-program = Stop the program
+terminal-end-input = End the input
+terminal-show-two = Show two terminals
+terminal-hint-lesson = Press the button, or type the command here.
+terminal-hint-sandbox = Type a command. For a list, type help.
+
+## The menus above the diagram
+
+view-menu = View: { $view }
+view-diagram-about = What this step is about
+view-everything-about = All topics and clients
+view-table-about = The diagram as text
+view-console-about = Records, groups and metrics
+view-code-about = Programs and files
+view-totals = Record totals
+view-totals-about = { $acknowledged } acknowledged · { $lost } lost
+fault-kill-short = Kill
+fault-more = More…
+fault-of-node = { $action } { $node }
+fault-in-effect = { $node } { $what }
 
 ## Sandbox
 
-sandbox-intro = A Kafka cluster for your own experiments. It runs in this tab, so nothing that you do here affects a real system.
-sandbox-start = Produce and consume
-sandbox-start-about = Create a topic, start a consumer and a producer, then type some records in Terminal 1.
+sandbox-choose = Choose a starting point
+sandbox-choose-about = Each starting point creates its topics and leaves its clients running. You can also type any command in the terminal.
+sandbox-intro = This cluster runs in your browser, so nothing here affects a real system. Break it with Faults, and rewind it with Timeline.
+sandbox-cluster-unknown = Cluster
+sandbox-cluster = Kafka { $version } · { $brokers ->
+    [one] 1 broker
+   *[other] { $brokers } brokers
+} · { $topics ->
+    [0] no topics
+    [one] 1 topic
+   *[other] { $topics } topics
+}
 sandbox-faults = Inject faults
-sandbox-faults-about = Click a broker's number above the diagram to kill or pause it, fill its disk or cut its network links. In a terminal, use the fault command.
+sandbox-faults-about = Open Faults above the diagram to kill or pause a broker, fill its disk or cut its network links. In a terminal, use the fault command.
 sandbox-rewind = Rewind
-sandbox-rewind-about = Drag the timeline at the bottom to see the cluster at any earlier moment. If you run a command or inject a fault there, a new run starts and the old one is saved.
+sandbox-rewind-about = Open Timeline and drag it to see the cluster at any earlier moment. If you run a command or inject a fault there, a new run starts and the old one is saved.
 sandbox-why = Ask why
 sandbox-why-about = "Why?" appears beside lost records and client warnings, and when you click an unhealthy partition or client. It lists the events that caused the problem.
 sandbox-what-if = What-if runs
-sandbox-what-if-about = Replay your run with one change, such as acks=all instead of acks=1, and compare the outcomes side by side.
-sandbox-what-if-open = Start a what-if run
-sandbox-files-about = Upload your own records, scripts or properties files, and download what your commands write.
-sandbox-files-open = Browse files
+sandbox-what-if-about = In Timeline, choose What-if run to replay your run with one change, such as acks=all instead of acks=1, and compare the outcomes side by side.
+sandbox-files-about = In the terminal's ⋯ menu, upload your own records, scripts or properties files, and download what your commands write.
 sandbox-reset = Reset sandbox
 sandbox-reset-about = Resetting discards the sandbox's topics, records and terminals. Your course progress stays saved.

@@ -4,27 +4,23 @@ steps-show-all = Show all steps
 steps-show-current = Show current step
 steps-list = Steps
 steps-spoken-done = Completed:{ " " }
-steps-spoken-missed = Completed with a wrong prediction:{ " " }
-steps-spoken-current = Current:{ " " }
-steps-spoken-upcoming = Upcoming:{ " " }
 steps-missed = This step can no longer be completed
 steps-restart = Restart step
 steps-stuck = This step is not making progress. Check that its programs are still running, or restart it.
 steps-go-back = Go back to step { $number }: { $name }
 steps-skip = Continue anyway
+steps-heading = Step { $number }: { $name }
 steps-finish = Finish
 steps-next = Next: { $step }
 
 ## Tasks
 
-task-done = Done
-task-run-again = Run again
-task-type = Type
-task-type-label = Type in Terminal { $terminal }: { $line }
-task-in-terminal = in Terminal { $terminal }
-task-show-command = Show command
+task-type = Send
+task-type-label = Send in terminal { $terminal }: { $line }
+task-input = Input:
+task-typed = You typed:
 task-blank = fill in the blank
-task-program-ended = The program for this input is not running. Start it first:
+task-program-ended = The program for this input is not running. Start it first.
 task-running = Waiting for the result…
 
 ## Why an attempt does not complete its task
@@ -35,7 +31,6 @@ mistake-failed = { $status ->
 }
 mistake-refused = The broker rejected the request with { $error }. Read the error in Terminal { $terminal } and try again.
 task-ahead = That command counts for a later task of this step. This task is still open.
-task-subject = This task is about `{ $program }`, so another tool does not complete it.
 mistake-input-not-sent = kcat has not sent that line yet, because it buffers its input. Press Ctrl-D once in its terminal.
 mistake-interrupted = The command was stopped before it finished. Run it again, or restart the step to undo what it did.
 mistake-succeeded = The command succeeded, but this step expects it to fail. Restart the step and follow it as written.
@@ -47,7 +42,7 @@ mistake-incomplete = The command is missing an option or a value that this task 
 mistake-wrong-argument = The value in { $argument } is not the one that this task needs. Correct it and run the command again.
 mistake-extra-argument = { $argument } changes what the command does. Run the command again without it.
 mistake-name-in-use = This lesson already uses the name { $name }. Choose a new one.
-mistake-wrong-key = This record needs the key shown above. Start the line with { $key }
+mistake-wrong-key = This record needs the key of the task. Start the line with { $key }
 mistake-wrong-record = This lesson depends on the exact record. Type the line as shown.
 mistake-wrong-fault = That is not the fault that this task asks for. Restart the step to undo it.
 mistake-wrong-signal = The process did not receive the signal that this task asks for. Check the signal and the process ID.

@@ -20,8 +20,8 @@ timeline-typed-here = a command here starts a new run
 timeline-watch = Replay
 timeline-stop = Stop
 timeline-back = Back to now
-timeline-open = Timeline ▴
-timeline-close = Timeline ▾
+timeline-open = Expand
+timeline-close = Collapse
 timeline-open-key = Show the full history and all runs (H)
 timeline-how = Drag, or press ← and → to move between events. Home goes to the start and End to the present.
 # The name of the expanded timeline.

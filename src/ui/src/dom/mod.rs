@@ -126,7 +126,13 @@ pub fn print_query() -> Option<web_sys::MediaQueryList> {
     window()?.match_media("print").ok()?
 }
 
-/// Whether the page uses the single-column layout. The breakpoint matches the stylesheet's.
+/// Whether a lesson's screen has one column. The breakpoint matches `screen-phone.css`.
+pub fn is_single_column() -> bool {
+    let query = window().and_then(|window| window.match_media("(max-width: 899.98px)").ok()?);
+    query.is_some_and(|query| query.matches())
+}
+
+/// Whether the diagram uses its narrow layout. The breakpoint matches `stage.css`.
 pub fn is_narrow() -> bool {
     let query = window().and_then(|window| window.match_media("(max-width: 1099.98px)").ok()?);
     query.is_some_and(|query| query.matches())
@@ -247,7 +253,7 @@ pub fn terminal_meant() -> Option<usize> {
 /// The focused element, if it is inside the lesson.
 pub fn focused_in_lesson() -> Option<HtmlElement> {
     let active = document()?.active_element()?;
-    active.closest(".lesson").ok()??;
+    active.closest(".pane-lesson").ok()??;
     active.dyn_into().ok()
 }
 

@@ -17,6 +17,8 @@ const LETTERS: usize = 26;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Marks {
     keys: BTreeMap<String, u64>,
+    /// The first few values, which are as many as there are hues.
+    values: Vec<String>,
     consumers: Vec<u32>,
 }
 
@@ -29,6 +31,10 @@ impl Marks {
     /// Returns a copy that includes the view's new keys and consumers, or `None` if there are none.
     pub fn meet(&self, picture: &ClusterSnapshot) -> Option<Marks> {
         let strips = picture.brokers.iter().flat_map(|broker| &broker.replicas).filter(|strip| strip.is_leader);
+        let cells =
+            strips.clone().flat_map(|strip| &strip.cells).filter(|_| self.values.len() < key_color::HUES as usize);
+        let values =
+            distinct(cells.filter_map(|cell| cell.value.as_ref()).filter(|value| !self.values.contains(value)));
         let keys = strips.flat_map(|strip| &strip.cells).filter_map(|cell| cell.key.as_ref());
         let room = MAX_KEYS.saturating_sub(self.keys.len());
         let keys: Vec<&String> = keys.filter(|key| room > 0 && !self.keys.contains_key(*key)).collect();
@@ -37,7 +43,7 @@ impl Marks {
         let shared = picture.groups.iter().flat_map(|group| &group.shared);
         let dealt = shared.flat_map(|partition| &partition.dealt).map(|dealt| dealt.pid);
         let consumers = distinct(clients.chain(holds).chain(dealt).filter(|pid| !self.consumers.contains(pid)));
-        if keys.is_empty() && consumers.is_empty() {
+        if keys.is_empty() && values.is_empty() && consumers.is_empty() {
             return None;
         }
         let mut marks = self.clone();
@@ -45,6 +51,7 @@ impl Marks {
             let hue = marks.keys.len() as u64 % key_color::HUES;
             marks.keys.entry(key.clone()).or_insert(hue);
         }
+        marks.values.extend(values.into_iter().take(key_color::HUES as usize - self.values.len()).cloned());
         marks.consumers.extend(consumers);
         Some(marks)
     }
@@ -53,6 +60,12 @@ impl Marks {
     pub fn key(&self, key: Option<&str>) -> String {
         let Some(key) = key else { return "key-none".to_owned() };
         self.keys.get(key).map_or_else(|| key_color::class(Some(key)).to_owned(), |hue| format!("key-{hue}"))
+    }
+
+    /// The CSS class for a value's colour.
+    pub fn value(&self, value: Option<&str>) -> String {
+        let known = self.values.iter().position(|known| Some(known.as_str()) == value);
+        known.map_or_else(|| key_color::class(value).to_owned(), |hue| format!("key-{hue}"))
     }
 
     /// A consumer's letter.

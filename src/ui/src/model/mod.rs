@@ -3,6 +3,7 @@
 pub mod animation;
 pub mod assignments;
 pub mod check;
+pub mod chips;
 pub mod columns;
 pub mod command;
 pub mod complete;
@@ -25,6 +26,7 @@ pub mod stage;
 pub mod steps;
 pub mod strip;
 pub mod table;
+pub mod tile;
 pub mod time;
 pub mod timeline;
 pub mod vocabulary;

@@ -28,7 +28,7 @@ mod tests {
         let mut places = [0_usize; 3];
         for id in course::ids() {
             let mut number = 0;
-            for block in serde_json::from_str::<Vec<Block>>(&Stored::by_id(id).unwrap().text()).unwrap() {
+            for block in crate::model::steps::read(&Stored::by_id(id).unwrap().text()).unwrap().1 {
                 let Block::Predict { answers, correct, .. } = block else { continue };
                 let order = order(id, number, answers.len());
                 let place = order.iter().position(|at| *at == correct as usize).unwrap();

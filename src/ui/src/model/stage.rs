@@ -1,6 +1,6 @@
 //! Labels and layout for the records and replicas in the diagram.
 
-use ottla_view::{NodeState, PartitionRow, RecordCell, ReplicaStrip};
+use ottla_view::{NodeState, PartitionRow, ReplicaStrip};
 
 /// The maximum length of a record's label, in characters.
 const LETTERS: usize = 16;
@@ -56,19 +56,6 @@ pub fn short(number: u64) -> String {
 /// Whether a consumer has no group, or only one that a console tool generated for it.
 pub fn is_alone(group: Option<&str>) -> bool {
     group.is_none_or(|group| group.starts_with("console-consumer-") || group.starts_with("console-share-consumer"))
-}
-
-/// The width of a record in CSS pixels, with `word` below it. `letter` is the width of a character; a stacked record has its key
-/// above its value.
-pub fn width(record: &RecordCell, word: &str, letter: f64, is_stacked: bool) -> f64 {
-    let value = record.value.as_deref().map_or(1, |value| says(value, record.key.as_deref()).chars().count());
-    let letters = match record.key.as_deref().map(|text| key(text).chars().count()) {
-        Some(key) if is_stacked => key.max(value),
-        Some(key) => key + 2 + value,
-        None => value,
-    };
-    let padding = if letter > 9.0 { 34.0 } else { 22.0 };
-    (letters as f64 * letter + padding).max(word.chars().count() as f64 * 6.6 + 12.0).max(42.0)
 }
 
 /// Which columns are drawn in `room` CSS pixels. Each column is its width and whether it is pinned. Pinned columns are always

@@ -2,8 +2,23 @@
 //!
 //! Everything after an open task or question is hidden, because it would give away the result.
 
+use super::chips::with_chips;
 use crate::{protocol::GoalRow, state::progress::LessonProgress};
-use ottla_prose::{Block, Place, Scene, StepHead};
+use ottla_prose::{Block, Place, Scene, Space, Staging, StepHead};
+use ottla_view::envelope::decode;
+use serde_json::value::RawValue;
+
+/// Reads a lesson's text as the site serves it: its staging, followed by its blocks.
+pub fn read(text: &str) -> Option<(Staging, Vec<Block>)> {
+    let (mut staging, mut blocks) = (Staging::default(), Vec::new());
+    for part in decode::<Vec<Box<RawValue>>>(text).ok()? {
+        match part.get().strip_prefix("{\"Staging\":").and_then(|rest| rest.strip_suffix('}')) {
+            Some(inner) => staging = decode(inner).ok()?,
+            None => blocks.push(decode(part.get()).ok()?),
+        }
+    }
+    Some((staging, blocks))
+}
 
 /// A lesson's text, split into steps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -51,6 +66,26 @@ impl Piece {
         Some(block)
     }
 
+    /// Whether it is a task or a question.
+    pub fn is_action(&self) -> bool {
+        self.is_task() || self.is_question()
+    }
+
+    /// Whether it describes the run.
+    pub fn is_result(&self) -> bool {
+        self.condition.is_some() || self.place().is_some()
+    }
+
+    /// The place that it refers to.
+    pub fn place(&self) -> Option<&Place> {
+        if let Block::Look { place, .. } = &self.block { Some(place) } else { None }
+    }
+
+    /// Whether it quotes the output of a command.
+    pub fn is_quote(&self) -> bool {
+        self.place().is_some_and(|place| place.as_str().starts_with("output:"))
+    }
+
     /// Whether it is a question.
     pub fn is_question(&self) -> bool {
         matches!(self.block, Block::Predict { .. })
@@ -68,7 +103,7 @@ pub struct StepProgress<'a> {
 
 impl StepProgress<'_> {
     /// Whether a task is completed or a question is answered. Other blocks always count as done.
-    fn is_done(self, piece: &Piece) -> bool {
+    pub fn is_done(self, piece: &Piece) -> bool {
         let has = |test: &dyn Fn(&LessonProgress) -> bool| self.progress.is_some_and(test);
         (!piece.is_task() || has(&|progress| progress.tasks.contains(&piece.number)))
             && (!piece.is_question() || has(&|progress| progress.answers.contains_key(&piece.number)))
@@ -112,6 +147,34 @@ impl StepRow {
         row
     }
 
+    /// Turns the names of the actors in the steps' text into chips.
+    pub fn with_chips(mut self, staging: &Staging) -> StepRow {
+        for piece in self.steps.iter_mut().flat_map(|step| &mut step.pieces).filter(|_| !staging.actors.is_empty()) {
+            if let Block::Prose(html) | Block::Look { text: html, .. } | Block::Edit { instruction: html, .. } =
+                &mut piece.block
+            {
+                *html = with_chips(html, &staging.actors);
+            }
+        }
+        self
+    }
+
+    /// Whether the question at the end of a step is tested by a later step. Its explanation then waits for that step.
+    pub fn defers_question(&self, at: usize) -> bool {
+        let ends_with_it = self.steps.get(at).is_some_and(|step| {
+            let last = step.pieces.iter().rfind(|piece| piece.is_action() || piece.is_result());
+            last.is_some_and(Piece::is_question) && step.head.goals.is_empty()
+        });
+        let mut later = self.steps.iter().skip(at + 1).flat_map(|step| &step.pieces);
+        ends_with_it && later.find(|piece| piece.is_action()).is_some_and(Piece::is_task)
+    }
+
+    /// The question of an earlier step that this step tests, or that is still waiting for its test.
+    pub fn carried_question(&self, at: usize) -> Option<&Piece> {
+        let asked = self.steps.get(..at)?.iter().rposition(|step| step.pieces.iter().any(Piece::is_action))?;
+        self.steps[asked].pieces.iter().rfind(|piece| piece.is_question()).filter(|_| self.defers_question(asked))
+    }
+
     /// A step's scene, inherited from the nearest earlier step if it has none.
     pub fn scene(&self, step: usize) -> Option<&Scene> {
         self.steps.iter().take(step + 1).rev().find_map(|step| step.head.scene.as_ref())
@@ -130,11 +193,9 @@ impl StepRow {
         if let Some(next) = open.pieces.iter().find(|piece| !stand.is_done(piece)) {
             return next.is_question();
         }
-        let behind =
-            open.pieces.iter().rposition(|piece| piece.is_task() || piece.is_question()).map_or(0, |last| last + 1);
+        let behind = open.pieces.iter().rposition(|piece| piece.is_action()).map_or(0, |last| last + 1);
         let later = self.steps[at + 1..].iter().flat_map(|step| &step.pieces);
-        let tells =
-            |piece: &&Piece| piece.is_task() || piece.is_question() || matches!(piece.block, Block::Look { .. });
+        let tells = |piece: &&Piece| piece.is_action() || matches!(piece.block, Block::Look { .. });
         open.pieces[behind..].iter().chain(later).find(tells).is_some_and(Piece::is_question)
     }
 }
@@ -148,17 +209,11 @@ impl Step {
             return &self.pieces[..=open];
         }
         let has_goals = self.head.goals.iter().all(|goal| stand.is_reached(goal));
-        let after =
-            self.pieces.iter().rposition(|piece| piece.is_task() || piece.is_question()).map_or(0, |last| last + 1);
+        let after = self.pieces.iter().rposition(|piece| piece.is_action()).map_or(0, |last| last + 1);
         let is_result =
             |piece: &Piece| matches!(&piece.block, Block::Look { place, .. } if !place.as_str().starts_with("mark:"));
         let result = self.pieces[after..].iter().position(is_result).filter(|_| !has_goals && after > 0);
         &self.pieces[..result.map_or(self.pieces.len(), |result| after + result)]
-    }
-
-    /// Whether an unanswered question hides the rest of the step.
-    pub fn waits_for_answer(&self, stand: StepProgress<'_>) -> bool {
-        self.pieces.iter().find(|piece| !stand.is_done(piece)).is_some_and(Piece::is_question)
     }
 
     /// Whether all its tasks and questions are done and its goals are met.
@@ -178,18 +233,15 @@ impl Step {
         if self.asks(stand) { &self.head.hides } else { &[] }
     }
 
-    /// Whether its text is about terminal output: a task is done, and nothing up to the next task or question points at the diagram.
-    pub fn is_about_output(&self, stand: StepProgress<'_>) -> bool {
-        let mut reached = self.pieces.iter().take_while(|piece| stand.is_done(piece));
-        reached.clone().any(Piece::is_task) && !reached.any(|piece| matches!(piece.block, Block::Look { .. }))
-    }
-
-    /// Whether one of its questions was answered wrongly.
-    pub fn has_wrong_answer(&self, progress: &LessonProgress) -> bool {
-        self.pieces.iter().any(|piece| match (&piece.block, progress.answers.get(&piece.number)) {
-            (Block::Predict { correct, .. }, Some(answer)) => answer != correct,
+    /// The pane that it is about, if its author has not said so. A step that runs a command and then describes the result
+    /// without pointing at the diagram is about the output.
+    pub fn usual_space(&self) -> Space {
+        let has_command = self.pieces.iter().any(|piece| match &piece.block {
+            Block::Run { command, .. } | Block::Find { command, .. } => !command.starts_with("fault "),
             _ => false,
-        })
+        });
+        let points_at_diagram = self.pieces.iter().any(|piece| piece.place().is_some() && !piece.is_quote());
+        if has_command && !points_at_diagram { Space::Terminal } else { Space::Diagram }
     }
 
     /// Whether it has an unanswered question.
@@ -266,7 +318,10 @@ mod tests {
     #[test]
     fn a_step_waits_for_an_answer_only_at_an_open_question() {
         let answered = LessonProgress { answers: [(0, 0)].into(), ..LessonProgress::default() };
-        let waits = |step: usize, progress| row().steps[step].waits_for_answer(StepProgress { progress, goals: &[] });
+        let waits = |step: usize, progress| {
+            let stand = StepProgress { progress, goals: &[] };
+            row().steps[step].seen(stand).last().is_some_and(|piece| piece.is_question() && !stand.is_done(piece))
+        };
         assert_eq!([waits(0, None), waits(1, None), waits(1, Some(&answered))], [false, true, false]);
     }
 
@@ -287,15 +342,16 @@ mod tests {
     }
 
     #[test]
-    fn a_step_is_about_output_until_it_points_at_the_diagram() {
-        let task = || Block::Run { terminal: 0, command: "ls".into() };
-        let look = Block::Look { place: Place::parse("topic:a").unwrap(), text: String::new() };
-        let row = StepRow::from_blocks(&[Block::Step(StepHead::default()), task(), task(), look]);
-        let after = |done: u32| {
-            let progress = LessonProgress { tasks: (0..done).collect(), ..LessonProgress::default() };
-            row.steps[0].is_about_output(StepProgress { progress: Some(&progress), goals: &[] })
+    fn a_step_that_runs_a_command_is_about_output_unless_it_points_at_the_diagram() {
+        let task = |command: &str| Block::Run { terminal: 0, command: command.into() };
+        let look = |place| Block::Look { place: Place::parse(place).unwrap(), text: String::new() };
+        let space = |blocks: Vec<Block>| {
+            StepRow::from_blocks(&[vec![Block::Step(StepHead::default())], blocks].concat()).steps[0].usual_space()
         };
-        assert_eq!([0, 1, 2].map(after), [false, true, false]);
+        assert_eq!(space(vec![task("ls")]), Space::Terminal);
+        assert_eq!(space(vec![task("ls"), look("output:1")]), Space::Terminal);
+        assert_eq!(space(vec![task("ls"), look("topic:a")]), Space::Diagram);
+        assert_eq!(space(vec![task("fault kill 1")]), Space::Diagram);
     }
 
     #[test]

@@ -69,7 +69,7 @@ pub enum Action {
     },
     /// Clears a terminal.
     Clear(usize),
-    /// Selects a terminal.
+    /// Selects a terminal, and opens it if necessary.
     Terminal(usize),
     /// Opens another terminal.
     OpenTerminal,
@@ -181,6 +181,10 @@ pub enum Action {
     Console(super::console::ConsoleAction),
     /// Acts on the open challenge.
     Challenge(super::challenge::ChallengeAction),
+    /// Acts on the open step.
+    Turn(super::turn::TurnAction),
+    /// Shows or hides an optional part of the screen.
+    Toggle(super::layout::Part),
     /// Selects or starts one of the sandbox's starting points.
     Start(super::starts::StartAction),
     /// Requests a hint for a goal.

@@ -33,6 +33,7 @@ impl State {
             return Vec::new();
         }
         let mut effects: Vec<Effect> = self.leave_editor(&action).into_iter().collect();
+        effects.extend(self.submit_before(&action));
         effects.extend(self.change(action));
         effects.extend(self.continue_start(&effects));
         effects.extend(self.branch_on_input(&effects));
@@ -40,6 +41,7 @@ impl State {
         self.watch_fork();
         effects.extend(self.recheck_offers());
         self.renew_marks();
+        effects.extend(self.follow_turn());
         effects
     }
 
@@ -54,6 +56,7 @@ impl State {
             Action::Shortcut(_) => Vec::new(),
             Action::Console(action) => self.console_action(action),
             Action::Challenge(action) => self.challenge_action(action),
+            Action::Turn(action) => self.turn_action(action),
             Action::Line { .. }
             | Action::Paste { .. }
             | Action::EndOfInput(_)
@@ -84,6 +87,7 @@ impl State {
             | Action::Everything
             | Action::Internal
             | Action::Runs
+            | Action::Toggle(_)
             | Action::Events => self.panes(action),
             Action::Offer(action) => self.offer_action(action),
             Action::Make(spec) => self.submit_cluster(spec),
@@ -548,6 +552,7 @@ impl State {
             Action::Internal => self.layout.internal = !self.layout.internal,
             Action::Events => self.layout.events = !self.layout.events,
             Action::Runs => self.layout.runs = !self.layout.runs,
+            Action::Toggle(part) => self.layout.toggle(part),
             _ => {}
         }
         vec![Effect::KeepLayout]

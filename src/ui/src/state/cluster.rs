@@ -6,8 +6,8 @@ use crate::{
     shared::{Shared, renew_all},
 };
 use ottla_view::{
-    BrokerCard, ClientCard, ClusterState, ControllerCard, DiagramView, EndedClient, GroupRow, InFlightFrame, LedgerRow,
-    LinkRow, NetworkView, Opaque, OrderLedgerCard, ProducerHistory, SearchCard, Series, TopicRow, ZnodeRow,
+    ActorCard, BrokerCard, ClientCard, ClusterState, ControllerCard, DiagramView, EndedClient, GroupRow, InFlightFrame,
+    LedgerRow, LinkRow, NetworkView, Opaque, OrderLedgerCard, ProducerHistory, SearchCard, Series, TopicRow, ZnodeRow,
     connect::ConnectWorker, schemas::SchemasView, security::SecurityView, streams::StreamsInstance,
 };
 
@@ -56,6 +56,10 @@ pub struct ClusterSnapshot {
     pub metrics: Shared<Vec<Series>>,
     /// Client programs that have exited.
     pub ended: Shared<Vec<EndedClient>>,
+    /// What each of the lesson's actors has done.
+    pub actors: Shared<Vec<ActorCard>>,
+    /// The version of Kafka.
+    pub version: Shared<String>,
     /// Key colours and consumer letters.
     pub marks: Shared<Marks>,
 }
@@ -63,6 +67,8 @@ pub struct ClusterSnapshot {
 impl ClusterSnapshot {
     /// Updates the parts from a new view.
     pub fn renew(&mut self, diagram: DiagramView) {
+        self.actors.renew(diagram.actors);
+        self.version.renew(diagram.version);
         let view = diagram.lab;
         self.now_us = view.now_us;
         self.wall_ms = view.wall_ms;

@@ -133,7 +133,7 @@ impl State {
         self.terminals.current = terminal;
         self.touch(&Action::Typed { terminal });
         for line in command.lines() {
-            let is_saved = line.len() <= MAX_HISTORY_BYTES && self.terminals.history.make_mut().add(line);
+            let is_saved = line.len() <= MAX_HISTORY_BYTES && self.terminals.remember(terminal, line);
             effects.extend(is_saved.then_some(Effect::KeepHistory));
             effects.extend(typed(terminal, self.terminals.at(terminal).queue.say(Keys::Line(line.to_owned()))));
         }

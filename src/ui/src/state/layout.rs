@@ -57,6 +57,17 @@ impl Separator {
     }
 }
 
+/// A part of the lesson screen that is hidden at first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Part {
+    /// The timeline, with the controls for stepping and speed.
+    Timeline,
+    /// The diagram's legend.
+    Legend,
+    /// A second terminal beside the selected one.
+    SecondTerminal,
+}
+
 /// The sizes and visibility of the panes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
@@ -75,6 +86,12 @@ pub struct Layout {
     pub everything: bool,
     /// Internal topics are shown.
     pub internal: bool,
+    /// The timeline is shown.
+    pub timeline: bool,
+    /// The legend is shown.
+    pub legend: bool,
+    /// Two terminals are shown.
+    pub second_terminal: bool,
     /// The event log is open.
     #[serde(skip)]
     pub events: bool,
@@ -93,6 +110,9 @@ impl Default for Layout {
             tables: false,
             everything: false,
             internal: false,
+            timeline: false,
+            legend: false,
+            second_terminal: false,
             events: false,
             runs: false,
         }
@@ -108,6 +128,22 @@ impl Layout {
             Separator::Terminals => self.terminals,
         }
         .clamp(min, max)
+    }
+
+    /// The size of a pane in percent, if the user has chosen one.
+    pub fn chosen_percent(&self, separator: Separator) -> Option<u32> {
+        Some(self.percent(separator)).filter(|percent| *percent != Layout::default().percent(separator))
+    }
+
+    /// Shows or hides a part.
+    pub fn toggle(&mut self, part: Part) {
+        match part {
+            Part::Timeline => {
+                (self.timeline, self.runs, self.events) = (!(self.timeline || self.runs || self.events), false, false)
+            }
+            Part::Legend => self.legend = !self.legend,
+            Part::SecondTerminal => self.second_terminal = !self.second_terminal,
+        }
     }
 
     /// The layout while the Code view is open. It gets more room, unless the user has resized a pane.

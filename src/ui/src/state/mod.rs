@@ -23,10 +23,12 @@ pub mod share;
 mod space;
 pub mod starts;
 mod steps;
+pub mod subject;
 mod temporary_progress;
 pub mod terminal;
 mod time;
 pub mod timeline;
+pub mod turn;
 mod typing;
 mod variant;
 mod watch;
@@ -37,7 +39,7 @@ pub mod xray;
 
 pub use self::{
     apply::STAGE,
-    steps::OPEN_STEP,
+    steps::DOCK_BUTTON,
     typing::{input_id, terminal_id},
     why::Answer,
 };
@@ -56,7 +58,7 @@ use crate::{
     protocol::{CommandName, GoalRow, PauseReason, SavedLab},
     shared::Shared,
 };
-use ottla_prose::Block;
+use ottla_prose::{Block, Staging};
 use ottla_view::{EventLine, ManualPage, Symptom, is_command};
 
 /// The maximum number of entries in the event log.
@@ -125,6 +127,8 @@ pub enum Dialog {
     Files,
     /// The confirmation for showing a challenge's solution.
     Solution,
+    /// The form for a new cluster.
+    NewCluster,
 }
 
 /// The subject of the details panel.
@@ -171,6 +175,10 @@ pub struct State {
     pub has_no_text: bool,
     /// The lesson's text, split into steps.
     pub steps: Shared<StepRow>,
+    /// The lesson's actors, and what its steps draw.
+    pub staging: Shared<Staging>,
+    /// The page's own state of the open step.
+    pub turn: turn::TurnState,
     /// Whether all steps are shown for reading.
     pub all_steps: bool,
     /// The steps that can no longer be completed, with the reasons.
@@ -267,6 +275,8 @@ impl State {
             blocks: Shared::default(),
             has_no_text: false,
             steps: Shared::default(),
+            staging: Shared::default(),
+            turn: turn::TurnState::default(),
             all_steps: false,
             missed: Vec::new(),
             goals: Shared::default(),

@@ -13,7 +13,7 @@ impl State {
         self.console.run_replaced();
         (self.looked, self.script, self.sharing) = Default::default();
         self.dialog.take_if(|dialog| matches!(dialog, Dialog::Xray | Dialog::Script | Dialog::Share));
-        self.asked = None;
+        (self.asked, self.turn) = Default::default();
         self.starts.next = None;
         self.said.clear();
         self.missed.clear();
@@ -27,7 +27,7 @@ impl State {
         self.leave_outdated_lab();
         self.notices.end(Scope::Lab);
         (self.events, self.goals, self.challenge) = Default::default();
-        self.dialog.take_if(|dialog| *dialog == Dialog::Solution);
+        self.dialog.take_if(|dialog| matches!(dialog, Dialog::Solution | Dialog::NewCluster));
         (self.open_lane, self.test_run) = (None, None);
         self.close_files();
         (self.line, self.what_if) = Default::default();

@@ -1,46 +1,65 @@
-//! Gives more room to what the open step is about: the Code view, or a command's output.
+//! Decides which pane gets the space.
 
-use super::{State, layout::Layout, terminal::OutputSize};
+use super::{State, layout::Layout};
+use ottla_prose::Space;
 
 /// The rows of output that the terminals have room for during a diagnosis.
 const DIAGNOSIS_ROWS: usize = 11;
 
 impl State {
-    /// The layout as it is displayed.
+    /// The layout of a challenge as it is displayed.
     pub fn shown_layout(&self) -> Layout {
         let has_view = self.shows_code() || self.console_moment().is_some() || self.shown_report().is_some();
-        if self.is_concealed && self.is_challenge() && !has_view {
-            return self.layout.for_output(DIAGNOSIS_ROWS);
-        }
-        self.featured_output().map_or_else(|| self.view_layout(), |output| self.layout.for_output(output.rows))
+        if self.is_concealed && !has_view { self.layout.for_output(DIAGNOSIS_ROWS) } else { self.view_layout() }
     }
 
     /// The layout for the open view, without the room that output gets temporarily.
     pub(super) fn view_layout(&self) -> Layout {
-        if self.shows_code() { self.layout.for_code() } else { self.layout.clone() }
+        if self.shows_code() && self.is_challenge() { self.layout.for_code() } else { self.layout.clone() }
     }
 
-    /// The size of the current terminal's last output, if the open step is about it. A program that is still running is
-    /// followed in the diagram, and a view or panel that is open keeps its room.
-    pub fn featured_output(&self) -> Option<OutputSize> {
-        let terminal = self.terminals.all.get(self.terminals.current)?;
-        let needs_cluster = self.shows_code()
-            || self.console_moment().is_some()
-            || self.inspected.is_some()
-            || self.line.visit.is_some();
-        let is_about_output = self.steps.steps.get(self.step())?.is_about_output(self.stand());
-        (is_about_output && !needs_cluster && terminal.queue.running().is_none()).then(|| terminal.buffer.last_output())
+    /// Whether the terminals of a lesson or the sandbox are tall. The step decides, unless the learner has opened a view.
+    pub fn has_tall_terminals(&self) -> bool {
+        let has_view =
+            self.console_moment().is_some() || self.inspected.is_some() || self.layout.tables || self.layout.everything;
+        let space = self.open_step().map(|step| self.drawing().space.unwrap_or_else(|| step.usual_space()));
+        self.shows_code() || (!has_view && (self.is_concealed || space == Some(Space::Terminal)))
     }
 
-    /// Whether the current terminal takes most of the width for its last output. That costs the diagram nothing, so any step
-    /// allows it, unless a program is running whose terminal the step may be about.
-    pub fn widens_terminal(&self) -> bool {
-        let may_widen = self.featured_output().is_some() || (self.lesson.is_some() && !self.terminals.is_busy());
-        may_widen
-            && self
-                .terminals
-                .all
-                .get(self.terminals.current)
-                .is_some_and(|terminal| terminal.buffer.last_output().is_wide)
+    /// Whether the timeline is shown. The history always has it.
+    pub fn shows_timeline(&self) -> bool {
+        self.layout.timeline || self.layout.runs || self.layout.events || self.line.visit.is_some()
+    }
+
+    /// The terminals that have a tab: those that were used, the selected one and the one of the open task.
+    pub fn terminal_tabs(&self) -> Vec<usize> {
+        let all = &self.terminals.all;
+        let is_used = |index: usize| all.get(index).is_some_and(|terminal| terminal.is_used());
+        let wanted = self.task_terminal();
+        let count = all.len().max(wanted.map_or(0, |index| index + 1));
+        (0..count)
+            .filter(|index| is_used(*index) || *index == self.terminals.current || Some(*index) == wanted)
+            .collect()
+    }
+
+    /// The terminal in which the open task is to be done.
+    pub fn task_terminal(&self) -> Option<usize> {
+        use ottla_prose::Block::{Find, Run, Type};
+        let stand = self.stand();
+        let piece = self.open_step()?.pieces.iter().find(|piece| piece.is_task() && !stand.is_done(piece))?;
+        let (Run { terminal, .. } | Type { terminal, .. } | Find { terminal, .. }) = &piece.block else { return None };
+        let moved = self.status.task.as_ref().filter(|task| task.number == piece.number).and_then(|task| task.terminal);
+        Some(moved.unwrap_or(*terminal) as usize)
+    }
+
+    /// The index of the actor that a terminal's tab shows: the one that ran there last, or else one that is drawn and is about to.
+    pub fn actor_in(&self, terminal: usize) -> Option<usize> {
+        let cards = self.picture.actors.iter().enumerate();
+        let here = cards.filter(|(_, card)| card.terminal == Some(terminal as u32));
+        here.max_by_key(|(_, card)| (card.exit.is_none(), card.pids.last())).map(|(index, _)| index).or_else(|| {
+            let index = self.staging.actors.iter().position(|actor| actor.terminal == Some(terminal as u32 + 1))?;
+            let is_drawn = self.drawing().actors?.contains(&self.staging.actors[index].name);
+            (is_drawn && self.picture.actors.get(index).is_none_or(|card| card.terminal.is_none())).then_some(index)
+        })
     }
 }

@@ -1,22 +1,21 @@
 //! The open step of the lesson. The engine decides on steps and tasks; this module shows and saves its verdicts.
 
-use super::{Effect, Engine, State, action::Action, apply::engine, layout::Pane, progress::Progress};
+use super::{Effect, Engine, State, action::Action, apply::engine, progress::Progress};
 use crate::{
     host::WindowRequest,
-    model::steps::{StepProgress, StepRow},
+    model::steps::{StepProgress, StepRow, read},
     protocol::{InputRequest, LessonRequest, WorkerRequest},
     shared::Shared,
 };
-use ottla_prose::Block;
-use ottla_view::{LessonStatus, envelope::decode};
+use ottla_view::LessonStatus;
 
-/// The id of the open step's element.
-pub const OPEN_STEP: &str = "open-step";
+/// The id of the dock's button.
+pub const DOCK_BUTTON: &str = "dock-button";
 
 impl State {
     /// Clears the previous lesson's text and requests the current one's.
     pub(super) fn read_lesson(&mut self) -> Option<Effect> {
-        (self.blocks, self.steps) = (Shared::default(), Shared::default());
+        (self.blocks, self.steps, self.staging, self.turn) = Default::default();
         self.missed.clear();
         (self.all_steps, self.has_gone_on, self.has_no_text) = (false, false, false);
         self.lesson.clone().map(|lesson| Effect::Host(WindowRequest::Text { lesson }))
@@ -27,9 +26,10 @@ impl State {
         if self.lesson.as_deref() != Some(lesson) {
             return Vec::new();
         }
-        let blocks: Vec<Block> = text.and_then(|text| decode(text).ok()).unwrap_or_default();
+        let (staging, blocks) = text.and_then(read).unwrap_or_default();
         self.has_no_text = blocks.is_empty();
-        self.steps.renew(StepRow::from_blocks(&blocks));
+        self.steps.renew(StepRow::from_blocks(&blocks).with_chips(&staging));
+        self.staging.renew(staging);
         self.blocks.renew(blocks);
         self.send_starters().into_iter().collect()
     }
@@ -131,19 +131,18 @@ impl State {
                 self.has_gone_on = self.engine == Engine::Starting;
                 if is_browsing {
                     // Browsing steps in the history does not start them.
-                    return vec![Effect::Focus(OPEN_STEP)];
+                    return Vec::new();
                 }
-                self.request_step().into_iter().chain([Effect::KeepProgress, Effect::Focus(OPEN_STEP)]).collect()
+                self.request_step().into_iter().chain([Effect::KeepProgress]).collect()
             }
             Action::AllSteps(all) => {
                 self.all_steps = *all;
                 Vec::new()
             }
-            Action::TryAgain => vec![engine(LessonRequest::TryAgain), Effect::Focus(OPEN_STEP)],
+            Action::TryAgain => vec![engine(LessonRequest::TryAgain), Effect::Focus(DOCK_BUTTON)],
             Action::GoBackTo(step) => {
                 self.all_steps = false;
-                // The open step is about to be replaced, so it cannot keep the focus.
-                vec![engine(LessonRequest::GoBackTo { step: *step }), Effect::Focus(Pane::Lesson.id())]
+                vec![engine(LessonRequest::GoBackTo { step: *step }), Effect::Focus(DOCK_BUTTON)]
             }
             _ => Vec::new(),
         }

@@ -26,24 +26,35 @@ impl State {
                 self.terminals.at(terminal).queue.command(&line, |_| false);
                 self.terminals.current = terminal;
                 self.layout.full = None;
-                return vec![Effect::FocusTerminal(terminal)];
             }
             Action::Typed { terminal } => {
                 let Some((line, out)) = self.terminals.at(terminal).queue.typed() else { return Vec::new() };
-                let kept = self.terminals.history.make_mut().add(&line);
+                let kept = self.terminals.remember(terminal, &line);
                 return typed(terminal, out).into_iter().chain(kept.then_some(Effect::KeepHistory)).collect();
             }
             Action::Withdraw { terminal, run_elsewhere } => return self.withdraw(terminal, run_elsewhere),
             Action::Clear(terminal) => self.terminals.at(terminal).buffer.clear(),
             Action::Terminal(terminal) => {
-                self.terminals.current = terminal;
+                let effects = self.open_terminals(terminal);
+                self.terminals.current = terminal.min(self.terminals.all.len() - 1);
                 self.page_keys = false;
+                return effects;
             }
             Action::PageKeys(page_keys) => self.page_keys = page_keys,
-            Action::OpenTerminal if self.terminals.has_room() => {
-                let number = self.terminals.all.len();
-                self.terminals.current = number;
-                return self.open_terminals(number);
+            Action::OpenTerminal => {
+                // A lab starts with terminals that have no tab yet.
+                let tabs =
+                    if self.is_challenge() { (0..self.terminals.all.len()).collect() } else { self.terminal_tabs() };
+                let number = (0..).find(|index| !tabs.contains(index)).unwrap_or(0);
+                let effects = self.terminal(Action::Terminal(number));
+                for index in tabs.into_iter().chain([self.terminals.current]) {
+                    self.terminals
+                        .all
+                        .get_mut(index)
+                        .into_iter()
+                        .for_each(|terminal| terminal.make_mut().has_tab = true);
+                }
+                return effects;
             }
             _ => {}
         }
@@ -54,14 +65,14 @@ impl State {
     fn say(&mut self, terminal: usize, lines: impl IntoIterator<Item = String>) -> Vec<Effect> {
         let (mut effects, mut kept) = (Vec::new(), false);
         for line in lines {
-            kept |= self.terminals.history.make_mut().add(&line);
+            kept |= self.terminals.remember(terminal, &line);
             effects.extend(typed(terminal, self.terminals.at(terminal).queue.say(Keys::Line(line))));
         }
         effects.extend(kept.then_some(Effect::KeepHistory));
         effects
     }
 
-    /// Queues a command in a terminal, then selects and focuses it. Missing terminals are opened.
+    /// Queues a command in a terminal, and selects it. Missing terminals are opened.
     fn run(&mut self, terminal: usize, command: &str) -> Vec<Effect> {
         let mut effects = self.apply(Action::Dialog(None));
         effects.extend(self.open_terminals(terminal));
@@ -71,11 +82,11 @@ impl State {
         if self.layout.full.is_some_and(|pane| pane != Pane::Terminals) {
             self.layout.full = None;
         }
-        // In a lesson with steps, part of the terminal is already visible beside the step.
-        if self.steps.steps.is_empty() {
+        // The dock's button keeps the focus, and typed text finds the terminal anyway.
+        if self.open_step().is_none() || self.all_steps {
             self.layout.current = Pane::Terminals;
+            effects.push(Effect::FocusTerminal(terminal));
         }
-        effects.push(Effect::FocusTerminal(terminal));
         effects
     }
 

@@ -98,6 +98,11 @@ impl State {
         Shared::new(self.events.iter().filter(is_visible).cloned().collect())
     }
 
+    /// When the learner last performed a task.
+    pub(super) fn last_task_us(&self) -> u64 {
+        self.moments.did_us
+    }
+
     /// Records that the learner performed a task.
     pub(super) fn did(&mut self) {
         (self.moments.did_us, self.moments.is_news) = (self.picture.now_us, true);

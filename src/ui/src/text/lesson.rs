@@ -21,16 +21,6 @@ pub const DONE: &str = msg!(lesson_done);
 pub const OPEN: &str = msg!(lesson_open);
 pub const HINTS: &str = msg!(lesson_hints);
 pub const NO_GOALS_YET: &str = msg!(lesson_no_goals_yet);
-/// The sandbox's first commands, each with its terminal.
-pub const SANDBOX_COMMANDS: &[(u32, &str)] = &[
-    (
-        0,
-        "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic orders --partitions 3 --replication-factor 3",
-    ),
-    (1, "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --from-beginning"),
-    (0, "kafka-console-producer.sh --bootstrap-server localhost:9092 --topic orders"),
-];
-
 pub const MAKE: &str = msg!(lesson_new_cluster);
 pub const MAKE_IT: &str = msg!(lesson_create);
 pub const MAKE_ABOUT: &str = msg!(lesson_new_cluster_about);
@@ -47,15 +37,6 @@ pub fn run(command: &str, terminal: u32) -> String {
     msg!(lesson_run_command, number = terminal + 1, command)
 }
 
-pub fn run_title(terminal: u32) -> String {
-    msg!(lesson_run_title, number = terminal + 1)
-}
-
-/// Why a goal is not complete.
-pub fn missing(reason: &str) -> String {
-    msg!(lesson_not_yet, reason)
-}
-
 /// The button for the next hint, after `given` hints.
 pub fn hint(given: usize) -> &'static str {
     match given {
@@ -63,10 +44,6 @@ pub fn hint(given: usize) -> &'static str {
         1 => msg!(lesson_hint_syntax),
         _ => msg!(lesson_hint_command),
     }
-}
-
-pub fn goal_count(done: usize, total: usize) -> String {
-    msg!(lesson_goal_count, done, total)
 }
 
 /// Announces newly completed goals to screen readers.

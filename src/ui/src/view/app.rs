@@ -8,6 +8,7 @@ use super::{
     panes::panes,
     prediction::guess,
     rewind_banner::past,
+    screen::screen,
     timeline::timeline,
     what_if::what_if_view,
 };
@@ -158,8 +159,9 @@ impl Component for App {
                 })}>{ text::SKIP }</a> }
                 { top_bar(state, &self.act) }
                 { notice_list(&state.notices, &self.act) }
-                if state.what_if.is_open() { { what_if_view(state, &self.act) } } else { { past(state, &self.act) }{ guess(state, &self.act) }{ panes(state, &self.act) } }
-                { timeline(state, &self.act) }
+                if state.what_if.is_open() { { what_if_view(state, &self.act) } } else { { past(state, &self.act) }{ guess(state, &self.act) }
+                    if state.is_challenge() { { panes(state, &self.act) } } else { { screen(state, &self.act) } } }
+                if state.is_challenge() || state.what_if.is_open() { { timeline(state, &self.act) } }
                 { dialogs(state, &self.act) }
                 if state.page_keys { { page_keys() } }
             </ContextProvider<Explained>></ContextProvider<Callback<Action>>>

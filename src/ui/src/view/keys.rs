@@ -6,7 +6,7 @@
 use crate::{
     dom,
     model::keys::letter,
-    state::{action::Action, input_id, layout::Pane, terminal_id},
+    state::{DOCK_BUTTON, action::Action, input_id, layout::Pane, terminal_id},
     text::{help as words, pause},
 };
 use std::cell::{Cell, RefCell};
@@ -58,7 +58,10 @@ impl KeyPlan {
         }
         let is_text = key.chars().count() == 1 && key != " ";
         let terminal = || dom::terminal_meant().unwrap_or(self.terminal.get());
-        if is_text && !self.page.get() && self.focus(&input_id(terminal())) {
+        if is_text
+            && !self.page.get()
+            && [terminal(), self.terminal.get()].iter().any(|index| self.focus(&input_id(*index)))
+        {
             return None;
         }
         if key == ESCAPE {
@@ -88,7 +91,7 @@ impl KeyPlan {
     /// Returns the focus to the lesson.
     pub fn to_lesson(&self) {
         let back = self.back.borrow_mut().take().filter(dom::is_seen);
-        if let Some(element) = back.or_else(|| dom::element(Pane::Lesson.id())) {
+        if let Some(element) = back.or_else(|| dom::element(DOCK_BUTTON)).or_else(|| dom::element(Pane::Lesson.id())) {
             drop(element.focus());
         }
     }

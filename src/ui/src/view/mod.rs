@@ -13,6 +13,7 @@ mod panes;
 mod prediction;
 mod rewind_banner;
 mod runs;
+mod screen;
 mod share;
 mod stage;
 mod starts;

@@ -37,13 +37,12 @@ pub fn guess(state: &State, act: &Callback<Action>) -> Html {
                         correct: place.and_then(|place| u32::try_from(place).ok()).unwrap_or(u32::MAX),
                         because: &came.map(|came| words::because(found, &asked.in_sync, came)).unwrap_or_default(),
                         chosen: asked.said,
-                        waits: false,
                     };
                     let say = act.reform(|action| match action {
                         Action::Predict { answer, .. } => Action::Guess(PredictionAction::Say(answer)),
                         other => other,
                     });
-                    predict(String::new(), &shown, &say)
+                    predict(&shown, &say)
                 }
             }
         }

@@ -1,15 +1,12 @@
 //! The Share dialog, and the landing view of a shared run. A link's message is always rendered as plain text.
 
-use super::{
-    kit::{Button, CopyButton, Dialog, on_some, use_act},
-    panes::PaneFrame,
-};
+use super::kit::{Button, CopyButton, Dialog, on_some, use_act};
 use crate::{
     dom,
     messages::msg,
     model::{route::Route, time},
     protocol::InspectRequest,
-    state::{State, action::Action, layout::Pane},
+    state::{State, action::Action},
     text::share as words,
 };
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
@@ -95,16 +92,12 @@ pub fn loading_run() -> Html {
 pub fn arrival(state: &State, act: &Callback<Action>, says: &str) -> Html {
     let [at, length] = [state.at_us(), state.newest_us()].map(|us| time::length(us.saturating_sub(state.first_us())));
     html! {
-        <PaneFrame pane={Pane::Lesson} full={false}>
-            <div class="lesson-scroll" tabindex="0">
-                <article class="lesson arrival">
+        <div class="arrival">
                     <p class="lesson-about">{ msg!(link_position, at = at, length = length) }</p>
                     <h2>{ says.to_owned() }</h2>
                     <Button label={words::WATCH} class="is-main" on={act.reform(|_| Action::Replay)} />
                     <p>{ words::OWN }</p>
                     <Button label={words::HOME} on={act.reform(|_| Action::Home)} />
-                </article>
-            </div>
-        </PaneFrame>
+        </div>
     }
 }

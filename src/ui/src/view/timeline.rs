@@ -1,4 +1,4 @@
-//! The timeline at the bottom of the page.
+//! The timeline below the terminals.
 //!
 //! It can be operated by pointer or keyboard. To screen readers it is a single slider, announced when the user moves
 //! it.
@@ -13,7 +13,7 @@ use crate::{
         timeline::{Kind, Mark, Scale, last},
     },
     shared::Shared,
-    state::{Clock, State, action::Action, cluster::ClusterSnapshot, timeline::TimelineAction},
+    state::{Clock, State, action::Action, cluster::ClusterSnapshot, timeline::TimelineAction, what_if::WhatIfAction},
     text::{self, timeline as words},
 };
 use ottla_view::EventLine;
@@ -35,7 +35,7 @@ pub fn timeline(state: &State, act: &Callback<Action>) -> Html {
     let (open, undone) = (state.layout.runs, state.line.last_undoable(line.at_us));
     let others = state.line.others.len();
     html! {
-        <footer class={classes!("timeline", is_past.then_some("is-past"), open.then_some("is-open"))} aria-label={text::TIMELINE}>
+        <section class={classes!("timeline", is_past.then_some("is-past"), open.then_some("is-open"))} aria-label={text::TIMELINE}>
             if state.layout.events && state.is_concealed { <p class="empty">{ msg!(incident_no_events) }</p> }
             else if state.layout.events { <EventList events={state.visible_events()} wall_ms={began_ms(&state.picture)} /> }
             if open { { runs::rows(&line, act) } }
@@ -56,12 +56,15 @@ pub fn timeline(state: &State, act: &Callback<Action>) -> Html {
                     <span class="timeline-last">{ line.said() }</span>
                 </p>
                 <Button label={text::EVENTS} pressed={state.layout.events} class="is-quiet timeline-events" on={act.reform(|_| Action::Events)} />
+                if state.offers_what_if() && !open && !state.what_if.is_open() {
+                    <Button label={text::what_if::CHANGE} key_name="d" class="is-quiet timeline-events" on={act.reform(|_| Action::Differ(WhatIfAction::Choose))} />
+                }
                 <button type="button" class="button is-quiet" aria-expanded={open.to_string()} title={words::OPEN_KEY} onclick={act.reform(|_| Action::Runs)}>
                     { if open { words::CLOSE } else { words::OPEN } }
                     if others > 0 { <small class="timeline-run-count">{ words::runs(others + 1) }</small> }
                 </button>
             </div>
-        </footer>
+        </section>
     }
 }
 

@@ -94,7 +94,7 @@ fn side(
                 <h2>{ if name.is_empty() { kind.to_owned() } else { name } }</h2>
                 <p>{ for costs.into_iter().flatten().map(|(class, words)| html! { <span {class}>{ words }</span> }) }</p>
             </header>
-            <Stage picture={picture.clone()} events={Shared::default()} scene={state.steps.scene(state.step()).cloned()} hidden={Vec::new()} mends={false} open={state.open_lane.clone()}
+            <Stage picture={picture.clone()} events={Shared::default()} scene={state.steps.scene(state.step()).cloned()} drawing={state.drawing()} staging={state.staging.clone()} has_status_bar=true hidden={Vec::new()} mends={false} open={state.open_lane.clone()}
                 travels={false} {beside} />
         </section>
     }

@@ -2,7 +2,7 @@
 //!
 //! Questions are derived from the latest view. Each cause links to its time and highlights its element in the diagram.
 
-use super::{kit::Button, lesson::DiagramNote, stage::name, timeline::go};
+use super::{kit::Button, lesson::Ring, stage::name, timeline::go};
 use crate::{
     model::time::clock,
     state::{
@@ -184,7 +184,7 @@ pub fn answer(
                             <time>{ clock(picture.wall_ms, picture.now_us, at_us) }</time><span>{ says }</span>
                             if nth == last { <small>{ words::BEGAN }</small> }
                         </button>
-                        if let Some(place) = place { <span hidden=true><DiagramNote {place} text="" /></span> }
+                        if let Some(place) = place { <Ring {place} /> }
                     </li>
                 }
             }) }</ol>

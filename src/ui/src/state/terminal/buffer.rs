@@ -11,18 +11,10 @@ use ottla_view::{Severity, TerminalChunk, TerminalStream};
 const BLOCK: usize = 50;
 /// The maximum number of blocks, which makes 5,000 lines.
 const MAX_BLOCKS: usize = 100;
-/// The approximate number of characters per row in a half-width terminal, and in one that has most of the width.
+/// The approximate number of characters per row in a half-width terminal.
 const HALF_WIDTH: usize = 64;
-const WIDE: usize = 88;
-
-/// The room that a command's output needs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct OutputSize {
-    /// The approximate number of rows after wrapping.
-    pub rows: usize,
-    /// Whether it is too wide for a half-width terminal.
-    pub is_wide: bool,
-}
+/// The number of blocks in which a quoted line is looked for.
+const SEARCHED_BLOCKS: usize = 10;
 
 /// A group of lines rendered together.
 #[derive(Clone, Debug, Default)]
@@ -79,13 +71,16 @@ impl Buffer {
         self.last_lines().filter_map(Line::table_row).any(|row| row.trim_ascii_end().len() > HALF_WIDTH)
     }
 
-    /// The room that the last command's output needs.
-    pub fn last_output(&self) -> OutputSize {
-        let rows = |line: &Line| if line.table_row().is_some() { 1 } else { line.length().div_ceil(WIDE).max(1) };
-        OutputSize {
-            rows: self.last_lines().map(rows).sum(),
-            is_wide: self.last_lines().any(|line| line.length() > HALF_WIDTH),
-        }
+    /// The latest line of output that has this text: the number of its block, and its index there.
+    pub fn find(&self, text: &str) -> Option<(u64, usize)> {
+        let has_it = |line: &Line| {
+            line.pieces.iter().any(|(stream, piece)| *stream != TerminalStream::Typed && piece.contains(text))
+        };
+        self.blocks
+            .iter()
+            .rev()
+            .take(SEARCHED_BLOCKS)
+            .find_map(|block| Some((block.number, block.lines.iter().rposition(has_it)?)))
     }
 
     /// The most recent lines of the last command's output, newest first.

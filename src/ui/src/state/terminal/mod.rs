@@ -5,7 +5,7 @@ mod history;
 mod queue;
 
 pub use self::{
-    buffer::{Block, Buffer, OutputSize},
+    buffer::{Block, Buffer},
     history::{History, Lines},
     queue::{Keys, Queue, Turn},
 };
@@ -27,6 +27,15 @@ pub struct Terminal {
     pub in_vain: bool,
     /// Whether it shows its contents at an earlier time.
     pub is_past: bool,
+    /// Whether the user has asked for its tab.
+    pub has_tab: bool,
+}
+
+impl Terminal {
+    /// Whether it has more than a prompt, or the user has asked for it.
+    pub fn is_used(&self) -> bool {
+        self.has_tab || self.buffer.ended() > 0 || !self.queue.is_empty()
+    }
 }
 
 /// All terminals.
@@ -36,8 +45,11 @@ pub struct Terminals {
     pub all: Vec<Shared<Terminal>>,
     /// The selected terminal.
     pub current: usize,
-    /// The command history, shared by all terminals.
+    /// The lines of all terminals, which are saved.
     pub history: Shared<Lines>,
+    /// The saved lines from before the page loaded, and each terminal's own history, which starts with them as in bash.
+    inherited: Shared<Lines>,
+    own: Vec<Shared<Lines>>,
     /// The most recently used terminal.
     last: Option<usize>,
     /// Whether their lab is open.
@@ -51,7 +63,16 @@ impl Terminals {
     pub fn new(history: Vec<String>) -> Self {
         let all = vec![Shared::default(), Shared::default()];
         let history = Shared::new(Lines::new(history));
-        Self { all, current: 0, history, is_open: false, lost: Vec::new(), last: None }
+        Self {
+            all,
+            current: 0,
+            inherited: history.clone(),
+            own: Vec::new(),
+            history,
+            is_open: false,
+            lost: Vec::new(),
+            last: None,
+        }
     }
 
     /// Resets the terminals for a newly opened lab that has `count` of them. Returns the inputs that were queued
@@ -87,6 +108,22 @@ impl Terminals {
             self.lost.extend(terminal.queue.close().into_iter().map(|line| (index, line)));
         }
         self.lost.drain(..self.lost.len().saturating_sub(MAX_LOST_LINES));
+    }
+
+    /// The command history of one terminal.
+    pub fn history_of(&self, index: usize) -> &Shared<Lines> {
+        self.own.get(index).unwrap_or(&self.inherited)
+    }
+
+    fn own_history(&mut self, index: usize) -> &mut Lines {
+        self.own.resize(self.own.len().max(index + 1), self.inherited.clone());
+        self.own[index].make_mut()
+    }
+
+    /// Adds a line to a terminal's history. Returns whether the saved history has changed.
+    pub fn remember(&mut self, index: usize, line: &str) -> bool {
+        self.own_history(index).add(line);
+        self.history.make_mut().add(line)
     }
 
     /// Whether their lab is open.
@@ -131,8 +168,10 @@ impl Terminals {
     pub fn restore(&mut self, chunks: Vec<TerminalChunk>) {
         for chunk in chunks {
             if let Some(index) = usize::try_from(chunk.terminal).ok().filter(|index| *index < MAX_SHOWN_TERMINALS) {
-                let buffer = &mut self.at(index).buffer;
-                buffer.write_chunk(&chunk);
+                self.at(index).buffer.write_chunk(&chunk);
+                for line in chunk.text.lines().filter(|_| chunk.stream == TerminalStream::Typed) {
+                    self.own_history(index).add(line);
+                }
             }
         }
     }

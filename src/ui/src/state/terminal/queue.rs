@@ -126,6 +126,11 @@ impl Queue {
         }
     }
 
+    /// Whether it has input that the lab has not echoed yet.
+    pub fn is_sending(&self) -> bool {
+        !self.entries.is_empty() || !self.sent.is_empty()
+    }
+
     /// Whether the queue is empty.
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()

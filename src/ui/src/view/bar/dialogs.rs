@@ -10,7 +10,7 @@ use crate::{
     state::{Dialog, State, action::Action},
     view::{
         files::files_dialog,
-        lesson::{again_dialog, solution_dialog},
+        lesson::{again_dialog, new_cluster_dialog, solution_dialog},
         share::share,
         xray::{script_dialog, xray_dialog},
     },
@@ -26,6 +26,7 @@ pub fn dialogs(state: &State, act: &Callback<Action>) -> Html {
         Some(Dialog::Files) => files_dialog(&state.files, act),
         Some(Dialog::Again) => again_dialog(state.lesson.as_deref(), act),
         Some(Dialog::Solution) => solution_dialog(act),
+        Some(Dialog::NewCluster) => new_cluster_dialog(&state.new_cluster),
         Some(Dialog::Tool) => tool_page(&state.manual),
         Some(Dialog::Settings) => settings_dialog(&state.settings, &state.labs, act),
         Some(Dialog::Xray) => xray_dialog(&state.looked, act),

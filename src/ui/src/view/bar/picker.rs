@@ -1,5 +1,6 @@
 //! The lesson picker. Each lesson is a real link, so it can be shared or opened in a new tab.
 
+use super::navigation::neighbours;
 use crate::{
     course::{self, Chapter, Stored},
     host::ChallengeResult,
@@ -29,7 +30,10 @@ pub fn picker(props: &Picker) -> Html {
     let all: Html = course::chapters().iter().map(|chapter| chapter_html(props, chapter)).collect();
     html! {
         <Dialog title={text::LESSONS}>
-            { progress_link() }
+            <div class="picker-top">
+                { progress_link() }
+                <div onclick={props.chosen.clone()}>{ for props.lesson.as_deref().map(|lesson| neighbours(lesson, &props.progress)) }</div>
+            </div>
             <nav class="picker" aria-label={text::LESSONS}>
                 { all }
                 <section>

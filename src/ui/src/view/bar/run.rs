@@ -1,4 +1,4 @@
-//! The playback controls in the top bar.
+//! The playback controls.
 
 use crate::{
     state::{Engine, State, action::Action, prediction::PredictionAction},
@@ -11,8 +11,8 @@ use yew::prelude::*;
 /// The selectable speeds, in thousandths of real time.
 const SPEEDS: &[u32] = &[100, 250, 500, 1_000, 2_000, 5_000, 10_000, 100_000, 1_000_000, 10_000_000];
 
-/// The play, step and speed controls.
-pub fn run_controls(state: &State, act: &Callback<Action>) -> Html {
+/// Play or Pause, and with `is_complete` the controls for stepping and speed.
+pub fn run_controls(state: &State, is_complete: bool, act: &Callback<Action>) -> Html {
     let (playing, speed) = (state.clock.runs(), state.clock.speed);
     let disabled = state.engine != Engine::Running;
     let onchange = on_some(act, |event: Event| {
@@ -23,21 +23,23 @@ pub fn run_controls(state: &State, act: &Callback<Action>) -> Html {
     let offered = SPEEDS.iter().copied();
     let other = (!SPEEDS.contains(&speed)).then_some(speed);
     html! {
-        <div class="run joined" role="group" aria-label={text::TIME}>
+        <div class={classes!("run", state.is_challenge().then_some("joined"))} role="group" aria-label={text::TIME}>
             if state.can_guess() {
                 <Button label={text::prediction::ASK} class="run-guess" on={act.reform(|_| Action::Guess(PredictionAction::Ask))} />
             }
             <Button {label} {glyph} words={label} key_name="p" {disabled} on={act.reform(move |_| Action::Play(!playing))}
                 class={classes!("run-play", playing.then_some("is-playing"))} />
-            <Button label={text::STEP} glyph={Glyph::Step} words={text::STEP} key_name="." {disabled}
-                on={act.reform(|_| Action::step(false))} />
-            <Button label={text::NEXT} glyph={Glyph::Next} key_name="n" {disabled}
-                on={act.reform(|_| Action::step(true))} />
-            <select class="select" aria-label={text::SPEED} title={text::SPEED} {disabled} {onchange}>
-                { for offered.chain(other).map(|offered| html! {
-                    <option value={offered.to_string()} selected={offered == speed}>{ text::speed(offered) }</option>
-                }) }
-            </select>
+            if is_complete {
+                <Button label={text::STEP} glyph={Glyph::Step} words={text::STEP} key_name="." {disabled}
+                    on={act.reform(|_| Action::step(false))} />
+                <Button label={text::NEXT} glyph={Glyph::Next} key_name="n" {disabled}
+                    on={act.reform(|_| Action::step(true))} />
+                <select class="select" aria-label={text::SPEED} title={text::SPEED} {disabled} {onchange}>
+                    { for offered.chain(other).map(|offered| html! {
+                        <option value={offered.to_string()} selected={offered == speed}>{ text::speed(offered) }</option>
+                    }) }
+                </select>
+            }
         </div>
     }
 }

@@ -3,6 +3,7 @@
 //! Every button sends an input that is recorded in the journal. A toggle heals the fault that it injected.
 
 use crate::{
+    messages::msg,
     model::faults::{LOSSY_PERCENT, LinkState, SLOW_LINK_MS, both_ways, clock_faults, disk_faults, faults},
     shared::Shared,
     state::{STAGE, action::Action},
@@ -31,6 +32,9 @@ pub struct FaultsProps {
     /// Whether the node's icon in the diagram acts as the menu's button.
     #[prop_or_default]
     pub token: bool,
+    /// Whether the button ends the node's row in the Faults menu.
+    #[prop_or_default]
+    pub is_more: bool,
 }
 
 /// A node's fault menu.
@@ -85,9 +89,10 @@ pub fn Faults(props: &FaultsProps) -> Html {
             }
         })
     };
+    let word = if props.is_more { msg!(fault_more) } else { words::FAULTS };
     html! {
-        <Menu label={words::menu(node)} words={if props.token { node.to_string() } else { words::FAULTS.to_owned() }}
-            glyph={(!props.token).then_some(Glyph::Bolt)} acts_on={props.token.then_some(STAGE)} {panel} chosen={*chosen} />
+        <Menu label={words::menu(node)} words={if props.token { node.to_string() } else { word.to_owned() }}
+            glyph={(!props.token && !props.is_more).then_some(Glyph::Bolt)} acts_on={props.token.then_some(STAGE)} {panel} chosen={*chosen} />
     }
 }
 

@@ -1,4 +1,4 @@
-//! The cluster pane: the diagram, the detailed view or tables, all rendered from the same view of the lab.
+//! The content of the cluster pane: the diagram, the detailed view or tables, all rendered from the same view of the lab.
 
 mod assignments;
 mod clients;
@@ -24,27 +24,21 @@ pub use self::{
     node::{BrokerView, ControllerView},
 };
 use self::{clients::clients, external::outside, groups::groups, in_flight::InFlight, tables::Tables};
-use super::{
-    kit::{Button, use_act},
-    lazy_view::LazyView,
-    panes::PaneFrame,
-    stage::{Details, Stage},
-};
+use super::stage::{Details, Stage};
 use crate::model::order::distinct;
 use crate::{
-    messages::msg,
     model::density::{Density, shown},
     shared::Shared,
-    state::{Clock, Inspected, action::Action, cluster::ClusterSnapshot, console::ConsoleAction, layout::Pane},
-    text::{cluster as words, faults as fault_words},
+    state::{Clock, Inspected, State, cluster::ClusterSnapshot},
+    text::cluster as words,
 };
-use ottla_prose::{Place, Scene};
-use ottla_view::{EventLine, HostFaults, LabInput, NodeState};
+use ottla_prose::{Place, Scene, Staging, StepStaging};
+use ottla_view::{EventLine, HostFaults, NodeState};
 use yew::prelude::*;
 
-/// The properties of the cluster pane.
+/// The properties of [`ClusterView`].
 #[derive(Properties, PartialEq)]
-pub struct ClusterPaneProps {
+pub struct ClusterViewProps {
     /// The latest view.
     pub picture: ClusterSnapshot,
     /// The events that are not hidden, oldest first.
@@ -72,109 +66,69 @@ pub struct ClusterPaneProps {
     pub open_lane: Option<String>,
     /// Whether internal topics are shown.
     pub internal: bool,
-    /// Set while the console is open; see [`crate::state::State::console_moment`].
-    #[prop_or_default]
-    pub console: Option<String>,
-    /// Whether the Code view is open beside the diagram.
-    #[prop_or_default]
-    pub code: bool,
     /// Whether the incident panel replaces the diagram, the details and the tables.
     pub is_concealed: bool,
-    /// The results of a challenge's check, shown beside the diagram.
-    pub results: Option<Html>,
-    /// Whether the pane is maximized.
-    pub full: bool,
+    /// What the open step draws.
+    pub drawing: StepStaging,
+    /// The lesson's actors.
+    pub staging: Shared<Staging>,
+    /// Whether the diagram has its own row with the nodes and their faults, as in a challenge.
+    pub has_status_bar: bool,
+}
+
+/// What the cluster pane shows of the page's state.
+pub fn view_props(state: &State) -> ClusterViewProps {
+    let (layout, step) = (&state.layout, state.open_step().filter(|_| !state.is_theirs()));
+    let has_details = !(state.is_concealed || (state.is_challenge() && state.shows_code()));
+    ClusterViewProps {
+        picture: state.picture.clone(),
+        events: state.visible_events(),
+        clock: state.clock,
+        tables: layout.tables && has_details,
+        everything: layout.everything && has_details,
+        scene: state.scene().cloned(),
+        hidden: step.map(|step| step.hidden(state.stand()).to_vec()).unwrap_or_default(),
+        mentioned: step.iter().flat_map(|step| &step.pieces).filter_map(|piece| state.place_of(piece)).collect(),
+        hides_solution: state.hides_solution(),
+        mends: state.mends_everything(),
+        inspected: state.inspected.clone(),
+        open_lane: state.open_lane.clone(),
+        internal: layout.internal,
+        is_concealed: state.is_concealed,
+        drawing: state.drawing(),
+        staging: state.staging.clone(),
+        has_status_bar: state.is_challenge(),
+    }
 }
 
 /// The speed of real time, in thousandths.
 const REAL_TIME: u32 = 1000;
 
-/// The buttons that choose between the diagram, the console, the Code view, the details and the tables.
-fn view_switch(props: &ClusterPaneProps, act: &Callback<Action>) -> Html {
-    let is_console = props.console.is_some();
-    let is_cluster = !is_console && !props.code;
-    let (has_tables, has_everything) = (props.tables, props.everything);
-    let switch_to = |tables: bool, everything: bool| {
-        let act = act.clone();
-        Callback::from(move |_: MouseEvent| {
-            let actions = [
-                (!is_cluster).then_some(Action::Console(ConsoleAction::Show(false))),
-                (tables != has_tables).then_some(Action::Tables),
-                (everything != has_everything).then_some(Action::Everything),
-            ];
-            actions.into_iter().flatten().for_each(|action| act.emit(action));
-        })
-    };
-    let has_details = is_cluster && !props.is_concealed;
-    let (is_tables, is_everything) = (has_tables && has_details, has_everything && !has_tables && has_details);
-    let to_console = act.reform(|_: MouseEvent| Action::Console(ConsoleAction::Show(true)));
-    html! {
-        <div class="view-switch" role="group" aria-label={msg!(diagram_views)}>
-            <Button label={msg!(diagram_view)} pressed={is_cluster && !is_tables && !is_everything} on={switch_to(false, false)} />
-            <Button label={msg!(console_view)} pressed={is_console} on={to_console} />
-            <Button label={msg!(code_view)} pressed={props.code} on={act.reform(|_| Action::Console(ConsoleAction::ShowCode))} />
-            if !props.is_concealed {
-                <Button label={words::EVERYTHING} pressed={is_everything} on={switch_to(false, !is_everything)} />
-                <Button label={words::TABLE} key_name="t" pressed={is_tables} on={switch_to(!is_tables, has_everything)} />
-            }
-        </div>
-    }
-}
-
-/// The cluster pane.
+/// The diagram with its details panel, or the detailed view, or the tables.
 #[component]
-pub fn ClusterPane(props: &ClusterPaneProps) -> Html {
-    let act = use_act();
-    let ledger = &props.picture.ledger;
-    let on_stage = props.code || props.is_concealed || (!props.tables && !props.everything);
-    let head = html! {
-        <div class="cluster-head">
-            { view_switch(props, &act) }
-            if !on_stage && props.console.is_none() {
-                <span class={classes!("ledger", (ledger.lost > 0).then_some("is-bad"))} title={words::LEDGER}>{ words::ledger(ledger) }</span>
-                if props.mends {
-                    <Button label={fault_words::HEAL_ALL} disabled={!is_broken(&props.picture)} on={act.reform(|_| Action::Lab(LabInput::HealAll))} />
-                }
-                <Button label={words::INTERNAL} pressed={props.internal} on={act.reform(|_| Action::Internal)} />
-            }
-        </div>
-    };
-    html! {
-        <PaneFrame pane={Pane::Cluster} full={props.full} {head}>
-            if props.console.is_some() {
-                <LazyView console={props.console.clone()} />
-            } else if props.code {
-                <div class="code-split"><LazyView />{ cluster(props, on_stage) }</div>
-            } else if let Some(results) = &props.results {
-                <div class="check-split">{ cluster(props, on_stage) }{ results.clone() }</div>
-            } else {
-                { cluster(props, on_stage) }
-            }
-        </PaneFrame>
-    }
-}
-
-fn cluster(props: &ClusterPaneProps, on_stage: bool) -> Html {
+pub fn ClusterView(props: &ClusterViewProps) -> Html {
+    let on_stage = !props.tables && !props.everything;
     if !on_stage || props.picture.is_empty() {
         return html! { <div class="cluster" tabindex="0" role="group" aria-label={words::VIEW}>{ content(props) }</div> };
     }
     html! {
         <div class="stage-and-details">
             <Stage picture={props.picture.clone()} events={props.events.clone()} scene={props.scene.clone()} hidden={props.hidden.clone()} mentioned={props.mentioned.clone()} mends={props.mends} open={props.open_lane.clone()}
-                is_concealed={props.is_concealed} hides_solution={props.hides_solution} travels={props.clock.runs() && props.clock.speed <= REAL_TIME} />
+                is_concealed={props.is_concealed} hides_solution={props.hides_solution} drawing={props.drawing.clone()}
+                staging={props.staging.clone()} has_status_bar={props.has_status_bar} travels={props.clock.runs() && props.clock.speed <= REAL_TIME} />
             if let Some(what) = props.inspected.as_ref().filter(|_| !props.is_concealed) { <Details picture={props.picture.clone()} what={what.clone()} internal={props.internal} /> }
         </div>
     }
 }
 
 /// Whether there is any fault to heal.
-fn is_broken(picture: &ClusterSnapshot) -> bool {
+pub fn is_broken(picture: &ClusterSnapshot) -> bool {
     let brokers = picture.brokers.iter().map(|card| (card.state, card.faults));
     let mut nodes = brokers.chain(picture.controllers.iter().map(|card| (card.state, card.faults)));
     !picture.links.is_empty() || nodes.any(|node| node != (NodeState::Running, HostFaults::default()))
 }
 
-fn content(props: &ClusterPaneProps) -> Html {
+fn content(props: &ClusterViewProps) -> Html {
     let picture = &props.picture;
     if picture.is_empty() {
         // A time above zero means that a view has arrived, and that no server has been started.
@@ -192,7 +146,7 @@ fn content(props: &ClusterPaneProps) -> Html {
     picture_html(props)
 }
 
-fn picture_html(props: &ClusterPaneProps) -> Html {
+fn picture_html(props: &ClusterViewProps) -> Html {
     let picture = &props.picture;
     let replicas = picture.brokers.iter().map(|broker| shown(broker, props.internal).count()).sum();
     let density = Density::for_replicas(replicas);

@@ -61,6 +61,20 @@ pub enum Glyph {
     Download,
     /// A challenge.
     Flag,
+    /// The subject of a sentence.
+    Eye,
+    /// The main menu.
+    Menu,
+    /// More actions.
+    More,
+    /// The diagram.
+    Diagram,
+    /// The timeline.
+    Clock,
+    /// Stop a program.
+    Stop,
+    /// Watch again.
+    Again,
 }
 
 impl Glyph {
@@ -94,13 +108,20 @@ impl Glyph {
             Self::Folder => "M2 3.5h4l1.5 2H14v7H2z",
             Self::Download => "M3 13.5h10M8 2.5v8M5 7.5l3 3 3-3",
             Self::Flag => "M3 14V2.5h10l-2.5 3.25L13 9H3",
+            Self::Eye => "M1.5 8C4 3 12 3 14.5 8 12 13 4 13 1.5 8zM8 6.5a1.5 1.5 0 1 0 .01 0z",
+            Self::Menu => "M2.5 4h11M2.5 8h11M2.5 12h11",
+            Self::More => "M3 8h.5M7.75 8h.5M12.5 8h.5",
+            Self::Diagram => "M6 2h4v3.5H6zM1.5 10.5h4V14h-4zM10.5 10.5h4V14h-4zM8 5.5V8M3.5 10.5V8h9v2.5",
+            Self::Clock => "M8 2a6 6 0 1 0 .01 0zM8 4.5V8l2.5 1.5",
+            Self::Stop => "M4.5 4.5h7v7h-7z",
+            Self::Again => "M2.5 2.5V6H6M2.8 6A5.5 5.5 0 1 1 2.6 9",
             Self::Broken => "M3 5h3M10 5h3M3 11h3M10 11h3M9 3L7 13",
         }
     }
 
     /// Whether it is filled rather than outlined.
     fn is_solid(self) -> bool {
-        matches!(self, Self::Play | Self::Crown | Self::Bolt)
+        matches!(self, Self::Play | Self::Stop | Self::Crown | Self::Bolt)
     }
 }
 

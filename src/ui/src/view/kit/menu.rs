@@ -4,10 +4,10 @@
 //! keys and Tab move between its buttons.
 
 use super::Glyph;
-use crate::dom;
+use crate::dom::{self, listen::Listener};
 use crate::model::decimal::whole as pixels;
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, Node};
+use web_sys::{Element, EventTarget, HtmlElement, Node};
 use yew::prelude::*;
 
 /// The margin between the panel and the viewport's edge, in CSS pixels.
@@ -42,7 +42,7 @@ pub struct MenuProps {
 /// A button that opens a panel.
 #[component]
 pub fn Menu(props: &MenuProps) -> Html {
-    let open = use_state(|| false);
+    let open = use_state_eq(|| false);
     let button = use_node_ref();
     let whole = use_node_ref();
     let toggle = {
@@ -58,37 +58,7 @@ pub fn Menu(props: &MenuProps) -> Html {
             }
         });
     }
-    let onkeydown = {
-        let (open, button, whole) = (open.clone(), button.clone(), whole.clone());
-        Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
-            "Escape" if *open => {
-                event.stop_propagation();
-                open.set(false);
-                focus(&button);
-            }
-            "ArrowDown" if !*open => {
-                event.prevent_default();
-                open.set(true);
-            }
-            key @ ("ArrowDown" | "ArrowRight" | "ArrowUp" | "ArrowLeft" | "Home" | "End") if *open => {
-                event.prevent_default();
-                move_focus(&whole, key);
-            }
-            _ => {}
-        })
-    };
-    let onfocusout = {
-        let (open, whole) = (open.clone(), whole.clone());
-        Callback::from(move |event: FocusEvent| {
-            let next = event.related_target().and_then(|target| target.dyn_into::<Node>().ok());
-            // No related target means that the window lost the focus, or that a click hit something unfocusable.
-            if let (Some(next), Some(whole)) = (next, whole.get())
-                && !whole.contains(Some(&next))
-            {
-                open.set(false);
-            }
-        })
-    };
+    let (onkeydown, onfocusout) = (keys(&open, &button, &whole), use_dismissal(&open, &whole));
     html! {
         <div class="menu" ref={whole} {onkeydown} {onfocusout}>
             <button type="button" class="button menu-button" ref={button.clone()} onclick={toggle} aria-label={props.label.clone()}
@@ -101,6 +71,50 @@ pub fn Menu(props: &MenuProps) -> Html {
             }
         </div>
     }
+}
+
+/// The keyboard handler of a menu. Its keys do not reach a menu around it.
+pub(super) fn keys(open: &UseStateHandle<bool>, button: &NodeRef, whole: &NodeRef) -> Callback<KeyboardEvent> {
+    let (open, button, whole) = (open.clone(), button.clone(), whole.clone());
+    Callback::from(move |event: KeyboardEvent| {
+        let is_nested =
+            || whole.cast::<Element>().is_some_and(|whole| matches!(whole.closest(".menu-panel"), Ok(Some(_))));
+        match event.key().as_str() {
+            "Escape" if *open => {
+                open.set(false);
+                focus(&button);
+            }
+            "ArrowDown" if !*open && !is_nested() => open.set(true),
+            key @ ("ArrowDown" | "ArrowRight" | "ArrowUp" | "ArrowLeft" | "Home" | "End") if *open => {
+                move_focus(&whole, key)
+            }
+            _ => return,
+        }
+        event.prevent_default();
+        event.stop_propagation();
+    })
+}
+
+/// Closes a menu after a click outside it. Returns the handler that closes it when the focus leaves.
+#[hook]
+pub(super) fn use_dismissal(open: &UseStateHandle<bool>, whole: &NodeRef) -> Callback<FocusEvent> {
+    let (is_open, open, whole) = (**open, open.setter(), whole.clone());
+    let close_unless_inside = move |target: Option<EventTarget>| {
+        // A focus event has no target if the window lost the focus, or if a click hit something unfocusable.
+        if let (Some(target), Some(whole)) = (target.and_then(|target| target.dyn_into::<Node>().ok()), whole.get())
+            && !whole.contains(Some(&target))
+        {
+            open.set(false);
+        }
+    };
+    let close = close_unless_inside.clone();
+    use_effect_with(is_open, move |is_open| {
+        let window = dom::window().filter(|_| *is_open);
+        let listener =
+            window.map(|window| Listener::new(window.into(), "pointerdown", move |event: Event| close(event.target())));
+        move || drop(listener)
+    });
+    Callback::from(move |event: FocusEvent| close_unless_inside(event.related_target()))
 }
 
 fn panel(props: &MenuProps, button: &NodeRef) -> Html {
@@ -118,9 +132,11 @@ fn panel(props: &MenuProps, button: &NodeRef) -> Html {
 /// Moves the focus to another button in the panel, wrapping at the ends.
 fn move_focus(whole: &NodeRef, key: &str) {
     let Some(whole) = whole.cast::<web_sys::Element>() else { return };
-    let Ok(found) = whole.query_selector_all(".menu-panel button:not(:disabled)") else { return };
-    let buttons: Vec<HtmlElement> =
-        (0..found.length()).filter_map(|index| found.get(index)?.dyn_into::<HtmlElement>().ok()).collect();
+    let Ok(found) = whole.query_selector_all(".menu-panel :is(button:not(:disabled), summary)") else { return };
+    let buttons: Vec<HtmlElement> = (0..found.length())
+        .filter_map(|index| found.get(index)?.dyn_into::<HtmlElement>().ok())
+        .filter(dom::is_seen)
+        .collect();
     let focused = dom::document().and_then(|document| document.active_element());
     let at = buttons.iter().position(|button| focused.as_ref().is_some_and(|focused| **button == *focused));
     let count = buttons.len().max(1);
@@ -165,7 +181,7 @@ fn place(button: &NodeRef) -> Option<String> {
     Some(format!("{side}; right: {}px; max-block-size: {}px", pixels(right), pixels(room - 2.0 * MARGIN)))
 }
 
-fn focus(node: &NodeRef) {
+pub(super) fn focus(node: &NodeRef) {
     if let Some(element) = node.cast::<HtmlElement>() {
         drop(element.focus());
     }

@@ -3,6 +3,7 @@
 mod confirm;
 mod copy;
 mod dialog;
+mod dropdown;
 mod icon;
 mod menu;
 mod paused;
@@ -13,6 +14,7 @@ pub use self::{
     confirm::ConfirmButton,
     copy::CopyButton,
     dialog::Dialog,
+    dropdown::{Dropdown, face, item},
     icon::Glyph,
     menu::Menu,
     paused::time_stands,

@@ -8,10 +8,15 @@ use crate::{
         new_cluster::{NewCluster, PROBLEMS},
     },
     text::{self, lesson as words},
-    view::kit::use_act,
+    view::kit::{Dialog, use_act},
 };
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
+
+/// The dialog with the form.
+pub fn new_cluster_dialog(status: &NewCluster) -> Html {
+    html! { <Dialog title={words::MAKE}><NewClusterForm status={status.clone()} /></Dialog> }
+}
 
 /// The form's properties.
 #[derive(Properties, PartialEq)]
@@ -45,7 +50,6 @@ pub fn NewClusterForm(props: &NewClusterFormProps) -> Html {
     let NewCluster { checking, problems } = &props.status;
     html! {
         <form class="make" {onsubmit}>
-            <h3>{ words::MAKE }</h3>
             <div class="row">
                 <label>{ words::VERSION }<select {onchange}>{ for words::VERSIONS.iter().map(|(offered, name)| html! { <option value={*offered} selected={*offered == *version}>{ *name }</option> }) }</select></label>
                 { field(words::BROKERS, &inputs.brokers, "9") }{ field(deciders, &inputs.controllers, "5") }
@@ -69,7 +73,7 @@ pub fn NewClusterForm(props: &NewClusterFormProps) -> Html {
                 </div>
             }
             <div class="row">
-                <button type="submit" class="button" aria-disabled={checking.is_some().then_some("true")}>{ words::MAKE_IT }</button>
+                <button type="submit" class="button is-main" aria-disabled={checking.is_some().then_some("true")}>{ words::MAKE_IT }</button>
             </div>
             <p class="muted">{ words::MAKE_ABOUT }</p>
         </form>

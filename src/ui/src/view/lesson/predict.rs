@@ -1,13 +1,7 @@
-//! A prediction question. The correct answer is revealed only after the learner has chosen, and the answers are
+//! A question that is explained at once, outside the open step. The correct answer is revealed only after the learner has chosen, and the answers are
 //! shuffled so that its position is no clue.
 
-use crate::{
-    model::shuffle::order,
-    state::action::Action,
-    text::lesson as words,
-    view::kit::{Glyph, time_stands},
-};
-use ottla_view::messages::PauseReason;
+use crate::{model::shuffle::order, state::action::Action, text::lesson as words, view::kit::Glyph};
 use yew::prelude::*;
 
 /// A prediction question and its state.
@@ -26,14 +20,11 @@ pub struct Question<'p> {
     pub because: &'p str,
     /// The index of the learner's answer.
     pub chosen: Option<u32>,
-    /// Whether time is paused until it is answered.
-    pub waits: bool,
 }
 
 /// Renders a question, either open or with its result.
-pub fn predict(key: String, props: &Question<'_>, act: &Callback<Action>) -> Html {
+pub fn predict(props: &Question<'_>, act: &Callback<Action>) -> Html {
     let number = props.number;
-    let is_missed = props.chosen.is_some_and(|chosen| chosen != props.correct);
     let answer = |index: usize| {
         let (at, text) = (u32::try_from(index).unwrap_or(0), props.answers[index].clone());
         let class = classes!("choice", props.chosen.map(|_| mark_class(props, at)));
@@ -46,16 +37,15 @@ pub fn predict(key: String, props: &Question<'_>, act: &Callback<Action>) -> Htm
         html! { <li {class}><button type="button" class="answer" {onclick}>{ text }</button></li> }
     };
     html! {
-        <section {key} class={classes!("predict", is_missed.then_some("is-missed"))} aria-label={words::PREDICT}>
+        <div class="predict" role="group" aria-label={words::PREDICT}>
             <p class="predict-question">{ props.question }</p>
             <ul>{ for order(props.lesson, number, props.answers.len()).into_iter().map(answer) }</ul>
-            if props.waits && props.chosen.is_none() { { time_stands(Some(PauseReason::Answer(number)), act) } }
             <div class="predict-because" role="status">
                 if let Some(chosen) = props.chosen {
                     <p><b>{ if chosen == props.correct { words::RIGHT } else { words::WRONG } }</b>{ " " }{ props.because }</p>
                 }
             </div>
-        </section>
+        </div>
     }
 }
 
@@ -73,7 +63,7 @@ fn mark(props: &Question<'_>, index: u32) -> Html {
     if index == props.correct {
         html! { <span class="choice-mark">if props.chosen == Some(index) { { Glyph::Check } }{ words::THE_ANSWER }</span> }
     } else if props.chosen == Some(index) {
-        html! { <span class="choice-mark">{ Glyph::Close }{ words::YOUR_ANSWER }</span> }
+        html! { <span class="choice-mark">{ words::YOUR_ANSWER }</span> }
     } else {
         Html::default()
     }

@@ -4,7 +4,7 @@ use crate::{
     messages::msg,
     state::action::Action,
     text::pause as words,
-    view::kit::{Button, Dialog},
+    view::kit::{Button, Dialog, item},
 };
 use ottla_prose::is_challenge;
 use yew::prelude::*;
@@ -17,9 +17,9 @@ fn label(lesson: Option<&str>) -> &'static str {
     }
 }
 
-/// The button in the pane's footer.
-pub fn start_again(lesson: Option<&str>, act: &Callback<Action>) -> Html {
-    html! { <Button label={label(lesson)} class="is-quiet start-again" on={act.reform(|_| Action::Again)} /> }
+/// The action in the stepper's menu.
+pub fn restart_item(lesson: Option<&str>, act: &Callback<Action>) -> Html {
+    item(label(lesson), "", None, act.reform(|_| Action::Again))
 }
 
 /// The confirmation.

@@ -1,18 +1,13 @@
 //! A syntax-coloured command, and the box that runs it in a terminal.
 
 use crate::{
-    dom,
     messages::msg,
     model::command::{Part, longest_option, parts, separates_commands},
     state::action::Action,
     text::lesson as words,
     view::kit::{CopyButton, Glyph, use_act},
 };
-use web_sys::Element;
 use yew::prelude::*;
-
-/// A box takes the whole width of the pane if an option and its value have more characters than this.
-const LONG_OPTION: usize = 34;
 
 /// A syntax-coloured command. It wraps only between words, and never between an option and its value.
 pub fn highlighted(command: &str) -> Html {
@@ -34,7 +29,8 @@ pub fn highlighted_rest(text: &str) -> Html {
     spans(&parts)
 }
 
-fn spans(parts: &[Part<'_>]) -> Html {
+/// The coloured parts of a command.
+pub fn spans(parts: &[Part<'_>]) -> Html {
     let span = |class: &'static str, content: Html| html! { <span {class}>{ content }</span> };
     let part = |(at, part): (usize, &Part<'_>)| match *part {
         Part::Plain(text) if separates_commands(parts, at) => span("cmd-break", html! { text }),
@@ -46,22 +42,9 @@ fn spans(parts: &[Part<'_>]) -> Html {
     parts.iter().enumerate().map(part).collect()
 }
 
-/// The classes and the style of the box around a command. The style lets CSS shrink the font until the longest option fits.
-pub fn box_attributes(command: &str) -> (Classes, String) {
-    let longest = longest_option(command);
-    (classes!("command", (longest > LONG_OPTION).then_some("is-long")), format!("--longest: {}", longest.max(1)))
-}
-
-/// The Run button of a command box and the terminal that it uses, counted from 0. Without `onclick` it submits its form.
-pub fn run_button(terminal: u32, label: String, onclick: Option<Callback<MouseEvent>>) -> Html {
-    html! {
-        <>
-            <button type={if onclick.is_some() { "button" } else { "submit" }} class="command-run" {onclick} aria-label={label}>
-                { Glyph::Play }{ msg!(command_run) }
-            </button>
-            <span class="command-terminal">{ msg!(command_in_terminal, number = terminal + 1) }</span>
-        </>
-    }
+/// The style of the box around a command, which lets CSS shrink the font until the longest option fits.
+pub fn box_style(command: &str) -> String {
+    format!("--longest: {}", longest_option(command).max(1))
 }
 
 /// The properties of [`RunCommand`].
@@ -71,36 +54,25 @@ pub struct RunCommandProps {
     pub terminal: u32,
     /// The command, which may have several lines.
     pub command: AttrValue,
-    /// The instruction that the command answers.
-    #[prop_or_default]
-    pub instruction: Option<AttrValue>,
-    /// Whether Run takes the focus, because the box replaces the button that had it.
-    #[prop_or_default]
-    pub takes_focus: bool,
 }
 
 /// A command with buttons to run and to copy it.
 #[component]
 pub fn RunCommand(props: &RunCommandProps) -> Html {
     let act = use_act();
-    let frame = use_node_ref();
-    use_effect_with((frame.clone(), props.takes_focus), |(frame, takes_focus)| {
-        if let Some(frame) = frame.cast::<Element>().filter(|_| *takes_focus) {
-            dom::focus_within(&frame, ".command-run");
-        }
-    });
     let terminal = usize::try_from(props.terminal).unwrap_or(0);
     let run = {
         let command = props.command.to_string();
         act.reform(move |_: MouseEvent| Action::Run { terminal, command: command.clone() })
     };
-    let (class, style) = box_attributes(&props.command);
     html! {
-        <div ref={frame} {class} ~style={style} data-terminal={props.terminal.to_string()}>
-            if let Some(instruction) = &props.instruction { <p>{ super::feedback::with_code(instruction) }</p> }
+        <div class="command" ~style={box_style(&props.command)} data-terminal={props.terminal.to_string()}>
             <pre tabindex="0" role="group" aria-label={words::COMMAND}><code>{ highlighted(&props.command) }</code></pre>
             <div class="command-foot">
-                { run_button(props.terminal, words::run(&props.command, props.terminal), Some(run)) }
+                <button type="button" class="command-run" onclick={run} aria-label={words::run(&props.command, props.terminal)}>
+                    { Glyph::Play }{ msg!(command_run) }
+                </button>
+                <span class="command-terminal">{ msg!(command_in_terminal, number = props.terminal + 1) }</span>
                 <CopyButton text={props.command.clone()} label={words::COPY} short={msg!(command_copy)} class="command-copy" />
             </div>
         </div>

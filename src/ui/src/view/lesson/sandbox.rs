@@ -1,35 +1,55 @@
-//! The lesson pane in the sandbox: first commands, a guide to the lab's tools, and the form for a new cluster.
+//! The lesson pane in the sandbox: its starting points, a guide to the lab's tools, and the menu for its cluster.
 
-use super::{RunCommand, new_cluster::NewClusterForm};
+use super::{restart::restart_item, stepper::undo_item};
 use crate::{
     messages::msg,
-    state::{action::Action, files::FileAction, new_cluster::NewCluster, what_if::WhatIfAction},
+    state::{Dialog, State, action::Action, layout::Pane},
     text::{self, lesson as words},
-    view::kit::Button,
+    view::{
+        kit::{Dropdown, Glyph, item},
+        screen::maximize_item,
+        starts::start_ideas,
+    },
 };
 use yew::prelude::*;
 
-/// The sandbox's introduction.
-pub fn sandbox(new_cluster: &NewCluster, act: &Callback<Action>) -> Html {
-    let section = |title: &'static str, about: &'static str| html! { <><h3>{ title }</h3><p>{ about }</p></> };
+/// The sandbox's text.
+pub fn sandbox(state: &State) -> Html {
+    let section = |title: &'static str, about: &'static str| html! { <details><summary>{ title }</summary><p>{ about }</p></details> };
+    let is_choosing = state.offers_starts();
     html! {
         <>
-            <h2>{ text::SANDBOX }</h2>
-            <p class="objective">{ msg!(sandbox_intro) }</p>
-            <div class="sandbox-guide">
-                { section(msg!(sandbox_faults), msg!(sandbox_faults_about)) }
-                { section(msg!(sandbox_rewind), msg!(sandbox_rewind_about)) }
-                { section(msg!(sandbox_why), msg!(sandbox_why_about)) }
-                { section(msg!(sandbox_what_if), msg!(sandbox_what_if_about)) }
-                <Button label={msg!(sandbox_what_if_open)} on={act.reform(|_| Action::Differ(WhatIfAction::Choose))} />
-                { section(msg!(sandbox_start), msg!(sandbox_start_about)) }
-                { for words::SANDBOX_COMMANDS.iter().map(|(terminal, command)| html! {
-                    <RunCommand terminal={*terminal} command={*command} />
-                }) }
-                { section(msg!(files_title), msg!(sandbox_files_about)) }
-                <Button label={msg!(sandbox_files_open)} on={act.reform(|_| Action::Files(FileAction::Open))} />
-            </div>
-            <NewClusterForm status={new_cluster.clone()} />
+            <h2>{ if is_choosing { msg!(sandbox_choose) } else { text::SANDBOX } }</h2>
+            if is_choosing { <p>{ msg!(sandbox_choose_about) }</p> }
+            <p>{ msg!(sandbox_intro) }</p>
+            { start_ideas(state) }
+            if !is_choosing {
+                <div class="folds">
+                    { section(msg!(sandbox_faults), msg!(sandbox_faults_about)) }
+                    { section(msg!(sandbox_rewind), msg!(sandbox_rewind_about)) }
+                    { section(msg!(sandbox_why), msg!(sandbox_why_about)) }
+                    { section(msg!(sandbox_what_if), msg!(sandbox_what_if_about)) }
+                    { section(msg!(files_title), msg!(sandbox_files_about)) }
+                </div>
+            }
         </>
+    }
+}
+
+/// The description of the cluster, which opens the ways to replace it.
+pub fn cluster_menu(state: &State, act: &Callback<Action>) -> Html {
+    let picture = &state.picture;
+    let topics = picture.topics.iter().filter(|topic| !topic.internal).count();
+    let label = match picture.version.as_str() {
+        "" => msg!(sandbox_cluster_unknown).to_owned(),
+        version => msg!(sandbox_cluster, version, brokers = picture.brokers.len(), topics),
+    };
+    html! {
+        <Dropdown label={label.clone()} face={html! { <><span>{ &label }</span>{ Glyph::Down }</> }} class="stepper-button">
+            { item(words::MAKE, "", None, act.reform(|_| Action::Dialog(Some(Dialog::NewCluster)))) }
+            { restart_item(None, act) }
+            { undo_item(state, act) }
+            { maximize_item(state, Pane::Lesson, act) }
+        </Dropdown>
     }
 }

@@ -1,18 +1,58 @@
 //! The end of a lesson: its summary, its references and the link to the next lesson.
 
-use super::{excerpt::prose_with_excerpts, raw};
+use super::{
+    excerpt::{all_excerpts, prose_with_excerpts},
+    raw,
+};
 use crate::{
     course::{self, Stored},
     dom,
+    host::ChallengeResult,
     messages::msg,
     model::{path, route::Route},
     protocol::CommandName,
-    state::progress::Progress,
+    state::{State, progress::Progress},
     text::{self, lesson as words},
     view::kit::Glyph,
 };
-use ottla_prose::{Block, Reference};
+use ottla_prose::{Block, Reference, counts_as_challenge};
 use yew::prelude::*;
+
+/// A finished lesson: its completion first, then its summary. The rest is folded.
+pub fn completion(state: &State, lesson: &Stored) -> Html {
+    let progress = state.course_seen();
+    let result = progress.lessons.get(lesson.id).and_then(|progress| progress.result);
+    let is_solved = result.is_none_or(ChallengeResult::is_solved);
+    let on_path = path::position(lesson.id, progress).map(|at| {
+        let lessons = || at.path.ids().filter(|id| !counts_as_challenge(id));
+        msg!(summary_path_progress, path = at.path.title, done = progress.done_of(lessons()), count = lessons().count())
+    });
+    let blocks = |is_wanted: fn(&Block) -> bool| -> Html {
+        state
+            .steps
+            .end
+            .iter()
+            .filter(|block| is_wanted(block))
+            .map(|block| closing_block(block, &state.commands))
+            .collect()
+    };
+    html! {
+        <div class="step-end">
+            <div class={classes!("complete", (!is_solved).then_some("is-unsolved"))} role="status">
+                if is_solved { <span class="seal">{ Html::from(Glyph::Check) }</span> }
+                <div><h2>{ result.map_or(msg!(summary_complete), ChallengeResult::label) }</h2><small>{ on_path }</small></div>
+            </div>
+            { blocks(|block| matches!(block, Block::Summary(_) | Block::Remember(_))) }
+            <div class="folds">
+                { blocks(|block| matches!(block, Block::Production(_))) }
+                <details>
+                    <summary>{ msg!(summary_reference) }</summary>
+                    { blocks(|block| matches!(block, Block::Reference(_))) }{ all_excerpts(&state.steps) }
+                </details>
+            </div>
+        </div>
+    }
+}
 
 /// One of the blocks that close a lesson; empty for any other block. `commands` are those that the terminals know.
 pub fn closing_block(block: &Block, commands: &[CommandName]) -> Html {

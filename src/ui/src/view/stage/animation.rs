@@ -84,7 +84,11 @@ fn fly(air: &NodeRef, journey: &Motion) -> Option<()> {
     likeness.remove_attribute("data-record").ok()?;
     likeness.remove_attribute("data-place").ok()?;
     likeness.remove_attribute("data-coming").ok()?;
+    likeness.remove_attribute("data-meant").ok()?;
     likeness.class_list().add_1("is-travelling").ok()?;
+    // Outside its log, the clone needs the class that puts its key above its value.
+    let is_stacked = record(journey.leader).is_some_and(|record| matches!(record.closest(".is-stacked"), Ok(Some(_))));
+    likeness.class_list().toggle_with_force("is-stacked", is_stacked).ok()?;
     let size = (if arrives { &goal } else { &from }).clone();
     let place = |area: &web_sys::DomRect| {
         (

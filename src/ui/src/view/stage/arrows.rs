@@ -1,4 +1,4 @@
-//! The arrows from producers into the log, and from each consumer's position to its card. They are measured from the
+//! The arrows from producers into a topic, and from the topic to its consumers. They are measured from the
 //! rendered elements.
 
 use crate::model::decimal::whole;
@@ -48,53 +48,35 @@ fn find(layer: &NodeRef) -> Option<Vec<Arrow>> {
         (area.left() + area.width() / 2.0 - corner.left(), area.top() - corner.top(), area.bottom() - corner.top())
     };
     let mut ways = super::connections::arrows(&stage, &layer);
+    // Consumers branch from one point, so that none seems to feed another or to belong to the producer above it.
     let mut draw = |(x, y): (f64, f64), (to_x, to_y): (f64, f64), waits: bool| {
         if to_y - y > SHORTEST {
-            let half = (to_y - y) / 2.0;
-            let [x, from, bend, to_x, unbend, to] = [x, y, y + half, to_x, to_y - half, to_y - 3.0].map(whole);
-            let path = format!("M{x} {from}C{x} {bend} {to_x} {unbend} {to_x} {to}m-4 -5l4 5l4 -5");
+            let [x, from, bend, to_x, to] = [x, y, y + (to_y - y) * 0.4, to_x, to_y - 3.0].map(whole);
+            let path = format!("M{x} {from}V{bend}H{to_x}V{to}m-4 -5l4 5l4 -5");
             ways.push(Arrow { path, class: waits.then_some("is-waiting") });
         }
     };
-    let large = stage.query_selector(".is-large").ok().flatten();
     for part in all(&stage, ".part") {
-        let boards = all(&part, ".topic");
+        let boards: Vec<_> = all(&part, ".topic").iter().map(&spot).collect();
         let (Some(first), Some(last)) = (boards.first(), boards.last()) else { continue };
-        let slot = large.as_ref().and_then(|_| part.query_selector(".slot").ok()?);
-        for writer in all(&part, ".writers > .is-writer") {
-            let (x, _, bottom) = spot(&writer);
-            let to = slot.as_ref().map_or((x, spot(first).1), |slot| (spot(slot).0, spot(slot).1));
-            draw((x, bottom), to, writer.class_list().contains("is-waiting"));
+        for producer in all(&part, ".writers > .is-writer:not(.is-absent)") {
+            let (x, _, bottom) = spot(&producer);
+            draw((x, bottom), (x, first.1), producer.class_list().contains("is-waiting"));
         }
-        for between in all(&part, ".is-between") {
+        for between in all(&part, ".side:not(.readers, .writers) > .is-reader:not(.is-absent)") {
             let (x, top, bottom) = spot(&between);
-            let above =
-                boards.iter().map(&spot).filter(|board| board.2 <= top).map(|board| board.2).fold(0.0, f64::max);
-            let below = boards
-                .iter()
-                .map(&spot)
-                .filter(|board| board.1 >= bottom)
-                .map(|board| board.1)
-                .fold(f64::INFINITY, f64::min);
-            draw((x, above), (x, top), false);
-            if below.is_finite() {
-                draw((x, bottom), (x, below), between.class_list().contains("is-open"));
+            if let Some(above) = boards.iter().rfind(|board| board.2 <= top) {
+                draw((x, above.2), (x, top), false);
+            }
+            if let Some(below) = boards.iter().find(|board| board.1 >= bottom) {
+                draw((x, bottom), (x, below.1), between.class_list().contains("is-open"));
             }
         }
-        let readers = all(&part, ".readers .is-reader:not(.is-idle)");
+        let consumers = all(&part, ".readers > .squad, .readers > .is-reader, .loose > .is-reader:not(.is-absent)");
         // An arrow to a later row of cards would cross the first row.
-        let first_row_end = readers.first().map_or(0.0, |first| spot(first).2);
-        for reader in readers {
-            let (x, top, _) = spot(&reader);
-            let pid = reader.get_attribute("data-pid").unwrap_or_default();
-            let place = slot.as_ref().and_then(|_| part.query_selector(&format!(".log [data-reader='{pid}']")).ok()?);
-            match place {
-                Some(place) => draw((spot(&place).0, spot(&place).2), (x, top), false),
-                None if top < first_row_end && reader.closest(".squad").ok().flatten().is_none() => {
-                    draw((x, spot(last).2), (x, top), false)
-                }
-                None => {}
-            }
+        let first_row_end = consumers.first().map_or(0.0, |first| spot(first).2);
+        for (x, top, _) in consumers.iter().map(&spot).filter(|(_, top, _)| *top < first_row_end) {
+            draw((last.0, last.2), (x, top), false);
         }
     }
     Some(ways)

@@ -5,7 +5,7 @@ use crate::{
     model::{density::is_internal, marks::is_reader},
     state::{action::Action, cluster::ClusterSnapshot},
 };
-use ottla_prose::{Mark, Place, Scene};
+use ottla_prose::{Actor, Mark, Place, Scene, StepStaging, Term};
 use ottla_view::{
     BrokerCard, ClientCard, EndedClient, EventLine, GroupRow, LedgerEntryKind, NodeState, PartitionRow, ReplicaStrip,
     TopicRow,
@@ -22,6 +22,10 @@ pub struct SceneContext<'a> {
     pub events: &'a [EventLine],
     /// The scene to draw.
     pub scene: &'a Scene,
+    /// What the open step draws.
+    pub drawing: &'a StepStaging,
+    /// The lesson's actors.
+    pub actors: &'a [Actor],
     /// Dispatches actions.
     pub act: &'a Callback<Action>,
     /// The diagram's width, in CSS pixels.
@@ -144,6 +148,21 @@ impl<'a> SceneContext<'a> {
             .iter()
             .map(|group| &**group)
             .filter(move |group| wanted.is_empty() || wanted.contains(&group.id))
+    }
+
+    /// Whether the step has chosen the terms that are labelled.
+    pub fn is_staged(&self) -> bool {
+        self.drawing.terms.is_some()
+    }
+
+    /// Whether the diagram labels a term.
+    pub fn labels(&self, term: Term) -> bool {
+        self.drawing.labels(term)
+    }
+
+    /// Whether a place is the step's goal.
+    pub fn outlines(&self, place: &str) -> bool {
+        self.drawing.outline.as_ref().is_some_and(|goal| goal.as_str() == place)
     }
 
     /// Whether the scene shows this optional mark.

@@ -13,7 +13,7 @@ use crate::{
         why::{answer, ask_about, question},
     },
 };
-use ottla_prose::Scene;
+use ottla_prose::{Scene, StepStaging};
 use ottla_view::{PartitionRow, RecordCell};
 use yew::prelude::*;
 
@@ -39,6 +39,8 @@ pub fn Details(props: &DetailsProps) -> Html {
         scene: &scene,
         act: &act,
         width: 0.0,
+        drawing: &StepStaging::default(),
+        actors: &[],
         is_narrow: false,
         hidden: &[],
         mentioned: &[],

@@ -3,7 +3,7 @@
 
 use super::{
     SceneContext,
-    kit::{flag, inspect, name, partition_name, program_places, token},
+    kit::{flag, inspect, letter, name, partition_name, program_places, token},
     lanes::standing,
     program::producers,
 };
@@ -19,6 +19,7 @@ use crate::{
     state::Inspected,
     text::{events, stage as words},
 };
+use ottla_prose::Term;
 use ottla_view::{ClientCard, GroupRow, TopicRow};
 use yew::prelude::*;
 
@@ -46,7 +47,8 @@ fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
         let place = format!("{}{}", program_places("reader", client), if idle { " mark:idle" } else { "" });
         html! {
             <button type="button" key={client.pid} class="member" data-pid={client.pid.to_string()} data-place={place} onclick={inspect(s, Inspected::Program(client.pid))}>
-                { flag(s, client) }{ name(client) }if idle && !s.hides("mark:idle") { <span class="muted">{ " " }{ msg!(diagram_idle) }</span> }
+                if let Some(player) = s.player(client.pid) { { player.chip() } } else { { flag(s, client) }{ name(client) } }
+                if idle && !s.hides("mark:idle") { <span class="muted">{ " " }{ msg!(diagram_idle) }</span> }
             </button>
         }
     };
@@ -56,7 +58,7 @@ fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
             || msg!(diagram_unknown_consumer).to_owned(),
             |ended| words::program(&ended.command, ended.terminal),
         );
-        html! { <span key={*pid} class="member is-gone"><span class="flag">{ s.picture.marks.letter(*pid) }</span>{ msg!(diagram_member_left, name) }</span> }
+        html! { <span key={*pid} class="member is-gone"><span class="flag">{ letter(s, *pid).0 }</span>{ msg!(diagram_member_left, name) }</span> }
     };
     html! {
         <section key={group.id.clone()} class="squad history" data-place={format!("group:{}", group.id)} aria-label={msg!(diagram_group, group = group.id)}>
@@ -73,7 +75,7 @@ fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
                 }) }
                 <span></span>
                 <p class="axis"><small>{ msg!(diagram_seconds_ago, seconds = SPAN_US / 1_000_000) }</small><small>{ msg!(diagram_now) }</small></p>
-                <div class="rounds" aria-hidden="true">{ for lanes.generations.iter().map(|(x, number)| html! {
+                <div class="rounds" aria-hidden="true">{ for lanes.generations.iter().filter(|_| s.labels(Term::Generations)).map(|(x, number)| html! {
                     <span class={classes!("round", (*x > 88.0).then_some("is-left"))} ~style={format!("inset-inline-start: {}%", Decimal(*x))}><small>{ msg!(diagram_generation, number) }</small></span>
                 }) }</div>
             </div>
@@ -98,8 +100,8 @@ fn track(s: &SceneContext<'_>, lanes: &Lanes, name: &str, has_members: bool) -> 
     html! {
         <div class="track-of" data-place={format!("lane:{name}")}>
             { for bars.iter().map(|bar| {
-                let letter = lanes.members.get(bar.member).map(|pid| s.picture.marks.letter(*pid));
-                html! { <span class={classes!("band", format!("tone-{}", bar.member % TONES))} ~style={place(bar.left, bar.width)}>{ letter }</span> }
+                let (letter, hue) = lanes.members.get(bar.member).map(|pid| letter(s, *pid)).unzip();
+                html! { <span class={classes!("band", hue.flatten().unwrap_or_else(|| format!("tone-{}", bar.member % TONES)))} ~style={place(bar.left, bar.width)}>{ letter }</span> }
             }) }
             { for bars.iter().enumerate().filter_map(gap) }
         </div>
@@ -114,7 +116,7 @@ pub fn slim(s: &SceneContext<'_>, topic: &TopicRow) -> Html {
         html! {
             <button type="button" key={row.partition} class="slim" data-place={format!("lane:{lane}")} onclick={inspect(s, Inspected::Lane(lane.clone()))}>
                 <strong>{ partition_name(row.partition) }</strong>
-                if let Some(leader) = row.leader { { token(s, leader, "is-leader") } }
+                if let Some(leader) = row.leader.filter(|_| s.labels(Term::Leaders)) { { token(s, leader, "is-leader") } }
                 if let Some(end) = end { <span>{ msg!(diagram_records, count = short(u64::try_from(end).unwrap_or(0))) }</span> }
                 else { <strong class="bad" data-place="mark:missing">{ msg!(diagram_no_leader) }</strong> }
                 { standing(s, &topic.name, row.partition, |_| true) }
@@ -141,7 +143,7 @@ pub fn draw(s: &SceneContext<'_>) -> Html {
         html! {
             <div class="part" key={topic.name.clone()}>
                 { producers(s, &topic.name, |_| true) }
-                { slim(s, topic) }
+                if !s.is_staged() { { slim(s, topic) } }
                 { for groups.into_iter().map(|group| chart(s, group, topic)) }
             </div>
         }

@@ -5,10 +5,11 @@
 use super::SceneContext;
 use crate::{
     messages::msg,
-    model::stage::{key, says},
+    model::{key_color, tile::Tile},
     state::{Inspected, action::Action},
     text::{self, stage as words},
 };
+use ottla_prose::Coloring;
 use ottla_view::{ClientCard, NodeState, RecordCell};
 use yew::prelude::*;
 
@@ -66,6 +67,46 @@ impl Look {
     }
 }
 
+/// The CSS class for a record's colour.
+pub fn color(s: &SceneContext<'_>, record: &RecordCell) -> String {
+    match s.drawing.color {
+        Coloring::Producer => {
+            record.writer.and_then(|pid| s.player(pid)).map_or(key_color::class(None).to_owned(), |player| player.hue())
+        }
+        Coloring::Value => s.picture.marks.value(record.value.as_deref()),
+        _ => s.picture.marks.key(record.key.as_deref()),
+    }
+}
+
+/// A record's text. If the colours tell several producers apart, so does a letter.
+pub fn tile(s: &SceneContext<'_>, record: &RecordCell) -> Tile {
+    let tile = Tile::new(record, &s.drawing.tiles);
+    let has_rival = |index: usize| {
+        s.actors.iter().enumerate().any(|(other, actor)| other != index && actor.role == s.actors[index].role)
+    };
+    let signs = s.drawing.color == Coloring::Producer
+        && (tile.is_field || tile.heading.is_none())
+        && !s.labels(ottla_prose::Term::Acks);
+    match record.writer.and_then(|pid| s.player(pid)).filter(|player| signs && has_rival(player.index)) {
+        Some(player) => tile.signed(player.actor.letter(), !s.is_narrow),
+        None => tile,
+    }
+}
+
+/// A record's width in CSS pixels, with `word` below it. `letter` is the width of a character.
+pub fn width(s: &SceneContext<'_>, record: &RecordCell, word: &str, letter: f64, is_stacked: bool) -> f64 {
+    let (padding, min) = match s.is_staged() {
+        true => (8.0, 24.0),
+        false => (if letter > 9.0 { 34.0 } else { 22.0 }, 42.0),
+    };
+    tile(s, record).width(word, letter, padding, is_stacked).max(min)
+}
+
+/// A consumer's letter, and the CSS class of its actor's colour.
+pub fn letter(s: &SceneContext<'_>, pid: u32) -> (char, Option<String>) {
+    s.player(pid).map_or((s.picture.marks.letter(pid), None), |player| (player.actor.letter(), Some(player.hue())))
+}
+
 /// A record, with its key, value and status label.
 pub fn cell(s: &SceneContext<'_>, lane: &str, record: &RecordCell, look: Look) -> Html {
     let Look { class, by, word, places } = look;
@@ -75,17 +116,15 @@ pub fn cell(s: &SceneContext<'_>, lane: &str, record: &RecordCell, look: Look) -
     } else {
         format!("record:{lane}@{} {places}", record.offset)
     };
-    let colour = s.picture.marks.key(record.key.as_deref());
     let covered = places.split(' ').any(|place| !place.is_empty() && s.hides(place));
-    let value =
-        record.value.as_deref().map_or_else(|| "\u{2205}".to_owned(), |value| says(value, record.key.as_deref()));
+    let Tile { heading, text, is_field } = tile(s, record);
     let on = inspect(s, Inspected::Record(lane.to_owned(), record.offset));
     html! {
-        <button type="button" class={classes!("record", colour, class, covered.then_some("is-covered"))} data-place={place}
+        <button type="button" class={classes!("record", color(s, record), class, is_field.then_some("is-field"), covered.then_some("is-covered"))} data-place={place}
             data-record={record.offset.to_string()} title={record.value.clone().unwrap_or_else(|| msg!(details_null).to_owned())} onclick={on}>
             <span class="record-text">
-                if let Some(name) = &record.key { <i>{ key(name) }</i> }
-                <b>{ value }</b>
+                if let Some(heading) = heading { <i>{ heading }</i> }
+                <b>{ text }</b>
             </span>
             if !word.is_empty() {
                 <em>if let Some(reader) = by { <span class="flag is-small">{ s.picture.marks.letter(reader) }</span>{ " " } }{ word }</em>
@@ -96,8 +135,9 @@ pub fn cell(s: &SceneContext<'_>, lane: &str, record: &RecordCell, look: Look) -
 
 /// The flag that marks a consumer's position.
 pub fn flag(s: &SceneContext<'_>, client: &ClientCard) -> Html {
-    let letter = s.picture.marks.letter(client.pid);
-    html! { <span class="flag" data-reader={client.pid.to_string()} title={msg!(diagram_position_of, name = name(client))}>{ letter }</span> }
+    let (letter, hue) = letter(s, client.pid);
+    let name = s.player(client.pid).map_or_else(|| name(client), |player| player.actor.name.clone());
+    html! { <span class={classes!("flag", hue)} data-reader={client.pid.to_string()} title={msg!(diagram_position_of, name)}>{ letter }</span> }
 }
 
 /// A client's display name: its `group.instance.id` if it has one, or else its terminal or command.

@@ -4,7 +4,8 @@
 
 use super::{
     SceneContext,
-    kit::{Look, cell, flag, inspect, large_size, partition_name, token},
+    kit::{Look, cell, flag, inspect, large_size, partition_name, token, width},
+    latest,
     program::{consumers, producers},
     replicas::{has_lost_record, replicas},
 };
@@ -14,18 +15,21 @@ use crate::{
     model::{
         marks::is_reader,
         share_record::ShareRecordStatus,
-        stage::{boundary, is_alone, short, visible, width},
+        stage::{boundary, is_alone, short, visible},
     },
     state::Inspected,
     text::stage as words,
 };
-use ottla_prose::Mark;
+use ottla_prose::{Coloring, Mark, Term};
 use ottla_view::{PartitionRow, RecordCell, ReplicaStrip, TopicRow, TransactionOutcome};
 use yew::prelude::*;
 
 /// The width of a lane's name, the log end marker and the paddings, in CSS pixels.
 const BESIDE: f64 = 340.0;
 const BESIDE_NARROW: f64 = 125.0;
+/// The part of those widths that the name takes, and the name's width without the brokers.
+const NAME: [f64; 2] = [200.0, 48.0];
+const SHORT_NAME: f64 = 96.0;
 /// The width of the count of records that do not fit, in CSS pixels.
 const EARLIER: f64 = 65.0;
 /// The width of a character in CSS pixels: normally, and when there is only one lane.
@@ -72,13 +76,18 @@ pub fn partition(s: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is_
 
 /// Removes the columns that do not fit. Returns whether keys are drawn above their values, which is tried first.
 fn fit(s: &SceneContext<'_>, name: &str, columns: &mut Vec<Column>, has_earlier: bool) -> bool {
-    let room = s.width - if s.is_narrow { BESIDE_NARROW } else { BESIDE };
+    let saved = match (s.labels(Term::Partitions), s.labels(Term::Leaders)) {
+        (false, _) => NAME[usize::from(s.is_narrow)],
+        (true, false) if !s.is_narrow => NAME[0] - SHORT_NAME,
+        _ => 0.0,
+    };
+    let room = s.width + saved - if s.is_narrow { BESIDE_NARROW } else { BESIDE };
     let shown = |is_stacked: bool, room: f64| {
         let wanted = |column: &Column| (column.widths[usize::from(is_stacked)], s.mentions(name, column.offset));
         visible(&columns.iter().map(wanted).collect::<Vec<_>>(), room)
     };
     let all_fit = |is_stacked: bool| !has_earlier && !shown(is_stacked, room).contains(&false);
-    let is_stacked = !all_fit(false);
+    let is_stacked = !all_fit(false) || (s.is_staged() && s.drawing.color == Coloring::Producer);
     if !all_fit(is_stacked) {
         let mut shown = shown(true, room - EARLIER).into_iter();
         columns.retain(|_| shown.next() == Some(true));
@@ -91,49 +100,77 @@ pub fn lane(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, is_large: boo
     let name = format!("{topic}-{}", row.partition);
     let none = ReplicaStrip::default();
     let strip = s.leader(topic, row).unwrap_or(&none);
-    let mut columns = columns(s, topic, row, strip, is_large && !s.is_narrow);
+    let mut columns = columns(s, topic, row, strip, is_large && !s.is_narrow && !s.is_staged());
     let (known, end) = (columns.len(), strip.log_end_offset);
     let offsets = u64::try_from(end - strip.log_start_offset).unwrap_or(0);
     let unknown = if known == 0 { offsets } else { strip.earlier_records };
     let is_stacked = fit(s, &name, &mut columns, unknown > 0);
     let earlier = unknown + (known - columns.len()) as u64;
     let is_folded = |at: i64| at < end && columns.iter().all(|column| column.offset != at);
-    let stop = boundary(strip).filter(|_| !s.hides("mark:boundary"));
+    let stop = boundary(strip).filter(|_| !s.hides("mark:boundary") && s.labels(Term::HighWatermark));
     let stop_at = |is_here: &dyn Fn(i64) -> bool| {
         stop.filter(|(at, _)| is_here(*at)).map(|(at, is_last_stable)| words::boundary(at, is_last_stable))
     };
     let stop_class = stop.map(|(_, is_last_stable)| if is_last_stable { "at-stop is-stable" } else { "at-stop" });
     let early_stop = stop_at(&is_folded);
+    let first = columns.first().map(|column| column.offset);
     let column = |Column { offset, content, .. }: &Column| {
         let stops = stop_at(&|at| at == *offset);
         html! {
             <li key={offset.to_string()} class={classes!("column", stops.as_ref().and(stop_class))} data-stop={stops.clone()} data-place={stops.as_ref().map(|_| "mark:boundary")}>
-                { content.clone() }<span class="place"><small>{ offset }</small>{ standing(s, topic, row.partition, |at| at == *offset) }</span>
+                { content.clone() }<span class="place">{ offset_label(s, *offset, Some(*offset) == first) }{ standing(s, topic, row.partition, |at| at == *offset) }</span>
             </li>
         }
     };
-    let lost = s.lost_count(topic, row.partition);
     html! {
-        <section key={name.clone()} class="lane" data-lane={name.clone()} data-place={format!("lane:{name}")}>
-            <button type="button" class="lane-name" onclick={inspect(s, Inspected::Lane(name.clone()))}>
-                <span class="lane-title">
-                    <strong>{ partition_name(row.partition) }</strong>
-                    if row.isr.len() < row.replicas.len() { <span class="waits aside">{ words::isr(&row.isr) }</span> }
-                    if lost > 0 { <b class="bad" data-place="mark:lost">{ msg!(diagram_lost, count = lost) }</b> }
-                </span>
-                { whereabouts(s, row) }
-            </button>
+        <section key={name.clone()} class={classes!("lane", (!s.labels(Term::Leaders)).then_some("is-plain"))} data-lane={name.clone()} data-place={format!("lane:{name}")}>
+            if s.labels(Term::Partitions) { { lane_name(s, topic, row) } }
             <ol class={classes!("log", is_stacked.then_some("is-stacked"))}>
                 if earlier > 0 {
                     <li class={classes!("earlier", early_stop.as_ref().and(stop_class))} data-stop={early_stop.clone()} data-place={early_stop.as_ref().map(|_| "mark:boundary")}><span>{ msg!(diagram_earlier, count = short(earlier)) }</span>{ standing(s, topic, row.partition, is_folded) }</li>
                 }
                 { for columns.iter().map(column) }
                 <li class="column is-next">
-                    <span class="slot" data-place={format!("end:{name}")} title={msg!(diagram_log_end_offset, offset = end)}></span>
-                    <span class="place"><small>{ end }</small>{ standing(s, topic, row.partition, |at| at >= end) }</span>
+                    <span class="slot" data-place={format!("end:{name}")} title={msg!(diagram_log_end_offset, offset = end)}>
+                        if s.outlines(&format!("end:{name}")) { <span class="goal-badge">{ msg!(actor_goal) }</span> }
+                    </span>
+                    <span class="place">{ end_label(s, end) }{ standing(s, topic, row.partition, |at| at >= end) }</span>
                 </li>
             </ol>
         </section>
+    }
+}
+
+fn lane_name(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
+    let lost = s.lost_count(topic, row.partition);
+    html! {
+        <button type="button" class="lane-name" onclick={inspect(s, Inspected::Lane(format!("{topic}-{}", row.partition)))}>
+            <span class="lane-title">
+                <strong>{ partition_name(row.partition) }</strong>
+                if row.isr.len() < row.replicas.len() && s.labels(Term::Isr) { <span class="waits aside">{ words::isr(&row.isr) }</span> }
+                if lost > 0 { <b class="bad" data-place="mark:lost">{ msg!(diagram_lost, count = lost) }</b> }
+            </span>
+            if s.labels(Term::Leaders) { { whereabouts(s, row) } }
+        </button>
+    }
+}
+
+/// The offset below a record. Where the legend is not needed for anything else, the first one says what the numbers are.
+fn offset_label(s: &SceneContext<'_>, offset: i64, is_first: bool) -> Html {
+    html! {
+        if s.labels(Term::Offsets) {
+            <small>if is_first && s.is_staged() { <span class="aside">{ msg!(diagram_offset_prefix) }{ " " }</span> }{ offset }</small>
+        }
+    }
+}
+
+fn end_label(s: &SceneContext<'_>, offset: i64) -> Html {
+    html! {
+        if !s.is_staged() {
+            <small>{ offset }</small>
+        } else if s.labels(Term::LogEndOffset) {
+            <small>{ msg!(diagram_end_label, offset) }</small>
+        }
     }
 }
 
@@ -143,7 +180,7 @@ fn columns(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, strip: &Replic
         let look = look(s, topic, row.partition, strip, record);
         Column {
             offset: record.offset,
-            widths: [false, true].map(|is_stacked| width(record, &look.written(), letter, is_stacked)),
+            widths: [false, true].map(|is_stacked| width(s, record, &look.written(), letter, is_stacked)),
             content: cell(s, &name, record, look),
         }
     });
@@ -152,7 +189,9 @@ fn columns(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, strip: &Replic
         widths: [56.0; 2],
         content: html! { <span class="record is-marker" title={msg!(diagram_marker)}>{ if *kept { msg!(diagram_marker_commit) } else { msg!(diagram_marker_abort) } }</span> },
     };
-    in_order(records.chain(strip.markers.iter().map(marker)), |a, b| a.offset > b.offset)
+    in_order(records.chain(strip.markers.iter().filter(|_| s.labels(Term::Markers)).map(marker)), |a, b| {
+        a.offset > b.offset
+    })
 }
 
 /// How a record in the leader's log is drawn.
@@ -166,12 +205,12 @@ fn look(s: &SceneContext<'_>, topic: &str, partition: i32, strip: &ReplicaStrip,
     if let Some(look) = shared(s, topic, partition, record.offset) {
         return look;
     }
-    match record.fate {
+    match record.fate.filter(|fate| s.labels(Term::Markers) || *fate == TransactionOutcome::Aborted) {
         Some(TransactionOutcome::Open) => return with("is-early", msg!(diagram_record_open), "mark:open"),
         Some(TransactionOutcome::Aborted) => return with("is-wrong", msg!(diagram_record_aborted), "mark:aborted"),
         _ => {}
     }
-    if record.offset >= strip.high_watermark {
+    if record.offset >= strip.high_watermark && s.labels(Term::HighWatermark) {
         return with("is-early", "", "mark:early");
     }
     let word = if s.marks(Mark::Times) { words::time(record.timestamp_ms) } else { large_size(record) };
@@ -195,7 +234,7 @@ fn shared(s: &SceneContext<'_>, topic: &str, partition: i32, offset: i64) -> Opt
 /// The flags for the consumer positions and committed offsets that `is_here` accepts.
 pub fn standing(s: &SceneContext<'_>, topic: &str, partition: i32, is_here: impl Fn(i64) -> bool) -> Html {
     let stands = |at: Option<i64>| at.is_some_and(&is_here);
-    let here = s.clients().filter(|client| is_reader(client)).filter(|client| {
+    let here = s.clients().filter(|client| is_reader(client) && s.draws(client.pid)).filter(|client| {
         client.positions.iter().any(|row| row.topic == topic && row.partition == partition && stands(row.position))
     });
     let groups = s.groups().filter(|group| {
@@ -207,12 +246,12 @@ pub fn standing(s: &SceneContext<'_>, topic: &str, partition: i32, is_here: impl
         s.groups().filter(|group| !is_alone(Some(&group.id)) && !group.committed.is_empty()).nth(1).is_some();
     let bookmark = |id: &str| {
         let name = has_several.then(|| crate::model::stage::key(id));
-        html! { <span class="flag is-bookmark" data-place="mark:bookmark" title={msg!(diagram_committed_offset_of, group = id)}>{ "\u{21bb}" }{ name }</span> }
+        html! { <span class="flag is-bookmark" data-place="mark:bookmark" title={msg!(diagram_committed_offset_of, group = id)}>{ "\u{21bb}" }if s.is_staged() { <span class="aside">{ msg!(diagram_committed_flag) }</span> }{ name }</span> }
     };
     html! {
         <>
             if s.marks(Mark::Bookmarks) { { for groups.map(|group| bookmark(&group.id)) } }
-            { for here.map(|client| flag(s, client)) }
+            if s.labels(Term::Positions) || s.labels(Term::Groups) { { for here.map(|client| flag(s, client)) } }
         </>
     }
 }
@@ -235,12 +274,30 @@ pub fn topic_title(topic: &TopicRow) -> Html {
     html! { <>{ &topic.name }<small>{ msg!(diagram_topic_about, count = topic.partitions.len(), factor) }</small></> }
 }
 
+/// A topic's name and its number of records.
+fn plain_title(s: &SceneContext<'_>, topic: &TopicRow) -> Html {
+    let logs = topic.partitions.iter().filter_map(|row| s.leader(&topic.name, row));
+    let count: u64 = logs.map(|log| log.earlier_records + log.cells.len() as u64).sum();
+    let has_count = s.scene.show != ottla_prose::Show::Copies;
+    html! { <>{ &topic.name }<small>if has_count { { msg!(diagram_topic_records, count, shown = short(count)) } } else { { msg!(diagram_topic_word) } }</small></> }
+}
+
+/// The dashed outline of a topic that is the step's goal and does not exist yet.
+pub fn goal_topic(s: &SceneContext<'_>) -> Option<Html> {
+    let name = s.drawing.outline.as_ref()?.as_str().strip_prefix("topic:")?;
+    s.picture.topics.iter().all(|topic| topic.name != name).then(|| html! {
+        <div key={name} class="topic is-goal" data-place={format!("topic:{name}")}>
+            <h3><span class="goal-badge">{ msg!(actor_goal) }</span>{ name }<small>{ msg!(brokers_not_created) }</small></h3>
+        </div>
+    })
+}
+
 /// The titled box around a topic's partitions.
-pub fn board(_: &SceneContext<'_>, topic: &TopicRow, class: &'static str, body: Html) -> Html {
+pub fn board(s: &SceneContext<'_>, topic: &TopicRow, class: &'static str, body: Html) -> Html {
     html! {
         <section class={classes!("topic", class)} data-place={format!("topic:{}", topic.name)} aria-label={msg!(diagram_topic, topic = topic.name)}>
-            <h3>{ topic_title(topic) }</h3>
-            { body }
+            <h3>if s.is_staged() { { plain_title(s, topic) } } else { { topic_title(topic) } }</h3>
+            { body }{ latest::row(s, topic) }
         </section>
     }
 }
@@ -248,16 +305,18 @@ pub fn board(_: &SceneContext<'_>, topic: &TopicRow, class: &'static str, body: 
 /// The default scene, with one lane per partition.
 pub fn draw(s: &SceneContext<'_>) -> Html {
     let topics = s.topics();
-    if topics.is_empty() {
+    let goal = goal_topic(s);
+    if topics.is_empty() && goal.is_none() {
         return html! { <div class="empty"><strong>{ s.why_no_topics() }</strong><p>{ msg!(diagram_no_topics_about) }</p></div> };
     }
     let lanes: usize = topics.iter().map(|topic| topic.partitions.len()).sum();
-    let (is_large, beside) = (lanes == 1, topics.len() > 1 && topics.iter().all(|topic| topic.partitions.len() < 3));
+    let (is_large, beside) =
+        (lanes == 1 && !s.is_staged(), topics.len() > 1 && topics.iter().all(|topic| topic.partitions.len() < 3));
     let half = if beside { s.beside(topics.len()) } else { *s };
     let lanes = |topic: &TopicRow| topic.partitions.iter().map(|row| partition(&half, topic, row, is_large)).collect();
     html! {
         <div class={classes!("parts", is_large.then_some("is-large"), beside.then_some("side-by-side"))}>
-            { for topics.into_iter().map(|topic| part(s, topic, "show-lanes", lanes(topic))) }
+            { for topics.into_iter().map(|topic| part(s, topic, "show-lanes", lanes(topic))) }{ goal }
         </div>
     }
 }

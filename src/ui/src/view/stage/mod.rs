@@ -3,16 +3,21 @@
 //!
 //! It is rendered from the latest view. Elements that lessons refer to are named in `data-place`.
 
+mod actor;
 mod animation;
 mod arrows;
+mod brokers;
+mod calls;
 mod connections;
 mod context;
 mod details;
+mod fit;
 mod history;
 mod incident;
 mod kit;
 mod lag;
 mod lanes;
+mod latest;
 mod lazy;
 mod legend;
 mod metrics;
@@ -29,16 +34,15 @@ mod zookeeper;
 
 use self::{arrows::Arrows, context::SceneContext, status_bar::StatusBar};
 pub use self::{details::Details, kit::name};
-use super::kit::use_act;
+use super::kit::{Glyph, use_act};
 use crate::{
-    dom::{self, resize::SizeObserver},
+    dom,
     messages::msg,
     shared::Shared,
     state::{STAGE, cluster::ClusterSnapshot},
 };
-use ottla_prose::{Mark, Place, Scene, Show};
+use ottla_prose::{Figure, Mark, Place, Scene, Show, Staging, StepStaging};
 use ottla_view::{EventLine, TopicRow};
-use web_sys::Element;
 use yew::prelude::*;
 
 /// With more partitions than this in total, they are drawn as tiles.
@@ -73,6 +77,12 @@ pub struct StageProps {
     /// Whether the incident panel replaces the diagram.
     #[prop_or_default]
     pub is_concealed: bool,
+    /// What the open step draws.
+    pub drawing: StepStaging,
+    /// The lesson's actors.
+    pub staging: Shared<Staging>,
+    /// Whether the nodes and their faults are shown even if the step does not mention them.
+    pub has_status_bar: bool,
 }
 
 /// The diagram.
@@ -80,26 +90,7 @@ pub struct StageProps {
 pub fn Stage(props: &StageProps) -> Html {
     let act = use_act();
     let whole = use_node_ref();
-    let width = use_state_eq(|| 900.0);
-    let redraw = use_force_update();
-    use_effect_with((), {
-        let (whole, width) = (whole.clone(), width.clone());
-        move |()| {
-            let observer = whole.cast::<Element>().and_then(|element| {
-                let measured = element.clone();
-                let measure = move || {
-                    // A hidden tab has no width.
-                    if measured.client_width() > 0 {
-                        width.set(f64::from(measured.client_width()));
-                    }
-                    redraw.force_update();
-                };
-                measure();
-                SizeObserver::new(&element, measure)
-            });
-            move || drop(observer)
-        }
-    });
+    let width = fit::use_fit(&whole, (props.scene.clone(), props.drawing.clone()), !props.has_status_bar);
     let renders = use_mut_ref(|| 0_u64);
     let render = renders.replace_with(|count| *count + 1);
     let everything = Scene { marks: vec![Mark::Confirmed, Mark::Bookmarks], ..Scene::default() };
@@ -109,7 +100,9 @@ pub fn Stage(props: &StageProps) -> Html {
         events: &props.events,
         scene,
         act: &act,
-        width: *width,
+        width,
+        drawing: &props.drawing,
+        actors: &props.staging.actors,
         is_narrow: dom::is_narrow(),
         hidden: &props.hidden,
         mentioned: &props.mentioned,
@@ -120,24 +113,45 @@ pub fn Stage(props: &StageProps) -> Html {
     let bundle = lazy::bundle(&s).filter(|_| !props.is_concealed);
     let mount = lazy::use_mount(bundle, whole.clone(), act.clone());
     html! {
-        <div class="stage" id={(!props.beside).then_some(STAGE)} ref={whole} tabindex="0" role="group" aria-label={msg!(diagram_label)}>
+        <div class={classes!("stage", s.is_staged().then_some("is-staged"))} id={(!props.beside).then_some(STAGE)} ref={whole} tabindex="0" role="group" aria-label={msg!(diagram_label)}>
             if props.is_concealed {
                 { incident::draw(&s) }
             } else {
-                <StatusBar brokers={props.picture.brokers.clone()} controllers={props.picture.controllers.clone()} links={props.picture.links.clone()}
-                    znodes={props.picture.znodes.clone()} ledger={props.picture.ledger.clone()} all={props.scene.is_none()} quorum={scene.show == Show::Quorum} mends={props.mends} has_summary={bundle.is_some()} />
+                if props.has_status_bar || needs_nodes(&s) {
+                    <StatusBar brokers={props.picture.brokers.clone()} controllers={props.picture.controllers.clone()} links={props.picture.links.clone()}
+                        znodes={props.picture.znodes.clone()} ledger={props.picture.ledger.clone()} all={props.scene.is_none()} quorum={scene.show == Show::Quorum} mends={props.mends} has_summary={bundle.is_some()} />
+                } else if bundle.is_some() {
+                    <div class="cast"><span class="scene-summary"></span></div>
+                }
                 if let Some(bundle) = bundle { { lazy::draw(&s, bundle, &mount, props.beside) } }
                 if bundle.is_none() || mount.shows_topics { { draw(&s) } }
                 { metrics::draw(&s) }
                 { legend::legend() }
                 <Arrows {render} />
                 <animation::Animation picture={props.picture.clone()} moves={props.travels} />
+                <span class="eye stage-eye">{ Html::from(Glyph::Eye) }</span>
             }
         </div>
     }
 }
 
+/// Whether the step refers to a node or to the totals, and its scene does not draw them.
+fn needs_nodes(s: &SceneContext<'_>) -> bool {
+    let has_brokers = matches!(s.scene.show, Show::Copies | Show::Homes);
+    s.mentioned.iter().any(|place| match place.as_str().split_once(':').unwrap_or_default() {
+        ("controller", _) => s.scene.show != Show::Quorum,
+        ("broker", _) | ("mark", "down") => !has_brokers,
+        ("mark", "lost") => s.scene.show != Show::Copies || !s.is_staged(),
+        _ => false,
+    })
+}
+
 fn draw(s: &SceneContext<'_>) -> Html {
+    match s.drawing.figure {
+        Some(Figure::Brokers) => return brokers::draw(s),
+        Some(_) => return calls::draw(s),
+        None => {}
+    }
     let topics = s.topics();
     let lanes: usize = topics.iter().map(|topic| topic.partitions.len()).sum();
     let is_crowd = lanes > MAX_LANES || topics.iter().any(|topic| topic.partitions.len() > tiles::MAX_LANES);

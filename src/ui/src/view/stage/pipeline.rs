@@ -4,7 +4,7 @@
 //! omissions are easy to see.
 
 use super::{
-    SceneContext,
+    SceneContext, actor,
     kit::{Look, cell, flag, inspect, name, partition_name, program_places},
     lanes::{board, lane},
     program::{consumer_card, producers, refusal},
@@ -15,7 +15,7 @@ use crate::{
     state::Inspected,
     text::stage as words,
 };
-use ottla_prose::{Mark, Scene};
+use ottla_prose::{ActorRole, Mark, Scene, Term};
 use ottla_view::{ClientCard, OrderLedgerCard, PartitionRow, RecordCell, TopicRow};
 use yew::prelude::*;
 
@@ -35,6 +35,12 @@ fn between(s: &SceneContext<'_>, client: &ClientCard, flow: String) -> Html {
     }
 }
 
+/// The cards of the actors that consume a topic.
+fn cast(s: &SceneContext<'_>, topic: &str) -> Vec<Html> {
+    let players = s.cast_of(topic, ActorRole::Consumer);
+    players.iter().map(|player| actor::card(s, *player, topic, players.len())).collect()
+}
+
 fn lanes_of(s: &SceneContext<'_>, topic: &TopicRow) -> Html {
     board(s, topic, "show-lanes", topic.partitions.iter().map(|row| lane(s, &topic.name, row, false)).collect())
 }
@@ -46,6 +52,7 @@ pub fn transactions(s: &SceneContext<'_>) -> Html {
     let reads = s.consumers(&from.name);
     let writes = s.producers(&to.name);
     let program = reads.iter().find(|client| writes.iter().any(|other| other.pid == client.pid)).copied();
+    let players = cast(s, &from.name);
     let others =
         s.consumers(&to.name).into_iter().filter(|client| Some(client.pid) != program.map(|program| program.pid));
     html! {
@@ -53,9 +60,10 @@ pub fn transactions(s: &SceneContext<'_>) -> Html {
             { producers(s, &from.name, |client| !is_reader(client)) }
             { lanes_of(s, from) }
             <div class="side">
-                if let Some(client) = program {
+                { for players.iter().cloned() }
+                if let Some(client) = program.filter(|client| s.is_extra(client)) {
                     { between(s, client, msg!(diagram_processor, from = from.name, to = to.name)) }
-                } else {
+                } else if players.is_empty() {
                     <p class="nobody">{ msg!(diagram_no_processor, from = from.name, to = to.name) }</p>
                 }
             </div>
@@ -103,7 +111,8 @@ fn booked(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
         html! { <li class="column">{ cell(s, &lane, record, look) }<small>{ record.offset }</small></li> }
     };
     html! {
-        <section key={lane.clone()} class="lane"><p class="lane-name"><strong>{ partition_name(row.partition) }</strong></p>
+        <section key={lane.clone()} class="lane">
+            if s.labels(Term::Partitions) { <p class="lane-name"><strong>{ partition_name(row.partition) }</strong></p> }
             <ol class="log is-whole">
                 if earlier > 0 {
                     <li class="earlier"><span>{ msg!(diagram_earlier, count = short(earlier)) }</span></li>
@@ -134,7 +143,7 @@ pub fn outside(s: &SceneContext<'_>) -> Html {
         false => msg!(diagram_processor_ledger, from),
     };
     let part = |topic: &TopicRow| {
-        let programs = s.consumers(&topic.name);
+        let programs = s.consumers(&topic.name).into_iter().filter(|client| s.is_extra(client));
         let book = s.picture.book.as_ref().map(|book| {
             let rows = topic.partitions.iter().map(|row| booked(s, &topic.name, row)).collect();
             let never = |row: &PartitionRow| {
@@ -149,7 +158,7 @@ pub fn outside(s: &SceneContext<'_>) -> Html {
             <div class="part chain" key={topic.name.clone()}>
                 { producers(s, &topic.name, |client| !is_reader(client)) }
                 { lanes_of(s, topic) }
-                <div class="side">{ for programs.into_iter().map(|client| between(s, client, flow(&topic.name))) }</div>
+                <div class="side">{ for cast(s, &topic.name) }{ for programs.map(|client| between(s, client, flow(&topic.name))) }</div>
                 { for book }
             </div>
         }

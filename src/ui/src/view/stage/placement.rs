@@ -13,7 +13,7 @@ use crate::{
     state::Inspected,
     text::{self, stage as words},
 };
-use ottla_prose::Mark;
+use ottla_prose::{Mark, Term};
 use ottla_view::{BrokerCard, NodeState, PartitionRow, TopicRow};
 use yew::prelude::*;
 
@@ -26,6 +26,9 @@ fn home(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, id: i32) -> Html 
     let (state, in_isr) = (s.state(id), row.isr.contains(&id));
     let is_behind = state == NodeState::Running && !in_isr;
     let (class, word) = match row.leader {
+        _ if !s.labels(Term::Leaders) => {
+            ("is-leader", msg!(diagram_records, count = log.map_or(0, |log| log.log_end_offset)))
+        }
         // A broker that has crashed remains the leader until the controller fences it.
         Some(leader) if leader == id && s.is_down(id) => ("is-leader", msg!(diagram_leader_down).to_owned()),
         Some(leader) if leader == id => ("is-leader", msg!(diagram_leader).to_owned()),

@@ -2,21 +2,22 @@
 
 use super::{
     SceneContext,
+    actor::{self, Player},
     kit::{flag, inspect, name, program_places, whereabouts},
 };
-use crate::model::order::{distinct, in_order};
+use crate::model::order::distinct;
 use crate::{
     messages::msg,
     model::stage::{is_alone, short},
     state::Inspected,
     text::{stage as words, units::list},
 };
-use ottla_prose::{Mark, Show};
+use ottla_prose::{ActorRole, Mark, Term};
 use ottla_view::{ClientCard, EndedClient, GroupRow, PositionRow};
 use yew::prelude::*;
 
 /// The number of a producer's records that are buffered or in flight.
-fn waiting(client: &ClientCard) -> u64 {
+pub fn waiting(client: &ClientCard) -> u64 {
     client.producer.iter().flat_map(|producer| &producer.partitions).map(|row| row.waiting + row.in_flight).sum()
 }
 
@@ -49,9 +50,12 @@ fn ended(s: &SceneContext<'_>, client: &EndedClient) -> Html {
 
 /// A topic's producers that `is_wanted` accepts, and those that exited after being rejected.
 pub fn producers(s: &SceneContext<'_>, topic: &str, is_wanted: impl Fn(&ClientCard) -> bool) -> Html {
+    let (players, mut others) = (s.cast_of(topic, ActorRole::Producer), s.producers(topic));
+    others.retain(|client| is_wanted(client) && s.is_extra(client));
     html! {
         <div class="side writers">
-            { for s.producers(topic).into_iter().filter(|client| is_wanted(client)).map(|client| producer_card(s, client)) }
+            { for players.iter().map(|player| actor::card(s, *player, topic, players.len() + others.len())) }
+            { for others.iter().map(|client| producer_card(s, client)) }
             { for s.refused(topic).map(|client| ended(s, client)) }
         </div>
     }
@@ -68,7 +72,7 @@ pub fn producer_card(s: &SceneContext<'_>, client: &ClientCard) -> Html {
         <button type="button" key={client.pid} class={classes!("program", "is-writer", (waits > 0).then_some("is-waiting"))} data-pid={client.pid.to_string()}
             data-place={place} onclick={inspect(s, Inspected::Program(client.pid))}>
             <strong>{ msg!(diagram_producer, name = name(client)) }{ whereabouts(s, client) }</strong>
-            if let Some(producer) = &client.producer {
+            if let Some(producer) = client.producer.as_ref().filter(|_| s.labels(Term::Acks)) {
                 <span class="acks"><code>{ words::acks(producer.acks) }</code><span class="aside">{ " " }{ words::acks_about(producer.acks) }</span></span>
             }
             <span class="program-counts">
@@ -92,30 +96,34 @@ fn sources(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&str>) -> Ht
     }
 }
 
+fn group_of<'a>(s: &SceneContext<'a>, client: &ClientCard) -> Option<&'a GroupRow> {
+    s.picture.groups.iter().find(|group| Some(&group.id) == client.group.as_ref()).map(|group| &**group)
+}
+
+/// Whether a consumer is a member of a settled group, and has no partition.
+pub fn is_idle(s: &SceneContext<'_>, client: &ClientCard) -> bool {
+    let is_settled = |group: &GroupRow| group.kind != "share" && group.members.len() > 1 && group.state == "Stable";
+    client.positions.is_empty() && group_of(s, client).is_some_and(is_settled)
+}
+
+/// The partitions of a topic that a consumer reads, in words.
+pub fn assignment(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&str>) -> String {
+    let rows = client.positions.iter().filter(|row| topic.is_none_or(|topic| row.topic == topic));
+    let mine: Vec<i32> = rows.map(|row| row.partition).collect();
+    match client.positions.as_slice() {
+        _ if group_of(s, client).is_some_and(|group| group.kind == "share") => msg!(diagram_share_consumer).to_owned(),
+        _ if is_idle(s, client) => if s.hides("mark:idle") { "?" } else { msg!(diagram_idle) }.to_owned(),
+        _ if mine.is_empty() => msg!(diagram_joining).to_owned(),
+        [PositionRow { partition, position: Some(offset), .. }] if s.labels(Term::Positions) => {
+            msg!(diagram_assignment_position, partition, offset)
+        }
+        _ => words::assignment(&mine),
+    }
+}
+
 /// A consumer's card.
 pub fn consumer_card(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&str>) -> Html {
-    let group = s.picture.groups.iter().find(|group| Some(&group.id) == client.group.as_ref());
-    let mine: Vec<i32> = client
-        .positions
-        .iter()
-        .filter(|row| topic.is_none_or(|topic| row.topic == topic))
-        .map(|row| row.partition)
-        .collect();
-    let shares = group.is_some_and(|group| group.kind == "share");
-    let idle = !shares
-        && client.positions.is_empty()
-        && group.is_some_and(|group| group.members.len() > 1 && group.state == "Stable");
-    let does = match (shares, idle, mine.is_empty()) {
-        (true, ..) => msg!(diagram_share_consumer).to_owned(),
-        (_, true, _) => msg!(diagram_idle).to_owned(),
-        (_, _, true) => msg!(diagram_joining).to_owned(),
-        _ => match client.positions.as_slice() {
-            [PositionRow { partition, position: Some(offset), .. }] => {
-                msg!(diagram_assignment_position, partition, offset)
-            }
-            _ => words::assignment(&mine),
-        },
-    };
+    let idle = is_idle(s, client);
     let mut place = program_places("reader", client);
     if idle {
         place.push_str(" mark:idle");
@@ -125,7 +133,7 @@ pub fn consumer_card(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&s
         <button type="button" key={client.pid} class={classes!("program", "is-reader", (idle && !covered).then_some("is-idle"))} data-pid={client.pid.to_string()}
             data-place={place} onclick={inspect(s, Inspected::Program(client.pid))}>
             <strong>{ flag(s, client) }{ msg!(diagram_consumer, name = name(client)) }{ whereabouts(s, client) }</strong>
-            <span class="reads">{ if covered { "?".to_owned() } else { does } }</span>
+            <span class="reads">{ assignment(s, client, topic) }</span>
             if is_alone(client.group.as_deref()) { <span class="aside">{ msg!(diagram_consumed, count = short(client.records)) }</span> }
             { sources(s, client, topic) }
         </button>
@@ -134,23 +142,23 @@ pub fn consumer_card(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&s
 
 /// A topic's consumers, by group.
 pub fn consumers(s: &SceneContext<'_>, topic: &str) -> Html {
-    let mut clients = s.consumers(topic);
-    // If each consumer has one partition, sort them by position so that their arrows do not cross.
-    // The replicas scene has no arrows from positions.
-    if s.scene.show != Show::Copies && clients.iter().all(|client| client.positions.len() < 2) {
-        let place = |client: &ClientCard| client.positions.first().and_then(|row| row.position).unwrap_or(0);
-        clients = in_order(clients, |a, b| place(a) > place(b));
-    }
-    let mut groups: Vec<(Option<&str>, Vec<&ClientCard>)> = Vec::new();
-    for client in clients {
-        let group = client.group.as_deref().filter(|group| !is_alone(Some(group)));
+    let (players, mut clients) = (s.cast_of(topic, ActorRole::Consumer), s.consumers(topic));
+    clients.retain(|client| s.is_extra(client));
+    let count = players.len() + clients.len();
+    let of_player = |player: &Player<'_>| (player.group().map(str::to_owned), actor::card(s, *player, topic, count));
+    let of_client = |client: &&ClientCard| {
+        (client.group.clone().filter(|group| !is_alone(Some(group))), consumer_card(s, client, Some(topic)))
+    };
+    let mut groups: Vec<(Option<String>, Vec<Html>)> = Vec::new();
+    for (group, card) in players.iter().map(of_player).chain(clients.iter().map(of_client)) {
+        let group = group.filter(|_| s.labels(Term::Groups));
         match groups.iter_mut().find(|(other, _)| *other == group) {
-            Some((_, members)) => members.push(client),
-            None => groups.push((group, vec![client])),
+            Some((_, members)) => members.push(card),
+            None => groups.push((group, vec![card])),
         }
     }
-    let group = |(group, members): &(Option<&str>, Vec<&ClientCard>)| {
-        let cards: Html = members.iter().map(|client| consumer_card(s, client, Some(topic))).collect();
+    let group = |(group, members): &(Option<String>, Vec<Html>)| {
+        let cards: Html = members.iter().cloned().collect();
         match group {
             None => html! { <div class="loose">{ cards }</div> },
             Some(group) => html! {

@@ -1,9 +1,9 @@
 //! A partition with one row per replica. An offset has the same column in every row, so a missing or diverged record is visible
-//! at once. The in-sync replicas share a box, and a line marks the high watermark.
+//! at once. Rows never move. The in-sync replicas have a box around them, and a line marks the high watermark.
 
 use super::{
     SceneContext,
-    kit::{Look, cell, flag, inspect, large_size, token},
+    kit::{Look, cell, flag, inspect, large_size, token, width},
     lanes::{part, standing},
 };
 use crate::{
@@ -11,12 +11,12 @@ use crate::{
     model::{
         decimal::whole,
         order::distinct,
-        stage::{self, ReplicaStatus, boundary, label, visible, width},
+        stage::{self, ReplicaStatus, boundary, label, visible},
     },
     state::Inspected,
     text::{self, stage as words},
 };
-use ottla_prose::Mark;
+use ottla_prose::{Mark, Term};
 use ottla_view::{NodeState, PartitionRow, RecordCell, ReplicaStrip, TopicRow};
 use yew::prelude::*;
 
@@ -30,6 +30,9 @@ const LARGE_LETTER: f64 = 9.7;
 const GAP: f64 = 4.0;
 /// The space that the log end offset's label needs beyond its marker, in CSS pixels.
 const END_LABEL: f64 = 100.0;
+
+/// The smallest column in a step that chooses its terms, which has room for a few words, in CSS pixels.
+const STAGED_COLUMN: f64 = 104.0;
 
 /// One partition and its replicas.
 struct Replicas<'a> {
@@ -67,6 +70,7 @@ impl<'a> Replicas<'a> {
             let is_lost = !is_retried && self.s.lost(self.topic, self.row.partition).any(|lost| lost.contains(&offset));
             let (word, places) = match (is_lost, is_retried) {
                 (true, _) => (msg!(diagram_record_lost), "mark:lost mark:only-here"),
+                (_, true) if self.s.is_staged() => (msg!(diagram_record_stale), "mark:old-copy"),
                 (_, true) => (msg!(diagram_record_diverged), "mark:old-copy"),
                 _ => (msg!(diagram_record_diverged), "mark:only-here"),
             };
@@ -79,17 +83,34 @@ impl<'a> Replicas<'a> {
             replaced.map_or_else(|| large_size(record), |value| msg!(diagram_record_replaced, value = label(value)));
         let is_pending = self.leader.is_some_and(|leader| offset >= leader.high_watermark);
         let is_acknowledged = self.row.leader == Some(id) && self.s.marks(Mark::Confirmed) && record.confirmed;
-        let class = classes!(is_pending.then_some("is-early"), is_acknowledged.then_some("is-told"));
+        // Without the high watermark, only a record whose producer is still waiting looks different.
+        let is_early = is_pending && (self.s.labels(Term::HighWatermark) || !record.confirmed);
+        let word = match is_early && self.s.is_staged() {
+            true if self.s.labels(Term::HighWatermark) => msg!(diagram_record_uncommitted).to_owned(),
+            true => msg!(diagram_record_waiting).to_owned(),
+            false => word,
+        };
+        let class = classes!(is_early.then_some("is-early"), is_acknowledged.then_some("is-told"));
         let places = [is_pending.then_some("mark:early"), is_acknowledged.then_some("mark:confirmed")];
         Look { class, by: None, word, places: places.into_iter().flatten().collect::<Vec<_>>().join(" ") }
     }
 
     /// The offsets that fit into `room`, with the widths of their columns.
     fn columns(&self, room: f64, letter: f64) -> Vec<(i64, f64)> {
-        let min = if self.s.marks(Mark::Epochs) { 76.0 } else { 42.0 };
+        let min = match self.s.is_staged() && !self.s.is_narrow {
+            true => STAGED_COLUMN,
+            false => {
+                if self.s.marks(Mark::Epochs) {
+                    76.0
+                } else {
+                    42.0
+                }
+            }
+        };
         let column = |offset: i64| {
             let here = self.records().filter(|(_, record)| record.offset == offset);
-            let widths = here.map(|(log, record)| width(record, &self.look(-1, log, record).word, letter, false));
+            let widths =
+                here.map(|(log, record)| width(self.s, record, &self.look(-1, log, record).word, letter, false));
             (offset, widths.fold(min, f64::max).ceil())
         };
         let offsets = distinct(self.records().map(|(_, record)| record.offset));
@@ -113,7 +134,7 @@ impl<'a> Replicas<'a> {
         let standing = stage::standing(self.row, id, state, lag);
         let status = match (standing, fault) {
             (ReplicaStatus::ComesBack, None) => msg!(diagram_caught_up).to_owned(),
-            _ => words::replica_status(fault, lag),
+            _ => words::replica_status(fault, if s.is_staged() { 0 } else { lag }),
         };
         let (class, mark, node_class) = match standing {
             ReplicaStatus::Leads => ("is-lead", "", "is-leader"),
@@ -158,7 +179,7 @@ impl<'a> Replicas<'a> {
     }
 
     /// The row of one replica.
-    fn replica(&self, id: i32, offsets: &[i64]) -> Html {
+    fn replica(&self, (line, id): (usize, i32), offsets: &[i64]) -> Html {
         let end = self.leader.map(|leader| leader.log_end_offset);
         let at = |offset: &i64| {
             let log = self.log(id);
@@ -167,10 +188,41 @@ impl<'a> Replicas<'a> {
                 None if self.row.leader == Some(id) && end == Some(*offset) => html! {
                     <span class="slot" data-place={format!("end:{}", self.name)} title={msg!(diagram_log_end_offset, offset)}></span>
                 },
-                None => html! { <span class={end.is_none_or(|end| *offset < end).then_some("hole")}></span> },
+                None if self.s.is_staged()
+                    && self.s.lost(self.topic, self.row.partition).any(|lost| lost.contains(offset)) =>
+                {
+                    html! { <span class="hole">{ msg!(diagram_record_missing) }</span> }
+                }
+                None if end.is_none_or(|end| *offset < end) => {
+                    html! { <span class="hole">if self.s.is_staged() && end.is_some() { { msg!(diagram_record_not_fetched) } }</span> }
+                }
+                None => html! { <span></span> },
             }
         };
-        html! { <div key={id} class="replica" data-copy={id.to_string()}>{ self.head(id) }{ for offsets.iter().map(at) }</div> }
+        let is_cut = self.row.leader.is_some_and(|leader| leader != id && self.s.is_cut(id, leader));
+        let class = classes!(
+            "replica",
+            self.s.is_down(id).then_some("is-offline"),
+            (is_cut && !self.s.is_down(id)).then_some("is-cut-off")
+        );
+        html! {
+            <div key={id} {class} data-copy={id.to_string()} ~style={format!("grid-row: {}", line + 1)}>{ self.head(id) }{ for offsets.iter().map(at) }</div>
+        }
+    }
+
+    /// A box around each run of rows that are in the ISR. The first has the label.
+    fn isr(&self) -> Html {
+        let (mut boxes, mut line) = (Vec::new(), 1);
+        for run in self.ids.chunk_by(|a, b| self.row.isr.contains(a) == self.row.isr.contains(b)) {
+            let label =
+                boxes.is_empty().then(|| html! { <span class="isr-label">{ words::isr(&self.row.isr) }</span> });
+            let style = format!("grid-row: {line} / span {}", run.len());
+            boxes.extend(
+                self.row.isr.contains(&run[0]).then(|| html! { <div class="isr" ~style={style}>{ label }</div> }),
+            );
+            line += run.len();
+        }
+        html! { <>{ for boxes } if self.row.isr.is_empty() { <span class="isr-label">{ words::isr(&[]) }</span> }</> }
     }
 
     /// The row of offsets, with the positions and committed offsets of consumers.
@@ -189,7 +241,10 @@ impl<'a> Replicas<'a> {
 
     /// The line at the high watermark, or at the last stable offset while a transaction is open. `x` locates an offset.
     fn boundary(&self, x: &dyn Fn(i64) -> f64) -> Html {
-        let Some(leader) = self.leader.filter(|_| !self.s.hides("mark:boundary")) else { return Html::default() };
+        let Some(leader) = self.leader.filter(|_| !self.s.hides("mark:boundary") && self.s.labels(Term::HighWatermark))
+        else {
+            return Html::default();
+        };
         let behind = boundary(leader);
         let (offset, is_last_stable) = behind.unwrap_or((leader.high_watermark, false));
         let is_flipped = self.s.is_narrow && x(offset) == 0.0;
@@ -213,30 +268,35 @@ pub fn has_lost_record(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) ->
 /// A partition with one row per replica.
 pub fn replicas(s: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is_large: bool) -> Html {
     let replicas = Replicas::new(s, &topic.name, row);
-    let is_large = is_large && !s.is_narrow;
-    let room = s.width - if s.is_narrow { BESIDE_NARROW } else { BESIDE };
+    let is_large = is_large && !s.is_narrow && !s.is_staged();
+    let end_marker = if s.labels(Term::LogEndOffset) { 0.0 } else { 46.0 };
+    let room = s.width + end_marker - if s.is_narrow { BESIDE_NARROW } else { BESIDE };
     let columns = replicas.columns(room, if is_large { LARGE_LETTER } else { LETTER });
     let x = |offset: i64| columns.iter().filter(|(at, _)| *at < offset).map(|(_, width)| width + GAP).sum::<f64>();
     let end = replicas.leader.map(|leader| leader.log_end_offset);
-    let offsets = distinct(columns.iter().map(|(offset, _)| *offset).chain(end));
+    let offsets = distinct(
+        columns
+            .iter()
+            .map(|(offset, _)| *offset)
+            .chain(end.filter(|_| s.labels(Term::LogEndOffset) || columns.is_empty())),
+    );
     let track = |offset: &i64| match columns.iter().find(|(at, _)| at == offset) {
         Some((_, width)) => format!(" {}px", whole(*width)),
         None => " minmax(28px, 42px)".to_owned(),
     };
     let style = format!("--columns:{} 0", offsets.iter().map(track).collect::<String>());
-    let rows = |in_isr: bool| -> Html {
-        let ids = replicas.ids.iter().filter(|id| row.isr.contains(id) == in_isr);
-        ids.map(|id| replicas.replica(*id, &offsets)).collect()
-    };
     html! {
         <section key={replicas.name.clone()} class={classes!("replicas", is_large.then_some("is-roomy"))} ~style={style}
             data-lane={replicas.name.clone()} data-place={format!("lane:{}", replicas.name)}>
             if topic.partitions.len() > 1 { <h4>{ msg!(diagram_partition, number = row.partition) }</h4> }
             if row.leader.is_none() { <p class="bad" data-place="mark:missing"><strong>{ msg!(diagram_no_leader) }</strong></p> }
-            { rows(false) }
-            <div class="isr"><span class="isr-label">{ words::isr(&row.isr) }</span>{ rows(true) }{ replicas.boundary(&x) }</div>
+            <div class="replica-rows">
+                if s.labels(Term::Isr) { { replicas.isr() } }
+                <>{ for replicas.ids.iter().copied().enumerate().map(|row| replicas.replica(row, &offsets)) }</>
+                { replicas.boundary(&x) }
+            </div>
             { replicas.axis(&offsets) }
-            if let Some(offset) = end.filter(|end| !s.is_narrow && x(*end) + END_LABEL < room) {
+            if let Some(offset) = end.filter(|end| s.labels(Term::LogEndOffset) && !s.is_narrow && x(*end) + END_LABEL < room) {
                 <span class="log-end" ~style={format!("--at: {}px", whole(x(offset)))}>{ msg!(diagram_log_end_offset, offset) }</span>
             }
         </section>

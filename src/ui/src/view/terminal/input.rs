@@ -46,6 +46,8 @@ pub struct InputLineProps {
     pub engine: Engine,
     /// Another terminal in which a waiting command could run.
     pub elsewhere: Option<usize>,
+    /// What to do with a terminal that is still empty.
+    pub hint: Option<&'static str>,
     /// Called when a line is sent.
     pub sent: Callback<()>,
     /// The scrolling container.
@@ -126,7 +128,7 @@ pub fn InputLine(props: &InputLineProps) -> Html {
                 if !shown.is_empty() { <b class="terminal-typing" aria-hidden="true">{ shown }</b> }
                 <input id={input_id(props.index)} class="terminal-input" type="text" value={(*line).clone()} {oninput} {onkeydown}
                     {onpaste} aria-label={words::input(props.index)} title={words::INPUT_HINT} autocapitalize="off"
-                    placeholder={props.terminal.is_past.then_some(TYPED_HERE)}
+                    placeholder={props.terminal.is_past.then_some(TYPED_HERE).or(props.hint)}
                     autocomplete="off" autocorrect="off" spellcheck="false" enterkeyhint="send" />
             </div>
             <p class="terminal-choices" role="status">{ choices.join("  ") }</p>

@@ -1,10 +1,12 @@
-//! The terminals pane. A wide page shows two terminals side by side, including the selected one.
+//! The terminals, and their pane in a challenge, which shows two side by side.
 
 mod input;
 mod output;
 mod queued;
+mod tabs;
 mod tail;
 
+pub use self::tabs::tabbed_terminals;
 use self::{input::InputLine, output::Output, tail::Tail};
 use super::{
     kit::{Button, Glyph, time_stands, use_act},
@@ -16,11 +18,12 @@ use crate::{
     model::vocabulary::Vocabulary,
     shared::Shared,
     state::{
-        Engine,
+        Engine, State,
         action::Action,
         files::FileAction,
         input_id,
         layout::Pane,
+        subject::Quote,
         terminal::{Lines, Terminal, elsewhere},
         terminal_id,
     },
@@ -30,37 +33,16 @@ use ottla_view::messages::PauseReason;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The inputs of the terminals pane.
-pub struct TerminalsPane {
-    /// The terminals.
-    pub terminals: Vec<Shared<Terminal>>,
-    /// The first terminal that is shown.
-    pub first: usize,
-    /// The selected terminal.
-    pub current: usize,
-    /// The command history.
-    pub history: Shared<Lines>,
-    /// The lab's names, for word suggestions.
-    pub vocabulary: Shared<Vocabulary>,
-    /// Whether the pane is maximized.
-    pub full: bool,
-    /// Whether another terminal can be opened.
-    pub has_room: bool,
-    /// What the automatic pause is waiting for, if time is paused.
-    pub waits: Option<PauseReason>,
-    /// The engine's status.
-    pub engine: Engine,
-}
-
 /// Whether a terminal is one of the two shown on a wide page.
 fn is_beside(index: usize, current: usize, count: usize) -> bool {
     let first = current.saturating_sub(current % 2).min(count.saturating_sub(2));
     (first..first + 2).contains(&index)
 }
 
-/// The terminals pane.
-pub fn terminals_pane(props: &TerminalsPane, act: &Callback<Action>) -> Html {
-    let (count, first, current) = (props.terminals.len(), props.first, props.current.max(props.first));
+/// The terminals pane of a challenge.
+pub fn terminals_pane(state: &State, act: &Callback<Action>) -> Html {
+    let (count, first) = (state.terminals.all.len(), state.first_terminal());
+    let current = state.terminals.current.max(first);
     let tab = |index: usize| {
         let pressed = index == current;
         html! {
@@ -73,23 +55,36 @@ pub fn terminals_pane(props: &TerminalsPane, act: &Callback<Action>) -> Html {
         <>
             <div class="terminal-tabs" role="group" aria-label={words::CHOOSE}>
                 { for (first..count).map(tab) }
-                <Button label={words::OPEN} glyph={Glyph::Plus} disabled={!props.has_room}
+                <Button label={words::OPEN} glyph={Glyph::Plus} disabled={!state.terminals.has_room()}
                     on={act.reform(|_| Action::OpenTerminal)} />
             </div>
             <Button label={msg!(files_open)} glyph={Glyph::Folder} class="terminal-files" on={act.reform(|_| Action::Files(FileAction::Open))} />
         </>
     };
     html! {
-        <PaneFrame pane={Pane::Terminals} full={props.full} {head}>
-            <div class="terminals">
-                { for props.terminals.iter().enumerate().skip(first).map(|(index, terminal)| html! {
-                    <TerminalView key={index} {index} terminal={terminal.clone()} history={props.history.clone()}
-                        vocabulary={props.vocabulary.clone()} current={index == current}
-                        beside={is_beside(index - first, current - first, count - first)} waits={props.waits} engine={props.engine}
-                        elsewhere={elsewhere(&props.terminals, index)} />
-                }) }
-            </div>
+        <PaneFrame pane={Pane::Terminals} full={state.layout.full == Some(Pane::Terminals)} {head}>
+            { terminals(state, current, &|index| is_beside(index - first, current - first, count - first)) }
         </PaneFrame>
+    }
+}
+
+/// All terminals. They stay mounted while they are hidden, so that they keep their input and their scroll position.
+fn terminals(state: &State, current: usize, is_shown: &dyn Fn(usize) -> bool) -> Html {
+    let (all, quote) = (&state.terminals.all, state.quote());
+    let hint = match state.task_terminal() {
+        _ if state.lesson.is_none() => Some(msg!(terminal_hint_sandbox)),
+        task => task.map(|_| msg!(terminal_hint_lesson)),
+    };
+    html! {
+        <div class="terminals">
+            { for all.iter().enumerate().skip(state.first_terminal()).map(|(index, terminal)| html! {
+                <TerminalView key={index} {index} terminal={terminal.clone()} history={state.terminals.history_of(index).clone()}
+                    vocabulary={state.vocabulary.clone()} current={index == current} beside={is_shown(index)}
+                    waits={state.clock.waits} engine={state.engine} elsewhere={elsewhere(all, index)}
+                    hint={hint.filter(|_| terminal.buffer.ended() == 0 && terminal.queue.is_empty())}
+                    quote={quote.clone().filter(|quote| quote.terminal == index)} />
+            }) }
+        </div>
     }
 }
 
@@ -104,6 +99,8 @@ struct TerminalViewProps {
     waits: Option<PauseReason>,
     engine: Engine,
     elsewhere: Option<usize>,
+    hint: Option<&'static str>,
+    quote: Option<Quote>,
 }
 
 /// One terminal: its output, its input line, and buttons for the keys that a touch screen lacks.
@@ -125,6 +122,7 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
             move || drop(observer)
         }
     });
+    use_quote_in_view(&screen, &props.quote, props.current, &act);
     let onscroll = {
         let tail = tail.clone();
         Callback::from(move |_: Event| tail.scrolled())
@@ -136,9 +134,6 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
     });
     let (onfocusin, onmouseup) = selection(&act, index);
     let sent = Callback::from(move |()| tail.resume());
-    let key = |label: &'static str, action: fn(usize) -> Action| {
-        html! { <Button {label} class="terminal-key" on={act.reform(move |_| action(index))} /> }
-    };
     let class = classes!(
         "terminal",
         props.current.then_some("is-current"),
@@ -148,25 +143,53 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
     html! {
         <div {class} id={terminal_id(index)} tabindex="-1" role="group" aria-label={words::name(index)}
             data-state={props.terminal.queue.state_name()} {onfocusin} {onmouseup}>
-            <div class="terminal-head">
-                <span class="terminal-name">{ words::name(index) }</span>
-                <span class="terminal-status">{ status(&props.terminal) }</span>
-                { key(words::CTRL_C, Action::Interrupt) }
-                { key(words::CTRL_D, Action::EndOfInput) }
-                { key(words::CLEAR, Action::Clear) }
-                { key(script::TITLE, |index| Action::Script(u32::try_from(index).ok())) }
-            </div>
+            { head(index, &props.terminal, &act) }
             <div class="terminal-screen" ref={screen.clone()} {onscroll} {onclick}>
-                <Output {index} terminal={props.terminal.clone()} />
+                <Output {index} terminal={props.terminal.clone()} quote={props.quote.clone()} />
                 <InputLine {index} terminal={props.terminal.clone()} history={props.history.clone()}
-                    vocabulary={props.vocabulary.clone()} engine={props.engine} elsewhere={props.elsewhere} {sent}
+                    vocabulary={props.vocabulary.clone()} engine={props.engine} elsewhere={props.elsewhere} hint={props.hint} {sent}
                     screen={screen.clone()} />
-                <p class="terminal-stands" role="status">
+                <p class={classes!("terminal-stands", props.waits.map(|_| "is-automatic"))} role="status">
                     if props.terminal.in_vain { { time_stands(props.waits, &act) } }
                 </p>
             </div>
         </div>
     }
+}
+
+/// A terminal's name and its buttons, for where two terminals are side by side.
+fn head(index: usize, terminal: &Terminal, act: &Callback<Action>) -> Html {
+    let key = |label: &'static str, action: fn(usize) -> Action| {
+        html! { <Button {label} class="terminal-key" on={act.reform(move |_| action(index))} /> }
+    };
+    html! {
+        <div class="terminal-head">
+            <span class="terminal-name">{ words::name(index) }</span>
+            <span class="terminal-status">{ status(terminal) }</span>
+            { key(words::CTRL_C, Action::Interrupt) }
+            { key(words::CTRL_D, Action::EndOfInput) }
+            { key(words::CLEAR, Action::Clear) }
+            { key(script::TITLE, |index| Action::Script(u32::try_from(index).ok())) }
+        </div>
+    }
+}
+
+/// Selects the terminal that has a quoted line, and scrolls that line to its middle.
+#[hook]
+fn use_quote_in_view(screen: &NodeRef, quote: &Option<Quote>, is_current: bool, act: &Callback<Action>) {
+    let act = act.clone();
+    use_effect_with(quote.as_ref().map(|quote| (quote.terminal, quote.text.clone())), move |quote| {
+        quote.iter().filter(|_| !is_current).for_each(|(terminal, _)| act.emit(Action::Terminal(*terminal)));
+    });
+    use_effect_with((screen.clone(), quote.clone(), is_current), |(screen, ..)| {
+        let Some(screen) = screen.cast::<Element>() else { return };
+        for mark in dom::all(&screen, "mark") {
+            let (frame, area) = (screen.get_bounding_client_rect(), mark.get_bounding_client_rect());
+            let below_middle = area.top() + area.height() / 2.0 - frame.top() - frame.height() / 2.0;
+            screen.set_scroll_top(screen.scroll_top() + below_middle as i32);
+            screen.set_scroll_left(screen.scroll_left() + (area.right() + 24.0 - frame.right()).max(0.0) as i32);
+        }
+    });
 }
 
 /// Selects a terminal when it gets the focus. That can widen it and move a button away from the pointer, so during a press

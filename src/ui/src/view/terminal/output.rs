@@ -5,6 +5,7 @@ use crate::{
     shared::Shared,
     state::{
         action::Action,
+        subject::Quote,
         terminal::{Block, Terminal},
     },
     text::{terminal as words, why::WHY, xray::look_through},
@@ -30,6 +31,8 @@ pub struct OutputProps {
     pub index: usize,
     /// The terminal.
     pub terminal: Shared<Terminal>,
+    /// The line that the open step quotes.
+    pub quote: Option<Quote>,
 }
 
 /// A terminal's output.
@@ -43,7 +46,8 @@ pub fn Output(props: &OutputProps) -> Html {
     html! {
         <div class="terminal-log" role="log" aria-live={live} aria-label={words::output(props.index)}>
             { for props.terminal.buffer.blocks().iter().map(|block| html! {
-                <BlockView key={block.number} block={block.clone()} />
+                <BlockView key={block.number} block={block.clone()}
+                    quote={props.quote.as_ref().filter(|quote| quote.line.0 == block.number).map(|quote| (quote.line.1, quote.text.clone()))} />
             }) }
         </div>
     }
@@ -52,41 +56,63 @@ pub fn Output(props: &OutputProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct BlockViewProps {
     block: Shared<Block>,
+    /// The index of the quoted line, and the quote.
+    quote: Option<(usize, String)>,
 }
 
 #[component]
 fn BlockView(props: &BlockViewProps) -> Html {
     let act = use_act();
     let past = props.block.past.then_some("is-past");
+    let quote = props.quote.as_ref().and_then(|(index, text)| Some((props.block.lines.get(*index)?, text.as_str())));
     let runs = props.block.lines.chunk_by(|line, next| line.table_row().is_some() && next.table_row().is_some());
     // Only the last log line can get a "Why?" button, so that a flood does not cost a query for each line.
     let asked = props.block.lines.iter().rfind(|line| line.warning().is_some());
-    html! { <div class={classes!("terminal-block", past)}>{ for runs.map(|lines| run_html(lines, asked, &act)) }</div> }
+    html! { <div class={classes!("terminal-block", past)}>{ for runs.map(|lines| run_html(lines, quote, asked, &act)) }</div> }
 }
 
 /// The rows of a table, which do not wrap, or one other line. Kafka's tools print the header of a table in capitals.
-fn run_html(lines: &[Line], asked: Option<&Line>, act: &Callback<Action>) -> Html {
-    let rows = lines.iter().map(|line| line_html(line, asked.is_some_and(|asked| std::ptr::eq(asked, line)), act));
+fn run_html(lines: &[Line], quote: Option<(&Line, &str)>, asked: Option<&Line>, act: &Callback<Action>) -> Html {
+    let quote_in = |line: &Line| quote.filter(|(quoted, _)| std::ptr::eq(*quoted, line)).map(|(_, text)| text);
+    let rows = lines.iter().map(|line| match quote_in(line) {
+        Some(quote) => quoted_row(&line.pieces.iter().map(|(_, text)| text.as_str()).collect::<String>(), &[], quote),
+        None => line_html(line, asked.is_some_and(|asked| std::ptr::eq(asked, line)), act),
+    });
     let Some(first) = lines.first().and_then(Line::table_row) else { return rows.collect() };
     let has_header = first.bytes().all(|byte| !byte.is_ascii_lowercase() && !byte.is_ascii_digit());
     if has_header && first.len() > DENSE_TABLE && Block::holds_table(lines.len()) {
         let rows: Vec<&str> = lines.iter().filter_map(Line::table_row).collect();
         let padding = surplus_padding(&rows);
-        return html! { <div class="terminal-table has-header is-dense">{ for rows.iter().map(|row| dense_row(row, &padding)) }</div> };
+        let row = |(line, row): (&Line, &&str)| match quote_in(line) {
+            Some(quote) => quoted_row(row, &padding, quote),
+            None => html! { <div class="terminal-row">{ dense(row, 0..row.len(), &padding) }</div> },
+        };
+        return html! { <div class="terminal-table has-header is-dense">{ for lines.iter().zip(&rows).map(row) }</div> };
     }
     html! { <div class={classes!("terminal-table", has_header.then_some("has-header"))}>{ for rows }</div> }
 }
 
-/// A row whose surplus padding has no width. The spaces stay in the text, so a copy is exactly what the tool printed.
-fn dense_row(row: &str, padding: &[Range<usize>]) -> Html {
-    let (mut cells, mut from) = (Vec::new(), 0);
-    for range in padding.iter().filter(|range| range.end <= row.len()) {
+/// A part of a row, whose surplus padding has no width. The spaces stay in the text, so a copy is exactly what the tool printed.
+fn dense(row: &str, part: Range<usize>, padding: &[Range<usize>]) -> Html {
+    let (mut cells, mut from) = (Vec::new(), part.start);
+    for range in padding.iter().filter(|range| range.start >= part.start && range.end <= part.end) {
         cells.push(
             html! { <>{ &row[from..range.start] }<span class="terminal-padding">{ &row[range.clone()] }</span></> },
         );
         from = range.end;
     }
-    html! { <div class="terminal-row">{ for cells }{ &row[from..] }</div> }
+    html! { <>{ for cells }{ &row[from..part.end] }</> }
+}
+
+/// The row that the open step quotes.
+fn quoted_row(row: &str, padding: &[Range<usize>], quote: &str) -> Html {
+    let (start, end) = row.find(quote).map_or((0, 0), |start| (start, start + quote.len()));
+    html! {
+        <div class="terminal-row is-quoted">
+            { dense(row, 0..start, padding) }<mark>{ dense(row, start..end, padding) }</mark>{ dense(row, end..row.len(), padding) }
+            <span class="eye">{ Html::from(Glyph::Eye) }</span>
+        </div>
+    }
 }
 
 fn line_html(line: &Line, offers_why: bool, act: &Callback<Action>) -> Html {

@@ -14,9 +14,9 @@ use self::{
 use super::{
     dismiss_definition,
     excerpt::prose_with_excerpts,
-    feedback::with_code,
     raw,
     summary::{closing_block, next_lesson, progress_link},
+    with_code,
 };
 use crate::{
     course::{self, Stored},

@@ -1,0 +1,70 @@
+### The actors of a lesson in the diagram, and the scenes that only they need.
+
+# The badge on a dashed outline.
+actor-goal = Goal
+actor-not-started = not started
+actor-running = running
+actor-exited = exited
+actor-crashed = crashed
+actor-failed = failed
+actor-down = down
+actor-producer = Produces records
+actor-consumer = Consumes records
+actor-other-topic = Uses the topic { $topic }
+# `shown` is `count`, abbreviated if it is large.
+actor-sent = { $count ->
+    [one] Produced 1 record
+   *[other] Produced { $shown } records
+}
+actor-received = { $count ->
+    [one] received 1 record
+   *[other] received { $shown } records
+}
+# `count` is the text of actor-received.
+actor-started-at = Started at offset { $offset } · { $count }
+actor-started-at-end = Started at the end · { $count }
+
+## The state of a producer's last record
+
+actor-acknowledged = ✓ acknowledged
+actor-waiting = waiting for an acknowledgement
+actor-not-acknowledged = not acknowledged
+actor-unanswered = sent, no response expected
+
+## The scene `brokers`
+
+brokers-cluster = Kafka cluster
+brokers-topic = Topic
+brokers-not-created = not created yet
+brokers-replicas = { $count ->
+    [one] 1 replica
+   *[other] { $count } replicas
+}
+brokers-empty = empty
+brokers-no-replica = no replica
+
+## The scene `calls`
+
+calls-caller = Needs a response to each request
+calls-service = Stores each request that reaches it
+calls-direct = direct HTTP request
+calls-answered = ✓ Request { $number } succeeded
+calls-refused = ✕ Request { $number } failed with status { $status }
+calls-failed = ✕ Request { $number } failed: no response
+
+## Labels in a step that chooses its terms
+
+diagram-topic-word = topic
+diagram-topic-records = { $count ->
+    [one] topic · 1 record
+   *[other] topic · { $shown } records
+}
+diagram-offset-prefix = offset
+diagram-end-label = log end: { $offset }
+diagram-committed-flag = committed
+diagram-latest = Latest value of each key
+diagram-record-stale = to be truncated
+diagram-record-uncommitted = not committed
+diagram-record-waiting = waiting
+diagram-record-missing = missing
+diagram-record-not-fetched = not fetched

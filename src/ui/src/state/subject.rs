@@ -1,0 +1,76 @@
+//! The subject of the open step: which sentence is marked, and where its place or its quoted output is.
+
+use super::State;
+use crate::model::steps::Piece;
+use ottla_prose::{Block, Place, StepStaging, quoted_output};
+
+/// A line of output that the marked sentence quotes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Quote {
+    /// The zero-based terminal index.
+    pub terminal: usize,
+    /// The number of the line's block, and the line's index in it.
+    pub line: (u64, usize),
+    /// The quoted part of the line.
+    pub text: String,
+    /// Changes whenever the learner asks to see the line again.
+    pub request: Option<(usize, u32)>,
+}
+
+impl State {
+    /// What the open step draws. A finished lesson keeps the drawing of its last step.
+    pub fn drawing(&self) -> StepStaging {
+        if self.is_outdated {
+            return StepStaging::default();
+        }
+        let last = self.staging.steps.last().cloned().map(|mut last| {
+            (last.outline, last.space) = (None, None);
+            last
+        });
+        let mut drawing = self.staging.steps.get(self.step()).cloned().or(last).unwrap_or_default();
+        drawing.outline.take_if(|_| self.open_step().is_some_and(|step| step.is_done(self.stand())));
+        drawing
+    }
+
+    /// The place of a sentence in this run: it follows the sentence's result, and the names and terminals that the learner chose.
+    pub fn place_of(&self, piece: &Piece) -> Option<Place> {
+        let result = self.status.results.iter().find(|(number, _)| Some(*number) == piece.condition);
+        let moved = result.and_then(|(number, values)| self.staging.place_in_run(*number, values));
+        let place = moved.as_ref().or(piece.place())?;
+        let (kind, own) = place.as_str().split_once(':').unwrap_or_default();
+        let chosen = self.status.names.iter().find_map(|(name, chosen)| match name {
+            _ if name == place.as_str() => Place::parse(chosen).ok(),
+            _ if name == own => Place::parse(&format!("{kind}:{chosen}")).ok(),
+            _ => None,
+        });
+        Some(chosen.unwrap_or_else(|| place.clone()))
+    }
+
+    /// The indexes of the open step's sentences that can be marked: those that are true, and that no finished task follows.
+    pub fn current_looks(&self) -> Vec<usize> {
+        let stand = self.stand();
+        let seen = self.open_step().filter(|_| !self.all_steps).map_or(&[][..], |step| step.seen(stand));
+        let first = seen.iter().rposition(|piece| piece.is_task() && stand.is_done(piece)).unwrap_or(0);
+        let is_true = |piece: &Piece| {
+            piece.condition.is_none_or(|number| self.status.results.iter().any(|(shown, _)| *shown == number))
+        };
+        (first..seen.len()).filter(|at| seen[*at].place().is_some() && is_true(&seen[*at])).collect()
+    }
+
+    /// The index of the marked sentence: the one that the learner chose, or else the last.
+    pub fn marked_look(&self) -> Option<usize> {
+        let looks = self.current_looks();
+        self.turn.look.map(|(chosen, _)| chosen).filter(|chosen| looks.contains(chosen)).or(looks.last().copied())
+    }
+
+    /// The latest line of output that has the marked sentence's quote. The selected terminal is searched first.
+    pub fn quote(&self) -> Option<Quote> {
+        let piece = self.open_step()?.pieces.get(self.marked_look()?).filter(|piece| piece.is_quote())?;
+        let Some(Block::Look { text, .. }) = piece.in_run(&self.status.results) else { return None };
+        let text = quoted_output(&text)?;
+        let mut terminals = std::iter::once(self.terminals.current).chain(0..self.terminals.all.len());
+        let (terminal, line) =
+            terminals.find_map(|index| Some((index, self.terminals.all.get(index)?.buffer.find(&text)?)))?;
+        Some(Quote { terminal, line, text, request: self.turn.look })
+    }
+}

@@ -1,0 +1,58 @@
+//! Tests of what the dock offers, with the first lesson.
+
+use super::*;
+use crate::{
+    course::Stored,
+    host::WindowEvent,
+    protocol::{LessonRequest, SessionUpdate, WorkerRequest},
+    state::SavedState,
+};
+
+/// The first lesson, at the step that starts with a prediction.
+fn predicting() -> State {
+    let mut state = State::new(Some("first-records".into()), SavedState::default());
+    let text = Stored::by_id("first-records").map(Stored::text);
+    state.apply(Action::Host(WindowEvent::Text { lesson: "first-records".into(), text }));
+    let opened = SessionUpdate::Opened { lesson: Some("first-records".into()), restored: false, terminals: 2 };
+    state.apply(Action::Host(WindowEvent::Engine(Box::new(opened.into()))));
+    state.apply(Action::Step(2));
+    state
+}
+
+fn answer(state: &State) -> Option<u32> {
+    state.stand().progress?.answers.get(&0).copied()
+}
+
+#[test]
+fn a_guess_can_be_changed_until_the_command_that_tests_it_runs() {
+    let mut state = predicting();
+    assert!(matches!(state.turn(), Some(Turn::Question(_))));
+    state.apply(Action::Turn(TurnAction::Guess(0, 0)));
+    state.apply(Action::Turn(TurnAction::Guess(0, 2)));
+    assert_eq!(answer(&state), None);
+    state.apply(Action::Run { terminal: 1, command: "ls".into() });
+    assert_eq!(answer(&state), Some(2));
+    assert!(matches!(state.turn(), Some(Turn::Task(_))));
+}
+
+#[test]
+fn a_typed_command_also_records_the_guess_first() {
+    let mut state = predicting();
+    state.apply(Action::Turn(TurnAction::Guess(0, 1)));
+    let effects = state.apply(Action::Line { terminal: 1, text: "ls".into() });
+    let position = |test: fn(&WorkerRequest) -> bool| {
+        effects.iter().position(|effect| matches!(effect, Effect::Engine(request) if test(request)))
+    };
+    let recorded = position(|request| matches!(request, WorkerRequest::Lesson(LessonRequest::Predict { .. })));
+    assert!(recorded.unwrap() < position(|request| matches!(request, WorkerRequest::Input(_))).unwrap());
+    assert_eq!(answer(&state), Some(1));
+}
+
+#[test]
+fn a_solution_is_shown_only_in_its_own_step() {
+    let mut state = predicting();
+    state.apply(Action::Turn(TurnAction::ShowSolution(5)));
+    assert_eq!(state.turn.solution, Some(5));
+    state.apply(Action::Step(3));
+    assert_eq!(state.turn.solution, None);
+}

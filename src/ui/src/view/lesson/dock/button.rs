@@ -1,0 +1,98 @@
+//! The dock's one button. It is never replaced, so it keeps its position and the focus from one task to the next.
+
+use crate::{state::DOCK_BUTTON, view::kit::Glyph};
+use gloo_timers::callback::Timeout;
+use yew::prelude::*;
+
+/// After its purpose has changed, the button ignores clicks for this many milliseconds: they were meant for the old one.
+const GUARD_MS: u32 = 500;
+
+/// What the button does. The page's tests and the storyboard read these names from `data-purpose`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Purpose {
+    /// It leads to the answers, because none is selected.
+    Choose,
+    /// It submits the selected answer.
+    Submit,
+    /// It does the task.
+    Run,
+    /// It leads to the terminal, in which the learner has to type the command.
+    Type,
+    /// It stops the program for which a command is waiting.
+    Stop,
+    /// It skips to the result.
+    Skip,
+    /// It restarts this step or an earlier one.
+    Restart,
+    /// It opens the next step.
+    Next,
+    /// It leaves the lesson or the view.
+    Leave,
+}
+
+impl Purpose {
+    fn word(self) -> &'static str {
+        match self {
+            Self::Choose => "choose",
+            Self::Submit => "submit",
+            Self::Run => "run",
+            Self::Type => "type",
+            Self::Stop => "stop",
+            Self::Skip => "skip",
+            Self::Restart => "restart",
+            Self::Next => "next",
+            Self::Leave => "leave",
+        }
+    }
+}
+
+/// The properties of [`DockButton`].
+#[derive(Clone, Properties, PartialEq)]
+pub struct Primary {
+    /// What it does.
+    pub purpose: Purpose,
+    /// Its text.
+    pub label: String,
+    /// Its accessible name, if that says more than its text.
+    pub name: Option<String>,
+    /// Whether the last click has yet to take effect.
+    pub is_busy: bool,
+    /// The click handler.
+    pub on: Callback<()>,
+}
+
+impl Primary {
+    /// A button whose text is its name.
+    pub fn new(purpose: Purpose, label: impl Into<String>, on: Callback<()>) -> Primary {
+        Primary { purpose, label: label.into(), name: None, is_busy: false, on }
+    }
+}
+
+/// The button.
+#[component]
+pub fn DockButton(props: &Primary) -> Html {
+    let offer = (props.label.clone(), props.name.clone(), props.is_busy);
+    let accepted = use_state_eq(|| offer.clone());
+    let accept = accepted.setter();
+    use_effect_with(offer.clone(), move |offer| {
+        let offer = offer.clone();
+        let timer = Timeout::new(GUARD_MS, move || accept.set(offer));
+        move || drop(timer)
+    });
+    let is_guarded = props.is_busy || *accepted != offer;
+    let onclick = if is_guarded { Callback::noop() } else { props.on.reform(|_: MouseEvent| ()) };
+    let glyph = match props.purpose {
+        Purpose::Run => Some(Glyph::Play),
+        Purpose::Stop => Some(Glyph::Stop),
+        Purpose::Skip => Some(Glyph::Next),
+        Purpose::Restart => Some(Glyph::Again),
+        _ => None,
+    };
+    html! {
+        <button type="button" id={DOCK_BUTTON} class="dock-button" data-purpose={props.purpose.word()} aria-label={props.name.clone()}
+            aria-disabled={is_guarded.then_some("true")} {onclick}>
+            { for glyph }<span>{ &props.label }</span>
+            if matches!(props.purpose, Purpose::Next | Purpose::Leave) { { Glyph::Arrow } }
+        </button>
+    }
+}

@@ -1,0 +1,52 @@
+//! The card with a task's command: complete, with notes on its options, or with a blank.
+
+use crate::{
+    messages::msg,
+    model::command::{Part, parts},
+    text::lesson as words,
+    view::{
+        kit::CopyButton,
+        lesson::run::{box_style, highlighted, highlighted_rest, spans},
+    },
+};
+use yew::prelude::*;
+
+/// The id of the blank's input.
+pub const BLANK: &str = "dock-blank";
+
+/// A complete command. With notes, its program and each option that has one end a line.
+pub fn card(command: &str, notes: &[(String, String)]) -> Html {
+    let note = |part: &Part<'_>| match part {
+        Part::Option(name, _) => notes.iter().find(|(option, _)| option == name).map(|(_, note)| note.clone()),
+        _ => None,
+    };
+    let parts = parts(command);
+    let rows = parts.split_inclusive(|part| matches!(part, Part::Program(_)) || note(part).is_some());
+    let row = |row: &[Part<'_>]| html! { <span class="command-row" data-note={row.last().and_then(note)}><span>{ spans(row) }</span></span> };
+    html! {
+        <div class="command" ~style={box_style(command)}>
+            <CopyButton text={command.to_owned()} label={words::COPY} class="command-copy" />
+            <pre><code>if notes.is_empty() { { highlighted(command) } } else { { for rows.map(row) } }</code></pre>
+        </div>
+    }
+}
+
+/// A line of input for a running program.
+pub fn input_card(line: &str) -> Html {
+    html! { <div class="command is-input"><pre><code>{ line }</code></pre></div> }
+}
+
+/// A command with a blank. `task` is its number, and `run` is called for Enter.
+pub fn with_blank(task: u32, (before, after): (&str, &str), run: Callback<()>) -> Html {
+    let onsubmit = run.reform(|event: SubmitEvent| event.prevent_default());
+    html! {
+        <form key={task} class="command" ~style={box_style(&format!("{before}{after}"))} {onsubmit}>
+            <div class="command-gap">
+                <code>{ highlighted(before) }</code>
+                <input id={BLANK} type="text" class="mono" aria-label={msg!(task_blank)} placeholder={msg!(task_blank)}
+                    autocapitalize="off" autocomplete="off" spellcheck="false" />
+                <code>{ highlighted_rest(after) }</code>
+            </div>
+        </form>
+    }
+}

@@ -1,0 +1,187 @@
+//! The open task in the dock: a command to run or to work out, a line to send, or work in the editor.
+
+use super::{
+    Offer, Primary, Purpose,
+    advice::mistake,
+    command::{BLANK, card, input_card, with_blank},
+    instruction,
+};
+use crate::{
+    dom,
+    messages::msg,
+    model::steps::Piece,
+    state::{
+        State, action::Action, challenge::ChallengeAction, console::ConsoleAction, layout::Pane, terminal::Turn,
+        turn::TurnAction,
+    },
+    text::{lesson as lesson_words, steps as words},
+    view::{
+        kit::{Button, ConfirmButton},
+        lazy_view::perform_code_task,
+        lesson::{raw, rich},
+    },
+};
+use ottla_prose::{Block, CommandHint, TestTask, counts_as_challenge};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The dock's offer for a task.
+pub fn task(state: &State, piece: &Piece, act: &Callback<Action>) -> Offer {
+    let caption = state.staging.tasks.get(piece.number as usize).cloned().unwrap_or_default();
+    let told = |usual: &str| {
+        instruction(rich(state, if caption.instruction.is_empty() { usual } else { &caption.instruction }))
+    };
+    let status = state.status.task.as_ref().filter(|task| task.number == piece.number);
+    let whole = |told: Html, terminal: u32, command: &str, notes: &[(String, String)]| {
+        let text = command.to_owned();
+        let mut primary = run(state, terminal, move || text.clone(), act);
+        primary.name = (primary.label == msg!(command_run)).then(|| lesson_words::run(command, terminal));
+        Offer::new(html! { <>{ told }{ card(command, notes) }</> }, primary)
+    };
+    let mut offer = match (&piece.block, status.and_then(|status| status.start_first.as_ref())) {
+        (Block::Run { terminal, command }, _) => whole(told(msg!(dock_run)), *terminal, command, &caption.notes),
+        (Block::Type { terminal, .. }, Some(command)) => {
+            whole(instruction(words::ENDED.into()), *terminal, command, &[])
+        }
+        (Block::Type { terminal, line }, None) => {
+            let terminal = status.and_then(|status| status.terminal).unwrap_or(*terminal);
+            let (text, name) = (line.clone(), Some(words::type_line(line, terminal)));
+            let feed = act.reform(move |()| Action::Feed { terminal: terminal as usize, line: text.clone() });
+            let primary = Primary { name, ..Primary::new(Purpose::Run, words::TYPE, feed) };
+            Offer::new(html! { <>{ told(msg!(dock_type)) }{ input_card(line) }</> }, primary)
+        }
+        (Block::Find { terminal, command, given }, _) => {
+            let told = told(match given {
+                CommandHint::Words(text) | CommandHint::Blank { instruction: text, .. } => text,
+                CommandHint::AllBut(..) => msg!(dock_fill_blank),
+            });
+            match state.turn.solution == Some(piece.number) {
+                true => whole(told, *terminal, command, &caption.notes),
+                false => find(state, told, (piece.number, *terminal), given, act),
+            }
+        }
+        (block, _) => code(block, act),
+    };
+    follow_terminal(state, &mut offer, act);
+    offer.assists.extend(
+        last_edit(state, piece)
+            .filter(|_| !matches!(piece.block, Block::Find { .. }))
+            .map(|edit| solution_button(state, edit, act)),
+    );
+    offer
+}
+
+/// The button that runs a command. After a wrong attempt, it first stops the program that is still running there.
+fn run(state: &State, terminal: u32, command: impl Fn() -> String + 'static, act: &Callback<Action>) -> Primary {
+    let terminal = terminal as usize;
+    let is_busy = state.terminals.all.get(terminal).is_some_and(|terminal| terminal.queue.running().is_some());
+    let (stops, act) = (is_busy && mistake(state).is_some(), act.clone());
+    let on = Callback::from(move |()| {
+        if stops {
+            act.emit(Action::Interrupt(terminal));
+        }
+        act.emit(Action::Run { terminal, command: command() });
+    });
+    Primary::new(Purpose::Run, if stops { msg!(dock_stop_and_run_again) } else { msg!(command_run) }, on)
+}
+
+/// The button waits while the task's terminal has input to send, and offers to stop a program that is in its way.
+fn follow_terminal(state: &State, offer: &mut Offer, act: &Callback<Action>) {
+    let Some((index, terminal)) =
+        state.task_terminal().and_then(|index| Some((index, state.terminals.all.get(index)?)))
+    else {
+        return;
+    };
+    let is_running = state.status.task.as_ref().is_some_and(|task| task.is_running);
+    match terminal.queue.turn() {
+        Turn::Waits { .. } if !is_running => {
+            offer.primary =
+                Primary::new(Purpose::Stop, msg!(dock_stop_and_run), act.reform(move |()| Action::Interrupt(index)));
+        }
+        Turn::Waits { .. } => {}
+        _ => offer.primary.is_busy = terminal.queue.is_sending(),
+    }
+}
+
+/// A command that the learner works out, by filling in a blank or by typing it.
+fn find(
+    state: &State,
+    told: Html,
+    (number, terminal): (u32, u32),
+    given: &CommandHint,
+    act: &Callback<Action>,
+) -> Offer {
+    let mut offer = match given {
+        CommandHint::AllBut(before, after) | CommandHint::Blank { before, after, .. } => {
+            let around = (before.clone(), after.clone());
+            let command = move || {
+                let input = dom::element(BLANK).and_then(|input| input.dyn_into::<HtmlInputElement>().ok());
+                format!("{}{}{}", around.0, input.map(|input| input.value()).unwrap_or_default().trim(), around.1)
+            };
+            let primary = run(state, terminal, command, act);
+            Offer::new(html! { <>{ told }{ with_blank(number, (before, after), primary.on.clone()) }</> }, primary)
+        }
+        CommandHint::Words(_) => {
+            let act = act.clone();
+            let go = move |()| {
+                [Action::Terminal(terminal as usize), Action::Go(Pane::Terminals)]
+                    .into_iter()
+                    .for_each(|action| act.emit(action))
+            };
+            Offer::new(told, Primary::new(Purpose::Type, msg!(dock_type_command), go.into()))
+        }
+    };
+    let show = act.reform(move |_| {
+        dom::focus(crate::state::DOCK_BUTTON);
+        Action::Turn(TurnAction::ShowSolution(number))
+    });
+    offer.assists.push(html! { <Button label={msg!(dock_show_solution)} class="is-quiet" on={show} /> });
+    offer
+}
+
+/// Makes the editor perform a task.
+fn perform(task: &'static str, file: &str, version: &str, act: &Callback<Action>) -> Callback<()> {
+    let (file, version) = (file.to_owned(), version.to_owned());
+    act.reform(move |()| {
+        perform_code_task(task, &file, &version);
+        if task == "solution" {
+            Action::Challenge(ChallengeAction::CodeSolution)
+        } else {
+            Action::Console(ConsoleAction::ShowCode)
+        }
+    })
+}
+
+/// The last edit up to a task. An edit counts as done after the first keystroke, so its solution stays available.
+fn last_edit<'s>(state: &'s State, piece: &Piece) -> Option<&'s Block> {
+    let tasks = state.open_step()?.pieces.iter().filter(|other| other.is_task() && other.number <= piece.number);
+    tasks.map(|task| &task.block).rfind(|block| matches!(block, Block::Edit { .. }))
+}
+
+/// In a project, showing the solution decides the result, so it needs a second click.
+fn solution_button(state: &State, edit: &Block, act: &Callback<Action>) -> Html {
+    let Block::Edit { file, version, .. } = edit else { return Html::default() };
+    let (label, on) = (msg!(dock_show_solution), perform("solution", file, version, act));
+    match state.lesson.as_deref().is_some_and(counts_as_challenge) {
+        true => html! { <ConfirmButton {label} sure={msg!(challenge_project_confirm)} class="is-quiet" {on} /> },
+        false => html! { <Button {label} class="is-quiet" on={on.reform(|_| ())} /> },
+    }
+}
+
+/// A task in the editor: an edit, whose instruction is in the step's text, or Test under faults.
+fn code(block: &Block, act: &Callback<Action>) -> Offer {
+    let (text, task, label) = match block {
+        Block::Edit { file, version, .. } => {
+            let primary = Primary::new(Purpose::Type, msg!(code_task_edit, file), perform("edit", file, version, act));
+            return Offer::new(Html::default(), primary);
+        }
+        Block::Test { instruction, expect: TestTask::Open } => {
+            (instruction.as_str(), "open-run", msg!(code_task_open_run))
+        }
+        Block::Test { instruction, .. } => (instruction.as_str(), "test", msg!(code_task_test)),
+        _ => ("", "test", msg!(code_task_test)),
+    };
+    let body = html! { if !text.is_empty() { <div class="dock-task">{ raw(text) }</div> } };
+    Offer::new(body, Primary::new(Purpose::Run, label, perform(task, "", "", act)))
+}

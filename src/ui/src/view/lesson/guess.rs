@@ -1,0 +1,71 @@
+//! A prediction in a step: its answers, the recorded guess, and the explanation that follows the result.
+
+use super::rich;
+use crate::{
+    course::Stored,
+    messages::msg,
+    model::{shuffle::order, steps::Piece},
+    state::{State, action::Action, turn::TurnAction},
+    view::kit::Glyph,
+};
+use ottla_prose::Block;
+use yew::prelude::*;
+
+/// The id of the open question's element.
+pub const ANSWERS: &str = "answers";
+
+/// The open question. Its answers are shuffled, so that their order is no clue.
+pub fn question(state: &State, lesson: &Stored, piece: &Piece, act: &Callback<Action>) -> Html {
+    let Block::Predict { question, answers, .. } = &piece.block else { return Html::default() };
+    let number = piece.number;
+    let answer = |index: usize| {
+        let guess = (number, u32::try_from(index).unwrap_or(0));
+        html! {
+            <label>
+                <input type="radio" name="answer" checked={state.turn.guess == Some(guess)}
+                    onchange={act.reform(move |_: Event| Action::Turn(TurnAction::Guess(guess.0, guess.1)))} />
+                <span>{ rich(state, &answers[index]) }</span>
+            </label>
+        }
+    };
+    html! {
+        <fieldset key="question" id={ANSWERS} class="answers prose">
+            <legend>{ rich(state, question) }</legend>
+            { for order(lesson.id, number, answers.len()).into_iter().map(answer) }
+        </fieldset>
+    }
+}
+
+fn guessed(state: &State, piece: &Piece) -> Option<u32> {
+    state.stand().progress?.answers.get(&piece.number).copied()
+}
+
+/// The learner's guess and, once it has been tested, what happened.
+pub fn verdict(state: &State, piece: &Piece, is_tested: bool) -> Html {
+    let key = format!("guess {}", piece.number);
+    let (Block::Predict { question, answers, correct, .. }, Some(guess)) = (&piece.block, guessed(state, piece)) else {
+        return html! { <div {key} hidden=true /> };
+    };
+    let text = |index: u32| answers.get(index as usize).map(|answer| rich(state, answer));
+    let is_right = is_tested && guess == *correct;
+    html! {
+        <div {key} class="guess prose">
+            <p>{ rich(state, question) }</p>
+            <dl>
+                <div>
+                    <dt class={is_right.then_some("is-right")}>
+                        if is_right { { Glyph::Check }{ msg!(guess_as_predicted) } } else { { msg!(guess_you_predicted) } }
+                    </dt>
+                    <dd>{ text(guess) }</dd>
+                </div>
+                if is_tested && !is_right { <div><dt>{ msg!(guess_what_happened) }</dt><dd><b>{ text(*correct) }</b></dd></div> }
+            </dl>
+        </div>
+    }
+}
+
+/// Why the result is what it is.
+pub fn explanation(state: &State, piece: &Piece) -> Html {
+    let Block::Predict { because, .. } = &piece.block else { return Html::default() };
+    html! { <div key={format!("because {}", piece.number)} class="prose because"><p>{ rich(state, because) }</p></div> }
+}

@@ -1,0 +1,78 @@
+//! The row above the text: the learner's position in the lesson, which opens the list of steps and the ways to go back.
+
+use super::{restart::restart_item, sandbox::cluster_menu};
+use crate::{
+    dom,
+    messages::msg,
+    model::steps::Step,
+    state::{State, action::Action, layout::Pane, timeline::TimelineAction},
+    view::{
+        kit::{Dropdown, Glyph, item},
+        screen::{maximize_item, restore_button},
+    },
+};
+use gloo_timers::callback::Timeout;
+use yew::prelude::*;
+
+/// The id of a step's element while all steps are shown.
+pub fn step_id(index: usize) -> String {
+    format!("step-{index}")
+}
+
+/// The stepper, or the sandbox's menu for its cluster.
+pub fn stepper(state: &State, act: &Callback<Action>) -> Html {
+    let (at, count) = (state.step(), state.steps.steps.len());
+    let label = match count {
+        0 => msg!(stepper_lesson).to_owned(),
+        _ if at < count => msg!(stepper_position, number = at + 1, count),
+        _ => msg!(stepper_finished, count),
+    };
+    let class = |index: usize| if index < at { Some("is-done") } else { (index == at).then_some("is-current") };
+    let face = html! {
+        <>
+            <span>{ &label }</span>{ Glyph::Down }
+            <span class="stepper-progress">{ for (0..count).map(|index| html! { <i class={class(index)}></i> }) }</span>
+        </>
+    };
+    let entry = |(index, step): (usize, &Step)| {
+        let name = step.head.later.as_ref().filter(|_| index > at).unwrap_or(&step.head.name);
+        let onclick = act.reform(move |_: MouseEvent| {
+            Timeout::new(0, move || dom::element(&step_id(index)).iter().for_each(|step| step.scroll_into_view()))
+                .forget();
+            Action::AllSteps(index != at)
+        });
+        html! {
+            <button type="button" class={classes!("menu-item", "step-entry", class(index))} disabled={index > at}
+                aria-current={(index == at).then_some("step")} {onclick}>
+                <i aria-hidden="true">if index < at { { Glyph::Check } } else { { index + 1 } }</i>
+                if index < at { <span class="sr">{ msg!(steps_spoken_done) }</span> }{ name }
+            </button>
+        }
+    };
+    let all = state.all_steps;
+    html! {
+        <div class="stepper">
+            if state.lesson.is_none() {
+                { cluster_menu(state, act) }
+            } else {
+                <Dropdown {label} {face} class="stepper-button">
+                    if count > 0 {
+                        { for state.steps.steps.iter().enumerate().map(entry) }<hr />
+                        { item(if all { msg!(steps_show_current) } else { msg!(steps_show_all) }, "", None, act.reform(move |_| Action::AllSteps(!all))) }
+                    }
+                    { maximize_item(state, Pane::Lesson, act) }<hr />
+                    { undo_item(state, act) }
+                    if at < count && !state.is_theirs() { { item(msg!(steps_restart), "", None, act.reform(|_| Action::TryAgain)) } }
+                    { restart_item(state.lesson.as_deref(), act) }
+                </Dropdown>
+            }
+            { restore_button(state, Pane::Lesson, act) }
+        </div>
+    }
+}
+
+/// The action that undoes the last input, if there is one.
+pub fn undo_item(state: &State, act: &Callback<Action>) -> Html {
+    let undo = act.reform(|_| Action::Travel(TimelineAction::Undo));
+    html! { if state.line.last_undoable(state.at_us()).is_some() { { item(msg!(stepper_undo), "", None, undo) } } }
+}

@@ -1,0 +1,228 @@
+//! The cards of a lesson's actors. An actor is drawn before its program starts, and stays after it exits.
+
+use super::{
+    SceneContext,
+    kit::{color, inspect, program_places},
+    program::{assignment, is_idle, refusal, waiting},
+};
+use crate::{
+    messages::msg,
+    model::{
+        chips::{chip, hue},
+        stage::{is_alone, label, short},
+        tile::Tile,
+    },
+    state::Inspected,
+};
+use ottla_prose::{Actor, ActorRole, Coloring, Term};
+use ottla_view::{ActorCard, ClientCard, RecordCell};
+use yew::prelude::*;
+
+/// The width of a character in a received record, and the padding and gap of such a record, in CSS pixels.
+const LETTER: f64 = 7.3;
+const PADDING: f64 = 11.0;
+/// The padding and gap of a card, and its largest width, in CSS pixels.
+const CARD_PADDING: f64 = 42.0;
+const MAX_CARD_WIDTH: f64 = 820.0;
+
+/// An actor and what it has done.
+#[derive(Clone, Copy)]
+pub struct Player<'a> {
+    /// Its index in the lesson.
+    pub index: usize,
+    /// Its name and role.
+    pub actor: &'a Actor,
+    /// What it has done.
+    pub card: &'a ActorCard,
+}
+
+impl Player<'_> {
+    /// Its chip.
+    pub fn chip(&self) -> Html {
+        Html::from_html_unchecked(chip(self.index, self.actor).into())
+    }
+
+    /// The CSS class of its colour.
+    pub fn hue(&self) -> String {
+        hue(self.index)
+    }
+
+    /// Its group, unless a console tool generated that.
+    pub fn group(&self) -> Option<&str> {
+        self.card.group.as_deref().filter(|group| !is_alone(Some(group)))
+    }
+}
+
+impl<'a> SceneContext<'a> {
+    fn players(&self) -> impl Iterator<Item = Player<'a>> + use<'a> {
+        let both = self.actors.iter().zip(self.picture.actors.iter()).enumerate();
+        both.map(|(index, (actor, card))| Player { index, actor, card })
+    }
+
+    /// The actor that a process plays.
+    pub fn player(&self, pid: u32) -> Option<Player<'a>> {
+        self.players().find(|player| player.card.pids.contains(&pid))
+    }
+
+    /// The actors that the step draws.
+    pub fn cast(&self) -> Vec<Player<'a>> {
+        let is_drawn = |player: &Player<'_>| match &self.drawing.actors {
+            Some(names) => names.contains(&player.actor.name),
+            None => !player.card.pids.is_empty(),
+        };
+        self.players().filter(is_drawn).collect()
+    }
+
+    /// Whether a process is drawn, as itself or as an actor.
+    pub fn draws(&self, pid: u32) -> bool {
+        self.player(pid).is_none_or(|player| self.cast().iter().any(|drawn| drawn.index == player.index))
+    }
+
+    /// Whether a client gets a card of its own. It does unless it is an actor's newest program, or its actor is not drawn.
+    pub fn is_extra(&self, client: &ClientCard) -> bool {
+        self.draws(client.pid)
+            && self.player(client.pid).is_none_or(|player| player.card.pids.last() != Some(&client.pid))
+    }
+
+    /// The drawn actors with this role that belong beside a topic.
+    pub fn cast_of(&self, topic: &str, role: ActorRole) -> Vec<Player<'a>> {
+        let topics = self.topics();
+        let is_drawn =
+            |name: &&String| topics.iter().any(|topic| topic.name == **name) || self.scene.topics.contains(name);
+        let is_beside = |player: &Player<'_>| match player.card.topics.iter().any(|name| is_drawn(&name)) {
+            true => player.card.topics.iter().any(|name| name == topic),
+            false => {
+                let first = self.scene.topics.first().or(topics.first().map(|topic| &topic.name));
+                player.actor.topic.as_ref().filter(is_drawn).or(first).is_some_and(|name| name == topic)
+            }
+        };
+        self.cast().into_iter().filter(|player| player.actor.role == role && is_beside(player)).collect()
+    }
+}
+
+/// Whether an actor's program is running, or how it ended.
+pub fn state(s: &SceneContext<'_>, player: Player<'_>, has_run: bool) -> Html {
+    let (class, word) = match player.card.exit {
+        _ if !has_run && s.outlines(&player.actor.place()) => {
+            return html! { <span class="goal-badge">{ msg!(actor_goal) }</span> };
+        }
+        // A service that is not a Kafka client has exited.
+        Some(_) if !has_run && player.card.topics.is_empty() && player.actor.role == ActorRole::Consumer => {
+            ("is-bad", msg!(actor_down))
+        }
+        _ if !has_run => ("", msg!(actor_not_started)),
+        None => ("is-running", msg!(actor_running)),
+        Some(0 | 130 | 143) => ("", msg!(actor_exited)),
+        Some(137) => ("is-bad", msg!(actor_crashed)),
+        Some(_) => ("is-bad", msg!(actor_failed)),
+    };
+    html! { <span class={classes!("actor-state", class)}>{ word }</span> }
+}
+
+/// An actor's card beside a topic. `neighbours` is the number of cards in its row, itself included.
+pub fn card(s: &SceneContext<'_>, player: Player<'_>, topic: &str, neighbours: usize) -> Html {
+    let Player { actor, card, .. } = player;
+    let (pid, is_producer) = (card.pids.last().copied(), actor.role == ActorRole::Producer);
+    let client = s.clients().find(|client| Some(client.pid) == pid);
+    let is_here = card.topics.iter().any(|name| name == topic);
+    let has_run = is_here || (pid.is_some() && card.exit.is_none());
+    let waits = client.is_some_and(|client| waiting(client) > 0);
+    let is_idle = client.is_some_and(|client| is_idle(s, client)) && !s.hides("mark:idle");
+    let places = [
+        Some(actor.place()),
+        client.map(|client| program_places(if is_producer { "writer" } else { "reader" }, client)),
+        waits.then(|| "mark:waiting".to_owned()),
+        is_idle.then(|| "mark:idle".to_owned()),
+    ];
+    let class = classes!(
+        "program",
+        "is-actor",
+        if is_producer { "is-writer" } else { "is-reader" },
+        waits.then_some("is-waiting"),
+        is_idle.then_some("is-idle"),
+        (!is_here).then_some("is-absent"),
+        (!has_run && s.outlines(&actor.place())).then_some("is-goal"),
+    );
+    let room = ((s.width - 48.0) / neighbours.max(1) as f64).min(MAX_CARD_WIDTH) - CARD_PADDING;
+    html! {
+        <button type="button" key={actor.name.clone()} {class} data-pid={pid.map(|pid| pid.to_string())} disabled={client.is_none()}
+            data-place={places.into_iter().flatten().collect::<Vec<_>>().join(" ")} onclick={pid.map(|pid| inspect(s, Inspected::Program(pid)))}>
+            <span class="actor-head">
+                { player.chip() }
+                if let Some(acks) = card.acks.as_ref().filter(|_| is_here && s.labels(Term::Acks)) { <code>{ "acks=" }{ acks }</code> }
+                { state(s, player, has_run) }
+            </span>
+            if !is_here {
+                <span class="actor-line">{ absent(player, has_run) }</span>
+            } else if is_producer {
+                { sent(s, player, waits) }{ for client.map(|client| refusal(s, client)) }
+            } else {
+                { received(s, player, client.map(|client| (client, topic)), room) }
+            }
+        </button>
+    }
+}
+
+/// The role of an actor that has not used the topic, or the topic that it uses instead.
+fn absent(player: Player<'_>, has_run: bool) -> String {
+    match player.card.topics.first().filter(|_| has_run) {
+        Some(topic) => msg!(actor_other_topic, topic),
+        None if player.actor.role == ActorRole::Producer => msg!(actor_producer).to_owned(),
+        None => msg!(actor_consumer).to_owned(),
+    }
+}
+
+/// A producer's count, or the state of its last record if the step is about acknowledgements.
+fn sent(s: &SceneContext<'_>, player: Player<'_>, waits: bool) -> Html {
+    let card = player.card;
+    let Some((value, is_acknowledged)) = card.last_sent.as_ref().filter(|_| s.labels(Term::Acks)) else {
+        return html! { <span class="actor-line">{ msg!(actor_sent, count = card.records, shown = short(card.records)) }</span> };
+    };
+    let (class, word) = match card.acks.as_deref() {
+        Some("0") => ("", msg!(actor_unanswered)),
+        _ if waits => ("waits", msg!(actor_waiting)),
+        _ if *is_acknowledged => ("told", msg!(actor_acknowledged)),
+        _ => ("bad", msg!(actor_not_acknowledged)),
+    };
+    html! { <span class="actor-line"><code>{ label(value) }</code><span {class}>{ word }</span></span> }
+}
+
+/// A consumer's assignment, or where it started and the records that it received.
+fn received(s: &SceneContext<'_>, player: Player<'_>, client: Option<(&ClientCard, &str)>, room: f64) -> Html {
+    let card = player.card;
+    if let Some((client, topic)) =
+        client.filter(|_| s.labels(Term::Groups) && !s.labels(Term::Positions) && player.group().is_some())
+    {
+        return html! { <span class="actor-line">{ assignment(s, client, Some(topic)) }</span> };
+    }
+    let count = msg!(actor_received, count = card.records, shown = short(card.records));
+    let line = match card.start.filter(|_| s.labels(Term::Offsets)) {
+        Some((offset, true)) if offset > 0 => msg!(actor_started_at_end, count),
+        Some((offset, _)) => msg!(actor_started_at, offset, count),
+        None => crate::text::units::capitalized(&count),
+    };
+    let text = |record: &RecordCell| match Tile::new(record, &s.drawing.tiles) {
+        Tile { heading: Some(key), text, is_field: false } if s.drawing.color != Coloring::Producer => {
+            format!("{key}:{text}")
+        }
+        tile => tile.text,
+    };
+    let width = |record: &RecordCell| text(record).chars().count() as f64 * LETTER + PADDING;
+    let is_complete =
+        card.received.len() as u64 == card.records && card.received.iter().map(width).sum::<f64>() <= room;
+    let mut left = if is_complete { room } else { room - 2.0 * PADDING };
+    let newest = card.received.iter().rev().take_while(|record| {
+        left -= width(record);
+        left >= 0.0
+    });
+    let shown = &card.received[card.received.len() - newest.count()..];
+    html! {
+        <>
+            <span class="actor-line">{ line }</span>
+            <span class="received">
+                if !is_complete && !shown.is_empty() { <span>{ "\u{2026}" }</span> }
+                { for shown.iter().map(|record| html! { <span class={color(s, record)}>{ text(record) }</span> }) }
+            </span>
+        </>
+    }
+}

@@ -1,0 +1,97 @@
+//! The scene that shows where topics are stored: one row per broker, and each topic as a frame across the rows.
+
+use super::{
+    SceneContext,
+    kit::{Look, cell, inspect, token},
+};
+use crate::{
+    messages::msg,
+    state::Inspected,
+    text::{self, units::list},
+};
+use ottla_prose::Term;
+use ottla_view::{BrokerCard, NodeState, TopicRow};
+use yew::prelude::*;
+
+/// The places for records in a row, if the scene has one topic and if it has more.
+const SLOTS: [usize; 2] = [4, 2];
+
+fn broker(s: &SceneContext<'_>, row: usize, card: &BrokerCard) -> Html {
+    let is_down = s.is_down(card.id);
+    html! {
+        <button type="button" class="broker-row" ~style={format!("grid-row: {}", row + 2)} onclick={inspect(s, Inspected::Node(card.id))}
+            data-place={format!("broker:{}{}", card.id, if is_down { " mark:down" } else { "" })}>
+            { token(s, card.id, "") }
+            <span>
+                <b>{ msg!(diagram_broker, id = card.id) }</b>
+                if card.state == NodeState::Running { <code>{ "localhost:" }{ card.port }</code> } else { <code class="bad">{ text::node_state(card.state) }</code> }
+            </span>
+        </button>
+    }
+}
+
+/// A broker's part of a topic. A topic that does not exist yet is drawn on every broker.
+fn replica(s: &SceneContext<'_>, topic: Option<&TopicRow>, id: i32, slots: usize) -> Html {
+    let partitions = topic.iter().flat_map(|topic| &topic.partitions).filter(|row| row.replicas.contains(&id));
+    let (cells, leader, name) = match (topic, &partitions.collect::<Vec<_>>()[..]) {
+        (None, _) => (&[][..], None, String::new()),
+        (_, []) => return html! { <small>{ msg!(brokers_no_replica) }</small> },
+        (Some(topic), [row]) if topic.partitions.len() == 1 => {
+            (s.copy(id, &topic.name, 0).map_or(&[][..], |log| &log.cells), row.leader, format!("{}-0", topic.name))
+        }
+        (_, rows) => {
+            let numbers = list(rows.iter().map(|row| row.partition));
+            return html! { <small>{ msg!(diagram_assignment, count = rows.len(), partitions = numbers) }</small> };
+        }
+    };
+    let cells = &cells[cells.len().saturating_sub(slots)..];
+    let role = leader
+        .filter(|_| s.labels(Term::Leaders))
+        .map(|leader| if leader == id { msg!(diagram_leader) } else { msg!(diagram_follower) });
+    html! {
+        <>
+            if let Some(role) = role { <small class={(leader == Some(id)).then_some("is-leader")} data-place={format!("copy:{name}/{id}")}>{ role }</small> }
+            { for cells.iter().map(|record| cell(s, &name, record, Look::default())) }
+            { for (cells.len()..slots).map(|slot| html! { <i>if slot == 0 { { msg!(brokers_empty) } }</i> }) }
+        </>
+    }
+}
+
+fn topic(s: &SceneContext<'_>, (column, name): (usize, &str), slots: usize) -> Html {
+    let topic = s.picture.topics.iter().find(|topic| topic.name == name);
+    let replicas = topic.and_then(|topic| topic.partitions.first()).map(|row| row.replicas.len());
+    let row = |(row, card): (usize, &crate::shared::Shared<BrokerCard>)| {
+        html! {
+            <div class="stored" ~style={format!("grid-area: {} / {}", row + 2, column + 2)}>{ replica(s, topic, card.id, slots) }</div>
+        }
+    };
+    html! {
+        <>
+            <section class={classes!("topic-frame", topic.is_none().then_some("is-goal"))} data-place={format!("topic:{name}")}
+                aria-label={topic.map(|_| msg!(diagram_topic, topic = name))} ~style={format!("grid-area: 1 / {} / -1", column + 2)}>
+                if topic.is_none() { <span class="goal-badge">{ msg!(actor_goal) }</span> }
+                <span>{ msg!(brokers_topic) }{ " " }<b>{ name }</b></span>
+                <small>{ replicas.map_or_else(|| msg!(brokers_not_created).to_owned(), |count| msg!(brokers_replicas, count)) }</small>
+            </section>
+            { for s.picture.brokers.iter().enumerate().map(row) }
+        </>
+    }
+}
+
+/// The scene. It has the scene's topics that exist, and the one that is the step's goal.
+pub fn draw(s: &SceneContext<'_>) -> Html {
+    let mut names: Vec<&str> = s.topics().into_iter().map(|topic| topic.name.as_str()).collect();
+    let goal = s.drawing.outline.as_ref().and_then(|place| place.as_str().strip_prefix("topic:"));
+    names.extend(goal.filter(|goal| !names.contains(goal)));
+    let slots = SLOTS[usize::from(names.len() > 1)] / if s.is_narrow { 2 } else { 1 };
+    let style = format!("--topics: {}; --brokers: {}", names.len().max(1), s.picture.brokers.len().max(1));
+    html! {
+        <div class="parts">
+            <div class="cluster-frame" ~style={style}>
+                <h3>{ msg!(brokers_cluster) }</h3>
+                { for s.picture.brokers.iter().enumerate().map(|(row, card)| broker(s, row, card)) }
+                { for names.into_iter().enumerate().map(|column| topic(s, column, slots)) }
+            </div>
+        </div>
+    }
+}

@@ -1,0 +1,32 @@
+//! The latest value of each key of a topic, which is how a consumer reads a log of updates.
+
+use super::{SceneContext, kit::color};
+use crate::{
+    messages::msg,
+    model::stage::{key, label},
+};
+use ottla_prose::{Place, Term};
+use ottla_view::{RecordCell, TopicRow, TransactionOutcome};
+use std::collections::BTreeMap;
+use yew::prelude::*;
+
+/// The row below the scene's last topic, if the step asks for it. It covers the records that the view has.
+pub fn row(s: &SceneContext<'_>, topic: &TopicRow) -> Html {
+    if !s.labels(Term::Latest) || s.scene.topics.last() != Some(&topic.name) {
+        return Html::default();
+    }
+    let records = topic.partitions.iter().filter_map(|row| s.leader(&topic.name, row)).flat_map(|log| &log.cells);
+    let records = records.filter(|record| record.fate.is_none_or(|fate| fate == TransactionOutcome::Committed));
+    let latest: BTreeMap<String, &RecordCell> =
+        records.filter_map(|record| Some((record.key.clone()?, record))).collect();
+    let entry = |(name, record): (&String, &&RecordCell)| {
+        let place = Place::parse(&format!("latest:{}/{name}", topic.name)).ok().map(String::from);
+        html! { <li class={color(s, record)} data-place={place}>{ key(name) }<b>{ label(record.value.as_deref().unwrap_or("\u{2205}")) }</b></li> }
+    };
+    html! {
+        <div class="latest">
+            <span>{ msg!(diagram_latest) }</span>
+            <ul data-place={format!("latest:{}", topic.name)}>{ for latest.iter().map(entry) }</ul>
+        </div>
+    }
+}
