@@ -40,6 +40,9 @@ Usage: cargo xtask COMMAND [OPTIONS]
   test-wasm            Run the root package's tests in headless Chromium
   test-e2e [FILES]     Build the site and run the end-to-end tests, or only those in FILES
     --quick              Test a development build
+  storyboard LESSON…   Play lessons, and write screenshots of every step to target/storyboard/index.html
+    --all                Play every lesson
+    --wide, --phone      Use 1920x1080 in the dark theme, or a phone, instead of 1366x650
   bench-wasm           Run the wasm tests with release optimizations and print their timings
   bench-page           Measure load time and download size, locally and on slow 4G
     --challenge        Measure Check my solution in each challenge instead
@@ -62,7 +65,7 @@ const FIRST_CALLS: &str = "\
 `cargo xtask first-calls` is no longer needed: src/worker/lazy.rules chooses the engine's lazily loaded code by module path.";
 
 /// Each command, its options, and whether it takes positional arguments.
-const COMMANDS: [(&str, &[&str], bool); 13] = [
+const COMMANDS: [(&str, &[&str], bool); 14] = [
     ("setup", &[], false),
     ("build", &["--quick"], false),
     ("serve", &["--release", "--watch"], true),
@@ -74,6 +77,7 @@ const COMMANDS: [(&str, &[&str], bool); 13] = [
     ("bench-serve", &["--acls"], false),
     ("first-calls", &[], false),
     ("test-e2e", &["--quick"], true),
+    ("storyboard", &["--all", "--wide", "--phone"], true),
     ("tidy", &[], false),
     ("help", &[], true),
 ];
@@ -138,6 +142,13 @@ fn dispatch(args: &[String]) -> Result<()> {
             Ok(())
         }
         Some("test-e2e") => suite::browser::end_to_end_command(quick(), &words().cloned().collect::<Vec<_>>()),
+        Some("storyboard") if has("--all") == words().next().is_some() => {
+            Err("Name the lessons, as in `cargo xtask storyboard first-records acks`, or give `--all`.".into())
+        }
+        Some("storyboard") => {
+            let size = ["--phone", "--wide"].into_iter().find(|size| has(size)).map_or("laptop", |size| &size[2..]);
+            suite::browser::storyboard(&words().map(String::as_str).collect::<Vec<_>>(), size)
+        }
         Some("tidy") => tidy::command(&root()),
         _ => Err(USAGE.into()),
     }

@@ -9,6 +9,9 @@ use crate::{
     tools,
 };
 
+/// The whole course is one test. This timeout overrides the one in package.json.
+const WHOLE_COURSE_TIMEOUT: &str = "--test-timeout=7200000";
+
 /// Provides the tools and runs the root package's tests in Chromium. `options` are passed to cargo.
 pub fn wasm_command(options: &[&str]) -> Result<()> {
     needs::provide_all(&[Need::Chromium, Need::Tools])?;
@@ -23,6 +26,24 @@ pub fn end_to_end_command(profile: Profile, files: &[String]) -> Result<()> {
         Need::Binary.provide()?;
     }
     run("end-to-end tests", npm_test(profile).args(files))
+}
+
+/// Builds the site and writes the storyboards of `lessons`, or of all lessons if there are none. A lesson may be given by its path.
+pub fn storyboard(lessons: &[&str], size: &str) -> Result<()> {
+    let ids: Vec<&str> =
+        lessons.iter().map(|lesson| lesson.trim_start_matches("lessons/").trim_end_matches(".md")).collect();
+    if let Some(id) = ids.iter().find(|id| !root().join(format!("lessons/{id}.md")).is_file()) {
+        return Err(format!("There is no lesson `{id}`: lessons/{id}.md does not exist.").into());
+    }
+    needs::provide_all(&[Need::Chromium, Need::NodePackages])?;
+    site::build(Profile::Page)?;
+    let mut npm = npm_test(Profile::Page);
+    npm.args([WHOLE_COURSE_TIMEOUT, "storyboard.test.mjs"])
+        .env("STORYBOARD", ids.join(","))
+        .env("STORYBOARD_SIZE", size);
+    let result = run("storyboard", npm.envs(ids.is_empty().then_some(("WHOLE", "yes"))));
+    println!("Open {}", root().join("target/storyboard/index.html").display());
+    result
 }
 
 pub(super) fn wasm(options: &[&str]) -> Result<()> {
@@ -43,8 +64,7 @@ pub(super) fn end_to_end() -> Result<()> {
 }
 
 pub(super) fn end_to_end_in_full() -> Result<()> {
-    // The whole course is one test. This timeout overrides the one in package.json.
-    run("all end-to-end tests", npm_test(Profile::Release).arg("--test-timeout=7200000").env("WHOLE", "yes"))
+    run("all end-to-end tests", npm_test(Profile::Release).arg(WHOLE_COURSE_TIMEOUT).env("WHOLE", "yes"))
 }
 
 fn npm_test(profile: Profile) -> Command {
