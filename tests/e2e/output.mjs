@@ -1,5 +1,6 @@
 // Matches a terminal's new output.
 import assert from 'node:assert/strict';
+import { revealTerminal } from './controls.mjs';
 import { acknowledged, evaluateIn } from './engine.mjs';
 import { TIMEOUT_MS, retry } from './retry.mjs';
 
@@ -36,6 +37,7 @@ function matchNewOutput({ id, source, flags }) {
 
 /**
  * Waits for new output: text below the terminal's last typed line, in a row that the same pattern has not matched before.
+ * It selects the terminal's tab if necessary.
  * @param {import('./engine.mjs').Scope} page
  * @param {number} terminal Its number, from 1.
  * @param {string | RegExp} text A substring, or a pattern in which `^` and `$` match at each line.
@@ -46,6 +48,7 @@ export async function sees(page, terminal, text, { timeout = TIMEOUT_MS } = {}) 
   // A key or a click may just have started a command, or a navigation.
   await retry(() => acknowledged(page, 'applied'), { timeout });
   await retry(async () => {
+    if ('locator' in page) await revealTerminal(page, terminal);
     const reason = await evaluateIn(page, matchNewOutput, wanted);
     assert.ok(reason === null, `Terminal ${terminal} has no new output that matches ${pattern}. ${reason}`);
   }, { timeout });

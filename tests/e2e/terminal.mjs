@@ -1,4 +1,5 @@
 // A person at a lab's terminals, one who looks at its brokers, and one who leaves and comes back.
+import { clusterPane, selectTerminal } from './controls.mjs';
 import { acknowledged, applied } from './engine.mjs';
 
 export { sees } from './output.mjs';
@@ -8,10 +9,15 @@ export const SERVER = '--bootstrap-server localhost:9092';
 export const output = (page, terminal) => page.getByRole('log', { name: `Terminal ${terminal} output` });
 
 /** Waits for a text anywhere in a terminal, including typed lines and restored output. */
-export const inScrollback = (page, terminal, text) => output(page, terminal).getByText(text).last().waitFor();
+export async function inScrollback(page, terminal, text) {
+  await page.locator(`#terminal-${terminal - 1} [role=log]`).getByText(text).last().waitFor({ state: 'attached' });
+  await selectTerminal(page, terminal);
+  await output(page, terminal).getByText(text).last().waitFor();
+}
 
-/** Types a line and presses Enter, without waiting for the engine. */
+/** Selects a terminal, types a line and presses Enter, without waiting for the engine. */
 export async function enter(page, terminal, line) {
+  await selectTerminal(page, terminal);
   const input = page.getByRole('textbox', { name: `Terminal ${terminal} input` });
   await input.fill(line);
   await input.press('Enter');
@@ -33,14 +39,14 @@ export async function idle(page, terminal) {
   await page.locator(`#terminal-${terminal - 1}[data-state=idle]`).waitFor({ state: 'attached' });
 }
 
-/// A node above the stage: its number is a button, with what can go wrong with it.
-export const node = (page, name) => page.getByRole('region', { name: 'Cluster', exact: true }).getByRole('button', { name: `Faults for ${name}`, exact: true });
+/** The button for a node's faults, above a challenge's diagram. Elsewhere it is in the Faults menu: see `controls.mjs`. */
+export const node = (page, name) => clusterPane(page).getByRole('button', { name: `Faults for ${name}`, exact: true });
 
 /// Waits until the cluster is there.
-export const hasBrokers = (page) => node(page, 'broker 3').first().waitFor();
+export const hasBrokers = (page) => clusterPane(page).locator('.starts, .stage, .cluster, ottla-console').first().waitFor();
 
 /// A topic on the stage.
-export const topic = (page, name) => page.getByRole('region', { name: 'Cluster', exact: true }).getByRole('region', { name: `topic ${name}`, exact: true });
+export const topic = (page, name) => clusterPane(page).getByRole('region', { name: `topic ${name}`, exact: true });
 
 /// Opens the sandbox again and waits for its brokers.
 export async function reopen(page, url) {
