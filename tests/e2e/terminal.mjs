@@ -43,7 +43,7 @@ export async function idle(page, terminal) {
 export const node = (page, name) => clusterPane(page).getByRole('button', { name: `Faults for ${name}`, exact: true });
 
 /// Waits until the cluster is there.
-export const hasBrokers = (page) => clusterPane(page).locator('.starts, .stage, .cluster, ottla-console').first().waitFor();
+export const hasBrokers = (page) => clusterPane(page).locator('.starts, .stage, .cluster > :not(.empty)').first().waitFor();
 
 /// A topic on the stage.
 export const topic = (page, name) => clusterPane(page).getByRole('region', { name: `topic ${name}`, exact: true });
