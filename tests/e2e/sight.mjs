@@ -45,6 +45,8 @@ function inspect(isThorough) {
     for (const around of ancestors(text.parentElement)) {
       const [style, frame] = [getComputedStyle(around), around.getBoundingClientRect()];
       if (style.textOverflow === 'ellipsis' || style.webkitLineClamp !== 'none' || /auto|scroll/.test(style.overflow)) return false;
+      // Text in a box of one pixel is meant for screen readers.
+      if (frame.width <= 1 && style.display !== 'contents') return false;
       const isBox = style.overflow !== 'visible' || around.matches('.record, .program, button');
       const isWider = area.left < frame.left - 2 || area.right > frame.right + 2;
       const isTaller = style.overflow !== 'visible' && (area.top < frame.top - 4 || area.bottom > frame.bottom + 4);

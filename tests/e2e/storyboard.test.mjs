@@ -28,7 +28,10 @@ test('each step shows its action and its subject', { concurrency: 2 }, async (t)
     const { page, errors } = await open(t, { path: `#/lesson/${lesson}`, reducedMotion: 'reduce', ...SIZES[STORYBOARD_SIZE] });
     const frames = await record(page, lesson, STORYBOARD_SIZE === 'phone' ? 'touch' : 'mouse');
     await writePage();
-    const listing = (key) => frames.flatMap((frame) => frame[key].map((text) => `${frame.file} (${frame.caption}): ${text}`));
+    // What lasts over several frames is listed for the first of them.
+    const listing = (key) => frames.flatMap((frame, index) => frame[key]
+      .filter((text) => !frames[index - 1]?.[key].includes(text))
+      .map((text) => `${frame.file} (${frame.caption}): ${text}`));
     listing('notes').forEach((note) => t.diagnostic(note));
     assert.deepEqual([...listing('faults'), ...errors], []);
   })));
