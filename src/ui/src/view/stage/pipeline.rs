@@ -53,8 +53,8 @@ pub fn transactions(s: &SceneContext<'_>) -> Html {
     let writes = s.producers(&to.name);
     let program = reads.iter().find(|client| writes.iter().any(|other| other.pid == client.pid)).copied();
     let players = cast(s, &from.name);
-    let others =
-        s.consumers(&to.name).into_iter().filter(|client| Some(client.pid) != program.map(|program| program.pid));
+    let mut others = s.consumers(&to.name);
+    others.retain(|client| Some(client.pid) != program.map(|program| program.pid) && s.is_extra(client));
     html! {
         <div class="parts is-wide"><div class="part chain">
             { producers(s, &from.name, |client| !is_reader(client)) }
@@ -68,7 +68,7 @@ pub fn transactions(s: &SceneContext<'_>) -> Html {
                 }
             </div>
             { lanes_of(s, to) }
-            <div class="side readers">{ for others.map(|client| consumer_card(s, client, Some(&to.name))) }</div>
+            <div class="side readers">{ for cast(s, &to.name) }{ for others.iter().map(|client| consumer_card(s, client, Some(&to.name))) }</div>
             { for topics.iter().skip(2).map(|topic| lanes_of(s, topic)) }
         </div></div>
     }
