@@ -61,6 +61,15 @@ export async function hasNode(page, name) {
   await page.locator('.toolbar').getByRole('button', exactly('Faults')).click();
 }
 
+/** The faults in effect, such as "Broker 1 down", and the number of lost records with its "Why?". */
+export const faultSummary = (page) => page.locator('.toolbar-faults');
+
+/** Opens the sandbox's New cluster dialog, and returns its form. */
+export async function newClusterForm(page) {
+  await stepMenu(page, 'New cluster');
+  return page.getByRole('dialog', exactly('New cluster'));
+}
+
 /** Opens the Timeline unless it is open, and returns it. Step, Skip and Speed appear with it. */
 export async function openTimeline(page) {
   const button = page.locator('.toolbar').getByRole('button', exactly('Timeline'));

@@ -296,3 +296,11 @@ export const busy = () => [
     { id: 'read', text: 'Consume all three records with one consumer', done: false, missing: 'nothing was read', hints: [], more_hints: 3 },
   ] },
 ];
+
+/** Goes on to the third step of the first lesson, which has a prediction. `busy` must have opened the lab. */
+export async function toPrediction(page) {
+  const { goals } = busy().find((message) => message.goals);
+  await page.evaluate((message) => window.engineSays(message), { goals: goals.map((goal) => ({ ...goal, done: goal.id !== 'read' })) });
+  for (const step of [0, 1]) await page.locator(`.screen[data-step="${step}"]`).getByRole('button', { name: 'Continue anyway' }).click();
+  await page.locator('#answers').waitFor();
+}

@@ -15,10 +15,15 @@ export async function inScrollback(page, terminal, text) {
   await output(page, terminal).getByText(text).last().waitFor();
 }
 
+/** Selects a terminal, and returns its input. */
+export async function inputOf(page, terminal) {
+  await selectTerminal(page, terminal);
+  return page.getByRole('textbox', { name: `Terminal ${terminal} input` });
+}
+
 /** Selects a terminal, types a line and presses Enter, without waiting for the engine. */
 export async function enter(page, terminal, line) {
-  await selectTerminal(page, terminal);
-  const input = page.getByRole('textbox', { name: `Terminal ${terminal} input` });
+  const input = await inputOf(page, terminal);
   await input.fill(line);
   await input.press('Enter');
 }
