@@ -26,6 +26,7 @@ dock-submit = Save prediction
 dock-type-command = Type the command in the terminal
 dock-stop-and-run = Stop the running program, then run
 dock-stop-and-run-again = Stop and run again
+dock-save-and-run = Save and run
 dock-skip = Skip to the result
 dock-show-solution = Show the solution
 dock-complete = Step complete

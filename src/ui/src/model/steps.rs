@@ -36,6 +36,8 @@ pub struct Step {
     pub head: StepHead,
     /// Its content blocks, each with its number in the lesson.
     pub pieces: Vec<Piece>,
+    /// How many of its commands are judged by their effect on the cluster, and not by their output.
+    effects: usize,
 }
 
 /// A content block in a step.
@@ -52,6 +54,11 @@ pub struct Piece {
 }
 
 impl Piece {
+    /// Whether it is a command other than a fault.
+    fn is_command(&self) -> bool {
+        matches!(&self.block, Block::Run { command, .. } | Block::Find { command, .. } if !command.starts_with("fault "))
+    }
+
     /// Whether it is a task.
     pub fn is_task(&self) -> bool {
         self.block.is_task()
@@ -121,7 +128,7 @@ impl StepRow {
         let (mut tasks, mut questions, mut conditions) = (0, 0, 0);
         for block in blocks {
             match block {
-                Block::Step(head) => row.steps.push(Step { head: head.clone(), pieces: Vec::new() }),
+                Block::Step(head) => row.steps.push(Step { head: head.clone(), ..Step::default() }),
                 Block::Remember(_) | Block::Summary(_) | Block::Reference(_) | Block::Production(_) => {
                     row.end.push(block.clone())
                 }
@@ -130,6 +137,10 @@ impl StepRow {
                         (piece.condition, piece.is_unusual) = (Some(conditions), condition.unusual);
                     }
                     conditions += 1;
+                }
+                Block::Check(check) if check.shown.is_none() && check.prints.is_empty() => {
+                    let step = row.steps.last_mut().filter(|step| step.pieces.last().is_some_and(Piece::is_command));
+                    step.into_iter().for_each(|step| step.effects += 1);
                 }
                 Block::Check(_) | Block::Code(_) | Block::Challenge(_) => {}
                 _ => {
@@ -233,15 +244,13 @@ impl Step {
         if self.asks(stand) { &self.head.hides } else { &[] }
     }
 
-    /// The pane that it is about, if its author has not said so. A step that runs a command and then describes the result
-    /// without pointing at the diagram is about the output.
+    /// The pane that it is about, if its author has not said so: the terminal if it quotes output, or if it runs a command for
+    /// its output and does not point at the diagram.
     pub fn usual_space(&self) -> Space {
-        let has_command = self.pieces.iter().any(|piece| match &piece.block {
-            Block::Run { command, .. } | Block::Find { command, .. } => !command.starts_with("fault "),
-            _ => false,
-        });
+        let has_output = self.pieces.iter().filter(|piece| piece.is_command()).count() > self.effects;
         let points_at_diagram = self.pieces.iter().any(|piece| piece.place().is_some() && !piece.is_quote());
-        if has_command && !points_at_diagram { Space::Terminal } else { Space::Diagram }
+        let has_quote = self.pieces.iter().any(Piece::is_quote);
+        if (has_output || has_quote) && !points_at_diagram { Space::Terminal } else { Space::Diagram }
     }
 
     /// Whether it has an unanswered question.
@@ -352,6 +361,14 @@ mod tests {
         assert_eq!(space(vec![task("ls"), look("output:1")]), Space::Terminal);
         assert_eq!(space(vec![task("ls"), look("topic:a")]), Space::Diagram);
         assert_eq!(space(vec![task("fault kill 1")]), Space::Diagram);
+        let check = |prints: &[&str]| {
+            Block::Check(ottla_prose::TaskCheck {
+                prints: prints.iter().map(|text| text.to_string()).collect(),
+                ..Default::default()
+            })
+        };
+        assert_eq!(space(vec![task("order-producer"), check(&[])]), Space::Diagram);
+        assert_eq!(space(vec![task("order-producer"), check(&[]), task("ls"), check(&["a"])]), Space::Terminal);
     }
 
     #[test]

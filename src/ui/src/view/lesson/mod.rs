@@ -37,6 +37,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+/// The attribute of a text that has to be scrolled.
+const CROWDED: &str = "data-crowded";
+/// The empty space below the text, in CSS pixels.
+const PADDING: i32 = 12;
+
 /// The lesson pane of a lesson, of the sandbox, or of a shared run that has just opened.
 pub fn lesson_pane(state: &State, act: &Callback<Action>) -> Html {
     let lesson = state.lesson.as_deref().and_then(Stored::by_id);
@@ -58,8 +63,8 @@ pub fn lesson_pane(state: &State, act: &Callback<Action>) -> Html {
         },
     };
     let position = (state.lesson.clone(), state.step(), state.all_steps);
-    let news =
-        (state.open_step().map(|step| step.seen(state.stand()).len()), state.status.results.len(), state.is_waiting());
+    let seen = state.open_step().map(|step| step.seen(state.stand()).len());
+    let news = (seen, state.status.results.len(), state.is_waiting(), state.turn.guess.is_some());
     html! {
         <section id={Pane::Lesson.id()} class="pane pane-lesson" aria-label={text::pane(Pane::Lesson)} tabindex="-1">
             { stepper::stepper(state, act) }
@@ -75,7 +80,7 @@ struct TextPaneProps {
     /// Another lesson or step is read from its beginning.
     position: (Option<String>, usize, bool),
     /// Changes when the step has more to say.
-    news: (Option<usize>, usize, bool),
+    news: (Option<usize>, usize, bool, bool),
     children: Html,
 }
 
@@ -84,15 +89,18 @@ struct TextPaneProps {
 fn TextPane(props: &TextPaneProps) -> Html {
     let pane = use_node_ref();
     use_effect_with(props.title, |title| dom::set_title(&text::page_title(title)));
-    use_effect_with((pane.clone(), props.news), |(pane, _)| {
-        // Until part of a step is done, the learner is reading its beginning.
-        let Some(pane) = pane.cast::<Element>() else { return };
-        for selector in [".step.has-begun .step-parts > :last-child", ".step.has-begun .sentence.is-marked"] {
-            dom::all(&pane, selector).iter().for_each(dom::show);
-        }
-    });
     use_effect_with((pane.clone(), props.position.clone()), |(pane, _)| {
         pane.cast::<Element>().iter().for_each(|pane| pane.set_scroll_top(0));
+    });
+    use_effect_with((pane.clone(), props.news, props.position.clone()), |(pane, ..)| {
+        let Some(pane) = pane.cast::<Element>() else { return };
+        // If the answers to a question do not fit, the dock keeps its command back until one is chosen.
+        drop(pane.remove_attribute(CROWDED));
+        drop(pane.toggle_attribute_with_force(CROWDED, pane.scroll_height() > pane.client_height() + PADDING));
+        // Until part of a step is done, the learner is reading its beginning.
+        let newest =
+            [".has-begun .step-parts > :last-child", ".has-begun .sentence.is-marked", ".answers label:has(:checked)"];
+        newest.iter().flat_map(|selector| dom::all(&pane, selector)).for_each(|part| dom::show(&part));
     });
     html! {
         <div class="lesson-scroll" ref={pane} tabindex="0">

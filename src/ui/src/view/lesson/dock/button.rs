@@ -16,6 +16,8 @@ pub enum Purpose {
     Submit,
     /// It does the task.
     Run,
+    /// It saves the learner's edit and runs the command that uses it.
+    Save,
     /// It leads to the terminal, in which the learner has to type the command.
     Type,
     /// It stops the program for which a command is waiting.
@@ -36,6 +38,7 @@ impl Purpose {
             Self::Choose => "choose",
             Self::Submit => "submit",
             Self::Run => "run",
+            Self::Save => "save",
             Self::Type => "type",
             Self::Stop => "stop",
             Self::Skip => "skip",
@@ -82,7 +85,7 @@ pub fn DockButton(props: &Primary) -> Html {
     let is_guarded = props.is_busy || *accepted != offer;
     let onclick = if is_guarded { Callback::noop() } else { props.on.reform(|_: MouseEvent| ()) };
     let glyph = match props.purpose {
-        Purpose::Run => Some(Glyph::Play),
+        Purpose::Run | Purpose::Save => Some(Glyph::Play),
         Purpose::Stop => Some(Glyph::Stop),
         Purpose::Skip => Some(Glyph::Next),
         Purpose::Restart => Some(Glyph::Again),

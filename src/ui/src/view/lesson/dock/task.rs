@@ -58,7 +58,10 @@ pub fn task(state: &State, piece: &Piece, act: &Callback<Action>) -> Offer {
             });
             match state.turn.solution == Some(piece.number) {
                 true => whole(told, *terminal, command, &caption.notes),
-                false => find(state, told, (piece.number, *terminal), given, act),
+                false => match command_after_edit(state, command, given) {
+                    Some(command) => save_and_run(whole(told, *terminal, command, &[]), piece.number, act),
+                    None => find(state, told, (piece.number, *terminal), given, act),
+                },
             }
         }
         (block, _) => code(block, act),
@@ -132,11 +135,27 @@ fn find(
             Offer::new(told, Primary::new(Purpose::Type, msg!(dock_type_command), go.into()))
         }
     };
+    offer.assists.push(show_solution(number, act));
+    offer
+}
+
+fn show_solution(number: u32, act: &Callback<Action>) -> Html {
     let show = act.reform(move |_| {
         dom::focus(crate::state::DOCK_BUTTON);
         Action::Turn(TurnAction::ShowSolution(number))
     });
-    offer.assists.push(html! { <Button label={msg!(dock_show_solution)} class="is-quiet" on={show} /> });
+    html! { <Button label={msg!(dock_show_solution)} class="is-quiet" on={show} /> }
+}
+
+/// In a step that opens a file, the solution `EDIT; COMMAND` stands for an edit by hand, followed by the command.
+fn command_after_edit<'c>(state: &State, solution: &'c str, given: &CommandHint) -> Option<&'c str> {
+    let is_edit = matches!(given, CommandHint::Words(_)) && state.drawing().edit.is_some();
+    solution.rsplit_once("; ").filter(|_| is_edit).map(|(_, command)| command)
+}
+
+fn save_and_run(mut offer: Offer, number: u32, act: &Callback<Action>) -> Offer {
+    offer.primary = Primary::new(Purpose::Save, msg!(dock_save_and_run), offer.primary.on);
+    offer.assists.push(show_solution(number, act));
     offer
 }
 
