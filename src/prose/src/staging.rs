@@ -86,7 +86,7 @@ pub struct StepStaging {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Figure {
-    /// The brokers, each with its replica of the topics.
+    /// The brokers, each with its replicas of the topics.
     Brokers,
     /// Actors that call each other directly, without a topic.
     Calls,

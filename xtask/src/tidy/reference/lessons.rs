@@ -16,7 +16,8 @@ struct Variant {
 
 pub fn scenes(sources: &[Source]) -> Option<String> {
     let text = text_of(sources, "src/prose/src/scene.rs")?;
-    let rows = |name| Some(variants(text, name)?.into_iter().map(|one| [format!("`{}`", one.name), one.doc]));
+    let rows = |text, name| Some(variants(text, name)?.into_iter().map(|one| [format!("`{}`", one.name), one.doc]));
+    let figures = rows(text_of(sources, "src/prose/src/staging.rs")?, "Figure")?;
     let constant = |name: &str| {
         let value = text.split_once(&format!("const {name}:"))?.1.split_once("];")?.0;
         Some(strings(value).map(|(string, _)| string).collect::<Vec<_>>())
@@ -28,8 +29,8 @@ pub fn scenes(sources: &[Source]) -> Option<String> {
     let older: Vec<String> = names.chunks(2).map(|pair| format!("`{}` for `{}`", pair[1], pair[0])).collect();
     Some(format!(
         "{}\n{}\nPlaces: {}.\n\nWords for `mark:WORD`: {}.\n\nAlso accepted: {}.\n",
-        table(["`show`", "The diagram shows"], rows("Show")?)?,
-        table(["`marks`", "The diagram also marks"], rows("Mark")?)?,
+        table(["`show`", "The diagram shows"], rows(text, "Show")?.chain(figures))?,
+        table(["`marks`", "The diagram also marks"], rows(text, "Mark")?)?,
         code_list(places.iter().map(String::as_str)),
         code_list(constant("MARKS")?.into_iter().map(standard)),
         older.join(", "),
