@@ -394,6 +394,13 @@ pub(super) async fn read(
 /// Makes the lab with this key the one that its lesson opens, and returns the request to open it.
 pub(super) async fn exchange(shared: &Shared, key: &LabKey) -> Result<Option<OpenRequest>, StoreError> {
     let (store, writer) = (store(shared).await?, writer(shared).await?.1);
+    if store.labs().await?.iter().all(|(other, _)| other != key) {
+        return Ok(None);
+    }
+    // The open lab is saved for the last time now, because a later save would remove the mark that sets it aside.
+    flush(shared);
+    shared.borrow_mut().engine.iter_mut().for_each(Engine::keep_no_more);
+    settle(shared).await;
     let labs = store.labs().await?;
     let Some((_, text)) = labs.iter().find(|(other, _)| other == key) else { return Ok(None) };
     let lab = match key {
