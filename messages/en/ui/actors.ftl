@@ -52,6 +52,11 @@ calls-answered = ✓ Request { $number } succeeded
 calls-refused = ✕ Request { $number } failed with status { $status }
 calls-failed = ✕ Request { $number } failed: no response
 
+## The ledger in a step that chooses its terms
+
+ledger-no-entry = no entry
+ledger-duplicate = duplicate
+
 ## Labels in a step that chooses its terms
 
 diagram-topic-word = topic
@@ -61,6 +66,19 @@ diagram-topic-records = { $count ->
 }
 diagram-offset-prefix = offset
 diagram-end-label = log end: { $offset }
+diagram-deleted = deleted
+diagram-deleted-offsets = { $count ->
+    [one] offset 0
+   *[other] offsets 0 to { $last }
+}
+diagram-leader-clock-ahead = The clock of the leader, { $host }, is { $skew } ahead
+diagram-leader-clock-behind = The clock of the leader, { $host }, is { $skew } behind
+diagram-sequence = In the order in which they were produced
+diagram-sequence-newest = The last { $count } of { $total } records, in the order in which they were produced
+diagram-run = { $count ->
+    [one] 1 record
+   *[other] { $count } records
+}
 diagram-committed-flag = committed
 diagram-latest = Latest value of each key
 diagram-record-stale = to be truncated
@@ -68,3 +86,8 @@ diagram-record-uncommitted = not committed
 diagram-record-waiting = waiting
 diagram-record-missing = missing
 diagram-record-not-fetched = not fetched
+diagram-replica-broker = Broker { $id } ·
+diagram-replica-accepts = receives all writes
+diagram-replica-fetches = fetches from broker { $leader }
+diagram-replica-outside = not in the ISR
+diagram-replica-fault-outside = { $fault } · not in the ISR

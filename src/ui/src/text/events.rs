@@ -210,7 +210,7 @@ fn member_removed(group: &str, missed: MissedDeadline, allowed_ms: u64) -> Strin
 }
 
 /// A rounded duration: `850 ms`, `9 s`, `1.5 s`, `5 min`.
-fn duration(ms: u64) -> String {
+pub fn duration(ms: u64) -> String {
     match ms {
         0..1000 => millis(ms),
         1000..10_000 if ms % 1000 >= 100 => decimal_seconds(ms),

@@ -56,6 +56,11 @@ fn find(layer: &NodeRef) -> Option<Vec<Arrow>> {
             ways.push(Arrow { path, class: waits.then_some("is-waiting") });
         }
     };
+    let frame = all(&stage, ".topic-frame").first().map(&spot);
+    for producer in all(&stage, ".cluster-actors .is-writer:not(.is-absent)") {
+        let (x, _, bottom) = spot(&producer);
+        draw((x, bottom), (x, frame.map_or(bottom, |frame| frame.1)), false);
+    }
     for part in all(&stage, ".part") {
         let boards: Vec<_> = all(&part, ".topic").iter().map(&spot).collect();
         let (Some(first), Some(last)) = (boards.first(), boards.last()) else { continue };
@@ -63,7 +68,7 @@ fn find(layer: &NodeRef) -> Option<Vec<Arrow>> {
             let (x, _, bottom) = spot(&producer);
             draw((x, bottom), (x, first.1), producer.class_list().contains("is-waiting"));
         }
-        for between in all(&part, ".side:not(.readers, .writers) > .is-reader:not(.is-absent)") {
+        for between in all(&part, ".side:not(.readers, .writers, .squad > *) > .is-reader:not(.is-absent)") {
             let (x, top, bottom) = spot(&between);
             if let Some(above) = boards.iter().rfind(|board| board.2 <= top) {
                 draw((x, above.2), (x, top), false);

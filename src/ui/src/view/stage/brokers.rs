@@ -1,7 +1,7 @@
 //! The scene that shows where topics are stored: one row per broker, and each topic as a frame across the rows.
 
 use super::{
-    SceneContext,
+    SceneContext, actor,
     kit::{Look, cell, inspect, token},
 };
 use crate::{
@@ -10,11 +10,16 @@ use crate::{
     text::{self, units::list},
 };
 use ottla_prose::Term;
-use ottla_view::{BrokerCard, NodeState, TopicRow};
+use ottla_view::{BrokerCard, NodeState, PartitionRow, TopicRow};
 use yew::prelude::*;
 
 /// The places for records in a row, if the scene has one topic and if it has more.
-const SLOTS: [usize; 2] = [4, 2];
+const SLOTS: [usize; 2] = [4, 1];
+/// The most partitions that get a box each in a row, and the most whose boxes have their full names.
+const MAX_BOXES: usize = 6;
+const MAX_NAMED: usize = 3;
+/// The width of the frame, in CSS pixels.
+const WIDTH: f64 = 790.0;
 
 fn broker(s: &SceneContext<'_>, row: usize, card: &BrokerCard) -> Html {
     let is_down = s.is_down(card.id);
@@ -30,6 +35,18 @@ fn broker(s: &SceneContext<'_>, row: usize, card: &BrokerCard) -> Html {
     }
 }
 
+/// A broker's replica of one of several partitions.
+fn partition(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, id: i32, is_named: bool) -> Html {
+    let (number, is_leader) = (row.partition, row.leader == Some(id) && s.labels(Term::Leaders));
+    let lane = if is_leader { format!("lane:{topic}-{number} ") } else { String::new() };
+    html! {
+        <span class={classes!("stored-partition", is_leader.then_some("is-leader"))} data-place={format!("{lane}copy:{topic}-{number}/{id}")}>
+            { if is_named { msg!(diagram_partition, number) } else { msg!(diagram_partition_short, number) } }
+            if s.labels(Term::Leaders) { <small>{ if is_leader { msg!(diagram_leader) } else { msg!(diagram_follower) } }</small> }
+        </span>
+    }
+}
+
 /// A broker's part of a topic. A topic that does not exist yet is drawn on every broker.
 fn replica(s: &SceneContext<'_>, topic: Option<&TopicRow>, id: i32, slots: usize) -> Html {
     let partitions = topic.iter().flat_map(|topic| &topic.partitions).filter(|row| row.replicas.contains(&id));
@@ -38,6 +55,10 @@ fn replica(s: &SceneContext<'_>, topic: Option<&TopicRow>, id: i32, slots: usize
         (_, []) => return html! { <small>{ msg!(brokers_no_replica) }</small> },
         (Some(topic), [row]) if topic.partitions.len() == 1 => {
             (s.copy(id, &topic.name, 0).map_or(&[][..], |log| &log.cells), row.leader, format!("{}-0", topic.name))
+        }
+        (Some(topic), rows) if rows.len() <= MAX_BOXES => {
+            let is_named = rows.len() <= MAX_NAMED && slots == SLOTS[0];
+            return rows.iter().map(|row| partition(s, &topic.name, row, id, is_named)).collect();
         }
         (_, rows) => {
             let numbers = list(rows.iter().map(|row| row.partition));
@@ -78,15 +99,31 @@ fn topic(s: &SceneContext<'_>, (column, name): (usize, &str), slots: usize) -> H
     }
 }
 
+/// The actors that the step lists, each above its topic. One whose topic is not drawn is above the brokers.
+fn actors(s: &SceneContext<'_>, names: &[&str]) -> Vec<Html> {
+    let s = SceneContext { width: s.width.min(WIDTH), ..*s };
+    let card = |player: actor::Player<'_>| {
+        let column = names.iter().position(|name| player.card.topics.iter().any(|topic| topic == name));
+        html! {
+            <div ~style={format!("grid-column: {}", column.map_or(1, |column| column + 2))}>
+                { actor::card(&s, player, column.map_or("", |column| names[column]), names.len()) }
+            </div>
+        }
+    };
+    s.cast().into_iter().filter(|_| s.drawing.actors.is_some()).map(card).collect()
+}
+
 /// The scene. It has the scene's topics that exist, and the one that is the step's goal.
 pub fn draw(s: &SceneContext<'_>) -> Html {
     let mut names: Vec<&str> = s.topics().into_iter().map(|topic| topic.name.as_str()).collect();
     let goal = s.drawing.outline.as_ref().and_then(|place| place.as_str().strip_prefix("topic:"));
     names.extend(goal.filter(|goal| !names.contains(goal)));
-    let slots = SLOTS[usize::from(names.len() > 1)] / if s.is_narrow { 2 } else { 1 };
+    let slots = SLOTS[usize::from(names.len() > 1)].div_ceil(if s.is_narrow { 2 } else { 1 });
+    let actors = actors(s, &names);
     let style = format!("--topics: {}; --brokers: {}", names.len().max(1), s.picture.brokers.len().max(1));
     html! {
         <div class="parts">
+            if !actors.is_empty() { <div class="cluster-actors" ~style={style.clone()}>{ for actors }</div> }
             <div class="cluster-frame" ~style={style}>
                 <h3>{ msg!(brokers_cluster) }</h3>
                 { for s.picture.brokers.iter().enumerate().map(|(row, card)| broker(s, row, card)) }

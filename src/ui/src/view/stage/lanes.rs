@@ -8,6 +8,7 @@ use super::{
     latest,
     program::{consumers, producers},
     replicas::{has_lost_record, replicas},
+    sequence,
 };
 use crate::model::order::{distinct, in_order};
 use crate::{
@@ -18,7 +19,7 @@ use crate::{
         stage::{boundary, is_alone, short, visible},
     },
     state::Inspected,
-    text::stage as words,
+    text::{self, events::duration, stage as words},
 };
 use ottla_prose::{Coloring, Mark, Term};
 use ottla_view::{PartitionRow, RecordCell, ReplicaStrip, TopicRow, TransactionOutcome};
@@ -32,8 +33,11 @@ const NAME: [f64; 2] = [200.0, 48.0];
 const SHORT_NAME: f64 = 96.0;
 /// The width of the count of records that do not fit, in CSS pixels.
 const EARLIER: f64 = 65.0;
-/// The width of a character in CSS pixels: normally, and when there is only one lane.
-const LETTER: f64 = 7.9;
+/// The width of the outline of deleted records, in CSS pixels.
+const DELETED: f64 = 110.0;
+/// The width of a character, in CSS pixels.
+pub const LETTER: f64 = 7.9;
+/// The same when there is only one lane.
 const LARGE_LETTER: f64 = 9.7;
 
 /// The brokers that hold a partition. The leader is filled, followers are outlined, and out-of-sync replicas are
@@ -75,13 +79,14 @@ pub fn partition(s: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is_
 }
 
 /// Removes the columns that do not fit. Returns whether keys are drawn above their values, which is tried first.
-fn fit(s: &SceneContext<'_>, name: &str, columns: &mut Vec<Column>, has_earlier: bool) -> bool {
+fn fit(s: &SceneContext<'_>, name: &str, columns: &mut Vec<Column>, has_earlier: bool, has_deleted: bool) -> bool {
     let saved = match (s.labels(Term::Partitions), s.labels(Term::Leaders)) {
         (false, _) => NAME[usize::from(s.is_narrow)],
         (true, false) if !s.is_narrow => NAME[0] - SHORT_NAME,
         _ => 0.0,
     };
-    let room = s.width + saved - if s.is_narrow { BESIDE_NARROW } else { BESIDE };
+    let taken = if s.is_narrow { BESIDE_NARROW } else { BESIDE } + if has_deleted { DELETED } else { 0.0 };
+    let room = s.width + saved - taken;
     let shown = |is_stacked: bool, room: f64| {
         let wanted = |column: &Column| (column.widths[usize::from(is_stacked)], s.mentions(name, column.offset));
         visible(&columns.iter().map(wanted).collect::<Vec<_>>(), room)
@@ -104,7 +109,8 @@ pub fn lane(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, is_large: boo
     let (known, end) = (columns.len(), strip.log_end_offset);
     let offsets = u64::try_from(end - strip.log_start_offset).unwrap_or(0);
     let unknown = if known == 0 { offsets } else { strip.earlier_records };
-    let is_stacked = fit(s, &name, &mut columns, unknown > 0);
+    let has_deleted = s.is_staged() && strip.log_start_offset > 0;
+    let is_stacked = fit(s, &name, &mut columns, unknown > 0, has_deleted);
     let earlier = unknown + (known - columns.len()) as u64;
     let is_folded = |at: i64| at < end && columns.iter().all(|column| column.offset != at);
     let stop = boundary(strip).filter(|_| !s.hides("mark:boundary") && s.labels(Term::HighWatermark));
@@ -126,6 +132,7 @@ pub fn lane(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, is_large: boo
         <section key={name.clone()} class={classes!("lane", (!s.labels(Term::Leaders)).then_some("is-plain"))} data-lane={name.clone()} data-place={format!("lane:{name}")}>
             if s.labels(Term::Partitions) { { lane_name(s, topic, row) } }
             <ol class={classes!("log", is_stacked.then_some("is-stacked"))}>
+                if has_deleted { { deleted(s, strip.log_start_offset) } }
                 if earlier > 0 {
                     <li class={classes!("earlier", early_stop.as_ref().and(stop_class))} data-stop={early_stop.clone()} data-place={early_stop.as_ref().map(|_| "mark:boundary")}><span>{ msg!(diagram_earlier, count = short(earlier)) }</span>{ standing(s, topic, row.partition, is_folded) }</li>
                 }
@@ -137,11 +144,36 @@ pub fn lane(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, is_large: boo
                     <span class="place">{ end_label(s, end) }{ standing(s, topic, row.partition, |at| at >= end) }</span>
                 </li>
             </ol>
+            { leader_clock(s, row) }
         </section>
     }
 }
 
-fn lane_name(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
+/// The outline of the records before the log start offset.
+fn deleted(s: &SceneContext<'_>, start: i64) -> Html {
+    html! {
+        <li class="column is-deleted">
+            <span class="record is-wrong">{ msg!(diagram_deleted) }</span>
+            <span class="place">if s.labels(Term::Offsets) { <small>{ msg!(diagram_deleted_offsets, count = start, last = start - 1) }</small> }</span>
+        </li>
+    }
+}
+
+/// A note that the leader's clock is wrong, if the step shows timestamps.
+fn leader_clock(s: &SceneContext<'_>, row: &PartitionRow) -> Option<Html> {
+    let leader = s.broker(row.leader?).filter(|_| s.is_staged() && s.marks(Mark::Times))?;
+    let (ms, host) = (leader.faults.clock_skew_ms, text::node_name(leader.id));
+    let skew = duration(ms.unsigned_abs());
+    let note = match ms {
+        0 => return None,
+        1.. => msg!(diagram_leader_clock_ahead, host, skew),
+        _ => msg!(diagram_leader_clock_behind, host, skew),
+    };
+    Some(html! { <p class="leader-clock" data-place={format!("broker:{}", leader.id)}>{ note }</p> })
+}
+
+/// A partition's name, which opens its details.
+pub fn lane_name(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
     let lost = s.lost_count(topic, row.partition);
     html! {
         <button type="button" class="lane-name" onclick={inspect(s, Inspected::Lane(format!("{topic}-{}", row.partition)))}>
@@ -156,7 +188,7 @@ fn lane_name(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
 }
 
 /// The offset below a record. Where the legend is not needed for anything else, the first one says what the numbers are.
-fn offset_label(s: &SceneContext<'_>, offset: i64, is_first: bool) -> Html {
+pub fn offset_label(s: &SceneContext<'_>, offset: i64, is_first: bool) -> Html {
     html! {
         if s.labels(Term::Offsets) {
             <small>if is_first && s.is_staged() { <span class="aside">{ msg!(diagram_offset_prefix) }{ " " }</span> }{ offset }</small>
@@ -170,6 +202,8 @@ fn end_label(s: &SceneContext<'_>, offset: i64) -> Html {
             <small>{ offset }</small>
         } else if s.labels(Term::LogEndOffset) {
             <small>{ msg!(diagram_end_label, offset) }</small>
+        } else if s.marks(Mark::Bookmarks) && s.labels(Term::Offsets) {
+            <small>{ offset }</small>
         }
     }
 }
@@ -310,10 +344,15 @@ pub fn draw(s: &SceneContext<'_>) -> Html {
         return html! { <div class="empty"><strong>{ s.why_no_topics() }</strong><p>{ msg!(diagram_no_topics_about) }</p></div> };
     }
     let lanes: usize = topics.iter().map(|topic| topic.partitions.len()).sum();
-    let (is_large, beside) =
-        (lanes == 1 && !s.is_staged(), topics.len() > 1 && topics.iter().all(|topic| topic.partitions.len() < 3));
+    // A step that compares two topics needs both in view.
+    let most = if s.is_staged() && topics.len() == 2 { 3 } else { 2 };
+    let is_large = lanes == 1 && !s.is_staged();
+    let beside = topics.len() > 1 && topics.iter().all(|topic| topic.partitions.len() <= most);
     let half = if beside { s.beside(topics.len()) } else { *s };
-    let lanes = |topic: &TopicRow| topic.partitions.iter().map(|row| partition(&half, topic, row, is_large)).collect();
+    let lanes = |topic: &TopicRow| {
+        sequence::draw(&half, topic)
+            .unwrap_or_else(|| topic.partitions.iter().map(|row| partition(&half, topic, row, is_large)).collect())
+    };
     html! {
         <div class={classes!("parts", is_large.then_some("is-large"), beside.then_some("side-by-side"))}>
             { for topics.into_iter().map(|topic| part(s, topic, "show-lanes", lanes(topic))) }{ goal }

@@ -28,6 +28,7 @@ mod producer;
 mod program;
 mod quorum;
 mod replicas;
+mod sequence;
 mod status_bar;
 mod tiles;
 mod zookeeper;
