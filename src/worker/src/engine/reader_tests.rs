@@ -32,7 +32,7 @@ fn until_it_waits(engine: &mut Engine) -> (PauseReason, u64) {
     panic!("time never waits");
 }
 
-/// Opens a lesson at its second step, which is a prediction.
+/// Opens a lesson at its second step, which starts with a prediction.
 fn at_a_question() -> Engine {
     let mut engine = Engine::open(Some("immutable"), None).unwrap();
     engine.handle_request(&LessonRequest::Begin { step: 1 }.into());
