@@ -449,8 +449,11 @@ impl State {
     pub(super) fn enter_lab(&mut self, restored: bool, terminals: u32) -> Vec<Effect> {
         self.is_leaving = false;
         self.touched = restored;
+        // An answer that was selected while the lab was opening stays selected.
+        let guess = self.turn.guess.filter(|_| !self.terminals.is_open());
         let typed = self.terminals.open(terminals);
         self.clear_lab_state();
+        self.turn.guess = guess;
         self.trail = Default::default();
         let link = self.link_opens();
         self.open_starts(restored);

@@ -49,6 +49,18 @@ fn a_typed_command_also_records_the_guess_first() {
 }
 
 #[test]
+fn a_guess_outlasts_the_opening_of_its_lab_but_not_a_restart() {
+    let mut state = predicting();
+    state.apply(Action::Turn(TurnAction::Guess(0, 0)));
+    state.apply(Action::Reset);
+    assert_eq!(state.turn.guess, None);
+    state.apply(Action::Turn(TurnAction::Guess(0, 2)));
+    let opened = SessionUpdate::Opened { lesson: Some("first-records".into()), restored: false, terminals: 2 };
+    state.apply(Action::Host(WindowEvent::Engine(Box::new(opened.into()))));
+    assert_eq!(state.turn.guess, Some((0, 2)));
+}
+
+#[test]
 fn a_solution_is_shown_only_in_its_own_step() {
     let mut state = predicting();
     state.apply(Action::Turn(TurnAction::ShowSolution(5)));
