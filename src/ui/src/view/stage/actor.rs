@@ -24,6 +24,8 @@ const PADDING: f64 = 11.0;
 /// The padding and gap of a card, and its largest width, in CSS pixels.
 const CARD_PADDING: f64 = 42.0;
 const MAX_CARD_WIDTH: f64 = 820.0;
+/// The room for records in the card of a group member, in CSS pixels. Five such cards fit in a row.
+const MEMBER_ROOM: f64 = 128.0;
 
 /// An actor and what it has done.
 #[derive(Clone, Copy)]
@@ -156,10 +158,20 @@ pub fn card(s: &SceneContext<'_>, player: Player<'_>, topic: &str, neighbours: u
                 <span class="actor-line">{ absent(player, has_run) }</span>
             } else if is_producer {
                 { sent(s, player, waits) }{ for client.map(|client| refusal(s, client)) }
+            } else if let Some(to) = output(s, topic) {
+                <span class="actor-line">{ crate::text::units::capitalized(&msg!(diagram_processor, from = topic, to)) }</span>
             } else {
                 { received(s, player, client.map(|client| (client, topic)), room) }
             }
         </button>
+    }
+}
+
+/// The topic that the consumers of `topic` produce to, if the scene is a pipeline. That topic shows what they did.
+fn output<'a>(s: &SceneContext<'a>, topic: &str) -> Option<&'a str> {
+    match &s.scene.topics[..] {
+        [from, to, ..] if from == topic && s.scene.show == ottla_prose::Show::Transactions => Some(to.as_str()),
+        _ => None,
     }
 }
 
@@ -187,20 +199,43 @@ fn sent(s: &SceneContext<'_>, player: Player<'_>, waits: bool) -> Html {
     html! { <span class="actor-line"><code>{ label(value) }</code><span {class}>{ word }</span></span> }
 }
 
+/// A group member's assignment, and the newest records that it received from those partitions.
+fn assigned(s: &SceneContext<'_>, player: Player<'_>, client: &ClientCard, topic: &str) -> Html {
+    let is_assigned = |record: &&RecordCell| {
+        let logs = s.picture.brokers.iter().flat_map(|broker| &broker.replicas).filter(|log| log.topic == topic);
+        logs.filter(|log| client.positions.iter().any(|row| row.topic == topic && row.partition == log.partition))
+            .flat_map(|log| &log.cells)
+            .any(|cell| (cell.offset, &cell.key) == (record.offset, &record.key))
+    };
+    let records: Vec<RecordCell> = player.card.received.iter().filter(is_assigned).cloned().collect();
+    html! {
+        <>
+            <span class="actor-line">{ assignment(s, client, Some(topic)) }</span>
+            if !is_idle(s, client) { { newest(s, &records, player.card.records, MEMBER_ROOM) } }
+        </>
+    }
+}
+
 /// A consumer's assignment, or where it started and the records that it received.
 fn received(s: &SceneContext<'_>, player: Player<'_>, client: Option<(&ClientCard, &str)>, room: f64) -> Html {
     let card = player.card;
     if let Some((client, topic)) =
         client.filter(|_| s.labels(Term::Groups) && !s.labels(Term::Positions) && player.group().is_some())
     {
-        return html! { <span class="actor-line">{ assignment(s, client, Some(topic)) }</span> };
+        return assigned(s, player, client, topic);
     }
     let count = msg!(actor_received, count = card.records, shown = short(card.records));
     let line = match card.start.filter(|_| s.labels(Term::Offsets)) {
-        Some((offset, true)) if offset > 0 => msg!(actor_started_at_end, count),
+        // A group member starts at its committed offset, even if that happens to be the end.
+        Some((offset, true)) if offset > 0 && player.group().is_none() => msg!(actor_started_at_end, count),
         Some((offset, _)) => msg!(actor_started_at, offset, count),
         None => crate::text::units::capitalized(&count),
     };
+    html! { <><span class="actor-line">{ line }</span>{ newest(s, &card.received, card.records, room) }</> }
+}
+
+/// As many of the newest records as fit in `room`. `total` also counts those that are not in `records`.
+fn newest(s: &SceneContext<'_>, records: &[RecordCell], total: u64, room: f64) -> Html {
     let text = |record: &RecordCell| match Tile::new(record, &s.drawing.tiles) {
         Tile { heading: Some(key), text, is_field: false } if s.drawing.color != Coloring::Producer => {
             format!("{key}:{text}")
@@ -208,21 +243,17 @@ fn received(s: &SceneContext<'_>, player: Player<'_>, client: Option<(&ClientCar
         tile => tile.text,
     };
     let width = |record: &RecordCell| text(record).chars().count() as f64 * LETTER + PADDING;
-    let is_complete =
-        card.received.len() as u64 == card.records && card.received.iter().map(width).sum::<f64>() <= room;
+    let is_complete = records.len() as u64 == total && records.iter().map(width).sum::<f64>() <= room;
     let mut left = if is_complete { room } else { room - 2.0 * PADDING };
-    let newest = card.received.iter().rev().take_while(|record| {
+    let fitting = records.iter().rev().take_while(|record| {
         left -= width(record);
         left >= 0.0
     });
-    let shown = &card.received[card.received.len() - newest.count()..];
+    let shown = &records[records.len() - fitting.count()..];
     html! {
-        <>
-            <span class="actor-line">{ line }</span>
-            <span class="received">
-                if !is_complete && !shown.is_empty() { <span>{ "\u{2026}" }</span> }
-                { for shown.iter().map(|record| html! { <span class={color(s, record)}>{ text(record) }</span> }) }
-            </span>
-        </>
+        <span class="received">
+            if !is_complete && !shown.is_empty() { <span>{ "\u{2026}" }</span> }
+            { for shown.iter().map(|record| html! { <span class={color(s, record)}>{ text(record) }</span> }) }
+        </span>
     }
 }

@@ -25,15 +25,36 @@ use yew::prelude::*;
 
 /// The visible time range, in microseconds.
 const SPAN_US: u64 = 40_000_000;
+/// The shortest time range in a step that chooses its terms, in microseconds.
+const MIN_SPAN_US: u64 = 5_000_000;
 /// The shortest gap that is drawn, in percent of the time range.
 const SHORTEST_GAP: f64 = 0.5;
+/// A bar that is longer than this has room for an actor's name, in percent of the time range.
+const NAMED_BAR: f64 = 16.0;
 /// The number of distinguishable bar patterns.
 const TONES: usize = 4;
+
+/// The visible time range in whole seconds. In a step that chooses its terms, it starts at the first assignment.
+fn span_seconds(s: &SceneContext<'_>) -> u64 {
+    let first = s.groups().flat_map(|group| &group.holds).map(|hold| hold.from_us).min().filter(|_| s.is_staged());
+    first.map_or(SPAN_US, |first| s.picture.now_us.saturating_sub(first).clamp(MIN_SPAN_US, SPAN_US)) / 1_000_000
+}
+
+/// The member that has a partition now. Its bar is too short for a label right after a rebalance.
+fn owner(s: &SceneContext<'_>, lanes: &Lanes, name: &str) -> Html {
+    let bars = lanes.lanes.iter().filter(|lane| lane.name == name).flat_map(|lane| &lane.bars);
+    let pid = bars.filter(|bar| bar.is_open).find_map(|bar| lanes.members.get(bar.member));
+    match pid.map(|pid| letter(s, *pid)) {
+        Some((letter, hue)) => html! { <span class={classes!("flag", hue)}>{ letter }</span> },
+        None => html! { <span></span> },
+    }
+}
 
 /// A group's chart: its members with their letters, and one row per partition.
 fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
     let now = s.picture.now_us;
-    let frame = Frame::of_time(now.saturating_sub(SPAN_US), now, Some(SPAN_US));
+    let seconds = span_seconds(s);
+    let frame = Frame::of_time(now.saturating_sub(seconds * 1_000_000), now, Some(seconds * 1_000_000));
     let lanes = Lanes::for_group(group, &frame);
     let members: Vec<&ClientCard> = s.clients().filter(|client| client.group.as_deref() == Some(&group.id)).collect();
     let gone = lanes.members.iter().filter(|pid| members.iter().all(|member| member.pid != **pid));
@@ -71,10 +92,10 @@ fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
             <div class="time-rows">
                 { for topic.partitions.iter().map(|row| {
                     let name = format!("{}-{}", topic.name, row.partition);
-                    html! { <><span class="muted">{ partition_name(row.partition) }</span>{ track(s, &lanes, &name, !members.is_empty()) }</> }
+                    html! { <><span class="muted">{ partition_name(row.partition) }</span>{ track(s, &lanes, &name, !members.is_empty()) }if s.is_staged() { { owner(s, &lanes, &name) } }</> }
                 }) }
                 <span></span>
-                <p class="axis"><small>{ msg!(diagram_seconds_ago, seconds = SPAN_US / 1_000_000) }</small><small>{ msg!(diagram_now) }</small></p>
+                <p class="axis"><small>{ msg!(diagram_seconds_ago, seconds) }</small><small>{ msg!(diagram_now) }</small></p>
                 <div class="rounds" aria-hidden="true">{ for lanes.generations.iter().filter(|_| s.labels(Term::Generations)).map(|(x, number)| html! {
                     <span class={classes!("round", (*x > 88.0).then_some("is-left"))} ~style={format!("inset-inline-start: {}%", Decimal(*x))}><small>{ msg!(diagram_generation, number) }</small></span>
                 }) }</div>
@@ -92,7 +113,7 @@ fn track(s: &SceneContext<'_>, lanes: &Lanes, name: &str, has_members: bool) -> 
     let gap = |(at, bar): (usize, &crate::model::assignments::Bar)| {
         let end = bar.left + bar.width;
         let next = bars.get(at + 1).map_or(if has_members && !bar.is_open { 100.0 } else { end }, |next| next.left);
-        let seconds = (next - end) / 100.0 * (SPAN_US / 1_000_000) as f64;
+        let seconds = (next - end) / 100.0 * span_seconds(s) as f64;
         (next - end > SHORTEST_GAP).then(|| html! {
             <span class="unread" data-place="mark:nobody" ~style={place(end, next - end)}>if next - end > 10.0 { <span>{ msg!(diagram_unassigned) }</span> }if next - end > 16.0 { <span>{ " \u{b7} " }{ msg!(diagram_seconds, seconds = whole(seconds)) }</span> }</span>
         })
@@ -101,7 +122,9 @@ fn track(s: &SceneContext<'_>, lanes: &Lanes, name: &str, has_members: bool) -> 
         <div class="track-of" data-place={format!("lane:{name}")}>
             { for bars.iter().map(|bar| {
                 let (letter, hue) = lanes.members.get(bar.member).map(|pid| letter(s, *pid)).unzip();
-                html! { <span class={classes!("band", hue.flatten().unwrap_or_else(|| format!("tone-{}", bar.member % TONES)))} ~style={place(bar.left, bar.width)}>{ letter }</span> }
+                let player = lanes.members.get(bar.member).and_then(|pid| s.player(*pid));
+                let label = player.filter(|_| bar.width > NAMED_BAR && !s.is_narrow).map(|player| player.actor.name.clone());
+                html! { <span class={classes!("band", hue.flatten().unwrap_or_else(|| format!("tone-{}", bar.member % TONES)))} ~style={place(bar.left, bar.width)}>{ label.or(letter.map(String::from)) }</span> }
             }) }
             { for bars.iter().enumerate().filter_map(gap) }
         </div>

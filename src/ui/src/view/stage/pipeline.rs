@@ -91,6 +91,27 @@ fn bookings(book: &OrderLedgerCard, lane: &str, record: &RecordCell) -> Option<u
     (times > 0 || offsets().all(|offset| offset < record.offset) || is_known()).then_some(times)
 }
 
+/// The most entries that are drawn for one record. The last one has the count if there are more.
+const MAX_ENTRIES: usize = 3;
+
+/// A record's column in a step that chooses its terms: one tile per ledger entry, so that a duplicate is a second tile.
+fn entries(s: &SceneContext<'_>, lane: &str, record: &RecordCell, times: Option<usize>) -> Html {
+    let entry = |(number, times): (usize, usize)| {
+        let word = match number {
+            1 => return cell(s, lane, record, Look::default()),
+            MAX_ENTRIES if times > number => msg!(diagram_processed, times),
+            _ => msg!(ledger_duplicate).to_owned(),
+        };
+        cell(s, lane, record, Look { class: classes!("is-repeated"), by: None, word, places: "mark:twice".into() })
+    };
+    let content = match times {
+        None => html! { <span class="nothing is-skipped" data-place="mark:missing">{ msg!(diagram_skipped) }</span> },
+        Some(0) => html! { <span class="nothing">{ msg!(ledger_no_entry) }</span> },
+        Some(times) => (1..=times.min(MAX_ENTRIES)).map(|number| (number, times)).map(entry).collect(),
+    };
+    html! { <li class="column">{ content }</li> }
+}
+
 /// The bookings for each record of a partition, wrapped over as many rows as needed.
 fn booked(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
     let (Some(strip), Some(book)) = (s.leader(topic, row), &*s.picture.book) else { return Html::default() };
@@ -98,6 +119,9 @@ fn booked(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
     let earlier = strip.earlier_records;
     let one = |record: &RecordCell| {
         let times = bookings(book, &lane, record);
+        if s.is_staged() {
+            return entries(s, &lane, record, times);
+        }
         let Some(times) = times.filter(|times| *times > 0) else {
             let is_passed = times.is_none();
             return html! { <li class="column"><span class="nothing" data-place={is_passed.then_some("mark:missing")}>{ if is_passed { msg!(diagram_skipped) } else { "" } }</span><small>{ record.offset }</small></li> };
