@@ -118,8 +118,8 @@ fn any_new_group_name_is_accepted() {
     let lesson = lesson("groups");
     let mut walker = at_task(&lesson, "invoices");
     let consume = |group: &str| format!("kafka-console-consumer.sh {SERVER} --topic orders --group {group}");
-    assert!(difference(&mut walker, 3, &consume("packing")).contains("packing"));
-    assert_eq!(attempt(&mut walker, 3, &consume("billing")), None);
+    assert!(difference(&mut walker, 5, &consume("packing")).contains("packing"));
+    assert_eq!(attempt(&mut walker, 5, &consume("billing")), None);
     assert_eq!(walker.status().names, [("invoices".to_owned(), "billing".to_owned())]);
 }
 
