@@ -34,6 +34,9 @@ const END_LABEL: f64 = 100.0;
 /// The smallest column in a step that chooses its terms, which has room for a few words, in CSS pixels.
 const STAGED_COLUMN: f64 = 104.0;
 
+/// The extra width of a row's label that names the broker and explains its role, as in `replicas.css`.
+const EXPLANATION: f64 = 84.0;
+
 /// One partition and its replicas.
 struct Replicas<'a> {
     s: &'a SceneContext<'a>,
@@ -42,12 +45,14 @@ struct Replicas<'a> {
     name: String,
     leader: Option<&'a ReplicaStrip>,
     ids: Vec<i32>,
+    /// Whether each row's label names its broker and explains its role.
+    is_explained: bool,
 }
 
 impl<'a> Replicas<'a> {
     fn new(s: &'a SceneContext<'a>, topic: &'a str, row: &'a PartitionRow) -> Self {
         let (name, ids) = (format!("{topic}-{}", row.partition), distinct(row.replicas.iter().copied()));
-        Self { s, topic, row, name, leader: s.leader(topic, row), ids }
+        Self { s, topic, row, name, leader: s.leader(topic, row), ids, is_explained: false }
     }
 
     fn log(&self, id: i32) -> Option<&'a ReplicaStrip> {
@@ -97,15 +102,10 @@ impl<'a> Replicas<'a> {
 
     /// The offsets that fit into `room`, with the widths of their columns.
     fn columns(&self, room: f64, letter: f64) -> Vec<(i64, f64)> {
-        let min = match self.s.is_staged() && !self.s.is_narrow {
-            true => STAGED_COLUMN,
-            false => {
-                if self.s.marks(Mark::Epochs) {
-                    76.0
-                } else {
-                    42.0
-                }
-            }
+        let min = match (self.s.is_staged() && !self.s.is_narrow, self.s.marks(Mark::Epochs)) {
+            (true, _) => STAGED_COLUMN,
+            (false, true) => 76.0,
+            (false, false) => 42.0,
         };
         let column = |offset: i64| {
             let here = self.records().filter(|(_, record)| record.offset == offset);
@@ -132,7 +132,10 @@ impl<'a> Replicas<'a> {
             state => Some(text::node_state(state)),
         };
         let standing = stage::standing(self.row, id, state, lag);
+        let is_outside = self.is_explained && s.labels(Term::Isr) && !self.row.isr.contains(&id);
         let status = match (standing, fault) {
+            (_, Some(fault)) if is_outside => msg!(diagram_replica_fault_outside, fault),
+            (_, None) if is_outside => msg!(diagram_replica_outside).to_owned(),
             (ReplicaStatus::ComesBack, None) => msg!(diagram_caught_up).to_owned(),
             _ => words::replica_status(fault, if s.is_staged() { 0 } else { lag }),
         };
@@ -148,13 +151,29 @@ impl<'a> Replicas<'a> {
             Some(_) if !s.is_down(id) => msg!(diagram_follower),
             _ => msg!(diagram_replica),
         };
-        let place = format!("copy:{}/{id} broker:{id} {mark}", self.name);
+        let duty =
+            self.row.leader.filter(|_| self.is_explained && status.is_empty()).map(|leader| match leader == id {
+                true => msg!(diagram_replica_accepts).to_owned(),
+                false => msg!(diagram_replica_fetches, leader),
+            });
+        let replica = if s.is_staged() { String::new() } else { self.place(id) };
+        let place = format!("{replica} broker:{id} {mark}");
         html! {
             <button type="button" class={classes!("copy-name", class)} data-place={place} onclick={inspect(s, Inspected::Node(id))}>
                 { token(s, id, node_class) }
-                <span>{ role }{ self.rack(id) }if !status.is_empty() { <em>{ status }</em> }</span>
+                <span>
+                    if self.is_explained { { msg!(diagram_replica_broker, id) }{ " " } }
+                    { role }{ self.rack(id) }
+                    if !status.is_empty() { <em>{ status }</em> }
+                    if let Some(duty) = duty { <small class="duty">{ duty }</small> }
+                </span>
             </button>
         }
+    }
+
+    /// A replica's place. It is the whole row in a step that chooses its terms, and otherwise the row's label.
+    fn place(&self, id: i32) -> String {
+        format!("copy:{}/{id}", self.name)
     }
 
     /// A replica's rack, and the consumers that fetch from it. Without racks, all of them fetch from the leader.
@@ -206,7 +225,8 @@ impl<'a> Replicas<'a> {
             (is_cut && !self.s.is_down(id)).then_some("is-cut-off")
         );
         html! {
-            <div key={id} {class} data-copy={id.to_string()} ~style={format!("grid-row: {}", line + 1)}>{ self.head(id) }{ for offsets.iter().map(at) }</div>
+            <div key={id} {class} data-copy={id.to_string()} data-place={self.s.is_staged().then(|| self.place(id))}
+                ~style={format!("grid-row: {}", line + 1)}>{ self.head(id) }{ for offsets.iter().map(at) }</div>
         }
     }
 
@@ -267,10 +287,12 @@ pub fn has_lost_record(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) ->
 
 /// A partition with one row per replica.
 pub fn replicas(s: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is_large: bool) -> Html {
-    let replicas = Replicas::new(s, &topic.name, row);
+    let is_explained = is_large && !s.is_narrow && s.is_staged();
+    let replicas = Replicas { is_explained, ..Replicas::new(s, &topic.name, row) };
     let is_large = is_large && !s.is_narrow && !s.is_staged();
     let end_marker = if s.labels(Term::LogEndOffset) { 0.0 } else { 46.0 };
-    let room = s.width + end_marker - if s.is_narrow { BESIDE_NARROW } else { BESIDE };
+    let explanation = if is_explained { EXPLANATION } else { 0.0 };
+    let room = s.width + end_marker - explanation - if s.is_narrow { BESIDE_NARROW } else { BESIDE };
     let columns = replicas.columns(room, if is_large { LARGE_LETTER } else { LETTER });
     let x = |offset: i64| columns.iter().filter(|(at, _)| *at < offset).map(|(_, width)| width + GAP).sum::<f64>();
     let end = replicas.leader.map(|leader| leader.log_end_offset);
@@ -286,7 +308,7 @@ pub fn replicas(s: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is_l
     };
     let style = format!("--columns:{} 0", offsets.iter().map(track).collect::<String>());
     html! {
-        <section key={replicas.name.clone()} class={classes!("replicas", is_large.then_some("is-roomy"))} ~style={style}
+        <section key={replicas.name.clone()} class={classes!("replicas", is_large.then_some("is-roomy"), is_explained.then_some("is-explained"))} ~style={style}
             data-lane={replicas.name.clone()} data-place={format!("lane:{}", replicas.name)}>
             if topic.partitions.len() > 1 { <h4>{ msg!(diagram_partition, number = row.partition) }</h4> }
             if row.leader.is_none() { <p class="bad" data-place="mark:missing"><strong>{ msg!(diagram_no_leader) }</strong></p> }
