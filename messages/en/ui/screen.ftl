@@ -65,6 +65,7 @@ view-totals = Record totals
 view-totals-about = { $acknowledged } acknowledged · { $lost } lost
 fault-kill-short = Kill
 fault-more = More…
+fault-more-for = More faults for { $node }
 fault-of-node = { $action } { $node }
 fault-in-effect = { $node } { $what }
 

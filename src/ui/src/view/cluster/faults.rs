@@ -89,9 +89,12 @@ pub fn Faults(props: &FaultsProps) -> Html {
             }
         })
     };
-    let word = if props.is_more { msg!(fault_more) } else { words::FAULTS };
+    let (word, label) = match props.is_more {
+        true => (msg!(fault_more), msg!(fault_more_for, node = text::node_name(node))),
+        false => (words::FAULTS, words::menu(node)),
+    };
     html! {
-        <Menu label={words::menu(node)} words={if props.token { node.to_string() } else { word.to_owned() }}
+        <Menu {label} words={if props.token { node.to_string() } else { word.to_owned() }}
             glyph={(!props.token && !props.is_more).then_some(Glyph::Bolt)} acts_on={props.token.then_some(STAGE)} {panel} chosen={*chosen} />
     }
 }

@@ -132,7 +132,8 @@ fn panel(props: &MenuProps, button: &NodeRef) -> Html {
 /// Moves the focus to another button in the panel, wrapping at the ends.
 fn move_focus(whole: &NodeRef, key: &str) {
     let Some(whole) = whole.cast::<web_sys::Element>() else { return };
-    let Ok(found) = whole.query_selector_all(".menu-panel :is(button:not(:disabled), summary)") else { return };
+    // Without `:scope`, a menu inside another one would find its own button.
+    let Ok(found) = whole.query_selector_all(":scope > .menu-panel :is(button:enabled, summary)") else { return };
     let buttons: Vec<HtmlElement> = (0..found.length())
         .filter_map(|index| found.get(index)?.dyn_into::<HtmlElement>().ok())
         .filter(dom::is_seen)
