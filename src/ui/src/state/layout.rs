@@ -168,7 +168,8 @@ impl Layout {
     /// Resizes a pane, in percent.
     pub fn resize(&mut self, separator: Separator, percent: u32) {
         let (min, max) = separator.bounds();
-        let percent = percent.clamp(min, max);
+        // The default value means that no size was chosen, which would hand the pane back to the step.
+        let percent = percent.clamp(min, max) - u32::from(percent == Layout::default().percent(separator));
         match separator {
             Separator::Lesson => self.lesson = percent,
             Separator::Terminals => self.terminals = percent,
@@ -186,6 +187,13 @@ mod tests {
         assert_eq!([1, 10, 500].map(|rows| layout.for_output(rows).terminals), [31, 48, 70]);
         layout.resize(Separator::Terminals, 20);
         assert_eq!(layout.for_output(10), layout);
+    }
+
+    #[test]
+    fn every_resize_is_a_choice() {
+        let mut layout = Layout::default();
+        layout.resize(Separator::Lesson, layout.percent(Separator::Lesson));
+        assert_eq!(layout.chosen_percent(Separator::Lesson), Some(28));
     }
 
     #[test]

@@ -3,7 +3,10 @@
 use super::COLUMN;
 use crate::{
     dom,
-    state::{action::Action, layout::Separator},
+    state::{
+        action::Action,
+        layout::{Pane, Separator},
+    },
     text,
     view::kit::on_some,
 };
@@ -30,6 +33,7 @@ pub fn separator_bar(separator: Separator, percent: u32, act: &Callback<Action>)
     let onkeydown = {
         let act = act.clone();
         Callback::from(move |event: KeyboardEvent| {
+            let percent = on_screen(separator).unwrap_or(percent);
             // The terminals are below their separator, so they grow upwards.
             let sized = match (event.key().as_str(), separator) {
                 ("ArrowLeft", Separator::Lesson) | ("ArrowDown", Separator::Terminals) => percent.saturating_sub(STEP),
@@ -54,6 +58,16 @@ pub fn separator_bar(separator: Separator, percent: u32, act: &Callback<Action>)
     }
 }
 
+/// The size of a pane on the lesson screen, in percent. There the step decides until the user has chosen a size.
+fn on_screen(separator: Separator) -> Option<u32> {
+    let area = dom::element(COLUMN).filter(|area| area.class_list().contains("screen"))?.get_bounding_client_rect();
+    let size = |pane: Pane| Some(dom::element(pane.id())?.get_bounding_client_rect());
+    Some(as_percent(match separator {
+        Separator::Lesson => size(Pane::Lesson)?.width() / area.width(),
+        Separator::Terminals => size(Pane::Terminals)?.height() / area.height(),
+    }))
+}
+
 /// The pane size at the pointer's position, in percent.
 fn measured(separator: Separator, event: &PointerEvent) -> Option<u32> {
     let area = dom::element(COLUMN)?.get_bounding_client_rect();
@@ -61,6 +75,10 @@ fn measured(separator: Separator, event: &PointerEvent) -> Option<u32> {
         Separator::Lesson => (f64::from(event.client_x()) - area.left()) / area.width(),
         Separator::Terminals => (area.bottom() - f64::from(event.client_y())) / area.height(),
     };
+    Some(as_percent(share))
+}
+
+fn as_percent(share: f64) -> u32 {
     // This only affects layout, so floating-point rounding is harmless.
-    Some((share * 100.0).round().clamp(0.0, 100.0) as u32)
+    (share * 100.0).round().clamp(0.0, 100.0) as u32
 }
