@@ -80,6 +80,7 @@ pub struct ClusterViewProps {
 pub fn view_props(state: &State) -> ClusterViewProps {
     let (layout, step) = (&state.layout, state.open_step().filter(|_| !state.is_theirs()));
     let has_details = !(state.is_concealed || (state.is_challenge() && state.shows_code()));
+    let sentences = step.iter().flat_map(|step| &step.pieces).filter_map(|piece| state.place_of(piece));
     ClusterViewProps {
         picture: state.picture.clone(),
         events: state.visible_events(),
@@ -88,7 +89,7 @@ pub fn view_props(state: &State) -> ClusterViewProps {
         everything: layout.everything && has_details,
         scene: state.scene().cloned(),
         hidden: step.map(|step| step.hidden(state.stand()).to_vec()).unwrap_or_default(),
-        mentioned: step.iter().flat_map(|step| &step.pieces).filter_map(|piece| state.place_of(piece)).collect(),
+        mentioned: sentences.chain(cause_places(state)).collect(),
         hides_solution: state.hides_solution(),
         mends: state.mends_everything(),
         inspected: state.inspected.clone(),
@@ -99,6 +100,12 @@ pub fn view_props(state: &State) -> ClusterViewProps {
         staging: state.staging.clone(),
         has_status_bar: state.is_challenge(),
     }
+}
+
+/// The places of the causes that "Why?" lists. Each gets a ring in its turn, so the diagram has to draw them.
+fn cause_places(state: &State) -> Vec<Place> {
+    let Some(Inspected::Why(_, Some(answer))) = &state.inspected else { return Vec::new() };
+    answer.causes.iter().filter_map(|cause| Place::parse(cause.place.as_ref()?).ok()).collect()
 }
 
 /// The speed of real time, in thousandths.
