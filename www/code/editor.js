@@ -96,6 +96,16 @@ export class Editor {
     this.#view = new EditorView({ root, parent: this.node });
     // The page treats keys as shortcuts or as terminal input. Only Alt+P, which pauses, is for the page.
     this.node.addEventListener('keydown', (event) => (event.altKey && event.code === 'KeyP') || event.stopPropagation());
+    // The editor shrinks when a failing run replaces the test results, after its marks were set.
+    new ResizeObserver(() => this.#revealError()).observe(this.node);
+  }
+
+  /** Keeps the line of an error in view, unless the learner is typing. */
+  #revealError() {
+    /** @type {Mark[]} */
+    const marks = JSON.parse(this.#marks || '[]');
+    const error = marks.filter(({ kind }) => kind === 'error').at(-1);
+    if (error && !this.#view.hasFocus) this.#reveal(error.line);
   }
 
   /** @param {Source} source */
