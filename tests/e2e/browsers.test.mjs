@@ -17,7 +17,7 @@ async function answersAt(tab, url, topic) {
   await visit(tab, url);
   const command = `kafka-topics.sh ${SERVER} --create --topic ${topic} && echo 6 | jq '. * 70707'`;
   await run(tab, command, new RegExp(`Created topic ${topic}\\.\\s+424242`));
-  if (url.includes('#/lesson/')) await waitFor(tab, '.step.is-open');
+  if (url.includes('#/lesson/')) await waitFor(tab, '.step');
   assert.equal(await exists(tab, '[data-failure]'), false);
 }
 
@@ -27,7 +27,7 @@ async function firstVisit(t, start) {
   const tab = await start();
   t.after(tab.close);
   await tab.goto(site.url + FIRST_LESSON);
-  await waitFor(tab, 'html[data-engine=running] .step.is-open');
+  await waitFor(tab, 'html[data-engine=running] .step');
   return { site, tab };
 }
 
@@ -37,13 +37,15 @@ for (const [name, start] of Object.entries({ chromium, firefox, ...(WHOLE && { w
       const { tab } = await firstVisit(t, start);
       await finishLesson(tab);
       await waitForOutput(tab, /goodbye/);
-      await tab.click('.bar-share');
+      await tab.click('.top > .menu > button');
+      await waitFor(tab, '.is-list');
+      await tab.click('.is-list .menu-item:first-child');
       const link = await eventually('the link is shown', async () => /http\S+#\/run\/\S+/.exec(await textOf(tab, '.share-link'))?.[0]);
 
       await waitUntilCached(tab);
       await saved(tab);
       await tab.reload();
-      await waitFor(tab, '.step-end .onward');
+      await waitFor(tab, '.step-end .complete');
       await eventually('the records are back', async () => (await textOf(tab, '.stage')).includes('goodbye'));
 
       const recipient = await start();

@@ -3,8 +3,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { CHALLENGES, check, hasVariant, progressOf, resultsOf, revealSolution, run } from './challenge.mjs';
 import { press } from './code.mjs';
+import { dockButton, predict, stepMenu } from './controls.mjs';
 import { advance, applied } from './engine.mjs';
 import { learn } from './learner.mjs';
+import { REVISIONS } from './revisions.mjs';
 import { NARROW, ONLY_WHOLE, WIDE, open, settles, shot, useSite, violations } from './site.mjs';
 import { saved } from './stored.mjs';
 import { SERVER, enter, hasBrokers, inScrollback, node } from './terminal.mjs';
@@ -218,22 +220,28 @@ for (const { id } of CHALLENGES) {
 test('buttons alone do not solve the project', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '#/lesson/python-payments' });
   await learn(page);
-  await page.locator('.lesson-about', { hasText: 'Solution shown' }).waitFor();
+  await page.locator('.complete.is-unsolved', { hasText: 'Solution shown' }).waitFor();
   assert.deepEqual(await resultOf(page, 'python-payments'), ['solution_shown', false]);
 });
 
-test('a wrong prediction is marked as wrong, and Restart lesson asks it again', async (t) => {
-  const { page, errors } = await open(t, { path: '#/lesson/offsets' });
+test('a wrong prediction is recorded for the review, and Restart lesson asks it again', async (t) => {
+  const id = 'security-acls';
+  const [key] = REVISIONS[id].questions;
+  const { page, errors } = await open(t, { path: `#/lesson/${id}` });
+  const testPrediction = async (answer, verdict) => {
+    await predict(page, answer);
+    await dockButton(page, /^Run in terminal 1/).click();
+    await page.locator('.guess').getByText(verdict).waitFor();
+  };
   await hasBrokers(page);
-  await press(page, 'One');
-  await page.locator('.step-next').click();
-  await page.getByRole('button', { name: /^Completed with a wrong prediction/ }).click();
-  await page.locator('.choice.is-wrong .icon').waitFor();
-  assert.equal(await page.locator('.choice.is-right .icon').count(), 0);
-  assert.deepEqual((await progressOf(page, 'offsets')).missed, { 0: { wrong: 1, cleared: 0 } });
+  await testPrediction('That the login failed', 'What happened');
+  assert.deepEqual(await page.locator('.guess dd').allInnerTexts(), ['That the login failed', 'That the topic does not exist']);
+  assert.equal(await page.locator('.guess .icon').count(), 0);
+  assert.deepEqual((await progressOf(page, id)).missed, { [key]: { wrong: 1, cleared: 0 } });
   await shot(page, 'prediction-missed');
-  await press(page, 'Restart lesson');
-  await press(page, 'Three');
-  await settles(page, async () => (await progressOf(page, 'offsets')).missed, { 0: { wrong: 1, cleared: 1 } });
+  await stepMenu(page, 'Restart lesson');
+  await press(page.getByRole('dialog'), 'Restart lesson');
+  await testPrediction('That the topic does not exist', 'As you predicted');
+  await settles(page, async () => (await progressOf(page, id)).missed, { [key]: { wrong: 1, cleared: 1 } });
   assert.deepEqual(errors, []);
 });

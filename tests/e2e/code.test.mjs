@@ -3,13 +3,14 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { editorOf, line, paste, press, resultsOf, sourceOf, testUnderFaults } from './code.mjs';
+import { dockButton, predict, stepMenu, viewMenu } from './controls.mjs';
 import { retry } from './retry.mjs';
 import { open, shot, useSite, violations } from './site.mjs';
-import { output, type } from './terminal.mjs';
+import { type } from './terminal.mjs';
 
 useSite();
 
-const next = (page) => page.locator('.step.is-open .step-next').click();
+const next = (page) => dockButton(page, /^(Next: |Finish)/).click();
 const marked = (page, kind) => editorOf(page).locator(`.cm-line.is-${kind}`);
 
 test('a learner opens a run that lost a record, moves the commit, and passes the test', async (t) => {
@@ -18,20 +19,27 @@ test('a learner opens a run that lost a record, moves the commit, and passes the
   await press(editor, 'Run');
   await next(page);
   await marked(page, 'blocked').getByText('poll').waitFor();
-  await page.locator('.step.is-open .answer').nth(1).click();
+  await predict(page, 'It is never charged');
   await next(page);
 
   assert.match(await testUnderFaults(page), /^\d+ of 200 runs lost records$/);
   assert.deepEqual(await violations(page), []);
   await shot(page, 'code-results');
-  const ownOutput = await output(page, 1).innerText();
+  // The results cover the terminal.
+  const printed = () => page.locator('#terminal-0 [role=log]').textContent();
+  const ownOutput = await printed();
+  assert.match(ownOutput, /consumer\.py/);
   await press(results, 'Open this run');
   await page.getByText(/^Test run \d+$/).waitFor();
   await retry(async () => assert.match(await marked(page, 'error').innerText(), /charge\(/));
+  await retry(async () => {
+    const [error, frame] = await Promise.all([marked(page, 'error'), editor.locator('.cm-scroller')].map((part) => part.boundingBox()));
+    assert.ok(error.y >= frame.y && error.y + error.height <= frame.y + frame.height, 'the line is in view');
+  });
   await shot(page, 'code-test-run');
   await press(page, 'Back to test results');
   await results.waitFor();
-  await retry(async () => assert.equal(await output(page, 1).innerText(), ownOutput));
+  await retry(async () => assert.equal(await printed(), ownOutput));
   await next(page);
 
   // The fix is typed: the old commit is deleted, and the editor indents the new one.
@@ -47,19 +55,19 @@ test('a learner opens a run that lost a record, moves the commit, and passes the
   await page.reload();
   await sourceOf(page).press('ControlOrMeta+End');
   await line(page, '# mine').waitFor();
-  await page.getByRole('button', { name: 'Restart step' }).click();
+  await stepMenu(page, 'Restart step');
 
   assert.match(await testUnderFaults(page), /^All 200 runs passed/);
   await line(page, '# mine').waitFor();
   await next(page);
-  await page.locator('.step-end .onward').waitFor();
+  await page.locator('.step-end .complete').waitFor();
   assert.deepEqual(errors, []);
 });
 
 test('a file of the sandbox is shared with the terminal, and shows its blocked line and its error', async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
   const editor = editorOf(page);
-  await press(page, 'Code');
+  await viewMenu(page, 'Code');
   await editor.getByRole('button', { name: 'New file' }).last().click();
   await editor.getByLabel('File name').fill('my app');
   await page.keyboard.press('Enter');
@@ -71,7 +79,7 @@ test('a file of the sandbox is shared with the terminal, and shows its blocked l
   await retry(async () => assert.equal(await editor.locator(':focus').innerText(), 'Run'));
   await press(editor, 'Stop');
   await editor.getByText('Stopped by Ctrl-C').waitFor();
-  await page.getByRole('button', { name: /^Undo/ }).click();
+  await stepMenu(page, 'Undo last command');
   await page.getByRole('status').getByText(/^Blocked on line 3\. Blocked in time\.sleep\(\)/).waitFor({ state: 'attached' });
   assert.deepEqual(await violations(page), []);
   await page.locator('.past-back').click();
@@ -88,7 +96,7 @@ test('a file of the sandbox is shared with the terminal, and shows its blocked l
   await paste(page, `# too long\n${'x = 1\n'.repeat(20_000)}`);
   await editor.getByText('exceeds the limit of 100 KB').waitFor();
   await page.reload();
-  await press(page, 'Code');
+  await viewMenu(page, 'Code');
   await line(page, '# too long').waitFor();
   assert.deepEqual(errors, []);
 });

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { button, consoleOf, shows } from './console.mjs';
+import { viewMenu } from './controls.mjs';
 import { open, useSite, violations } from './site.mjs';
 import { type } from './terminal.mjs';
 
@@ -9,7 +10,7 @@ useSite();
 
 test('the alert of a concealed incident leads to the log, which can be filtered and follows', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/on-call-4' });
-  await page.getByRole('group', { name: 'Cluster view' }).getByRole('button', { name: 'Console' }).click();
+  await viewMenu(page, 'Console');
   await shows(page, 'Broker 2 is not responding');
   const view = consoleOf(page).locator('.view');
   assert.doesNotMatch(await view.innerText(), /full|Heal|Start broker/i);

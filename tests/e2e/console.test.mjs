@@ -2,12 +2,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { INPUTS, LINES, button, catchUp, consoleOf, doFourTasks, field, openTopic, runButton, shows } from './console.mjs';
+import { stepMenu, viewMenu } from './controls.mjs';
 import { looks, open, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, sees, type } from './terminal.mjs';
 
 useSite();
-
-const viewSwitch = (page, name) => page.getByRole('group', { name: 'Cluster view' }).getByRole('button', { name });
 
 // `console-serve.test.mjs` uses the mouse.
 const inputs = looks(INPUTS, 'keyboard');
@@ -34,13 +33,13 @@ test('it is loaded on first use, follows a rewind, and marks faults in the metri
   await sees(page, 1, 'Created topic orders.');
   assert.deepEqual(requested.filter((url) => url.includes('/console/')), []);
 
-  await viewSwitch(page, 'Console').click();
+  await viewMenu(page, 'Console');
   await openTopic(page, 'orders');
   await button(page, 'Delete…').click();
   await shows(page, 'orders and its 0 messages will be deleted');
   await runButton(page).click();
   await shows(page, 'No topics');
-  await page.getByRole('button', { name: /^Undo/ }).click();
+  await stepMenu(page, 'Undo last command');
   await consoleOf(page).getByRole('row', { name: 'orders' }).waitFor();
 
   await button(page, 'Metrics').click();
@@ -79,7 +78,7 @@ test('offline, its warnings do not understate what will be lost', async (t) => {
   await type(page, 1, [`kafka-topics.sh ${SERVER} --create --topic large --replica-assignment 2 --config retention.ms=-1`,
     'seq 5 | kcat -P -b localhost:9092 -t large', catchUp('localhost:9092', 'billing'), 'sleep 2', 'fault kill 2', 'echo ready-$?'].join('; '));
   await sees(page, 1, 'ready-0');
-  await viewSwitch(page, 'Console').click();
+  await viewMenu(page, 'Console');
   await button(page, 'Consumer groups').click();
   await button(page, 'billing').click();
   await shows(page, /total lag unknown$/);

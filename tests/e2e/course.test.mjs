@@ -2,7 +2,9 @@
 // of it with WHOLE=yes, or the lessons that COURSE names.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { dockButton } from './controls.mjs';
 import { learn, listed, placesOf } from './learner.mjs';
+import { retry } from './retry.mjs';
 import { WHOLE, open, shot, useSite, violations } from './site.mjs';
 import { saved } from './stored.mjs';
 import { type } from './terminal.mjs';
@@ -17,42 +19,40 @@ const FIRST = WHOLE ? 2 : 0;
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
 /// Runs the first command with an unknown option, or with its blank empty. It must be refused, and its task must stay open.
-async function makeMistake(page) {
-  const task = page.locator('.step.is-open .command').first();
-  const done = await page.locator('.deed-done').count();
-  const terminal = Number(await task.getAttribute('data-terminal')) + 1;
-  if (await task.locator('input').count() > 0) {
-    await task.locator('.command-run').click();
+async function makeMistake(page, now) {
+  const dock = page.locator('.dock');
+  if (await dock.locator('#dock-blank').count() > 0) {
+    await dock.locator('#dock-button').click();
   } else {
-    const show = task.getByRole('button', { name: 'Show command' });
-    if (await show.count() > 0) await show.click();
-    const command = await task.locator('pre code').textContent();
+    if (now.offer === 'show') await dock.getByRole('button', { name: 'Show the solution' }).click();
+    const name = await dockButton(page, /^Run in terminal/).getAttribute('aria-label');
+    const [, terminal, command] = /^Run in terminal (\d+): (.*)/.exec(name);
     const isTool = /^(kafka|order|stream|tweet|zookeeper|kcat)/.test(command);
-    await type(page, terminal, isTool ? command.split('\n')[0].replace(/\s|$/, ' --no-such-option ') : 'no-such-command');
+    await type(page, Number(terminal), isTool ? command.replace(/\s|$/, ' --no-such-option ') : 'no-such-command');
   }
-  await page.locator('.task-error').waitFor();
-  assert.equal(await page.locator('.deed-done').count(), done);
-  await page.getByRole('textbox', { name: `Terminal ${terminal} input` }).press('Control+c');
+  await dock.locator('.advice').waitFor();
+  assert.equal(Number(await dock.getAttribute('data-done')), now.tasks);
+  await page.locator('.terminal.is-current .terminal-input').press('Control+c');
 }
 
 /// The mistake before the first command, and the reload once two tasks are done.
 function mishaps(page, lesson) {
-  const state = { hasErred: false, hasReloaded: false, tasks: new Set() };
+  const state = { hasErred: false, hasReloaded: false };
   const between = async (now) => {
-    const isCommand = async () => await page.locator('.step.is-open .command.code-task').count() === 0;
-    if (!state.hasErred && ['run', 'show'].includes(now.offer) && await isCommand()) {
+    const isCommand = async () => now.command.startsWith('Run in terminal')
+      || (now.offer === 'show' && await dockButton(page, /^Edit /).count() === 0);
+    if (!state.hasErred && await isCommand()) {
       state.hasErred = true;
-      await makeMistake(page);
+      await makeMistake(page, now);
     }
-    const tasks = Number(now.done.split(' ')[1]);
-    if (tasks > 0) state.tasks.add(`${now.step} ${tasks}`);
-    if (!state.hasReloaded && state.tasks.size >= 2 && tasks > 0 && now.offer) {
+    if (!state.hasReloaded && now.tasks >= 2 && now.offer) {
       state.hasReloaded = true;
       await saved(page, lesson);
       await page.reload();
-      await page.locator('html[data-engine="running"] .step.is-open .deed-done').nth(tasks - 1).waitFor();
+      const dock = page.locator('html[data-engine="running"] .dock');
+      await retry(async () => assert.ok(Number(await dock.getAttribute('data-done')) >= now.tasks, 'the tasks are still done'));
       // These lessons start without a cluster, so their diagram is empty.
-      if (!lesson.endsWith('-by-hand')) await page.locator('.stage [data-place], .incident, ottla-console').first().waitFor();
+      if (!lesson.endsWith('-by-hand')) await page.locator('.stage [data-place], .incident, ottla-console').first().waitFor({ state: 'attached' });
     }
     // On a busy machine the replay can exceed its time limit. The page then recovers from the disks and offers a restart.
     const restart = page.locator('.notice', { hasText: 'saved disks' }).getByRole('button', { name: 'Restart this step' });

@@ -4,6 +4,9 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { hasVariant, progressOf, run } from './challenge.mjs';
+import { faultSummary, mainMenu } from './controls.mjs';
+import { firstStep } from './first.mjs';
+import { learn } from './learner.mjs';
 import { retry } from './retry.mjs';
 import { REVISIONS, editLesson, hasChanged, newVersionButton } from './revisions.mjs';
 import { open, settles, shot, useSite } from './site.mjs';
@@ -80,12 +83,15 @@ test('half-finished lessons have their records and terminals, and their step and
   assert.deepEqual(errors, []);
 });
 
-test('an edited lesson keeps its old lab and progress, applies none of it, and starts its new version on request', async (t) => {
+test('a lesson whose steps were merged keeps its old lab and progress, applies none of it, and starts its new version on request', async (t) => {
   const { page, errors, url } = await restored(t);
   const id = 'first-records';
-  await editLesson(page, id);
+  // The sample is in the fourth step. The lesson's prediction has since joined the step that tests it.
+  assert.deepEqual([SAMPLE[id].step, hasChanged(id)], [3, true]);
   await page.goto(`${url}#/lesson/${id}`);
   await newVersionButton(page).waitFor();
+  await page.locator('.all-steps').getByRole('heading', { name: 'Start a consumer' }).waitFor();
+  assert.equal(await page.locator('.all-steps :is(.choice.is-right, .choice.is-wrong)').count(), 0, 'the old answer is not applied');
   await hasRecord(page, 'greetings-0', 2);
   await saved(page, id);
   assert.deepEqual(await inLab(page, id), { step: 0, deeds: [], answers: {} });
@@ -94,6 +100,7 @@ test('an edited lesson keeps its old lab and progress, applies none of it, and s
 
   await newVersionButton(page).click();
   await newVersionButton(page).waitFor({ state: 'detached' });
+  await firstStep(page);
   await saved(page, id);
   await page.reload();
   await hasBrokers(page);
@@ -101,7 +108,7 @@ test('an edited lesson keeps its old lab and progress, applies none of it, and s
   assert.deepEqual([await newVersionButton(page).count(), await topic(page, 'greetings').getByText('goodbye').count()], [0, 0]);
   assert.deepEqual((await progressOf(page, id)).missed, SAMPLE[id].missed);
 
-  await page.getByRole('button', { name: 'Settings' }).click();
+  await mainMenu(page, 'Settings');
   const archived = page.getByRole('listitem').filter({ hasText: 'Archived: a new version of the lesson was started' });
   await archived.getByRole('button', { name: 'Open' }).click();
   await newVersionButton(page).waitFor();
@@ -109,6 +116,27 @@ test('an edited lesson keeps its old lab and progress, applies none of it, and s
 
   await page.goto(`${url}review.html`);
   await shows(page, '#review', REVISIONS.offsets.questions.includes(0) ? /^Question 1 of 1[^]*nine orders/ : /Nothing to review/);
+  assert.deepEqual(errors, []);
+});
+
+test('a lesson whose steps were split and merged shows its old run, and its new version starts without the old faults', async (t) => {
+  const { page, errors, url } = await restored(t);
+  const id = 'acks';
+  // The sample has cut the leader's links and has answered a prediction that was a step of its own.
+  assert.deepEqual([SAMPLE[id].step, SAMPLE[id].answers, hasChanged(id)], [3, { 0: 1 }, true]);
+  await page.goto(`${url}#/lesson/${id}`);
+  await newVersionButton(page).waitFor();
+  await topic(page, 'tips').getByRole('button', { name: 'one euro' }).first().waitFor();
+  await inScrollback(page, 3, 'fault link 1 2 cut');
+  await saved(page, id);
+  assert.deepEqual(await progressOf(page, id), SAMPLE[id]);
+
+  await newVersionButton(page).click();
+  await newVersionButton(page).waitFor({ state: 'detached' });
+  await page.locator('main.screen[data-step="0"] .dock[data-done="0"]').waitFor();
+  // The first step ends when all three replicas have a record.
+  await learn(page, { until: 'Produce with acks=all' });
+  assert.equal(await faultSummary(page).innerText(), '');
   assert.deepEqual(errors, []);
 });
 

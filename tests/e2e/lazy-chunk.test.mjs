@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { exists, waitForOutput } from './browsers/tab.mjs';
+import { mainMenu } from './controls.mjs';
 import { advance } from './engine.mjs';
 import { firstLesson } from './first.mjs';
 import { DIST, ONLY_RELEASE, built, open, shot, site, useSite } from './site.mjs';
@@ -130,7 +131,6 @@ test('a lesson keeps its step while it waits for a manual page', async (t) => {
   const { page, errors, chunk } = await openWithoutChunk(t, '#/lesson/first-records');
   await firstLesson(page, async (moment) => {
     if (moment !== 'middle') return;
-    await page.getByRole('button', { name: /^New terminal/ }).click();
     await enter(page, 4, 'man basename');
     await indicator(page, 'loading').waitFor();
     chunk.release();
@@ -153,7 +153,7 @@ test('a lesson whose lab needs the chunk opens when it arrives', ONLY_RELEASE, a
 test('a link opens when the chunk arrives', ONLY_RELEASE, async (t) => {
   const { page: sender } = await open(t, { path: '#/sandbox' });
   await startConsumer(sender);
-  await sender.locator('.bar-share').click();
+  await mainMenu(sender, 'Share');
   const [path] = /#\/run\/\S+/.exec(await sender.locator('.share-link', { hasText: '#/run/' }).textContent());
   const { page, errors, chunk } = await openWithoutChunk(t, path);
   await indicator(page, 'loading').waitFor();
@@ -165,7 +165,7 @@ test('a link opens when the chunk arrives', ONLY_RELEASE, async (t) => {
 test('a run that was opened from a file continues too', async (t) => {
   const { page, errors, chunk } = await openWithoutChunk(t, '#/sandbox');
   await hasBrokers(page);
-  await page.getByRole('button', { name: 'Settings' }).click();
+  await mainMenu(page, 'Settings');
   const journal = fileURLToPath(new URL('../stored/journal-1/first-lab.journal', import.meta.url));
   await page.locator('input[type=file][accept*=".journal"]').setInputFiles(journal);
   await page.locator('.notice').waitFor();

@@ -1,23 +1,24 @@
 // Whoever breaks brokers and links by their menus wins a lesson, too: there the page asks for commands.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { nodeFaults } from './controls.mjs';
 import { learn } from './learner.mjs';
 import { ONLY_WHOLE, open, shot, useSite } from './site.mjs';
 
 useSite();
 
-/// For each lesson, what is chosen from whose menu instead of a command; what is to be found is named as the lesson asks for it.
+/// For each lesson, what is chosen from whose menu instead of a command.
 const LESSONS = {
   isr: {
     'fault pause 3': ['broker 3', 'Pause'],
-    'Bring broker 3 back into the ISR': ['broker 3', 'Resume'],
+    'fault resume 3': ['broker 3', 'Resume'],
     'fault link 1 3 cut': ['broker 1', 'Cut: broker 1 to broker 3'],
-    'Use the fault command to heal the link between brokers 1 and 3': ['broker 1', 'Heal: broker 1 to broker 3'],
+    'fault link 1 3 heal': ['broker 1', 'Heal: broker 1 to broker 3'],
   },
   unclean: {
-    'Use the fault command to kill broker 3': ['broker 3', 'Kill (kill -9)'],
-    'Use the fault command to kill broker 1': ['broker 1', 'Kill (kill -9)'],
-    'Use the fault command to start broker 3': ['broker 3', 'Start'],
+    'fault kill 3': ['broker 3', 'Kill (kill -9)'],
+    'fault kill 1': ['broker 1', 'Kill (kill -9)'],
+    'fault start 3': ['broker 3', 'Start'],
   },
 };
 
@@ -27,12 +28,12 @@ for (const [lesson, menus] of Object.entries(LESSONS)) {
     const { page, errors } = await open(t, { path: `#/lesson/${lesson}` });
     const left = new Set(Object.keys(menus));
     const instead = async (asked) => {
-      const wanted = [...left].find((wanted) => asked === wanted || asked.endsWith(`: ${wanted}`));
+      const wanted = [...left].find((wanted) => asked.endsWith(`: ${wanted}`));
       if (!wanted) return false;
       const [node, fault] = menus[wanted];
-      await page.getByRole('button', { name: `Faults for ${node}`, exact: true }).click();
-      await page.getByRole('group', { name: `Faults for ${node}`, exact: true }).getByRole('button', { name: fault, exact: true }).click();
-      await page.keyboard.press('Escape');
+      await (await nodeFaults(page, node)).getByRole('button', { name: fault, exact: true }).click();
+      // A click outside closes the node's faults and the Faults menu.
+      await page.locator('.step h2').click();
       return left.delete(wanted);
     };
     await learn(page, { instead });

@@ -92,7 +92,7 @@ test('persistent storage is requested, and WebKit\'s warning shown, only after t
   });
   const { page } = await open(t, { path: '#/lesson/first-records', prepare });
   const requests = () => page.evaluate(() => globalThis.requests);
-  await waitFor(page, '.step.is-open .command-run');
+  await waitFor(page, '#dock-button[data-purpose=run]');
   await savedToDisks(page);
   assert.deepEqual([await requests(), await page.locator('.notice').count()], [0, 0]);
 

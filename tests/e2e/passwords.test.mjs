@@ -6,6 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { secretName } from '../../www/passwords/find.js';
 import { scanDownload, scanLink } from '../../www/passwords/scan.js';
 import { zip } from '../../www/zip.js';
+import { mainMenu, terminalMenu } from './controls.mjs';
 import { NARROW, open, shot, useSite, violations } from './site.mjs';
 import { hasBrokers, idle, type } from './terminal.mjs';
 
@@ -67,13 +68,13 @@ test('Share and the downloads ask first, and do not repeat the password', async 
   await hasBrokers(page);
   await type(page, 1, 'echo password | grep password=');
   await idle(page, 1);
-  await press('Share');
+  await mainMenu(page, 'Share');
   await link.waitFor();
   await page.keyboard.press('Escape');
 
   await type(page, 1, `echo ${SECRET} > '<b>kcat.conf'`);
   await idle(page, 1);
-  await press('Share');
+  await mainMenu(page, 'Share');
   await warning.getByText('Terminal 1, typed line 2: sasl.password').waitFor();
   assert.doesNotMatch(await warning.innerText(), /hunter2/);
   assert.equal(await link.count(), 0);
@@ -81,14 +82,14 @@ test('Share and the downloads ask first, and do not repeat the password', async 
   await shot(page, 'passwords-share');
   await page.keyboard.press('Escape');
   await page.getByRole('dialog').waitFor({ state: 'detached' });
-  await press('Share');
+  await mainMenu(page, 'Share');
   await press('Share anyway');
   await link.waitFor();
   await page.getByLabel('Message for the recipient').fill('Asks only once');
   await link.waitFor();
   await page.keyboard.press('Escape');
 
-  await press('Settings');
+  await mainMenu(page, 'Settings');
   await press('Download run');
   await press('Cancel');
   await press('Download run');
@@ -96,7 +97,7 @@ test('Share and the downloads ask first, and do not repeat the password', async 
   assert.equal(downloads.length, 1);
   await page.keyboard.press('Escape');
 
-  await press('Upload and download files');
+  await terminalMenu(page, 'Upload and download files');
   await press('Download <b>kcat.conf');
   await warning.getByText('<b>kcat.conf, line 1: sasl.password').waitFor();
   await page.setViewportSize(NARROW);

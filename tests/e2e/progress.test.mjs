@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { parseExported, parseProgress } from '../../www/progress/format.js';
 import { mergeProgress } from '../../www/progress/merge.js';
 import { fromLab, toLab } from '../../www/progress/revisions.js';
+import { mainMenu } from './controls.mjs';
 import { retry } from './retry.mjs';
 import { REVISIONS } from './revisions.mjs';
 import { DIST, WIDE, built, looks, open, shot, useSite, violations } from './site.mjs';
@@ -119,7 +120,7 @@ test('only progress is imported', () => {
 test('the lab remembers a lesson that was opened by its address, imports a file and keeps unknown fields', async (t) => {
   const { page, errors } = await openWith(t, '#/lesson/lag', { last: 'retries', lessons: { lag: { note: 1 } } }, { ready: true });
   await retry(async () => assert.equal((await saved(page)).last, 'lag'));
-  await press(page, 'Settings');
+  await mainMenu(page, 'Settings');
   const choose = (text) => page.locator('input[accept="application/json,.json"]').last()
     .setInputFiles({ name: 'file', mimeType: 'application/json', buffer: Buffer.from(text) });
   await choose(JSON.stringify(LEARNER));
@@ -166,7 +167,7 @@ test('import accepts UTF-8 and UTF-16, refuses other files, and writes what the 
   await shows(page, '#lesson-total', /^3 of /);
   assert.deepEqual((await saved(page)).lessons.keys.note, [1.5, 'é']);
   await page.locator('#next a').click();
-  await press(page, 'Settings');
+  await mainMenu(page, 'Settings');
   const labFile = await exported(page);
   assert.deepEqual([labFile.path, labFile.lessons.keys.done, labFile.lessons[CHALLENGE].result], ['basics', true, 'solution_shown']);
   assert.deepEqual(parseProgress(JSON.stringify(labFile)), labFile);
@@ -198,7 +199,8 @@ test('the lab keeps a copy of progress that it cannot read', async (t) => {
 test('offline, a right answer removes a question from the review and a wrong one keeps it', async (t) => {
   const [first, batching, lag] = await Promise.all(['first-records', 'batching', 'lag'].map(firstPrediction));
   const [key] = REVISIONS['first-records'].questions;
-  const lessons = { 'first-records': { answers: { [key]: first.wrong } }, batching: MISSED, lag: { answers: { 0: lag.correct, 99: 0 } }, removed: MISSED };
+  const answers = { [REVISIONS.lag.questions[0]]: lag.correct, 99: 0 };
+  const lessons = { 'first-records': { answers: { [key]: first.wrong } }, batching: MISSED, lag: { answers }, removed: MISSED };
   const { page } = await openWith(t, '', { lessons }, { serviceWorkers: 'allow' });
   await page.waitForFunction(() => navigator.serviceWorker.controller);
   await page.context().setOffline(true);

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { eventually } from './browsers/tab.mjs';
+import { openTimeline } from './controls.mjs';
 import { ONLY_WHOLE, built, open, shot, site, useSite, violations } from './site.mjs';
 import { saved, storedValue } from './stored.mjs';
 import { hasBrokers, idle, inScrollback, sees, type } from './terminal.mjs';
@@ -60,6 +61,7 @@ test('a program waits for a slow or failed download, and can be interrupted mean
   assert.deepEqual(await violations(page), []);
 
   // In the past no program waits. Back in the present, it waits again. The worker checks this in each tick, before it saves.
+  await openTimeline(page);
   const past = page.getByRole('region', { name: 'History', exact: true });
   await page.getByRole('slider', { name: 'Timeline position' }).press('Home');
   await past.waitFor();

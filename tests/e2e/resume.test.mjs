@@ -2,45 +2,36 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
+import { dockButton, openTimeline, selectTerminal } from './controls.mjs';
+import { learn } from './learner.mjs';
 import { retry } from './retry.mjs';
 import { hasChanged, newVersionButton } from './revisions.mjs';
 import { ONLY_WHOLE, open, settles, shot, useSite } from './site.mjs';
 import { restore, saved, storedValue } from './stored.mjs';
-import * as terminal from './terminal.mjs';
+import { SERVER, hasBrokers, inScrollback, output, sees, topic, type } from './terminal.mjs';
 
 useSite();
 
-const { SERVER, hasBrokers, output, topic } = terminal;
-/// Two terminals are visible at a time.
-const show = (page, number) => page.locator(`.terminal-tab[data-number="${number}"]`).click();
-const type = (page, number, line) => show(page, number).then(() => terminal.type(page, number, line));
-const sees = (page, number, text) => show(page, number).then(() => terminal.sees(page, number, text));
-const inScrollback = (page, number, text) => show(page, number).then(() => terminal.inScrollback(page, number, text));
-
 const record = (page, name, value) => topic(page, name).getByRole('button', { name: value }).first();
 const place = (page, name) => page.locator(`.stage [data-place~="${name}"]`);
-const stepsDone = (page) => page.locator('.step.is-done').count();
+const stepsDone = (page) => page.locator('main.screen').getAttribute('data-step').then(Number);
 const notice = (page) => page.locator('.notice', { hasText: 'saved disks' });
 const offset = (page, lane, number) => place(page, `record:${lane}@${number}`).first();
 
-/// The lesson on acks in its second step: two producers run, and each has produced a record.
-async function secondStep(t) {
+/// The lesson on acks in its third step: two producers run, and each has produced a record.
+async function thirdStep(t) {
   const opened = await open(t, { path: '#/lesson/acks' });
   const { page } = opened;
   await hasBrokers(page);
-  for (let task = 1; task <= 4; task += 1) {
-    await page.locator('.step.is-open .command-run').first().click();
-    await settles(page, () => page.locator('.step.is-open .deed-done').count(), task);
-  }
+  await learn(page, { until: "Cut the leader's replication links" });
   await offset(page, 'payments-0', 0).waitFor();
-  await page.locator('.step.is-open .step-next').click();
-  await settles(page, () => stepsDone(page), 1);
+  assert.equal(await stepsDone(page), 2);
   return opened;
 }
 
 async function loseRecord(page) {
-  await page.locator('.step.is-open .command-run').first().click();
-  await settles(page, () => page.locator('.step.is-open .deed-done').count(), 1);
+  await dockButton(page, /fault link 1 2 cut/).click();
+  await dockButton(page, /^Send in terminal 1/).waitFor();
   await type(page, 1, 'doomed');
   await record(page, 'tips', 'doomed').waitFor();
   await type(page, 3, 'fault kill 1');
@@ -48,7 +39,7 @@ async function loseRecord(page) {
 }
 
 test('programs, faults, terminals, counts and the step survive each way of leaving', async (t) => {
-  const { page, errors, url } = await secondStep(t);
+  const { page, errors, url } = await thirdStep(t);
   await loseRecord(page);
   const ways = {
     reload: () => page.reload(),
@@ -67,8 +58,8 @@ test('programs, faults, terminals, counts and the step survive each way of leavi
     await leaveAndReturn();
     await inScrollback(page, 3, 'fault kill 1');
     await place(page, 'mark:lost').first().waitFor();
-    await place(page, 'mark:down').first().waitFor();
-    await settles(page, () => stepsDone(page), 1);
+    await page.locator('.toolbar-faults', { hasText: 'Broker 1' }).waitFor();
+    await settles(page, () => stepsDone(page), 2);
     assert.equal(await notice(page).count() + await page.locator('[role=log] .is-past').count(), 0, name);
     // The producer still runs.
     await type(page, 1, name);
@@ -76,32 +67,32 @@ test('programs, faults, terminals, counts and the step survive each way of leavi
     await retry(async () => assert.ok(await output(page, 1).getByRole('button').count() > 0, 'the X-ray button is there'));
   }
   await shot(page, 'resume-resumed');
-  await page.getByRole('slider').first().press('Home');
+  await (await openTimeline(page)).getByRole('slider').press('Home');
   await record(page, 'tips', 'reload').waitFor({ state: 'detached' });
   assert.deepEqual(errors, []);
 });
 
 test('after a run that replays differently the step restarts with its programs', ONLY_WHOLE, async (t) => {
-  const { page, errors, url } = await secondStep(t);
+  const { page, errors, url } = await thirdStep(t);
   await loseRecord(page);
   await saved(page, 'acks');
   await page.goto(`${url}icon.svg`);
   await storedValue(page, 'resume:acks', (await storedValue(page, 'resume:acks')).replace(/"history_hash":\d+/, '"history_hash":1'));
   await page.goto(`${url}#/lesson/acks`);
   await notice(page).waitFor();
-  await show(page, 3);
+  await selectTerminal(page, 3);
   await output(page, 3).locator('.is-past').getByText('fault kill 1').waitFor();
   await offset(page, 'payments-0', 0).waitFor();
   await shot(page, 'resume-recovered');
   await notice(page).getByRole('button', { name: 'Restart this step' }).click();
   await notice(page).waitFor({ state: 'detached' });
-  await settles(page, () => stepsDone(page), 1);
+  await settles(page, () => stepsDone(page), 2);
   await loseRecord(page);
   assert.deepEqual(errors, []);
 });
 
 test('without its journal a lesson has its records and offers to restart', async (t) => {
-  const { page, url } = await secondStep(t);
+  const { page, url } = await thirdStep(t);
   await page.goto(`${url}#/sandbox`);
   await topic(page, 'tips').waitFor({ state: 'detached' });
   await saved(page, 'sandbox');
@@ -130,8 +121,11 @@ test('the labs, progress and history of format 2 open, twice', async (t) => {
     await page.goto('about:blank');
   }
   await page.goto(`${url}#/sandbox`);
+  await hasBrokers(page);
+  await selectTerminal(page, 2);
   const input = page.getByRole('textbox', { name: 'Terminal 2 input' });
-  for (let line = 0; line < 3; line += 1) await input.press('ArrowUp');
+  // The terminal's own line comes first, then the two visits, and then the last line of the sample's history.
+  for (let line = 0; line < 4; line += 1) await input.press('ArrowUp');
   await retry(async () => assert.equal(await input.inputValue(), 'fault kill 1'));
   assert.deepEqual(errors, []);
 });

@@ -5,7 +5,7 @@ import { advance } from './engine.mjs';
 import { learn } from './learner.mjs';
 import { retry } from './retry.mjs';
 import { ONLY_WHOLE, open, useSite, violations } from './site.mjs';
-import { idle, node, type } from './terminal.mjs';
+import { SERVER, hasBrokers, idle, type } from './terminal.mjs';
 
 useSite();
 
@@ -20,7 +20,7 @@ const shows = (page, selector, pattern) => retry(async () => {
 /** Opens a lesson, and plays it up to the step `until` if there is one. */
 async function play(t, lesson, until) {
   const opened = await open(t, { path: `#/lesson/${lesson}` });
-  await node(opened.page, 'broker 1').waitFor();
+  await hasBrokers(opened.page);
   if (until) await learn(opened.page, { until });
   return opened;
 }
@@ -76,8 +76,9 @@ test('the producer of a rolling restart is drawn with its rejections', ONLY_WHOL
 });
 
 test('a producer with acks=0 counts the records that it sent', async (t) => {
-  const { page, errors } = await play(t, 'acks');
-  await type(page, 1, 'kafka-console-producer.sh --bootstrap-server localhost:9092 --topic tips --request-required-acks 0');
+  const { page, errors } = await open(t, { path: '#/sandbox' });
+  await run(page, `kafka-topics.sh ${SERVER} --create --topic tips --partitions 1`);
+  await type(page, 1, `kafka-console-producer.sh ${SERVER} --topic tips --request-required-acks 0`);
   await type(page, 1, 'one euro');
   await shows(page, place('writer:1'), / 1 sent$/);
   assert.deepEqual(errors, []);

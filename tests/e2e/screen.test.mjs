@@ -1,10 +1,11 @@
 // The lesson screen: navigation, commands, tables, glossary terms, the summary and the diagram's labels.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { dockButton, stepMenu, viewMenu } from './controls.mjs';
 import { learn } from './learner.mjs';
 import { retry } from './retry.mjs';
 import { ONLY_WHOLE, looks, open, settles, shot, useSite, violations } from './site.mjs';
-import { SERVER, hasBrokers, node, output, sees, topic, type } from './terminal.mjs';
+import { SERVER, hasBrokers, output, sees, topic, type } from './terminal.mjs';
 
 useSite();
 
@@ -42,16 +43,24 @@ const lineCounts = (locator, ...patterns) => locator.evaluate((element, sources)
   return matches.map((match) => new Set(tops.slice(match.index, match.index + match[0].length)).size);
 }, patterns.map((pattern) => pattern.source));
 
+const openReference = (page) => page.getByText('Settings, commands and documentation').click();
 const legend = async (page) => (await page.locator('.legend li').filter({ visible: true }).allInnerTexts()).join(', ');
 
-test('the header names the chapter and links to the neighbouring lessons on the path', async (t) => {
+const breadcrumb = (page) => page.getByRole('navigation', { name: 'Breadcrumb' });
+const isOpen = (page, title) => breadcrumb(page).getByRole('button', { name: title }).waitFor();
+
+/// Follows the link to the previous or the next lesson, which is in the list of lessons.
+async function goToNeighbour(page, direction, title) {
+  await breadcrumb(page).getByRole('button').click();
+  await page.getByRole('dialog').getByRole('link', { name: `${direction} lesson: ${title}` }).click();
+  await isOpen(page, title);
+}
+
+test('the header names the chapter and leads to the neighbouring lessons on the path', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/acks' });
-  await retry(async () => assert.match(await page.getByRole('navigation', { name: 'Breadcrumb' }).innerText(), /^Producers\s+Acks: 0, 1 and all/));
-  await page.getByText(/^Basics · Lesson 10 of 16 · \d+ minutes$/).waitFor();
-  await page.getByRole('link', { name: 'Next lesson: min.insync.replicas' }).click();
-  await page.getByText('Basics · Lesson 11 of 16').waitFor();
-  await page.getByRole('link', { name: /^Previous lesson: Acks/ }).click();
-  await page.getByText('Basics · Lesson 10 of 16').waitFor();
+  await retry(async () => assert.match(await breadcrumb(page).innerText(), /^Producers\s+Acks: 0, 1 and all/));
+  await goToNeighbour(page, 'Next', 'min.insync.replicas');
+  await goToNeighbour(page, 'Previous', 'Acks');
   assert.deepEqual(errors, []);
 });
 
@@ -60,21 +69,21 @@ test('a lesson that is on two paths follows the one that was chosen', async (t) 
   const card = page.locator('[data-path=operator]');
   await card.locator('.home-required summary').click();
   await card.locator('[href="#/lesson/heartbeats"]').click();
-  await page.getByText(/^Operator · Lesson \d+ of/).waitFor();
-  await page.getByRole('link', { name: 'Previous lesson: Consumer lag' }).click();
-  await page.getByRole('heading', { name: 'Consumer lag', exact: true }).waitFor();
+  await goToNeighbour(page, 'Previous', 'Consumer lag');
   await page.reload();
-  await page.getByText(/^Operator · Lesson \d+ of/).waitFor();
+  await breadcrumb(page).getByRole('button').click();
+  // On the Developer path, the previous lesson is `reset-policy`.
+  assert.equal(await page.getByRole('link', { name: /^Previous lesson/ }).getAttribute('href'), '#/lesson/offsets-topic');
   assert.deepEqual(errors, []);
 });
 
 test('on a phone, each task of the first lesson is in view', async (t) => {
   const { page } = await open(t, { viewport: PHONE });
   await hasBrokers(page);
-  assert.equal(await isInView(page.locator('.step.is-open h3')), true);
+  assert.equal(await isInView(page.locator('.step h2')), true);
   let tasks = 0;
   const instead = async () => {
-    await settles(page, () => isInView(page.locator('.step.is-open .command button').first()), true);
+    await settles(page, () => isInView(page.locator('#dock-button')), true);
     await shot(page, `screen-phone-task-${tasks += 1}`);
     return false;
   };
@@ -83,27 +92,27 @@ test('on a phone, each task of the first lesson is in view', async (t) => {
 });
 
 test('the terminal gets the room while a step is about its output', async (t) => {
-  const { page } = await open(t, { path: '#/lesson/isr', viewport: LAPTOP });
+  const { page } = await open(t, { path: '#/lesson/record-too-large', viewport: LAPTOP });
   const height = async () => (await page.locator('.pane-terminals').boundingBox()).height;
   await hasBrokers(page);
-  const usual = await height();
-  await type(page, 2, `kafka-topics.sh ${SERVER} --describe --topic payments`);
-  await page.locator('.deed-done').waitFor();
+  const tall = await height();
   await type(page, 2, `for n in $(seq 14); do echo "line $n ${'x'.repeat(72)}"; done`);
   await sees(page, 2, /^line 14/);
   const first = output(page, 2).getByText(/^line 1 /);
   await settles(page, async () => [await isInView(first), await lineCounts(first, /.+/)], [true, [1]]);
   await shot(page, 'screen-output');
+  assert.equal(await height(), tall, 'output does not move the panes');
   await learn(page, { until: 'Predict' });
-  await settles(page, height, usual);
+  await retry(async () => assert.ok(await height() < tall / 2));
 });
 
 test('commands are set apart, and a file can be copied after the lesson', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '#/lesson/docker-listeners', permissions: ['clipboard-read', 'clipboard-write'] });
   await learn(page, { until: 'Add a second listener' });
-  assert.equal(await page.locator('.step.is-open .command .cmd-break').count(), 1);
+  assert.equal(await page.locator('.dock .command .cmd-break').count(), 1);
   await shot(page, 'screen-commands');
   await learn(page);
+  await openReference(page);
   const excerpt = page.locator('.step-end .excerpt').last();
   assert.deepEqual(await lineCounts(excerpt.locator('code'), /KAFKA_ADVERTISED_LISTENERS.*/), [1]);
   await excerpt.getByRole('button', { name: 'Copy the code' }).click();
@@ -114,31 +123,26 @@ test('commands are set apart, and a file can be copied after the lesson', ONLY_W
 
 for (const [, viewport] of looks({ laptop: LAPTOP, phone: PHONE }, 'phone')) {
   test(`an option and its value stay on one line, at ${viewport.width} px`, async (t) => {
-    const { page } = await open(t, { path: '#/lesson/keys', viewport });
+    const { page } = await open(t, { path: '#/lesson/fencing', viewport });
     await hasBrokers(page);
-    const command = page.locator('.step.is-open .command').first();
     const check = async (text) => {
       // The first count is that of the whole command, which has to wrap for this test to mean anything.
-      const lines = async () => (await lineCounts(text, /.+/, /--[a-z-]+ \S+/)).map((count) => (count > 1 ? 'wraps' : 'whole')).join();
-      await settles(page, lines, 'wraps,whole,whole,whole,whole');
+      const lines = async () => (await lineCounts(text, /.+/, /--[a-z-]+ [^-\s]\S*/)).map((count) => (count > 1 ? 'wraps' : 'whole')).join();
+      await settles(page, lines, `wraps${',whole'.repeat(6)}`);
       const colours = await text.locator('span').evaluateAll((spans) => spans.map((span) => getComputedStyle(span).color));
       assert.equal(new Set(colours).size, 3, 'program, options and values have different colours');
     };
-    await command.getByRole('button', { name: 'Show command' }).click();
-    await check(command.locator('pre code'));
-    await command.locator('.command-run').click();
+    await check(page.locator('.dock .command pre code'));
+    await dockButton(page, /^Run/).click();
     await check(output(page, 1).locator('.terminal-command'));
   });
 
   test(`the records that a question is about are visible, at ${viewport.width} px`, ONLY_WHOLE, async (t) => {
     const { page } = await open(t, { path: '#/lesson/keys', viewport });
     await hasBrokers(page);
-    const question = page.locator('.step.is-open .predict');
     const isAsked = new Error('the first question is open');
-    const see = async (step) => { if (step === 1) throw isAsked; };
-    await assert.rejects(learn(page, { see }), isAsked);
-    await page.locator('.step-next').click();
-    await question.waitFor();
+    const between = async ({ turn }) => { if (turn === 'question') throw isAsked; };
+    await assert.rejects(learn(page, { between }), isAsked);
     const records = page.locator('.stage .column .record');
     await settles(page, () => records.count(), 5);
     await settles(page, () => isInView(records.filter({ hasText: 'anna' })), true);
@@ -191,22 +195,24 @@ test('a glossary term shows its definition on hover, focus and tap', async (t) =
 });
 
 test('a lesson labels its replicas and ends with a summary, references and the next lesson', ONLY_WHOLE, async (t) => {
-  const { page, errors } = await open(t, { path: '#/lesson/acks' });
-  await page.locator('.objective').waitFor();
-  const tips = topic(page, 'tips');
-  await tips.getByText('ISR: 1, 2, 3').waitFor();
-  await retry(async () => assert.match(await tips.innerText(), /Leader\s+2\s+Follower\s+3\s+Follower\s+High watermark: 0.*Log end offset: 0/s));
+  const { page, errors } = await open(t, { path: '#/lesson/record-too-large' });
+  const reports = topic(page, 'reports');
+  await reports.getByText('ISR: 1, 2, 3').waitFor();
+  await retry(async () => assert.match(await reports.innerText(), /Leader\s+2\s+Follower\s+3\s+Follower\s+High watermark: 0.*Log end offset: 0/s));
+  await viewMenu(page, 'Legend');
   await retry(async () => assert.equal(await legend(page), 'In-sync replicas (ISR), High watermark, Log end offset'));
+  await viewMenu(page, 'Legend');
   await learn(page);
-  await page.locator('.lesson-about.is-complete').waitFor();
+  await page.getByRole('heading', { name: 'Lesson complete' }).waitFor();
+  await openReference(page);
   await retry(async () => assert.equal(await page.locator('.step').count(), 0));
   await retry(async () => assert.ok(await page.locator('.summary li').count() >= 3));
   assert.match(await page.locator('.doc-links a').first().getAttribute('href'), /^https:\/\/kafka\.apache\.org\//);
-  await retry(async () => assert.equal(await isInView(page.locator('.onward a')), true));
+  await retry(async () => assert.equal(await isInView(dockButton(page, 'Next lesson')), true));
   await shot(page, 'screen-summary');
   assert.deepEqual(await violations(page), []);
-  await page.locator('.used').getByRole('button', { name: 'min.insync.replicas' }).click();
-  await retry(async () => assert.equal(await page.locator('.search-dialog input').inputValue(), 'min.insync.replicas'));
+  await page.locator('.used').getByRole('button', { name: 'max.request.size' }).click();
+  await retry(async () => assert.equal(await page.locator('.search-dialog input').inputValue(), 'max.request.size'));
   await page.keyboard.press('Escape');
   await page.locator('.used').getByRole('link', { name: 'kafka-console-producer.sh' }).click();
   await page.getByRole('dialog', { name: /^kafka-console-producer/ }).getByRole('heading', { name: 'Examples' }).waitFor();
@@ -221,6 +227,7 @@ test('the sandbox draws a lost record, positions and committed offsets', async (
   await sees(page, 1, /^ready$/);
   await type(page, 2, `kafka-console-consumer.sh ${SERVER} --topic tips --group billing --from-beginning`);
   await page.locator('.place .is-bookmark').waitFor();
+  await viewMenu(page, 'Legend');
   await retry(async () => assert.match(await legend(page), /^Leader, Follower, .*Log end offset, Position, Committed offset$/));
   await type(page, 1, `fault link 1 2 cut; fault link 1 3 cut; ${produce('two')}; fault kill 1`);
   await retry(async () => assert.match(await page.locator('.stage [data-copy="1"] .record.is-lost').innerText(), /^two\s+lost$/));
@@ -232,9 +239,10 @@ test('the sandbox draws a lost record, positions and committed offsets', async (
 test('with 9 brokers and 100 partitions, under-replicated partitions are marked and groups are named', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox', viewport: LAPTOP });
   await hasBrokers(page);
+  await stepMenu(page, 'New cluster');
   await page.locator('.make').getByLabel('Brokers').fill('9');
   await page.locator('.make [type=submit]').click();
-  await node(page, 'broker 9').waitFor();
+  await page.getByRole('button', { name: '9 brokers' }).waitFor();
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic clicks --partitions 100 --replication-factor 3`);
   await sees(page, 1, 'Created topic clicks.');
   await type(page, 2, `kafka-console-consumer.sh ${SERVER} --topic clicks --group billing`);

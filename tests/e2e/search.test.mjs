@@ -172,7 +172,7 @@ for (const path of ['', '#/sandbox', 'glossary.html', 'lesson/acks.html']) {
     await page.getByRole('option', { selected: true, name: /^Batching/ }).waitFor();
     await page.keyboard.press('Enter');
     await page.waitForURL(`${url}#/lesson/batching`);
-    await page.getByRole('heading', { name: /^Batching/ }).first().waitFor();
+    await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('button', { name: /^Batching/ }).waitFor();
   });
 }
 

@@ -1,6 +1,7 @@
 // The diagram's scene for TLS, SASL and ACLs.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { stepMenu, terminalMenu } from './controls.mjs';
 import { place, press, shows } from './scene.mjs';
 import { open, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, idle, output, topic, type } from './terminal.mjs';
@@ -23,6 +24,7 @@ const INTERNAL = '--bootstrap-server localhost:9292';
 test('the scene follows a client through TLS, SASL and the authorizer, and names the missing ACL', async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox', viewport: { width: 1280, height: 720 } });
   await hasBrokers(page);
+  await stepMenu(page, 'New cluster');
   await page.getByLabel('Broker settings').fill(BROKER_SETTINGS);
   await page.getByRole('button', { name: 'Create', exact: true }).click();
   await shows(page, place('mark:client'), /No client yet/);
@@ -60,14 +62,17 @@ test('the scene follows a client through TLS, SASL and the authorizer, and names
 test('a button in the other terminal works at the first click, although that widens the terminal', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/security-acls' });
   await shows(page, place('mark:client'), /No client yet/);
-  await type(page, 1, `kafka-topics.sh ${SERVER} --command-config shop.properties --describe --topic orders`);
+  const widened = page.locator('#terminal-0.is-current.has-table');
+  await terminalMenu(page, 'Show two terminals');
+  await type(page, 1, `kafka-topics.sh ${SERVER} --command-config shop.properties --describe --topic orders; `
+    + `kafka-metadata-quorum.sh ${SERVER} --command-config admin.properties describe --replication`);
   await idle(page, 1);
-  await page.locator('.has-wide-output').waitFor();
-  await type(page, 2, 'true');
-  await page.locator('.has-wide-output').waitFor({ state: 'detached' });
+  await widened.waitFor();
+  await page.getByRole('textbox', { name: 'Terminal 2 input' }).click();
+  await widened.waitFor({ state: 'detached' });
   await output(page, 1).getByRole('button', { name: 'Why?' }).click({ delay: 100 });
   await page.locator('.causes').getByText('Root cause').waitFor();
-  await page.locator('.has-wide-output').waitFor();
+  await widened.waitFor();
   // The step's prediction is open, so neither Why nor the scene gives away the ACL.
   assert.equal(await page.getByText(/This ACL is missing/).count(), 0);
   assert.deepEqual(errors, []);

@@ -1,6 +1,7 @@
 // What the stage says of programs and records by itself: who is refused, who did a job, what was booked how often. And what it keeps to itself while somebody looks for a fault.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { nodeFaults, openTimeline, viewMenu } from './controls.mjs';
 import { applied } from './engine.mjs';
 import { learn } from './learner.mjs';
 import { retry } from './retry.mjs';
@@ -13,7 +14,7 @@ const lessonOf = (page) => page.getByRole('region', { name: 'Lesson', exact: tru
 const place = (page, name) => page.locator(`.stage [data-place~="${name}"]`);
 
 /// Runs the next command of the open step.
-const run = (page) => lessonOf(page).locator('.step.is-open .command .command-run').first().click();
+const run = (page) => page.locator('#dock-button[data-purpose=run]').click();
 
 test('a writer that is refused says so itself, also when it has ended of it', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/fencing' });
@@ -46,18 +47,33 @@ test('each job says who has it or did it', ONLY_WHOLE, async (t) => {
 
 const SIZES = { wide: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
 
+test('a broker, what it has and what can go wrong with it are seen together in a challenge', async (t) => {
+  const viewport = SIZES.wide;
+  const { page, errors } = await open(t, { path: '#/lesson/challenge-producers', viewport });
+  await hasBrokers(page);
+  await node(page, 'broker 3').click();
+  const menu = page.getByRole('group', { name: 'Faults for broker 3' });
+  await retry(async () => {
+    const [panel, stage] = [await menu.boundingBox(), await page.locator('.stage').boundingBox()];
+    assert.ok(panel.y >= stage.y + stage.height - 1, `the menu begins at ${panel.y}, the stage ends at ${stage.y + stage.height}`);
+    assert.ok(panel.y + panel.height <= viewport.height + 1);
+  });
+  await shot(page, 'stage-faults');
+  await menu.getByRole('button', { name: /^Kill/ }).click();
+  await place(page, 'mark:down').first().waitFor();
+  assert.deepEqual(errors, []);
+});
+
 for (const [name, viewport] of looks(SIZES, 'phone')) {
-  test(`a broker, what it has and what can go wrong with it are seen together, ${name}`, async (t) => {
-    const { page, errors } = await open(t, { path: '#/lesson/isr', viewport });
+  test(`all faults of a broker are within the window in a lesson, ${name}`, async (t) => {
+    const { page, errors } = await open(t, { path: '#/lesson/unclean', viewport });
     await hasBrokers(page);
-    await node(page, 'broker 3').click();
-    const menu = page.getByRole('group', { name: 'Faults for broker 3' });
+    const menu = await nodeFaults(page, 'broker 3');
     await retry(async () => {
-      const [panel, stage] = [await menu.boundingBox(), await page.locator('.stage').boundingBox()];
-      assert.ok(panel.y >= stage.y + stage.height - 1, `the menu begins at ${panel.y}, the stage ends at ${stage.y + stage.height}`);
-      assert.ok(panel.y + panel.height <= viewport.height + 1);
+      const { x, y, width, height } = await menu.boundingBox();
+      assert.ok(x >= 0 && y >= 0 && x + width <= viewport.width + 1 && y + height <= viewport.height + 1, `${[x, y, width, height]}`);
     });
-    await shot(page, `stage-faults-${name}`);
+    await shot(page, `stage-lesson-faults-${name}`);
     await menu.getByRole('button', { name: /^Kill/ }).click();
     await place(page, 'mark:down').first().waitFor();
     assert.deepEqual(errors, []);
@@ -87,9 +103,10 @@ test('an on-call lesson shows its plot, but neither the fault nor a button that 
   await place(page, 'metric:UnderReplicatedPartitions').waitFor();
   await applied(page);
   assert.equal(await place(page, 'mark:down').count(), 0);
-  assert.equal(await page.getByRole('button', { name: /^(Heal all faults|Faults for|Show everything)/ }).count(), 0);
+  assert.equal(await page.getByRole('button', { name: /^(Heal all faults|Faults)/ }).count(), 0);
   await shot(page, 'stage-on-call');
-  await page.getByRole('button', { name: 'Events', exact: true }).click();
+  assert.doesNotMatch(await (await viewMenu(page)).innerText(), /Show everything|Table|Record totals/);
+  await (await openTimeline(page)).getByRole('button', { name: 'Events', exact: true }).click();
   await page.getByText('events are hidden until the incident is solved').waitFor();
   assert.deepEqual(errors, []);
 });

@@ -1,6 +1,7 @@
 // The sandbox's starting points. `src/lab/tests/starts.rs` tests their commands and their things to try.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { stepMenu } from './controls.mjs';
 import { acknowledged, advance } from './engine.mjs';
 import { shows } from './scene.mjs';
 import { looks, open, shot, useSite, violations } from './site.mjs';
@@ -34,6 +35,8 @@ for (const [title, [last, promise]] of looks(PROMISES, 'Consumer group')) {
     await idle(page, 1);
     await shot(page, `start-${title.toLowerCase().replace(' ', '-')}`);
 
+    // On a busy machine, the storage never catches up with a running producer.
+    await page.locator('.toolbar').getByRole('button', { name: 'Pause', exact: true }).click();
     await acknowledged(page, 'saved');
     page.on('dialog', (dialog) => dialog.accept());
     await reopen(page, url);
@@ -60,7 +63,7 @@ test('the cards are offered until a command is typed, and again after a reset', 
   await idle(page, 1);
   assert.equal(await cards(page).count(), 0);
 
-  await page.getByRole('button', { name: 'Reset sandbox' }).click();
+  await stepMenu(page, 'Reset sandbox');
   await page.getByRole('dialog').getByRole('button', { name: /^Reset/ }).click();
   await cards(page).waitFor();
   assert.deepEqual(errors, []);

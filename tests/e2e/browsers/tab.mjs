@@ -1,4 +1,5 @@
 // What a learner does in a tab from `drivers.mjs`. Elements are selected by role and class, never by their wording.
+import { applied } from '../engine.mjs';
 import { sees } from '../output.mjs';
 import { pollInterval } from '../retry.mjs';
 
@@ -44,11 +45,14 @@ export async function visit(tab, url) {
   await tab.goto(url);
 }
 
-/** Runs a command in the first terminal, and waits for the expected output. */
+/** Runs a command in the selected terminal, and waits for the expected output. */
 export async function run(tab, command, expected) {
-  await waitFor(tab, 'html[data-engine=running] #terminal-input-0');
-  await tab.enter('#terminal-input-0', command);
-  await sees(tab, 1, expected, { timeout: TIMEOUT_MS });
+  await waitFor(tab, 'html[data-engine=running] .terminal.is-current .terminal-input');
+  // A lesson may select another terminal when its lab opens.
+  await applied(tab);
+  const index = await tab.evaluate(() => Number(document.querySelector('.terminal.is-current').id.replace('terminal-', '')));
+  await tab.enter(`#terminal-input-${index}`, command);
+  await sees(tab, index + 1, expected, { timeout: TIMEOUT_MS });
 }
 
 /** Waits until this site's service worker has cached the whole site and controls the page. */
@@ -67,16 +71,18 @@ async function clickHits(tab, selector) {
   return tab.evaluate(() => globalThis.isHit);
 }
 
-/** The buttons that move a lesson forward, in order of preference. */
-const NEXT_ACTIONS = ['.answer', '.command-run', '.step-next'].map((button) => `.step.is-open ${button}`);
-
 /** Plays the open lesson to its end by its buttons. Each button is pressed once, and the next only after the lesson has advanced. */
 export async function finishLesson(tab) {
-  const look = () => tab.evaluate((actions) => {
-    const action = actions.find((selector) => document.querySelector(selector));
-    const done = ['.step.is-done', '.deed-done'].map((selector) => document.querySelectorAll(selector).length);
-    return { action, position: `${done} ${action}`, isFinished: document.querySelector('.step-end .onward') !== null };
-  }, NEXT_ACTIONS);
+  const look = () => tab.evaluate(() => {
+    const [screen, dock, button] = ['main.screen', '.dock', '#dock-button'].map((selector) => document.querySelector(selector));
+    const { purpose } = button.dataset;
+    const isReady = purpose !== 'skip' && button.getAttribute('aria-disabled') !== 'true';
+    return {
+      action: isReady && (purpose === 'choose' ? '#answers input' : '#dock-button'),
+      position: `step ${screen.dataset.step}, task ${dock.dataset.done}, ${purpose}`,
+      isFinished: document.querySelector('.step-end .complete') !== null,
+    };
+  });
   for (let last = { position: 'the start' }; !last.isFinished;) {
     last = await eventually(`the lesson advances from ${last.position}`, async () => {
       const now = await look();
