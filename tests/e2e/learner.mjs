@@ -21,8 +21,10 @@ const READING = 5_000;
 
 const DOCK = '#dock-button';
 const SOLUTION = '.dock-assists button:text-matches("solution", "i")';
+/// Run and Skip turn into Next when a result arrives, which must not be pressed in their place.
+const UNFINISHED = `${DOCK}:not([data-purpose="next"])`;
 /// What is pressed for each offer, if not the dock's button.
-const BUTTONS = { answer: '#answers input', show: SOLUTION };
+const BUTTONS = { answer: '#answers input', show: SOLUTION, run: UNFINISHED, skip: UNFINISHED };
 
 /// What somebody sees who looks at the page. Runs there.
 function seen() {
