@@ -91,8 +91,8 @@ impl State {
 
     /// The scene of the challenge, of the open step or of the sandbox's starting point.
     pub fn scene(&self) -> Option<&Scene> {
-        // The lesson's scenes may not include the topics of an outdated lab.
-        if self.is_outdated {
+        // The lesson's scenes may not include the topics of an outdated lab or of a shared run.
+        if self.is_outdated || self.scene_hides_shared_run() {
             return None;
         }
         self.brief().map(|brief| &brief.scene).or_else(|| self.steps.scene(self.step())).or_else(|| self.start_scene())

@@ -14,6 +14,7 @@ use crate::{
     shared::Shared,
     text::timeline::{BEGINS, sentence, shared_mark},
 };
+use ottla_prose::Show;
 
 /// A link being created.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -124,6 +125,20 @@ impl State {
     /// Whether a shared run is shown. It hides no events from its recipient.
     pub fn is_theirs(&self) -> bool {
         self.trail.theirs.is_some()
+    }
+
+    /// Whether a shared run is shown beside its whole lesson. A link does not record the sender's step, so none is staged.
+    pub(super) fn reads_shared_run(&self) -> bool {
+        self.is_theirs() && self.all_steps
+    }
+
+    /// Whether the step's scene would leave out records of a shared run.
+    pub(super) fn scene_hides_shared_run(&self) -> bool {
+        let Some(scene) = self.steps.scene(self.step()).filter(|_| self.reads_shared_run()) else { return false };
+        let has_figure = self.staging.steps.get(self.step()).is_some_and(|step| step.figure.is_some());
+        let lists_topics = matches!(scene.show, Show::Lanes | Show::Copies) && !scene.topics.is_empty();
+        let mut topics = self.picture.topics.iter().filter(|topic| !topic.internal);
+        has_figure || (lists_topics && topics.any(|topic| !scene.topics.contains(&topic.name)))
     }
 
     /// Dismisses the sender's message when the recipient continues.

@@ -20,7 +20,7 @@ pub struct Quote {
 impl State {
     /// What the open step draws. A finished lesson keeps the drawing of its last step.
     pub fn drawing(&self) -> StepStaging {
-        if self.is_outdated {
+        if self.is_outdated || self.reads_shared_run() {
             return StepStaging::default();
         }
         let last = self.staging.steps.last().cloned().map(|mut last| {
