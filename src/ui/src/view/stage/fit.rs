@@ -43,10 +43,15 @@ pub fn use_fit(stage: &NodeRef, step: (Option<Scene>, StepStaging), scales: bool
     let (percent, stage) = (scale.get(), stage.clone());
     use_effect(move || {
         let Some(stage) = stage.cast::<HtmlElement>().filter(|_| scales) else { return };
-        drop(stage.style().set_property("--zoom", &format!("{percent}%")));
+        let zoom = format!("{percent}%");
+        let is_new = stage.style().get_property_value("--zoom").is_ok_and(|before| before != zoom);
+        drop(stage.style().set_property("--zoom", &zoom));
         let (room, needed) = (f64::from(stage.client_height()), f64::from(stage.scroll_height()));
         if needed > room + 1.0 && percent > MIN_PERCENT && !dom::all(&stage, ".parts").is_empty() {
             scale.set(((f64::from(percent) * room / needed) as u32).clamp(MIN_PERCENT, percent - 1));
+            redraw.force_update();
+        } else if is_new {
+            // The arrows were measured at the previous scale.
             redraw.force_update();
         }
     });
