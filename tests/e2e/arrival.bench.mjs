@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import { FIRST_ANSWER, FIRST_LINE } from './first.mjs';
 import { BROWSER, DIST, launch } from './site.mjs';
 import { serve } from './server.mjs';
+import { enter } from './terminal.mjs';
 
 const RUNS = Number(process.env.RUNS ?? 3);
 const SLOW_4G = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 200_000 };
@@ -48,11 +49,7 @@ async function visit(network) {
   const answer = await now();
   const sent = new Map([...site.sent].filter(([file]) => !file.startsWith('engine_lazy-'))); // the first lesson does not wait for the lazy chunk
   const tool = (name) => `kafka-console-${name}.sh --bootstrap-server localhost:9092 --topic greetings`;
-  const second = page.getByLabel('Terminal 2 input');
-  for (const [input, line] of [[page.locator(INPUT), tool('producer')], [page.locator(INPUT), 'hello'], [second, `${tool('consumer')} --from-beginning`]]) {
-    await input.fill(line);
-    await input.press('Enter');
-  }
+  for (const [number, line] of [[1, tool('producer')], [1, 'hello'], [2, `${tool('consumer')} --from-beginning`]]) await enter(page, number, line);
   await page.waitForFunction(() => document.querySelector('[aria-label="Terminal 2 output"]').textContent.includes('hello'));
   const record = await now();
   const text = await firstPaint_s(page);

@@ -2,6 +2,7 @@
 // none: they are the machine's as much as ours. Then the same for a terminal through which 100,000 lines went. `cargo xtask bench-page --load`
 // runs it.
 import { test } from 'node:test';
+import { selectTerminal } from './controls.mjs';
 import { open, shot, useSite } from './site.mjs';
 import { sees, type } from './terminal.mjs';
 
@@ -55,6 +56,7 @@ test('ten records a second, each on its way in the picture', async (t) => {
   await sees(page, 1, 'Created topic seen.');
   await type(page, 1, `kafka-console-consumer.sh --bootstrap-server ${SERVERS} --topic seen`);
   await type(page, 2, `i=0; while sleep 0.1; do i=$((i + 1)); echo "$((i % 5)):$i"; done | kafka-console-producer.sh --bootstrap-server ${SERVERS} --topic seen --reader-property parse.key=true --reader-property key.separator=:`);
+  await selectTerminal(page, 1);
   await page.getByRole('log', { name: 'Terminal 1 output' }).getByText('20', { exact: true }).waitFor({ timeout: 120_000 });
   const frames = page.evaluate(measured, SECONDS);
   let most = 0;

@@ -44,7 +44,7 @@ export const terminalMenu = dropdown((page) => page.getByRole('button', exactly(
 export async function nodeInFaultsMenu(page, name) {
   const list = await faultsMenu(page);
   if (!name.startsWith('broker') && await list.locator('details[open]').count() === 0) await list.locator('summary').click();
-  const more = list.getByRole('button', exactly(`Faults for ${name}`));
+  const more = list.getByRole('button', { name: new RegExp(`faults for ${name}$`, 'i') });
   await more.waitFor();
   return more;
 }

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { after, before, test } from 'node:test';
+import { mainMenu } from './controls.mjs';
 import { retry } from './retry.mjs';
 import { serve } from './server.mjs';
 import { DIST, ONLY_RELEASE, WIDE, launch, settles, shot } from './site.mjs';
@@ -74,7 +75,7 @@ test('a run stands in a blog, at its moment', async (t) => {
   const { page, frame, errors } = await read(t);
   await type(frame, 1, `echo look; ${CREATE}`);
   await topic(frame, 'greetings').waitFor();
-  await frame.getByRole('button', { name: 'Share' }).click();
+  await mainMenu(frame, 'Share');
   const link = await frame.locator('.share-link', { hasText: '#/run/' }).innerText();
   const lab = page.locator('ottla-lab');
   for (const run of [link, link.slice(link.indexOf('#/run/') + 6)]) {
@@ -89,7 +90,7 @@ test('a run stands in a blog, at its moment', async (t) => {
 
 test('a lab that is removed while it waits for the lazy chunk logs no error', ONLY_RELEASE, async (t) => {
   const { page, frame, errors } = await read(t);
-  await frame.getByRole('button', { name: 'Share' }).click();
+  await mainMenu(frame, 'Share');
   const link = await frame.locator('.share-link', { hasText: '#/run/' }).innerText();
   await page.context().route('**/engine_lazy-*', () => {});
   const lab = page.locator('ottla-lab');
@@ -117,7 +118,7 @@ test('its steps are not those of the page around it', async (t) => {
   assert.equal(await page.evaluate(() => history.length), steps);
   // Another lesson by the attribute: a frame in place of the other.
   await page.locator('ottla-lab').evaluate((lab) => lab.setAttribute('lesson', 'acks'));
-  await topic(frame, 'payments').waitFor();
+  await topic(frame, 'tips').waitFor();
   assert.equal(await page.evaluate(() => history.length), steps);
   assert.deepEqual(errors, []);
 });

@@ -4,9 +4,10 @@ import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
+import { hasNode, mainMenu, newClusterForm, terminalMenu } from './controls.mjs';
 import { NARROW, open, shot, useSite, violations } from './site.mjs';
 import { saved } from './stored.mjs';
-import { SERVER, hasBrokers, idle, node, reopen, sees, type } from './terminal.mjs';
+import { SERVER, hasBrokers, idle, reopen, sees, type } from './terminal.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -19,7 +20,7 @@ const dialog = (page) => page.getByRole('dialog', { name: 'Files' });
 
 /** @param {Page} page */
 async function openFiles(page) {
-  await page.getByRole('button', { name: 'Upload and download files' }).press('Enter');
+  await (await terminalMenu(page)).getByRole('button', { name: 'Upload and download files' }).press('Enter');
   await dialog(page).getByRole('heading', { name: /^Directory/ }).waitFor();
 }
 
@@ -67,7 +68,7 @@ test('files keep their bytes, are replaced only on request, and survive a reload
   await reports(page, '/utf16.txt already exists');
   assert.deepEqual(await violations(page), []);
   await shot(page, 'files-wide');
-  await page.keyboard.press('Enter'); // Skip has the focus
+  await dialog(page).locator('button:focus', { hasText: 'Skip' }).press('Enter');
   await reports(page, '/records.txt already exists');
   await dialog(page).getByRole('button', { name: 'Replace' }).click();
   await reports(page, 'Uploaded /records.txt (7 B)');
@@ -88,7 +89,7 @@ test('files keep their bytes, are replaced only on request, and survive a reload
   await upload(page, { a: 'a' });
   await reports(page, 'read-only');
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await mainMenu(page, 'Share');
   await page.getByText('too long for a link').waitFor();
   assert.deepEqual(errors, []);
 });
@@ -125,7 +126,7 @@ test('a dropped file goes to the working directory and can be undone; a folder i
 
 test('a phone uploads a file', async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox', viewport: NARROW, hasTouch: true, isMobile: true });
-  await page.getByRole('button', { name: 'Browse files' }).tap();
+  for (const name of ['Terminal actions', 'Upload and download files']) await page.getByRole('button', { name }).tap();
   await upload(page, { [`${'long-name-'.repeat(8)}.json`]: '{}' });
   await dialog(page).getByRole('button', { name: /^Download long-name/ }).waitFor();
   assert.equal(await dialog(page).evaluate((element) => element.scrollWidth > element.clientWidth), false);
@@ -136,24 +137,30 @@ test('a phone uploads a file', async (t) => {
 test('a new cluster gets settings and racks; a refusal keeps the form and the lab', async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
   await type(page, 1, 'name=old');
-  const form = page.locator('.make');
+  const form = await newClusterForm(page);
   const create = form.getByRole('button', { name: 'Create', exact: true });
   const settings = form.getByLabel('Broker settings');
-  await form.getByLabel('Brokers', { exact: true }).fill('4');
-  await form.getByLabel('Racks').fill('east, west');
+  const fill = async (text) => {
+    await form.getByLabel('Brokers', { exact: true }).fill('4');
+    await form.getByLabel('Racks').fill('east, west');
+    await settings.fill(text);
+  };
   const wrong = 'num.partitions=five\nretention.ms=1000\n<b>x</b>=1';
-  await settings.fill(wrong);
+  await fill(wrong);
   await create.click();
   for (const cause of ['Invalid value five', 'log.retention.ms', '"<b>x</b>" is not']) await form.getByRole('alert').getByText(cause).waitFor();
   assert.deepEqual([await settings.inputValue(), await form.getByLabel('Brokers', { exact: true }).inputValue()], [wrong, '4']);
   assert.deepEqual(await violations(page), []);
   await shot(page, 'new-cluster');
+  await page.keyboard.press('Escape');
+  await form.waitFor({ state: 'detached' });
   await type(page, 1, 'echo "$name-lab"');
   await sees(page, 1, 'old-lab');
 
-  await settings.fill('# pasted\nnum.partitions = 5 \n');
+  await newClusterForm(page);
+  await fill('# pasted\nnum.partitions = 5 \n');
   await create.click();
-  await node(page, 'broker 4').first().waitFor();
+  await hasNode(page, 'broker 4');
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic t; kafka-topics.sh ${SERVER} --describe --topic t`);
   await sees(page, 1, /PartitionCount: 5/);
   await type(page, 2, `kafka-broker-api-versions.sh ${SERVER} | grep rack`);

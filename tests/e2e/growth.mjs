@@ -1,5 +1,6 @@
 // What the benchmarks of Kafka Streams and Kafka Connect share: they time an input, and then ten times as much.
 import assert from 'node:assert/strict';
+import { openTimeline } from './controls.mjs';
 
 const MAX_SECONDS = 5;
 /** The limit for ten times the input, as a multiple of the first time. */
@@ -10,7 +11,10 @@ export const TIMEOUT_MS = 600_000;
  * Selects ten times real time. At the highest speed, the engine simulates idle minutes before the page is drawn again.
  * @param {import('playwright-core').Page} page
  */
-export const runFast = (page) => page.getByLabel('Speed', { exact: true }).selectOption('10000');
+export async function runFast(page) {
+  await openTimeline(page);
+  await page.getByLabel('Speed', { exact: true }).selectOption('10000');
+}
 
 /**
  * Prints both times. Only a release build has to meet the targets.

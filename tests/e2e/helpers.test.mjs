@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { ESLint } from 'eslint';
+import { dockButton, terminalTab } from './controls.mjs';
 import { advance, applied } from './engine.mjs';
 import { retry } from './retry.mjs';
 import { open, useSite } from './site.mjs';
@@ -14,11 +15,11 @@ useSite();
 const ONCE = { timeout: 0 };
 const doesNotSee = (page, text) => assert.rejects(sees(page, 1, text, ONCE), /has no new output/);
 const state = (page) => page.locator('#terminal-0').getAttribute('data-state');
-const nowMs = async (page) => Math.round(1000 * (await page.locator('.timeline-now').getAttribute('datetime')).slice(2, -1));
+const nowMs = async (page) => Number(await page.locator('.screen').getAttribute('data-now-ms'));
 
-/** A sandbox in which time passes only through `advance`. */
-async function openPaused(t) {
-  const { page } = await open(t, { path: '#/sandbox' });
+/** A lab in which time passes only through `advance`. */
+async function openPaused(t, path = '#/sandbox') {
+  const { page } = await open(t, { path });
   await hasBrokers(page);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await advance(page, 100);
@@ -46,11 +47,19 @@ test('sees matches neither typed text, nor an earlier command\'s output, nor the
 });
 
 test('sees ignores the output before a command that is still queued', async (t) => {
-  const page = await openPaused(t);
+  const page = await openPaused(t, '#/lesson/first-records');
   await type(page, 1, 'echo Created; sleep 600');
   await advance(page, 500);
-  await page.getByRole('button', { name: /^Run in terminal 1: kafka-topics/ }).first().click();
+  await dockButton(page, /^Run in terminal 1: kafka-topics/).click();
   await doesNotSee(page, 'Created');
+});
+
+test('type opens a terminal that has no tab, and sees selects one that is hidden', async (t) => {
+  const page = await openPaused(t);
+  for (const terminal of [3, 1]) await type(page, terminal, `echo in $((${terminal}))`);
+  await advance(page, 500);
+  await sees(page, 3, /^in 3$/);
+  assert.equal(await terminalTab(page, 3).getAttribute('aria-pressed'), 'true');
 });
 
 test('type returns after the echo, even if the engine starts later, and idle after the exit', async (t) => {

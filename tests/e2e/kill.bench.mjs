@@ -3,9 +3,10 @@
 import assert from 'node:assert/strict';
 import { chromium } from 'playwright-core';
 import { fileURLToPath } from 'node:url';
+import { viewMenu } from './controls.mjs';
 import { serve } from './server.mjs';
 import { storedValue } from './stored.mjs';
-import { output, type } from './terminal.mjs';
+import { hasBrokers, output, type } from './terminal.mjs';
 
 const KILLS = Number(process.env.KILLS ?? 300);
 /// A machine brings its page cache to the disk after a second; the storage gets it a moment later.
@@ -26,18 +27,15 @@ async function visit() {
   const page = await context.newPage();
   page.setDefaultTimeout(90_000);
   await page.goto(`${site.url}#/sandbox`);
-  // The exact sum stands beside everything else that is known.
-  const everything = page.getByRole('button', { name: 'Show everything' });
-  if (await everything.getAttribute('aria-pressed') !== 'true') await everything.click();
-  await page.getByRole('article', { name: 'broker 3', exact: true }).waitFor();
+  await hasBrokers(page);
   return page;
 }
 
-/// Virtual milliseconds and acknowledged records, as the page shows them.
+/// Virtual milliseconds and acknowledged records, as the page shows them while the view menu is open.
 const shown = (page) => page.evaluate(() => {
-  const acknowledged = /([\d,]+) acknowledged/.exec(document.querySelector('.pane-cluster .pane-head').textContent);
+  const acknowledged = /([\d,]+) acknowledged/.exec(document.querySelector('[aria-label="Record totals"]').textContent);
   return {
-    ms: Number(document.querySelector('.timeline-now').dateTime.slice(2, -1)) * 1000,
+    ms: Number(document.querySelector('.screen').dataset.nowMs),
     records: Number(acknowledged?.[1].replaceAll(',', '') ?? 0),
   };
 });
@@ -68,6 +66,7 @@ let before = 0;
 let checked = 0;
 for (let kill = 1; kill <= KILLS; kill += 1) {
   await type(page, 1, `kafka-producer-perf-test.sh ${SERVERS} --topic load --num-records 1000000 --record-size 200 --throughput 2000`);
+  await viewMenu(page);
   const samples = [];
   const end = Date.now() + 1500 + random(2500);
   while (Date.now() < end) {

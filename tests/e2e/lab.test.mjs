@@ -1,9 +1,10 @@
 // The main job, as a person does it: create, produce, consume, kill the leader, see it move, reload, read everything again.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { faultsMenu, hasNode, newClusterForm } from './controls.mjs';
 import { ONLY_WHOLE, open, settles, shot, useSite } from './site.mjs';
 import { savedToDisks, storedValue } from './stored.mjs';
-import { hasBrokers, node, reopen, sees, topic, type } from './terminal.mjs';
+import { hasBrokers, reopen, sees, topic, type } from './terminal.mjs';
 
 useSite();
 
@@ -21,11 +22,9 @@ test('a topic, three records, a dead leader, a reload: nothing is lost', async (
   for (const line of ['first', 'second', 'third']) await sees(page, 2, line);
   await shot(page, 'lab-running');
 
-  // Kill the leader where it stands.
   const led = (broker) => topic(page, 'orders').locator('.lane-name .is-leader', { hasText: String(broker) }).waitFor();
   await led(2);
-  await node(page, 'broker 2').click();
-  await page.getByRole('button', { name: 'Kill (kill -9)' }).click();
+  await faultsMenu(page, 'Kill broker 2');
   // The picture shows the next replica as the leader.
   await led(3);
   await shot(page, 'lab-leader-moved');
@@ -52,18 +51,22 @@ test('a topic, three records, a dead leader, a reload: nothing is lost', async (
 test('the sandbox is made with other numbers of brokers and controllers, and stays so', ONLY_WHOLE, async (t) => {
   const { page, errors, url } = await open(t, { path: '#/sandbox' });
   await hasBrokers(page);
-  const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
-  await lesson.getByLabel('Brokers', { exact: true }).fill('5');
-  await lesson.getByLabel('Controllers', { exact: true }).fill('1');
-  await lesson.getByRole('button', { name: 'Create', exact: true }).click();
-  await node(page, 'broker 5').waitFor();
-  const nodes = () => page.getByRole('region', { name: 'Cluster', exact: true }).getByRole('button', { name: /^Faults for/ }).allTextContents();
-  await settles(page, async () => (await nodes()).join(' '), '1 2 3 4 5 11');
+  const form = await newClusterForm(page);
+  await form.getByLabel('Brokers', { exact: true }).fill('5');
+  await form.getByLabel('Controllers', { exact: true }).fill('1');
+  await form.getByRole('button', { name: 'Create', exact: true }).click();
+  await hasNode(page, 'broker 5');
+  const hasAllNodes = async () => {
+    const names = (await faultsMenu(page)).locator('.fault-row > b');
+    await settles(page, () => names.allTextContents(), ['Broker 1', 'Broker 2', 'Broker 3', 'Broker 4', 'Broker 5', 'Controller 11']);
+    await page.keyboard.press('Escape');
+  };
+  await hasAllNodes();
   await type(page, 1, `kafka-topics.sh ${SERVERS} --create --topic wide --replication-factor 5`);
   await sees(page, 1, 'Created topic wide.');
   await savedToDisks(page);
   await reopen(page, url);
   await topic(page, 'wide').waitFor();
-  await settles(page, async () => (await nodes()).join(' '), '1 2 3 4 5 11');
+  await hasAllNodes();
   assert.deepEqual(errors, []);
 });

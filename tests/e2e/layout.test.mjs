@@ -1,9 +1,10 @@
 // What is drawn follows the layout and the moment that is shown, also while time is paused.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { mainMenu, terminalMenu } from './controls.mjs';
 import { retry } from './retry.mjs';
 import { open, settles, shot, useSite } from './site.mjs';
-import { SERVER, hasBrokers, output, sees, topic, type } from './terminal.mjs';
+import { SERVER, hasBrokers, inputOf, output, sees, topic, type } from './terminal.mjs';
 
 useSite();
 
@@ -15,7 +16,7 @@ const arrowsFit = (page) => page.locator('.stage').evaluateAll((stages) => stage
   return Boolean(producer) && starts.some(({ x, y }) => Math.hypot(layer.left + x - producer.left - producer.width / 2, layer.top + y - producer.bottom) < 3);
 }));
 
-test('arrows follow a side panel and a phone tab, and X-ray buttons survive a rewind', async (t) => {
+test('arrows follow a side panel and a hidden pane, and X-ray buttons survive a rewind', async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
   await hasBrokers(page);
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic tips --partitions 1 --replication-factor 3`);
@@ -31,8 +32,9 @@ test('arrows follow a side panel and a phone tab, and X-ray buttons survive a re
   await topic(page, 'tips').getByRole('button', { name: 'two euros' }).first().waitFor();
 
   // Undo shows the moment before the last line, and time is paused there.
-  await page.getByRole('textbox', { name: 'Terminal 2 input' }).press('Control+z');
-  await page.locator('.panes.is-past').waitFor();
+  await (await inputOf(page, 2)).press('Control+z');
+  await page.locator('.screen.is-past').waitFor();
+  await inputOf(page, 1);
   await settles(page, xrays, before);
   await settles(page, () => arrowsFit(page), true);
   const width = () => page.locator('.stage').evaluate((stage) => stage.clientWidth);
@@ -43,10 +45,10 @@ test('arrows follow a side panel and a phone tab, and X-ray buttons survive a re
   await shot(page, 'layout-panel');
   await page.keyboard.press('Escape');
 
-  await page.locator('.panes').evaluate((panes) => { panes.dataset.current = 'terminals'; });
+  await terminalMenu(page, 'Maximize the terminals');
   await page.setViewportSize({ width: 390, height: 844 });
   await page.locator('.stage').waitFor({ state: 'hidden' });
-  await page.locator('.panes').evaluate((panes) => { panes.dataset.current = 'cluster'; });
+  await page.getByRole('button', { name: 'Show all panes' }).click();
   await page.locator('.stage').waitFor();
   await settles(page, () => arrowsFit(page), true);
   assert.deepEqual(errors, []);
@@ -54,7 +56,7 @@ test('arrows follow a side panel and a phone tab, and X-ray buttons survive a re
 
 test('the buttons that open a file look like the other buttons', async (t) => {
   const { page } = await open(t, { path: '#/sandbox' });
-  await page.getByRole('button', { name: 'Settings' }).click();
+  await mainMenu(page, 'Settings');
   const pickers = page.getByRole('dialog').locator('label.button:has(input[type=file])');
   await settles(page, () => pickers.count(), 3);
   const shapes = (buttons) => buttons.evaluateAll((all) => [...new Set(all.map((button) => getComputedStyle(button).borderRadius))]);

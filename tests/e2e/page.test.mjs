@@ -54,7 +54,7 @@ test('the window does not wait for the engine: what is typed meanwhile is carrie
   const prepare = (page) => page.route('**/engine_bg-*.wasm*', async (route) => { asked += 1; await gate; await route.continue(); });
   const { page } = await open(t, { ready: false, prepare });
   await enter(page, 1, 'echo it is here');
-  await page.getByRole('region', { name: 'Lesson' }).getByText('A topic is a named').waitFor();
+  await page.getByRole('region', { name: 'Lesson' }).getByText('Records belong to topics').waitFor();
   arrive();
   await sees(page, 1, 'it is here');
   assert.equal(asked, 1, 'the engine comes once');

@@ -1,10 +1,11 @@
 // The page keeps to its own policy (the `meta` in index.html): whatever is opened, nothing inline and nothing from outside is wanted.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { faultsMenu, mainMenu, openTimeline, stepMenu, terminalMenu, viewMenu } from './controls.mjs';
 import { applied } from './engine.mjs';
 import { busy, fakeEngine } from './fake.mjs';
 import { open, useSite } from './site.mjs';
-import { SERVER, node, sees, type } from './terminal.mjs';
+import { SERVER, hasBrokers, sees, type } from './terminal.mjs';
 
 useSite();
 
@@ -19,7 +20,7 @@ const noted = (page) => page.addInitScript(() => {
 test('a walk through the page breaks no rule of its policy', async (t) => {
   const prepare = async (page) => { await noted(page); await fakeEngine(page, busy()); };
   const { page, errors } = await open(t, { prepare });
-  await node(page, 'broker 1').waitFor();
+  await hasBrokers(page);
   const policy = await page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute('content');
   assert.ok(!/unsafe-inline|'unsafe-eval'|http|\*/.test(policy), policy);
 
@@ -29,17 +30,25 @@ test('a walk through the page breaks no rule of its policy', async (t) => {
   await page.keyboard.press('Escape');
 
   // Each button once, and back out of what it opened.
-  const buttons = page.locator('button:visible');
   const pressed = new Set();
-  for (let at = 0; at < await buttons.count(); at += 1) {
-    const name = await buttons.nth(at).evaluate((button) => button.ariaLabel ?? button.innerText);
-    if (pressed.has(name) || /^Run in|^Download|^Save/.test(name)) continue;
-    pressed.add(name);
-    await buttons.nth(at).click({ timeout: 2_000 }).catch(() => {});
-    await applied(page);
+  const pressEach = async (buttons, reveal = async () => {}) => {
+    for (let at = 0; await reveal(), at < await buttons.count(); at += 1) {
+      const name = await buttons.nth(at).evaluate((button) => button.ariaLabel ?? button.innerText);
+      if (pressed.has(name) || /^Run in|^Download|^Save/.test(name)) continue;
+      pressed.add(name);
+      await buttons.nth(at).click({ timeout: 2_000 }).catch(() => {});
+      await applied(page);
+      await page.keyboard.press('Escape');
+    }
+  };
+  for (const menu of [mainMenu, faultsMenu, terminalMenu, stepMenu, viewMenu]) {
+    await pressEach(page.locator('.is-list button:enabled:visible'), () => menu(page));
     await page.keyboard.press('Escape');
   }
-  assert.ok(pressed.size > 20, [...pressed].join(', '));
+  await viewMenu(page, 'Diagram');
+  await openTimeline(page);
+  await pressEach(page.locator('button:enabled:visible'));
+  assert.ok(pressed.size > 40, [...pressed].join(', '));
   assert.deepEqual(await page.evaluate(() => window.refused), []);
   assert.deepEqual(errors, []);
 });

@@ -3,6 +3,7 @@
 // with `MINUTES=1500 RECORDS=1 LOOKS=10` it is a day, with a record a second.
 import { readFile, readdir } from 'node:fs/promises';
 import { test } from 'node:test';
+import { openTimeline } from './controls.mjs';
 import { advance } from './engine.mjs';
 import { built, open, useSite } from './site.mjs';
 import { saved, savedToDisks, storedValue } from './stored.mjs';
@@ -54,6 +55,7 @@ test('rewind', async (t) => {
   await sees(page, 1, 'Created topic t.');
   await type(page, 2, `kafka-console-consumer.sh ${SERVER} --topic t --group g`);
   await type(page, 1, `kafka-producer-perf-test.sh --topic t --num-records 1000000 --record-size 100 --throughput ${RECORDS} --command-property bootstrap.servers=localhost:9092`);
+  await openTimeline(page);
   await page.getByLabel('Speed').selectOption(SPEED);
   await page.waitForFunction((until) => globalThis.rewinds.now_us > until, MINUTES * 60e6, { timeout: 1_200_000 });
   await page.evaluate(() => globalThis.engine.postMessage('"pause"'));

@@ -1,10 +1,11 @@
 // A run in a learner's hands, with the real engine: a record is lost, its writer goes back and does it differently, sees both, and sends the link.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { faultSummary, mainMenu, openTimeline, viewMenu } from './controls.mjs';
 import { advance } from './engine.mjs';
 import { ONLY_WHOLE, WIDE, open, settles, shot, site, useSite, violations } from './site.mjs';
 import { savedToDisks } from './stored.mjs';
-import { hasBrokers, idle, node, sees, topic, type } from './terminal.mjs';
+import { hasBrokers, idle, sees, topic, type } from './terminal.mjs';
 
 useSite();
 
@@ -12,7 +13,7 @@ const SERVERS = '--bootstrap-server localhost:9092,localhost:9093';
 const write = (acks) => `kafka-console-producer.sh ${SERVERS} --topic tips --request-required-acks ${acks}`;
 const past = (page) => page.getByRole('region', { name: 'History', exact: true });
 const record = (page, value) => topic(page, 'tips').getByRole('button', { name: value }).first();
-const lost = (page, words) => page.getByRole('region', { name: 'Cluster', exact: true }).getByText(words).first().waitFor();
+const lost = (page, words) => faultSummary(page).getByText(words).waitFor();
 
 /// A tip that stands on broker 1 alone when that dies.
 async function loseOne(page) {
@@ -31,6 +32,7 @@ test('a record is lost, and kept in a second run, which is compared and shared',
   await type(page, 1, write(1));
   await loseOne(page);
   await lost(page, '1 lost');
+  await openTimeline(page);
   const slider = page.getByRole('slider', { name: 'Timeline position' });
 
   // By keyboard back to before the writer began, where it begins again with another promise.
@@ -43,7 +45,8 @@ test('a record is lost, and kept in a second run, which is compared and shared',
   await past(page).waitFor({ state: 'detached' });
   await loseOne(page);
   await sees(page, 1, /WARN/);
-  await lost(page, '0 lost');
+  await (await viewMenu(page)).getByText(/ 0 lost$/).waitFor();
+  await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: '2 runs' }).click();
   await shot(page, 'run-runs');
@@ -56,9 +59,9 @@ test('a record is lost, and kept in a second run, which is compared and shared',
   await page.getByRole('button', { name: 'Outcome', exact: true }).waitFor();
   await shot(page, 'run-difference');
   await page.getByRole('button', { name: 'Close comparison' }).click();
-  await node(page, 'broker 1').waitFor();
+  await hasBrokers(page);
 
-  await page.getByRole('button', { name: 'Share' }).click();
+  await mainMenu(page, 'Share');
   const link = page.getByRole('dialog').getByText('#/run/');
   await link.waitFor();
   const address = (await link.innerText()).match(/#\/run\/\S+/)[0];
@@ -86,6 +89,7 @@ test('a run that was left is there again after a reload, and opens', ONLY_WHOLE,
   await savedToDisks(page);
   await page.reload();
   await topic(page, 'second').waitFor();
+  await openTimeline(page);
   await page.getByRole('button', { name: '2 runs' }).click();
   await shot(page, 'run-reloaded');
   await page.getByRole('button', { name: /^Open run: .*topic/ }).click();
@@ -111,6 +115,7 @@ test('who leads next is said at a pause, and seen', async (t) => {
   await page.getByRole('button', { name: 'What will happen?' }).click();
   const question = page.getByRole('region', { name: 'What will happen?' });
   await question.getByText('Which broker will replace broker 1 as the leader of tips-0?').waitFor();
+  await openTimeline(page);
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('5000');
   await question.getByRole('button', { name: 'broker 2' }).click();
   await question.getByText('Correct.').waitFor();
@@ -134,6 +139,6 @@ test('one thing is changed, and the run is played once more', async (t) => {
   await page.getByText(/This run lost 1 acknowledged record; the what-if run lost 0/).waitFor();
   await shot(page, 'run-changed');
   await page.keyboard.press('Escape');
-  await node(page, 'broker 1').waitFor();
+  await hasBrokers(page);
   assert.deepEqual(errors, []);
 });

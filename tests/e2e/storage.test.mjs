@@ -2,11 +2,12 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { describe, test } from 'node:test';
+import { mainMenu } from './controls.mjs';
 import { applied } from './engine.mjs';
 import { retry } from './retry.mjs';
 import { DIST, built, open, settles, shot, useSite } from './site.mjs';
 import { restore, saved, savedToDisks } from './stored.mjs';
-import { SERVER, hasBrokers, reopen, sees, topic, type } from './terminal.mjs';
+import { SERVER, hasBrokers, inputOf, reopen, sees, topic, type } from './terminal.mjs';
 
 useSite();
 
@@ -25,7 +26,7 @@ const edit = (page, store, change) => page.evaluate(async ([name, body]) => {
 
 /// The settings' list of kept labs.
 async function keptLabs(page) {
-  await page.getByRole('button', { name: 'Settings' }).click();
+  await mainMenu(page, 'Settings');
   const list = page.getByRole('group', { name: 'Saved labs' });
   await list.getByRole('listitem').first().waitFor();
   return list;
@@ -42,9 +43,10 @@ test('a lab of format 1 opens whole, twice', async (t) => {
     assert.deepEqual(errors, [], `visit ${visit}`);
   }
   // Lines typed and goals reached are there, too.
-  await page.getByRole('textbox', { name: 'Terminal 2 input' }).press('ArrowUp');
-  await page.getByRole('textbox', { name: 'Terminal 2 input' }).press('ArrowUp');
-  await retry(async () => assert.match(await page.getByRole('textbox', { name: 'Terminal 2 input' }).inputValue(), /--group billing/));
+  const input = await inputOf(page, 2);
+  await input.press('ArrowUp');
+  await input.press('ArrowUp');
+  await retry(async () => assert.match(await input.inputValue(), /--group billing/));
 });
 
 test('a lab that can\'t be opened is set aside; as a file it opens again', async (t) => {
@@ -149,7 +151,7 @@ test('a lab is offered as a folder for a real cluster', async (t) => {
   await sees(page, 1, 'Created topic taken.');
   await type(page, 1, `echo 'along, $(too)' | kafka-console-producer.sh ${SERVER} --topic taken && echo written`);
   await sees(page, 1, /^written$/m);
-  await page.getByRole('button', { name: 'Settings' }).click();
+  await mainMenu(page, 'Settings');
   const button = page.getByRole('button', { name: 'Export to real Kafka' });
   const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
   assert.equal(file.suggestedFilename(), 'ottla-lab.zip');

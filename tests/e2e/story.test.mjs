@@ -2,6 +2,7 @@
 // second run, sees the record kept, and sends that to somebody.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { faultSummary } from './controls.mjs';
 import { applied } from './engine.mjs';
 import { ONLY_WHOLE, open, settles, shot, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, sees } from './terminal.mjs';
@@ -36,7 +37,7 @@ for (const [by, hand] of Object.entries(HANDS)) {
       await page.keyboard.press('Enter');
       await applied(page);
     };
-    const [cast, past] = [page.locator('.cast'), page.getByRole('region', { name: 'History', exact: true })];
+    const [summary, past] = [faultSummary(page), page.getByRole('region', { name: 'History', exact: true })];
     await hasBrokers(page);
     await type(1, `kafka-topics.sh ${SERVER} --create --topic tips --replica-assignment 1:2:3 --config min.insync.replicas=2`);
     await sees(page, 1, 'Created topic tips.');
@@ -45,9 +46,9 @@ for (const [by, hand] of Object.entries(HANDS)) {
     await type(1, writes(1));
     await sees(page, 1, /^told$/);
     await type(1, 'fault kill 1');
-    await cast.getByText('1 lost').waitFor();
+    await summary.getByText('1 lost').waitFor();
 
-    await press('Why?', cast);
+    await press('Why?', summary);
     const first = page.getByRole('complementary', { name: 'Why was the record at offset 0 of tips-0 lost?' }).getByRole('listitem').last();
     await first.getByText('Root cause').waitFor();
     await press(/./, first);
@@ -58,17 +59,22 @@ for (const [by, hand] of Object.entries(HANDS)) {
     await sees(page, 1, /^told$/);
     await type(1, 'kafka-console-consumer.sh --bootstrap-server localhost:9093 --topic tips --partition 0 --offset 0');
     await sees(page, 1, /^two euros$/);
+    await press('Timeline');
     await press('2 runs');
     await settles(page, async () => (await page.locator('.run-does small').allInnerTexts()).join(), '0 lost,1 lost');
     await shot(page, `story-kept-${by}`);
     assert.deepEqual(await violations(page), []);
 
+    await press('Menu');
+    // Tabbing backwards would leave the menu, which closes it.
+    await page.getByRole('button', { name: 'Share' }).waitFor();
+    if (by === 'keyboard') await page.keyboard.press('Tab');
     await press('Share');
     const link = await page.locator('.share-link').getByText('#/run/').innerText();
     const { page: other, errors: others } = await open(t, { path: link.slice(link.indexOf('#')) });
     await other.getByText('Shared run ·').waitFor();
     await sees(other, 1, /^two euros$/);
-    assert.equal(await other.locator('.cast').getByText('1 lost').count(), 0);
+    assert.equal(await faultSummary(other).getByText('1 lost').count(), 0);
     assert.deepEqual([...errors, ...others], []);
   });
 }

@@ -1,11 +1,12 @@
 // Time in a learner's hands: the line at the bottom, the past, second runs and links, by mouse and by keyboard.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { faultSummary, mainMenu, openTimeline } from './controls.mjs';
 import { applied } from './engine.mjs';
 import { busy, busyView, fakeEngine, line, opened, otherRuns } from './fake.mjs';
 import { retry } from './retry.mjs';
 import { WIDE, looks, open, settles, shot, useSite, violations } from './site.mjs';
-import { SERVER, hasBrokers, idle, inScrollback, sees, topic, type } from './terminal.mjs';
+import { SERVER, hasBrokers, idle, inScrollback, inputOf, sees, topic, type } from './terminal.mjs';
 
 useSite();
 
@@ -19,12 +20,15 @@ async function start(t, options = {}) {
   const messages = [opened, came, ...busy().slice(1), line(), otherRuns()];
   const found = await open(t, { prepare: async (page) => { sent = await fakeEngine(page, messages); }, ...options });
   const { page } = found;
-  await page.locator('.dot').first().waitFor();
+  await (await openTimeline(page)).locator('.dot').first().waitFor();
   return { ...found, sent, slider: page.getByRole('slider', { name: 'Timeline position' }), past: page.getByRole('region', { name: 'History', exact: true }) };
 }
 
 /// The moments to which the engine was asked to go, in seconds.
 const visits = (sent) => sent.filter((message) => message.visit).map((message) => message.visit.at_us / 1e6);
+
+/** The last message to the engine, apart from the checks that a "Why?" button sends whenever it is drawn. */
+const lastRequest = (sent) => sent.findLast((message) => !message.check_causes);
 
 /// Nothing makes the document larger than the window.
 const isInside = async (page) => assert.deepEqual(await page.evaluate(() => {
@@ -52,7 +56,7 @@ for (const [name, options] of looks(LOOKS, 'dark')) {
     await shot(page, `time-runs-${name}`);
     assert.deepEqual(await violations(page), []);
     await isInside(page);
-    await page.getByRole('button', { name: 'Timeline ▾' }).click();
+    await page.getByRole('button', { name: /^Collapse/ }).click();
     await past.getByRole('button', { name: 'Back to now' }).click();
     await past.waitFor({ state: 'detached' });
     assert.deepEqual(errors, []);
@@ -60,14 +64,14 @@ for (const [name, options] of looks(LOOKS, 'dark')) {
 
   test(`a run is a link, ${name}`, async (t) => {
     const { page, errors, sent } = await start(t, options);
-    await page.getByRole('button', { name: 'Share' }).click();
+    await mainMenu(page, 'Share');
     const dialog = page.getByRole('dialog');
     const says = dialog.getByLabel('Message for the recipient');
     await settles(page, () => says.inputValue(), '1 acknowledged record was lost from tips.');
     await says.fill('Look at this.');
     await dialog.getByLabel('Include the lesson').uncheck();
     await dialog.getByText('#/run/').waitFor();
-    await retry(() => assert.deepEqual(sent.at(-1), { share: { says: 'Look at this.', with_lesson: false } }));
+    await retry(() => assert.deepEqual(lastRequest(sent), { share: { says: 'Look at this.', with_lesson: false } }));
     await shot(page, `time-share-${name}`);
     assert.deepEqual(await violations(page), []);
     await page.keyboard.press('Escape');
@@ -80,7 +84,7 @@ for (const [name, options] of looks(LOOKS, 'dark')) {
     await isInside(page);
     await page.getByRole('button', { name: 'Replay from the start' }).click();
     await page.getByText('You are working in a shared run').waitFor();
-    await retry(() => assert.equal(sent.at(-1), 'play'));
+    await retry(() => assert.equal(lastRequest(sent), 'play'));
     assert.deepEqual(errors, []);
   });
 }
@@ -123,7 +127,7 @@ for (const [name, options] of looks(LOOKS, 'phone')) {
     await page.keyboard.press('Enter');
     const question = page.getByRole('region', { name: 'What will happen?' });
     await question.waitFor();
-    await retry(() => assert.equal(sent.at(-1), 'guess'));
+    await retry(() => assert.equal(lastRequest(sent), 'guess'));
     await says({ question: null });
     await question.getByText('Kill or pause a broker').waitFor();
     await shot(page, `time-nothing-${name}`);
@@ -142,7 +146,7 @@ for (const [name, options] of looks(LOOKS, 'phone')) {
     await answer.focus();
     await page.keyboard.press('Enter');
     await question.getByText('Your prediction: broker 3.').waitFor();
-    await retry(() => assert.equal(sent.at(-1), 'play'));
+    await retry(() => assert.equal(lastRequest(sent), 'play'));
     await says(later());
     await question.getByText('Not quite.').waitFor();
     await shot(page, `time-answer-${name}`);
@@ -158,7 +162,7 @@ test('the line is dragged, and a mark is gone to by a click', async (t) => {
   const y = box.y + box.height / 2;
   const mark = await page.locator('.dot', { has: page.locator('.is-down') }).boundingBox();
   await page.mouse.click(mark.x + 4, y);
-  await page.getByText('Broker 1 was killed').first().waitFor();
+  await retry(async () => assert.match(await slider.getAttribute('aria-valuetext'), /Broker 1 was killed$/));
   await settles(page, () => visits(sent).length, 1);
   assert.deepEqual(visits(sent), [60.1]);
   await page.mouse.move(mark.x + 9, y);
@@ -186,7 +190,7 @@ test('all of it by keyboard', async (t) => {
   await past.waitFor({ state: 'detached' });
 
   // At an idle prompt Ctrl-Z takes back what was done last: it stands there again.
-  const input = page.getByLabel('Terminal 2 input');
+  const input = await inputOf(page, 2);
   await input.press('Control+z');
   await past.getByText('Undone').waitFor();
   await settles(page, () => input.inputValue(), 'fault kill 1');
@@ -215,7 +219,7 @@ test('a broker is killed, which is taken back; both runs are kept, and one is se
   const { page, errors } = await open(t, { path: '#/sandbox' });
   const past = page.getByRole('region', { name: 'History', exact: true });
   const record = (page) => topic(page, 'tips').getByRole('button', { name: 'one euro' });
-  const isDown = (page, wanted) => settles(page, () => page.locator('.cast [data-place~="broker:1"][data-place~="mark:down"]').count(), wanted);
+  const isDown = (page, wanted) => settles(page, () => faultSummary(page).getByText('Broker 1 down').count(), wanted);
   await hasBrokers(page);
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic tips --partitions 1 --replication-factor 3`);
   await sees(page, 1, 'Created topic tips');
@@ -228,6 +232,7 @@ test('a broker is killed, which is taken back; both runs are kept, and one is se
   await idle(page, 2);
 
   // Before the record was typed there is none, and the program waits for it.
+  await openTimeline(page);
   await page.getByRole('button', { name: 'Previous event' }).click();
   await past.waitFor();
   await applied(page);
@@ -240,7 +245,7 @@ test('a broker is killed, which is taken back; both runs are kept, and one is se
   await record(page).waitFor();
   await isDown(page, 1);
 
-  const input = page.getByLabel('Terminal 2 input');
+  const input = await inputOf(page, 2);
   await input.press('Control+z');
   await settles(page, () => input.inputValue(), 'fault kill 1');
   await isDown(page, 0);
@@ -252,8 +257,10 @@ test('a broker is killed, which is taken back; both runs are kept, and one is se
   await isDown(page, 1);
   await page.getByRole('button', { name: 'Open run: fault pause 3' }).waitFor();
 
-  await page.getByRole('button', { name: 'Share' }).click();
+  await mainMenu(page, 'Share');
   const link = await page.locator('.share-link', { hasText: '#/run/' }).innerText();
+  // A running cluster would compete with the replay for the processor.
+  await page.close();
   const { page: other, errors: others } = await open(t, { path: link.slice(link.indexOf('#')) });
   await other.getByText('Shared run ·').waitFor();
   await isDown(other, 1);

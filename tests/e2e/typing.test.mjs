@@ -1,6 +1,7 @@
 // What is typed reaches what the person looks at: before there is a cluster, after a press of Run, while something else runs.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { dockButton, selectTerminal, stepMenu } from './controls.mjs';
 import { open, settles, shot, useSite, violations } from './site.mjs';
 import { inScrollback, sees } from './terminal.mjs';
 
@@ -8,12 +9,12 @@ useSite();
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
-/// A page whose engine comes only when `start` is called, so that there is time to type.
+/// The first lesson, whose engine comes only when `start` is called, so that there is time to type.
 async function early(t, options) {
   let start;
   const gate = new Promise((go) => { start = go; });
   const prepare = (page) => page.route('**/worker-*.js', async (route) => { await gate; await route.continue(); });
-  const { page, errors } = await open(t, { path: '#/sandbox', ready: false, prepare, ...options });
+  const { page, errors } = await open(t, { ready: false, prepare, ...options });
   const terminal = (number) => page.getByRole('group', { name: `Terminal ${number}`, exact: true });
   await page.locator('#terminals-pane').waitFor({ state: 'attached' });
   return {
@@ -26,9 +27,31 @@ async function early(t, options) {
   };
 }
 
+test('the dock keeps the focus after Run; letters go to the terminal, and Escape twice leads back', async (t) => {
+  const { page, errors, start, terminal, focused } = await early(t);
+  const press = async (name) => {
+    await dockButton(page, name).and(page.locator(':focus:not([aria-disabled])')).waitFor();
+    await page.keyboard.press('Enter');
+  };
+  await page.locator('#dock-button').focus();
+  await press(/^Run in terminal 1: kafka-topics/);
+  await terminal(1).getByText('queued', { exact: true }).waitFor();
+  start();
+  await press(/^Next: /);
+  await press(/^Run in terminal 1: kafka-console-producer/);
+  await page.keyboard.type('my own\n');
+  await focused('Terminal 1 input');
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Escape');
+  await press('Send in terminal 1: how are you');
+  await inScrollback(page, 1, 'how are you');
+  assert.deepEqual(errors, []);
+});
+
 test('by keyboard: a line waits for the cluster, a command for the terminal, and no letter is lost', async (t) => {
   const { page, errors, start, terminal, input, run, focused } = await early(t, { colorScheme: 'dark' });
-  // Nothing has the focus: letters are text all the same.
+  await stepMenu(page, 'Show all steps');
+  // No terminal has the focus: letters are text all the same.
   await page.keyboard.type('echo rent');
   await settles(page, () => input(1).inputValue(), 'echo rent');
   await page.keyboard.press('Enter');
@@ -38,7 +61,7 @@ test('by keyboard: a line waits for the cluster, a command for the terminal, and
   await shot(page, 'typing-early-dark');
   assert.deepEqual(await violations(page), []);
   start();
-  await sees(page, 1, 'Created topic orders.');
+  await sees(page, 1, 'Created topic greetings.');
   // The prompt may come before the line or after it: it was typed ahead.
   const text = await page.getByRole('log', { name: 'Terminal 1 output' }).innerText();
   assert.match(text, /echo rent\n(\$ )?rent\n\$ kafka-topics\.sh/);
@@ -58,8 +81,8 @@ test('by keyboard: a line waits for the cluster, a command for the terminal, and
   await page.keyboard.type('more\n');
   await shot(page, 'typing-busy-dark');
   assert.deepEqual(await violations(page), []);
-  await run('kafka-console-consumer.sh').press('Enter');
-  await sees(page, 2, 'more');
+  await run('kafka-console-consumer.sh .*--from-beginning').press('Enter');
+  await sees(page, 3, 'more');
 
   // While programs run, the browser asks before the page goes.
   const asked = page.waitForEvent('dialog');
@@ -67,52 +90,55 @@ test('by keyboard: a line waits for the cluster, a command for the terminal, and
   assert.equal((await asked).type(), 'beforeunload');
   await (await asked).dismiss();
 
+  await selectTerminal(page, 1);
   await input(1).press('Tab');
   await focused('Stop program (Ctrl-C)');
   await page.keyboard.press('Enter');
-  await sees(page, 1, "Topic 'orders' already exists.");
+  await sees(page, 1, "Topic 'greetings' already exists.");
   // Ctrl-C with a Cyrillic layout.
-  await input(2).dispatchEvent('keydown', { key: '\u0441', code: 'KeyC', ctrlKey: true });
-  await sees(page, 2, 'Processed a total of 2 messages');
+  await selectTerminal(page, 3);
+  await input(3).dispatchEvent('keydown', { key: '\u0441', code: 'KeyC', ctrlKey: true });
+  await sees(page, 3, 'Processed a total of 2 messages');
 
-  await input(2).fill('one two');
-  await input(2).dispatchEvent('keydown', { key: 'w', code: 'KeyW', ctrlKey: true });
-  await settles(page, () => input(2).inputValue(), 'one ');
+  await input(3).fill('one two');
+  await input(3).dispatchEvent('keydown', { key: 'w', code: 'KeyW', ctrlKey: true });
+  await settles(page, () => input(3).inputValue(), 'one ');
   await run('kafka-topics.sh').focus();
   // After Escape letters are the page's.
   await page.keyboard.press('Escape');
   await page.getByText('Shortcuts:').waitFor();
   await shot(page, 'typing-keys-dark');
   await page.keyboard.press('3');
-  await focused('Terminal 2 input');
+  await focused('Terminal 3 input');
   await settles(page, () => page.getByText('Shortcuts:').count(), 0);
   assert.deepEqual(errors, []);
 });
 
 test('by touch: what waits is seen, and a busy terminal has a neighbour', async (t) => {
   const { page, errors, start, terminal, input, run } = await early(t, PHONE);
-  const lesson = page.getByRole('button', { name: 'Lesson', exact: true });
+  await stepMenu(page, 'Show all steps');
   const inside = () => terminal(1).evaluate((element) => element.contains(document.activeElement));
   await run('kafka-topics.sh').tap();
   await terminal(1).getByText('queued', { exact: true }).waitFor();
   await settles(page, inside, true);
   await shot(page, 'typing-early-phone');
   start();
-  await sees(page, 1, 'Created topic orders.');
-  await lesson.tap();
+  await sees(page, 1, 'Created topic greetings.');
   await run('kafka-console-producer.sh').tap();
+  // A tap maximizes the terminal, which then has room for its keys.
+  await terminal(1).locator('.terminal-screen').tap({ position: { x: 4, y: 4 } });
   await input(1).fill('hello');
   // The button moves while the command is being typed, and a tap could miss it.
   await terminal(1).locator('.terminal-prompt', { hasText: '>' }).waitFor();
   await page.getByRole('button', { name: /^Enter/ }).tap();
   await inScrollback(page, 1, 'hello');
-  await lesson.tap();
+  await page.getByRole('button', { name: 'Show all panes' }).tap();
   await run('kafka-topics.sh').tap();
   const elsewhere = terminal(1).getByRole('button', { name: 'Run in terminal 2' });
   await elsewhere.waitFor();
   await shot(page, 'typing-busy-phone');
   assert.deepEqual(await violations(page), []);
   await elsewhere.tap();
-  await sees(page, 2, "Topic 'orders' already exists.");
+  await sees(page, 2, "Topic 'greetings' already exists.");
   assert.deepEqual(errors, []);
 });

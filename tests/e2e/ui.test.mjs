@@ -1,13 +1,17 @@
 // The components on states that a fake engine gives them: what is seen, what the engine is told, by mouse and by keyboard.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { dockButton, faultSummary, faultsMenu, mainMenu, newClusterForm, nodeFaults, nodeInFaultsMenu, openTimeline, predict, stepMenu, terminalMenu, viewMenu } from './controls.mjs';
 import { applied } from './engine.mjs';
-import { busy, busyView, crowdedView, fakeEngine, opened } from './fake.mjs';
+import { busy, busyView, crowdedView, fakeEngine, opened, toPrediction } from './fake.mjs';
 import { retry } from './retry.mjs';
 import { NARROW, open, settles, shot, useSite, violations } from './site.mjs';
-import { node as token, topic } from './terminal.mjs';
+import { hasBrokers, inputOf, topic } from './terminal.mjs';
 
 useSite();
+
+/** The sandbox draws every topic, and a step only its own. */
+const SANDBOX = '#/sandbox';
 
 /// A page at work; with `everything` it shows all that is known of each part, not the stage.
 async function start(t, { messages = busy(), everything = false, ...options } = {}) {
@@ -15,14 +19,14 @@ async function start(t, { messages = busy(), everything = false, ...options } = 
   const prepare = async (page) => { sent = await fakeEngine(page, messages); };
   const found = await open(t, { prepare, ...options });
   const { page } = found;
-  await token(page, 'broker 1').waitFor({ state: 'attached' });
+  await hasBrokers(page);
   await applied(page);
   if (everything) await showEverything(page);
   return { ...found, sent, region: (name) => page.getByRole('region', { name, exact: true }) };
 }
 
 async function showEverything(page) {
-  await page.getByRole('button', { name: 'Show everything' }).click();
+  await viewMenu(page, 'Show everything');
   await page.getByRole('article', { name: 'broker 1', exact: true }).waitFor();
 }
 
@@ -36,7 +40,7 @@ const type = (terminal, text) => ({ input: { type: { terminal, text } } });
 
 for (const colorScheme of ['light', 'dark']) {
   test(`a busy cluster, ${colorScheme}`, async (t) => {
-    const { page, errors } = await start(t, { colorScheme });
+    const { page, errors } = await start(t, { colorScheme, path: SANDBOX });
     await shot(page, `ui-wide-${colorScheme}`);
     assert.deepEqual(await violations(page), []);
     await showEverything(page);
@@ -53,7 +57,7 @@ test('the lesson opens first, with the lock', async (t) => {
 
 test('a line goes to the engine and comes back as text', async (t) => {
   const { page, sent } = await start(t);
-  const input = page.getByLabel('Terminal 2 input');
+  const input = await inputOf(page, 2);
   await input.fill('ls -l');
   await input.press('Enter');
   await told(page, sent, type(1, 'ls -l'));
@@ -90,7 +94,7 @@ test('Tab completes; Escape, then Tab leaves', async (t) => {
 test('a click runs a command of the lesson', async (t) => {
   const { page, sent, region } = await start(t);
   await region('Lesson').getByRole('button', { name: 'Continue anyway' }).click();
-  const button = region('Lesson').getByRole('button', { name: /^Run in terminal/ }).first();
+  const button = dockButton(page, /^Run in terminal 1: kafka-console-producer/);
   const name = await button.getAttribute('aria-label');
   await button.click();
   const [, terminal, command] = name.match(/^Run in terminal (\d+): (.*)$/s);
@@ -142,8 +146,7 @@ test('rows out of sight rest, and are fresh once they are seen', async (t) => {
 
 test('faults are menus of buttons', async (t) => {
   const { page, sent } = await start(t);
-  await page.getByRole('button', { name: 'Faults for broker 1' }).click();
-  const menu = page.getByRole('group', { name: 'Faults for broker 1' });
+  const menu = await nodeFaults(page, 'broker 1');
   await settles(page, () => menu.getByRole('button', { name: 'Start', exact: true }).isDisabled(), true);
   await shot(page, 'ui-menu');
   assert.deepEqual(await violations(page), []);
@@ -153,11 +156,15 @@ test('faults are menus of buttons', async (t) => {
   await menu.getByRole('button', { name: /^Kill/ }).click();
   await told(page, sent, { input: { node: { node: 1, action: 'kill' } } });
   await menu.waitFor({ state: 'detached' });
+  await faultsMenu(page, 'Resume broker 3');
+  await told(page, sent, { input: { node: { node: 3, action: 'resume' } } });
+  await faultsMenu(page, 'Heal all faults');
+  await told(page, sent, { input: 'heal_all' });
 });
 
 test('what is broken stands in words, and the button that broke it mends it', async (t) => {
   const { page, sent } = await start(t);
-  for (const words of ['disk slow', 'paused', 'Link 1–3 cut']) await settles(page, () => page.getByText(words, { exact: true }).count(), 1);
+  for (const words of ['Broker 2 disk slow', 'Broker 3 paused', 'Link 1–3 cut']) await faultSummary(page).getByText(words).waitFor();
   await showEverything(page);
   for (const words of ['disk latency +200 ms', 'clock 5 s behind', 'link to broker 1: 20% packet loss']) {
     await settles(page, () => page.getByText(words, { exact: true }).count(), 1);
@@ -179,15 +186,20 @@ test('what is broken stands in words, and the button that broke it mends it', as
   await press('Cut: broker 2 to laptop', { link: { from: 2, to: 0, action: 'cut' } });
   assert.deepEqual(await violations(page), []);
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Heal all faults' }).click();
+  await faultsMenu(page, 'Heal all faults');
   await told(page, sent, { input: 'heal_all' });
 });
 
 test('arrow keys go through the menu', async (t) => {
   const { page, sent } = await start(t);
-  await page.getByRole('button', { name: 'Faults for broker 1' }).focus();
-  await page.keyboard.press('ArrowDown');
+  await page.getByRole('button', { name: 'Faults', exact: true }).press('ArrowDown');
+  await page.getByRole('group', { name: 'Faults', exact: true }).waitFor();
   const focused = () => page.evaluate(() => document.activeElement.textContent);
+  for (const name of ['Kill', 'Stop', 'Pause', 'More…']) {
+    await page.keyboard.press('ArrowDown');
+    await settles(page, focused, name);
+  }
+  await page.keyboard.press('Enter');
   await page.getByRole('group', { name: 'Faults for broker 1' }).waitFor();
   for (const [key, name] of [['ArrowDown', 'Kill (kill -9)'], ['ArrowRight', 'Stop'], ['Home', 'Kill (kill -9)'], ['ArrowUp', 'Heal']]) {
     await page.keyboard.press(key);
@@ -214,7 +226,7 @@ test('the ledger counts, and what went wrong opens to its events', async (t) => 
 
 test('the menu closes on Escape and gives the focus back', async (t) => {
   const { page } = await start(t);
-  const button = page.getByRole('button', { name: 'Faults for controller 12' });
+  const button = await nodeInFaultsMenu(page, 'controller 12');
   const is = (open) => button.and(page.locator(`[aria-expanded="${open}"]`)).waitFor();
   await button.focus();
   await page.keyboard.press('Enter');
@@ -223,6 +235,8 @@ test('the menu closes on Escape and gives the focus back', async (t) => {
   await page.keyboard.press('Escape');
   await is(false);
   await page.waitForFunction((element) => document.activeElement === element, await button.elementHandle());
+  await page.keyboard.press('Escape');
+  await page.locator('[aria-label="Faults"][aria-expanded="false"]:focus').waitFor();
 });
 
 test('time is paused, stepped and sped up', async (t) => {
@@ -231,6 +245,7 @@ test('time is paused, stepped and sped up', async (t) => {
   await page.keyboard.press('Escape');
   await page.keyboard.press('p');
   await told(page, sent, 'pause');
+  await openTimeline(page);
   await page.getByRole('button', { name: 'Step', exact: true }).click();
   await told(page, sent, { step: { interesting: false } });
   await page.keyboard.press('n');
@@ -248,7 +263,7 @@ test('the table says what the picture says', async (t) => {
   const table = region('Cluster').getByRole('table', { name: /^Partitions/ });
   await retry(async () => assert.match(await table.getByRole('row', { name: /^orders-0/ }).innerText(), /1, 2, 3.*40.*1234.*1236/s));
   await settles(page, () => table.getByText('__consumer_offsets-0').count(), 0);
-  await page.getByRole('button', { name: 'Internal topics' }).click();
+  await viewMenu(page, 'Internal topics');
   await table.getByText('__consumer_offsets-0').waitFor();
   assert.deepEqual(await violations(page), []);
   await shot(page, 'ui-table');
@@ -271,7 +286,7 @@ test('a wrong attempt leaves the task open, says why and offers the way back', a
   await lesson.getByRole('button', { name: 'Go back to step 1: Create a topic' }).click();
   await told(page, sent, { go_back_to: { step: 0 } });
   await verdict(page, [0, 1], { task: { number: 2, terminal: 1 } });
-  await lesson.getByRole('button', { name: 'Type in terminal 2: hello' }).click();
+  await lesson.getByRole('button', { name: 'Send in terminal 2: hello' }).click();
   await told(page, sent, type(1, 'hello'));
 });
 
@@ -279,40 +294,48 @@ test('goals, hints and what was said stand in the step that is open', async (t) 
   const { page, sent, region } = await start(t, { messages: busy() });
   const lesson = region('Lesson');
   await lesson.getByRole('button', { name: 'Continue anyway' }).click();
-  await page.evaluate(() => window.engineSays({ say: 'You wrote to greeting, not to greetings.' }));
-  await lesson.getByText('You wrote to greeting, not').waitFor();
-  assert.equal(await lesson.getByText('Produce three records to greetings').count(), 0, 'what there is to do comes first');
+  await dockButton(page, /^Run in terminal 1: kafka-console-producer/).waitFor();
+  assert.equal(await lesson.getByText('A producer writes what you type').count(), 0, 'hints follow an attempt');
   await lesson.getByRole('button', { name: /^Run in terminal 1: kafka-console-producer/ }).click();
   const done = [1];
   await verdict(page, done);
   for (const line of ['hello', 'how are you', 'goodbye']) {
-    await lesson.getByRole('button', { name: `Type in terminal 1: ${line}` }).click();
+    await lesson.getByRole('button', { name: `Send in terminal 1: ${line}` }).click();
     await told(page, sent, type(0, line));
     done.push(done.length + 1);
     await verdict(page, done);
   }
+  await verdict(page, done, { is_stuck: true });
   await lesson.getByText('there are 2 records in greetings').waitFor();
-  await lesson.getByRole('button', { name: 'Show the syntax' }).click();
+  await lesson.getByText('A producer writes what you type').waitFor();
+  await lesson.getByRole('button', { name: 'Show another hint' }).click();
   await told(page, sent, { hint: { goal: 'written' } });
-  assert.equal(await lesson.getByText('Consume all three records with one consumer').count(), 0, 'that is another step');
+  assert.equal(await lesson.getByText('nothing was read').count(), 0, 'that is another step');
+  await page.evaluate(() => window.engineSays({ say: 'You wrote to greeting, not to greetings.' }));
+  await lesson.getByText('You wrote to greeting, not').waitFor();
   assert.deepEqual(await violations(page), []);
 });
 
 test('a prediction is committed to before the answer is seen', async (t) => {
-  const { page, sent, region } = await start(t, { path: '#/lesson/offsets' });
-  const question = region('Lesson').getByRole('region', { name: 'Predict' });
-  const answer = question.getByText('correct answer', { exact: true });
-  await question.getByRole('button', { name: 'Three', exact: true }).waitFor();
-  assert.equal(await answer.count(), 0);
-  assert.equal(await region('Lesson').getByRole('button', { name: /^Next/ }).count(), 0);
-  await question.getByRole('button', { name: 'One', exact: true }).click();
-  await told(page, sent, { predict: { question: 0, answer: 'One' } });
-  await answer.waitFor();
-  await question.getByText('Not quite.').waitFor();
-  assert.equal(await question.getByRole('button').count(), 0, 'one answer, once');
+  const { page, sent, region } = await start(t);
+  const lesson = region('Lesson');
+  const [guess, outcome] = [lesson.locator('.guess').getByText('An error'), lesson.getByText('What happened')];
+  await toPrediction(page);
+  await dockButton(page, 'Choose a prediction first').waitFor();
+  await predict(page, 'Nothing yet');
+  await predict(page, 'An error');
+  await applied(page);
+  assert.ok(!sent.some((message) => message.predict), 'a guess can be changed until it is tested');
+  await dockButton(page, /^Run in terminal 2: kafka-console-consumer/).click();
+  await settles(page, () => sent.filter((message) => message.predict).map(({ predict }) => predict.question), [0]);
+  await guess.waitFor();
+  assert.equal(await lesson.getByRole('radio').count(), 0, 'one answer, once');
+  assert.equal(await outcome.or(lesson.locator('.because')).count(), 0, 'the result comes first');
   await page.reload();
-  await answer.waitFor();
-  await question.getByText('your answer', { exact: true }).waitFor();
+  await guess.waitFor();
+  await verdict(page, [0, 1, 2, 3, 4, 5], { step: 2, results: [[2, []]] });
+  await outcome.waitFor();
+  await lesson.getByText('By default, a new consumer starts at the end').waitFor();
 });
 
 test('a step that was missed says why, and begins again', async (t) => {
@@ -322,24 +345,24 @@ test('a step that was missed says why, and begins again', async (t) => {
   await told(page, sent, { begin: { step: 1 } });
   await lesson.getByRole('button', { name: /^Run in terminal 1: kafka-console-producer/ }).click();
   await verdict(page, [1]);
-  await lesson.getByRole('button', { name: 'Type in terminal 1: hello' }).waitFor();
+  await lesson.getByRole('button', { name: 'Send in terminal 1: hello' }).waitFor();
   await page.evaluate((message) => window.engineSays(message), { missed: [[1, 'The producer gave up after two minutes.']] });
-  const missed = lesson.locator('.step-missed', { has: page.getByRole('alert') });
+  const missed = lesson.locator('.advice', { hasText: 'This step can no longer be completed' });
   await missed.getByText('The producer gave up after two minutes.').waitFor();
   await shot(page, 'ui-missed');
   assert.deepEqual(await violations(page), []);
-  await missed.getByRole('button', { name: 'Restart step' }).click();
+  await dockButton(page, 'Restart step').click();
   await told(page, sent, 'try_again');
   await missed.waitFor({ state: 'detached' });
   await verdict(page, []);
   // What was done in it is to be done again, and the step before it is done.
   await lesson.getByRole('button', { name: /^Run in terminal 1: kafka-console-producer/ }).waitFor();
-  assert.equal(await lesson.getByRole('button', { name: 'Type in terminal 1: hello' }).count(), 0);
-  await lesson.getByRole('heading', { name: 'Completed: Create a topic' }).waitFor();
+  assert.equal(await lesson.getByRole('button', { name: 'Send in terminal 1: hello' }).count(), 0);
+  await (await stepMenu(page)).getByRole('button', { name: 'Completed: Create a topic' }).waitFor();
 });
 
 test('the column of details opens and closes by keyboard, and covers nothing', async (t) => {
-  const { page } = await start(t);
+  const { page } = await start(t, { path: SANDBOX });
   const record = topic(page, 'payments-with-a-long-name').getByRole('button', { name: 'line 2' });
   const details = page.getByRole('complementary', { name: 'record payments-with-a-long-name-0@2' });
   await record.focus();
@@ -358,18 +381,19 @@ test('the column of details opens and closes by keyboard, and covers nothing', a
 });
 
 test('the sandbox is made with other numbers', async (t) => {
-  const { page, sent, region } = await start(t, { path: '#/sandbox' });
-  const lesson = region('Lesson');
-  for (const [field, value] of [['Brokers', '5'], ['Controllers', '1'], ['Seed', '42']]) await lesson.getByLabel(field, { exact: true }).fill(value);
-  await lesson.getByRole('button', { name: 'Create', exact: true }).click();
-  await told(page, sent, { make: { brokers: 5, controllers: 1, seed: 42 } });
-  sent.length = 0;
+  const { page, sent } = await start(t, { path: SANDBOX });
+  const form = await newClusterForm(page);
+  const field = (name) => form.getByLabel(name, { exact: true });
+  const create = form.getByRole('button', { name: 'Create', exact: true });
   // More than there is room for is refused by the field.
-  await lesson.getByLabel('Brokers', { exact: true }).fill('10');
-  await lesson.getByRole('button', { name: 'Create', exact: true }).click();
-  await settles(page, () => lesson.getByLabel('Brokers', { exact: true }).evaluate((field) => field.validity.rangeOverflow), true);
+  await field('Brokers').fill('10');
+  await create.click();
+  await settles(page, () => field('Brokers').evaluate((input) => input.validity.rangeOverflow), true);
   await applied(page);
   assert.ok(!sent.some((message) => message.make), JSON.stringify(sent));
+  for (const [name, value] of [['Brokers', '5'], ['Controllers', '1'], ['Seed', '42']]) await field(name).fill(value);
+  await create.click();
+  await told(page, sent, { make: { brokers: 5, controllers: 1, seed: 42 } });
 });
 
 test('lessons are links', async (t) => {
@@ -408,8 +432,8 @@ test('keys mean the same on a busy page, which carries them out late', async (t)
 for (const name of ['Settings', 'Help']) {
   test(`the window of ${name}`, async (t) => {
     const { page } = await start(t);
-    const button = page.getByRole('button', { name });
-    await button.click();
+    const button = page.getByRole('button', { name: 'Menu' });
+    await mainMenu(page, name);
     await page.getByRole('dialog', { name }).waitFor();
     await shot(page, `ui-${name.toLowerCase()}`);
     assert.deepEqual(await violations(page), []);
@@ -421,7 +445,7 @@ for (const name of ['Settings', 'Help']) {
 
 test('the theme is switched and kept', async (t) => {
   const { page } = await start(t, { colorScheme: 'light' });
-  await page.getByRole('button', { name: 'Settings' }).click();
+  await mainMenu(page, 'Settings');
   await page.getByLabel('Dark').check();
   await page.reload();
   await page.locator('html[data-theme="dark"]').waitFor({ state: 'attached' });
@@ -436,10 +460,26 @@ test('panes are sized by keyboard, kept, and fill the screen', async (t) => {
   await page.reload();
   await region('Cluster').waitFor();
   await settles(page, () => separator.getAttribute('aria-valuenow'), '60');
-  await page.getByRole('button', { name: 'Maximize the cluster' }).click();
+  await viewMenu(page, 'Maximize the cluster');
   await settles(page, () => region('Lesson').isVisible(), false);
   await page.keyboard.press('Escape');
   await settles(page, () => region('Lesson').isVisible(), true);
+});
+
+test('an arrow key moves a separator in its direction, from the size that the step chose', async (t) => {
+  const { page } = await start(t);
+  for (const [name, axis, back, forth] of [['Lesson pane width', 'x', 'ArrowLeft', 'ArrowRight'], ['Terminal pane height', 'y', 'ArrowUp', 'ArrowDown']]) {
+    const separator = page.getByRole('separator', { name });
+    const position = async () => (await separator.boundingBox())[axis];
+    for (const key of [forth, back, back, back, back, back, forth]) {
+      const before = await position();
+      await separator.press(key);
+      await retry(async () => {
+        const moved = (await position() - before) * (key === forth ? 1 : -1);
+        assert.ok(moved > 0 && moved < 50, `${key} moved "${name}" by ${moved} px`);
+      });
+    }
+  }
 });
 
 test('panes are sized by pointer', async (t) => {
@@ -450,7 +490,10 @@ test('panes are sized by pointer', async (t) => {
   await page.mouse.down();
   await page.mouse.move(box.x + 100, box.y - 200, { steps: 4 });
   await page.mouse.up();
-  await retry(async () => assert.ok(Number(await separator.getAttribute('aria-valuenow')) > 50));
+  await retry(async () => {
+    const moved = box.y - (await separator.boundingBox()).y;
+    assert.ok(Math.abs(moved - 200) < 10, `it moved by ${moved} px`);
+  });
 });
 
 test('a second tab can take over', async (t) => {
@@ -482,7 +525,7 @@ test('an engine that dies is started again, and given up when it keeps dying', a
 
 for (const partitions of [100, 500]) {
   test(`${partitions} partitions on each broker`, async (t) => {
-    const { page, sent, region } = await start(t, { messages: [opened, { view: crowdedView(partitions) }] });
+    const { page, sent, region } = await start(t, { messages: [opened, { view: crowdedView(partitions) }], path: SANDBOX });
     const last = topic(page, 'clicks').getByRole('button', { name: String(partitions - 1), exact: true });
     await last.click();
     await told(page, sent, { look: [`clicks-${partitions - 1}`] });
@@ -498,22 +541,28 @@ for (const partitions of [100, 500]) {
 test('states of nodes', async (t) => {
   const view = busyView();
   ['stopping', 'down', 'no_power'].forEach((state, index) => { view.brokers[index].state = state; });
-  const { page, region } = await start(t, { messages: [opened, { view }] });
-  for (const word of ['stopping', 'down', 'no power']) await region('Cluster').getByText(word, { exact: true }).first().waitFor();
+  const { page } = await start(t, { messages: [opened, { view }] });
+  await faultSummary(page).getByText('Broker 1 stopping · Broker 2 down · Broker 3 no power').waitFor();
   await shot(page, 'ui-states');
   assert.deepEqual(await violations(page), []);
 });
 
-test('a narrow page has three tabs, and a step stands beside what it speaks of', async (t) => {
+test('a narrow page shows all three panes, and each can be maximized', async (t) => {
   const { page, region } = await start(t, { viewport: NARROW });
-  for (const [name, ...beside] of [['Lesson', 'Cluster', 'Terminals'], ['Cluster'], ['Terminals', 'Cluster']]) {
-    await page.getByRole('button', { name, exact: true }).click();
-    for (const seen of [name, ...beside]) await settles(page, () => region(seen).isVisible(), true);
+  const menus = { Lesson: stepMenu, Cluster: viewMenu, Terminals: terminalMenu };
+  const check = async (name, wanted) => {
+    for (const pane of Object.keys(menus)) await settles(page, () => region(pane).isVisible(), wanted.includes(pane));
     await shot(page, `ui-narrow-${name.toLowerCase()}`);
     assert.deepEqual(await violations(page), [], name);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
     assert.ok(wide <= 0, `${name} scrolls sideways`);
+  };
+  for (const [name, menu] of Object.entries(menus)) {
+    await menu(page, `Maximize the ${name.toLowerCase()}`);
+    await check(name, [name]);
+    await page.getByRole('button', { name: 'Show all panes' }).click();
   }
+  await check('all', Object.keys(menus));
   const small = await page.evaluate(() => [...document.querySelectorAll('button, select, summary, input:not([type=radio], .sr)')]
     .filter((element) => element.checkVisibility())
     .filter((element) => element.getBoundingClientRect().height < 24).map((element) => element.outerHTML.slice(0, 80)));

@@ -97,7 +97,7 @@ test('where the program can not run the page says why and what to do', async (t)
 test('a hidden tab rests, and goes on where it stood', async (t) => {
   const { page } = await open(t);
   await picture(page);
-  const time = () => page.locator('.timeline-now').getAttribute('datetime');
+  const time = () => page.locator('.screen').getAttribute('data-now-ms');
   const hide = (hidden) => page.evaluate((hidden) => {
     Object.defineProperty(document, 'hidden', { value: hidden, configurable: true });
     document.dispatchEvent(new Event('visibilitychange'));

@@ -1,6 +1,7 @@
 // Why? A record is lost and a program complains: the page says what led to it, and each cause leads to its moment and its place.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { faultSummary, selectTerminal } from './controls.mjs';
 import { retry } from './retry.mjs';
 import { looks, open, shot, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, idle, sees, type } from './terminal.mjs';
@@ -26,13 +27,10 @@ for (const [name, options] of looks(LOOKS, 'phone')) {
   test(`a lost record is traced back to the cut, ${name}`, async (t) => {
     const { page, errors } = await open(t, { path: '#/sandbox', ...options });
     await lose(page);
-    if (name === 'phone') {
-      await page.setViewportSize(PHONE);
-      await page.getByRole('button', { name: 'Cluster', exact: true }).click();
-    }
-    const cast = page.locator('.cast');
-    await cast.getByText('1 lost').waitFor();
-    await cast.getByRole('button', { name: 'Why?' }).click();
+    if (name === 'phone') await page.setViewportSize(PHONE);
+    await faultSummary(page).getByText('1 lost').waitFor();
+    await shot(page, `why-offered-${name}`);
+    await faultSummary(page).getByRole('button', { name: 'Why?' }).click();
     const details = page.getByRole('complementary', { name: 'Why was the record at offset 0 of tips-0 lost?' });
     const causes = details.getByRole('listitem');
     await causes.last().getByText('Root cause').waitFor();
@@ -53,7 +51,7 @@ for (const [name, options] of looks(LOOKS, 'phone')) {
     await causes.last().getByRole('button').click();
     await page.getByRole('region', { name: 'History', exact: true }).waitFor();
     await retry(async () => assert.equal(await causes.last().getByRole('button').getAttribute('aria-current'), 'step'));
-    if (name !== 'phone') await page.locator('.cast [data-meant="broker:1"]').waitFor();
+    await page.locator('.cast [data-meant="broker:1"]').waitFor({ state: name === 'phone' ? 'attached' : 'visible' });
     await shot(page, `why-past-${name}`);
     assert.deepEqual(errors, []);
   });
@@ -97,6 +95,8 @@ test('a warning without a known cause does not offer Why', async (t) => {
   const why = (terminal) => page.getByRole('log', { name: `Terminal ${terminal} output` }).getByRole('button', { name: 'Why?' });
   // The later warning has its answer, so the earlier one has been checked too.
   await why(2).first().waitFor();
+  await selectTerminal(page, 1);
+  await page.getByRole('log', { name: 'Terminal 1 output' }).waitFor();
   assert.equal(await why(1).count(), 0);
   assert.deepEqual(errors, []);
 });

@@ -1,8 +1,9 @@
 // The page stays in its window whatever is scrolled, clicked or focused, and says where time waits for a person.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { dockButton, openTimeline, stepMenu, terminalMenu, viewMenu } from './controls.mjs';
 import { applied } from './engine.mjs';
-import { busy, fakeEngine } from './fake.mjs';
+import { busy, fakeEngine, toPrediction } from './fake.mjs';
 import { retry } from './retry.mjs';
 import { WIDE, open, settles, shot, useSite } from './site.mjs';
 import { savedToDisks, storedValue } from './stored.mjs';
@@ -11,7 +12,7 @@ import { idle, topic, type } from './terminal.mjs';
 useSite();
 
 const PHONE = { width: 390, height: 844 };
-const PANES = ['Lesson', 'Cluster', 'Terminals'];
+const PANE_MENUS = { lesson: stepMenu, cluster: viewMenu, terminals: terminalMenu };
 
 /// A page at work, with long logs in its terminals, some of them errors (they hold words for screen readers only).
 async function start(t, options) {
@@ -61,7 +62,9 @@ async function everythingElse(page) {
 
 test('wheel, clicks and focus leave a wide page where it is', async (t) => {
   const { page, errors } = await start(t, { viewport: WIDE });
-  await page.getByRole('button', { name: 'Show all steps' }).click();
+  await terminalMenu(page, 'Show two terminals');
+  await viewMenu(page, 'Show everything');
+  await stepMenu(page, 'Show all steps');
   await page.getByRole('button', { name: 'Show current step' }).waitFor();
   assert.equal(await moved(page), STILL, 'with all steps');
   const places = await scrollers(page);
@@ -86,8 +89,8 @@ test('wheel, clicks and focus leave a wide page where it is', async (t) => {
 test('fingers leave a phone\'s page where it is', async (t) => {
   const { page } = await start(t, { viewport: PHONE, hasTouch: true, isMobile: true });
   const touch = await page.context().newCDPSession(page);
-  for (const pane of PANES) {
-    await page.getByRole('navigation', { name: 'Panes' }).getByRole('button', { name: pane }).tap();
+  for (const pane of ['all', ...Object.keys(PANE_MENUS)]) {
+    await PANE_MENUS[pane]?.(page, `Maximize the ${pane}`);
     await applied(page);
     for (const { x, y } of await scrollers(page)) {
       for (const yDistance of [-3_000, -3_000, 7_000, 3_000]) {
@@ -98,35 +101,34 @@ test('fingers leave a phone\'s page where it is', async (t) => {
     assert.deepEqual(await escaped(page), []);
     await page.evaluate(() => document.querySelectorAll('#app *').forEach((element) => element.scrollIntoView()));
     assert.equal(await moved(page), STILL, `${pane}, after scrollIntoView`);
-    await shot(page, `window-phone-${pane.toLowerCase()}`);
+    await shot(page, `window-phone-${pane}`);
+    if (pane !== 'all') await page.getByRole('button', { name: 'Show all panes' }).tap();
   }
 });
 
 test('a low page scrolls as a whole, and paper gets the whole lesson', async (t) => {
   const { page } = await start(t, { viewport: { width: 720, height: 400 } });
-  await page.locator('.timeline').scrollIntoViewIfNeeded();
+  await (await openTimeline(page)).scrollIntoViewIfNeeded();
   const bottom = await page.locator('.timeline').evaluate((element) => element.getBoundingClientRect().bottom);
   assert.ok(bottom <= 401, `the timeline can be reached: ${bottom}`);
   await page.emulateMedia({ media: 'print' });
   // All steps are printed, with what is to be remembered.
-  for (const words of ['Send one more record', 'A topic is a named, append-only log']) await page.getByText(words).waitFor();
+  for (const words of ['Step 5: Produce one more record', 'A topic is a named, append-only log']) await page.getByText(words).waitFor();
   const cut = await page.locator('.lesson-scroll').evaluate((element) => element.scrollHeight - element.clientHeight);
   assert.equal(cut, 0);
 });
 
-test('time that waits says so at the question and in the terminal', async (t) => {
+test('a pause for an answer is announced, and Play ends it', async (t) => {
   for (const [colorScheme, viewport] of [['light', WIDE], ['dark', WIDE], ['light', PHONE]]) {
-    const { page, sent } = await start(t, { colorScheme, viewport, path: '#/lesson/offsets' });
-    await page.getByLabel('Terminal 1 input').evaluate((input) => input.focus());
-    const says = (message) => page.evaluate((message) => window.engineSays(message), message);
-    await page.evaluate(() => document.querySelector('.predict').scrollIntoView());
-    await says({ clock: { playing: true, speed: 1000, waits: { answer: 0 } } });
-    const question = page.locator('.predict').getByText('Paused until you answer');
-    await question.waitFor();
-    await settles(page, () => page.locator('.timeline-state').innerText(), 'paused for your answer');
+    const { page, sent } = await start(t, { colorScheme, viewport });
+    await toPrediction(page);
+    await page.evaluate((message) => window.engineSays(message), { clock: { playing: true, speed: 1000, waits: { answer: 0 } } });
+    const status = page.locator('.toolbar').getByRole('status').filter({ hasText: 'Paused until you answer' });
+    await status.waitFor();
+    await dockButton(page, 'Choose a prediction first').waitFor();
     await shot(page, `window-waits-${colorScheme}-${viewport.width}`);
-    await page.locator('.predict').getByRole('button', { name: 'Play', exact: true }).click();
-    await question.waitFor({ state: 'detached' });
+    await page.locator('.toolbar').getByRole('button', { name: 'Play', exact: true }).click();
+    await status.waitFor({ state: 'detached' });
     await retry(() => assert.ok(sent.includes('play'), JSON.stringify(sent)));
   }
 });
@@ -136,7 +138,7 @@ test('a terminal says that time is paused; a lesson starts again, and asks if so
   const input = page.getByLabel('Terminal 1 input');
   const terminal = page.getByRole('group', { name: 'Terminal 1', exact: true });
   const output = page.getByRole('log', { name: 'Terminal 1 output' });
-  const again = page.getByRole('region', { name: 'Lesson' }).getByRole('button', { name: 'Restart lesson' });
+  const again = () => stepMenu(page, 'Restart lesson');
   await terminal.getByText('$', { exact: true }).waitFor();
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await input.fill('kafka-topics.sh --bootstrap-server localhost:9092 --list');
@@ -147,39 +149,39 @@ test('a terminal says that time is paused; a lesson starts again, and asks if so
   await output.getByText('payments', { exact: true }).waitFor();
   await terminal.getByText('Paused. The cluster does not respond').waitFor({ state: 'detached' });
 
-  await again.click();
+  await again();
   const dialog = page.getByRole('dialog', { name: 'Restart lesson' });
   await shot(page, 'window-again');
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await output.getByText('payments', { exact: true }).waitFor();
-  await again.click();
+  await again();
   await dialog.getByRole('button', { name: 'Restart lesson' }).click();
   await output.getByText('payments', { exact: true }).waitFor({ state: 'detached' });
   await terminal.getByText('$', { exact: true }).waitFor();
-  await again.click();
+  await again();
   await applied(page);
   assert.equal(await dialog.count(), 0, 'nothing was done here yet');
   assert.deepEqual(errors, []);
 });
 
 test('a lab that recovers from its disks has its leaders and text, and says what has ended', async (t) => {
-  const { page, errors, url } = await open(t, { path: '#/lesson/offsets' });
-  const lanes = topic(page, 'orders').locator('.lane-name');
+  const { page, errors, url } = await open(t, { path: '#/lesson/more-partitions' });
+  const lanes = topic(page, 'parcels').locator('.lane-name');
   const output = page.getByRole('log', { name: 'Terminal 1 output' });
   const leaders = async () => (await lanes.locator('.is-leader').allInnerTexts()).join(' ');
   const input = page.getByLabel('Terminal 1 input');
-  await lanes.nth(2).waitFor();
-  await retry(async () => assert.match(await leaders(), /^[123] [123] [123]$/));
+  await lanes.nth(1).waitFor();
+  await retry(async () => assert.match(await leaders(), /^[123] [123]$/));
   const led = await leaders();
   await input.fill('kafka-topics.sh --bootstrap-server localhost:9092 --list');
   await input.press('Enter');
-  await output.getByText('orders', { exact: true }).waitFor();
+  await output.getByText('parcels', { exact: true }).waitFor();
   await savedToDisks(page);
   await page.goto(`${url}icon.svg`);
-  await storedValue(page, 'run:offsets', '');
-  await page.goto(`${url}#/lesson/offsets`);
+  await storedValue(page, 'run:more-partitions', '');
+  await page.goto(`${url}#/lesson/more-partitions`);
   await output.getByText('Programs that were running here have exited').waitFor();
-  await output.locator('.is-past').getByText('orders', { exact: true }).waitFor();
+  await output.locator('.is-past').getByText('parcels', { exact: true }).waitFor();
   await settles(page, leaders, led);
   await shot(page, 'window-again-after-reload');
   assert.deepEqual(errors, []);

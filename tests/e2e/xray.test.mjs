@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
+import { terminalMenu } from './controls.mjs';
 import { busy, fakeEngine } from './fake.mjs';
 import { retry } from './retry.mjs';
 import { NARROW, open, settles, shot, useSite, violations } from './site.mjs';
@@ -12,7 +13,7 @@ useSite();
 async function start(t, options = {}) {
   let sent;
   const found = await open(t, { prepare: async (page) => { sent = await fakeEngine(page, busy()); }, ...options });
-  if (options.viewport === NARROW) await found.page.getByRole('button', { name: 'Terminals', exact: true }).click();
+  if (options.viewport === NARROW) await terminalMenu(found.page, 'Maximize the terminals');
   const look = found.page.getByRole('button', { name: /^X-ray: kafka-topics/ });
   await look.waitFor();
   return { ...found, sent, look, dialog: found.page.getByRole('dialog') };
@@ -65,7 +66,7 @@ test('the other tool is run with one click', async (t) => {
 
 test('what was typed at a real engine', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/acks' });
-  await topic(page, 'payments').waitFor();
+  await topic(page, 'tips').waitFor();
   const create = 'kafka-topics.sh --bootstrap-server localhost:9092 --create --topic looked --partitions 2';
   await type(page, 1, create);
   await sees(page, 1, 'Created topic looked.');
@@ -80,8 +81,7 @@ test('what was typed at a real engine', async (t) => {
 
   await type(page, 1, 'fault kill 2');
   await sees(page, 1, 'broker 2');
-  const terminal = page.getByRole('group', { name: 'Terminal 1', exact: true });
-  await terminal.getByRole('button', { name: 'Copy as bash' }).click();
+  await terminalMenu(page, 'Copy as bash');
   await dialog.getByRole('group', { name: 'Script' }).getByText('#!/usr/bin/env bash').waitFor();
   const script = await dialog.getByRole('group', { name: 'Script' }).innerText();
   assert.match(script, /^#!\/usr\/bin\/env bash\n/);
