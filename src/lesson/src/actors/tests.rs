@@ -88,6 +88,16 @@ fn a_consumer_lists_what_it_received_and_who_produced_it() {
 }
 
 #[test]
+fn a_processor_has_not_received_what_it_produced() {
+    let cards = play(&[
+        "[1] printf 'a\\nb\\n' | kcat -b localhost:9092 -P -t t",
+        "[3] stream-processor --id copy --from t --to u",
+        "@ sleep 10",
+    ]);
+    assert_eq!((values(&cards[2]), cards[2].records), (vec!["a", "b"], 2));
+}
+
+#[test]
 fn a_program_without_the_role_plays_nobody() {
     let cards = play(&[
         "[1] kafka-topics.sh --bootstrap-server localhost:9092 --list",

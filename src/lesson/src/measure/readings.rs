@@ -75,8 +75,8 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("latest TOPIC KEY", |r| excerpt(r.pairs(r.first)?.iter().rfind(|(key, _)| key == r.second)?.1.as_bytes())),
     ("newest TOPIC [KEY]", |r| {
         let has_key = |key: Option<&str>| r.second.is_empty() || key == Some(r.second);
-        let written = r.facts.activity.story().written().iter();
-        let record = written.filter(|one| one.topic == r.first && has_key(one.key.as_deref())).last()?;
+        let mut written = r.facts.activity.story().written().iter();
+        let record = written.rfind(|one| one.topic == r.first && has_key(one.key.as_deref()))?;
         Some(format!("{}-{}@{}", record.topic, record.partition, record.offset))
     }),
     ("highest_key TOPIC", |r| excerpt(r.highest()?.0.as_bytes())),
