@@ -21,10 +21,8 @@ const READING = 5_000;
 
 const DOCK = '#dock-button';
 const SOLUTION = '.dock-assists button:text-matches("solution", "i")';
-/// Run and Skip turn into Next when a result arrives, which must not be pressed in their place.
-const UNFINISHED = `${DOCK}:not([data-purpose="next"])`;
 /// What is pressed for each offer, if not the dock's button.
-const BUTTONS = { answer: '#answers input', show: SOLUTION, run: UNFINISHED, skip: UNFINISHED };
+const BUTTONS = { answer: '#answers input', show: SOLUTION };
 
 /// What somebody sees who looks at the page. Runs there.
 function seen() {
@@ -42,6 +40,7 @@ function seen() {
   const done = [step, tasks, shown('.step .guess').length].join(' ');
   return {
     offer,
+    purpose,
     command,
     asked: command || told.map((part) => part.innerText.trim()).join(' … '),
     clock: Number(screen?.dataset.nowMs),
@@ -93,6 +92,14 @@ async function look(page, insists) {
   }
 }
 
+/// Makes the dock's button ignore presses unless it has this purpose: Run and Skip can turn into Next while a press is on its way. Runs in the page.
+function expect(purpose) {
+  const ignore = (event) => event.target.closest(`#dock-button:not([data-purpose="${purpose}"])`) && event.stopPropagation();
+  removeEventListener('click', globalThis.learnerGuard, true);
+  globalThis.learnerGuard = purpose && ignore;
+  addEventListener('click', globalThis.learnerGuard, true);
+}
+
 /// The ways to press a button.
 const PRESS = {
   mouse: async (page, button) => {
@@ -123,9 +130,12 @@ export async function learn(page, options = {}) {
   const { by = 'mouse', places = [], until, insists = true, instead = () => false } = options;
   const { see = async () => {}, between = async () => {}, before = async () => {} } = options;
   // A button may go before it is reached: then one looks again.
-  const press = async (offer) => {
+  const press = async ({ offer, purpose }) => {
     const button = page.locator(BUTTONS[offer] ?? DOCK).filter({ visible: true }).first();
-    return PRESS[by](page, button).then(() => true, (error) => { if (/Timeout/.test(error)) return false; throw error; });
+    await page.evaluate(expect, purpose);
+    const isPressed = await PRESS[by](page, button).then(() => true, (error) => { if (/Timeout/.test(error)) return false; throw error; });
+    await page.evaluate(expect, null);
+    return isPressed;
   };
   const said = new Map();
   const passed = [];
@@ -160,7 +170,7 @@ export async function learn(page, options = {}) {
     }
     await before(now);
     if (now.offer === 'next') await see(now.step + 1);
-    if (!(now.asked && await instead(now.asked)) && !await press(now.offer)) continue;
+    if (!(now.asked && await instead(now.asked)) && !await press(now)) continue;
     pressed = now.at;
     if (now.offer === 'run') lastRun = now.at;
     if (now.offer === 'next') passed.push(...unsaid);

@@ -1,0 +1,166 @@
+// The lesson screen: its dock, predictions, actors, quoted output and editor. Screenshots go to target/screenshots/step-*.png.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { dockButton, faultsMenu, openTimeline, predict, terminalTab } from './controls.mjs';
+import { learn } from './learner.mjs';
+import { inspectScreen } from './sight.mjs';
+import { looks, open, settles, shot, useSite, violations } from './site.mjs';
+import { SERVER, idle, sees, type } from './terminal.mjs';
+
+useSite();
+
+const SIZES = {
+  laptop: { viewport: { width: 1366, height: 650 } },
+  wide: { viewport: { width: 1920, height: 1080 }, colorScheme: 'dark' },
+  phone: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
+};
+const actor = (page, name) => page.locator(`.stage [data-place~="actor:${name}"]`);
+const stepText = (page) => page.locator('.step').innerText();
+
+/** Opens a lesson. `check` requires that nothing is hidden or clipped and that axe finds nothing. */
+async function lesson(t, id, size) {
+  const { page, errors } = await open(t, { path: id ? `#/lesson/${id}` : '#/sandbox', reducedMotion: 'reduce', ...SIZES[size] });
+  const check = async (state) => {
+    await page.locator('#dock-button:not([aria-disabled])').waitFor();
+    await shot(page, `step-${state}-${size}`);
+    await settles(page, async () => (await inspectScreen(page)).faults, []);
+    assert.deepEqual([...await violations(page), ...errors], [], state);
+  };
+  return { page, check };
+}
+
+for (const [size] of looks(SIZES, 'laptop')) {
+  test(`the first lesson opens with Run and few other controls, and ends with its completion (${size})`, async (t) => {
+    const { page, check } = await lesson(t, 'first-records', size);
+    await page.locator('.stage .goal-badge').waitFor();
+    await check('first');
+    // Glossary terms and the diagram's own elements are content.
+    const controls = page.locator(':is(button, a[href], input, select, textarea):not(.step p *, .stage *)').filter({ visible: true });
+    assert.ok(await controls.count() <= 15, String(await controls.evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.innerText))));
+    assert.doesNotMatch(await page.locator('main').innerText(), /Not met|ISR|acks|leader/i);
+    await faultsMenu(page);
+    await check('menus');
+    await page.keyboard.press('Escape');
+    await dockButton(page, /^Run in terminal 1/).click();
+    await page.locator('.stage .goal-badge').waitFor({ state: 'detached' });
+    await check('first-ran');
+    await learn(page);
+    await check('done');
+  });
+
+  test(`an actor keeps its chip with another tool, and advice follows only an attempt (${size})`, async (t) => {
+    const { page, check } = await lesson(t, 'log-between', size);
+    const kcat = 'for n in 1 2 3 4 5; do echo "order=$n customer=kim amount=10"; done | kcat -b localhost:9092 -P -t orders';
+    const instead = async (asked) => asked.endsWith('order-producer --count 5 --rate 2') && type(page, 1, kcat).then(() => true);
+    await learn(page, { instead, until: 'Add an analytics service' });
+    assert.match(await actor(page, 'web-shop').innerText(), /Web shop\s+exited\s+Produced 5 records/);
+    assert.match(await terminalTab(page, 1).ariaSnapshot(), /Web shop/);
+    await predict(page, 'Nothing');
+    await dockButton(page, 'Save prediction').click();
+    await page.locator('#dock-blank').waitFor();
+    assert.equal(await page.locator('.advice').count(), 0);
+    await check('actors-task');
+    await dockButton(page, 'Run').click();
+    await page.locator('.advice', { hasText: 'missed the earlier orders' }).waitFor();
+    await check('actors-retry');
+    await page.locator('#dock-blank').fill('--from-beginning');
+    await dockButton(page, 'Stop and run again').click();
+    await page.locator('.guess', { hasText: 'As you predicted' }).waitFor();
+    assert.match(await actor(page, 'analytics').innerText(), /received 10 records/);
+    await check('actors');
+  });
+
+  test(`a prediction is recorded, then tested, and only then explained (${size})`, async (t) => {
+    const { page, check } = await lesson(t, 'acks', size);
+    await learn(page, { until: 'Kill the leader' });
+    await dockButton(page, 'Choose a prediction first').waitFor();
+    await check('predict-open');
+    await predict(page, 'Both survive');
+    await predict(page, 'Both are lost');
+    await check('predict');
+    await dockButton(page, /fault kill 1/).click();
+    await dockButton(page, 'Skip to the result').waitFor();
+    await shot(page, `step-predict-running-${size}`);
+    assert.match(await stepText(page), /You predicted\s+Both are lost/);
+    assert.doesNotMatch(await stepText(page), /What happened|did not retry/);
+    await dockButton(page, 'Skip to the result').click();
+    await page.locator('.guess', { hasText: 'What happened' }).waitFor();
+    assert.match(await stepText(page), /did not retry/);
+    await check('reveal');
+    await openTimeline(page);
+    await check('reveal-timeline');
+    const now = async () => Number(await page.locator('main').getAttribute('data-now-ms'));
+    const end = await now();
+    await page.getByRole('button', { name: 'Watch again' }).click();
+    await settles(page, async () => await now() < end - 3000, true);
+    await page.goto(new URL('review.html', page.url()).href);
+    await page.getByText('What happens to the two new records?').waitFor();
+  });
+
+  test(`a step opens its file beside the terminal, and marks the line that it quotes (${size})`, async (t) => {
+    const { page, check } = await lesson(t, 'schemas-evolution', size);
+    const see = async (done) => {
+      if (done !== 2) return;
+      assert.equal(await page.locator('.is-quoted mark').innerText(), 'READER_FIELD_MISSING_DEFAULT_VALUE');
+      await check('quote');
+    };
+    await learn(page, { see, until: 'Give the field a default' });
+    await dockButton(page, 'Save and run').waitFor();
+    await check('edit');
+    await page.locator('.cm-line', { hasText: '"currency"' }).click();
+    for (const key of ['End', 'ArrowLeft']) await page.keyboard.press(key);
+    await page.keyboard.insertText(', "default": "EUR"');
+    await dockButton(page, 'Save and run').click();
+    await page.locator('.sentence', { hasText: 'accepted version 2' }).waitFor();
+    await check('edit-ran');
+  });
+
+  test(`the sandbox starts from the dock (${size})`, async (t) => {
+    const { page, check } = await lesson(t, '', size);
+    await check('sandbox');
+    await dockButton(page, 'Start: Consumer group').click();
+    await page.locator('.stage [data-place*="reader:"]').nth(1).waitFor();
+    await shot(page, `step-sandbox-started-${size}`);
+  });
+}
+
+test('with a keyboard, the first lesson needs Enter for each task, and few other keys', async (t) => {
+  const { page } = await lesson(t, 'first-records', 'laptop');
+  const isFocused = (selector) => page.evaluate((selector) => document.activeElement.matches(selector), selector);
+  await page.locator('#dock-button').waitFor();
+  let tabs = 0;
+  const tabTo = async (selector) => {
+    for (; !await isFocused(selector); tabs += 1) await page.keyboard.press('Tab');
+  };
+  await tabTo('#dock-button');
+  assert.ok(tabs <= 16, `${tabs} presses of Tab lead to Run`);
+  tabs = 0;
+  const ready = page.locator('#dock-button:not([aria-disabled], [data-purpose="skip"])');
+  const state = () => page.evaluate(() => [document.querySelector('.dock').dataset.done, document.querySelector('#dock-button').outerHTML].join());
+  while (await ready.getAttribute('data-purpose') !== 'leave') {
+    assert.ok(await isFocused('#dock-button'), 'the button keeps the focus');
+    const [before, isQuestion] = [await state(), await ready.getAttribute('data-purpose') === 'choose'];
+    await page.keyboard.press('Enter');
+    if (isQuestion) {
+      await page.keyboard.press('Space');
+      await tabTo('#dock-button');
+    }
+    await settles(page, async () => await state() !== before, true);
+  }
+  assert.ok(tabs <= 3, `${tabs} more presses of Tab`);
+  await page.getByText('Lesson complete').waitFor();
+});
+
+test('after Run, typed text goes to the terminal, and each terminal has its own history', async (t) => {
+  const { page } = await lesson(t, 'first-records', 'laptop');
+  await dockButton(page, /^Run in terminal 1/).click();
+  await sees(page, 1, 'Created topic greetings.');
+  await idle(page, 1);
+  await page.keyboard.type('echo one\n');
+  await sees(page, 1, /^one$/);
+  await type(page, 2, `kafka-topics.sh ${SERVER} --list`);
+  await terminalTab(page, 1).click();
+  const input = page.getByRole('textbox', { name: 'Terminal 1 input' });
+  await input.press('ArrowUp');
+  await settles(page, () => input.inputValue(), 'echo one');
+});
