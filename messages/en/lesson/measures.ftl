@@ -99,6 +99,9 @@ measure-value = { $name ->
     [committed] The committed offsets of group { $first } add up to { $value }
     [lag] The lag of group { $first } is { $value }
     [latest] The latest value of { $second } in { $first } is { $value }
+    [newest] The newest record of { $first } is { $value }
+    [highest_key] The key with the highest value in { $first } is { $value }
+    [highest_value] The highest value in { $first } is { $value }
     [contents] Topic { $first } has those records
     [surplus] The totals in { $first } differ from the amounts in { $second } by { $value }
     [largest_increase] { $value ->
@@ -245,6 +248,9 @@ measure-absent = { $name ->
     [sent] Record number { $second } has not been sent to { $first } yet
     [partitions_of_key] Topic { $first } has no record with the key { $second }
     [latest] Topic { $first } has no record with the key { $second }
+    [newest] No such record of { $first } has been acknowledged yet
+    [highest_key] No key in { $first } has a number as its value
+    [highest_value] No key in { $first } has a number as its value
     [acknowledged] No record of { $first } has been acknowledged yet
     [longest_pause] No record of { $first } has been acknowledged yet
     [longest_without_producer] No record of { $first } has been acknowledged yet

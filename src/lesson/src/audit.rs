@@ -121,7 +121,11 @@ impl Expected<'_> {
 
 /// Whether a step draws a place that depends only on its staging; `None` for any other place.
 fn is_staged(place: &Place, scene: &Scene, staging: &Staging, step: u32) -> Option<bool> {
-    let (step, (kind, which)) = (staging.steps.get(step as usize)?, place.as_str().split_once(':')?);
+    let (kind, which) = place.as_str().split_once(':')?;
+    // A `Lesson` has no staging, so there is nothing to compare these places with.
+    let Some(step) = staging.steps.get(step as usize) else {
+        return matches!(kind, "actor" | "latest").then_some(true);
+    };
     match kind {
         "actor" => {
             let actor = staging.actors.iter().find(|actor| actor.place() == place.as_str());

@@ -367,8 +367,15 @@ S
     }
 
     #[test]
+    fn a_lesson_that_has_lost_its_staging_still_passes() {
+        let options = CheckOptions { is_quick: true, ..CheckOptions::default() };
+        assert_eq!(check_with_options(&Lesson::by_id("first-records").unwrap(), &glossary().unwrap(), options), []);
+    }
+
+    #[test]
     fn only_the_full_check_notices_that_a_slow_learner_misses_a_step() {
-        let mut lesson = Lesson::by_id("acks").unwrap();
+        // In this version, no sentence is about a state that only a wait preserves.
+        let mut lesson = Lesson::parse(include_str!("../../../tests/stored/b91c27ce/lessons/acks.md")).unwrap();
         lesson.waits.clear();
         let check = |is_quick| {
             check_with_options(&lesson, &glossary().unwrap(), CheckOptions { is_quick, ..CheckOptions::default() })

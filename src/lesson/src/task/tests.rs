@@ -180,6 +180,8 @@ fn a_lesson_is_completed_only_after_its_last_step() {
 fn the_steps_of_a_recorded_run_are_inferred() {
     let lesson = lesson("first-records");
     let mut walker = at_task(&lesson, "--from-beginning");
+    let command = format!("kafka-console-consumer.sh {SERVER} --topic greetings --from-beginning");
+    assert_eq!(attempt(&mut walker, 2, &command), None);
     let LessonStatus { step, done, .. } = walker.status();
     let mut inferred = crate::Session::from_definition(lesson.clone(), Default::default());
     inferred.infer_progress(&walker.lab);

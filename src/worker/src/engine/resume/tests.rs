@@ -125,8 +125,8 @@ fn acks() -> Tab {
         let produce = format!("kafka-console-producer.sh {SERVER} --topic {topic} --request-required-acks {acks}");
         tab.type_line(terminal, &produce, 2_000);
         tab.type_line(terminal, "first", 2_000);
+        tab.engine.handle_request(&LessonRequest::Begin { step: terminal + 1 }.into());
     }
-    tab.engine.handle_request(&LessonRequest::Begin { step: 1 }.into());
     tab.save();
     tab
 }
@@ -240,13 +240,13 @@ fn the_step_restarts_after_a_reload_and_after_each_kind_of_recovery() {
         assert_eq!((tab.goals(), tab.programs()), (goals, if reason.is_some() { 0 } else { 2 }));
         // The page sends what it has stored; that does not move the start of the step.
         tab.send(LessonRequest::ImportProgress { step: 0, tasks: Vec::new() }.into(), 0);
-        assert_eq!(tab.step(), 1);
+        assert_eq!(tab.step(), 2);
         // A second reload resumes, and repeats a notice that the learner has not acted on.
         let hash = tab.hash();
         assert_eq!((recovered(&tab.reload()), tab.hash()), (reason.map(|reason| (reason, true)), hash));
 
         tab.engine.handle_request(&LessonRequest::TryAgain.into());
-        assert_eq!((tab.hash(), tab.goals(), tab.programs(), tab.step()), (at_start, 0, 2, 1), "{reason:?}");
+        assert_eq!((tab.hash(), tab.goals(), tab.programs(), tab.step()), (at_start, 0, 2, 2), "{reason:?}");
         lose_a_record(&mut tab);
         assert_eq!(tab.goals(), goals);
         assert_eq!((recovered(&tab.reload()), tab.programs()), (None, 2));
@@ -260,8 +260,8 @@ fn without_the_journal_only_the_lesson_can_restart() {
     let goals = tab.goals();
     tab.store.values.remove("run:acks");
     assert_eq!(recovered(&tab.reload()), Some((RecoveryReason::NoJournal, false)));
-    assert!([None, Some(0), Some(1)].into_iter().all(|step| tab.engine.is_step_start_lost(step)));
-    assert_eq!((tab.goals(), tab.step()), (goals, 1));
+    assert!([None, Some(0), Some(2)].into_iter().all(|step| tab.engine.is_step_start_lost(step)));
+    assert_eq!((tab.goals(), tab.step()), (goals, 2));
 }
 
 #[test]
@@ -330,9 +330,9 @@ fn each_branch_has_its_own_progress_after_a_reload() {
     let mut tab = acks();
     let at_start = tab.hash();
     lose_a_record(&mut tab);
-    tab.engine.handle_request(&LessonRequest::Begin { step: 2 }.into());
+    tab.engine.handle_request(&LessonRequest::Begin { step: 3 }.into());
     let ahead = tab.engine.newest_progress();
-    assert!(tab.engine.rewind_to_step_start(Some(1)));
+    assert!(tab.engine.rewind_to_step_start(Some(2)));
     tab.save();
     let behind = tab.engine.newest_progress();
     assert_ne!(ahead, behind);
