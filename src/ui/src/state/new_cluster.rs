@@ -41,6 +41,7 @@ impl State {
 
     fn create_cluster(&mut self, spec: ClusterSpec) -> Vec<Effect> {
         self.new_cluster = NewCluster::default();
+        self.starts.is_custom = true;
         self.wake();
         self.terminals.close();
         vec![engine(SessionRequest::Make(spec))]

@@ -83,7 +83,7 @@ enum Usage {
     Unknown,
     Untouched,
     Started(&'static StartingPoint),
-    /// The first input was the user's own.
+    /// The cluster or the first input was the user's own.
     Other,
 }
 
@@ -93,6 +93,8 @@ pub(super) struct Starts {
     selected: usize,
     /// The starting point whose cluster has been requested and has not opened yet.
     requested: Option<&'static StartingPoint>,
+    /// The user has requested a cluster of their own, which has not opened yet.
+    pub(super) is_custom: bool,
     usage: Usage,
     /// The index of the next command, while some remain to be typed.
     pub(super) next: Option<usize>,
@@ -188,7 +190,8 @@ impl State {
     /// Called when a lab opens. Begins the setup that requested it.
     pub(super) fn open_starts(&mut self, restored: bool) {
         let requested = self.starts.requested.take().filter(|_| !restored && self.is_own_sandbox());
-        self.starts.usage = requested.map_or(if restored { Usage::Unknown } else { Usage::Untouched }, Usage::Started);
+        let new = if std::mem::take(&mut self.starts.is_custom) { Usage::Other } else { Usage::Untouched };
+        self.starts.usage = requested.map_or(if restored { Usage::Unknown } else { new }, Usage::Started);
         self.starts.next = requested.map(|_| 0);
     }
 

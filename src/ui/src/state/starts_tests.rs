@@ -134,3 +134,13 @@ fn a_shared_run_has_no_starting_points() {
     hear(&mut state, HistoryUpdate::Linked { says: String::new(), lesson: None });
     assert_eq!((state.offers_starts(), state.starting_point(), state.apply(RUN)), (false, None, Vec::new()));
 }
+
+#[test]
+fn a_cluster_from_the_form_is_shown_instead_of_the_cards() {
+    let mut state = sandbox(false);
+    state.submit_cluster(ClusterSpec { brokers: 5, ..ClusterSpec::default() });
+    open(&mut state, false);
+    assert!(!state.offers_starts());
+    open(&mut state, false);
+    assert!(state.offers_starts(), "a reset returns to the cards");
+}
