@@ -59,7 +59,7 @@ fn a_line_goes_to_the_engine_and_to_the_history() {
 fn a_lesson_types_in_a_terminal_that_it_opens() {
     let mut state = state();
     let effects = state.apply(Action::Run { terminal: 2, command: "cat <<E\na\nE".into() });
-    assert_eq!(effects, [lab(LabInput::OpenTerminal), Effect::FocusTerminal(2)]);
+    assert_eq!(effects, [lab(LabInput::OpenTerminal)], "the dock's button keeps the focus");
     assert_eq!((state.terminals.current, state.layout.current), (2, Pane::Lesson), "the step stays in sight");
     for (line, next) in [("cat <<E", Turn::Types("a")), ("a", Turn::Types("E")), ("E", Turn::Nothing)] {
         assert_eq!(state.apply(Action::Typed { terminal: 2 }), [typed(2, line), Effect::KeepHistory]);

@@ -74,6 +74,7 @@ impl State {
 
     /// Queues a command in a terminal, and selects it. Missing terminals are opened.
     fn run(&mut self, terminal: usize, command: &str) -> Vec<Effect> {
+        let is_from_dock = self.dialog.is_none() && self.open_step().is_some() && !self.all_steps;
         let mut effects = self.apply(Action::Dialog(None));
         effects.extend(self.open_terminals(terminal));
         let terminal = terminal.min(self.terminals.all.len() - 1);
@@ -83,7 +84,7 @@ impl State {
             self.layout.full = None;
         }
         // The dock's button keeps the focus, and typed text finds the terminal anyway.
-        if self.open_step().is_none() || self.all_steps {
+        if !is_from_dock {
             self.layout.current = Pane::Terminals;
             effects.push(Effect::FocusTerminal(terminal));
         }
@@ -99,9 +100,11 @@ impl State {
         }
         let (command, out) = queue.withdraw();
         let mut effects = typed(terminal, out);
-        match other {
-            Some(other) => effects.extend(self.run(other, &command)),
-            None => effects.push(Effect::FocusTerminal(terminal)),
+        effects.extend(other.map(|other| self.run(other, &command)).unwrap_or_default());
+        // The button that was pressed disappears.
+        let focus = Effect::FocusTerminal(other.unwrap_or(terminal));
+        if !effects.contains(&focus) {
+            effects.push(focus);
         }
         effects
     }
