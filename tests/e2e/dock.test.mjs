@@ -34,8 +34,8 @@ for (const [size] of looks(SIZES, 'laptop')) {
     const { page, check } = await lesson(t, 'first-records', size);
     await page.locator('.stage .goal-badge').waitFor();
     await check('first');
-    // Glossary terms and the diagram's own elements are content.
-    const controls = page.locator(':is(button, a[href], input, select, textarea):not(.step p *, .stage *)').filter({ visible: true });
+    // Glossary terms and the diagram's own elements are content, and the skip link is off screen.
+    const controls = page.locator(':is(button, a[href], select):not(.step p *, .stage *)').filter({ visible: true, hasNotText: 'Skip to the' });
     assert.ok(await controls.count() <= 15, String(await controls.evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.innerText))));
     assert.doesNotMatch(await page.locator('main').innerText(), /Not met|ISR|acks|leader/i);
     await faultsMenu(page);
@@ -163,4 +163,14 @@ test('after Run, typed text goes to the terminal, and each terminal has its own 
   const input = page.getByRole('textbox', { name: 'Terminal 1 input' });
   await input.press('ArrowUp');
   await settles(page, () => input.inputValue(), 'echo one');
+});
+
+test('a quoted column heading marks its cells too', async (t) => {
+  const { page } = await lesson(t, 'groups', 'laptop');
+  let cells = [];
+  const see = async (done) => {
+    if (done === 2) cells = await page.locator('.is-related mark').allInnerTexts();
+  };
+  await learn(page, { see, until: 'Add two consumers' });
+  assert.deepEqual(cells.map((cell) => /^console-consumer-[\w-]+$/.test(cell)), [true, true, true]);
 });

@@ -64,27 +64,72 @@ struct BlockViewProps {
 fn BlockView(props: &BlockViewProps) -> Html {
     let act = use_act();
     let past = props.block.past.then_some("is-past");
-    let quote = props.quote.as_ref().and_then(|(index, text)| Some((props.block.lines.get(*index)?, text.as_str())));
+    let quote = props.quote.as_ref().and_then(|(index, text)| Quoted::new(&props.block.lines, *index, text));
     let runs = props.block.lines.chunk_by(|line, next| line.table_row().is_some() && next.table_row().is_some());
     // Only the last log line can get a "Why?" button, so that a flood does not cost a query for each line.
     let asked = props.block.lines.iter().rfind(|line| line.warning().is_some());
     html! { <div class={classes!("terminal-block", past)}>{ for runs.map(|lines| run_html(lines, quote, asked, &act)) }</div> }
 }
 
-/// The rows of a table, which do not wrap, or one other line. Kafka's tools print the header of a table in capitals.
-fn run_html(lines: &[Line], quote: Option<(&Line, &str)>, asked: Option<&Line>, act: &Callback<Action>) -> Html {
-    let quote_in = |line: &Line| quote.filter(|(quoted, _)| std::ptr::eq(*quoted, line)).map(|(_, text)| text);
-    let rows = lines.iter().map(|line| match quote_in(line) {
-        Some(quote) => quoted_row(&line.pieces.iter().map(|(_, text)| text.as_str()).collect::<String>(), &[], quote),
+/// The line that the open step quotes.
+#[derive(Clone, Copy)]
+struct Quoted<'a> {
+    line: &'a Line,
+    /// The lines that the same command printed.
+    output: &'a [Line],
+    text: &'a str,
+}
+
+impl<'a> Quoted<'a> {
+    fn new(lines: &'a [Line], index: usize, text: &'a str) -> Option<Self> {
+        let line = lines.get(index)?;
+        let start = lines[..index].iter().rposition(Line::is_command).map_or(0, |at| at + 1);
+        let end = lines[index + 1..].iter().position(Line::is_command).map_or(lines.len(), |at| index + 1 + at);
+        Some(Self { line, output: &lines[start..end], text })
+    }
+
+    /// The part of a row that is marked: the quote, or the cell below a quoted column heading.
+    fn part(self, line: &Line, row: &str) -> Option<Range<usize>> {
+        self.output.iter().find(|other| std::ptr::eq(*other, line))?;
+        let header = self.line.table_row().filter(|header| is_header(header) && line.table_row().is_some());
+        let (start, marked) = match row.find(self.text) {
+            Some(start) => (start, self.text),
+            None => header?.find(self.text).and_then(|start| Some((start, row.get(start..)?.split(' ').next()?)))?,
+        };
+        Some(start..start + marked.len())
+    }
+
+    /// A row that has a marked part. Only the quoted line gets the ring.
+    fn row(self, line: &Line, padding: &[Range<usize>]) -> Option<Html> {
+        let row: String = line.pieces.iter().map(|(_, text)| text.as_str()).collect();
+        let (part, is_quoted) = (self.part(line, &row)?, std::ptr::eq(self.line, line));
+        Some(html! {
+            <div class={classes!("terminal-row", if is_quoted { "is-quoted" } else { "is-related" })}>
+                { dense(&row, 0..part.start, padding) }<mark>{ dense(&row, part.clone(), padding) }</mark>{ dense(&row, part.end..row.len(), padding) }
+                if is_quoted { <span class="eye">{ Html::from(Glyph::Eye) }</span> }
+            </div>
+        })
+    }
+}
+
+/// Kafka's tools print the header of a table in capitals.
+fn is_header(row: &str) -> bool {
+    row.bytes().all(|byte| !byte.is_ascii_lowercase() && !byte.is_ascii_digit())
+}
+
+/// The rows of a table, which do not wrap, or one other line.
+fn run_html(lines: &[Line], quote: Option<Quoted<'_>>, asked: Option<&Line>, act: &Callback<Action>) -> Html {
+    let rows = lines.iter().map(|line| match quote.and_then(|quote| quote.row(line, &[])) {
+        Some(row) => row,
         None => line_html(line, asked.is_some_and(|asked| std::ptr::eq(asked, line)), act),
     });
     let Some(first) = lines.first().and_then(Line::table_row) else { return rows.collect() };
-    let has_header = first.bytes().all(|byte| !byte.is_ascii_lowercase() && !byte.is_ascii_digit());
+    let has_header = is_header(first);
     if has_header && first.len() > DENSE_TABLE && Block::holds_table(lines.len()) {
         let rows: Vec<&str> = lines.iter().filter_map(Line::table_row).collect();
         let padding = surplus_padding(&rows);
-        let row = |(line, row): (&Line, &&str)| match quote_in(line) {
-            Some(quote) => quoted_row(row, &padding, quote),
+        let row = |(line, row): (&Line, &&str)| match quote.and_then(|quote| quote.row(line, &padding)) {
+            Some(row) => row,
             None => html! { <div class="terminal-row">{ dense(row, 0..row.len(), &padding) }</div> },
         };
         return html! { <div class="terminal-table has-header is-dense">{ for lines.iter().zip(&rows).map(row) }</div> };
@@ -102,17 +147,6 @@ fn dense(row: &str, part: Range<usize>, padding: &[Range<usize>]) -> Html {
         from = range.end;
     }
     html! { <>{ for cells }{ &row[from..part.end] }</> }
-}
-
-/// The row that the open step quotes.
-fn quoted_row(row: &str, padding: &[Range<usize>], quote: &str) -> Html {
-    let (start, end) = row.find(quote).map_or((0, 0), |start| (start, start + quote.len()));
-    html! {
-        <div class="terminal-row is-quoted">
-            { dense(row, 0..start, padding) }<mark>{ dense(row, start..end, padding) }</mark>{ dense(row, end..row.len(), padding) }
-            <span class="eye">{ Html::from(Glyph::Eye) }</span>
-        </div>
-    }
 }
 
 fn line_html(line: &Line, offers_why: bool, act: &Callback<Action>) -> Html {
