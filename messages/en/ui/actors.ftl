@@ -23,6 +23,7 @@ actor-received = { $count ->
 # `count` is the text of actor-received.
 actor-started-at = Started at offset { $offset } · { $count }
 actor-started-at-end = Started at the end · { $count }
+actor-no-commit = No committed offset
 
 ## The state of a producer's last record
 
@@ -39,6 +40,10 @@ brokers-not-created = not created yet
 brokers-replicas = { $count ->
     [one] 1 replica
    *[other] { $count } replicas
+}
+brokers-replicas-per-partition = { $count ->
+    [one] 1 replica per partition
+   *[other] { $count } replicas per partition
 }
 brokers-empty = empty
 brokers-no-replica = no replica
@@ -79,12 +84,12 @@ diagram-run = { $count ->
     [one] 1 record
    *[other] { $count } records
 }
-diagram-committed-flag = committed
+diagram-committed-flag = committed offset
 diagram-latest = Latest value of each key
-diagram-record-stale = to be truncated
+diagram-record-stale = stale
 diagram-record-uncommitted = not committed
 diagram-record-waiting = waiting
-diagram-record-missing = missing
+diagram-record-missing = never fetched
 diagram-record-not-fetched = not fetched
 diagram-replica-broker = Broker { $id } ·
 diagram-replica-accepts = receives all writes

@@ -162,9 +162,16 @@ pub fn card(s: &SceneContext<'_>, player: Player<'_>, topic: &str, neighbours: u
                 <span class="actor-line">{ crate::text::units::capitalized(&msg!(diagram_processor, from = topic, to)) }</span>
             } else {
                 { received(s, player, client.map(|client| (client, topic)), room) }
+                if lacks_commit(s, player) { <b class="actor-line">{ msg!(actor_no_commit) }</b> }
             }
         </button>
     }
+}
+
+/// Whether the scene marks committed offsets, and the actor's group has none.
+fn lacks_commit(s: &SceneContext<'_>, player: Player<'_>) -> bool {
+    let has_commit = |id: &str| s.groups().any(|group| group.id == id && !group.committed.is_empty());
+    s.marks(ottla_prose::Mark::Bookmarks) && player.group().is_some_and(|id| !has_commit(id))
 }
 
 /// The topic that the consumers of `topic` produce to, if the scene is a pipeline. That topic shows what they did.

@@ -46,6 +46,19 @@ pub fn Animation(props: &AnimationProps) -> Html {
     html! { <div class="air" ref={air} aria-hidden="true" inert={true}></div> }
 }
 
+/// A clone of a record's element that no selector for the original finds.
+fn travelling_clone(record: &Element) -> Option<HtmlElement> {
+    let clone: HtmlElement = record.clone_node_with_deep(true).ok()?.dyn_into().ok()?;
+    for attribute in ["data-record", "data-place", "data-coming", "data-meant"] {
+        clone.remove_attribute(attribute).ok()?;
+    }
+    clone.class_list().add_1("is-travelling").ok()?;
+    // Outside its log, the clone needs the class that puts its key above its value.
+    let is_stacked = matches!(record.closest(".is-stacked"), Ok(Some(_)));
+    clone.class_list().toggle_with_force("is-stacked", is_stacked).ok()?;
+    Some(clone)
+}
+
 /// Animates a clone of a record's element. The record at the destination is hidden until the clone arrives.
 fn fly(air: &NodeRef, journey: &Motion) -> Option<()> {
     let air: Element = air.cast()?;
@@ -75,20 +88,7 @@ fn fly(air: &NodeRef, journey: &Motion) -> Option<()> {
     };
     let (corner, from, goal) =
         (air.get_bounding_client_rect(), from.get_bounding_client_rect(), to.get_bounding_client_rect());
-    let likeness: HtmlElement = record(journey.leader)
-        .or_else(|| arrives.then(|| to.clone()))?
-        .clone_node_with_deep(true)
-        .ok()?
-        .dyn_into()
-        .ok()?;
-    likeness.remove_attribute("data-record").ok()?;
-    likeness.remove_attribute("data-place").ok()?;
-    likeness.remove_attribute("data-coming").ok()?;
-    likeness.remove_attribute("data-meant").ok()?;
-    likeness.class_list().add_1("is-travelling").ok()?;
-    // Outside its log, the clone needs the class that puts its key above its value.
-    let is_stacked = record(journey.leader).is_some_and(|record| matches!(record.closest(".is-stacked"), Ok(Some(_))));
-    likeness.class_list().toggle_with_force("is-stacked", is_stacked).ok()?;
+    let likeness = travelling_clone(&record(journey.leader).or_else(|| arrives.then(|| to.clone()))?)?;
     let size = (if arrives { &goal } else { &from }).clone();
     let place = |area: &web_sys::DomRect| {
         (

@@ -80,7 +80,11 @@ fn replica(s: &SceneContext<'_>, topic: Option<&TopicRow>, id: i32, slots: usize
 
 fn topic(s: &SceneContext<'_>, (column, name): (usize, &str), slots: usize) -> Html {
     let topic = s.picture.topics.iter().find(|topic| topic.name == name);
-    let replicas = topic.and_then(|topic| topic.partitions.first()).map(|row| row.replicas.len());
+    let replicas = match topic.map(|topic| &topic.partitions[..]) {
+        Some([only]) => msg!(brokers_replicas, count = only.replicas.len()),
+        Some([first, ..]) => msg!(brokers_replicas_per_partition, count = first.replicas.len()),
+        _ => msg!(brokers_not_created).to_owned(),
+    };
     let row = |(row, card): (usize, &crate::shared::Shared<BrokerCard>)| {
         html! {
             <div class="stored" ~style={format!("grid-area: {} / {}", row + 2, column + 2)}>{ replica(s, topic, card.id, slots) }</div>
@@ -92,7 +96,7 @@ fn topic(s: &SceneContext<'_>, (column, name): (usize, &str), slots: usize) -> H
                 aria-label={topic.map(|_| msg!(diagram_topic, topic = name))} ~style={format!("grid-area: 1 / {} / -1", column + 2)}>
                 if topic.is_none() { <span class="goal-badge">{ msg!(actor_goal) }</span> }
                 <span>{ msg!(brokers_topic) }{ " " }<b>{ name }</b></span>
-                <small>{ replicas.map_or_else(|| msg!(brokers_not_created).to_owned(), |count| msg!(brokers_replicas, count)) }</small>
+                <small>{ replicas }</small>
             </section>
             { for s.picture.brokers.iter().enumerate().map(row) }
         </>

@@ -10,6 +10,8 @@ const NATURAL: (f64, f64) = (920.0, 410.0);
 /// The limits of the scale, in percent. Below the lower one, the smallest labels would be hard to read.
 const MIN_PERCENT: u32 = 80;
 const MAX_PERCENT: u32 = 140;
+/// The largest width of a step that chooses its terms, with its insets, as in `actors.css`.
+pub const MAX_STAGED_WIDTH: f64 = 988.0;
 /// The assumed width until the diagram is measured.
 const FIRST_WIDTH: i32 = 900;
 

@@ -202,7 +202,7 @@ fn end_label(s: &SceneContext<'_>, offset: i64) -> Html {
             <small>{ offset }</small>
         } else if s.labels(Term::LogEndOffset) {
             <small>{ msg!(diagram_end_label, offset) }</small>
-        } else if s.marks(Mark::Bookmarks) && s.labels(Term::Offsets) {
+        } else if (s.marks(Mark::Bookmarks) || s.labels(Term::Positions)) && s.labels(Term::Offsets) {
             <small>{ offset }</small>
         }
     }

@@ -92,6 +92,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let act = use_act();
     let whole = use_node_ref();
     let width = fit::use_fit(&whole, (props.scene.clone(), props.drawing.clone()), !props.has_status_bar);
+    let width = if props.drawing.terms.is_some() { width.min(fit::MAX_STAGED_WIDTH) } else { width };
     let renders = use_mut_ref(|| 0_u64);
     let render = renders.replace_with(|count| *count + 1);
     let everything = Scene { marks: vec![Mark::Confirmed, Mark::Bookmarks], ..Scene::default() };
