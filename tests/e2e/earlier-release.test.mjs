@@ -26,7 +26,8 @@ const inLab = (page, id) => page.evaluate((id) => {
 const hasRecord = (page, lane, offset) => page.locator(`.stage [data-place~="record:${lane}@${offset}"]`).first().waitFor();
 
 async function restored(t) {
-  const opened = await open(t, { path: 'icon.svg', ready: false });
+  // Wide enough for every record of two topics side by side.
+  const opened = await open(t, { path: 'icon.svg', ready: false, viewport: { width: 2000, height: 700 } });
   await restore(opened.page, 'b91c27ce/page.json');
   return opened;
 }

@@ -57,8 +57,7 @@ test('programs, faults, terminals, counts and the step survive each way of leavi
     await saved(page, 'acks');
     await leaveAndReturn();
     await inScrollback(page, 3, 'fault kill 1');
-    await place(page, 'mark:lost').first().waitFor();
-    await page.locator('.toolbar-faults', { hasText: 'Broker 1' }).waitFor();
+    await page.locator('.toolbar-faults', { hasText: /Broker 1 down.*1 lost/s }).waitFor();
     await settles(page, () => stepsDone(page), 2);
     assert.equal(await notice(page).count() + await page.locator('[role=log] .is-past').count(), 0, name);
     // The producer still runs.
