@@ -53,7 +53,7 @@ for (const [size] of looks(SIZES, 'laptop')) {
     const kcat = 'for n in 1 2 3 4 5; do echo "order=$n customer=kim amount=10"; done | kcat -b localhost:9092 -P -t orders';
     const instead = async (asked) => asked.endsWith('order-producer --count 5 --rate 2') && type(page, 1, kcat).then(() => true);
     await learn(page, { instead, until: 'Add an analytics service' });
-    assert.match(await actor(page, 'web-shop').innerText(), /Web shop\s+exited\s+Produced 5 records/);
+    assert.match(await actor(page, 'web-shop').textContent(), /Web shop\s*exited\s*Produced 5 records/);
     assert.match(await terminalTab(page, 1).ariaSnapshot(), /Web shop/);
     await predict(page, 'Nothing');
     await dockButton(page, 'Save prediction').click();
@@ -66,7 +66,7 @@ for (const [size] of looks(SIZES, 'laptop')) {
     await page.locator('#dock-blank').fill('--from-beginning');
     await dockButton(page, 'Stop and run again').click();
     await page.locator('.guess', { hasText: 'As you predicted' }).waitFor();
-    assert.match(await actor(page, 'analytics').innerText(), /received 10 records/);
+    assert.match(await actor(page, 'analytics').textContent(), /received 10 records/);
     await check('actors');
   });
 
