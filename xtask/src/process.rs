@@ -44,6 +44,11 @@ pub fn has(program: &str) -> bool {
 pub fn cargo(args: &[&str]) -> Command {
     let mut command = Command::new(env::var_os("CARGO").unwrap_or("cargo".into()));
     command.current_dir(root()).args(args);
+    // `cargo xtask` describes this package in the environment. Build scripts that watch these variables would run again.
+    let inherited = env::vars_os().filter_map(|(name, _)| name.into_string().ok());
+    for name in inherited.filter(|name| name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_")) {
+        command.env_remove(name);
+    }
     command
 }
 
@@ -75,4 +80,17 @@ pub fn parallel(jobs: Vec<Job>) -> Result<()> {
         let ends: Vec<_> = handles.into_iter().map(|handle| handle.join()).collect();
         ends.into_iter().try_for_each(|end| end.expect("a job panicked"))
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cargo_does_not_inherit_the_description_of_this_package() {
+        let command = cargo(&["build"]);
+        for name in ["CARGO_MANIFEST_DIR", "CARGO_PKG_NAME"] {
+            assert!(command.get_envs().any(|(key, value)| key == name && value.is_none()), "{name}");
+        }
+    }
 }
