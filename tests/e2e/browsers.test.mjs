@@ -81,7 +81,7 @@ for (const [name, start] of Object.entries({ chromium, firefox, ...(WHOLE && { w
       await run(tab, "jq '. * 10101' number", /60606/);
     });
 
-    test(`${name}: lessons work after a deployment has deleted the cached build's files`, async (t) => {
+    test(`${name}: lessons work after a deployment has deleted the cached build's files`, ONLY_WHOLE, async (t) => {
       const { site, tab } = await firstVisit(t, start);
       await waitUntilCached(tab);
       const before = await buildOf(tab);

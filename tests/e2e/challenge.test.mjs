@@ -76,7 +76,7 @@ test('a failed check opens its run, and a typed fix solves the challenge once a 
   assert.deepEqual(errors, []);
 });
 
-test('help is recorded per variant, and survives a restart and a reload', async (t) => {
+test('help is recorded per variant, and survives a restart and a reload', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: `#/lesson/${BUILD}/1` });
   const commands = await revealSolution(page);
   await audit(page, 'solution', ['laptop']);
@@ -98,7 +98,7 @@ test('help is recorded per variant, and survives a restart and a reload', async 
   assert.deepEqual(errors, []);
 });
 
-test('the address chooses the variant, and a check can be cancelled', async (t) => {
+test('the address chooses the variant, and a check can be cancelled', ONLY_WHOLE, async (t) => {
   const { page, errors, url } = await open(t, { path: `#/lesson/${BUILD}/3`, ready: false });
   await enter(page, 1, `kafka-topics.sh ${SERVER} --list`);
   await hasVariant(page, 3);
@@ -124,7 +124,7 @@ test('the address chooses the variant, and a check can be cancelled', async (t) 
   assert.deepEqual(errors, []);
 });
 
-test('an embedded challenge reports its result', async (t) => {
+test('an embedded challenge reports its result', ONLY_WHOLE, async (t) => {
   const body = `<script src="lab.js"></script><ottla-lab lesson="${BUILD}" variant="2" height="800"></ottla-lab>`;
   const prepare = (page) => page.route('**/class.html', (route) => route.fulfill({ contentType: 'text/html', body }));
   const { page } = await open(t, { path: 'class.html', ready: false, prepare });
@@ -224,7 +224,7 @@ test('buttons alone do not solve the project', ONLY_WHOLE, async (t) => {
   assert.deepEqual(await resultOf(page, 'python-payments'), ['solution_shown', false]);
 });
 
-test('a wrong prediction is recorded for the review, and Restart lesson asks it again', async (t) => {
+test('a wrong prediction is recorded for the review, and Restart lesson asks it again', ONLY_WHOLE, async (t) => {
   const id = 'security-acls';
   const [key] = REVISIONS[id].questions;
   const { page, errors } = await open(t, { path: `#/lesson/${id}` });

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { serve } from './server.mjs';
-import { DIST, launch } from './site.mjs';
+import { DIST, ONLY_WHOLE, launch } from './site.mjs';
 
 const PREFIX = '/some/path/';
 const CACHED_PAGES = { errors: '.doc-error', glossary: '.doc-terms', index: '#course' };
@@ -54,13 +54,13 @@ test('every page opens at both of its addresses', async (t) => {
   assert.equal((await page.goto(`${site.url}missing`)).status(), 404);
 });
 
-test('cached pages open at both addresses offline', async (t) => {
+test('cached pages open at both addresses offline', ONLY_WHOLE, async (t) => {
   const { site, page } = await visit(t, DIST);
   site.close();
   await opensCachedPages(page, site);
 });
 
-test('an update repairs the cache of an earlier release before the visitor accepts it', async (t) => {
+test('an update repairs the cache of an earlier release before the visitor accepts it', ONLY_WHOLE, async (t) => {
   const earlier = await mkdtemp(join(tmpdir(), 'ottla-site-'));
   t.after(() => rm(earlier, { recursive: true }));
   await cp(DIST, earlier, { recursive: true, filter: (path) => !/\.(br|gz|wasm)$/.test(path) });

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { editorOf, line, paste, press, resultsOf, sourceOf, testUnderFaults } from './code.mjs';
 import { dockButton, predict, stepMenu, viewMenu } from './controls.mjs';
 import { retry } from './retry.mjs';
-import { open, shot, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, open, shot, useSite, violations } from './site.mjs';
 import { type } from './terminal.mjs';
 
 useSite();
@@ -13,7 +13,7 @@ useSite();
 const next = (page) => dockButton(page, /^(Next: |Finish)/).click();
 const marked = (page, kind) => editorOf(page).locator(`.cm-line.is-${kind}`);
 
-test('a learner opens a run that lost a record, moves the commit, and passes the test', async (t) => {
+test('a learner opens a run that lost a record, moves the commit, and passes the test', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/python-commit' });
   const [editor, results] = [editorOf(page), resultsOf(page)];
   await press(editor, 'Run');

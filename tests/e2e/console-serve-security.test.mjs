@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test';
 import { consumeOne, produce } from '../../www/console/commands.js';
 import { button, consoleOf, field, runButton, shows } from './console.mjs';
 import { logIn, openConsole, query, run, startServer, stopServer } from './served-console.mjs';
-import { NARROW, violations } from './site.mjs';
+import { NARROW, ONLY_WHOLE, violations } from './site.mjs';
 
 const ODD_NAME = "<b>it's $(a)";
 
@@ -47,7 +47,7 @@ test('ACLs are added, filtered and removed with commands that log in', async (t)
   await shows(page, '1 of 2');
 });
 
-test('users are listed without their secrets, on a phone', async (t) => {
+test('users are listed without their secrets, on a phone', ONLY_WHOLE, async (t) => {
   const page = await openConsole(t, { hash: '#/users', viewport: NARROW, bypassCSP: true });
   await row(page, 'admin').getByText('super user').waitFor();
   await button(page, 'Set SCRAM password').tap();
@@ -63,7 +63,7 @@ test('users are listed without their secrets, on a phone', async (t) => {
   await row(page, 'shop').waitFor({ state: 'detached' });
 });
 
-test('the commands that produce and consume log in too', async () => {
+test('the commands that produce and consume log in too', ONLY_WHOLE, async () => {
   const cluster = await query('cluster');
   const message = { key: null, headers: [], partition: '', count: 1 };
   await run(produce(cluster, 'orders', { ...message, value: 'by Java' }).join(' '));

@@ -5,7 +5,7 @@ import { bootstrap } from '../../www/console/commands.js';
 import { quote } from '../../www/console/quote.js';
 import { button, consoleOf, field, runButton, shows } from './console.mjs';
 import { openConsole, query, run, startServer, stopServer } from './served-console.mjs';
-import { NARROW, violations } from './site.mjs';
+import { NARROW, ONLY_WHOLE, violations } from './site.mjs';
 
 const ODD_NAME = "<b>it's $(a) b?#%";
 const ID = '{"name":"id","type":"long"}';
@@ -54,7 +54,7 @@ test('Avro messages are decoded, filtered, and lead to their schema', async (t) 
   await consoleOf(page).getByRole('row', { name: 'orders-value shop.Order 2 2 FULL' }).waitFor();
 });
 
-test('an alert leads to the trace of a failed task, whose connector can be paused and deleted', async (t) => {
+test('an alert leads to the trace of a failed task, whose connector can be paused and deleted', ONLY_WHOLE, async (t) => {
   const page = await openConsole(t, { viewport: NARROW, bypassCSP: true });
   await button(page, 'Schemas').waitFor();
   assert.equal(await button(page, 'Connectors').count(), 0);

@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 import { produce } from '../../www/console/commands.js';
 import { INPUTS, LINES, button, catchUp, consoleOf, doFourTasks, field, openTopic, runButton, shows } from './console.mjs';
 import { openConsole, query, run, startServer, stopServer, url } from './served-console.mjs';
-import { looks, violations } from './site.mjs';
+import { ONLY_WHOLE, looks, violations } from './site.mjs';
 
 const SERVER = 'localhost:23092';
 const HOSTILE = `<img src=x onerror=alert(1)> '"; $(echo no) \`echo no\` !! \\n %s {a,b} * \u202e`;
@@ -39,7 +39,7 @@ for (const [name, { viewport }] of looks(INPUTS, 'mouse')) {
   test(`create, produce, search and reset: ${name}`, async (t) => doFourTasks(await openConsole(t, { viewport }), name));
 }
 
-test('the live view follows a real producer, and the views are accessible', async (t) => {
+test('the live view follows a real producer, and the views are accessible', ONLY_WHOLE, async (t) => {
   const page = await openConsole(t, { hash: '#/topic/live', bypassCSP: true });
   await field(page, 'Live').check();
   await shows(page, /^Live: \d\d shown/);
@@ -111,7 +111,7 @@ test('"Produce again" keeps every byte, null and the partition', async (t) => {
   }
 });
 
-test('editing a copied field keeps its other bytes', async (t) => {
+test('editing a copied field keeps its other bytes', ONLY_WHOLE, async (t) => {
   const page = await openConsole(t);
   await seed('edited', 'a\\r\\n\\xff', "-H $'trace=l1\\nl2'");
   await produceAgain(page, 'edited');
@@ -121,7 +121,7 @@ test('editing a copied field keeps its other bytes', async (t) => {
   assert.deepEqual([atob(value.base64), headers], ['a\r\n\xff!', [['trace', 'l1\nl2!']]]);
 });
 
-test('"Produce again" says when no command can send the message', async (t) => {
+test('"Produce again" says when no command can send the message', ONLY_WHOLE, async (t) => {
   const page = await openConsole(t);
   await seed('binary-header', 'v', "-H $'id=\\xff'");
   await produceAgain(page, 'binary-header');
@@ -136,7 +136,7 @@ test('"Produce again" says when no command can send the message', async (t) => {
   assert.deepEqual([copy, copy.headers], [original, unnamed.headers]);
 });
 
-test('the cluster answers during a costly jq search, and "Clear filters" ends it', async (t) => {
+test('the cluster answers during a costly jq search, and "Clear filters" ends it', ONLY_WHOLE, async (t) => {
   await run(`${createTopic('costly')}; seq 3000 | kcat -P -b ${SERVER} -t costly`);
   const page = await openConsole(t, { hash: '#/topic/costly' });
   await field(page, 'jq').fill('[range(200000)]|length<0');

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { INPUTS, LINES, button, catchUp, consoleOf, doFourTasks, field, openTopic, runButton, shows } from './console.mjs';
 import { stepMenu, viewMenu } from './controls.mjs';
-import { looks, open, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, looks, open, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, sees, type } from './terminal.mjs';
 
 useSite();
@@ -25,7 +25,7 @@ test(`create, produce, search and reset: ${inputs.map(([name]) => name).join(', 
   assert.deepEqual(errors, []);
 });
 
-test('it is loaded on first use, follows a rewind, and marks faults in the metrics', async (t) => {
+test('it is loaded on first use, follows a rewind, and marks faults in the metrics', ONLY_WHOLE, async (t) => {
   const requested = [];
   const { page, errors } = await open(t, { path: '#/sandbox', prepare: async (page) => page.on('request', (request) => requested.push(request.url())) });
   await hasBrokers(page);
@@ -71,7 +71,7 @@ test('a click counts for a lesson\'s goal', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('offline, its warnings do not understate what will be lost', async (t) => {
+test('offline, its warnings do not understate what will be lost', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '#/sandbox', serviceWorkers: 'allow' });
   await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
   await page.context().setOffline(true);
@@ -87,13 +87,13 @@ test('offline, its warnings do not understate what will be lost', async (t) => {
   await shows(page, /1 offline partition/);
 });
 
-test('a broker setting that needs a restart shows its value', async (t) => {
+test('a broker setting that needs a restart shows its value', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '#/console' });
   await consoleOf(page).locator('.panels tbody :is(a, button)').first().click();
   assert.equal(await consoleOf(page).locator('[data-name="node.id"] .config-value').innerText(), '1');
 });
 
-test('with Connect and a registry, the sections and the search box fit one row of a laptop\'s console', async (t) => {
+test('with Connect and a registry, the sections and the search box fit one row of a laptop\'s console', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/console', viewport: { width: 1366, height: 650 } });
   await shows(page, 'The cluster is healthy');
   await type(page, 1, 'schema-registry-start -daemon config/schema-registry.properties; connect-distributed.sh -daemon config/connect-distributed.properties');

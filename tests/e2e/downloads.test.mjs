@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { DIST, built, open, useSite, violations } from './site.mjs';
+import { DIST, ONLY_WHOLE, built, open, useSite, violations } from './site.mjs';
 import { restore } from './stored.mjs';
 import { hasBrokers, topic } from './terminal.mjs';
 
@@ -38,7 +38,7 @@ test('a progress bar follows the download of the engine', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a saved lab waits for its lesson, and other labs open meanwhile', async (t) => {
+test('a saved lab waits for its lesson, and other labs open meanwhile', ONLY_WHOLE, async (t) => {
   const { page, url } = await open(t, { path: 'icon.svg', ready: false });
   await restore(page, 'be6cb7cc/page.json');
   await page.route('**/lessons/*', (route) => route.abort());
@@ -54,7 +54,7 @@ test('a saved lab waits for its lesson, and other labs open meanwhile', async (t
   await topic(page, 'greetings').getByRole('button', { name: 'hello' }).first().waitFor();
 });
 
-test('a shared run opens although its lesson cannot be downloaded', async (t) => {
+test('a shared run opens although its lesson cannot be downloaded', ONLY_WHOLE, async (t) => {
   const path = (await readFile(new URL('../stored/link-2.txt', import.meta.url), 'utf8')).trim();
   const { page } = await open(t, { path, prepare: (page) => page.route('**/lessons/acks-*', (route) => route.abort()) });
   await topic(page, 'tips').waitFor();

@@ -9,7 +9,7 @@ import { firstStep } from './first.mjs';
 import { learn } from './learner.mjs';
 import { retry } from './retry.mjs';
 import { REVISIONS, editLesson, hasChanged, newVersionButton } from './revisions.mjs';
-import { open, settles, shot, useSite } from './site.mjs';
+import { ONLY_WHOLE, open, settles, shot, useSite } from './site.mjs';
 import { restore, saved, storedValue } from './stored.mjs';
 import { SERVER, hasBrokers, inScrollback, sees, topic } from './terminal.mjs';
 
@@ -120,7 +120,7 @@ test('a lesson whose steps were merged keeps its old lab and progress, applies n
   assert.deepEqual(errors, []);
 });
 
-test('a lesson whose steps were split and merged shows its old run, and its new version starts without the old faults', async (t) => {
+test('a lesson whose steps were split and merged shows its old run, and its new version starts without the old faults', ONLY_WHOLE, async (t) => {
   const { page, errors, url } = await restored(t);
   const id = 'acks';
   // The sample has cut the leader's links and has answered a prediction that was a step of its own.
@@ -141,7 +141,7 @@ test('a lesson whose steps were split and merged shows its old run, and its new 
   assert.deepEqual(errors, []);
 });
 
-test('an edited challenge starts its new version in the same variant, with its help and result', async (t) => {
+test('an edited challenge starts its new version in the same variant, with its help and result', ONLY_WHOLE, async (t) => {
   const { page, errors, url } = await restored(t);
   const id = 'challenge-troubleshooting';
   await editLesson(page, id);

@@ -6,7 +6,7 @@ import { after, before, test } from 'node:test';
 import { mainMenu } from './controls.mjs';
 import { retry } from './retry.mjs';
 import { serve } from './server.mjs';
-import { DIST, ONLY_RELEASE, WIDE, launch, settles, shot } from './site.mjs';
+import { DIST, ONLY_WHOLE, ONLY_WHOLE_RELEASE, WIDE, launch, settles, shot } from './site.mjs';
 import { hasBrokers, sees, topic, type } from './terminal.mjs';
 
 const CREATE = 'kafka-topics.sh --bootstrap-server localhost:9092 --create --topic greetings --partitions 1 --replication-factor 3';
@@ -63,7 +63,7 @@ test('a lesson in a blog tells its goals, and nothing that was typed', async (t)
   assert.deepEqual(errors, []);
 });
 
-test('the theme attribute works when third-party storage is blocked', async (t) => {
+test('the theme attribute works when third-party storage is blocked', ONLY_WHOLE, async (t) => {
   const { frame, errors } = await read(t, () => {
     Object.defineProperty(globalThis, 'localStorage', { get() { throw new DOMException('Access is denied', 'SecurityError'); } });
   });
@@ -88,7 +88,7 @@ test('a run stands in a blog, at its moment', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a lab that is removed while it waits for the lazy chunk logs no error', ONLY_RELEASE, async (t) => {
+test('a lab that is removed while it waits for the lazy chunk logs no error', ONLY_WHOLE_RELEASE, async (t) => {
   const { page, frame, errors } = await read(t);
   await mainMenu(frame, 'Share');
   const link = await frame.locator('.share-link', { hasText: '#/run/' }).innerText();
@@ -102,14 +102,14 @@ test('a lab that is removed while it waits for the lazy chunk logs no error', ON
   assert.deepEqual(errors, []);
 });
 
-test('Python runs in an embedded lab', async (t) => {
+test('Python runs in an embedded lab', ONLY_WHOLE, async (t) => {
   const { frame, errors } = await read(t);
   await type(frame, 1, 'python3 -c "print(6 * 7)"');
   await sees(frame, 1, /^42$/m);
   assert.deepEqual(errors, []);
 });
 
-test('its steps are not those of the page around it', async (t) => {
+test('its steps are not those of the page around it', ONLY_WHOLE, async (t) => {
   const { page, frame, errors } = await read(t);
   const steps = await page.evaluate(() => history.length);
   await frame.getByRole('button', { name: /lessons completed/ }).click();

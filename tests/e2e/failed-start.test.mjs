@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { buildOf, nextBuild } from './browsers/deployment.mjs';
 import { eventually, exists, waitUntilCached } from './browsers/tab.mjs';
-import { DIST, built, looks, open, shot, site, useSite } from './site.mjs';
+import { DIST, ONLY_WHOLE, built, looks, open, shot, site, useSite } from './site.mjs';
 import { sees, type } from './terminal.mjs';
 
 const LESSON = '#/lesson/first-records';
@@ -25,7 +25,7 @@ const FILES = {
 };
 
 for (const [file, what] of looks(FILES, 'boot.js', 'window_bg.wasm', 'worker.js', 'engine_bg.wasm')) {
-  test(`a missing ${file} is reported, and Reload starts the page once it is back`, async (t) => {
+  test(`a missing ${file} is reported, and Reload starts the page once it is back`, ONLY_WHOLE, async (t) => {
     const pattern = `**/${await built(file)}*`;
     const prepare = (page) => page.route(pattern, (route) => route.fulfill({ status: 404 }));
     const { page } = await open(t, { path: LESSON, ready: false, prepare });
@@ -46,7 +46,7 @@ test('a trap in the window is reported even if it has emptied the page', async (
   await failure(page, 'crash').getByRole('button').waitFor();
 });
 
-test('Reload replaces a cached build that cannot start with the deployed one', async (t) => {
+test('Reload replaces a cached build that cannot start with the deployed one', ONLY_WHOLE, async (t) => {
   t.after(() => { site.dir = DIST; });
   const { page } = await open(t, { path: LESSON, serviceWorkers: 'allow' });
   await waitUntilCached(page);

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { hasNode, mainMenu, newClusterForm, terminalMenu } from './controls.mjs';
-import { NARROW, open, shot, useSite, violations } from './site.mjs';
+import { NARROW, ONLY_WHOLE, open, shot, useSite, violations } from './site.mjs';
 import { saved } from './stored.mjs';
 import { SERVER, hasBrokers, idle, reopen, sees, type } from './terminal.mjs';
 
@@ -50,7 +50,7 @@ async function download(page, name) {
  */
 const reports = (page, text) => dialog(page).getByText(text).waitFor();
 
-test('files keep their bytes, are replaced only on request, and survive a reload', async (t) => {
+test('files keep their bytes, are replaced only on request, and survive a reload', ONLY_WHOLE, async (t) => {
   const { page, errors, url } = await open(t, { path: '#/sandbox' });
   await hasBrokers(page);
   await openFiles(page);
@@ -124,7 +124,7 @@ test('a dropped file goes to the working directory and can be undone; a folder i
   assert.deepEqual(errors, []);
 });
 
-test('a phone uploads a file', async (t) => {
+test('a phone uploads a file', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox', viewport: NARROW, hasTouch: true, isMobile: true });
   for (const name of ['Terminal actions', 'Upload and download files']) await page.getByRole('button', { name }).tap();
   await upload(page, { [`${'long-name-'.repeat(8)}.json`]: '{}' });

@@ -6,7 +6,7 @@ import { ESLint } from 'eslint';
 import { dockButton, terminalTab } from './controls.mjs';
 import { advance, applied } from './engine.mjs';
 import { retry } from './retry.mjs';
-import { open, useSite } from './site.mjs';
+import { ONLY_WHOLE, open, useSite } from './site.mjs';
 import { saved, storedValue } from './stored.mjs';
 import { hasBrokers, idle, output, sees, type } from './terminal.mjs';
 
@@ -46,7 +46,7 @@ test('sees matches neither typed text, nor an earlier command\'s output, nor the
   await doesNotSee(page, 'input');
 });
 
-test('sees ignores the output before a command that is still queued', async (t) => {
+test('sees ignores the output before a command that is still queued', ONLY_WHOLE, async (t) => {
   const page = await openPaused(t, '#/lesson/first-records');
   await type(page, 1, 'echo Created; sleep 600');
   await advance(page, 500);
@@ -54,7 +54,7 @@ test('sees ignores the output before a command that is still queued', async (t) 
   await doesNotSee(page, 'Created');
 });
 
-test('type opens a terminal that has no tab, and sees selects one that is hidden', async (t) => {
+test('type opens a terminal that has no tab, and sees selects one that is hidden', ONLY_WHOLE, async (t) => {
   const page = await openPaused(t);
   for (const terminal of [3, 1]) await type(page, terminal, `echo in $((${terminal}))`);
   await advance(page, 500);
@@ -62,7 +62,7 @@ test('type opens a terminal that has no tab, and sees selects one that is hidden
   assert.equal(await terminalTab(page, 3).getAttribute('aria-pressed'), 'true');
 });
 
-test('type returns after the echo, even if the engine starts later, and idle after the exit', async (t) => {
+test('type returns after the echo, even if the engine starts later, and idle after the exit', ONLY_WHOLE, async (t) => {
   const prepare = (page) => page.route('**/worker-*.js', async (route) => {
     await page.getByText('queued', { exact: true }).waitFor();
     await route.continue();
@@ -74,7 +74,7 @@ test('type returns after the echo, even if the engine starts later, and idle aft
   await sees(page, 1, 'done', ONCE);
 });
 
-test('advance lets exactly the given time pass, and a terminal is busy until its command exits', async (t) => {
+test('advance lets exactly the given time pass, and a terminal is busy until its command exits', ONLY_WHOLE, async (t) => {
   const page = await openPaused(t);
   const start = await nowMs(page);
   await type(page, 1, 'sleep 10');
@@ -85,7 +85,7 @@ test('advance lets exactly the given time pass, and a terminal is busy until its
   assert.deepEqual([await nowMs(page) - start, await state(page)], [11_000, 'idle']);
 });
 
-test('saved covers the journal and the terminals, also of a lab that has not changed', async (t) => {
+test('saved covers the journal and the terminals, also of a lab that has not changed', ONLY_WHOLE, async (t) => {
   const page = await openPaused(t);
   for (const word of ['apple', 'banana']) {
     await type(page, 1, `echo ${word}`);
@@ -96,7 +96,7 @@ test('saved covers the journal and the terminals, also of a lab that has not cha
   await assert.rejects(saved(page, 'acks'), /not stored/);
 });
 
-test('saved waits for the transaction to commit', async (t) => {
+test('saved waits for the transaction to commit', ONLY_WHOLE, async (t) => {
   const page = await openPaused(t);
   await saved(page);
   const before = await page.locator('html').getAttribute('data-saved');

@@ -70,7 +70,7 @@ test('a lesson opens from the running front page, and Back returns to it', async
   await settles(page, () => page.evaluate(async () => (await navigator.locks.query()).held), []);
 });
 
-test('the address of a lesson, the sandbox, a tool or a run never shows the front page', async (t) => {
+test('the address of a lesson, the sandbox, a tool or a run never shows the front page', ONLY_WHOLE, async (t) => {
   for (const path of ['#/lesson/acks', '#/sandbox', '#/tool/kcat', '#/run/1.abc']) {
     // Without the main script, the page stays as it is first painted.
     const { page } = await openHome(t, { path, prepare: (page) => page.route('**/boot-*.js', (route) => route.abort()) });
@@ -79,7 +79,7 @@ test('the address of a lesson, the sandbox, a tool or a run never shows the fron
   }
 });
 
-test('in a browser that cannot run the lab, the address of a lesson leads to its text', async (t) => {
+test('in a browser that cannot run the lab, the address of a lesson leads to its text', ONLY_WHOLE, async (t) => {
   const prepare = (page) => page.addInitScript(() => { WebAssembly.validate = () => false; });
   const { page, url } = await openHome(t, { path: '#/lesson/isr', prepare });
   await page.getByRole('link', { name: 'Read the whole lesson as text' }).click();
@@ -94,7 +94,7 @@ test('the lesson on use cases links to the examples', async (t) => {
   assert.deepEqual(await violations(page), []);
 });
 
-test('#/glossary and its terms open the glossary page', async (t) => {
+test('#/glossary and its terms open the glossary page', ONLY_WHOLE, async (t) => {
   const { page, url } = await open(t, { path: '#/sandbox' });
   await page.evaluate(() => { location.hash = '#/glossary/high-watermark'; });
   await page.waitForURL(`${url}glossary.html#high-watermark`);
@@ -102,7 +102,7 @@ test('#/glossary and its terms open the glossary page', async (t) => {
   await page.getByRole('heading', { name: 'Kafka glossary' }).waitFor();
 });
 
-test('a returning learner continues on their path', async (t) => {
+test('a returning learner continues on their path', ONLY_WHOLE, async (t) => {
   const cases = [
     [{ last: 'acks', lessons: { ...done('first-records', 'keys'), acks: { reached: 1 } } }, 'acks', /^Basics: 2 of \d+ lessons done/],
     [{ last: 'acks', lessons: done('acks', 'min-isr', 'groups') }, 'committed', /^Basics: 3 of /],
@@ -123,7 +123,7 @@ test('a returning learner continues on their path', async (t) => {
   }
 });
 
-test('unreadable progress counts as none', async (t) => {
+test('unreadable progress counts as none', ONLY_WHOLE, async (t) => {
   const { page, errors } = await openHome(t, { prepare: withProgress({ last: 7, lessons: { acks: null, isr: 'x' } }) });
   await demoIs(page, 'still');
   assert.equal(await page.getByRole('link', { name: 'Start the first lesson' }).getAttribute('href'), '#/lesson/first-records');
@@ -137,7 +137,7 @@ const LOOKS = {
 };
 
 for (const [name, options] of looks(LOOKS, 'dark')) {
-  test(`the front page, search and the static pages have no accessibility violation: ${name}`, async (t) => {
+  test(`the front page, search and the static pages have no accessibility violation: ${name}`, ONLY_WHOLE, async (t) => {
     const { page, errors, url } = await openHome(t, options);
     const check = async (what) => {
       await shot(page, `${what}-${name}`);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mainMenu, terminalMenu } from './controls.mjs';
 import { retry } from './retry.mjs';
-import { open, settles, shot, useSite } from './site.mjs';
+import { ONLY_WHOLE, open, settles, shot, useSite } from './site.mjs';
 import { SERVER, hasBrokers, inputOf, output, sees, topic, type } from './terminal.mjs';
 
 useSite();
@@ -16,7 +16,7 @@ const arrowsFit = (page) => page.locator('.stage').evaluateAll((stages) => stage
   return Boolean(producer) && starts.some(({ x, y }) => Math.hypot(layer.left + x - producer.left - producer.width / 2, layer.top + y - producer.bottom) < 3);
 }));
 
-test('arrows follow a side panel and a hidden pane, and X-ray buttons survive a rewind', async (t) => {
+test('arrows follow a side panel and a hidden pane, and X-ray buttons survive a rewind', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
   await hasBrokers(page);
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic tips --partitions 1 --replication-factor 3`);

@@ -7,7 +7,7 @@ import { exists, waitForOutput } from './browsers/tab.mjs';
 import { mainMenu } from './controls.mjs';
 import { advance } from './engine.mjs';
 import { firstLesson } from './first.mjs';
-import { DIST, ONLY_RELEASE, built, open, shot, site, useSite } from './site.mjs';
+import { DIST, ONLY_RELEASE, ONLY_WHOLE, ONLY_WHOLE_RELEASE, built, open, shot, site, useSite } from './site.mjs';
 import { saved, savedToDisks } from './stored.mjs';
 import { SERVER, enter, hasBrokers, idle, inScrollback, output, reopen, sees, topic, type } from './terminal.mjs';
 
@@ -79,7 +79,7 @@ test('manual pages print the text from the chunk', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('once the window has the chunk, the engine needs no network', async (t) => {
+test('once the window has the chunk, the engine needs no network', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
   await page.evaluate(async () => { await globalThis.ottlaEngineChunk(); });
   await page.route(CHUNK, (route) => route.abort());
@@ -88,7 +88,7 @@ test('once the window has the chunk, the engine needs no network', async (t) => 
   assert.deepEqual(errors, []);
 });
 
-test('a delayed chunk is downloaded once, and the run continues with its programs', ONLY_RELEASE, async (t) => {
+test('a delayed chunk is downloaded once, and the run continues with its programs', ONLY_WHOLE_RELEASE, async (t) => {
   const { page, errors, chunk } = await openWithoutChunk(t, '#/sandbox');
   await startConsumer(page);
   await enter(page, 1, LAZY_COMMAND);
@@ -127,7 +127,7 @@ test('a refused chunk is retried, and the run continues when it arrives', ONLY_R
   await assertUndisturbed(page);
 });
 
-test('a lesson keeps its step while it waits for a manual page', async (t) => {
+test('a lesson keeps its step while it waits for a manual page', ONLY_WHOLE, async (t) => {
   const { page, errors, chunk } = await openWithoutChunk(t, '#/lesson/first-records');
   await firstLesson(page, async (moment) => {
     if (moment !== 'middle') return;
@@ -140,7 +140,7 @@ test('a lesson keeps its step while it waits for a manual page', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a lesson whose lab needs the chunk opens when it arrives', ONLY_RELEASE, async (t) => {
+test('a lesson whose lab needs the chunk opens when it arrives', ONLY_WHOLE_RELEASE, async (t) => {
   const { page, errors, chunk } = await openWithoutChunk(t, '#/lesson/zookeeper');
   await indicator(page, 'loading').waitFor();
   chunk.release();
@@ -150,7 +150,7 @@ test('a lesson whose lab needs the chunk opens when it arrives', ONLY_RELEASE, a
   assert.deepEqual(errors, []);
 });
 
-test('a link opens when the chunk arrives', ONLY_RELEASE, async (t) => {
+test('a link opens when the chunk arrives', ONLY_WHOLE_RELEASE, async (t) => {
   const { page: sender } = await open(t, { path: '#/sandbox' });
   await startConsumer(sender);
   await mainMenu(sender, 'Share');
@@ -162,7 +162,7 @@ test('a link opens when the chunk arrives', ONLY_RELEASE, async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a run that was opened from a file continues too', async (t) => {
+test('a run that was opened from a file continues too', ONLY_WHOLE, async (t) => {
   const { page, errors, chunk } = await openWithoutChunk(t, '#/sandbox');
   await hasBrokers(page);
   await mainMenu(page, 'Settings');
@@ -192,7 +192,7 @@ test('a saved lab waits for the chunk, and is not replaced meanwhile', async (t)
   assert.deepEqual(errors, []);
 });
 
-test('a tab that waits for the chunk does not take the storage back from another tab', async (t) => {
+test('a tab that waits for the chunk does not take the storage back from another tab', ONLY_WHOLE, async (t) => {
   const { page: first, url, chunk } = await openWithoutChunk(t, '#/sandbox');
   await startConsumer(first);
   await savedToDisks(first);

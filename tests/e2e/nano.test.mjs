@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { editorOf, line, paste, press, sourceOf } from './code.mjs';
 import { retry } from './retry.mjs';
-import { open, shot, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, open, shot, useSite, violations } from './site.mjs';
 import { idle, inScrollback, output, type } from './terminal.mjs';
 
 useSite();
@@ -54,7 +54,7 @@ test('a command after nano waits for Ctrl-S, and closing the unchanged file canc
   assert.deepEqual(errors, []);
 });
 
-test('text that is too large stays until it is discarded', async (t) => {
+test('text that is too large stays until it is discarded', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '#/sandbox' });
   const editor = editorOf(page);
   await nano(page, 'seq 150000 > big.txt; nano big.txt', 'big.txt');

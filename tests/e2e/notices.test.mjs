@@ -6,13 +6,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
-import { DIST, NARROW, built, open, shot, useSite, violations } from './site.mjs';
+import { DIST, NARROW, ONLY_WHOLE, built, open, shot, useSite, violations } from './site.mjs';
 
 const ROOT = new URL('../../', import.meta.url);
 
 useSite({ prefix: '/some/path/' });
 
-test('the footer has the trademark sentence and links to the notices', async (t) => {
+test('the footer has the trademark sentence and links to the notices', ONLY_WHOLE, async (t) => {
   const { page, url, errors } = await open(t, { path: 'glossary.html', ready: false, viewport: NARROW });
   for (const path of ['', 'errors.html', 'lesson/acks.html']) {
     await page.goto(url + path);
@@ -49,7 +49,7 @@ test('the service worker does not download the notices', async () => {
   assert.doesNotMatch(await readFile(join(DIST, 'sw.js'), 'utf8'), /legal\/|LICENSE|NOTICE/);
 });
 
-test('the npm package has the licence and the notices', async (t) => {
+test('the npm package has the licence and the notices', ONLY_WHOLE, async (t) => {
   for (const name of ['LICENSE', 'NOTICE']) assert.deepEqual(await readFile(join(DIST, name)), await readFile(new URL(name, ROOT)));
   const cwd = await mkdtemp(join(tmpdir(), 'ottla-package-'));
   t.after(() => rm(cwd, { recursive: true }));

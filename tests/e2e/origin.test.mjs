@@ -84,7 +84,7 @@ test('data under the names of earlier releases goes to the site that wrote it, w
   assert.equal(await topicsAt(page, b), '');
 });
 
-test('persistent storage is requested, and WebKit\'s warning shown, only after the first command', async (t) => {
+test('persistent storage is requested, and WebKit\'s warning shown, only after the first command', ONLY_WHOLE, async (t) => {
   const prepare = (page) => page.addInitScript(() => {
     globalThis.requests = 0;
     navigator.storage.persist = async () => { globalThis.requests += 1; return false; };

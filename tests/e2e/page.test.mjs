@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { retry } from './retry.mjs';
-import { NARROW, WIDE, open, shot, useSite, violations } from './site.mjs';
+import { NARROW, ONLY_WHOLE, WIDE, open, shot, useSite, violations } from './site.mjs';
 import { enter, sees } from './terminal.mjs';
 
 useSite({ prefix: '/some/path/' });
@@ -62,7 +62,7 @@ test('the window does not wait for the engine: what is typed meanwhile is carrie
 
 for (const [name, viewport] of Object.entries({ wide: WIDE, narrow: NARROW })) {
   for (const colorScheme of ['light', 'dark']) {
-    test(`no accessibility violation, ${name}, ${colorScheme}`, async (t) => {
+    test(`no accessibility violation, ${name}, ${colorScheme}`, (name === 'wide') === (colorScheme === 'light') ? {} : ONLY_WHOLE, async (t) => {
       const { page } = await open(t, { viewport, colorScheme });
       await shot(page, `page-${name}-${colorScheme}`);
       assert.deepEqual(await violations(page), []);

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { faultsMenu, mainMenu, openTimeline, stepMenu, terminalMenu, viewMenu } from './controls.mjs';
 import { applied } from './engine.mjs';
 import { busy, fakeEngine } from './fake.mjs';
-import { open, useSite } from './site.mjs';
+import { ONLY_WHOLE, open, useSite } from './site.mjs';
 import { SERVER, hasBrokers, sees, type } from './terminal.mjs';
 
 useSite();
@@ -53,7 +53,7 @@ test('a walk through the page breaks no rule of its policy', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a cluster at work breaks none either', async (t) => {
+test('a cluster at work breaks none either', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox', prepare: noted });
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic orders --partitions 3 --replication-factor 3`);
   await sees(page, 1, 'Created topic orders.');

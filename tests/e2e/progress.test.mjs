@@ -8,7 +8,7 @@ import { fromLab, toLab } from '../../www/progress/revisions.js';
 import { mainMenu } from './controls.mjs';
 import { retry } from './retry.mjs';
 import { REVISIONS } from './revisions.mjs';
-import { DIST, WIDE, built, looks, open, shot, useSite, violations } from './site.mjs';
+import { DIST, ONLY_WHOLE, WIDE, built, looks, open, shot, useSite, violations } from './site.mjs';
 
 useSite({ prefix: '/some/path/' });
 
@@ -132,7 +132,7 @@ test('the lab remembers a lesson that was opened by its address, imports a file 
   assert.deepEqual(errors, []);
 });
 
-test('lessons and challenges are counted separately, and follow another tab', async (t) => {
+test('lessons and challenges are counted separately, and follow another tab', ONLY_WHOLE, async (t) => {
   const { page, errors, url } = await openWith(t, '', LEARNER);
   await shows(page, '.home-resume', /^Developer: 2 of \d+ lessons done, 1 of \d+ challenges solved/);
   await shows(page, `#course [data-lesson=${CHALLENGE}]:not(.is-done)`, /Challenge\s+Solution shown/);
@@ -220,7 +220,7 @@ test('offline, a right answer removes a question from the review and a wrong one
   await shows(page, '#missed', /Batching[^]*Review 1 question$/);
 });
 
-test('a question that failed to load can be tried again, has shuffled answers, and can be skipped', async (t) => {
+test('a question that failed to load can be tried again, has shuffled answers, and can be skipped', ONLY_WHOLE, async (t) => {
   const { page } = await openWith(t, 'progress.html', LEARNER);
   await page.route('**/lessons/batching-*', (route) => route.abort(), { times: 1 });
   await page.getByRole('link', { name: 'Review 1 question' }).click();

@@ -48,7 +48,7 @@ test('the interpreter is downloaded on first use, with progress, and then works 
   assert.deepEqual(errors, []);
 });
 
-test('a program waits for a slow or failed download, and can be interrupted meanwhile', async (t) => {
+test('a program waits for a slow or failed download, and can be interrupted meanwhile', ONLY_WHOLE, async (t) => {
   const { page } = await openSandbox(t);
   let fail;
   const failed = new Promise((resolve) => { fail = resolve; });
@@ -113,7 +113,7 @@ test('a link with Python opens in the middle of its programs, and plays on', ONL
   assert.deepEqual(errors, []);
 });
 
-test('a program that exceeds a limit ends alone, and the lab survives a reload', async (t) => {
+test('a program that exceeds a limit ends alone, and the lab survives a reload', ONLY_WHOLE, async (t) => {
   const { page, errors } = await openSandbox(t);
   const programs = [
     ['while True: pass', /Check for an endless loop/],

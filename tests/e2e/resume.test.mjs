@@ -129,7 +129,7 @@ test('the labs, progress and history of format 2 open, twice', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a link shows no lesson before its run, and a moment within that run', async (t) => {
+test('a link shows no lesson before its run, and a moment within that run', ONLY_WHOLE, async (t) => {
   const link = (await readFile(new URL('../stored/link-2.txt', import.meta.url), 'utf8')).trim();
   let release;
   const held = new Promise((resolve) => { release = resolve; });
@@ -147,7 +147,7 @@ test('a link shows no lesson before its run, and a moment within that run', asyn
 });
 
 // The events are simulated, because Playwright disables the cache. `browsers.test.mjs` uses the real one in WebKitGTK.
-test('only the owner of the storage stops in the back/forward cache, and it resumes without a prompt', async (t) => {
+test('only the owner of the storage stops in the back/forward cache, and it resumes without a prompt', ONLY_WHOLE, async (t) => {
   const fire = (tab, name) => tab.evaluate((name) => { dispatchEvent(new PageTransitionEvent(name, { persisted: true })); }, name);
   const { page, errors } = await open(t, { path: '#/sandbox' });
   page.on('dialog', (dialog) => { errors.push(dialog.type()); return dialog.accept(); });

@@ -123,7 +123,7 @@ test('who leads next is said at a pause, and seen', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('one thing is changed, and the run is played once more', async (t) => {
+test('one thing is changed, and the run is played once more', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/acks' });
   await hasBrokers(page);
   await type(page, 1, write(1));

@@ -64,7 +64,7 @@ test('the header names the chapter and leads to the neighbouring lessons on the 
   assert.deepEqual(errors, []);
 });
 
-test('a lesson that is on two paths follows the one that was chosen', async (t) => {
+test('a lesson that is on two paths follows the one that was chosen', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '', ready: false });
   const card = page.locator('[data-path=operator]');
   await card.locator('.home-required summary').click();
@@ -77,7 +77,7 @@ test('a lesson that is on two paths follows the one that was chosen', async (t) 
   assert.deepEqual(errors, []);
 });
 
-test('on a phone, each task of the first lesson is in view', async (t) => {
+test('on a phone, each task of the first lesson is in view', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { viewport: PHONE });
   await hasBrokers(page);
   assert.equal(await isInView(page.locator('.step h2')), true);
@@ -151,7 +151,7 @@ for (const [, viewport] of looks({ laptop: LAPTOP, phone: PHONE }, 'phone')) {
   });
 }
 
-test('a group table has one line per row, and its header stays visible', async (t) => {
+test('a group table has one line per row, and its header stays visible', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox', viewport: LAPTOP });
   await hasBrokers(page);
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic orders --partitions 12; seq 5 | kafka-console-producer.sh ${SERVER} --topic orders; echo ready`);

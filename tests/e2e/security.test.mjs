@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { stepMenu, terminalMenu } from './controls.mjs';
 import { place, press, shows } from './scene.mjs';
-import { open, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, open, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, idle, output, topic, type } from './terminal.mjs';
 
 useSite();
@@ -59,7 +59,7 @@ test('the scene follows a client through TLS, SASL and the authorizer, and names
   assert.deepEqual(errors, []);
 });
 
-test('a button in the other terminal works at the first click, although that widens the terminal', async (t) => {
+test('a button in the other terminal works at the first click, although that widens the terminal', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/security-acls' });
   await shows(page, place('mark:client'), /No client yet/);
   const widened = page.locator('#terminal-0.is-current.has-table');

@@ -5,7 +5,7 @@ import { connectorsOf, pipelinesOf } from '../../www/services/pipelines.js';
 import { resolvedFields } from '../../www/services/subjects.js';
 import { difference } from '../../www/services/traces.js';
 import { place, press, shows } from './scene.mjs';
-import { open, site, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, open, site, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, topic, type } from './terminal.mjs';
 
 useSite();
@@ -30,7 +30,7 @@ const JSON_SINK = {
   transforms: 'rename', 'transforms.rename.type': 'org.apache.kafka.connect.transforms.ReplaceField$Value', 'transforms.rename.renames': 'msg:text',
 };
 
-test('a pipeline shows each stage of a record, a failure and a dead letter, and its worker can be paused', async (t) => {
+test('a pipeline shows each stage of a record, a failure and a dead letter, and its worker can be paused', ONLY_WHOLE, async (t) => {
   const configure = (method, name, config) => `curl -s -X ${method} localhost:8083/connectors/${name}/config --json '${JSON.stringify(config)}'`;
   const { page, errors } = await start(t,
     `printf '%s\\n' '{"msg":"<b>hi</b>"}' oops > in.txt`,

@@ -23,11 +23,14 @@ export async function built(source) {
 /// Whether what is slow and seldom breaks is tested too.
 export const WHOLE = process.env.WHOLE === 'yes';
 
-/** The options of a slow test whose feature a quicker test also covers. */
+/** The options of a test that CI has no time for. Each feature keeps a test without them. */
 export const ONLY_WHOLE = { skip: !WHOLE && 'runs in `cargo xtask test --all`' };
 
 /** The options of a test that needs the split, compressed build. xtask sets `RELEASE`, so CI cannot skip it by accident. */
 export const ONLY_RELEASE = { skip: !process.env.RELEASE && !existsSync(`${DIST}/index.html.br`) && 'needs a release build' };
+
+/** The options of a slow test that also needs the release build. */
+export const ONLY_WHOLE_RELEASE = WHOLE ? ONLY_RELEASE : ONLY_WHOLE;
 
 /// The variants of a test that run: the named ones, or all of them with WHOLE. An unknown name must not switch the test off.
 export function looks(all, ...names) {

@@ -47,7 +47,7 @@ test('each job says who has it or did it', ONLY_WHOLE, async (t) => {
 
 const SIZES = { wide: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
 
-test('a broker, what it has and what can go wrong with it are seen together in a challenge', async (t) => {
+test('a broker, what it has and what can go wrong with it are seen together in a challenge', ONLY_WHOLE, async (t) => {
   const viewport = SIZES.wide;
   const { page, errors } = await open(t, { path: '#/lesson/challenge-producers', viewport });
   await hasBrokers(page);
@@ -65,7 +65,7 @@ test('a broker, what it has and what can go wrong with it are seen together in a
 });
 
 for (const [name, viewport] of looks(SIZES, 'phone')) {
-  test(`all faults of a broker are within the window in a lesson, ${name}`, async (t) => {
+  test(`all faults of a broker are within the window in a lesson, ${name}`, ONLY_WHOLE, async (t) => {
     const { page, errors } = await open(t, { path: '#/lesson/unclean', viewport });
     await hasBrokers(page);
     const menu = await nodeFaults(page, 'broker 3');

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { stepMenu } from './controls.mjs';
 import { acknowledged, advance } from './engine.mjs';
 import { shows } from './scene.mjs';
-import { looks, open, shot, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, looks, open, shot, useSite, violations } from './site.mjs';
 import { hasBrokers, idle, reopen, type } from './terminal.mjs';
 
 useSite();
@@ -46,7 +46,7 @@ for (const [title, [last, promise]] of looks(PROMISES, 'Consumer group')) {
   });
 }
 
-test('the cards are offered until a command is typed, and again after a reset', async (t) => {
+test('the cards are offered until a command is typed, and again after a reset', ONLY_WHOLE, async (t) => {
   const { page, errors, url } = await open(t, SANDBOX);
   await hasBrokers(page);
   await cards(page).getByRole('radio', { name: 'Consumer group' }).press('ArrowRight');

@@ -84,7 +84,7 @@ test('Show the solution fills in the answer and stops', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a finished step can be read again, and done again', async (t) => {
+test('a finished step can be read again, and done again', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/log-between' });
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
   const isOpen = (step) => page.locator(`.screen[data-step="${step}"] .step`).waitFor();
@@ -136,7 +136,7 @@ test('the open step and what was done in it are there again after a reload', ONL
 for (const [name, options] of looks({
   light: { viewport: WIDE }, dark: { viewport: WIDE, colorScheme: 'dark' }, phone: { viewport: PHONE },
 }, 'dark')) {
-  test(`no accessibility violation in the middle of a lesson, ${name}`, async (t) => {
+  test(`no accessibility violation in the middle of a lesson, ${name}`, ONLY_WHOLE, async (t) => {
     const { page, lesson, press, record } = await toCut(t, options);
     await press(/^Run in terminal 3: fault link/);
     await press('Send in terminal 1: two euros');

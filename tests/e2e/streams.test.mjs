@@ -6,7 +6,7 @@ import { branches } from '../../www/topology/java-branches.js';
 import { Marks } from '../../www/topology/marks.js';
 import { timeAxis } from '../../www/topology/time-axis.js';
 import { place, press, shows } from './scene.mjs';
-import { built, open, site, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, built, open, site, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, topic, type } from './terminal.mjs';
 
 useSite();
@@ -57,7 +57,7 @@ test('the topology shows tasks and stores, and an instance can be paused and kil
   assert.deepEqual(errors, []);
 });
 
-test('the windows show the outcome of each record, beside the Java and its download', async (t) => {
+test('the windows show the outcome of each record, beside the Java and its download', ONLY_WHOLE, async (t) => {
   const { page, errors } = await start(t, 'SurgePricing window.grace.seconds=5', 'ride-requests', ['a:1', 'a:14', 'a:2', 'a:15', 'a:3']);
   await shows(page, '.arrival-row', /#3 2 s Out of order.*#4 15 s Counted Closes \[0,10\)\|#5 3 s Late: dropped/);
   await shows(page, place('mark:stream-time'), /^Stream time: 15 s$/);
@@ -76,7 +76,7 @@ test('the windows show the outcome of each record, beside the Java and its downl
   assert.deepEqual(errors, []);
 });
 
-test('the newest of many records and the axis stay in view, and no label is crossed', async (t) => {
+test('the newest of many records and the axis stay in view, and no label is crossed', ONLY_WHOLE, async (t) => {
   const records = [1, 4, 14, 12, 2, 24, 21, 3, 32, 28].map((time, index) => `${index % 2 ? 'a' : 'b'}:${time}`);
   const { page, errors } = await start(t, 'SurgePricing window.type=hopping', 'ride-requests', records);
   await shows(page, '.arrival-row:last-child', /#10 a 28 s Late for 1 of 2 windows/);

@@ -5,7 +5,7 @@ import { faultSummary, mainMenu, openTimeline } from './controls.mjs';
 import { applied } from './engine.mjs';
 import { busy, busyView, fakeEngine, line, opened, otherRuns } from './fake.mjs';
 import { retry } from './retry.mjs';
-import { WIDE, looks, open, settles, shot, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, WIDE, looks, open, settles, shot, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, idle, inScrollback, inputOf, sees, topic, type } from './terminal.mjs';
 
 useSite();
@@ -89,7 +89,7 @@ for (const [name, options] of looks(LOOKS, 'dark')) {
   });
 }
 
-test('on a long way into the past one is told so', async (t) => {
+test('on a long way into the past one is told so', ONLY_WHOLE, async (t) => {
   const { page, past } = await start(t);
   const going = page.getByText('Replaying the run up to that point');
   await page.evaluate(() => window.engineSays('slow'));
@@ -156,7 +156,7 @@ for (const [name, options] of looks(LOOKS, 'phone')) {
   });
 }
 
-test('the line is dragged, and a mark is gone to by a click', async (t) => {
+test('the line is dragged, and a mark is gone to by a click', ONLY_WHOLE, async (t) => {
   const { page, sent, slider } = await start(t);
   const box = await slider.boundingBox();
   const y = box.y + box.height / 2;
@@ -215,7 +215,7 @@ test('letters of the page open the timeline; Escape closes it', async (t) => {
   await runs.waitFor({ state: 'detached' });
 });
 
-test('a broker is killed, which is taken back; both runs are kept, and one is sent to somebody', async (t) => {
+test('a broker is killed, which is taken back; both runs are kept, and one is sent to somebody', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
   const past = page.getByRole('region', { name: 'History', exact: true });
   const record = (page) => topic(page, 'tips').getByRole('button', { name: 'one euro' });

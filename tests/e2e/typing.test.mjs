@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { dockButton, selectTerminal, stepMenu } from './controls.mjs';
-import { open, settles, shot, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, open, settles, shot, useSite, violations } from './site.mjs';
 import { inScrollback, sees } from './terminal.mjs';
 
 useSite();
@@ -48,7 +48,7 @@ test('the dock keeps the focus after Run; letters go to the terminal, and Escape
   assert.deepEqual(errors, []);
 });
 
-test('by keyboard: a line waits for the cluster, a command for the terminal, and no letter is lost', async (t) => {
+test('by keyboard: a line waits for the cluster, a command for the terminal, and no letter is lost', ONLY_WHOLE, async (t) => {
   const { page, errors, start, terminal, input, run, focused } = await early(t, { colorScheme: 'dark' });
   await stepMenu(page, 'Show all steps');
   // No terminal has the focus: letters are text all the same.
@@ -114,7 +114,7 @@ test('by keyboard: a line waits for the cluster, a command for the terminal, and
   assert.deepEqual(errors, []);
 });
 
-test('by touch: what waits is seen, and a busy terminal has a neighbour', async (t) => {
+test('by touch: what waits is seen, and a busy terminal has a neighbour', ONLY_WHOLE, async (t) => {
   const { page, errors, start, terminal, input, run } = await early(t, PHONE);
   await stepMenu(page, 'Show all steps');
   const inside = () => terminal(1).evaluate((element) => element.contains(document.activeElement));

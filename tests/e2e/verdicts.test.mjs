@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { button } from './console.mjs';
 import { dockButton, stepMenu, viewMenu } from './controls.mjs';
 import { firstStep } from './first.mjs';
-import { open, shot, useSite } from './site.mjs';
+import { ONLY_WHOLE, open, shot, useSite } from './site.mjs';
 import { saved } from './stored.mjs';
 import { SERVER, type } from './terminal.mjs';
 
@@ -39,7 +39,7 @@ test('a result has the numbers of the run, also after a reload', async (t) => {
   await result.waitFor();
 });
 
-test('the console gives the information that a task asks for', async (t) => {
+test('the console gives the information that a task asks for', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '#/lesson/on-call-2' });
   await viewMenu(page, 'Console');
   await button(page, 'Consumer groups').click();

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { applied } from './engine.mjs';
-import { DIST, built, NARROW, WIDE, open, settles, shot, useSite, violations } from './site.mjs';
+import { DIST, NARROW, ONLY_WHOLE, WIDE, built, open, settles, shot, useSite, violations } from './site.mjs';
 import { saved } from './stored.mjs';
 import { hasBrokers as picture } from './terminal.mjs';
 
@@ -59,7 +59,7 @@ test('an engine that keeps failing is given up, and its lab is saved or begun af
   assert.equal(await page.getByText('restarted from its saved disks').count(), 0, 'the disks are empty');
 });
 
-test('halves of two builds are not started: the right ones are fetched, once', async (t) => {
+test('halves of two builds are not started: the right ones are fetched, once', ONLY_WHOLE, async (t) => {
   let [asked, old] = [0, ''];
   const cached = (pattern) => (page) => page.route(pattern, (route) => {
     asked += 1;
@@ -94,7 +94,7 @@ test('where the program can not run the page says why and what to do', async (t)
   await shot(page, 'watch-file');
 });
 
-test('a hidden tab rests, and goes on where it stood', async (t) => {
+test('a hidden tab rests, and goes on where it stood', ONLY_WHOLE, async (t) => {
   const { page } = await open(t);
   await picture(page);
   const time = () => page.locator('.screen').getAttribute('data-now-ms');

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { faultSummary, selectTerminal } from './controls.mjs';
 import { retry } from './retry.mjs';
-import { looks, open, shot, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, looks, open, shot, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, idle, sees, type } from './terminal.mjs';
 
 useSite();
@@ -57,7 +57,7 @@ for (const [name, options] of looks(LOOKS, 'phone')) {
   });
 }
 
-test('a warning in a terminal has its cause, by keyboard too', async (t) => {
+test('a warning in a terminal has its cause, by keyboard too', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
   await hasBrokers(page);
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic tips --replica-assignment 1:2:3`);
@@ -84,7 +84,7 @@ test('a warning in a terminal has its cause, by keyboard too', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a warning without a known cause does not offer Why', async (t) => {
+test('a warning without a known cause does not offer Why', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
   await hasBrokers(page);
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic tips --replica-assignment 2`);

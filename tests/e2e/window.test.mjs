@@ -5,7 +5,7 @@ import { dockButton, openTimeline, stepMenu, terminalMenu, viewMenu } from './co
 import { applied } from './engine.mjs';
 import { busy, fakeEngine, toPrediction } from './fake.mjs';
 import { retry } from './retry.mjs';
-import { WIDE, open, settles, shot, useSite } from './site.mjs';
+import { ONLY_WHOLE, WIDE, open, settles, shot, useSite } from './site.mjs';
 import { savedToDisks, storedValue } from './stored.mjs';
 import { idle, topic, type } from './terminal.mjs';
 
@@ -86,7 +86,7 @@ test('wheel, clicks and focus leave a wide page where it is', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('fingers leave a phone\'s page where it is', async (t) => {
+test('fingers leave a phone\'s page where it is', ONLY_WHOLE, async (t) => {
   const { page } = await start(t, { viewport: PHONE, hasTouch: true, isMobile: true });
   const touch = await page.context().newCDPSession(page);
   for (const pane of ['all', ...Object.keys(PANE_MENUS)]) {
@@ -106,7 +106,7 @@ test('fingers leave a phone\'s page where it is', async (t) => {
   }
 });
 
-test('a low page scrolls as a whole, and paper gets the whole lesson', async (t) => {
+test('a low page scrolls as a whole, and paper gets the whole lesson', ONLY_WHOLE, async (t) => {
   const { page } = await start(t, { viewport: { width: 720, height: 400 } });
   await (await openTimeline(page)).scrollIntoViewIfNeeded();
   const bottom = await page.locator('.timeline').evaluate((element) => element.getBoundingClientRect().bottom);
@@ -133,7 +133,7 @@ test('a pause for an answer is announced, and Play ends it', async (t) => {
   }
 });
 
-test('a terminal says that time is paused; a lesson starts again, and asks if something would be lost', async (t) => {
+test('a terminal says that time is paused; a lesson starts again, and asks if something would be lost', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/acks' });
   const input = page.getByLabel('Terminal 1 input');
   const terminal = page.getByRole('group', { name: 'Terminal 1', exact: true });
@@ -187,7 +187,7 @@ test('a lab that recovers from its disks has its leaders and text, and says what
   assert.deepEqual(errors, []);
 });
 
-test('a terminal that is wider for less than a frame still shows its last line', async (t) => {
+test('a terminal that is wider for less than a frame still shows its last line', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '#/sandbox' });
   await type(page, 1, 'for n in $(seq 20); do echo $(seq 60); done');
   await idle(page, 1);

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { terminalMenu } from './controls.mjs';
 import { busy, fakeEngine } from './fake.mjs';
 import { retry } from './retry.mjs';
-import { NARROW, open, settles, shot, useSite, violations } from './site.mjs';
+import { NARROW, ONLY_WHOLE, open, settles, shot, useSite, violations } from './site.mjs';
 import { sees, topic, type } from './terminal.mjs';
 
 useSite();
@@ -20,7 +20,7 @@ async function start(t, options = {}) {
 }
 
 for (const [name, options] of [['light', {}], ['dark', { colorScheme: 'dark' }], ['narrow', { viewport: NARROW, hasTouch: true }]]) {
-  test(`an X-ray, ${name}`, async (t) => {
+  test(`an X-ray, ${name}`, ONLY_WHOLE, async (t) => {
     const { page, errors, look, dialog } = await start(t, options);
     const box = await look.boundingBox();
     assert.ok(box.height >= 24 && box.width >= 24, JSON.stringify(box));
@@ -36,7 +36,7 @@ for (const [name, options] of [['light', {}], ['dark', { colorScheme: 'dark' }],
   });
 }
 
-test('the keyboard reaches the X-ray and comes back', async (t) => {
+test('the keyboard reaches the X-ray and comes back', ONLY_WHOLE, async (t) => {
   const { page, look, dialog } = await start(t);
   await page.getByLabel('Terminal 1 input').focus();
   await page.keyboard.press('Shift+Tab');
@@ -55,7 +55,7 @@ test('the keyboard reaches the X-ray and comes back', async (t) => {
   await settles(page, () => look.evaluate((element) => element === document.activeElement), true);
 });
 
-test('the other tool is run with one click', async (t) => {
+test('the other tool is run with one click', ONLY_WHOLE, async (t) => {
   const { page, sent, look, dialog } = await start(t);
   await look.click();
   await dialog.getByRole('button', { name: 'Run with kcat in terminal 1' }).click();

@@ -5,14 +5,14 @@ use crate::process::{Result, cargo, executable, has, run, target_dir};
 
 /// What the tools are needed for. Each purpose includes the ones before it.
 ///
-/// Cargo rebuilds shared dependencies when features change, so a command uses one purpose throughout.
+/// Cargo rebuilds shared dependencies when features change, so a command changes its purpose as seldom as it can.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
     /// A development build of the site.
     Development,
     /// A release build, which is also compressed.
     Release,
-    /// The test suite, which also runs wasm-pack.
+    /// The wasm tests, which run wasm-pack.
     Tests,
 }
 

@@ -14,7 +14,7 @@ const WHOLE_COURSE_TIMEOUT: &str = "--test-timeout=7200000";
 
 /// Provides the tools and runs the root package's tests in Chromium. `options` are passed to cargo.
 pub fn wasm_command(options: &[&str]) -> Result<()> {
-    needs::provide_all(&[Need::Chromium, Need::Tools])?;
+    needs::provide_all(&[Need::Chromium, Need::TestTools])?;
     wasm(options)
 }
 

@@ -27,7 +27,10 @@ pub enum Need {
     Binary,
     /// The `ottla` binary as `cargo install` builds it.
     ReleaseBinary,
+    /// The programs that build the release site.
     Tools,
+    /// Those, and the programs that run the wasm tests.
+    TestTools,
     /// The release site in `dist/`. It needs [`Need::Tools`] first.
     Site,
 }
@@ -48,7 +51,8 @@ impl Need {
             Need::ReleaseBinary => {
                 run("release build", &mut cargo(&["build", "--locked", "--release", "--package", "ottla-native"]))
             }
-            Need::Tools => setup::wasm_target().and_then(|()| tools::build(Purpose::Tests)),
+            Need::Tools => setup::wasm_target().and_then(|()| tools::build(Purpose::Release)),
+            Need::TestTools => setup::wasm_target().and_then(|()| tools::build(Purpose::Tests)),
             Need::Site => site::wasm(Profile::Release).and_then(|()| site::assemble(Profile::Release)).map(drop),
         }
     }

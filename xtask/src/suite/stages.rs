@@ -57,12 +57,6 @@ pub const CI: &[Stage] = &[
         check: || streams_oracle("lint"),
     },
     Stage {
-        name: "wasm",
-        about: "wasm-pack test --headless --chrome",
-        needs: &[Chromium, Tools],
-        check: || browser::wasm(&[]),
-    },
-    Stage {
         name: "e2e",
         about: "The end-to-end tests, on the release site",
         needs: &[Chromium, Firefox, NodePackages, Binary, Tools, Site],
@@ -77,6 +71,12 @@ pub const SLOW: &[Stage] = &[
         about: "The public Rust items of the last release still work",
         needs: &[SemverChecks],
         check: api::check,
+    },
+    Stage {
+        name: "wasm",
+        about: "wasm-pack test --headless --chrome",
+        needs: &[Chromium, TestTools],
+        check: || browser::wasm(&[]),
     },
     Stage {
         name: "e2e-all",
