@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { dockButton, faultsMenu, openTimeline, predict, terminalTab } from './controls.mjs';
 import { learn } from './learner.mjs';
 import { inspectScreen } from './sight.mjs';
-import { looks, open, settles, shot, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, looks, open, settles, shot, useSite, violations } from './site.mjs';
 import { SERVER, idle, sees, type } from './terminal.mjs';
 
 useSite();
@@ -48,7 +48,7 @@ for (const [size] of looks(SIZES, 'laptop')) {
     await check('done');
   });
 
-  test(`an actor keeps its chip with another tool, and advice follows only an attempt (${size})`, async (t) => {
+  test(`an actor keeps its chip with another tool, and advice follows only an attempt (${size})`, ONLY_WHOLE, async (t) => {
     const { page, check } = await lesson(t, 'log-between', size);
     const kcat = 'for n in 1 2 3 4 5; do echo "order=$n customer=kim amount=10"; done | kcat -b localhost:9092 -P -t orders';
     const instead = async (asked) => asked.endsWith('order-producer --count 5 --rate 2') && type(page, 1, kcat).then(() => true);
@@ -115,7 +115,7 @@ for (const [size] of looks(SIZES, 'laptop')) {
     await check('edit-ran');
   });
 
-  test(`the sandbox starts from the dock (${size})`, async (t) => {
+  test(`the sandbox starts from the dock (${size})`, ONLY_WHOLE, async (t) => {
     const { page, check } = await lesson(t, '', size);
     await check('sandbox');
     await dockButton(page, 'Start: Consumer group').click();
@@ -165,7 +165,7 @@ test('after Run, typed text goes to the terminal, and each terminal has its own 
   await settles(page, () => input.inputValue(), 'echo one');
 });
 
-test('a quoted column heading marks its cells too', async (t) => {
+test('a quoted column heading marks its cells too', ONLY_WHOLE, async (t) => {
   const { page } = await lesson(t, 'groups', 'laptop');
   let cells = [];
   const see = async (done) => {
@@ -173,4 +173,12 @@ test('a quoted column heading marks its cells too', async (t) => {
   };
   await learn(page, { see, until: 'Add two consumers' });
   assert.deepEqual(cells.map((cell) => /^console-consumer-[\w-]+$/.test(cell)), [true, true, true]);
+});
+
+test('the ISR names its brokers, and says when it is below the minimum', async (t) => {
+  const { page } = await lesson(t, 'min-isr', 'laptop');
+  const label = () => page.locator('.isr-label').allInnerTexts();
+  await settles(page, label, ['ISR: brokers 1, 2, 3 · meets min.insync.replicas=2']);
+  await type(page, 1, 'fault stop 2; fault stop 3');
+  await settles(page, label, ['ISR: broker 1 · below min.insync.replicas=2']);
 });

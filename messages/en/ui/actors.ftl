@@ -46,6 +46,10 @@ brokers-replicas-per-partition = { $count ->
    *[other] { $count } replicas per partition
 }
 brokers-empty = empty
+brokers-records = { $count ->
+    [one] 1 record
+   *[other] { $shown } records
+}
 brokers-no-replica = no replica
 
 ## The scene `calls`
@@ -84,9 +88,15 @@ diagram-run = { $count ->
     [one] 1 record
    *[other] { $count } records
 }
-diagram-committed-flag = committed offset
+diagram-committed-flag = committed offset: { $offset }
+diagram-isr-brokers = { $count ->
+    [one] ISR: broker { $brokers }
+   *[other] ISR: brokers { $brokers }
+}
+diagram-min-isr-met = meets min.insync.replicas={ $needed }
+diagram-min-isr-missed = below min.insync.replicas={ $needed }
 diagram-latest = Latest value of each key
-diagram-record-stale = stale
+diagram-record-first-attempt = first attempt
 diagram-record-uncommitted = not committed
 diagram-record-waiting = waiting
 diagram-record-missing = never fetched

@@ -91,6 +91,7 @@ diagram-no-coordinator = no coordinator
 ## Topics, partitions and replicas
 
 diagram-no-topics = No topics yet
+diagram-topic-missing = The topic { $topic } does not exist yet
 diagram-topics-unknown = No broker is running, so topics cannot be listed
 diagram-no-topics-about = A topic is a named log. Producers append records to it, and consumers read them.
 diagram-topic = topic { $topic }

@@ -79,3 +79,17 @@ fn a_cluster_that_cannot_start_is_refused() {
     let error = check_spec(&spec("", "socket.request.max.bytes=1", "")).unwrap_err();
     assert!(error.to_string().contains("not ready after 30 seconds"), "{error}");
 }
+
+#[test]
+fn the_diagram_has_each_topics_effective_min_isr() {
+    let mut lab = Lab::new(config_from_spec(&spec("", "min.insync.replicas=2", "")).unwrap()).unwrap();
+    assert!(lab.settle());
+    for options in [
+        "--topic inherits --replication-factor 3",
+        "--topic overrides --replication-factor 3 --config min.insync.replicas=3",
+        "--topic single --replication-factor 1",
+    ] {
+        run(&mut lab, &format!("kafka-topics.sh --bootstrap-server localhost:9092 --create {options}"));
+    }
+    assert_eq!(lab.diagram(&Default::default()).min_isr, [("inherits".to_owned(), 2), ("overrides".to_owned(), 3)]);
+}

@@ -70,7 +70,7 @@ pub struct StepStaging {
     pub tiles: String,
     /// What decides the colour of a record.
     pub color: Coloring,
-    /// The terms that the diagram labels. `None` labels all but [`Term::Latest`].
+    /// The terms that the diagram labels. `None` labels all but [`Term::MinIsr`] and [`Term::Latest`].
     pub terms: Option<Vec<Term>>,
     /// The step's goal, which is drawn as a dashed outline until it exists.
     pub outline: Option<Place>,
@@ -119,6 +119,8 @@ pub enum Term {
     Leaders,
     /// The in-sync replicas.
     Isr,
+    /// The topic's `min.insync.replicas`, beside the ISR.
+    MinIsr,
     /// The high watermark, and the records beyond it.
     HighWatermark,
     /// The log end offset.
@@ -161,7 +163,7 @@ pub struct TaskCaption {
 impl StepStaging {
     /// Whether the diagram labels a term.
     pub fn labels(&self, term: Term) -> bool {
-        self.terms.as_ref().map_or(term != Term::Latest, |terms| terms.contains(&term))
+        self.terms.as_ref().map_or(!matches!(term, Term::MinIsr | Term::Latest), |terms| terms.contains(&term))
     }
 }
 

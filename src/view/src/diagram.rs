@@ -16,6 +16,9 @@ pub struct DiagramView {
     /// What each of the lesson's actors has done, in the order of the lesson file.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub actors: Vec<ActorCard>,
+    /// The effective `min.insync.replicas` of each topic for which it is above 1.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub min_isr: Vec<(String, i32)>,
 }
 
 /// The programs that have played an actor. Unless a field says otherwise, it describes the newest one.

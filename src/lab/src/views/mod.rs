@@ -49,6 +49,10 @@ impl Lab {
     pub fn diagram(&self, looked_at: &BTreeSet<String>) -> DiagramView {
         let mut view = DiagramView::from(self.picture(looked_at));
         view.version = self.config().version.to_string();
+        if let Some(image) = topics::metadata(self) {
+            let sizes = view.lab.topics.iter().map(|topic| (topic.name.clone(), image.effective_min_isr(&topic.name)));
+            view.min_isr = sizes.filter(|(_, size)| *size > 1).collect();
+        }
         view
     }
 

@@ -31,7 +31,7 @@ fn drawing_keys_last_until_a_step_changes_them() {
 #[test]
 fn a_file_without_staging_labels_the_usual_terms() {
     let steps = Staging::parse(&file("", ":::step One\n:::\n")).unwrap().steps;
-    assert!(steps[0].labels(Term::Isr) && !steps[0].labels(Term::Latest));
+    assert!(steps[0].labels(Term::Isr) && !steps[0].labels(Term::Latest) && !steps[0].labels(Term::MinIsr));
 }
 
 #[test]

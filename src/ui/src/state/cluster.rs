@@ -58,6 +58,8 @@ pub struct ClusterSnapshot {
     pub ended: Shared<Vec<EndedClient>>,
     /// What each of the lesson's actors has done.
     pub actors: Shared<Vec<ActorCard>>,
+    /// The topics whose `min.insync.replicas` is above 1.
+    pub min_isr: Shared<Vec<(String, i32)>>,
     /// The version of Kafka.
     pub version: Shared<String>,
     /// Key colours and consumer letters.
@@ -68,6 +70,7 @@ impl ClusterSnapshot {
     /// Updates the parts from a new view.
     pub fn renew(&mut self, diagram: DiagramView) {
         self.actors.renew(diagram.actors);
+        self.min_isr.renew(diagram.min_isr);
         self.version.renew(diagram.version);
         let view = diagram.lab;
         self.now_us = view.now_us;

@@ -6,6 +6,7 @@ use super::{
 };
 use crate::{
     messages::msg,
+    model::stage::short,
     state::Inspected,
     text::{self, units::list},
 };
@@ -35,14 +36,17 @@ fn broker(s: &SceneContext<'_>, row: usize, card: &BrokerCard) -> Html {
     }
 }
 
-/// A broker's replica of one of several partitions.
-fn partition(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, id: i32, is_named: bool) -> Html {
+/// A broker's replica of one of several partitions. If its topic `is_alone`, it has room to count its records.
+fn partition(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, id: i32, is_named: bool, is_alone: bool) -> Html {
     let (number, is_leader) = (row.partition, row.leader == Some(id) && s.labels(Term::Leaders));
     let lane = if is_leader { format!("lane:{topic}-{number} ") } else { String::new() };
+    let log = s.copy(id, topic, number).filter(|_| !s.labels(Term::Leaders));
+    let count = log.and_then(|log| u64::try_from(log.log_end_offset - log.log_start_offset).ok()).unwrap_or(0);
     html! {
-        <span class={classes!("stored-partition", is_leader.then_some("is-leader"))} data-place={format!("{lane}copy:{topic}-{number}/{id}")}>
+        <span class={classes!("stored-partition", is_leader.then_some("is-leader"), (count > 0).then_some("has-records"))} data-place={format!("{lane}copy:{topic}-{number}/{id}")}>
             { if is_named { msg!(diagram_partition, number) } else { msg!(diagram_partition_short, number) } }
             if s.labels(Term::Leaders) { <small>{ if is_leader { msg!(diagram_leader) } else { msg!(diagram_follower) } }</small> }
+            if count > 0 && is_alone { <small>{ msg!(brokers_records, count, shown = short(count)) }</small> }
         </span>
     }
 }
@@ -58,7 +62,7 @@ fn replica(s: &SceneContext<'_>, topic: Option<&TopicRow>, id: i32, slots: usize
         }
         (Some(topic), rows) if rows.len() <= MAX_BOXES => {
             let is_named = rows.len() <= MAX_NAMED && slots == SLOTS[0];
-            return rows.iter().map(|row| partition(s, &topic.name, row, id, is_named)).collect();
+            return rows.iter().map(|row| partition(s, &topic.name, row, id, is_named, slots == SLOTS[0])).collect();
         }
         (_, rows) => {
             let numbers = list(rows.iter().map(|row| row.partition));

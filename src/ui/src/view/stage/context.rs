@@ -84,12 +84,14 @@ impl<'a> SceneContext<'a> {
     }
 
     /// The text in place of the topics. A cluster that is down may have topics on its disks.
-    pub fn why_no_topics(&self) -> &'static str {
-        let brokers = &self.picture.brokers;
+    pub fn why_no_topics(&self) -> String {
+        let (brokers, has_others) = (&self.picture.brokers, self.picture.topics.iter().any(|topic| !topic.internal));
         if !brokers.is_empty() && brokers.iter().all(|broker| self.is_down(broker.id)) {
-            msg!(diagram_topics_unknown)
+            msg!(diagram_topics_unknown).to_owned()
+        } else if let Some(topic) = self.scene.topics.first().filter(|_| has_others) {
+            msg!(diagram_topic_missing, topic)
         } else {
-            msg!(diagram_no_topics)
+            msg!(diagram_no_topics).to_owned()
         }
     }
 

@@ -67,7 +67,7 @@ fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
         let idle = client.positions.is_empty() && group.state == "Stable" && group.members.len() > 1;
         let place = format!("{}{}", program_places("reader", client), if idle { " mark:idle" } else { "" });
         html! {
-            <button type="button" key={client.pid} class="member" data-pid={client.pid.to_string()} data-place={place} onclick={inspect(s, Inspected::Program(client.pid))}>
+            <button type="button" key={client.pid} class={classes!("member", (idle && !s.hides("mark:idle")).then_some("is-idle"))} data-pid={client.pid.to_string()} data-place={place} onclick={inspect(s, Inspected::Program(client.pid))}>
                 if let Some(player) = s.player(client.pid) { { player.chip() } } else { { flag(s, client) }{ name(client) } }
                 if idle && !s.hides("mark:idle") { <span class="muted">{ " " }{ msg!(diagram_idle) }</span> }
             </button>
@@ -114,7 +114,9 @@ fn track(s: &SceneContext<'_>, lanes: &Lanes, name: &str, has_members: bool) -> 
         let end = bar.left + bar.width;
         let next = bars.get(at + 1).map_or(if has_members && !bar.is_open { 100.0 } else { end }, |next| next.left);
         let seconds = (next - end) / 100.0 * span_seconds(s) as f64;
-        (next - end > SHORTEST_GAP).then(|| html! {
+        // A member that gets its next assignment at once has still revoked the last one.
+        let is_drawn = next - end > SHORTEST_GAP || (s.is_staged() && at + 1 < bars.len());
+        is_drawn.then(|| html! {
             <span class="unread" data-place="mark:nobody" ~style={place(end, next - end)}>if next - end > 10.0 { <span>{ msg!(diagram_unassigned) }</span> }if next - end > 16.0 { <span>{ " \u{b7} " }{ msg!(diagram_seconds, seconds = whole(seconds)) }</span> }</span>
         })
     };

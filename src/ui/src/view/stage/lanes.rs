@@ -271,20 +271,21 @@ pub fn standing(s: &SceneContext<'_>, topic: &str, partition: i32, is_here: impl
     let here = s.clients().filter(|client| is_reader(client) && s.draws(client.pid)).filter(|client| {
         client.positions.iter().any(|row| row.topic == topic && row.partition == partition && stands(row.position))
     });
-    let groups = s.groups().filter(|group| {
-        !is_alone(Some(&group.id))
-            && group.committed.iter().any(|(name, number, at)| name == topic && *number == partition && is_here(*at))
+    let commits = s.groups().filter(|group| !is_alone(Some(&group.id))).filter_map(|group| {
+        let mut committed = group.committed.iter();
+        let commit = committed.find(|(name, number, at)| name == topic && *number == partition && is_here(*at))?;
+        Some((group.id.as_str(), commit.2))
     });
     // If there are several groups, label each flag with its group's name.
     let has_several =
         s.groups().filter(|group| !is_alone(Some(&group.id)) && !group.committed.is_empty()).nth(1).is_some();
-    let bookmark = |id: &str| {
+    let bookmark = |(id, offset): (&str, i64)| {
         let name = has_several.then(|| crate::model::stage::key(id));
-        html! { <span class="flag is-bookmark" data-place="mark:bookmark" title={msg!(diagram_committed_offset_of, group = id)}>{ "\u{21bb}" }if s.is_staged() { <span class="aside">{ msg!(diagram_committed_flag) }</span> }{ name }</span> }
+        html! { <span class="flag is-bookmark" data-place="mark:bookmark" title={msg!(diagram_committed_offset_of, group = id)}>{ "\u{21bb}" }if s.is_staged() { <span class="aside">{ msg!(diagram_committed_flag, offset) }</span> }{ name }</span> }
     };
     html! {
         <>
-            if s.marks(Mark::Bookmarks) { { for groups.map(|group| bookmark(&group.id)) } }
+            if s.marks(Mark::Bookmarks) { { for commits.map(bookmark) } }
             if s.labels(Term::Positions) || s.labels(Term::Groups) { { for here.map(|client| flag(s, client)) } }
         </>
     }

@@ -75,7 +75,7 @@ impl<'a> Replicas<'a> {
             let is_lost = !is_retried && self.s.lost(self.topic, self.row.partition).any(|lost| lost.contains(&offset));
             let (word, places) = match (is_lost, is_retried) {
                 (true, _) => (msg!(diagram_record_lost), "mark:lost mark:only-here"),
-                (_, true) if self.s.is_staged() => (msg!(diagram_record_stale), "mark:old-copy"),
+                (_, true) if self.s.is_staged() => (msg!(diagram_record_first_attempt), "mark:old-copy"),
                 (_, true) => (msg!(diagram_record_diverged), "mark:old-copy"),
                 _ => (msg!(diagram_record_diverged), "mark:only-here"),
             };
@@ -234,15 +234,31 @@ impl<'a> Replicas<'a> {
     fn isr(&self) -> Html {
         let (mut boxes, mut line) = (Vec::new(), 1);
         for run in self.ids.chunk_by(|a, b| self.row.isr.contains(a) == self.row.isr.contains(b)) {
-            let label =
-                boxes.is_empty().then(|| html! { <span class="isr-label">{ words::isr(&self.row.isr) }</span> });
+            let label = boxes.is_empty().then(|| self.isr_label());
             let style = format!("grid-row: {line} / span {}", run.len());
             boxes.extend(
                 self.row.isr.contains(&run[0]).then(|| html! { <div class="isr" ~style={style}>{ label }</div> }),
             );
             line += run.len();
         }
-        html! { <>{ for boxes } if self.row.isr.is_empty() { <span class="isr-label">{ words::isr(&[]) }</span> }</> }
+        html! { <>{ for boxes } if self.row.isr.is_empty() { { self.isr_label() } }</> }
+    }
+
+    /// The members of the ISR, and whether they are enough for `acks=all`.
+    fn isr_label(&self) -> Html {
+        let (s, members) = (self.s, distinct(self.row.isr.iter().copied()));
+        let text = match members.len() {
+            count @ 1.. if s.is_staged() => msg!(diagram_isr_brokers, count, brokers = text::units::list(&members)),
+            _ => words::isr(&members),
+        };
+        let minimum = s.labels(Term::MinIsr).then(|| {
+            let needed = s.picture.min_isr.iter().find(|(topic, _)| topic == self.topic).map_or(1, |(_, size)| *size);
+            match (members.len() as i32) < needed {
+                true => html! { <>{ " \u{b7} " }<span class="bad">{ msg!(diagram_min_isr_missed, needed) }</span></> },
+                false => html! { <>{ " \u{b7} " }{ msg!(diagram_min_isr_met, needed) }</> },
+            }
+        });
+        html! { <span class="isr-label">{ text }{ minimum }</span> }
     }
 
     /// The row of offsets, with the positions and committed offsets of consumers.
