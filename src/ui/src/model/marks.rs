@@ -20,6 +20,8 @@ pub struct Marks {
     /// The first few values, which are as many as there are hues.
     values: Vec<String>,
     consumers: Vec<u32>,
+    /// Whether the lesson has actors. They take the first hues, so records start with the last.
+    has_actors: bool,
 }
 
 /// Whether a client consumes records.
@@ -47,9 +49,12 @@ impl Marks {
             return None;
         }
         let mut marks = self.clone();
+        marks.has_actors |= !picture.actors.is_empty();
         for key in keys {
-            let hue = marks.keys.len() as u64 % key_color::HUES;
-            marks.keys.entry(key.clone()).or_insert(hue);
+            // A lesson can turn a value into a key. It is still the same thing, so it keeps its colour.
+            let as_value = self.values.iter().position(|value| value == key).filter(|_| marks.has_actors);
+            let rank = as_value.unwrap_or(marks.keys.len()) as u64 % key_color::HUES;
+            marks.keys.entry(key.clone()).or_insert(rank);
         }
         marks.values.extend(values.into_iter().take(key_color::HUES as usize - self.values.len()).cloned());
         marks.consumers.extend(consumers);
@@ -59,13 +64,18 @@ impl Marks {
     /// The CSS class for a key's colour.
     pub fn key(&self, key: Option<&str>) -> String {
         let Some(key) = key else { return "key-none".to_owned() };
-        self.keys.get(key).map_or_else(|| key_color::class(Some(key)).to_owned(), |hue| format!("key-{hue}"))
+        self.keys.get(key).map_or_else(|| key_color::class(Some(key)).to_owned(), |rank| self.class(*rank))
     }
 
     /// The CSS class for a value's colour.
     pub fn value(&self, value: Option<&str>) -> String {
         let known = self.values.iter().position(|known| Some(known.as_str()) == value);
-        known.map_or_else(|| key_color::class(value).to_owned(), |hue| format!("key-{hue}"))
+        known.map_or_else(|| key_color::class(value).to_owned(), |rank| self.class(rank as u64))
+    }
+
+    /// The CSS class of the colour that is handed out at this rank.
+    fn class(&self, rank: u64) -> String {
+        format!("key-{}", if self.has_actors { key_color::HUES - 1 - rank } else { rank })
     }
 
     /// A consumer's letter.
@@ -98,5 +108,23 @@ mod tests {
         let before = picture.marks.clone();
         picture.renew(sample::view().into());
         assert!(before == picture.marks);
+    }
+
+    #[test]
+    fn records_avoid_the_colours_of_actors_and_a_value_keeps_its_colour_as_a_key() {
+        let mut picture = ClusterSnapshot::default();
+        for (key, value) in [("paid", "lamp"), ("sent", "sofa"), ("sofa", "paid")] {
+            let mut view = ottla_view::DiagramView::from(sample::view());
+            view.actors.push(ottla_view::ActorCard::default());
+            view.lab.brokers.truncate(1);
+            view.lab.brokers[0].replicas.truncate(1);
+            let log = &mut view.lab.brokers[0].replicas[0];
+            log.is_leader = true;
+            log.cells.truncate(1);
+            (log.cells[0].key, log.cells[0].value) = (Some(key.to_owned()), Some(value.to_owned()));
+            picture.renew(view);
+        }
+        assert_eq!([picture.marks.value(Some("lamp")), picture.marks.value(Some("sofa"))], ["key-6", "key-5"]);
+        assert_eq!(picture.marks.key(Some("sofa")), "key-5");
     }
 }

@@ -121,7 +121,7 @@ fn position(stage: &HtmlElement, element: &Element) -> (f64, f64, f64) {
     (area.right() - frame.left(), area.top() - top, area.bottom() - top)
 }
 
-/// Gives the ring to `found`, and the eye to the first of them. An element that has been reused loses its ring.
+/// Gives the ring to `found`, and the eye to the last of them. An element that has been reused loses its ring.
 fn mark(stage: &HtmlElement, place: &Place, found: &[Element]) {
     for element in
         dom::all(stage, &format!("[{MEANT}=\"{}\"]", place.as_str())).iter().filter(|old| !found.contains(old))
@@ -132,7 +132,7 @@ fn mark(stage: &HtmlElement, place: &Place, found: &[Element]) {
         drop(element.set_attribute(MEANT, place.as_str()));
     }
     drop(stage.toggle_attribute_with_force("data-eye", !found.is_empty()));
-    if let Some((right, top, _)) = found.first().map(|first| position(stage, first)) {
+    if let Some((right, top, _)) = found.last().map(|last| position(stage, last)) {
         let (x, y) = ((right + 3.0).min(f64::from(stage.client_width()) - EYE_RADIUS), (top - 3.0).max(EYE_RADIUS));
         drop(stage.style().set_property("--eye", &format!("{}px auto auto {}px", whole(y), whole(x))));
     }
