@@ -471,6 +471,10 @@ test('an arrow key moves a separator in its direction, from the size that the st
   for (const [name, axis, back, forth] of [['Lesson pane width', 'x', 'ArrowLeft', 'ArrowRight'], ['Terminal pane height', 'y', 'ArrowUp', 'ArrowDown']]) {
     const separator = page.getByRole('separator', { name });
     const position = async () => (await separator.boundingBox())[axis];
+    await separator.focus();
+    const screen = await page.locator('main').boundingBox();
+    const share = axis === 'x' ? await position() / screen.width : (screen.y + screen.height - await position()) / screen.height;
+    assert.ok(Math.abs(await separator.getAttribute('aria-valuenow') - share * 100) <= 1, `"${name}" announces its size`);
     for (const key of [forth, back, back, back, back, back, forth]) {
       const before = await position();
       await separator.press(key);

@@ -30,6 +30,12 @@ pub fn separator_bar(separator: Separator, percent: u32, act: &Callback<Action>)
         dragging.then(|| Some(Action::Resize(separator, measured(separator, &event)?)))?
     });
     let onpointerup = act.reform(|_: PointerEvent| Action::Resized);
+    // The step sizes the panes in CSS, so the value is measured when a screen reader is about to announce it.
+    let onfocus = Callback::from(move |event: FocusEvent| {
+        if let Some((bar, percent)) = event.target_dyn_into::<Element>().zip(on_screen(separator)) {
+            drop(bar.set_attribute("aria-valuenow", &percent.to_string()));
+        }
+    });
     let onkeydown = {
         let act = act.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -54,7 +60,7 @@ pub fn separator_bar(separator: Separator, percent: u32, act: &Callback<Action>)
     html! {
         <div class={classes!("separator", class)} role="separator" tabindex="0" aria-label={label}
             aria-orientation={orientation} aria-valuenow={percent.to_string()} aria-valuemin={min.to_string()}
-            aria-valuemax={max.to_string()} {onpointerdown} {onpointermove} {onpointerup} {onkeydown}></div>
+            aria-valuemax={max.to_string()} {onpointerdown} {onpointermove} {onpointerup} {onfocus} {onkeydown}></div>
     }
 }
 
