@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { editorOf, line, paste, press, resultsOf, sourceOf, testUnderFaults } from './code.mjs';
 import { dockButton, predict, stepMenu, viewMenu } from './controls.mjs';
 import { retry } from './retry.mjs';
-import { ONLY_WHOLE, open, shot, useSite, violations } from './site.mjs';
+import { ONLY_PYTHON, ONLY_WHOLE, open, shot, useSite, violations } from './site.mjs';
 import { type } from './terminal.mjs';
 
 useSite();
@@ -64,7 +64,7 @@ test('a learner opens a run that lost a record, moves the commit, and passes the
   assert.deepEqual(errors, []);
 });
 
-test('a file of the sandbox is shared with the terminal, and shows its blocked line and its error', async (t) => {
+test('a file of the sandbox is shared with the terminal, and shows its blocked line and its error', ONLY_PYTHON, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
   const editor = editorOf(page);
   await viewMenu(page, 'Code');

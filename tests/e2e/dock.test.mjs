@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { dockButton, faultsMenu, openTimeline, predict, terminalTab } from './controls.mjs';
 import { learn } from './learner.mjs';
 import { inspectScreen } from './sight.mjs';
-import { ONLY_WHOLE, looks, open, settles, shot, useSite, violations } from './site.mjs';
+import { ONLY_PYTHON, ONLY_WHOLE, looks, open, settles, shot, useSite, violations } from './site.mjs';
 import { SERVER, idle, sees, type } from './terminal.mjs';
 
 useSite();
@@ -97,7 +97,7 @@ for (const [size] of looks(SIZES, 'laptop')) {
     await page.getByText('What happens to the two new records?').waitFor();
   });
 
-  test(`a step opens its file beside the terminal, and marks the line that it quotes (${size})`, async (t) => {
+  test(`a step opens its file beside the terminal, and marks the line that it quotes (${size})`, ONLY_PYTHON, async (t) => {
     const { page, check } = await lesson(t, 'schemas-evolution', size);
     const see = async (done) => {
       if (done !== 2) return;

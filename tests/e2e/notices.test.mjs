@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
-import { DIST, NARROW, ONLY_WHOLE, built, open, shot, useSite, violations } from './site.mjs';
+import { DIST, HAS_PYTHON, NARROW, ONLY_WHOLE, built, open, shot, useSite, violations } from './site.mjs';
 
 const ROOT = new URL('../../', import.meta.url);
 
@@ -35,7 +35,7 @@ test('the footer has the trademark sentence and links to the notices', ONLY_WHOL
 test('the notices list the crates that the wasm modules name, and the JavaScript libraries', async (t) => {
   const { page } = await open(t, { path: 'legal/notices.html', ready: false });
   const listed = (await page.locator('main summary').allTextContents()).flatMap((names) => names.split(', '));
-  for (const module of ['window_bg.wasm', 'engine_bg.wasm', 'interpreter/module.wasm']) {
+  for (const module of ['window_bg.wasm', 'engine_bg.wasm', ...HAS_PYTHON ? ['interpreter/module.wasm'] : []]) {
     // Panic messages contain source paths.
     const paths = (await readFile(join(DIST, await built(module)), 'latin1')).matchAll(/registry\/src\/[^/]+\/([\w-]+?)-(\d+\.\d[^/]+)\//g);
     const crates = new Set([...paths].map(([, name, version]) => `${name} ${version}`));

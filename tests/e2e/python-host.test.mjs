@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { eventually } from './browsers/tab.mjs';
 import { openTimeline } from './controls.mjs';
-import { ONLY_WHOLE, built, open, shot, site, useSite, violations } from './site.mjs';
+import { ONLY_PYTHON, ONLY_WHOLE, built, open, shot, site, useSite, violations } from './site.mjs';
 import { saved, storedValue } from './stored.mjs';
 import { hasBrokers, idle, inScrollback, sees, type } from './terminal.mjs';
 
@@ -28,7 +28,7 @@ async function openSandbox(t, options) {
   return opened;
 }
 
-test('the interpreter is downloaded on first use, with progress, and then works offline', async (t) => {
+test('the interpreter is downloaded on first use, with progress, and then works offline', ONLY_PYTHON, async (t) => {
   const module = await built('interpreter/module.wasm');
   site.sent.clear();
   const { page, errors } = await openSandbox(t, { serviceWorkers: 'allow' });
@@ -80,7 +80,7 @@ test('a program waits for a slow or failed download, and can be interrupted mean
   assert.deepEqual(await recoveries(page), []);
 });
 
-test('a native run resumes with the same history, after waiting for the interpreter', async (t) => {
+test('a native run resumes with the same history, after waiting for the interpreter', ONLY_PYTHON, async (t) => {
   const { page, url } = await openSandbox(t);
   await saved(page, 'sandbox');
   await page.goto(`${url}glossary.html`);

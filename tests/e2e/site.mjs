@@ -32,6 +32,12 @@ export const ONLY_RELEASE = { skip: !process.env.RELEASE && !existsSync(`${DIST}
 /** The options of a slow test that also needs the release build. */
 export const ONLY_WHOLE_RELEASE = WHOLE ? ONLY_RELEASE : ONLY_WHOLE;
 
+/** Whether the site must have the Python interpreter. The `e2e` stage builds it without. */
+export const HAS_PYTHON = WHOLE || Boolean(await built('interpreter/module.wasm'));
+
+/** The options of a test that runs Python. */
+export const ONLY_PYTHON = HAS_PYTHON ? {} : ONLY_WHOLE;
+
 /// The variants of a test that run: the named ones, or all of them with WHOLE. An unknown name must not switch the test off.
 export function looks(all, ...names) {
   assert.deepEqual(names.filter((name) => !(name in all)), [], 'unknown variants');

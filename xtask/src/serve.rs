@@ -52,7 +52,7 @@ fn builder(profile: Profile) -> impl Fn() -> Result<PathBuf> {
     move || match profile {
         Profile::Release => site::build(profile),
         Profile::Page => {
-            let dir = site::build_without_python()?;
+            let dir = site::build_without_python(Profile::Page)?;
             site_built.send(())?;
             Ok(dir)
         }

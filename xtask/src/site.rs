@@ -45,21 +45,24 @@ impl Profile {
             Profile::Page => "page",
         }
     }
+
+    fn purpose(self) -> Purpose {
+        if self == Profile::Release { Purpose::Release } else { Purpose::Development }
+    }
 }
 
 /// Builds the site and returns its folder.
 pub fn build(profile: Profile) -> Result<PathBuf> {
     setup::wasm_target()?;
-    let purpose = if profile == Profile::Release { Purpose::Release } else { Purpose::Development };
-    parallel(vec![Box::new(move || wasm(profile)), Box::new(move || tools::build(purpose))])?;
+    parallel(vec![Box::new(move || wasm(profile)), Box::new(move || tools::build(profile.purpose()))])?;
     assemble(profile)
 }
 
-/// Builds a development site without the Python interpreter, which [`python_module::add_to_site`] adds later.
-pub fn build_without_python() -> Result<PathBuf> {
+/// Builds a site without the Python interpreter. [`python_module::add_to_site`] can add it to a development site later.
+pub fn build_without_python(profile: Profile) -> Result<PathBuf> {
     setup::wasm_target()?;
-    parallel(vec![Box::new(|| window_and_engine(Profile::Page)), Box::new(|| tools::build(Purpose::Development))])?;
-    fill_dist(Profile::Page, false)
+    parallel(vec![Box::new(move || window_and_engine(profile)), Box::new(move || tools::build(profile.purpose()))])?;
+    fill_dist(profile, false)
 }
 
 /// Compiles the wasm modules.

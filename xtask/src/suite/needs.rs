@@ -27,12 +27,12 @@ pub enum Need {
     Binary,
     /// The `ottla` binary as `cargo install` builds it.
     ReleaseBinary,
-    /// The programs that build the release site.
-    Tools,
-    /// Those, and the programs that run the wasm tests.
+    /// The programs that run the wasm tests.
     TestTools,
-    /// The release site in `dist/`. It needs [`Need::Tools`] first.
+    /// The release site in `dist/`.
     Site,
+    /// The same without the Python interpreter, which is a third of the build time.
+    SiteWithoutPython,
 }
 
 impl Need {
@@ -51,9 +51,9 @@ impl Need {
             Need::ReleaseBinary => {
                 run("release build", &mut cargo(&["build", "--locked", "--release", "--package", "ottla-native"]))
             }
-            Need::Tools => setup::wasm_target().and_then(|()| tools::build(Purpose::Release)),
             Need::TestTools => setup::wasm_target().and_then(|()| tools::build(Purpose::Tests)),
-            Need::Site => site::wasm(Profile::Release).and_then(|()| site::assemble(Profile::Release)).map(drop),
+            Need::Site => site::build(Profile::Release).map(drop),
+            Need::SiteWithoutPython => site::build_without_python(Profile::Release).map(drop),
         }
     }
 

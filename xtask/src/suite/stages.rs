@@ -58,8 +58,8 @@ pub const CI: &[Stage] = &[
     },
     Stage {
         name: "e2e",
-        about: "The end-to-end tests, on the release site",
-        needs: &[Chromium, Firefox, NodePackages, Binary, Tools, Site],
+        about: "The main end-to-end tests, on the release site without Python",
+        needs: &[Chromium, Firefox, NodePackages, Binary, SiteWithoutPython],
         check: browser::end_to_end,
     },
 ];
@@ -81,7 +81,7 @@ pub const SLOW: &[Stage] = &[
     Stage {
         name: "e2e-all",
         about: "Every end-to-end variant, every lesson in Chromium, and WebKitGTK",
-        needs: &[Chromium, Firefox, WebKit, NodePackages, Binary, Tools, Site],
+        needs: &[Chromium, Firefox, WebKit, NodePackages, Binary, Site],
         check: browser::end_to_end_in_full,
     },
     Stage {
@@ -124,7 +124,7 @@ pub const SLOW: &[Stage] = &[
     Stage {
         name: "installs",
         about: "Installing the last commit with npm and with cargo",
-        needs: &[Tools, Site],
+        needs: &[Site],
         check: installs,
     },
     Stage {
