@@ -95,6 +95,7 @@ diagram-isr-brokers = { $count ->
 }
 diagram-min-isr-met = meets min.insync.replicas={ $needed }
 diagram-min-isr-missed = below min.insync.replicas={ $needed }
+diagram-revoked = revoked
 diagram-latest = Latest value of each key
 diagram-record-first-attempt = first attempt
 diagram-record-uncommitted = not committed

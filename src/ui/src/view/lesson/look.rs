@@ -121,7 +121,7 @@ fn position(stage: &HtmlElement, element: &Element) -> (f64, f64, f64) {
     (area.right() - frame.left(), area.top() - top, area.bottom() - top)
 }
 
-/// Gives the ring to `found`, and the eye to the last of them. An element that has been reused loses its ring.
+/// Gives the ring to `found`, and the eye to the last of the widest. An element that has been reused loses its ring.
 fn mark(stage: &HtmlElement, place: &Place, found: &[Element]) {
     for element in
         dom::all(stage, &format!("[{MEANT}=\"{}\"]", place.as_str())).iter().filter(|old| !found.contains(old))
@@ -132,7 +132,8 @@ fn mark(stage: &HtmlElement, place: &Place, found: &[Element]) {
         drop(element.set_attribute(MEANT, place.as_str()));
     }
     drop(stage.toggle_attribute_with_force("data-eye", !found.is_empty()));
-    if let Some((right, top, _)) = found.last().map(|last| position(stage, last)) {
+    let widest = found.iter().max_by_key(|element| element.client_width());
+    if let Some((right, top, _)) = widest.map(|element| position(stage, element)) {
         let (x, y) = ((right + 3.0).min(f64::from(stage.client_width()) - EYE_RADIUS), (top - 3.0).max(EYE_RADIUS));
         drop(stage.style().set_property("--eye", &format!("{}px auto auto {}px", whole(y), whole(x))));
     }

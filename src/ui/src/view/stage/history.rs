@@ -29,6 +29,8 @@ const SPAN_US: u64 = 40_000_000;
 const MIN_SPAN_US: u64 = 5_000_000;
 /// The shortest gap that is drawn, in percent of the time range.
 const SHORTEST_GAP: f64 = 0.5;
+/// The shortest gap that gets a label, in percent of the time range.
+const SHORTEST_LABEL: f64 = 6.0;
 /// A bar that is longer than this has room for an actor's name, in percent of the time range.
 const NAMED_BAR: f64 = 16.0;
 /// The number of distinguishable bar patterns.
@@ -116,8 +118,11 @@ fn track(s: &SceneContext<'_>, lanes: &Lanes, name: &str, has_members: bool) -> 
         let seconds = (next - end) / 100.0 * span_seconds(s) as f64;
         // A member that gets its next assignment at once has still revoked the last one.
         let is_drawn = next - end > SHORTEST_GAP || (s.is_staged() && at + 1 < bars.len());
+        // A gap that is widened to be visible must still end at the next assignment.
+        let style = format!("inset-inline-end: {}%; inline-size: {}%", Decimal(100.0 - next), Decimal(next - end));
+        let label = if s.is_staged() { msg!(diagram_revoked) } else { msg!(diagram_unassigned) };
         is_drawn.then(|| html! {
-            <span class="unread" data-place="mark:nobody" ~style={place(end, next - end)}>if next - end > 10.0 { <span>{ msg!(diagram_unassigned) }</span> }if next - end > 16.0 { <span>{ " \u{b7} " }{ msg!(diagram_seconds, seconds = whole(seconds)) }</span> }</span>
+            <span class="unread" data-place="mark:nobody" ~style={style}>if next - end > SHORTEST_LABEL { <span>{ label }</span> }if next - end > 16.0 { <span>{ " \u{b7} " }{ msg!(diagram_seconds, seconds = whole(seconds)) }</span> }</span>
         })
     };
     html! {
