@@ -33,7 +33,7 @@ async function firstVisit(t, start) {
 
 for (const [name, start] of Object.entries({ chromium, firefox, ...(WHOLE && { webkit }) })) {
   describe(name, () => {
-    test(`${name}: the first lesson, a reload and a shared link`, name === 'firefox' ? {} : ONLY_WHOLE, async (t) => {
+    test(`${name}: the first lesson, a reload and a shared link`, ONLY_WHOLE, async (t) => {
       const { tab } = await firstVisit(t, start);
       await finishLesson(tab);
       await waitForOutput(tab, /goodbye/);

@@ -11,7 +11,7 @@ useSite();
 // `console-serve.test.mjs` uses the mouse.
 const inputs = looks(INPUTS, 'keyboard');
 
-test(`create, produce, search and reset: ${inputs.map(([name]) => name).join(', ')}`, async (t) => {
+test(`create, produce, search and reset: ${inputs.map(([name]) => name).join(', ')}`, ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/console', hasTouch: true });
   await shows(page, 'The cluster is healthy');
   const groups = inputs.map(([group]) => catchUp('localhost:9092', group));

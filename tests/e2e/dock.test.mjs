@@ -70,7 +70,7 @@ for (const [size] of looks(SIZES, 'laptop')) {
     await check('actors');
   });
 
-  test(`a prediction is recorded, then tested, and only then explained (${size})`, async (t) => {
+  test(`a prediction is recorded, then tested, and only then explained (${size})`, ONLY_WHOLE, async (t) => {
     const { page, check } = await lesson(t, 'acks', size);
     await learn(page, { until: 'Kill the leader' });
     await dockButton(page, 'Choose a prediction first').waitFor();

@@ -10,7 +10,7 @@ useSite();
 
 const SERVERS = '--bootstrap-server localhost:9092,localhost:9093,localhost:9094';
 
-test('a topic, three records, a dead leader, a reload: nothing is lost', async (t) => {
+test('a topic, three records, a dead leader, a reload: nothing is lost', ONLY_WHOLE, async (t) => {
   const { page, errors, url } = await open(t, { path: '#/sandbox' });
   await hasBrokers(page);
 

@@ -219,7 +219,7 @@ test('a lesson labels its replicas and ends with a summary, references and the n
   assert.deepEqual(errors, []);
 });
 
-test('the sandbox draws a lost record, positions and committed offsets', async (t) => {
+test('the sandbox draws a lost record, positions and committed offsets', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
   await hasBrokers(page);
   const produce = (value) => `echo ${value} | kafka-console-producer.sh ${SERVER} --topic tips --request-required-acks 1`;

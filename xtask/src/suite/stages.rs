@@ -59,7 +59,7 @@ pub const CI: &[Stage] = &[
     Stage {
         name: "e2e",
         about: "The main end-to-end tests, on the release site without Python",
-        needs: &[Chromium, Firefox, NodePackages, Binary, SiteWithoutPython],
+        needs: &[Chromium, NodePackages, Binary, SiteWithoutPython],
         check: browser::end_to_end,
     },
 ];
