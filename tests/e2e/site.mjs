@@ -23,7 +23,7 @@ export async function built(source) {
 /// Whether what is slow and seldom breaks is tested too.
 export const WHOLE = process.env.WHOLE === 'yes';
 
-/** The options of a test that CI has no time for. Each feature keeps a test without them. */
+/** The options of a test that only `e2e-all` runs, to keep CI short. */
 export const ONLY_WHOLE = { skip: !WHOLE && 'runs in `cargo xtask test --all`' };
 
 /** The options of a test that needs the split, compressed build. xtask sets `RELEASE`, so CI cannot skip it by accident. */
