@@ -43,13 +43,15 @@ fn cut(text: &str, max: usize) -> String {
     if text.chars().count() <= max { text.to_owned() } else { text.chars().take(max - 1).chain(['…']).collect() }
 }
 
-/// Abbreviates a number: 12,400 becomes "12.4k".
+/// Abbreviates a number: 12,400 becomes "12.4k". It rounds to the nearest, as the measures in a lesson's sentences do.
 pub fn short(number: u64) -> String {
+    let rounded = |unit: u64| number.saturating_add(unit / 2) / unit;
+    let tenths = |unit: u64, suffix: char| format!("{}.{}{suffix}", rounded(unit / 10) / 10, rounded(unit / 10) % 10);
     match number {
         0..10_000 => number.to_string(),
-        10_000..100_000 => format!("{}.{}k", number / 1000, number % 1000 / 100),
-        100_000..1_000_000 => format!("{}k", number / 1000),
-        _ => format!("{}.{}M", number / 1_000_000, number % 1_000_000 / 100_000),
+        10_000..99_950 => tenths(1000, 'k'),
+        99_950..999_500 => format!("{}k", rounded(1000)),
+        _ => tenths(1_000_000, 'M'),
     }
 }
 
@@ -141,6 +143,11 @@ mod tests {
         assert_eq!(visible(&[(50.0, false); 4], 160.0), [false, true, true, true]);
         assert_eq!(visible(&[(500.0, false); 2], 160.0), [false, true]);
         assert!(visible(&[], 160.0).is_empty());
+    }
+
+    #[test]
+    fn an_abbreviated_number_is_rounded() {
+        assert_eq!([12_460, 99_950, 108_700, 999_500].map(short), ["12.5k", "100k", "109k", "1.0M"]);
     }
 
     #[test]

@@ -3,6 +3,9 @@
 use super::stage::{key, label, says};
 use ottla_view::RecordCell;
 
+/// The width of a character of the word below a record, in CSS pixels.
+const WORD_LETTER: f64 = 6.6;
+
 /// The text of a tile. The heading is beside the text, or above it where space is short.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Tile {
@@ -53,7 +56,9 @@ impl Tile {
             Some(heading) => heading + 2 + text,
             None => text,
         };
-        (letters as f64 * letter + padding).max(word.chars().count() as f64 * 6.6 + 12.0)
+        // A record with a status may have a border too.
+        let below = if word.is_empty() { 0.0 } else { word.chars().count() as f64 * WORD_LETTER + padding + 4.0 };
+        (letters as f64 * letter + padding).max(below)
     }
 }
 

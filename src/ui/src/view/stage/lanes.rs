@@ -66,6 +66,8 @@ struct Column {
     offset: i64,
     /// Its width with the key beside the value, and with the key above it.
     widths: [f64; 2],
+    /// Whether the step mentions it, so that it is drawn even if newer records need its room.
+    is_pinned: bool,
     content: Html,
 }
 
@@ -79,7 +81,7 @@ pub fn partition(s: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is_
 }
 
 /// Removes the columns that do not fit. Returns whether keys are drawn above their values, which is tried first.
-fn fit(s: &SceneContext<'_>, name: &str, columns: &mut Vec<Column>, has_earlier: bool, has_deleted: bool) -> bool {
+fn fit(s: &SceneContext<'_>, columns: &mut Vec<Column>, has_earlier: bool, has_deleted: bool) -> bool {
     let saved = match (s.labels(Term::Partitions), s.labels(Term::Leaders)) {
         (false, _) => NAME[usize::from(s.is_narrow)],
         (true, false) if !s.is_narrow => NAME[0] - SHORT_NAME,
@@ -88,7 +90,7 @@ fn fit(s: &SceneContext<'_>, name: &str, columns: &mut Vec<Column>, has_earlier:
     let taken = if s.is_narrow { BESIDE_NARROW } else { BESIDE } + if has_deleted { DELETED } else { 0.0 };
     let room = s.width + saved - taken;
     let shown = |is_stacked: bool, room: f64| {
-        let wanted = |column: &Column| (column.widths[usize::from(is_stacked)], s.mentions(name, column.offset));
+        let wanted = |column: &Column| (column.widths[usize::from(is_stacked)], column.is_pinned);
         visible(&columns.iter().map(wanted).collect::<Vec<_>>(), room)
     };
     let all_fit = |is_stacked: bool| !has_earlier && !shown(is_stacked, room).contains(&false);
@@ -110,7 +112,7 @@ pub fn lane(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, is_large: boo
     let offsets = u64::try_from(end - strip.log_start_offset).unwrap_or(0);
     let unknown = if known == 0 { offsets } else { strip.earlier_records };
     let has_deleted = s.is_staged() && strip.log_start_offset > 0;
-    let is_stacked = fit(s, &name, &mut columns, unknown > 0, has_deleted);
+    let is_stacked = fit(s, &mut columns, unknown > 0, has_deleted);
     let earlier = unknown + (known - columns.len()) as u64;
     let is_folded = |at: i64| at < end && columns.iter().all(|column| column.offset != at);
     let stop = boundary(strip).filter(|_| !s.hides("mark:boundary") && s.labels(Term::HighWatermark));
@@ -210,17 +212,22 @@ fn end_label(s: &SceneContext<'_>, offset: i64) -> Html {
 
 fn columns(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, strip: &ReplicaStrip, is_large: bool) -> Vec<Column> {
     let (name, letter) = (format!("{topic}-{}", row.partition), if is_large { LARGE_LETTER } else { LETTER });
+    // The newest records are drawn anyway, but aborted ones can be older than those.
+    let aborted = strip.cells.iter().rfind(|record| record.fate == Some(TransactionOutcome::Aborted));
+    let aborted = aborted.filter(|_| s.mentioned.iter().any(|place| place.as_str() == "mark:aborted"));
     let records = strip.cells.iter().map(|record| {
         let look = look(s, topic, row.partition, strip, record);
         Column {
             offset: record.offset,
             widths: [false, true].map(|is_stacked| width(s, record, &look.written(), letter, is_stacked)),
+            is_pinned: s.mentions(&name, record.offset) || aborted.is_some_and(|last| last.offset == record.offset),
             content: cell(s, &name, record, look),
         }
     });
     let marker = |(offset, kept): &(i64, bool)| Column {
         offset: *offset,
         widths: [56.0; 2],
+        is_pinned: s.mentions(&name, *offset),
         content: html! { <span class="record is-marker" title={msg!(diagram_marker)}>{ if *kept { msg!(diagram_marker_commit) } else { msg!(diagram_marker_abort) } }</span> },
     };
     in_order(records.chain(strip.markers.iter().filter(|_| s.labels(Term::Markers)).map(marker)), |a, b| {
