@@ -1,6 +1,7 @@
 //! A question that is explained at once, outside the open step. The correct answer is revealed only after the learner has chosen, and the answers are
 //! shuffled so that its position is no clue.
 
+use super::with_code;
 use crate::{model::shuffle::order, state::action::Action, text::lesson as words, view::kit::Glyph};
 use yew::prelude::*;
 
@@ -29,20 +30,20 @@ pub fn predict(props: &Question<'_>, act: &Callback<Action>) -> Html {
         let (at, text) = (u32::try_from(index).unwrap_or(0), props.answers[index].clone());
         let class = classes!("choice", props.chosen.map(|_| mark_class(props, at)));
         if props.chosen.is_some() {
-            return html! { <li {class}><span>{ text }</span>{ mark(props, at) }</li> };
+            return html! { <li {class}><span>{ with_code(&text) }</span>{ mark(props, at) }</li> };
         }
         let words = text.clone();
         let onclick =
             act.reform(move |_: MouseEvent| Action::Predict { question: number, answer: at, words: words.clone() });
-        html! { <li {class}><button type="button" class="answer" {onclick}>{ text }</button></li> }
+        html! { <li {class}><button type="button" class="answer" {onclick}>{ with_code(&text) }</button></li> }
     };
     html! {
         <div class="predict" role="group" aria-label={words::PREDICT}>
-            <p class="predict-question">{ props.question }</p>
+            <p class="predict-question">{ with_code(props.question) }</p>
             <ul>{ for order(props.lesson, number, props.answers.len()).into_iter().map(answer) }</ul>
             <div class="predict-because" role="status">
                 if let Some(chosen) = props.chosen {
-                    <p><b>{ if chosen == props.correct { words::RIGHT } else { words::WRONG } }</b>{ " " }{ props.because }</p>
+                    <p><b>{ if chosen == props.correct { words::RIGHT } else { words::WRONG } }</b>{ " " }{ with_code(props.because) }</p>
                 }
             </div>
         </div>

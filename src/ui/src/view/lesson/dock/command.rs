@@ -1,6 +1,7 @@
 //! The card with a task's command: complete, with notes on its options, or with a blank.
 
 use crate::{
+    dom::{self, resize::SizeObserver},
     messages::msg,
     model::command::{Part, parts},
     text::lesson as words,
@@ -9,6 +10,7 @@ use crate::{
         lesson::run::{box_style, highlighted, highlighted_rest, spans},
     },
 };
+use web_sys::Element;
 use yew::prelude::*;
 
 /// The id of the blank's input.
@@ -38,9 +40,33 @@ pub fn input_card(line: &str) -> Html {
 
 /// A command with a blank. `task` is its number, and `run` is called for Enter.
 pub fn with_blank(task: u32, (before, after): (&str, &str), run: Callback<()>) -> Html {
+    html! { <Blank key={task} before={before.to_owned()} after={after.to_owned()} {run} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct BlankProps {
+    before: String,
+    after: String,
+    run: Callback<()>,
+}
+
+/// If the command is too long for the dock, it scrolls to its blank.
+#[component]
+fn Blank(BlankProps { before, after, run }: &BlankProps) -> Html {
+    let form = use_node_ref();
+    use_effect_with(form.clone(), |form| {
+        let observer = form.cast::<Element>().zip(dom::element(BLANK)).and_then(|(form, input)| {
+            let scrolled = form.clone();
+            let centre = move || {
+                scrolled.set_scroll_top(input.offset_top() - (scrolled.client_height() - input.offset_height()) / 2);
+            };
+            SizeObserver::new(&form, centre)
+        });
+        move || drop(observer)
+    });
     let onsubmit = run.reform(|event: SubmitEvent| event.prevent_default());
     html! {
-        <form key={task} class="command" ~style={box_style(&format!("{before}{after}"))} {onsubmit}>
+        <form ref={form} class="command" ~style={box_style(&format!("{before}{after}"))} {onsubmit}>
             <div class="command-gap">
                 <code>{ highlighted(before) }</code>
                 <input id={BLANK} type="text" class="mono" aria-label={msg!(task_blank)} placeholder={msg!(task_blank)}
