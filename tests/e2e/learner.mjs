@@ -21,6 +21,7 @@ const READING = 5_000;
 
 const DOCK = '#dock-button';
 const SOLUTION = '.dock-assists button:text-matches("solution", "i")';
+const CONFIRM = '.dock-assists .is-danger';
 /// What is pressed for each offer, if not the dock's button.
 const BUTTONS = { answer: '#answers input', show: SOLUTION };
 
@@ -51,7 +52,8 @@ function seen() {
     step,
     tasks,
     turn: dock?.dataset.turn,
-    isWon: shown('.step-end .complete:not(.is-unsolved)').length > 0,
+    // A project does not count as solved after its solution was shown, but this learner can do no more.
+    isWon: shown('.step-end .complete').some((end) => !end.matches('.is-unsolved') || end.innerText.includes('Solution shown')),
     isTesting,
     said: shown('.step .sentence').map((sentence) => sentence.dataset.look),
     title: shown('.step h2').map((title) => title.innerText).join(),
@@ -134,6 +136,8 @@ export async function learn(page, options = {}) {
     const button = page.locator(BUTTONS[offer] ?? DOCK).filter({ visible: true }).first();
     await page.evaluate(expect, purpose);
     const isPressed = await PRESS[by](page, button).then(() => true, (error) => { if (/Timeout/.test(error)) return false; throw error; });
+    // In a project, showing the solution takes a second press.
+    if (offer === 'show' && await page.locator(CONFIRM).count() > 0) await PRESS[by](page, page.locator(CONFIRM));
     await page.evaluate(expect, null);
     return isPressed;
   };

@@ -49,6 +49,10 @@ export async function record(page, lesson, by) {
   const frames = [];
   const take = async (caption) => {
     await page.mouse.move(0, 0);
+    // A question can be answered before the cluster has started and its scene is downloaded.
+    for (const text of ['The cluster is starting', 'Loading the diagram']) {
+      await page.locator('.pane-cluster').getByText(text).waitFor({ state: 'hidden' });
+    }
     const { faults, notes } = await settle(page);
     const file = `${lesson}/${String(frames.length + 1).padStart(2, '0')}.png`;
     await page.screenshot({ path: `${FOLDER}/${file}` });

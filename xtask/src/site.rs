@@ -66,7 +66,7 @@ pub fn build_without_python(profile: Profile) -> Result<PathBuf> {
 }
 
 /// Compiles the wasm modules.
-pub fn wasm(profile: Profile) -> Result<()> {
+fn wasm(profile: Profile) -> Result<()> {
     parallel(vec![Box::new(move || window_and_engine(profile)), Box::new(move || python_module::compile(profile))])
 }
 
@@ -97,7 +97,7 @@ pub fn dist() -> PathBuf {
 }
 
 /// Fills the site's folder from the output of [`wasm`] and [`tools::build`], and returns it.
-pub fn assemble(profile: Profile) -> Result<PathBuf> {
+fn assemble(profile: Profile) -> Result<PathBuf> {
     fill_dist(profile, true)
 }
 
