@@ -55,7 +55,7 @@ brokers-no-replica = no replica
 ## The scene `calls`
 
 calls-caller = Needs a response to each request
-calls-service = Stores each request that reaches it
+calls-service = Handles requests over HTTP
 calls-direct = direct HTTP request
 calls-answered = ✓ Request { $number } succeeded
 calls-refused = ✕ Request { $number } failed with status { $status }
@@ -96,6 +96,7 @@ diagram-isr-brokers = { $count ->
 diagram-min-isr-met = meets min.insync.replicas={ $needed }
 diagram-min-isr-missed = below min.insync.replicas={ $needed }
 diagram-revoked = revoked
+diagram-revoked-briefly = revoked briefly →
 diagram-latest = Latest value of each key
 diagram-record-first-attempt = first attempt
 diagram-record-uncommitted = not committed

@@ -229,7 +229,7 @@ diagram-znode-expiring = No heartbeat. The session expires in { $seconds } s.
 
 ## Transactions and external systems
 
-diagram-processor = consumes { $from }, produces to { $to }
+diagram-processor = input: { $from } · output: { $to }
 diagram-processor-ledger = consumes { $from }, writes to the ledger
 diagram-processor-search = consumes { $from }, writes to the search index
 diagram-no-processor = No application is processing { $from } into { $to }.

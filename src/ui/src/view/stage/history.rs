@@ -122,7 +122,10 @@ fn track(s: &SceneContext<'_>, lanes: &Lanes, name: &str, has_members: bool) -> 
         let style = format!("inset-inline-end: {}%; inline-size: {}%", Decimal(100.0 - next), Decimal(next - end));
         let label = if s.is_staged() { msg!(diagram_revoked) } else { msg!(diagram_unassigned) };
         is_drawn.then(|| html! {
-            <span class="unread" data-place="mark:nobody" ~style={style}>if next - end > SHORTEST_LABEL { <span>{ label }</span> }if next - end > 16.0 { <span>{ " \u{b7} " }{ msg!(diagram_seconds, seconds = whole(seconds)) }</span> }</span>
+            <>
+                if s.is_staged() && next - end <= SHORTEST_LABEL { <span class="unread-note" ~style={format!("inset-inline-end: {}%", Decimal(100.0 - end))}>{ msg!(diagram_revoked_briefly) }</span> }
+                <span class="unread" data-place="mark:nobody" ~style={style}>if next - end > SHORTEST_LABEL { <span>{ label }</span> }if next - end > 16.0 { <span>{ " \u{b7} " }{ msg!(diagram_seconds, seconds = whole(seconds)) }</span> }</span>
+            </>
         })
     };
     html! {
