@@ -8,8 +8,8 @@ actor-exited = exited
 actor-crashed = crashed
 actor-failed = failed
 actor-down = down
-actor-producer = Produces records
-actor-consumer = Consumes records
+actor-producer = No records sent yet
+actor-consumer = No records received yet
 actor-other-topic = Uses the topic { $topic }
 # `shown` is `count`, abbreviated if it is large.
 actor-sent = { $count ->
