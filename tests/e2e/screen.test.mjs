@@ -129,8 +129,9 @@ for (const [, viewport] of looks({ laptop: LAPTOP, phone: PHONE }, 'phone')) {
       // The first count is that of the whole command, which has to wrap for this test to mean anything.
       const lines = async () => (await lineCounts(text, /.+/, /--[a-z-]+ [^-\s]\S*/)).map((count) => (count > 1 ? 'wraps' : 'whole')).join();
       await settles(page, lines, `wraps${',whole'.repeat(6)}`);
-      const colours = await text.locator('span').evaluateAll((spans) => spans.map((span) => getComputedStyle(span).color));
-      assert.equal(new Set(colours).size, 3, 'program, options and values have different colours');
+      // The program, the options and the values each have a colour. A row that is being replaced has none.
+      const colours = () => text.locator('span').evaluateAll((spans) => new Set(spans.map((span) => getComputedStyle(span).color)).size);
+      await settles(page, colours, 3);
     };
     await check(page.locator('.dock .command pre code'));
     await dockButton(page, /^Run/).click();
