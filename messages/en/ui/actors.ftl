@@ -80,8 +80,8 @@ diagram-deleted-offsets = { $count ->
     [one] offset 0
    *[other] offsets 0 to { $last }
 }
-diagram-leader-clock-ahead = The clock of the leader, { $host }, is { $skew } ahead
-diagram-leader-clock-behind = The clock of the leader, { $host }, is { $skew } behind
+diagram-leader-clock-ahead = The leader is { $host }. Its clock is { $skew } ahead.
+diagram-leader-clock-behind = The leader is { $host }. Its clock is { $skew } behind.
 diagram-sequence = In the order in which they were produced
 diagram-sequence-newest = The last { $count } of { $total } records, in the order in which they were produced
 diagram-run = { $count ->

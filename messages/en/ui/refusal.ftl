@@ -2,7 +2,7 @@
 
 refusal-fenced-by-newer = { $error } (fenced by a newer producer with transactional.id={ $id })
 refusal-fenced = { $error } (the transaction timed out, or a newer producer has the same transactional.id)
-refusal-min-isr = { $error } (the ISR is below min.insync.replicas)
+refusal-min-isr = { $error } (the ISR was below min.insync.replicas)
 refusal-batch-too-large = { $error } (the batch exceeds max.message.bytes)
 refusal-segment-too-small = { $error } (the batch exceeds segment.bytes)
 refusal-invalid-record = { $error } (the record failed validation)

@@ -37,7 +37,7 @@ mod tests {
             why("PRODUCER_FENCED", None),
             "PRODUCER_FENCED (the transaction timed out, or a newer producer has the same transactional.id)"
         );
-        assert_eq!(why("NOT_ENOUGH_REPLICAS", None), "NOT_ENOUGH_REPLICAS (the ISR is below min.insync.replicas)");
+        assert_eq!(why("NOT_ENOUGH_REPLICAS", None), "NOT_ENOUGH_REPLICAS (the ISR was below min.insync.replicas)");
         assert_eq!(why("POLICY_VIOLATION", None), "POLICY_VIOLATION");
     }
 }
