@@ -30,6 +30,7 @@ test-description = Seeds 1 to { $runs }, with { $faults }. A run passes if { $co
 test-list = { $first } and { $last }
 test-with-no-faults = no faults
 test-with-crashes = crashes
+test-with-exceptions = exceptions during processing
 test-with-rebalances = rebalances
 test-with-broker-failures = broker failures
 test-with-lost-responses = lost responses
@@ -116,6 +117,7 @@ test-ledger-frozen = The ledger stops answering for { $seconds } seconds, and th
 
 test-starts-now = The test runs { $command }.
 test-starts-slowly = The test runs { $command }, and slows it down to { $ms } ms per record.
+test-starts-failing = The test runs { $command }, and makes charge() raise an exception once in every { $every } calls.
 test-scales-out = The test runs { $command } in three terminals.
 test-killed-processing = { $who } is killed on line { $line }, before the slow { $name } has taken effect.
 test-broker-leaves = Broker { $broker } shuts down.

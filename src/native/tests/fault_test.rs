@@ -178,6 +178,8 @@ fn a_program_may_use_kafka_python() {
 fn incorrect_programs_fail_with_the_expected_report() {
     for (lesson, code, seed, expected_parts) in [
         ("commit", "fail-default-auto-commit", 2, ["1 record lost", "offset moves to 1", "before the slow charge()"]),
+        ("consumer", "wrong/auto-store", 2, ["1 record lost", "raise an exception", "offset moves to 2"]),
+        ("rebalance", "wrong/repeats-batch", 3, ["processed twice", "raise an exception", "3 times"]),
         ("payments", "fail-no-key", 2, ["2 of 2 runs", "0 faults", "in different partitions"]),
         ("payments", "fail-min-isr-1", 3, ["9 records lost", "an acknowledgement", "only one left in the ISR"]),
         ("payments", "wrong/min-isr-3", 4, ["could not write", "Broker 1 shuts down", "has size 2"]),

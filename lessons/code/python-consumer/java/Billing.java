@@ -12,20 +12,26 @@ public class Billing {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   public static void main(String[] args) throws Exception {
+    // With auto-commit, close() would commit the rest of a batch that an exception has interrupted.
     Map<String, Object> config = Map.of(
         "bootstrap.servers", "localhost:9092",
         "group.id", "billing",
-        "auto.offset.reset", "earliest");
+        "auto.offset.reset", "earliest",
+        "enable.auto.commit", false);
     var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
     var closed = onShutdown(consumer::wakeup);
 
     try (consumer) {
       consumer.subscribe(List.of("orders"));
       while (true) {
-        for (var record : consumer.poll(Duration.ofSeconds(1))) {
+        var records = consumer.poll(Duration.ofSeconds(1));
+        for (var record : records) {
           var order = JSON.readTree(record.value());
           Ledger.charge(order.get("id").asText(), order.get("amount").asInt());
           System.out.println("Charged " + order.get("id").asText());
+        }
+        if (!records.isEmpty()) {
+          consumer.commitSync();
         }
       }
     } catch (WakeupException e) {

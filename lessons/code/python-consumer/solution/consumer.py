@@ -7,6 +7,7 @@ consumer = Consumer({
     "bootstrap.servers": "localhost:9092",
     "group.id": "billing",
     "auto.offset.reset": "earliest",
+    "enable.auto.offset.store": False,
 })
 consumer.subscribe(["orders"])
 
@@ -20,6 +21,7 @@ try:
         order = json.loads(msg.value())
         charge(order["id"], order["amount"])
         print("Charged", order["id"])
+        consumer.store_offsets(message=msg)
 except KeyboardInterrupt:
     pass
 finally:

@@ -1,13 +1,17 @@
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
@@ -16,7 +20,7 @@ public class Billing implements ConsumerRebalanceListener {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final KafkaConsumer<String, String> consumer;
-  private final List<JsonNode> batch = new ArrayList<>();
+  private final List<ConsumerRecord<String, String>> batch = new ArrayList<>();
   private volatile boolean running = true;
 
   private Billing(KafkaConsumer<String, String> consumer) {
@@ -40,9 +44,7 @@ public class Billing implements ConsumerRebalanceListener {
       consumer.subscribe(List.of("orders"), billing);
       while (billing.running) {
         var records = consumer.poll(Duration.ofSeconds(2));
-        for (var record : records) {
-          billing.batch.add(JSON.readTree(record.value()));
-        }
+        records.forEach(billing.batch::add);
         if (records.isEmpty() || billing.batch.size() >= 5) {
           billing.finishBatch();
         }
@@ -54,15 +56,24 @@ public class Billing implements ConsumerRebalanceListener {
   }
 
   private void finishBatch() {
-    if (batch.isEmpty()) {
-      return;
+    var charged = new HashMap<TopicPartition, OffsetAndMetadata>();
+    try {
+      for (var record : batch) {
+        var order = JSON.readTree(record.value());
+        Ledger.charge(order.get("id").asText(), order.get("amount").asInt());
+        System.out.println("Charged " + order.get("id").asText());
+        var partition = new TopicPartition(record.topic(), record.partition());
+        charged.put(partition, new OffsetAndMetadata(record.offset() + 1));
+      }
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    } finally {
+      // After an exception, the program exits, and the rest is delivered again.
+      batch.clear();
+      if (!charged.isEmpty()) {
+        consumer.commitSync(charged);
+      }
     }
-    for (var order : batch) {
-      Ledger.charge(order.get("id").asText(), order.get("amount").asInt());
-    }
-    consumer.commitSync();
-    System.out.println("Charged " + batch.stream().map(order -> order.get("id")).toList());
-    batch.clear();
   }
 
   @Override

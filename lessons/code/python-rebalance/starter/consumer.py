@@ -1,7 +1,7 @@
 import json
 import signal
 
-from confluent_kafka import Consumer, KafkaException
+from confluent_kafka import Consumer, KafkaException, TopicPartition
 from ledger import charge
 
 consumer = Consumer({
@@ -17,12 +17,18 @@ running = True
 
 
 def finish_batch():
-    if batch:
-        for order in batch:
+    charged = {}
+    try:
+        for msg in batch:
+            order = json.loads(msg.value())
             charge(order["id"], order["amount"])
-        consumer.commit(asynchronous=False)
-        print("Charged", [order["id"] for order in batch])
+            print("Charged", order["id"])
+            charged[msg.partition()] = TopicPartition(msg.topic(), msg.partition(), msg.offset() + 1)
+    finally:
+        # After an exception, the program exits, and the rest is delivered again.
         batch.clear()
+        if charged:
+            consumer.commit(offsets=list(charged.values()), asynchronous=False)
 
 
 def stop(signum, frame):
@@ -40,7 +46,7 @@ try:
         if msg is not None:
             if msg.error():
                 raise KafkaException(msg.error())
-            batch.append(json.loads(msg.value()))
+            batch.append(msg)
         if msg is None or len(batch) >= 5:
             finish_batch()
     finish_batch()

@@ -14,7 +14,7 @@ use crate::{
     messages::msg,
     protocol::{LabInput, NodeAction, NodeState, Violation},
 };
-use ottla_shell::python::{Blocked, status_of};
+use ottla_shell::python::{Blocked, PROCESSING_VARIABLE, status_of};
 use ottla_world::Time;
 use std::collections::VecDeque;
 
@@ -22,6 +22,8 @@ use std::collections::VecDeque;
 const MAX_DELIVERY_TIMEOUT_MS: u64 = 900_000;
 /// How long an outage lasts for a producer without a delivery timeout. It outlasts the usual timeouts of `flush()`.
 const ENDLESS_OUTAGE_MS: u64 = 125_000;
+/// The environment variable that makes every Nth `charge()` raise an exception.
+const FAILURE_VARIABLE: &str = "LEDGER_FAIL_EVERY";
 
 /// The parts of a run on which a scenario acts.
 pub(super) struct Stage<'a> {
@@ -86,12 +88,18 @@ impl Director {
         let (now, spec) = (stage.lab.now(), stage.spec);
         match step {
             Step::StartJobs(ms) | Step::StartServices(ms) => {
-                let command = stage.supervisor.release(spec, matches!(step, Step::StartJobs(_)), ms, now)?;
+                let variable = (ms > 0).then_some((PROCESSING_VARIABLE, ms));
+                let command = stage.supervisor.release(spec, matches!(step, Step::StartJobs(_)), variable, now)?;
                 self.faults += usize::from(ms > 0);
                 return match ms {
                     0 => (!self.log.is_empty()).then(|| msg!(test_starts_now, command)),
                     _ => Some(msg!(test_starts_slowly, command, ms)),
                 };
+            }
+            Step::StartFailingServices(every) => {
+                let command = stage.supervisor.release(spec, false, Some((FAILURE_VARIABLE, every.into())), now)?;
+                self.faults += 1;
+                return Some(msg!(test_starts_failing, command, every));
             }
             Step::AddConsumers => {
                 let program = spec.programs.iter().position(|program| !program.once)?;

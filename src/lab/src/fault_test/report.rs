@@ -124,6 +124,7 @@ fn describe(spec: &TestSpec) -> String {
         Scenario::LateResponse => msg!(test_with_lost_responses),
         Scenario::LedgerDown => msg!(test_with_ledger_outages),
         Scenario::ScaleOut => msg!(test_with_rebalances),
+        Scenario::ProcessingError => msg!(test_with_exceptions),
     });
     let plays = |scenario| spec.scenarios.contains(&scenario);
     let conditions = guarantees

@@ -39,6 +39,8 @@ pub enum Scenario {
     ScaleOut,
     /// The output topic rejects records for a while.
     RejectedOutput,
+    /// Processing raises an exception after some records have succeeded.
+    ProcessingError,
 }
 
 /// One instruction of a scenario.
@@ -48,6 +50,8 @@ pub(super) enum Step {
     StartJobs(u64),
     /// The same for the long-running programs.
     StartServices(u64),
+    /// Starts the long-running programs. Until they restart, one charge in this many raises an exception.
+    StartFailingServices(u32),
     AddConsumers,
     /// Kills the programs that are processing a record.
     KillProcessing,
@@ -160,6 +164,7 @@ impl Scenario {
                 vec![StopLedger, StartJobs(0), StartServices(0), Await(Committed, commit_ms), StartLedger, Sleep(500)]
             }
             Scenario::Backlog => vec![StartJobs(100), soon(JobsFinished)],
+            Scenario::ProcessingError => vec![StartJobs(0), StartFailingServices(2 + round % 3)],
             Scenario::RejectedDeadLetter | Scenario::RejectedOutput => {
                 let reject = if self == Scenario::RejectedOutput { RejectOutput } else { RejectDeadLetters };
                 let start = [reject(true), Sleep(2_000), StartJobs(0), StartServices(0)];
@@ -195,6 +200,10 @@ impl Scenario {
                 "shrunken_isr, failed_request and broker_down need three brokers and a program with once = true",
             ),
             Scenario::LedgerDown => (spec.output == TestOutput::Ledger, "ledger_down needs output = \"ledger\""),
+            Scenario::ProcessingError => (
+                services > 0 && spec.output == TestOutput::Ledger,
+                "processing_error needs a long-running program and output = \"ledger\"",
+            ),
             Scenario::LongOutage | Scenario::LateResponse | Scenario::Backlog => (
                 jobs > 0 && spec.input.file.is_some(),
                 "long_outage, late_response and backlog need input.file and a program with once = true",

@@ -3,7 +3,7 @@
 use super::{StopSignal, TestSpec, setup::program_terminals};
 use crate::{Lab, programs::terminal_of, protocol::LabInput};
 use ottla_client::{Consumer, Producer};
-use ottla_shell::python::{Ending, Exited, PROCESSING_VARIABLE, Status, status_of};
+use ottla_shell::python::{Ending, Exited, Status, status_of};
 use ottla_world::{ExitStatus, Fd, Pid, Time, TraceEvent};
 
 pub(super) const RESTART_DELAY_MS: u64 = 500;
@@ -45,8 +45,8 @@ struct Instance {
     is_finished: bool,
     /// Whether it waits for a scenario to start it.
     is_held: bool,
-    /// The time that its next execution takes to process a record.
-    processing_ms: u64,
+    /// An environment variable for its next execution only.
+    variable: Option<(&'static str, u64)>,
 }
 
 /// The programs of a run. An instance is identified by its terminal.
@@ -79,7 +79,7 @@ impl Supervisor {
             restart_delay_ms,
             is_finished: false,
             is_held: false,
-            processing_ms: 0,
+            variable: None,
         });
         Some(terminal)
     }
@@ -96,12 +96,12 @@ impl Supervisor {
         &mut self,
         spec: &'s TestSpec,
         once: bool,
-        processing_ms: u64,
+        variable: Option<(&'static str, u64)>,
         now: Time,
     ) -> Option<&'s str> {
         let mut command = None;
         for instance in self.instances.iter_mut().filter(|one| one.is_held && spec.programs[one.program].once == once) {
-            (instance.start_at, instance.is_held, instance.processing_ms) = (Some(now), false, processing_ms);
+            (instance.start_at, instance.is_held, instance.variable) = (Some(now), false, variable);
             command = Some(&*spec.programs[instance.program].run);
         }
         command
@@ -150,9 +150,9 @@ impl Supervisor {
             let instance = &mut self.instances[terminal];
             if instance.start_at.take_if(|at| *at <= now).is_some() {
                 let command = &spec.programs[instance.program].run;
-                let text = match std::mem::take(&mut instance.processing_ms) {
-                    0 => command.clone(),
-                    ms => format!("{PROCESSING_VARIABLE}={ms} {command}"),
+                let text = match instance.variable.take() {
+                    None => command.clone(),
+                    Some((name, value)) => format!("{name}={value} {command}"),
                 };
                 lab.apply(&LabInput::Type { terminal: terminal as u32, text });
             }
