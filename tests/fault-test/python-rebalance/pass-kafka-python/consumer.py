@@ -1,7 +1,7 @@
 import json
 import signal
 
-from kafka import KafkaConsumer
+from kafka import KafkaConsumer, OffsetAndMetadata
 from ledger import charge
 
 consumer = KafkaConsumer(
@@ -25,10 +25,9 @@ signal.signal(signal.SIGINT, stop)
 signal.signal(signal.SIGTERM, stop)
 while running:
     batch = consumer.poll(2000, max_records=5)
-    for messages in batch.values():
+    for partition, messages in batch.items():
         for message in messages:
             order = json.loads(message.value)
             charge(order["id"], order["amount"])
-    if batch:
-        consumer.commit()
+            consumer.commit({partition: OffsetAndMetadata(message.offset + 1, "", -1)})
 consumer.close()
