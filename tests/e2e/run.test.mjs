@@ -70,7 +70,9 @@ test('a record is lost, and kept in a second run, which is compared and shared',
   // Somebody else opens it: the same moment, and their own lab is left alone.
   const other = await open(t, { path: address, viewport: WIDE });
   await other.page.getByText('Shared run ·').waitFor();
-  await record(other.page, 'one euro').waitFor();
+  // A shared run draws all topics side by side, so a lane may have room only for its newest record.
+  await record(other.page, 'two euros').waitFor();
+  await topic(other.page, 'payments').waitFor();
   await shot(other.page, 'run-link');
   assert.deepEqual(other.errors, []);
   assert.ok(address.length < 4000 && site.url, address);

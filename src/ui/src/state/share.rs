@@ -137,9 +137,7 @@ impl State {
         let Some(scene) = self.steps.scene(self.step()).filter(|_| self.reads_shared_run()) else { return false };
         let has_figure = self.staging.steps.get(self.step()).is_some_and(|step| step.figure.is_some());
         let lists_topics = matches!(scene.show, Show::Lanes | Show::Copies) && !scene.topics.is_empty();
-        let logs = || self.picture.brokers.iter().flat_map(|broker| &broker.replicas);
-        let has_records = |topic: &str| logs().any(|log| log.topic == topic && log.log_end_offset > 0);
-        let mut topics = self.picture.topics.iter().filter(|topic| !topic.internal && has_records(&topic.name));
+        let mut topics = self.picture.topics.iter().filter(|topic| !topic.internal);
         has_figure || (lists_topics && topics.any(|topic| !scene.topics.contains(&topic.name)))
     }
 
