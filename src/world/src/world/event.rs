@@ -61,6 +61,7 @@ impl World {
         let disk = &mut self.hosts[pending.host.0 as usize].disk;
         if pending.paths.iter().any(|path| disk.flush(path).is_err()) {
             // Drop the frames that were waiting for this flush.
+            self.failed_flushes.insert(flush, pending.pid);
             return self.deliver(pending.pid, Input::FlushFailed(flush));
         }
         for (connection, frame) in pending.sends {

@@ -127,6 +127,8 @@ pub struct World {
     slots: OrderedMap<Pid, Slot>,
     infos: BTreeMap<Pid, ProcessInfo>,
     flushes: OrderedMap<FlushId, PendingFlush>,
+    /// The flushes that have failed, with their processes. Nothing is ever sent after them.
+    failed_flushes: OrderedMap<FlushId, Pid>,
     terminals: Vec<Terminal>,
     pipes: OrderedMap<PipeId, Pipe>,
     captures: OrderedMap<CaptureId, Vec<u8>>,
@@ -167,6 +169,7 @@ impl World {
             slots: OrderedMap::new(),
             infos: BTreeMap::new(),
             flushes: OrderedMap::new(),
+            failed_flushes: OrderedMap::new(),
             terminals: Vec::new(),
             pipes: OrderedMap::new(),
             captures: OrderedMap::new(),

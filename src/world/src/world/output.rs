@@ -38,6 +38,7 @@ impl World {
             Output::Send { connection, frame } => self.send(pid, connection, Segment::Frame(frame)),
             Output::SendAfter { flush, connection, frame } => match self.flushes.get_mut(&flush) {
                 Some(pending) => pending.sends.push((connection, frame)),
+                None if self.failed_flushes.contains_key(&flush) => {}
                 None => self.send(pid, connection, Segment::Frame(frame)),
             },
             Output::Close { connection } => self.close(pid, connection),

@@ -261,6 +261,7 @@ impl World {
         self.stop_listening(pid);
         self.containers.remove_process(pid);
         self.flushes.retain(|_, pending| pending.pid != pid);
+        self.failed_flushes.retain(|_, owner| *owner != pid);
         let unread = slot.backlog.into_iter().filter_map(|input| match input {
             Input::Stdin(data) => Some(data),
             _ => None,

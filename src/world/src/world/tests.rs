@@ -92,10 +92,14 @@ struct Fixture {
 }
 
 fn fixture(durable: bool) -> Fixture {
+    fixture_with(Echo { durable })
+}
+
+fn fixture_with(server: impl Process + 'static) -> Fixture {
     let mut world = World::new(WorldConfig::default());
     let hosts = [world.add_host("server"), world.add_host("laptop")];
     world.assign_port(9092, hosts[0]);
-    let server = world.spawn(spec(Echo { durable }, hosts[0], Stdio::null()));
+    let server = world.spawn(spec(server, hosts[0], Stdio::null()));
     let capture = world.new_capture();
     let stdio = Stdio { stdin: Source::Null, stdout: Sink::Capture(capture), stderr: Sink::Null };
     world.spawn(spec(Client::default(), hosts[1], stdio));
@@ -356,4 +360,46 @@ fn loopback_latency_applies_to_existing_and_new_links_and_keeps_faults() {
         b.world.run_until(Time::from_millis(start_ms) + round_trip_us);
         assert_eq!(b.world.take_outside(), [Input::Frame { connection, frame: "ping".into() }]);
     }
+}
+
+/// Flushes each frame, and answers with `send_after` only when the flush has ended either way.
+#[derive(Clone, Debug, Default)]
+struct LateEcho(Option<(ConnectionId, Bytes)>);
+
+impl Process for LateEcho {
+    fn name(&self) -> &str {
+        "LateEcho"
+    }
+    fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
+        match input {
+            Input::Start => cx.listen(9092),
+            Input::Frame { connection, frame } => {
+                cx.disk().append("log", &frame).ok();
+                cx.flush(vec!["log".into()]);
+                self.0 = Some((connection, frame));
+            }
+            Input::Flushed(flush) | Input::FlushFailed(flush) => {
+                let (connection, frame) = self.0.take().unwrap();
+                cx.send_after(flush, connection, frame);
+            }
+            _ => {}
+        }
+    }
+    fn next_wakeup(&self) -> Option<Time> {
+        None
+    }
+    fn boxed_clone(&self) -> Box<dyn Process> {
+        Box::new(self.clone())
+    }
+    fn as_any(&self) -> &dyn Any {
+        self
+    }
+}
+
+#[test]
+fn nothing_is_sent_after_a_flush_that_has_already_failed() {
+    let mut f = fixture_with(LateEcho::default());
+    assert_eq!(f.until_ms(150), "12");
+    f.world.cause(&Fault::FailDisk { host: f.hosts[0] });
+    assert_eq!(f.until_ms(450), "");
 }
