@@ -73,20 +73,37 @@ impl<'a> Files<'a> {
 
     /// The length of a file in bytes.
     pub fn len(self, name: &str) -> Option<u64> {
-        self.disk(name).len(name)
+        match self.partition_metadata(name) {
+            Some(text) => Some(text.len() as u64),
+            None => self.disk(name).len(name),
+        }
+    }
+
+    /// The length that `ls -l` shows. An active segment's index files are sparse, and longer than their entries.
+    pub fn apparent_len(self, name: &str) -> Option<u64> {
+        if self.partition_metadata(name).is_some() { self.len(name) } else { self.disk(name).apparent_len(name) }
+    }
+
+    /// A broker's `partition.metadata` as Kafka writes it. The stored file has a final newline, which saved runs depend on.
+    fn partition_metadata(self, name: &str) -> Option<Bytes> {
+        let stored = name.ends_with("/partition.metadata").then(|| self.disk(name).read_all(name))??;
+        stored.starts_with(b"version: 0\n").then(|| stored.slice(..stored.trim_ascii_end().len()))
     }
 
     /// Reads a whole file.
     pub fn read_all(self, name: &str) -> Option<Bytes> {
         match name {
             DEV_NULL => Some(Bytes::new()),
-            _ => self.disk(name).read_all(name),
+            _ => self.partition_metadata(name).or_else(|| self.disk(name).read_all(name)),
         }
     }
 
     /// Reads a file from `offset` to its end.
     pub fn read_from(self, name: &str, offset: u64) -> Option<Bytes> {
-        self.disk(name).read(name, offset, u64::MAX)
+        match self.partition_metadata(name) {
+            Some(text) => Some(text.slice(usize::try_from(offset).map_or(text.len(), |at| at.min(text.len()))..)),
+            None => self.disk(name).read(name, offset, u64::MAX),
+        }
     }
 
     /// Whether a local file is preinstalled and unmodified.

@@ -222,6 +222,8 @@ fn parse_bool(value: &str) -> Option<bool> {
 /// Parses a ratio from 0 to 1 in Java's notation, rounded to millionths.
 fn parse_millionths(value: &str) -> Option<u32> {
     let ratio: f64 = value.strip_suffix(['f', 'F', 'd', 'D']).unwrap_or(value).parse().ok()?;
+    // Kafka accepts NaN, and no log is ever dirtier than that.
+    let ratio = if ratio.is_nan() { 1.0 } else { ratio };
     (0.0..=1.0).contains(&ratio).then_some((ratio * 1e6 + 0.5) as u32)
 }
 
@@ -245,6 +247,7 @@ mod tests {
         for ratio in ["0.01", ".01", "1e-2", "1.0E-2", "+.01", "0.01d"] {
             assert_eq!(parse("min.cleanable.dirty.ratio", ratio).unwrap().min_cleanable_dirty_ratio_millionths, 10_000);
         }
+        assert_eq!(parse("min.cleanable.dirty.ratio", "NaN").unwrap().min_cleanable_dirty_ratio_millionths, 1_000_000);
         assert_eq!(parse("no.such.config", "x").unwrap(), LogConfig::default());
     }
 

@@ -324,3 +324,16 @@ fn deleting_a_log_does_not_affect_other_logs() {
     }
     assert_eq!(disk.list("").collect::<Vec<_>>(), ["node-1/orders-01/x"]);
 }
+
+#[test]
+fn the_appends_of_one_request_share_the_decompression_limit() {
+    let mut disk = Disk::default();
+    let mut log = open(&mut disk, &LogConfig::default());
+    let mut builder = BatchBuilder::new(Compression::Gzip, None, TimestampType::CreateTime);
+    builder.append(NOW, None, Some(&[0; 6_000]), &[]);
+    let batch = builder.build(0, 0);
+    let mut limits = ottla_records::Limits { max_decompressed_bytes: 10_000, ..Default::default() };
+    let client = (AppendOrigin::Client, ottla_log::Verification::Off);
+    let mut append = || log.append_within(&mut disk, batch.clone(), (0, NOW), client, &mut limits).is_ok();
+    assert_eq!([append(), append()], [true, false]);
+}

@@ -49,6 +49,14 @@ impl Batch {
     /// # Errors
     /// Decompression fails, a record is malformed, or `limits` is exceeded.
     pub fn records(&self, limits: &Limits) -> Result<Vec<Record>, RecordError> {
+        self.records_within(&mut { *limits })
+    }
+
+    /// Like [`Batch::records`], but deducts the decompressed bytes from `limits`, so that several batches can share them.
+    ///
+    /// # Errors
+    /// Same as [`Batch::records`].
+    pub fn records_within(&self, limits: &mut Limits) -> Result<Vec<Record>, RecordError> {
         let count = self.header.records_count as u32;
         if count == 0 {
             return Ok(Vec::new());
@@ -75,12 +83,12 @@ impl Batch {
         Ok(records)
     }
 
-    fn body(&self, limits: &Limits) -> Result<Bytes, RecordError> {
+    fn body(&self, limits: &mut Limits) -> Result<Bytes, RecordError> {
         let body = self.bytes.slice(BATCH_OVERHEAD..);
         match self.header.compression() {
             // An uncompressed body needs no allocation, so the size limit does not apply.
             Compression::None => Ok(body),
-            compression => compression.codec().decompress(&body, limits.max_decompressed_bytes).map(Bytes::from),
+            compression => limits.decompress(compression, &body),
         }
     }
 

@@ -41,6 +41,14 @@ struct Message {
 /// # Errors
 /// A message is malformed, has a newer format ([`RecordError::UnsupportedMagic`]), or exceeds `limits`.
 pub fn batch_of_messages(set: &Bytes, limits: &Limits) -> Result<Bytes, RecordError> {
+    batch_of_messages_within(set, &mut { *limits })
+}
+
+/// Like [`batch_of_messages`], but deducts the decompressed bytes from `limits`, so that several sets can share them.
+///
+/// # Errors
+/// Same as [`batch_of_messages`].
+pub fn batch_of_messages_within(set: &Bytes, limits: &mut Limits) -> Result<Bytes, RecordError> {
     let mut builder = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
     let mut rest = set.clone();
     while !rest.is_empty() {
@@ -52,7 +60,7 @@ pub fn batch_of_messages(set: &Bytes, limits: &Limits) -> Result<Bytes, RecordEr
         // A compressed wrapper message contains an inner message set. The batch uses the same codec.
         builder.set_compression(message.compression, None);
         let wrapped = message.value.unwrap_or_default();
-        let mut inner = Bytes::from(message.compression.codec().decompress(&wrapped, limits.max_decompressed_bytes)?);
+        let mut inner = limits.decompress(message.compression, &wrapped)?;
         while !inner.is_empty() {
             let message = read_message(&mut inner)?;
             if message.compression != Compression::None {
@@ -166,23 +174,38 @@ mod tests {
         }
     }
 
+    /// A message that wraps two compressed ones.
+    fn wrapper(codec: Compression) -> Bytes {
+        let mut message = BytesMut::new();
+        message.put_slice(&[1, codec.id() as u8]);
+        message.put_i64(5);
+        message.put_i32(-1);
+        let wrapped = codec.codec().compress(&[V1, V1].concat(), None);
+        message.put_i32(wrapped.len() as i32);
+        message.put_slice(&wrapped);
+        let mut set = BytesMut::new();
+        set.put_i64(1);
+        set.put_i32(4 + message.len() as i32);
+        set.put_u32(crc32(&message));
+        set.put_slice(&message);
+        set.freeze()
+    }
+
+    #[test]
+    fn wrappers_and_sets_share_the_decompression_limit() {
+        let limits = Limits { max_decompressed_bytes: 5 * V1.len() as u64, ..Limits::default() };
+        let set = |wrappers: usize| Bytes::from(wrapper(Compression::Gzip).repeat(wrappers));
+        assert_eq!(records(batch_of_messages(&set(2), &limits).unwrap()).len(), 4);
+        assert!(matches!(batch_of_messages(&set(3), &limits), Err(RecordError::LimitExceeded { .. })));
+        let mut shared = limits;
+        let converted = [1, 1, 1].map(|wrappers| batch_of_messages_within(&set(wrappers), &mut shared).is_ok());
+        assert_eq!(converted, [true, true, false]);
+    }
+
     #[test]
     fn upconversion_preserves_the_compression_type() {
-        let inner = [V1, V1].concat();
         for codec in [Compression::Gzip, Compression::Snappy, Compression::Lz4] {
-            let mut message = BytesMut::new();
-            message.put_slice(&[1, codec.id() as u8]);
-            message.put_i64(5);
-            message.put_i32(-1);
-            let wrapped = codec.codec().compress(&inner, None);
-            message.put_i32(wrapped.len() as i32);
-            message.put_slice(&wrapped);
-            let mut set = BytesMut::new();
-            set.put_i64(1);
-            set.put_i32(4 + message.len() as i32);
-            set.put_u32(crc32(&message));
-            set.put_slice(&message);
-            let batch = batch_of_messages(&set.freeze(), &Limits::default()).unwrap();
+            let batch = batch_of_messages(&wrapper(codec), &Limits::default()).unwrap();
             assert_eq!(crate::Batch::parse(batch.clone()).unwrap().header.compression(), codec);
             let offsets: Vec<i64> = records(batch).iter().map(|record| record.offset).collect();
             assert_eq!(offsets, [0, 1]);

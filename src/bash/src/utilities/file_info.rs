@@ -147,7 +147,7 @@ pub fn stat(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     for name in &args.operands {
         let path = resolve(&invocation.cwd, name);
         let files = Files::new(io.cx);
-        let length = files.len(&path);
+        let length = files.apparent_len(&path);
         if length.is_none() && !files.is_directory(&path) && path != invocation.cwd {
             io.error(format!("cannot statx '{name}': {MISSING}"));
             code = 1;

@@ -109,7 +109,7 @@ impl Listing {
     fn print(&self, io: &mut Io<'_, '_>, mut entries: Vec<(String, String, bool)>) {
         let length = |io: &Io<'_, '_>, path: &str, directory: bool| match directory {
             true => 4096,
-            false => Files::new(io.cx).len(path).unwrap_or(0),
+            false => Files::new(io.cx).apparent_len(path).unwrap_or(0),
         };
         if self.by_size {
             entries.stable_sort_by_key(|(_, path, directory)| std::cmp::Reverse(length(io, path, *directory)));

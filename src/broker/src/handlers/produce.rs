@@ -13,7 +13,7 @@ use bytes::Bytes;
 use ottla_collections::{OrderedMap, OrderedSet, StableSort};
 use ottla_fact::{Fact, LogFact};
 use ottla_log::{AppendOrigin, LogError, Verification, VerificationGuard};
-use ottla_records::Compression;
+use ottla_records::{Compression, Limits};
 use ottla_wire::{
     BrokerId, ErrorCode, ResponseKind,
     messages::{
@@ -42,7 +42,7 @@ impl Broker {
         let unknown = if by_id { ErrorCode::UnknownTopicId } else { ErrorCode::UnknownTopicOrPartition };
         let mut pending_partitions = OrderedMap::new();
         let mut slots = OrderedMap::new();
-        let mut responses = Vec::new();
+        let (mut responses, mut limits) = (Vec::new(), Limits::default());
         for topic in self.known_first(request.topic_data, by_id) {
             let known = if by_id { self.image.topic_by_id(topic.topic_id) } else { self.image.topic(&topic.name) };
             let topic_id = known.map(|t| t.id);
@@ -65,8 +65,8 @@ impl Broker {
                         Err(Box::new(error_response(verified.errors[&topic_partition])))
                     }
                     Some(topic_partition) => {
-                        let guard = verified.guards.get(&topic_partition).copied();
-                        self.append_metered(cx, topic_partition, data.records.unwrap_or_default(), (acks, guard))
+                        let params = (acks, verified.guards.get(&topic_partition).copied(), &mut limits);
+                        self.append_metered(cx, topic_partition, data.records.unwrap_or_default(), params)
                     }
                     None => Err(Box::new(error_response(unknown))),
                 };
@@ -165,7 +165,7 @@ impl Broker {
         cx: &mut Context<'_>,
         topic_partition: TopicIdPartition,
         records: Bytes,
-        params: (i16, Option<VerificationGuard>),
+        params: (i16, Option<VerificationGuard>, &mut Limits),
     ) -> Result<(PartitionProduceResponse, i64), Box<PartitionProduceResponse>> {
         let bytes = records.len() as u64;
         let appended = self.append(cx, topic_partition, records, params);
@@ -183,7 +183,7 @@ impl Broker {
         cx: &mut Context<'_>,
         topic_partition: TopicIdPartition,
         records: Bytes,
-        (acks, guard): (i16, Option<VerificationGuard>),
+        (acks, guard, limits): (i16, Option<VerificationGuard>, &mut Limits),
     ) -> Result<(PartitionProduceResponse, i64), Box<PartitionProduceResponse>> {
         let Some(partition) = self.replicas.partitions.get_mut(&topic_partition) else {
             let exists = self.image.partition_by_id(topic_partition.0, topic_partition.1).is_some();
@@ -214,7 +214,7 @@ impl Broker {
             true => Verification::Needed(guard),
             false => Verification::Off,
         };
-        let info = partition.log.append_verified(cx.disk(), records, at, AppendOrigin::Client, verification);
+        let info = partition.log.append_within(cx.disk(), records, at, (AppendOrigin::Client, verification), limits);
         let info = match info {
             Ok(info) => info,
             Err(error) => {

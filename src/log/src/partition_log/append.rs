@@ -8,7 +8,7 @@ use crate::segment::{RollParams, Segment, end_transaction_marker};
 use crate::validate::Validator;
 use crate::{LogError, ProducerStateManager, Verification};
 use bytes::{Bytes, BytesMut};
-use ottla_records::{Batch, BatchHeader, NO_TIMESTAMP, TimestampType};
+use ottla_records::{Batch, BatchHeader, Limits, NO_TIMESTAMP, TimestampType};
 use ottla_world::Disk;
 use std::sync::Arc;
 
@@ -111,9 +111,24 @@ impl PartitionLog {
         &mut self,
         disk: &mut Disk,
         batches: Bytes,
-        (leader_epoch, wall_ms): (i32, i64),
+        at: (i32, i64),
         origin: AppendOrigin,
         verification: Verification,
+    ) -> Result<AppendInfo, LogError> {
+        self.append_within(disk, batches, at, (origin, verification), &mut Limits::default())
+    }
+
+    /// Like [`Self::append_verified`], but deducts the decompressed bytes from `limits`, which a request's appends share.
+    ///
+    /// # Errors
+    /// Same as [`Self::append_verified`].
+    pub fn append_within(
+        &mut self,
+        disk: &mut Disk,
+        batches: Bytes,
+        (leader_epoch, wall_ms): (i32, i64),
+        (origin, verification): (AppendOrigin, Verification),
+        limits: &mut Limits,
     ) -> Result<AppendInfo, LogError> {
         let config = self.config.clone();
         let validator = Validator { partition: self.name(), config: &config, origin, leader_epoch, wall_ms };
@@ -121,7 +136,7 @@ impl PartitionLog {
         if batches.is_empty() {
             return Err(LogError::InvalidRecord("Record batch has no batches at all".to_owned()));
         }
-        let batches = validator.assign(batches, self.log_end_offset)?;
+        let batches = validator.assign(batches, self.log_end_offset, limits)?;
         let mut info = self.append(disk, &batches, (origin, verification), wall_ms)?;
         if !info.is_duplicate && config.message_timestamp_type == TimestampType::LogAppendTime {
             info.log_append_time_ms = wall_ms;
@@ -249,6 +264,8 @@ impl PartitionLog {
         self.flush(disk)?;
         self.recovery_point = base_offset;
         let closed = std::mem::replace(&mut self.active, next);
+        closed.resize_indexes(disk, &self.dir, 0);
+        self.active.resize_indexes(disk, &self.dir, self.config.segment_index_bytes);
         Arc::make_mut(&mut self.closed).push(closed);
         Ok(())
     }

@@ -233,6 +233,7 @@ impl PartitionLog {
     /// Returns [`LogError::Disk`] if a disk operation fails.
     pub fn close(&mut self, disk: &mut Disk) -> Result<(), LogError> {
         self.active.complete_time_index(disk, &self.dir);
+        self.active.resize_indexes(disk, &self.dir, 0);
         self.take_snapshot(disk, self.log_end_offset)?;
         self.flush(disk)
     }

@@ -93,6 +93,7 @@ impl PartitionLog {
             Some(segment) => segment,
             None => Segment::create(disk, dir, 0, wall_ms)?,
         };
+        active.resize_indexes(disk, dir, config.segment_index_bytes);
         let log_start_offset = segments.first().unwrap_or(&active).base_offset;
         let recovery_point = if shutdown == Shutdown::Clean { active.next_offset } else { active.base_offset };
         let mut log = PartitionLog {

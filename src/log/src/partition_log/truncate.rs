@@ -24,6 +24,7 @@ impl PartitionLog {
         }
         self.drop_segments_from(disk, offset);
         let end = self.truncate_active(disk, offset)?;
+        self.active.resize_indexes(disk, &self.dir, self.config.segment_index_bytes);
         self.log_end_offset = end;
         self.cleaned_to = self.cleaned_to.map(|offset| offset.min(end));
         self.recovery_point = self.recovery_point.min(end);
@@ -47,6 +48,7 @@ impl PartitionLog {
             Segment::remove_files(disk, &self.dir, base_offset);
         }
         self.active = active;
+        self.active.resize_indexes(disk, &self.dir, self.config.segment_index_bytes);
         self.closed = Arc::default();
         self.cleaned_to = None;
         self.producers = ProducerStateManager::default();

@@ -11,7 +11,7 @@ pub(crate) use read::ReadRange;
 pub(crate) use scan::{Headers, ScanMode, end_transaction_marker};
 
 use crate::LogConfig;
-use crate::index::{NewEntries, SegmentIndexes, TimeEntry, relative_offset};
+use crate::index::{NewEntries, OFFSET_ENTRY_BYTES, SegmentIndexes, TIME_ENTRY_BYTES, TimeEntry, relative_offset};
 use crate::names::{INDEX_SUFFIX, LOG_SUFFIX, TIME_INDEX_SUFFIX, segment_file};
 use ottla_records::BatchHeader;
 use ottla_world::{Disk, DiskError};
@@ -74,6 +74,14 @@ impl Segment {
             disk.replace(&segment_file(dir, base_offset, suffix), &[])?;
         }
         Ok(Self::empty(base_offset, wall_ms))
+    }
+
+    /// Sets the size that the index files appear to have. Kafka preallocates those of the active segment, and trims them when
+    /// the segment is closed (`AbstractIndex.resize`).
+    pub(crate) fn resize_indexes(&self, disk: &mut Disk, dir: &str, bytes: u64) {
+        for (suffix, entry_bytes) in [(INDEX_SUFFIX, OFFSET_ENTRY_BYTES), (TIME_INDEX_SUFFIX, TIME_ENTRY_BYTES)] {
+            disk.set_apparent_len(&self.file(dir, suffix), bytes - bytes % entry_bytes);
+        }
     }
 
     /// Creates the in-memory state of an empty segment.

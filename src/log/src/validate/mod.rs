@@ -59,17 +59,22 @@ impl Validator<'_> {
     }
 
     /// Validates the batches and assigns offsets starting at `next_offset` (`validateMessagesAndAssignOffsets`).
-    pub(crate) fn assign(&self, batches: Vec<Batch>, mut next_offset: i64) -> Result<Vec<Batch>, LogError> {
+    pub(crate) fn assign(
+        &self,
+        batches: Vec<Batch>,
+        mut next_offset: i64,
+        limits: &mut Limits,
+    ) -> Result<Vec<Batch>, LogError> {
         let mut assigned = Vec::with_capacity(batches.len());
         for batch in batches {
-            let batch = self.assign_batch(batch, next_offset)?;
+            let batch = self.assign_batch(batch, next_offset, limits)?;
             next_offset = batch.header.next_offset();
             assigned.push(batch);
         }
         Ok(assigned)
     }
 
-    fn assign_batch(&self, batch: Batch, offset: i64) -> Result<Batch, LogError> {
+    fn assign_batch(&self, batch: Batch, offset: i64, limits: &mut Limits) -> Result<Batch, LogError> {
         let mut bytes = batch.bytes.clone();
         if self.origin == AppendOrigin::Client {
             self.check_header(&batch)?;
@@ -77,7 +82,7 @@ impl Validator<'_> {
         let target = self.config.target_compression(batch.header.compression());
         let recompress = target != batch.header.compression() && !batch.header.is_control();
         if self.origin == AppendOrigin::Client || recompress {
-            let records = batch.records(&Limits::default()).map_err(|error| self.bad_batch(error))?;
+            let records = batch.records_within(limits).map_err(|error| self.bad_batch(error))?;
             self.check_records(&batch, &records)?;
             if recompress || !header_matches_records(&batch, &records) {
                 bytes = self.rebuild(&batch, &records);

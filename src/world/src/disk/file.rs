@@ -15,6 +15,8 @@ pub(super) struct File {
     pub(super) is_preinstalled: bool,
     /// See [`super::Disk::dropped_bytes`].
     pub(super) dropped_bytes: u64,
+    /// See [`super::Disk::set_apparent_len`].
+    pub(super) apparent_len: u64,
 }
 
 /// The flushed contents. Most files are append-only, so a length is enough and appends copy nothing.

@@ -225,6 +225,18 @@ impl Disk {
         self.files.get(path).map(|f| f.data.len())
     }
 
+    /// Makes a file look at least `len` bytes long, like a sparse file. This is neither stored nor hashed, and reads ignore it.
+    pub fn set_apparent_len(&mut self, path: &str, len: u64) {
+        if let Some(file) = self.files.get_mut(path) {
+            file.apparent_len = len;
+        }
+    }
+
+    /// The length that a directory listing shows; see [`Disk::set_apparent_len`].
+    pub fn apparent_len(&self, path: &str) -> Option<u64> {
+        self.files.get(path).map(|file| file.data.len().max(file.apparent_len))
+    }
+
     /// Whether the disk has no files.
     pub fn is_empty(&self) -> bool {
         self.files.is_empty()
