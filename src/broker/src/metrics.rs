@@ -2,7 +2,7 @@
 
 use crate::{
     node::Broker,
-    replica::{Partition, ReplicaManager, Role, TopicIdPartition},
+    replica::{Partition, ReplicaManager, Role, Scope, TopicIdPartition},
 };
 use ottla_collections::OrderedMap;
 use ottla_controller::{ControllerMetrics, Meter};
@@ -147,15 +147,17 @@ pub struct BrokerMetrics<'a> {
 
 impl ReplicaManager {
     /// Removes the meters of topics that have no replica here, and the produce meters of those that have no leader here.
-    pub(crate) fn remove_stale_meters(&mut self) {
+    pub(crate) fn remove_stale_meters(&mut self, scope: &Scope) {
         let partitions = &self.partitions;
         self.meters.by_topic.retain(|(topic, meter), _| {
             let mut replicas = partitions.range((*topic, 0)..=(*topic, i32::MAX));
             replicas.any(|(_, partition)| partition.is_leader() || *meter == TopicMeter::BytesOut)
         });
-        self.meters
-            .follower_lag
-            .retain(|topic_partition, _| partitions.get(topic_partition).is_some_and(|replica| !replica.is_leader()));
+        let lags = scope.ranges().into_iter().flat_map(|range| self.meters.follower_lag.range(range));
+        let is_stale = |key: &TopicIdPartition| partitions.get(key).is_none_or(Partition::is_leader);
+        for key in lags.map(|(key, _)| *key).filter(is_stale).collect::<Vec<_>>() {
+            self.meters.follower_lag.remove(&key);
+        }
     }
 }
 

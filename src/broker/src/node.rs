@@ -14,7 +14,7 @@ use crate::{
     purgatory::Purgatory,
     quota::ClientQuotas,
     replica::{
-        ReplicaManager, TopicIdPartition,
+        ReplicaManager, Scope, TopicIdPartition,
         fetcher::{FetchSettings, Fetchers},
     },
     security, server_log,
@@ -565,7 +565,9 @@ impl Broker {
         let before = from_snapshot.then(|| std::mem::take(&mut self.image));
         let image = Arc::make_mut(&mut self.image);
         let (mut has_changes, mut deleted) = (from_snapshot, BTreeSet::new());
-        self.replicas.reconfigured |= from_snapshot;
+        if from_snapshot {
+            (self.replicas.reconfigured, self.replicas.pending) = (true, Scope::All);
+        }
         for (offset, record) in &records {
             if let MetadataRecord::RemoveTopic { topic_id } = record {
                 deleted.extend(image.topic_by_id(*topic_id).map(|topic| topic.name.clone()));
@@ -573,6 +575,7 @@ impl Broker {
             has_changes |= !matches!(record, MetadataRecord::NoOp);
             self.replicas.reconfigured |= matches!(record, MetadataRecord::Config { .. });
             image.replay(*offset, record);
+            self.replicas.pending.add(record, image);
         }
         // Topics that are missing from a snapshot have been deleted.
         let known = before.iter().flat_map(|before| before.topic_ids());
@@ -591,12 +594,13 @@ impl Broker {
         }
         if starts || (has_changes && self.serving) {
             let image = self.image.clone();
-            let changed = self.replicas.apply(cx, &image, self.observer.zookeeper().is_some());
+            let scope = std::mem::replace(&mut self.replicas.pending, Scope::none());
+            let changed = self.replicas.apply(cx, &image, &scope, self.observer.zookeeper().is_some());
             self.schedule_cleaner(cx.now());
             self.update_group_leadership(cx, &changed);
             self.update_transaction_leadership(cx);
             self.update_share_leadership(cx, &changed);
-            self.report_directories(cx.now());
+            self.report_directories(cx.now(), &scope);
             self.delete_topic_offsets(cx, &deleted);
             if !deleted.is_empty() {
                 self.delete_share_states(cx);

@@ -12,8 +12,7 @@ const BYTES_PER_KEY: u64 = 24;
 impl Broker {
     /// Schedules the cleaner if there are compacted logs, and reschedules it if `log.cleaner.backoff.ms` changed.
     pub(crate) fn schedule_cleaner(&mut self, now: Time) {
-        let compacted = self.replicas.partitions.values().any(|p| p.log.config().cleanup_policy.compact);
-        if !compacted || !self.config.flag("log.cleaner.enable") {
+        if self.replicas.compacted.is_empty() || !self.config.flag("log.cleaner.enable") {
             self.log_tasks.next_cleaning = None;
             return;
         }

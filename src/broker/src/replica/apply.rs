@@ -1,6 +1,6 @@
 //! Applies metadata changes to local replicas (`applyDelta`). Updates with a stale partition epoch are ignored.
 
-use super::{Partition, ReplicaManager, Role, TopicIdPartition};
+use super::{Partition, ReplicaManager, Role, Scope, TopicIdPartition};
 use crate::server_log;
 use ottla_collections::OrderedSet;
 use ottla_controller::{MetadataImage, image::PartitionState};
@@ -23,12 +23,13 @@ fn unique_name(cx: &mut Context<'_>) -> String {
 }
 
 impl ReplicaManager {
-    /// Applies an image to all replicas, and returns those that gained or lost leadership or were removed. Set `keeps_strays`
-    /// if the first image may be incomplete.
+    /// Applies an image to the replicas in `scope`, and returns those that gained or lost leadership or were removed. Set
+    /// `keeps_strays` if the first image may be incomplete.
     pub(crate) fn apply(
         &mut self,
         cx: &mut Context<'_>,
         image: &MetadataImage,
+        scope: &Scope,
         keeps_strays: bool,
     ) -> Vec<TopicIdPartition> {
         let active = image.brokers().values().filter(|b| image.is_active(b.id));
@@ -42,7 +43,7 @@ impl ReplicaManager {
         }
         let mut changed = Vec::new();
         let mut assigned: OrderedSet<TopicIdPartition> = OrderedSet::new();
-        for topic in image.topics() {
+        for topic in scope.topics(image) {
             let me = self.me;
             for (index, state) in topic.partitions.iter().filter(|(_, s)| s.replicas.contains(&me)) {
                 let topic_partition = (topic.id, *index);
@@ -50,6 +51,8 @@ impl ReplicaManager {
                 if !self.partitions.contains_key(&topic_partition)
                     && !self.open(cx, image, topic_partition, &topic.name, state)
                 {
+                    // Try again with the next change.
+                    self.pending = Scope::All;
                     continue;
                 }
                 if self.apply_state(cx, topic_partition, state) {
@@ -58,7 +61,7 @@ impl ReplicaManager {
             }
         }
         let removed: Vec<TopicIdPartition> =
-            self.partitions.keys().filter(|p| !assigned.contains(*p)).copied().collect();
+            self.within(scope).map(|(key, _)| *key).filter(|key| !assigned.contains(key)).collect();
         for topic_partition in removed {
             if let Some(partition) = self.partitions.remove(&topic_partition) {
                 let unique = unique_name(cx);
@@ -66,12 +69,13 @@ impl ReplicaManager {
                     Ok(files) => self.files_to_delete.extend(files),
                     Err(error) => self.note_error(cx, &partition.topic, &error),
                 }
+                self.compacted.remove(&topic_partition.0);
                 self.moved.insert(topic_partition);
                 changed.push(topic_partition);
             }
         }
-        self.configure(image);
-        self.remove_stale_meters();
+        self.configure(image, scope);
+        self.remove_stale_meters(scope);
         changed
     }
 
@@ -104,16 +108,22 @@ impl ReplicaManager {
         }
     }
 
-    fn configure(&mut self, image: &MetadataImage) {
-        if !std::mem::replace(&mut self.reconfigured, false) {
-            return;
+    fn configure(&mut self, image: &MetadataImage, scope: &Scope) {
+        let is_reconfigured = std::mem::replace(&mut self.reconfigured, false);
+        if is_reconfigured {
+            self.throttles.configure(self.me, image);
         }
-        self.throttles.configure(self.me, image);
-        let names: BTreeSet<String> = self.partitions.values().map(|p| p.topic.clone()).collect();
-        for name in names {
-            let config = self.log_config(image, &name);
-            for partition in self.partitions.values_mut().filter(|p| p.topic == name && *p.log.config() != config) {
-                partition.log.update_config(config.clone());
+        for topic in scope.topics(image) {
+            let config = is_reconfigured.then(|| self.log_config(image, &topic.name));
+            self.compacted.remove(&topic.id);
+            for index in topic.partitions.keys() {
+                let Some(partition) = self.partitions.get_mut(&(topic.id, *index)) else { continue };
+                if let Some(config) = config.as_ref().filter(|config| *config != partition.log.config()) {
+                    partition.log.update_config(config.clone());
+                }
+                if partition.log.config().cleanup_policy.compact {
+                    self.compacted.insert(topic.id);
+                }
             }
         }
     }

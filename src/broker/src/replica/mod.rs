@@ -8,11 +8,13 @@ mod coordinator_log;
 pub(crate) mod fetcher;
 mod follower;
 mod partition;
+mod scope;
 mod throttle;
 
 pub(crate) use coordinator_log::coordinator_error;
 pub(crate) use follower::{FollowerFetch, FollowerState};
 pub(crate) use partition::{Eligible, Partition, Proposal, Role};
+pub(crate) use scope::Scope;
 
 use crate::{BrokerConfig, BrokerMeters, server_log};
 use checkpoints::Checkpoints;
@@ -49,6 +51,12 @@ pub(crate) struct ReplicaManager {
     pub(crate) throttles: Throttles,
     /// Whether the metadata has configuration changes that are not yet applied.
     pub(crate) reconfigured: bool,
+    /// The topics whose metadata has changes that are not yet applied.
+    pub(crate) pending: Scope,
+    /// The topics that have compacted logs here.
+    pub(crate) compacted: OrderedSet<Uuid>,
+    /// Whether the metadata is known to name the right log directory for every replica.
+    pub(crate) are_directories_right: bool,
     /// Whether the first metadata image has been applied.
     started: bool,
     pub(crate) meters: BrokerMeters,
@@ -79,6 +87,9 @@ impl ReplicaManager {
             eligible: Eligible { epochs: OrderedMap::new(), lag_ms, version: *version },
             throttles: Throttles::new(settings),
             reconfigured: true,
+            pending: Scope::All,
+            compacted: OrderedSet::new(),
+            are_directories_right: false,
             started: false,
             meters: BrokerMeters::new(now),
         }
@@ -87,6 +98,11 @@ impl ReplicaManager {
     /// Whether the logs have been loaded, which happens with the first metadata image.
     pub(crate) fn is_loaded(&self) -> bool {
         self.started
+    }
+
+    /// The replicas of the topics in `scope`.
+    pub(crate) fn within(&self, scope: &Scope) -> impl Iterator<Item = (&TopicIdPartition, &Partition)> {
+        scope.ranges().into_iter().flat_map(|range| self.partitions.range(range))
     }
 
     pub(crate) fn by_name(&self, image: &MetadataImage, topic: &str, index: i32) -> Option<&Partition> {
@@ -121,7 +137,13 @@ impl ReplicaManager {
         if let Some(overrides) = image.configs(&ConfigResource::Topic(topic.to_owned())) {
             configs.extend(overrides.clone());
         }
-        LogConfig::from_configs(&configs).unwrap_or_default()
+        // A value that the log cannot use must not cancel the topic's other settings.
+        loop {
+            match LogConfig::from_configs(&configs) {
+                Err(LogError::InvalidConfig { name, .. }) if configs.remove(&name).is_some() => {}
+                config => return config.unwrap_or_default(),
+            }
+        }
     }
 
     /// Records that the partition was idle in a follower's fetch session until `last_fetch`.
