@@ -189,3 +189,20 @@ fn power_cuts_lose_no_acknowledged_writes() {
         assert!(acknowledged > 200 && children >= acknowledged, "seed {seed}: {children} of {acknowledged}");
     }
 }
+
+#[test]
+fn every_server_answers_a_sync_that_is_queued_behind_a_write() {
+    let mut fixture = Fixture::new(1);
+    fixture.run_until_secs(2);
+    for id in 1..=SERVERS {
+        let mut session = Session::new(vec![(format!("zookeeper-{id}"), 2180 + id as u16)], 12_000);
+        for write in sequential_creates(5) {
+            session.send(write);
+            session.send(Request::Sync { path: "/".into() });
+        }
+        let client = Client { session, requests: Vec::new(), next: None, received: Vec::new() };
+        let client = spawn(&mut fixture.world, fixture.hosts[SERVERS as usize], client);
+        fixture.run_until_secs(2 + 2 * u64::from(id));
+        assert_eq!(fixture.acknowledged(client), 10, "server {id}");
+    }
+}

@@ -126,3 +126,16 @@ fn acknowledged_writes_survive_a_power_cut() {
     fixture.run_until_secs(16);
     assert!(acknowledged >= 14 && fixture.has(&format!("/n-{:010}", acknowledged - 1)), "{acknowledged}");
 }
+
+#[test]
+fn a_container_is_deleted_after_its_last_child() {
+    let mut fixture = Fixture::new();
+    let container = |path| Request::create(path, None, CreateMode::Container);
+    let child = Request::create("/c/a", None, CreateMode::Persistent);
+    let delete = Request::Delete { path: "/c/a".into(), version: -1 };
+    fixture.client(vec![container("/c"), container("/unused"), child, delete]);
+    fixture.run_until_secs(10);
+    assert!(fixture.has("/c") && !fixture.has("/c/a"));
+    fixture.run_until_secs(75);
+    assert!(!fixture.has("/c") && fixture.has("/unused"));
+}

@@ -1,10 +1,9 @@
 //! A follower's handling of packets from the leader.
 
-use super::client::PendingRequest;
 use super::role::Role;
 use super::running::Running;
 use crate::log::{Epoch, snapshot};
-use crate::message::{Answer, Request};
+use crate::message::Op;
 use crate::quorum::{History, Packet, first_zxid};
 use bytes::Bytes;
 use ottla_world::Context;
@@ -79,17 +78,12 @@ impl Running {
         self.tree = tree;
     }
 
-    /// Completes a client's Sync request when the leader echoes it, if the request is at the front of the client's queue.
+    /// Completes a client's Sync request when the leader echoes it. Its response still waits for the writes before it.
     fn complete_sync(&mut self, cx: &mut Context<'_>, session: i64, cxid: i32) {
         let Some(connection) = self.session_connection(session) else { return };
         let Some(client) = self.clients.get_mut(&connection) else { return };
-        let Some(pending) = client.queue.pop_front_if(|pending| pending.is_blocked && pending.xid == cxid) else {
-            return;
-        };
-        if let PendingRequest { request: Ok(Request::Sync { path }), .. } = &pending {
-            let response = Ok(Answer::Synced { path: path.clone() });
-            self.respond(cx, connection, &pending, &response);
-        }
+        let sync = client.queue.iter_mut().find(|pending| pending.op == Op::Sync && pending.xid == cxid);
+        sync.into_iter().for_each(|pending| pending.is_blocked = false);
         self.process_queue(cx, connection);
     }
 }

@@ -70,6 +70,8 @@ impl Primary {
             return Ok(Change::CloseSession);
         }
         match self.sessions.server_of(submission.session) {
+            // The leader itself deletes empty containers, without a session.
+            None if submission.session == 0 && submission.op == Op::DeleteContainer => {}
             None => return Err(ZkError::SessionExpired),
             Some(server) if server != submission.server => return Err(ZkError::SessionMoved),
             Some(_) => {}
