@@ -6,7 +6,7 @@ use super::response::{AdminEvent, AdminResponse};
 use super::{Admin, body, cluster, configs, groups, leaders, manage, streams_groups, topics, transactions};
 use crate::network::{Outcome, Outgoing};
 use crate::{CallId, JavaError, Node};
-use ottla_wire::{ErrorCode, ResponseKind, messages::MetadataResponse};
+use ottla_wire::{ErrorCode, KafkaVersion, ResponseKind, messages::MetadataResponse};
 use ottla_world::{Context, Time};
 
 const METADATA_LOGGER: &str = "org.apache.kafka.clients.admin.internals.AdminMetadataManager";
@@ -73,7 +73,9 @@ impl Admin {
             Ok(Some(node)) => node,
             Ok(None) => {
                 call.assigned = false;
-                return false;
+                // Older clients wait for a broker that has left the cluster until the call times out.
+                let has_left = !self.network.metadata.is_bootstrap && self.version == KafkaVersion::V4_3;
+                return has_left && self.look_up_again(cx, call);
             }
             Err(error) => {
                 self.call_failed(cx, call.clone(), CallError::fatal(error));
@@ -85,8 +87,13 @@ impl Admin {
             return false;
         }
         let remaining_ms = call.deadline.millis_since(cx.now()).max(1);
-        // Add a margin so that the call's deadline expires before the request timeout.
-        let timeout_ms = remaining_ms.saturating_add(1000);
+        // A leader or coordinator that does not answer may have been replaced. Other calls make one attempt, as recorded.
+        let can_move = matches!(call.kind, CallKind::OnLeader(_) | CallKind::OnCoordinator(..));
+        let timeout_ms = match can_move && self.request_timeout_ms < remaining_ms {
+            true => self.request_timeout_ms,
+            // With a margin, the call's deadline expires first.
+            false => remaining_ms.saturating_add(1000),
+        };
         if let Some(body) = streams_groups::build_request(self, call) {
             let tag = self.network.send_streams(cx, node.id, &body, None, timeout_ms);
             self.in_flight.insert(tag, (node.id, call.clone()));
@@ -108,6 +115,20 @@ impl Admin {
         let outgoing = Outgoing { body, version, correlation_id: None, timeout_ms, expects_response: true };
         let tag = self.network.send(cx, node.id, outgoing);
         self.in_flight.insert(tag, (node.id, call.clone()));
+        true
+    }
+
+    /// Replaces a call to a leader or coordinator with a new lookup (`AdminApiDriver.retryLookup`). Returns false if the call
+    /// is not the result of a lookup.
+    fn look_up_again(&mut self, cx: &mut Context<'_>, call: &Call) -> bool {
+        let request = call.operation.and_then(|id| self.operations.get(&id)).map(|operation| &operation.request);
+        match (&call.kind, request) {
+            (_, Some(AdminRequest::DescribeProducers { broker: Some(_), .. })) => return false,
+            (CallKind::OnLeader(partitions), _) => leaders::retry_lookup(self, cx, call, partitions.clone()),
+            (CallKind::OnCoordinator(ids, _), _) => groups::retry_lookup(self, cx, call, ids.clone()),
+            _ => return false,
+        }
+        self.call_done(call);
         true
     }
 
@@ -164,6 +185,10 @@ impl Admin {
                 Outcome::Disconnected | Outcome::TimedOut | Outcome::Sent => {
                     if self.is_legacy && call.kind == CallKind::Refresh {
                         self.give_up_after_last_server(&call);
+                    }
+                    let has_time = call.deadline > cx.now() && i64::from(call.tries) < self.retries;
+                    if has_time && self.version != KafkaVersion::V2_8 && self.look_up_again(cx, &call) {
+                        continue;
                     }
                     let text = format!(
                         "Cancelled {} request with correlation id {} due to node {} being disconnected",
@@ -224,7 +249,7 @@ impl Admin {
             }
             (CallKind::OnCoordinator(..) | CallKind::OnLeader(_) | CallKind::OnBroker(_), response)
                 if !transactions::is_coordinator_moved(response)
-                    && let Some(result) = transactions::handle_response(self, call, response) =>
+                    && let Some(result) = transactions::handle_response(self, cx, call, response) =>
             {
                 result
             }

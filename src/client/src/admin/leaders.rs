@@ -109,7 +109,7 @@ pub(super) fn handle_lookup_response(
 }
 
 /// Retries the leader lookup after a backoff.
-fn retry_lookup(admin: &mut Admin, cx: &mut Context<'_>, call: &Call, partitions: Vec<TopicPartition>) {
+pub(super) fn retry_lookup(admin: &mut Admin, cx: &mut Context<'_>, call: &Call, partitions: Vec<TopicPartition>) {
     let Some(id) = call.operation.filter(|_| !partitions.is_empty()) else { return };
     let Some(operation) = admin.operations.get_mut(&id) else { return };
     operation.tries = operation.tries.saturating_add(1);

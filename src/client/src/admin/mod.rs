@@ -41,7 +41,7 @@ use crate::network::{NetworkClient, backoff::Backoff};
 use crate::settings::{CommonConfig, Settings};
 use crate::{JavaError, Jvm, LogLine, log::Log};
 use call::{Call, Operation};
-use ottla_wire::config::ConfigKind;
+use ottla_wire::{KafkaVersion, config::ConfigKind};
 use ottla_world::{Context, Input, Resolver, Time};
 use refresh::Refresh;
 use std::collections::BTreeMap;
@@ -59,6 +59,8 @@ pub struct Admin {
     uses_bootstrap_controllers: bool,
     /// See [`Admin::with_legacy_rules`].
     is_legacy: bool,
+    /// The version of the client library.
+    version: KafkaVersion,
     refresh: Refresh,
     operations: BTreeMap<CallId, Operation>,
     /// Calls that are waiting for a node or for a retry.
@@ -121,6 +123,7 @@ impl Admin {
             network,
             uses_bootstrap_controllers,
             is_legacy: false,
+            version: jvm.client_version(),
             refresh: Refresh::default(),
             operations: BTreeMap::new(),
             pending: Vec::new(),

@@ -65,6 +65,19 @@ fn without_a_broker_calls_time_out_waiting_for_a_node() {
 }
 
 #[test]
+fn a_leader_that_does_not_answer_is_asked_again_after_the_request_timeout() {
+    let mut harness = harness(2, vec![Override::NoResponse(ApiKey::ListOffsets, 0)]);
+    let partitions = [(TopicPartition::new("t", 0), OffsetSpec::Latest)].into();
+    let request = AdminRequest::ListOffsets { partitions, read_committed: false };
+    let pid = harness.start(AdminTool::new(&[], vec![request]));
+    harness.run_until_ms(61_000);
+    let tool: &AdminTool = harness.tool(pid);
+    let Ok(AdminResponse::Offsets(result_map)) = tool.call_result(0) else { panic!() };
+    assert!(result_map[&TopicPartition::new("t", 0)].is_ok());
+    assert!((30_000..31_000).contains(&tool.events[0].0), "{}", tool.events[0].0);
+}
+
+#[test]
 fn unanswered_call_times_out_at_its_deadline() {
     let mut harness = harness(1, vec![Override::NoResponse(ApiKey::CreateTopics, 0)]);
     let pid = harness.start(AdminTool::new(&[], vec![create("new")]));

@@ -8,6 +8,7 @@ use super::Admin;
 use super::body::VersionedRequest;
 use super::call::{Call, CallError, CallKind, CallResult, Target};
 use super::cluster::by_topic;
+use super::leaders::retry_lookup;
 use super::request::{AdminRequest, AdminRequest as Q};
 use super::response::{AdminResponse, AdminResponse as A, ProducerState, TransactionDescription, TransactionListing};
 use crate::{JavaError, TopicPartition};
@@ -21,6 +22,7 @@ use ottla_wire::{
     },
     str_bytes, topic_name, transactional_id,
 };
+use ottla_world::Context;
 use std::collections::BTreeMap;
 
 type PlannedCall = (String, Target, CallKind);
@@ -135,7 +137,12 @@ pub(super) fn is_coordinator_moved(response: &ResponseKind) -> bool {
 }
 
 /// Handles the response to a transaction operation. Returns `None` for other responses.
-pub(super) fn handle_response(admin: &mut Admin, call: &Call, response: &ResponseKind) -> Option<CallResult> {
+pub(super) fn handle_response(
+    admin: &mut Admin,
+    cx: &mut Context<'_>,
+    call: &Call,
+    response: &ResponseKind,
+) -> Option<CallResult> {
     Some(match (response, &call.kind) {
         (ResponseKind::ListTransactions(response), CallKind::OnBroker(broker)) => {
             handle_list_response(admin, call, *broker, response)
@@ -156,13 +163,13 @@ pub(super) fn handle_response(admin: &mut Admin, call: &Call, response: &Respons
             }
             Ok(())
         }
-        (ResponseKind::DescribeProducers(response), _) => handle_describe_producers_response(admin, call, response),
+        (ResponseKind::DescribeProducers(response), _) => handle_describe_producers_response(admin, cx, call, response),
         (ResponseKind::WriteTxnMarkers(response), CallKind::OnLeader(partitions)) => {
             let rows = response.markers.iter().flat_map(|m| &m.topics).flat_map(|t| &t.partitions);
             let code = rows.map(|row| row.error_code).next().unwrap_or(ErrorCode::UnknownServerError.code());
-            let error = ErrorCode::from_code(code);
-            if error.is_retriable() {
-                return Some(Err(CallError::from_code(error, None)));
+            if ErrorCode::from_code(code).is_retriable() {
+                retry_lookup(admin, cx, call, partitions.clone());
+                return Some(Ok(()));
             }
             let result = JavaError::from_code(code, None).map_or(Ok(()), Err);
             if let Some((_, A::TransactionAborted(result_map))) = admin.partial_response(call) {
@@ -175,6 +182,7 @@ pub(super) fn handle_response(admin: &mut Admin, call: &Call, response: &Respons
 }
 
 const LIST_LOGGER: &str = "org.apache.kafka.clients.admin.internals.ListTransactionsHandler";
+const PRODUCERS_LOGGER: &str = "org.apache.kafka.clients.admin.internals.DescribeProducersHandler";
 
 fn handle_list_response(
     admin: &mut Admin,
@@ -252,14 +260,37 @@ fn handle_describe_response(admin: &mut Admin, call: &Call, response: &DescribeT
 
 fn handle_describe_producers_response(
     admin: &mut Admin,
+    cx: &mut Context<'_>,
     call: &Call,
     response: &DescribeProducersResponse,
 ) -> CallResult {
+    let named_broker = match admin.partial_response(call) {
+        Some((Q::DescribeProducers { broker, .. }, _)) => *broker,
+        _ => None,
+    };
+    let mut moved = Vec::new();
     for topic in &response.topics {
         for row in &topic.partitions {
+            let partition = TopicPartition::new(topic.name.to_string(), row.partition_index);
             let error = ErrorCode::from_code(row.error_code);
-            if error == ErrorCode::NotLeaderOrFollower || error.is_retriable() {
-                return Err(CallError::from_code(error, None));
+            let mut message = row.error_message.as_deref().map(str::to_owned);
+            match (error, named_broker) {
+                (ErrorCode::NotLeaderOrFollower, None) => {
+                    moved.push(partition);
+                    continue;
+                }
+                (ErrorCode::NotLeaderOrFollower, Some(broker)) => {
+                    let cause = JavaError::from_error_code(error, message.as_deref());
+                    admin.network.log.error(PRODUCERS_LOGGER, format!(
+                        "Not leader error in `DescribeProducers` response for partition {partition} for brokerId {broker} \
+                         set in options\n{cause}"
+                    ));
+                    message = Some(format!(
+                        "Failed to describe active producers for partition {partition} on brokerId {broker}"
+                    ));
+                }
+                _ if error.is_retriable() => return Err(CallError::from_code(error, None)),
+                _ => {}
             }
             let producer = |p: &ottla_wire::messages::describe_producers_response::ProducerState| ProducerState {
                 producer_id: p.producer_id.0,
@@ -270,13 +301,13 @@ fn handle_describe_producers_response(
                 transaction_start_offset: Some(p.current_txn_start_offset).filter(|offset| *offset >= 0),
             };
             let active = row.active_producers.iter().map(producer).collect();
-            let message = row.error_message.as_deref();
-            let result = JavaError::from_code(row.error_code, message).map_or(Ok(active), Err);
+            let result = JavaError::from_code(row.error_code, message.as_deref()).map_or(Ok(active), Err);
             if let Some((_, A::Producers(result_map))) = admin.partial_response(call) {
-                result_map.insert(TopicPartition::new(topic.name.to_string(), row.partition_index), result);
+                result_map.insert(partition, result);
             }
         }
     }
+    retry_lookup(admin, cx, call, moved);
     Ok(())
 }
 
