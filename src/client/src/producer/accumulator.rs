@@ -98,7 +98,8 @@ impl Accumulator {
                 batch
             }
         };
-        let before = batch.size_bytes();
+        // A new batch's header counts too.
+        let before = if batch.records.is_empty() { 0 } else { batch.size_bytes() };
         batch.append(record.sent, key, value, &record.headers);
         Ok(batch.size_bytes() - before)
     }

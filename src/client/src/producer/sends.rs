@@ -118,11 +118,8 @@ impl Producer {
             head.record.partition.get_or_insert_with(|| partition_for_key(&key, count));
         }
         let record = &head.record;
-        let headers: Vec<RecordHeader> = record
-            .headers
-            .iter()
-            .map(|(key, value)| RecordHeader { key: Bytes::copy_from_slice(key.as_bytes()), value: value.clone() })
-            .collect();
+        let headers = record.headers.iter().map(|(key, value)| (Bytes::copy_from_slice(key.as_bytes()), value.clone()));
+        let headers: Vec<RecordHeader> = headers.map(|(key, value)| RecordHeader { key, value }).collect();
         let (key, value) = (record.key.clone(), record.value.clone());
         let size = record_size_upper_bound(key.as_deref(), value.as_deref(), &headers) as u64;
         if let Some(error) = self.record_too_large_error(size) {
@@ -133,6 +130,11 @@ impl Producer {
         let (is_sticky, is_by_batch) =
             (uses_partitioner(PartitionerKind::BuiltIn), uses_partitioner(PartitionerKind::StickyPerBatch));
         let mut partition = TopicPartition::new(record.topic.as_str(), self.choose_partition(cx, record, count));
+        if is_sticky {
+            // A switch that waited for a partly filled batch happens once that batch has left (`partitionChanged`).
+            self.accumulator.update_sticky_partition(&self.config, &self.network.metadata, &partition, 0, cx.rng());
+            partition.partition = self.choose_partition(cx, record, count);
+        }
         let sent = SentRecord {
             send: head.id,
             timestamp_ms: record.timestamp_ms.unwrap_or(cx.wall_ms()),
