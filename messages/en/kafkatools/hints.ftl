@@ -24,3 +24,6 @@ unsupported-plugin-path = [ottla] connect-plugin-path.sh is not supported. To li
 unsupported-mirror-maker = [ottla] MirrorMaker is not supported. To copy a topic, pipe kafka-console-consumer.sh into kafka-console-producer.sh.
 unsupported-streams-reset = [ottla] kafka-streams-application-reset.sh is supported only with Kafka 4.3. Use kafka-consumer-groups.sh --reset-offsets, and delete the internal topics with kafka-topics.sh.
 unsupported-zookeeper-tls = [ottla] TLS for ZooKeeper is not supported. Remove --zk-tls-config-file.
+hint-properties-utf16 = [ottla] { $path } is encoded as UTF-16, so Java finds none of its settings. Save it as UTF-8 without a byte order mark (BOM).
+hint-properties-bom = [ottla] { $path } starts with a byte order mark (BOM), so Java ignores its first setting. Save it as UTF-8 without BOM.
+hint-properties-utf8 = [ottla] { $path }, line { $line }: Java reads a properties file as ISO 8859-1, which garbles { $letter }. Write it as { $escape }.

@@ -15,3 +15,4 @@ unsupported-protocol-version = Only the broker's own inter-broker protocol versi
 unsupported-message-format = Message formats older than Kafka 0.11 are not supported. Remove this setting; see docs/compatibility.md.
 unsupported-static-quotas = Static default quotas are not supported. Set quotas with kafka-configs.sh instead.
 unsupported-version = unsupported Kafka version; use 2.8, 3.9 or 4.3
+unsupported-pattern-steps = [ottla] The pattern { $pattern } needs more than { $limit } steps for one match. Simplify its nested repetitions.

@@ -1,7 +1,7 @@
 //! Errors modelled on the Java clients' exceptions, so that tools can print the same fully qualified class name and message.
 
 use crate::LogLine;
-use ottla_wire::ErrorCode;
+use ottla_wire::{ErrorCode, java::PatternError};
 use std::fmt;
 
 /// A Java client exception with its class, message and cause. `Display` matches `Throwable.toString`.
@@ -15,6 +15,12 @@ pub struct JavaError {
     pub cause: Option<Box<JavaError>>,
     /// The lines logged before a client's constructor failed. Empty for other errors.
     pub log: Vec<LogLine>,
+}
+
+impl From<PatternError> for JavaError {
+    fn from(error: PatternError) -> JavaError {
+        JavaError::new(error.class, error.message)
+    }
 }
 
 impl JavaError {

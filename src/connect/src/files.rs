@@ -4,7 +4,7 @@ use crate::worker::Properties;
 use bytes::Bytes;
 use ottla_client::JavaError;
 use ottla_command::files::{Files, has_place, resolve};
-use ottla_kafkatools::{jvm::Tool, parse_properties};
+use ottla_kafkatools::jvm::Tool;
 use ottla_world::DiskError;
 
 const DEV_NULL: &str = "dev/null";
@@ -25,8 +25,8 @@ pub(crate) fn read_text(tool: &Tool<'_, '_>, path: &str) -> Result<String, JavaE
 }
 
 /// Reads a properties file.
-pub(crate) fn load_properties(tool: &Tool<'_, '_>, path: &str) -> Result<Properties, JavaError> {
-    read_text(tool, path).map(|text| parse_properties(&text))
+pub(crate) fn load_properties(tool: &mut Tool<'_, '_>, path: &str) -> Result<Properties, JavaError> {
+    read_text(tool, path).map(|text| tool.parse_properties(path, &text))
 }
 
 /// Appends to a file, which is created if necessary.

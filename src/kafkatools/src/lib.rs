@@ -44,6 +44,7 @@ pub mod http {
 /// The simulated JVM, for Java programs in other crates.
 pub mod jvm {
     pub use crate::java::jackson::{Scalar, Tree, parse_bytes as parse_json_bytes};
+    pub use crate::java::json::hint as json_hint;
     pub use crate::java::{format_date, parse_date};
     pub use crate::tools::{JavaProcess, Main, STARTUP_US, Tool};
 }

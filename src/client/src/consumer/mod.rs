@@ -48,11 +48,11 @@ use fetcher::FetchTarget;
 use membership::Membership;
 use ottla_collections::OrderedMap;
 use ottla_wire::RequestKind;
+use ottla_wire::java::Pattern;
 use ottla_world::{
     Context, Input, Resolver, Time,
     mutation::{self, Mutation},
 };
-use regex::Regex;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use subscription::{FetchState, SubscriptionState, SubscriptionType};
 
@@ -212,9 +212,7 @@ impl Consumer {
             let text = "Topic pattern to subscribe to cannot be empty";
             return Err(JavaError::new("java.lang.IllegalArgumentException", text));
         }
-        let regex = Regex::new(&format!("^(?:{pattern})$"))
-            .map_err(|error| JavaError::new("java.util.regex.PatternSyntaxException", error.to_string()))?;
-        self.subscription.kind = SubscriptionType::Pattern(regex);
+        self.subscription.kind = SubscriptionType::Pattern(Pattern::new(pattern)?);
         self.network.metadata.tracked = TrackedTopics::All;
         self.network.metadata.request_update_without_backoff();
         Ok(())
@@ -403,8 +401,9 @@ impl Consumer {
         }
         loop {
             self.handle_completions(cx);
-            self.subscription.metadata_changed(&self.network.metadata, self.config.exclude_internal_topics);
-            if let Some(error) = self.network.metadata.take_any_error() {
+            let matched =
+                self.subscription.metadata_changed(&self.network.metadata, self.config.exclude_internal_topics);
+            if let Some(error) = matched.err().or_else(|| self.network.metadata.take_any_error()) {
                 self.fail(error);
             }
             self.advance(cx);

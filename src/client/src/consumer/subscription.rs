@@ -7,8 +7,8 @@ use super::record::OffsetAndMetadata;
 use crate::network::metadata::Metadata;
 use crate::{JavaError, TopicPartition};
 use ottla_collections::OrderedMap;
+use ottla_wire::java::Pattern;
 use ottla_world::Time;
-use regex::Regex;
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
@@ -81,7 +81,7 @@ pub(crate) enum SubscriptionType {
     /// Subscribed to topics by name.
     Topics,
     /// Subscribed to topics by pattern.
-    Pattern(Regex),
+    Pattern(Pattern),
     /// Partitions are assigned manually.
     Assigned,
 }
@@ -189,17 +189,19 @@ impl SubscriptionState {
     }
 
     /// Applies a metadata update: re-evaluates the pattern and marks positions for validation if their leader changed.
-    pub(crate) fn metadata_changed(&mut self, metadata: &Metadata, exclude_internal: bool) {
+    pub(crate) fn metadata_changed(&mut self, metadata: &Metadata, exclude_internal: bool) -> Result<(), JavaError> {
         if metadata.update_version == self.metadata_version {
-            return;
+            return Ok(());
         }
         self.metadata_version = metadata.update_version;
         if let SubscriptionType::Pattern(pattern) = &self.kind {
-            let matching = metadata
-                .topics
-                .iter()
-                .filter(|(name, info)| pattern.is_match(name) && !(exclude_internal && info.is_internal));
-            self.topics = matching.map(|(name, _)| name.clone()).collect();
+            let mut matching = Vec::new();
+            for (name, info) in &metadata.topics {
+                if !(exclude_internal && info.is_internal) && pattern.matches(name)? {
+                    matching.push(name.clone());
+                }
+            }
+            self.topics = matching.into_iter().collect();
         }
         for (partition, state) in &mut self.partitions {
             let Some((node, epoch)) = metadata.leader(partition) else { continue };
@@ -216,6 +218,7 @@ impl SubscriptionState {
                 state.retry_at = Time::ZERO;
             }
         }
+        Ok(())
     }
 
     /// Resets the requested partitions that still have no position, or fails if there is no reset strategy

@@ -78,7 +78,7 @@ impl Validator {
             }
             Validator::Regex => match Pattern::new(&text) {
                 Ok(_) => return Ok(()),
-                Err(error) => format!("Invalid regex: {}", error.text()),
+                Err(error) => format!("Invalid regex: {}", error.message),
             },
             Validator::Plugin(kind) if value.is_some() => return plugins::concrete(kind, &text).map(drop),
             Validator::Fails(ref error) => return Err((**error).clone()),

@@ -1,10 +1,9 @@
 //! Behaviour of Java's library that shows in converted records and in error messages.
 
 mod number;
-mod pattern;
 
 pub(crate) use number::{float_text, parse_double, parse_integer};
-pub(crate) use pattern::Pattern;
+pub(crate) use ottla_wire::java::Pattern;
 
 use crate::data::DAY_MS;
 use ottla_kafkatools::jvm::format_date;

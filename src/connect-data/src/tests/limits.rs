@@ -93,7 +93,7 @@ fn patterns_do_not_backtrack_or_grow_without_limit() {
     assert!(route(&(nested("(", ".*", ")*", 30) + "!"), "x").starts_with("raw-orders\n"));
     assert_contains(&route("((a{1000}){1000}){1000}", "x"), "[ottla] Compiled regex exceeds size limit");
     assert_contains(&route(&nested("(", "a", ")", 10_000), "x"), "[ottla] exceed the maximum number of nested");
-    assert_contains(&route("(?!dlq).*", "x"), "[ottla] look-around");
+    assert!(route("(?!dlq).*", "x").starts_with("x\n"));
     assert_contains(&route(".*", &"$0".repeat(501)), "Topic name length (1002) exceeds the maximum allowed (1000)");
 }
 

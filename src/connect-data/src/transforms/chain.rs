@@ -46,7 +46,12 @@ impl TransformationStage {
 
     /// Whether the predicate lets the transform see this record. True if there is no predicate.
     pub fn applies_to(&self, record: &ConnectRecord) -> bool {
-        self.condition.as_ref().is_none_or(|(predicate, expected)| predicate.test(record) == *expected)
+        // `apply` reports a predicate's failure.
+        self.test(record).unwrap_or(true)
+    }
+
+    fn test(&self, record: &ConnectRecord) -> Result<bool> {
+        self.condition.as_ref().map_or(Ok(true), |(predicate, expected)| Ok(predicate.test(record)? == *expected))
     }
 
     /// Returns the transformed record, or `None` if the record is dropped.
@@ -54,7 +59,7 @@ impl TransformationStage {
     /// # Errors
     /// The transform's exception.
     pub fn apply(&self, record: ConnectRecord) -> Result<Option<ConnectRecord>> {
-        if self.applies_to(&record) { self.transform.apply(record) } else { Ok(Some(record)) }
+        if self.test(&record)? { self.transform.apply(record) } else { Ok(Some(record)) }
     }
 }
 

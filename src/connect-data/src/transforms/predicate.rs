@@ -39,11 +39,11 @@ impl Predicate {
         })
     }
 
-    pub(super) fn test(&self, record: &ConnectRecord) -> bool {
-        match self {
+    pub(super) fn test(&self, record: &ConnectRecord) -> Result<bool> {
+        Ok(match self {
             Predicate::HasHeaderKey(name) => record.headers.iter().any(|header| header.key == *name),
             Predicate::RecordIsTombstone => record.value.value.is_null(),
-            Predicate::TopicNameMatches(pattern) => pattern.matches(&record.topic),
-        }
+            Predicate::TopicNameMatches(pattern) => pattern.matches(&record.topic)?,
+        })
     }
 }

@@ -46,7 +46,7 @@ struct RegexRouter {
 impl Operation for RegexRouter {
     fn apply(&self, _: &mut SchemaAndValue, record: &mut ConnectRecord) -> Result<()> {
         check_length(&record.topic)?;
-        if self.regex.matches(&record.topic) {
+        if self.regex.matches(&record.topic)? {
             record.topic = self.regex.replace_first(&record.topic, &self.replacement)?;
         }
         Ok(())

@@ -3,7 +3,7 @@
 use crate::{files, worker::Properties};
 use ottla_client::JavaError;
 use ottla_connect_data::invalid_value;
-use ottla_kafkatools::jvm::Tool;
+use ottla_kafkatools::{jvm::Tool, parse_properties};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, Debug)]
@@ -64,7 +64,7 @@ impl Providers {
             Some(Provider::EnvVar) => tool.invocation.env.variables.get(key).cloned(),
             Some(Provider::File) if !path.is_empty() => {
                 let unreadable = |_| JavaError::config(format!("Could not read properties from file {path}"));
-                files::load_properties(tool, path).map_err(unreadable)?.remove(key)
+                parse_properties(&files::read_text(tool, path).map_err(unreadable)?).remove(key)
             }
             Some(Provider::Directory) if !path.is_empty() => files::read_text(tool, &format!("{path}/{key}")).ok(),
             _ => None,

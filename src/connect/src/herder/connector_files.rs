@@ -5,10 +5,10 @@ use crate::errors::connect_exception;
 use crate::files::read_text;
 use crate::rest::body;
 use ottla_client::JavaError;
-use ottla_kafkatools::{jvm::Tool, parse_properties};
+use ottla_kafkatools::jvm::{Tool, json_hint};
 
 /// Reads a connector file: a JSON configuration, the JSON of `POST /connectors`, or properties.
-pub(super) fn read(tool: &Tool<'_, '_>, path: &str) -> Result<PutConnector, JavaError> {
+pub(super) fn read(tool: &mut Tool<'_, '_>, path: &str) -> Result<PutConnector, JavaError> {
     let text = read_text(tool, path)
         .map_err(|_| JavaError::new("java.io.FileNotFoundException", format!("{path} (No such file or directory)")))?;
     let flat = body::string_map(text.as_bytes()).ok().flatten();
@@ -23,9 +23,14 @@ pub(super) fn read(tool: &Tool<'_, '_>, path: &str) -> Result<PutConnector, Java
         })?;
         return Ok(PutConnector { name, config, initial_state: request.initial_state, allow_replace: false });
     }
-    let config = flat.unwrap_or_else(|| ConfigMap::from_properties(parse_properties(&text)).to_request());
+    let config = flat.unwrap_or_else(|| ConfigMap::from_properties(tool.parse_properties(path, &text)).to_request());
     let name = ConfigMap::from_request(&config).get("name").map(str::to_owned).ok_or_else(|| {
-        connect_exception(format!("Connector configuration at '{path}' is missing the mandatory 'name' configuration"))
+        // Kafka reads malformed JSON as properties.
+        let cause = text.trim_start().starts_with('{').then(|| json_hint(path, &text)).flatten();
+        let cause = cause.map(|line| format!("\n{}", line.trim_end())).unwrap_or_default();
+        connect_exception(format!(
+            "Connector configuration at '{path}' is missing the mandatory 'name' configuration{cause}"
+        ))
     })?;
     Ok(PutConnector { name, config, initial_state: None, allow_replace: false })
 }

@@ -25,7 +25,7 @@ const ZONES: [(&str, i64); 12] = [
 /// Returns `None` if the text does not match or the pattern is invalid.
 pub fn parse_date(pattern: &str, mut text: &str) -> Option<i64> {
     let parts = compile(pattern).ok()?;
-    let mut fields = Fields { calendar: [1970, 1, 1, 0, 0, 0], millis: 0, is_pm: false, has_day_hour: false };
+    let mut fields = Fields { calendar: [1970, 1, 1, 0, 0, 0], week: 1, ..Fields::default() };
     for (index, part) in parts.iter().enumerate() {
         match *part {
             Part::Literal(c) => text = text.strip_prefix(c)?,
@@ -38,10 +38,17 @@ pub fn parse_date(pattern: &str, mut text: &str) -> Option<i64> {
             }
         }
     }
+    if fields.has_week_year || fields.is_by_week {
+        // In the US locale, week 1 starts on the Sunday on or before 1 January. The month and the day are ignored.
+        let new_year_ms = DateTime::seconds_of([fields.calendar[0], 1, 1, 0, 0, 0]).checked_mul(1000)?;
+        let sunday = 1 - i64::from(DateTime::from_millis(new_year_ms).weekday);
+        fields.calendar[1..3].copy_from_slice(&[1, sunday + 7 * (fields.week - 1) + fields.weekday]);
+    }
     fields.calendar[3] += if fields.is_pm && !fields.has_day_hour { 12 } else { 0 };
     DateTime::seconds_of(fields.calendar).checked_mul(1000)?.checked_add(fields.millis)
 }
 
+#[derive(Default)]
 struct Fields {
     /// The year, month, day, hour, minute and second.
     calendar: [i64; 6],
@@ -49,13 +56,20 @@ struct Fields {
     millis: i64,
     is_pm: bool,
     has_day_hour: bool,
+    /// Whether the last year in the pattern is a week year (`Y`).
+    has_week_year: bool,
+    /// Whether a week number follows the last day in the pattern.
+    is_by_week: bool,
+    week: i64,
+    /// The days since Sunday.
+    weekday: i64,
 }
 
 impl Fields {
     fn read(&mut self, text: &mut &str, letter: char, width: usize, is_adjacent: bool) -> Option<()> {
         match letter {
             'M' | 'L' if width > 2 => self.calendar[1] = name(text, &MONTHS)? as i64 + 1,
-            'E' => drop(name(text, &DAYS)?),
+            'E' => self.weekday = name(text, &DAYS)? as i64,
             'G' => drop(name(text, &["AD"])?),
             'a' => self.is_pm = name(text, &["AM", "PM"])? == 1,
             'z' | 'Z' => self.millis -= 60_000 * zone_minutes(text)?,
@@ -76,6 +90,13 @@ impl Fields {
     fn set(&mut self, letter: char, number: i64, is_short: bool) {
         self.has_day_hour |= matches!(letter, 'H' | 'k');
         match letter {
+            'y' | 'Y' => self.has_week_year = letter == 'Y',
+            'w' | 'd' | 'D' => self.is_by_week = letter == 'w',
+            _ => {}
+        }
+        match letter {
+            'w' => self.week = number,
+            'u' => self.weekday = number.rem_euclid(7),
             'y' | 'Y' if is_short => self.calendar[0] = CENTURY_START + (number - CENTURY_START).rem_euclid(100),
             'y' | 'Y' => self.calendar[0] = number,
             'M' | 'L' => self.calendar[1] = number,
@@ -121,4 +142,22 @@ fn offset_minutes(text: &mut &str, separator: &str, has_minutes: bool) -> Option
     };
     let hours = two_digits("", 23)?;
     Some(sign * (60 * hours + if has_minutes { two_digits(separator, 59)? } else { 0 }))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_week_year_or_a_week_number_decides_the_day() {
+        for (pattern, text, date) in [
+            ("YYYY-MM-dd", "2025-06-17", "2024-12-29 00"),
+            ("YYYY-MM-dd HH", "2023-06-17 09", "2023-01-01 09"),
+            ("YYYY-ww-u", "2025-25-2", "2025-06-17 00"),
+            ("yyyy ww EEE", "2025 25 Tue", "2025-06-17 00"),
+            ("EEE yyyy-MM-dd", "Mon 2025-06-17", "2025-06-17 00"),
+        ] {
+            assert_eq!(parse_date(pattern, text), parse_date("yyyy-MM-dd HH", date), "{pattern}");
+        }
+    }
 }

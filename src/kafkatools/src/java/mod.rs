@@ -30,3 +30,4 @@ pub use throwable::{execution, stack_trace, throwable};
 
 /// The Kafka version that the latest tools print for `--version`.
 pub const VERSION: &str = "4.3.1";
+pub(crate) use properties::encoding_hint;

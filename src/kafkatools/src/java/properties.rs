@@ -1,5 +1,6 @@
 //! Parses properties files (`java.util.Properties.load`) and `key=value` arguments (`CommandLineUtils.parseKeyValueArgs`).
 
+use crate::messages::msg;
 use std::collections::BTreeMap;
 
 /// The whitespace that Java skips around keys.
@@ -26,6 +27,23 @@ pub fn parse_properties(text: &str) -> BTreeMap<String, String> {
         properties.insert(unescape(key), unescape(value));
     }
     properties
+}
+
+/// The `[ottla]` line for a file that Java does not read as its author sees it. Invalid UTF-8 in `text` has been replaced.
+pub(crate) fn encoding_hint(path: &str, text: &str) -> Option<String> {
+    if text.contains('\0') {
+        return Some(msg!(hint_properties_utf16, path));
+    }
+    let is_setting = |line: &str| !line.trim().is_empty() && !line.trim_start().starts_with(['#', '!']);
+    let plain = text.strip_prefix('\u{feff}').unwrap_or(text);
+    if plain.len() < text.len() && plain.lines().next().is_some_and(is_setting) {
+        return Some(msg!(hint_properties_bom, path));
+    }
+    let mut settings = (1..).zip(plain.lines()).filter(|(_, line)| is_setting(line));
+    let is_misread = |c: &char| !c.is_ascii() && *c != char::REPLACEMENT_CHARACTER;
+    let (line, letter) = settings.find_map(|(number, line)| Some((number, line.chars().find(is_misread)?)))?;
+    let escape: String = letter.encode_utf16(&mut [0; 2]).iter().map(|unit| format!("\\u{unit:04x}")).collect();
+    Some(msg!(hint_properties_utf8, path, line, letter, escape))
 }
 
 /// Returns the index of the first unescaped whitespace, `=` or `:`, or the line's length if there is none.

@@ -330,7 +330,16 @@ impl Tool<'_, '_> {
     /// `java.nio.file.NoSuchFileException` if the file cannot be read.
     pub fn load_properties(&mut self, path: &str) -> Result<BTreeMap<String, String>, JavaError> {
         let missing = || java::throwable("java.nio.file.NoSuchFileException", path);
-        self.read_file(path).map(|text| java::parse_properties(&text)).ok_or_else(missing)
+        let text = self.read_file(path).ok_or_else(missing)?;
+        Ok(self.parse_properties(path, &text))
+    }
+
+    /// Parses the text of a properties file. If Java misreads its encoding, an `[ottla]` line in the terminal says so.
+    pub fn parse_properties(&mut self, path: &str, text: &str) -> BTreeMap<String, String> {
+        if matches!(self.cx.stdio().stderr, Sink::Terminal(_)) && hints_enabled(self.invocation) {
+            java::encoding_hint(path, text).into_iter().for_each(|line| self.eprintln(line));
+        }
+        java::parse_properties(text)
     }
 }
 

@@ -4,10 +4,7 @@ use crate::{
     SecurityConfigError,
     exception::{ILLEGAL_ARGUMENT, KAFKA},
 };
-use ottla_wire::java::regex_complaint;
-use regex::{Captures, Regex, RegexBuilder};
-
-const MAX_REGEX_BYTES: usize = 1 << 20;
+use ottla_wire::java::Pattern;
 
 /// The rules, of which the first that matches decides.
 #[derive(Debug, PartialEq, Eq)]
@@ -20,17 +17,6 @@ enum Rule {
     /// `RULE:pattern/replacement/`, optionally followed by `L` or `U` for the letter case.
     Replace { pattern: Pattern, replacement: String, case: Option<char> },
 }
-
-#[derive(Debug)]
-struct Pattern(Regex);
-
-impl PartialEq for Pattern {
-    fn eq(&self, other: &Pattern) -> bool {
-        self.0.as_str() == other.0.as_str()
-    }
-}
-
-impl Eq for Pattern {}
 
 impl PrincipalMapper {
     pub fn parse(text: &str) -> Result<PrincipalMapper, SecurityConfigError> {
@@ -63,17 +49,19 @@ impl PrincipalMapper {
         Ok(PrincipalMapper(rules))
     }
 
-    /// Returns the user name for a subject, or `None` if no rule matches.
+    /// Returns the user name for a subject, or `None` if no rule matches or a pattern exceeds its step limit.
     pub fn name_of(&self, subject: &str) -> Option<String> {
-        self.0.iter().find_map(|rule| {
+        for rule in &self.0 {
             let Rule::Replace { pattern, replacement, case } = rule else { return Some(subject.to_owned()) };
-            let name = expand(replacement, &pattern.0.captures(subject)?);
-            Some(match case {
+            let Some(groups) = pattern.groups(subject).ok()? else { continue };
+            let name = expand(replacement, &groups);
+            return Some(match case {
                 Some('L') => name.to_lowercase(),
                 Some(_) => name.to_uppercase(),
                 None => name,
-            })
-        })
+            });
+        }
+        None
     }
 }
 
@@ -88,16 +76,11 @@ fn until_slash(text: &str) -> Option<(&str, &str)> {
 }
 
 fn compile(pattern: &str) -> Result<Pattern, SecurityConfigError> {
-    let build = |pattern: &str| RegexBuilder::new(pattern).size_limit(MAX_REGEX_BYTES).build();
-    // The first build keeps an unbalanced parenthesis from escaping the anchors.
-    build(pattern).and_then(|_| build(&format!("^(?:{pattern})$"))).map(Pattern).map_err(|error| {
-        let message = format!("{}\n{pattern}", regex_complaint(&error.to_string()));
-        SecurityConfigError::new("java.util.regex.PatternSyntaxException", message).wrapped_in(KAFKA)
-    })
+    Pattern::new(pattern).map_err(|error| SecurityConfigError::new(error.class, error.message).wrapped_in(KAFKA))
 }
 
 /// Replaces `$1` and so on as Java does: a reference takes as many digits as still name a group.
-fn expand(replacement: &str, groups: &Captures<'_>) -> String {
+fn expand(replacement: &str, groups: &[&str]) -> String {
     let (mut name, mut letters) = (String::new(), replacement.chars().peekable());
     while let Some(letter) = letters.next() {
         let mut group = None;
@@ -110,7 +93,7 @@ fn expand(replacement: &str, groups: &Captures<'_>) -> String {
             letters.next();
         }
         match group {
-            Some(group) => name += groups.get(group).map_or("", |found| found.as_str()),
+            Some(group) => name += groups.get(group).copied().unwrap_or_default(),
             None if letter == '\\' => name.extend(letters.next()),
             None => name.push(letter),
         }

@@ -3,7 +3,7 @@
 //! Used to alter and describe subscriptions. `match` patterns are validated with Rust's regex syntax rather than Java's.
 
 use super::{ConfigError, ConfigKey, ConfigType, Validator, parse_valid};
-use regex::Regex;
+use crate::java::Pattern;
 
 /// The settings in the order in which brokers describe them.
 const KEYS: &[ConfigKey] = &[
@@ -80,7 +80,7 @@ fn is_valid_pattern(pattern: &str) -> bool {
             SELECTORS.contains(&name.trim())
                 && !value.is_empty()
                 && !value.contains('=')
-                && Regex::new(value.trim()).is_ok()
+                && Pattern::new(value.trim()).is_ok()
         }
         None => false,
     }

@@ -5,6 +5,7 @@
 mod double;
 mod duration;
 mod hash;
+mod pattern;
 mod regex;
 mod scala;
 mod uuid_text;
@@ -15,6 +16,7 @@ pub use hash::{
     abs, hash_map_order, order_as_timeline, order_by_hash, partition_for, string_hash, topic_partition_hash,
     unsized_hash_map_order,
 };
+pub use pattern::{Pattern, PatternError};
 pub use regex::regex_complaint;
 pub use scala::{order_as_map, order_as_mutable_map};
 pub use uuid_text::{UuidTextError, random_uuid, uuid_from_text, uuid_text};

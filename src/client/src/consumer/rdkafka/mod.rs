@@ -301,7 +301,8 @@ impl RdConsumer {
 
     fn handle_metadata(&mut self) {
         let Consumer { subscription, network, .. } = &mut self.core;
-        subscription.metadata_changed(&network.metadata, false);
+        // Only a Java pattern can fail to match, and this client has none.
+        drop(subscription.metadata_changed(&network.metadata, false));
         let version = network.metadata.update_version;
         let is_usable = !network.metadata.is_bootstrap;
         let error = network.take_fatal_error();

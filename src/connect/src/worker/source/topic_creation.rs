@@ -7,7 +7,7 @@ use crate::{
 use ottla_client::{JavaError, NewTopic};
 use ottla_connect_data::{ConfigDef, ConfigKey, ConfigType, Importance, invalid_value, with_prefix};
 use ottla_kafkatools::jvm::Tool;
-use regex::Regex;
+use ottla_wire::java::Pattern;
 use std::{
     collections::BTreeSet,
     mem,
@@ -23,8 +23,8 @@ const INVALID_CONFIGURATION: [&str; 3] =
 /// The settings for the topics whose names match.
 #[derive(Clone)]
 struct TopicGroup {
-    include: Regex,
-    exclude: Regex,
+    include: Pattern,
+    exclude: Pattern,
     template: NewTopic,
 }
 
@@ -50,16 +50,22 @@ impl TopicGroups {
         Ok(Some(TopicGroups { groups: names.map(group).collect::<Result<_, JavaError>>()?, default }))
     }
 
-    fn new_topic(&self, name: &str) -> NewTopic {
-        let group = self.groups.iter().find(|group| group.include.is_match(name) && !group.exclude.is_match(name));
-        NewTopic { name: name.to_owned(), ..group.map_or(&self.default, |group| &group.template).clone() }
+    fn new_topic(&self, name: &str) -> Result<NewTopic, JavaError> {
+        let mut template = &self.default;
+        for group in &self.groups {
+            if group.include.matches(name)? && !group.exclude.matches(name)? {
+                template = &group.template;
+                break;
+            }
+        }
+        Ok(NewTopic { name: name.to_owned(), ..template.clone() })
     }
 }
 
-fn pattern(settings: ConnectorSettings<'_>, group: &str, suffix: &str) -> Result<Regex, JavaError> {
+fn pattern(settings: ConnectorSettings<'_>, group: &str, suffix: &str) -> Result<Pattern, JavaError> {
     let name = format!("{PREFIX}{group}.{suffix}");
     let patterns: Vec<&str> = settings.list(&name).collect();
-    Regex::new(&format!("^(?:{})$", patterns.join("|")))
+    Pattern::new(&patterns.join("|"))
         .map_err(|_| invalid_value(&name, format!("[{}]", patterns.join(", ")), "Syntax error in regular expression"))
 }
 
@@ -107,7 +113,7 @@ impl TopicCreation {
         // A second timeout in one call means that the timeout is 0, so no retry can succeed.
         let mut has_retried = false;
         while !self.existing.contains(name) {
-            match ready!(self.topics.ensure(tool, &self.groups.new_topic(name), |_| {})) {
+            match ready!(self.topics.ensure(tool, &self.groups.new_topic(name)?, |_| {})) {
                 Ok(()) => _ = self.existing.insert(name.to_owned()),
                 Err(error) if error.is("TimeoutException") && !mem::replace(&mut has_retried, true) => {}
                 Err(error) if INVALID_CONFIGURATION.contains(&error.simple_name()) => {

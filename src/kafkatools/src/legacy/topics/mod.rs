@@ -6,12 +6,7 @@ mod placement;
 use super::options::TOPICS_2_8;
 use super::znodes::{Responses, Round, ZnodeCommand, json, names};
 use crate::java::{Parsed, required};
-use crate::tools::{
-    Tool,
-    topics::include::{IncludeList, is_internal},
-    topics::parse_assignment,
-    topics::parse_configs,
-};
+use crate::tools::{Tool, topics::include::IncludeList, topics::parse_assignment, topics::parse_configs};
 use describe::Topic;
 use ottla_client::JavaError;
 use ottla_collections::StableSort;
@@ -149,12 +144,7 @@ impl Topics {
         }
         let without_internal = self.parsed.has("exclude-internal");
         let pattern = self.parsed.value("topic")?.map(str::to_owned);
-        let filter = pattern.as_deref().map(IncludeList::new).transpose()?;
-        let is_selected = |topic: &String| match &filter {
-            Some(filter) => filter.allows(topic, without_internal),
-            None => !(without_internal && is_internal(topic)),
-        };
-        let topics: Vec<String> = existing.into_iter().filter(is_selected).collect();
+        let topics = IncludeList::select(pattern.as_deref(), existing, without_internal)?;
         if self.parsed.has("list") {
             for topic in topics {
                 tool.println(if deleting.contains(&topic) { format!("{topic} - marked for deletion") } else { topic });

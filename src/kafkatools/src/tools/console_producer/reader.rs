@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use ottla_client::{JavaError, ProducerRecord};
 use ottla_wire::KafkaVersion;
-use regex::Regex;
+use ottla_wire::java::Pattern;
 use std::collections::BTreeMap;
 
 /// The reader's settings and current line number.
@@ -14,7 +14,7 @@ pub struct LineReader {
     key_separator: String,
     parse_headers: bool,
     headers_delimiter: String,
-    headers_separator: Regex,
+    headers_separator: Pattern,
     headers_key_separator: String,
     ignore_error: bool,
     null_marker: Option<String>,
@@ -59,9 +59,7 @@ impl LineReader {
             return Err(kafka_exception(format!("null.marker and {name} may not be equal")));
         }
         let [(_, headers_delimiter), (_, separator), (_, headers_key_separator)] = separators;
-        let headers_separator = Regex::new(&separator)
-            .or_else(|_| Regex::new(&regex::escape(&separator)))
-            .map_err(|e| JavaError::new("java.util.regex.PatternSyntaxException", e.to_string()))?;
+        let headers_separator = Pattern::new(&separator)?;
         Ok(LineReader {
             topic: text("topic", ""),
             parse_key: is_true("parse.key"),
@@ -140,10 +138,7 @@ impl LineReader {
     }
 
     fn split_headers(&self, line: &str, text: &str) -> Result<Vec<(String, Option<Bytes>)>, JavaError> {
-        let mut pairs: Vec<&str> = self.headers_separator.split(text).collect();
-        while pairs.len() > 1 && pairs.last() == Some(&"") {
-            pairs.pop();
-        }
+        let pairs = self.headers_separator.split(text)?;
         let mut headers = Vec::new();
         for pair in pairs {
             match pair.split_once(self.headers_key_separator.as_str()) {

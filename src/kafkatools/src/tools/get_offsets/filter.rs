@@ -69,14 +69,22 @@ impl Filter {
         Ok(Filter(rules?))
     }
 
-    /// Whether any rule matches the topic.
-    pub fn allows_topic(&self, topic: &str) -> bool {
-        self.0.iter().any(|(topics, _)| topics.allows(topic, false))
+    /// The topics that any rule matches.
+    ///
+    /// # Errors
+    /// A pattern exceeds its step limit.
+    pub fn select(&self, topics: impl Iterator<Item = String>) -> Result<Vec<String>, JavaError> {
+        let mut selected = Vec::new();
+        for topic in topics {
+            let matches: Vec<bool> = self.0.iter().map(|(list, _)| list.allows(&topic)).collect::<Result<_, _>>()?;
+            selected.extend(matches.contains(&true).then_some(topic));
+        }
+        Ok(selected)
     }
 
-    /// Whether any rule matches the partition.
+    /// Whether any rule matches a partition of a selected topic.
     pub fn allows(&self, topic: &str, partition: i32) -> bool {
-        self.0.iter().any(|(topics, partitions)| topics.allows(topic, false) && partitions.allows(partition))
+        self.0.iter().any(|(topics, partitions)| topics.allows(topic) == Ok(true) && partitions.allows(partition))
     }
 }
 

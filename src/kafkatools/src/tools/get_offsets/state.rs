@@ -69,13 +69,11 @@ impl AdminCommand for GetOffsets {
 
     fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step {
         match result {
-            Ok(AdminResponse::Topics(topics)) => {
-                let topics: Vec<String> = topics.into_keys().filter(|topic| self.filter.allows_topic(topic)).collect();
-                match topics.is_empty() {
-                    true => self.list_offsets(io),
-                    false => Step::Send(AdminRequest::DescribeTopics { topics }),
-                }
-            }
+            Ok(AdminResponse::Topics(topics)) => match self.filter.select(topics.into_keys()) {
+                Ok(topics) if topics.is_empty() => self.list_offsets(io),
+                Ok(topics) => Step::Send(AdminRequest::DescribeTopics { topics }),
+                Err(error) => fail_with_trace(io, &error),
+            },
             Ok(AdminResponse::TopicDescriptions(results)) => {
                 let order: Vec<String> =
                     hash_map_order(results.keys().map(String::as_str)).into_iter().map(str::to_owned).collect();

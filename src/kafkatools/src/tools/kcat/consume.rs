@@ -92,7 +92,9 @@ impl KcatConsumer {
     ) -> Result<KcatConsumer, JavaError> {
         let defaults =
             [("auto.offset.reset", "latest"), ("enable.auto.commit", "false"), ("isolation.level", "read_committed")];
-        let settings = options.settings.client(&options.servers.to_string(), &defaults);
+        let mut settings = options.settings.client(&options.servers.to_string(), &defaults);
+        let group = options.settings.group().filter(|_| options.from == StartOffset::Stored).map(str::to_owned);
+        settings.extend(group.clone().map(|group| ("group.id".to_owned(), group)));
         let mut consumer = Consumer::with_resolver(&settings, tool.cx.resolver())?
             .without_fetch_sessions()
             .with_security(options.security.clone());
@@ -101,7 +103,9 @@ impl KcatConsumer {
         for (partition, (leader, bounds)) in partitions {
             let requested = match options.from {
                 StartOffset::Beginning => bounds.start,
-                StartOffset::End | StartOffset::Stored => bounds.end,
+                StartOffset::End => bounds.end,
+                // Without a seek, the consumer starts at the group's offset or applies `auto.offset.reset`.
+                StartOffset::Stored => continue,
                 StartOffset::At(offset) => offset,
                 StartOffset::FromEnd(count) => bounds.end.saturating_sub(count).max(bounds.start),
                 StartOffset::Time(_) if bounds.at_time < 0 => bounds.end,
@@ -126,7 +130,7 @@ impl KcatConsumer {
             consumer.seek(partition, if is_in_range { requested } else { reset_offset })?;
         }
         let leaders = partitions.iter().map(|(partition, (leader, _))| (partition.clone(), *leader)).collect();
-        Ok(KcatConsumer { leaders, ..KcatConsumer::from_consumer(consumer, None) })
+        Ok(KcatConsumer { leaders, ..KcatConsumer::from_consumer(consumer, group) })
     }
 
     /// Subscribes to the topics as a member of `group`.

@@ -2,7 +2,7 @@
 
 use super::{
     describe::DescribeData,
-    include::{IncludeList, is_internal},
+    include::IncludeList,
     options::{TABLE, actions, check},
 };
 use crate::{
@@ -340,14 +340,7 @@ impl Topics {
 
     /// Filters `existing` by `--topic` and `--exclude-internal`, preserving its order.
     fn selected(&self, existing: Vec<String>) -> Result<Vec<String>, JavaError> {
-        let exclude_internal = self.parsed.has("exclude-internal");
-        match self.parsed.value("topic")? {
-            Some(text) => {
-                let filter = IncludeList::new(text)?;
-                Ok(existing.into_iter().filter(|topic| filter.allows(topic, exclude_internal)).collect())
-            }
-            None => Ok(existing.into_iter().filter(|topic| !(exclude_internal && is_internal(topic))).collect()),
-        }
+        IncludeList::select(self.parsed.value("topic")?, existing, self.parsed.has("exclude-internal"))
     }
 
     fn run_action(
