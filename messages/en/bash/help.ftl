@@ -110,6 +110,7 @@ summary-nl = number lines
 summary-nohup = run a command with its output redirected to a file
 summary-numfmt = convert numbers to and from human-readable units
 summary-od = print an octal dump; -c prints characters
+summary-printenv = print environment variables
 summary-paste = join lines side by side
 summary-pgrep = find processes by name, or with -f by their command line
 summary-pkill = send a signal to processes by name: pkill -9 -f client.id=two

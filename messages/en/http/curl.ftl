@@ -1,2 +1,4 @@
 curl-unsupported-option = [ottla] curl --help lists the options that the lab supports.
 curl-no-tls = [ottla] The lab's services do not use TLS. Use http://.
+curl-no-registry = [ottla] No Schema Registry is running. Start one: schema-registry-start -daemon config/schema-registry.properties
+curl-no-connect = [ottla] No Connect worker is running. Start one: connect-distributed.sh -daemon config/connect-distributed.properties

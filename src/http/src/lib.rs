@@ -3,6 +3,7 @@
 //! One frame of a simulated connection is one whole HTTP/1.1 message. [`scan_request`] finds those messages in the byte stream
 //! of a real socket.
 
+mod advice;
 mod curl;
 mod exchange;
 mod message;
@@ -15,6 +16,7 @@ mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
 
+pub use advice::advise_on_refusal;
 pub use curl::curl;
 pub use exchange::{Exchange, Failure};
 pub use message::{Request, Response};

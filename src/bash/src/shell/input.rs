@@ -162,7 +162,7 @@ impl Shell {
     }
 
     /// Whether `[ottla]` hints are enabled.
-    fn hints_enabled(&self) -> bool {
+    pub(super) fn hints_enabled(&self) -> bool {
         !self.options.no_hints && self.variables.get("OTTLA_HINTS") != Some("off")
     }
 

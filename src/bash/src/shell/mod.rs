@@ -13,6 +13,7 @@ mod input;
 mod invocation;
 mod jobs;
 mod launch;
+mod missing_programs;
 mod options;
 mod parameter;
 mod pathname_expansion;

@@ -46,7 +46,10 @@ impl Shell {
             self.status = code;
             let old = std::mem::replace(&mut self.streams, streams);
             self.print_error(cx, reason);
-            if code == 127 && self.interactive && !self.options.no_hints {
+            let advice = super::missing_programs::advice(&invocation.name);
+            if let Some(advice) = advice.filter(|_| code == 127 && self.hints_enabled()) {
+                self.print(cx, Fd::Stderr, advice + "\n");
+            } else if code == 127 && self.interactive && !self.options.no_hints {
                 let similar = super::suggestions::suggest(&invocation.name, self.catalogue());
                 if !similar.is_empty() {
                     self.print(cx, Fd::Stderr, format!("(near it: {})\n", similar.join(", ")));

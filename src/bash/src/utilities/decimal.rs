@@ -167,6 +167,11 @@ impl BigDecimal {
         if self.negative {
             return None;
         }
+        // GNU bc returns these two without a scale.
+        let exact = [0, 1].map(BigDecimal::from_int).into_iter().find(|root| root.compare(self) == Ordering::Equal);
+        if exact.is_some() {
+            return exact;
+        }
         let two = BigDecimal::from_int(2);
         let mut guess = self.with_scale(0).plus(&BigDecimal::from_int(1))?;
         // Newton's method converges from above. Stop when the guess no longer decreases.

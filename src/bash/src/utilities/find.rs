@@ -21,6 +21,8 @@ pub const FIND_TESTS: &[&str] = &[
     "-iname",
     "-maxdepth",
     "-mindepth",
+    "-mmin",
+    "-mtime",
     "-name",
     "-path",
     "-print",
@@ -63,6 +65,13 @@ fn size_test(text: &str) -> Option<Test> {
         _ => (rest, 512),
     };
     Some(Test::Size(sign, digits.parse().ok()?, unit))
+}
+
+/// Files have no timestamps. As in `ls -l`, each was modified just now.
+fn age_test(text: &str) -> Option<Test> {
+    let age: f64 = text.parse().ok()?;
+    let is_met = if text.starts_with('-') { age < 0.0 } else { !text.starts_with('+') && age == 0.0 };
+    Some(if is_met { Test::All(Vec::new()) } else { Test::Any(Vec::new()) })
 }
 
 /// A parser for the `find` expression.
@@ -147,6 +156,10 @@ impl Parser<'_> {
                 let text = self.value(word)?;
                 size_test(&text).ok_or(format!("Invalid argument `{text}' to -size"))?
             }
+            "-mtime" | "-mmin" | "-atime" | "-amin" | "-ctime" | "-cmin" => {
+                let text = self.value(word)?;
+                age_test(&text).ok_or(format!("invalid argument `{text}' to `{word}'"))?
+            }
             "-maxdepth" => {
                 self.max = self.depth_of(word)?;
                 return Ok(None);
@@ -207,11 +220,11 @@ impl Find {
             Test::Path(pattern) => glob(pattern, &entry.display_path),
             Test::Directory(expected) => *expected == entry.directory,
             Test::Size(sign, count, unit) => {
-                let units = files.len(&entry.path).unwrap_or(4096).div_ceil(*unit);
+                let units = files.apparent_len(&entry.path).unwrap_or(4096).div_ceil(*unit);
                 units.cmp(count) as i8 == *sign
             }
             Test::Empty if entry.directory => files.entries(&entry.path).is_empty(),
-            Test::Empty => files.len(&entry.path) == Some(0),
+            Test::Empty => files.apparent_len(&entry.path) == Some(0),
             Test::Not(inner) => !self.evaluate(io, inner, entry),
             Test::All(tests) => tests.iter().all(|test| self.evaluate(io, test, entry)),
             Test::Any(tests) => tests.iter().any(|test| self.evaluate(io, test, entry)),
@@ -220,7 +233,7 @@ impl Find {
                 true
             }
             Test::Format(format) => {
-                let text = formatted(format, entry, name, files.len(&entry.path).unwrap_or(4096));
+                let text = formatted(format, entry, name, files.apparent_len(&entry.path).unwrap_or(4096));
                 io.write(&super::escape::plain(&text, super::escape::PRINTF));
                 true
             }

@@ -270,6 +270,17 @@ pub fn whoami(io: &mut Io<'_, '_>, _: &Invocation) -> u8 {
     0
 }
 
+/// Runs `printenv` and returns its exit code.
+pub fn printenv(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
+    let Ok(args) = super::one_shot::args(io, invocation) else { return 2 };
+    let variables = &invocation.env.variables;
+    if args.operands.is_empty() {
+        variables.iter().for_each(|(name, value)| io.line(format!("{name}={value}")));
+    }
+    args.operands.iter().filter_map(|name| variables.get(name)).for_each(|value| io.line(value.clone()));
+    u8::from(args.operands.iter().any(|name| !variables.contains_key(name)))
+}
+
 /// Runs `which` and returns its exit code.
 pub fn which(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let mut code = 0;

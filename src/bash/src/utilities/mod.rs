@@ -151,6 +151,7 @@ const TOOLS: &[Tool] = &[
     tool("paste", msg!(summary_paste), |name, call| filter::start(name, lines::paste, call)),
     tool("pgrep", msg!(summary_pgrep), |name, call| one_shot::start(name, processes::pgrep, call)),
     tool("pkill", msg!(summary_pkill), |name, call| one_shot::start(name, processes::pkill, call)),
+    tool("printenv", msg!(summary_printenv), |name, call| one_shot::start(name, misc::printenv, call)),
     tool("ps", msg!(summary_ps), |name, call| one_shot::start(name, processes::ps, call)),
     tool("readlink", msg!(summary_readlink), |name, call| one_shot::start(name, file_info::realpath, call)),
     tool("realpath", msg!(summary_realpath), |name, call| one_shot::start(name, file_info::realpath, call)),

@@ -51,6 +51,10 @@ impl Key {
             if let Some(after) = rest.strip_prefix('.') {
                 let digits = count(after);
                 character = after[..digits].parse().map_err(|_| invalid())?;
+                if first && character == 0 {
+                    let text = marked(text);
+                    return Err(failure(format!("character offset is zero: invalid field specification {text}")));
+                }
                 rest = &after[digits..];
             }
             if let Some(letter) = rest.chars().find(|c| !ORDER_FLAGS.contains(*c)) {

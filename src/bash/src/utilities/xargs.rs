@@ -50,8 +50,8 @@ fn check_run_limit(runs: usize) -> Result<(), String> {
     if runs > MAX_RUNS { Err(super::limit_message(MAX_RUNS, super::Limit::Commands)) } else { Ok(()) }
 }
 
-/// Splits the input into words, honouring quotes and backslashes.
-fn words(input: &str) -> Result<Vec<String>, String> {
+/// Splits the input into words, honouring quotes and backslashes. With `by_line`, only a newline ends a word.
+fn words(input: &str, by_line: bool) -> Result<Vec<String>, String> {
     let mut words = Vec::new();
     let mut word: Option<String> = None;
     let mut chars = input.chars();
@@ -73,7 +73,7 @@ fn words(input: &str) -> Result<Vec<String>, String> {
                 }
             }
             '\\' => word.get_or_insert_default().extend(chars.next()),
-            c if c.is_whitespace() => words.extend(word.take()),
+            c if c.is_whitespace() && (!by_line || c == '\n' || word.is_none()) => words.extend(word.take()),
             c => word.get_or_insert_default().push(c),
         }
     }
@@ -99,25 +99,28 @@ impl Xargs {
             },
             None => Ok(None),
         };
-        if let Some(mark) = args.value('I').filter(|mark| !mark.is_empty()) {
-            let lines = input.lines().filter(|l| !l.is_empty());
-            check_run_limit(lines.clone().count())?;
-            self.runs = lines.map(|line| run(fixed.iter().map(|a| a.replace(mark, line)).collect())).collect();
-            return Ok(());
-        }
+        let mark = args.value('I').filter(|mark| !mark.is_empty());
         let separator = if args.has('0') { Some('\0') } else { args.value('d').and_then(delimiter) };
         let words = match separator {
             Some(separator) => {
                 let input = input.strip_suffix(separator).unwrap_or(&input);
                 if input.is_empty() { Vec::new() } else { input.split(separator).map(str::to_owned).collect() }
             }
-            None => words(&input)?,
+            None => words(&input, mark.is_some())?,
         };
+        if let Some(mark) = mark {
+            check_run_limit(words.len())?;
+            self.runs = words.iter().map(|word| run(fixed.iter().map(|a| a.replace(mark, word)).collect())).collect();
+            return Ok(());
+        }
         let chunks: Vec<Vec<String>> = match (number('n')?, number('L')?) {
             (Some(size), _) => words.chunks(size).map(<[String]>::to_vec).collect(),
             (None, Some(lines)) => {
                 let input_lines: Vec<&str> = input.lines().filter(|l| !l.trim().is_empty()).collect();
-                input_lines.chunks(lines).map(|lines| self::words(&lines.join("\n"))).collect::<Result<_, _>>()?
+                input_lines
+                    .chunks(lines)
+                    .map(|lines| self::words(&lines.join("\n"), false))
+                    .collect::<Result<_, _>>()?
             }
             (None, None) if words.is_empty() => Vec::new(),
             (None, None) => vec![words],

@@ -204,6 +204,9 @@ impl Transfer {
             (self.retries, self.retry_at) = (self.retries + 1, Some(cx.now().plus_millis(delay_ms)));
             return None;
         }
+        if let Some(url) = self.summary.url.as_ref().filter(|_| code == 7) {
+            crate::advise_on_refusal(cx, url.address.port);
+        }
         (self.summary.error, self.summary.total_us) = (error, self.elapsed_us(cx));
         self.summary.print(cx, &content.write_out);
         Some(code)

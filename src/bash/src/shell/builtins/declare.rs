@@ -25,6 +25,13 @@ struct DeclareOptions {
 }
 
 impl DeclareOptions {
+    /// The letters of the attributes that were asked for.
+    fn letters(&self) -> String {
+        let Attributes { readonly, integer, .. } = self.attributes;
+        let asked = [('a', self.list), ('A', self.associative), ('i', integer), ('r', readonly), ('x', self.exported)];
+        asked.into_iter().filter_map(|(letter, is_asked)| is_asked.then_some(letter)).collect()
+    }
+
     /// Parses the leading options. The error is the first invalid letter.
     fn parse<'a>(name: &str, args: &'a [String]) -> Result<(DeclareOptions, &'a [String]), char> {
         let attributes = Attributes { readonly: name == "readonly", ..Attributes::default() };
@@ -83,7 +90,7 @@ impl Shell {
             return self.declare_functions(cx, only_names, options.exported, names);
         }
         if names.is_empty() || options.print {
-            return self.print_declared(cx, name, names);
+            return self.print_declared(cx, name, &options.letters(), names);
         }
         let is_local = in_function && !options.global && matches!(name, "local" | "declare" | "typeset");
         let mut code = 0;
@@ -151,14 +158,19 @@ impl Shell {
         }
     }
 
-    fn print_declared(&self, cx: &mut Context<'_>, name: &str, names: &[String]) -> u8 {
+    /// Prints the named variables, or else all that have one of the attributes in `letters`.
+    fn print_declared(&self, cx: &mut Context<'_>, name: &str, letters: &str, names: &[String]) -> u8 {
         if names.is_empty() {
             let rows = self.variables.declared(None, name == "export").unwrap_or_default();
-            let rows = if name == "readonly" {
-                rows.lines().filter(|row| row.contains('r')).map(|row| format!("{row}\n")).collect()
-            } else {
-                rows
-            };
+            // A value may continue on the following lines.
+            let mut is_listed = false;
+            let lines = rows.split_inclusive('\n').filter(|line| {
+                if let Some((attributes, _)) = line.strip_prefix("declare -").and_then(|rest| rest.split_once(' ')) {
+                    is_listed = letters.is_empty() || attributes.contains(|letter| letters.contains(letter));
+                }
+                is_listed
+            });
+            let rows: String = lines.collect();
             self.print(cx, Fd::Stdout, rows);
         }
         let mut code = 0;

@@ -185,6 +185,7 @@ pub const PAGES: &[Page] = &[
         ],
         &[msg!(man_java_processes)],
     ),
+    page("printenv", "[NAME]...", &[], &[]),
     page(
         "ps",
         "[aux] [ax] [OPTION]... [PID]...",
