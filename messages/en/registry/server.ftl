@@ -54,3 +54,4 @@ server-write-timeout = The write to the registry's topic timed out, and may stil
 server-schema-not-stored = The registry could not write the schema to its topic.
 server-deletion-not-stored = The registry could not write the deletion to its topic.
 server-setting-not-stored = The registry could not write the setting to its topic.
+server-unknown-policy = compatibilityPolicy must be STRICT or LENIENT.

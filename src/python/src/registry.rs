@@ -39,6 +39,9 @@ impl RegistryRequests {
         let Some(result) = self.result.take() else {
             return Ok(Progress::WaitInterruptibly(self.exchange.as_ref().map(Exchange::next_wakeup)));
         };
+        if let (Err(Failure::Refused), Ok(url)) = (&result, Url::parse(request.args.str(0)?)) {
+            ottla_http::advise_on_refusal(cx, url.address.port);
+        }
         let response = result.map_err(transport_error)?;
         let reply = vec![Value::Int(response.status.into()), Value::Bytes(response.body.to_vec())];
         Ok(Progress::Done(Value::List(reply), Outcome::Returned))

@@ -22,7 +22,7 @@ pub fn outline(schema: &Schema) -> SchemaOutline {
 
 /// The outline of a schema's JSON, if it is valid.
 pub fn parse_outline(text: &str) -> Option<SchemaOutline> {
-    Schema::parse(text).ok().as_ref().map(outline)
+    Schema::parse_as(text, &[], ottla_schema::Validation::None).ok().as_ref().map(outline)
 }
 
 /// Named types are not expanded, so the parser's nesting limit bounds the recursion.

@@ -33,5 +33,5 @@ pub use compatibility::{CompatibilityLevel, Direction, Incompatibility, Incompat
 pub use error::{Error, ErrorKind};
 pub use json::Json;
 pub use json_encoding::{from_json, to_json};
-pub use schema::{Field, Name, Schema, Type};
+pub use schema::{Field, Name, Schema, Type, Validation};
 pub use value::Value;

@@ -169,7 +169,10 @@ impl RegistryClient {
             let path = Request::target_of(&["subjects", subject, "versions", &version.to_string()]);
             referenced.push(ready!(self.get(cx, path + "?deleted=true", depth + 1))?.schema);
         }
-        Poll::Ready(Schema::parse_with(text, &referenced).map_err(|error| ClientError::Io(avro_exception(&error))))
+        Poll::Ready(
+            Schema::parse_as(text, &referenced, ottla_schema::Validation::None)
+                .map_err(|error| ClientError::Io(avro_exception(&error))),
+        )
     }
 
     fn post(&mut self, cx: &mut Context<'_>, target: String, schema: &Schema, references: &[Reference]) -> Lookup {

@@ -49,6 +49,7 @@ pub(super) struct Rest {
     /// The URL that the last call ended at.
     url_index: usize,
     calls: BTreeMap<Call, Progress>,
+    has_advised: bool,
 }
 
 impl Rest {
@@ -64,7 +65,7 @@ impl Rest {
             // As in Java, 0 means no timeout.
             timeout_ms: Some(unsigned("http.read.timeout.ms", 60_000)?).filter(|ms| *ms > 0).unwrap_or(u32::MAX).into(),
         };
-        Ok(Rest { settings, url_index: 0, calls: BTreeMap::new() })
+        Ok(Rest { settings, url_index: 0, calls: BTreeMap::new(), has_advised: false })
     }
 
     /// Starts the call, or takes its result.
@@ -90,6 +91,12 @@ impl Rest {
                 State::Sent(exchange) => {
                     let Some(outcome) = exchange.handle(cx, input) else { continue };
                     let url = &self.settings.urls[progress.url_index];
+                    let is_news =
+                        outcome.as_ref().is_err_and(|failure| *failure == Failure::Refused) && !self.has_advised;
+                    if let Some(url) = Url::parse(url).ok().filter(|_| is_news) {
+                        self.has_advised = true;
+                        ottla_http::advise_on_refusal(cx, url.address.port);
+                    }
                     let result = outcome.map_err(|failure| io_error(failure, url, exchange.is_connected()));
                     progress.state = self.settings.after_attempt(cx, progress, result.and_then(|r| read_response(&r)));
                 }

@@ -12,6 +12,7 @@ use std::fmt;
 use std::sync::Arc;
 
 pub use name::{Name, Type};
+pub use validate::Validation;
 
 use crate::value::Budget;
 use crate::{Error, Json, Value};
@@ -98,7 +99,15 @@ impl Schema {
 
     /// Parses a schema that may use the named types of `references`, and of their references.
     pub fn parse_with(text: &str, references: &[Schema]) -> Result<Self, Error> {
-        parse::parse(text, references)
+        Self::parse_as(text, references, Validation::Default)
+    }
+
+    /// Like [`Schema::parse_with`], with stricter or looser rules for names and defaults.
+    ///
+    /// # Errors
+    /// Same as [`Schema::parse_with`].
+    pub fn parse_as(text: &str, references: &[Schema], validation: Validation) -> Result<Self, Error> {
+        parse::parse(text, references, validation)
     }
 
     /// The text that the registry stores: as `to_string()`, but a type from a reference appears only by name.

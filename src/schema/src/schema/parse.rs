@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::{FieldNode, Graph, Name, Node, Schema, Type, default, print, validate};
+use super::{FieldNode, Graph, Name, Node, Schema, Type, Validation, default, print};
 use crate::limits::{MAX_JSON_DEPTH, MAX_SCHEMA_BYTES, MAX_UNION_BRANCHES};
 use crate::{Error, ErrorKind, Json};
 
@@ -11,7 +11,7 @@ const TYPE_ATTRIBUTES: &[&str] =
     &["doc", "fields", "items", "name", "namespace", "size", "symbols", "values", "type", "aliases"];
 const FIELD_ATTRIBUTES: &[&str] = &["default", "doc", "name", "order", "type", "aliases"];
 
-pub(super) fn parse(text: &str, references: &[Schema]) -> Result<Schema, Error> {
+pub(super) fn parse(text: &str, references: &[Schema], validation: Validation) -> Result<Schema, Error> {
     if text.len() > MAX_SCHEMA_BYTES {
         return Err(Error::new(ErrorKind::Limit, format!("The schema is larger than {MAX_SCHEMA_BYTES} bytes")));
     }
@@ -19,13 +19,13 @@ pub(super) fn parse(text: &str, references: &[Schema]) -> Result<Schema, Error> 
         return Err(Error::schema("Cannot parse <null> schema"));
     }
     let json = Json::parse_with_comments(text)?;
-    let mut parser = Parser::default();
+    let mut parser = Parser { validation, ..Parser::default() };
     for reference in references {
         parser.import(reference)?;
     }
     let first_new = parser.graph.nodes.len();
     let id = parser.read(&json, None)?;
-    let Parser { graph, defined, deferred_error } = parser;
+    let Parser { graph, defined, deferred_error, .. } = parser;
     if let Some((name, _)) = graph.named.iter().find(|(_, id)| !defined.contains(id)) {
         return Err(Error::schema(format!("Undefined schema: {name}")));
     }
@@ -35,7 +35,9 @@ pub(super) fn parse(text: &str, references: &[Schema]) -> Result<Schema, Error> 
     if !print::is_printable(&graph, id) {
         return Err(Error::too_deep("schema", MAX_JSON_DEPTH));
     }
-    default::check_all(&graph, first_new)?;
+    if validation != Validation::None {
+        default::check_all(&graph, first_new)?;
+    }
     Ok(Schema { graph: Arc::new(graph), id })
 }
 
@@ -46,6 +48,7 @@ pub(super) struct Parser {
     defined: BTreeSet<usize>,
     /// An error that Java finds only when it resolves the names, after all others.
     deferred_error: Option<Error>,
+    validation: Validation,
 }
 
 impl Parser {
@@ -59,7 +62,7 @@ impl Parser {
             Json::Object(_) => self.object(json, namespace)?,
             _ => return Err(Error::schema(format!("Schema not yet supported: {json}"))),
         };
-        validate::aliases_and_namespace(&node)?;
+        self.validation.aliases_and_namespace(&node)?;
         node.props = props(json, TYPE_ATTRIBUTES);
         if node.kind == Type::Enum {
             node.props.retain(|(name, _)| name != "default");
@@ -77,8 +80,8 @@ impl Parser {
             "map" => container(Type::Map, "values", "Map has no values type"),
             "record" => self.record(json, namespace),
             "error" => Ok(Node { is_error: true, ..self.record(json, namespace)? }),
-            "enum" => enumeration(json, namespace),
-            "fixed" => fixed(json, namespace),
+            "enum" => enumeration(json, namespace, self.validation),
+            "fixed" => fixed(json, namespace, self.validation),
             name => Type::primitive(name).map(|kind| Node { kind, ..Node::default() }).ok_or_else(|| {
                 Error::schema(
                     "A schema \"type\" MUST be a primitive type or one of \"enum\", \"fixed\", \"record\", \"error\", \
@@ -113,7 +116,7 @@ impl Parser {
     }
 
     fn record(&mut self, json: &Json, namespace: Option<&str>) -> Result<Node, Error> {
-        let mut node = named(Type::Record, json, namespace)?;
+        let mut node = named(Type::Record, json, namespace, self.validation)?;
         let fields =
             json.get("fields").and_then(Json::as_array).ok_or_else(|| invalid("Record has no fields", json))?;
         for field in fields {
@@ -150,7 +153,7 @@ impl Parser {
         if let (Type::Float | Type::Double, Some(Json::String(text))) = (self.graph[schema].kind, &default) {
             default = default::parse_double(text).map(Json::from).or(default);
         }
-        validate::name(&name)?;
+        self.validation.name(&name)?;
         let aliases = aliases(json)?.into_iter().map(str::to_owned).collect();
         let (doc, props) = (text(json, "doc").map(str::to_owned), props(json, FIELD_ATTRIBUTES));
         Ok(FieldNode { name, schema, default, aliases, doc, order, props })
@@ -194,9 +197,9 @@ impl Parser {
     }
 }
 
-fn named(kind: Type, json: &Json, namespace: Option<&str>) -> Result<Node, Error> {
+fn named(kind: Type, json: &Json, namespace: Option<&str>, validation: Validation) -> Result<Node, Error> {
     let name = Name::new(required_text(json, "name", "No name in schema")?, text(json, "namespace").or(namespace));
-    validate::name(name.simple())?;
+    validation.name(name.simple())?;
     if Type::primitive(name.full()).is_some() {
         return Err(Error::schema(format!("Schemas may not be named after primitives: {}", name.full())));
     }
@@ -206,12 +209,12 @@ fn named(kind: Type, json: &Json, namespace: Option<&str>) -> Result<Node, Error
     Ok(Node { kind, name: Some(name), aliases, doc: text(json, "doc").map(str::to_owned), ..Node::default() })
 }
 
-fn enumeration(json: &Json, namespace: Option<&str>) -> Result<Node, Error> {
-    let mut node = named(Type::Enum, json, namespace)?;
+fn enumeration(json: &Json, namespace: Option<&str>, validation: Validation) -> Result<Node, Error> {
+    let mut node = named(Type::Enum, json, namespace, validation)?;
     let symbols = json.get("symbols").and_then(Json::as_array).ok_or_else(|| invalid("Enum has no symbols", json))?;
     for (position, symbol) in symbols.iter().enumerate() {
         let symbol = symbol.as_str().ok_or_else(|| Error::schema("Null name"))?;
-        validate::name(symbol)?;
+        validation.name(symbol)?;
         if node.positions.insert(symbol.to_owned(), position).is_some() {
             return Err(Error::schema(format!("Duplicate enum symbol: {symbol}")));
         }
@@ -225,8 +228,8 @@ fn enumeration(json: &Json, namespace: Option<&str>) -> Result<Node, Error> {
     Ok(node)
 }
 
-fn fixed(json: &Json, namespace: Option<&str>) -> Result<Node, Error> {
-    let node = named(Type::Fixed, json, namespace)?;
+fn fixed(json: &Json, namespace: Option<&str>, validation: Validation) -> Result<Node, Error> {
+    let node = named(Type::Fixed, json, namespace, validation)?;
     let size = json.get("size").and_then(Json::as_i64).and_then(|size| i32::try_from(size).ok());
     let size = size.ok_or_else(|| invalid("Invalid or no size", json))?;
     let size = size.try_into().map_err(|_| Error::schema(format!("Malformed data. Length is negative: {size}")))?;

@@ -32,7 +32,8 @@ pub(super) fn test(call: &Call<'_>) -> RestResult<Reply> {
             vec![store.version(subject, number, false).ok_or_else(|| RestError::version_not_found(number))?]
         }
     };
-    let messages = match Candidate::read(call, &body, false).and_then(|new| check(call, &new.parsed, &versions)) {
+    let new = Candidate::read(call, &body, false).and_then(|new| new.validate(call).map(|()| new));
+    let messages = match new.and_then(|new| check(call, &new.parsed, &versions)) {
         Ok(problems) => problems.messages,
         Err(error) if is_verbose && error.code == 42201 => vec![error.message],
         Err(error) => return Err(error),
@@ -87,7 +88,8 @@ fn check(call: &Call<'_>, new: &Schema, versions: &[Version]) -> RestResult<Prob
         },
     };
     problems.reasons.truncate(MAX_REASONS);
-    problems.messages.push(format!("{{validateFields: 'false', compatibility: '{}'}}", level.name()));
+    let validates_fields = store.config_in_scope(call.scope()).validate_fields == Some(true);
+    problems.messages.push(format!("{{validateFields: '{validates_fields}', compatibility: '{}'}}", level.name()));
     Ok(problems)
 }
 

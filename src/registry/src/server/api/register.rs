@@ -9,7 +9,7 @@ use crate::{
         store::{Key, Mode, Record, SchemaSource, Value, Version},
     },
 };
-use ottla_schema::{Json, Schema};
+use ottla_schema::{Json, Schema, Validation};
 
 /// The most references that one schema may have.
 const MAX_REFERENCES: usize = 100;
@@ -29,8 +29,6 @@ impl Candidate {
         if source.text.trim().is_empty() {
             return Err(RestError::invalid_schema(msg!(server_schema_missing)));
         }
-        let invalid =
-            |details: &str| RestError::invalid_schema(format!("Invalid schema of type AVRO, details: {details}"));
         if source.references.len() > MAX_REFERENCES {
             return Err(invalid(&msg!(server_too_many_references, limit = MAX_REFERENCES)));
         }
@@ -50,12 +48,44 @@ impl Candidate {
         Ok(Candidate { source, parsed })
     }
 
-    /// Whether a version has this schema. A schema without references also matches one that references the same types.
+    /// Checks the names and defaults of a new schema, unless `validateNewSchemas` is false.
+    pub fn validate(&self, call: &Call<'_>) -> RestResult<()> {
+        if call.store.config_in_scope(call.scope()).validate_new_schemas == Some(false) {
+            return Ok(());
+        }
+        call.store.parse_as(&self.source, false, Validation::Strict).map(drop).map_err(|details| invalid(&details))
+    }
+
+    /// Whether a version has this schema, in any order of attributes (`ParsedSchema.canLookup`). A schema without references
+    /// also matches one that references the same types.
     fn matches(&self, call: &Call<'_>, version: Version) -> bool {
         let stored = call.store.schema_of(version);
         let is_inlined = self.source.references.is_empty() && !stored.source.references.is_empty();
-        *stored.source == self.source
-            || is_inlined && stored.parsed.as_ref().is_some_and(|parsed| parsed.to_string() == self.source.text)
+        // Reordering keeps the length, so most versions need not be printed.
+        let may_be_reordered =
+            stored.source.references == self.source.references && stored.source.text.len() == self.source.text.len();
+        let is_same = |parsed: &Schema| unordered(parsed.to_json()) == unordered(self.parsed.to_json());
+        *stored.source == self.source || (is_inlined || may_be_reordered) && stored.parsed.as_ref().is_some_and(is_same)
+    }
+}
+
+fn invalid(details: &str) -> RestError {
+    RestError::invalid_schema(format!("Invalid schema of type AVRO, details: {details}"))
+}
+
+/// Sorts what Java compares as maps and sets: the members of each object, and aliases.
+fn unordered(json: Json) -> Json {
+    match json {
+        Json::Array(items) => Json::Array(items.into_iter().map(unordered).collect()),
+        Json::Object(members) => {
+            let mut members: Vec<_> = members.into_iter().map(|(name, value)| (name, unordered(value))).collect();
+            members.sort_unstable_by(|a, b| a.0.cmp(&b.0));
+            if let Some((_, Json::Array(aliases))) = members.iter_mut().find(|(name, _)| name == "aliases") {
+                aliases.sort_unstable_by(|a, b| a.as_str().cmp(&b.as_str()));
+            }
+            Json::Object(members)
+        }
+        other => other,
     }
 }
 
@@ -107,6 +137,7 @@ pub(super) fn register(call: &Call<'_>) -> RestResult<Reply> {
 
     let is_import = check_mode(call, given_id)?;
     if !is_import {
+        candidate.validate(call)?;
         compatibility::require(call, &candidate.parsed)?;
     }
     let next_number = store.version(subject, -1, true).map_or(Some(1), |latest| latest.number.checked_add(1));

@@ -6,14 +6,21 @@ use crate::{
     server::{
         config::level_names,
         error::{RestError, RestResult},
-        json::{bool_member, member, object, optional, string_member},
+        json::{member, object, optional, string_member},
         store::{Key, Mode, Record, SubjectConfig, Value},
     },
 };
 use ottla_schema::CompatibilityLevel;
 
-const UNSUPPORTED_SETTINGS: [&str; 6] =
-    ["alias", "compatibilityGroup", "defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet"];
+const UNSUPPORTED_SETTINGS: [&str; 7] = [
+    "alias",
+    "aliasForDeks",
+    "compatibilityGroup",
+    "defaultMetadata",
+    "overrideMetadata",
+    "defaultRuleSet",
+    "overrideRuleSet",
+];
 
 /// The subject whose settings a request changes.
 fn updated_scope(call: &Call<'_>) -> RestResult<Option<String>> {
@@ -44,14 +51,17 @@ pub(super) fn update_config(call: &Call<'_>) -> RestResult<Reply> {
     };
     let level = string_member(&body, "compatibility")?;
     let level = level.map(|name| CompatibilityLevel::parse(&name).ok_or_else(invalid_level));
-    let (level, normalize) = (level.transpose()?, bool_member(&body, "normalize")?);
+    let (level, given) = (level.transpose()?, SubjectConfig::default().updated(&body)?);
+    if given.policy.is_none() && member(&body, "compatibilityPolicy").is_some() {
+        return Err(RestError::not_permitted(msg!(server_unknown_policy)));
+    }
     if let Some(name) = UNSUPPORTED_SETTINGS.into_iter().find(|name| member(&body, name).is_some()) {
         return Err(RestError::not_permitted(msg!(server_unsupported_member, name)));
     }
     let scope = updated_scope(call)?;
     call.check_writable()?;
     let old = call.store.config(call.scope()).unwrap_or_default();
-    let config = SubjectConfig { level: level.or(old.level), normalize: normalize.or(old.normalize) };
+    let config = SubjectConfig { level: level.or(old.level), ..old.updated(&body)? };
     let records = vec![(Key::Config(scope), Some(Value::Config(config)))];
     Ok(Reply::new(object(config.members("compatibility"))).after(Operation::UpdateConfig, records))
 }

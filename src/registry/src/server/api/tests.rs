@@ -265,3 +265,39 @@ fn random_requests_leave_a_topic_that_survives_compaction() {
         }
     }
 }
+
+#[test]
+fn the_order_of_attributes_does_not_make_a_new_version() {
+    let price =
+        |attributes: &str| record("R", &format!(r#"{{"name":"p","type":{{"type":"bytes",{attributes}}}}}"#), "");
+    let reordered = price(r#""scale":2,"precision":9,"logicalType":"decimal""#);
+    Harness::new().expect(&[
+        ("POST /subjects/s/versions", &price(r#""logicalType":"decimal","precision":9,"scale":2"#), r#"{"id":1,"#),
+        ("POST /subjects/s", &reordered, r#"{"subject":"s","version":1,"#),
+        ("POST /subjects/s/versions", &reordered, r#"{"id":1,"version":1,"#),
+        ("POST /subjects/s", &price(r#""logicalType":"decimal","precision":9,"scale":3"#), "40403"),
+    ]);
+}
+
+#[test]
+fn only_new_schemas_are_validated_and_a_setting_turns_that_off() {
+    let umlaut = record("R", r#"{"name":"größe","type":"int"}"#, "");
+    let wrong_default = |more| record("my-server.db.R", r#"{"name":"n","type":"int","default":"x"}"#, more);
+    let settings = r#"{"validateFields":true,"validateNewSchemas":false,"compatibilityPolicy":"LENIENT"}"#;
+    let mut harness = Harness::new();
+    harness.expect(&[
+        ("POST /subjects/s/versions", &umlaut, "42201 Invalid schema of type AVRO, details: Illegal character in"),
+        ("PUT /config/s", settings, settings),
+        ("PUT /config/s", r#"{"compatibilityPolicy":"x"}"#, "42205"),
+        ("POST /subjects/s/versions", &umlaut, r#"{"id":1,"#),
+        ("POST /subjects/t/versions", &wrong_default(""), "42201"),
+        ("PUT /mode/t", r#"{"mode":"IMPORT"}"#, "{"),
+        ("POST /subjects/t/versions", &wrong_default(r#","id":7"#), r#"{"id":7,"#),
+    ]);
+    harness.compacted().expect(&[
+        ("GET /config/s", "", r#"{"validateFields":true,"validateNewSchemas":false,"#),
+        ("DELETE /config/s", "", "{"),
+        ("POST /subjects/s/versions", &umlaut, r#"{"id":1,"version":1,"#),
+        ("POST /subjects/t", &wrong_default(""), r#"{"subject":"t","version":1,"#),
+    ]);
+}

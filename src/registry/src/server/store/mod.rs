@@ -7,7 +7,7 @@ pub(super) use records::{Key, Mode, Record, Reference, SchemaSource, SubjectConf
 pub(super) use replay::Skipped;
 
 use md5::{Digest, Md5};
-use ottla_schema::{CompatibilityLevel, Schema};
+use ottla_schema::{CompatibilityLevel, Schema, Validation};
 use std::{
     collections::{BTreeMap, BTreeSet},
     rc::Rc,
@@ -129,15 +129,19 @@ impl Store {
         versions.filter_map(|(name, number)| Some((name.as_str(), self.version(name, *number, deleted)?.id))).collect()
     }
 
-    /// Parses a schema with the types that it references.
+    /// Parses a schema with the types that it references, whatever its names and defaults are.
     pub fn parse(&self, source: &SchemaSource, deleted: bool) -> Result<Schema, String> {
+        self.parse_as(source, deleted, Validation::None)
+    }
+
+    pub fn parse_as(&self, source: &SchemaSource, deleted: bool, validation: Validation) -> Result<Schema, String> {
         let resolve = |Reference { subject, version, .. }: &Reference| {
             let parsed =
                 self.version(subject, *version, deleted).and_then(|found| self.schema_of(found).parsed.clone());
             parsed.ok_or_else(|| format!("No schema reference found for subject \"{subject}\" and version {version}"))
         };
         let references = source.references.iter().map(resolve).collect::<Result<Vec<_>, _>>()?;
-        Schema::parse_with(&source.text, &references).map_err(|error| error.to_string())
+        Schema::parse_as(&source.text, &references, validation).map_err(|error| error.to_string())
     }
 
     /// The settings that were stored for a subject, or for the whole registry.

@@ -1,5 +1,6 @@
 //! The records of the `_schemas` topic. Keys and values are JSON.
 
+use crate::server::error::RestResult;
 use crate::server::json::{WrongType, bool_member, int, int_member, member, object, optional, string_member};
 use bytes::Bytes;
 use ottla_schema::{CompatibilityLevel, Json};
@@ -53,6 +54,12 @@ pub(crate) struct Reference {
 pub(crate) struct SubjectConfig {
     pub level: Option<CompatibilityLevel>,
     pub normalize: Option<bool>,
+    /// `false` accepts any name and any default.
+    pub validate_new_schemas: Option<bool>,
+    /// This and the next two have no effect on an Avro schema without a data contract.
+    pub validate_fields: Option<bool>,
+    pub validate_rules: Option<bool>,
+    pub policy: Option<&'static str>,
 }
 
 /// Which changes a subject accepts.
@@ -116,8 +123,28 @@ impl SchemaSource {
 
 impl SubjectConfig {
     /// The members of the JSON form, whose name for the level differs between requests and responses.
-    pub fn members(self, level_name: &'static str) -> [(&'static str, Json); 2] {
-        [("normalize", optional(self.normalize)), (level_name, optional(self.level.map(|level| level.name())))]
+    pub fn members(self, level_name: &'static str) -> [(&'static str, Json); 6] {
+        [
+            ("normalize", optional(self.normalize)),
+            ("validateFields", optional(self.validate_fields)),
+            ("validateNewSchemas", optional(self.validate_new_schemas)),
+            ("validateRules", optional(self.validate_rules)),
+            (level_name, optional(self.level.map(|level| level.name()))),
+            ("compatibilityPolicy", optional(self.policy)),
+        ]
+    }
+
+    /// Replaces the settings that `json` has, except for the level. An unknown policy is ignored.
+    pub fn updated(self, json: &Json) -> RestResult<SubjectConfig> {
+        let policy = string_member(json, "compatibilityPolicy")?.unwrap_or_default();
+        Ok(SubjectConfig {
+            level: self.level,
+            normalize: bool_member(json, "normalize")?.or(self.normalize),
+            validate_new_schemas: bool_member(json, "validateNewSchemas")?.or(self.validate_new_schemas),
+            validate_fields: bool_member(json, "validateFields")?.or(self.validate_fields),
+            validate_rules: bool_member(json, "validateRules")?.or(self.validate_rules),
+            policy: ["STRICT", "LENIENT"].into_iter().find(|name| name.eq_ignore_ascii_case(&policy)).or(self.policy),
+        })
     }
 }
 
@@ -177,7 +204,7 @@ impl Value {
                     Some(name) => Some(CompatibilityLevel::parse(&name)?),
                     None => None,
                 },
-                normalize: bool_member(&json, "normalize").ok()?,
+                ..SubjectConfig::default().updated(&json).ok()?
             }),
             Key::Mode(_) => Value::Mode(Mode::parse(&string("mode")??)?),
             Key::DeleteSubject(_) => Value::DeleteSubject(int_member(&json, "version").ok()??),
