@@ -93,6 +93,7 @@ const MODULES: &[(&str, &str)] = &[
     ("functools", include_str!("../python/functools.py")),
     ("json", include_str!("../python/json/__init__.py")),
     ("json.decoder", include_str!("../python/json/decoder.py")),
+    ("json.tool", include_str!("../python/json/tool.py")),
     ("kafka", include_str!("../python/kafka/__init__.py")),
     ("kafka._client", include_str!("../python/kafka/_client.py")),
     ("kafka._config", include_str!("../python/kafka/_config.py")),

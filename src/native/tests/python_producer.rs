@@ -290,3 +290,21 @@ fn a_ledger_entry_names_its_record_when_a_batch_is_charged() {
         &[r#"["t-0@2","t-0@0",""]"#],
     );
 }
+
+#[test]
+fn kafka_python_is_no_slower_without_acknowledgements() {
+    let program = "import time
+from kafka import KafkaProducer
+def seconds(acks):
+    producer = KafkaProducer(bootstrap_servers='localhost:9092', acks=acks)
+    producer.send('t', b'x').get()
+    start = time.time()
+    for _ in range(2000):
+        producer.send('t', b'x' * 100)
+    producer.flush()
+    return time.time() - start
+print('is slower:', seconds(0) > seconds('all'))";
+    let lines: Vec<&str> =
+        ["cat > p.py <<'END'"].into_iter().chain(program.lines()).chain(["END", "python3 p.py"]).collect();
+    assert_shows(&lines, &["is slower: False"]);
+}

@@ -17,7 +17,7 @@ const LANGUAGE_VERSION: &str = "3.14";
 const USAGE: &str = "usage: python3 [-u] [-c COMMAND | -m MODULE | FILE | -] [ARG ...]
 Runs a Python program in the lab. The modules confluent_kafka, kafka, ledger and search are installed.
   -c COMMAND     run COMMAND instead of a file
-  -m MODULE      run pip, or one of your modules, such as shop.producer
+  -m MODULE      run pip, json.tool or one of your modules, such as shop.producer
   -u             accepted and ignored: output is never buffered
   -V, --version  print the version
   -              read the program from standard input
@@ -114,12 +114,22 @@ fn module(files: Files<'_>, cwd: &str, args: &[String]) -> Result<Script, EarlyE
         None => return Err(EarlyExit(2, format!("Argument expected for the -m option\n{USAGE}"))),
         Some((name, rest)) if name == "pip" => return Err(pip::run(files, cwd, rest)),
         Some((name, _)) if name == "venv" || name == "virtualenv" => return Err(EarlyExit(1, NO_VENV.to_owned())),
+        Some((name, rest)) if name == "json.tool" || name == "json" => {
+            let argv = std::iter::once(name).chain(rest).cloned().collect();
+            let source = Some("from json.tool import main\nmain()\n".to_owned());
+            return Ok(Script { file: name.clone(), path: String::new(), argv, source, package: None });
+        }
         Some(split) => split,
     };
     let stem = name.replace('.', "/");
     let candidates = [format!("{stem}/__main__.py"), format!("{stem}.py")];
     let file = candidates.into_iter().find(|file| files.exists(&resolve(cwd, file))).ok_or_else(|| {
-        EarlyExit(1, format!("[ottla] python3 -m runs only pip and your own modules, and there is no file {stem}.py."))
+        EarlyExit(
+            1,
+            format!(
+                "[ottla] python3 -m runs only pip, json.tool and your own modules, and there is no file {stem}.py."
+            ),
+        )
     })?;
     let path = resolve(cwd, &file);
     Ok(Script {

@@ -49,6 +49,11 @@ impl KafkaPython {
         matches!(args.get(0), Value::Int(..0))
     }
 
+    /// Whether a call fetches the results of `send()`. The library does that on another thread, so it delays no program.
+    pub fn is_delivery(call: &ottla_interpreter::Call) -> bool {
+        call.name == "producer.send" && KafkaPython::owns(Args(&call.args))
+    }
+
     /// Gives an input to every client.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) {
         self.exchange.iter_mut().for_each(|exchange| exchange.handle(cx, input));

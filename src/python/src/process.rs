@@ -42,7 +42,7 @@ pub struct PythonProcess {
     /// Signals that wait for an uninterruptible call to return.
     deferred: BTreeSet<u8>,
     /// The call that a signal handler interrupted and when it was made, so that its timeout does not start again.
-    interrupted: Option<(Call, Time)>,
+    interrupted: Option<PendingCall>,
 }
 
 #[derive(Clone, Debug)]
@@ -151,10 +151,15 @@ impl PythonProcess {
                 self.follow(cx, interpreter, turn);
             }
             Next::Call(call) => {
-                let since = self.interrupted.take_if(|(other, _)| *other == call).map_or(cx.now(), |(_, since)| since);
+                let resumed = self.interrupted.take_if(|interrupted| interrupted.call == call);
+                let since = resumed.as_ref().map_or(cx.now(), |resumed| resumed.since);
                 self.status.calls += 1;
                 self.status.blocked = Some(Blocked { name: call.name.clone(), line: call.line, since: cx.now() });
-                let starts_at = cx.now().plus_millis(self.processing_ms()) + self.pacing.delay_us();
+                let starts_at = match resumed.filter(|resumed| !resumed.is_started) {
+                    Some(resumed) => resumed.starts_at.max(cx.now()),
+                    None if KafkaPython::is_delivery(&call) => cx.now(),
+                    None => cx.now().plus_millis(self.processing_ms()) + self.pacing.delay_us(),
+                };
                 let is_interruptible = !is_continuation(&call);
                 let pending =
                     PendingCall { call, since, starts_at, is_started: false, is_interruptible, deadline: None };
@@ -194,12 +199,12 @@ impl PythonProcess {
         // Repeating a call that is still being delayed would start its processing time again.
         let can_repeat = pending.is_interruptible && (pending.is_started || self.processing_ms() == 0);
         if can_repeat && self.deferred.is_empty() && self.kafka_python.take_signal() {
-            self.interrupted = Some((pending.call.clone(), pending.since));
+            self.interrupted = Some(pending.clone());
             return Some(Reply::Signal(DELIVERY_SIGNAL));
         }
         let signal = pending.is_interruptible.then(|| self.deferred.pop_first())??;
         if pending.is_started && self.handled.contains(&signal) {
-            self.interrupted = Some((pending.call.clone(), pending.since));
+            self.interrupted = Some(pending.clone());
         }
         Some(Reply::Signal(signal))
     }
@@ -222,7 +227,9 @@ impl PythonProcess {
                 (exception.into_reply(), Some(outcome))
             }
         };
-        self.pacing.count(cx.now().since(pending.starts_at), matches!(outcome, None | Some(Outcome::Raised(_))));
+        if !KafkaPython::is_delivery(&pending.call) {
+            self.pacing.count(cx.now().since(pending.starts_at), matches!(outcome, None | Some(Outcome::Raised(_))));
+        }
         if let (Some(Outcome::Received(records)), Reply::Return(value)) = (&outcome, &reply) {
             self.services.received(records, value);
         }

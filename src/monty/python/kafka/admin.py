@@ -1,4 +1,4 @@
-"""`KafkaAdminClient`, for topics. Its results and error messages show the protocol's messages."""
+"""`KafkaAdminClient`, for topics, the cluster and groups' offsets. Its results and error messages show the protocol's messages."""
 
 from collections import namedtuple
 from typing import Any
@@ -7,6 +7,7 @@ from _ottla import _call
 
 from kafka._client import Brokers, kafka_error
 from kafka._config import read_config, refuse
+from kafka.structs import OffsetAndMetadata, TopicPartition
 
 _Topic = namedtuple("CreatableTopic", "name num_partitions replication_factor assignments configs")
 _Assignment = namedtuple("CreatableReplicaAssignment", "partition_index broker_ids")
@@ -30,7 +31,10 @@ _Grown = namedtuple("CreatePartitionsTopicResult", "version name error_code erro
 _TOPIC_FIELDS = "error_code name topic_id is_internal partitions authorized_operations"
 _PARTITION_FIELDS = "error_code partition_index leader_id leader_epoch replica_nodes isr_nodes offline_replicas"
 # These two are in the order of their codes.
-_OPERATIONS = "UNKNOWN ANY ALL READ WRITE CREATE DELETE ALTER DESCRIBE CLUSTER_ACTION DESCRIBE_CONFIGS ALTER_CONFIGS"
+_OPERATIONS = (
+    "UNKNOWN ANY ALL READ WRITE CREATE DELETE ALTER DESCRIBE CLUSTER_ACTION DESCRIBE_CONFIGS ALTER_CONFIGS "
+    "IDEMPOTENT_WRITE"
+)
 _SOURCES = (
     "UNKNOWN DYNAMIC_TOPIC_CONFIG DYNAMIC_BROKER_CONFIG DYNAMIC_DEFAULT_BROKER_CONFIG STATIC_BROKER_CONFIG "
     "DEFAULT_CONFIG"
@@ -38,10 +42,10 @@ _SOURCES = (
 _REFUSED_METHODS = (
     "abort_transaction alter_configs alter_group_offsets alter_partition_reassignments alter_replica_log_dirs "
     "alter_user_scram_credentials api_versions create_acls delete_acls delete_group_offsets delete_groups "
-    "delete_records describe_acls describe_cluster describe_configs describe_features describe_groups "
+    "delete_records describe_acls describe_configs describe_features describe_groups "
     "describe_log_dirs describe_metadata_quorum describe_producers describe_topic_partitions describe_transactions "
     "describe_user_scram_credentials elect_leaders find_hanging_transactions get_broker_version_data "
-    "list_config_resources list_group_offsets list_groups list_partition_offsets list_partition_reassignments "
+    "list_config_resources list_groups list_partition_offsets list_partition_reassignments "
     "list_transactions remove_group_members reset_configs reset_group_offsets update_features"
 )
 
@@ -89,8 +93,7 @@ class KafkaAdminClient:
 
     def _submit(self, method: str, request: Any, response_type: Any, result_type: Any, raise_errors: bool) -> Any:
         self._metadata([])  # finds the current controller
-        timeout_ms = self.config["request_timeout_ms"]
-        rows = self._brokers.request(method, request[1:], timeout_ms, None, self._brokers.controller)
+        rows = self._request(method, request[1:], self._brokers.controller)
         results = [result_type(request.version, *row) for row in rows]
         response = response_type(request.version, 0, results)
         for result in results:
@@ -98,15 +101,47 @@ class KafkaAdminClient:
                 raise kafka_error(result.error_code, f"Request '{request}' failed with response '{response}'.")
         return response
 
+    def _request(self, method: str, fields: Any, broker: Any = None) -> Any:
+        return self._brokers.request(method, fields, self.config["request_timeout_ms"], None, broker)
+
+    def describe_cluster(self) -> dict[str, Any]:
+        self._metadata([])
+        code, message, cluster_id, controller_id, rows, bits = self._request("describe_cluster", [])
+        if code:
+            raise kafka_error(code, message)
+        brokers = [_named("broker_id host port rack is_fenced", row) for row in rows]
+        fields = (cluster_id, controller_id, brokers, _operations(bits))
+        return _named("cluster_id controller_id brokers authorized_operations", fields)
+
+    def list_group_offsets(self, group_specs: Any) -> dict[str, Any]:
+        if not isinstance(group_specs, dict):
+            group_specs = {group: None for group in ([group_specs] if isinstance(group_specs, str) else group_specs)}
+        self._metadata([])
+        return {group: self._group_offsets(group, partitions) for group, partitions in group_specs.items()}
+
+    def _group_offsets(self, group: str, partitions: Any) -> dict[Any, Any]:
+        code, message, coordinator = self._request("find_coordinator", [group])
+        if code:
+            raise kafka_error(code, f"FindCoordinatorResponse error for GROUP/{group}: {message or ''}")
+        wanted = None if partitions is None else [[key.topic, key.partition] for key in partitions]
+        code, rows = self._request("offset_fetch", [group, wanted], coordinator)
+        if code:
+            raise kafka_error(code, f"OffsetFetchResponse failed for group '{group}'.")
+        offsets = {}
+        for code, topic, partition, offset, metadata, leader_epoch in rows:
+            if code:
+                raise kafka_error(code, f"OffsetFetchResponse failed for partition {partition}")
+            offsets[TopicPartition(topic, partition)] = OffsetAndMetadata(offset, metadata, leader_epoch)
+        return offsets
+
     def list_topics(self) -> list[str]:
         return [row[1] for row in self._metadata(None)]
 
     def describe_topics(self, topics: Any = None) -> list[Any]:
         described = [_named(_TOPIC_FIELDS, row) for row in self._metadata(None if topics is None else list(topics))]
         for topic in described:
-            bits = topic["authorized_operations"]
             topic["partitions"] = [_named(_PARTITION_FIELDS, row) for row in topic["partitions"]]
-            topic["authorized_operations"] = [name for bit, name in enumerate(_OPERATIONS.split()) if bits >> bit & 1]
+            topic["authorized_operations"] = _operations(topic["authorized_operations"])
         return described
 
     def create_topics(
@@ -160,6 +195,10 @@ class KafkaAdminClient:
 
 def _refusal(name: str) -> Any:
     return lambda *args, **kwargs: refuse(f"KafkaAdminClient.{name}()")
+
+
+def _operations(bits: int) -> list[str]:
+    return [name for bit, name in enumerate(_OPERATIONS.split()) if bits >> bit & 1]
 
 
 def _named(fields: str, row: Any) -> dict[str, Any]:

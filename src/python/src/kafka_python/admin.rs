@@ -1,4 +1,4 @@
-//! The requests whose responses kafka-python hands to the program field by field: metadata, topics and offset lookups.
+//! The requests whose responses kafka-python hands to the program field by field: metadata, topics and offsets.
 
 use super::{
     convert::{int, names, rows, table, text},
@@ -13,15 +13,16 @@ use ottla_interpreter::Value;
 use ottla_kafkatools::librdkafka::DirectRequest;
 use ottla_security::ClientSecurity;
 use ottla_wire::{
-    ApiKey, RequestKind, ResponseKind, decode_response, encode_request,
+    ApiKey, RequestKind, ResponseKind, decode_response, encode_request, group_id,
     messages::{
-        BrokerId, CreatePartitionsRequest, CreateTopicsRequest, DeleteTopicsRequest, ListOffsetsRequest,
-        MetadataRequest, MetadataResponse,
+        BrokerId, CreatePartitionsRequest, CreateTopicsRequest, DeleteTopicsRequest, DescribeClusterRequest,
+        FindCoordinatorRequest, ListOffsetsRequest, MetadataRequest, MetadataResponse, OffsetFetchRequest,
         create_partitions_request::{CreatePartitionsAssignment, CreatePartitionsTopic},
         create_topics_request::{CreatableReplicaAssignment, CreatableTopic, CreatableTopicConfig},
         delete_topics_request::DeleteTopicState,
         list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic},
         metadata_request::MetadataRequestTopic,
+        offset_fetch_request::OffsetFetchRequestTopic,
     },
     str_bytes, topic_name,
 };
@@ -42,6 +43,9 @@ pub(super) fn call(
         "delete_topics" => (ApiKey::DeleteTopics, 6),
         "create_partitions" => (ApiKey::CreatePartitions, 3),
         "list_offsets" => (ApiKey::ListOffsets, 6),
+        "describe_cluster" => (ApiKey::DescribeCluster, 0),
+        "find_coordinator" => (ApiKey::FindCoordinator, 3),
+        "offset_fetch" => (ApiKey::OffsetFetch, 7),
         _ => (ApiKey::Metadata, 11),
     };
     let (args, deadline) = (request.args, request.deadline(0)?);
@@ -53,7 +57,7 @@ pub(super) fn call(
     }
     let Some(mut ended) = exchange.take_if(|exchange| exchange.response.is_some() || is_due(deadline, cx.now())) else {
         // Only a request without an effect can be repeated after a signal.
-        let is_lookup = matches!(key, ApiKey::Metadata | ApiKey::ListOffsets);
+        let is_lookup = !matches!(key, ApiKey::CreateTopics | ApiKey::DeleteTopics | ApiKey::CreatePartitions);
         return Ok(if is_lookup { Progress::WaitInterruptibly(deadline) } else { Progress::Wait(deadline) });
     };
     ended.close(cx);
@@ -94,6 +98,13 @@ fn body(key: ApiKey, fields: Args<'_>) -> Result<RequestKind, Exception> {
                     .with_topics(vec![topic.with_partitions(vec![partition])]),
             )
         }
+        ApiKey::DescribeCluster => RequestKind::DescribeCluster(
+            DescribeClusterRequest::default().with_include_cluster_authorized_operations(true),
+        ),
+        ApiKey::FindCoordinator => {
+            RequestKind::FindCoordinator(FindCoordinatorRequest::default().with_key(str_bytes(fields.str(0)?)))
+        }
+        ApiKey::OffsetFetch => RequestKind::OffsetFetch(offset_fetch(fields)?),
         _ => {
             let topic = |name: &String| MetadataRequestTopic::default().with_name(Some(topic_name(name)));
             RequestKind::Metadata(
@@ -104,6 +115,16 @@ fn body(key: ApiKey, fields: Args<'_>) -> Result<RequestKind, Exception> {
             )
         }
     })
+}
+
+/// The fields are the group, and its partitions or `None` for all.
+fn offset_fetch(fields: Args<'_>) -> Result<OffsetFetchRequest, Exception> {
+    let topic = |row: Args<'_>| {
+        let topic = OffsetFetchRequestTopic::default().with_name(topic_name(row.str(0)?));
+        Ok(topic.with_partition_indexes(vec![row.int32(1)?]))
+    };
+    let topics = (*fields.get(1) != Value::None).then(|| rows(fields.get(1), topic)).transpose()?;
+    Ok(OffsetFetchRequest::default().with_group_id(group_id(fields.str(0)?)).with_topics(topics))
 }
 
 fn broker_ids(value: &Value) -> Result<Vec<BrokerId>, Exception> {
@@ -179,8 +200,46 @@ fn response_value(response: &ResponseKind) -> Value {
                 vec![int(found.error_code), int(found.timestamp), int(found.offset), int(found.leader_epoch)]
             })
         }
-        _ => Value::None,
+        other => lookup_fields(other).map_or(Value::None, Value::List),
     }
+}
+
+/// The error code and the other fields of a response about the cluster or a group.
+fn lookup_fields(response: &ResponseKind) -> Option<Vec<Value>> {
+    Some(match response {
+        ResponseKind::DescribeCluster(cluster) => {
+            let brokers = table(&cluster.brokers, |broker| {
+                let (rack, is_fenced) = (optional(broker.rack.as_deref(), text), Value::Bool(broker.is_fenced));
+                vec![int(broker.broker_id.0), text(&broker.host), int(broker.port), rack, is_fenced]
+            });
+            vec![
+                int(cluster.error_code),
+                optional(cluster.error_message.as_deref(), text),
+                text(&cluster.cluster_id),
+                int(cluster.controller_id.0),
+                brokers,
+                int(cluster.cluster_authorized_operations),
+            ]
+        }
+        ResponseKind::FindCoordinator(found) => {
+            vec![int(found.error_code), optional(found.error_message.as_deref(), text), int(found.node_id.0)]
+        }
+        ResponseKind::OffsetFetch(group) => {
+            let partitions = group.topics.iter().flat_map(|topic| topic.partitions.iter().map(move |row| (topic, row)));
+            let offsets = table(partitions, |(topic, row)| {
+                vec![
+                    int(row.error_code),
+                    text(&topic.name),
+                    int(row.partition_index),
+                    int(row.committed_offset),
+                    optional(row.metadata.as_deref(), text),
+                    int(row.committed_leader_epoch),
+                ]
+            });
+            vec![int(group.error_code), offsets]
+        }
+        _ => return None,
+    })
 }
 
 /// The brokers, the controller's id and the topics.
