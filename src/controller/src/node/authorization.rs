@@ -6,12 +6,14 @@ use super::running::Running;
 use crate::{
     authorization::{Caller, Check, Screening, admin, error_response, whole_request_error},
     controller::ApiError,
+    security::SecurityLogLine,
 };
 use ottla_fact::LogLine;
-use ottla_wire::{ErrorCode, Request, ResponseKind, api::api_name};
+use ottla_wire::{ErrorCode, Request, RequestKind, ResponseKind, api::api_name};
 use ottla_world::Context;
 
 const NOT_READY: &str = "org.apache.kafka.common.errors.AuthorizerNotReadyException";
+const NOT_AUTHORIZED: &str = "org.apache.kafka.common.errors.ClusterAuthorizationException";
 
 /// Whether a metadata fetch is allowed. If not, [`screen`] refuses and reports it.
 pub(super) fn allows_fetch(running: &Running, caller: &Caller) -> bool {
@@ -26,7 +28,7 @@ pub(super) fn screen(running: &mut Running, cx: &mut Context<'_>, caller: &Calle
     let Some(authorization) = &mut running.authorization else { return Screening::Allowed };
     // The handler must not know a topic ID that the check did not, so both use the active controller's newer metadata.
     let image = running.active.as_ref().map_or(&running.committed, |active| active.controller.image());
-    let mut is_early = false;
+    let (mut is_early, mut refusal) = (false, None);
     let screening = authorization.check(cx, image, caller, |check: &mut Check<'_>| {
         if check.is_super_user() || check.requirement.operations.is_empty() {
             return Screening::Allowed;
@@ -35,7 +37,10 @@ pub(super) fn screen(running: &mut Running, cx: &mut Context<'_>, caller: &Calle
         is_early = !has_acls;
         let not_ready = is_early.then(|| ApiError::silent(ErrorCode::UnknownServerError));
         match not_ready.or_else(|| whole_request_error(check, &request.body)) {
-            Some(error) => Screening::refused(error_response(request.version, &request.body, &error)),
+            Some(error) => {
+                refusal = check.requirement.cluster_operation().map(|operation| operation.to_string());
+                Screening::refused(error_response(request.version, &request.body, &error))
+            }
             // A standby controller rejects every item with `NOT_CONTROLLER`.
             None if running.active.is_none() && check.requirement.is_forwarded => Screening::Allowed,
             None => admin::screen(check, request.version, &mut request.body),
@@ -45,8 +50,25 @@ pub(super) fn screen(running: &mut Running, cx: &mut Context<'_>, caller: &Calle
         let api = api_name(caller.api_key);
         let text = format!("[ControllerApis nodeId={node_id}] Unexpected error handling request {api} ...");
         cx.log(LogLine::error("kafka.server.ControllerApis", text).with_exception(NOT_READY.to_owned()));
+    } else if let (Some(operation), Some(api)) = (refusal, registration_api(&request.body)) {
+        let principal = caller.principal.as_ref().map_or_else(|| "User:ANONYMOUS".to_owned(), ToString::to_string);
+        let text = format!(
+            "[ControllerApis nodeId={node_id}] Unexpected error handling request RequestHeader(apiKey={api}, ...) with \
+             context RequestContext(..., principal={principal}, ...)"
+        );
+        let exception = format!("{NOT_AUTHORIZED}: Request Request(...) needs {operation} permission.");
+        cx.log(SecurityLogLine(LogLine::error("kafka.server.ControllerApis", text).with_exception(exception)));
     }
     screening.unwrap_or(Screening::Closed)
+}
+
+/// The API of a request whose refusal keeps a server from starting.
+fn registration_api(body: &RequestKind) -> Option<&'static str> {
+    match body {
+        RequestKind::BrokerRegistration(_) => Some("BROKER_REGISTRATION"),
+        RequestKind::ControllerRegistration(_) => Some("CONTROLLER_REGISTRATION"),
+        _ => None,
+    }
 }
 
 /// Completes a response: hides what the client may not see, and adds the errors for the items that were refused.

@@ -25,7 +25,7 @@ use crate::has_secured_listener;
 use crate::security::{SecureConnections, ServerSecurity};
 use crate::view::ControllerView;
 use ottla_fact::Fact;
-use ottla_world::{Context, Input, Process, Time};
+use ottla_world::{ConnectionId, Context, Input, Process, Time};
 use running::Running;
 use std::{any::Any, sync::Arc};
 
@@ -49,6 +49,13 @@ impl ControllerNode {
     #[must_use]
     pub fn with_security(self, security: Option<Arc<ServerSecurity>>) -> ControllerNode {
         ControllerNode { security, ..self }
+    }
+
+    /// Marks a connection as that of the broker in the same process, which may read the metadata log without an ACL.
+    pub fn add_own_broker(&mut self, connection: ConnectionId) {
+        if let Some(running) = &mut self.running {
+            running.own_broker.insert(connection);
+        }
     }
 
     /// The startup configuration.

@@ -89,7 +89,10 @@ impl Running {
     /// Applies the authorizer to a request. Returns `None` if it refused the whole request.
     fn admit(&mut self, cx: &mut Context<'_>, reply: Reply, caller: Caller, request: &mut Request) -> Option<Client> {
         let caller = Caller { api_key: request.api_key as i16, ..caller };
-        let screening = self.authorization.is_some().then(|| authorization::screen(self, cx, &caller, request));
+        // In Kafka the roles of a combined node share the metadata log, so its broker's fetches are no requests.
+        let is_fetch = matches!(request.body, RequestKind::Fetch(_) | RequestKind::FetchSnapshot(_));
+        let is_checked = self.authorization.is_some() && !(is_fetch && self.own_broker.contains(&caller.connection));
+        let screening = is_checked.then(|| authorization::screen(self, cx, &caller, request));
         let item_errors = match screening {
             None | Some(Screening::Allowed) => None,
             Some(Screening::Partial(errors)) => Some(errors),

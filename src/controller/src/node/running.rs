@@ -17,7 +17,7 @@ use crate::record::BatchContent;
 use crate::rpc::{PeerResponse, PeerState, Peers, PeersEvent};
 use crate::security::ServerSecurity;
 use crate::{Meter, is_unclean_election};
-use ottla_collections::OrderedMap;
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_fact::{ControllerFact, Fact, Reason};
 use ottla_security::{KafkaPrincipal, authorization::Server};
 use ottla_wire::config::{ConfigKind, number_of};
@@ -51,6 +51,9 @@ pub(super) struct Running {
     pub(super) unclean_elections: Meter,
     /// The log end offset at startup. Unclean elections below this offset are not counted again on replay.
     initial_end_offset: i64,
+    has_caught_up: bool,
+    /// The connections from the broker of the same process.
+    pub(super) own_broker: OrderedSet<ConnectionId>,
 }
 
 impl Running {
@@ -90,6 +93,8 @@ impl Running {
         Some(Running {
             unclean_elections: Meter::new(cx.now()),
             initial_end_offset: quorum.raft().log().end_offset(),
+            has_caught_up: false,
+            own_broker: OrderedSet::new(),
             config,
             quorum,
             committed: Arc::default(),
@@ -126,9 +131,9 @@ impl Running {
         self.poll(cx);
     }
 
-    /// Whether this controller has replayed past the end that its log had at startup. It may still be behind the leader.
+    /// Whether this controller has, at some time since its start, replayed all that the quorum had committed.
     pub(super) fn has_caught_up(&self) -> bool {
-        self.committed.offset() >= self.initial_end_offset
+        self.has_caught_up
     }
 
     fn disconnect(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
@@ -138,6 +143,7 @@ impl Running {
 
     fn forget(&mut self, connection: ConnectionId) {
         self.principals.remove(&connection);
+        self.own_broker.remove(&connection);
         self.idle.forget(connection);
         self.quorum.handle_closed(connection);
     }
@@ -162,6 +168,8 @@ impl Running {
         }
         self.quorum.poll(cx);
         self.replay_committed(cx);
+        let (replayed, target) = (self.committed.offset(), self.quorum.raft().leader_high_watermark());
+        self.has_caught_up |= replayed >= self.initial_end_offset && target.is_some_and(|end| replayed + 1 >= end);
         self.claim_or_renounce(cx);
         self.register(cx);
         if let Some(active) = &mut self.active {

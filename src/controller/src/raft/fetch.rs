@@ -125,6 +125,7 @@ impl Raft {
         follower.fetch_timeout_at = now.plus_millis(timeout);
         follower.has_fetched = true;
         follower.ask_another = false;
+        self.leader_high_watermark = Some(data.high_watermark).filter(|offset| *offset >= 0);
         if let Some((epoch, end_offset)) = data.diverging {
             return self.truncate(disk, epoch, end_offset);
         }

@@ -65,6 +65,8 @@ pub struct Raft {
     /// The offset below which the log is known to be flushed.
     flushed_offset: i64,
     high_watermark: i64,
+    /// The high watermark in the leader's last fetch response. It may be past the end of this node's log.
+    leader_high_watermark: Option<i64>,
     rng: Rng,
     notes: Vec<QuorumFact>,
     /// Whether `quorum-state` was written since the last call to `take_stored`.
@@ -99,6 +101,7 @@ impl Raft {
             log,
             flushed_offset,
             high_watermark,
+            leader_high_watermark: None,
             rng: Rng::new(seed),
             notes: Vec::new(),
             stored: false,
@@ -190,6 +193,11 @@ impl Raft {
     /// The path of the `quorum-state` file.
     pub fn state_path(&self) -> String {
         store::path(&self.config.dir)
+    }
+
+    /// The offset below which the quorum is known to have committed records, once a leader has told since the start.
+    pub(crate) fn leader_high_watermark(&self) -> Option<i64> {
+        self.leader().map_or(self.leader_high_watermark, |leader| leader.high_watermark)
     }
 
     /// Drains the facts recorded since the last call.

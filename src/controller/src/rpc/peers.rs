@@ -12,6 +12,8 @@ use ottla_world::{ConnectionId, Context, FlushId, Input, Time};
 const BACKOFF_MIN_MS: u64 = 20;
 /// The maximum retry backoff, in milliseconds.
 const BACKOFF_MAX_MS: u64 = 500;
+/// The time that connecting and logging in may take (`socket.connection.setup.timeout.ms`).
+const SETUP_TIMEOUT_MS: u64 = 10_000;
 
 /// A peer's readiness for a new request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,6 +74,8 @@ struct Peer<T> {
     port: u16,
     connection: Option<ConnectionId>,
     connected: bool,
+    /// When a connection that is still being set up may be given up.
+    setup_deadline: Time,
     in_flight: Option<InFlight<T>>,
     retry_at: Option<Time>,
     failures: u32,
@@ -95,6 +99,7 @@ impl<T> Peers<T> {
             port,
             connection: None,
             connected: false,
+            setup_deadline: Time::ZERO,
             in_flight: None,
             retry_at: None,
             failures: 0,
@@ -159,9 +164,10 @@ impl<T> Peers<T> {
                 send_frame(cx, connection, frame, flush);
                 None
             }
-            _ => {
-                let port = peer.port;
-                peer.connection.get_or_insert_with(|| cx.connect("localhost", port));
+            Some(_) => Some((frame, flush)),
+            None => {
+                peer.connection = Some(cx.connect("localhost", peer.port));
+                peer.setup_deadline = cx.now().plus_millis(SETUP_TIMEOUT_MS);
                 Some((frame, flush))
             }
         };
@@ -184,7 +190,10 @@ impl<T> Peers<T> {
         match input {
             Input::Connected { .. } => {
                 peer.connected = true;
-                if let Some((frame, flush)) = peer.in_flight.as_mut().and_then(|request| request.unsent.take()) {
+                if let Some(request) = &mut peer.in_flight
+                    && let Some((frame, flush)) = request.unsent.take()
+                {
+                    request.deadline = cx.now().plus_millis(self.timeout_ms);
                     send_frame(cx, connection, frame, flush);
                 }
                 PeersEvent::Handled
@@ -247,7 +256,8 @@ impl<T> Peers<T> {
         }
     }
 
-    /// Fails timed-out requests, closes their connections and clears expired backoffs.
+    /// Fails timed-out requests, closes their connections and clears expired backoffs. A connection that is still being set
+    /// up stays open for the next request, because that may take longer than a request's timeout.
     pub fn expire(&mut self, cx: &mut Context<'_>) -> Vec<Completion<T>> {
         let now = cx.now();
         let mut completions = Vec::new();
@@ -257,7 +267,14 @@ impl<T> Peers<T> {
         let is_expired = |peer: &Peer<T>| peer.in_flight.as_ref().is_some_and(|request| request.deadline <= now);
         let ids: Vec<i32> = self.peers.iter().filter(|peer| is_expired(peer)).map(|peer| peer.id).collect();
         for id in ids {
-            let connection = self.peer(id).and_then(|peer| peer.connection);
+            let Some(peer) = self.peer(id) else { continue };
+            if !peer.connected && now < peer.setup_deadline {
+                let unsent = peer.in_flight.take();
+                completions.extend(unsent.map(|request| Completion { from: id, tag: request.tag, response: None }));
+                self.back_off(now, id);
+                continue;
+            }
+            let connection = peer.connection;
             connection.into_iter().for_each(|connection| cx.close(connection));
             if let PeersEvent::Completion(completion) = self.fail(now, id) {
                 completions.push(*completion);

@@ -206,6 +206,7 @@ impl ServerNode {
         match output {
             Output::Connect { connection, port, .. } if role == Role::Broker && self.plan.controller == Some(port) => {
                 self.inner.insert(connection);
+                self.controller.iter_mut().for_each(|controller| controller.add_own_broker(connection));
                 waiting.push_back((Role::Controller, Input::Accepted { connection, port, peer: cx.host() }));
                 waiting.push_back((Role::Broker, Input::Connected { connection }));
             }

@@ -109,3 +109,49 @@ fn a_combined_server_and_a_broker_that_discovers_it_log_in() {
     let settings = ok(&mut lab, &format!("kafka-configs.sh {CLIENT} --describe --all --broker 1"));
     assert!(!settings.contains("-D"), "{settings}");
 }
+
+/// Three controllers and a broker that log in as `admin`. The controllers' listener also knows `ada`.
+fn quorum_with_logins() -> Lab {
+    let controller =
+        "listener.security.protocol.map=CONTROLLER:SASL_PLAINTEXT\nsasl.mechanism.controller.protocol=PLAIN
+authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer\nsuper.users=User:admin\n";
+    let users = sasl_listener("CONTROLLER", "PLAIN").replace(" user_admin=", " user_ada=\"ada-secret\" user_admin=");
+    let settings = one_listener("SASL_PLAINTEXT", "PLAIN") + controller + &users;
+    let mut lab = start(LabConfig { controllers: 3, ..config(KafkaVersion::V4_3, 1, &settings) });
+    write_client(&mut lab, "SASL_PLAINTEXT", "PLAIN", "admin");
+    lab
+}
+
+#[test]
+fn a_controller_that_restarts_behind_slow_links_catches_up_and_applies_no_revoked_acl() {
+    let mut lab = quorum_with_logins();
+    let acl = "--cluster --allow-principal User:ada --operation All --force";
+    ok(
+        &mut lab,
+        &format!("kafka-acls.sh {CLIENT} --add {acl}; sed s/admin/ada/g client.properties > ada.properties; sleep 3"),
+    );
+    let standby = lab.view().controllers.into_iter().find(|card| card.role != "leader").unwrap();
+    let (id, port) = (standby.id, standby.port);
+    let list = format!("kafka-acls.sh --bootstrap-controller localhost:{port} --command-config ada.properties --list");
+    assert_contains(&ok(&mut lab, &list), "User:ada");
+    // The backlog takes several fetches, and the revocation is at its end.
+    let large =
+        format!("kafka-acls.sh {CLIENT} --add --allow-principal User:$(printf %030000d $n) $(seq -f '--topic t%g' 20)");
+    ok(
+        &mut lab,
+        &format!(
+            "fault kill {id}; for n in $(seq 20); do {large} > /dev/null; done; kafka-acls.sh {CLIENT} --remove {acl}"
+        ),
+    );
+    let others = (11..=13).filter(|other| *other != id);
+    others.for_each(|other| drop(ok(&mut lab, &format!("fault link {id} {other} slow 200ms"))));
+    ok(&mut lab, &format!("fault start {id}"));
+    let revoked_at = lab.view().controllers.iter().map(|card| card.high_watermark).max().unwrap();
+    let cluster =
+        format!("kafka-cluster.sh cluster-id --bootstrap-controller localhost:{port} --config ada.properties");
+    let output = run(&mut lab, &format!("for n in $(seq 60); do timeout 2 {cluster} & sleep 0.2; done; wait")).1;
+    assert!(!output.contains("Cluster ID"), "{output}");
+    lab.run_for_ms(30_000);
+    let card = lab.view().controllers.into_iter().find(|card| card.id == id).unwrap();
+    assert!(card.log_end_offset >= revoked_at, "{card:?}");
+}
