@@ -34,7 +34,21 @@ cli-serve-no-users = SASL needs at least one user. Add --user NAME:PASSWORD or -
 cli-serve-no-keystore = TLS needs a certificate. Add --ssl-keystore FILE, or --example-certificates DIR to use the lab's.
 cli-serve-no-truststore = --ssl-client-auth needs --ssl-truststore FILE, with the CAs that issue the clients' certificates
 cli-serve-unused-truststore = --ssl-truststore checks client certificates, so it needs --ssl-client-auth required or requested
-cli-serve-unusable-key = the private key does not belong to the first certificate, or is not supported: { $error }
+cli-serve-unusable-key = rustls cannot use this key store: { $error }
+cli-serve-foreign-key = the private key does not belong to the first certificate. Put the broker's own certificate before those of its CAs.
+cli-serve-certificate-version-1 = the certificate is X.509 version 1, and rustls accepts only version 3. Sign it again with an extension: echo subjectAltName=DNS:localhost > ext.cnf; openssl x509 -req -in CSR -CA CA_CERT -CAkey CA_KEY -extfile ext.cnf -out NEW.crt
+cli-serve-rsa-size = rustls accepts only RSA keys of 2048, 3072 or 4096 bits. Create one, and a certificate for it: openssl genpkey -algorithm RSA -pkeyopt rsa_keygen_bits:2048 -out NEW.key
+cli-serve-key-without-point = the private key lacks its public part, as keytool writes it, and rustls needs that. Use this key with the same certificates: openssl ec -in FILE -out NEW.key
+cli-serve-key-algorithm = rustls accepts only RSA, P-256, P-384 and Ed25519 keys. Create one, and a certificate for it: openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out NEW.key
+cli-serve-binary-store = JKS and PKCS12 files are not supported. Convert a PKCS12 file to PEM: openssl pkcs12 -in FILE -nodes -out NEW.pem. Convert a JKS file to PKCS12 first: keytool -importkeystore -srckeystore FILE -destkeystore NEW.p12
+cli-serve-encrypted-key = encrypted private keys are not supported. Use this key with the same certificates: openssl pkey -in FILE -out NEW.key
+cli-serve-client-no-certificate = the client sent no certificate. A client also sends none if its CA is not in --ssl-truststore, or if its key is P-521, which rustls does not support. For a new key: openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out NEW.key
+cli-serve-client-unknown-issuer = the CA that signed the client's certificate is not in --ssl-truststore. Unlike in Java, the client's own certificate there is not enough. Add the CA and restart: cat CA_CERT >> TRUSTSTORE
+cli-serve-client-is-ca = the client's certificate is marked as a CA, which rustls refuses. Create it without that mark: openssl req -x509 -key KEY -subj /CN=NAME -addext basicConstraints=CA:FALSE -out NEW.crt
+cli-serve-client-expired = the client's certificate has expired. Sign a new one with openssl x509 -req -days 365.
+cli-serve-client-bad-signature = a signature of the client's certificate is wrong, or is from an RSA key with fewer than 2048 bits. For a new key: openssl genpkey -algorithm RSA -pkeyopt rsa_keygen_bits:2048 -out NEW.key
+cli-serve-no-tls-version = ssl.enabled.protocols must include TLSv1.2 or TLSv1.3
+cli-serve-jdk-property = [ottla] { $key } selects a part of the JDK, and ottla serve uses rustls. Remove this setting.
 cli-serve-pem-no-certificate = there is no PEM certificate (BEGIN CERTIFICATE)
 cli-serve-pem-no-key = there is no PEM private key (BEGIN PRIVATE KEY). If the key is in its own file, repeat --ssl-keystore for it.
 cli-serve-pem-several-keys = there are { $count } private keys, but a key store must have one

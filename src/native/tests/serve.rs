@@ -12,6 +12,8 @@ mod fixture;
 mod harness;
 #[path = "serve/lifecycle.rs"]
 mod lifecycle;
+#[path = "serve/limits.rs"]
+mod limits;
 #[path = "serve/schema_registry.rs"]
 mod schema_registry;
 #[path = "serve/security.rs"]

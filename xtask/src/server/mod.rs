@@ -41,7 +41,8 @@ pub struct Site {
 /// It can't be had; the error says what to do.
 pub fn listen(address: &str) -> Result<TcpListener> {
     let address = if address.parse::<u16>().is_ok() { format!("127.0.0.1:{address}") } else { address.to_owned() };
-    TcpListener::bind(&address).map_err(|error| match error.kind() {
+    let port = address.rsplit(':').next().and_then(|port| port.parse().ok()).unwrap_or(0);
+    shared::check_unused(port).and_then(|()| TcpListener::bind(&address)).map_err(|error| match error.kind() {
         ErrorKind::AddrInUse => {
             format!("{address} is in use by another program. Choose another port: cargo xtask serve 127.0.0.1:8081")
                 .into()

@@ -52,7 +52,7 @@ fn serve(options: &Options, files: &'static [File]) -> Result<(), String> {
 /// # Errors
 /// The port cannot be bound.
 fn listen(port: Option<u16>) -> Result<TcpListener, String> {
-    let try_bind = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
+    let try_bind = |port| server::check_unused(port).and_then(|()| TcpListener::bind((Ipv4Addr::LOCALHOST, port)));
     let bound = match port {
         Some(port) => try_bind(port),
         None => try_bind(PORT).or_else(|_| try_bind(0)),

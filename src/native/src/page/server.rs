@@ -6,9 +6,13 @@ use super::http::{Request, Response};
 use std::{
     borrow::Cow,
     io,
-    net::{TcpListener, TcpStream},
+    net::{IpAddr, Ipv4Addr, Ipv6Addr, TcpListener, TcpStream},
     thread,
+    time::Duration,
 };
+
+/// How long a listener has to answer a probe, and how long accepting pauses after an error.
+const SHORT_WAIT: Duration = Duration::from_millis(100);
 
 /// A file's `Content-Encoding`, if it is compressed, and its bytes.
 pub type Content = (Option<&'static str>, Cow<'static, [u8]>);
@@ -48,8 +52,27 @@ pub fn serve(listener: &TcpListener, files: &impl Files) {
 pub fn accept(listener: &TcpListener, handle: &(impl Fn(&TcpStream) -> io::Result<()> + Sync)) {
     thread::scope(|scope| {
         for stream in listener.incoming() {
-            // An error ends only its own connection, and the browser reports it.
-            scope.spawn(move || stream.and_then(|stream| handle(&stream)));
+            match stream {
+                // An error ends only its own connection, and the browser reports it.
+                Ok(stream) => drop(scope.spawn(move || handle(&stream))),
+                // The process may have run out of file descriptors.
+                Err(_) => thread::sleep(SHORT_WAIT),
+            }
         }
     });
+}
+
+/// Fails with `AddrInUse` if a program answers at this port of `localhost`, over IPv4 or IPv6.
+///
+/// Binding does not tell: macOS and Windows let a loopback address be bound while another program listens on all addresses.
+pub fn check_unused(port: u16) -> io::Result<()> {
+    let answers = |address: IpAddr| {
+        let stream = TcpStream::connect_timeout(&(address, port).into(), SHORT_WAIT);
+        // A connection to an unused ephemeral port can reach itself.
+        stream.is_ok_and(|stream| stream.local_addr().is_ok_and(|local| local.port() != port))
+    };
+    match port != 0 && (answers(Ipv4Addr::LOCALHOST.into()) || answers(Ipv6Addr::LOCALHOST.into())) {
+        true => Err(io::Error::new(io::ErrorKind::AddrInUse, "Address already in use")),
+        false => Ok(()),
+    }
 }

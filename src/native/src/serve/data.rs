@@ -1,6 +1,6 @@
 //! The directory of `ottla serve --data`: the cluster's configuration, and each host's disk as ordinary files.
 
-use super::{mirror::Mirror, output};
+use super::{mirror::Mirror, output, spellings::Spellings};
 use crate::{files, messages::msg};
 use ottla_lab::{DiskContents, Lab, LabConfig};
 use ottla_world::{Content, EXTENT_BYTES};
@@ -87,14 +87,14 @@ impl DataDir {
         let is_new = stored.is_none();
         let config = configure(stored).map_err(|reason| DataError::Mismatch(dir.to_owned(), reason))?;
         let lock = if is_new { create(dir, &config)? } else { lock(dir, &file)? };
-        let mut disks = DiskContents::new();
+        let (mut disks, mut spellings) = (DiskContents::new(), Spellings::default());
         for entry in with_path(dir, fs::read_dir(dir))? {
             let entry = with_path(dir, entry)?;
             if let (Ok(host), true) = (entry.file_name().into_string(), entry.path().is_dir()) {
-                read_tree(&entry.path(), "", disks.entry(host).or_default())?;
+                read_tree(&entry.path(), "", disks.entry(host).or_default(), &mut spellings)?;
             }
         }
-        Ok((DataDir { mirror: Mirror::new(dir), _lock: lock }, config, disks))
+        Ok((DataDir { mirror: Mirror::new(dir, spellings), _lock: lock }, config, disks))
     }
 
     /// Opens a directory that holds a cluster.
@@ -184,12 +184,18 @@ fn parse_cluster_file(file: &Path, text: &str) -> Result<LabConfig, DataError> {
     Ok(stored.cluster)
 }
 
-fn read_tree(dir: &Path, prefix: &str, files: &mut BTreeMap<Arc<str>, Content>) -> Result<(), DataError> {
+fn read_tree(
+    dir: &Path,
+    prefix: &str,
+    files: &mut BTreeMap<Arc<str>, Content>,
+    spellings: &mut Spellings,
+) -> Result<(), DataError> {
     for entry in with_path(dir, fs::read_dir(dir))? {
         let path = with_path(dir, entry)?.path();
         let Some(name) = path.file_name().and_then(|name| name.to_str()) else { continue };
+        let name = spellings.found(dir, name);
         if path.is_dir() {
-            read_tree(&path, &format!("{prefix}{name}/"), files)?;
+            read_tree(&path, &format!("{prefix}{name}/"), files, spellings)?;
         } else if !name.ends_with(TEMP_SUFFIX) {
             let name = if name == DIRECTORY_MARKER { "." } else { name };
             files.insert(format!("{prefix}{name}").into(), with_path(&path, read_content(&path))?);
@@ -249,6 +255,29 @@ mod tests {
         };
         run(&format!("echo a > {}; mkdir -p empty d/e; rm -r d; echo file > d", "n".repeat(300)));
         assert_eq!(run("test -d empty && ls -A empty && cat d"), "file\n");
+        fs::remove_dir_all(dir).unwrap();
+    }
+
+    #[test]
+    fn names_that_differ_only_in_case_never_share_a_real_path() {
+        let dir = std::env::temp_dir().join(format!("ottla-case-{}", std::process::id()));
+        let run = |script: &str| {
+            let (mut data, config, disks) = DataDir::open(&dir, |_| Ok(LabConfig::default())).unwrap();
+            let mut lab = Lab::reopen(config, disks, ottla_world::Time::ZERO).unwrap();
+            lab.track_writes();
+            let shell = lab.spawn_script(script, None);
+            lab.run_for_ms(500);
+            data.save(&mut lab).unwrap();
+            data._lock.unlock().unwrap();
+            lab.take_output(&shell).0
+        };
+        let write = "mkdir -p $d; echo $d >> $d/log";
+        run(&format!("for d in Orders-0 orders-0 x.ottla-case-1; do {write}; done"));
+        run(&format!("rm -r Orders-0; for d in orders-0 ORDERS-0; do {write}; done"));
+        let real =
+            fs::read_dir(dir.join("laptop")).unwrap().map(|entry| entry.unwrap().file_name().to_ascii_lowercase());
+        assert_eq!(real.collect::<std::collections::BTreeSet<_>>().len(), 3);
+        assert_eq!(run("cat orders-0/log ORDERS-0/log x.*-1/log"), "orders-0\norders-0\nORDERS-0\nx.ottla-case-1\n");
         fs::remove_dir_all(dir).unwrap();
     }
 

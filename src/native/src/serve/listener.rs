@@ -1,6 +1,7 @@
 //! Accepts TCP connections on a port of `localhost`, over IPv4 and IPv6.
 
-use super::free_ports::Reservation;
+use super::{descriptors, free_ports::Reservation};
+use crate::{messages::msg, page::server::check_unused};
 use std::{
     io,
     net::{Ipv4Addr, Ipv6Addr, SocketAddr},
@@ -48,6 +49,7 @@ pub(super) fn on_localhost<T>(
     port: u16,
     bind: impl Fn(TcpSocket, SocketAddr) -> io::Result<T>,
 ) -> io::Result<impl Iterator<Item = T>> {
+    check_unused(port)?;
     let v4 = TcpSocket::new_v4().and_then(|socket| bind(socket, (Ipv4Addr::LOCALHOST, port).into()));
     let v6 = TcpSocket::new_v6().and_then(|socket| bind(socket, (Ipv6Addr::LOCALHOST, port).into()));
     available(v4, v6)
@@ -68,13 +70,17 @@ fn available<T>(v4: io::Result<T>, v6: io::Result<T>) -> io::Result<impl Iterato
 async fn accept(socket: TcpListener, on_accept: impl Fn(TcpStream)) {
     loop {
         match socket.accept().await {
+            Ok((stream, _)) if !descriptors::admits(&stream) => {}
             Ok((stream, _)) => {
                 // Disable Nagle's algorithm: messages are small, and the client waits for them.
                 stream.set_nodelay(true).ok();
                 on_accept(stream);
             }
             // Errors such as "too many open files" are transient.
-            Err(_) => tokio::time::sleep(ACCEPT_BACKOFF).await,
+            Err(error) => {
+                descriptors::log_rarely(msg!(cli_serve_accept_failed, error));
+                tokio::time::sleep(ACCEPT_BACKOFF).await;
+            }
         }
     }
 }

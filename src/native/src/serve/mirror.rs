@@ -3,7 +3,11 @@
 //! Writes are applied in their original order across all nodes. If the process dies at any point, the files therefore look as
 //! if all nodes had been killed at the same instant, which Kafka's log recovery handles.
 
-use super::data::{DIRECTORY_MARKER, DataError, temp_path};
+use super::{
+    data::{DIRECTORY_MARKER, DataError, temp_path},
+    descriptors::max_open_files,
+    spellings::Spellings,
+};
 use ottla_world::{DiskChange, Extent};
 use std::{
     collections::HashMap,
@@ -12,10 +16,6 @@ use std::{
     path::{Component, Path, PathBuf},
     sync::Arc,
 };
-
-/// The maximum number of files that stay open. This leaves file descriptors for connections even under macOS's default limit of
-/// 256.
-const MAX_OPEN_FILES: usize = 96;
 
 /// A host's name, and a path on its disk.
 type FileKey = (String, Arc<str>);
@@ -32,11 +32,12 @@ struct OpenFile {
 pub(super) struct Mirror {
     dir: PathBuf,
     open: HashMap<FileKey, OpenFile>,
+    spellings: Spellings,
 }
 
 impl Mirror {
-    pub(super) fn new(dir: &Path) -> Mirror {
-        Mirror { dir: dir.to_owned(), open: HashMap::new() }
+    pub(super) fn new(dir: &Path, spellings: Spellings) -> Mirror {
+        Mirror { dir: dir.to_owned(), open: HashMap::new(), spellings }
     }
 
     /// Applies a change to the real files. The data is passed to the operating system, but not synced.
@@ -45,8 +46,18 @@ impl Mirror {
         let result = match change {
             DiskChange::Written { start: 0, extents, tail, .. } => replace(&self.close(&key), parts(extents, tail)),
             DiskChange::Written { start, extents, tail, .. } => self.write(&key, *start, parts(extents, tail)),
-            DiskChange::Removed { .. } => remove(&self.close(&key)),
-            DiskChange::Renamed { from, .. } => rename(&self.close(&(key.0.clone(), from.clone())), &self.close(&key)),
+            DiskChange::Removed { .. } => {
+                let path = self.close(&key);
+                remove(&path).map(|()| self.spellings.forget(&path))
+            }
+            DiskChange::Renamed { from, .. } => {
+                let (from, to) = (self.close(&(key.0.clone(), from.clone())), self.close(&key));
+                rename(&from, &to).map(|()| {
+                    if from != to {
+                        self.spellings.forget(&from);
+                    }
+                })
+            }
         };
         result.map_err(|error| DataError::Write(self.close(&key), error))
     }
@@ -73,7 +84,7 @@ impl Mirror {
     }
 
     fn reopen(&mut self, key: &FileKey) -> io::Result<&mut OpenFile> {
-        if let Some(evicted) = self.open.keys().next().filter(|_| self.open.len() >= MAX_OPEN_FILES).cloned() {
+        if let Some(evicted) = self.open.keys().next().filter(|_| self.open.len() as u64 >= max_open_files()).cloned() {
             self.open.remove(&evicted);
         }
         let mut file = File::options().write(true).open(self.path(key))?;
@@ -87,13 +98,11 @@ impl Mirror {
         self.path(key)
     }
 
-    fn path(&self, (host, path): &FileKey) -> PathBuf {
+    fn path(&mut self, (host, path): &FileKey) -> PathBuf {
         let is_inside = Path::new(&**path).components().all(|part| matches!(part, Component::Normal(_)));
         assert!(is_inside, "paths are relative to their host's folder: {path}");
-        match path.strip_suffix("/.") {
-            Some(directory) => self.dir.join(host).join(directory).join(DIRECTORY_MARKER),
-            None => self.dir.join(host).join(&**path),
-        }
+        let names = path.split('/').map(|name| if name == "." { DIRECTORY_MARKER } else { name });
+        names.fold(self.dir.join(host), |parent, name| self.spellings.resolve(&parent, name))
     }
 }
 

@@ -7,6 +7,7 @@ mod clock;
 mod connection;
 mod control;
 mod data;
+mod descriptors;
 mod free_ports;
 mod listener;
 mod memory;
@@ -17,6 +18,7 @@ mod process;
 mod schema_registry;
 mod security;
 mod server;
+mod spellings;
 mod startup;
 mod web;
 
@@ -87,6 +89,7 @@ pub fn reopen(dir: &Path) -> Result<Lab, String> {
 fn run(options: &Options) -> Result<(), ServeError> {
     // Identify the parent first, because it may exit while the data is loading.
     let parent = options.exit_with_parent.then(Parent::current);
+    descriptors::limit();
     let (mut reservation, mut security) = (Reservation::default(), None);
     let mut configure = |stored| {
         let mut config = match stored {

@@ -1,7 +1,7 @@
 //! The command-line options of `ottla serve` and their validation.
 
 use super::{
-    security::{AUTHORIZER_SETTINGS, SecurityOptions, option_for_property},
+    security::{AUTHORIZER_SETTINGS, JDK_SETTINGS, SecurityOptions, option_for_property},
     startup::TopicSpec,
 };
 use crate::messages::msg;
@@ -126,6 +126,9 @@ fn check(version: KafkaVersion, key: &str, value: &str) -> Result<(), String> {
     let is_default = known.is_some_and(|known| known.default.unwrap_or_default().eq_ignore_ascii_case(value.trim()));
     if let Some(option) = option_for_property(key).filter(|_| !is_default) {
         return Err(msg!(cli_serve_security_property, key, option));
+    }
+    if JDK_SETTINGS.iter().any(|name| key.ends_with(name)) && !is_default {
+        return Err(msg!(cli_serve_jdk_property, key));
     }
     if AUTHORIZER_SETTINGS.contains(&key) {
         return Ok(());

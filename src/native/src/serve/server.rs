@@ -14,7 +14,7 @@ use super::{
     output::{self, Output},
     process::{self, Parent, ProcessEvent},
     schema_registry::{Exchange, SchemaRegistry},
-    security::{Accepted, Security},
+    security::{Accepted, Security, client_certificate_problem},
     startup,
     web::{self, Job, LabHandle, Terminal},
 };
@@ -26,7 +26,7 @@ use ottla_lab::{
 use ottla_security::{SecurityProtocol, tls_record_size};
 use ottla_world::{ConnectionId, Input, Time};
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     io,
     time::{Duration, Instant},
 };
@@ -77,6 +77,7 @@ pub(super) struct Server {
     terminal: Terminal,
     registry: Option<SchemaRegistry>,
     security: Option<Security>,
+    given_advice: BTreeSet<&'static str>,
     stopping: Option<Stopping>,
 }
 
@@ -118,6 +119,7 @@ impl Server {
             terminal,
             registry: None,
             security,
+            given_advice: BTreeSet::new(),
             stopping: None,
         }
     }
@@ -281,10 +283,7 @@ impl Server {
                 let connection = self.connect(port, tokio::io::split(accepted.stream));
                 accepted.modelled.into_iter().for_each(|frame| self.lab.send_outside(connection, frame));
             }
-            Event::Handshake(port, Err(error)) if self.is_verbose => {
-                output::log(msg!(cli_serve_handshake_failed, port, error))
-            }
-            Event::Handshake(..) => {}
+            Event::Handshake(port, Err(error)) => self.log_handshake_failure(port, &error),
             Event::Connection(connection, ConnectionEvent::Frame(frame)) => {
                 if let Some(client) = self.connections.get_mut(&connection) {
                     client.record_forwarded();
@@ -306,6 +305,15 @@ impl Server {
             Event::Process(ProcessEvent::Line(line)) => self.control.push(&line),
             Event::Process(ProcessEvent::HangUp) if self.stopping.is_some() => {}
             Event::Process(ProcessEvent::Interrupt | ProcessEvent::HangUp) => self.stop(),
+        }
+    }
+
+    /// Logs each problem with client certificates once, because a client learns only an alert's number.
+    fn log_handshake_failure(&mut self, port: u16, error: &io::Error) {
+        let advice = client_certificate_problem(error);
+        if self.is_verbose || advice.is_some_and(|advice| self.given_advice.insert(advice)) {
+            let error = advice.map_or_else(|| error.to_string(), str::to_owned);
+            output::log(msg!(cli_serve_handshake_failed, port, error));
         }
     }
 
@@ -345,6 +353,12 @@ impl Server {
     async fn update_listeners(&mut self) -> Result<Vec<String>, ServeError> {
         let mut changes = Vec::new();
         let mut wanted: BTreeMap<u16, i32> = self.lab.listening_nodes().map(|(id, port)| (port, id)).collect();
+        // A TCP handshake needs both directions of the link.
+        let (world, cluster) = (self.lab.world(), self.lab.cluster());
+        for (from, to, _) in world.links().filter(|(.., link)| link.cut) {
+            let cut_off = [(from, to), (to, from)].into_iter().find(|(end, _)| *end == cluster.laptop());
+            wanted.retain(|_, id| cut_off.is_none_or(|(_, host)| cluster.host(*id) != Some(host)));
+        }
         if self.security.is_some() {
             // ZooKeeper, the controllers and any other listener could be a way around the login or the ACLs.
             let config = self.lab.config();

@@ -174,3 +174,28 @@ fn the_console_and_the_registry_ask_for_their_users_password() {
     }
     assert!(output.contains(r#""2\n"#), "{output}");
 }
+
+#[test]
+fn only_the_enabled_tls_versions_are_used() {
+    for (enabled, expected) in [("TLSv1.2", "TLSv1_2"), ("TLSv1.3", "TLSv1_3"), ("TLSv1.2,TLSv1.3", "TLSv1_3")] {
+        let folder = Folder::new("tls-versions");
+        let server = start(&folder, &format!("--security-protocol SSL --config ssl.enabled.protocols={enabled}"));
+        let mut client = connect(&server);
+        assert_eq!(client.describe().unwrap(), 0);
+        assert_eq!(format!("{:?}", client.0.conn.protocol_version().unwrap()), expected);
+    }
+}
+
+#[test]
+fn a_refused_client_certificate_is_explained_once() {
+    let folder = Folder::new("client-advice");
+    let mut server =
+        start(&folder, "--security-protocol SSL --ssl-client-auth required --super-user CN=mara,O=Harbour");
+    for _ in 0..3 {
+        assert!(connect(&server).describe().is_err());
+    }
+    server.control("wait healthy");
+    server.signal("TERM");
+    let log = server.exit().1;
+    assert_eq!(log.matches("the client sent no certificate").count(), 1, "{log}");
+}

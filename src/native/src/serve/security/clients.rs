@@ -66,7 +66,7 @@ impl Security {
         let is_anonymous = !self.profile.protocol().has_sasl() && !has_certificates;
         match self.profile.has_authorizer {
             true if is_anonymous && self.is_super_user(ANONYMOUS) => Some(msg!(cli_serve_everyone_super_user)),
-            true if self.super_users.is_empty() => Some(msg!(cli_serve_no_super_user)),
+            true if self.super_users.is_empty() && !self.allows_everyone => Some(msg!(cli_serve_no_super_user)),
             _ => None,
         }
     }

@@ -3,6 +3,7 @@
 //! Only the brokers' client listener gets real ports. The servers use listeners that exist only in the lab, and log in there as
 //! a super user whose password is random, so `User:ANONYMOUS` needs no rights.
 
+mod certificate_problems;
 mod clients;
 mod login;
 mod options;
@@ -13,6 +14,7 @@ mod tests;
 mod tls;
 mod users;
 
+pub(super) use certificate_problems::client_certificate_problem;
 pub(super) use login::{CHALLENGE, Login};
 pub(super) use options::{SecurityOptions, option_for_property};
 pub(super) use tls::{Accepted, Tls};
@@ -31,9 +33,13 @@ use std::path::Path;
 use users::{SERVER_USER, Secret, Users, jaas_entry, login_options};
 
 const SUPER_USERS: &str = "super.users";
+const ALLOW_EVERYONE: &str = "allow.everyone.if.no.acl.found";
 const ANONYMOUS: &str = "User:ANONYMOUS";
 /// Settings of the authorizer, which Kafka's list of broker settings does not have.
-pub(super) const AUTHORIZER_SETTINGS: [&str; 2] = [SUPER_USERS, "allow.everyone.if.no.acl.found"];
+pub(super) const AUTHORIZER_SETTINGS: [&str; 2] = [SUPER_USERS, ALLOW_EVERYONE];
+/// Settings that choose among the JDK's implementations of TLS.
+pub(super) const JDK_SETTINGS: [&str; 3] =
+    ["ssl.keymanager.algorithm", "ssl.trustmanager.algorithm", "ssl.secure.random.implementation"];
 /// The offset of the internal listener's ports from the client listener's. The controllers and ZooKeeper are below it.
 const INTERNAL_ABOVE: u16 = 200;
 
@@ -47,6 +53,7 @@ pub(super) struct Security {
     server_password: Secret,
     /// The value of `super.users`, without the servers.
     super_users: Vec<String>,
+    allows_everyone: bool,
     pub tls: Option<Tls>,
     pub console: Option<Login>,
     pub registry: Option<Login>,
@@ -78,11 +85,15 @@ impl Security {
         let configured = config.settings.get(SUPER_USERS).into_iter().flat_map(|list| list.split(';')).map(str::trim);
         let super_users =
             configured.filter(|name| !name.is_empty()).map(str::to_owned).chain(profile.super_users.clone());
+        let listener_key = format!("listener.name.{}.ssl.enabled.protocols", profile.protocol().name()).to_lowercase();
+        let setting = |key: &str| config.settings.get(key).map(|value| value.trim());
+        let versions = setting(&listener_key).or(setting("ssl.enabled.protocols")).unwrap_or_default();
         let mut security = Security {
+            allows_everyone: setting(ALLOW_EVERYONE).is_some_and(|value| value.eq_ignore_ascii_case("true")),
             scram_users: if given.sasl_mechanisms.is_empty() { added } else { users.clone() },
             server_password: Secret(format!("{:032x}", u128::from_be_bytes(random()))),
             super_users: super_users.collect(),
-            tls: profile.protocol().has_tls().then(|| Tls::load(&profile)).transpose()?,
+            tls: profile.protocol().has_tls().then(|| Tls::load(&profile, versions)).transpose()?,
             console: None,
             registry: None,
             users,

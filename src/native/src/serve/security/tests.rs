@@ -54,6 +54,8 @@ fn refuses_what_would_be_ignored_or_unprotected_without_repeating_a_password() {
             "--console-user",
         ),
         ("--config listener.name.x.plain.sasl.jaas.config=hunter2", "Use --user"),
+        ("--config ssl.keymanager.algorithm=PKIX", "uses rustls"),
+        ("--security-protocol SSL --example-certificates x --config ssl.enabled.protocols=TLSv1.1", "must include"),
         ("--config ssl.client.auth=required", "Use --ssl-client-auth"),
         ("--config listener.security.protocol.map=PLAINTEXT:SSL", "--security-protocol"),
     ] {
@@ -93,9 +95,11 @@ fn key_stores_are_checked_and_examples_replace_no_file() {
         security(&format!("--security-protocol SSL {}", options.join(" "))).err().unwrap_or_default()
     };
     assert_eq!(load("mara.crt mara.key"), "");
-    for (files, expected) in
-        [("mara.crt", "no PEM private key"), ("ca.crt mara.key", "does not belong"), ("store.jks", "JKS")]
-    {
+    for (files, expected) in [
+        ("mara.crt", "no PEM private key"),
+        ("ca.crt mara.key", "does not belong"),
+        ("store.jks", "keytool -importkeystore"),
+    ] {
         assert!(load(files).contains(expected), "{files}: {}", load(files));
     }
     fs::write(dir.join("ca.crt"), "mine").unwrap();
@@ -123,4 +127,25 @@ fn a_stored_cluster_stays_secured_until_it_is_told_otherwise() {
         assert!(start("").is_err_and(|error| error.contains("damaged") && !error.contains("hunter2")));
     }
     fs::remove_dir_all(dir).unwrap();
+}
+
+#[test]
+fn no_super_user_is_needed_while_everyone_is_allowed() {
+    let warning = |options: &str| security(&format!("--authorizer {options}")).unwrap().unwrap().warning();
+    assert!(warning("").is_some_and(|text| text.contains("no super user")));
+    assert_eq!(warning("--config allow.everyone.if.no.acl.found=true"), None);
+}
+
+#[test]
+fn a_key_store_that_only_java_accepts_gets_its_cause_and_a_command() {
+    let dir = PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/serve/certificates"));
+    for (file, cause, command) in [
+        ("version-1.pem", "X.509 version 1", "-extfile"),
+        ("rsa-1024.pem", "2048, 3072 or 4096 bits", "rsa_keygen_bits:2048"),
+        ("p-521.pem", "P-256, P-384", "ec_paramgen_curve:P-256"),
+        ("keytool-ec.pem", "lacks its public part", "openssl ec -in"),
+    ] {
+        let error = security(&format!("--security-protocol SSL --ssl-keystore {}", dir.join(file).display())).err();
+        assert!(error.as_ref().is_some_and(|error| error.contains(cause) && error.contains(command)), "{error:?}");
+    }
 }

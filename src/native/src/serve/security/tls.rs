@@ -1,6 +1,6 @@
 //! Ends real TLS at the socket. The broker then sees the lab's modelled handshake, with the client's real certificate.
 
-use super::{options::ClientAuth, profile::Profile};
+use super::{certificate_problems::key_store_problem, options::ClientAuth, profile::Profile};
 use crate::{messages::msg, serve::connection::HANDSHAKE_TIMEOUT};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use bytes::Bytes;
@@ -16,10 +16,11 @@ use tokio::{net::TcpStream, sync::Semaphore, time::timeout};
 use tokio_rustls::{
     TlsAcceptor,
     rustls::{
-        RootCertStore, ServerConfig,
+        RootCertStore, ServerConfig, SupportedProtocolVersion,
         crypto::ring,
         pki_types::{CertificateDer, PrivateKeyDer},
         server::WebPkiClientVerifier,
+        version::{TLS12, TLS13},
     },
     server::TlsStream,
 };
@@ -49,8 +50,8 @@ pub struct Accepted {
 }
 
 impl Tls {
-    /// Loads the profile's key store and trust store.
-    pub(super) fn load(profile: &Profile) -> Result<Tls, String> {
+    /// Loads the profile's key store and trust store. `enabled_protocols` is the value of `ssl.enabled.protocols`.
+    pub(super) fn load(profile: &Profile, enabled_protocols: &str) -> Result<Tls, String> {
         let (name, pem) = match &profile.keystore[..] {
             [] if profile.example_certificates.is_some() => (EXAMPLE_BROKER.to_owned(), example(EXAMPLE_BROKER).into()),
             [] => return Err(msg!(cli_serve_no_keystore).to_owned()),
@@ -69,8 +70,9 @@ impl Tls {
         let issuers = client_issuers(profile)?;
         #[allow(deprecated, reason = "ring has no post-quantum key exchange, which loopback does not need")]
         let provider = Arc::new(ring::default_provider());
-        let config = ServerConfig::builder_with_provider(provider.clone()).with_safe_default_protocol_versions();
-        let config = config.expect("ring supports the default versions");
+        let config =
+            ServerConfig::builder_with_provider(provider.clone()).with_protocol_versions(&versions(enabled_protocols));
+        let config = config.map_err(|_| msg!(cli_serve_no_tls_version))?;
         let config = match profile.client_auth {
             ClientAuth::None => config.with_no_client_auth(),
             mode => {
@@ -83,7 +85,7 @@ impl Tls {
             }
         };
         let config = config.with_single_cert(store.chain().iter().map(der).collect(), key);
-        let config = config.map_err(|error| failed(&msg!(cli_serve_unusable_key, error)))?;
+        let config = config.map_err(|error| failed(&key_store_problem(&store, &error)))?;
         // The lab's own clients, such as the console's commands, present an example certificate. They do not pass through rustls.
         let own = Certificate::from_pem(example(EXAMPLE_CA).as_bytes()).unwrap_or_default();
         let encode = |it: &Certificate| {
@@ -104,6 +106,13 @@ impl Tls {
         let hello = TlsRecord::ClientHello { versions: TlsVersions::ALL, library: TlsLibrary::Java };
         Ok(Accepted { stream, modelled: [hello.encode(), TlsRecord::ClientFinished { chain, has_key: true }.encode()] })
     }
+}
+
+/// The TLS versions in a list. An empty list enables both.
+fn versions(list: &str) -> Vec<&'static SupportedProtocolVersion> {
+    let is_enabled = |name: &str| list.trim().is_empty() || list.split(',').any(|listed| listed.trim() == name);
+    let known = [("TLSv1.3", &TLS13), ("TLSv1.2", &TLS12)];
+    known.into_iter().filter_map(|(name, version)| is_enabled(name).then_some(version)).collect()
 }
 
 fn client_issuers(profile: &Profile) -> Result<Vec<Certificate>, String> {
@@ -139,12 +148,14 @@ fn read(file: &Path) -> Result<Vec<u8>, String> {
 }
 
 fn describe(error: PemError) -> String {
-    error.unsupported().unwrap_or_else(|| match error {
+    match error {
+        PemError::BinaryStore => msg!(cli_serve_binary_store).to_owned(),
+        PemError::EncryptedKey => msg!(cli_serve_encrypted_key).to_owned(),
         PemError::NoCertificate => msg!(cli_serve_pem_no_certificate).to_owned(),
         PemError::NoKey => msg!(cli_serve_pem_no_key).to_owned(),
         PemError::SeveralKeys(count) => msg!(cli_serve_pem_several_keys, count),
-        _ => msg!(cli_serve_pem_malformed).to_owned(),
-    })
+        PemError::Malformed => msg!(cli_serve_pem_malformed).to_owned(),
+    }
 }
 
 /// Writes the lab's certificates into a directory. A file with other content is not replaced.

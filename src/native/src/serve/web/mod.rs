@@ -7,7 +7,7 @@ pub use handle::{Job, LabHandle};
 pub use terminal::Terminal;
 
 use super::{
-    access,
+    access, descriptors,
     security::{CHALLENGE, Login},
 };
 use crate::{
@@ -20,7 +20,7 @@ use crate::{
 };
 use std::{
     io::{self, BufReader, Read},
-    net::{Ipv4Addr, TcpListener, TcpStream},
+    net::{Ipv4Addr, Shutdown, TcpListener, TcpStream},
     thread,
     time::Duration,
 };
@@ -31,6 +31,8 @@ const JSON: &str = "application/json";
 const PROMETHEUS: &str = "text/plain; version=0.0.4; charset=utf-8";
 /// The size limit of a request's body. A command can contain a record of a megabyte, in which every byte is escaped.
 const MAX_BODY_BYTES: u64 = 8 << 20;
+/// How much of a refused body is read, so that its client gets the response.
+const MAX_DISCARDED_BYTES: u64 = 1 << 30;
 /// The default port, which kafbat UI and Redpanda Console also use.
 const DEFAULT_PORT: u16 = 8080;
 /// The read timeout of a connection.
@@ -56,7 +58,7 @@ pub fn start(
     lab: LabHandle,
     terminal: Terminal,
 ) -> Result<u16, String> {
-    let bind = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
+    let bind = |port| server::check_unused(port).and_then(|()| TcpListener::bind((Ipv4Addr::LOCALHOST, port)));
     let failed = |error| msg!(cli_serve_console_no_port, port = port.unwrap_or(DEFAULT_PORT), error);
     let listener = port.map_or_else(|| bind(DEFAULT_PORT).or_else(|_| bind(0)), bind).map_err(failed)?;
     let port = listener.local_addr().map_err(failed)?.port();
@@ -75,11 +77,16 @@ struct Web {
 
 impl Web {
     fn handle(&self, stream: &TcpStream) -> io::Result<()> {
+        if !descriptors::admits(stream) {
+            return Ok(());
+        }
         stream.set_read_timeout(Some(IDLE_TIMEOUT))?;
         let mut reader = BufReader::new(stream);
         let request = Request::read_buffered(&mut reader)?;
-        // The body is read first: closing a connection with unread data would reset it, and lose the response.
-        let mut response = match read_body(&request, reader) {
+        // The body is always read: closing a connection with unread data would reset it, and lose the response.
+        let body = read_body(&request, &mut reader);
+        let is_unread = body.is_err();
+        let mut response = match body {
             _ if let Err(forbidden) = access::check(&request, self.external_host.as_deref()) => {
                 Response { status: "403 Forbidden", ..text("text/plain", format!("{forbidden}\n")) }
             }
@@ -92,7 +99,12 @@ impl Web {
             Err(status) => Response::error(status),
         };
         response.headers.extend(SECURITY_HEADERS.map(|(name, value)| (name, value.into())));
-        response.write(&request, io::BufWriter::new(stream))
+        response.write(&request, io::BufWriter::new(stream))?;
+        if is_unread {
+            stream.shutdown(Shutdown::Write)?;
+            io::copy(&mut reader.take(MAX_DISCARDED_BYTES), &mut io::sink())?;
+        }
+        Ok(())
     }
 
     /// Dispatches a request by method and path. Returns `None` if the request needs the lab and the server has stopped.
