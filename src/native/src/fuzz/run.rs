@@ -7,16 +7,15 @@ use ottla_lab::{
     protocol::{LabInput, TerminalStream},
 };
 use ottla_shell::{ShellOptions, shell_process};
-use ottla_world::{HostId, ProcessState, Sink, Source, SpawnSpec, Stdio, Time, World, WorldConfig};
+use ottla_world::{HostId, Pid, ProcessState, Sink, Source, SpawnSpec, Stdio, Time, World, WorldConfig};
 
 /// How long a script may run, in virtual time.
 const SCRIPT_MS: u64 = 100_000;
-/// A script is stopped after this many events. An endless loop is not a failure.
+/// A script is stopped when time advances after this many events. An endless loop is not a failure.
 const MAX_EVENTS: u64 = 1500;
 /// A script is stopped after about this many bytes of output. Endless output is not a failure either.
 const MAX_PRINTED: usize = 8 << 20;
-/// The basis of the check for stuck virtual time. A case in a lab fails after ten times this many events at one instant. A
-/// script is checked against this value, but reaches `MAX_EVENTS` first.
+/// A script fails after this many events at one instant, and a case in a lab after ten times as many.
 const MAX_EVENTS_PER_INSTANT: u64 = 10_000;
 /// The text that is echoed after a case, to check that the shell still responds.
 const MARKER: &str = "still-here";
@@ -71,26 +70,13 @@ impl Fixture {
         let stdio = Stdio { stdin, stdout: Sink::Capture(out), stderr: Sink::Capture(err) };
         let command = "bash".to_owned();
         let pid = world.spawn(SpawnSpec { process, host: self.laptop, stdio, command, reads_stdin: true, delay_us: 0 });
-        let limit = Time::from_millis(SCRIPT_MS);
-        let (mut instant, mut events_at_instant, mut printed) = (world.now(), 0, 0);
-        for _ in 0..MAX_EVENTS {
-            if !world.is_alive(pid) || printed > MAX_PRINTED || !world.step(limit) {
-                break;
+        run_bounded(&mut world, pid, |world| {
+            let texts = [out, err].map(|capture| world.take_capture(capture));
+            for text in texts.iter().filter(|_| verbose) {
+                eprint!("{}", String::from_utf8_lossy(text).chars().take(2000).collect::<String>());
             }
-            for capture in [out, err] {
-                let text = world.take_capture(capture);
-                printed += text.len();
-                if verbose {
-                    eprint!("{}", String::from_utf8_lossy(&text).chars().take(2000).collect::<String>());
-                }
-            }
-            events_at_instant = if world.now() == instant { events_at_instant + 1 } else { 0 };
-            instant = world.now();
-            if events_at_instant > MAX_EVENTS_PER_INSTANT {
-                return Err("virtual time does not advance".to_owned());
-            }
-        }
-        Ok(())
+            texts.iter().map(|text| text.len()).sum()
+        })
     }
 
     fn typed(&mut self, keys: &[Key], verbose: bool) -> Result<(), String> {
@@ -129,6 +115,25 @@ impl Fixture {
             false => Err(format!("the terminal is dead; it shows {output:?}; {}", running(&lab))),
         }
     }
+}
+
+/// Runs a process until it exits or reaches a limit. `take_output` returns the number of new bytes of output.
+fn run_bounded(world: &mut World, pid: Pid, mut take_output: impl FnMut(&mut World) -> usize) -> Result<(), String> {
+    let limit = Time::from_millis(SCRIPT_MS);
+    let (mut instant, mut events, mut events_at_instant, mut printed) = (world.now(), 0, 0, 0);
+    while (events < MAX_EVENTS || events_at_instant > 0)
+        && world.is_alive(pid)
+        && printed <= MAX_PRINTED
+        && world.step(limit)
+    {
+        printed += take_output(world);
+        (events, events_at_instant) = (events + 1, if world.now() == instant { events_at_instant + 1 } else { 0 });
+        instant = world.now();
+        if events_at_instant > MAX_EVENTS_PER_INSTANT {
+            return Err("virtual time does not advance".to_owned());
+        }
+    }
+    Ok(())
 }
 
 /// Echoes the marker and returns the terminal's output.
@@ -181,4 +186,47 @@ fn small_lab() -> Lab {
     lab.take_chunks();
     lab.take_events();
     lab
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ottla_world::{Context, Input, Process, WorldConfig};
+
+    /// Wakes up again and again, after this many microseconds.
+    #[derive(Clone, Debug)]
+    struct Spinner(Time, u64);
+
+    impl Process for Spinner {
+        fn name(&self) -> &str {
+            "spinner"
+        }
+
+        fn handle(&mut self, cx: &mut Context<'_>, _: Input) {
+            self.0 = cx.now() + self.1;
+        }
+
+        fn next_wakeup(&self) -> Option<Time> {
+            Some(self.0)
+        }
+
+        fn boxed_clone(&self) -> Box<dyn Process> {
+            Box::new(self.clone())
+        }
+
+        fn as_any(&self) -> &dyn std::any::Any {
+            self
+        }
+    }
+
+    #[test]
+    fn an_endless_loop_fails_only_if_time_stands_still() {
+        for (interval_us, passes) in [(0, false), (1, true)] {
+            let mut world = World::new(WorldConfig::default());
+            let (process, host) = (Box::new(Spinner(Time::ZERO, interval_us)), world.add_host("laptop"));
+            let (stdio, command) = (Stdio::null(), String::new());
+            let pid = world.spawn(SpawnSpec { process, host, stdio, command, reads_stdin: false, delay_us: 0 });
+            assert_eq!(run_bounded(&mut world, pid, |_| 0).is_ok(), passes);
+        }
+    }
 }
