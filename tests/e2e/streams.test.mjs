@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { branches } from '../../www/topology/java-branches.js';
-import { Marks } from '../../www/topology/marks.js';
+import { lettersOf } from '../../www/topology/letters.js';
 import { timeAxis } from '../../www/topology/time-axis.js';
 import { place, press, shows } from './scene.mjs';
 import { ONLY_WHOLE, built, open, site, useSite, violations } from './site.mjs';
@@ -92,13 +92,10 @@ test('the newest of many records and the axis stay in view, and no label is cros
 });
 
 test('an instance keeps its letter over a restart with the same state directory', () => {
-  const marks = new Marks();
-  const letters = (directories) => {
-    const instances = Object.entries(directories).map(([pid, path]) => ({ pid: Number(pid), application_id: 'app', properties: [['state.dir', path]] }));
-    marks.update({ logs: [], instances, processes: [1, 2, 3, 4, 5].map((pid) => ({ pid })) });
-    return instances.map(marks.letter).join('');
-  };
-  assert.deepEqual([{ 1: 'a', 2: 'a' }, { 1: 'a', 3: 'b' }, {}, { 4: 'b' }, { 4: 'b', 5: 'a' }].map(letters), ['AB', 'AB', '', 'B', 'BA']);
+  // Process 2 fails on the directory of 1, and 1 and 3 have exited when 4 starts.
+  const runs = [['a', 4], ['a', 3], ['b', 4], ['b', Infinity], ['a', Infinity]];
+  const all = runs.map(([path, next], index) => ({ instance: { pid: index + 1, application_id: 'app', properties: [['state.dir', path]] }, next_pid: next }));
+  assert.equal([...lettersOf(all).values()].join(''), 'ABBBA');
 });
 
 test('the properties select the branches of the Java', async () => {

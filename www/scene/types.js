@@ -1,6 +1,6 @@
 // What the window and the lazily loaded scenes exchange. `src/ui/src/view/stage/lazy.rs` writes the snapshot and reads the commands.
 
-/** @import { ConnectWorker, RecordCell, SchemasView, SecurityView, StreamsInstance } from '../types/view.js' */
+/** @import { ConnectWorker, ExitedProgram, RecordCell, SchemasView, SecurityView, StreamsInstance } from '../types/view.js' */
 
 /**
  * @typedef {object} Snapshot
@@ -19,6 +19,8 @@
  * @property {[id: number, port: number, isRunning: boolean][]} brokers
  * @property {[name: string, documents: number][]} indices The indices of the search service.
  * @property {Process[]} processes The running and the recently exited client programs.
+ * @property {ExitedProgram[]} exited What the exited ones were while they ran.
+ * @property {string[]} changed The places of the connectors and subjects. The one that changed last is last.
  * @property {[group: string, topic: string, partition: number, offset: number][]} committed The committed offsets.
  * @property {Log[]} logs The leader's log of each partition.
  */

@@ -2,6 +2,7 @@
 import { h } from '../console/dom.js';
 import { toggle } from '../scene/element.js';
 import { places, ranked, recordCount } from './format.js';
+import { changeRank } from './history.js';
 import { t } from './messages.js';
 import { connectorsOf, endsOf, pipelinesOf, placesOf } from './pipelines.js';
 import { workerList } from './processes.js';
@@ -20,11 +21,11 @@ const ROOMY_COLUMN = 150;
  * @param {Context} cx
  * @param {Pipeline[]} pipelines
  */
-const pick = ({ snapshot, choices, history }, pipelines) => ranked(pipelines, (pipeline) => [
+const pick = ({ snapshot, choices }, pipelines) => ranked(pipelines, (pipeline) => [
   pipeline.key === choices.pipeline,
   placesOf(pipeline).filter((place) => snapshot.mentioned.includes(place)).length,
   pipeline.topics.some((topic) => snapshot.scene_topics.includes(topic)),
-  Math.max(...endsOf(pipeline).map(({ row }) => history.changed(`connector:${row.name}`))),
+  Math.max(...endsOf(pipeline).map(({ row }) => changeRank(snapshot, `connector:${row.name}`))),
 ]).at(0);
 
 /**

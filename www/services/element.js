@@ -3,7 +3,6 @@ import { h } from '../console/dom.js';
 import { SceneElement, define, toggle } from '../scene/element.js';
 import { hasChanged, reveal } from '../scene/reveal.js';
 import { connect } from './connect.js';
-import { History } from './history.js';
 import { t } from './messages.js';
 import { schemas } from './schemas.js';
 import { security } from '../security/scene.js';
@@ -28,8 +27,9 @@ const DECISIVE_ACL = '.acls:not(.is-covered) :is(.is-missing, .is-denies):not(.i
 function scenesOf(snapshot, chosen) {
   /** @type {Scene[]} */
   const scenes = [];
-  if (snapshot.workers || snapshot.show === 'connect') scenes.push('connect');
-  if (snapshot.schemas || snapshot.show === 'schemas') scenes.push('schemas');
+  const killed = snapshot.is_overview ? snapshot.exited.filter((old) => old.is_killed) : [];
+  if (snapshot.workers || snapshot.show === 'connect' || killed.some((old) => old.worker)) scenes.push('connect');
+  if (snapshot.schemas || snapshot.show === 'schemas' || killed.some((old) => old.is_registry)) scenes.push('schemas');
   if (snapshot.security || snapshot.show === 'security') scenes.push('security');
   if (snapshot.is_overview) scenes.push('topics');
   return { scenes, scene: scenes.find((name) => name === chosen) ?? scenes.find((name) => name === snapshot.show) ?? scenes[0] };
@@ -37,17 +37,12 @@ function scenesOf(snapshot, chosen) {
 
 /** @extends {SceneElement<Choices>} */
 class ServicesElement extends SceneElement {
-  #history = new History();
-
-  /** @param {Snapshot} snapshot */
-  receive = (snapshot) => this.#history.update(snapshot);
-
   /** @type {(snapshot: Snapshot, stage: HTMLElement) => void} */
   draw = (snapshot, stage) => {
     const { choices, choose, send } = this;
     const { scenes, scene } = scenesOf(snapshot, choices.scene);
     const drawScene = SCENES[scene === 'topics' ? scenes[0] : scene];
-    const { processes, list, options, content, summary } = drawScene({ snapshot, choices, choose, send, width: this.clientWidth, history: this.#history });
+    const { processes, list, options, content, summary } = drawScene({ snapshot, choices, choose, send, width: this.clientWidth });
     this.className = `shows-${scene}`;
     this.update([
       h('div', { class: 'scene-toolbar' }, processes, scene !== 'topics' && list,

@@ -1,7 +1,7 @@
 // The toolbar's workers and registry, with their controls.
 import { h } from '../console/dom.js';
 import { places } from './format.js';
-import { portOf } from './history.js';
+import { exitedServices, portOf } from './history.js';
 import { t } from './messages.js';
 
 /** @import { Command } from '../scene/types.js' */
@@ -79,7 +79,7 @@ export function workerList(cx, connectors) {
   const [workers, slots] = [cx.snapshot.workers ?? [], connectors.flatMap((connector) => connector.slots)];
   const chips = [
     ...workers.map((worker) => ({ port: Number(portOf(worker)), node: workerChip(cx, worker, slots) })),
-    ...cx.history.exited.filter(({ port }) => port !== null).map((old) => ({ port: Number(old.port), node: exitedChip(cx, old) })),
+    ...exitedServices(cx.snapshot).filter(({ port }) => port !== null).map((old) => ({ port: Number(old.port), node: exitedChip(cx, old) })),
   ];
   const unassigned = slots.filter((slot) => slot.status === 'unassigned');
   const delay = workers.filter((worker) => !worker.is_paused).map((worker) => worker.group?.rebalance_delay_ms).find((ms) => typeof ms === 'number');
@@ -95,7 +95,7 @@ export function workerList(cx, connectors) {
 /** @param {Context} cx */
 export function registryList(cx) {
   const registry = cx.snapshot.schemas?.registry;
-  const exited = cx.history.exited.find(({ port }) => port === null);
+  const exited = exitedServices(cx.snapshot).find(({ port }) => port === null);
   const node = registry
     ? chip(cx, { pid: registry.pid, name: t('registry'), status: registry.is_ready ? 'running' : 'starting' }, [[t('process-kill'), { kill: registry.pid }]],
       h('span', { class: 'worker-role' }, t('registry-port', { port: String(registry.port) })))

@@ -1,5 +1,6 @@
 // Chooses what the scene `schemas` shows: a subject and its topic, their clients, and the fields that a version changed.
 import { ranked } from './format.js';
+import { changeRank } from './history.js';
 
 /** @import { Snapshot } from '../scene/types.js' */
 /** @import { SchemaField, SchemaOutline, WireField, WireRecord } from '../types/view.js' */
@@ -31,11 +32,11 @@ export const placesOf = ({ subject, topic }) => [...(subject ? [`subject:${subje
  * @param {Context} cx
  * @param {Focus[]} focuses
  */
-export const pickFocus = ({ snapshot, choices, history }, focuses) => ranked(focuses, (focus) => [
+export const pickFocus = ({ snapshot, choices }, focuses) => ranked(focuses, (focus) => [
   placesOf(focus)[0] === choices.subject,
   placesOf(focus).some((place) => snapshot.mentioned.includes(place)),
   snapshot.scene_topics.some((topic) => topic === focus.topic || topic + SUFFIX === focus.name),
-  history.changed(placesOf(focus)[0]),
+  changeRank(snapshot, placesOf(focus)[0]),
   snapshot.schemas?.uses.map(({ topic }) => topic).lastIndexOf(focus.topic ?? '') ?? -1,
 ]).at(0);
 
@@ -46,7 +47,7 @@ export const pickFocus = ({ snapshot, choices, history }, focuses) => ranked(foc
  * @param {boolean} isWriter
  * @returns {Client[]}
  */
-export function clientsOf({ snapshot: { schemas, processes }, history }, { subject, topic }, isWriter) {
+export function clientsOf({ snapshot: { schemas, processes } }, { subject, topic }, isWriter) {
   const uses = (schemas?.uses ?? []).filter((use) => use.topic === topic && use.is_writer === isWriter);
   const versions = subject?.versions.filter((row) => !row.is_deleted) ?? [];
   const known = uses.map((use) => {
@@ -54,7 +55,7 @@ export function clientsOf({ snapshot: { schemas, processes }, history }, { subje
     const row = versions.find(({ id, schema }) => (isWriter ? id === use.id : schema.text === use.reader_schema?.text));
     return { use, process, schema: use.reader_schema ?? row?.schema, version: row?.version };
   });
-  const plain = processes.filter((process) => history.topics(process)[isWriter ? 'writes' : 'reads'].includes(topic ?? '') && uses.every(({ pid }) => pid !== process.pid));
+  const plain = processes.filter((process) => process[isWriter ? 'writes' : 'reads'].includes(topic ?? '') && uses.every(({ pid }) => pid !== process.pid));
   /** @type {Client[]} */
   const all = [...known, ...plain.map((process) => ({ process }))];
   const pidOf = (/** @type {Client} */ { use, process }) => use?.pid ?? process?.pid ?? 0;

@@ -25,7 +25,6 @@
  * @property {Snapshot} snapshot
  * @property {Choices} choices
  * @property {number} width The room for the scene, in CSS pixels.
- * @property {{ exited: Exited[], changed: (place: string) => number, topics: (process: Process) => Process }} history
  * @property {(choices: Choices) => void} choose Changes choices, and draws again.
  * @property {(command: Command) => void} send
  */

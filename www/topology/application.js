@@ -1,5 +1,6 @@
 // Groups instances into applications, and finds the owner of each task.
 import { simpleName } from '../scene/element.js';
+import { lettersOf } from './letters.js';
 import { t } from './messages.js';
 
 /** @import { StreamsInstance, SubtopologyRow } from '../types/view.js' */
@@ -9,24 +10,24 @@ import { t } from './messages.js';
 const STATUSES = { running: 'running', rebalancing: 'rebalancing', pending_shutdown: 'stopping', error: 'failed' };
 
 /**
- * The running instances, and those of `earlier` that have exited, oldest first. The lab has no view of an exited instance, so
- * its last one is used until another instance of the application starts.
+ * The running instances and the exited ones, oldest first. An exited one is shown until another instance of its application starts.
  * @param {Snapshot} snapshot
- * @param {StreamsInstance[]} earlier
- * @param {(instance: StreamsInstance) => string} letterOf
  * @returns {Instance[]}
  */
-export function knownInstances({ instances, processes }, earlier, letterOf) {
+export function knownInstances({ instances, processes, exited: programs }) {
   const processOf = (/** @type {StreamsInstance} */ { pid }) => processes.find((process) => process.pid === pid);
-  const isReplaced = (/** @type {StreamsInstance} */ old) => instances.some((instance) => instance.pid === old.pid
-    || (instance.application_id === old.application_id && earlier.every(({ pid }) => pid !== instance.pid)));
-  const exited = earlier.filter((old) => processOf(old)?.command.includes(old.class) && !isReplaced(old));
-  return [...exited, ...instances].sort((a, b) => a.pid - b.pid).map((instance) => {
-    const letter = letterOf(instance);
+  const all = [
+    ...programs.flatMap(({ instance, next_pid: nextPid }) => (instance ? [{ instance, next_pid: nextPid }] : [])),
+    ...instances.map((instance) => ({ instance, next_pid: Infinity })),
+  ].sort((a, b) => a.instance.pid - b.instance.pid);
+  const letters = lettersOf(all);
+  const shown = all.filter((old) => all.every(({ instance }) => instance.application_id !== old.instance.application_id || instance.pid < old.next_pid));
+  return shown.map(({ instance }) => {
+    const letter = letters.get(instance.pid) ?? '?';
     const { terminal = null, error = null } = processOf(instance) ?? {};
     const isShared = instances.some((other) => other !== instance && processOf(other)?.terminal === terminal);
     const name = terminal === null || isShared ? t('instance-process', { pid: String(instance.pid) }) : t('instance-terminal', { number: terminal + 1 });
-    if (exited.includes(instance)) return { ...instance, letter, name, error, status: error ? 'failed' : 'stopped', has_exited: true, tasks: [] };
+    if (!instances.includes(instance)) return { ...instance, letter, name, error, status: error ? 'failed' : 'stopped', has_exited: true, tasks: [] };
     return { ...instance, letter, name, status: instance.is_paused ? 'paused' : STATUSES[instance.state], has_exited: false };
   });
 }

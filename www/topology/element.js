@@ -3,14 +3,14 @@ import { h } from '../console/dom.js';
 import { SceneElement, define, simpleName, toggle } from '../scene/element.js';
 import { hasWindows, knownInstances, pickApplication } from './application.js';
 import { javaPanel } from './java.js';
-import { Marks } from './marks.js';
+import { KeyColours } from './key-colours.js';
 import { t } from './messages.js';
 import { revealCalls, revealNewest } from './reveal.js';
 import { instanceList, legend, summary } from './toolbar.js';
 import { topology, withoutInstance } from './topology.js';
 import { windows } from './windows.js';
 
-/** @import { Application, Choices, Context, Instance, Snapshot } from './types.js' */
+/** @import { Application, Choices, Context, Snapshot } from './types.js' */
 /** @typedef {'topology' | 'windows' | 'topics'} Scene */
 
 const STYLES = [new URL('./frame.css', import.meta.url), new URL('./topology.css', import.meta.url), new URL('./windows.css', import.meta.url)];
@@ -44,15 +44,10 @@ function drawScene(cx, application, scene) {
 
 /** @extends {SceneElement<Choices>} */
 class StreamsElement extends SceneElement {
-  /** @type {Instance[]} */
-  #instances = [];
-  #marks = new Marks();
+  #colours = new KeyColours();
 
   /** @param {Snapshot} snapshot */
-  receive = (snapshot) => {
-    this.#marks.update(snapshot);
-    this.#instances = knownInstances(snapshot, this.#instances, this.#marks.letter);
-  };
+  receive = (snapshot) => this.#colours.update(snapshot);
 
   /** @type {Context['choose']} */
   #choose = (choices) => {
@@ -63,7 +58,8 @@ class StreamsElement extends SceneElement {
   /** @type {(snapshot: Snapshot, stage: HTMLElement) => void} */
   draw = (snapshot, stage) => {
     const { choices } = this;
-    const application = pickApplication(this.#instances, choices.application, snapshot.java);
+    const instances = knownInstances(snapshot);
+    const application = pickApplication(instances, choices.application, snapshot.java);
     const { scenes, scene } = scenesOf(snapshot, application, choices.scene);
     const running = application?.newest.class.startsWith('samples.') ? simpleName(application.newest.class) : null;
     const sample = scene !== 'topics' && (choices.application ? running : snapshot.java ?? running);
@@ -73,7 +69,7 @@ class StreamsElement extends SceneElement {
     const height = stage.clientHeight - this.offsetTop;
     /** @type {Context} */
     const cx = {
-      snapshot, choices, width: stage.clientWidth - javaWidth - INSETS, height: height - BARS, colour: this.#marks.colour, choose: this.#choose, send: this.send,
+      snapshot, choices, width: stage.clientWidth - javaWidth - INSETS, height: height - BARS, colour: this.#colours.colour, choose: this.#choose, send: this.send,
     };
     const drawing = drawScene(cx, application, scene);
     this.className = `shows-${scene} ${javaWidth ? 'has-java-beside' : ''}`;

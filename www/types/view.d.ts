@@ -534,6 +534,43 @@ voted_for: number | null,
 followers: Array<QuorumRow>, };
 
 /**
+ * A program that has exited, as it was while it ran.
+ */
+export type ExitedProgram = {
+/**
+ * Its process id.
+ */
+pid: number,
+/**
+ * The processes that started after it had exited have this id or a higher one.
+ */
+next_pid: number,
+/**
+ * Whether it had no chance to shut down.
+ */
+is_killed: boolean,
+/**
+ * The topics that it produced to.
+ */
+writes: Array<string>,
+/**
+ * The topics that it consumed.
+ */
+reads: Array<string>,
+/**
+ * Its `worker_id`, if it was the last Connect worker with that id to exit.
+ */
+worker: string | null,
+/**
+ * Whether it was the last Schema Registry to exit.
+ */
+is_registry: boolean,
+/**
+ * Its Streams instance, without tasks.
+ */
+instance: StreamsInstance | null, };
+
+/**
  * The kind of an [`ExternalSystem`].
  */
 export type ExternalKind = "file" | "search_index" | "tweet_feed";

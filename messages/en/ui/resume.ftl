@@ -1,9 +1,18 @@
+## A reload replays the run
+
+resume-replaying = Restoring your lab
+resume-skip = Skip
+resume-skip-about = Skipping keeps your topics and files, but stops running programs and ends faults.
+resume-skip-about-challenge = Skipping keeps your topics and files, but stops running programs. An incident has to be restarted.
+
 ## A reload that could not resume the run
 
-resume-too-slow = This run is too long to replay, so the cluster restarted from its saved disks, as after a power cut. Running programs and faults are gone.
-resume-engine-changed = Ottla was updated since this run was saved, so the cluster restarted from its saved disks, as after a power cut. Running programs and faults are gone.
-resume-no-journal = The history of this run is not available, so the cluster restarted from its saved disks, as after a power cut. Running programs and faults are gone.
-resume-after-crash = The cluster restarted from its saved disks, as after a power cut. Running programs and faults are gone.
+resume-too-slow = The replay of this run was skipped, so the cluster restarted from its saved disks, as after a power cut. Your topics and files are still there. Programs have stopped and faults have ended.
+resume-engine-changed = Ottla was updated since this run was saved, so the cluster restarted from its saved disks, as after a power cut. Your topics and files are still there. Programs have stopped and faults have ended.
+resume-no-journal = The history of this run is not available, so the cluster restarted from its saved disks, as after a power cut. Your topics and files are still there. Programs have stopped and faults have ended.
+resume-after-crash = The cluster restarted from its saved disks, as after a power cut. Your topics and files are still there. Programs have stopped and faults have ended.
+resume-stopped = These programs were running:
+resume-restart-programs = Start them again
 resume-restart-step = Restart this step
 resume-restart-lesson = Restart the lesson
 

@@ -23,6 +23,7 @@ error-export-memory = the browser does not have enough memory to create the file
 error-no-lesson = the lesson does not exist
 error-replaced-by-file = it was replaced by a lab opened from a file
 error-replaced-by-variant = another variant of the challenge was opened
+error-replaced-by-restart = its incident had ended and was restarted
 error-replaced-by-revision = a new version of the lesson was started
 error-replaced = it was replaced by another lab
 error-lesson-setup = the lesson's setup command failed: { $script }

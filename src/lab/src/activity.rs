@@ -389,7 +389,7 @@ impl Activity {
                     self.streams_fact(world, (*at, *pid), fact);
                 }
                 if let Some(fact) = note.fact() {
-                    self.connect_fact(*at, fact);
+                    self.connect_fact(world, (*at, *pid), fact);
                 }
                 if let Some(fact) = note.fact() {
                     self.schema_fact(*at, *pid, fact);

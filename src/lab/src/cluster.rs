@@ -85,6 +85,8 @@ pub struct Cluster {
     cluster_id: String,
     laptop: HostId,
     pub(crate) nodes: OrderedMap<i32, Node>,
+    /// The nodes that were healed while they were stopping. Each starts again when it has exited.
+    pub(crate) restarting: Vec<i32>,
 }
 
 impl Cluster {
@@ -112,7 +114,7 @@ impl Cluster {
         config.add_containers(world, |id| nodes[&id].host);
         let id = Rng::stream(config.seed, "cluster-id", 0).uuid_bytes();
         let cluster_id = ottla_wire::java::uuid_text(ottla_wire::Uuid::from_bytes(id));
-        Cluster { config: config.clone(), cluster_id, laptop, nodes }
+        Cluster { config: config.clone(), cluster_id, laptop, nodes, restarting: Vec::new() }
     }
 
     /// The hosts that share the disk budget: the laptop and the brokers.
@@ -250,6 +252,9 @@ impl Cluster {
         if action == NodeAction::PowerCut && host == self.laptop {
             // This would also kill the terminals.
             return;
+        }
+        if matches!(action, NodeAction::Kill | NodeAction::Stop | NodeAction::PowerCut) {
+            self.restarting.retain(|node| *node != id);
         }
         let signal = |signal| match self.pid(world, id) {
             Some(pid) => vec![Fault::Signal { pid, signal }],

@@ -29,6 +29,7 @@ mod node_log;
 mod programs;
 pub mod protocol;
 mod replay;
+mod restart;
 mod security;
 mod server;
 mod severity;

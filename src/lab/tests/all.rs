@@ -25,10 +25,14 @@ mod console;
 mod export;
 #[path = "facts.rs"]
 mod facts;
+#[path = "failover.rs"]
+mod failover;
 #[path = "faults.rs"]
 mod faults;
 #[path = "groups.rs"]
 mod groups;
+#[path = "hints.rs"]
+mod hints;
 #[path = "ledger.rs"]
 mod ledger;
 #[path = "listeners.rs"]

@@ -84,4 +84,11 @@ fn the_view_follows_a_task_to_another_worker() {
     run(lab, &format!("kill -9 {}; sleep 20", owner.pid));
     assert_eq!(lab.view().workers()[0].tasks.len(), 1);
     assert_eq!(service_events(lab), [ServiceEvent::TaskMoved]);
+
+    run(lab, "for n in $(seq 45); do kcat -L -b localhost:9092; done");
+    let diagram = lab.diagram(&Default::default());
+    let killed = diagram.exited.iter().find(|program| program.is_killed).unwrap();
+    assert_eq!((killed.pid, killed.worker.as_ref()), (owner.pid, Some(&owner.id)));
+    assert!(diagram.ended.iter().any(|client| client.pid == owner.pid), "later programs do not displace it");
+    assert_eq!(diagram.changed, ["connector:lines"]);
 }

@@ -1,6 +1,6 @@
 //! The view of a lab that the page receives.
 
-use crate::LabView;
+use crate::{LabView, streams::StreamsInstance};
 use serde::{Deserialize, Serialize};
 use std::ops::Deref;
 
@@ -19,6 +19,35 @@ pub struct DiagramView {
     /// The effective `min.insync.replicas` of each topic for which it is above 1.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub min_isr: Vec<(String, i32)>,
+    /// What scenes still show of the programs in [`LabView::ended`], in the same order.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub exited: Vec<ExitedProgram>,
+    /// The connectors and subjects, as places such as `connector:orders`. The one that changed last is last.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub changed: Vec<String>,
+}
+
+/// A program that has exited, as it was while it ran.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct ExitedProgram {
+    /// Its process id.
+    pub pid: u32,
+    /// The processes that started after it had exited have this id or a higher one.
+    pub next_pid: u32,
+    /// Whether it had no chance to shut down.
+    pub is_killed: bool,
+    /// The topics that it produced to.
+    pub writes: Vec<String>,
+    /// The topics that it consumed.
+    pub reads: Vec<String>,
+    /// Its `worker_id`, if it was the last Connect worker with that id to exit.
+    pub worker: Option<String>,
+    /// Whether it was the last Schema Registry to exit.
+    pub is_registry: bool,
+    /// Its Streams instance, without tasks.
+    pub instance: Option<StreamsInstance>,
 }
 
 /// The programs that have played an actor. Unless a field says otherwise, it describes the newest one.

@@ -43,7 +43,7 @@ pub use cluster::{
     replicas,
 };
 pub use command_detection::is_command;
-pub use diagram::{ActorCard, DiagramView};
+pub use diagram::{ActorCard, DiagramView, ExitedProgram};
 pub use event::{
     Change, ClientEvent, EventKind, Fault, FaultKind, MissedDeadline, PartitionChange, QuorumRole, Reason,
     SecurityEvent, ServiceEvent, StreamsEvent,
@@ -88,7 +88,7 @@ mod tests {
     #[test]
     fn typescript_declarations_are_current() {
         type Shared = (ControllerCard, HostFaults, NodeState, Running, TerminalChunk, TestProgress, TestReport);
-        type Scenes = (streams::StreamsInstance, connect::ConnectWorker, schemas::SchemasView, security::SecurityView);
+        type Scenes = (ExitedProgram, connect::ConnectWorker, schemas::SchemasView, security::SecurityView);
         type All = (Shared, RecordCell, Scenes);
         ottla_typescript::assert_current("www/types/view.d.ts", &ottla_typescript::declarations::<All>());
     }

@@ -17,6 +17,8 @@ use std::{
 
 /// The maximum number of serializers and deserializers to store.
 const MAX_USES: usize = 16;
+/// The maximum number of connectors and subjects whose order of changes is stored.
+const MAX_CHANGES: usize = 64;
 
 /// The history of the services. Checkpoints share it, copy-on-write.
 #[derive(Clone, Debug, Default)]
@@ -30,6 +32,8 @@ pub(super) struct Services {
     /// The latest generation of each group that a worker has joined.
     generations: OrderedMap<String, i32>,
     uses: Vec<SchemaUse>,
+    /// The place of each connector, with its configuration, and of each subject. The one that changed last is last.
+    changes: Vec<(String, Vec<(String, String)>)>,
 }
 
 impl Activity {
@@ -46,6 +50,11 @@ impl Activity {
     /// What the latest serializers and deserializers did, oldest first.
     pub(crate) fn schema_uses(&self) -> &[SchemaUse] {
         &self.services.uses
+    }
+
+    /// The places of the connectors and subjects, with the one that changed last at the end.
+    pub(crate) fn changed_places(&self) -> impl Iterator<Item = &str> {
+        self.services.changes.iter().map(|(place, _)| place.as_str())
     }
 
     /// Records a process that connects to a broker, if it is a service.
@@ -77,7 +86,16 @@ impl Activity {
     }
 
     /// Records a fact that a worker reported.
-    pub(super) fn connect_fact(&mut self, at: Time, fact: &ConnectFact) {
+    pub(super) fn connect_fact(&mut self, world: &World, (at, pid): (Time, Pid), fact: &ConnectFact) {
+        // A new configuration restarts a connector's tasks. So does a rebalance, which is no change.
+        if !matches!(fact.kind, ConnectFactKind::RecordSkipped { .. }) {
+            for connector in connect::worker_of(world, pid).into_iter().flat_map(|worker| worker.connectors) {
+                let change = (format!("connector:{}", connector.name), connector.config);
+                if !self.services.changes.contains(&change) {
+                    Arc::make_mut(&mut self.services).add_change(change);
+                }
+            }
+        }
         let event = match fact.kind {
             ConnectFactKind::TaskStarted => {
                 let before =
@@ -93,6 +111,9 @@ impl Activity {
 
     /// Records a fact that a registry or one of its clients reported.
     pub(super) fn schema_fact(&mut self, at: Time, pid: Pid, fact: &SchemaFact) {
+        if let SchemaFact::Registered { subject, .. } | SchemaFact::Rejected { subject } = fact {
+            Arc::make_mut(&mut self.services).add_change((format!("subject:{subject}"), Vec::new()));
+        }
         let event = match fact {
             SchemaFact::Registered { .. } => ServiceEvent::SchemaRegistered,
             SchemaFact::Rejected { .. } => ServiceEvent::SchemaRejected,
@@ -115,6 +136,12 @@ impl Activity {
 }
 
 impl Services {
+    fn add_change(&mut self, change: (String, Vec<(String, String)>)) {
+        self.changes.retain(|(place, _)| *place != change.0);
+        self.changes.push(change);
+        self.changes.drain(..self.changes.len().saturating_sub(MAX_CHANGES));
+    }
+
     /// Replaces the earlier entry of the same serializer or deserializer. A failure keeps the last ID that it handled.
     fn add_use(&mut self, mut latest: SchemaUse) {
         let is_same =

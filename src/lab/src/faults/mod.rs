@@ -78,12 +78,24 @@ impl Lab {
             if faults.clock_skew_ms != 0 {
                 self.change_node(node, NodeAction::SkewClock(0));
             }
+            if self.cluster.state(&self.world, node) == NodeState::Paused {
+                self.change_node(node, NodeAction::Resume);
+            }
             match self.cluster.state(&self.world, node) {
-                NodeState::Paused => self.change_node(node, NodeAction::Resume),
                 NodeState::Down | NodeState::NoPower => self.change_node(node, NodeAction::Start),
-                NodeState::Running | NodeState::Stopping => {}
+                NodeState::Stopping if !self.cluster.restarting.contains(&node) => self.cluster.restarting.push(node),
+                _ => {}
             }
         }
+    }
+
+    /// Starts a node that was healed while it was stopping, and has now exited. Returns whether there was one.
+    pub(crate) fn restart_healed_node(&mut self) -> bool {
+        let exited = self.cluster.restarting.iter().position(|node| !self.node_is_alive(*node));
+        let Some(index) = exited else { return false };
+        let node = self.cluster.restarting.remove(index);
+        self.change_node(node, NodeAction::Start);
+        true
     }
 
     /// The links that are cut, slow or lossy.

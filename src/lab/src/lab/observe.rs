@@ -69,7 +69,7 @@ impl Lab {
             self.node_logs.write(&mut self.world, &self.cluster);
             self.drain_trace();
             let questions = self.world.take_questions();
-            if questions.is_empty() {
+            if questions.is_empty() && !self.restart_healed_node() {
                 return;
             }
             for (pid, words) in questions {

@@ -324,7 +324,7 @@ fn meta(disk: &Disk, log_dir: &str, named: &str, id: i32) -> Result<Properties, 
     }
 }
 
-/// The voters that `kafka-storage format --standalone` wrote into the log's first snapshot.
+/// The voters that `kafka-storage format` wrote into the log's first snapshot.
 fn formatted_voters(disk: &Disk, log_dir: &str) -> Vec<(i32, u16)> {
     let path = format!("{log_dir}/__cluster_metadata-0/00000000000000000000-0000000000.checkpoint");
     let file = disk.read_all(&path).unwrap_or_default();
@@ -332,18 +332,23 @@ fn formatted_voters(disk: &Disk, log_dir: &str) -> Vec<(i32, u16)> {
     for batch in Batches::new(file).map_while(Result::ok).filter(|batch| batch.header.is_control()) {
         for record in batch.records(&Limits::default()).unwrap_or_default() {
             let is_voters = record.key.as_deref() == Some(&ControlType::KRaftVoters.key()[..]);
-            voters.extend(record.value.filter(|_| is_voters).and_then(|value| voter_in(&value)));
+            voters.extend(record.value.filter(|_| is_voters).and_then(|value| voters_in(&value)).unwrap_or_default());
         }
     }
     voters
 }
 
-/// The one voter of a `VotersRecord` as `kafka-storage` writes it: version, count, id, directory, listener, host, port.
-fn voter_in(value: &[u8]) -> Option<(i32, u16)> {
-    let id = i32::from_be_bytes(value.get(3..7)?.try_into().ok()?);
-    let name_bytes = usize::from(*value.get(24)?).checked_sub(1)?;
-    let host = 25 + name_bytes;
-    let host_bytes = usize::from(*value.get(host)?).checked_sub(1)?;
-    let port = host + 1 + host_bytes;
-    Some((id, u16::from_be_bytes(value.get(port..port + 2)?.try_into().ok()?)))
+/// The voters of a `VotersRecord` as `kafka-storage` writes it: version and count, then for each voter its id, directory,
+/// listener, host, port and `kraft.version` range.
+fn voters_in(value: &[u8]) -> Option<Vec<(i32, u16)>> {
+    let (count, mut rest) = (value.get(2)?.checked_sub(1)?, value.get(3..)?);
+    let after_text = |at: usize, bytes: &[u8]| Some(at + usize::from(*bytes.get(at)?));
+    let voter = |_| {
+        let id = i32::from_be_bytes(*rest.first_chunk()?);
+        let port_at = after_text(after_text(21, rest)?, rest)?;
+        let port = u16::from_be_bytes(*rest.get(port_at..)?.first_chunk()?);
+        rest = rest.get(port_at + 9..)?;
+        Some((id, port))
+    };
+    (0..count).map(voter).collect()
 }

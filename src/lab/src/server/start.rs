@@ -8,8 +8,10 @@ use crate::{
     protocol::{LabInput, NodeAction},
 };
 use ottla_client::JavaError;
+use ottla_log::parse_log_dir_name;
+use ottla_shell::files::entries;
 use ottla_wire::{KafkaVersion, config::server_absences_in};
-use ottla_world::{HostId, Pid, Process, World};
+use ottla_world::{Disk, HostId, Pid, Process, World};
 use std::collections::BTreeMap;
 
 /// The delay between the command and the server's first log line, in microseconds.
@@ -104,6 +106,14 @@ impl Launch<'_> {
             return Err(fatal("", &JavaError::new("org.apache.kafka.common.config.ConfigException", text)));
         }
         check_room(cluster, world, host, &plan).map_err(|error| fatal(" during startup.", &error))?;
+        if let Some(error) = foreign_directory(world.disk(host), &plan) {
+            if cluster.version().has_zookeeper() {
+                return Err(fatal(" during startup.", &error));
+            }
+            let logger = "org.apache.kafka.server.fault.ProcessTerminatingFaultHandler";
+            let line = server_log::line(wall_ms, "ERROR", "Encountered fatal fault: Error starting LogManager", logger);
+            return Err(line + &ottla_shell::stack_trace(&error));
+        }
         plan.load_security(world.disk(cluster.laptop()), wall_ms)?;
         Ok(plan)
     }
@@ -143,6 +153,24 @@ impl ServerPlan {
     pub(crate) fn into_process(self) -> Box<dyn Process> {
         if self.zookeeper.is_empty() { Box::new(ServerNode::new(self)) } else { Box::new(ZooKeeperServer::new(self)) }
     }
+}
+
+/// The exception for a directory in a broker's `log.dirs` that is not a partition's (`LocalLog.parseTopicPartitionName`).
+fn foreign_directory(disk: &Disk, plan: &ServerPlan) -> Option<JavaError> {
+    let is_known = |name: &str| {
+        let is_renamed = ["-delete", "-future", "-stray"].iter().any(|suffix| name.ends_with(suffix));
+        let partition = name.rsplit_once('.').filter(|_| is_renamed).map_or(name, |(partition, _)| partition);
+        // A combined server keeps its broker's copy of the metadata log in `.broker`.
+        parse_log_dir_name(partition).is_some() || [".broker", "remote-log-index-cache"].contains(&name)
+    };
+    let mut entries = plan.broker.map(|_| entries(disk, &plan.log_dir))?.into_iter();
+    let (name, _) = entries.find(|(name, is_directory)| *is_directory && !is_known(name))?;
+    let message = format!(
+        "Found directory /{}/{name}, '{name}' is not in the form of topic-partition or topic-partition.uniqueId-delete (if \
+         marked for deletion).\nKafka's log directories (and children) should only contain Kafka topic data.",
+        plan.log_dir
+    );
+    Some(JavaError::new("org.apache.kafka.common.KafkaException", message))
 }
 
 /// Checks that the log directory and ports are not in use.

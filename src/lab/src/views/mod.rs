@@ -49,6 +49,8 @@ impl Lab {
     pub fn diagram(&self, looked_at: &BTreeSet<String>) -> DiagramView {
         let mut view = DiagramView::from(self.picture(looked_at));
         view.version = self.config().version.to_string();
+        view.exited = self.programs.exited().to_vec();
+        view.changed = self.activity.changed_places().map(str::to_owned).collect();
         if let Some(image) = topics::metadata(self) {
             let sizes = view.lab.topics.iter().map(|topic| (topic.name.clone(), image.effective_min_isr(&topic.name)));
             view.min_isr = sizes.filter(|(_, size)| *size > 1).collect();

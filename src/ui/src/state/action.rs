@@ -37,6 +37,8 @@ pub enum Action {
         /// The line.
         text: String,
     },
+    /// Starts the programs again that a recovery from disks has ended.
+    RestartPrograms,
     /// Types a lesson's command, which may have several lines.
     Run {
         /// The zero-based terminal index.

@@ -54,6 +54,7 @@ impl State {
             Action::Engine(message) => vec![engine(message)],
             Action::Lab(input) => vec![lab(input)],
             Action::Shortcut(_) => Vec::new(),
+            Action::RestartPrograms => self.restart_programs(),
             Action::Console(action) => self.console_action(action),
             Action::Challenge(action) => self.challenge_action(action),
             Action::Turn(action) => self.turn_action(action),
@@ -213,7 +214,7 @@ impl State {
             self.terminals.close();
         }
         self.close_files();
-        (self.new_cluster.checking, self.challenge.report) = (None, None);
+        (self.new_cluster.checking, self.challenge.report, self.replayed) = (None, None, None);
         let run = run.or_else(|| self.crash.run.clone());
         let page_notice = PageNotice::Died { words: words.clone(), has_run: run.is_some() };
         self.crash = Shared::new(Crash { words, run });
@@ -247,6 +248,7 @@ impl State {
             WorkerUpdate::Files(update) => self.files_update(update),
             WorkerUpdate::Inspect(update) => self.inspect_update(update),
             WorkerUpdate::Revision(crate::protocol::RevisionUpdate::OutdatedLab) => self.handle_outdated_lab(),
+            WorkerUpdate::Resume(update) => self.resume_update(update),
             WorkerUpdate::Why(update) => self.offer_update(&update),
             WorkerUpdate::Challenge(update) => self.challenge_update(update),
             WorkerUpdate::Editor(update) => self.editor_update(update),
@@ -432,7 +434,7 @@ impl State {
     }
 
     fn opened(&mut self, lesson: &Option<String>, restored: bool, terminals: u32) -> Vec<Effect> {
-        self.engine = Engine::Running;
+        (self.engine, self.replayed) = (Engine::Running, None);
         if self.is_leaving && *lesson != self.lesson {
             // This lab answers an earlier request. Queued input waits for the latest one.
             return Vec::new();

@@ -54,6 +54,8 @@ pub struct ChallengeState {
     pub report: Option<Shared<CheckReport>>,
     /// The learner has acted since that check started.
     pub is_stale: bool,
+    /// That check ran before the lab was reopened, so its runs cannot be shown.
+    pub is_restored: bool,
     /// The requirement of the run that was opened last.
     pub opened_requirement: usize,
     is_report_open: bool,
@@ -67,6 +69,10 @@ impl ChallengeState {
     /// The number of the open variant.
     pub fn number(&self) -> Option<u32> {
         self.variant.as_ref().map(|variant| variant.number)
+    }
+
+    pub(super) fn restore(&mut self, report: CheckReport, is_stale: bool) {
+        (self.report, self.is_stale, self.is_restored) = (Some(Shared::new(report)), is_stale, true);
     }
 
     /// Whether a check is in progress.
@@ -193,7 +199,7 @@ impl State {
     fn handle_report(&mut self, report: Option<CheckReport>) -> Vec<Effect> {
         let was_checking = self.challenge.is_checking();
         let verdict = report.as_ref().filter(|report| report.is_finished()).map(CheckReport::is_passed);
-        self.challenge.report = report.map(Shared::new);
+        (self.challenge.report, self.challenge.is_restored) = (report.map(Shared::new), false);
         let mut effects = if was_checking { Vec::new() } else { self.show_report() };
         if let Some(is_passed) = verdict {
             effects.extend(self.record_outcome(is_passed));

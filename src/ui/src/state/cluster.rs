@@ -60,6 +60,10 @@ pub struct ClusterSnapshot {
     pub actors: Shared<Vec<ActorCard>>,
     /// The topics whose `min.insync.replicas` is above 1.
     pub min_isr: Shared<Vec<(String, i32)>>,
+    /// What the programs in `ended` were while they ran.
+    pub exited: Shared<Vec<ottla_view::ExitedProgram>>,
+    /// The places of the connectors and subjects. The one that changed last is last.
+    pub changed: Shared<Vec<String>>,
     /// The version of Kafka.
     pub version: Shared<String>,
     /// Key colours and consumer letters.
@@ -71,6 +75,8 @@ impl ClusterSnapshot {
     pub fn renew(&mut self, diagram: DiagramView) {
         self.actors.renew(diagram.actors);
         self.min_isr.renew(diagram.min_isr);
+        self.exited.renew(diagram.exited);
+        self.changed.renew(diagram.changed);
         self.version.renew(diagram.version);
         let view = diagram.lab;
         self.now_us = view.now_us;

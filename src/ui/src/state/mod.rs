@@ -15,6 +15,7 @@ mod outdated;
 pub mod prediction;
 pub mod progress;
 pub mod results;
+mod resume;
 #[cfg(test)]
 pub mod sample;
 mod scope;
@@ -155,6 +156,8 @@ pub struct State {
     pub lesson: Option<String>,
     /// The engine's status.
     pub engine: Engine,
+    /// The progress of the replay that reopens a saved lab, in thousandths.
+    pub replayed: Option<u32>,
     /// The most recent crash, if any.
     pub crash: Shared<Crash>,
     /// The playback state.
@@ -265,6 +268,7 @@ impl State {
         Self {
             lesson,
             engine: Engine::Starting,
+            replayed: None,
             crash: Shared::default(),
             clock: Clock { playing: true, speed: 1_000, waits: None, watches: false },
             touched: false,

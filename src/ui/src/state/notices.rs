@@ -26,6 +26,8 @@ pub enum PageNotice {
     NotImported,
     /// The lesson's cluster restarted from its stored disks, and only the whole lesson can be restarted.
     RecoveredLesson(RecoveryReason),
+    /// A recovery from disks ended programs. These are their terminals and commands.
+    StoppedPrograms(Vec<(u32, String)>),
     /// The lab was saved with another revision of its lesson.
     OutdatedLab,
     /// The browser will delete the site's data after seven days without a visit.
@@ -54,6 +56,7 @@ impl PageNotice {
         match self {
             Self::SecondRun
             | Self::RecoveredLesson(_)
+            | Self::StoppedPrograms(_)
             | Self::Engine(Notice::Recovered { .. } | Notice::OtherVersion(_) | Notice::Astray) => Scope::Run,
             Self::Theirs
             | Self::OutdatedLab

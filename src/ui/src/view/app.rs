@@ -158,7 +158,7 @@ impl Component for App {
                     Action::Go(Pane::Terminals)
                 })}>{ text::SKIP }</a> }
                 { top_bar(state, &self.act) }
-                { notice_list(&state.notices, &self.act) }
+                { notice_list(&state.notices, &self.act) }{ super::notices::replay_bar(state, &self.act) }
                 if state.what_if.is_open() { { what_if_view(state, &self.act) } } else { { past(state, &self.act) }{ guess(state, &self.act) }
                     if state.is_challenge() { { panes(state, &self.act) } } else { { screen(state, &self.act) } } }
                 if state.is_challenge() || state.what_if.is_open() { { timeline(state, &self.act) } }

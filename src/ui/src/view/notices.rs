@@ -3,9 +3,9 @@
 use super::kit::{Button, Glyph};
 use crate::{
     messages::msg,
-    protocol::{InspectRequest, Notice, RecoveryReason},
+    protocol::{InspectRequest, Notice, RecoveryReason, ResumeRequest},
     state::{
-        Dialog,
+        Dialog, State,
         action::Action,
         notices::{Notices, PageNotice},
         timeline::TimelineAction,
@@ -24,7 +24,7 @@ pub fn notice_list(notices: &Notices, act: &Callback<Action>) -> Html {
                 html! {
                     <div class={classes!("notice", is_quiet(page_notice).then_some("is-quiet"))}>
                         { Glyph::Warn }
-                        <p>{ sentence }</p>
+                        <p>{ sentence }{ commands(page_notice) }</p>
                         if let Some((label, action)) = help {
                             <Button {label} on={act.reform(move |_| action())} />
                         }
@@ -37,6 +37,25 @@ pub fn notice_list(notices: &Notices, act: &Callback<Action>) -> Html {
     }
 }
 
+/// The bar that shows how far the replay of a saved run is. It is no live region, because it changes several times a second.
+pub fn replay_bar(state: &State, act: &Callback<Action>) -> Option<Html> {
+    let thousandths = state.replayed?;
+    let about = if state.is_challenge() { msg!(resume_skip_about_challenge) } else { msg!(resume_skip_about) };
+    Some(html! {
+        <div class="notice replay-bar">
+            <label>{ msg!(resume_replaying) }<progress max="1000" value={thousandths.to_string()} /></label>
+            <p>{ about }</p>
+            <Button label={msg!(resume_skip)} on={act.reform(|_| Action::Engine(ResumeRequest::SkipReplay.into()))} />
+        </div>
+    })
+}
+
+fn commands(page_notice: &PageNotice) -> Option<Html> {
+    let PageNotice::StoppedPrograms(commands) = page_notice else { return None };
+    let name = |(_, command): &(u32, String)| html! { <code class="notice-command" title={command.clone()}>{ command.clone() }</code> };
+    Some(commands.iter().map(name).collect())
+}
+
 /// Whether a notice is informational rather than a warning.
 fn is_quiet(page_notice: &PageNotice) -> bool {
     matches!(
@@ -45,6 +64,7 @@ fn is_quiet(page_notice: &PageNotice) -> bool {
             | PageNotice::Theirs
             | PageNotice::ForgetsSoon
             | PageNotice::Newer
+            | PageNotice::StoppedPrograms(_)
             | PageNotice::Engine(Notice::RecordedRun)
     )
 }
@@ -95,6 +115,9 @@ fn parts(page_notice: &PageNotice) -> (String, Option<Help>) {
         }
         PageNotice::RecoveredLesson(reason) => {
             (recovered(*reason), Some((msg!(resume_restart_lesson), || Action::Again)))
+        }
+        PageNotice::StoppedPrograms(_) => {
+            (msg!(resume_stopped).into(), Some((msg!(resume_restart_programs), || Action::RestartPrograms)))
         }
         PageNotice::OutdatedLab => (msg!(outdated_lab).into(), Some((msg!(outdated_start), || Action::Reset))),
         PageNotice::Newer => (words::NEWER.into(), Some((words::RELOAD, || Action::Renew))),

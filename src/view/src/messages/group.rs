@@ -149,6 +149,7 @@ mod tests {
             variant_names::<EditorRequest>(),
             variant_names::<ChallengeRequest>(),
             variant_names::<WhyRequest>(),
+            variant_names::<ResumeRequest>(),
         ];
         let updates = [
             variant_names::<SessionUpdate>(),
@@ -164,6 +165,7 @@ mod tests {
             variant_names::<WhyUpdate>(),
             variant_names::<DiagramUpdate>(),
             variant_names::<RevisionUpdate>(),
+            variant_names::<ResumeUpdate>(),
         ];
         for groups in [&requests[..], &updates] {
             let names = groups.concat();

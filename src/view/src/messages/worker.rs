@@ -4,8 +4,8 @@
 use super::{
     ChallengeRequest, ChallengeUpdate, ClockRequest, ClusterUpdate, CodeRequest, CodeUpdate, EditorRequest,
     EditorUpdate, FilesRequest, FilesUpdate, HistoryRequest, HistoryUpdate, InputRequest, InspectRequest,
-    InspectUpdate, LessonRequest, LessonUpdate, Request, SessionRequest, SessionUpdate, TerminalUpdate, Update,
-    WhyRequest, WhyUpdate, group, group::grouped,
+    InspectUpdate, LessonRequest, LessonUpdate, Request, ResumeRequest, ResumeUpdate, SessionRequest, SessionUpdate,
+    TerminalUpdate, Update, WhyRequest, WhyUpdate, group, group::grouped,
 };
 use crate::DiagramView;
 use serde::{Deserialize, Serialize};
@@ -36,6 +36,8 @@ grouped! {
         Challenge(ChallengeRequest),
         /// Which problems can be explained.
         Why(WhyRequest),
+        /// Reopening a saved lab.
+        Resume(ResumeRequest),
     }
 }
 
@@ -69,6 +71,8 @@ grouped! {
         Why(WhyUpdate),
         /// Whether the saved lab fits its lesson.
         Revision(RevisionUpdate),
+        /// Reopening a saved lab.
+        Resume(ResumeUpdate),
     }
 }
 
@@ -142,7 +146,7 @@ impl WorkerRequest {
             Self::Code(request) => request.into(),
             Self::Editor(_) => return None,
             Self::Challenge(request) => request.into(),
-            Self::Why(_) => return None,
+            Self::Why(_) | Self::Resume(_) => return None,
         })
     }
 }
@@ -164,7 +168,7 @@ impl WorkerUpdate {
             Self::Editor(_) => return None,
             Self::Challenge(update) => update.into(),
             Self::Why(_) => return None,
-            Self::Revision(_) => return None,
+            Self::Revision(_) | Self::Resume(_) => return None,
         })
     }
 }

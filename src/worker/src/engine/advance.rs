@@ -26,8 +26,13 @@ impl Engine {
         }
         // Input typed during startup arrives immediately, so later input gets no compensation.
         self.late_us = self.late_us.saturating_sub(LATE_FADES * elapsed_us);
-        if let Some(until) = self.clock.target(self.lab.now(), elapsed_us) {
+        let before = self.lab.now();
+        if let Some(until) = self.clock.target(before, elapsed_us).filter(|_| !self.idle.holds_time()) {
             self.pass(until);
+        }
+        // Watching the history or a recorded run does not prolong it.
+        if self.lab.now() > before && !self.times.is_away() && self.playback.next_at().is_none() {
+            self.idle.add(self.lab.now().as_micros() - before.as_micros(), elapsed_us);
         }
         self.arrive().unwrap_or_else(|| self.news(elapsed_us))
     }
@@ -108,6 +113,7 @@ impl Engine {
 
     /// The reason that time is auto-paused while the clock is playing.
     pub(super) fn waits_for(&self) -> Option<PauseReason> {
-        self.auto_pause.holds().filter(|_| self.clock.is_playing() && !self.clock.is_fast())
+        let by_lesson = self.auto_pause.holds().filter(|_| !self.clock.is_fast());
+        by_lesson.or(self.idle.holds_time().then_some(PauseReason::Step)).filter(|_| self.clock.is_playing())
     }
 }

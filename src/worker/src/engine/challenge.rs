@@ -4,17 +4,53 @@ use super::{AT_ONCE, Engine, history::Player, playback::Playback, snapshot::Snap
 use ottla_lab::protocol::LabInput;
 use ottla_lesson::{AutoPause, Session, SolutionCheck};
 use ottla_view::messages::{
-    ChallengeRequest, ChallengeUpdate, HistoryRequest, InputRequest, WorkerRequest, WorkerUpdate,
+    ChallengeRequest, ChallengeUpdate, CheckReport, HistoryRequest, InputRequest, ResumeUpdate, WorkerRequest,
+    WorkerUpdate,
 };
+use serde::{Deserialize, Serialize};
 
 /// The latest check, and the moment that it copies.
 #[derive(Debug)]
 pub(super) struct Check {
     runs: SolutionCheck,
     start: Snapshot,
+    is_stale: bool,
+}
+
+/// The last finished check, as it is stored.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(super) struct SavedCheck {
+    pub(super) report: CheckReport,
+    /// Whether the learner's run has changed since the check started.
+    pub(super) is_stale: bool,
 }
 
 impl Engine {
+    /// Whether a recovery from disks has ended the open incident.
+    pub(crate) fn is_interrupted_incident(&self) -> bool {
+        let challenge = self.session.as_ref().and_then(|session| session.lesson().challenge.as_ref());
+        challenge.is_some_and(|challenge| challenge.is_interrupted(self.newest()))
+    }
+
+    pub(super) fn restore_check(&mut self, check: Option<SavedCheck>) {
+        self.saved_check = check.filter(|_| !self.is_outdated());
+        let update = self
+            .saved_check
+            .clone()
+            .map(|SavedCheck { report, is_stale }| ResumeUpdate::SavedCheck { report, is_stale });
+        self.opening.extend(update.map(WorkerUpdate::from));
+    }
+
+    /// Marks the checks as out of date if a request changes the learner's run.
+    pub(super) fn watch_check(&mut self, request: &WorkerRequest) {
+        let changes_run = match request {
+            WorkerRequest::Input(InputRequest::Apply(input)) => *input != LabInput::OpenTerminal,
+            request => matches!(request, WorkerRequest::History(HistoryRequest::GoOnWith { .. })),
+        };
+        self.check.iter_mut().for_each(|check| check.is_stale |= changes_run);
+        self.saved_check.iter_mut().for_each(|check| check.is_stale |= changes_run);
+    }
+
     /// The variant of the open challenge.
     pub(crate) fn variant(&self) -> Option<u64> {
         let lesson = self.session.as_ref()?.lesson();
@@ -89,7 +125,7 @@ impl Engine {
         start.lab.stop_tracking_disks();
         let runs = SolutionCheck::new(challenge, &start.lab);
         all.push(ChallengeUpdate::Check(Some(runs.report().clone())).into());
-        self.check = Some(Box::new(Check { runs, start }));
+        self.check = Some(Box::new(Check { runs, start, is_stale: false }));
         all
     }
 
@@ -104,6 +140,9 @@ impl Engine {
         else {
             return Vec::new();
         };
+        if let Some(check) = self.check.as_ref().filter(|_| report.is_finished()) {
+            self.saved_check = Some(SavedCheck { report: report.clone(), is_stale: check.is_stale });
+        }
         let mut all = Vec::new();
         if report.is_passed() {
             self.update_sessions(Session::record_solved);
@@ -115,7 +154,7 @@ impl Engine {
     }
 
     fn open_check_run(&mut self, requirement: u32, run: u32) -> Option<Vec<WorkerUpdate>> {
-        let Check { runs, start } = &**self.check.as_ref()?;
+        let Check { runs, start, .. } = &**self.check.as_ref()?;
         let inputs = runs.failed_run(requirement as usize, run as usize)?;
         let (first_terminal, mut player) = (start.terminals, Player::new(start.clone()));
         player.follow(inputs, inputs.last()?.at);

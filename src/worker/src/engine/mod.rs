@@ -9,10 +9,13 @@ mod clock;
 mod code;
 mod files;
 mod history;
+mod idle;
 mod journal;
 mod link;
 mod open;
 mod playback;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod previous_files;
 pub mod reference;
 mod released;
 mod requests;
@@ -32,6 +35,8 @@ pub use history::left_key;
 pub use link::LinkTarget;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use open::in_variant;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use resume::Reopening;
 pub use resume::Replay;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use revision::stored_revision;
@@ -77,6 +82,7 @@ pub struct Engine {
     clock: Clock,
     /// Pauses time while the learner is reading the lesson.
     auto_pause: AutoPause,
+    idle: idle::Idle,
     /// The auto-pause reason last sent to the page.
     waits: Option<PauseReason>,
     /// `None` if the lab is not saved. Disk changes are then not tracked.
@@ -116,6 +122,7 @@ pub struct Engine {
     code: CodeState,
     /// The latest check of a challenge's solution.
     check: Option<Box<challenge::Check>>,
+    saved_check: Option<challenge::SavedCheck>,
     /// Whether this engine shows a failed run of another engine's check.
     is_check_run: bool,
 }

@@ -111,6 +111,8 @@ impl Engine {
             opening: Vec::new(),
             code: CodeState::default(),
             check: None,
+            saved_check: None,
+            idle: Default::default(),
             is_check_run: false,
             lab,
         }

@@ -19,6 +19,8 @@ impl Engine {
         if self.is_forbidden(message) {
             return Vec::new();
         }
+        self.idle.watch(message);
+        self.watch_check(message);
         if reads_files(message) {
             self.write_drafts();
         } else {

@@ -2,7 +2,8 @@
 
 use super::{
     Engine,
-    history::{LessonProgress, Player, is_user_input},
+    challenge::SavedCheck,
+    history::{LessonProgress, RunReplay, is_user_input},
     open::{embedded_lesson, in_variant},
     revision::stored_goals,
     run::{self, ResumePoint, RunValues, recovery_key},
@@ -12,7 +13,7 @@ use super::{
 use crate::store::{StorageSlot, StoreOp, StoredLab};
 use ottla_lab::{DiskContents, Lab, LabConfig, LabJournal, protocol::LabInput};
 use ottla_lesson::{AutoPause, LessonDefinition, Session};
-use ottla_view::messages::{Notice, RecoveryReason, SessionUpdate, WorkerUpdate};
+use ottla_view::messages::{Notice, RecoveryReason, ResumeUpdate, SessionUpdate, WorkerUpdate};
 use ottla_world::{Content, JournalEntry, JournalHeader, Time};
 use serde::{Deserialize, Serialize};
 
@@ -45,6 +46,9 @@ struct Recovery {
     /// The disks, unless they were too large.
     origin: Option<JournalHeader>,
     screen: Screen,
+    /// The commands that restart the programs which it ended.
+    #[serde(default)]
+    programs: Vec<(u32, String)>,
 }
 
 impl Engine {
@@ -73,34 +77,86 @@ impl Engine {
         values: &RunValues,
         replay: Replay<'_>,
     ) -> Result<Engine, String> {
+        let mut reopening = Reopening::new(lesson, saved, place, values, matches!(replay, Replay::AfterCrash))?;
+        if let Replay::Until(is_late) = replay {
+            reopening.run(is_late);
+        }
+        reopening.finish()
+    }
+
+    fn recovery_updates(&self, reason: RecoveryReason, programs: &[(u32, String)]) -> Vec<WorkerUpdate> {
+        let can_restart_step = self.session.is_some() && !self.is_outdated() && !self.is_step_start_lost(None);
+        let mut all = vec![SessionUpdate::Notice(Notice::Recovered { reason, can_restart_step }).into()];
+        // An incident's programs would give its cause away, and only a restart brings its faults back.
+        if !programs.is_empty() && !self.is_interrupted_incident() {
+            all.push(ResumeUpdate::StoppedPrograms(programs.to_vec()).into());
+        }
+        all
+    }
+}
+
+/// A stored lab that is being reopened.
+pub(crate) struct Reopening<'a> {
+    stored: StoredRun<'a>,
+    lesson: Option<LessonDefinition>,
+    replay: Result<Resumption, RecoveryReason>,
+}
+
+/// A replay, and what the engine needs once it has ended.
+struct Resumption {
+    replay: RunReplay,
+    has_ended: bool,
+    engine: Engine,
+    /// The recovery that the run starts from, if the learner has not acted since and so may not have seen it.
+    unseen_recovery: Option<Recovery>,
+}
+
+impl<'a> Reopening<'a> {
+    /// After a crash nothing is replayed, because the same run would probably crash again.
+    pub(crate) fn new(
+        lesson: Option<LessonDefinition>,
+        saved: &'a StoredLab,
+        place: StorageSlot,
+        values: &'a RunValues,
+        is_after_crash: bool,
+    ) -> Result<Self, String> {
         let lesson = in_variant(lesson, Some(saved.meta.config.seed))?;
         let mut point = values.resume_point.as_deref().and_then(|text| ResumePoint::read(text, &place));
         let progress = point.as_ref().map(|point| point.progress.clone()).unwrap_or_default();
         // An older release updates the record but not the resume point.
         point.take_if(|point| point.now_us.checked_sub(saved.meta.now_us).is_none_or(|idle_us| idle_us > MAX_IDLE_US));
-        let stored = StoredRun { saved, place: &place, values, point, progress };
-        let resumed = match replay {
-            Replay::Until(is_late) => stored.resume(lesson.clone(), is_late),
-            Replay::AfterCrash => Err(RecoveryReason::Crash),
-        };
-        let mut engine = resumed.or_else(|reason| stored.recover(lesson, reason))?;
-        engine.recall_left(values.branches.as_deref().unwrap_or_default());
-        Ok(engine)
+        let stored = StoredRun { saved, place, values, point, progress };
+        let replay = if is_after_crash { Err(RecoveryReason::Crash) } else { stored.begin_replay(lesson.clone()) };
+        Ok(Reopening { stored, lesson, replay })
     }
 
-    fn recovery_notice(&self, reason: RecoveryReason) -> WorkerUpdate {
-        SessionUpdate::Notice(Notice::Recovered {
-            reason,
-            can_restart_step: self.session.is_some() && !self.is_outdated() && !self.is_step_start_lost(None),
-        })
-        .into()
+    /// Replays until `is_late` returns true. Returns whether nothing is left to replay.
+    pub(crate) fn run(&mut self, is_late: &mut dyn FnMut() -> bool) -> bool {
+        let Ok(resumption) = &mut self.replay else { return true };
+        resumption.has_ended = resumption.replay.run(is_late);
+        resumption.has_ended
+    }
+
+    /// How much of the run has been replayed, in thousandths.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn thousandths(&self) -> u32 {
+        self.replay.as_ref().map_or(0, |resumption| resumption.replay.thousandths())
+    }
+
+    /// The resumed engine, or one that has recovered from the disks if the replay has failed or has not ended.
+    pub(crate) fn finish(self) -> Result<Engine, String> {
+        let Reopening { stored, lesson, replay } = self;
+        let resumed = replay.and_then(|resumption| stored.resume(resumption));
+        let mut engine = resumed.or_else(|reason| stored.recover(lesson, reason))?;
+        engine.recall_left(stored.values.branches.as_deref().unwrap_or_default());
+        Ok(engine)
     }
 }
 
 /// All stored data of a run.
 struct StoredRun<'a> {
     saved: &'a StoredLab,
-    place: &'a StorageSlot,
+    place: StorageSlot,
     values: &'a RunValues,
     /// `None` in labs that were stored before runs could resume.
     point: Option<ResumePoint>,
@@ -108,12 +164,8 @@ struct StoredRun<'a> {
 }
 
 impl StoredRun<'_> {
-    fn resume(
-        &self,
-        lesson: Option<LessonDefinition>,
-        is_late: &mut dyn FnMut() -> bool,
-    ) -> Result<Engine, RecoveryReason> {
-        let text = self.values.journal.as_deref().and_then(|text| run::read(text, self.place));
+    fn begin_replay(&self, lesson: Option<LessonDefinition>) -> Result<Resumption, RecoveryReason> {
+        let text = self.values.journal.as_deref().and_then(|text| run::read(text, &self.place));
         let journal = text.and_then(|text| LabJournal::parse(text).ok()).ok_or(RecoveryReason::NoJournal)?;
         if journal.header.other_version().is_some() {
             return Err(RecoveryReason::EngineChanged);
@@ -129,8 +181,15 @@ impl StoredRun<'_> {
         let last_input = journal.entries.last().map_or(Time::ZERO, |entry| entry.at);
         let end = Time::from_micros(self.now_us()).max(last_input);
         let start = Snapshot { screen, ..engine.snapshot() };
-        let player = Player::replay(start, &journal.entries, end, &self.progress, is_late);
-        let mut player = player.ok_or(RecoveryReason::TooSlow)?;
+        let replay = RunReplay::new(start, journal.entries, end, self.progress.clone());
+        Ok(Resumption { replay, has_ended: false, engine, unseen_recovery: recovery.filter(|_| is_untouched) })
+    }
+
+    fn resume(&self, resumption: Resumption) -> Result<Engine, RecoveryReason> {
+        let Resumption { replay, has_ended: true, mut engine, unseen_recovery } = resumption else {
+            return Err(RecoveryReason::TooSlow);
+        };
+        let mut player = replay.finish();
         if !self.matches(&player.moment.lab) {
             return Err(RecoveryReason::EngineChanged);
         }
@@ -143,11 +202,17 @@ impl StoredRun<'_> {
         engine.restored = true;
         engine.clock.set(!self.point.as_ref().is_some_and(|point| point.paused), engine.clock.speed());
         engine.expect_step_start();
-        // The learner has not yet acted on the recovery, and may not even have seen it.
-        let notice = recovery.filter(|_| is_untouched).map(|recovery| engine.recovery_notice(recovery.reason));
-        engine.opening.extend(notice);
+        if let Some(recovery) = unseen_recovery {
+            let updates = engine.recovery_updates(recovery.reason, &recovery.programs);
+            engine.opening.extend(updates);
+        }
+        engine.restore_check(self.check());
         engine.keep_at(self.place.clone());
         Ok(engine)
+    }
+
+    fn check(&self) -> Option<SavedCheck> {
+        self.point.as_ref()?.check.clone()
     }
 
     fn now_us(&self) -> u64 {
@@ -196,10 +261,14 @@ impl StoredRun<'_> {
         engine.keep_at(self.place.clone());
         engine.recall(self.values.screen.as_deref(), self.values.journal.as_deref());
         engine.restore_after_recovery(self.progress.clone());
-        engine.opening.push(engine.recovery_notice(reason));
+        let programs = self.point.as_ref().map(|point| point.programs.clone()).unwrap_or_default();
+        let updates = engine.recovery_updates(reason, &programs);
+        engine.opening.extend(updates);
+        engine.restore_check(self.check().map(|check| SavedCheck { is_stale: true, ..check }));
 
         let entry = engine.lab.entries().iter().rfind(|entry| is_reopened(entry)).cloned();
-        let recovery = Recovery { lab: self.place.number, reason, entry, origin, screen: engine.screen.clone() };
+        let screen = engine.screen.clone();
+        let recovery = Recovery { lab: self.place.number, reason, entry, origin, screen, programs };
         let key = recovery_key(&self.place.lab);
         engine.recovery_op = serde_json::to_string(&recovery).ok().map(|value| StoreOp::Put { key, value });
         Ok(engine)

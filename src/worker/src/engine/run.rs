@@ -3,6 +3,7 @@
 //! Both values are written in the same transaction as the lab's record. The lab still opens from its disks without them.
 
 use super::{
+    challenge::SavedCheck,
     files::upload_allowance,
     history::{LessonProgress, left_key},
     screen::screen_key,
@@ -66,6 +67,11 @@ pub(super) struct ResumePoint {
     pub(super) history_hash: u64,
     pub(super) paused: bool,
     pub(super) progress: LessonProgress,
+    /// [`Lab::restart_commands`], which a recovery from disks cannot derive.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) programs: Vec<(u32, String)>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) check: Option<SavedCheck>,
 }
 
 impl ResumePoint {
@@ -96,6 +102,7 @@ impl RunWriter {
         place: &StorageSlot,
         paused: bool,
         progress: LessonProgress,
+        check: Option<SavedCheck>,
     ) -> Vec<StoreOp> {
         let mut ops = Vec::new();
         let has_new_entries = self.entries.replace(lab.entries().len()) != Some(lab.entries().len());
@@ -106,7 +113,8 @@ impl RunWriter {
         let is_unchanged = self.unsettled_hash.replace(hash) == Some(hash) && !has_new_entries;
         let known = self.point.as_ref().filter(|_| is_unchanged).map(|point| point.history_hash);
         let history_hash = known.unwrap_or_else(|| lab.history_hash());
-        let point = ResumePoint { lab: place.number, now_us: lab.now().as_micros(), history_hash, paused, progress };
+        let (now_us, programs) = (lab.now().as_micros(), lab.restart_commands());
+        let point = ResumePoint { lab: place.number, now_us, history_hash, paused, progress, programs, check };
         if self.point.as_ref() != Some(&point) {
             ops.extend(serde_json::to_string(&point).map(|value| StoreOp::Put { key: resume_key(&place.lab), value }));
             self.point = Some(point);

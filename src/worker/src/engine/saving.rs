@@ -54,7 +54,7 @@ impl Engine {
             terminals,
             goals: session.iter().flat_map(|session| session.done()).cloned().chain(revision).collect(),
         };
-        let mut values = self.run_writer.take_ops(lab, keeper.place(), paused, progress);
+        let mut values = self.run_writer.take_ops(lab, keeper.place(), paused, progress, self.saved_check.clone());
         values.extend(branches.into_iter().chain(code).chain(screen.take_op(keeper.place(), saved_ms)));
         let mut lists = keeper.batch(lab, meta, saved_ms).map(|batch| batch.lists).unwrap_or_default();
         // The last list has the lab's record: disks, journal and progress change in one transaction.

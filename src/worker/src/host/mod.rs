@@ -10,6 +10,7 @@ mod lessons;
 mod opening;
 pub mod python;
 mod recorded;
+mod replay;
 mod saving;
 
 use self::{handover::Call, opening::OpenRequest, recorded::RecordedRun, saving::SaveQueue};
@@ -20,8 +21,8 @@ use crate::{
 };
 use gloo_timers::callback::Interval;
 use ottla_view::messages::{
-    ClockRequest, FilesUpdate, InspectRequest, InspectUpdate, LessonRequest, Notice, SessionRequest, SessionUpdate,
-    WorkerRequest, WorkerUpdate,
+    ClockRequest, FilesUpdate, InspectRequest, InspectUpdate, LessonRequest, Notice, ResumeRequest, SessionRequest,
+    SessionUpdate, WorkerRequest, WorkerUpdate,
 };
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::{JsCast, UnwrapThrowExt};
@@ -47,6 +48,8 @@ struct Host {
     asked_ms: f64,
     /// Whether the previous engine crashed and no lab has been opened since.
     after_crash: bool,
+    /// Whether the user has asked to skip the replay that is in progress.
+    skips_replay: bool,
     /// How often a lab or a recorded run has been requested. A link that waits for Python is dropped when this changes.
     open_count: u32,
     /// Whether a task is running the time slices of Test under faults.
@@ -86,6 +89,7 @@ pub fn start() {
         last_tick_ms: 0.0,
         asked_ms: 0.0,
         after_crash: false,
+        skips_replay: false,
         open_count: 0,
         is_test_scheduled: false,
         awaited_id: None,
@@ -125,6 +129,7 @@ fn now_ms() -> f64 {
 fn dispatch(host: &Shared, message: WorkerRequest, is_announced: bool) {
     match message {
         WorkerRequest::Session(request) => handle_session(host, request),
+        WorkerRequest::Resume(ResumeRequest::SkipReplay) => host.borrow_mut().skips_replay = true,
         WorkerRequest::Code(_) | WorkerRequest::Challenge(_) => code::handle(host, &message),
         WorkerRequest::Lesson(LessonRequest::TryAgain) if is_step_start_lost(host, None) => {
             handle_session(host, SessionRequest::Reset)
@@ -225,10 +230,15 @@ fn restart(shared: &Shared, variant: Option<u64>) {
     // The page means the lab that it asked for last, even if another one is still opening.
     let latest = shared.borrow().next.clone().or_else(|| shared.borrow().open_request.clone()).unwrap_or_default();
     let mut request = OpenRequest { afresh: true, given: None, keeps_previous: variant.is_some(), ..latest };
-    if let Some(engine) = &shared.borrow().engine {
+    if let Some(engine) = &mut shared.borrow_mut().engine {
         request.sandbox = engine.lab().config().clone();
         request.variant = engine.variant();
         request.keeps_previous &= engine.has_unfinished_work();
+        // The learner did not choose to end this attempt. The archived lab has the files that are too large to carry over.
+        if variant.is_none() && engine.is_interrupted_incident() && !engine.is_outdated() {
+            engine.write_drafts();
+            (request.previous_files, request.keeps_previous) = (engine.own_files(), true);
+        }
     }
     opening::open(shared, OpenRequest { variant: variant.or(request.variant), ..request });
 }

@@ -4,11 +4,11 @@
 use super::{
     Host, Shared,
     handover::{self, Opened},
-    lessons, now_ms, python,
+    lessons, now_ms, python, replay,
     saving::{disconnect, flush, store, writer},
 };
 use crate::{
-    engine::{Engine, Replay, RunValues, code_key, in_variant, stored_revision},
+    engine::{Engine, Reopening, RunValues, code_key, in_variant, stored_revision},
     messages::msg,
     store::{
         LabAssembler, LabKey, LabRecord, StorageSlot, Store, StoreError, StoreOp, StoredLab, Summary, Unreadable,
@@ -28,12 +28,6 @@ const SANDBOX: &str = "sandbox";
 /// The number of attempts for a read, and the backoff before the first retry in milliseconds.
 const TRIES: u32 = 5;
 const FIRST_WAIT_MS: u32 = 60;
-/// A replay that takes longer is abandoned, and the cluster recovers from its stored disks.
-const REPLAY_BUDGET_MS: f64 = 3_000.0;
-/// The same for an incident or a challenge, whose faults and programs a recovery would end.
-const INCIDENT_REPLAY_BUDGET_MS: f64 = 30_000.0;
-/// Of a longer gap between two checks only this much counts: the worker was loading code, or was suspended.
-const MAX_REPLAY_GAP_MS: f64 = 200.0;
 
 /// A request to open a lab.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -53,6 +47,9 @@ pub(super) struct OpenRequest {
     pub sandbox: LabConfig,
     /// The source files of the lab that this one restarts.
     pub code: Option<String>,
+    /// The files of the interrupted incident that this one restarts.
+    #[serde(skip)]
+    pub previous_files: Vec<(String, bytes::Bytes)>,
 }
 
 impl OpenRequest {
@@ -66,7 +63,8 @@ impl OpenRequest {
 
     /// The request without what applies only once, which describes the lab while it is open.
     fn lasting(&self) -> OpenRequest {
-        OpenRequest { given: None, code: None, afresh: false, keeps_previous: false, ..self.clone() }
+        let (lesson, sandbox) = (self.lesson.clone(), self.sandbox.clone());
+        OpenRequest { variant: self.variant, sandbox, ..OpenRequest::new(lesson, self.owns_storage) }
     }
 }
 
@@ -150,10 +148,14 @@ async fn open_now(shared: &Shared, open_request: OpenRequest, lesson: Option<&Le
     }
     let code = open_request.code.clone().or(found.code.take());
     let after_crash = std::mem::take(&mut shared.borrow_mut().after_crash);
-    let Some(mut opened) =
-        python::without_download(|| open_engine(&open_request, lesson.cloned(), &found, after_crash))
-    else {
-        python::ready_unless(|| shared.borrow().next.is_some()).await;
+    let opened = match &found.stored {
+        Some(stored) => reopen(shared, &open_request, lesson.cloned(), (&found, stored), after_crash).await,
+        None => python::without_download(|| open_new(&open_request, lesson.cloned(), &found)),
+    };
+    let Some(mut opened) = opened else {
+        if shared.borrow().next.is_none() {
+            python::ready_unless(|| shared.borrow().next.is_some()).await;
+        }
         return retry(shared, open_request);
     };
     // Saved branches are replayed later, in a request that cannot wait.
@@ -162,7 +164,7 @@ async fn open_now(shared: &Shared, open_request: OpenRequest, lesson: Option<&Le
     }
     if let (Err(reason), true) = (&opened, found.stored.is_some() && open_request.given.is_none()) {
         found = set_aside_and_begin(shared, &open_request, reason.clone()).await;
-        opened = open_engine(&open_request, lesson.cloned(), &found, after_crash);
+        opened = open_new(&open_request, lesson.cloned(), &found);
     }
     let mut host = shared.borrow_mut();
     host.opening = false;
@@ -188,7 +190,7 @@ pub(super) async fn repeat(shared: &Shared, open_request: OpenRequest, opened: O
     };
     let is_saved = opened.is_saved && open_request.owns_storage;
     let found = if is_saved { find(shared, &open_request, lesson.as_ref()).await } else { Found::default() };
-    let mut engine = open_engine(&open_request, lesson, &found, false).ok()?;
+    let mut engine = open_new(&open_request, lesson, &found).ok()?;
     engine.restore_code(open_request.lab(), opened.code.as_deref());
     engine.first_messages();
     engine.journal_message();
@@ -205,37 +207,34 @@ fn retry(shared: &Shared, mut open_request: OpenRequest) {
     host.opening = false;
 }
 
-fn open_engine(
-    open_request: &OpenRequest,
-    lesson: Option<LessonDefinition>,
-    found: &Found,
-    after_crash: bool,
-) -> Result<Engine, String> {
-    let Some(stored) = &found.stored else {
-        let lesson = in_variant(lesson, open_request.variant)?;
-        let mut engine = Engine::open_lesson(lesson, None, open_request.sandbox.clone())?;
-        if let Some(place) = &found.place {
-            engine.keep_at(place.clone());
-        }
-        return Ok(engine);
-    };
-    let is_incident =
-        lesson.as_ref().is_some_and(|lesson| lesson.conceal_until.is_some() || lesson.challenge.is_some());
-    let budget_ms = if is_incident { INCIDENT_REPLAY_BUDGET_MS } else { REPLAY_BUDGET_MS };
-    let (mut last_ms, mut spent_ms) = (now_ms(), 0.0);
-    let mut is_late = || {
-        let now = now_ms();
-        spent_ms += (now - std::mem::replace(&mut last_ms, now)).min(MAX_REPLAY_GAP_MS);
-        spent_ms > budget_ms
-    };
-    let replay = if after_crash { Replay::AfterCrash } else { Replay::Until(&mut is_late) };
-    let place = found.place.clone().unwrap_or_else(|| StorageSlot::fresh(0, open_request.lab()));
-    let mut engine = Engine::reopen_lesson(lesson, stored, place, &found.values, replay)?;
-    // A lab file can be opened in a tab that does not own the storage.
-    if found.place.is_none() {
-        engine.keep_no_more();
+fn open_new(open_request: &OpenRequest, lesson: Option<LessonDefinition>, found: &Found) -> Result<Engine, String> {
+    let lesson = in_variant(lesson, open_request.variant)?;
+    let mut engine = Engine::open_lesson(lesson, None, open_request.sandbox.clone())?;
+    engine.add_previous_files(&open_request.previous_files);
+    if let Some(place) = &found.place {
+        engine.keep_at(place.clone());
     }
     Ok(engine)
+}
+
+/// Returns `None` if the replay needs Python, which has not arrived, or if another lab has been requested.
+async fn reopen(
+    shared: &Shared,
+    open_request: &OpenRequest,
+    lesson: Option<LessonDefinition>,
+    (found, stored): (&Found, &StoredLab),
+    after_crash: bool,
+) -> Option<Result<Engine, String>> {
+    let place = found.place.clone().unwrap_or_else(|| StorageSlot::fresh(0, open_request.lab()));
+    let mut opened = match Reopening::new(lesson, stored, place, &found.values, after_crash) {
+        Ok(reopening) => replay::run(shared, reopening).await?,
+        Err(reason) => Err(reason),
+    };
+    // A lab file can be opened in a tab that does not own the storage, and another tab may take it during the replay.
+    if found.place.is_none() || !owns_storage(&shared.borrow()) {
+        opened.iter_mut().for_each(Engine::keep_no_more);
+    }
+    Some(opened)
 }
 
 fn begin(host: &mut Host, mut engine: Engine, found: Found, code: Option<String>) {
@@ -296,7 +295,11 @@ async fn try_find(shared: &Shared, open_request: &OpenRequest, revision: u32) ->
     // A restart could not create a lab of another revision again, so that is archived too.
     let is_outdated = LabRecord::present(&text).map_or(0, |point| stored_revision(&point.meta)) != revision;
     if open_request.keeps_previous || (open_request.afresh && is_outdated) {
-        let reason = if is_outdated { msg!(error_replaced_by_revision) } else { msg!(error_replaced_by_variant) };
+        let reason = match (is_outdated, open_request.previous_files.is_empty()) {
+            (true, _) => msg!(error_replaced_by_revision),
+            (false, true) => msg!(error_replaced_by_variant),
+            (false, false) => msg!(error_replaced_by_restart),
+        };
         put_aside(&store, writer, &key, &text, open_request.lab(), reason).await?;
         return Ok(Found { place: Some(place), code, ..Found::default() });
     }

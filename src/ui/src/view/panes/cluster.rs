@@ -68,7 +68,8 @@ pub fn cluster_pane(state: &State, act: &Callback<Action>) -> Html {
             } else if state.shows_code() {
                 <div class="code-split"><LazyView />{ cluster }</div>
             } else if let Some(report) = state.shown_report() {
-                <div class="check-split">{ cluster }<CheckResults report={report.clone()} is_stale={state.challenge.is_stale} /></div>
+                <div class="check-split">{ cluster }<CheckResults report={report.clone()} is_stale={state.challenge.is_stale}
+                    is_restored={state.challenge.is_restored} /></div>
             } else {
                 { cluster }
             }

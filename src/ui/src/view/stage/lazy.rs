@@ -10,7 +10,7 @@ use crate::{
 use js_sys::{Promise, Reflect};
 use ottla_prose::{Place, Show};
 use ottla_view::{
-    EventKind, LabInput, PartitionRow, RecordCell, StreamsEvent,
+    EventKind, ExitedProgram, LabInput, PartitionRow, RecordCell, StreamsEvent,
     envelope::{decode, encode},
     streams::StreamsInstance,
 };
@@ -72,6 +72,8 @@ struct Snapshot<'a> {
     brokers: Vec<(i32, u16, bool)>,
     indices: Vec<(&'a str, u64)>,
     processes: Vec<Process<'a>>,
+    exited: &'a [ExitedProgram],
+    changed: &'a [String],
     committed: Vec<(&'a str, &'a str, i32, i64)>,
     logs: Vec<Log<'a>>,
 }
@@ -101,11 +103,14 @@ struct Log<'a> {
 
 /// The bundle of the scene that a lesson chose, or of a program that runs in the playground.
 pub fn bundle(s: &SceneContext<'_>) -> Option<Bundle> {
+    // It stays in the picture, with its Restart button. One that was shut down is no longer of interest.
+    let is_killed_service = |old: &ExitedProgram| old.is_killed && (old.worker.is_some() || old.is_registry);
     match s.scene.show {
         Show::Topology | Show::Windows => Some(Bundle::Streams),
         Show::Connect | Show::Schemas | Show::Security => Some(Bundle::Services),
         _ if !s.is_overview => None,
         _ if !s.picture.streams.is_empty() => Some(Bundle::Streams),
+        _ if s.picture.exited.iter().any(is_killed_service) => Some(Bundle::Services),
         _ if s.picture.connect.is_absent() && s.picture.schemas.is_absent() && s.picture.security.is_absent() => None,
         _ => Some(Bundle::Services),
     }
@@ -170,7 +175,11 @@ fn snapshot<'a>(s: &SceneContext<'a>, is_comparison: bool) -> Snapshot<'a> {
         connected_to: &client.connected_to,
         ..process(s, client.pid, &client.command, client.terminal)
     });
-    let ended = s.picture.ended.iter().map(|client| process(s, client.pid, &client.command, client.terminal));
+    let ended = s.picture.ended.iter().zip(s.picture.exited.iter()).map(|(client, exited)| Process {
+        writes: &exited.writes,
+        reads: &exited.reads,
+        ..process(s, client.pid, &client.command, client.terminal)
+    });
     let mut logs = Vec::new();
     for topic in s.picture.topics.iter().filter(|topic| !topic.internal) {
         logs.extend(topic.partitions.iter().map(|row| log(s, &topic.name, row)));
@@ -202,6 +211,8 @@ fn snapshot<'a>(s: &SceneContext<'a>, is_comparison: bool) -> Snapshot<'a> {
             .map(|row| (&*row.name, row.documents))
             .collect(),
         processes: ended.chain(running).collect(),
+        exited: &s.picture.exited,
+        changed: &s.picture.changed,
         committed,
         logs,
     }

@@ -15,7 +15,11 @@ mod what_if;
 
 pub use self::saved_branches::left_key;
 use self::{branches::Branches, checkpoints::Checkpoints, timeline::Timeline, what_if::WhatIf};
-pub(super) use self::{player::Player, step_starts::LessonProgress, timeline::is_user_input};
+pub(super) use self::{
+    player::{Player, RunReplay},
+    step_starts::LessonProgress,
+    timeline::is_user_input,
+};
 use super::{AT_ONCE, Engine, snapshot::Snapshot};
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_lesson::Session;

@@ -6,7 +6,7 @@ use super::{
     timeline::{Timeline, is_user_input},
 };
 use crate::engine::snapshot::Snapshot;
-use ottla_lab::protocol::LabInput;
+use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::{
     EditRequest, EventLine,
     messages::{ClusterUpdate, HistoryUpdate, TerminalUpdate, WorkerUpdate},
@@ -18,7 +18,7 @@ use std::{collections::VecDeque, rc::Rc};
 const LOOK_MS: u64 = 1_000;
 /// Checkpoints are as close together as at this speed, in thousandths of real time.
 const CHECKPOINT_SPEED: u32 = 1_000;
-/// A replay gives up after this many events, so that the page keeps responding.
+/// A replay that is not sliced gives up after this many events, so that the page keeps responding.
 const MAX_EVENTS: u64 = 20_000_000;
 /// Events between two checks of the deadline.
 const EVENTS_PER_DEADLINE_CHECK: u64 = 32;
@@ -26,6 +26,80 @@ const EVENTS_PER_DEADLINE_CHECK: u64 = 32;
 const MAX_EVENT_LINES: usize = 500;
 
 type Entry = JournalEntry<LabInput>;
+/// Whether a replay is to stop here.
+type Stops<'a> = &'a mut dyn FnMut(&Lab) -> bool;
+
+/// The replay of a stored run, in as many slices as the caller needs. It restores the lesson's progress along the way.
+#[derive(Debug)]
+pub(in crate::engine) struct RunReplay {
+    player: Player,
+    entries: Vec<Entry>,
+    start: Time,
+    end: Time,
+    /// The first terminal, until it is reached. What precedes it is the lesson's setup, which is not part of the timeline.
+    setup_end: Option<Position>,
+    progress: LessonProgress,
+}
+
+impl RunReplay {
+    /// Prepares to replay the `entries` that `start` has not applied yet, up to `end`.
+    pub(in crate::engine) fn new(start: Snapshot, entries: Vec<Entry>, end: Time, progress: LessonProgress) -> Self {
+        let mut unapplied = entries.iter().enumerate().skip(start.lab.entries().len());
+        let first_terminal = unapplied.find(|(_, entry)| entry.input == LabInput::OpenTerminal);
+        let setup_end = first_terminal.map(|(index, entry)| Position { entries: index, at: entry.at });
+        RunReplay { start: start.lab.now(), player: Player::new(start), entries, end, setup_end, progress }
+    }
+
+    /// Continues until `is_late` returns true. Returns whether the end is reached.
+    pub(in crate::engine) fn run(&mut self, is_late: &mut dyn FnMut() -> bool) -> bool {
+        self.run_until(&mut |_| is_late())
+    }
+
+    /// Returns `None` if the run has too many events.
+    pub(super) fn run_at_once(mut self) -> Option<Player> {
+        self.run_until(&mut has_too_many_events).then(|| self.finish())
+    }
+
+    fn run_until(&mut self, stops: Stops<'_>) -> bool {
+        let RunReplay { player, entries, end, .. } = self;
+        if let Some(position) = self.setup_end {
+            if !player.advance(entries, position, stops) {
+                return false;
+            }
+            *player = Player { events: std::mem::take(&mut player.events), ..Player::new(player.moment.clone()) };
+            self.setup_end = None;
+        }
+        for start in self.progress.step_starts.iter().skip(player.checkpoints.step_starts.len()) {
+            let position = start.position.filter(|position| position.is_in(entries, *end));
+            let lab = &player.moment.lab;
+            let snapshot = match position.filter(|to| to.entries >= lab.entries().len() && to.at >= lab.now()) {
+                Some(position) if !player.advance(entries, position, stops) => return false,
+                Some(_) => Some(player.open_step(start)),
+                None => None,
+            };
+            player.checkpoints.step_starts.push((StepStart { position, ..start.clone() }, snapshot));
+        }
+        player.advance(entries, Position { entries: entries.len(), at: *end }, stops)
+    }
+
+    /// The share of the virtual time that has been replayed, in thousandths.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(in crate::engine) fn thousandths(&self) -> u32 {
+        let since_start = |at: Time| at.as_micros().saturating_sub(self.start.as_micros());
+        (since_start(self.player.moment.lab.now()) * 1000 / since_start(self.end).max(1)).min(1000) as u32
+    }
+
+    /// The player, once [`RunReplay::run`] has reached the end.
+    pub(in crate::engine) fn finish(self) -> Player {
+        let mut player = self.player;
+        player.moment.lab.run_until(self.end.max(self.start));
+        player.look(true);
+        if let (Some(session), Some(saved)) = (&mut player.moment.session, self.progress.session) {
+            session.restore(saved);
+        }
+        player
+    }
+}
 
 /// A run that is being replayed.
 #[derive(Clone, Debug)]
@@ -47,47 +121,10 @@ impl Player {
         Player { moment, checkpoints, line, events: VecDeque::new(), editing: Vec::new() }
     }
 
-    /// Replays the `entries` that `start` has not applied yet, up to `end`, and restores the lesson progress along the way.
-    /// Returns `None` once `is_late` returns true, or if the run has too many events.
-    pub(in crate::engine) fn replay(
-        start: Snapshot,
-        entries: &[Entry],
-        end: Time,
-        progress: &LessonProgress,
-        is_late: &mut dyn FnMut() -> bool,
-    ) -> Option<Player> {
-        // Everything before the first terminal is the lesson's setup, which is not part of the timeline.
-        let applied = start.lab.entries().len();
-        let first_terminal = entries.iter().skip(applied).position(|entry| entry.input == LabInput::OpenTerminal);
-        let mut setup = Player::new(start);
-        if let Some(index) = first_terminal.map(|offset| applied + offset) {
-            setup.advance(entries, Position { entries: index, at: entries[index].at }, is_late)?;
-        }
-        let mut player = Player { events: setup.events, ..Player::new(setup.moment) };
-        for start in &progress.step_starts {
-            let position = start.position.filter(|position| position.is_in(entries, end));
-            let lab = &player.moment.lab;
-            let snapshot = match position.filter(|to| to.entries >= lab.entries().len() && to.at >= lab.now()) {
-                Some(position) => {
-                    player.advance(entries, position, is_late)?;
-                    Some(player.open_step(start))
-                }
-                None => None,
-            };
-            player.checkpoints.step_starts.push((StepStart { position, ..start.clone() }, snapshot));
-        }
-        player.advance(entries, Position { entries: entries.len(), at: end }, is_late)?;
-        player.moment.lab.run_until(end);
-        player.look(true);
-        if let (Some(session), Some(saved)) = (&mut player.moment.session, &progress.session) {
-            session.restore(saved.clone());
-        }
-        Some(player)
-    }
-
-    fn advance(&mut self, entries: &[Entry], to: Position, is_late: &mut dyn FnMut() -> bool) -> Option<()> {
-        let inputs = entries.get(self.moment.lab.entries().len()..to.entries)?;
-        self.follow_until(inputs, to.at, is_late).then_some(())
+    /// Applies the entries up to a position. Returns false if `stops` ended that early; another call continues.
+    fn advance(&mut self, entries: &[Entry], to: Position, stops: Stops<'_>) -> bool {
+        let inputs = entries.get(self.moment.lab.entries().len()..to.entries).unwrap_or_default();
+        self.follow_until(inputs, to.at, stops)
     }
 
     fn open_step(&mut self, start: &StepStart) -> Rc<Snapshot> {
@@ -102,12 +139,12 @@ impl Player {
 
     /// Applies these inputs and runs up to `until`. Returns false if it stopped early because the run has too many events.
     pub(in crate::engine) fn follow(&mut self, inputs: &[Entry], until: Time) -> bool {
-        self.follow_until(inputs, until, &mut || false)
+        self.follow_until(inputs, until, &mut has_too_many_events)
     }
 
-    fn follow_until(&mut self, inputs: &[Entry], until: Time, is_late: &mut dyn FnMut() -> bool) -> bool {
+    fn follow_until(&mut self, inputs: &[Entry], until: Time, stops: Stops<'_>) -> bool {
         for entry in inputs {
-            if !self.pass(entry.at, is_late) || is_late() {
+            if !self.pass(entry.at, stops) {
                 return false;
             }
             self.line.does(&self.moment.lab, &entry.input);
@@ -117,26 +154,29 @@ impl Player {
             self.moment.lab.apply(&entry.input);
             self.moment.terminals = self.moment.terminals.max(self.moment.lab.running().len() as u32);
             self.look(false);
+            if stops(&self.moment.lab) {
+                return false;
+            }
         }
-        let has_arrived = self.pass(until, is_late);
+        let has_arrived = self.pass(until, stops);
         self.look(true);
         has_arrived
     }
 
-    fn pass(&mut self, until: Time, is_late: &mut dyn FnMut() -> bool) -> bool {
+    fn pass(&mut self, until: Time, stops: Stops<'_>) -> bool {
         while self.moment.lab.now() < until {
             let lab = &mut self.moment.lab;
             let limit = until.min(lab.now().plus_millis(LOOK_MS));
             while lab.step(limit) {
-                if lab.world().events().is_multiple_of(EVENTS_PER_DEADLINE_CHECK) && is_late() {
+                if lab.world().events().is_multiple_of(EVENTS_PER_DEADLINE_CHECK) && stops(lab) {
                     return false;
                 }
             }
             lab.run_until(limit);
-            if lab.world().events() > MAX_EVENTS || is_late() {
+            self.look(false);
+            if stops(&self.moment.lab) {
                 return false;
             }
-            self.look(false);
         }
         true
     }
@@ -179,4 +219,8 @@ impl Player {
             .chain(editors)
             .collect()
     }
+}
+
+fn has_too_many_events(lab: &Lab) -> bool {
+    lab.world().events() > MAX_EVENTS
 }

@@ -4,7 +4,11 @@
 use super::{Engine, History, branches::UnloadedBranch, step_starts::LessonProgress};
 use crate::engine::files::upload_allowance;
 use crate::{
-    engine::{history::player::Player, playback::Playback, snapshot::Snapshot},
+    engine::{
+        history::player::{Player, RunReplay},
+        playback::Playback,
+        snapshot::Snapshot,
+    },
     store::{StorageSlot, StoreOp},
 };
 use ottla_lab::{Lab, LabJournal, recorded_hash};
@@ -143,7 +147,7 @@ impl Engine {
         playback.leave();
         let auto_pause = self.auto_pause.clone();
         let start = Snapshot { lab, session, auto_pause, screen: Default::default(), terminals: 0, playback };
-        Player::replay(start, &journal.entries, end, progress, &mut || false)
+        RunReplay::new(start, journal.entries.clone(), end, progress.clone()).run_at_once()
     }
 }
 

@@ -405,3 +405,128 @@ fn uploads_survive_a_reload_and_can_be_undone() {
     tab.reload_with(Replay::AfterCrash);
     assert_eq!(tab.engine.lab().download("large.bin").unwrap(), bytes);
 }
+
+impl Tab {
+    /// Reloads in slices of this many deadline checks, and skips what is left after `max_slices`.
+    fn reload_in_slices(&mut self, checks: u32, max_slices: usize) -> (Vec<u32>, Vec<WorkerUpdate>) {
+        let (place, stored) = self.store.open(self.lab()).unwrap();
+        let values = RunValues::read(self.lab(), |key| self.store.values.get(&key).cloned());
+        let lesson = embedded_lesson(self.lesson).unwrap();
+        let mut reopening = Reopening::new(lesson, &stored, place, &values, false).unwrap();
+        let (mut progress, mut count) = (Vec::new(), 0);
+        let mut is_late = || {
+            count += 1;
+            count % checks == 0
+        };
+        while progress.len() < max_slices && !reopening.run(&mut is_late) {
+            progress.push(reopening.thousandths());
+        }
+        self.engine = reopening.finish().unwrap();
+        let greeting = self.engine.first_messages();
+        self.save();
+        (progress, greeting)
+    }
+
+    /// Returns the commands that the page is offered.
+    fn skip_replay(&mut self) -> Vec<(u32, String)> {
+        let offered = self.reload_in_slices(1, 1).1.into_iter().find_map(|update| match update {
+            WorkerUpdate::Resume(ResumeUpdate::StoppedPrograms(commands)) => Some(commands),
+            _ => None,
+        });
+        offered.unwrap_or_default()
+    }
+}
+
+#[test]
+fn a_replay_in_slices_reports_its_progress_and_ends_like_one_without() {
+    let mut tab = acks();
+    let before = (tab.hash(), tab.programs(), tab.step(), tab.goals());
+    for checks in [1, 7] {
+        let (progress, _) = tab.reload_in_slices(checks, usize::MAX);
+        assert!(progress.is_sorted() && progress[0] < 100 && progress[progress.len() - 1] > 700, "{progress:?}");
+        assert_eq!((tab.hash(), tab.programs(), tab.step(), tab.goals()), before);
+        assert!(!tab.engine.is_step_start_lost(Some(1)));
+    }
+}
+
+#[test]
+fn a_recovery_offers_the_programs_that_it_ended() {
+    let mut tab = sandbox();
+    let worker = "connect-distributed.sh -daemon config/connect-distributed.properties";
+    let in_loop = "while true; do echo a | kcat -P -b localhost:9092 -t t; sleep 30; done";
+    tab.type_line(1, "fault start 3; kcat -L -b localhost:9092; sleep 900 &", 3_000);
+    tab.type_line(1, worker, 6_000);
+    tab.type_line(1, in_loop, 3_000);
+    let producer = format!("kafka-console-producer.sh {SERVER} --topic t");
+    let daemon = "connect-distributed.sh config/connect-distributed.properties > /dev/null 2>&1 &";
+    let offered = tab.skip_replay();
+    let commands: Vec<_> = offered.iter().map(|(terminal, command)| (*terminal, command.as_str())).collect();
+    assert_eq!((commands, tab.programs()), (vec![(0, daemon), (0, producer.as_str()), (1, in_loop)], 0));
+
+    let is_offer = |update: &WorkerUpdate| *update == ResumeUpdate::StoppedPrograms(offered.clone()).into();
+    assert!(tab.reload_in_slices(100, usize::MAX).1.iter().any(is_offer), "the learner may not have seen it");
+    tab.type_line(1, daemon, 10_000);
+    assert_eq!(tab.engine.lab().view().workers().len(), 1);
+}
+
+#[test]
+fn a_program_of_the_lessons_setup_is_offered_too() {
+    let mut tab = Tab::open(Some("challenge-connect"));
+    tab.send(ClockRequest::Play.into(), 4_000);
+    let workers = |tab: &Tab| tab.engine.lab().view().workers().len();
+    assert_eq!(workers(&tab), 1);
+    let offered = tab.skip_replay();
+    assert_eq!(workers(&tab), 0);
+    offered.iter().for_each(|(terminal, command)| drop(tab.type_line(*terminal, command, 10_000)));
+    assert_eq!(workers(&tab), 1, "{offered:?}");
+}
+
+#[test]
+fn the_restart_of_an_interrupted_incident_has_the_learners_files() {
+    let mut tab = Tab::open(Some("challenge-consumers"));
+    tab.type_line(0, "mkdir notes; echo lag > notes/today.txt; echo a=b >> config/server.properties", 1_000);
+    tab.engine.sync();
+    tab.save();
+    assert!(tab.skip_replay().is_empty() && tab.engine.is_interrupted_incident());
+    let mut restarted = Tab::open(tab.lesson);
+    restarted.engine.add_previous_files(&tab.engine.own_files());
+    let lab = restarted.engine.lab();
+    assert_eq!(lab.download("previous/notes/today.txt").unwrap(), "lag\n");
+    assert!(lab.download("previous/config/server.properties").unwrap().ends_with(b"a=b\n"));
+    assert!(lab.download("previous/config/consumer.properties").is_err(), "it is unchanged");
+}
+
+#[test]
+fn check_results_survive_a_reload_and_a_recovery() {
+    let mut tab = Tab::open(Some("challenge-producers"));
+    tab.engine.handle_request(&ottla_view::messages::ChallengeRequest::StartCheck.into());
+    while tab.engine.is_testing() {
+        tab.engine.advance_test();
+    }
+    let checked = tab.engine.saved_check.clone().unwrap().report;
+    let is_stale_after = |tab: &mut Tab, max_slices| {
+        tab.save();
+        tab.reload_in_slices(1, max_slices).1.into_iter().find_map(|update| match update {
+            WorkerUpdate::Resume(ResumeUpdate::SavedCheck { report, is_stale }) => {
+                (report == checked).then_some(is_stale)
+            }
+            _ => None,
+        })
+    };
+    assert_eq!(is_stale_after(&mut tab, usize::MAX), Some(false));
+    tab.type_line(0, "ls", 200);
+    assert_eq!(is_stale_after(&mut tab, usize::MAX), Some(true));
+    assert_eq!(is_stale_after(&mut tab, 1), Some(true));
+}
+
+#[test]
+fn a_lab_that_nobody_uses_pauses_until_the_next_input() {
+    let mut tab = Tab::open(None);
+    let minutes_after_an_hour = |tab: &mut Tab| {
+        let start = tab.engine.lab().now();
+        (0..4 * 3_600).for_each(|_| drop(tab.engine.advance(250_000)));
+        (tab.engine.lab().now().as_micros() - start.as_micros()) / 60_000_000
+    };
+    assert_eq!((minutes_after_an_hour(&mut tab), tab.engine.waits.is_some()), (15, true));
+    assert!(tab.type_line(0, "echo $((6 * 7))", 400).contains("42") && tab.engine.waits.is_none());
+}

@@ -23,6 +23,8 @@ pub struct CheckResultsProps {
     pub report: Shared<CheckReport>,
     /// The learner has acted since it started.
     pub is_stale: bool,
+    /// It ran before the lab was reopened.
+    pub is_restored: bool,
 }
 
 /// The panel beside the diagram.
@@ -49,7 +51,7 @@ pub fn CheckResults(props: &CheckResultsProps) -> Html {
     let ended = report.outcomes().filter(|outcome| **outcome != CheckOutcome::Pending).count();
     let count = report.outcomes().count();
     let cards = report.requirements.iter().zip(0_u32..).map(|(requirement, index)| {
-        html! { <RequirementCard key={index} {index} requirement={requirement.clone()} {is_finished} /> }
+        html! { <RequirementCard key={index} {index} requirement={requirement.clone()} {is_finished} is_restored={props.is_restored} /> }
     });
     html! {
         <section id={CHECK_RESULTS} class="check-results" tabindex="0" aria-label={msg!(check_results)}>
@@ -96,6 +98,7 @@ struct RequirementCardProps {
     index: u32,
     requirement: RequirementReport,
     is_finished: bool,
+    is_restored: bool,
 }
 
 /// One requirement. The square of a failed run selects the reason that is shown.
@@ -131,8 +134,12 @@ fn RequirementCard(props: &RequirementCardProps) -> Html {
             if let Some((run, reason)) = failure {
                 <div class="check-failure">
                     <p class="prose" aria-live="polite">{ with_code(reason) }</p>
-                    <Button label={msg!(check_open_run)} disabled={!props.is_finished} on={on(&act, ChallengeAction::OpenRun(props.index, run))} />
-                    <small>{ msg!(check_open_run_about) }</small>
+                    if props.is_restored {
+                        <small>{ msg!(check_open_run_restored) }</small>
+                    } else {
+                        <Button label={msg!(check_open_run)} disabled={!props.is_finished} on={on(&act, ChallengeAction::OpenRun(props.index, run))} />
+                        <small>{ msg!(check_open_run_about) }</small>
+                    }
                 </div>
             }
         </li>

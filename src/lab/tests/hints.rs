@@ -1,0 +1,71 @@
+//! The lab names the cause of a mistake for which Kafka's own message misleads, and says what to use in place of a missing program.
+
+use ottla_lab::{
+    Lab, LabConfig,
+    protocol::{LabInput, TerminalStream},
+};
+
+const SERVER: &str = "--bootstrap-server localhost:9092";
+
+/// Types each line in one terminal, and checks a part of what it prints.
+fn assert_prints(cases: &[(&str, &str)]) {
+    let mut lab = Lab::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::default() }).unwrap();
+    assert!(lab.settle());
+    lab.apply(&LabInput::OpenTerminal);
+    for (script, expected) in cases {
+        lab.apply(&LabInput::Type { terminal: 0, text: script.replace("SERVER", SERVER) });
+        let end = lab.now().plus_millis(120_000);
+        while lab.running()[0].is_some() && lab.now() < end {
+            lab.run_for_ms(200);
+        }
+        let chunks = lab.take_chunks().into_iter().filter(|chunk| chunk.stream != TerminalStream::Typed);
+        let shown: String = chunks.map(|chunk| chunk.text).collect();
+        assert!(shown.contains(expected), "{script}\n{shown}");
+    }
+}
+
+#[test]
+fn missing_programs_and_services_say_what_to_use() {
+    assert_prints(&[
+        ("java -version", "[ottla] java is not installed in the lab. Write your client in Python"),
+        ("mvn package", "[ottla] mvn is not installed"),
+        ("node app.js", "[ottla] node is not installed"),
+        ("keytool -genkeypair -alias node", "Use the PEM certificates"),
+        ("openssl req -new", "Use the PEM certificates"),
+        ("ksql http://localhost:8088", "Use stream-processor"),
+        ("curl localhost:8081/subjects", "[ottla] No Schema Registry is running"),
+        ("curl localhost:8083/connectors", "[ottla] No Connect worker is running"),
+        ("curl localhost:8085/; echo end", "Couldn't connect to server\nend"),
+        (
+            r#"echo 1 | kafka-avro-console-producer SERVER --topic t --property value.schema='"int"'"#,
+            "[ottla] No Schema Registry is running",
+        ),
+    ]);
+}
+
+#[test]
+fn a_properties_file_in_another_encoding_gets_its_cause() {
+    let list = "kafka-topics.sh SERVER --list --command-config c.properties";
+    assert_prints(&[
+        (&format!(r"printf '\xff\xfea\0=\0b\0' > c.properties; {list}"), "c.properties is encoded as UTF-16"),
+        (&format!(r"printf '\xef\xbb\xbfclient.id=a' > c.properties; {list}"), "starts with a byte order mark"),
+        (&format!(r"printf '# é\nclient.id=é' > c.properties; {list}"), "line 2: Java reads a properties file as ISO"),
+        (&format!(r"printf 'client.id=a\r\n' > c.properties; echo [; {list}; echo ]"), "[\n\n]"),
+    ]);
+}
+
+#[test]
+fn every_tool_takes_look_around_and_limits_backtracking() {
+    let slow = "'(?=a)(a*)*\\1b'";
+    assert_prints(&[
+        ("for t in orders orders-dlq; do echo $t | kafka-console-producer.sh SERVER --topic $t; done; echo ok", "ok"),
+        ("echo [$(kafka-topics.sh SERVER --list --topic '(?!.*-dlq).*')]", "[orders]"),
+        ("echo [$(kafka-get-offsets.sh SERVER --topic '.*(?<=-dlq)')]", "[orders-dlq:0:1]"),
+        (
+            "echo [$(kafka-console-consumer.sh SERVER --include '(?!.*-dlq)o.*' --from-beginning --timeout-ms 8000)]",
+            "[orders]",
+        ),
+        (&format!("kafka-topics.sh SERVER --create --topic {}", "a".repeat(60)), "Created"),
+        (&format!("kafka-topics.sh SERVER --list --topic {slow}"), "[ottla]"),
+    ]);
+}

@@ -1,0 +1,37 @@
+//! Reopening a saved lab: the replay's progress, and what a recovery from disks has ended.
+
+use super::{Effect, State, action::Action, notices::PageNotice};
+use crate::protocol::ResumeUpdate;
+use std::collections::BTreeMap;
+
+impl State {
+    pub(super) fn resume_update(&mut self, update: ResumeUpdate) -> Vec<Effect> {
+        match update {
+            ResumeUpdate::Replaying(thousandths) => self.replayed = Some(thousandths),
+            // The update is from a lab that the learner has left.
+            _ if self.is_leaving => {}
+            ResumeUpdate::StoppedPrograms(commands) => self.notices.tell(PageNotice::StoppedPrograms(commands)),
+            ResumeUpdate::SavedCheck { report, is_stale } => self.challenge.restore(report, is_stale),
+            _ => {}
+        }
+        Vec::new()
+    }
+
+    /// Types the commands that the notice about stopped programs lists.
+    pub(super) fn restart_programs(&mut self) -> Vec<Effect> {
+        let commands = self.notices.all().iter().find_map(|notice| match notice {
+            PageNotice::StoppedPrograms(commands) => Some(commands.clone()),
+            _ => None,
+        });
+        let mut by_terminal = BTreeMap::<u32, Vec<String>>::new();
+        for (terminal, command) in commands.into_iter().flatten() {
+            by_terminal.entry(terminal).or_default().push(command);
+        }
+        self.notices.dismiss_like(&PageNotice::StoppedPrograms(Vec::new()));
+        let run = |(terminal, lines): (u32, Vec<String>)| Action::Run {
+            terminal: terminal as usize,
+            command: lines.join("\n"),
+        };
+        by_terminal.into_iter().map(run).flat_map(|action| self.apply(action)).collect()
+    }
+}

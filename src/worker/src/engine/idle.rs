@@ -1,0 +1,34 @@
+//! Pauses a lab that nobody uses. A reload replays the whole run, so a tab that is left open must not prolong it.
+
+use ottla_view::messages::WorkerRequest;
+
+/// Both must pass without a request. The virtual time is above the delays that lessons wait for, and the real time lets a user
+/// watch hours go by at a high speed.
+const VIRTUAL_LIMIT_US: u64 = 15 * 60_000_000;
+const REAL_LIMIT_US: u64 = 3 * 60_000_000;
+
+/// The time that has passed in a running lab since its user last did something.
+#[derive(Debug, Default)]
+pub(super) struct Idle {
+    virtual_us: u64,
+    real_us: u64,
+}
+
+impl Idle {
+    pub(super) fn add(&mut self, virtual_us: u64, real_us: u64) {
+        self.virtual_us += virtual_us;
+        self.real_us = self.real_us.saturating_add(real_us);
+    }
+
+    pub(super) fn holds_time(&self) -> bool {
+        self.virtual_us >= VIRTUAL_LIMIT_US && self.real_us >= REAL_LIMIT_US
+    }
+
+    /// Starts again from zero, unless the page sends such requests by itself.
+    pub(super) fn watch(&mut self, request: &WorkerRequest) {
+        use WorkerRequest::{Challenge, Clock, Editor, History, Input, Lesson};
+        if matches!(request, Input(_) | Clock(_) | Lesson(_) | History(_) | Editor(_) | Challenge(_)) {
+            *self = Idle::default();
+        }
+    }
+}

@@ -1,0 +1,43 @@
+//! Carries the learner's files over to the lab that restarts an interrupted incident.
+//!
+//! They go into a folder of their own. In their old places, offsets files and outputs would not fit the new cluster.
+
+use super::Engine;
+use bytes::Bytes;
+use ottla_lab::{Lab, protocol::LabInput};
+
+const FOLDER: &str = "previous/";
+
+impl Engine {
+    /// The path and content of each file on the terminals' machine.
+    pub(crate) fn own_files(&self) -> Vec<(String, Bytes)> {
+        let mut files = Vec::new();
+        collect(self.newest(), "", &mut files);
+        files
+    }
+
+    /// Stores the files that this new lab does not have as they are.
+    pub(crate) fn add_previous_files(&mut self, files: &[(String, Bytes)]) {
+        for (path, content) in files {
+            let target = format!("{FOLDER}{}", path.strip_prefix(FOLDER).unwrap_or(path));
+            let (directory, name) = target.rsplit_once('/').unwrap_or_default();
+            let is_new = !self.lab.download(path).is_ok_and(|present| present == *content);
+            // Of two versions, the one that an earlier restart carried over is the older.
+            let is_older = path.starts_with(FOLDER) && self.lab.download(&target).is_ok();
+            if is_new && !is_older && self.lab.check_upload(directory, name, content.len() as u64).is_ok() {
+                self.lab.apply(&LabInput::Upload { path: target, content: content[..].into() });
+            }
+        }
+    }
+}
+
+fn collect(lab: &Lab, directory: &str, files: &mut Vec<(String, Bytes)>) {
+    for entry in lab.list_directory(directory).entries {
+        let path = if directory.is_empty() { entry.name } else { format!("{directory}/{}", entry.name) };
+        if entry.size.is_some() {
+            files.extend(lab.download(&path).ok().map(|content| (path, content)));
+        } else if lab.check_upload(&path, "file", 0) != Err(ottla_view::FileError::ReadOnly) {
+            collect(lab, &path, files);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+// Gives each key a colour, which it keeps while its records scroll out of the view.
+
+/** @import { Snapshot } from './types.js' */
+
+const [HUES, MAX_COLOURED_KEYS] = [7, 500];
+
+export class KeyColours {
+  /** @type {Map<string, number>} */
+  #hues = new Map();
+  /** @type {string[]} */
+  #topics = [];
+
+  /**
+   * Colours the new keys. A missing topic is taken as the start of another run.
+   * @param {Snapshot} snapshot
+   */
+  update({ logs }) {
+    const topics = logs.map((log) => log.topic);
+    if (this.#hues.size > MAX_COLOURED_KEYS || this.#topics.some((topic) => !topics.includes(topic))) this.#hues.clear();
+    this.#topics = topics;
+    for (const { key } of logs.flatMap((log) => log.cells).sort((a, b) => a.timestamp_ms - b.timestamp_ms)) this.colour(key);
+  }
+
+  /**
+   * The CSS class of a key. A windowed key has that of its record key.
+   * @param {string | null} key
+   */
+  colour = (key) => {
+    if (key === null) return 'hue-none';
+    const name = key.replace(/^\[(?=.*@\d)/, '').replace(/ ?(\[-?\d|@-?\d).*/, '');
+    if (!this.#hues.has(name)) this.#hues.set(name, this.#hues.size % HUES);
+    return `hue-${this.#hues.get(name)}`;
+  };
+}
