@@ -109,7 +109,8 @@ impl Actions {
     }
 }
 
-fn tool(name: &str, arguments: &str) -> String {
+/// The command line of one of Kafka's tools.
+pub(super) fn tool(name: &str, arguments: &str) -> String {
     format!("kafka-{name}.sh --bootstrap-server {} {arguments}", bootstrap(3))
 }
 

@@ -43,8 +43,10 @@ pub(super) struct Faults {
     links: BTreeSet<(i32, i32)>,
     /// Clients that were replaced while still alive.
     replaced: BTreeSet<u32>,
-    /// Incremented for each injected fault and each scheduled recovery.
+    /// The number of injected faults.
     pub(super) count: u64,
+    /// The number of scheduled recoveries, which orders those that are due at the same time.
+    scheduled: u64,
 }
 
 /// How long a resumed zombie runs alongside its replacement.
@@ -57,7 +59,7 @@ impl Faults {
         let mut rng = Rng::stream(knobs.seed, "simulate-faults", 0);
         let next_at = now.plus_millis(rng.between(knobs.gap_ms.0, knobs.gap_ms.1));
         let (recoveries, faulty_nodes, links) = (BTreeMap::new(), BTreeSet::new(), BTreeSet::new());
-        Faults { rng, next_at, recoveries, faulty_nodes, links, replaced: BTreeSet::new(), count: 0 }
+        Faults { rng, next_at, recoveries, faulty_nodes, links, replaced: BTreeSet::new(), count: 0, scheduled: 0 }
     }
 
     /// The time of the next fault or recovery.
@@ -133,8 +135,8 @@ impl Faults {
     }
 
     fn schedule(&mut self, lab: &Lab, ms: u64, recovery: Recovery) {
-        self.count += 1;
-        self.recoveries.insert((lab.now().plus_millis(ms), self.count << 32), recovery);
+        self.scheduled += 1;
+        self.recoveries.insert((lab.now().plus_millis(ms), self.scheduled), recovery);
     }
 
     fn inject(&mut self, lab: &Lab, knobs: &Knobs, kind: FaultKind, power_losses: &PowerLosses) -> Vec<LabInput> {
@@ -308,4 +310,17 @@ fn node(node: i32, action: NodeAction) -> LabInput {
 
 fn link(from: i32, to: i32, action: LinkAction) -> LabInput {
     LabInput::Link { from, to, action }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn scheduling_a_recovery_counts_no_fault() {
+        let lab = Lab::new(ottla_lab::LabConfig::default()).unwrap();
+        let mut faults = Faults::new(&Knobs::draw(1), lab.now());
+        [1, 2].into_iter().for_each(|id| faults.schedule(&lab, 100, Recovery::Start(id)));
+        assert_eq!((faults.count, faults.recoveries.len()), (0, 2));
+    }
 }

@@ -8,6 +8,7 @@ mod check;
 mod class;
 mod connect;
 mod deployment;
+mod failover;
 mod faults;
 mod handover;
 mod harness;

@@ -4,7 +4,7 @@
 
 use super::{
     actions::{self, Actions},
-    class,
+    class, failover,
     faults::{self, Faults},
     handover,
     harness::{EventLogTail, Harness},
@@ -91,6 +91,7 @@ impl<'a> Run<'a> {
             Err(Violation::Replicas(_)) if self.only_exempt_logs_differ() => return Ok(self.unjudged(healed_ms)),
             written => written?,
         };
+        failover::check_admin_calls(&mut self.harness, self.knobs.seed)?;
         Ok(self.stats(healed_ms, written))
     }
 

@@ -1,0 +1,68 @@
+//! Checks that admin calls find the new leader or coordinator when a broker fails just before them.
+//!
+//! This is a run's last phase, in a healthy cluster, so every call must succeed. The clients of 2.8 and 3.9 would time out.
+
+use super::{
+    actions::tool,
+    harness::Harness,
+    inspect::{self, OFFSETS, TOPIC},
+    violation::Violation,
+};
+use ottla_lab::{
+    NodeKind,
+    protocol::{LabInput, NodeAction},
+};
+use ottla_world::Rng;
+
+/// Short timeouts, so that a broker that does not answer costs a run seconds instead of a minute.
+const PROPERTIES: &str = "request.timeout.ms=1500\nsocket.connection.setup.timeout.ms=1500\n";
+/// Longer than the calls' own timeout of a minute.
+const LIMIT_MS: u64 = 70_000;
+const POLL_MS: u64 = 100;
+
+/// Fails a random broker, and at once asks partition leaders and a group's coordinator.
+pub(super) fn check_admin_calls(harness: &mut Harness<'_>, seed: u64) -> Result<(), Violation> {
+    if harness.lab.config().version.has_zookeeper() {
+        return Ok(());
+    }
+    harness.wait(LIMIT_MS, |harness| Ok(inspect::why_not_in_sync(&harness.lab)))?;
+    // The other checks are over, so the lab runs without them and without its load.
+    let (lab, mut rng) = (&mut harness.lab, Rng::stream(seed, "simulate-failover", 0));
+    let load = lab.world().processes().filter(|info| info.name.starts_with("Load")).map(|info| info.pid.0);
+    for pid in load.collect::<Vec<_>>() {
+        lab.apply(&LabInput::KillClient { pid });
+    }
+    let brokers: Vec<i32> = lab.cluster().ids(NodeKind::Broker).collect();
+    let node = brokers[rng.below(brokers.len() as u64) as usize];
+    let action = [NodeAction::Kill, NodeAction::Stop, NodeAction::Pause, NodeAction::PowerCut][rng.below(4) as usize];
+    let partition = rng.below(inspect::partitions(lab).max(1) as u64);
+    // Each command, and a part of its output. The earliest offset does not wait for a new leader's high watermark.
+    let mut calls = vec![
+        ("get-offsets", format!("--topic {TOPIC} --time earliest"), format!("{TOPIC}:{partition}:")),
+        ("transactions", format!("describe-producers --topic {TOPIC} --partition {partition}"), "ProducerId".into()),
+    ];
+    if inspect::metadata(lab).is_some_and(|image| image.topic(OFFSETS).is_some()) {
+        let group = format!("absent-{partition}");
+        calls.push(("consumer-groups", format!("--describe --state --group {group}"), format!("{group} not found")));
+    }
+    lab.apply(&LabInput::Node { node, action });
+    let start = |(name, arguments, expected): (&str, String, String)| {
+        let command = tool(name, &format!("--command-config {name}.properties {arguments}"));
+        let script = format!("printf '{PROPERTIES}' > {name}.properties; {command} 2>&1");
+        Some((lab.apply(&LabInput::Run { script, stdin: None })?, command, expected))
+    };
+    let running: Vec<_> = calls.into_iter().filter_map(start).collect();
+    let deadline = lab.now().plus_millis(LIMIT_MS);
+    for (script, command, expected) in running {
+        while lab.exit_code(&script).is_none() && lab.now() < deadline {
+            lab.run_for_ms(POLL_MS);
+        }
+        let (output, _) = lab.take_output(&script);
+        if !output.contains(&expected) || output.contains("TimeoutException") {
+            let lines: Vec<&str> = output.lines().filter(|line| !line.contains(" WARN ")).take(3).collect();
+            let text = format!("after {action:?} of broker {node}, {command} printed: {}", lines.join(" | "));
+            return Err(Violation::Client(text));
+        }
+    }
+    Ok(())
+}
