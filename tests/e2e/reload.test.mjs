@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { check, hasVariant, resultsOf } from './challenge.mjs';
+import { mainMenu } from './controls.mjs';
 import { advance } from './engine.mjs';
 import { press, shows } from './scene.mjs';
 import { ONLY_WHOLE, open, shot, useSite, violations } from './site.mjs';
@@ -53,7 +54,7 @@ test('a killed worker and its Restart button survive a reload and appear in a li
   await page.reload();
   await button(page, 'Restart Worker 8083').waitFor();
   await shot(page, 'reload-killed-worker');
-  await button(page, 'Share').click();
+  await mainMenu(page, 'Share');
   const link = await page.locator('.share-link', { hasText: '#/run/' }).textContent();
   const other = await open(t, { path: link.slice(link.indexOf('#')), viewport: LAPTOP });
   await press(other.page, 'Restart Worker 8083');

@@ -7,7 +7,7 @@ cluster-everything = Show everything
 # The tooltip of the record totals.
 cluster-ledger = Acknowledged, lost and consumed records across all topics
 cluster-downloading = Downloading the Kafka engine
-cluster-starting = The cluster is starting, which can take a while on a slow connection. Commands that you enter now run as soon as it is ready.
+cluster-starting = The cluster is starting, which can take a while on a slow connection or after a long run. Commands that you enter now run as soon as it is ready.
 cluster-nothing-runs = No server is running yet. Start one in a terminal.
 cluster-controllers = Controllers
 cluster-brokers = Brokers
