@@ -48,16 +48,19 @@ pub(super) fn check_admin_calls(harness: &mut Harness<'_>, seed: u64) -> Result<
     lab.apply(&LabInput::Node { node, action });
     let start = |(name, arguments, expected): (&str, String, String)| {
         let command = tool(name, &format!("--command-config {name}.properties {arguments}"));
-        let script = format!("printf '{PROPERTIES}' > {name}.properties; {command} 2>&1");
-        Some((lab.apply(&LabInput::Run { script, stdin: None })?, command, expected))
+        // A lab without an event log does not collect output.
+        let file = format!("{name}.out");
+        let script = format!("printf '{PROPERTIES}' > {name}.properties; {command} > {file} 2>&1");
+        let script = lab.apply(&LabInput::Run { script, stdin: None }).expect("a script is always spawned");
+        (script.pid(), command, file, expected)
     };
-    let running: Vec<_> = calls.into_iter().filter_map(start).collect();
+    let running: Vec<_> = calls.into_iter().map(start).collect();
     let deadline = lab.now().plus_millis(LIMIT_MS);
-    for (script, command, expected) in running {
-        while lab.exit_code(&script).is_none() && lab.now() < deadline {
+    for (pid, command, file, expected) in running {
+        while lab.world().is_alive(pid) && lab.now() < deadline {
             lab.run_for_ms(POLL_MS);
         }
-        let (output, _) = lab.take_output(&script);
+        let output = String::from_utf8_lossy(&lab.download(&file).unwrap_or_default()).into_owned();
         if !output.contains(&expected) || output.contains("TimeoutException") {
             let lines: Vec<&str> = output.lines().filter(|line| !line.contains(" WARN ")).take(3).collect();
             let text = format!("after {action:?} of broker {node}, {command} printed: {}", lines.join(" | "));
