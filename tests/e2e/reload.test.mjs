@@ -41,7 +41,7 @@ test('a long replay shows its progress, and after Skip the programs start again'
   await button(page, 'Start them again').click();
   await type(page, 2, `echo $(cat notes.txt)-desks | kafka-console-producer.sh ${SERVER} --topic crates`);
   await sees(page, 1, 'kept-desks');
-  assert.deepEqual(errors, []);
+  assert.deepEqual([await page.locator('.notice').count(), errors], [0, []]);
 });
 
 test('a killed worker and its Restart button survive a reload and appear in a link', async (t) => {

@@ -5,8 +5,14 @@ use crate::{
     history::{Action, ActionId, ProgramRun},
     programs::{is_program, terminal_of},
 };
-use ottla_shell::Shell;
+use ottla_shell::{
+    Shell,
+    lang::{Command, parse},
+};
 use std::collections::BTreeSet;
+
+/// The builtins whose effect a later command of the same line may need. The directory is restored separately.
+const DECLARATIONS: [&str; 7] = ["export", "declare", "readonly", "alias", "set", "source", "."];
 
 impl Lab {
     /// The commands that started the running Kafka programs, oldest first, each with its zero-based terminal.
@@ -38,11 +44,67 @@ impl Lab {
         let mut commands: Vec<_> = detached.map(|info| (0, format!("{} > /dev/null 2>&1 &", info.command))).collect();
         for run in running {
             let Some(line) = run.line.filter(|line| lines.remove(line)) else { continue };
-            let command = self.command_text(line).unwrap_or(&run.command).trim_end();
+            let command = remainder(self.command_text(line).unwrap_or(&run.command).trim_end(), &run.command);
             let directory = self.working_directory(run.terminal).replace('\'', r"'\''");
             let cd = if directory.is_empty() { String::new() } else { format!("cd '/{directory}'; ") };
-            commands.push((run.terminal, cd + command));
+            commands.push((run.terminal, cd + &command));
         }
         commands
+    }
+}
+
+/// A line without the commands that had finished before `program` started. Repeating those could delete or duplicate data.
+fn remainder(line: &str, program: &str) -> String {
+    let name = program.split(' ').next().unwrap_or(program);
+    let start = line.find(program).or_else(|| line.find(name)).unwrap_or(0);
+    // Both sides parse only at a separator that is outside quotes and compound commands.
+    let split = |(at, _): (usize, &str)| {
+        let rest = line[at + 1..].trim_start();
+        Some((parse(&line[..at]).ok()?, rest)).filter(|_| !rest.starts_with('>') && parse(rest).is_ok())
+    };
+    let Some((finished, rest)) = line[..start].rmatch_indices([';', '&', '\n']).find_map(split) else {
+        return line.to_owned();
+    };
+    let mut kept = Vec::new();
+    for item in &finished {
+        let later = item.and_or.rest.iter().map(|(_, pipeline)| pipeline);
+        for pipeline in [&item.and_or.first].into_iter().chain(later) {
+            match (&*pipeline.commands[0], &pipeline.texts[..]) {
+                (Command::Function { name, text, .. }, _) => kept.push(format!("{name}() {text}")),
+                (Command::Simple(simple), [text]) => {
+                    let is_needed = match simple.words.first() {
+                        Some(word) => word.plain().is_some_and(|word| DECLARATIONS.contains(&word)),
+                        None => simple.redirects.is_empty(),
+                    };
+                    kept.extend(is_needed.then(|| text.clone()));
+                }
+                _ => {}
+            }
+        }
+    }
+    kept.push(rest.to_owned());
+    kept.join("; ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn finished_commands_are_not_repeated() {
+        for (line, expected) in [
+            ("kcat -P -t t < orders.txt; kcat -C -t t > /dev/null &", "kcat -C -t t > /dev/null &"),
+            ("cd data && > out.txt && echo 'a;b' | kcat -C -t t", "echo 'a;b' | kcat -C -t t"),
+            ("T='t'; rm -r state; export A=\"$T 1\" && kcat -C -t $T", "T='t'; export A=\"$T 1\"; kcat -C -t $T"),
+            (
+                "up() { echo a; }; rm a; while true; do up; kcat -C -t t; done",
+                "up() { echo a; }; while true; do up; kcat -C -t t; done",
+            ),
+            ("cat > a <<END\nb; c\nEND\nkcat -C -t t", "kcat -C -t t"),
+            ("rm a; echo a 2>&1 &>b | kcat -C -t t", "echo a 2>&1 &>b | kcat -C -t t"),
+            ("X=1; ./consume.sh", "X=1; ./consume.sh"),
+        ] {
+            assert_eq!(remainder(line, "kcat -C -t t"), expected);
+        }
     }
 }

@@ -1,6 +1,10 @@
 //! Reopening a saved lab: the replay's progress, and what a recovery from disks has ended.
 
-use super::{Effect, State, action::Action, notices::PageNotice};
+use super::{
+    Effect, State,
+    action::Action,
+    notices::{PageNotice, Scope},
+};
 use crate::protocol::ResumeUpdate;
 use std::collections::BTreeMap;
 
@@ -27,7 +31,8 @@ impl State {
         for (terminal, command) in commands.into_iter().flatten() {
             by_terminal.entry(terminal).or_default().push(command);
         }
-        self.notices.dismiss_like(&PageNotice::StoppedPrograms(Vec::new()));
+        // The notice about the recovery says that the programs have stopped.
+        self.notices.end(Scope::Run);
         let run = |(terminal, lines): (u32, Vec<String>)| Action::Run {
             terminal: terminal as usize,
             command: lines.join("\n"),
