@@ -1,4 +1,4 @@
-"""`KafkaAdminClient`, for topics, the cluster and groups' offsets. Its results and error messages show the protocol's messages."""
+"""`KafkaAdminClient`, for topics, the cluster and offsets. Results and errors show the protocol's messages."""
 
 from collections import namedtuple
 from typing import Any
