@@ -182,3 +182,14 @@ test('the ISR names its brokers, and says when it is below the minimum', async (
   await type(page, 1, 'fault stop 2; fault stop 3');
   await settles(page, label, ['ISR: broker 1 · below min.insync.replicas=2']);
 });
+
+test('a command card offers the spelling before Kafka 4.2, and Run uses the current one', async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/batching', ...SIZES.laptop });
+  await page.locator('.dock').getByText('Before Kafka 4.2').click();
+  assert.match(await page.locator('.dock .command-older').innerText(), /--producer-props bootstrap\.servers=localhost:9092 linger\.ms=0/);
+  await shot(page, 'step-older-spelling');
+  assert.deepEqual(await violations(page), []);
+  await page.locator('#dock-button').click();
+  await sees(page, 1, '--command-property linger.ms=0');
+  assert.deepEqual(errors, []);
+});

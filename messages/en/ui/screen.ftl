@@ -21,6 +21,8 @@ pane-step-reopen-about = The cluster and the terminals go back too.
 excerpt-label = Code
 excerpt-copy = Copy the code
 command-run = Run
+command-older = Before Kafka 4.2
+command-copy-older = Copy the older command
 command-copy = Copy
 command-in-terminal = in Terminal { $number }
 

@@ -61,6 +61,29 @@ mod tests {
     }
 
     #[test]
+    fn the_tools_of_kafka_3_9_accept_the_older_spelling_of_every_command() {
+        use ottla_lab::{KafkaVersion, Lab, LabConfig};
+        use ottla_prose::{Block, Prose, older_spelling};
+        let lab = Lab::new(LabConfig { version: KafkaVersion::V3_9, brokers: 1, ..LabConfig::default() }).unwrap();
+        let is_refused = |command: &str| {
+            let mut lab = lab.clone();
+            let script = lab.spawn_script(&format!("exec 2>&1; {command}"), None);
+            lab.run_for_ms(1_500);
+            let output = lab.take_output(&script).0;
+            output.contains("not a recognized option") || output.contains("unrecognized argument")
+        };
+        assert!(is_refused("kafka-console-consumer.sh --formatter-property print.key=true"));
+        for (id, text) in TEXTS.iter().filter(|(id, _)| !ottla_prose::is_challenge(id)) {
+            for block in Prose::parse(text).unwrap().blocks {
+                let (Block::Run { command, .. } | Block::Find { command, .. }) = block else { continue };
+                if let Some(older) = older_spelling(&command) {
+                    assert!(!is_refused(&older), "{id}: {older}");
+                }
+            }
+        }
+    }
+
+    #[test]
     fn a_path_has_each_lesson_after_the_lessons_it_needs() {
         let paths = ottla_prose::paths();
         for path in paths {

@@ -98,6 +98,7 @@ fn environment(root: &Path, course: &Course) -> Environment<'static> {
 
     templates.add_filter("code", |text: &str| Value::from_safe_string(html::inline_code(text)));
     templates.add_filter("tool", |command: &str| ottla_prose::tool(command).to_owned());
+    templates.add_filter("older_spelling", |command: &str| ottla_prose::older_spelling(command));
     let terms = course.terms.clone();
     // Lesson text as HTML for a page in `lesson/`: terms link to the glossary, and routes to the live page.
     templates.add_filter("prose", move |text: &str| {

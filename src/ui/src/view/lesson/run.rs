@@ -47,6 +47,17 @@ pub fn box_style(command: &str) -> String {
     format!("--longest: {}", longest_option(command).max(1))
 }
 
+/// A fold with the command as the tools before Kafka 4.2 need it, if they need another.
+pub(super) fn older_spelling(command: &str) -> Option<Html> {
+    let older = ottla_prose::older_spelling(command)?;
+    Some(html! {
+        <details class="command-older">
+            <summary>{ msg!(command_older) }</summary>
+            <div><code>{ highlighted(&older) }</code><CopyButton text={older.clone()} label={msg!(command_copy_older)} /></div>
+        </details>
+    })
+}
+
 /// The properties of [`RunCommand`].
 #[derive(Properties, PartialEq)]
 pub struct RunCommandProps {
@@ -68,6 +79,7 @@ pub fn RunCommand(props: &RunCommandProps) -> Html {
     html! {
         <div class="command" ~style={box_style(&props.command)} data-terminal={props.terminal.to_string()}>
             <pre tabindex="0" role="group" aria-label={words::COMMAND}><code>{ highlighted(&props.command) }</code></pre>
+            { older_spelling(&props.command) }
             <div class="command-foot">
                 <button type="button" class="command-run" onclick={run} aria-label={words::run(&props.command, props.terminal)}>
                     { Glyph::Play }{ msg!(command_run) }

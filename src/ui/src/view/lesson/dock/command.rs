@@ -7,7 +7,7 @@ use crate::{
     text::lesson as words,
     view::{
         kit::CopyButton,
-        lesson::run::{box_style, highlighted, highlighted_rest, spans},
+        lesson::run::{box_style, highlighted, highlighted_rest, older_spelling, spans},
     },
 };
 use web_sys::Element;
@@ -29,6 +29,7 @@ pub fn card(command: &str, notes: &[(String, String)]) -> Html {
         <div class="command" ~style={box_style(command)}>
             <CopyButton text={command.to_owned()} label={words::COPY} class="command-copy" />
             <pre><code>if notes.is_empty() { { highlighted(command) } } else { { for rows.map(row) } }</code></pre>
+            { older_spelling(command) }
         </div>
     }
 }
@@ -73,6 +74,7 @@ fn Blank(BlankProps { before, after, run }: &BlankProps) -> Html {
                     autocapitalize="off" autocomplete="off" spellcheck="false" />
                 <code>{ highlighted_rest(after) }</code>
             </div>
+            { older_spelling(&format!("{before}…{after}")) }
         </form>
     }
 }
