@@ -158,6 +158,7 @@ measure-value = { $name ->
     }
     [state] The state of node { $first } is { $value }
     [controller] The active controller is { $value }
+    [zookeeper_leader] ZooKeeper's leader is server { $value }
     [metric] { $first } is { $value }
     [quota] The { $first } quota of client { $second } is { $value }
     [default_quota] The default { $first } quota of clients is { $value }
@@ -284,6 +285,7 @@ measure-absent = { $name ->
     [window] The key { $second } has no record in a window that starts at { $third }
     [state] Node { $first } does not exist
     [controller] There is no active controller
+    [zookeeper_leader] ZooKeeper has no leader
     [metric] No running process reports the metric { $first }
     [quota] Client { $second } has no { $first } quota
     [default_quota] There is no default { $first } quota for clients

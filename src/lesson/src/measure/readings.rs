@@ -141,6 +141,10 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("controller", |r| {
         text(r.facts.activity.active_controller().filter(|(node, _)| r.facts.lab.node_is_alive(*node))?.0)
     }),
+    ("zookeeper_leader", |r| {
+        let mut servers = r.facts.view.controllers.iter();
+        text(servers.find(|server| server.role == "leader" && server.state == NodeState::Running)?.id)
+    }),
     ("metric NAME [NODE]", |r| {
         let counts = |owner: &MetricOwner| r.second.parse().ok().is_none_or(|node| *owner == MetricOwner::Node(node));
         let values = r.facts.lab.metric_values(r.first).into_iter().filter(|(owner, _)| counts(owner));

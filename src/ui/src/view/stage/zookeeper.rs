@@ -1,11 +1,38 @@
-//! The ZooKeeper scene: the controller, the registered brokers, and the znodes that are about to expire.
+//! The ZooKeeper scene: the servers of an ensemble, the controller, the registered brokers, and the znodes that are about to expire.
 //!
 //! The topics are shown separately below, because records do not pass through ZooKeeper.
 
-use super::{SceneContext, lanes};
-use crate::{messages::msg, text::stage as words};
-use ottla_view::{NodeState, ZnodeRow};
+use super::{
+    SceneContext,
+    kit::{inspect, state_class},
+    lanes,
+};
+use crate::{
+    messages::msg,
+    state::Inspected,
+    text::{self, stage as words},
+};
+use ottla_view::{ControllerCard, NodeState, ZnodeRow};
 use yew::prelude::*;
+
+/// A server of the ensemble, with its role.
+fn server(s: &SceneContext<'_>, card: &ControllerCard) -> Html {
+    let is_running = card.state == NodeState::Running;
+    let (role, tone) = match card.role.as_str() {
+        _ if !is_running => (text::node_state(card.state), "is-bad"),
+        "leader" => (msg!(diagram_ensemble_leader), "is-lead"),
+        "follower" => (msg!(diagram_ensemble_follower), ""),
+        _ => (msg!(diagram_quorum_unattached), "is-warn"),
+    };
+    let (mark, leader) = (if is_running { "" } else { " mark:down" }, (tone == "is-lead").then_some("is-leader"));
+    html! {
+        <li key={card.id} data-place={format!("controller:{}{mark}", card.id)}>
+            <button type="button" class={classes!("copy-name", tone)} onclick={inspect(s, Inspected::Node(card.id))}>
+                <span class={classes!("node", state_class(card.state), leader)}>{ card.id }</span><span>{ role }</span>
+            </button>
+        </li>
+    }
+}
 
 /// The ZooKeeper scene.
 pub fn draw(s: &SceneContext<'_>, znodes: &[ZnodeRow]) -> Html {
@@ -26,6 +53,7 @@ pub fn draw(s: &SceneContext<'_>, znodes: &[ZnodeRow]) -> Html {
                 <header><h3>{ words::ZOOKEEPER }</h3>
                     <strong class={if decides { "told" } else { "bad" }} data-place="mark:votes">{ words::ensemble(alive, servers.len(), decides) }</strong>
                 </header>
+                if servers.len() > 1 { <ul class="ensemble">{ for servers.iter().map(|card| server(s, card)) }</ul> }
                 <ul class="quorum-rows znodes">{ for znodes.iter().map(row) }</ul>
                 <p class="muted">{ if decides { msg!(diagram_znodes_about) } else { msg!(diagram_quorum_lost_about) } }</p>
             </section>
