@@ -23,7 +23,7 @@ const frame = (page) => page.locator('.demo-status *, .demo-flow *, .demo-captio
 test('without JavaScript, the front page leads to the text of each lesson and to the glossary', async (t) => {
   const { page, errors, url } = await openHome(t, { javaScriptEnabled: false });
   await headline(page).waitFor();
-  assert.equal(await page.locator('.home-path').count(), 3);
+  assert.equal(await page.locator('.home-path').count(), 4);
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
   await page.getByText(/--create --topic greetings/).first().waitFor();
   assert.equal(page.url(), `${url}lesson/first-records.html`);
@@ -106,9 +106,9 @@ test('a returning learner continues on their path', ONLY_WHOLE, async (t) => {
   const cases = [
     [{ last: 'acks', lessons: { ...done('first-records', 'keys'), acks: { reached: 1 } } }, 'acks', /^Basics: 2 of \d+ lessons done/],
     [{ last: 'acks', lessons: done('acks', 'min-isr', 'groups') }, 'committed', /^Basics: 3 of /],
-    [{ last: 'heartbeats', lessons: done('segments', 'heartbeats') }, 'replay', /^Operator: 2 of /],
+    [{ last: 'heartbeats', lessons: done('placement', 'heartbeats') }, 'replay', /^Operator: 2 of /],
     [{ last: null, lessons: done('immutable') }, 'first-records', /^Basics: 0 of /],
-    [{ last: 'heartbeats', path: 'developer', lessons: done('segments', 'heartbeats') }, 'slow-poll', /^Developer: 1 of /],
+    [{ last: 'heartbeats', path: 'developer', lessons: done('placement', 'heartbeats') }, 'slow-poll', /^Developer: 1 of /],
   ];
   for (const [progress, next, summary] of cases) {
     const { page } = await openHome(t, { prepare: withProgress(progress) });

@@ -18,7 +18,7 @@ const SHOWN = { result: 'solution_shown', variant: 2, help: { 2: { hints: 3, sol
 const LEARNER = {
   last: 'retries',
   path: 'developer',
-  lessons: { 'more-partitions': { done: true }, retries: { done: true }, batching: MISSED, [CHALLENGE]: SHOWN, 'python-payments': { done: true } },
+  lessons: { 'python-producer': { done: true }, retries: { done: true }, batching: MISSED, [CHALLENGE]: SHOWN, 'python-payments': { done: true } },
 };
 
 const save = (page, progress) => page.evaluate((text) => localStorage.setItem('ottla-progress', text), JSON.stringify(progress));

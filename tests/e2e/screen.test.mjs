@@ -72,8 +72,8 @@ test('a lesson that is on two paths follows the one that was chosen', ONLY_WHOLE
   await goToNeighbour(page, 'Previous', 'Consumer lag');
   await page.reload();
   await breadcrumb(page).getByRole('button').click();
-  // On the Developer path, the previous lesson is `reset-policy`.
-  assert.equal(await page.getByRole('link', { name: /^Previous lesson/ }).getAttribute('href'), '#/lesson/offsets-topic');
+  // On the Developer path, the previous lesson is `python-commit`.
+  assert.equal(await page.getByRole('link', { name: /^Previous lesson/ }).getAttribute('href'), '#/lesson/start-by-hand');
   assert.deepEqual(errors, []);
 });
 

@@ -86,10 +86,33 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_lesson_is_on_a_path_or_optional_in_one() {
+    fn every_lesson_is_on_a_path_or_optional_in_one_unless_it_repeats_another() {
+        const REPETITIONS: [&str; 4] = ["commits", "tweets", "filter-stream", "start-zookeeper-by-hand"];
         for id in course().iter().flat_map(Chapter::ids) {
             let mentions = paths().iter().map(|path| path.all_ids().filter(|other| *other == id).count());
-            assert_eq!(mentions.max(), Some(1), "a path in lessons/course.toml must list {id}, and none may repeat it");
+            let expected = usize::from(!REPETITIONS.contains(&id));
+            assert_eq!(mentions.max(), Some(expected), "how often a path in lessons/course.toml lists {id}");
+        }
+    }
+
+    #[test]
+    fn every_challenge_is_required_by_a_path() {
+        for id in course().iter().flat_map(Chapter::ids).filter(|id| counts_as_challenge(id)) {
+            assert!(paths().iter().any(|path| path.ids().any(|other| other == id)), "{id}");
+        }
+    }
+
+    #[test]
+    fn the_main_paths_are_short_and_have_their_subjects() {
+        let required = |id| paths().iter().find(|path| path.id == id).unwrap().ids().collect::<Vec<_>>();
+        let (developer, operator) = (required("developer"), required("operator"));
+        assert!(developer.len() <= 36 && operator.len() <= 30);
+        assert!(developer[..5].iter().any(|id| id.starts_with("python-")));
+        for id in ["retention", "compaction", "replay", "broker-dies", "schemas-contract"] {
+            assert!(developer.contains(&id), "{id}");
+        }
+        for id in ["security-acls", "transactions", "connect-source-sink"] {
+            assert!(operator.contains(&id), "{id}");
         }
     }
 }

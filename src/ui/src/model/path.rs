@@ -1,7 +1,7 @@
 //! Where a lesson is on the learner's path, and what comes after it.
 
 use crate::state::progress::Progress;
-use ottla_prose::{LearningPath, paths};
+use ottla_prose::{Chapter, LearningPath, course, is_challenge, paths};
 
 /// Where a lesson is on a learning path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,6 +33,17 @@ pub fn follow(from: &str, to: &str, progress: &mut Progress) {
     }
 }
 
+/// Where to go on from a lesson that is on no path: the next lesson of the course that is on one.
+pub(crate) fn successor(id: &str) -> Option<&'static str> {
+    let is_listed = |id: &&str| paths().iter().any(|path| path.all_ids().any(|other| other == *id));
+    course()
+        .iter()
+        .flat_map(Chapter::ids)
+        .skip_while(|other| *other != id)
+        .filter(|id| !is_challenge(id))
+        .find(is_listed)
+}
+
 /// The paths that build on this one.
 pub fn sequels(path: &LearningPath) -> impl Iterator<Item = &'static LearningPath> {
     paths().iter().filter(|other| other.after == Some(path.id))
@@ -53,18 +64,24 @@ mod tests {
         let basics = position("keys", &progress).unwrap().path;
         assert_eq!((basics.previous("keys"), basics.next("keys")), (Some("order"), Some("replicas")));
         assert_eq!((basics.previous("first-records"), basics.next("kcat")), (None, None));
-        assert_eq!(sequels(basics).map(|path| path.id).collect::<Vec<_>>(), ["developer", "operator"]);
+        assert_eq!(sequels(basics).map(|path| path.id).collect::<Vec<_>>(), ["developer", "operator", "data"]);
         assert_eq!(position("nope", &progress), None);
+    }
+
+    #[test]
+    fn a_lesson_on_no_path_leads_to_one_that_is() {
+        assert_eq!(position("tweets", &Progress::default()), None);
+        assert_eq!((successor("tweets"), successor("commits")), (Some("dead-letters"), Some("at-most-once")));
     }
 
     #[test]
     fn a_shared_lesson_is_on_the_path_that_led_to_it() {
         let mut progress = Progress::default();
-        assert_eq!((place("lag", &progress).0, place("bootstrap", &progress).0), ("developer", "operator"));
-        progress.lesson_mut("segments").done = true;
+        assert_eq!((place("lag", &progress).0, place("fencing", &progress).0), ("developer", "data"));
+        progress.lesson_mut("placement").done = true;
         assert_eq!(place("lag", &progress).0, "operator");
         follow("reset-policy", "lag", &mut progress);
-        assert_eq!((place("lag", &progress).0, place("bootstrap", &progress)), ("developer", ("developer", None)));
+        assert_eq!((place("lag", &progress).0, place("fencing", &progress)), ("developer", ("developer", None)));
         follow("lag", "keys", &mut progress);
         assert_eq!(place("lag", &progress).0, "developer", "looking up another lesson keeps the choice");
     }

@@ -17,9 +17,17 @@ fn go(label: String, lesson: Option<&'static str>) -> Primary {
     Primary::new(Purpose::Leave, label, Callback::from(move |()| dom::go(&Route::hash(lesson))))
 }
 
+fn offer(next: &'static str, about: String) -> Offer {
+    let body = html! { <p class="dock-task"><small>{ about }</small>{ course::title(next) }</p> };
+    Offer::new(body, go(msg!(dock_next_lesson).to_owned(), Some(next)))
+}
+
 /// The next lesson. The end of a path offers the paths that build on it, or else the sandbox, and its optional lessons.
 pub fn next_lesson(finished: &str, progress: &Progress) -> Option<Offer> {
-    let at = path::position(finished, progress)?;
+    let Some(at) = path::position(finished, progress) else {
+        let next = path::successor(finished).and_then(Stored::by_id)?;
+        return Some(offer(next.id, text::minutes(next.minutes)));
+    };
     let next = at.path.next(finished).and_then(Stored::by_id);
     if let Some(next) = next.filter(|_| at.path.ids().last() != Some(finished)) {
         let lessons: Vec<&str> = at.path.ids().filter(|id| !counts_as_challenge(id)).collect();
@@ -29,8 +37,7 @@ pub fn next_lesson(finished: &str, progress: &Progress) -> Option<Offer> {
             Some(index) => msg!(dock_next_position, number = index + 1, count = lessons.len(), duration),
             None => msg!(dock_next_optional, duration),
         };
-        let body = html! { <p class="dock-task"><small>{ about }</small>{ course::title(next.id) }</p> };
-        return Some(Offer::new(body, go(msg!(dock_next_lesson).to_owned(), Some(next.id))));
+        return Some(offer(next.id, about));
     }
     let mut sequels =
         path::sequels(at.path).map(|sequel| (msg!(summary_next_path, path = sequel.title), sequel.ids().next()));
