@@ -1,4 +1,4 @@
-//! Guidance fades along a learning path. The Style section of `docs/lessons.md` states both rules.
+//! Guidance fades along a learning path. The Style section of `docs/lessons.md` states the rules.
 #![allow(clippy::disallowed_methods, reason = "reads the lesson files")]
 
 use ottla_prose::{Block, Chapter, CommandHint, Prose, course, is_challenge, paths};
@@ -112,7 +112,7 @@ fn a_familiar_command_is_asked_for_by_its_result() {
         let routes = earlier_lessons(id);
         let guided = blocks.iter().filter(|block| !matches!(block, Block::Find { given: CommandHint::Words(_), .. }));
         for command in guided.filter_map(command) {
-            if routes.iter().all(|earlier| is_familiar(command, earlier, &taught)) {
+            if !routes.is_empty() && routes.iter().all(|earlier| is_familiar(command, earlier, &taught)) {
                 violations.push(format!("{id}: {command}"));
             }
         }
@@ -160,4 +160,18 @@ fn a_choice_or_a_calculation_does_not_give_the_answer_away() {
     assert!(gives_away("Describe the group `eager`.", "--group eager"));
     assert!(!gives_away("Choose `earliest` or `latest`", "latest"));
     assert!(!gives_away("Plan for 60 orders per second", "6"));
+}
+
+#[test]
+fn no_answer_has_wording_that_marks_it_as_right_or_wrong() {
+    const CLUES: [&str; 5] = [" because ", " always ", " automatically ", " immediately ", " at once "];
+    let mut violations = Vec::new();
+    for (id, blocks) in lessons().unwrap() {
+        for block in blocks {
+            let Block::Predict { answers, .. } = block else { continue };
+            let has_clue = |answer: &&String| CLUES.iter().any(|clue| words(answer).contains(clue));
+            violations.extend(answers.iter().filter(has_clue).map(|answer| format!("{id}: {answer}")));
+        }
+    }
+    assert!(violations.is_empty(), "state only the outcome, and give the reason in `because`: {violations:#?}");
 }
