@@ -68,7 +68,8 @@ test('every title, error and tool finds its own page first', () => {
 const firstThree = (query) => search.find(query).groups.flatMap(({ hits }) => hits).slice(0, 3).map(({ route }) => route);
 
 const IN_FIRST_THREE = {
-  'lesson/log-between': ['what is kafka', 'Kafka', 'what is kafak?', 'kafka vs rabbitmq'],
+  'lesson/log-between': ['what is kafka', 'Kafka', 'what is kafak?'],
+  'lesson/kafka-or-queue': ['kafka vs rabbitmq'],
   'lesson/order': ['message ordering', 'events arrive in the wrong order'],
   'lesson/acks': ['lost messages'],
   'lesson/at-least-once': ['duplicate messages'],
