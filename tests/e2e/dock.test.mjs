@@ -190,6 +190,6 @@ test('a command card offers the spelling before Kafka 4.2, and Run uses the curr
   await shot(page, 'step-older-spelling');
   assert.deepEqual(await violations(page), []);
   await page.locator('#dock-button').click();
-  await sees(page, 1, '--command-property linger.ms=0');
+  await page.locator('.terminal-command', { hasText: '--command-property linger.ms=0' }).waitFor();
   assert.deepEqual(errors, []);
 });
