@@ -18,8 +18,10 @@ const RENAMED: [(&str, &str, &str); 11] = [
 
 /// The command as the tools before Kafka 4.2 need it, or `None` if they accept it as it is.
 pub fn older_spelling(command: &str) -> Option<String> {
-    // The first piece is what precedes the first tool.
-    let starts: Vec<usize> = command.match_indices("kafka-").map(|(at, _)| at).chain([command.len()]).collect();
+    // A host or a topic may be named `kafka-1`.
+    let is_tool = |at: &usize| command[*at..].split_whitespace().next().is_some_and(|word| word.ends_with(".sh"));
+    let names = command.match_indices("kafka-").map(|(at, _)| at);
+    let starts: Vec<usize> = names.filter(is_tool).chain([command.len()]).collect();
     let tools = starts.windows(2).map(|range| rewrite(&command[range[0]..range[1]]));
     let older: String = [command[..starts[0]].to_owned()].into_iter().chain(tools).collect();
     (older != command).then_some(older)
@@ -55,6 +57,10 @@ mod tests {
             (
                 "kafka-producer-perf-test.sh --bootstrap-server h:1 --topic t --command-property a=1 b=2 &",
                 "kafka-producer-perf-test.sh --topic t --producer-props bootstrap.servers=h:1 a=1 b=2 &",
+            ),
+            (
+                "kafka-console-consumer.sh --bootstrap-server kafka-1:9092 --formatter-property a=b",
+                "kafka-console-consumer.sh --bootstrap-server kafka-1:9092 --property a=b",
             ),
             (
                 "kafka-producer-perf-test.sh --topic t --bootstrap-server h:1; ls",

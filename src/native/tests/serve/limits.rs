@@ -13,7 +13,7 @@ use std::{
 
 const SMALL: &str = "--brokers 1 --controllers 1 --topic orders";
 
-/// Holds 300 connections while a client that connected earlier goes on writing. Returns the server's log.
+/// Holds 300 connections while a client that connected earlier keeps producing. Returns the server's log.
 fn log_after_many_connections(ulimit: &str, folder: &Folder) -> String {
     let mut server = JsonServer::spawn(&mut in_shell(&format!(r#"{ulimit}; exec "$@""#), SMALL, Some(&folder.0)));
     let mut client = server.client();
