@@ -34,6 +34,7 @@ async function boot() {
     ottlaLoadConsole: loadConsole,
     ottlaLoadCode: loadCode,
     ottlaLoadStreams: () => import('./topology/element.js').then(({ ready }) => ready),
+    ottlaLoadExperiment: () => import('./experiment/element.js').then(({ ready }) => ready),
     ottlaLoadServices: () => import('./services/element.js').then(({ ready }) => ready),
     ottlaConfirmLink: async (/** @type {string} */ link) => (await import('./passwords/warning.js')).confirmLink(link),
     ottlaConfirmDownload: async (/** @type {[string, Blob]} */ ...file) => (await import('./passwords/warning.js')).confirmDownload(...file),

@@ -3,6 +3,8 @@
 //
 //   lesson  a lesson's id; without one the lab stands alone
 //   variant the variant of a challenge, from 1 to 999
+//   experiment  the id of a lesson whose experiment is shown alone
+//   values  that experiment's values, as in its address: acks=all&crash=7
 //   run     a run in the lesson's place: the link that "Share" makes, or what stands behind `#/run/` in it
 //   height  in pixels, or any length of CSS; 640 without
 //   theme   light or dark; without it the reader's system decides
@@ -31,7 +33,7 @@
    */
 
   class OttlaLab extends HTMLElement {
-    static observedAttributes = ['lesson', 'variant', 'run', 'theme', 'page', 'height'];
+    static observedAttributes = ['lesson', 'variant', 'run', 'experiment', 'values', 'theme', 'page', 'height'];
 
     /** @type {HTMLIFrameElement | null} */
     #frame = null;
@@ -74,6 +76,11 @@
       if (run) address.hash = `#/run/${encodeURIComponent(run.replace(/^.*#\/run\//, ''))}`;
       else address.hash = lesson ? `#/lesson/${encodeURIComponent(lesson)}` : '#/sandbox';
       if (!run && variant && lesson?.startsWith('challenge-')) address.hash += `/${encodeURIComponent(variant)}`;
+      const experiment = this.getAttribute('experiment')?.trim().toLowerCase();
+      if (experiment && !run) {
+        address.pathname = `${address.pathname.replace(/\/(index\.html)?$/, '')}/experiment/${encodeURIComponent(experiment)}.html`;
+        address.hash = this.getAttribute('values')?.trim() ?? '';
+      }
       const frame = document.createElement('iframe');
       frame.title = 'Ottla: a Kafka cluster to try things on';
       frame.loading = 'lazy';

@@ -25,6 +25,13 @@ export async function textOf(lesson) {
   return text;
 }
 
+/**
+ * The header of a lesson's file.
+ * @param {string} id
+ * @returns {Promise<any>}
+ */
+export const headOf = async (id) => JSON.parse((await load(LESSONS[id] ?? ''))[1])[0];
+
 /** @type {Map<string, string | Error | undefined>} The value is undefined during the download. */
 const labs = new Map();
 

@@ -71,10 +71,16 @@ addEventListener('message', async ({ data }) => {
     },
   });
   try {
-    await start(data.engine, (script) => Object.assign(globalThis, {
-      ottlaLinkChunk: () => link(script),
-      ottlaManualText: (/** @type {string} */ key) => manualText(link(script), key),
-    }));
+    /** @type {any} */
+    let exported;
+    await start(data.engine, (script) => {
+      exported = script;
+      Object.assign(globalThis, {
+        ottlaLinkChunk: () => link(script),
+        ottlaManualText: (/** @type {string} */ key) => manualText(link(script), key),
+      });
+    });
+    if (data.experiment) (await import('./experiment/runner.js')).serve(exported, data.experiment);
   } catch (error) {
     if (error instanceof Error && error.name === 'OtherBuild') postMessage('"OtherBuild"');
     else fail(error);

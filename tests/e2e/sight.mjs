@@ -32,7 +32,7 @@ function inspect(isThorough) {
   faults.push(...subjects.map((place) => `The marked subject ${place} is hidden.`));
   for (const sentence of shown('.sentence.is-marked')) {
     const place = sentence.dataset.look;
-    const isDrawn = place.startsWith('output:') ? shown('.terminal-row.is-quoted mark').some(isInSight) : marked.length > 0;
+    const isDrawn = place?.startsWith('output:') ? shown('.terminal-row.is-quoted mark').some(isInSight) : marked.length > 0;
     if (!isDrawn && shown('.stage').length > 0) faults.push(`The marked subject ${place} is not drawn.`);
     if (!isInSight(sentence) && !isNarrow) faults.push(`The sentence ${words(sentence)} is hidden.`);
   }

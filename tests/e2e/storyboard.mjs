@@ -2,6 +2,7 @@
 import { mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { advance } from './engine.mjs';
+import { hasResult } from './experiment.mjs';
 import { learn, placesOf } from './learner.mjs';
 import { retry } from './retry.mjs';
 import { inspectScreen } from './sight.mjs';
@@ -53,6 +54,7 @@ export async function record(page, lesson, by) {
     for (const text of ['The cluster is starting', 'Loading the diagram']) {
       await page.locator('.pane-cluster').getByText(text).waitFor({ state: 'hidden' });
     }
+    if (await page.locator('.is-experiment').count() > 0) await hasResult(page);
     const { faults, notes } = await settle(page);
     const file = `${lesson}/${String(frames.length + 1).padStart(2, '0')}.png`;
     await page.screenshot({ path: `${FOLDER}/${file}` });

@@ -6,5 +6,8 @@
   <url><loc>{{ site_url }}errors.html</loc></url>
   {% for lesson in lessons %}
   <url><loc>{{ site_url }}lesson/{{ lesson.id }}.html</loc></url>
+  {% if lesson.experiment %}
+  <url><loc>{{ site_url }}experiment/{{ lesson.id }}.html</loc></url>
+  {% endif %}
   {% endfor %}
 </urlset>

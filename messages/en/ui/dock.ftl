@@ -1,5 +1,7 @@
 ### The open step of a lesson: its stepper, its prediction and its dock.
 
+experiment-step = Try other values
+experiment-load-failed = The experiment could not be downloaded. Check your connection and reload, or finish the lesson without it.
 stepper-position = Step { $number } of { $count }
 stepper-finished = { $count } of { $count } steps
 # For a lesson without steps.

@@ -115,6 +115,7 @@ fn find_problems(lesson: &LessonDefinition, glossary: &[Term], options: CheckOpt
         findings.extend(tester.check_wrong_solutions());
     }
     findings.extend(lesson.lab_config().refused_settings().map(Finding));
+    findings.extend(lesson.experiment.iter().flat_map(crate::experiment::check));
     if let Some(challenge) = &lesson.challenge {
         findings.extend(crate::challenge::proof::prove(lesson, challenge, options));
         return findings;

@@ -1,7 +1,7 @@
 //! The whole content of a lesson file.
 
 use crate::{Lesson, LessonError};
-use ottla_prose::Staging;
+use ottla_prose::{Experiment, Staging};
 use std::{ops::Deref, path::Path};
 
 /// Everything in a lesson file. New parts of the format are added here, because [`Lesson`] cannot gain fields.
@@ -14,6 +14,8 @@ pub struct LessonDefinition {
     pub lesson: Lesson,
     /// How it is presented. [`LessonDefinition::played`] has only the actors.
     pub staging: Staging,
+    /// The experiment that it ends with. [`LessonDefinition::played`] leaves it out.
+    pub experiment: Option<Experiment>,
 }
 
 impl LessonDefinition {
@@ -29,7 +31,7 @@ impl LessonDefinition {
 
 impl From<Lesson> for LessonDefinition {
     fn from(lesson: Lesson) -> Self {
-        Self { lesson, revision: Default::default(), staging: Staging::default() }
+        Self { lesson, revision: Default::default(), staging: Staging::default(), experiment: None }
     }
 }
 

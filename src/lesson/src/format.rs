@@ -8,9 +8,9 @@ use crate::{
 };
 use ottla_collections::OrderedSet;
 use ottla_lab::{KafkaVersion, LabConfig, fault_test::TestSpec};
-use ottla_prose::{Actor, Block, LessonCode, LessonFile, Staging, StepHead, blocks, halves, read_lesson};
+use ottla_prose::{Actor, Block, Experiment, LessonCode, LessonFile, Staging, StepHead, blocks, halves, read_lesson};
 use ottla_text::plain;
-use serde::Deserialize;
+use serde::{Deserialize, de::IgnoredAny};
 use std::{path::Path, sync::Arc};
 use thiserror::Error;
 
@@ -62,6 +62,22 @@ pub struct LessonLab {
     /// Services that start with the cluster, such as `ledger serve`.
     #[serde(default)]
     pub services: Vec<String>,
+}
+
+impl LessonLab {
+    pub(crate) fn config(&self) -> LabConfig {
+        LabConfig {
+            brokers: self.brokers,
+            ids: self.ids.clone(),
+            controllers: self.controllers,
+            version: self.version,
+            seed: self.seed,
+            docker: self.docker,
+            settings: self.settings.clone(),
+            services: self.services.clone(),
+            ..LabConfig::default()
+        }
+    }
 }
 
 /// A goal: one line of the checklist.
@@ -156,6 +172,9 @@ pub(crate) struct Head {
     test: Option<TestSpec>,
     conceal_until: Option<String>,
     challenge: Option<serde_json::Value>,
+    /// [`Experiment::parse`] reads it, so that a lab does not need its parser.
+    #[serde(rename = "experiment")]
+    _experiment: Option<IgnoredAny>,
     /// Computed, never written by an author.
     #[serde(default)]
     revision: ottla_prose::Revision,
@@ -226,6 +245,7 @@ impl LessonDefinition {
         let mut lesson = Self::from_parts(head, blocks(body).map_err(LessonError::Body)?)?;
         lesson.staging = Staging::parse(&text).map_err(LessonError::Missing)?;
         lesson.revision = ottla_prose::Revision::parse(&text).map_err(LessonError::Missing)?;
+        lesson.experiment = Experiment::parse(&text).map_err(LessonError::Missing)?;
         lesson.complete()?;
         lesson.validate_conditions()?;
         lesson.check_code()?;
@@ -265,7 +285,7 @@ impl LessonDefinition {
         };
         let mut staging = Staging::default();
         staging.actors = head.actor;
-        Ok(LessonDefinition { lesson, revision: head.revision, staging })
+        Ok(LessonDefinition { lesson, revision: head.revision, staging, experiment: None })
     }
 }
 
@@ -331,17 +351,7 @@ impl Lesson {
 
     /// The configuration of its lab.
     pub fn lab_config(&self) -> LabConfig {
-        LabConfig {
-            brokers: self.lab.brokers,
-            ids: self.lab.ids.clone(),
-            controllers: self.lab.controllers,
-            version: self.lab.version,
-            seed: self.lab.seed,
-            docker: self.lab.docker,
-            settings: self.lab.settings.clone(),
-            services: self.lab.services.clone(),
-            ..LabConfig::default()
-        }
+        self.lab.config()
     }
 }
 

@@ -7,6 +7,7 @@ mod export;
 mod files;
 mod fuzz;
 mod lesson;
+mod lesson_experiment;
 mod lesson_test;
 mod lesson_try;
 mod outcome;
@@ -84,6 +85,8 @@ enum Lesson {
     Test(lesson_test::Options),
     #[command(about = msg!(cli_lesson_try))]
     Try(lesson_try::Options),
+    #[command(about = msg!(cli_lesson_experiment))]
+    Experiment(lesson_experiment::Options),
 }
 
 fn main() -> ExitCode {
@@ -103,6 +106,7 @@ fn main() -> ExitCode {
         Command::Lesson(Lesson::Check(options)) => lesson::main(&options),
         Command::Lesson(Lesson::Test(options)) => lesson_test::main(&options),
         Command::Lesson(Lesson::Try(options)) => lesson_try::main(&options),
+        Command::Lesson(Lesson::Experiment(options)) => lesson_experiment::main(&options),
         Command::Simulate(options) => simulate::main(options),
         Command::FuzzLines(options) => fuzz::main(options),
         Command::Replay(options) => replay::main(&options),

@@ -7,7 +7,7 @@ use crate::{
     search_data::SearchData,
     spoilers,
 };
-use ottla_prose::{Block, Prose, Reference};
+use ottla_prose::{Block, Experiment, Prose, Reference};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use std::path::Path;
 
@@ -53,6 +53,7 @@ pub struct Lesson {
     pub description: String,
     pub reference: Reference,
     pub blocks: Vec<Block>,
+    pub experiment: Option<Experiment>,
 }
 
 /// An entry of `glossary.toml`.
@@ -124,8 +125,9 @@ impl Kind {
 impl Lesson {
     fn load(path: &Path, chapter: &'static str) -> Result<Lesson, Error> {
         let source = read(path)?;
-        let parsed = Prose::parse(&source).map_err(|reason| Error::Malformed { path: path.to_owned(), reason });
-        let Prose { id, title, minutes, blocks } = parsed?;
+        let malformed = |reason| Error::Malformed { path: path.to_owned(), reason };
+        let Prose { id, title, minutes, blocks } = Prose::parse(&source).map_err(malformed)?;
+        let experiment = Experiment::parse(&source).map_err(malformed)?;
         let mut blocks = spoilers::public_blocks(blocks);
         // A static page describes the lesson's own run.
         while let Some(at) = blocks.iter().position(|block| matches!(block, Block::When(when) if when.unusual)) {
@@ -142,7 +144,7 @@ impl Lesson {
         });
         let (description, reference) = (description.unwrap_or_default(), reference.unwrap_or_default());
         let (kind, concealed) = (Kind::from_id(&id), spoilers::conceals_cause(&source));
-        Ok(Lesson { id, title, minutes, kind, concealed, chapter, description, reference, blocks })
+        Ok(Lesson { id, title, minutes, kind, concealed, chapter, description, reference, blocks, experiment })
     }
 }
 

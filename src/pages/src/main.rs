@@ -52,7 +52,7 @@ fn site(root: &Path) -> Result<Files, Error> {
     let notices = Notices::collect(root, Product::Site)?;
     let mut files = render::pages(root, &course, &notices, site_url.as_deref())?;
     files.insert("search/index.json".to_owned(), search::index(&course).to_string());
-    for view in ["console", "code", "passwords", "services", "topology"] {
+    for view in ["console", "code", "experiment", "passwords", "services", "topology"] {
         files.insert(format!("{view}/messages.js"), ottla_catalog::javascript_module(&root.join("messages"), view)?);
     }
     files.insert("topology/project.json".to_owned(), streams_project::json(&root.join("lessons/streams"))?);

@@ -41,6 +41,9 @@ pub fn pages(
     for lesson in &course.lessons {
         let values = context! { lesson, ..neighbours(&lesson.id) };
         render(format!("lesson/{}.html", lesson.id), "lesson.html", values)?;
+        if lesson.experiment.is_some() {
+            render(format!("experiment/{}.html", lesson.id), "experiment.html", context! { lesson })?;
+        }
     }
     if site_url.is_some() {
         render("sitemap.xml".to_owned(), "sitemap.xml", context! {})?;
@@ -188,7 +191,8 @@ mod tests {
         assert!(!site(None).1.unwrap().contains_key("sitemap.xml"));
         let (course, pages) = site(Some("https://example.org/ottla"));
         let pages = pages.unwrap();
-        assert_eq!(pages["sitemap.xml"].matches("<loc>https://example.org/ottla/").count(), course.lessons.len() + 4);
+        let count = course.lessons.len() + course.lessons.iter().filter(|lesson| lesson.experiment.is_some()).count();
+        assert_eq!(pages["sitemap.xml"].matches("<loc>https://example.org/ottla/").count(), count + 4);
         let canonical = "<link rel=\"canonical\" href=\"https://example.org/ottla/lesson/acks.html\">";
         assert!(pages["lesson/acks.html"].contains(canonical));
         for url in ["example.org", "https://", "https://example.org/?a", "https://example.org/\"><b>"] {

@@ -18,7 +18,7 @@ pub fn index(course: &Course) -> Value {
 }
 
 fn entry(lesson: &Lesson) -> Value {
-    let Lesson { id, title, minutes, kind, concealed, chapter, description, reference, blocks } = lesson;
+    let Lesson { id, title, minutes, kind, concealed, chapter, description, reference, blocks, .. } = lesson;
     let passages: Vec<String> = blocks.iter().flat_map(passages).collect();
     json!({
         "id": id, "title": title, "minutes": minutes, "chapter": chapter, "description": description,

@@ -187,7 +187,10 @@ mod tests {
 
     #[test]
     fn typescript_declarations_are_current() {
-        ottla_typescript::assert_current("www/types/prose.d.ts", &ottla_typescript::declarations::<CodeFile>());
+        ottla_typescript::assert_current(
+            "www/types/prose.d.ts",
+            &ottla_typescript::declarations::<(CodeFile, crate::Experiment)>(),
+        );
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! How a lesson is presented: its actors, what each step draws, and the captions of its tasks. None of it changes a verdict.
 
 use crate::{Place, body, halves};
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, de::IgnoredAny};
 
 /// The parts of a lesson file that a [`Block`](crate::Block) cannot hold.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -13,6 +13,9 @@ pub struct Staging {
     pub steps: Vec<StepStaging>,
     /// One entry per task.
     pub tasks: Vec<TaskCaption>,
+    /// Whether the lesson ends with an [`Experiment`](crate::Experiment).
+    #[serde(default)]
+    pub has_experiment: bool,
     /// The places that depend on the run, each with the number of its `:::when` block. See [`Staging::place_in_run`].
     pub(crate) places: Vec<(u32, String)>,
 }
@@ -171,6 +174,7 @@ impl StepStaging {
 struct Head {
     #[serde(default)]
     actor: Vec<Actor>,
+    experiment: Option<IgnoredAny>,
 }
 
 impl Staging {
@@ -181,8 +185,8 @@ impl Staging {
     pub fn parse(text: &str) -> Result<Staging, String> {
         let text = ottla_text::plain(text);
         let (head, body) = halves(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
-        let Head { actor: actors } = toml::from_str(head).map_err(|error| error.to_string())?;
-        let staging = Staging { actors, ..body::parse(body)?.1 };
+        let Head { actor: actors, experiment } = toml::from_str(head).map_err(|error| error.to_string())?;
+        let staging = Staging { actors, has_experiment: experiment.is_some(), ..body::parse(body)?.1 };
         staging.validate().map(|()| staging)
     }
 

@@ -6,7 +6,7 @@ mod streams;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use streams::simple_name;
+pub(crate) use streams::{seconds_since_midnight, simple_name};
 
 use crate::{
     Facts, Verdict,

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 const DAY_MS: i64 = 86_400_000;
 
 /// A timestamp as the sample applications print it.
-pub(super) fn seconds_since_midnight(timestamp_ms: i64) -> i64 {
+pub(crate) fn seconds_since_midnight(timestamp_ms: i64) -> i64 {
     timestamp_ms.rem_euclid(DAY_MS) / 1000
 }
 

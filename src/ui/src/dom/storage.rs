@@ -44,6 +44,27 @@ pub fn write_theme(theme: Theme) {
     }
 }
 
+/// Records whether this tab has a lesson's experiment open.
+pub fn mark_experiment(lesson: &str, is_open: bool) {
+    if let Some(storage) = tab_storage() {
+        let key = experiment_key(lesson);
+        drop(if is_open { storage.set_item(&key, "") } else { storage.remove_item(&key) });
+    }
+}
+
+/// Whether this tab left a lesson while its experiment was open.
+pub fn is_in_experiment(lesson: &str) -> bool {
+    tab_storage().and_then(|storage| storage.get_item(&experiment_key(lesson)).ok()?).is_some()
+}
+
+fn experiment_key(lesson: &str) -> String {
+    storage_name(&format!("ottla-in-experiment/{lesson}"))
+}
+
+fn tab_storage() -> Option<Storage> {
+    super::window()?.session_storage().ok()?
+}
+
 fn read<T: DeserializeOwned + Default>(name: &str) -> T {
     let text = storage().and_then(|storage| storage.get_item(&storage_name(name)).ok()?);
     text.and_then(|text| decode(&text).ok()).unwrap_or_default()

@@ -184,6 +184,8 @@ pub struct State {
     pub turn: turn::TurnState,
     /// Whether all steps are shown for reading.
     pub all_steps: bool,
+    /// Whether the learner has opened the experiment that follows the last step, and has not finished it.
+    is_experimenting: bool,
     /// The steps that can no longer be completed, with the reasons.
     pub missed: Vec<(u32, String)>,
     /// The goals of the lesson.
@@ -282,6 +284,7 @@ impl State {
             staging: Shared::default(),
             turn: turn::TurnState::default(),
             all_steps: false,
+            is_experimenting: false,
             missed: Vec::new(),
             goals: Shared::default(),
             said: Vec::new(),

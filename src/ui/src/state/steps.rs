@@ -17,7 +17,7 @@ impl State {
     pub(super) fn read_lesson(&mut self) -> Option<Effect> {
         (self.blocks, self.steps, self.staging, self.turn) = Default::default();
         self.missed.clear();
-        (self.all_steps, self.has_gone_on, self.has_no_text) = (false, false, false);
+        (self.all_steps, self.has_gone_on, self.has_no_text, self.is_experimenting) = Default::default();
         self.lesson.clone().map(|lesson| Effect::Host(WindowRequest::Text { lesson }))
     }
 
@@ -51,6 +51,17 @@ impl State {
     /// The open step, or the number of steps if the lesson is finished.
     pub fn step(&self) -> usize {
         self.step_of(self.course_seen())
+    }
+
+    /// Whether an experiment follows the last step. It is the page's own step: the engine has finished the lesson by then.
+    pub fn offers_experiment(&self) -> bool {
+        self.staging.has_experiment && !self.is_theirs() && !self.is_outdated && self.line.visit.is_none()
+    }
+
+    /// The lesson whose experiment is shown.
+    pub fn open_experiment(&self) -> Option<&str> {
+        let is_open = self.is_experimenting && self.offers_experiment() && self.open_step().is_none();
+        self.lesson.as_deref().filter(|_| is_open && !self.all_steps)
     }
 
     pub(super) fn step_of(&self, progress: &Progress) -> usize {
@@ -122,6 +133,7 @@ impl State {
                 let step = (*step).min(self.steps.steps.len());
                 if step != self.step() {
                     self.said.clear();
+                    self.is_experimenting = step == self.steps.steps.len();
                 }
                 // Opening a step also returns from a test run to the present of the learner's own.
                 let is_browsing = self.line.visit.is_some() && self.test_run.is_none();
@@ -137,6 +149,10 @@ impl State {
             }
             Action::AllSteps(all) => {
                 self.all_steps = *all;
+                Vec::new()
+            }
+            Action::Experiment(is_open) => {
+                (self.is_experimenting, self.all_steps) = (*is_open, false);
                 Vec::new()
             }
             Action::TryAgain => vec![engine(LessonRequest::TryAgain), Effect::Focus(DOCK_BUTTON)],

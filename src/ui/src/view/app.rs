@@ -153,7 +153,7 @@ impl Component for App {
         }
         html! {
             <ContextProvider<Callback<Action>> context={self.act.clone()}><ContextProvider<Explained> context={state.why_offers.explained.clone()}>
-                if !state.what_if.is_open() { <a class="skip" href="#terminals-pane" onclick={self.act.reform(|event: MouseEvent| {
+                if !state.what_if.is_open() && state.open_experiment().is_none() { <a class="skip" href="#terminals-pane" onclick={self.act.reform(|event: MouseEvent| {
                     event.prevent_default();
                     Action::Go(Pane::Terminals)
                 })}>{ text::SKIP }</a> }

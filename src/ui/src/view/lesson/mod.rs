@@ -4,6 +4,7 @@ mod all_steps;
 mod challenge;
 mod dock;
 mod excerpt;
+pub mod experiment;
 mod goals;
 mod guess;
 mod look;
@@ -59,10 +60,12 @@ pub fn lesson_pane(state: &State, act: &Callback<Action>) -> Html {
         (None, Some(lesson)) if state.all_steps => all_steps::all_steps(state, lesson, act),
         (None, Some(lesson)) => match state.open_step() {
             Some(step) => step::step(state, lesson, step, act),
+            None if state.open_experiment().is_some() => html! { <experiment::ExperimentText lesson={lesson.id} /> },
             None => summary::completion(state, lesson),
         },
     };
-    let position = (state.lesson.clone(), state.step(), state.all_steps);
+    let position =
+        (state.lesson.clone(), state.step() + usize::from(state.open_experiment().is_some()), state.all_steps);
     let seen = state.open_step().map(|step| step.seen(state.stand()).len());
     let news = (seen, state.status.results.len(), state.is_waiting(), state.turn.guess.is_some());
     html! {

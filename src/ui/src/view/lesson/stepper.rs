@@ -4,7 +4,6 @@ use super::{restart::restart_item, sandbox::cluster_menu};
 use crate::{
     dom,
     messages::msg,
-    model::steps::Step,
     state::{State, action::Action, layout::Pane, timeline::TimelineAction},
     view::{
         kit::{Dropdown, Glyph, item},
@@ -21,7 +20,9 @@ pub fn step_id(index: usize) -> String {
 
 /// The stepper, or the sandbox's menu for its cluster.
 pub fn stepper(state: &State, act: &Callback<Action>) -> Html {
-    let (at, count) = (state.step(), state.steps.steps.len());
+    let (steps, has_experiment) = (state.steps.steps.len(), state.staging.has_experiment);
+    let is_past_experiment = has_experiment && state.step() == steps && state.open_experiment().is_none();
+    let (at, count) = (state.step() + usize::from(is_past_experiment), steps + usize::from(has_experiment));
     let label = match count {
         0 => msg!(stepper_lesson).to_owned(),
         _ if at < count => msg!(stepper_position, number = at + 1, count),
@@ -34,12 +35,14 @@ pub fn stepper(state: &State, act: &Callback<Action>) -> Html {
             <span class="stepper-progress">{ for (0..count).map(|index| html! { <i class={class(index)}></i> }) }</span>
         </>
     };
-    let entry = |(index, step): (usize, &Step)| {
-        let name = step.head.later.as_ref().filter(|_| index > at).unwrap_or(&step.head.name);
+    let entry = |index: usize| {
+        let head = state.steps.steps.get(index).map(|step| &step.head);
+        let name =
+            head.map_or(msg!(experiment_step), |head| head.later.as_ref().filter(|_| index > at).unwrap_or(&head.name));
         let onclick = act.reform(move |_: MouseEvent| {
             Timeout::new(0, move || dom::element(&step_id(index)).iter().for_each(|step| step.scroll_into_view()))
                 .forget();
-            Action::AllSteps(index != at)
+            if index == steps { Action::Experiment(true) } else { Action::AllSteps(index != at) }
         });
         html! {
             <button type="button" class={classes!("menu-item", "step-entry", class(index))} disabled={index > at}
@@ -57,12 +60,12 @@ pub fn stepper(state: &State, act: &Callback<Action>) -> Html {
             } else {
                 <Dropdown {label} {face} class="stepper-button">
                     if count > 0 {
-                        { for state.steps.steps.iter().enumerate().map(entry) }<hr />
+                        { for (0..count).map(entry) }<hr />
                         { item(if all { msg!(steps_show_current) } else { msg!(steps_show_all) }, "", None, act.reform(move |_| Action::AllSteps(!all))) }
                     }
                     { maximize_item(state, Pane::Lesson, act) }<hr />
                     { undo_item(state, act) }
-                    if at < count && !state.is_theirs() { { item(msg!(steps_restart), "", None, act.reform(|_| Action::TryAgain)) } }
+                    if at < steps && !state.is_theirs() { { item(msg!(steps_restart), "", None, act.reform(|_| Action::TryAgain)) } }
                     { restart_item(state.lesson.as_deref(), act) }
                 </Dropdown>
             }

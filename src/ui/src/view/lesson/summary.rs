@@ -2,6 +2,7 @@
 
 use super::{
     excerpt::{all_excerpts, prose_with_excerpts},
+    experiment::ExperimentButton,
     raw,
 };
 use crate::{
@@ -43,6 +44,7 @@ pub fn completion(state: &State, lesson: &Stored) -> Html {
                 <div><h2>{ result.map_or(msg!(summary_complete), ChallengeResult::label) }</h2><small>{ on_path }</small></div>
             </div>
             { blocks(|block| matches!(block, Block::Summary(_) | Block::Remember(_))) }
+            if state.offers_experiment() { <ExperimentButton lesson={lesson.id} /> }
             <div class="folds">
                 { blocks(|block| matches!(block, Block::Production(_))) }
                 <details>

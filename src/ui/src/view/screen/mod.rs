@@ -7,7 +7,7 @@ use super::{
     cluster::{ClusterView, view_props},
     kit::{Button, Glyph, item},
     lazy_view::LazyView,
-    lesson::lesson_pane,
+    lesson::{experiment, lesson_pane},
     panes::{COLUMN, safe_start, separator_bar},
     starts::start_cards,
     terminal::tabbed_terminals,
@@ -30,6 +30,7 @@ pub fn screen(state: &State, act: &Callback<Action>) -> Html {
         "screen",
         state.is_concealed.then_some("is-concealed"),
         state.line.visit.is_some().then_some("is-past"),
+        state.open_experiment().map(|_| "is-experiment"),
         state.has_tall_terminals().then_some("has-tall-terminals"),
         layout.legend.then_some("has-legend"),
     );
@@ -43,6 +44,22 @@ pub fn screen(state: &State, act: &Callback<Action>) -> Html {
             data-now-ms={(state.at_us() / 1000).to_string()}>
             { lesson_pane(state, act) }
             { separator_bar(Separator::Lesson, layout.percent(Separator::Lesson), act) }
+            if let Some(lesson) = state.open_experiment() {
+                <section id={Pane::Cluster.id()} class="pane pane-experiment" aria-label={text::pane(Pane::Cluster)} tabindex="-1">
+                    { experiment::part(lesson, "result") }
+                </section>
+            } else {
+                { lab(state, act) }
+            }
+        </main>
+    }
+}
+
+/// The diagram, the terminals and the timeline.
+fn lab(state: &State, act: &Callback<Action>) -> Html {
+    let layout = &state.layout;
+    html! {
+        <>
             if state.engine == Engine::Stopped {
                 { safe_start(&state.crash, &state.labs, act) }
             } else {
@@ -56,7 +73,7 @@ pub fn screen(state: &State, act: &Callback<Action>) -> Html {
             if state.shows_code() { <div class="screen-code"><LazyView /></div> }
             { tabbed_terminals(state, act) }
             if state.shows_timeline() { { timeline(state, act) } }
-        </main>
+        </>
     }
 }
 

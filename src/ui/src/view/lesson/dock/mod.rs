@@ -77,6 +77,9 @@ fn offer(state: &State, act: &Callback<Action>) -> Option<Offer> {
         let back = Primary::new(Purpose::Leave, msg!(steps_show_current), act.reform(|()| Action::AllSteps(false)));
         return Some(Offer::new(Html::default(), back));
     }
+    if state.open_experiment().is_some() {
+        return Some(experiment(lesson, act));
+    }
     let (Some(step), Some(turn)) = (state.open_step(), state.turn()) else {
         let is_won =
             !state.steps.steps.is_empty() || (!state.goals.is_empty() && state.goals.iter().all(|goal| goal.done));
@@ -97,6 +100,16 @@ fn offer(state: &State, act: &Callback<Action>) -> Option<Offer> {
     }
     advice::add_assists(state, step, &mut offer, act);
     Some(offer)
+}
+
+/// The optional goal, which never holds the button back.
+fn experiment(lesson: &str, act: &Callback<Action>) -> Offer {
+    let id = lesson.to_owned();
+    let finish = act.reform(move |()| {
+        dom::storage::mark_experiment(&id, false);
+        Action::Experiment(false)
+    });
+    Offer::new(super::experiment::part(lesson, "goal"), Primary::new(Purpose::Next, words::FINISH, finish))
 }
 
 /// The bold line that says what to do.
@@ -136,7 +149,8 @@ fn waiting(state: &State, act: &Callback<Action>) -> Offer {
 fn next_step(state: &State, act: &Callback<Action>) -> Primary {
     let to = state.step() + 1;
     let name = state.steps.steps.get(to).map(|next| next.head.later.as_ref().unwrap_or(&next.head.name));
-    let label = name.map_or_else(|| words::FINISH.to_owned(), |name| words::next(name));
+    let name = name.map(String::as_str).or(state.offers_experiment().then_some(msg!(experiment_step)));
+    let label = name.map_or_else(|| words::FINISH.to_owned(), words::next);
     Primary::new(Purpose::Next, label, act.reform(move |()| Action::Step(to)))
 }
 

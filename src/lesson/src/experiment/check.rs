@@ -1,0 +1,83 @@
+//! The part of `lesson check` that runs every combination of an experiment's values.
+
+use super::{ExperimentOutcome, ExperimentRunner, values::Values};
+use crate::{Finding, comparison::NONE};
+use ottla_prose::Experiment;
+
+type Runs = [(Vec<usize>, ExperimentOutcome)];
+
+pub(crate) fn check(experiment: &Experiment) -> Vec<Finding> {
+    problems(experiment).into_iter().map(|problem| Finding(format!("[experiment]: {problem}"))).collect()
+}
+
+fn problems(experiment: &Experiment) -> Vec<String> {
+    let (mut runner, mut runs) = (ExperimentRunner::new(experiment.clone()), Vec::new());
+    for choice in runner.choices() {
+        match runner.run(&choice) {
+            Ok(outcome) => runs.push((choice, outcome)),
+            Err(error) => {
+                let values = Values::chosen(experiment, &choice).map(|values| values.describe()).unwrap_or_default();
+                return vec![format!("with {values}: {error}")];
+            }
+        }
+    }
+    let mut problems: Vec<String> = runs.iter().flat_map(|(_, outcome)| run_problems(experiment, outcome)).collect();
+    for (index, sentence) in (0..).zip(&experiment.sentence) {
+        if runs.iter().flat_map(|(_, outcome)| &outcome.sentences).all(|(fitting, _)| *fitting != index) {
+            problems.push(format!("no run fits the sentence {:?}", sentence.say));
+        }
+    }
+    for (index, handle) in experiment.handle.iter().enumerate() {
+        let differs = |(choice, outcome): &(Vec<usize>, ExperimentOutcome)| {
+            along(&runs, choice, index)
+                .any(|other| (&other.measures, &other.figure) != (&outcome.measures, &outcome.figure))
+        };
+        if !runs.iter().any(differs) {
+            problems.push(format!("the handle {} changes no result", handle.name));
+        }
+    }
+    problems.extend(goal_problem(experiment, &runs));
+    problems
+}
+
+fn run_problems(experiment: &Experiment, outcome: &ExperimentOutcome) -> Vec<String> {
+    let mut problems = Vec::new();
+    if outcome.sentences.len() != 1 {
+        problems.push(format!("{} sentences instead of one fit {outcome}", outcome.sentences.len()));
+    }
+    for (measure, value) in experiment.measure.iter().zip(&outcome.measures) {
+        if measure.plot.is_some_and(|top| !value.parse::<u32>().is_ok_and(|value| value <= top)) {
+            problems.push(format!("{} is outside its plot with {}", measure.name, outcome.values));
+        }
+        let is_quoted = |(index, _): &(u32, String)| {
+            experiment.sentence[*index as usize].say.contains(&format!("%{{{}}}", measure.name))
+        };
+        if value == NONE && outcome.sentences.iter().any(is_quoted) {
+            problems.push(format!("the sentence quotes {}, which has no value with {}", measure.name, outcome.values));
+        }
+    }
+    problems
+}
+
+/// The runs that differ from `choice` at most in one handle.
+fn along<'r>(runs: &'r Runs, choice: &'r [usize], handle: usize) -> impl Iterator<Item = &'r ExperimentOutcome> {
+    let is_along =
+        move |other: &[usize]| (0..choice.len()).all(|index| index == handle || other[index] == choice[index]);
+    runs.iter().filter(move |(other, _)| is_along(other)).map(|(_, outcome)| outcome)
+}
+
+fn goal_problem(experiment: &Experiment, runs: &Runs) -> Option<String> {
+    let goal = experiment.goal.as_ref()?;
+    let is_met = |(choice, outcome): &&(Vec<usize>, ExperimentOutcome)| match experiment.sweep_index() {
+        Some(sweep) if goal.throughout => along(runs, choice, sweep).all(|other| other.meets_goal),
+        _ => outcome.meets_goal,
+    };
+    let is_initial = |choice: &[usize]| {
+        experiment.handle.iter().zip(choice).all(|(handle, index)| handle.values[*index] == handle.initial)
+    };
+    let mut solutions = runs.iter().filter(is_met).peekable();
+    if solutions.peek().is_none() {
+        return Some("no values meet the goal".to_owned());
+    }
+    solutions.any(|(choice, _)| is_initial(choice)).then(|| "the initial values meet the goal".to_owned())
+}

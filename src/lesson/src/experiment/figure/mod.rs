@@ -1,0 +1,188 @@
+//! The figure of a run: rows of cells on one axis. Each kind also counts its totals, so a number and its picture always agree.
+
+mod delivery;
+mod logs;
+mod timelines;
+mod windows;
+
+use super::ExperimentError;
+use crate::{Facts, comparison::SyntaxError, measure::check_arguments};
+use ottla_lab::{ObservedRecord, protocol::ReplicaStrip};
+use ottla_world::Time;
+use serde::Serialize;
+
+/// The most columns that a figure can be asked for.
+const MAX_COLUMNS: u32 = 40;
+
+type Draw = fn(Subject<'_>) -> Option<Figure>;
+
+/// The form of each kind of figure, and the function that draws it. `docs/experiments.md` lists them.
+const FIGURES: &[(&str, Draw)] = &[
+    ("offsets TOPIC", logs::offsets),
+    ("segments TOPIC", logs::segments),
+    ("keys TOPIC", logs::keys),
+    ("batches TOPIC", logs::batches),
+    ("replicas TOPIC COUNT", delivery::replicas),
+    ("deliveries TOPIC", delivery::deliveries),
+    ("isr TOPIC", timelines::isr),
+    ("assignments GROUP", timelines::assignments),
+    ("windows KEY", windows::windows),
+];
+
+/// A finished run, and the arguments of its figure.
+#[derive(Clone, Copy)]
+pub(super) struct Subject<'a> {
+    pub(super) facts: &'a Facts<'a>,
+    pub(super) marks: &'a [(Time, String)],
+    pub(super) actors: &'a [String],
+    pub(super) name: &'a str,
+    pub(super) count: u32,
+}
+
+/// Rows of cells on one axis, whose unit is a column or a millisecond.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct Figure {
+    /// How to read it.
+    caption: String,
+    is_timeline: bool,
+    /// The length of the axis.
+    length: u32,
+    /// The labels of the axis. In columns, each is above the column that starts there.
+    ticks: Vec<(u32, String)>,
+    /// The moments that the script marks.
+    marks: Vec<(u32, String)>,
+    rows: Vec<FigureRow>,
+    #[serde(skip)]
+    totals: Vec<(&'static str, Option<i64>)>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+struct FigureRow {
+    title: String,
+    note: String,
+    cells: Vec<FigureCell>,
+    /// The ranges that get a frame, such as segments and batches.
+    frames: Vec<(u32, u32)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+struct FigureCell {
+    from: u32,
+    to: u32,
+    tone: Tone,
+    text: String,
+    note: String,
+    /// The actor whose colour it has.
+    actor: Option<String>,
+}
+
+/// How a cell looks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+enum Tone {
+    /// A filled tile.
+    Solid,
+    /// A pale tile.
+    Faded,
+    /// A dashed outline of something that is not there.
+    Absent,
+    /// A hatched tile.
+    Harm,
+    /// A tile that is unusual but does no harm.
+    Notable,
+    /// Text about a success, without a tile.
+    Success,
+    /// Text about a failure, without a tile.
+    Failure,
+}
+
+impl Figure {
+    pub(super) fn draw(text: &str, subject: Subject<'_>) -> Result<Figure, ExperimentError> {
+        let mut words = text.split_whitespace();
+        let kind = words.next();
+        let found = FIGURES.iter().find(|(form, _)| form.split(' ').next() == kind);
+        let (form, draw) = found.ok_or_else(|| ExperimentError::Invalid(format!("unknown figure {text:?}")))?;
+        check_arguments(text, form)?;
+        let name = words.next().unwrap_or_default();
+        let count = words.next().map_or(Some(0), |word| word.parse().ok().filter(|count| *count <= MAX_COLUMNS));
+        let count = count.ok_or_else(|| SyntaxError::Arguments(text.to_owned(), form))?;
+        draw(Subject { name, count, ..subject })
+            .filter(|figure| figure.length > 0)
+            .ok_or_else(|| ExperimentError::Invalid(format!("the run has nothing to draw for {text:?}")))
+    }
+
+    /// One of its totals, which is `None` if its subject does not exist in this run.
+    pub(super) fn total(&self, name: &str) -> Result<Option<i64>, ExperimentError> {
+        self.totals.iter().find(|(other, _)| *other == name).map(|(_, total)| *total).ok_or_else(|| {
+            let names = Vec::from_iter(self.totals.iter().map(|(name, _)| *name)).join(", ");
+            ExperimentError::Invalid(format!("the measure {name} needs `of`, because the figure counts only {names}"))
+        })
+    }
+}
+
+impl FigureRow {
+    fn new(title: impl Into<String>, cells: impl IntoIterator<Item = FigureCell>) -> FigureRow {
+        FigureRow { title: title.into(), cells: cells.into_iter().collect(), ..FigureRow::default() }
+    }
+
+    /// The columns or times at which its cells of one tone start.
+    fn with_tone(&self, tone: Tone) -> impl DoubleEndedIterator<Item = u32> {
+        self.cells.iter().filter(move |cell| cell.tone == tone).map(|cell| cell.from)
+    }
+}
+
+impl FigureCell {
+    fn span(from: u32, to: u32, tone: Tone, text: impl Into<String>) -> FigureCell {
+        FigureCell { from, to, tone, text: text.into(), note: String::new(), actor: None }
+    }
+
+    fn column(column: u32, tone: Tone, text: impl Into<String>) -> FigureCell {
+        FigureCell::span(column, column.saturating_add(1), tone, text)
+    }
+
+    fn noted(self, note: impl Into<String>) -> FigureCell {
+        FigureCell { note: note.into(), ..self }
+    }
+}
+
+impl<'a> Subject<'a> {
+    /// The name of the program that the figure draws in this position.
+    fn actor(self, index: usize) -> String {
+        self.actors.get(index).or(self.actors.last()).cloned().unwrap_or_default()
+    }
+
+    /// A broker's log of a partition of the topic.
+    fn log(self, broker: i32, partition: i32) -> Option<&'a ReplicaStrip> {
+        let broker = self.facts.view.brokers.iter().find(|card| card.id == broker)?;
+        broker.replicas.iter().find(|log| log.topic == self.name && log.partition == partition)
+    }
+
+    /// The acknowledged records of the topic, in order.
+    fn written(self) -> impl Iterator<Item = &'a ObservedRecord> {
+        self.facts.activity.story().written().iter().filter(move |record| record.topic == self.name)
+    }
+
+    /// The records of the topic that consumers fetched, in order.
+    fn fetched(self) -> impl Iterator<Item = &'a ObservedRecord> {
+        self.facts.activity.story().handed().iter().filter(move |record| record.topic == self.name)
+    }
+
+    /// The wall-clock time of a moment in the run.
+    fn wall_ms(self, at: Time) -> i64 {
+        self.facts.lab.world().true_wall_ms() - self.facts.lab.now().millis_since(at) as i64
+    }
+}
+
+/// A count as a total.
+fn count(items: impl Iterator) -> Option<i64> {
+    Some(items.count() as i64)
+}
+
+/// Milliseconds as the nearest number of seconds.
+fn seconds(ms: i64) -> i64 {
+    (ms + 500) / 1000
+}

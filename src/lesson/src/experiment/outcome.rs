@@ -1,0 +1,68 @@
+//! What the page shows of one run.
+
+use super::{
+    ExperimentError,
+    figure::{Figure, Subject},
+    run::Run,
+    values::Values,
+};
+use crate::{Facts, comparison::NONE, measure::Measure, messages::msg};
+use ottla_lab::Link;
+use ottla_prose::{Experiment, ExperimentMeasure};
+use serde::Serialize;
+use std::fmt;
+
+/// The result of one run.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ExperimentOutcome {
+    /// The value of each measure, or `none`.
+    pub(super) measures: Vec<String>,
+    /// The sentences that fit, each with its index. `lesson check` proves that there is one.
+    pub(super) sentences: Vec<(u32, String)>,
+    /// Whether this run meets the conditions of the goal.
+    pub(super) meets_goal: bool,
+    pub(super) figure: Figure,
+    /// The run, as the text after `#/run/`.
+    pub(super) link: String,
+    /// All handles and measures, for an author.
+    #[serde(skip)]
+    pub(super) values: String,
+}
+
+impl ExperimentOutcome {
+    pub(super) fn read(experiment: &Experiment, choice: &[usize], run: &Run) -> Result<Self, ExperimentError> {
+        let (facts, inserts) = (Facts::from_lab(&run.lab), Values::inserts(experiment, choice)?);
+        let subject = Subject { facts: &facts, marks: &run.marks, actors: &experiment.actors, name: "", count: 0 };
+        let figure = Figure::draw(&inserts.fill(&experiment.figure)?, subject)?;
+        let read = |measure: &ExperimentMeasure| {
+            let value = match &measure.of {
+                Some(text) => Measure::parse(&inserts.fill(text)?)?.read(&facts),
+                None => figure.total(&measure.name)?.map(|total| total.to_string()),
+            };
+            Ok(value.unwrap_or_else(|| NONE.to_owned()))
+        };
+        let measures = experiment.measure.iter().map(read).collect::<Result<Vec<_>, ExperimentError>>()?;
+        let mut values = Values::chosen(experiment, choice)?;
+        let says = msg!(experiment_link, question = experiment.question, values = values.describe());
+        values.0.extend(experiment.measure.iter().map(|measure| measure.name.clone()).zip(measures.clone()));
+        let mut sentences = Vec::new();
+        for (index, sentence) in (0..).zip(&experiment.sentence) {
+            if values.meet(&sentence.when)? {
+                sentences.push((index, values.fill(&sentence.say)?));
+            }
+        }
+        let meets_goal = experiment.goal.as_ref().map_or(Ok(false), |goal| values.meet(&goal.when))?;
+        let link = Link { journal: run.lab.journal(), at_us: run.lab.now().as_micros(), lesson: None, says };
+        let link = link.to_text().map_err(|error| ExperimentError::Invalid(error.to_string()))?;
+        Ok(ExperimentOutcome { measures, sentences, meets_goal, figure, link, values: values.describe() })
+    }
+}
+
+/// The values on one line, and each sentence that fits on another.
+impl fmt::Display for ExperimentOutcome {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str(&self.values)?;
+        self.sentences.iter().try_for_each(|(_, text)| write!(out, "\n    {text}"))
+    }
+}

@@ -1,0 +1,138 @@
+//! Experiments, run on the engine.
+
+use super::*;
+use crate::{Facts, LessonDefinition, lesson_text, measure::Measure};
+use ottla_lab::{Lab, Link};
+
+fn experiment(id: &str) -> Experiment {
+    LessonDefinition::by_id(id).unwrap().experiment.unwrap()
+}
+
+fn outcome(id: &str, values: &[&str]) -> ExperimentOutcome {
+    let experiment = experiment(id);
+    let index =
+        |(handle, value): (&ottla_prose::ExperimentHandle, &&str)| handle.values.iter().position(|one| one == value);
+    let choice: Vec<usize> = experiment.handle.iter().zip(values).map(index).collect::<Option<_>>().unwrap();
+    ExperimentRunner::new(experiment).run(&choice).unwrap()
+}
+
+/// One letter for the tone of each cell, with rows separated by spaces.
+fn tones(outcome: &ExperimentOutcome) -> String {
+    let figure = serde_json::to_value(&outcome.figure).unwrap();
+    let letter = |cell: &Value| match cell["tone"].as_str().unwrap() {
+        "success" => '+',
+        "failure" => '-',
+        tone => tone.chars().next().unwrap(),
+    };
+    let row = |row: &Value| String::from_iter(row["cells"].as_array().unwrap().iter().map(letter));
+    Vec::from_iter(figure["rows"].as_array().unwrap().iter().map(row)).join(" ")
+}
+
+/// The findings for the experiment of `more-partitions` after an edit.
+fn findings(right: &str, wrong: &str) -> String {
+    let text = lesson_text("more-partitions").unwrap();
+    assert!(text.contains(right), "{right}");
+    let experiment = Experiment::parse(&text.replace(right, wrong)).unwrap().unwrap();
+    Vec::from_iter(check(&experiment).into_iter().map(|finding| finding.0)).join("\n")
+}
+
+#[test]
+fn the_core_ideas_have_experiments() {
+    let ids =
+        "offsets acks isr rebalance at-least-once batching more-partitions retention heartbeats streams-late-records";
+    for id in ids.split(' ') {
+        let lesson = LessonDefinition::by_id(id).unwrap();
+        assert!(lesson.experiment.is_some() && lesson.staging.has_experiment, "{id}");
+    }
+    assert!(!LessonDefinition::by_id("first-records").unwrap().staging.has_experiment);
+}
+
+#[test]
+fn adding_an_experiment_does_not_outdate_saved_progress() {
+    let text = lesson_text("acks").unwrap();
+    let (start, end) = (text.find("[experiment]").unwrap(), text.rfind("+++").unwrap());
+    let without = LessonDefinition::parse(&[&text[..start], &text[end..]].concat()).unwrap();
+    assert_eq!(without.revision, LessonDefinition::by_id("acks").unwrap().revision);
+}
+
+#[test]
+fn each_figure_shows_what_its_totals_count() {
+    for (id, values, measures, cells) in [
+        ("offsets", &["0", "1"][..], "2 3 9", "fssa ffa ffffa"),
+        ("acks", &["1", "2", "7"], "10 3 0", "++++++++++ ffffhhh ssssaaasss ssssaaasss"),
+        ("acks", &["0", "2", "5"], "10 1 0", "++++++++++ ffffh ssssasssss ssssasssss"),
+        ("acks", &["all", "3", "7"], "4 0 6", "++++------ fffff ssss ssss"),
+        ("at-least-once", &["before", "no", "2"], "6 2 0 0", "f sshhssss"),
+        ("at-least-once", &["after", "no", "6"], "6 0 2 0", "f ssssnnss"),
+        ("isr", &["8000", "16"], "11 5 1", "h++ s s sas"),
+        ("retention", &["5500", "8000"], "6 4 12", "aaaaaannnnssssssss"),
+        ("streams-late-records", &["3"], "2 2 14", "++++++++++++ ssnnhh ssssss"),
+    ] {
+        let outcome = outcome(id, values);
+        assert_eq!(
+            (outcome.measures.join(" ").as_str(), tones(&outcome).as_str()),
+            (measures, cells),
+            "{id} {values:?}"
+        );
+    }
+}
+
+#[test]
+fn the_link_replays_the_run_and_the_lab_counts_the_same_loss() {
+    let link = Link::parse(&outcome("acks", &["1", "2", "7"]).link).unwrap();
+    let lab = Lab::replay(&link.journal).unwrap();
+    assert!(!lab.is_astray() && lab.now().as_micros() == link.at_us);
+    assert_eq!(Measure::parse("lost tips").unwrap().read(&Facts::from_lab(&lab)).as_deref(), Some("3"));
+    assert!(link.says.ends_with("acks=1, min_isr=2, crash=7."), "{}", link.says);
+}
+
+#[test]
+fn a_result_does_not_depend_on_earlier_or_cancelled_runs() {
+    let mut runner = ExperimentRunner::new(experiment("isr"));
+    runner.run(&[1, 0]).unwrap();
+    runner.start(&[0, 9]).unwrap();
+    assert!((0..20).all(|_| runner.advance().unwrap().is_none()));
+    assert_eq!(runner.run(&[1, 7]).unwrap(), outcome("isr", &["8000", "16"]));
+    assert!(runner.advance().is_err() && runner.start(&[3, 0]).is_err() && runner.start(&[0]).is_err());
+}
+
+#[test]
+fn the_check_compares_sentences_plots_and_goals_with_the_results() {
+    let goal = |when: &str| format!("[experiment.goal]\ntext = \"g\"\nwhen = [\"{when}\"]\n[[experiment.handle]]");
+    assert_eq!(findings("plot = 12", "plot = 12"), "");
+    for (right, wrong, message) in [
+        ("partitions = 6|9|12", "partitions = 6|9", "0 sentences instead of one fit partitions=12, moved=11"),
+        ("partitions = 6|9|12", "partitions = 4|6|9|12", "2 sentences instead of one fit partitions=4"),
+        ("\"partitions = 6|9|12\", \"moved >= 1\"", "\"moved = 0\"", "no run fits the sentence"),
+        ("plot = 12", "plot = 11", "moved is outside its plot with partitions=11"),
+        ("--partitions %{partitions}", "--partitions 5", "the handle partitions changes no result"),
+        ("--partitions %{partitions}", "--partitions %{count}", "unknown name \"count\""),
+        ("--partitions %{partitions}", "--partitions %{partitions}; cat", "the script does not end"),
+        ("keys parcels", "keys letters", "nothing to draw"),
+        ("keys parcels", "replicas parcels many", "must have the form"),
+        ("[[experiment.handle]]", &goal("moved = 0"), "no values meet the goal"),
+        ("[[experiment.handle]]", &goal("moved >= 1"), "the initial values meet the goal"),
+    ] {
+        let found = findings(right, wrong);
+        assert!(found.contains(message), "{wrong}: {found}");
+    }
+}
+
+#[test]
+fn any_sequence_of_placeholder_tokens_is_filled_or_refused() {
+    let values = Values(vec![("n".to_owned(), "1".to_owned()), ("m".to_owned(), "2".to_owned())]);
+    assert_eq!(values.fill("%{n} %{n|is|are}, %{m} %{m|is|are} {n}").unwrap(), "1 is, 2 are {n}");
+    let tokens = ["", "%{", "}", "n", "|", "é", "%", "m|a|b"];
+    for number in 0..8_usize.pow(5) {
+        let text = [1, 8, 64, 512, 4096].map(|place| tokens[number / place % 8]).concat();
+        match values.fill(&text) {
+            Ok(filled) => assert_eq!(filled == text, !text.contains("%{"), "{text:?}"),
+            Err(_) => assert!(text.contains("%{"), "{text:?}"),
+        }
+    }
+}
+
+#[test]
+fn typescript_declarations_are_current() {
+    ottla_typescript::assert_current("www/types/lesson.d.ts", &ottla_typescript::declarations::<ExperimentOutcome>());
+}

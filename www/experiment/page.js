@@ -1,0 +1,8 @@
+// Starts an experiment's own page.
+import { findAll } from '../dom.js';
+import { showFailure } from '../failure.js';
+import { ready } from './element.js';
+
+ready.catch(() => showFailure('page', 'experiment.css could not be loaded'));
+// An embedding page keeps its frame on the experiment.
+if (parent !== window) for (const link of findAll('a')) link.setAttribute('target', '_blank');
