@@ -21,7 +21,9 @@ function followAddress(session) {
   const read = () => { session.query = location.hash.slice(1); };
   read();
   addEventListener('hashchange', read);
-  let [written, timer] = [session.query, 0];
+  let written = session.query;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  let timer;
   session.addEventListener('change', () => {
     if (session.query === written) return;
     written = session.query;

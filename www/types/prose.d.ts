@@ -26,6 +26,155 @@ java: JavaFile | null,
 versions: Array<[string, string]>, };
 
 /**
+ * A scenario, the values that a learner can change in it, and what is shown of its result.
+ */
+export type Experiment = {
+/**
+ * The question that it answers, which is the title of its own page.
+ */
+question: string,
+/**
+ * What happens in the scenario.
+ */
+text: string,
+/**
+ * Its cluster, with the keys of a lesson's `lab`.
+ */
+lab: unknown,
+/**
+ * The lines that are typed into one terminal. A comment marks its moment in the figure.
+ */
+script: string,
+/**
+ * The kind of figure and its arguments, such as `batches clicks`.
+ */
+figure: string,
+/**
+ * The names of the programs that the figure draws, in the order in which they start.
+ */
+actors: Array<string>,
+/**
+ * The values that the learner changes.
+ */
+handle: Array<ExperimentHandle>,
+/**
+ * The handle whose every value is run, for the plots and the goal.
+ */
+sweep: string | null,
+/**
+ * The numbers that are read from each run.
+ */
+measure: Array<ExperimentMeasure>,
+/**
+ * The explanations, of which exactly one fits each run.
+ */
+sentence: Array<ExperimentSentence>,
+/**
+ * An optional challenge.
+ */
+goal: ExperimentGoal | null, };
+
+/**
+ * A result to look for. It never blocks the end of the lesson.
+ */
+export type ExperimentGoal = {
+/**
+ * Its text.
+ */
+text: string,
+/**
+ * The comparisons that a run must meet.
+ */
+when: Array<string>,
+/**
+ * Whether they must hold for every value of the sweep.
+ */
+throughout: boolean, };
+
+/**
+ * A value that the learner changes.
+ */
+export type ExperimentHandle = {
+/**
+ * Its name in placeholders, conditions and the address.
+ */
+name: string,
+/**
+ * Its label.
+ */
+label: string,
+/**
+ * A few words below the label.
+ */
+note: string | null,
+/**
+ * Its values, in the order shown.
+ */
+values: Array<string>,
+/**
+ * What the scenario gets for each value, if not the value itself.
+ */
+inserts: Array<string> | null,
+/**
+ * The value that it starts with.
+ */
+initial: string,
+/**
+ * Whether it is dragged in the figure. Each value is then the number of columns before it.
+ */
+in_figure: boolean, };
+
+/**
+ * A number that is read at the end of a run.
+ */
+export type ExperimentMeasure = {
+/**
+ * Its name in placeholders and conditions.
+ */
+name: string,
+/**
+ * A measure with its arguments. Without it, `name` is one of the figure's totals.
+ */
+of: string | null,
+/**
+ * Its label. Without one it is not shown.
+ */
+label: string | null,
+/**
+ * A few words below the label.
+ */
+note: string | null,
+/**
+ * Its unit, such as `ms`.
+ */
+unit: string | null,
+/**
+ * Whether a value above 0 is a harm or a cost.
+ */
+is_cost: boolean,
+/**
+ * Shows it as a plot whose axis ends at this value.
+ */
+plot: number | null, };
+
+/**
+ * An explanation of a result.
+ */
+export type ExperimentSentence = {
+/**
+ * The comparisons of handles and measures under which it is true.
+ */
+when: Array<string>,
+/**
+ * Its text.
+ */
+say: string,
+/**
+ * The measure that it is about.
+ */
+look: string | null, };
+
+/**
  * A program for the official Java client.
  */
 export type JavaFile = {
