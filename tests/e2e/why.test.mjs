@@ -71,7 +71,7 @@ test('a warning in a terminal has its cause, by keyboard too', ONLY_WHOLE, async
   const why = page.getByRole('log', { name: 'Terminal 1 output' }).getByRole('button', { name: 'Why?' });
   await why.last().focus();
   await page.keyboard.press('Enter');
-  const details = page.getByRole('complementary', { name: 'Why was this message logged?' });
+  const details = page.getByRole('complementary', { name: 'Why did this happen?' });
   await details.getByText('Broker 1 was killed').waitFor();
   await shot(page, 'why-warning');
   await page.keyboard.press('Escape');

@@ -12,7 +12,10 @@ why-what-if = What-if run with { $setting }
 why-lost = Why was the record at offset { $offset } of { $partition } lost?
 why-duplicated = Why is the record at offset { $offset } of { $partition } a duplicate?
 why-out-of-order = Why is the record at offset { $offset } of { $partition } out of order?
-why-logged = Why was this message logged?
+why-logged = Why did this happen?
+why-task-failed = Why did the task fail?
+why-record-dropped = Why was a record dropped?
+why-schema-rejected = Why was the schema rejected?
 why-idle = Why is { $client } idle?
 why-waiting = Why is { $client } waiting?
 why-rejected = Why are requests from { $client } rejected?
@@ -31,6 +34,10 @@ why-duplicated-advice = With enable.idempotence=true, the broker recognizes a re
 why-out-of-order-answer = The producer retried this record after a later record had already been appended.
 why-out-of-order-advice = With enable.idempotence=true, the broker uses sequence numbers to append a producer’s batches in order.
 why-logged-advice = WARN usually means that the client will retry. ERROR means that the operation failed.
+why-task-advice = A failed task stays failed until it is restarted, and then meets the same record. Fix the cause first. errors.tolerance=all skips records that a converter or a transform cannot process.
+why-late-advice = A window closes when stream time passes its end and its grace period. A longer grace period accepts later records, and delays the final result.
+why-schema-advice = Change the schema so that it passes the check, for example by giving a field a default.
+why-unframed-advice = Every producer of this topic must use the registry's serializer. The consumer fails at this record until it skips it.
 why-idle-answer = Each partition is assigned to one consumer in the group, and this group has more consumers than partitions.
 why-idle-advice = An idle consumer is a standby: it can be assigned a partition when another member leaves.
 why-waiting-answer = A producer buffers each record until the leader acknowledges it. With acks=all, the leader first waits for every replica in the ISR.

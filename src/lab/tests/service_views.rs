@@ -92,3 +92,71 @@ fn the_view_follows_a_task_to_another_worker() {
     assert!(diagram.ended.iter().any(|client| client.pid == owner.pid), "later programs do not displace it");
     assert_eq!(diagram.changed, ["connector:lines"]);
 }
+
+/// The causes of a line or an event, newest first.
+fn causes(lab: &Lab, text: &str) -> Vec<String> {
+    let chain = lab.why(&ottla_lab::protocol::Symptom::Complaint(text.to_owned())).map(|why| why.chain);
+    chain.into_iter().flatten().map(|cause| cause.event.text).collect()
+}
+
+fn event_text(lab: &mut Lab, event: ServiceEvent) -> String {
+    lab.take_events().into_iter().rfind(|line| line.what == EventKind::Service(event)).unwrap().text
+}
+
+#[test]
+fn why_traces_a_failed_task_to_its_record_until_the_task_runs_again() {
+    let lab = &mut lab();
+    run(
+        lab,
+        r#"printf '{"id":1}\noops\n' | kcat -P -b localhost:9092 -t posts
+           (cat config/connect-distributed.properties; echo; echo plugin.path=/opt/kafka/libs) > worker.properties
+           connect-distributed.sh -daemon worker.properties; sleep 10
+           curl -sf -X PUT localhost:8083/connectors/archive/config --json '{"connector.class":"FileStreamSink",
+             "file":"out.txt","topics":"posts","value.converter":"org.apache.kafka.connect.json.JsonConverter",
+             "value.converter.schemas.enable":"false"}'; sleep 10"#,
+    );
+    let failure = event_text(lab, ServiceEvent::TaskFailed);
+    let chain = causes(lab, &failure);
+    assert_eq!(chain[..2], [&*failure, "errors.tolerance is none, so one bad record stops the task"]);
+    assert!(chain[2].starts_with("the value converter failed on a record: Unrecognized token 'oops'"), "{chain:?}");
+    assert_eq!(chain[3..], ["that record was produced to posts-0 at offset 1, with the value oops"]);
+
+    run(
+        lab,
+        r#"curl -sf -X PATCH localhost:8083/connectors/archive/config --json '{"errors.tolerance":"all"}'; sleep 10"#,
+    );
+    assert_eq!(causes(lab, &failure), [""; 0]);
+}
+
+#[test]
+fn why_explains_a_rejected_schema_and_a_value_without_a_schema_id() {
+    let lab = &mut lab();
+    run(
+        lab,
+        r#"schema-registry-start -daemon config/schema-registry.properties; sleep 5
+           produce() { kafka-avro-console-producer --bootstrap-server localhost:9092 --topic orders \
+             --reader-property schema.registry.url=http://localhost:8081 \
+             --reader-property value.schema='{"type":"record","name":"Order","fields":[{"name":"'$1'","type":"long"}]}'; }
+           echo '{"price":1}' | produce price; echo '{"amount":1}' | produce amount; true"#,
+    );
+    let rejection = event_text(lab, ServiceEvent::SchemaRejected);
+    let expected = [
+        &*rejection,
+        "the compatibility level of orders-value was BACKWARD",
+        "the new schema cannot read the records of version 1: they lack the field amount, which has no default",
+    ];
+    assert_eq!(causes(lab, &rejection), expected);
+
+    run(
+        lab,
+        "echo plain | kcat -P -b localhost:9092 -t orders; sleep 2
+         kafka-avro-console-consumer --bootstrap-server localhost:9092 --topic orders --from-beginning \
+           --formatter-property schema.registry.url=http://localhost:8081; true",
+    );
+    let error = lab.activity().diagnostics().last().unwrap().clone();
+    let expected = [
+        "the value at offset 1 of orders-0 does not start with the magic byte and a schema ID",
+        "that record was produced to orders-0 at offset 1, with the value plain",
+    ];
+    assert_eq!(causes(lab, &error.line), expected, "{error:?}");
+}

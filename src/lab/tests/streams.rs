@@ -139,7 +139,7 @@ fn purged_repartition_records_are_not_lost_in_an_election() {
 }
 
 #[test]
-fn a_late_record_is_an_event_and_why_does_not_blame_a_missing_topic() {
+fn a_late_record_is_an_event_and_why_names_its_window() {
     // The broker creates the output topic automatically, after reporting it as unknown.
     let mut lab = lab(1, "ride-requests");
     run(&mut lab, "echo a:14 | kcat -P -b localhost:9092 -t ride-requests -p 0 -K:");
@@ -147,9 +147,19 @@ fn a_late_record_is_an_event_and_why_does_not_blame_a_missing_topic() {
     lab.take_events();
     run(&mut lab, "printf 'a:2\\na:3\\n' | kcat -P -b localhost:9092 -t ride-requests -p 0 -K:; sleep 1");
     assert_eq!(events(&mut lab), [StreamsEvent::LateRecordDropped("0_0".into())]);
-    let warning = lab.activity().diagnostics().last().unwrap().line.clone();
-    assert!(warning.contains("expired window"), "{warning}");
-    assert_eq!(lab.why(&Symptom::Complaint(warning)), None);
+    let warnings = lab.activity().diagnostics().iter().filter(|said| said.line.contains("expired window"));
+    let explain = |line: &str| {
+        let chain = lab.why(&Symptom::Complaint(line.to_owned())).unwrap().chain;
+        Vec::from_iter(chain.into_iter().map(|cause| cause.event.text))
+    };
+    let causes = |time: u32| {
+        vec![
+            format!("a record with the key a and the event time {time} s was dropped from a closed window"),
+            "that window is from 0 s to 10 s, with a grace period of 0 s".to_owned(),
+            "a record that arrived earlier had already moved stream time to 14 s".to_owned(),
+        ]
+    };
+    assert_eq!(Vec::from_iter(warnings.map(|said| explain(&said.line))), [causes(2), causes(3)]);
 }
 
 #[test]

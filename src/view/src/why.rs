@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 pub enum Symptom {
     /// A ledger entry: its kind, partition and first offset.
     Records(LedgerEntryKind, String, i64),
-    /// A program printed this warning or error.
+    /// A program printed this warning or error, or an event about a task, a late record or a schema has this text.
     Complaint(String),
     /// A consumer receives no records.
     Idle(u32),

@@ -4,7 +4,7 @@ use super::{BoundedLog, causes::Causes, event_kind};
 use crate::{
     Cluster,
     messages::msg,
-    protocol::{EventKind, EventLine},
+    protocol::{EventKind, EventLine, ServiceEvent, StreamsEvent},
 };
 use ottla_collections::OrderedMap;
 use ottla_fact::{ConnectFact, Fact, SchemaFact, StreamsFact};
@@ -57,16 +57,23 @@ impl Events {
         let mut line = EventLine { id, at_us, node, text, what, because: None, interesting };
         line.because = self.causes.cause_of(&line);
         self.causes.remember(&line);
-        if !matches!(
+        let is_explained = matches!(
             line.what,
-            EventKind::Other
-                | EventKind::Committed { .. }
-                | EventKind::Compacted { .. }
-                | EventKind::Loaded { .. }
-                | EventKind::Streams { .. }
-                | EventKind::Service(_)
-                | EventKind::Security(_)
-        ) {
+            EventKind::Service(ServiceEvent::TaskFailed | ServiceEvent::SchemaRejected)
+                | EventKind::Streams { event: StreamsEvent::LateRecordDropped(_), .. }
+        );
+        if is_explained
+            || !matches!(
+                line.what,
+                EventKind::Other
+                    | EventKind::Committed { .. }
+                    | EventKind::Compacted { .. }
+                    | EventKind::Loaded { .. }
+                    | EventKind::Streams { .. }
+                    | EventKind::Service(_)
+                    | EventKind::Security(_)
+            )
+        {
             self.past.push(Arc::new(line.clone()));
         }
         self.new.push(line);

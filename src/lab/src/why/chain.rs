@@ -7,7 +7,9 @@ use crate::{
     activity::Place,
     messages::msg,
     programs::terminal_of,
-    protocol::{Cause, Change, ClientEvent, EventKind, EventLine, Explanation, Fault, FaultKind, PartitionChange},
+    protocol::{
+        Cause, Change, ClientEvent, EventKind, EventLine, Explanation, Fault, FaultKind, PartitionChange, ServiceEvent,
+    },
     security::{self, Report},
 };
 use ottla_collections::StableSort;
@@ -69,6 +71,12 @@ impl<'a> Chain<'a> {
         let id = u64::MAX - self.events.len() as u64;
         let text = said(pid, action, about, number);
         self.events.push(EventLine { id, at_us, node, text, what, because: None, interesting });
+    }
+
+    /// Adds a cause that is a state and not an event. Its kind tells the page which advice to give.
+    pub(super) fn state(&mut self, at_us: u64, kind: ServiceEvent, text: String) {
+        let (id, what) = (u64::MAX - self.events.len() as u64, EventKind::Service(kind));
+        self.events.push(EventLine { id, at_us, node: None, text, what, because: None, interesting: true });
     }
 
     /// Adds the failed security checks that explain a program's error at this time, if there are any.

@@ -10,6 +10,7 @@ mod groups;
 mod nodes;
 mod programs;
 mod records;
+mod services;
 mod suggestions;
 
 use crate::{
@@ -30,7 +31,7 @@ impl Lab {
         let mut chain = Chain::new(self);
         match symptom {
             Symptom::Records(kind, lane, offset) => chain.records(*kind, &place_of(lane)?, *offset),
-            Symptom::Complaint(line) => chain.complaint(line),
+            Symptom::Complaint(line) => chain.complaint(line).or_else(|| chain.service_event(line)),
             Symptom::Idle(pid) => chain.idle(Pid(*pid)),
             Symptom::Waits(pid) => chain.waits(Pid(*pid)),
             Symptom::Refused(pid) => chain.refused(Pid(*pid)),

@@ -1,7 +1,7 @@
 //! Explains why a program is waiting, is rejected or prints an error. Only the program's own requests and missing
 //! responses are used.
 
-use super::chain::Chain;
+use super::{chain::Chain, services};
 use crate::{
     activity::Place,
     protocol::{Change, ClientEvent, EventKind, EventLine, FaultKind},
@@ -112,8 +112,11 @@ impl Chain<'_> {
         let line: String = line.chars().take(LETTERS).collect();
         let said = self.lab.activity.diagnostics().iter().rev().find(|said| said.line == line)?;
         let (at, pid, at_us) = (said.at, said.pid, said.at.as_micros());
-        if self.failed_checks(pid, at).is_some() {
+        if self.failed_checks(pid, at).or_else(|| self.service_complaint(said)).is_some() {
             return Some(());
+        }
+        if services::is_schema_error(said) && said.unheard.is_empty() {
+            return None;
         }
         let is_framework = self.lab.activity.is_streams_instance(pid) || self.lab.activity.is_service(pid);
         if is_framework && !line.contains(CLIENT_LOGGERS) {

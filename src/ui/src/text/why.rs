@@ -5,7 +5,7 @@ use crate::messages::msg;
 use ottla_view::{
     ClientEvent, EventKind, EventLine,
     LedgerEntryKind::{Duplicated, Lost, OutOfOrder},
-    Symptom,
+    ServiceEvent, StreamsEvent, Symptom,
 };
 
 /// The exit code of a process that received SIGKILL.
@@ -64,6 +64,27 @@ pub fn answer(symptom: &Symptom) -> [&'static str; 2] {
         Symptom::Leaderless(_) => [msg!(why_leaderless_answer), msg!(why_leaderless_advice)],
         Symptom::Down(_) => ["", msg!(why_down_advice)],
         Symptom::Undecided => [msg!(why_no_controller_answer), msg!(why_no_controller_advice)],
+    }
+}
+
+/// The label of the button that asks about an event of Connect, Streams or the Schema Registry.
+pub fn service_question(event: &EventKind) -> Option<&'static str> {
+    match event {
+        EventKind::Service(ServiceEvent::TaskFailed) => Some(msg!(why_task_failed)),
+        EventKind::Service(ServiceEvent::SchemaRejected) => Some(msg!(why_schema_rejected)),
+        EventKind::Streams { event: StreamsEvent::LateRecordDropped(_), .. } => Some(msg!(why_record_dropped)),
+        _ => None,
+    }
+}
+
+/// The advice for an answer whose newest cause is about Connect, Streams or a schema.
+pub fn service_advice(cause: &EventKind) -> Option<&'static str> {
+    match cause {
+        EventKind::Service(ServiceEvent::TaskFailed) => Some(msg!(why_task_advice)),
+        EventKind::Service(ServiceEvent::RecordSkipped) => Some(msg!(why_late_advice)),
+        EventKind::Service(ServiceEvent::SchemaRejected) => Some(msg!(why_schema_advice)),
+        EventKind::Service(ServiceEvent::SchemaRegistered) => Some(msg!(why_unframed_advice)),
+        _ => None,
     }
 }
 

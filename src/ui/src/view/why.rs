@@ -17,7 +17,7 @@ use crate::{
 };
 use gloo_timers::callback::Timeout;
 use ottla_prose::Place;
-use ottla_view::{Cause, LedgerEntryKind, LedgerEntryRow, LedgerRow, NodeState, PositionRow, Symptom};
+use ottla_view::{Cause, EventLine, LedgerEntryKind, LedgerEntryRow, LedgerRow, NodeState, PositionRow, Symptom};
 use std::{cell::Cell, rc::Rc};
 use yew::prelude::*;
 
@@ -85,6 +85,12 @@ pub fn ask_of(act: &Callback<Action>, entry: &LedgerEntryRow) -> Html {
 pub fn ask_lost(act: &Callback<Action>, ledger: &LedgerRow) -> Html {
     let lost = |entry: &&LedgerEntryRow| entry.kind == LedgerEntryKind::Lost && !entry.found_again;
     ledger.entries.iter().rev().find(lost).map(|entry| ask_of(act, entry)).unwrap_or_default()
+}
+
+/// The "Why?" button for the newest failed task, late record or rejected schema, while the engine can explain it.
+pub fn ask_service(act: &Callback<Action>, events: &[EventLine]) -> Html {
+    let newest = events.iter().rev().find_map(|event| Some((event, words::service_question(&event.what)?)));
+    newest.map(|(event, question)| ask(act, Symptom::Complaint(event.text.clone()), question)).unwrap_or_default()
 }
 
 /// The "Why?" button for the selected element, if it has a problem.
@@ -158,6 +164,7 @@ pub fn answer(
     Answer { causes, instead }: &Answer,
 ) -> Html {
     let [because, helps] = words::answer(symptom);
+    let helps = causes.first().and_then(|cause| words::service_advice(&cause.event.what)).unwrap_or(helps);
     let said = causes.iter().filter_map(|cause| Some((cause, words::cause(&cause.event, |pid| called(picture, pid))?)));
     let mut said: Vec<(&Cause, String)> = said.collect();
     if said.is_empty() {

@@ -15,7 +15,7 @@ use crate::{
         action::Action,
         turn::{Turn, TurnAction},
     },
-    view::why::ask_lost,
+    view::why::{ask_lost, ask_service},
 };
 use ottla_prose::{Block, counts_as_challenge};
 use yew::prelude::*;
@@ -81,7 +81,11 @@ fn sentence(
     act: &Callback<Action>,
 ) -> Html {
     let Some(place) = state.place_of(piece) else { return Html::default() };
-    let why = if place.as_str() == "mark:lost" { ask_lost(act, &state.picture.ledger) } else { Html::default() };
+    let why = match place.as_str() {
+        "mark:lost" => ask_lost(act, &state.picture.ledger),
+        "mark:failed" | "mark:late" | "mark:rejected" => ask_service(act, &state.events),
+        _ => Html::default(),
+    };
     html! {
         <Sentence key={index} {place} {text} {why} is_marked={marked == Some(index)} is_true={piece.condition.is_some()}
             choose={act.reform(move |()| Action::Turn(TurnAction::Look(index)))} />

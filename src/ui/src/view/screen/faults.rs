@@ -3,12 +3,12 @@
 use crate::{
     messages::msg,
     model::{faults::faults, order::distinct},
-    state::{Inspected, State, action::Action, cluster::ClusterSnapshot},
+    state::{Inspected, State, action::Action, cluster::ClusterSnapshot, turn::Turn},
     text::{self, faults as words, stage, units::capitalized},
     view::{
         cluster::{Faults, is_broken},
         kit::{Dropdown, Glyph, face},
-        why::ask_lost,
+        why::{ask_lost, ask_service},
     },
 };
 use ottla_view::{HostFaults, LabInput, NodeAction, NodeState};
@@ -84,6 +84,8 @@ pub fn summary(state: &State, act: &Callback<Action>) -> Html {
                 </button>
                 { ask_lost(act, &picture.ledger) }
             }
+            // The answer could give a prediction away.
+            if !matches!(state.turn(), Some(Turn::Question(_))) { { ask_service(act, &state.events) } }
         </div>
     }
 }
