@@ -56,6 +56,13 @@ brokers-no-replica = no replica
 
 calls-caller = Needs a response to each request
 calls-service = Handles requests over HTTP
+
+## Byte rates
+
+rates-unit = KB accepted in each second
+rates-small = Less than 1 KB in each second
+rates-quota = Quota: { $kilobytes } KB per second
+rates-no-quota = No quota
 calls-direct = direct HTTP request
 calls-answered = ✓ Request { $number } succeeded
 calls-refused = ✕ Request { $number } failed with status { $status }

@@ -287,7 +287,7 @@ diagram-in-flight-records = { $count ->
 }
 diagram-attempt = attempt { $number }
 diagram-request-rate = Requests per second
-diagram-latency = Latency from send() to acknowledgement
+diagram-latency = Latency of each batch's first record
 
 ## Plots of metrics, as described to screen readers
 

@@ -13,6 +13,9 @@ use ottla_world::Pid;
 /// The most received records that a card lists.
 const MAX_RECEIVED: usize = 24;
 
+/// The number of seconds for which a card has a byte rate.
+const RATE_SECONDS: u64 = 20;
+
 /// A program that plays an actor.
 struct Player<'a> {
     pid: Pid,
@@ -88,6 +91,10 @@ fn card(actor: &Actor, players: &[Player<'_>], lab: &Lab) -> ActorCard {
         (client.topics.iter().cloned().collect(), setting("group.id"), setting("acks"));
     if is_producer {
         add_sent(&mut card, newest, lab);
+        let quota = |client_id: Option<&str>| lab.client_quota(client_id, "producer_byte_rate");
+        card.quota_bytes =
+            setting("client.id").and_then(|id| quota(Some(&id))).or_else(|| quota(None)).map(|rate| rate as u64);
+        card.bytes_per_second = bytes_per_second(newest, lab);
     } else {
         add_received(&mut card, newest, lab);
     }
@@ -103,6 +110,22 @@ fn add_sent(card: &mut ActorCard, newest: &Player<'_>, lab: &Lab) {
         Some(record) => (record.value.clone(), true),
         None => (sent.value.clone().unwrap_or_default(), false),
     });
+}
+
+/// The seconds are counted from the program's first request, and end with its last one or with the present.
+fn bytes_per_second(player: &Player<'_>, lab: &Lab) -> Vec<u64> {
+    let batches = || lab.activity().acknowledged().values().flatten().filter(|batch| batch.pid == player.pid);
+    let Some(start) = batches().map(|batch| batch.asked_at).min() else { return Vec::new() };
+    let last = batches().map(|batch| batch.asked_at).max().filter(|_| player.exit.is_some()).unwrap_or(lab.now());
+    let count = last.millis_since(start) / 1000 + 1;
+    let skipped = count.saturating_sub(RATE_SECONDS);
+    let mut seconds = vec![0; (count - skipped) as usize];
+    for batch in batches() {
+        if let Some(index) = (batch.asked_at.millis_since(start) / 1000).checked_sub(skipped) {
+            seconds[index as usize] += batch.bytes;
+        }
+    }
+    seconds
 }
 
 fn add_received(card: &mut ActorCard, newest: &Player<'_>, lab: &Lab) {

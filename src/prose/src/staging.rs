@@ -93,6 +93,8 @@ pub enum Figure {
     Brokers,
     /// Actors that call each other directly, without a topic.
     Calls,
+    /// The bytes that each producing actor sent per second, and its quota.
+    Rates,
 }
 
 /// What decides the colour of a record.

@@ -24,8 +24,8 @@ struct Keys {
 }
 
 /// The values of `show` that select a [`Figure`], each with the nearest scene that [`Scene`] can hold.
-const FIGURES: [(&str, Figure, &str); 2] =
-    [("brokers", Figure::Brokers, "placement"), ("calls", Figure::Calls, "lanes")];
+const FIGURES: [(&str, Figure, &str); 3] =
+    [("brokers", Figure::Brokers, "placement"), ("calls", Figure::Calls, "lanes"), ("rates", Figure::Rates, "lanes")];
 
 /// Parses a step. What it draws is inherited from `before`, key by key.
 pub(crate) fn parse(name: &str, text: &str, before: StepStaging) -> Result<(StepHead, StepStaging), String> {

@@ -76,6 +76,10 @@ pub struct ActorCard {
     pub received: Vec<crate::RecordCell>,
     /// For each of them that has no Kafka client and has exited, the status of its HTTP response, if it got one.
     pub responses: Vec<Option<u16>>,
+    /// The bytes that brokers accepted from it in each of the last 20 seconds of its run.
+    pub bytes_per_second: Vec<u64>,
+    /// The `producer_byte_rate` quota of its client ID, or else the default one.
+    pub quota_bytes: Option<u64>,
 }
 
 impl From<LabView> for DiagramView {

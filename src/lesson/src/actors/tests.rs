@@ -105,3 +105,27 @@ fn a_program_without_the_role_plays_nobody() {
     ]);
     assert!(cards[2].pids.is_empty() && cards[1].pids.is_empty(), "{cards:?}");
 }
+
+#[test]
+fn a_producer_has_its_bytes_per_second_and_the_quota_that_applies_to_it() {
+    let lesson = LessonDefinition::parse(LESSON).unwrap();
+    let mut lab = open(&lesson).unwrap();
+    let quota = |entity: &str, rate: u32| {
+        format!(
+            "kafka-configs.sh --bootstrap-server localhost:9092 --alter {entity} --add-config producer_byte_rate={rate}"
+        )
+    };
+    for (terminal, line) in [
+        (0, quota("--client web", 70_000)),
+        (0, quota("--client-defaults", 90_000)),
+        (0, "order-producer --topic t --count 3 --size 10000 --property client.id=web".to_owned()),
+        (1, "order-producer --topic t --rate 2 --property client.id=phone".to_owned()),
+    ] {
+        Step::Type(terminal, line).take(&mut lab);
+        lab.run_for_ms(25_000);
+    }
+    let cards = super::cards(&lesson.staging.actors, &[], &lab);
+    assert_eq!((cards[0].quota_bytes, cards[1].quota_bytes, cards[2].quota_bytes), (Some(70_000), Some(90_000), None));
+    assert_eq!((cards[0].bytes_per_second.iter().sum::<u64>() / 1000, cards[1].bytes_per_second.len()), (30, 20));
+    assert!(cards[0].bytes_per_second.len() <= 3, "the seconds after its exit are left out");
+}

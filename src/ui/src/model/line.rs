@@ -23,10 +23,12 @@ impl Line {
         self.pieces.iter().any(|(stream, _)| *stream == TerminalStream::Stderr)
     }
 
-    /// The text of the WARN or ERROR log line that it holds, whose cause the engine may know.
+    /// The text of the WARN or ERROR log line or the Python schema error that it holds, whose cause the engine may know.
     pub fn warning(&self) -> Option<&str> {
         let (_, text) = self.pieces.last()?;
-        self.severity.is_some_and(Severity::is_log_line).then_some(text.as_str())
+        let is_schema_error =
+            || ["SchemaRegistryError: ", "SerializationError: "].iter().any(|name| text.contains(name));
+        self.severity.is_some_and(|severity| severity.is_log_line() || is_schema_error()).then_some(text.as_str())
     }
 
     /// Whether it was typed at the shell's prompt, and not as the input of a program.

@@ -31,7 +31,7 @@ const BESIDE_NARROW: f64 = 125.0;
 /// The part of those widths that the name takes, and the name's width without the brokers.
 const NAME: [f64; 2] = [200.0, 48.0];
 const SHORT_NAME: f64 = 96.0;
-/// The width of the count of records that do not fit, in CSS pixels.
+/// The width of the count of records that do not fit, in CSS pixels, if it has one or two digits.
 const EARLIER: f64 = 65.0;
 /// The width of the outline of deleted records, in CSS pixels.
 const DELETED: f64 = 110.0;
@@ -81,7 +81,7 @@ pub fn partition(s: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is_
 }
 
 /// Removes the columns that do not fit. Returns whether keys are drawn above their values, which is tried first.
-fn fit(s: &SceneContext<'_>, columns: &mut Vec<Column>, has_earlier: bool, has_deleted: bool) -> bool {
+fn fit(s: &SceneContext<'_>, columns: &mut Vec<Column>, unknown: u64, has_deleted: bool) -> bool {
     let saved = match (s.labels(Term::Partitions), s.labels(Term::Leaders)) {
         (false, _) => NAME[usize::from(s.is_narrow)],
         (true, false) if !s.is_narrow => NAME[0] - SHORT_NAME,
@@ -93,10 +93,11 @@ fn fit(s: &SceneContext<'_>, columns: &mut Vec<Column>, has_earlier: bool, has_d
         let wanted = |column: &Column| (column.widths[usize::from(is_stacked)], column.is_pinned);
         visible(&columns.iter().map(wanted).collect::<Vec<_>>(), room)
     };
-    let all_fit = |is_stacked: bool| !has_earlier && !shown(is_stacked, room).contains(&false);
+    let all_fit = |is_stacked: bool| unknown == 0 && !shown(is_stacked, room).contains(&false);
     let is_stacked = !all_fit(false) || (s.is_staged() && s.drawing.color == Coloring::Producer);
     if !all_fit(is_stacked) {
-        let mut shown = shown(true, room - EARLIER).into_iter();
+        let extra_digits = short(unknown + columns.len() as u64).len().saturating_sub(2) as f64;
+        let mut shown = shown(true, room - EARLIER - extra_digits * LETTER).into_iter();
         columns.retain(|_| shown.next() == Some(true));
     }
     is_stacked
@@ -112,7 +113,7 @@ pub fn lane(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, is_large: boo
     let offsets = u64::try_from(end - strip.log_start_offset).unwrap_or(0);
     let unknown = if known == 0 { offsets } else { strip.earlier_records };
     let has_deleted = s.is_staged() && strip.log_start_offset > 0;
-    let is_stacked = fit(s, &mut columns, unknown > 0, has_deleted);
+    let is_stacked = fit(s, &mut columns, unknown, has_deleted);
     let earlier = unknown + (known - columns.len()) as u64;
     let is_folded = |at: i64| at < end && columns.iter().all(|column| column.offset != at);
     let stop = boundary(strip).filter(|_| !s.hides("mark:boundary") && s.labels(Term::HighWatermark));

@@ -27,6 +27,7 @@ mod placement;
 mod producer;
 mod program;
 mod quorum;
+mod rates;
 mod replicas;
 mod sequence;
 mod status_bar;
@@ -151,6 +152,7 @@ fn needs_nodes(s: &SceneContext<'_>) -> bool {
 fn draw(s: &SceneContext<'_>) -> Html {
     match s.drawing.figure {
         Some(Figure::Brokers) => return brokers::draw(s),
+        Some(Figure::Rates) => return rates::draw(s),
         Some(_) => return calls::draw(s),
         None => {}
     }

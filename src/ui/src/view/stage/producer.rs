@@ -2,7 +2,7 @@
 //! producer's figures all come from its own state.
 
 use super::{
-    SceneContext,
+    SceneContext, actor,
     history::slim,
     kit::{inspect, name, program_places},
     program::refusal,
@@ -16,6 +16,7 @@ use crate::{
     state::Inspected,
     text::stage as words,
 };
+use ottla_prose::ActorRole;
 use ottla_view::{ClientCard, ProducerPartitionRow, ProducerRow, Series, TopicRow};
 use yew::prelude::*;
 
@@ -50,7 +51,8 @@ fn opened(s: &SceneContext<'_>, client: &ClientCard, producer: &ProducerRow) -> 
     };
     html! {
         <section key={client.pid} class="topic show-writer" data-pid={client.pid.to_string()} data-place={program_places("writer", client)}>
-            <header><button type="button" class="lane-name" onclick={inspect(s, Inspected::Program(client.pid))}><strong>{ msg!(diagram_producer, name = name(client)) }</strong>
+            <header><button type="button" class="lane-name" onclick={inspect(s, Inspected::Program(client.pid))}>
+                if let Some(player) = s.player(client.pid) { { player.chip() } } else { <strong>{ msg!(diagram_producer, name = name(client)) }</strong> }
                 <small>{ format!("{}, linger.ms={}", words::acks(producer.acks), producer.linger_ms) }</small></button>
                 <span class="told">{ words::completed(&short(client.records), Some(producer.acks)) }</span>{ refusal(s, client) }
             </header>
@@ -74,7 +76,14 @@ pub fn draw(s: &SceneContext<'_>) -> Html {
     let part = |topic: &TopicRow| {
         let producers =
             s.producers(&topic.name).into_iter().filter_map(|client| Some((client, client.producer.as_ref()?)));
-        html! { <div class="part" key={topic.name.clone()}>{ for producers.map(|(client, producer)| opened(s, client, producer)) }{ slim(s, topic) }</div> }
+        let producers: Vec<_> = producers.collect();
+        let mut resting = s.cast_of(&topic.name, ActorRole::Producer);
+        resting.retain(|player| producers.iter().all(|(client, _)| !player.card.pids.contains(&client.pid)));
+        let cards = resting.iter().map(|player| actor::card(s, *player, &topic.name, resting.len()));
+        html! { <div class="part" key={topic.name.clone()}>
+            if !resting.is_empty() { <div class="side writers">{ for cards }</div> }
+            { for producers.into_iter().map(|(client, producer)| opened(s, client, producer)) }{ slim(s, topic) }
+        </div> }
     };
     html! { <div class="parts is-wide">{ for s.topics().into_iter().map(part) }</div> }
 }

@@ -213,7 +213,11 @@ impl<'a> Replicas<'a> {
                     html! { <span class="hole">{ msg!(diagram_record_missing) }</span> }
                 }
                 None if end.is_none_or(|end| *offset < end) => {
-                    html! { <span class="hole">if self.s.is_staged() && end.is_some() { { msg!(diagram_record_not_fetched) } }</span> }
+                    // A broker that lost power may have had the record in its page cache.
+                    let has_no_power = self.s.state(id) == NodeState::NoPower;
+                    let word =
+                        if has_no_power { msg!(diagram_record_missing) } else { msg!(diagram_record_not_fetched) };
+                    html! { <span class="hole">if self.s.is_staged() && end.is_some() { { word } }</span> }
                 }
                 None => html! { <span></span> },
             }
