@@ -13,7 +13,8 @@ import { DIST, ONLY_WHOLE, WIDE, built, looks, open, shot, useSite, violations }
 useSite({ prefix: '/some/path/' });
 
 const CHALLENGE = 'challenge-producers';
-const MISSED = { missed: { 0: { wrong: 1, cleared: 0 } } };
+const [BATCHING] = REVISIONS.batching.questions;
+const MISSED = { missed: { [BATCHING]: { wrong: 1, cleared: 0 } } };
 const SHOWN = { result: 'solution_shown', variant: 2, help: { 2: { hints: 3, solution: true }, 3: { hints: 1, solution: false } } };
 const LEARNER = {
   last: 'retries',
@@ -215,7 +216,7 @@ test('offline, a right answer removes a question from the review and a wrong one
   await press(page, 'Finish review');
   await shows(page, '#review', /1 of 2 correctly\.\s+1 question remains/);
   const after = (await saved(page)).lessons;
-  assert.deepEqual([after['first-records'].missed[key], after.batching.missed[0]], [{ wrong: 1, cleared: 1 }, { wrong: 2, cleared: 0 }]);
+  assert.deepEqual([after['first-records'].missed[key], after.batching.missed[BATCHING]], [{ wrong: 1, cleared: 1 }, { wrong: 2, cleared: 0 }]);
   await page.getByRole('link', { name: 'Show your progress' }).click();
   await shows(page, '#missed', /Batching[^]*Review 1 question$/);
 });

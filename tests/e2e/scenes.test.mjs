@@ -44,7 +44,7 @@ test('racks are labelled, and so is the replica that each consumer fetches from'
   const { page, errors } = await play(t, 'racks');
   await shows(page, '.rack-head', /^Rack zone-a\|Rack zone-b$/);
   assert.deepEqual(await violations(page), []);
-  await learn(page, { until: 'Predict what the follower returns' });
+  await learn(page, { until: 'Confirm it with a metric' });
   await shows(page, '.copy-name', /Leader zone-a serves [A-Z]\|3 Follower zone-b serves [A-Z]/);
   await shows(page, '.fetches', /broker 3 in zone-b/);
   assert.deepEqual(errors, []);
@@ -71,7 +71,7 @@ test('the replica that filled a disk is drawn, and so is a full disk', ONLY_WHOL
 test('the producer of a rolling restart is drawn with its rejections', ONLY_WHOLE, async (t) => {
   const { page, errors } = await play(t, 'rolling-restart');
   await run(page, 'fault stop 2; fault stop 3');
-  await shows(page, place('writer:order-producer'), /acknowledged.*NOT_ENOUGH_REPLICAS/);
+  await shows(page, place('writer:order-producer'), /Produced \d+ records.*NOT_ENOUGH_REPLICAS/);
   assert.deepEqual(errors, []);
 });
 

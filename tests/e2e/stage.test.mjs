@@ -19,14 +19,13 @@ const run = (page) => page.locator('#dock-button[data-purpose=run]').click();
 test('a writer that is refused says so itself, also when it has ended of it', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/fencing' });
   await hasBrokers(page);
-  await learn(page, { until: 'Start a second instance' });
-  await lessonOf(page).getByLabel('fill in the blank').fill('shop');
+  await learn(page, { until: 'Resume the zombie' });
   await run(page);
   const refused = place(page, 'mark:refused');
   await refused.waitFor();
   await retry(async () => assert.equal(await refused.innerText(), 'Rejected: INVALID_PRODUCER_EPOCH (fenced by a newer producer with transactional.id=shop)'));
   assert.equal(await refused.count(), 1, 'one of the two');
-  await retry(async () => assert.match(await page.locator('.stage .program', { has: page.locator('[data-place~="mark:refused"]') }).innerText(), /Terminal 1|producer-perf-test/));
+  await retry(async () => assert.match(await page.locator('.stage .program', { has: page.locator('[data-place~="mark:refused"]') }).innerText(), /Shop A/));
   await shot(page, 'stage-refused');
   assert.deepEqual(errors, []);
 });
@@ -35,6 +34,7 @@ test('each job says who has it or did it', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/queues' });
   await hasBrokers(page);
   await learn(page, { until: 'Produce six jobs' });
+  await lessonOf(page).getByRole('radio').first().check();
   await run(page);
   const jobs = page.locator('.stage .record em', { hasText: 'acknowledged' });
   // Whoever asks first gets the next one: how many each has done by then is chance.

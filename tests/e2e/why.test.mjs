@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { faultSummary, selectTerminal } from './controls.mjs';
+import { learn } from './learner.mjs';
 import { retry } from './retry.mjs';
-import { ONLY_WHOLE, looks, open, shot, useSite, violations } from './site.mjs';
+import { ONLY_PYTHON, ONLY_WHOLE, looks, open, shot, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, idle, sees, type } from './terminal.mjs';
 
 useSite();
@@ -100,3 +101,23 @@ test('a warning without a known cause does not offer Why', ONLY_WHOLE, async (t)
   assert.equal(await why(1).count(), 0);
   assert.deepEqual(errors, []);
 });
+
+for (const [lesson, question, cause, options] of [
+  ['connect-errors', 'Why did the task fail?', /That record was produced to posts-0 at offset 1, with the value oops/, {}],
+  ['streams-late-records', 'Why was a record dropped?', /That window is from 0 s to 10 s, with a grace period of 5 s/, ONLY_WHOLE],
+  ['schemas-evolution', 'Why?', /they lack the field currency, which has no default/, ONLY_PYTHON],
+]) {
+  test(`${lesson} explains its problem`, options, async (t) => {
+    const { page, errors } = await open(t, { path: `#/lesson/${lesson}`, viewport: { width: 1366, height: 650 } });
+    const why = page.getByRole('button', { name: question, exact: true }).first();
+    const found = new Error('the question is offered');
+    const before = async ({ offer }) => {
+      if (offer === 'next' && await why.waitFor({ timeout: 1500 }).then(() => true, () => false)) throw found;
+    };
+    await assert.rejects(learn(page, { before }), found);
+    await why.click();
+    await page.getByRole('complementary', { name: 'Why did this happen?' }).getByText(cause).waitFor();
+    await shot(page, `why-${lesson}`);
+    assert.deepEqual(errors, []);
+  });
+}

@@ -190,7 +190,7 @@ diagram-megabytes = { $count } MB
 ## Assignments over time, and lag
 
 diagram-unknown-consumer = A consumer
-diagram-member-left = { $name } (left the group)
+diagram-member-left = { $name } (stopped)
 diagram-seconds-ago = { $seconds } s ago
 diagram-now = now
 diagram-generation = generation { $number }

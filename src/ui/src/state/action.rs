@@ -168,8 +168,6 @@ pub enum Action {
     Step(usize),
     /// Shows all steps for reading, or only the open one.
     AllSteps(bool),
-    /// Opens or closes the experiment of a finished lesson.
-    Experiment(bool),
     /// Restarts the open step.
     TryAgain,
     /// Goes back to the start of an earlier step.

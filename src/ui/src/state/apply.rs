@@ -112,9 +112,7 @@ impl State {
             | Action::ExportProgress
             | Action::ImportProgress(_)
             | Action::SavedElsewhere => self.course(action),
-            Action::Step(_) | Action::AllSteps(_) | Action::Experiment(_) | Action::TryAgain | Action::GoBackTo(_) => {
-                self.go_step(&action)
-            }
+            Action::Step(_) | Action::AllSteps(_) | Action::TryAgain | Action::GoBackTo(_) => self.go_step(&action),
         }
     }
 

@@ -151,10 +151,6 @@ impl State {
                 self.all_steps = *all;
                 Vec::new()
             }
-            Action::Experiment(is_open) => {
-                (self.is_experimenting, self.all_steps) = (*is_open, false);
-                Vec::new()
-            }
             Action::TryAgain => vec![engine(LessonRequest::TryAgain), Effect::Focus(DOCK_BUTTON)],
             Action::GoBackTo(step) => {
                 self.all_steps = false;

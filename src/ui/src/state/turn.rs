@@ -43,6 +43,8 @@ pub enum TurnAction {
     WatchAgain,
     /// Marks the subject of the step's piece with this index.
     Look(usize),
+    /// Opens or closes the experiment of a finished lesson.
+    Experiment(bool),
 }
 
 /// The page's own state of the open step.
@@ -113,6 +115,7 @@ impl State {
             TurnAction::Guess(question, answer) => self.turn.guess = Some((question, answer)),
             TurnAction::Submit => return self.submit_guess(),
             TurnAction::ShowSolution(task) => self.turn.solution = Some(task),
+            TurnAction::Experiment(is_open) => (self.is_experimenting, self.all_steps) = (is_open, false),
             TurnAction::Skip => self.turn.skip_until_us = Some(0),
             TurnAction::WatchAgain => {
                 let Some(at_us) = self.watchable_us() else { return Vec::new() };

@@ -68,3 +68,25 @@ fn a_solution_is_shown_only_in_its_own_step() {
     state.apply(Action::Step(3));
     assert_eq!(state.turn.solution, None);
 }
+
+#[test]
+fn an_experiment_follows_the_last_step_until_it_is_finished() {
+    for (id, has_experiment) in [("offsets", true), ("first-records", false)] {
+        let mut state = State::new(Some(id.into()), SavedState::default());
+        state.apply(Action::Host(WindowEvent::Text { lesson: id.into(), text: Stored::by_id(id).map(Stored::text) }));
+        let (end, open) = (state.steps.steps.len(), has_experiment.then_some(id));
+        for (action, expected) in [
+            (Action::Step(end - 1), None),
+            (Action::Step(end), open),
+            (Action::AllSteps(true), None),
+            (Action::AllSteps(false), open),
+            (Action::Turn(TurnAction::Experiment(false)), None),
+            (Action::Turn(TurnAction::Experiment(true)), open),
+            (Action::Step(0), None),
+        ] {
+            let name = format!("{id}: {action:?}");
+            state.apply(action);
+            assert_eq!(state.open_experiment(), expected, "{name}");
+        }
+    }
+}

@@ -1,7 +1,11 @@
 //! The step that ends a lesson with its experiment. `www/experiment/element.js` draws its parts, and runs it in another worker.
 
 use super::super::kit::use_act;
-use crate::{dom::storage, messages::msg, state::action::Action};
+use crate::{
+    dom::storage,
+    messages::msg,
+    state::{action::Action, turn::TurnAction},
+};
 use js_sys::Promise;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -48,7 +52,7 @@ pub fn ExperimentText(props: &LessonProps) -> Html {
 /// "Open this run", returns to it at once.
 #[component]
 pub fn ExperimentButton(props: &LessonProps) -> Html {
-    let open = use_act().reform(|()| Action::Experiment(true));
+    let open = use_act().reform(|()| Action::Turn(TurnAction::Experiment(true)));
     use_effect_with(props.lesson.clone(), {
         let open = open.clone();
         move |lesson| {

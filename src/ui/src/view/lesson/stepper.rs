@@ -4,7 +4,7 @@ use super::{restart::restart_item, sandbox::cluster_menu};
 use crate::{
     dom,
     messages::msg,
-    state::{State, action::Action, layout::Pane, timeline::TimelineAction},
+    state::{State, action::Action, layout::Pane, timeline::TimelineAction, turn::TurnAction},
     view::{
         kit::{Dropdown, Glyph, item},
         screen::{maximize_item, restore_button},
@@ -42,7 +42,7 @@ pub fn stepper(state: &State, act: &Callback<Action>) -> Html {
         let onclick = act.reform(move |_: MouseEvent| {
             Timeout::new(0, move || dom::element(&step_id(index)).iter().for_each(|step| step.scroll_into_view()))
                 .forget();
-            if index == steps { Action::Experiment(true) } else { Action::AllSteps(index != at) }
+            if index == steps { Action::Turn(TurnAction::Experiment(true)) } else { Action::AllSteps(index != at) }
         });
         html! {
             <button type="button" class={classes!("menu-item", "step-entry", class(index))} disabled={index > at}

@@ -3,7 +3,7 @@
 use super::{
     SceneContext,
     kit::{color, inspect, program_places},
-    program::{assignment, is_idle, refusal, waiting},
+    program::{assignment, is_idle, last_refusal, refusal, waiting},
 };
 use crate::{
     messages::msg,
@@ -158,6 +158,7 @@ pub fn card(s: &SceneContext<'_>, player: Player<'_>, topic: &str, neighbours: u
                 <span class="actor-line">{ absent(player, has_run) }</span>
             } else if is_producer {
                 { sent(s, player, waits) }{ for client.map(|client| refusal(s, client)) }
+                { for s.refused(topic).filter(|ended| Some(ended.pid) == pid).map(|ended| last_refusal(s, ended)) }
             } else if let Some(to) = output(s, topic) {
                 <span class="actor-line">{ crate::text::units::capitalized(&msg!(diagram_processor, from = topic, to)) }</span>
             } else {

@@ -76,6 +76,9 @@ fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
         }
     };
     let ended = |pid: &u32| {
+        if let Some(player) = s.player(*pid) {
+            return html! { <span key={*pid} class="member is-gone">{ msg!(diagram_member_left, name = player.actor.name) }</span> };
+        }
         let card = s.picture.ended.iter().find(|ended| ended.pid == *pid);
         let name = card.map_or_else(
             || msg!(diagram_unknown_consumer).to_owned(),

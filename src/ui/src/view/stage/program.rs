@@ -37,13 +37,18 @@ pub fn refusal(s: &SceneContext<'_>, client: &ClientCard) -> Html {
     html! { <span class="refused" data-place="mark:refused">{ words::refused(error, shared_transactional_id(s, client.pid, &client.command)) }</span> }
 }
 
+/// The error with which the records of an exited producer were rejected.
+pub fn last_refusal(s: &SceneContext<'_>, client: &EndedClient) -> Html {
+    let error = client.refused.as_deref().unwrap_or_default();
+    html! { <span class="refused" data-place="mark:refused">{ words::refused(error, shared_transactional_id(s, client.pid, &client.command)) }</span> }
+}
+
 /// A producer that exited because its records were rejected.
 fn ended(s: &SceneContext<'_>, client: &EndedClient) -> Html {
-    let error = client.refused.as_deref().unwrap_or_default();
     html! {
         <div key={client.pid} class="program is-ended">
             <strong>{ msg!(diagram_producer_stopped, name = words::program(&client.command, client.terminal)) }</strong>
-            <span class="refused" data-place="mark:refused">{ words::refused(error, shared_transactional_id(s, client.pid, &client.command)) }</span>
+            { last_refusal(s, client) }
         </div>
     }
 }
@@ -56,7 +61,7 @@ pub fn producers(s: &SceneContext<'_>, topic: &str, is_wanted: impl Fn(&ClientCa
         <div class="side writers">
             { for players.iter().map(|player| actor::card(s, *player, topic, players.len() + others.len())) }
             { for others.iter().map(|client| producer_card(s, client)) }
-            { for s.refused(topic).map(|client| ended(s, client)) }
+            { for s.refused(topic).filter(|client| s.player(client.pid).is_none()).map(|client| ended(s, client)) }
         </div>
     }
 }

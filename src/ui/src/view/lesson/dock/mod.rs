@@ -107,7 +107,7 @@ fn experiment(lesson: &str, act: &Callback<Action>) -> Offer {
     let id = lesson.to_owned();
     let finish = act.reform(move |()| {
         dom::storage::mark_experiment(&id, false);
-        Action::Experiment(false)
+        Action::Turn(TurnAction::Experiment(false))
     });
     Offer::new(super::experiment::part(lesson, "goal"), Primary::new(Purpose::Next, words::FINISH, finish))
 }
