@@ -96,7 +96,7 @@ test('tabs and files of different builds share only the answers to the same ques
   const [before, after] = [{ a: { steps: 0, questions: [0, 1] } }, { a: { steps: NEW_STEPS, questions: [1, NEW_QUESTION] } }];
   const store = (a, old, build) => parseProgress(JSON.stringify(mergeProgress(fromLab({ lessons: { a } }, old, build), old)));
   const load = (progress, build) => JSON.parse(JSON.stringify(toLab(progress, build))).lessons.a;
-  const entry = { done: true, reached: 1, hints: 0, step: 3, deeds: [0, 1], answers: { 0: 2, 1: 0 }, ...MISSED };
+  const entry = { done: true, reached: 1, hints: 0, step: 3, deeds: [0, 1], answers: { 0: 2, 1: 0 }, missed: { 0: { wrong: 1, cleared: 0 } } };
   const old = { lessons: { a: entry, removed: entry } };
   assert.deepEqual(load(old, before), entry);
   const fresh = load(old, after);

@@ -45,7 +45,7 @@ test('racks are labelled, and so is the replica that each consumer fetches from'
   await shows(page, '.rack-head', /^Rack zone-a\|Rack zone-b$/);
   assert.deepEqual(await violations(page), []);
   await learn(page, { until: 'Confirm it with a metric' });
-  await shows(page, '.copy-name', /Leader zone-a serves [A-Z]\|3 Follower zone-b serves [A-Z]/);
+  await shows(page, '.copy-name', /Leader zone-a serves B.*\|3 .*Follower zone-b serves S/);
   await shows(page, '.fetches', /broker 3 in zone-b/);
   assert.deepEqual(errors, []);
 });

@@ -1,7 +1,7 @@
 # The causes of a failed Connect task, a late record and a schema error. The page starts each with a capital letter.
 
 why-task-error = the connector reported: { $message }
-why-no-tolerance = errors.tolerance is none, so one bad record stops the task
+why-no-tolerance = the setting errors.tolerance is none, so one bad record stops the task
 why-stage-failed = { $stage ->
     [KEY_CONVERTER] the key converter
     [VALUE_CONVERTER] the value converter

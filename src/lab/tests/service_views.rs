@@ -117,7 +117,7 @@ fn why_traces_a_failed_task_to_its_record_until_the_task_runs_again() {
     );
     let failure = event_text(lab, ServiceEvent::TaskFailed);
     let chain = causes(lab, &failure);
-    assert_eq!(chain[..2], [&*failure, "errors.tolerance is none, so one bad record stops the task"]);
+    assert_eq!(chain[..2], [&*failure, "the setting errors.tolerance is none, so one bad record stops the task"]);
     assert!(chain[2].starts_with("the value converter failed on a record: Unrecognized token 'oops'"), "{chain:?}");
     assert_eq!(chain[3..], ["that record was produced to posts-0 at offset 1, with the value oops"]);
 

@@ -17,7 +17,10 @@ use crate::{
 };
 use gloo_timers::callback::Timeout;
 use ottla_prose::Place;
-use ottla_view::{Cause, EventLine, LedgerEntryKind, LedgerEntryRow, LedgerRow, NodeState, PositionRow, Symptom};
+use ottla_view::{
+    Cause, EventKind, EventLine, LedgerEntryKind, LedgerEntryRow, LedgerRow, NodeState, PositionRow, ServiceEvent,
+    Symptom,
+};
 use std::{cell::Cell, rc::Rc};
 use yew::prelude::*;
 
@@ -89,7 +92,10 @@ pub fn ask_lost(act: &Callback<Action>, ledger: &LedgerRow) -> Html {
 
 /// The "Why?" button for the newest failed task, late record or rejected schema, while the engine can explain it.
 pub fn ask_service(act: &Callback<Action>, events: &[EventLine]) -> Html {
-    let newest = events.iter().rev().find_map(|event| Some((event, words::service_question(&event.what)?)));
+    // A schema that was accepted since has answered the question.
+    let mut open =
+        events.iter().rev().take_while(|event| event.what != EventKind::Service(ServiceEvent::SchemaRegistered));
+    let newest = open.find_map(|event| Some((event, words::service_question(&event.what)?)));
     newest.map(|(event, question)| ask(act, Symptom::Complaint(event.text.clone()), question)).unwrap_or_default()
 }
 

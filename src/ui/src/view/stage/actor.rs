@@ -3,7 +3,7 @@
 use super::{
     SceneContext,
     kit::{color, inspect, program_places},
-    program::{assignment, is_idle, last_refusal, refusal, waiting},
+    program::{assignment, is_idle, last_refusal, refusal, sources, waiting},
 };
 use crate::{
     messages::msg,
@@ -163,6 +163,7 @@ pub fn card(s: &SceneContext<'_>, player: Player<'_>, topic: &str, neighbours: u
                 <span class="actor-line">{ crate::text::units::capitalized(&msg!(diagram_processor, from = topic, to)) }</span>
             } else {
                 { received(s, player, client.map(|client| (client, topic)), room) }
+                { for client.map(|client| sources(s, client, Some(topic))) }
                 if lacks_commit(s, player) { <b class="actor-line">{ msg!(actor_no_commit) }</b> }
             }
         </button>

@@ -61,7 +61,7 @@ pub fn producers(s: &SceneContext<'_>, topic: &str, is_wanted: impl Fn(&ClientCa
         <div class="side writers">
             { for players.iter().map(|player| actor::card(s, *player, topic, players.len() + others.len())) }
             { for others.iter().map(|client| producer_card(s, client)) }
-            { for s.refused(topic).filter(|client| s.player(client.pid).is_none()).map(|client| ended(s, client)) }
+            { for s.refused(topic).filter(|client| s.player(client.pid).is_none() || !s.draws(client.pid)).map(|client| ended(s, client)) }
         </div>
     }
 }
@@ -90,7 +90,7 @@ pub fn producer_card(s: &SceneContext<'_>, client: &ClientCard) -> Html {
 }
 
 /// The brokers that a consumer fetches from, if they have racks.
-fn sources(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&str>) -> Html {
+pub fn sources(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&str>) -> Html {
     let rows = client.positions.iter().filter(|row| topic.is_none_or(|topic| row.topic == topic));
     let ids = distinct(rows.filter_map(|row| row.fetches_from));
     let racks = distinct(ids.iter().filter_map(|id| s.rack(*id)));
