@@ -19,7 +19,7 @@ fn row(s: &SceneContext<'_>, player: Player<'_>) -> Html {
     let ActorCard { bytes_per_second, quota_bytes, pids, .. } = player.card;
     let top = bytes_per_second.iter().chain(quota_bytes).copied().max().unwrap_or(0);
     let height = |bytes: u64| format!("--part: {}%", Decimal(bytes as f64 * 100.0 / top.max(KILOBYTE) as f64));
-    let is_small = top < KILOBYTE;
+    let is_small = bytes_per_second.iter().all(|bytes| *bytes < KILOBYTE);
     let bar = |bytes: &u64| {
         html! { <li class={(*bytes == 0).then_some("is-zero")} ~style={height(*bytes)}>if !is_small { <b>{ kilobytes(*bytes) }</b> }</li> }
     };
