@@ -381,11 +381,10 @@ fn the_line_of_time_answers_no_open_question() {
     // The first step ends with two tasks, and the second step opens with a question.
     state.apply(verdict(0, &[0], None));
     state.apply(verdict(0, &[0, 1], None));
+    state.apply(Action::Step(1));
     state.apply(heard(ClusterUpdate::Events(vec![made(40), broken(41)]).into()));
     state.apply(seen(50));
     assert_eq!(visible_times(&state), [1, 20, 21, 41], "what people do is no answer");
-    state.apply(Action::Step(1));
-    assert_eq!(visible_times(&state), [1, 20, 21, 41]);
     state.apply(Action::Predict { question: 0, answer: 2, words: String::new() });
     assert_eq!(visible_times(&state), [1, 20, 21, 40, 41]);
 }
@@ -403,10 +402,10 @@ fn time_slows_for_what_the_step_is_about() {
     state.apply(opened(Some("fencing")));
     state.apply(seen(10));
     assert_eq!(state.apply(refused(20, "orders")), [], "the learner has done nothing yet");
-    for step in 0..3 {
+    for step in 0..4 {
         state.apply(Action::Step(step));
     }
-    let does = || verdict(2, &[0], Some(1));
+    let does = || verdict(3, &[0, 1, 2], Some(3));
     state.apply(does());
     assert_eq!(state.apply(refused(20, "others")), []);
     assert_eq!(state.apply(refused(21, "orders")), [speed(250)]);
@@ -419,7 +418,7 @@ fn time_slows_for_what_the_step_is_about() {
     assert!(!state.clock.watches);
     assert_eq!(state.apply(refused(900_000, "orders")), [], "once for each thing that was done");
     // Choosing a speed ends the automatic slowdown.
-    state.apply(verdict(2, &[0], None));
+    state.apply(verdict(3, &[0, 1, 2], None));
     state.apply(does());
     assert_eq!(state.apply(refused(1_000_000, "orders")), [speed(250)]);
     assert_eq!(state.apply(Action::Speed(2000)), [speed(2000)]);
