@@ -92,11 +92,22 @@ pub fn ask_lost(act: &Callback<Action>, ledger: &LedgerRow) -> Html {
 
 /// The "Why?" button for the newest failed task, late record or rejected schema, while the engine can explain it.
 pub fn ask_service(act: &Callback<Action>, events: &[EventLine]) -> Html {
-    // A schema that was accepted since has answered the question.
-    let mut open =
-        events.iter().rev().take_while(|event| event.what != EventKind::Service(ServiceEvent::SchemaRegistered));
-    let newest = open.find_map(|event| Some((event, words::service_question(&event.what)?)));
+    let newest = open_problem(events);
     newest.map(|(event, question)| ask(act, Symptom::Complaint(event.text.clone()), question)).unwrap_or_default()
+}
+
+/// The newest event that has a question. A rejection has none once a schema has been registered after it.
+fn open_problem(events: &[EventLine]) -> Option<(&EventLine, &'static str)> {
+    let is = |event: &EventLine, kind| event.what == EventKind::Service(kind);
+    let registered = events.iter().rposition(|event| is(event, ServiceEvent::SchemaRegistered));
+    let is_open =
+        |(index, event): &(usize, &EventLine)| !is(event, ServiceEvent::SchemaRejected) || Some(*index) > registered;
+    events
+        .iter()
+        .enumerate()
+        .rev()
+        .filter(is_open)
+        .find_map(|(_, event)| Some((event, words::service_question(&event.what)?)))
 }
 
 /// The "Why?" button for the selected element, if it has a problem.
@@ -203,5 +214,29 @@ pub fn answer(
             }) }</ol>
             <p class="muted">{ helps }</p>
         </>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ServiceEvent::{SchemaRegistered, SchemaRejected, TaskFailed};
+
+    #[test]
+    fn a_registered_schema_closes_only_an_earlier_rejection() {
+        for (kinds, expected) in [
+            (&[SchemaRegistered, SchemaRejected][..], Some(SchemaRejected)),
+            (&[SchemaRejected, SchemaRegistered], None),
+            (&[TaskFailed, SchemaRegistered], Some(TaskFailed)),
+            (&[TaskFailed, SchemaRejected, SchemaRegistered], Some(TaskFailed)),
+        ] {
+            let line = |kind: &ServiceEvent| {
+                let (what, text) = (EventKind::Service(*kind), String::new());
+                EventLine { id: 0, at_us: 0, node: None, text, what, because: None, interesting: true }
+            };
+            let events = Vec::from_iter(kinds.iter().map(line));
+            let found = open_problem(&events).map(|(event, _)| event.what.clone());
+            assert_eq!(found, expected.map(EventKind::Service), "{kinds:?}");
+        }
     }
 }

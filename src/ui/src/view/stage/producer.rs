@@ -77,11 +77,11 @@ pub fn draw(s: &SceneContext<'_>) -> Html {
         let producers =
             s.producers(&topic.name).into_iter().filter_map(|client| Some((client, client.producer.as_ref()?)));
         let producers: Vec<_> = producers.collect();
-        let mut resting = s.cast_of(&topic.name, ActorRole::Producer);
-        resting.retain(|player| producers.iter().all(|(client, _)| !player.card.pids.contains(&client.pid)));
-        let cards = resting.iter().map(|player| actor::card(s, *player, &topic.name, resting.len()));
+        let mut not_running = s.cast_of(&topic.name, ActorRole::Producer);
+        not_running.retain(|player| producers.iter().all(|(client, _)| !player.card.pids.contains(&client.pid)));
+        let cards = not_running.iter().map(|player| actor::card(s, *player, &topic.name, not_running.len()));
         html! { <div class="part" key={topic.name.clone()}>
-            if !resting.is_empty() { <div class="side writers">{ for cards }</div> }
+            if !not_running.is_empty() { <div class="side writers">{ for cards }</div> }
             { for producers.into_iter().map(|(client, producer)| opened(s, client, producer)) }{ slim(s, topic) }
         </div> }
     };
