@@ -1,4 +1,5 @@
 // Groups instances into applications, and finds the owner of each task.
+import { actorOf } from '../scene/actors.js';
 import { simpleName } from '../scene/element.js';
 import { lettersOf } from './letters.js';
 import { t } from './messages.js';
@@ -11,10 +12,12 @@ const STATUSES = { running: 'running', rebalancing: 'rebalancing', pending_shutd
 
 /**
  * The running instances and the exited ones, oldest first. An exited one is shown until another instance of its application starts.
+ * Those of an actor that the step does not draw are left out.
  * @param {Snapshot} snapshot
  * @returns {Instance[]}
  */
-export function knownInstances({ instances, processes, exited: programs }) {
+export function knownInstances(snapshot) {
+  const { instances, processes, exited: programs } = snapshot;
   const processOf = (/** @type {StreamsInstance} */ { pid }) => processes.find((process) => process.pid === pid);
   const all = [
     ...programs.flatMap(({ instance, next_pid: nextPid }) => (instance ? [{ instance, next_pid: nextPid }] : [])),
@@ -22,13 +25,17 @@ export function knownInstances({ instances, processes, exited: programs }) {
   ].sort((a, b) => a.instance.pid - b.instance.pid);
   const letters = lettersOf(all);
   const shown = all.filter((old) => all.every(({ instance }) => instance.application_id !== old.instance.application_id || instance.pid < old.next_pid));
-  return shown.map(({ instance }) => {
+  return shown.flatMap(({ instance }) => {
+    const actor = actorOf(snapshot, instance.pid);
+    if (actor?.is_drawn === false) return [];
     const letter = letters.get(instance.pid) ?? '?';
     const { terminal = null, error = null } = processOf(instance) ?? {};
     const isShared = instances.some((other) => other !== instance && processOf(other)?.terminal === terminal);
     const name = terminal === null || isShared ? t('instance-process', { pid: String(instance.pid) }) : t('instance-terminal', { number: terminal + 1 });
-    if (!instances.includes(instance)) return { ...instance, letter, name, error, status: error ? 'failed' : 'stopped', has_exited: true, tasks: [] };
-    return { ...instance, letter, name, status: instance.is_paused ? 'paused' : STATUSES[instance.state], has_exited: false };
+    const named = { ...instance, letter, name, actor };
+    if (instances.includes(instance)) return { ...named, status: instance.is_paused ? 'paused' : STATUSES[instance.state], has_exited: false };
+    const isKilled = programs.some((program) => program.pid === instance.pid && program.is_killed);
+    return { ...named, error, status: error ? 'failed' : 'stopped', has_exited: true, is_killed: isKilled, tasks: [] };
   });
 }
 

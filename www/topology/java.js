@@ -79,21 +79,29 @@ function notes(line, variables, properties) {
 }
 
 /**
+ * The place of the store that a line defines, so that a lesson's ring marks both.
+ * @param {string} line
+ */
+const placeOf = (line) => /Materialized\.as\("([\w-]+)"/.exec(line)?.[1].replace(/^/, 'store:');
+
+/**
  * @param {string[]} lines
  * @param {number} firstNumber
  * @param {Map<string, string>} properties
- * @param {boolean} isWholeFile
+ * @param {Context} cx
  */
-function codeLines(lines, firstNumber, properties, isWholeFile) {
+function codeLines(lines, firstNumber, properties, { choices, hasJavaBeside }) {
   const [branch, variables] = [branches(lines, properties), settingVariables(lines)];
   const source = lines.findIndex((line) => /\bbuilder(\.|$)/.test(line));
-  const firstCall = isWholeFile ? -1 : Math.max(source, branch.indexOf('taken', source));
+  const firstCall = choices.showsWholeFile ? -1 : Math.max(source, branch.indexOf('taken', source));
   return lines.map((line, index) => {
     const isSkipped = branch[index] === 'skipped';
     return h('div', {
       class: `java-line ${isSkipped ? 'is-skipped' : ''} ${index === firstCall ? 'is-first-call' : ''}`, title: isSkipped && t('java-skipped'),
       // A quarter of the indentation is enough to show the structure in a narrow panel.
       'data-line': firstNumber + index, style: `--indent: ${Math.max(0, line.search(/\S/)) / 4}ch`,
+      // Below the diagram, a ring would scroll the store out of view.
+      'data-place': hasJavaBeside && !isSkipped && placeOf(line),
     }, h('code', {}, highlight(line.trimStart())), !isSkipped && notes(line, variables, properties));
   });
 }
@@ -119,7 +127,7 @@ function listing(cx, name, properties) {
   if (!lines) return h('p', {}, t('java-missing', { name }));
   const [first, end] = cx.choices.showsWholeFile ? [0, lines.length] : topologyRange(lines);
   const indent = Math.max(0, lines[first].search(/\S/));
-  return codeLines(lines.slice(first, end).map((line) => line.slice(indent)), first + 1, properties, cx.choices.showsWholeFile ?? false);
+  return codeLines(lines.slice(first, end).map((line) => line.slice(indent)), first + 1, properties, cx);
 }
 
 function download() {

@@ -11,11 +11,11 @@ export class KeyColours {
   #topics = [];
 
   /**
-   * Colours the new keys. A missing topic is taken as the start of another run.
+   * Colours the new keys. A missing topic is taken as the start of another run, unless it is one that the reset tool deletes.
    * @param {Snapshot} snapshot
    */
   update({ logs }) {
-    const topics = logs.map((log) => log.topic);
+    const topics = logs.map((log) => log.topic).filter((topic) => !/-(changelog|repartition)$/.test(topic));
     if (this.#hues.size > MAX_COLOURED_KEYS || this.#topics.some((topic) => !topics.includes(topic))) this.#hues.clear();
     this.#topics = topics;
     for (const { key } of logs.flatMap((log) => log.cells).sort((a, b) => a.timestamp_ms - b.timestamp_ms)) this.colour(key);
@@ -26,9 +26,9 @@ export class KeyColours {
    * @param {string | null} key
    */
   colour = (key) => {
-    if (key === null) return 'hue-none';
+    if (key === null) return 'tint-none';
     const name = key.replace(/^\[(?=.*@\d)/, '').replace(/ ?(\[-?\d|@-?\d).*/, '');
     if (!this.#hues.has(name)) this.#hues.set(name, this.#hues.size % HUES);
-    return `hue-${this.#hues.get(name)}`;
+    return `tint-${this.#hues.get(name)}`;
   };
 }

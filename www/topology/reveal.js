@@ -19,5 +19,6 @@ export function revealCalls(root) {
  */
 export function revealNewest(root, stage) {
   const target = root.querySelector('[data-newest]');
-  reveal(root, stage, { target, subject: target?.getAttribute('data-newest'), highlight: root.querySelector('.tiers [data-meant]') });
+  const meant = root.querySelector('.tiers [data-meant]');
+  reveal(root, stage, { target, subject: target?.getAttribute('data-newest'), highlight: meant?.closest('.stream-task') ?? meant });
 }

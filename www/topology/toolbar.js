@@ -1,5 +1,6 @@
 // What surrounds both scenes: the instances with their controls, the summary and the legend.
 import { h } from '../console/dom.js';
+import { actorChip } from '../scene/actors.js';
 import { simpleName, toggle } from '../scene/element.js';
 import { owners, taskStatus } from './application.js';
 import { t } from './messages.js';
@@ -15,33 +16,44 @@ const LEGEND = /** @type {const} */ ([
   ['is-dropped', 'legend-dropped'], ['is-axis-break', 'legend-break'],
 ]);
 
+/** The marks that have a label where they are drawn. A lesson's legend leaves them out. */
+const LABELLED = ['has-key', 'is-stream-time', 'is-session-gap', 'is-grace', 'is-dropped'];
+
 /**
  * The legend of the marks that a scene contains.
+ * @param {Snapshot} snapshot
  * @param {Element} scene
  */
-export const legend = (scene) => h('ul', { class: 'streams-legend', 'aria-label': t('legend') },
-  LEGEND.filter(([mark]) => scene.querySelector(`.${mark}`)).map(([mark, label]) => h('li', {}, h('i', { class: mark }), t(label))));
+export const legend = (snapshot, scene) => h('ul', { class: 'streams-legend', 'aria-label': t('legend') },
+  LEGEND.filter(([mark]) => (snapshot.has_controls || !LABELLED.includes(mark)) && scene.querySelector(`.${mark}`))
+    .map(([mark, label]) => h('li', {}, h('i', { class: mark }), t(label))));
+
+/**
+ * The chip of the actor that an instance plays, or else its letter.
+ * @param {Instance} instance
+ */
+export const flag = ({ letter, name, actor }) => (actor ? actorChip(actor) : h('span', { class: 'flag', title: name }, letter));
 
 /** @param {Instance} instance */
-export const flag = ({ letter, name }) => h('span', { class: 'flag', title: name }, letter);
+export const stateText = ({ status, is_killed: isKilled, error }) => [t(isKilled ? 'state-killed' : `state-${status}`), error && `: ${simpleName(error)}`];
 
 /**
  * @param {Context} cx
  * @param {Instance} instance
  */
 function instanceChip(cx, instance) {
-  const { pid, letter, name, status, error } = instance;
+  const { pid, letter, name, status, actor } = instance;
   const isInert = instance.has_exited || cx.snapshot.is_comparison;
   /** @type {(action: string, command: Command) => HTMLElement} */
   const control = (action, command) => h('button', {
     type: 'button', class: 'button is-quiet', 'aria-label': t('instance-action', { action, letter }), onclick: () => cx.send(command),
   }, action);
-  return h('li', { class: 'instance', 'data-status': status },
+  return h('li', { class: 'instance', 'data-status': status, 'data-place': actor?.place },
     h('button', {
       type: 'button', class: 'instance-name', disabled: isInert, title: t('instance-details', { letter, name }), onclick: () => cx.send({ inspect_process: pid }),
-    }, flag(instance), h('span', { class: 'aside' }, name)),
-    h('span', { class: status === 'running' ? 'sr' : 'scene-state' }, t(`state-${status}`), error && `: ${simpleName(error)}`),
-    !isInert && [
+    }, flag(instance), !actor && h('span', { class: 'aside' }, name)),
+    h('span', { class: status === 'running' ? 'sr' : 'scene-state' }, stateText(instance)),
+    !isInert && cx.snapshot.has_controls && [
       instance.is_paused ? control(t('instance-resume'), { run: `kill -CONT ${pid}` }) : control(t('instance-pause'), { run: `kill -STOP ${pid}` }),
       control(t('instance-kill'), { kill: pid }),
     ]);
@@ -54,10 +66,12 @@ function instanceChip(cx, instance) {
  */
 export function instanceList(cx, application) {
   const ids = [...new Set([...cx.snapshot.instances.map((instance) => instance.application_id), application.id])];
+  const letter = (/** @type {Instance} */ instance) => instance.actor?.letter ?? instance.letter;
+  const instances = [...application.instances].sort((a, b) => letter(a).localeCompare(letter(b)));
   return [
     h('div', { class: 'scene-choice', role: 'group', 'aria-label': t('applications') },
-      ids.length > 1 && ids.map((id) => toggle(id, id === application.id, () => cx.choose({ application: id })))),
-    h('ul', { class: 'instances', 'aria-label': t('instances', { application: application.id }) }, application.instances.map((instance) => instanceChip(cx, instance))),
+      cx.snapshot.has_controls && ids.length > 1 && ids.map((id) => toggle(id, id === application.id, () => cx.choose({ application: id })))),
+    h('ul', { class: 'instances', 'aria-label': t('instances', { application: application.id }) }, instances.map((instance) => instanceChip(cx, instance))),
   ];
 }
 

@@ -4,10 +4,11 @@
 
 /**
  * @typedef {import('../scene/types.js').Snapshot} Snapshot
+ * @typedef {import('../scene/types.js').Actor} Actor
  * @typedef {import('../scene/types.js').Log} Log
  * @typedef {import('../scene/types.js').Command} Command
  * @typedef {'running' | 'rebalancing' | 'stopping' | 'stopped' | 'failed' | 'paused'} Status
- * @typedef {StreamsInstance & { letter: string, name: string, status: Status, has_exited: boolean }} Instance
+ * @typedef {StreamsInstance & { letter: string, name: string, status: Status, has_exited: boolean, is_killed?: boolean, actor?: Actor }} Instance
  * @typedef {{ id: string, newest: StreamsInstance, instances: Instance[], subtopologies: SubtopologyRow[] }} Application
  * @typedef {{ instance: Instance, task: TaskRow }} Assignment
  */
@@ -24,6 +25,7 @@
  * @property {Choices} choices
  * @property {number} width The room for the scene, in CSS pixels.
  * @property {number} height
+ * @property {boolean} hasJavaBeside
  * @property {(key: string | null) => string} colour The CSS class of a record key.
  * @property {(choices: Choices) => void} choose Changes choices, and draws again.
  * @property {(command: Command) => void} send
@@ -44,6 +46,7 @@
  * @property {import('./time-axis.js').Axis} axis
  * @property {number} width
  * @property {boolean} hasOneKey
+ * @property {boolean} hasStreamTime Whether stream time is drawn.
  * @property {(ms: number) => string} time
  * @property {(bar: Bar) => string} range
  */

@@ -39,7 +39,8 @@ export function barsOf({ windows, kind, grace_ms: grace }, arrivals) {
  */
 function label({ cx, view, axis: { x }, width, hasOneKey, range }, bar) {
   const open = t(view.is_suppressed ? 'window-suppressed' : 'window-open');
-  const [state, room] = [bar.closedBy === null ? open : t('window-closed'), x(bar.end) - x(bar.start)];
+  const closed = t(view.is_suppressed ? 'window-emitted' : 'window-closed');
+  const [state, room] = [bar.closedBy === null ? open : closed, x(bar.end) - x(bar.start)];
   const measure = (/** @type {string} */ text) => PADDING + CHARACTER * text.length;
   const values = bar.rows.map(({ key, value }) => (hasOneKey ? t('window-count', { value }) : `${key} ${value}`));
   const long = t('session' in view.kind ? 'window-session' : 'window', { range: range(bar) });
@@ -64,20 +65,37 @@ function label({ cx, view, axis: { x }, width, hasOneKey, range }, bar) {
 }
 
 /**
+ * The place `latest:TOPIC/KEY` for each key whose newest result, in the scene's last topic, is from this window.
+ * @param {Chart} chart
+ * @param {Bar} bar
+ */
+function latestPlaces({ cx, view, bars }, bar) {
+  const isLatest = (/** @type {string} */ key) => {
+    if (view.is_suppressed) return bar === bars.filter((other) => other.closedBy !== null && other.rows.some((row) => row.key === key)).at(-1);
+    const ms = view.arrivals.filter((row) => row.key === key && row.accepted > 0).at(-1)?.timestamp_ms ?? -1;
+    return bar.start <= ms && ('session' in view.kind ? ms <= bar.end : ms < bar.end);
+  };
+  return bar.rows.filter(({ key }) => /^[\w.-]+$/.test(key) && isLatest(key)).map(({ key }) => `latest:${cx.snapshot.scene_topics.at(-1)}/${key}`).join(' ');
+}
+
+/**
  * @param {Chart} chart
  * @param {Bar} bar
  * @param {number} lines The lines of text that fit.
  */
-function shapes({ axis: { x }, time }, { start, end, graceStart, close, closedBy }, lines) {
+function shapes(chart, bar, lines) {
+  const [{ axis: { x }, time }, { start, end, graceStart, close, closedBy }] = [chart, bar];
   /** @type {(from: number, to: number) => string} */
   const span = (from, to) => `left: ${x(from)}px; width: ${Math.max(MIN_BAR, x(to) - x(from) - 1)}px`;
   const ends = t(closedBy === null ? 'grace-ends' : 'grace-ended', { time: time(close) });
-  const room = x(close) - x(graceStart);
+  const [room, places] = [x(close) - x(graceStart), latestPlaces(chart, bar)];
   const [name, until] = room < LONG_GRACE ? [t('grace'), t('grace-until', { time: time(close) })] : [t('window-grace'), ends];
   return [
     graceStart > end && h('div', { class: 'window-shape is-session-gap', style: span(end, graceStart), title: t('window-gap') },
       x(graceStart) - x(end) >= MIN_LABELLED && h('small', {}, t('gap'))),
     h('div', { class: 'window-shape is-size', style: span(start, end) }),
+    // A session of one record has no width, so its ring includes the gap.
+    places !== '' && h('div', { class: 'window-shape is-result', style: span(start, graceStart), 'data-place': places }),
     close > graceStart && h('div', { class: 'window-shape is-grace', style: span(graceStart, close), title: `${t('window-grace')} ${ends}`, 'data-place': 'mark:grace' },
       h('p', { class: room < MIN_LABELLED && 'sr' },
         h(room < SHORT_GRACE ? 'small' : 'b', {}, name), h('span', { class: (room < SHORT_GRACE || lines < 2) && 'sr' }, until))),

@@ -3,10 +3,11 @@ import { h, svg } from '../console/dom.js';
 import { owners } from './application.js';
 import { t } from './messages.js';
 import { midnight, seconds, timeAxis } from './time-axis.js';
+import { flag } from './toolbar.js';
 import { barsOf, drawBars } from './window-bars.js';
 
-/** @import { ArrivalRow, TaskRow, WindowsView } from '../types/view.js' */
-/** @import { Application, Chart, Context } from './types.js' */
+/** @import { ArrivalRow, WindowsView } from '../types/view.js' */
+/** @import { Application, Assignment, Chart, Context } from './types.js' */
 
 const [MIN_ARRIVALS, MAX_ARRIVALS] = [3, 10];
 /** Sizes in CSS pixels. `FRAME` is the height of a card without its windows and records. */
@@ -32,8 +33,11 @@ function layOut(cx, view, count) {
     ...bars.flatMap((bar) => [bar.start, bar.end, bar.graceStart, bar.close]),
   ];
   const hasOneKey = new Set([...arrivals, ...bars.flatMap((bar) => bar.rows)].flatMap(({ key }) => key ?? [])).size === 1;
+  // A lesson needs stream time only where it decides something.
+  const hasStreamTime = cx.snapshot.has_controls || cx.snapshot.mentioned.includes('mark:stream-time')
+    || bars.some((bar) => bar.close > bar.graceStart) || arrivals.some((row) => row.late > 0);
   return {
-    cx, view, arrivals, bars, width, hasOneKey,
+    cx, view, arrivals, bars, width, hasOneKey, hasStreamTime,
     axis: timeAxis(times, 'time' in kind ? kind.time.size_ms : 2 * kind.session.gap_ms, width < 400 && hasOneKey ? 44 : 62, width - 22),
     time: (ms) => duration(ms - origin),
     range: ({ start, end }) => `[${seconds(start - origin)},${seconds(end - origin)}${'time' in kind ? ')' : ']'}`,
@@ -79,17 +83,17 @@ function arrivalRow(chart, arrival) {
   const [tone, text, detail] = outcome(chart, arrival);
   const [x, time, key] = [chart.axis.x(arrival.timestamp_ms), chart.time(arrival.timestamp_ms), chart.hasOneKey ? '' : arrival.key ?? ''];
   const half = 7 + Math.max(time.length, Math.min(key.length, 8)) * CHARACTER / 2;
-  const line = arrival.stream_time_ms < 0 ? x : chart.axis.x(arrival.stream_time_ms);
+  const line = arrival.stream_time_ms < 0 || !chart.hasStreamTime ? x : chart.axis.x(arrival.stream_time_ms);
   // The label takes the first stretch that it fits in, or else the widest. The record and the stream time line bound the stretches.
   const stretches = [[x + half, line], [Math.max(x + half, line), chart.width + 6], [line < x - half ? line : NUMBER, x - half]]
     .map(([from, to]) => ({ left: from + 6, size: to - from - 10 }));
   const wanted = Math.min(Math.max(text.length, detail.length) * CHARACTER, Math.max(...stretches.map(({ size }) => size)));
   const [{ left, size }] = stretches.filter((stretch) => stretch.size >= wanted);
-  return h('li', { class: 'arrival-row' },
+  return h('li', { class: 'arrival-row', 'data-place': arrival.late > 0 && 'mark:late' },
     h('small', {}, t('arrival-number', { number: arrival.number })),
     h('b', {
       class: `arrival-record ${chart.cx.colour(arrival.key)} ${arrival.accepted > 0 ? '' : 'is-dropped'}`,
-      style: `left: ${x - half}px; width: ${2 * half}px`, title: key, 'data-place': arrival.late > 0 && 'mark:late',
+      style: `left: ${x - half}px; width: ${2 * half}px`, title: key,
     }, key && h('span', {}, key), time),
     h('p', { style: `left: ${left}px; width: ${size}px; text-align: ${left < x ? 'end' : 'start'}` },
       h(tone ? 'b' : 'span', { class: tone }, text), detail && h('span', { class: text.length * CHARACTER > size && 'sr' }, detail)));
@@ -99,8 +103,8 @@ function arrivalRow(chart, arrival) {
  * The axis, with the stream time and as many window bounds as have room for their labels.
  * @param {Chart} chart
  */
-function axisRow({ axis: { x, breaks }, bars, arrivals, time, width }) {
-  const streamTime = Math.max(...arrivals.map((row) => row.stream_time_ms));
+function axisRow({ axis: { x, breaks }, bars, arrivals, time, width, hasStreamTime }) {
+  const streamTime = hasStreamTime ? Math.max(...arrivals.map((row) => row.stream_time_ms)) : -1;
   const text = t('stream-time', { time: time(streamTime) });
   const half = 8 + text.length * CHARACTER / 2;
   const centre = Math.max(half, Math.min(width - half, x(streamTime)));
@@ -128,7 +132,7 @@ function plot(chart, room) {
   const arrivals = showsEarlier ? chart.arrivals : chart.arrivals.slice(-Math.max(MIN_ARRIVALS, Math.floor((room - FRAME - top.height) / MIN_ROW)));
   const count = view.arrivals.length - arrivals.length;
   const row = Math.floor(Math.max(MIN_ROW, Math.min(MAX_ROW, (room - FRAME - top.height) / arrivals.length)));
-  const first = arrivals.findIndex((arrival) => arrival.stream_time_ms >= 0);
+  const first = arrivals.findIndex((arrival) => chart.hasStreamTime && arrival.stream_time_ms >= 0);
   const steps = arrivals.map(({ stream_time_ms: ms }, index) => {
     if (ms < 0) return '';
     return `${index === first ? `M${x(ms)} ${arrivals[index].number === 1 ? row / 2 : index * row}` : `H${x(ms)}`}V${(index + 1) * row}`;
@@ -156,25 +160,39 @@ function definition({ kind }) {
 /**
  * @param {Chart} chart
  * @param {Application} application
- * @param {TaskRow} task
+ * @param {Assignment} owner
  * @param {number} room
  */
-function card(chart, application, { subtopology, partition }, room) {
-  const { view, arrivals } = chart;
+function card(chart, application, { instance, task: { subtopology, partition } }, room) {
+  const { view, arrivals, cx: { snapshot } } = chart;
   const topic = application.subtopologies.find(({ id }) => id === subtopology)?.sources[0]?.name;
+  const hasPartitions = snapshot.logs.filter((log) => log.topic === topic).length > 1;
   const facts = [
-    t('windows-partition', { number: partition }),
-    chart.hasOneKey && t('windows-key', { key: arrivals.find(({ key }) => key !== null)?.key ?? '' }),
+    (snapshot.has_controls || hasPartitions) && t('windows-partition', { number: partition }),
     definition(view),
-    t('windows-grace', { grace: duration(view.grace_ms) }),
+    (snapshot.has_controls || view.grace_ms > 0) && t('windows-grace', { grace: duration(view.grace_ms) }),
     view.is_suppressed && t('windows-suppressed'),
+    chart.hasOneKey && t('windows-key', { key: arrivals.find(({ key }) => key !== null)?.key ?? '' }),
   ].filter(Boolean).join(' · ');
   const wrappedLines = Math.floor(`${topic}${facts}`.length * CHARACTER / chart.width);
   const isGraceOnlyNamed = view.grace_ms > 0 && chart.bars.some((bar) => bar.close === bar.graceStart);
   return h('div', { class: 'window-chart' },
-    h('h3', { 'data-place': `topic:${topic} task:${subtopology}_${partition}` }, topic, ' ',
+    h('h3', { 'data-place': `topic:${topic} task:${subtopology}_${partition} ${instance.actor?.place ?? ''}` }, instance.actor ? flag(instance) : topic, ' ',
       h('small', { 'data-place': isGraceOnlyNamed && 'mark:grace' }, facts)),
     arrivals.length > 0 ? plot(chart, room - wrappedLines * TITLE_LINE) : h('p', { class: 'scene-empty' }, t('windows-empty')));
+}
+
+/**
+ * Each key has its own sessions, so a step that is about one key leaves out the others.
+ * @param {Context} cx
+ * @param {WindowsView} view
+ * @returns {WindowsView}
+ */
+function focused({ snapshot: { mentioned, scene_topics: topics } }, view) {
+  const isMeant = (/** @type {{ key: string | null }} */ { key }) => mentioned.includes(`latest:${topics.at(-1)}/${key}`);
+  if (!('session' in view.kind && view.arrivals.some(isMeant))) return view;
+  // A record without a key stays, because its row says why it was not counted.
+  return { ...view, arrivals: view.arrivals.filter((row) => row.key === null || isMeant(row)), windows: view.windows.filter(isMeant) };
 }
 
 /**
@@ -183,11 +201,11 @@ function card(chart, application, { subtopology, partition }, room) {
  * @param {Application} application
  */
 export function windows(cx, application) {
-  const all = owners(cx.snapshot, application).flatMap((owner) => (owner?.task.windows ? [{ task: owner.task, view: owner.task.windows }] : []));
+  const all = owners(cx.snapshot, application).flatMap((owner) => (owner?.task.windows ? [{ owner, view: focused(cx, owner.task.windows) }] : []));
   const used = all.filter(({ view }) => view.arrivals.length > 0);
   const shown = used.length > 0 ? used : all.slice(0, 1);
   const room = cx.height / shown.length;
   return h('div', { class: 'window-charts' },
-    shown.map(({ task, view }) => card(fit(cx, view, room), application, task, room)),
+    shown.map(({ owner, view }) => card(fit(cx, view, room), application, owner, room)),
     shown.length === 0 && h('p', { class: 'scene-empty' }, t('windows-no-task')));
 }
