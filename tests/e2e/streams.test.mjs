@@ -61,6 +61,8 @@ test('the windows show the outcome of each record, beside the Java and its downl
   const { page, errors } = await start(t, 'SurgePricing window.grace.seconds=5', 'ride-requests', ['a:1', 'a:14', 'a:2', 'a:15', 'a:3']);
   await shows(page, '.arrival-row', /#3 2 s Out of order.*#4 15 s Counted Closes \[0,10\)\|#5 3 s Late: dropped/);
   await shows(page, place('mark:stream-time'), /^Stream time: 15 s$/);
+  const fill = (selector) => page.locator(selector).first().evaluate((node) => getComputedStyle(node).backgroundColor);
+  assert.notEqual(await fill('.arrival-record.is-dropped'), await fill('.arrival-record'));
   assert.ok(!site.sent.has(await built('topology/project.json')));
   await press(page, 'Java');
   await shows(page, ':is(.sets-size, .sets-grace)', /^Window size: 10 s\|Grace period: 5 s$/);
@@ -89,6 +91,22 @@ test('the newest of many records and the axis stay in view, and no label is cros
   await page.getByRole('button', { name: /^Show \d earlier$/ }).press('Enter');
   assert.equal(await page.locator('.arrival-row').count(), records.length);
   assert.deepEqual([await crossedLabels(page), errors], [[], []]);
+});
+
+test('a lesson draws its actor and only the topics of its step, without controls', async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/streams-word-count', viewport: { width: 1366, height: 650 } });
+  const topics = () => page.locator('.tier-head code').allTextContents();
+  await shows(page, place('actor:word-counter'), /Word counter Not started/);
+  await page.locator('#dock-button').click();
+  await shows(page, place('actor:word-counter'), /Word counter.*Running.*hot 1 tea 1/);
+  await shows(page, place('latest:word-counts/tea'), /^tea 1$/);
+  await shows(page, '.java-line[data-meant]', /count\(/);
+  assert.deepEqual(await topics(), ['lines', 'word-counts']);
+  assert.equal(await page.getByRole('button', { name: /^(Kill|Pause) instance/ }).count(), 0);
+  assert.deepEqual(await violations(page), []);
+  await page.getByRole('button', { name: /^Next: / }).click();
+  await page.locator('.java-panel').waitFor({ state: 'detached' });
+  assert.deepEqual(errors, []);
 });
 
 test('an instance keeps its letter over a restart with the same state directory', () => {
