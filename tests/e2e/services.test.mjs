@@ -1,9 +1,11 @@
 // The diagram's scenes for Kafka Connect and the Schema Registry.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { fieldsOf, follow } from '../../www/services/fields.js';
 import { connectorsOf, pipelinesOf } from '../../www/services/pipelines.js';
 import { resolvedFields } from '../../www/services/subjects.js';
 import { difference } from '../../www/services/traces.js';
+import { learn } from './learner.mjs';
 import { place, press, shows } from './scene.mjs';
 import { ONLY_WHOLE, open, site, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, topic, type } from './terminal.mjs';
@@ -106,6 +108,32 @@ test('a subject shows its versions and a rejection, and a record its bytes', asy
   await press(page, 'split');
   await shows(page, '.wire-records li', /^Partition 2 · offset 0 x\|Partition 0 · offset 0 x$/);
   assert.deepEqual(errors, []);
+});
+
+test("a lesson's step draws what became of each record, and no controls", ONLY_WHOLE, async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/connect-errors', viewport: { width: 1366, height: 650 } });
+  await learn(page, { until: 'Restart the task' });
+  await shows(page, `${place('topic:posts')} li`, /"hello"}\|Offset 1 oops\|Offset 2 .*"bye"}$/);
+  await shows(page, `${place('mark:failed')} li`, /"hello".*\|Failed\|Not written$/);
+  assert.equal(await page.locator('ottla-services button').count(), 0);
+  assert.deepEqual([...await violations(page), ...errors], []);
+});
+
+test("a lesson's step draws its actors around the topic, and the registry only if it is about it", ONLY_WHOLE, async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/schemas-wire-format', viewport: { width: 1366, height: 650 } });
+  await learn(page, { until: 'Send plain JSON' });
+  await shows(page, place('actor:audit'), /Running id: 2 price: 4$/);
+  await shows(page, '.wire-start', /^00 00 00 00 05 02 0e\|00 00 00 00 05 04 08$/);
+  assert.equal(await page.locator('.stage .registry').count(), 0);
+  assert.deepEqual([...await violations(page), ...errors], []);
+});
+
+test('a field keeps its column when it is renamed, masked or moved', () => {
+  const first = follow(fieldsOf('Struct{id=1,author=ada,lang=en,text=a, b}'), undefined);
+  const second = follow(fieldsOf('{text=a, b, user=ada, id=1}'), first);
+  const third = follow(fieldsOf('{"user":"x","id":1,"text":"a, b"}'), second);
+  assert.deepEqual(second.map(({ name, change }) => [name, change]), [['id', undefined], ['user', 'name'], ['lang', 'removed'], ['text', undefined]]);
+  assert.deepEqual(third.map((field) => field?.change ?? field?.name), ['id', 'value', undefined, 'text']);
 });
 
 test('a task is where a process runs it, whatever the REST API reports', () => {

@@ -1,7 +1,9 @@
 // The scene `connect`: the workers, and one pipeline with the records that pass it.
 import { h } from '../console/dom.js';
 import { toggle } from '../scene/element.js';
-import { places, ranked, recordCount } from './format.js';
+import { chain } from './chain.js';
+import { flow } from './flow.js';
+import { places, ranked, recordCount, stepFigure } from './format.js';
 import { changeRank } from './history.js';
 import { t } from './messages.js';
 import { connectorsOf, endsOf, pipelinesOf, placesOf } from './pipelines.js';
@@ -72,12 +74,26 @@ function empty({ snapshot }) {
 }
 
 /**
+ * A lesson's step draws only a pipeline of its own topics.
+ * @param {Context} cx
+ * @param {Connector[]} connectors
+ * @param {Pipeline[]} pipelines
+ */
+function connectStep(cx, connectors, pipelines) {
+  const { scene_topics: wanted, mentioned } = cx.snapshot;
+  const shown = pick(cx, pipelines.filter(({ topics }) => wanted.length === 0 || topics.length === 0 || topics.some((topic) => wanted.includes(topic))));
+  const isAboutTransform = mentioned.some((place) => place.startsWith('transform:'));
+  return stepFigure(cx, (isNarrow) => (shown && isAboutTransform ? chain(cx, shown) : flow(cx, connectors, shown, isNarrow)));
+}
+
+/**
  * @param {Context} cx
  * @returns {Drawing}
  */
 export function connect(cx) {
   const connectors = connectorsOf(cx.snapshot.workers ?? []);
   const pipelines = pipelinesOf(connectors);
+  if (!cx.snapshot.has_controls) return connectStep(cx, connectors, pipelines);
   const [processes, shown] = [workerList(cx, connectors), pick(cx, pipelines)];
   if (!shown) return { processes, content: empty(cx), summary: summary(cx, connectors) };
   const { showsWholeValues = false } = cx.choices;

@@ -13,7 +13,7 @@ import { security } from '../security/scene.js';
 
 const STYLES = [
   new URL('./services.css', import.meta.url), new URL('./connect.css', import.meta.url),
-  new URL('./schemas.css', import.meta.url), new URL('../security/security.css', import.meta.url),
+  new URL('./schemas.css', import.meta.url), new URL('./step.css', import.meta.url), new URL('../security/security.css', import.meta.url),
 ];
 const SCENES = { connect, schemas, security, topics: connect };
 const FAILURE = ':is(.pipe-error.is-fatal, .dead-letters.has-record, .wire-client.is-failed, .gate[data-check="failed"]):not(.is-covered)';

@@ -2,7 +2,21 @@
 import { h } from '../console/dom.js';
 
 /** @import { Snapshot } from '../scene/types.js' */
-/** @import { Child } from './types.js' */
+/** @import { Child, Context, Drawing } from './types.js' */
+
+/** Below this width in CSS pixels, a step's figure has its layout for a phone. */
+const NARROW_WIDTH = 640;
+
+/**
+ * The drawing of a lesson's step, which has no toolbar and no totals.
+ * @param {Context} cx
+ * @param {(isNarrow: boolean) => Child} draw
+ * @returns {Drawing}
+ */
+export function stepFigure({ width }, draw) {
+  const isNarrow = width < NARROW_WIDTH;
+  return { processes: undefined, content: h('div', { class: `step-figure ${isNarrow ? 'is-narrow is-stacked' : ''}` }, draw(isNarrow)), summary: undefined };
+}
 
 /**
  * The first bytes in hexadecimal, with an ellipsis if the value is longer.

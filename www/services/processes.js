@@ -51,15 +51,22 @@ const taskList = (slots) => slots.length > 0 && h('ul', { class: 'task-list', 'a
   slots.length > MAX_TASKS && h('li', {}, t('more', { count: slots.length - MAX_TASKS })));
 
 /**
+ * @param {ConnectWorker} worker
+ * @returns {Status}
+ */
+export function workerStatus({ group, is_paused: isSuspended, is_ready: isReady }) {
+  const progress = group?.is_rebalancing ? 'rebalancing' : 'running';
+  return isSuspended ? 'suspended' : isReady ? progress : 'starting';
+}
+
+/**
  * @param {Context} cx
  * @param {ConnectWorker} worker
  * @param {TaskSlot[]} slots
  */
 function workerChip(cx, worker, slots) {
   const { pid, group, is_paused: isSuspended } = worker;
-  const port = portOf(worker);
-  const progress = group?.is_rebalancing ? 'rebalancing' : 'running';
-  const status = isSuspended ? 'suspended' : worker.is_ready ? progress : 'starting';
+  const [port, status] = [portOf(worker), workerStatus(worker)];
   return chip(cx, { pid, name: t('worker', { port }), status, place: `worker:${port}` }, [
     isSuspended ? [t('process-resume'), { run: `kill -CONT ${pid}` }] : [t('process-pause'), { run: `kill -STOP ${pid}` }],
     [t('process-kill'), { kill: pid }],

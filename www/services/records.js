@@ -13,7 +13,7 @@ import { difference, hasConsumed, topicColumn, tracesOf } from './traces.js';
 /** The number of bytes that fit a stage, and of characters up to the end of a transform's change. Beyond that, the fields before it are left out. */
 const [MAX_BYTES, MAX_LEAD] = [4, 20];
 const MAX_FAILURES = 3;
-const MAIN_HEADERS = ['__connect.errors.stage', '__connect.errors.offset'];
+export const MAIN_HEADERS = ['__connect.errors.stage', '__connect.errors.offset'];
 
 /**
  * Lets a value's lines break between its fields, and after the name of a field that is too long for a narrow stage.

@@ -1,8 +1,9 @@
 // The scene `schemas`: a subject's versions above a record, which is between its producers and its consumers.
 import { h, svg } from '../console/dom.js';
-import { around, places, programOf, toolOf } from './format.js';
+import { around, places, programOf, stepFigure, toolOf } from './format.js';
 import { t } from './messages.js';
 import { registryList } from './processes.js';
+import { schemasStep } from './step.js';
 import { avroOf, clientsOf, focusesOf, pickFocus, pickRecord, placesOf, resolvedFields } from './subjects.js';
 import { registryBox, schemaId } from './versions.js';
 import { topicCard } from './wire.js';
@@ -104,6 +105,7 @@ export function schemas(room) {
   const { snapshot } = cx;
   const focuses = focusesOf(snapshot);
   const focus = pickFocus(cx, focuses);
+  if (!snapshot.has_controls) return stepFigure(cx, (isNarrow) => schemasStep(cx, focus, isNarrow));
   const [producers, consumers] = [true, false].map((isWriter) => (focus ? clientsOf(cx, focus, isWriter) : []));
   const records = snapshot.schemas?.records.filter(({ topic }) => topic === focus?.topic) ?? [];
   const record = pickRecord(cx, records, consumers);

@@ -24,7 +24,7 @@ function externalTitle({ external, row }) {
  * A stage's class without its package. `ReplaceField$Value` is `ReplaceField`, but a transform of keys keeps its suffix.
  * @param {TaskStage} stage
  */
-const className = (stage) => simpleName(stage.class).replace(/\$Value$/, '');
+export const className = (stage) => simpleName(stage.class).replace(/\$Value$/, '');
 
 /**
  * The name of each column, for the records below the stages.
@@ -44,19 +44,26 @@ const card = (title, subject, note, place) => h('li', { class: 'pipe-stage', 'da
   h('code', { class: 'one-line', title: subject }, byWord(subject)), h('small', { title: note }, note));
 
 /**
- * The card has none of a task's counters, because they start from 0 whenever the task restarts.
+ * The system at a connector's other end. It has none of a task's counters, because they start from 0 whenever the task restarts.
+ * @param {Context} cx
+ * @param {Connector} connector
+ * @returns {{ title: string, name: string, note?: string }}
+ */
+export function externalOf({ snapshot }, connector) {
+  const [{ external, row, topics }, title] = [connector, externalTitle(connector)];
+  if (external.kind !== 'search_index') return { title, name: external.name || simpleName(row.class).replace(/Connector$/, '') };
+  const names = external.name ? [external.name] : topics;
+  const documents = snapshot.indices.filter(([index]) => names.includes(index)).reduce((sum, [, count]) => sum + count, 0);
+  return { title, name: names.join(', '), note: t('external-documents', { count: documents }) };
+}
+
+/**
  * @param {Context} cx
  * @param {Connector} connector
  */
-function externalCard({ snapshot }, connector) {
-  const { external, row, topics } = connector;
-  if (external.kind !== 'search_index') {
-    const note = t(external.kind === 'tweet_feed' ? 'external-posts' : 'external-lines');
-    return card(externalTitle(connector), external.name || simpleName(row.class).replace(/Connector$/, ''), note);
-  }
-  const names = external.name ? [external.name] : topics;
-  const documents = snapshot.indices.filter(([index]) => names.includes(index)).reduce((sum, [, count]) => sum + count, 0);
-  return card(externalTitle(connector), names.join(', '), t('external-documents', { count: documents }));
+function externalCard(cx, connector) {
+  const { title, name: subject, note } = externalOf(cx, connector);
+  return card(title, subject, note ?? t(connector.external.kind === 'tweet_feed' ? 'external-posts' : 'external-lines'));
 }
 
 /**

@@ -1,6 +1,6 @@
 // The types of the scenes `connect`, `schemas` and `security`.
 
-/** @import { Command, Process, Snapshot } from '../scene/types.js' */
+/** @import { Actor, Command, Process, Snapshot } from '../scene/types.js' */
 /** @import { ConnectError, ConnectState, ConnectTask, ConnectWorker, ConnectorRow, ExternalSystem } from '../types/view.js' */
 /** @import { SchemaOutline, SchemaUse, SubjectRow, TaskStage, TracedRecord, TracedValue } from '../types/view.js' */
 
@@ -77,7 +77,7 @@
 
 /**
  * A producer or consumer of the topic. It has a `use` if its serializer or deserializer uses the registry.
- * @typedef {{ process?: Process, use?: SchemaUse, schema?: SchemaOutline, version?: number }} Client
+ * @typedef {{ actor?: Actor, process?: Process, use?: SchemaUse, schema?: SchemaOutline, version?: number }} Client
  */
 
 export {};

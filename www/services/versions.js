@@ -1,5 +1,6 @@
 // The registry's box: a subject's versions and its rejected schemas.
 import { h } from '../console/dom.js';
+import { actorChip } from '../scene/actors.js';
 import { toggle } from '../scene/element.js';
 import { around, name, places, ranked, verdict } from './format.js';
 import { t } from './messages.js';
@@ -47,10 +48,12 @@ function fieldList({ choices }, schema, previous, reasons) {
  */
 function versionCard(cx, { version, id, schema }, previous, usage) {
   const [writes, reads] = [usage.producers, usage.consumers].map((clients) => clients.some((client) => client.version === version));
+  const actors = [...usage.producers, ...usage.consumers].flatMap((client) => (client.version === version && client.actor) || []);
+  const users = t(writes && reads ? 'version-used-by-both' : writes ? 'version-used-by-producer' : 'version-used-by-consumer');
   return h('li', { class: `schema-version ${id === usage.id ? 'is-selected' : ''}`, 'data-place': `version:${version}` },
     h('div', { class: 'schema-version-head' }, h('h4', {}, t('version', { version: String(version) })), schemaId(id, usage.id)),
     fieldList(cx, schema, previous?.schema, []),
-    (writes || reads) && h('p', {}, t(writes && reads ? 'version-used-by-both' : writes ? 'version-used-by-producer' : 'version-used-by-consumer')));
+    (writes || reads) && h('p', {}, actors.length > 0 ? actors.map(actorChip) : users));
 }
 
 /**
@@ -76,7 +79,10 @@ function rejectedCard(cx, { schema, reasons, level }, previous, currentLevel) {
 function cardsOf(cx, subject, usage) {
   const versions = subject.versions.filter((row) => !row.is_deleted);
   const clients = [...usage.producers, ...usage.consumers];
-  const rejected = cx.choices.showsAllVersions ? subject.rejected : subject.rejected.slice(-1);
+  const { has_controls: hasControls, mentioned } = cx.snapshot;
+  // A lesson's step drops a rejection once a later version is registered.
+  const rejected = (cx.choices.showsAllVersions ? subject.rejected : subject.rejected.slice(-1))
+    .filter((one) => hasControls || one.after_version === versions.at(-1)?.version || mentioned.includes('mark:rejected'));
   const all = [
     ...versions.map((row, index) => ({
       order: row.version, id: row.id, place: `version:${row.version}`, draw: () => versionCard(cx, row, versions[index - 1], usage),
@@ -89,7 +95,7 @@ function cardsOf(cx, subject, usage) {
     })),
   ].sort((a, b) => a.order - b.order);
   const room = cx.choices.showsAllVersions ? Infinity : Math.max(MIN_CARDS, Math.floor(cx.width / CARD_WIDTH));
-  const best = ranked(all, ({ place, isInUse, order }) => [cx.snapshot.mentioned.includes(place), isInUse, order]);
+  const best = ranked(all, ({ place, isInUse, order }) => [mentioned.includes(place), isInUse, order]);
   const omitted = best.slice(room);
   const hasMore = omitted.length > 0 || subject.rejected.length > 1 || [...versions, ...rejected].some(({ schema }) => schema.fields.length > MAX_FIELDS);
   return { cards: all.filter((card) => !omitted.includes(card)), omitted, hasMore };
@@ -105,7 +111,9 @@ function cardsOf(cx, subject, usage) {
 export function registryBox(cx, focus, usage) {
   const [registry, subject, { showsAllVersions = false }] = [cx.snapshot.schemas?.registry, focus?.subject, cx.choices];
   if (!registry) return { box: h('p', { class: 'registry is-absent' }, h('b', {}, t('no-registry')), t('no-registry-hint')), ids: [] };
-  const level = h('span', {}, around((value) => t('registry-level', { level: value }), h('code', {}, subject?.level ?? registry.level)));
+  // In a lesson, the level appears once it matters.
+  const hasLevel = cx.snapshot.has_controls || Boolean(subject?.rejected.length) || cx.snapshot.mentioned.includes(`subject:${subject?.name}`);
+  const level = hasLevel && h('span', {}, around((value) => t('registry-level', { level: value }), h('code', {}, subject?.level ?? registry.level)));
   if (!subject) {
     const text = focus ? t('no-subject-for-topic', { topic: focus.name }) : t('no-subject');
     return { box: h('section', { class: 'registry' }, h('div', { class: 'registry-head' }, h('h3', {}, t('registry')), h('p', {}, level)), h('p', {}, text)), ids: [] };
@@ -113,8 +121,8 @@ export function registryBox(cx, focus, usage) {
   const { cards, omitted, hasMore } = cardsOf(cx, subject, usage);
   const box = h('section', { class: 'registry' },
     h('div', { class: 'registry-head' }, h('h3', {}, t('registry')),
-      h('p', { 'data-place': places(`subject:${subject.name}`) }, h('span', {}, around((value) => t('registry-subject', { subject: value }), h('code', {}, subject.name))), h('span', {}, 'Avro'), level),
-      (hasMore || showsAllVersions) && h('span', { 'data-place': places(...omitted.map(({ place }) => place)) },
+      h('p', { 'data-place': places(`subject:${subject.name}`) }, h('span', {}, around((value) => t('registry-subject', { subject: value }), h('code', {}, subject.name))), cx.snapshot.has_controls && h('span', {}, 'Avro'), level),
+      cx.snapshot.has_controls && (hasMore || showsAllVersions) && h('span', { 'data-place': places(...omitted.map(({ place }) => place)) },
         toggle(t('show-all', { count: omitted.length }), showsAllVersions, () => cx.choose({ showsAllVersions: !showsAllVersions })))),
     h('ol', { class: 'schema-versions', style: `--min-card: ${CARD_WIDTH - 20}px` }, cards.map((card) => card.draw())));
   return { box, ids: showsAllVersions ? [] : cards.map(({ id }) => id) };

@@ -69,7 +69,7 @@ function split(record) {
  * @param {Context} cx
  * @param {string} topic
  */
-function textRecords({ snapshot }, topic) {
+export function textRecords({ snapshot }, topic) {
   const logs = snapshot.logs.filter((log) => log.topic === topic);
   const label = logs.some(({ partition }) => partition > 0) ? 'wire-partition-offset' : 'wire-offset';
   const cells = logs.flatMap(({ partition, cells }) => cells.map((cell) => ({ ...cell, partition })));
@@ -98,6 +98,6 @@ export function topicCard(cx, topic, records, record) {
       h('small', {}, t('wire-position', { partition: String(record.partition), offset: String(record.offset), count: record.length })),
       records.length > 1 && quietButton(t('wire-another'), () => cx.choose({ record: recordKey(previous) }))),
     parts && h('dl', { class: 'wire-bytes' }, parts),
-    // The sentence could answer the question for which a part is hidden.
-    cx.snapshot.hidden.length === 0 && h('p', {}, sentence));
+    // A step has its own sentence, and this one could answer the question for which a part is hidden.
+    cx.snapshot.has_controls && cx.snapshot.hidden.length === 0 && h('p', {}, sentence));
 }

@@ -150,6 +150,21 @@ connector-failed = Connector { $connector } failed
 dead-letter-topic = Dead-letter topic
 dead-letter-no-headers = No error headers. Set errors.deadletterqueue.context.headers.enable=true to add them.
 
+## A pipeline in a lesson's step
+
+flow-task-failed = Task failed
+flow-failed = Failed
+flow-skipped = Skipped
+flow-filtered = Dropped
+flow-dead-lettered = Dead letter
+flow-earlier = Consumed earlier
+flow-waiting = Not written
+flow-committed = Committed source offset: { $offset }
+flow-uncommitted = No committed source offset
+flow-no-tasks = No tasks
+chain-source = Source transform
+chain-sink = Sink transform
+
 ## The registry
 
 no-registry = No Schema Registry is running

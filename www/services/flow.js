@@ -1,0 +1,205 @@
+// The scene `connect` in a lesson's step: a topic's latest records, with its source above and what its sink made of each below.
+import { h } from '../console/dom.js';
+import { textOf } from './chain.js';
+import { fieldsOf } from './fields.js';
+import { name, places, ranked, recordCount } from './format.js';
+import { exitedServices, portOf } from './history.js';
+import { t } from './messages.js';
+import { toneOf, workerStatus } from './processes.js';
+import { MAIN_HEADERS } from './records.js';
+import { className, externalOf } from './stages.js';
+import { topicColumn, tracesOf } from './traces.js';
+
+/** @import { Child, Connector, Context, Pipeline, Trace } from './types.js' */
+/** @typedef {{ topic: string, partition: number, offset: number, text: string, hue: string, trace?: Trace }} Stored */
+
+/** The least width of a tile with a word and of one with a longer value, in CSS pixels. */
+const [WORD_WIDTH, VALUE_WIDTH] = [64, 110];
+const [MAX_TILES, MAX_WORD, HUES] = [5, 8, 7];
+
+/**
+ * @param {Context} cx
+ * @param {...string} names
+ */
+const mentions = ({ snapshot }, ...names) => names.some((place) => snapshot.mentioned.includes(place));
+
+/**
+ * The latest records that fit. Equal values have the same colour, so that a repeated one stands out.
+ * @param {Context} cx
+ * @param {string[]} topics
+ * @param {Pipeline} [pipeline]
+ * @returns {Stored[]}
+ */
+function latestRecords({ snapshot, width }, topics, pipeline) {
+  const traces = pipeline ? tracesOf(pipeline) : [];
+  const all = snapshot.logs.filter(({ topic }) => topics.includes(topic)).flatMap(({ topic, partition, cells }) => cells.map(({ offset, value, value_bytes: size }) => {
+    const trace = traces.find(({ key }) => key === `${topic}-${partition}@${offset}`);
+    const isCut = new TextEncoder().encode(value ?? '').length < size;
+    const start = (value ?? 'null') + (isCut ? '…' : '');
+    const first = cells.find((other) => !isCut && other.value === value)?.offset ?? offset;
+    return { topic, partition, offset, trace, hue: `hue-${first % HUES}`, text: (pipeline && textOf(trace?.steps[topicColumn(pipeline)])) ?? start };
+  }));
+  return all.slice(-Math.min(MAX_TILES, Math.floor(width / (all.some(({ text }) => text.length > MAX_WORD) ? VALUE_WIDTH : WORD_WIDTH))));
+}
+
+/**
+ * A value as it is stored. Of an object that is too large for a tile, only the ID and the longest field are shown.
+ * @param {string} text
+ */
+function tileValue(text) {
+  const fields = fieldsOf(text);
+  const id = /^\{.*?"id":"?(\w+)/.exec(text)?.[1];
+  if (id === undefined || (fields.length <= 2 && !text.endsWith('…'))) return h('code', { title: text }, text.split(/(.*?,)/).map((part) => [part, h('wbr')]));
+  const longest = ranked(fields, ([, value]) => [value.length]).at(0);
+  return [name(`id: ${id}`), name(longest?.join(': ') ?? '…')];
+}
+
+/**
+ * @param {{ title: string, name: string, note?: string, place?: string }} head
+ * @param {Child} [content]
+ */
+const store = ({ title, name: subject, note, place }, content) => h('section', { class: 'flow-store', 'data-place': place },
+  h('h3', {}, h('small', {}, title), h('span', { class: 'one-line' }, subject), note && h('small', {}, note)), content);
+
+/** @param {HTMLElement[]} items */
+const tiles = (items) => items.length > 0 && h('ol', { class: 'flow-tiles' }, items);
+
+/**
+ * @param {Context} cx
+ * @param {string[]} topics
+ * @param {Stored[]} records
+ */
+const topicStore = ({ snapshot }, topics, records) => store(
+  { title: t('topic'), name: topics.join(', '), note: t('records', { count: recordCount(snapshot, topics) }), place: places(...topics.map((topic) => `topic:${topic}`)) },
+  tiles(records.map(({ offset, text, hue, trace }) => h('li', { class: trace?.last.error ? 'is-failed' : hue },
+    h('small', {}, t('wire-offset', { offset: String(offset) })), tileValue(text)))));
+
+/**
+ * What a sink did with a record. A task reports only its latest records, and forgets them when it restarts.
+ * @param {Context} cx
+ * @param {Connector} sink
+ * @param {Stored} record
+ */
+function sinkTile({ snapshot }, sink, { topic, partition, offset, hue, trace }) {
+  const { outcome, written } = trace?.isInSink ? trace.last : { outcome: undefined, written: null };
+  if (outcome === 'delivered') return h('li', { class: hue }, tileValue(written ?? ''));
+  if (outcome && outcome !== 'pending') return h('li', { class: 'is-absent bad' }, t(outcome === 'dead_lettered' ? 'flow-dead-lettered' : `flow-${outcome}`));
+  const committed = snapshot.committed.find((row) => row[0] === `connect-${sink.row.name}` && row[1] === topic && row[2] === partition)?.[3] ?? 0;
+  const later = sink.tasks.flatMap(({ records }) => records)
+    .some((other) => other.outcome === 'delivered' && other.topic === topic && other.position?.[0] === partition && other.position[1] > offset);
+  return offset < committed || later ? h('li', { class: 'is-earlier' }, t('flow-earlier')) : h('li', { class: 'is-absent' }, t('flow-waiting'));
+}
+
+/**
+ * The value converter, unless it is the worker's and leaves text as it is.
+ * @param {Context} cx
+ * @param {Connector} connector
+ */
+function converterLine(cx, { row, stages, slots }) {
+  const [stage, own, place] = [stages.find(({ alias }) => alias === null), new Map(row.config), `converter:${row.name}`];
+  if (!stage || (className(stage) === 'StringConverter' && !own.has('value.converter'))) return undefined;
+  // Kafka ignores a connector's converter settings unless it also names the converter.
+  const settings = own.has('value.converter') ? own : new Map(slots[0]?.worker?.properties);
+  const hasSetting = className(stage) === 'JsonConverter' && mentions(cx, place) && settings.size > 0;
+  return h('code', { class: 'flow-converter', 'data-place': places(place) },
+    className(stage), hasSetting && ` schemas.enable=${settings.get('value.converter.schemas.enable') ?? 'true'}`);
+}
+
+/**
+ * @param {Context} cx
+ * @param {Connector} connector
+ */
+function offsetLine(cx, { row, tasks }) {
+  const committed = tasks.flatMap(({ offsets }) => offsets).at(0)?.committed;
+  return row.kind === 'source' && mentions(cx, 'mark:bookmark') && h('p', { class: 'flow-offset', 'data-place': 'mark:bookmark' },
+    committed ? t('flow-committed', { offset: committed.match(/\d+/)?.[0] ?? committed }) : t('flow-uncommitted'));
+}
+
+/**
+ * @param {Context} cx
+ * @param {Connector} connector
+ */
+function connectorCard(cx, connector) {
+  const { row, status, tasks } = connector;
+  const error = tasks.find((task) => task.error)?.error?.message ?? (status === 'failed' && row.status.trace?.split('\n')[0]);
+  return h('section', { class: 'flow-connector', 'data-status': toneOf(status) },
+    h('h3', {}, h('small', {}, t(`task-${row.kind}`, { count: 0 })), h('span', { class: 'one-line' }, row.name)),
+    h('span', { class: 'scene-state' }, status === 'failed' && tasks.length > 0 ? t('flow-task-failed') : t(`state-${status}`)),
+    converterLine(cx, connector), offsetLine(cx, connector), error && h('p', { class: 'flow-error', title: error }, error.replace(/:\s*$/, '')));
+}
+
+/** @param {Connector} connector */
+const sidePlace = ({ row, status }) => places(`connector:${row.name}`, status === 'failed' && 'mark:failed');
+
+/**
+ * @param {Context} cx
+ * @param {string} topic
+ * @param {[string, string][]} headers
+ */
+const deadLetterStore = (cx, topic, headers) => store(
+  { title: t('dead-letter-topic'), name: topic, note: t('records', { count: recordCount(cx.snapshot, [topic]) }), place: places(`topic:${topic}`, 'mark:dead-letter') },
+  [
+    tiles(latestRecords(cx, [topic]).slice(-1).map(({ text }) => h('li', { class: 'is-failed' }, name(text)))),
+    headers.length > 0 && h('dl', {}, headers.map(([key, value]) => [h('dt', {}, key), h('dd', {}, value)])),
+  ]);
+
+/**
+ * A step about a dead letter has the dead-letter topic, with the error headers, in place of the sink's system.
+ * @param {Context} cx
+ * @param {Connector} sink
+ * @param {Stored[]} records
+ */
+function sinkSide(cx, sink, records) {
+  const topic = sink.deadLetterTopic;
+  const isAboutHeaders = topic !== null && mentions(cx, 'mark:dead-letter');
+  const all = sink.tasks.flatMap((task) => task.records).filter(({ outcome }) => outcome === 'dead_lettered').at(-1)?.error_headers ?? [];
+  const headers = all.filter(([key]) => MAIN_HEADERS.includes(key));
+  return h('div', { class: 'flow-side is-sink', 'data-place': sidePlace(sink) },
+    h('div', { class: 'flow-pair' }, connectorCard(cx, sink), topic && !isAboutHeaders && deadLetterStore(cx, topic, [])),
+    isAboutHeaders ? deadLetterStore(cx, topic, headers) : store(externalOf(cx, sink), tiles(records.map((record) => sinkTile(cx, sink, record)))));
+}
+
+/**
+ * The workers side by side, each with its tasks.
+ * @param {Context} cx
+ * @param {Connector[]} connectors
+ */
+function workerCards(cx, connectors) {
+  const { workers } = cx.snapshot;
+  const tasksOn = (/** @type {unknown} */ worker) => connectors.flatMap((connector) => connector.slots.filter((slot) => slot.worker === worker).map(({ id, status }) =>
+    h('div', { class: 'flow-connector', 'data-status': toneOf(status), 'data-place': worker ? sidePlace(connector) : 'mark:nobody' },
+      h('h3', {}, h('small', {}, t(`task-${connector.row.kind}`, { count: 1 })), h('span', {}, id)),
+      worker ? offsetLine(cx, connector) : h('span', { class: 'scene-state' }, t('tasks-unassigned')))));
+  const exited = exitedServices(cx.snapshot).flatMap(({ port }) => (port ? { port, status: /** @type {const} */ ('exited'), isLeader: false } : []));
+  const running = (workers ?? []).map((worker) => ({ port: portOf(worker), status: workerStatus(worker), isLeader: worker.group?.leader === worker.id, worker }));
+  const cards = [...running, ...exited].sort((a, b) => Number(a.port) - Number(b.port)).map((one) => {
+    const tasks = 'worker' in one ? tasksOn(one.worker) : one.port === exited.at(-1)?.port && tasksOn(undefined);
+    return h('li', { 'data-status': toneOf(one.status), 'data-place': places(`worker:${one.port}`, one.isLeader && 'mark:leader') },
+      h('h3', {}, t('worker', { port: one.port }), one.isLeader && h('span', { class: 'worker-role is-leader' }, t('worker-leader')),
+        one.status !== 'running' && h('span', { class: 'scene-state' }, t(`state-${one.status}`))),
+      tasks && tasks.length > 0 ? tasks : h('small', {}, t('flow-no-tasks')));
+  });
+  return cards.length > 0 && h('ul', { class: 'flow-workers', 'aria-label': t('workers') }, cards);
+}
+
+/**
+ * @param {Context} cx
+ * @param {Connector[]} connectors
+ * @param {Pipeline | undefined} pipeline
+ * @param {boolean} isNarrow
+ */
+export function flow(cx, connectors, pipeline, isNarrow) {
+  const { source, sink, topics = cx.snapshot.scene_topics } = pipeline ?? {};
+  const records = latestRecords(cx, topics, pipeline);
+  const isAboutWorkers = (cx.snapshot.workers?.length ?? 0) > 1 || cx.snapshot.mentioned.some((place) => /^(worker:|mark:(leader|nobody))/.test(place));
+  const workers = isAboutWorkers && workerCards(cx, connectors);
+  // A phone has room for one side of the topic.
+  const hasSource = source && (!sink || !isNarrow || source.status === 'failed' || mentions(cx, `connector:${source.row.name}`));
+  const exists = cx.snapshot.logs.some(({ topic }) => topics.includes(topic));
+  return [
+    workers || (hasSource && h('div', { class: 'flow-side flow-pair', 'data-place': sidePlace(source) }, store(externalOf(cx, source)), connectorCard(cx, source))),
+    !workers && !pipeline && h('p', { class: 'flow-none' }, t(cx.snapshot.workers ? 'no-connector' : 'no-worker')),
+    (exists || pipeline) && topicStore(cx, topics, records),
+    sink && sinkSide(cx, sink, records),
+  ];
+}
