@@ -12,6 +12,8 @@
  * @property {boolean} is_overview Whether no lesson has chosen a scene.
  * @property {boolean} is_comparison Whether this is the diagram of a what-if run, which takes no input.
  * @property {boolean} hides_solution Whether the fix for a problem is left for the learner to find.
+ * @property {boolean} has_controls Whether the user works without steps, in the sandbox or a challenge, and so needs controls in the scene.
+ * @property {Actor[]} actors The lesson's actors.
  * @property {StreamsInstance[]} instances
  * @property {ConnectWorker[] | null} workers
  * @property {SchemasView | null} schemas
@@ -26,6 +28,7 @@
  */
 
 /**
+ * @typedef {{ name: string, letter: string, hue: string, place: string, is_consumer: boolean, is_drawn: boolean, pids: number[] }} Actor
  * @typedef {{ pid: number, command: string, terminal: number | null, error: string | null, is_running: boolean, writes: string[], reads: string[], connected_to: number[] }} Process
  * @typedef {{ topic: string, partition: number, is_offline: boolean, start_offset: number, end_offset: number, earlier_records: number, cells: RecordCell[] }} Log
  * @typedef {{ inspect_record: [string, number] } | { inspect_process: number } | { kill: number } | { run: string } | { show_topics: boolean }} Command
