@@ -5,6 +5,7 @@ import { t } from '../services/messages.js';
 import { accessName, literal, shownAccess, withCode } from './text.js';
 
 /** @import { Access, AclMatch, AclRow, ClientChecks, SecurityView } from '../types/view.js' */
+/** @import { Focus } from './focus.js' */
 /** @typedef {{ text: string, tone?: 'allows' | 'denies' | 'missing', place?: string }} Verdict */
 
 /** The ACL to add follows the closest ones, so that it stays in view in a long table. */
@@ -57,7 +58,7 @@ function row(acl, verdict, requested) {
     h('td', {}, t(acl.is_deny ? 'acl-deny' : 'acl-allow')),
     h('td', {}, acl.operation, isImplied && [' ', h('small', {}, t('acl-implies', { operation: requested }))]),
     h('td', { class: 'acl-name' }, resource),
-    h('td', { class: acl.host === '*' ? 'acl-any-host' : undefined }, h('code', {}, acl.host)),
+    h('td', { class: acl.host === '*' ? 'acl-host acl-any-host' : 'acl-host' }, h('code', {}, acl.host)),
     verdict && h('td', { class: 'acl-verdict' }, verdict.text));
 }
 
@@ -82,21 +83,23 @@ function advice(client, access, missing) {
  * @param {SecurityView} view
  * @param {ClientChecks | undefined} client
  * @param {boolean} hidesSolution
+ * @param {Focus | undefined} focus
  */
-export function aclTable(view, client, hidesSolution) {
+export function aclTable(view, client, hidesSolution, focus) {
   // The authorizer does not read a super user's ACLs.
   const access = client?.rule_now === 'super_user' ? undefined : shownAccess(client);
-  const missing = client && !hidesSolution ? client.missing : null;
+  const missing = client && !hidesSolution && (!focus || focus.mentions('mark:missing-acl')) ? client.missing : null;
   const rows = client && access ? client.acls.map((match) => row(match.acl, verdictOf(match, client, access), access.operation)) : view.acls.map((acl) => row(acl));
   const [total, more] = [view.acl_count, view.acl_count - rows.length];
   if (missing) rows.splice(MAX_ROWS_ABOVE_MISSING, 0, row(missing, { text: t('acl-missing'), tone: 'missing', place: 'mark:missing-acl' }, access?.operation));
   const count = client && access ? t('acls-matching', { count: client.matching_acls, total }) : t('acls-count', { count: total });
-  const notes = [client && access && advice(client, access, missing), more > 0 && t('acls-more', { count: more })];
+  // A step has its own advice.
+  const notes = [client && access && !focus && advice(client, access, missing), more > 0 && t('acls-more', { count: more })];
   const heads = [...COLUMNS, ...(access ? /** @type {const} */ (['acl-match']) : [])];
   return h('section', { class: 'acls', 'data-place': 'mark:acls' },
     h('header', {}, h('h3', {}, t('acls')), h('small', {}, total === 0 ? t('acls-none') : count)),
     rows.length > 0 && h('table', { 'aria-label': t('acls') },
-      h('thead', {}, h('tr', {}, heads.map((head) => h('th', { scope: 'col' }, t(head))))),
+      h('thead', {}, h('tr', {}, heads.map((head) => h('th', { scope: 'col', class: head }, t(head))))),
       h('tbody', {}, rows)),
     notes.some(Boolean) && h('footer', {}, notes.map((note) => note && h('p', {}, withCode(note)))));
 }

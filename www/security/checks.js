@@ -2,15 +2,15 @@
 import { h } from '../console/dom.js';
 import { places } from '../services/format.js';
 import { t } from '../services/messages.js';
-import { accessName, literal, shownAccess, withCode } from './text.js';
+import { handshake } from './handshake.js';
+import { accessName, hostOf, literal, shownAccess, withCode } from './text.js';
 
 /** @import { Attempt, BrokerListeners, Check, ClientChecks, Listener } from '../types/view.js' */
-/** @typedef {{ label?: string, value?: string, place?: string, detail?: string }} Finding What a check's card says. */
+/** @import { Focus } from './focus.js' */
+/** @typedef {{ label?: string, value?: string, place?: string, detail?: string, list?: Node }} Finding What a check's card says. `list` replaces the rest. */
+/** @typedef {{ layer: 'tls' | 'sasl' | 'identity' | 'authorizer', check: Check, finding: Finding }} Card */
 
 const LABELS = /** @type {const} */ ({ absent: 'check-absent', not_reached: 'check-not-reached', pending: 'check-pending', passed: 'check-passed', failed: 'check-failed' });
-
-/** @param {Attempt} attempt */
-const hostOf = ({ address }) => address.replace(/:\d+$/, '');
 
 /**
  * @param {Attempt} attempt
@@ -68,7 +68,8 @@ function tlsFinding(attempt) {
 function saslFinding({ sasl, principal, mechanism, client_certificate: certificate }) {
   const identity = principal ? { label: t('sasl-principal'), value: principal, place: 'mark:principal' } : { value: t('check-absent') };
   if (sasl === 'absent') return { ...identity, detail: t(certificate && principal ? 'sasl-absent-certificate' : 'sasl-absent') };
-  return sasl === 'passed' ? { ...identity, detail: t('sasl-passed', { mechanism: literal(mechanism ?? '') }) } : { value: t('check-in-progress') };
+  if (sasl !== 'passed') return { value: t('check-in-progress') };
+  return { ...identity, detail: t(mechanism === 'PLAIN' ? 'sasl-passed-plain' : 'sasl-passed', { mechanism: literal(mechanism ?? '') }) };
 }
 
 /**
@@ -97,18 +98,42 @@ function authorizerFinding(client) {
 const breakAfterCommas = (text) => text.split(',').flatMap((part, index) => (index > 0 ? [',', h('wbr', {}), part] : [part]));
 
 /**
- * @param {'tls' | 'sasl' | 'authorizer'} layer
- * @param {Check} check
- * @param {Finding} finding
+ * @param {Card} card
+ * @param {boolean} isBrief Whether to leave out the explanation.
  */
-function card(layer, check, finding) {
-  const { label, value, place, detail } = check === 'not_reached' ? /** @type {Finding} */ ({ value: t('check-not-reached') }) : finding;
-  return h('li', { class: 'gate', 'data-check': check, 'data-place': places(`check:${layer}`, check === 'failed' && 'mark:failed') },
+function drawCard({ layer, check, finding }, isBrief) {
+  const { label, value, place, detail, list } = check === 'not_reached' ? /** @type {Finding} */ ({ value: t('check-not-reached') }) : finding;
+  return h('li', { class: `gate ${isBrief ? 'is-brief' : ''}`, 'data-check': check, 'data-place': places(`check:${layer}`, place, check === 'failed' && 'mark:failed') },
     h('header', {},
       h('span', { class: 'gate-result', role: 'img', 'aria-label': t(LABELS[check]) }),
-      h('h4', {}, t(`check-${layer}`)), layer !== 'authorizer' && h('small', {}, t(`check-${layer}-purpose`))),
-    value && h('p', { 'data-place': place }, label && h('small', {}, label), h('b', { title: value }, breakAfterCommas(value))),
-    detail && h('small', {}, withCode(detail)));
+      h('h4', {}, t(`check-${layer}`)), (layer === 'tls' || layer === 'sasl') && h('small', {}, t(`check-${layer}-purpose`))),
+    list ?? [
+      value && h('p', {}, label && h('small', {}, label), h('b', { title: value }, breakAfterCommas(value))),
+      detail && !isBrief && h('small', {}, withCode(detail)),
+    ]);
+}
+
+/**
+ * Whether a listener and its broker have a layer.
+ * @param {Card['layer']} layer
+ * @param {string} protocol
+ * @param {BrokerListeners | undefined} broker
+ */
+const hasLayer = (layer, protocol, broker) =>
+  ({ tls: protocol.endsWith('SSL'), sasl: protocol.startsWith('SASL'), authorizer: broker?.has_authorizer, identity: true })[layer];
+
+/**
+ * A step explains the checks that it points at and one that failed. It only names the listener's others.
+ * @param {Card[]} cards
+ * @param {(layer: Card['layer']) => boolean | undefined} isThere
+ * @param {Focus | undefined} focus
+ */
+function drawCards(cards, isThere, focus) {
+  if (!focus) return cards.map((card) => drawCard(card, false));
+  const isSubject = (/** @type {Card} */ { layer, check, finding }) => check === 'failed' || focus.mentions(`check:${layer}`)
+    || (isThere(layer) && focus.mentions(finding.place ?? '')) || (layer === 'authorizer' && focus.hasAcls);
+  const drawn = cards.filter((card) => isSubject(card) || (isThere(card.layer) && !focus.hasAcls));
+  return (drawn.length > 0 ? drawn : cards).map((card) => drawCard(card, drawn.length > 1 && !isSubject(card)));
 }
 
 /**
@@ -130,29 +155,40 @@ function frame(node, listener, cards) {
  * The checks that a client met.
  * @param {ClientChecks} client
  * @param {BrokerListeners[]} brokers
+ * @param {Focus | undefined} focus
  */
-export function clientChecks(client, brokers) {
+export function clientChecks(client, brokers, focus) {
   const { attempt } = client;
   const broker = brokers.find(({ id }) => id === attempt.node);
   const failed = () => failure(attempt, broker?.listeners.find(({ name }) => name === attempt.listener));
-  return frame(t(broker ? 'check-broker' : 'check-controller', { id: String(attempt.node) }), { ...attempt, name: attempt.listener }, [
-    card('tls', attempt.tls, attempt.tls === 'failed' ? failed() : tlsFinding(attempt)),
-    card('sasl', attempt.sasl, attempt.sasl === 'failed' ? failed() : saslFinding(attempt)),
-    card('authorizer', attempt.authorizer, authorizerFinding(client)),
-  ]);
+  // A step has no card for a missing SASL login, so the principal needs its own.
+  const isIdentity = focus?.mentions('mark:principal') && !focus.mentions('check:sasl') && attempt.sasl === 'absent' && attempt.principal;
+  const isAboutTls = focus && (focus.mentions('check:tls') || (attempt.protocol === 'SSL' && !broker?.has_authorizer && !isIdentity));
+  const list = isAboutTls ? handshake(attempt) : undefined;
+  /** @type {Card[]} */
+  const cards = [
+    { layer: 'tls', check: attempt.tls, finding: { ...(attempt.tls === 'failed' ? failed() : tlsFinding(attempt)), list } },
+    isIdentity ? { layer: 'identity', check: attempt.client_certificate ? 'passed' : 'absent', finding: saslFinding(attempt) }
+      : { layer: 'sasl', check: attempt.sasl, finding: attempt.sasl === 'failed' ? failed() : saslFinding(attempt) },
+    { layer: 'authorizer', check: attempt.authorizer, finding: authorizerFinding(client) },
+  ];
+  return frame(t(broker ? 'check-broker' : 'check-controller', { id: String(attempt.node) }), { ...attempt, name: attempt.listener },
+    drawCards(cards, (layer) => hasLayer(layer, attempt.protocol, broker), focus));
 }
 
 /**
  * The checks that await a client on a listener.
  * @param {BrokerListeners} broker
  * @param {Listener | undefined} listener
+ * @param {Focus | undefined} focus
  */
-export function idleChecks(broker, listener) {
-  /** @type {(layer: 'tls' | 'sasl' | 'authorizer', isThere: boolean | undefined) => Node} */
-  const idle = (layer, isThere) => {
-    if (!listener) return card(layer, 'not_reached', {});
-    return isThere ? card(layer, 'pending', { value: t('check-waits-for-client') }) : card(layer, 'absent', { value: t('check-absent'), detail: t(`${layer}-absent`) });
+export function idleChecks(broker, listener, focus) {
+  const isThere = (/** @type {Card['layer']} */ layer) => hasLayer(layer, listener?.protocol ?? '', broker);
+  /** @type {(layer: 'tls' | 'sasl' | 'authorizer') => Card} */
+  const idle = (layer) => {
+    if (!listener) return { layer, check: 'not_reached', finding: {} };
+    if (isThere(layer)) return { layer, check: 'pending', finding: { value: t('check-waits-for-client') } };
+    return { layer, check: 'absent', finding: { value: t('check-absent'), detail: t(`${layer}-absent`) } };
   };
-  return frame(t('check-broker', { id: String(broker.id) }), listener,
-    [idle('tls', listener?.protocol.endsWith('SSL')), idle('sasl', listener?.protocol.startsWith('SASL')), idle('authorizer', broker.has_authorizer)]);
+  return frame(t('check-broker', { id: String(broker.id) }), listener, drawCards([idle('tls'), idle('sasl'), idle('authorizer')], isThere, focus));
 }

@@ -47,3 +47,6 @@ export const hasFailed = ({ tls, sasl, authorizer }) => [tls, sasl, authorizer].
  * @param {ClientChecks | undefined} client
  */
 export const shownAccess = (client) => (client && client.shown !== null ? client.attempt.accesses[client.shown] : undefined);
+
+/** @param {Attempt} attempt */
+export const hostOf = ({ address }) => address.replace(/:\d+$/, '');

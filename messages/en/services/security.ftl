@@ -12,6 +12,10 @@ security-process = Process { $pid }
 security-user = user `{ $name }`
 security-group = group `{ $name }`
 security-topic = topic `{ $name }`
+security-topic-records = { $count ->
+    [one] 1 record in `{ $name }`
+   *[other] { $count } records in `{ $name }`
+}
 security-no-client = No client yet
 security-none-connected = No client connected
 security-no-client-hint = Run a client in a terminal.
@@ -40,6 +44,7 @@ check-tls = TLS
 check-tls-purpose = Encryption
 check-sasl = SASL
 check-sasl-purpose = Authentication
+check-identity = Authentication
 check-authorizer = Authorizer
 check-absent = Not used
 check-not-reached = Not reached
@@ -59,6 +64,7 @@ sasl-principal = Principal
 sasl-absent = This listener has no SASL, so clients do not log in.
 sasl-absent-certificate = This listener has no SASL. The principal is the subject of the client certificate.
 sasl-passed = The client logged in with `{ $mechanism }`.
+sasl-passed-plain = The client logged in with `{ $mechanism }`, which sends the password as it is.
 sasl-mechanism = Mechanism
 failure-protocol = Wrong security protocol
 failure-missing-tls = The client sent a request without a TLS handshake. It needs `security.protocol={ $protocol }` in its settings.
@@ -94,6 +100,18 @@ authorizer-silent = The broker left it out of the `{ $api }` response, without a
 authorizer-allow-acl = An ACL allowed this `{ $api }` request.
 authorizer-super-user = `{ $principal }` is in `super.users`, so it needs no ACL.
 authorizer-default-allow = The resource has no ACL, and `allow.everyone.if.no.acl.found` is true.
+
+## The TLS handshake in a lesson
+
+handshake-issuer = Broker certificate from
+handshake-host = Valid for host
+handshake-no-host = None
+handshake-trusted = The client trusts this CA.
+handshake-untrusted = The client does not trust this CA.
+handshake-connected = The client connected to `{ $host }`.
+handshake-unchecked = Not checked
+handshake-required = The broker requires one.
+handshake-accepted = The broker trusts its CA.
 
 ## The ACLs
 
@@ -149,3 +167,10 @@ listeners-down = Not running
 listeners-authorizer = with authorizer
 listener-inter-broker = Between brokers
 listener-unused = No clients
+listener-replication = Replication
+listener-port = Port { $port }
+listener-closed = Not open
+listener-tls = TLS
+listener-no-tls = No encryption
+listener-sasl = login with { $mechanisms }
+listener-no-sasl = no login
