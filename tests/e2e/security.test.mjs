@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { stepMenu, terminalMenu } from './controls.mjs';
+import { learn } from './learner.mjs';
 import { place, press, shows } from './scene.mjs';
 import { ONLY_WHOLE, open, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, idle, output, topic, type } from './terminal.mjs';
@@ -56,6 +57,28 @@ test('the scene follows a client through TLS, SASL and the authorizer, and names
   await shows(page, '.acls > footer', /would now allow this request/);
   await press(page, 'Topics');
   await topic(page, 'orders').waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test('a step draws only the checks and the ACLs that it is about, for its actor', async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/security-acls' });
+  await shows(page, '.gate h4', /^TLS\|SASL\|Authorizer$/);
+  assert.equal(await page.locator('.acls, .broker-listeners, .listener-lane').count(), 0);
+  await learn(page, { until: 'Allow the producer' });
+  await type(page, 1, `kafka-acls.sh ${SERVER} --command-config admin.properties --add --allow-principal User:shop --operation Write --topic orders`);
+  await shows(page, place('acl:shop'), /Allows this request now$/);
+  await shows(page, '.gate', /^Authorizer Denied operation Describe topic orders/);
+  await type(page, 1, `echo tea | kafka-console-producer.sh ${SERVER} --command-config shop.properties --topic orders`);
+  await shows(page, `.gate-client${place('actor:shop')}`, /^Shop Exited user shop$/);
+  assert.deepEqual(await violations(page), []);
+  assert.deepEqual(errors, []);
+});
+
+test('a step about listeners draws who uses each of them', ONLY_WHOLE, async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/security-migration' });
+  await shows(page, place('listener:PLAINTEXT'), /^Old shop Replication PLAINTEXT No encryption · no login Broker 1 Port 9092/);
+  assert.equal(await page.locator('.gate').count(), 0);
+  assert.deepEqual(await violations(page), []);
   assert.deepEqual(errors, []);
 });
 
