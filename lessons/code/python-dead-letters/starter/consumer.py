@@ -21,7 +21,12 @@ def process(order):
 
 
 def dead_letter(msg, error):
-    pass  # TODO: produce the record to "orders-dead-letters"
+    producer.produce(
+        "orders-dead-letters",
+        key=msg.key(),
+        value=msg.value(),
+        headers={"error": str(error)},
+    )
 
 
 consumer.subscribe(["orders"])

@@ -16,14 +16,16 @@ consumer.subscribe(["tweets"])
 try:
     while True:
         messages = consumer.consume(num_messages=50, timeout=1.0)
+        if not messages:
+            continue
+        print("batch of", len(messages))
         for msg in messages:
             if msg.error():
                 raise KafkaException(msg.error())
             post = json.loads(msg.value())
             if post["lang"] == "en":
                 index(post, id=post["author"])
-        if messages:
-            consumer.commit(asynchronous=False)
+        consumer.commit(asynchronous=False)
 except KeyboardInterrupt:
     pass
 finally:

@@ -16,6 +16,9 @@ consumer.subscribe(["tweets"])
 try:
     while True:
         messages = consumer.consume(num_messages=50, timeout=1.0)
+        if not messages:
+            continue
+        print("batch of", len(messages))
         for msg in messages:
             if msg.error():
                 raise KafkaException(msg.error())
