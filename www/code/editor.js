@@ -185,6 +185,16 @@ export class Editor {
     return from;
   }
 
+  /**
+   * Scrolls a line to the middle and puts the cursor at its end, without taking the focus.
+   * @param {number} line
+   */
+  center(line) {
+    const { doc } = this.#view.state;
+    const { from, to } = doc.line(Math.min(line, doc.lines));
+    this.#view.dispatch({ selection: { anchor: to }, effects: EditorView.scrollIntoView(from, { y: 'center', xMargin: 64 }) });
+  }
+
   /** @param {number} [line] Where to put the cursor. */
   focus(line) {
     if (line) this.#view.dispatch({ selection: { anchor: this.#reveal(line) } });

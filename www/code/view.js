@@ -10,6 +10,7 @@ import { Files } from './files.js';
 import { NewFileForm, TEMPLATE, describeProblem } from './new-file.js';
 import { ReportPanel } from './report.js';
 import { failureMarks, programStatus } from './status.js';
+import { firstChangedLine, quotedLine } from './subject.js';
 import { TabRow } from './tabs.js';
 
 /**
@@ -60,6 +61,8 @@ export class CodeView {
   #interrupted = new Map();
   #announcement = { text: '', since: 0 };
   #session = 0;
+  /** @type {string | undefined} The name of the step whose line the editor has scrolled to. */
+  #step;
 
   constructor() {
     const styles = h('link', { rel: 'stylesheet', href: new URL('./code.css', import.meta.url).href });
@@ -101,6 +104,7 @@ export class CodeView {
       while (this.#state.progress) await pause();
       return this.#state.is_report_current && this.#state.report?.failure ? this.#openRun() : undefined;
     }
+    this.#uncoverEditor();
     this.#select(path, false);
     const file = this.#lessonFile;
     if (task === 'solution' && file) this.#replace(new Map(file.versions).get(version) ?? file.solution, t('code-solution-shown'));
@@ -134,6 +138,7 @@ export class CodeView {
     const place = before.progress && !state.progress && state.report?.failure?.place;
     if (place && !this.#editor.node.matches(':focus-within')) [this.#path, this.#isJava] = [place.file, false];
     this.#showSelection();
+    this.#followStep();
     if (before.is_test_run && !state.is_test_run && document.activeElement === document.body) this.#report.node.focus();
     return true;
   }
@@ -146,6 +151,7 @@ export class CodeView {
     if (files !== this.#files) return false;
     [this.#state, this.#files, this.#lessonFiles] = [state, new Files(state), blocks.at(-1)?.Code ?? []];
     [this.#path, this.#isJava, this.#isReportOpen, this.#message, this.#form.node.hidden] = ['', false, false, undefined, true];
+    this.#step = undefined;
     this.#editor.clear();
     this.#showSelection();
     return true;
@@ -159,6 +165,28 @@ export class CodeView {
     this.#selection = null;
     this.#select(selection.path, false);
     return selection.takes_focus ? this.#focus() : undefined;
+  }
+
+  /** Scrolls to the line that a lesson's step quotes, once when the step opens. */
+  #followStep() {
+    const step = this.node.closest('[data-step]')?.querySelector('.step');
+    // The page can render `data-step` before the step's text, so the heading identifies the step.
+    const name = step?.querySelector('h2')?.textContent;
+    const text = this.#lessonFile && !this.#java && this.#files.text(this.#path);
+    if (!step || !name || !text || name === this.#step || this.node.style.visibility) return;
+    this.#step = name;
+    const line = quotedLine(text, Array.from(step.querySelectorAll('code'), (code) => code.textContent ?? ''));
+    if (!line || this.#editor.node.matches(':focus-within')) return;
+    this.#uncoverEditor();
+    this.#editor.center(line);
+  }
+
+  /** Closes the results if they cover the editor, as they do on a phone. */
+  #uncoverEditor() {
+    const [report, editor] = [this.#report.node.getBoundingClientRect(), this.#section.getBoundingClientRect()];
+    if (this.#report.node.hidden || report.left >= editor.right - 1 || report.top >= editor.bottom - 1) return;
+    this.#isReportOpen = false;
+    this.#render();
   }
 
   #focus() {
@@ -214,7 +242,9 @@ export class CodeView {
   #select(path, isJava, line) {
     [this.#path, this.#isJava, this.#message] = [path, isJava, undefined];
     this.#render();
-    if (line) this.#editor.focus(line);
+    if (!line) return;
+    this.#uncoverEditor();
+    this.#editor.focus(line);
   }
 
   /** @param {string} text */
@@ -235,6 +265,8 @@ export class CodeView {
       this.#message = message ? { text: message, previous } : undefined;
     }
     this.#render();
+    const line = firstChangedLine(previous ?? '', text);
+    if (line) this.#editor.center(line);
   }
 
   /** @param {string} path */
