@@ -13,14 +13,18 @@ useSite();
 const next = (page) => dockButton(page, /^(Next: |Finish)/).click();
 const marked = (page, kind) => editorOf(page).locator(`.cm-line.is-${kind}`);
 
+async function isInView(page, codeLine) {
+  const [box, frame] = await Promise.all([codeLine, editorOf(page).locator('.cm-scroller')].map((part) => part.boundingBox()));
+  return box.y >= frame.y && box.y + box.height <= frame.y + frame.height;
+}
+
 test('a learner opens a run that lost a record, moves the commit, and passes the test', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/python-commit' });
   const [editor, results] = [editorOf(page), resultsOf(page)];
+  await retry(async () => assert.ok(await isInView(page, line(page, 'consumer.commit')), 'the line that the step quotes is in view'));
   await press(editor, 'Run');
   await next(page);
   await marked(page, 'blocked').getByText('poll').waitFor();
-  await predict(page, 'It is never charged');
-  await next(page);
 
   assert.match(await testUnderFaults(page), /^\d+ of 200 runs lost records$/);
   assert.deepEqual(await violations(page), []);
@@ -29,13 +33,13 @@ test('a learner opens a run that lost a record, moves the commit, and passes the
   const printed = () => page.locator('#terminal-0 [role=log]').textContent();
   const ownOutput = await printed();
   assert.match(ownOutput, /consumer\.py/);
+  await predict(page, 'Not at all');
+  await dockButton(page, 'Save prediction').click();
+  await next(page);
   await press(results, 'Open this run');
   await page.getByText(/^Test run \d+$/).waitFor();
   await retry(async () => assert.match(await marked(page, 'error').innerText(), /charge\(/));
-  await retry(async () => {
-    const [error, frame] = await Promise.all([marked(page, 'error'), editor.locator('.cm-scroller')].map((part) => part.boundingBox()));
-    assert.ok(error.y >= frame.y && error.y + error.height <= frame.y + frame.height, 'the line is in view');
-  });
+  await retry(async () => assert.ok(await isInView(page, marked(page, 'error')), 'the line is in view'));
   await shot(page, 'code-test-run');
   await press(page, 'Back to test results');
   await results.waitFor();
@@ -61,6 +65,18 @@ test('a learner opens a run that lost a record, moves the commit, and passes the
   await line(page, '# mine').waitFor();
   await next(page);
   await page.locator('.step-end .complete').waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test('on a phone, an edit task closes the test results, and the solution is scrolled into view', ONLY_PYTHON, async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/python-producer', viewport: { width: 390, height: 844 } });
+  await press(editorOf(page), 'Test under faults');
+  await resultsOf(page).waitFor();
+  await dockButton(page, /^Edit producer\.py/).click();
+  await resultsOf(page).waitFor({ state: 'hidden' });
+  await sourceOf(page).press('ControlOrMeta+Home');
+  await press(page, 'Show the solution');
+  await retry(async () => assert.ok(await isInView(page, line(page, 'line.strip()'))));
   assert.deepEqual(errors, []);
 });
 

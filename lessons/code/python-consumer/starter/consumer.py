@@ -12,7 +12,10 @@ consumer.subscribe(["orders"])
 try:
     while True:
         msg = consumer.poll(1.0)
-        # TODO: skip None, raise on an error, and charge the order
+        # TODO: check the result
+        order = json.loads(msg.value())
+        charge(order["id"], order["amount"])
+        print("Charged", order["id"])
 except KeyboardInterrupt:
     pass
 finally:

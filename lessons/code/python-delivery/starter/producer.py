@@ -22,7 +22,9 @@ with open("orders.jsonl") as orders:
             "orders",
             key=order["customer"],
             value=line.strip(),
+            # TODO: pass the callback
         )
+        producer.poll(0)
 
 producer.flush()
 with open("failed.jsonl", "w") as file:

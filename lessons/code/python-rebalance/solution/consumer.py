@@ -29,9 +29,11 @@ def finish_batch():
         batch.clear()
         if charged:
             consumer.commit(offsets=list(charged.values()), asynchronous=False)
+            print("Committed")
 
 
 def on_revoke(consumer, partitions):
+    print("Revoked", [p.partition for p in partitions])
     finish_batch()
 
 

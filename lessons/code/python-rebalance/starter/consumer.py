@@ -29,6 +29,16 @@ def finish_batch():
         batch.clear()
         if charged:
             consumer.commit(offsets=list(charged.values()), asynchronous=False)
+            print("Committed")
+
+
+def on_revoke(consumer, partitions):
+    print("Revoked", [p.partition for p in partitions])
+    # TODO
+
+
+def on_lost(consumer, partitions):
+    pass  # TODO
 
 
 def stop(signum, frame):
@@ -38,7 +48,7 @@ def stop(signum, frame):
 
 signal.signal(signal.SIGINT, stop)
 signal.signal(signal.SIGTERM, stop)
-consumer.subscribe(["orders"])
+consumer.subscribe(["orders"], on_revoke=on_revoke, on_lost=on_lost)
 
 try:
     while running:

@@ -7,6 +7,8 @@ producer = Producer({"bootstrap.servers": "localhost:9092"})
 with open("orders.jsonl") as orders:
     for line in orders:
         order = json.loads(line)
-        producer.produce("orders", key=order["customer"], value=line.strip())
+        producer.produce(
+            "orders", key=order["customer"], value=line.strip()
+        )
 
 print("Done")
