@@ -48,6 +48,17 @@ for (const [size] of looks(SIZES, 'laptop')) {
     await check('done');
   });
 
+  test(`the dock undoes a wrong command before it runs the right one (${size})`, async (t) => {
+    const { page, check } = await lesson(t, 'streams-of-life', size);
+    await type(page, 1, "stream-processor --id spam --from messages --to inbox --filter 'score>50'");
+    await page.locator('.stage [data-place~="topic:inbox"] .record').first().waitFor();
+    await dockButton(page, 'Undo and run again').waitFor();
+    await check('undo');
+    await dockButton(page, 'Undo and run again').click();
+    await page.locator('.sentence', { hasText: 'Only the messages with low scores' }).waitFor();
+    assert.equal(await page.locator('.advice').count(), 0);
+  });
+
   test(`an actor keeps its chip with another tool, and advice follows only an attempt (${size})`, ONLY_WHOLE, async (t) => {
     const { page, check } = await lesson(t, 'log-between', size);
     const kcat = 'for n in 1 2 3 4 5; do echo "order=$n customer=kim amount=10"; done | kcat -b localhost:9092 -P -t orders';

@@ -31,7 +31,7 @@ function seen() {
   const [screen, dock, button] = ['main.screen', '.dock', '#dock-button'].map((selector) => document.querySelector(selector));
   const purpose = button?.dataset.purpose;
   const isTesting = document.querySelector('ottla-code [data-testing]') !== null;
-  const isPuzzle = ['type', 'save'].includes(purpose) || (purpose === 'run' && shown('#dock-blank').length > 0);
+  const isPuzzle = ['type', 'save', 'undo'].includes(purpose) || (purpose === 'run' && shown('#dock-blank').length > 0);
   const offered = isPuzzle ? 'show' : { choose: 'answer', restart: 'missed', leave: undefined }[purpose] ?? purpose;
   const offer = isTesting || button?.ariaDisabled === 'true' || offered === 'leave' ? undefined : offered;
   const command = offered === 'run' ? button.ariaLabel ?? '' : '';

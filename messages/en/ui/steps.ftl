@@ -6,7 +6,9 @@ steps-list = Steps
 steps-spoken-done = Completed:{ " " }
 steps-missed = This step can no longer be completed
 steps-restart = Restart step
-steps-stuck = This step is not making progress. Check that its programs are still running, or restart it.
+steps-stuck = This step is taking longer than it should. Check that its programs are still running, or restart it.
+steps-leftovers = An earlier attempt has also changed the cluster, so your result may differ from the text.
+steps-no-result = Your run differs from the lesson’s, so this step has no result to point out.
 steps-go-back = Go back to step { $number }: { $name }
 steps-skip = Continue anyway
 steps-heading = Step { $number }: { $name }
@@ -26,10 +28,10 @@ task-running = Waiting for the result…
 ## Why an attempt does not complete its task
 
 mistake-failed = { $status ->
-    [127] The shell did not find that command. Check its spelling in Terminal { $terminal } and try again.
-   *[other] The command failed with exit status { $status }. Read the error in Terminal { $terminal } and try again.
+    [127] The shell did not find that command. Check its spelling and try again.
+   *[other] The command failed with exit status { $status }. Read the error and try again.
 }
-mistake-refused = The broker rejected the request with { $error }. Read the error in Terminal { $terminal } and try again.
+mistake-refused = The broker rejected the request with { $error }. Read the error and try again.
 task-ahead = That command counts for a later task of this step. This task is still open.
 mistake-input-not-sent = kcat has not sent that line yet, because it buffers its input. Press Ctrl-D once in its terminal.
 mistake-interrupted = The command was stopped before it finished. Run it again, or restart the step to undo what it did.
@@ -46,4 +48,4 @@ mistake-wrong-key = This record needs the key of the task. Start the line with {
 mistake-wrong-record = This lesson depends on the exact record. Type the line as shown.
 mistake-wrong-fault = That is not the fault that this task asks for. Restart the step to undo it.
 mistake-wrong-signal = The process did not receive the signal that this task asks for. Check the signal and the process ID.
-mistake-process-gone = The process has already exited, so it cannot receive the signal that this task asks for. Restart the step.
+mistake-process-gone = The process has exited, and not in the way that this task asks for. Restart the step.

@@ -9,7 +9,7 @@ use crate::{
     },
 };
 use ottla_lab::{Action, ActionId, Lab};
-use ottla_view::{LessonStatus, Mistake, TaskStatus};
+use ottla_view::{LessonStatus, Mistake, TaskStatus, messages::Leftovers};
 use ottla_world::Time;
 use serde::{Deserialize, Serialize};
 
@@ -47,6 +47,8 @@ enum Event {
     Done { task: u32, met: Met },
     /// In this step the learner changed the cluster in a way that the lesson did not ask for.
     Detour { step: u32 },
+    /// In this step a refused attempt could have been undone.
+    Leftover { step: u32 },
 }
 
 /// What tasks are judged on.
@@ -128,6 +130,33 @@ impl Progress {
         opened.map_or(self.step(), |(step, _)| step)
     }
 
+    /// When the open task became the open one, and how many inputs had been applied by then.
+    pub(crate) fn task_opened(&self) -> Option<(Time, usize)> {
+        let last = self.0.iter().rfind(|(_, event)| matches!(event, Event::Opened { .. } | Event::Done { .. }));
+        last.map(|(at, _)| (Time::from_micros(at.at_us), at.inputs))
+    }
+
+    /// Whether a task of the open step is done.
+    pub(crate) fn has_begun_step(&self) -> bool {
+        let mut events = self.0.iter().rev().map(|(_, event)| event);
+        events
+            .find(|event| matches!(event, Event::Opened { .. } | Event::Done { .. }))
+            .is_some_and(|last| matches!(last, Event::Done { .. }))
+    }
+
+    /// What the refused attempts of the open step have left in the cluster. `status` is that of its open task.
+    pub(crate) fn leftovers(&mut self, run: Run<'_>, status: Option<&TaskStatus>) -> Leftovers {
+        let leftover = Event::Leftover { step: self.step() };
+        let is_noted = self.0.iter().any(|(_, event)| *event == leftover);
+        let refused =
+            status.and_then(|status| Some((run.tasks.get(status.number as usize)?, status.mistake.as_ref()?)));
+        if !refused.is_some_and(|(task, mistake)| self.with_attempts(run, task, |it| task.can_undo(it, mistake))) {
+            return if is_noted { Leftovers::Remaining } else { Leftovers::None };
+        }
+        self.0.extend((!is_noted).then(|| (RunPosition::from_lab(run.facts.lab), leftover)));
+        Leftovers::Undoable
+    }
+
     /// Calls `judge` with the actions that count for a task.
     fn with_attempts<T>(&self, run: Run<'_>, task: &Task, judge: impl FnOnce(Attempts<'_>) -> T) -> T {
         let Run { tasks, facts, code, has_reached_goals } = run;
@@ -135,8 +164,7 @@ impl Progress {
         let after =
             self.done().filter(|(number, _)| comes_first(*number)).map(|(_, action)| action).max().unwrap_or_default();
         let claimed: Vec<ActionId> = self.done().map(|(_, action)| action).collect();
-        let last = self.0.iter().rfind(|(_, event)| !matches!(event, Event::Detour { .. }));
-        let since = Time::from_micros(last.map_or(0, |(at, _)| at.at_us));
+        let since = self.task_opened().map_or(Time::ZERO, |(at, _)| at);
         let opened = self.opened_at();
         judge(Attempts { lab: facts.lab, facts, claimed: &claimed, since, after, opened, has_reached_goals, code })
     }

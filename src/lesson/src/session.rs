@@ -11,7 +11,8 @@ use crate::{
     task::{CodeState, Task, tasks},
 };
 use ottla_lab::{ActionId, Lab, fault_test::TestPlan};
-use ottla_view::{LabInput, LessonStatus, TestReport};
+use ottla_view::{LabInput, LessonStatus, TestReport, messages::Leftovers};
+use ottla_world::Time;
 use serde::{Deserialize, Serialize};
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -74,6 +75,7 @@ pub struct Session {
     goals_met: Option<ActionId>,
     /// The last refusal that was dropped because the attempt met the step's goals. `lesson check` reports it.
     pub(crate) overruled: Option<ottla_view::TaskStatus>,
+    leftovers: Leftovers,
     tests: TestResults,
     /// The digests of the lesson's files when the open step was opened.
     files_at_step: BTreeMap<String, u32>,
@@ -96,6 +98,7 @@ impl Session {
             missed_in: BTreeMap::new(),
             goals_met: None,
             overruled: None,
+            leftovers: Leftovers::None,
             lesson,
             tasks,
             progress: Progress::default(),
@@ -227,6 +230,7 @@ impl Session {
         {
             self.overruled = std::mem::replace(&mut task, self.progress.advance(run));
         }
+        self.leftovers = self.progress.leftovers(run, task.as_ref());
         let is_attempting = task.as_ref().is_some_and(|task| task.is_running || task.mistake.is_some());
         self.results.update(&self.claims, self.step(), self.next_task(), is_attempting, &facts);
         let steps = self.lesson.steps().count() as u32;
@@ -243,6 +247,16 @@ impl Session {
             }),
         };
         LessonStatus { is_completed, go_back_to, results: self.results.to_vec(), ..status }
+    }
+
+    /// What refused attempts had left in the cluster at the last [`Session::status`].
+    pub fn leftovers(&self) -> Leftovers {
+        self.leftovers
+    }
+
+    /// When the open task opened, and how many inputs had been applied by then; `None` if it opened with its step.
+    pub fn task_start(&self) -> Option<(Time, usize)> {
+        self.progress.task_opened().filter(|_| self.progress.has_begun_step())
     }
 
     /// What each of the lesson's actors has done in `lab`.

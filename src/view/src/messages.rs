@@ -1,6 +1,7 @@
 //! The messages between the window and the engine's worker. The window holds no engine state, only the latest views it
 //! received.
 
+mod attempt;
 mod challenge;
 mod cluster;
 mod code;
@@ -19,6 +20,7 @@ mod worker;
 
 #[allow(deprecated)]
 pub use crate::compat::{FromEngine, ToEngine};
+pub use attempt::{AttemptRequest, AttemptUpdate, Leftovers};
 pub use challenge::{
     ChallengeRequest, ChallengeUpdate, ChallengeVariant, CheckOutcome, CheckReport, RequirementReport,
 };

@@ -21,6 +21,7 @@ mod service;
 mod signal;
 #[cfg(test)]
 mod tests;
+mod undo;
 mod verdict;
 
 pub(crate) use arguments::{ADDRESS, Arguments};

@@ -89,7 +89,9 @@ impl Task {
         match (mistake, anticipated) {
             (busy @ Mistake::TerminalBusy(_), _) => busy,
             (_, Some((_, say))) => Mistake::Differs(say.clone()),
-            (Mistake::Differs(difference), _) => Mistake::Differs(format!("{difference} {}", self.advice(attempts))),
+            (ref mistake @ Mistake::Differs(ref difference), _) => {
+                Mistake::Differs(format!("{difference} {}", self.advice(attempts, self.can_undo(attempts, mistake))))
+            }
             (Mistake::Failed { status: 1, .. }, _) if is_locked_out(attempts) => {
                 Mistake::Differs(msg!(client_locked_out).to_owned())
             }
@@ -97,18 +99,15 @@ impl Task {
         }
     }
 
-    fn advice(&self, attempts: Attempts<'_>) -> &str {
+    fn advice(&self, attempts: Attempts<'_>, can_undo: bool) -> &str {
         let own = Arguments::parse(&self.text);
         let created = own.get("--topic").filter(|_| own.has("--create"));
         let has_client = self.client().is_some() || self.is_input();
         let running = attempts.unclaimed_programs().last().map(|(_, run)| run).filter(|run| run.exit.is_none());
-        let needs_more = self
-            .client()
-            .zip(running)
-            .is_some_and(|(client, run)| client.needs_more_like(&Program::new(attempts.lab, run, client.role)));
         match &self.check.advice {
-            _ if needs_more => msg!(advice_more_instances),
+            _ if self.needs_more_instances(attempts) => msg!(advice_more_instances),
             Some(advice) => advice,
+            None if can_undo => msg!(advice_undo),
             None if self.client().is_some_and(|client| client.role == Role::Application) => msg!(advice_application),
             None if self.result_of_records().is_some() => msg!(advice_record),
             None if self.is_inspection() => msg!(advice_inspection),

@@ -170,6 +170,8 @@ pub enum Action {
     AllSteps(bool),
     /// Restarts the open step.
     TryAgain,
+    /// Undoes the refused attempts at the open task, and then does this.
+    UndoAttempts(Option<super::attempts::Retry>),
     /// Goes back to the start of an earlier step.
     GoBackTo(u32),
     /// Types a lesson's line of input into a terminal's running program.

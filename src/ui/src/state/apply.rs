@@ -53,6 +53,7 @@ impl State {
             Action::Route(route) => self.route(&route),
             Action::Engine(message) => vec![engine(message)],
             Action::Lab(input) => vec![lab(input)],
+            Action::UndoAttempts(next) => self.undo_attempts(next),
             Action::Shortcut(_) => Vec::new(),
             Action::RestartPrograms => self.restart_programs(),
             Action::Console(action) => self.console_action(action),
@@ -71,12 +72,8 @@ impl State {
             | Action::PageKeys(_)
             | Action::OpenTerminal => self.terminal(action),
             Action::Play(playing) => vec![engine(self.play(playing))],
-            Action::Share(..)
-            | Action::Replay
-            | Action::Home
-            | Action::Travel(_)
-            | Action::Differ(_)
-            | Action::Guess(_) => self.handle_history_action(action),
+            Action::Share(..) | Action::Replay | Action::Home => self.handle_history_action(action),
+            Action::Travel(_) | Action::Differ(_) | Action::Guess(_) => self.handle_history_action(action),
             Action::Speed(speed) => vec![engine(self.run_at(speed))],
             Action::Show(_)
             | Action::Go(_)
@@ -249,6 +246,7 @@ impl State {
             WorkerUpdate::Inspect(update) => self.inspect_update(update),
             WorkerUpdate::Revision(crate::protocol::RevisionUpdate::OutdatedLab) => self.handle_outdated_lab(),
             WorkerUpdate::Resume(update) => self.resume_update(update),
+            WorkerUpdate::Attempt(update) => self.attempt_update(&update),
             WorkerUpdate::Why(update) => self.offer_update(&update),
             WorkerUpdate::Challenge(update) => self.challenge_update(update),
             WorkerUpdate::Editor(update) => self.editor_update(update),

@@ -2,6 +2,7 @@
 
 pub mod action;
 mod apply;
+pub mod attempts;
 pub mod challenge;
 pub mod cluster;
 mod code;
@@ -182,6 +183,7 @@ pub struct State {
     pub staging: Shared<Staging>,
     /// The page's own state of the open step.
     pub turn: turn::TurnState,
+    attempts: attempts::Attempts,
     /// Whether all steps are shown for reading.
     pub all_steps: bool,
     /// Whether the learner has opened the experiment that follows the last step, and has not finished it.
@@ -283,6 +285,7 @@ impl State {
             steps: Shared::default(),
             staging: Shared::default(),
             turn: turn::TurnState::default(),
+            attempts: attempts::Attempts::default(),
             all_steps: false,
             is_experimenting: false,
             missed: Vec::new(),

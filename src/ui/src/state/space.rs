@@ -2,6 +2,7 @@
 
 use super::{State, layout::Layout};
 use ottla_prose::Space;
+use ottla_view::Mistake;
 
 /// The rows of output that the terminals have room for during a diagnosis.
 const DIAGNOSIS_ROWS: usize = 11;
@@ -23,7 +24,10 @@ impl State {
         let has_view =
             self.console_moment().is_some() || self.inspected.is_some() || self.layout.tables || self.layout.everything;
         let space = self.open_step().map(|step| self.drawing().space.unwrap_or_else(|| step.usual_space()));
-        self.shows_code() || (!has_view && (self.is_concealed || space == Some(Space::Terminal)))
+        // The dock asks the learner to read the error.
+        let has_error =
+            self.status.task.as_ref().is_some_and(|task| matches!(task.mistake, Some(Mistake::Failed { .. })));
+        self.shows_code() || (!has_view && (self.is_concealed || has_error || space == Some(Space::Terminal)))
     }
 
     /// Whether the timeline is shown. The history always has it.

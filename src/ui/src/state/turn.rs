@@ -60,6 +60,8 @@ pub struct TurnState {
     pub look: Option<(usize, u32)>,
     /// The step has stopped waiting, and stays complete if its last sentence becomes false again.
     is_settled: bool,
+    /// The step's result has been shown.
+    has_shown_result: bool,
     /// The end of the slice of time that is being skipped.
     skip_until_us: Option<u64>,
 }
@@ -79,6 +81,20 @@ impl State {
             None if !step.is_done(stand) || self.awaits_sentence(step) => Turn::Waiting,
             None => Turn::Done,
         })
+    }
+
+    /// Whether a sentence after the step's last task is shown; `None` if it has none.
+    fn shows_result(&self) -> Option<bool> {
+        let results = self.open_step()?.pieces.iter().rev().take_while(|piece| !piece.is_action());
+        let is_shown = |number: u32| self.status.results.iter().any(|(shown, _)| *shown == number);
+        results.filter_map(|piece| Some(is_shown(piece.condition?))).reduce(|one, other| one || other)
+    }
+
+    /// Whether the step is done, but in a way for which its text has no result.
+    pub fn lacks_result(&self) -> bool {
+        let is_current = self.status.step as usize == self.step() && !self.status.done.is_empty();
+        let is_missing = self.shows_result() == Some(false) && !self.turn.has_shown_result;
+        is_current && is_missing && self.turn() == Some(Turn::Done) && self.line.visit.is_none()
     }
 
     fn awaits_sentence(&self, step: &Step) -> bool {
@@ -160,6 +176,7 @@ impl State {
             self.turn = TurnState { step, guess, ..TurnState::default() };
             return if is_ready && !self.is_theirs() { self.prepare_step() } else { Vec::new() };
         }
+        self.turn.has_shown_result |= self.shows_result() == Some(true);
         self.turn.is_settled = self.turn() == Some(Turn::Done);
         let (now_us, is_waiting) = (self.picture.now_us, self.is_waiting() && self.clock.waits.is_none());
         self.turn.skip_until_us.take_if(|_| !is_waiting);

@@ -20,11 +20,10 @@ pub fn type_line(line: &str, terminal: u32) -> String {
 /// What went wrong in an attempt, and what to do next.
 pub fn mistake(mistake: &Mistake) -> String {
     let plain = match mistake {
-        Mistake::Failed { terminal, status, error } => {
-            let terminal = terminal + 1;
+        Mistake::Failed { status, error, .. } => {
             return match error {
-                Some(error) => msg!(mistake_refused, terminal, error),
-                None => msg!(mistake_failed, terminal, status),
+                Some(error) => msg!(mistake_refused, error),
+                None => msg!(mistake_failed, status),
             };
         }
         Mistake::Unreachable(address) => return msg!(mistake_unreachable, address),

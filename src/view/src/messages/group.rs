@@ -150,6 +150,7 @@ mod tests {
             variant_names::<ChallengeRequest>(),
             variant_names::<WhyRequest>(),
             variant_names::<ResumeRequest>(),
+            variant_names::<AttemptRequest>(),
         ];
         let updates = [
             variant_names::<SessionUpdate>(),
@@ -166,6 +167,7 @@ mod tests {
             variant_names::<DiagramUpdate>(),
             variant_names::<RevisionUpdate>(),
             variant_names::<ResumeUpdate>(),
+            variant_names::<AttemptUpdate>(),
         ];
         for groups in [&requests[..], &updates] {
             let names = groups.concat();

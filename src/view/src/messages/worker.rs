@@ -2,10 +2,10 @@
 //! and their groups cannot gain variants.
 
 use super::{
-    ChallengeRequest, ChallengeUpdate, ClockRequest, ClusterUpdate, CodeRequest, CodeUpdate, EditorRequest,
-    EditorUpdate, FilesRequest, FilesUpdate, HistoryRequest, HistoryUpdate, InputRequest, InspectRequest,
-    InspectUpdate, LessonRequest, LessonUpdate, Request, ResumeRequest, ResumeUpdate, SessionRequest, SessionUpdate,
-    TerminalUpdate, Update, WhyRequest, WhyUpdate, group, group::grouped,
+    AttemptRequest, AttemptUpdate, ChallengeRequest, ChallengeUpdate, ClockRequest, ClusterUpdate, CodeRequest,
+    CodeUpdate, EditorRequest, EditorUpdate, FilesRequest, FilesUpdate, HistoryRequest, HistoryUpdate, InputRequest,
+    InspectRequest, InspectUpdate, LessonRequest, LessonUpdate, Request, ResumeRequest, ResumeUpdate, SessionRequest,
+    SessionUpdate, TerminalUpdate, Update, WhyRequest, WhyUpdate, group, group::grouped,
 };
 use crate::DiagramView;
 use serde::{Deserialize, Serialize};
@@ -38,6 +38,8 @@ grouped! {
         Why(WhyRequest),
         /// Reopening a saved lab.
         Resume(ResumeRequest),
+        /// Undoing refused attempts at a task.
+        Attempt(AttemptRequest),
     }
 }
 
@@ -73,6 +75,8 @@ grouped! {
         Revision(RevisionUpdate),
         /// Reopening a saved lab.
         Resume(ResumeUpdate),
+        /// Refused attempts at a task.
+        Attempt(AttemptUpdate),
     }
 }
 
@@ -146,7 +150,7 @@ impl WorkerRequest {
             Self::Code(request) => request.into(),
             Self::Editor(_) => return None,
             Self::Challenge(request) => request.into(),
-            Self::Why(_) | Self::Resume(_) => return None,
+            Self::Why(_) | Self::Resume(_) | Self::Attempt(_) => return None,
         })
     }
 }
@@ -168,7 +172,7 @@ impl WorkerUpdate {
             Self::Editor(_) => return None,
             Self::Challenge(update) => update.into(),
             Self::Why(_) => return None,
-            Self::Revision(_) | Self::Resume(_) => return None,
+            Self::Revision(_) | Self::Resume(_) | Self::Attempt(_) => return None,
         })
     }
 }

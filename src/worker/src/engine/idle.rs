@@ -26,8 +26,8 @@ impl Idle {
 
     /// Starts again from zero, unless the page sends such requests by itself.
     pub(super) fn watch(&mut self, request: &WorkerRequest) {
-        use WorkerRequest::{Challenge, Clock, Editor, History, Input, Lesson};
-        if matches!(request, Input(_) | Clock(_) | Lesson(_) | History(_) | Editor(_) | Challenge(_)) {
+        use WorkerRequest::{Attempt, Challenge, Clock, Editor, History, Input, Lesson};
+        if matches!(request, Input(_) | Clock(_) | Lesson(_) | Attempt(_) | History(_) | Editor(_) | Challenge(_)) {
             *self = Idle::default();
         }
     }

@@ -4,8 +4,8 @@ use super::{AT_ONCE, Engine, MAX_WATCHED_PARTITIONS};
 use ottla_view::{
     Explanation, LabInput, Symptom,
     messages::{
-        ClockRequest, HistoryRequest, InputRequest, InspectRequest, InspectUpdate, LessonRequest, TerminalUpdate,
-        WhyRequest, WhyUpdate, WorkerRequest, WorkerUpdate,
+        AttemptRequest, ClockRequest, HistoryRequest, InputRequest, InspectRequest, InspectUpdate, LessonRequest,
+        TerminalUpdate, WhyRequest, WhyUpdate, WorkerRequest, WorkerUpdate,
     },
 };
 
@@ -31,6 +31,7 @@ impl Engine {
             WorkerRequest::Clock(request) => self.handle_clock(request),
             WorkerRequest::Lesson(_) if self.is_outdated() => Vec::new(),
             WorkerRequest::Lesson(request) => self.handle_lesson(request),
+            WorkerRequest::Attempt(AttemptRequest::UndoAttempts) => self.undo_attempts(),
             WorkerRequest::History(request) => self.handle_history(request),
             WorkerRequest::Inspect(request) => self.handle_inspect(request),
             WorkerRequest::Why(WhyRequest::CheckCauses(symptoms)) => {

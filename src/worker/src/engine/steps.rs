@@ -2,7 +2,7 @@
 
 use super::{AT_ONCE, Engine};
 use ottla_lesson::{LessonDefinition, Session};
-use ottla_view::messages::{LessonUpdate, PauseReason, WorkerUpdate};
+use ottla_view::messages::{AttemptUpdate, Leftovers, LessonUpdate, PauseReason, WorkerUpdate};
 use std::collections::BTreeSet;
 
 impl Engine {
@@ -17,7 +17,7 @@ impl Engine {
         self.mark_step_start(step);
         // The page waits for a confirmation, even if nothing has changed.
         self.last_status = None;
-        self.progress().into_iter().collect()
+        self.progress()
     }
 
     /// Continues from the progress that an earlier release stored in the window, unless the engine has its own.
@@ -30,9 +30,33 @@ impl Engine {
 
     /// Goes back to the start of `step`, or of the open step. What was done since stays available as another branch.
     pub(super) fn restart_step(&mut self, step: Option<u32>) -> Vec<WorkerUpdate> {
-        if !self.rewind_to_step_start(step) {
+        if self.rewind_to_step_start(step) { self.restarted() } else { Vec::new() }
+    }
+
+    /// Goes back to the moment at which the open task opened. The earlier tasks of its step stay done.
+    pub(super) fn undo_attempts(&mut self) -> Vec<WorkerUpdate> {
+        let Some(session) = self.session.as_ref().filter(|_| self.leftovers() == Leftovers::Undoable) else {
+            return Vec::new();
+        };
+        let is_undone = session.task_start().is_some_and(|(at, inputs)| self.branch_at(at, inputs));
+        if !is_undone && !self.rewind_to_step_start(None) {
             return Vec::new();
         }
+        let mut all = self.restarted();
+        all.push(AttemptUpdate::AttemptsUndone.into());
+        all
+    }
+
+    /// What refused attempts have left. They cannot be undone from the history, or once their journal is lost.
+    fn leftovers(&self) -> Leftovers {
+        match self.session.as_ref().map_or(Leftovers::None, Session::leftovers) {
+            Leftovers::Undoable if self.times.is_away() || self.is_step_start_lost(None) => Leftovers::Remaining,
+            other => other,
+        }
+    }
+
+    /// The messages with which the page shows an earlier moment as the present.
+    fn restarted(&mut self) -> Vec<WorkerUpdate> {
         let mut all = vec![LessonUpdate::Again { terminals: self.terminals }.into()];
         all.extend(self.screen.messages());
         all.push(self.journal_message().into());
@@ -47,7 +71,16 @@ impl Engine {
     }
 
     /// The verdict on the moment that is shown, if it has changed.
-    pub(super) fn progress(&mut self) -> Option<WorkerUpdate> {
+    pub(super) fn progress(&mut self) -> Vec<WorkerUpdate> {
+        let before = self.last_status.is_some().then(|| self.leftovers());
+        let mut all = Vec::from_iter(self.new_status());
+        if !all.is_empty() || before.is_some_and(|before| before != self.leftovers()) {
+            all.push(AttemptUpdate::Leftovers(self.leftovers()).into());
+        }
+        all
+    }
+
+    fn new_status(&mut self) -> Option<WorkerUpdate> {
         if self.is_outdated() {
             return None;
         }
@@ -74,7 +107,7 @@ mod tests {
     use super::*;
     use ottla_view::{
         LabInput,
-        messages::{HistoryRequest, InputRequest, LessonRequest, LessonUpdate, Update},
+        messages::{AttemptRequest, HistoryRequest, InputRequest, LessonRequest, LessonUpdate, Update},
     };
 
     const CREATE: &str =
@@ -123,6 +156,73 @@ mod tests {
         let (mut engine, _) = second_step();
         assert_eq!(verdict(engine.handle_request(&LessonRequest::GoBackTo { step: 0 }.into())), Some((0, vec![])));
         assert_eq!(run(&mut engine, CREATE), Some((0, vec![0])), "the topic is gone too");
+    }
+
+    /// What the page was last told about refused attempts, after a line in terminal 1.
+    fn attempt(engine: &mut Engine, text: &str) -> Option<Leftovers> {
+        let input = InputRequest::Apply(LabInput::Type { terminal: 0, text: text.to_owned() });
+        let mut messages = engine.respond(&input.into());
+        (0..50).for_each(|_| messages.extend(engine.advance_time(100_000)));
+        messages.into_iter().rev().find_map(|message| match message {
+            WorkerUpdate::Attempt(AttemptUpdate::Leftovers(leftovers)) => Some(leftovers),
+            _ => None,
+        })
+    }
+
+    fn undo(engine: &mut Engine) -> bool {
+        engine.respond(&AttemptRequest::UndoAttempts.into()).last() == Some(&AttemptUpdate::AttemptsUndone.into())
+    }
+
+    fn first_step(lesson: &str) -> Engine {
+        let mut engine = Engine::open(Some(lesson), None).unwrap();
+        engine.initial_updates();
+        engine.handle_request(&LessonRequest::Begin { step: 0 }.into());
+        engine
+    }
+
+    #[test]
+    fn only_a_refused_attempt_that_changed_the_cluster_is_undone() {
+        let mut engine = first_step("first-records");
+        assert_eq!(attempt(&mut engine, &CREATE.replace('3', "4")), Some(Leftovers::None), "it failed");
+        assert!(!undo(&mut engine));
+        assert_eq!(attempt(&mut engine, &CREATE.replace("greetings", "greting")), Some(Leftovers::Undoable));
+        assert!(undo(&mut engine) && engine.lab().view().topics.is_empty());
+        assert_eq!(attempt(&mut engine, CREATE), Some(Leftovers::None));
+    }
+
+    #[test]
+    fn an_attempt_that_was_not_undone_is_reported_until_the_next_step() {
+        let mut engine = first_step("first-records");
+        attempt(&mut engine, &CREATE.replace("greetings", "greting"));
+        assert_eq!(attempt(&mut engine, CREATE), Some(Leftovers::Remaining));
+        assert!(!undo(&mut engine));
+        let opened = engine.respond(&LessonRequest::Begin { step: 1 }.into());
+        assert_eq!(opened.last(), Some(&AttemptUpdate::Leftovers(Leftovers::None).into()));
+    }
+
+    #[test]
+    fn a_file_or_a_variable_is_never_undone_with_an_attempt() {
+        for work in ["echo a > notes.txt", "NAME=greetings", "export NAME=greetings", "mkdir notes"] {
+            let mut engine = first_step("first-records");
+            attempt(&mut engine, work);
+            assert_ne!(
+                attempt(&mut engine, &CREATE.replace("greetings", "greting")),
+                Some(Leftovers::Undoable),
+                "{work}"
+            );
+            assert!(!undo(&mut engine), "{work}");
+        }
+    }
+
+    #[test]
+    fn undoing_an_attempt_keeps_the_earlier_tasks_of_its_step() {
+        let mut engine = first_step("heartbeats");
+        let consume = |group: &str| format!("kcat -b localhost:9092 -G {group} -X session.timeout.ms=10000 alarms &");
+        attempt(&mut engine, &consume("north"));
+        assert_eq!(attempt(&mut engine, &consume("suoth")), Some(Leftovers::Undoable));
+        assert!(undo(&mut engine));
+        assert!(engine.lab().view().groups.iter().all(|group| group.id != "suoth"));
+        assert_eq!(run(&mut engine, &consume("south")), Some((0, vec![0, 1])));
     }
 
     #[test]

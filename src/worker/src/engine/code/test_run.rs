@@ -85,9 +85,9 @@ impl Engine {
             // The page confirms the open step after each branch.
             WorkerRequest::Lesson(LessonRequest::Begin { step: opened }) if Some(*opened) == step => {
                 self.last_status = None;
-                Some(self.progress().into_iter().collect())
+                Some(self.progress())
             }
-            WorkerRequest::Lesson(_) => {
+            WorkerRequest::Lesson(_) | WorkerRequest::Attempt(_) => {
                 let mut all = self.close_test_run();
                 all.retain(|update| !matches!(update, WorkerUpdate::Lesson(LessonUpdate::Progress(_))));
                 all.extend(self.respond(request));

@@ -218,6 +218,17 @@ impl Engine {
         moment.map(|moment| self.look_at(moment, true)).unwrap_or_default()
     }
 
+    /// Continues from an earlier moment in a new branch. Returns false if that moment cannot be reconstructed.
+    pub(super) fn branch_at(&mut self, at: Time, inputs: usize) -> bool {
+        let Some(moment) = self.moment(at, inputs) else { return false };
+        let left = self.show(moment);
+        if let (Some(session), Some(newest)) = (&mut self.session, &left.session) {
+            session.rewind(newest, &self.lab);
+        }
+        self.leave_run(left);
+        true
+    }
+
     /// Reconstructs the open run at time `at` with `inputs` inputs applied.
     fn moment(&mut self, at: Time, inputs: usize) -> Option<Snapshot> {
         let History { checkpoints, away, .. } = &mut self.times;

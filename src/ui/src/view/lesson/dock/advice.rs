@@ -41,6 +41,10 @@ pub fn advice(state: &State) -> Html {
         html! { <>{ msg!(steps_stuck) }if let Some(goal) = goal { <br />{ with_code(&goal.missing) } }</> }
     } else if is_open && state.status.task.as_ref().is_some_and(|task| task.is_ahead) {
         html! { msg!(task_ahead) }
+    } else if state.has_leftovers() {
+        html! { msg!(steps_leftovers) }
+    } else if state.lacks_result() {
+        html! { msg!(steps_no_result) }
     } else {
         return Html::default();
     };

@@ -24,6 +24,8 @@ pub enum Purpose {
     Stop,
     /// It skips to the result.
     Skip,
+    /// It undoes the refused attempts at a command that the learner has to type.
+    Undo,
     /// It restarts this step or an earlier one.
     Restart,
     /// It opens the next step.
@@ -42,6 +44,7 @@ impl Purpose {
             Self::Type => "type",
             Self::Stop => "stop",
             Self::Skip => "skip",
+            Self::Undo => "undo",
             Self::Restart => "restart",
             Self::Next => "next",
             Self::Leave => "leave",
@@ -88,7 +91,7 @@ pub fn DockButton(props: &Primary) -> Html {
         Purpose::Run | Purpose::Save => Some(Glyph::Play),
         Purpose::Stop => Some(Glyph::Stop),
         Purpose::Skip => Some(Glyph::Next),
-        Purpose::Restart => Some(Glyph::Again),
+        Purpose::Undo | Purpose::Restart => Some(Glyph::Again),
         _ => None,
     };
     html! {

@@ -162,9 +162,12 @@ fn done(state: &State, act: &Callback<Action>) -> Offer {
                 on={act.reform(|_| Action::Turn(TurnAction::WatchAgain))} />
         }
     });
+    let restart = (state.has_leftovers() || state.lacks_result()).then(
+        || html! { <Button label={msg!(steps_restart)} class="is-quiet" on={act.reform(|_| Action::TryAgain)} /> },
+    );
     Offer {
         body: Html::default(),
-        assists: [complete].into_iter().chain(again).collect(),
+        assists: [complete].into_iter().chain(restart.or(again)).collect(),
         primary: next_step(state, act),
     }
 }

@@ -11,8 +11,8 @@ use crate::{
     messages::msg,
     model::steps::Piece,
     state::{
-        State, action::Action, challenge::ChallengeAction, console::ConsoleAction, layout::Pane, terminal::Turn,
-        turn::TurnAction,
+        State, action::Action, attempts::Retry, challenge::ChallengeAction, console::ConsoleAction, layout::Pane,
+        terminal::Turn, turn::TurnAction,
     },
     text::{lesson as lesson_words, steps as words},
     view::{
@@ -21,7 +21,7 @@ use crate::{
         lesson::{raw, rich},
     },
 };
-use ottla_prose::{Block, CommandHint, TestTask, counts_as_challenge};
+use ottla_prose::{Block, CommandHint, Show, TestTask, counts_as_challenge};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -47,8 +47,12 @@ pub fn task(state: &State, piece: &Piece, act: &Callback<Action>) -> Offer {
         (Block::Type { terminal, line }, None) => {
             let terminal = status.and_then(|status| status.terminal).unwrap_or(*terminal);
             let (text, name) = (line.clone(), Some(words::type_line(line, terminal)));
-            let feed = act.reform(move |()| Action::Feed { terminal: terminal as usize, line: text.clone() });
-            let primary = Primary { name, ..Primary::new(Purpose::Run, words::TYPE, feed) };
+            let primary = if state.can_undo_attempts() {
+                after_undo(msg!(dock_undo_and_send), move || Retry::Feed(terminal as usize, text.clone()), act)
+            } else {
+                let feed = act.reform(move |()| Action::Feed { terminal: terminal as usize, line: text.clone() });
+                Primary { name, ..Primary::new(Purpose::Run, words::TYPE, feed) }
+            };
             Offer::new(html! { <>{ told(msg!(dock_type)) }{ input_card(line) }</> }, primary)
         }
         (Block::Find { terminal, command, given }, _) => {
@@ -75,9 +79,17 @@ pub fn task(state: &State, piece: &Piece, act: &Callback<Action>) -> Offer {
     offer
 }
 
-/// The button that runs a command. After a wrong attempt, it first stops the program that is still running there.
+/// A button that undoes the refused attempts before it does the task.
+fn after_undo(label: &'static str, next: impl Fn() -> Retry + 'static, act: &Callback<Action>) -> Primary {
+    Primary::new(Purpose::Run, label, act.reform(move |()| Action::UndoAttempts(Some(next()))))
+}
+
+/// The button that runs a command. After a wrong attempt, it first undoes that, or stops the program that is still running.
 fn run(state: &State, terminal: u32, command: impl Fn() -> String + 'static, act: &Callback<Action>) -> Primary {
     let terminal = terminal as usize;
+    if state.can_undo_attempts() {
+        return after_undo(msg!(dock_undo_and_run), move || Retry::Run(terminal, command()), act);
+    }
     let is_busy = state.terminals.all.get(terminal).is_some_and(|terminal| terminal.queue.running().is_some());
     let (stops, act) = (is_busy && mistake(state).is_some(), act.clone());
     let on = Callback::from(move |()| {
@@ -125,6 +137,10 @@ fn find(
             let primary = run(state, terminal, command, act);
             Offer::new(html! { <>{ told }{ with_blank(number, (before, after), primary.on.clone()) }</> }, primary)
         }
+        CommandHint::Words(_) if state.can_undo_attempts() => {
+            let undo = act.reform(|()| Action::UndoAttempts(None));
+            Offer::new(told, Primary::new(Purpose::Undo, msg!(dock_undo), undo))
+        }
         CommandHint::Words(_) => {
             let act = act.clone();
             let go = move |()| {
@@ -132,7 +148,9 @@ fn find(
                     .into_iter()
                     .for_each(|action| act.emit(action))
             };
-            Offer::new(told, Primary::new(Purpose::Type, msg!(dock_type_command), go.into()))
+            let is_in_console = state.scene().is_some_and(|scene| scene.show == Show::Console);
+            let label = if is_in_console { msg!(dock_type_instead) } else { msg!(dock_type_command) };
+            Offer::new(told, Primary::new(Purpose::Type, label, go.into()))
         }
     };
     offer.assists.push(show_solution(number, act));

@@ -1,0 +1,97 @@
+//! Decides whether the refused attempts at a task should be undone.
+//!
+//! A corrected command often cannot repair a wrong one: its records stay in the log, and its group has committed offsets. The
+//! lesson's text would then describe another cluster than the learner's.
+
+use super::{
+    Attempts, Task, changes_cluster,
+    effect::has_edited_file,
+    http::{calls_of, is_without_effect, only_reads},
+    is_plumbing,
+    property::Program,
+    script::calls,
+    signal::SignalRequirement,
+};
+use ottla_lab::{Action, ActionId, Lab, ProgramRun, TypedLine};
+use ottla_view::{LabInput, Mistake};
+
+impl Task {
+    /// Whether the attempts since the task opened have a lasting effect, and nothing else would be lost with them.
+    pub(crate) fn can_undo(&self, attempts: Attempts<'_>, mistake: &Mistake) -> bool {
+        let lab = attempts.lab;
+        let mut actions = attempts.in_step().filter(|(id, _)| attempts.is_new(*id));
+        !matches!(mistake, Mistake::TerminalBusy(_))
+            && !self.may_be_partly_done(attempts)
+            && actions.clone().any(|(id, action)| has_lasting_effect(lab, id, action))
+            && !actions.any(|(_, action)| is_own_work(lab, action))
+            && !has_saved_file(attempts)
+    }
+
+    /// Whether the last attempt may be right, and only one of several that the task needs.
+    fn may_be_partly_done(&self, attempts: Attempts<'_>) -> bool {
+        let commands = calls(&self.text).into_iter().filter(|call| !is_plumbing(&call.program()));
+        self.needs_more_instances(attempts) || (!self.is_input() && commands.count() > 1)
+    }
+
+    /// Whether the last program is running and fits the task, which asks for more of its kind.
+    pub(super) fn needs_more_instances(&self, attempts: Attempts<'_>) -> bool {
+        let running = attempts.unclaimed_programs().last().map(|(_, run)| run).filter(|run| run.exit.is_none());
+        let mut both = self.client().zip(running).into_iter();
+        both.any(|(client, run)| client.needs_more_like(&Program::new(attempts.lab, run, client.role)))
+    }
+}
+
+fn has_lasting_effect(lab: &Lab, id: ActionId, action: &Action) -> bool {
+    match action {
+        Action::Fault(_) => true,
+        Action::Program(run) => has_changed_cluster(lab, run),
+        Action::Line(line) if lab.command_line(line.number).is_none() => is_record(lab, id, line),
+        Action::Line(line) => {
+            let has_succeeded = lab.command_line(line.number).is_some_and(|line| line.status == Some(0));
+            has_succeeded && calls(&line.text).iter().any(|call| SignalRequirement::is_sent_by(&call.program()))
+        }
+    }
+}
+
+fn has_changed_cluster(lab: &Lab, run: &ProgramRun) -> bool {
+    let Some(behavior) = lab.activity().behavior(run.pid) else { return false };
+    let has_produced = || lab.activity().acknowledged().values().flatten().any(|batch| batch.pid == run.pid);
+    // A console consumer without a group of the learner's choice gets a new one on each run.
+    let has_group = lab.activity().members().get(run.pid).is_some_and(|it| !it.group.starts_with("console-consumer-"));
+    match (&behavior.producer, &behavior.consumer) {
+        (None, None) if !calls_of(lab, run).is_empty() => !only_reads(lab, run) && !is_without_effect(lab, run),
+        (None, None) => has_group || (changes_cluster(lab, run) && run.exit.is_none_or(|(_, status)| status == 0)),
+        _ => has_group || has_produced(),
+    }
+}
+
+/// Whether a line that was not for the shell went to a producer.
+fn is_record(lab: &Lab, id: ActionId, line: &TypedLine) -> bool {
+    let earlier = lab.actions_after(ActionId::default()).filter(|(other, _)| *other < id);
+    let mut programs = earlier.filter_map(|(_, action)| match action {
+        Action::Program(run) if run.terminal == line.terminal => Some(run),
+        _ => None,
+    });
+    programs.next_back().and_then(|run| lab.activity().behavior(run.pid)).is_some_and(|it| it.producer.is_some())
+}
+
+/// Whether an action changed a file or the shell, which the next attempt may rely on.
+fn is_own_work(lab: &Lab, action: &Action) -> bool {
+    const TOOLS: [&str; 7] = ["cd", "export", "source", "alias", "cp", "mv", "mkdir"];
+    match action {
+        Action::Program(run) => has_edited_file(run),
+        Action::Line(line) if lab.command_line(line.number).is_some() => {
+            let text = lab.command_text(line.number).unwrap_or(&line.text);
+            let mut first_words = text.split([';', '&', '\n']).filter_map(|part| part.split_whitespace().next());
+            first_words.any(|word| word.contains('=') && !word.starts_with('-'))
+                || calls(text).iter().any(|call| call.writes.is_some() || TOOLS.contains(&&*call.program()))
+        }
+        _ => false,
+    }
+}
+
+/// Whether the editor or an upload has written a file since the task opened.
+fn has_saved_file(attempts: Attempts<'_>) -> bool {
+    let mut recent = attempts.lab.entries().iter().rev().take_while(|entry| entry.at >= attempts.since);
+    recent.any(|entry| matches!(entry.input, LabInput::Edited { .. } | LabInput::Upload { .. }))
+}

@@ -1,0 +1,37 @@
+//! Messages about refused attempts at a lesson's task that have changed the cluster.
+
+use serde::{Deserialize, Serialize};
+
+/// A request about the refused attempts at the open task.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum AttemptRequest {
+    /// Goes back to the moment at which the task opened, in a new branch.
+    UndoAttempts,
+}
+
+/// An update about refused attempts.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum AttemptUpdate {
+    /// What they have left behind. It follows [`super::LessonUpdate::Progress`].
+    Leftovers(Leftovers),
+    /// The last reply to [`AttemptRequest::UndoAttempts`]. The task can be tried again.
+    AttemptsUndone,
+}
+
+/// What the refused attempts of the open step have left in the cluster.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Leftovers {
+    /// Nothing that is known.
+    #[default]
+    None,
+    /// The open task was refused, and undoing its attempts loses none of the learner's other work.
+    Undoable,
+    /// The learner has continued without undoing an attempt, so the step's results may differ from its text.
+    Remaining,
+}
