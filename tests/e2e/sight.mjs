@@ -33,7 +33,9 @@ function inspect(isThorough) {
   for (const sentence of shown('.sentence.is-marked')) {
     const place = sentence.dataset.look;
     const isDrawn = place?.startsWith('output:') ? shown('.terminal-row.is-quoted mark').some(isInSight) : marked.length > 0;
-    if (!isDrawn && shown('.stage').length > 0) faults.push(`The marked subject ${place} is not drawn.`);
+    // The console and the results of a test replace the diagram on purpose.
+    const isReplaced = shown('.stage').length === 0 && (shown('.screen-code').length === 0 || document.querySelector('[data-report]'));
+    if (!isDrawn && !isReplaced) faults.push(`The marked subject ${place} is not drawn.`);
     if (!isInSight(sentence) && !isNarrow) faults.push(`The sentence ${words(sentence)} is hidden.`);
   }
 

@@ -82,7 +82,7 @@ for (const [name, viewport] of looks(SIZES, 'phone')) {
   test(`all bookings are on the stage, ${name}`, ONLY_WHOLE, async (t) => {
     const { page, errors } = await open(t, { path: '#/lesson/commits', viewport });
     await hasBrokers(page);
-    await learn(page, { until: 'Commit every 5 seconds' });
+    await learn(page, { until: 'Restart after auto-commit' });
     await run(page);
     const twice = place(page, 'mark:twice');
     await twice.nth(7).waitFor();
@@ -91,7 +91,7 @@ for (const [name, viewport] of looks(SIZES, 'phone')) {
         const [inner, outer] = [entry.getBoundingClientRect(), log.closest('.is-outside').getBoundingClientRect()];
         return inner.left < outer.left || inner.right > outer.right || inner.bottom > outer.bottom;
       }).length);
-      assert.deepEqual([await page.locator('.is-outside .log > *').count(), cut], [12, 0]);
+      assert.deepEqual([await page.locator('.is-outside .log > *').count(), cut], [10, 0]);
     });
     await shot(page, `stage-bookings-${name}`);
     assert.deepEqual(errors, []);

@@ -56,5 +56,7 @@ function describe({ call, since_us }, state) {
 export function failureMarks({ notes, place }, path) {
   const isFault = (/** @type {{ line: number }} */ { line }) => place?.file === path && place.line === line;
   const own = notes.filter(({ file }) => file === path).sort((a, b) => Number(isFault(a)) - Number(isFault(b)));
-  return own.map((note) => ({ line: note.line, text: note.text, kind: isFault(note) ? 'error' : 'note' }));
+  // Two runs of one line can have the same note.
+  const distinct = own.filter((note, index) => own.findIndex(({ line, text }) => line === note.line && text === note.text) === index);
+  return distinct.map((note) => ({ line: note.line, text: note.text, kind: isFault(note) ? 'error' : 'note' }));
 }

@@ -133,7 +133,8 @@ export class CodeView {
     files.send();
     this.#state = state;
     // The diagram matters more than the last results once the learner starts a program.
-    const hasStarted = !state.is_test_run && !before.is_test_run && !state.is_paused && state.programs.length > before.programs.length;
+    const hasNewProgram = state.programs.some(({ pid }) => before.programs.every((other) => other.pid !== pid));
+    const hasStarted = !state.is_test_run && !before.is_test_run && !state.is_paused && hasNewProgram;
     this.#isReportOpen &&= !hasStarted || state.progress !== null;
     const place = before.progress && !state.progress && state.report?.failure?.place;
     if (place && !this.#editor.node.matches(':focus-within')) [this.#path, this.#isJava] = [place.file, false];

@@ -4,6 +4,7 @@
 actor-goal = Goal
 actor-not-started = not started
 actor-running = running
+actor-paused = paused
 actor-exited = exited
 actor-crashed = crashed
 actor-failed = failed
@@ -102,13 +103,19 @@ diagram-isr-brokers = { $count ->
 }
 diagram-min-isr-met = meets min.insync.replicas={ $needed }
 diagram-min-isr-missed = below min.insync.replicas={ $needed }
+diagram-heartbeat = heartbeat
+diagram-not-active = not active
+diagram-fetches-from-brokers = { $count ->
+    [one] Fetches from broker { $brokers }
+   *[other] Fetches from brokers { $brokers }
+}
 diagram-revoked = revoked
 diagram-revoked-briefly = revoked briefly →
 diagram-latest = Latest value of each key
 diagram-record-first-attempt = first attempt
 diagram-record-uncommitted = not committed
 diagram-record-waiting = waiting
-diagram-record-missing = never fetched
+diagram-record-missing = missing
 diagram-record-not-fetched = not fetched
 diagram-replica-broker = Broker { $id } ·
 diagram-replica-accepts = receives all writes

@@ -41,7 +41,7 @@ legend-lost = Lost after acknowledgement
 legend-lag = Lag
 legend-under-replicated = Under-replicated
 legend-offline = Offline (no leader)
-legend-unassigned = Not assigned to any consumer
+legend-unassigned = No consumer is reading the partition
 
 ## Producers and consumers
 
@@ -194,7 +194,7 @@ diagram-member-left = { $name } (stopped)
 diagram-seconds-ago = { $seconds } s ago
 diagram-now = now
 diagram-generation = generation { $number }
-diagram-unassigned = unassigned
+diagram-unassigned = unread
 diagram-seconds = { $seconds } s
 diagram-lag-growing = growing
 diagram-lag-shrinking = shrinking

@@ -29,6 +29,7 @@ command-in-terminal = in Terminal { $number }
 ## End of a lesson
 
 summary-complete = Lesson complete
+summary-path-optional = An optional lesson of { $path }
 summary-path-progress = { $path }: { $done } of { $count } lessons completed
 summary-reference = Settings, commands and documentation
 summary-title = Summary

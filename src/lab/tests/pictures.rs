@@ -106,12 +106,12 @@ fn records_tell_who_wrote_them_and_who_was_told() {
 
     run(&mut lab, "fault heal");
     let mut thrown = Vec::new();
-    for _ in 0..150 {
-        lab.run_for_ms(100);
+    for _ in 0..80 {
+        lab.run_for_ms(1000);
         thrown.push(replica(&lab, 2, 0).map(|replica| replica.thrown_away).unwrap_or_default());
     }
     let shown: Vec<_> = thrown.iter().filter(|cells| !cells.is_empty()).collect();
-    assert!(shown.len().abs_diff(30) <= 1, "for three seconds: {}", shown.len());
+    assert!(shown.len().abs_diff(60) <= 1, "for a minute: {}", shown.len());
     assert!(shown.iter().all(|cells| acknowledgements(cells) == [("lost", true), ("waits", false)]), "{shown:?}");
     assert_eq!(acknowledgements(&replica(&lab, 2, 0).unwrap().cells), [("kept", true), ("new", true)]);
 }

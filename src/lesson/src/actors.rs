@@ -8,7 +8,7 @@ use ottla_collections::OrderedMap;
 use ottla_lab::{Action, ActionId, Behavior, Lab};
 use ottla_prose::{Actor, ActorRole};
 use ottla_view::{ActorCard, RecordCell};
-use ottla_world::Pid;
+use ottla_world::{Pid, ProcessState};
 
 /// The most received records that a card lists.
 const MAX_RECEIVED: usize = 24;
@@ -44,7 +44,7 @@ pub(crate) fn cards(actors: &[Actor], done: &[(&Task, ActionId)], lab: &Lab) -> 
     let runs: OrderedMap<_, _> = runs.collect();
     let owner = |terminal: u32| actors.iter().position(|actor| actor.terminal == Some(terminal + 1));
     // The actor of each command line that completed a task. All runs of a loop belong to it.
-    let lines = done.iter().filter_map(|(task, action)| {
+    let lines = done.iter().filter(|(task, _)| task.code().is_none()).filter_map(|(task, action)| {
         let (_, run) = runs.values().find(|(id, _)| id == action)?;
         Some((run.line?, owner(task.terminal)?))
     });
@@ -78,6 +78,9 @@ fn card(actor: &Actor, players: &[Player<'_>], lab: &Lab) -> ActorCard {
     card.pids =
         players.iter().map(|player| player.pid.0).filter(|pid| *pid != newest.pid.0).chain([newest.pid.0]).collect();
     (card.terminal, card.exit) = (newest.terminal, newest.exit);
+    card.is_paused = lab.world().process_info(newest.pid).is_some_and(|info| info.state == ProcessState::Stopped);
+    let heartbeats = lab.activity().members().heartbeats().filter(|(_, pid)| card.pids.contains(&pid.0));
+    card.heartbeats_us = heartbeats.map(|(at, _)| at.as_micros()).collect();
     let is_caller = |player: &&Player<'_>| player.exit.is_some() && !has_role(actor, player.behavior);
     card.responses = players.iter().filter(is_caller).map(|player| player.behavior.http.last()?.status).collect();
     let is_producer = actor.role == ActorRole::Producer;

@@ -73,7 +73,7 @@ pub struct StepStaging {
     pub tiles: String,
     /// What decides the colour of a record.
     pub color: Coloring,
-    /// The terms that the diagram labels. `None` labels all but [`Term::MinIsr`] and [`Term::Latest`].
+    /// The terms that the diagram labels. `None` labels all but [`Term::MinIsr`] and those from [`Term::Latest`] on.
     pub terms: Option<Vec<Term>>,
     /// The step's goal, which is drawn as a dashed outline until it exists.
     pub outline: Option<Place>,
@@ -142,6 +142,10 @@ pub enum Term {
     Markers,
     /// The latest value of each key, below the last topic.
     Latest,
+    /// The heartbeats of the actors that are group members.
+    Heartbeats,
+    /// Every revocation of a partition, however soon it was assigned again.
+    Revocations,
 }
 
 /// The pane that gets most of the space.
@@ -168,7 +172,8 @@ pub struct TaskCaption {
 impl StepStaging {
     /// Whether the diagram labels a term.
     pub fn labels(&self, term: Term) -> bool {
-        self.terms.as_ref().map_or(!matches!(term, Term::MinIsr | Term::Latest), |terms| terms.contains(&term))
+        let is_default = !matches!(term, Term::MinIsr | Term::Latest | Term::Heartbeats | Term::Revocations);
+        self.terms.as_ref().map_or(is_default, |terms| terms.contains(&term))
     }
 }
 

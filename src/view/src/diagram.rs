@@ -80,6 +80,10 @@ pub struct ActorCard {
     pub bytes_per_second: Vec<u64>,
     /// The `producer_byte_rate` quota of its client ID, or else the default one.
     pub quota_bytes: Option<u64>,
+    /// Whether it is suspended with SIGSTOP.
+    pub is_paused: bool,
+    /// When the latest heartbeats of all of them reached the group coordinator, in microseconds, oldest first.
+    pub heartbeats_us: Vec<u64>,
 }
 
 impl From<LabView> for DiagramView {

@@ -129,11 +129,14 @@ pub struct FetchStats {
 const STEPS: usize = 20_000;
 /// The maximum number of ownership periods and of generations to store. The oldest are dropped.
 const HOLDS: usize = 2000;
+/// The number of heartbeats to store, of all members together.
+const HEARTBEATS: usize = 256;
 
 /// The membership history of all groups. Checkpoints share it, copy-on-write.
 #[derive(Clone, Debug)]
 pub struct Members {
     steps: BoundedLog<MemberStep>,
+    heartbeats: BoundedLog<(Time, Pid)>,
     holds: Arc<Vec<AssignmentSpan>>,
     generations: Arc<Vec<Generation>>,
     members: Arc<OrderedMap<Pid, Member>>,
@@ -145,6 +148,7 @@ impl Default for Members {
     fn default() -> Members {
         Members {
             steps: BoundedLog::up_to(STEPS),
+            heartbeats: BoundedLog::newest(HEARTBEATS),
             holds: Arc::default(),
             generations: Arc::default(),
             members: Arc::default(),
@@ -158,6 +162,11 @@ impl Members {
     /// The member events, in order.
     pub fn steps(&self) -> &BoundedLog<MemberStep> {
         &self.steps
+    }
+
+    /// The latest heartbeats that reached a coordinator, oldest first.
+    pub fn heartbeats(&self) -> impl Iterator<Item = (Time, Pid)> {
+        self.heartbeats.iter().copied()
     }
 
     /// The ownership periods, ordered by start time.
@@ -297,6 +306,7 @@ impl Members {
     pub(super) fn beat(&mut self, at: Time, pid: Pid) {
         if let Some(member) = Arc::make_mut(&mut self.members).get_mut(&pid) {
             member.heartbeat = Some(at);
+            self.heartbeats.push((at, pid));
         }
     }
 

@@ -5,8 +5,8 @@ use ottla_records::{Batch, Batches};
 use ottla_world::{HostId, Time};
 use std::{collections::VecDeque, sync::Arc};
 
-/// How long truncated batches are shown, in milliseconds.
-const SHOWN_MS: u64 = 3000;
+/// How long truncated batches are shown, in milliseconds: enough to read a lesson's step about them.
+const SHOWN_MS: u64 = 60_000;
 /// The maximum number of truncations to store.
 const MAX_TAILS: usize = 200;
 

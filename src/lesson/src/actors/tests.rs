@@ -129,3 +129,16 @@ fn a_producer_has_its_bytes_per_second_and_the_quota_that_applies_to_it() {
     assert_eq!((cards[0].bytes_per_second.iter().sum::<u64>() / 1000, cards[1].bytes_per_second.len()), (30, 20));
     assert!(cards[0].bytes_per_second.len() <= 3, "the seconds after its exit are left out");
 }
+
+#[test]
+fn a_suspended_member_is_paused_and_sends_no_more_heartbeats() {
+    let start = "[3] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --group g";
+    let running = play(&[start, "@ sleep 6"]).remove(2);
+    let gaps_s = running.heartbeats_us.windows(2).map(|pair| (pair[1] - pair[0] + 500_000) / 1_000_000);
+    assert!(!running.is_paused && running.heartbeats_us.len() >= 3, "{running:?}");
+    assert_eq!(gaps_s.max(), Some(3));
+
+    let paused = play(&[start, "@ sleep 6", "[1] pkill -STOP -f ConsoleConsumer", "@ sleep 6"]).remove(2);
+    assert!(paused.is_paused && paused.exit.is_none(), "{paused:?}");
+    assert_eq!(paused.heartbeats_us, running.heartbeats_us);
+}

@@ -17,6 +17,8 @@ const LATE_MS: u32 = 3000;
 const MEANT: &str = "data-meant";
 /// Half the width of the eye, in CSS pixels.
 const EYE_RADIUS: f64 = 13.0;
+/// An element that is narrower than this has the eye beside it, in CSS pixels.
+const SMALL_WIDTH: i32 = 60;
 
 /// The properties of [`Sentence`].
 #[derive(Properties, PartialEq)]
@@ -133,8 +135,11 @@ fn mark(stage: &HtmlElement, place: &Place, found: &[Element]) {
     }
     drop(stage.toggle_attribute_with_force("data-eye", !found.is_empty()));
     let widest = found.iter().max_by_key(|element| element.client_width());
-    if let Some((right, top, _)) = widest.map(|element| position(stage, element)) {
-        let (x, y) = ((right + 3.0).min(f64::from(stage.client_width()) - EYE_RADIUS), (top - 3.0).max(EYE_RADIUS));
+    if let Some(element) = widest {
+        let (right, top, _) = position(stage, element);
+        // On its corner, the eye would cover much of a small element.
+        let away = if element.client_width() < SMALL_WIDTH { EYE_RADIUS - 2.0 } else { 3.0 };
+        let (x, y) = ((right + away).min(f64::from(stage.client_width()) - EYE_RADIUS), (top - 3.0).max(EYE_RADIUS));
         drop(stage.style().set_property("--eye", &format!("{}px auto auto {}px", whole(y), whole(x))));
     }
 }

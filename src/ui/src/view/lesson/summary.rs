@@ -26,7 +26,15 @@ pub fn completion(state: &State, lesson: &Stored) -> Html {
     let is_solved = result.is_none_or(ChallengeResult::is_solved);
     let on_path = path::position(lesson.id, progress).map(|at| {
         let lessons = || at.path.ids().filter(|id| !counts_as_challenge(id));
-        msg!(summary_path_progress, path = at.path.title, done = progress.done_of(lessons()), count = lessons().count())
+        match at.path.ids().any(|id| id == lesson.id) {
+            true => msg!(
+                summary_path_progress,
+                path = at.path.title,
+                done = progress.done_of(lessons()),
+                count = lessons().count()
+            ),
+            false => msg!(summary_path_optional, path = at.path.title),
+        }
     });
     let blocks = |is_wanted: fn(&Block) -> bool| -> Html {
         state

@@ -56,7 +56,8 @@ impl Player<'_> {
 }
 
 impl<'a> SceneContext<'a> {
-    fn players(&self) -> impl Iterator<Item = Player<'a>> + use<'a> {
+    /// All of the lesson's actors.
+    pub fn players(&self) -> impl Iterator<Item = Player<'a>> + use<'a> {
         let both = self.actors.iter().zip(self.picture.actors.iter()).enumerate();
         both.map(|(index, (actor, card))| Player { index, actor, card })
     }
@@ -112,7 +113,10 @@ pub fn state(s: &SceneContext<'_>, player: Player<'_>, has_run: bool) -> Html {
         Some(_) if !has_run && player.card.topics.is_empty() && player.actor.role == ActorRole::Consumer => {
             ("is-bad", msg!(actor_down))
         }
-        _ if !has_run => ("", msg!(actor_not_started)),
+        _ if !has_run && (player.card.exit.is_none() || !player.card.topics.is_empty()) => {
+            ("", msg!(actor_not_started))
+        }
+        None if player.card.is_paused => ("is-paused", msg!(actor_paused)),
         None => ("is-running", msg!(actor_running)),
         Some(0 | 130 | 143) => ("", msg!(actor_exited)),
         Some(137) => ("is-bad", msg!(actor_crashed)),
@@ -161,6 +165,7 @@ pub fn card(s: &SceneContext<'_>, player: Player<'_>, topic: &str, neighbours: u
                 { for s.refused(topic).filter(|ended| Some(ended.pid) == pid).map(|ended| last_refusal(s, ended)) }
             } else if let Some(to) = output(s, topic) {
                 <span class="actor-line">{ crate::text::units::capitalized(&msg!(diagram_processor, from = topic, to)) }</span>
+                if lacks_commit(s, player) { <b class="actor-line">{ msg!(actor_no_commit) }</b> }
             } else {
                 { received(s, player, client.map(|client| (client, topic)), room) }
                 { for client.map(|client| sources(s, client, Some(topic))) }

@@ -36,6 +36,17 @@ fn broker(s: &SceneContext<'_>, row: usize, card: &BrokerCard) -> Html {
     }
 }
 
+/// A replica's role. A broker that has crashed remains the leader until the controller fences it.
+fn role(s: &SceneContext<'_>, leader: Option<i32>, id: i32) -> &'static str {
+    match (leader.map(|leader| leader == id), s.is_down(id)) {
+        (Some(true), true) => msg!(diagram_leader_down),
+        (Some(true), false) => msg!(diagram_leader),
+        (_, true) => msg!(diagram_replica_offline),
+        (Some(false), false) => msg!(diagram_follower),
+        (None, false) => msg!(diagram_replica),
+    }
+}
+
 /// A broker's replica of one of several partitions. If its topic `is_alone`, it has room to count its records.
 fn partition(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, id: i32, is_named: bool, is_alone: bool) -> Html {
     let (number, is_leader) = (row.partition, row.leader == Some(id) && s.labels(Term::Leaders));
@@ -45,7 +56,7 @@ fn partition(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, id: i32, is_
     html! {
         <span class={classes!("stored-partition", is_leader.then_some("is-leader"), (count > 0).then_some("has-records"))} data-place={format!("{lane}copy:{topic}-{number}/{id}")}>
             { if is_named { msg!(diagram_partition, number) } else { msg!(diagram_partition_short, number) } }
-            if s.labels(Term::Leaders) { <small>{ if is_leader { msg!(diagram_leader) } else { msg!(diagram_follower) } }</small> }
+            if s.labels(Term::Leaders) { <small>{ role(s, row.leader, id) }</small> }
             if count > 0 && is_alone { <small>{ msg!(brokers_records, count, shown = short(count)) }</small> }
         </span>
     }
@@ -70,9 +81,7 @@ fn replica(s: &SceneContext<'_>, topic: Option<&TopicRow>, id: i32, slots: usize
         }
     };
     let cells = &cells[cells.len().saturating_sub(slots)..];
-    let role = leader
-        .filter(|_| s.labels(Term::Leaders))
-        .map(|leader| if leader == id { msg!(diagram_leader) } else { msg!(diagram_follower) });
+    let role = (topic.is_some() && s.labels(Term::Leaders)).then(|| role(s, leader, id));
     html! {
         <>
             if let Some(role) = role { <small class={(leader == Some(id)).then_some("is-leader")} data-place={format!("copy:{name}/{id}")}>{ role }</small> }

@@ -1,5 +1,5 @@
-//! The scene that shows a group's assignments over time. Bars are consumers, and a hatched gap is a period in which the
-//! partition was unassigned.
+//! The scene that shows a group's assignments over time. Bars are consumers, and a hatched gap is a period in which no
+//! consumer read the partition.
 
 use super::{
     SceneContext,
@@ -12,7 +12,7 @@ use crate::model::order::in_order;
 use crate::{
     messages::msg,
     model::{
-        assignments::Lanes,
+        assignments::{Bar, Lanes},
         plot::Frame,
         stage::{is_alone, short},
     },
@@ -89,6 +89,7 @@ fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
     html! {
         <section key={group.id.clone()} class="squad history" data-place={format!("group:{}", group.id)} aria-label={msg!(diagram_group, group = group.id)}>
             <header><h4>{ msg!(diagram_group, group = group.id) }</h4>
+                if s.is_staged() && s.topics().len() > 1 { <span>{ msg!(diagram_topic, topic = topic.name) }</span> }
                 { for members.iter().map(member) }
                 { for gone.filter(was_here).map(ended) }
                 if let Some(why) = lost { <span class="waits">{ why }</span> }
@@ -97,10 +98,13 @@ fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
             <div class="time-rows">
                 { for topic.partitions.iter().map(|row| {
                     let name = format!("{}-{}", topic.name, row.partition);
-                    html! { <><span class="muted">{ partition_name(row.partition) }</span>{ track(s, &lanes, &name, !members.is_empty()) }if s.is_staged() { { owner(s, &lanes, &name) } }</> }
+                    html! { <><span class="muted">{ partition_name(row.partition) }</span>{ track(s, (&lanes, &frame), &name, !members.is_empty()) }if s.is_staged() { { owner(s, &lanes, &name) } }</> }
                 }) }
                 <span></span>
-                <p class="axis"><small>{ msg!(diagram_seconds_ago, seconds) }</small><small>{ msg!(diagram_now) }</small></p>
+                <p class="axis"><small>{ msg!(diagram_seconds_ago, seconds) }</small>
+                    if s.labels(Term::Heartbeats) { <small><i class="heartbeat"></i>{ msg!(diagram_heartbeat) }</small> }
+                    <small>{ msg!(diagram_now) }</small>
+                </p>
                 <div class="rounds" aria-hidden="true">{ for lanes.generations.iter().filter(|_| s.labels(Term::Generations)).map(|(x, number)| html! {
                     <span class={classes!("round", (*x > 88.0).then_some("is-left"))} ~style={format!("inset-inline-start: {}%", Decimal(*x))}><small>{ msg!(diagram_generation, number) }</small></span>
                 }) }</div>
@@ -109,25 +113,37 @@ fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
     }
 }
 
+/// The heartbeats that the member of a bar sent while it had the partition.
+fn heartbeats(s: &SceneContext<'_>, (lanes, frame): (&Lanes, &Frame), bar: &Bar) -> Html {
+    let player = lanes.members.get(bar.member).and_then(|pid| s.player(*pid));
+    let positions = player.iter().flat_map(|player| &player.card.heartbeats_us).map(|at_us| frame.x(*at_us));
+    let mark = |x: f64| html! { <i class="heartbeat" ~style={format!("inset-inline-start: {}%", Decimal(x))}></i> };
+    positions.filter(|x| *x > bar.left && *x <= bar.left + bar.width).map(mark).collect()
+}
+
 /// A partition's row of bars and gaps.
-fn track(s: &SceneContext<'_>, lanes: &Lanes, name: &str, has_members: bool) -> Html {
+fn track(s: &SceneContext<'_>, (lanes, frame): (&Lanes, &Frame), name: &str, has_members: bool) -> Html {
     let none = Vec::new();
     let bars = lanes.lanes.iter().find(|lane| lane.name == name).map_or(&none, |lane| &lane.bars);
     let place =
         |left: f64, width: f64| format!("inset-inline-start: {}%; inline-size: {}%", Decimal(left), Decimal(width));
-    let gap = |(at, bar): (usize, &crate::model::assignments::Bar)| {
+    let gap = |(at, bar): (usize, &Bar)| {
         let end = bar.left + bar.width;
         let next = bars.get(at + 1).map_or(if has_members && !bar.is_open { 100.0 } else { end }, |next| next.left);
         let seconds = (next - end) / 100.0 * span_seconds(s) as f64;
         // A member that gets its next assignment at once has still revoked the last one.
-        let is_drawn = next - end > SHORTEST_GAP || (s.is_staged() && at + 1 < bars.len());
+        let is_drawn = next - end > SHORTEST_GAP || (s.labels(Term::Revocations) && at + 1 < bars.len());
+        // Unless the step is about revocations, a ring around every brief gap would hide the long one.
+        let is_notable = !s.is_staged() || s.labels(Term::Revocations) || next - end > SHORTEST_LABEL;
         // A gap that is widened to be visible must still end at the next assignment.
         let style = format!("inset-inline-end: {}%; inline-size: {}%", Decimal(100.0 - next), Decimal(next - end));
-        let label = if s.is_staged() { msg!(diagram_revoked) } else { msg!(diagram_unassigned) };
+        // A member that has stopped gave up nothing: its partition may still be assigned to it.
+        let is_revoked = lanes.members.get(bar.member).is_some_and(|pid| s.clients().any(|client| client.pid == *pid));
+        let label = if s.is_staged() && is_revoked { msg!(diagram_revoked) } else { msg!(diagram_unassigned) };
         is_drawn.then(|| html! {
             <>
-                if s.is_staged() && next - end <= SHORTEST_LABEL { <span class="unread-note" ~style={format!("inset-inline-end: {}%", Decimal(100.0 - end))}>{ msg!(diagram_revoked_briefly) }</span> }
-                <span class="unread" data-place="mark:nobody" ~style={style}>if next - end > SHORTEST_LABEL { <span>{ label }</span> }if next - end > 16.0 { <span>{ " \u{b7} " }{ msg!(diagram_seconds, seconds = whole(seconds)) }</span> }</span>
+                if s.labels(Term::Revocations) && is_revoked && next - end <= SHORTEST_LABEL { <span class="unread-note" ~style={format!("inset-inline-end: {}%", Decimal(100.0 - end))}>{ msg!(diagram_revoked_briefly) }</span> }
+                <span class="unread" data-place={is_notable.then_some("mark:nobody")} ~style={style}>if next - end > SHORTEST_LABEL { <span>{ label }</span> }if next - end > 16.0 { <span>{ " \u{b7} " }{ msg!(diagram_seconds, seconds = whole(seconds)) }</span> }</span>
             </>
         })
     };
@@ -140,6 +156,7 @@ fn track(s: &SceneContext<'_>, lanes: &Lanes, name: &str, has_members: bool) -> 
                 html! { <span class={classes!("band", hue.flatten().unwrap_or_else(|| format!("tone-{}", bar.member % TONES)))} ~style={place(bar.left, bar.width)}>{ label.or(letter.map(String::from)) }</span> }
             }) }
             { for bars.iter().enumerate().filter_map(gap) }
+            if s.labels(Term::Heartbeats) { { for bars.iter().map(|bar| heartbeats(s, (lanes, frame), bar)) } }
         </div>
     }
 }

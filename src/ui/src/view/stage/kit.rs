@@ -127,7 +127,7 @@ pub fn cell(s: &SceneContext<'_>, lane: &str, record: &RecordCell, look: Look) -
                 <b>{ text }</b>
             </span>
             if !word.is_empty() {
-                <em>if let Some(reader) = by { <span class="flag is-small">{ s.picture.marks.letter(reader) }</span>{ " " } }{ word }</em>
+                <em>if let Some((letter, hue)) = by.map(|pid| letter(s, pid)) { <span class={classes!("flag", "is-small", hue)}>{ letter }</span>{ " " } }{ word }</em>
             }
         </button>
     }

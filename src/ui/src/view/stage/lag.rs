@@ -14,7 +14,7 @@ use crate::{
     },
     state::Inspected,
 };
-use ottla_prose::Mark;
+use ottla_prose::{Mark, Term};
 use ottla_view::{OffsetHistory, OffsetsAt, PartitionRow, Series, TopicRow};
 use yew::prelude::*;
 
@@ -51,7 +51,7 @@ fn row(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, past: Option<&Offs
     html! {
         <section key={name.clone()} class={classes!("lane", "is-lag", class)} data-lane={name.clone()} data-place={format!("lane:{name}")}>
             <button type="button" class="lane-name" onclick={inspect(s, Inspected::Lane(name.clone()))}>
-                <strong>{ partition_name(row.partition) }</strong>{ whereabouts(s, row) }
+                <strong>{ partition_name(row.partition) }</strong>if s.labels(Term::Leaders) { { whereabouts(s, row) } }
             </button>
             <div class="queue">
                 <span class="standing">{ standing(s, topic, row.partition, |_| true) }</span>

@@ -33,8 +33,8 @@ const NAME: [f64; 2] = [200.0, 48.0];
 const SHORT_NAME: f64 = 96.0;
 /// The width of the count of records that do not fit, in CSS pixels, if it has one or two digits.
 const EARLIER: f64 = 65.0;
-/// The width of the outline of deleted records, in CSS pixels.
-const DELETED: f64 = 110.0;
+/// The width of the outline of deleted records, and the same on a narrow screen, in CSS pixels.
+const DELETED: [f64; 2] = [110.0, 70.0];
 /// The width of a character, in CSS pixels.
 pub const LETTER: f64 = 7.9;
 /// The same when there is only one lane.
@@ -87,7 +87,8 @@ fn fit(s: &SceneContext<'_>, columns: &mut Vec<Column>, unknown: u64, has_delete
         (true, false) if !s.is_narrow => NAME[0] - SHORT_NAME,
         _ => 0.0,
     };
-    let taken = if s.is_narrow { BESIDE_NARROW } else { BESIDE } + if has_deleted { DELETED } else { 0.0 };
+    let taken = if s.is_narrow { BESIDE_NARROW } else { BESIDE }
+        + if has_deleted { DELETED[usize::from(s.is_narrow)] } else { 0.0 };
     let room = s.width + saved - taken;
     let shown = |is_stacked: bool, room: f64| {
         let wanted = |column: &Column| (column.widths[usize::from(is_stacked)], column.is_pinned);
@@ -154,10 +155,14 @@ pub fn lane(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, is_large: boo
 
 /// The outline of the records before the log start offset.
 fn deleted(s: &SceneContext<'_>, start: i64) -> Html {
+    let offsets = match s.is_narrow && start > 1 {
+        true => msg!(diagram_offset_range, first = 0, last = start - 1),
+        false => msg!(diagram_deleted_offsets, count = start, last = start - 1),
+    };
     html! {
         <li class="column is-deleted">
             <span class="record is-wrong">{ msg!(diagram_deleted) }</span>
-            <span class="place">if s.labels(Term::Offsets) { <small>{ msg!(diagram_deleted_offsets, count = start, last = start - 1) }</small> }</span>
+            <span class="place">if s.labels(Term::Offsets) { <small>{ offsets }</small> }</span>
         </li>
     }
 }

@@ -1,14 +1,14 @@
 //! The mount point of the scenes that are written in JavaScript. They are loaded on first use, so that they add little to
 //! the window module.
 
-use super::SceneContext;
+use super::{SceneContext, StageProps};
 use crate::{
     dom::listen::Listener,
     messages::msg,
     state::{Inspected, action::Action, console::ConsoleAction},
 };
 use js_sys::{Promise, Reflect};
-use ottla_prose::{Place, Show};
+use ottla_prose::{ActorRole, Place, Show};
 use ottla_view::{
     EventKind, ExitedProgram, LabInput, PartitionRow, RecordCell, StreamsEvent,
     envelope::{decode, encode},
@@ -65,6 +65,8 @@ struct Snapshot<'a> {
     is_overview: bool,
     is_comparison: bool,
     hides_solution: bool,
+    has_controls: bool,
+    actors: Vec<Player<'a>>,
     instances: &'a [StreamsInstance],
     workers: Option<&'a RawValue>,
     schemas: Option<&'a RawValue>,
@@ -76,6 +78,17 @@ struct Snapshot<'a> {
     changed: &'a [String],
     committed: Vec<(&'a str, &'a str, i32, i64)>,
     logs: Vec<Log<'a>>,
+}
+
+#[derive(Serialize)]
+struct Player<'a> {
+    name: &'a str,
+    letter: char,
+    hue: String,
+    place: String,
+    is_consumer: bool,
+    is_drawn: bool,
+    pids: &'a [u32],
 }
 
 #[derive(Serialize)]
@@ -156,18 +169,18 @@ pub fn use_mount(bundle: Option<Bundle>, stage: NodeRef, act: Callback<Action>) 
 }
 
 /// The scenes' element, or the state of their download.
-pub fn draw(s: &SceneContext<'_>, bundle: Bundle, mount: &Mount, is_comparison: bool) -> Html {
+pub fn draw(s: &SceneContext<'_>, bundle: Bundle, mount: &Mount, props: &StageProps) -> Html {
     match mount.is_loaded {
         Some(true) => {
             let tag = if bundle == Bundle::Streams { "ottla-streams" } else { "ottla-services" };
-            html! { <@{tag} ~snapshot={encode(&snapshot(s, is_comparison))}></@> }
+            html! { <@{tag} ~snapshot={encode(&snapshot(s, props))}></@> }
         }
         Some(false) => html! { <p class="empty" role="alert">{ msg!(diagram_load_failed) }</p> },
         None => html! { <p class="empty" role="status">{ msg!(diagram_loading) }</p> },
     }
 }
 
-fn snapshot<'a>(s: &SceneContext<'a>, is_comparison: bool) -> Snapshot<'a> {
+fn snapshot<'a>(s: &SceneContext<'a>, props: &StageProps) -> Snapshot<'a> {
     let running = s.clients().map(|client| Process {
         is_running: true,
         writes: &client.writes,
@@ -196,8 +209,10 @@ fn snapshot<'a>(s: &SceneContext<'a>, is_comparison: bool) -> Snapshot<'a> {
         hidden: s.hidden,
         mentioned: s.mentioned,
         is_overview: s.is_overview,
-        is_comparison,
+        is_comparison: props.beside,
         hides_solution: s.hides_solution,
+        has_controls: props.has_status_bar || s.is_overview,
+        actors: players(s),
         instances: &s.picture.streams,
         workers: s.picture.connect.json(),
         schemas: s.picture.schemas.json(),
@@ -216,6 +231,20 @@ fn snapshot<'a>(s: &SceneContext<'a>, is_comparison: bool) -> Snapshot<'a> {
         committed,
         logs,
     }
+}
+
+fn players<'a>(s: &SceneContext<'a>) -> Vec<Player<'a>> {
+    let cast = s.cast();
+    let player = |player: super::actor::Player<'a>| Player {
+        name: &player.actor.name,
+        letter: player.actor.letter(),
+        hue: player.hue(),
+        place: player.actor.place(),
+        is_consumer: player.actor.role != ActorRole::Producer,
+        is_drawn: cast.iter().any(|drawn| drawn.index == player.index),
+        pids: &player.card.pids,
+    };
+    s.players().map(player).collect()
 }
 
 fn process<'a>(s: &SceneContext<'a>, pid: u32, command: &'a str, terminal: Option<u32>) -> Process<'a> {

@@ -126,7 +126,7 @@ pub fn Stage(props: &StageProps) -> Html {
                 } else if bundle.is_some() {
                     <div class="cast"><span class="scene-summary"></span></div>
                 }
-                if let Some(bundle) = bundle { { lazy::draw(&s, bundle, &mount, props.beside) } }
+                if let Some(bundle) = bundle { { lazy::draw(&s, bundle, &mount, props) } }
                 if bundle.is_none() || mount.shows_topics { { draw(&s) } }
                 { metrics::draw(&s) }
                 { legend::legend() }

@@ -16,7 +16,9 @@ use crate::{
     text::stage as words,
 };
 use ottla_prose::{ActorRole, Mark, Scene, Term};
-use ottla_view::{ClientCard, OrderLedgerCard, PartitionRow, RecordCell, TopicRow};
+use ottla_view::{
+    ClientCard, DocumentRow, IndexRow, OrderLedgerCard, OrderLedgerRow, PartitionRow, RecordCell, TopicRow,
+};
 use yew::prelude::*;
 
 /// An application that consumes a topic and writes elsewhere, as `flow` describes.
@@ -74,6 +76,12 @@ pub fn transactions(s: &SceneContext<'_>) -> Html {
     }
 }
 
+/// The order in a value such as `order=3 amount=10` or `{"id": "order-3", "amount": 10}`.
+fn order_id(value: &str) -> Option<&str> {
+    let in_json = || value.split_once("\"id\":")?.1.split([',', '}']).next().map(|id| id.trim().trim_matches('"'));
+    value.split([' ', ',']).find_map(|word| word.strip_prefix("order=")).or_else(in_json)
+}
+
 /// The number of times a record was booked; `None` if it was skipped.
 fn bookings(book: &OrderLedgerCard, lane: &str, record: &RecordCell) -> Option<usize> {
     let offsets = || {
@@ -81,14 +89,20 @@ fn bookings(book: &OrderLedgerCard, lane: &str, record: &RecordCell) -> Option<u
     };
     let times = offsets().filter(|offset| *offset == record.offset).count();
     // A duplicate order may already be booked under the record that first carried it.
-    let is_known = || {
-        record.value.as_deref().is_some_and(|value| {
-            book.entries.iter().any(|entry| {
-                value.split([' ', ',']).any(|word| word.strip_prefix("order=") == Some(entry.order.as_str()))
-            })
-        })
-    };
+    let order = record.value.as_deref().and_then(order_id);
+    let is_known = || book.entries.iter().any(|entry| Some(entry.order.as_str()) == order);
     (times > 0 || offsets().all(|offset| offset < record.offset) || is_known()).then_some(times)
+}
+
+/// The number of entries and of duplicated orders. They leave out other topics, unless only the latest entries are known.
+fn totals(book: &OrderLedgerCard, topic: &str) -> (u64, u64) {
+    let is_other = |entry: &OrderLedgerRow| entry.record.rsplit_once('-').is_some_and(|(other, _)| other != topic);
+    if book.entries.len() as u64 != book.entry_count || !book.entries.iter().any(is_other) {
+        return (book.entry_count, book.repeated);
+    }
+    let orders: Vec<&str> = book.entries.iter().filter(|entry| !is_other(entry)).map(|entry| &*entry.order).collect();
+    let is_second = |(at, order): &(usize, &&str)| orders[..*at].iter().filter(|other| other == order).count() == 1;
+    (orders.len() as u64, orders.iter().enumerate().filter(is_second).count() as u64)
 }
 
 /// The most entries that are drawn for one record. The last one has the count if there are more.
@@ -150,6 +164,25 @@ fn booked(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
 /// The maximum number of documents shown per index.
 const MAX_DOCUMENTS: usize = 6;
 
+/// A search index with its newest documents. One that is stored under several IDs is listed once, with their number.
+fn index(index: &IndexRow) -> Html {
+    let is_first = |(at, document): &(usize, &DocumentRow)| {
+        document.times <= 1 || index.newest[..*at].iter().all(|other| other.text != document.text)
+    };
+    let shown = index.newest.iter().enumerate().filter(is_first).map(|(_, document)| document).take(MAX_DOCUMENTS);
+    let earlier = index.documents.saturating_sub(shown.clone().map(|document| u64::from(document.times.max(1))).sum());
+    html! {
+        <div class="documents" key={index.name.clone()}><h4>{ &index.name }{ " " }<small>{ words::documents(index.documents, index.repeated) }</small></h4>
+            <ul>{ for shown.map(|document| html! {
+                <li class={(document.times > 1).then_some("is-repeated")} data-place={(document.times > 1).then_some("mark:twice")}><span>{ &document.text }</span>
+                    if document.times > 1 { <em>{ format!("{}\u{d7}", document.times) }</em> }
+                </li>
+            }) }</ul>
+            if earlier > 0 { <small>{ msg!(diagram_earlier, count = short(earlier)) }</small> }
+        </div>
+    }
+}
+
 /// The scene with topics, their consumers, and the consumers' effects outside Kafka.
 pub fn outside(s: &SceneContext<'_>) -> Html {
     let mut scene: Scene = s.scene.clone();
@@ -176,7 +209,8 @@ pub fn outside(s: &SceneContext<'_>) -> Html {
                 cells.iter().filter(|record| bookings(book, &lane, record).is_none()).count()
             };
             let never = topic.partitions.iter().map(never).sum();
-            service(words::ledger_totals(&short(book.entry_count), book.repeated, never), rows, msg!(diagram_ledger))
+            let (entries, repeated) = totals(book, &topic.name);
+            service(words::ledger_totals(&short(entries), repeated, never), rows, msg!(diagram_ledger))
         });
         html! {
             <div class="part chain" key={topic.name.clone()}>
@@ -187,18 +221,21 @@ pub fn outside(s: &SceneContext<'_>) -> Html {
             </div>
         }
     };
-    let found = s.picture.search.as_ref().map(|search| {
-        let index = |index: &ottla_view::IndexRow| html! {
-            <div class="documents" key={index.name.clone()}><h4>{ &index.name }{ " " }<small>{ words::documents(index.documents, index.repeated) }</small></h4>
-                <ul>{ for index.newest.iter().take(MAX_DOCUMENTS).map(|document| html! {
-                    <li class={(document.times > 1).then_some("is-repeated")} data-place={(document.times > 1).then_some("mark:twice")}>{ &document.text }
-                        if document.times > 1 { <em>{ format!("{}\u{d7}", document.times) }</em> }
-                    </li>
-                }) }</ul>
-                if index.newest.len() > MAX_DOCUMENTS { <small>{ msg!(diagram_earlier, count = index.newest.len() - MAX_DOCUMENTS) }</small> }
-            </div>
-        };
-        service(String::new(), search.indices.iter().map(index).collect(), msg!(diagram_search))
-    });
+    let found = s
+        .picture
+        .search
+        .as_ref()
+        .map(|search| service(String::new(), search.indices.iter().map(index).collect(), msg!(diagram_search)));
     html! { <div class="parts is-wide">{ for s.topics().into_iter().map(part) }{ for found }</div> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::order_id;
+
+    #[test]
+    fn the_order_is_read_from_text_and_from_json() {
+        let values = ["order=3 amount=10", r#"{"id": "order-3", "amount": 10}"#, r#"{"amount":1,"id":7}"#, "coffee"];
+        assert_eq!(values.map(order_id), [Some("3"), Some("order-3"), Some("7"), None]);
+    }
 }

@@ -86,8 +86,12 @@ pub fn homes(s: &SceneContext<'_>) -> Html {
     let brokers = in_order(s.picture.brokers.iter().map(|card| &**card), |a, b| a.rack > b.rack);
     let head = |id: i32| {
         let state = s.state(id);
-        let name =
-            if state == NodeState::Running { msg!(diagram_broker, id) } else { text::node_state(state).to_owned() };
+        // A broker that is starting, is fenced or cannot register has a process, but serves no client.
+        let name = match state {
+            NodeState::Running if s.broker(id).is_some_and(|card| card.unfenced) => msg!(diagram_broker, id),
+            NodeState::Running => msg!(diagram_not_active).to_owned(),
+            _ => text::node_state(state).to_owned(),
+        };
         let place = if state == NodeState::Running { format!("broker:{id}") } else { format!("broker:{id} mark:down") };
         html! {
             <th scope="col"><button type="button" class="home-head" data-place={place} onclick={inspect(s, Inspected::Node(id))}>

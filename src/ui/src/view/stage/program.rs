@@ -12,7 +12,7 @@ use crate::{
     state::Inspected,
     text::{stage as words, units::list},
 };
-use ottla_prose::{ActorRole, Mark, Term};
+use ottla_prose::{ActorRole, Figure, Mark, Term};
 use ottla_view::{ClientCard, EndedClient, GroupRow, PositionRow};
 use yew::prelude::*;
 
@@ -89,7 +89,7 @@ pub fn producer_card(s: &SceneContext<'_>, client: &ClientCard) -> Html {
     }
 }
 
-/// The brokers that a consumer fetches from, if they have racks.
+/// The brokers that a consumer fetches from, if they have racks or are the scene's subject.
 pub fn sources(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&str>) -> Html {
     let rows = client.positions.iter().filter(|row| topic.is_none_or(|topic| row.topic == topic));
     let ids = distinct(rows.filter_map(|row| row.fetches_from));
@@ -97,6 +97,8 @@ pub fn sources(s: &SceneContext<'_>, client: &ClientCard, topic: Option<&str>) -
     html! {
         if !racks.is_empty() {
             <span class="fetches">{ msg!(diagram_fetches_from, count = ids.len(), brokers = list(&ids), racks = list(&racks)) }</span>
+        } else if !ids.is_empty() && s.drawing.figure == Some(Figure::Brokers) && s.labels(Term::Leaders) {
+            <span class="fetches">{ msg!(diagram_fetches_from_brokers, count = ids.len(), brokers = list(&ids)) }</span>
         }
     }
 }
@@ -176,9 +178,13 @@ pub fn consumers(s: &SceneContext<'_>, topic: &str) -> Html {
     html! {
         <div class="side readers">
             { for groups.iter().map(group) }
-            if groups.is_empty() && s.marks(Mark::Bookmarks) { { for s.groups().filter(|group| !is_alone(Some(&group.id))).filter_map(|group| abandoned(group, topic)) } }
+            if groups.is_empty() && s.marks(Mark::Bookmarks) { { for s.groups().filter(|group| !is_alone(Some(&group.id)) && !has_client(s, group)).filter_map(|group| abandoned(group, topic)) } }
         </div>
     }
+}
+
+fn has_client(s: &SceneContext<'_>, group: &GroupRow) -> bool {
+    s.clients().any(|client| client.group.as_ref() == Some(&group.id))
 }
 
 /// A note for an empty group that has a committed offset in exactly one of the topic's partitions.

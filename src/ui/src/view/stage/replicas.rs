@@ -241,7 +241,7 @@ impl<'a> Replicas<'a> {
             let label = boxes.is_empty().then(|| self.isr_label());
             let style = format!("grid-row: {line} / span {}", run.len());
             boxes.extend(
-                self.row.isr.contains(&run[0]).then(|| html! { <div class="isr" ~style={style}>{ label }</div> }),
+                self.row.isr.contains(&run[0]).then(|| html! { <div class={classes!("isr", (line > 1).then_some("is-lower"))} ~style={style}>{ label }</div> }),
             );
             line += run.len();
         }
@@ -252,7 +252,9 @@ impl<'a> Replicas<'a> {
     fn isr_label(&self) -> Html {
         let (s, members) = (self.s, distinct(self.row.isr.iter().copied()));
         let text = match members.len() {
-            count @ 1.. if s.is_staged() => msg!(diagram_isr_brokers, count, brokers = text::units::list(&members)),
+            count @ 1.. if s.is_staged() && !s.is_narrow => {
+                msg!(diagram_isr_brokers, count, brokers = text::units::list(&members))
+            }
             _ => words::isr(&members),
         };
         let minimum = s.labels(Term::MinIsr).then(|| {

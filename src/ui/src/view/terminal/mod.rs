@@ -30,6 +30,7 @@ use crate::{
     text::{terminal as words, xray::script},
 };
 use ottla_view::messages::PauseReason;
+use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -123,6 +124,7 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
         }
     });
     use_quote_in_view(&screen, &props.quote, props.current, &act);
+    use_prompt_after_quote(&tail, props.quote.is_some());
     let onscroll = {
         let tail = tail.clone();
         Callback::from(move |_: Event| tail.scrolled())
@@ -174,6 +176,9 @@ fn head(index: usize, terminal: &Terminal, act: &Callback<Action>) -> Html {
     }
 }
 
+/// The room after a quotation that is scrolled into view too, because a label such as `Isr:` is followed by its value.
+const VALUE_WIDTH: f64 = 72.0;
+
 /// Selects the terminal that has a quoted line, and scrolls that line to its middle.
 #[hook]
 fn use_quote_in_view(screen: &NodeRef, quote: &Option<Quote>, is_current: bool, act: &Callback<Action>) {
@@ -183,11 +188,29 @@ fn use_quote_in_view(screen: &NodeRef, quote: &Option<Quote>, is_current: bool, 
     });
     use_effect_with((screen.clone(), quote.clone(), is_current), |(screen, ..)| {
         let Some(screen) = screen.cast::<Element>() else { return };
+        let frame = screen.get_bounding_client_rect();
         for mark in dom::all(&screen, "mark") {
-            let (frame, area) = (screen.get_bounding_client_rect(), mark.get_bounding_client_rect());
+            let area = mark.get_bounding_client_rect();
             let below_middle = area.top() + area.height() / 2.0 - frame.top() - frame.height() / 2.0;
+            let beyond = (area.right() + VALUE_WIDTH - frame.right()).min(area.left() - frame.left());
             screen.set_scroll_top(screen.scroll_top() + below_middle as i32);
-            screen.set_scroll_left(screen.scroll_left() + (area.right() + 24.0 - frame.right()).max(0.0) as i32);
+            screen.set_scroll_left(screen.scroll_left() + beyond.max(0.0) as i32);
+        }
+        // If the marked lines do not all fit, the quoted one stays.
+        for row in dom::all(&screen, ".is-quoted mark") {
+            let above = frame.top() + 4.0 - row.get_bounding_client_rect().top();
+            screen.set_scroll_top(screen.scroll_top() - above.max(0.0) as i32);
+        }
+    });
+}
+
+/// Returns to the prompt once the lesson has moved on from a quoted line.
+#[hook]
+fn use_prompt_after_quote(tail: &Rc<Tail>, has_quote: bool) {
+    let tail = tail.clone();
+    use_effect_with(has_quote, move |has_quote| {
+        if !has_quote {
+            tail.resume();
         }
     });
 }
