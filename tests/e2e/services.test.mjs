@@ -119,6 +119,17 @@ test("a lesson's step draws what became of each record, and no controls", ONLY_W
   assert.deepEqual([...await violations(page), ...errors], []);
 });
 
+test("a lesson's step draws the keys, and the documents that a later record has overwritten", ONLY_WHOLE, async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/connect-tweets', viewport: { width: 1366, height: 650 } });
+  await learn(page, { until: 'Create the sink' });
+  await shows(page, `${place('topic:tweets')} li`, /Offset 4 key \w+ id: 5/);
+  await page.locator('#dock-blank').fill('author');
+  await page.locator('#dock-button').click();
+  await shows(page, `${place('connector:search')} .is-absent`, /^Overwritten\|Overwritten$/);
+  await page.getByText('Posts by the same author got the same key').first().waitFor();
+  assert.deepEqual([...await violations(page), ...errors], []);
+});
+
 test("a lesson's step draws its actors around the topic, and the registry only if it is about it", ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/schemas-wire-format', viewport: { width: 1366, height: 650 } });
   await learn(page, { until: 'Send plain JSON' });

@@ -10,12 +10,16 @@ import { MAIN_HEADERS } from './records.js';
 import { className, externalOf } from './stages.js';
 import { topicColumn, tracesOf } from './traces.js';
 
+/** @import { RecordCell } from '../types/view.js' */
 /** @import { Child, Connector, Context, Pipeline, Trace } from './types.js' */
-/** @typedef {{ topic: string, partition: number, offset: number, text: string, hue: string, trace?: Trace }} Stored */
+/** @typedef {{ topic: string, partition: number, offset: number, key: string | null, text: string, hue: string, isDeadLetter: boolean, trace?: Trace }} Stored */
 
 /** The least width of a tile with a word and of one with a longer value, in CSS pixels. */
 const [WORD_WIDTH, VALUE_WIDTH] = [64, 110];
-const [MAX_TILES, MAX_WORD, HUES] = [5, 8, 7];
+const [MAX_TILES, MAX_WORD, MAX_KEY, MAX_REMEMBERED, HUES] = [5, 8, 12, 200, 7];
+
+/** @type {Map<string, string>} The values that tasks have reported. A log has only the start of each, and a task forgets them when it restarts. */
+const remembered = new Map();
 
 /**
  * @param {Context} cx
@@ -24,7 +28,21 @@ const [MAX_TILES, MAX_WORD, HUES] = [5, 8, 7];
 const mentions = ({ snapshot }, ...names) => names.some((place) => snapshot.mentioned.includes(place));
 
 /**
- * The latest records that fit. Equal values have the same colour, so that a repeated one stands out.
+ * As much of a record's value as is known.
+ * @param {string} position
+ * @param {RecordCell} cell
+ * @param {string | undefined} reported
+ */
+function valueOf(position, { key, value, value_bytes: size }, reported) {
+  // After a rewind, another record can have the same position.
+  const id = JSON.stringify([position, key, value, size]);
+  if (remembered.size > MAX_REMEMBERED) remembered.clear();
+  if (reported !== undefined) remembered.set(id, reported);
+  return remembered.get(id) ?? (value ?? 'null') + (new TextEncoder().encode(value ?? '').length < size ? '…' : '');
+}
+
+/**
+ * The latest records that fit. Equal keys have the same colour. So have equal values without a key, so that a repeated one stands out.
  * @param {Context} cx
  * @param {string[]} topics
  * @param {Pipeline} [pipeline]
@@ -32,12 +50,16 @@ const mentions = ({ snapshot }, ...names) => names.some((place) => snapshot.ment
  */
 function latestRecords({ snapshot, width }, topics, pipeline) {
   const traces = pipeline ? tracesOf(pipeline) : [];
-  const all = snapshot.logs.filter(({ topic }) => topics.includes(topic)).flatMap(({ topic, partition, cells }) => cells.map(({ offset, value, value_bytes: size }) => {
-    const trace = traces.find(({ key }) => key === `${topic}-${partition}@${offset}`);
+  const deadLetters = snapshot.logs.filter(({ topic }) => topic === pipeline?.sink?.deadLetterTopic).flatMap(({ cells }) => cells);
+  const all = snapshot.logs.filter(({ topic }) => topics.includes(topic)).flatMap(({ topic, partition, cells }) => cells.map((cell) => {
+    const [{ offset, key, value, value_bytes: size }, position] = [cell, `${topic}-${partition}@${cell.offset}`];
+    const trace = traces.find((other) => other.key === position);
     const isCut = new TextEncoder().encode(value ?? '').length < size;
-    const start = (value ?? 'null') + (isCut ? '…' : '');
-    const first = cells.find((other) => !isCut && other.value === value)?.offset ?? offset;
-    return { topic, partition, offset, trace, hue: `hue-${first % HUES}`, text: (pipeline && textOf(trace?.steps[topicColumn(pipeline)])) ?? start };
+    const shortKey = key && key.length <= MAX_KEY ? key : null;
+    const first = cells.find((other) => (shortKey ? other.key === key : !isCut && other.value === value))?.offset ?? offset;
+    const isDeadLetter = !trace?.isInSink && deadLetters.some((other) => other.key === key && other.value === value && other.value_bytes === size);
+    const text = valueOf(position, cell, pipeline && textOf(trace?.steps[topicColumn(pipeline)]));
+    return { topic, partition, offset, key: shortKey, trace, isDeadLetter, hue: `hue-${first % HUES}`, text };
   }));
   return all.slice(-Math.min(MAX_TILES, Math.floor(width / (all.some(({ text }) => text.length > MAX_WORD) ? VALUE_WIDTH : WORD_WIDTH))));
 }
@@ -51,7 +73,9 @@ function tileValue(text) {
   const id = /^\{.*?"id":"?(\w+)/.exec(text)?.[1];
   if (id === undefined || (fields.length <= 2 && !text.endsWith('…'))) return h('code', { title: text }, text.split(/(.*?,)/).map((part) => [part, h('wbr')]));
   const longest = ranked(fields, ([, value]) => [value.length]).at(0);
-  return [name(`id: ${id}`), name(longest?.join(': ') ?? '…')];
+  // Of a value that is cut off, the first of the other fields stands in.
+  const other = /"(?!id")(\w+)":"([^"]*)"/.exec(text)?.slice(1);
+  return [name(`id: ${id}`), name(longest?.join(': ') ?? (other ? `${other.join(': ')}, …` : '…'))];
 }
 
 /**
@@ -71,17 +95,35 @@ const tiles = (items) => items.length > 0 && h('ol', { class: 'flow-tiles' }, it
  */
 const topicStore = ({ snapshot }, topics, records) => store(
   { title: t('topic'), name: topics.join(', '), note: t('records', { count: recordCount(snapshot, topics) }), place: places(...topics.map((topic) => `topic:${topic}`)) },
-  tiles(records.map(({ offset, text, hue, trace }) => h('li', { class: trace?.last.error ? 'is-failed' : hue },
-    h('small', {}, t('wire-offset', { offset: String(offset) })), tileValue(text)))));
+  tiles(records.map(({ offset, key, text, hue, trace, isDeadLetter }) => h('li', { class: trace?.last.error || isDeadLetter ? 'is-failed' : hue },
+    h('small', { class: 'flow-position' }, h('span', {}, t('wire-offset', { offset: String(offset) })), key && h('b', {}, t('flow-key', { key }))), tileValue(text)))));
+
+/**
+ * The ID of the document that a search index got for a record, if it is the record's key or a field that the sink copies there.
+ * @param {Connector} sink
+ * @param {Stored} record
+ */
+function documentId({ row, stages, external }, { key, trace }) {
+  const config = new Map(row.config);
+  if (external.kind !== 'search_index' || config.get('key.ignore') === 'true' || !trace?.isInSink || trace.last.outcome !== 'delivered') return undefined;
+  const last = stages.filter((stage) => /(\$Key|ValueToKey)$/.test(stage.class)).at(-1);
+  if (!last) return key ?? undefined;
+  const field = last.class.endsWith('ExtractField$Key') && config.get(`transforms.${last.alias}.field`);
+  return fieldsOf(trace.last.written ?? '').find(([other]) => other === field)?.[1];
+}
 
 /**
  * What a sink did with a record. A task reports only its latest records, and forgets them when it restarts.
  * @param {Context} cx
  * @param {Connector} sink
  * @param {Stored} record
+ * @param {Stored[]} records
  */
-function sinkTile({ snapshot }, sink, { topic, partition, offset, hue, trace }) {
-  const { outcome, written } = trace?.isInSink ? trace.last : { outcome: undefined, written: null };
+function sinkTile({ snapshot }, sink, record, records) {
+  const [{ topic, partition, offset, hue, trace, isDeadLetter }, id] = [record, documentId(sink, record)];
+  const { outcome, written } = trace?.isInSink ? trace.last : { outcome: isDeadLetter ? /** @type {const} */ ('dead_lettered') : undefined, written: null };
+  const replaces = (/** @type {Stored} */ other) => other.topic === topic && other.partition === partition && other.offset > offset && documentId(sink, other) === id;
+  if (id !== undefined && records.some(replaces)) return h('li', { class: 'is-absent bad' }, t('flow-overwritten'));
   if (outcome === 'delivered') return h('li', { class: hue }, tileValue(written ?? ''));
   if (outcome && outcome !== 'pending') return h('li', { class: 'is-absent bad' }, t(outcome === 'dead_lettered' ? 'flow-dead-lettered' : `flow-${outcome}`));
   const committed = snapshot.committed.find((row) => row[0] === `connect-${sink.row.name}` && row[1] === topic && row[2] === partition)?.[3] ?? 0;
@@ -156,7 +198,7 @@ function sinkSide(cx, sink, records) {
   const headers = all.filter(([key]) => MAIN_HEADERS.includes(key));
   return h('div', { class: 'flow-side is-sink', 'data-place': sidePlace(sink) },
     h('div', { class: 'flow-pair' }, connectorCard(cx, sink), topic && !isAboutHeaders && deadLetterStore(cx, topic, [])),
-    isAboutHeaders ? deadLetterStore(cx, topic, headers) : store(externalOf(cx, sink), tiles(records.map((record) => sinkTile(cx, sink, record)))));
+    isAboutHeaders ? deadLetterStore(cx, topic, headers) : store(externalOf(cx, sink), tiles(records.map((record) => sinkTile(cx, sink, record, records)))));
 }
 
 /**

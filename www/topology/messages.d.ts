@@ -72,13 +72,16 @@ export type Variables = {
   'partition-offline': never;
   'partition-purged': 'count';
   'partition-short': 'number';
+  'partition-uncommitted': never;
   'record': 'key' | 'offset' | 'value';
   'scene-topics': never;
   'scene-topology': never;
   'scene-windows': never;
   'scenes': never;
   'seconds': 'seconds';
+  'state-absent': never;
   'state-failed': never;
+  'state-killed': never;
   'state-paused': never;
   'state-rebalancing': never;
   'state-restoring': never;
@@ -119,6 +122,7 @@ export type Variables = {
   'window-advance': never;
   'window-closed': never;
   'window-count': 'value';
+  'window-emitted': never;
   'window-gap': never;
   'window-grace': never;
   'window-open': never;
