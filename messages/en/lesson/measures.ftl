@@ -2,6 +2,7 @@
 # and one in measure-absent for when it has no value.
 
 measure-differs = { $state }, and this lesson needs { $wanted }.
+measure-must-be = { $state }, and this lesson needs it to be { $wanted }.
 measure-unset = { $state }. The value must be { $wanted }.
 measure-must-be-removed = { $state }, and this lesson needs that setting to be removed.
 measure-must-change = { $state }, which is not what this lesson needs.
@@ -156,7 +157,7 @@ measure-value = { $name ->
         [one] late record
        *[other] late records
     }
-    [state] The state of node { $first } is { $value }
+    [state] Node { $first } is { $value }
     [controller] The active controller is { $value }
     [zookeeper_leader] ZooKeeper's leader is server { $value }
     [metric] { $first } is { $value }

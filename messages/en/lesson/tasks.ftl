@@ -18,7 +18,7 @@ goal-not-shown = No command or console view has shown { $information } yet.
 
 # A refusal is a difference followed by advice. Text between backticks is set as code.
 
-advice-undo = The attempt has changed the cluster, so undo it before you try again.
+advice-undo = The attempt may have changed the cluster, so undo it before you try again.
 advice-topic = Restart the step to undo the command, or delete the topic and create it again.
 advice-change = Run a corrected command, or restart the step to undo what you did.
 advice-running-client = Stop it with Ctrl-C and run a corrected command, or restart the step to undo what it did.

@@ -46,20 +46,24 @@ pub(crate) fn cards(actors: &[Actor], done: &[(&Task, ActionId)], lab: &Lab) -> 
     // The actor of each command line that completed a task. All runs of a loop belong to it.
     let lines = done.iter().filter(|(task, _)| task.code().is_none()).filter_map(|(task, action)| {
         let (_, run) = runs.values().find(|(id, _)| id == action)?;
-        Some((run.line?, owner(task.terminal)?))
+        Some((run.line?, owner(task.terminal)))
     });
-    let lines: OrderedMap<u64, usize> = lines.collect();
+    let lines: OrderedMap<u64, Option<usize>> = lines.collect();
     let mut moved = OrderedMap::new();
     let mut players: Vec<Vec<Player<'_>>> = actors.iter().map(|_| Vec::new()).collect();
     for command in lab.activity().commands() {
         let Some(behavior) = lab.activity().behavior(command.pid) else { continue };
         let run = runs.get(&command.pid).map(|(_, run)| *run);
         let fits = |actor: &usize| has_role(&actors[*actor], behavior);
-        let by_task = run.and_then(|run| lines.get(&run.line?).copied()).filter(fits);
+        let of_task = run.and_then(|run| lines.get(&run.line?).copied());
+        let by_task = of_task.flatten().filter(fits);
         if let (Some(actor), Some(run)) = (by_task, run) {
             moved.insert(run.terminal, actor);
         }
-        let by_terminal = || run.and_then(|run| moved.get(&run.terminal).copied().or(owner(run.terminal))).filter(fits);
+        // A task without an actor stays without one, in whichever terminal it was done.
+        let free = run.filter(|_| of_task != Some(None));
+        let by_terminal =
+            || free.and_then(|run| moved.get(&run.terminal).copied().or(owner(run.terminal))).filter(fits);
         let has_words = |actor: &Actor| actor.runs.as_ref().is_some_and(|words| command.line.contains(words.as_str()));
         // `pkill -f WORDS` has the words too.
         let by_words = || actors.iter().position(has_words).filter(|_| !command.line.starts_with("pkill"));

@@ -148,9 +148,8 @@ impl Progress {
     pub(crate) fn leftovers(&mut self, run: Run<'_>, status: Option<&TaskStatus>) -> Leftovers {
         let leftover = Event::Leftover { step: self.step() };
         let is_noted = self.0.iter().any(|(_, event)| *event == leftover);
-        let refused =
-            status.and_then(|status| Some((run.tasks.get(status.number as usize)?, status.mistake.as_ref()?)));
-        if !refused.is_some_and(|(task, mistake)| self.with_attempts(run, task, |it| task.can_undo(it, mistake))) {
+        let refused = status.filter(|status| status.mistake.is_some()).and_then(|it| run.tasks.get(it.number as usize));
+        if !refused.is_some_and(|task| self.with_attempts(run, task, |attempts| task.can_undo(attempts))) {
             return if is_noted { Leftovers::Remaining } else { Leftovers::None };
         }
         self.0.extend((!is_noted).then(|| (RunPosition::from_lab(run.facts.lab), leftover)));
@@ -283,10 +282,9 @@ impl Progress {
         progress
     }
 
-    /// Whether a refusal of this task may have its cause in an earlier step. A task with advice of its own says how to go
-    /// on, so that is suspected only once its own command has failed too.
+    /// Whether a refusal of this task may have its cause in an earlier step, because its own command has failed too.
     pub(crate) fn suspects_earlier_step(&self, task: &Task, lab: &Lab) -> bool {
-        task.check.advice.is_none() || task.was_typed(lab, self.opened_at())
+        task.was_typed(lab, self.opened_at())
     }
 
     /// Builds the status from the open task. `awaits_goals` is whether the step's goals are not reached yet, and

@@ -142,3 +142,16 @@ fn a_suspended_member_is_paused_and_sends_no_more_heartbeats() {
     assert!(paused.is_paused && paused.exit.is_none(), "{paused:?}");
     assert_eq!(paused.heartbeats_us, running.heartbeats_us);
 }
+
+#[test]
+fn a_program_that_completes_a_task_without_an_actor_plays_nobody() {
+    let text = LESSON.replace(":::run 1\n", ":::run 4\n");
+    let lesson = LessonDefinition::parse(&text).unwrap();
+    let mut lab = open(&lesson).unwrap();
+    let mut session = Session::from_definition(lesson, Default::default());
+    session.open_step(0, &lab);
+    Step::Type(0, "order-producer --topic t --count 2".to_owned()).take(&mut lab);
+    lab.run_for_ms(6000);
+    assert_eq!(session.status(&lab, false).done, [0]);
+    assert!(session.actors(&lab)[0].pids.is_empty());
+}

@@ -29,6 +29,7 @@ fn measures_read_the_cluster() {
         assert_eq!(verdict(text), Verdict::Done, "{text}");
     }
     for (text, message) in [
+        ("state 1 = down", "Node 1 is running, and this lesson needs it to be down."),
         ("replication_factor t = 3", "Topic t has 2 replicas, and this lesson needs 3."),
         ("active_tasks WordCount = 2", "WordCount is not running. Start it to continue."),
         ("latest t c >= 3", "Topic t has no record with the key c."),

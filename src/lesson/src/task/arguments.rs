@@ -32,6 +32,14 @@ const DEFAULTS: &[(&str, &str)] = &[
     ("client:isolation.level", "read_uncommitted"),
 ];
 
+/// A command's program, by the usual one of its names.
+pub(super) fn program_name(command: &str) -> &str {
+    match ottla_prose::tool(command) {
+        "python" => "python3",
+        name => name,
+    }
+}
+
 /// One option, setting or positional argument.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Argument {
@@ -69,7 +77,7 @@ pub(crate) struct Arguments {
 
 impl Arguments {
     pub(crate) fn parse(command: &str) -> Arguments {
-        let mut parsed = Arguments { program: ottla_prose::tool(command).to_owned(), all: Vec::new() };
+        let mut parsed = Arguments { program: program_name(command).to_owned(), all: Vec::new() };
         let mut words = command.split_whitespace().skip(1).peekable();
         while let Some(word) = words.next() {
             if !is_option(word) {

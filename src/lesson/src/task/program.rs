@@ -69,7 +69,7 @@ impl ProgramRequirement {
         actions: impl DoubleEndedIterator<Item = (ActionId, &'a Action)>,
     ) -> impl DoubleEndedIterator<Item = (ActionId, &'a ProgramRun)> {
         actions.filter_map(|(id, action)| match action {
-            Action::Program(run) if ottla_prose::tool(&run.command) == self.name() => Some((id, run)),
+            Action::Program(run) if super::arguments::program_name(&run.command) == self.name() => Some((id, run)),
             _ => None,
         })
     }

@@ -158,7 +158,7 @@ fn a_fault_counts_from_the_menu_too_but_not_on_another_broker() {
     let mut walker = at_task(&lesson, "fault kill 1");
     assert_eq!(
         difference(&mut walker.clone(), 2, "fault kill 2"),
-        "You caused a crash (SIGKILL) of node 2, and this task needs a crash (SIGKILL) of node 1. Restart the step to undo it."
+        "You caused a crash (SIGKILL) of node 2, and this task needs a crash (SIGKILL) of node 1. The attempt may have changed the cluster, so undo it before you try again."
     );
     walker.lab.apply(&LabInput::Node { node: 1, action: ottla_view::NodeAction::Kill });
     let status = walker.status();
@@ -194,12 +194,29 @@ fn a_refusal_states_the_difference_and_a_way_forward_that_works() {
     let lesson = lesson("first-records");
     let mut walker = at_task(&lesson, "--create");
     let topics = |options: &str| format!("kafka-topics.sh {SERVER} --topic greetings {options}");
+    assert!(difference(&mut walker.clone(), 0, &topics("--create")).ends_with("undo it before you try again."));
+    // An undo would now lose a file.
+    walker.run(0, "echo a > notes.txt", 100);
     let refusal = difference(&mut walker, 0, &topics("--create"));
     assert!(refusal.contains("1 replica") && refusal.contains("delete the topic"), "{refusal}");
     assert!(walker.session.done().is_empty(), "the goal agrees");
     assert_eq!(difference(&mut walker, 0, &topics("--create --replication-factor 3")), refusal);
     walker.run(0, &topics("--delete"), 3000);
     assert_eq!(attempt(&mut walker, 0, &topics("--create --replica-assignment 3:1:2")), None);
+}
+
+#[test]
+fn an_expected_mistake_is_found_in_any_line_of_a_command() {
+    let lesson = lesson("streams-of-life");
+    let mut walker = at_task(&lesson, "score<50");
+    walker.run(0, "stream-processor --filter 'score>50' \\", 100);
+    assert!(difference(&mut walker, 0, "--from messages --to inbox").contains("delivers the spam"));
+}
+
+#[test]
+fn python_is_another_name_of_python3() {
+    let parse = |command| super::Arguments::parse(command);
+    assert_eq!(parse("python consumer.py"), parse("/usr/bin/python3 consumer.py"));
 }
 
 #[test]

@@ -13,15 +13,14 @@ use super::{
     signal::SignalRequirement,
 };
 use ottla_lab::{Action, ActionId, Lab, ProgramRun, TypedLine};
-use ottla_view::{LabInput, Mistake};
+use ottla_view::LabInput;
 
 impl Task {
     /// Whether the attempts since the task opened have a lasting effect, and nothing else would be lost with them.
-    pub(crate) fn can_undo(&self, attempts: Attempts<'_>, mistake: &Mistake) -> bool {
+    pub(crate) fn can_undo(&self, attempts: Attempts<'_>) -> bool {
         let lab = attempts.lab;
         let mut actions = attempts.in_step().filter(|(id, _)| attempts.is_new(*id));
-        !matches!(mistake, Mistake::TerminalBusy(_))
-            && !self.may_be_partly_done(attempts)
+        !self.may_be_partly_done(attempts)
             && actions.clone().any(|(id, action)| has_lasting_effect(lab, id, action))
             && !actions.any(|(_, action)| is_own_work(lab, action))
             && !has_saved_file(attempts)
@@ -57,7 +56,8 @@ fn has_changed_cluster(lab: &Lab, run: &ProgramRun) -> bool {
     let Some(behavior) = lab.activity().behavior(run.pid) else { return false };
     let has_produced = || lab.activity().acknowledged().values().flatten().any(|batch| batch.pid == run.pid);
     // A console consumer without a group of the learner's choice gets a new one on each run.
-    let has_group = lab.activity().members().get(run.pid).is_some_and(|it| !it.group.starts_with("console-consumer-"));
+    let group = lab.activity().members().get(run.pid).map(|member| member.group.as_str());
+    let has_group = group.is_some_and(|group| !group.is_empty() && !group.starts_with("console-consumer-"));
     match (&behavior.producer, &behavior.consumer) {
         (None, None) if !calls_of(lab, run).is_empty() => !only_reads(lab, run) && !is_without_effect(lab, run),
         (None, None) => has_group || (changes_cluster(lab, run) && run.exit.is_none_or(|(_, status)| status == 0)),

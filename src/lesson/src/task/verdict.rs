@@ -81,17 +81,12 @@ impl Task {
     }
 
     fn explain(&self, attempts: Attempts<'_>, mistake: Mistake) -> Mistake {
-        let typed = attempts.in_step().rev().find_map(|(_, action)| match action {
-            Action::Line(line) => Some(&line.text),
-            _ => None,
-        });
-        let anticipated = self.mistakes.iter().find(|(pattern, _)| typed.is_some_and(|line| pattern.is_match(line)));
+        let typed = last_typed(attempts);
+        let anticipated = self.mistakes.iter().find(|(pattern, _)| typed.iter().any(|text| pattern.is_match(text)));
         match (mistake, anticipated) {
             (busy @ Mistake::TerminalBusy(_), _) => busy,
             (_, Some((_, say))) => Mistake::Differs(say.clone()),
-            (ref mistake @ Mistake::Differs(ref difference), _) => {
-                Mistake::Differs(format!("{difference} {}", self.advice(attempts, self.can_undo(attempts, mistake))))
-            }
+            (Mistake::Differs(difference), _) => Mistake::Differs(format!("{difference} {}", self.advice(attempts))),
             (Mistake::Failed { status: 1, .. }, _) if is_locked_out(attempts) => {
                 Mistake::Differs(msg!(client_locked_out).to_owned())
             }
@@ -99,7 +94,7 @@ impl Task {
         }
     }
 
-    fn advice(&self, attempts: Attempts<'_>, can_undo: bool) -> &str {
+    fn advice(&self, attempts: Attempts<'_>) -> &str {
         let own = Arguments::parse(&self.text);
         let created = own.get("--topic").filter(|_| own.has("--create"));
         let has_client = self.client().is_some() || self.is_input();
@@ -107,7 +102,7 @@ impl Task {
         match &self.check.advice {
             _ if self.needs_more_instances(attempts) => msg!(advice_more_instances),
             Some(advice) => advice,
-            None if can_undo => msg!(advice_undo),
+            None if self.can_undo(attempts) => msg!(advice_undo),
             None if self.client().is_some_and(|client| client.role == Role::Application) => msg!(advice_application),
             None if self.result_of_records().is_some() => msg!(advice_record),
             None if self.is_inspection() => msg!(advice_inspection),
@@ -117,6 +112,18 @@ impl Task {
             None => msg!(advice_fault),
         }
     }
+}
+
+/// The last line that was typed in the step and, if it ends a command of several lines, that command as one line.
+fn last_typed(attempts: Attempts<'_>) -> Vec<String> {
+    let lines = attempts.in_step().rev().filter_map(|(_, action)| match action {
+        Action::Line(line) => Some(line),
+        _ => None,
+    });
+    let Some(last) = lines.clone().next() else { return Vec::new() };
+    let first = lines.filter(|line| line.terminal == last.terminal).nth(attempts.lab.continued_lines(last.terminal));
+    let command = first.and_then(|line| attempts.lab.command_text(line.number)).map(|text| text.replace('\n', " "));
+    std::iter::once(last.text.clone()).chain(command).collect()
 }
 
 /// Whether the learner's last program found its state directory locked.

@@ -369,22 +369,21 @@ fn the_line_of_time_answers_no_open_question() {
         happened(at_us, EventKind::Decided { reason: Reason::Client, changes: vec![Change::TopicCreated("x".into())] })
     };
     let broken = |at_us| happened(at_us, EventKind::Fault(Fault { node: 3, pid: None, what: FaultKind::DiskFails }));
-    let mut state = State::new(Some("schemas-contract".into()), SavedState::default());
-    state.apply(text("schemas-contract"));
-    state.apply(opened(Some("schemas-contract")));
+    let mut state = State::new(Some("slow-poll".into()), SavedState::default());
+    state.apply(text("slow-poll"));
+    state.apply(opened(Some("slow-poll")));
     state.apply(heard(ClusterUpdate::Events(vec![made(1), broken(2)]).into()));
     state.apply(seen(10));
     assert_eq!(visible_times(&state), [1], "what the lesson broke before the learner came is to be found");
     state.apply(heard(ClusterUpdate::Events(vec![made(20), broken(21)]).into()));
     state.apply(seen(30));
     assert_eq!(visible_times(&state), [1, 20, 21]);
-    // The first step ends with its task, and the second step opens with a question.
+    // The second step opens with a question.
     state.apply(verdict(0, &[0], None));
+    state.apply(Action::Step(1));
     state.apply(heard(ClusterUpdate::Events(vec![made(40), broken(41)]).into()));
     state.apply(seen(50));
     assert_eq!(visible_times(&state), [1, 20, 21, 41], "what people do is no answer");
-    state.apply(Action::Step(1));
-    assert_eq!(visible_times(&state), [1, 20, 21, 41]);
     state.apply(Action::Predict { question: 0, answer: 2, words: String::new() });
     assert_eq!(visible_times(&state), [1, 20, 21, 40, 41]);
 }

@@ -60,6 +60,8 @@ pub struct TurnState {
     pub look: Option<(usize, u32)>,
     /// The step has stopped waiting, and stays complete if its last sentence becomes false again.
     is_settled: bool,
+    /// The last task whose terminal was selected for the learner.
+    selected_for: Option<u32>,
     /// The step's result has been shown.
     has_shown_result: bool,
     /// The end of the slice of time that is being skipped.
@@ -176,6 +178,7 @@ impl State {
             self.turn = TurnState { step, guess, ..TurnState::default() };
             return if is_ready && !self.is_theirs() { self.prepare_step() } else { Vec::new() };
         }
+        self.select_task_terminal();
         self.turn.has_shown_result |= self.shows_result() == Some(true);
         self.turn.is_settled = self.turn() == Some(Turn::Done);
         let (now_us, is_waiting) = (self.picture.now_us, self.is_waiting() && self.clock.waits.is_none());
@@ -187,16 +190,38 @@ impl State {
         vec![engine(ClockRequest::Advance { ms: SKIP_MS })]
     }
 
-    /// Opens the step's file, and selects the terminal if the step starts with a command that the learner has to type.
+    /// Opens the step's file, and selects the terminal of its first task.
     fn prepare_step(&mut self) -> Vec<Effect> {
         let file = self.staging.steps.get(self.step()).and_then(|step| step.edit.clone());
-        if let Some(Turn::Task(Piece { block: Block::Find { terminal, given: CommandHint::Words(_), .. }, .. })) =
-            self.turn()
-            && (*terminal as usize) < self.terminals.all.len()
-        {
-            self.terminals.current = *terminal as usize;
-        }
+        self.select_task_terminal();
         file.map(|file| self.open_file(&file)).unwrap_or_default()
+    }
+
+    /// Selects the terminal of a new task, so that a typed command does not go to an earlier task's program. A task with a
+    /// button needs that only if the selected terminal is busy. A quoted line stays in view.
+    fn select_task_terminal(&mut self) {
+        let mut pieces =
+            self.open_step().filter(|_| self.turn.step.is_some()).into_iter().flat_map(|step| &step.pieces);
+        let Some(piece) = pieces.find(|piece| piece.is_task() && !self.stand().is_done(piece)) else { return };
+        let is_busy = |index: usize| self.terminals.all.get(index).is_some_and(|it| it.queue.running().is_some());
+        let wanted = match piece.block {
+            Block::Find { terminal, given: CommandHint::Words(_), .. } => Some(terminal as usize),
+            Block::Run { terminal, .. } | Block::Find { terminal, .. } => {
+                Some(terminal as usize).filter(|_| is_busy(self.terminals.current) && self.step_is_untouched())
+            }
+            _ => None,
+        };
+        let number = Some(piece.number);
+        if std::mem::replace(&mut self.turn.selected_for, number) != number && self.quote().is_none() {
+            self.terminals.current =
+                wanted.filter(|index| *index < self.terminals.all.len()).unwrap_or(self.terminals.current);
+        }
+    }
+
+    /// Whether no task of the open step is done, so that the selected terminal shows nothing that belongs to it.
+    fn step_is_untouched(&self) -> bool {
+        let mut tasks = self.open_step().into_iter().flat_map(|step| &step.pieces).filter(|piece| piece.is_task());
+        tasks.all(|piece| !self.stand().is_done(piece))
     }
 }
 

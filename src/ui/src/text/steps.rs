@@ -27,7 +27,7 @@ pub fn mistake(mistake: &Mistake) -> String {
             };
         }
         Mistake::Unreachable(address) => return msg!(mistake_unreachable, address),
-        Mistake::TerminalBusy(terminal) => return msg!(mistake_terminal_busy, terminal = terminal + 1),
+        Mistake::TerminalBusy(_) => return msg!(mistake_terminal_busy).to_owned(),
         Mistake::MissingArgument(argument) => return msg!(mistake_missing_argument, argument),
         Mistake::WrongArgument(argument) => return msg!(mistake_wrong_argument, argument),
         Mistake::ExtraArgument(argument) => return msg!(mistake_extra_argument, argument),

@@ -191,6 +191,14 @@ mod tests {
     }
 
     #[test]
+    fn a_producer_leaves_something_only_once_it_has_sent_a_line() {
+        let mut engine = first_step("broker-returns");
+        let producer = "kafka-console-producer.sh --bootstrap-server localhost:9092 --topic payments";
+        assert_eq!(attempt(&mut engine, producer), Some(Leftovers::None));
+        assert_eq!(attempt(&mut engine, &format!("{producer} --request-required-acks 1")), Some(Leftovers::Undoable));
+    }
+
+    #[test]
     fn an_attempt_that_was_not_undone_is_reported_until_the_next_step() {
         let mut engine = first_step("first-records");
         attempt(&mut engine, &CREATE.replace("greetings", "greting"));

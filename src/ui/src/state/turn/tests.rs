@@ -90,3 +90,16 @@ fn an_experiment_follows_the_last_step_until_it_is_finished() {
         }
     }
 }
+
+#[test]
+fn a_step_leaves_a_busy_terminal_for_that_of_its_task() {
+    for (is_busy, expected) in [(true, 1), (false, 0)] {
+        let mut state = predicting();
+        state.apply(Action::Step(1));
+        let busy = ottla_view::Running { command: "cat".into(), reads: true };
+        let running = crate::protocol::TerminalUpdate::Running(vec![is_busy.then_some(busy), None]);
+        state.apply(Action::Host(WindowEvent::Engine(Box::new(running.into()))));
+        state.apply(Action::Step(2));
+        assert_eq!(state.terminals.current, expected);
+    }
+}

@@ -150,11 +150,11 @@ fn a_lesson_judges_an_edit_when_it_is_saved() {
     let mut engine = open(Some("offsets-topic"));
     engine.handle_request(&LessonRequest::Begin { step: 4 }.into());
     run(&mut engine, &format!("nano {PATH}"));
-    edit(&mut engine, PATH, "offsets.topic.replication.factor=2\n");
+    edit(&mut engine, PATH, "log.dirs=/tmp/logs\noffsets.topic.replication.factor=2\n");
     assert_eq!(verdict(&mut engine), (0, false));
     save(&mut engine, PATH);
     assert_eq!(verdict(&mut engine), (0, true));
-    edit(&mut engine, PATH, "offsets.topic.replication.factor=1\n");
+    edit(&mut engine, PATH, "log.dirs=/tmp/logs\noffsets.topic.replication.factor=1\n");
     save(&mut engine, PATH);
     assert_eq!(verdict(&mut engine), (1, false));
 }

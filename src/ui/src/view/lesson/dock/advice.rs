@@ -42,7 +42,7 @@ pub fn advice(state: &State) -> Html {
     } else if is_open && state.status.task.as_ref().is_some_and(|task| task.is_ahead) {
         html! { msg!(task_ahead) }
     } else if state.has_leftovers() {
-        html! { msg!(steps_leftovers) }
+        html! { if state.lacks_result() { { msg!(steps_spoiled) } } else { { msg!(steps_leftovers) } } }
     } else if state.lacks_result() {
         html! { msg!(steps_no_result) }
     } else {

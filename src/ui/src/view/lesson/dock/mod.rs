@@ -155,6 +155,12 @@ fn next_step(state: &State, act: &Callback<Action>) -> Primary {
 }
 
 fn done(state: &State, act: &Callback<Action>) -> Offer {
+    if state.has_leftovers() && state.lacks_result() {
+        let leave = next_step(state, act).on.reform(|_| ());
+        let restart = Primary::new(Purpose::Restart, msg!(steps_restart), act.reform(|()| Action::TryAgain));
+        let assists = vec![html! { <Button label={words::LEAVE} class="is-quiet" on={leave} /> }];
+        return Offer { body: Html::default(), assists, primary: restart };
+    }
     let complete = html! { <p class="dock-done" role="status">{ Glyph::Check }{ msg!(dock_complete) }</p> };
     let again = state.watchable_us().map(|_| {
         html! {
