@@ -209,8 +209,8 @@ fn a_refusal_states_the_difference_and_a_way_forward_that_works() {
 fn an_expected_mistake_is_found_in_any_line_of_a_command() {
     let lesson = lesson("streams-of-life");
     let mut walker = at_task(&lesson, "score<50");
-    walker.run(0, "stream-processor --filter 'score>50' \\", 100);
-    assert!(difference(&mut walker, 0, "--from messages --to inbox").contains("delivers the spam"));
+    let command = "stream-processor --filter 'score>50' \\\n--from messages --to inbox";
+    assert!(difference(&mut walker, 0, command).contains("delivers the spam"));
 }
 
 #[test]

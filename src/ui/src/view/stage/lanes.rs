@@ -35,6 +35,8 @@ const SHORT_NAME: f64 = 96.0;
 const EARLIER: f64 = 65.0;
 /// The width of the outline of deleted records, and the same on a narrow screen, in CSS pixels.
 const DELETED: [f64; 2] = [110.0, 70.0];
+/// By how much the label of the log end offset is wider than its marker on a narrow screen, in CSS pixels.
+const END_LABEL: f64 = 30.0;
 /// The width of a character, in CSS pixels.
 pub const LETTER: f64 = 7.9;
 /// The same when there is only one lane.
@@ -89,7 +91,8 @@ fn fit(s: &SceneContext<'_>, columns: &mut Vec<Column>, unknown: u64, has_delete
     };
     let taken = if s.is_narrow { BESIDE_NARROW } else { BESIDE }
         + if has_deleted { DELETED[usize::from(s.is_narrow)] } else { 0.0 };
-    let room = s.width + saved - taken;
+    let has_end_label = s.is_narrow && s.is_staged() && s.labels(Term::LogEndOffset);
+    let room = s.width + saved - taken - if has_end_label { END_LABEL } else { 0.0 };
     let shown = |is_stacked: bool, room: f64| {
         let wanted = |column: &Column| (column.widths[usize::from(is_stacked)], column.is_pinned);
         visible(&columns.iter().map(wanted).collect::<Vec<_>>(), room)
