@@ -240,7 +240,7 @@ export function flow(cx, connectors, pipeline, isNarrow) {
   const exists = cx.snapshot.logs.some(({ topic }) => topics.includes(topic));
   return [
     workers || (hasSource && h('div', { class: 'flow-side flow-pair', 'data-place': sidePlace(source) }, store(externalOf(cx, source)), connectorCard(cx, source))),
-    !workers && !pipeline && h('p', { class: 'flow-none' }, t(cx.snapshot.workers ? 'no-connector' : 'no-worker')),
+    !workers && connectors.length === 0 && h('p', { class: 'flow-none' }, t(cx.snapshot.workers ? 'no-connector' : 'no-worker')),
     (exists || pipeline) && topicStore(cx, topics, records),
     sink && sinkSide(cx, sink, records),
   ];

@@ -46,9 +46,12 @@ enum Event {
     /// A task was completed.
     Done { task: u32, met: Met },
     /// In this step the learner changed the cluster in a way that the lesson did not ask for.
-    Detour { step: u32 },
-    /// In this step a refused attempt could have been undone.
-    Leftover { step: u32 },
+    Detour {
+        step: u32,
+        /// Whether it was a refused attempt that could have been undone.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        is_leftover: bool,
+    },
 }
 
 /// What tasks are judged on.
@@ -146,7 +149,7 @@ impl Progress {
 
     /// What the refused attempts of the open step have left in the cluster. `status` is that of its open task.
     pub(crate) fn leftovers(&mut self, run: Run<'_>, status: Option<&TaskStatus>) -> Leftovers {
-        let leftover = Event::Leftover { step: self.step() };
+        let leftover = Event::Detour { step: self.step(), is_leftover: true };
         let is_noted = self.0.iter().any(|(_, event)| *event == leftover);
         let refused = status.filter(|status| status.mistake.is_some()).and_then(|it| run.tasks.get(it.number as usize));
         if !refused.is_some_and(|task| self.with_attempts(run, task, |attempts| task.can_undo(attempts))) {
@@ -244,7 +247,7 @@ impl Progress {
 
     /// Remembers the open step if an action since its last completed task may have changed the cluster.
     fn note_detour(&mut self, lab: &Lab) {
-        let detour = Event::Detour { step: self.step() };
+        let detour = Event::Detour { step: self.step(), is_leftover: false };
         let mut actions = lab.actions_after(self.last_done().max(self.opened_at()));
         if self.0.iter().all(|(_, event)| *event != detour)
             && actions.any(|(_, action)| may_change_cluster(lab, action))
@@ -302,7 +305,7 @@ impl Progress {
         let is_waiting = task.as_ref().map_or(awaits_goals, |task| task.is_running || task.start_first.is_some());
         let is_stuck = is_waiting && (is_held || idle_ms >= STUCK_MS);
         let detour = self.0.iter().find_map(|(_, event)| match event {
-            Event::Detour { step: earlier } if *earlier < step => Some(*earlier),
+            Event::Detour { step: earlier, .. } if *earlier < step => Some(*earlier),
             _ => None,
         });
         let has_mistake = task.as_ref().is_some_and(|task| task.mistake.is_some());

@@ -173,7 +173,7 @@ fn processed_at(lab: &Lab, run: &ProgramRun) -> Option<Time> {
 }
 
 /// Whether a program has changed a file without a redirection.
-pub(super) fn has_edited_file(run: &ProgramRun) -> bool {
+fn has_edited_file(run: &ProgramRun) -> bool {
     run.exit.is_some()
         && match ottla_prose::tool(&run.command) {
             "sed" => run.command.contains(" -i"),

@@ -5,7 +5,6 @@
 
 use super::{
     Attempts, Task, changes_cluster,
-    effect::has_edited_file,
     http::{calls_of, is_without_effect, only_reads},
     is_plumbing,
     property::Program,
@@ -75,18 +74,42 @@ fn is_record(lab: &Lab, id: ActionId, line: &TypedLine) -> bool {
     programs.next_back().and_then(|run| lab.activity().behavior(run.pid)).is_some_and(|it| it.producer.is_some())
 }
 
-/// Whether an action changed a file or the shell, which the next attempt may rely on.
+/// Whether a command may have changed a file or the shell, which the next attempt may rely on. Any unfamiliar one may have.
 fn is_own_work(lab: &Lab, action: &Action) -> bool {
-    const TOOLS: [&str; 7] = ["cd", "export", "source", "alias", "cp", "mv", "mkdir"];
-    match action {
-        Action::Program(run) => has_edited_file(run),
-        Action::Line(line) if lab.command_line(line.number).is_some() => {
-            let text = lab.command_text(line.number).unwrap_or(&line.text);
-            let mut first_words = text.split([';', '&', '\n']).filter_map(|part| part.split_whitespace().next());
-            first_words.any(|word| word.contains('=') && !word.starts_with('-'))
-                || calls(text).iter().any(|call| call.writes.is_some() || TOOLS.contains(&&*call.program()))
+    const NOT_FOUND: u8 = 127;
+    let Action::Line(line) = action else { return false };
+    let (Some(text), Some(command)) = (lab.command_text(line.number), lab.command_line(line.number)) else {
+        return false;
+    };
+    let (bare, calls) = (without_quotations(text), calls(text));
+    let mut first_words = bare.split([';', '&', '\n']).filter_map(|part| part.split_whitespace().next());
+    let is_unfamiliar = calls.is_empty() || !calls.iter().all(|call| leaves_files_alone(&call.text()));
+    bare.replace(">&", "").contains(['>', '('])
+        || first_words.any(|word| word.contains('=') && !word.starts_with('-'))
+        || (is_unfamiliar && command.status != Some(NOT_FOUND) && !text.trim().is_empty())
+}
+
+fn without_quotations(text: &str) -> String {
+    let mut quote = None;
+    let is_outside = |sign: &char| match (quote, *sign) {
+        (None, '\'' | '"') => quote.replace(*sign).is_some(),
+        (Some(open), _) => quote.take_if(|_| open == *sign).is_some(),
+        (None, _) => true,
+    };
+    text.chars().filter(is_outside).collect()
+}
+
+fn leaves_files_alone(command: &str) -> bool {
+    const FAMILIES: [&str; 6] = ["kafka", "zookeeper", "order-", "tweet-", "stream-", "python"];
+    const PROGRAMS: [&str; 20] = [
+        "kcat", "fault", "kill", "pkill", "ledger", "echo", "printf", "seq", "yes", "cat", "grep", "head", "tail",
+        "jq", "wc", "ls", "ps", "jps", "sleep", "clear",
+    ];
+    match ottla_prose::tool(command) {
+        "curl" => {
+            !command.split(' ').any(|word| word.starts_with('-') && word.ends_with(['o', 'O']) || word == "--output")
         }
-        _ => false,
+        program => PROGRAMS.contains(&program) || FAMILIES.iter().any(|family| program.starts_with(family)),
     }
 }
 

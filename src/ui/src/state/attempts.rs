@@ -1,7 +1,11 @@
 //! Undoes refused attempts at a task that have changed the cluster, and then runs the corrected one.
 
 use super::{Effect, State, action::Action, apply::engine, turn::Turn};
-use crate::protocol::{AttemptRequest, AttemptUpdate, Leftovers};
+use crate::{
+    model::steps::Piece,
+    protocol::{AttemptRequest, AttemptUpdate, Leftovers},
+};
+use ottla_prose::Block;
 
 /// The corrected attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,16 +42,23 @@ impl State {
         vec![engine(AttemptRequest::UndoAttempts)]
     }
 
+    /// The corrected attempt, if it still fits. The undo may have ended or revived the program that a line is for.
+    fn retry(&mut self) -> Option<Action> {
+        let (next, task) = (self.attempts.next.take()?, self.status.task.as_ref()?);
+        let is_input = matches!(self.turn(), Some(Turn::Task(Piece { block: Block::Type { .. }, .. })));
+        match (next, is_input && task.start_first.is_none()) {
+            (Retry::Run(terminal, command), false) => Some(Action::Run { terminal, command }),
+            (Retry::Feed(terminal, line), true) => {
+                Some(Action::Feed { terminal: task.terminal.map_or(terminal, |moved| moved as usize), line })
+            }
+            _ => None,
+        }
+    }
+
     pub(super) fn attempt_update(&mut self, update: &AttemptUpdate) -> Vec<Effect> {
         match update {
             AttemptUpdate::Leftovers(leftovers) => self.attempts.leftovers = *leftovers,
-            AttemptUpdate::AttemptsUndone => {
-                return match self.attempts.next.take() {
-                    Some(Retry::Run(terminal, command)) => self.apply(Action::Run { terminal, command }),
-                    Some(Retry::Feed(terminal, line)) => self.apply(Action::Feed { terminal, line }),
-                    None => Vec::new(),
-                };
-            }
+            AttemptUpdate::AttemptsUndone => return self.retry().map(|next| self.apply(next)).unwrap_or_default(),
             _ => {}
         }
         Vec::new()

@@ -38,8 +38,11 @@ impl Engine {
         let Some(session) = self.session.as_ref().filter(|_| self.leftovers() == Leftovers::Undoable) else {
             return Vec::new();
         };
-        let is_undone = session.task_start().is_some_and(|(at, inputs)| self.branch_at(at, inputs));
-        if !is_undone && !self.rewind_to_step_start(None) {
+        let is_undone = match session.task_start() {
+            Some((at, inputs)) => self.branch_at(at, inputs),
+            None => self.rewind_to_step_start(None),
+        };
+        if !is_undone {
             return Vec::new();
         }
         let mut all = self.restarted();
@@ -49,8 +52,10 @@ impl Engine {
 
     /// What refused attempts have left. They cannot be undone from the history, or once their journal is lost.
     fn leftovers(&self) -> Leftovers {
-        match self.session.as_ref().map_or(Leftovers::None, Session::leftovers) {
-            Leftovers::Undoable if self.times.is_away() || self.is_step_start_lost(None) => Leftovers::Remaining,
+        let Some(session) = &self.session else { return Leftovers::None };
+        let is_lost = || session.task_start().map_or(self.is_step_start_lost(None), |(at, _)| !self.has_history_at(at));
+        match session.leftovers() {
+            Leftovers::Undoable if self.times.is_away() || is_lost() => Leftovers::Remaining,
             other => other,
         }
     }
@@ -210,7 +215,15 @@ mod tests {
 
     #[test]
     fn a_file_or_a_variable_is_never_undone_with_an_attempt() {
-        for work in ["echo a > notes.txt", "NAME=greetings", "export NAME=greetings", "mkdir notes"] {
+        for work in [
+            "echo a > notes.txt",
+            "NAME=greetings",
+            "export NAME=greetings",
+            "mkdir notes",
+            "touch a",
+            "{ echo a; } 2> a",
+            "f() { ls; }",
+        ] {
             let mut engine = first_step("first-records");
             attempt(&mut engine, work);
             assert_ne!(
@@ -229,6 +242,7 @@ mod tests {
         attempt(&mut engine, &consume("north"));
         assert_eq!(attempt(&mut engine, &consume("suoth")), Some(Leftovers::Undoable));
         assert!(undo(&mut engine));
+        (0..100).for_each(|_| drop(engine.advance_time(100_000)));
         assert!(engine.lab().view().groups.iter().all(|group| group.id != "suoth"));
         assert_eq!(run(&mut engine, &consume("south")), Some((0, vec![0, 1])));
     }

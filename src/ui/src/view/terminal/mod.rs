@@ -123,7 +123,7 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
             move || drop(observer)
         }
     });
-    use_quote_in_view(&screen, &props.quote, props.current, &act);
+    use_quote_in_view(&screen, &tail, &props.quote, props.current, &act);
     use_prompt_after_quote(&tail, props.quote.is_some());
     let onscroll = {
         let tail = tail.clone();
@@ -181,12 +181,19 @@ const VALUE_WIDTH: f64 = 72.0;
 
 /// Selects the terminal that has a quoted line, and scrolls that line to its middle.
 #[hook]
-fn use_quote_in_view(screen: &NodeRef, quote: &Option<Quote>, is_current: bool, act: &Callback<Action>) {
+fn use_quote_in_view(
+    screen: &NodeRef,
+    tail: &Rc<Tail>,
+    quote: &Option<Quote>,
+    is_current: bool,
+    act: &Callback<Action>,
+) {
     let act = act.clone();
     use_effect_with(quote.as_ref().map(|quote| (quote.terminal, quote.text.clone())), move |quote| {
         quote.iter().filter(|_| !is_current).for_each(|(terminal, _)| act.emit(Action::Terminal(*terminal)));
     });
-    use_effect_with((screen.clone(), quote.clone(), is_current), |(screen, ..)| {
+    let tail = tail.clone();
+    use_effect_with((screen.clone(), quote.clone(), is_current), move |(screen, ..)| {
         let Some(screen) = screen.cast::<Element>() else { return };
         let frame = screen.get_bounding_client_rect();
         for mark in dom::all(&screen, "mark") {
@@ -200,6 +207,8 @@ fn use_quote_in_view(screen: &NodeRef, quote: &Option<Quote>, is_current: bool, 
         for row in dom::all(&screen, ".is-quoted mark") {
             let above = frame.top() + 4.0 - row.get_bounding_client_rect().top();
             screen.set_scroll_top(screen.scroll_top() - above.max(0.0) as i32);
+            // The pane may be resized before the scroll event arrives, which would return it to its end.
+            tail.scrolled();
         }
     });
 }

@@ -218,10 +218,17 @@ impl Engine {
         moment.map(|moment| self.look_at(moment, true)).unwrap_or_default()
     }
 
+    /// Whether the history reaches back to `at`. It does not reach beyond a recovery from disks.
+    pub(super) fn has_history_at(&self, at: Time) -> bool {
+        self.times.checkpoints.begin().is_some_and(|begin| begin <= at)
+    }
+
     /// Continues from an earlier moment in a new branch. Returns false if that moment cannot be reconstructed.
     pub(super) fn branch_at(&mut self, at: Time, inputs: usize) -> bool {
         let Some(moment) = self.moment(at, inputs) else { return false };
         let left = self.show(moment);
+        // The moment comes with the inputs that followed it.
+        self.playback.leave();
         if let (Some(session), Some(newest)) = (&mut self.session, &left.session) {
             session.rewind(newest, &self.lab);
         }
