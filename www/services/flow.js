@@ -73,7 +73,7 @@ function tileValue(text) {
   const id = /^\{.*?"id":"?(\w+)/.exec(text)?.[1];
   if (id === undefined || (fields.length <= 2 && !text.endsWith('…'))) return h('code', { title: text }, text.split(/(.*?,)/).map((part) => [part, h('wbr')]));
   const longest = ranked(fields, ([, value]) => [value.length]).at(0);
-  // Of a value that is cut off, the first of the other fields stands in.
+  // A truncated value cannot be parsed, so its first field other than the ID is shown.
   const other = /"(?!id")(\w+)":"([^"]*)"/.exec(text)?.slice(1);
   return [name(`id: ${id}`), name(longest?.join(': ') ?? (other ? `${other.join(': ')}, …` : '…'))];
 }

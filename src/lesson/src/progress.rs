@@ -133,18 +133,15 @@ impl Progress {
         opened.map_or(self.step(), |(step, _)| step)
     }
 
-    /// When the open task became the open one, and how many inputs had been applied by then.
-    pub(crate) fn task_opened(&self) -> Option<(Time, usize)> {
-        let last = self.0.iter().rfind(|(_, event)| matches!(event, Event::Opened { .. } | Event::Done { .. }));
-        last.map(|(at, _)| (Time::from_micros(at.at_us), at.inputs))
+    /// The entry with which the open task became the open one.
+    fn task_opened(&self) -> Option<&(RunPosition, Event)> {
+        self.0.iter().rfind(|(_, event)| !matches!(event, Event::Detour { .. }))
     }
 
-    /// Whether a task of the open step is done.
-    pub(crate) fn has_begun_step(&self) -> bool {
-        let mut events = self.0.iter().rev().map(|(_, event)| event);
-        events
-            .find(|event| matches!(event, Event::Opened { .. } | Event::Done { .. }))
-            .is_some_and(|last| matches!(last, Event::Done { .. }))
+    /// When the open task opened, and how many inputs had been applied by then; `None` if it opened with its step.
+    pub(crate) fn task_start(&self) -> Option<(Time, usize)> {
+        let (at, event) = self.task_opened()?;
+        matches!(event, Event::Done { .. }).then(|| (Time::from_micros(at.at_us), at.inputs))
     }
 
     /// What the refused attempts of the open step have left in the cluster. `status` is that of its open task.
@@ -166,7 +163,7 @@ impl Progress {
         let after =
             self.done().filter(|(number, _)| comes_first(*number)).map(|(_, action)| action).max().unwrap_or_default();
         let claimed: Vec<ActionId> = self.done().map(|(_, action)| action).collect();
-        let since = self.task_opened().map_or(Time::ZERO, |(at, _)| at);
+        let since = Time::from_micros(self.task_opened().map_or(0, |(at, _)| at.at_us));
         let opened = self.opened_at();
         judge(Attempts { lab: facts.lab, facts, claimed: &claimed, since, after, opened, has_reached_goals, code })
     }

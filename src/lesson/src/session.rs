@@ -256,7 +256,7 @@ impl Session {
 
     /// When the open task opened, and how many inputs had been applied by then; `None` if it opened with its step.
     pub fn task_start(&self) -> Option<(Time, usize)> {
-        self.progress.task_opened().filter(|_| self.progress.has_begun_step())
+        self.progress.task_start()
     }
 
     /// What each of the lesson's actors has done in `lab`.
