@@ -5,9 +5,10 @@ import { test } from 'node:test';
 import { branches } from '../../www/topology/java-branches.js';
 import { lettersOf } from '../../www/topology/letters.js';
 import { timeAxis } from '../../www/topology/time-axis.js';
+import { learn } from './learner.mjs';
 import { place, press, shows } from './scene.mjs';
 import { ONLY_WHOLE, built, open, site, useSite, violations } from './site.mjs';
-import { SERVER, hasBrokers, topic, type } from './terminal.mjs';
+import { SERVER, hasBrokers, idle, topic, type } from './terminal.mjs';
 
 useSite();
 
@@ -106,6 +107,18 @@ test('a lesson draws its actor and only the topics of its step, without controls
   assert.deepEqual(await violations(page), []);
   await page.getByRole('button', { name: /^Next: / }).click();
   await page.locator('.java-panel').waitFor({ state: 'detached' });
+  assert.deepEqual(errors, []);
+});
+
+test('without an instance, both inputs of a join stay above the application', ONLY_WHOLE, async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/streams-repartition', viewport: { width: 1366, height: 650 } });
+  await learn(page, { until: 'Let the broker check it' });
+  await page.getByRole('button', { name: /^Stop/ }).click();
+  await idle(page, 1);
+  // The diagram remembers only the latest 40 programs that have exited.
+  await type(page, 1, 'for n in $(seq 40); do kcat -b localhost:9092 -L > /dev/null; done');
+  await shows(page, '.stream-task.is-absent', /Enricher/);
+  await shows(page, '.tier-head code, .stream-task.is-absent', /^orders\|customers\|.*Enricher/);
   assert.deepEqual(errors, []);
 });
 

@@ -170,7 +170,16 @@ export function topology(cx, application) {
 }
 
 /**
- * The scene's topics, while no topology is known. In a lesson, the application's outline is before the last of several.
+ * Whether a group has consumed both topics, so that neither is the output of the other.
+ * @param {Context} cx
+ * @param {string} one
+ * @param {string | undefined} other
+ */
+const areBothInputs = ({ snapshot: { committed } }, one, other) =>
+  committed.some(([group, topic]) => topic === one && committed.some((row) => row[0] === group && row[1] === other));
+
+/**
+ * The scene's topics, while no topology is known. In a lesson, the last of several is the application's output, unless it is a known input.
  * @param {Context} cx
  */
 export function withoutInstance(cx) {
@@ -187,7 +196,7 @@ export function withoutInstance(cx) {
         h('p', { class: 'scene-empty' }, h('b', {}, t('no-instance')), t(show === 'windows' ? 'no-instance-windows' : 'no-instance-topology')),
       ];
     }
-    const outputs = rows.splice(Math.max(1, rows.length - 1));
+    const outputs = areBothInputs(cx, names[0], names.at(-1)) ? [] : rows.splice(Math.max(1, rows.length - 1));
     const outline = h('div', { class: 'stream-task is-application is-absent', 'data-place': actor.place },
       h('p', { class: 'stream-task-head' }, actorChip(actor), h('small', {}, t('state-absent'))));
     return [...above(rows, columns.partitions.map(arrow)), outline, ...beneath(columns.partitions.map(arrow), outputs)];
