@@ -69,6 +69,7 @@ public class Billing {
         if (attempt == 4) {
           throw error;
         }
+        System.out.println("Retrying " + id);
         Thread.sleep(100L << attempt);
       }
     }

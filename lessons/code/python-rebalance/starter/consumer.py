@@ -38,7 +38,7 @@ def on_revoke(consumer, partitions):
 
 
 def on_lost(consumer, partitions):
-    pass  # TODO
+    batch.clear()
 
 
 def stop(signum, frame):

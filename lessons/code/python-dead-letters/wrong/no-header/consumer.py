@@ -23,6 +23,7 @@ def process(order):
         except TemporaryError:
             if attempt == 4:
                 raise
+            print("Retrying", order["id"])
             time.sleep(0.1 * 2**attempt)
 
 
