@@ -42,6 +42,7 @@ test('a large record is drawn on every replica, and its earlier rejection is gon
 
 test('racks are labelled, and so is the replica that each consumer fetches from', ONLY_WHOLE, async (t) => {
   const { page, errors } = await play(t, 'racks');
+  await learn(page, { until: 'Create a topic' });
   await shows(page, '.rack-head', /^Rack zone-a\|Rack zone-b$/);
   assert.deepEqual(await violations(page), []);
   await learn(page, { until: 'Confirm it with a metric' });
