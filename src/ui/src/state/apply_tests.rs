@@ -96,6 +96,16 @@ fn what_is_typed_before_the_cluster_is_there_runs_then() {
 }
 
 #[test]
+fn a_tab_that_is_opened_before_the_cluster_is_there_stays_for_that_lab() {
+    let mut state = State::new(None, SavedState::default());
+    state.apply(Action::OpenTerminal);
+    state.apply(opened(None));
+    assert_eq!(state.terminal_tabs(), [0, 1]);
+    state.apply(opened(None));
+    assert_eq!(state.terminal_tabs(), [1]);
+}
+
+#[test]
 fn nothing_typed_for_one_lab_runs_in_another() {
     let goes_to = heard(SessionUpdate::GoesTo { lesson: Some("acks".into()) }.into());
     let leave: [(&str, Vec<Action>); 5] = [

@@ -75,22 +75,22 @@ impl Terminals {
         }
     }
 
-    /// Resets the terminals for a newly opened lab that has `count` of them. Returns the inputs that were queued
-    /// meanwhile.
+    /// Resets the terminals for a newly opened lab that has `count` of them. The tabs that were opened meanwhile
+    /// stay. Returns the inputs that were queued.
     pub fn open(&mut self, count: u32) -> Vec<LabInput> {
         let there = usize::try_from(count).unwrap_or(0).clamp(1, MAX_SHOWN_TERMINALS);
         let is_wanted = |terminal: &Shared<Terminal>| terminal.is_new || !terminal.queue.is_empty();
         let wanted = self.all.iter().rposition(is_wanted).map_or(0, |last| last + 1);
         let count = there.max(wanted);
-        self.is_open = true;
+        let was_waiting = !std::mem::replace(&mut self.is_open, true);
         self.all.resize_with(count, Shared::default);
         self.current = self.current.min(count - 1);
         self.last = None;
         let mut inputs = vec![LabInput::OpenTerminal; count - there];
         for (index, terminal) in self.all.iter_mut().enumerate() {
-            let mut queue = terminal.queue.clone();
+            let (mut queue, has_tab) = (terminal.queue.clone(), terminal.has_tab && was_waiting);
             inputs.extend(queue.open().into_iter().map(|keys| keys.input(index)));
-            *terminal = Shared::new(Terminal { queue, ..Terminal::default() });
+            *terminal = Shared::new(Terminal { queue, has_tab, ..Terminal::default() });
         }
         for (index, line) in std::mem::take(&mut self.lost) {
             let buffer = &mut self.all[index.min(count - 1)].make_mut().buffer;
@@ -104,7 +104,7 @@ impl Terminals {
         self.is_open = false;
         for (index, terminal) in self.all.iter_mut().enumerate() {
             let terminal = terminal.make_mut();
-            terminal.is_new = false;
+            (terminal.is_new, terminal.has_tab) = (false, false);
             self.lost.extend(terminal.queue.close().into_iter().map(|line| (index, line)));
         }
         self.lost.drain(..self.lost.len().saturating_sub(MAX_LOST_LINES));
