@@ -70,6 +70,16 @@ fn a_ledger_that_was_away_is_asked_again_and_knows_its_book() {
 }
 
 #[test]
+fn a_signal_ends_the_retries_and_commits_no_unprocessed_order() {
+    let mut lab = lab();
+    run(&mut lab, "order-processor --commit after --count 2; pkill -9 -f 'ledger serve'");
+    let (code, said) = run(&mut lab, "timeout --preserve-status -s INT 10 order-processor --commit after");
+    assert!(code == 130 && said.contains("(retrying)"), "{code} {said}");
+    run(&mut lab, "ledger serve & order-processor --count 4");
+    assert_eq!(booked(&lab), "111111");
+}
+
+#[test]
 fn what_is_no_order_stops_the_processor_or_is_kept_elsewhere() {
     let mut lab = lab();
     run(&mut lab, "order-producer --first 7 --malformed 1 --count 1 --rate 0");

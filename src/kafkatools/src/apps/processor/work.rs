@@ -261,6 +261,11 @@ impl<J: Job> Processor<J> {
                     tool.exit(1);
                 }
             },
+            // The service may stay down for ever, so a signal ends the retries.
+            AttemptResult::Failed(_) if self.signal_exit_code.is_some() => {
+                self.taken -= std::mem::take(&mut self.current).len() as u64;
+                self.stage = Stage::Next;
+            }
             AttemptResult::Failed(failure) => {
                 tool.eprintln(msg!(app_retrying, error = J::unreachable_message(self.service.address(), failure)));
             }
