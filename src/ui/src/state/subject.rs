@@ -28,7 +28,10 @@ impl State {
             last
         });
         let mut drawing = self.staging.steps.get(self.step()).cloned().or(last).unwrap_or_default();
-        drawing.outline.take_if(|_| self.open_step().is_some_and(|step| step.is_done(self.stand())));
+        // A topic that could not be created keeps its outline, which is the step's result.
+        let is_done = self.open_step().is_some_and(|step| step.is_done(self.stand()));
+        let is_missing = |name: &str| self.picture.topics.iter().all(|topic| topic.name != name);
+        drawing.outline.take_if(|goal| is_done && !goal.as_str().strip_prefix("topic:").is_some_and(is_missing));
         drawing
     }
 

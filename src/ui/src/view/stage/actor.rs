@@ -21,11 +21,35 @@ use yew::prelude::*;
 /// The width of a character in a received record, and the padding and gap of such a record, in CSS pixels.
 const LETTER: f64 = 7.3;
 const PADDING: f64 = 11.0;
+/// The same on a phone.
+const NARROW_LETTER: f64 = 6.7;
+const NARROW_PADDING: f64 = 7.0;
 /// The padding and gap of a card, and its largest width, in CSS pixels.
 const CARD_PADDING: f64 = 42.0;
 const MAX_CARD_WIDTH: f64 = 820.0;
-/// The room for records in the card of a group member, in CSS pixels. Five such cards fit in a row.
-const MEMBER_ROOM: f64 = 128.0;
+/// The room for records in the card of a group member. Five such cards fit in a row.
+const MEMBER_ROOM: Room = Room { width: 128.0, has_two_rows: false };
+
+/// The room for received records in a card.
+#[derive(Clone, Copy)]
+struct Room {
+    /// In CSS pixels.
+    width: f64,
+    has_two_rows: bool,
+}
+
+impl Room {
+    fn new(s: &SceneContext<'_>, neighbours: usize) -> Room {
+        match neighbours {
+            // On a phone, two cards are stacked if their records need the width.
+            ..=2 if s.is_narrow => Room { width: s.width - CARD_PADDING, has_two_rows: neighbours < 2 },
+            _ => {
+                let width = ((s.width - 48.0) / neighbours.max(1) as f64).min(MAX_CARD_WIDTH) - CARD_PADDING;
+                Room { width, has_two_rows: false }
+            }
+        }
+    }
+}
 
 /// An actor and what it has done.
 #[derive(Clone, Copy)]
@@ -149,7 +173,7 @@ pub fn card(s: &SceneContext<'_>, player: Player<'_>, topic: &str, neighbours: u
         (!is_here).then_some("is-absent"),
         (!has_run && s.outlines(&actor.place())).then_some("is-goal"),
     );
-    let room = ((s.width - 48.0) / neighbours.max(1) as f64).min(MAX_CARD_WIDTH) - CARD_PADDING;
+    let room = Room::new(s, neighbours);
     html! {
         <button type="button" key={actor.name.clone()} {class} data-pid={pid.map(|pid| pid.to_string())} disabled={client.is_none()}
             data-place={places.into_iter().flatten().collect::<Vec<_>>().join(" ")} onclick={pid.map(|pid| inspect(s, Inspected::Program(pid)))}>
@@ -231,7 +255,7 @@ fn assigned(s: &SceneContext<'_>, player: Player<'_>, client: &ClientCard, topic
 }
 
 /// A consumer's assignment, or where it started and the records that it received.
-fn received(s: &SceneContext<'_>, player: Player<'_>, client: Option<(&ClientCard, &str)>, room: f64) -> Html {
+fn received(s: &SceneContext<'_>, player: Player<'_>, client: Option<(&ClientCard, &str)>, room: Room) -> Html {
     let card = player.card;
     if let Some((client, topic)) =
         client.filter(|_| s.labels(Term::Groups) && !s.labels(Term::Positions) && player.group().is_some())
@@ -249,23 +273,27 @@ fn received(s: &SceneContext<'_>, player: Player<'_>, client: Option<(&ClientCar
 }
 
 /// As many of the newest records as fit in `room`. `total` also counts those that are not in `records`.
-fn newest(s: &SceneContext<'_>, records: &[RecordCell], total: u64, room: f64) -> Html {
+fn newest(s: &SceneContext<'_>, records: &[RecordCell], total: u64, room: Room) -> Html {
     let text = |record: &RecordCell| match Tile::new(record, &s.drawing.tiles) {
         Tile { heading: Some(key), text, is_field: false } if s.drawing.color != Coloring::Producer => {
             format!("{key}:{text}")
         }
         tile => tile.text,
     };
-    let width = |record: &RecordCell| text(record).chars().count() as f64 * LETTER + PADDING;
-    let is_complete = records.len() as u64 == total && records.iter().map(width).sum::<f64>() <= room;
-    let mut left = if is_complete { room } else { room - 2.0 * PADDING };
-    let fitting = records.iter().rev().take_while(|record| {
-        left -= width(record);
-        left >= 0.0
-    });
-    let shown = &records[records.len() - fitting.count()..];
+    let (letter, padding) = if s.is_narrow { (NARROW_LETTER, NARROW_PADDING) } else { (LETTER, PADDING) };
+    // The rows that these records need, after an ellipsis if earlier ones are left out.
+    let rows = |shown: &[RecordCell]| {
+        let (mut rows, mut used) = (1, if (shown.len() as u64) < total { 2.0 * padding } else { 0.0 });
+        for width in shown.iter().map(|record| text(record).chars().count() as f64 * letter + padding) {
+            (rows, used) = if used + width > room.width { (rows + 1, width) } else { (rows, used + width) };
+        }
+        rows
+    };
+    let mut tails = (0..records.len()).map(|start| &records[start..]);
+    let shown = tails.find(|tail| rows(tail) <= 1 + usize::from(room.has_two_rows)).unwrap_or_default();
+    let is_complete = shown.len() as u64 >= total;
     html! {
-        <span class="received">
+        <span class={classes!("received", room.has_two_rows.then_some("is-wrapped"))}>
             if !is_complete && !shown.is_empty() { <span>{ "\u{2026}" }</span> }
             { for shown.iter().map(|record| html! { <span class={color(s, record)}>{ text(record) }</span> }) }
         </span>

@@ -63,6 +63,8 @@ fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
     let was_here = |pid: &&u32| {
         group.holds.iter().any(|hold| hold.pid == **pid && hold.to_us.is_some_and(|to| to + SPAN_US > now))
     };
+    // An actor that has run several times is listed once.
+    let is_newest = |pid: &&u32| s.player(**pid).is_none_or(|player| player.card.pids.last() == Some(pid));
     let recent = s.events.iter().rev().take_while(|event| event.at_us + SPAN_US > now);
     let lost = recent.filter_map(|event| events::member_removal(&event.what, &group.id)).next();
     let member = |client: &&ClientCard| {
@@ -91,7 +93,7 @@ fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
             <header><h4>{ msg!(diagram_group, group = group.id) }</h4>
                 if s.is_staged() && s.topics().len() > 1 { <span>{ msg!(diagram_topic, topic = topic.name) }</span> }
                 { for members.iter().map(member) }
-                { for gone.filter(was_here).map(ended) }
+                { for gone.filter(was_here).filter(is_newest).map(ended) }
                 if let Some(why) = lost { <span class="waits">{ why }</span> }
                 if let Some(warning) = words::group_warning(&group.state) { <strong class="waits">{ warning }</strong> }
             </header>
@@ -106,7 +108,7 @@ fn chart(s: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
                     <small>{ msg!(diagram_now) }</small>
                 </p>
                 <div class="rounds" aria-hidden="true">{ for lanes.generations.iter().filter(|_| s.labels(Term::Generations)).map(|(x, number)| html! {
-                    <span class={classes!("round", (*x > 88.0).then_some("is-left"))} ~style={format!("inset-inline-start: {}%", Decimal(*x))}><small>{ msg!(diagram_generation, number) }</small></span>
+                    <span class={classes!("round", (*x > if s.is_narrow { 72.0 } else { 88.0 }).then_some("is-left"))} ~style={format!("inset-inline-start: {}%", Decimal(*x))}><small>{ msg!(diagram_generation, number) }</small></span>
                 }) }</div>
             </div>
         </section>
