@@ -101,7 +101,7 @@ goal-not-reassigned-from = No reassignment of { $topic } has completed yet. Its 
 goal-under-replicated = { $topic }-{ $partition } is under-replicated (Replicas: { $replicas }; ISR: { $isr }).
 goal-no-reassignment = No reassignment of { $topic } has completed yet.
 goal-reassignment-unverified = The reassignment of { $topic } has completed, but you have not run --verify since.
-goal-holds-link-is-cut = The link from node { $from } to node { $to } is cut.
+goal-holds-link-is-cut = The link from { $from } to { $to } is cut.
 goal-holds-node-is-paused = Node { $node } is paused.
 goal-holds-tool-runs = { $count ->
     [one] At least { $count } instance of { $command } is running.
@@ -116,7 +116,7 @@ goal-holds-records-logged = { $count ->
    *[other] The log of { $topic } has at least { $count } records.
 }
 goal-holds-in-sync = Broker { $broker } is in the ISR of { $topic }.
-goal-link-not-cut = The link from node { $from } to node { $to } is not cut.
+goal-link-not-cut = The link from { $from } to { $to } is not cut.
 goal-node-not-paused = Node { $node } is not paused.
 goal-tool-instances = { $count ->
     [0] { $tool } is not running.

@@ -34,4 +34,4 @@ goal-topics-auto-created = { $count ->
 goal-no-unknown-topic = So far, no client has requested a nonexistent topic and exited without creating it.
 goal-topic-config-differs = { $topic } currently has { $key }={ $value }.
 goal-topic-config-unset = { $key } is not set on topic { $topic }.
-goal-no-topic = Topic { $topic } does not exist yet.
+goal-no-topic = Topic { $topic } does not exist.

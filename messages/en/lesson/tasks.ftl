@@ -13,6 +13,7 @@ goal-no-exit = { $status ->
 }
 goal-no-output = { $class } is running, and has not printed the result of this step yet.
 goal-holds-client = One { $client } has the wrong settings.
+goal-holds-client-running = One { $client } is running that does not fit this step.
 goal-holds-shown = You have seen { $information }.
 goal-not-shown = No command or console view has shown { $information } yet.
 
@@ -26,9 +27,11 @@ advice-more-instances = Leave it running, and start another one in a free termin
 advice-inspection = Check the command's options and filters, and run it again.
 advice-application = Stop it with Ctrl-C and run a corrected command. If it has processed records, restart the step to undo that.
 advice-record = Send a corrected record, or restart the step to undo what you sent.
+advice-rest = Run the rest of the command.
 advice-fault = Restart the step to undo it.
 
 information-missing = The output does not show { $information }.
+information-incomplete = The output lacks a part that this task asks for.
 information-missing-port = The output does not show that metric for JMX port { $port }. Each process reports only its own values.
 information-all-topics = every topic
 information-name = { $kind ->
@@ -66,13 +69,17 @@ role-consumer = consumer
 role-application = application
 role-program = program
 client-missing = That command did not start the kind of client that this task needs.
+client-ended-at-once = The { $role } ended as soon as it had started.
+client-will-exit = This consumer exits when it has received its limit of { $limit }, and this task needs it to keep running.
+client-set-to-none = The { $role } has `{ $property }=none`, and this task needs { $wanted }.
 client-needs-option = This task needs the option `{ $option }`.
 client-needs-value = The option `{ $option }` is missing, and this task needs { $wanted }.
 client-option-differs = You used `{ $option } { $actual }`, and this task needs { $wanted }.
 client-extra-option = This task needs a run without `{ $option }`.
+signal-none-left = No instance is left, and this task needs one to keep running.
 signal-not-killed = The process exited without SIGKILL, and this task needs a crash.
 signal-no-process = No process is running that could receive the signal.
-client-locked-out = A running instance has locked that state directory. Stop it with Ctrl-C first, or choose another `state.dir` if the step needs two instances.
+client-locked-out = A running instance has locked that state directory. Stop it with Ctrl-C or `pkill` first, or choose another `state.dir` if the step needs two instances.
 client-needs-setting = The { $role } does not set `{ $property }`, and this task needs that setting.
 client-other-program = This task needs a different program than `{ $actual }`.
 client-keeps-default = The application leaves `{ $property }` at its default, and this step needs { $wanted }.
@@ -133,6 +140,7 @@ client-differs = { $property ->
 }
 
 fault-differs = You caused { $actual }, and this task needs { $wanted }.
+fault-incomplete = This task also needs { $wanted }.
 fault-none = a cluster without faults
 fault-node = { $id ->
     [0] the clients
@@ -150,9 +158,11 @@ fault-of-node = { $action ->
     [slow] a slow disk on { $node }
     [full] a full disk on { $node }
     [failing] a failing disk on { $node }
-    [healthy] a healthy disk on { $node }
-    [behind] the clock of { $node } to be behind
-   *[ahead] the clock of { $node } to be ahead
+   *[healthy] a healthy disk on { $node }
+}
+fault-of-clock = { $direction ->
+    [behind] the clock of { $node } to be { $amount } { $unit } behind
+   *[ahead] the clock of { $node } to be { $amount } { $unit } ahead
 }
 fault-of-link = { $action ->
     [cut] a cut link from { $from } to { $to }

@@ -3,7 +3,7 @@
 //! A program that completed an actor's task plays it, whichever tool and terminal the learner used. So does a program with
 //! the actor's role in its terminal, and one whose command line has the words of its `runs`.
 
-use crate::task::Task;
+use crate::task::{Task, record_limit};
 use ottla_collections::OrderedMap;
 use ottla_lab::{Action, ActionId, Behavior, Lab};
 use ottla_prose::{Actor, ActorRole};
@@ -139,9 +139,7 @@ fn add_received(card: &mut ActorCard, newest: &Player<'_>, lab: &Lab) {
     let starts = &newest.behavior.starts;
     card.start =
         starts.values().next().filter(|_| starts.len() == 1).map(|at| (at.offset, at.offset >= at.high_watermark));
-    // A console consumer fetches more records than its limit lets it print.
-    let limit = newest.command.split([' ', '=']).skip_while(|word| !matches!(*word, "--max-messages" | "-c")).nth(1);
-    let limit = limit.and_then(|number| number.parse().ok()).unwrap_or(usize::MAX);
+    let limit = record_limit(newest.command);
     // The lab's count includes what a processor has produced.
     let batches = lab.activity().acknowledged().values().flatten().filter(|batch| batch.pid == newest.pid);
     let produced: u64 = batches.map(|batch| u64::from(batch.records)).sum();

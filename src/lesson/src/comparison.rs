@@ -14,6 +14,8 @@ pub(crate) enum SyntaxError {
     NoOperator(String),
     #[error("{0:?} needs a whole number")]
     NotANumber(String),
+    #[error("{0:?} cannot exclude a range; put the comparison with = in a `not`")]
+    ExcludedRange(String),
     #[error("unknown {0} {1:?}; see docs/lesson-checks.md")]
     Unknown(&'static str, String),
     #[error("{0:?} must have the form {1:?}")]
@@ -71,11 +73,14 @@ impl Comparison {
         let first = operators.into_iter().filter_map(|operator| Some((text.find(operator)?, operator))).min();
         let (at, operator) = first.ok_or_else(|| SyntaxError::NoOperator(text.to_owned()))?;
         let value = text[at + operator.len()..].trim();
-        let number = |digits: &str| digits.parse().map_err(|_| SyntaxError::NotANumber(text.to_owned()));
+        let number = |digits: &str| digits.parse::<i64>().map_err(|_| SyntaxError::NotANumber(text.to_owned()));
         let list = |separator| value.split(separator).map(str::to_owned).collect();
         let expected = match (operator.trim(), value.split_once("..")) {
             ("=", Some((low, high))) => Expected::Between(number(low)?, number(high)?),
             ("=", None) => Expected::OneOf(list('|')),
+            ("!=", Some((low, high))) if number(low).and(number(high)).is_ok() => {
+                return Err(SyntaxError::ExcludedRange(text.to_owned()));
+            }
             ("!=", _) => Expected::NoneOf(list('|')),
             (">=", _) => Expected::Between(number(value)?, i64::MAX),
             ("<=", _) => Expected::Between(i64::MIN, number(value)?),
@@ -146,6 +151,11 @@ mod tests {
             assert!(comparison.accepts(accepted) && !comparison.accepts(refused), "{text}");
             assert_eq!(comparison.wanted(), wanted);
         }
+    }
+
+    #[test]
+    fn a_range_cannot_be_excluded() {
+        assert!(matches!(Comparison::parse("a != 1..9"), Err(SyntaxError::ExcludedRange(_))));
     }
 
     #[test]

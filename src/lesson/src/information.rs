@@ -89,8 +89,14 @@ impl Information {
         let is_shown = |port| self.first_source(facts, after, port).is_some();
         match self.ports.iter().find(|port| is_shown(None) && !is_shown(Some(**port))) {
             Some(port) => msg!(information_missing_port, port = port.to_string()),
+            None if self.is_incomplete(facts, after) => msg!(information_incomplete).to_owned(),
             None => msg!(information_missing, information = self.name()),
         }
+    }
+
+    /// Whether a program has printed the information, so that only `prints` can be unmet.
+    fn is_incomplete(&self, facts: &Facts<'_>, after: ActionId) -> bool {
+        Information { prints: Vec::new(), ..self.clone() }.first_source(facts, after, None).is_some()
     }
 
     fn first_source(&self, facts: &Facts<'_>, after: ActionId, port: Option<u16>) -> Option<ActionId> {

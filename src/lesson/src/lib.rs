@@ -38,6 +38,7 @@ mod security;
 mod session;
 mod step;
 mod task;
+mod trial;
 mod walk;
 
 pub use auto_pause::AutoPause;

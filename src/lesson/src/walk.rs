@@ -90,6 +90,17 @@ impl<'l> Walker<'l> {
         self.audit = patient.audit;
     }
 
+    /// Waits until the numbers of the sentences that are shown are enough, or for as long as a sentence may take.
+    pub(crate) fn await_results(&mut self, is_enough: impl Fn(&[u32]) -> bool) -> Vec<(u32, Vec<String>)> {
+        for _ in 0..RESULT_MS / POLL_MS {
+            if is_enough(&self.status().results.iter().map(|(number, _)| *number).collect::<Vec<_>>()) {
+                break;
+            }
+            self.pass(POLL_MS);
+        }
+        self.status().results
+    }
+
     /// Waits for the verdict on a wrong attempt, which must be a refusal with feedback.
     pub(crate) fn expect_refusal(&mut self) -> Result<(), &'static str> {
         let is_explained = |status: &LessonStatus| {

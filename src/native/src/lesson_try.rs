@@ -1,4 +1,4 @@
-//! `ottla lesson try`: types standard input into a variant of a challenge, and then checks the solution.
+//! `ottla lesson try`: types standard input into a challenge or a lesson, and prints the verdicts.
 
 use crate::messages::msg;
 use ottla_lab::{Lab, protocol::messages::CheckOutcome};
@@ -12,8 +12,8 @@ use std::{
 
 #[derive(Debug, clap::Args)]
 pub struct Options {
-    #[arg(value_name = "CHALLENGE", help = msg!(cli_lesson_test_lesson))]
-    challenge: PathBuf,
+    #[arg(value_name = "LESSON", help = msg!(cli_lesson_test_lesson))]
+    lesson: PathBuf,
     #[arg(long, value_name = "N", default_value_t = 1, help = msg!(cli_lesson_try_variant))]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=i64::from(ottla_lesson::MAX_VARIANT)))]
     variant: u32,
@@ -28,7 +28,7 @@ pub struct Options {
 pub fn main(options: &Options) -> ExitCode {
     run(options).map_or_else(
         |error| {
-            eprintln!("{}: {error}", options.challenge.display());
+            eprintln!("{}: {error}", options.lesson.display());
             ExitCode::from(2)
         },
         |has_passed| ExitCode::from(u8::from(!has_passed)),
@@ -36,23 +36,27 @@ pub fn main(options: &Options) -> ExitCode {
 }
 
 fn run(options: &Options) -> Result<bool, Box<dyn Error>> {
-    let lesson = crate::lesson::load(&options.challenge)?;
+    let lesson = crate::lesson::load(&options.lesson)?;
     if options.prove {
         let findings = lesson.prove_variant(options.variant, false);
         findings.iter().for_each(|finding| println!("{}", finding.0));
         return Ok(findings.is_empty());
     }
-    attempt(&lesson, read_steps()?, options)
-}
-
-fn read_steps() -> Result<Vec<Step>, Box<dyn Error>> {
     let mut bytes = Vec::new();
     io::stdin().read_to_end(&mut bytes)?;
+    let text = ottla_lab::text_of(&bytes)?;
+    if lesson.steps().next().is_some() {
+        println!("{}", lesson.try_tasks(&text, options.verbose).map_err(|finding| finding.0)?);
+        return Ok(true);
+    }
+    attempt(&lesson, steps(&text)?, options)
+}
+
+fn steps(text: &str) -> Result<Vec<Step>, Box<dyn Error>> {
     let step = |line: &str| match Step::parse(line) {
         Err(_) if !line.starts_with('@') => Ok(Step::Type(0, line.to_owned())),
         parsed => parsed,
     };
-    let text = ottla_lab::text_of(&bytes)?;
     Ok(text.lines().filter(|line| !line.trim().is_empty()).map(step).collect::<Result<_, _>>()?)
 }
 

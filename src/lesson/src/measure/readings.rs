@@ -307,18 +307,13 @@ impl<'a> Reading<'a> {
     /// The offsets that the newest consumer of the topic has fetched, or the second newest and so on.
     fn received(self) -> Option<impl Iterator<Item = i64>> {
         let activity = self.facts.activity;
-        let mut consumers = activity.commands().iter().rev().map(|run| run.pid).filter(|pid| {
-            let consumer = activity.behavior(*pid).and_then(|program| program.consumer.as_ref());
+        let mut consumers = activity.commands().iter().rev().filter(|run| {
+            let consumer = activity.behavior(run.pid).and_then(|program| program.consumer.as_ref());
             consumer.is_some_and(|consumer| consumer.topics.contains(self.first))
         });
-        let pid = consumers.nth(self.second.parse::<usize>().unwrap_or(1).checked_sub(1)?)?;
-        Some(
-            activity
-                .reads()
-                .iter()
-                .filter(move |read| read.pid == pid && read.topic == self.first)
-                .map(|read| read.offset),
-        )
+        let run = consumers.nth(self.second.parse::<usize>().unwrap_or(1).checked_sub(1)?)?;
+        let reads = activity.reads().iter().filter(move |read| read.pid == run.pid && read.topic == self.first);
+        Some(reads.take(crate::task::record_limit(&run.line)).map(|read| read.offset))
     }
 
     fn file(self, path: &str) -> Option<String> {

@@ -21,7 +21,7 @@ fn measures_read_the_cluster() {
     let expected = "partitions t = 2; partitions u = none; replicas t 0 = 1,2; replicas t = 1; isr t 1 = 1; leader t = 2; \
         led_by t 1 = 1; under_replicated t = 1; setting t retention.ms = 99000000; end_offset t = 2; end_offset t 1 = 0; \
         end_offset t 7 = none; last_offset t 0 = 1; replica_end t 0 1 = 2; records t = 2; segments t = 2; key t 0 1 = b; \
-        value t 0 0 = x; sent t 2 = y; partitions_of_key t a = 0; acknowledged t = 2; lost t = 0; received t = 2; \
+        value t 0 0 = x; sent t 2 = y; partitions_of_key t a = 0; acknowledged t = 2; lost t = 0; received t = 1; \
         received t 2 = none; members g = 0; committed g = 1; lag g = 1; state 3 = down; state 1 = running; controller = 11; \
         under_replicated __consumer_offsets = 3; latest t a = x; latest t c = none; contents t ~ ^b:y$; aborted t = 0; \
         metric UnderReplicatedPartitions = 4; quota producer_byte_rate c = 700; default_quota producer_byte_rate = none";
@@ -35,7 +35,7 @@ fn measures_read_the_cluster() {
         ("latest t c >= 3", "Topic t has no record with the key c."),
         ("contents t ~ z", "Topic t does not have the record that this step needs. It ends with \"b:y\"."),
         ("partitions t = none", "Topic t still exists."),
-        ("partitions u = 1", "Topic u does not exist yet."),
+        ("partitions u = 1", "Topic u does not exist."),
         ("setting t segment.jitter.xy != none", "Topic t does not set segment.jitter.xy."),
         (
             "setting t retention.ms = none",

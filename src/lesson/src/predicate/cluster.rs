@@ -159,7 +159,7 @@ mod tests {
                     "No leader of a partition of t has been shut down cleanly yet.",
                     "No leader of a partition of t has been shut down cleanly yet.",
                 ),
-                row(r#"{ leader_moved = { topic = "t" } }"#, "Topic t does not exist yet.", "done"),
+                row(r#"{ leader_moved = { topic = "t" } }"#, "Topic t does not exist.", "done"),
                 row(r#"{ brokers_up = { at_least = 2 } }"#, "done", "done"),
                 row(
                     r#"{ server_stopped = {} }"#,

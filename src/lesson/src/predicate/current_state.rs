@@ -67,7 +67,9 @@ impl PresentPredicate {
     pub(super) fn describe(&self) -> String {
         use PresentPredicate as P;
         match self {
-            P::LinkIsCut { from, to } => msg!(goal_holds_link_is_cut, from, to),
+            P::LinkIsCut { from, to } => {
+                msg!(goal_holds_link_is_cut, from = msg!(fault_node, id = from), to = msg!(fault_node, id = to))
+            }
             P::NodeIsPaused { node } => msg!(goal_holds_node_is_paused, node),
             P::ToolRuns { tool, with, at_least } => {
                 msg!(goal_holds_tool_runs, count = at_least, command = command_line(tool, with))
@@ -84,7 +86,9 @@ impl PresentPredicate {
         match self {
             PresentPredicate::LinkIsCut { from, to } => {
                 let cut = facts.view.links.iter().any(|link| link.cut && (link.from, link.to) == (*from, *to));
-                done_if(cut, || msg!(goal_link_not_cut, from, to))
+                done_if(cut, || {
+                    msg!(goal_link_not_cut, from = msg!(fault_node, id = from), to = msg!(fault_node, id = to))
+                })
             }
             PresentPredicate::NodeIsPaused { node } => {
                 let brokers = facts.view.brokers.iter().map(|card| (card.id, card.state));

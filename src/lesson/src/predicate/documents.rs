@@ -225,7 +225,7 @@ mod tests {
             ),
             row(
                 r#"{ record_has = { topic = "t", fields = ["id=a"] } }"#,
-                "Topic t does not exist yet.",
+                "Topic t does not exist.",
                 "The last record of t has id=b, and needs a.",
             ),
         ];

@@ -376,7 +376,7 @@ mod tests {
             &steps,
             &[
                 row(r#"{ tail_truncated = { topic = "t" } }"#, "No replica of t has truncated its log yet.", "done"),
-                row(r#"{ preferred_leader_back = { topic = "t" } }"#, "Topic t does not exist yet.", "done"),
+                row(r#"{ preferred_leader_back = { topic = "t" } }"#, "Topic t does not exist.", "done"),
             ],
         );
     }

@@ -172,7 +172,7 @@ mod tests {
             "[1] echo '{\"version\":1,\"partitions\":[{\"topic\":\"t\",\"partition\":0,\"offset\":1}]}' > delete.json",
             "[1] kafka-delete-records.sh --bootstrap-server localhost:9092 --offset-json-file delete.json",
         ];
-        let row = |when, after| Row { when, before: "Topic t does not exist yet.", after };
+        let row = |when, after| Row { when, before: "Topic t does not exist.", after };
         check(
             &steps,
             &[
@@ -199,7 +199,7 @@ mod tests {
             "[1] one",
             "@ sleep 700",
         ];
-        let row = |when, after| Row { when, before: "Topic t does not exist yet.", after };
+        let row = |when, after| Row { when, before: "Topic t does not exist.", after };
         check(
             &steps,
             &[

@@ -103,7 +103,7 @@ macro_rules! concerns {
                     $(Predicate::$name(one) => one.describe(),)+
                     Predicate::Measure(one) => one.describe(facts),
                     Predicate::Shown(one) => msg!(goal_holds_shown, information = one.name()),
-                    Predicate::Client(one) => msg!(goal_holds_client, client = one.describe()),
+                    Predicate::Client(one) => one.describe_unwanted(),
                     Predicate::All(all) => joined(all),
                     Predicate::Any(any) => {
                         let hold = any.iter().filter(|one| one.verdict(facts).is_done()).cloned();

@@ -235,12 +235,12 @@ mod tests {
             &[
                 row(
                     r#"{ indexed = { topic = "tweets", index = "posts", at_least = 20, again = true } }"#,
-                    "Topic tweets does not exist yet.",
+                    "Topic tweets does not exist.",
                     "done",
                 ),
                 row(
                     r#"{ indexed = { topic = "tweets", index = "more", at_least = 20 } }"#,
-                    "Topic tweets does not exist yet.",
+                    "Topic tweets does not exist.",
                     "Index more has more than one document for 20 of the 20 posts.",
                 ),
                 row(
@@ -269,7 +269,7 @@ mod tests {
             "[1] stream-processor --id a --from tweets --to right --count-by-key --count 20",
             "[1] stream-processor --id b --from tweets --to wrong --count-by-key --count 5",
         ];
-        let row = |when, after| Row { when, before: "Topic tweets does not exist yet.", after };
+        let row = |when, after| Row { when, before: "Topic tweets does not exist.", after };
         check(
             &[&TOPICS[..], &steps].concat(),
             &[
@@ -291,6 +291,6 @@ mod tests {
             "[1] order-processor --on-error dead-letter --count 4",
         ];
         let when = r#"{ booked_or_kept = { topic = "orders", dead_letters = "orders-dead-letters" } }"#;
-        check(&steps, &[Row { when, before: "Topic orders does not exist yet.", after: "done" }]);
+        check(&steps, &[Row { when, before: "Topic orders does not exist.", after: "done" }]);
     }
 }

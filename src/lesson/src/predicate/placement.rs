@@ -216,14 +216,14 @@ mod tests {
                     "No attempt to create a topic has failed with INVALID_REPLICATION_FACTOR yet.",
                     "done",
                 ),
-                row(r#"{ placed = { topic = "t", replicas = [[2, 3]] } }"#, "Topic t does not exist yet.", "done"),
+                row(r#"{ placed = { topic = "t", replicas = [[2, 3]] } }"#, "Topic t does not exist.", "done"),
                 row(
                     r#"{ placed = { topic = "t", replicas = [[3, 2]] } }"#,
-                    "Topic t does not exist yet.",
+                    "Topic t does not exist.",
                     "The current replica assignment of t is 2:3.",
                 ),
-                row(r#"{ broker_without = { topic = "t", partitions = 1 } }"#, "Topic t does not exist yet.", "done"),
-                row(r#"{ moved_away = { topic = "t", from = [1] } }"#, "Topic t does not exist yet.", "done"),
+                row(r#"{ broker_without = { topic = "t", partitions = 1 } }"#, "Topic t does not exist.", "done"),
+                row(r#"{ moved_away = { topic = "t", from = [1] } }"#, "Topic t does not exist.", "done"),
                 row(
                     r#"{ replica_added = { topic = "t", at_least = 2 } }"#,
                     "No partition of t has gained a replica yet.",

@@ -192,7 +192,7 @@ mod tests {
                 ),
                 row(
                     r#"{ records_on_every_partition = { topic = "t", partitions = 3 } }"#,
-                    "Topic t does not exist yet.",
+                    "Topic t does not exist.",
                     "t has 2 partitions; it needs at least 3.",
                 ),
                 row(

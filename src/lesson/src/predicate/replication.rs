@@ -336,10 +336,10 @@ mod tests {
         check(
             &steps,
             &[
-                row(r#"{ follower_left_isr = { topic = "t" } }"#, "Topic t does not exist yet.", "done"),
+                row(r#"{ follower_left_isr = { topic = "t" } }"#, "Topic t does not exist.", "done"),
                 row(
                     r#"{ follower_left_isr = { topic = "t", by_leader = true } }"#,
-                    "Topic t does not exist yet.",
+                    "Topic t does not exist.",
                     "No leader has removed a lagging follower from the ISR yet. Partition 0 has replicas 1,2,3 and ISR 1,2,3.",
                 ),
                 row(
@@ -349,7 +349,7 @@ mod tests {
                 ),
                 row(refused, "No produce request to t has been rejected with NOT_ENOUGH_REPLICAS yet.", "done"),
                 row(accepted, "No produce request to t has been rejected with NOT_ENOUGH_REPLICAS yet.", "done"),
-                row(r#"{ copied_everywhere = { topic = "t", at_least = 1 } }"#, "Topic t does not exist yet.", "done"),
+                row(r#"{ copied_everywhere = { topic = "t", at_least = 1 } }"#, "Topic t does not exist.", "done"),
                 row(
                     r#"{ replica_died = { topic = "t" } }"#,
                     "All brokers with a replica of t are still running.",
@@ -429,11 +429,7 @@ mod tests {
         check(
             &steps,
             &[
-                row(
-                    r#"{ follower_left_isr = { topic = "t", by_leader = true } }"#,
-                    "Topic t does not exist yet.",
-                    "done",
-                ),
+                row(r#"{ follower_left_isr = { topic = "t", by_leader = true } }"#, "Topic t does not exist.", "done"),
                 row(
                     r#"{ written_while_follower_out = { topic = "t", at_least = 1 } }"#,
                     "No record has been acknowledged while a running follower was out of the ISR.",

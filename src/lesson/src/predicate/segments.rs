@@ -206,10 +206,10 @@ mod tests {
         check(
             &steps,
             &[
-                row(r#"{ segments_on_disk = { topic = "t", at_least = 2 } }"#, "Topic t does not exist yet.", "done"),
+                row(r#"{ segments_on_disk = { topic = "t", at_least = 2 } }"#, "Topic t does not exist.", "done"),
                 row(
                     r#"{ segments_on_disk = { topic = "t", at_least = 3 } }"#,
-                    "Topic t does not exist yet.",
+                    "Topic t does not exist.",
                     "The log of t has 2 segments, and this step needs 3.",
                 ),
                 row(
@@ -224,12 +224,12 @@ mod tests {
                 ),
                 row(
                     r#"{ tombstone_vanished = { topic = "t" } }"#,
-                    "Topic t does not exist yet.",
+                    "Topic t does not exist.",
                     "No tombstone (a record with a null value) has been produced to t yet.",
                 ),
                 row(
                     r#"{ compacted = { topic = "t", at_least = 1 } }"#,
-                    "Topic t does not exist yet.",
+                    "Topic t does not exist.",
                     "Compaction has not removed any record yet.",
                 ),
             ],

@@ -175,28 +175,24 @@ mod tests {
                     "So far, no client has requested a nonexistent topic and exited without creating it.",
                     "done",
                 ),
-                row(r#"{ topic_exists = { topic = "t" } }"#, "Topic t does not exist yet.", "done"),
-                row(
-                    r#"{ topic_has_partitions = { topic = "t", at_least = 2 } }"#,
-                    "Topic t does not exist yet.",
-                    "done",
-                ),
+                row(r#"{ topic_exists = { topic = "t" } }"#, "Topic t does not exist.", "done"),
+                row(r#"{ topic_has_partitions = { topic = "t", at_least = 2 } }"#, "Topic t does not exist.", "done"),
                 row(
                     r#"{ topic_has_partitions = { topic = "t", at_least = 3 } }"#,
-                    "Topic t does not exist yet.",
+                    "Topic t does not exist.",
                     "t has 2 partitions; it needs at least 3.",
                 ),
                 row(
                     r#"{ topic_setting = { topic = "t", key = "retention.ms", value = "5000" } }"#,
-                    "Topic t does not exist yet.",
+                    "Topic t does not exist.",
                     "done",
                 ),
                 row(
                     r#"{ topic_setting = { topic = "t", key = "cleanup.policy", value = "compact" } }"#,
-                    "Topic t does not exist yet.",
+                    "Topic t does not exist.",
                     "cleanup.policy is not set on topic t.",
                 ),
-                row(r#"{ topic_replicated = { topic = "t", at_least = 3 } }"#, "Topic t does not exist yet.", "done"),
+                row(r#"{ topic_replicated = { topic = "t", at_least = 3 } }"#, "Topic t does not exist.", "done"),
             ],
         );
     }

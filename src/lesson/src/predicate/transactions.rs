@@ -230,7 +230,7 @@ mod tests {
         );
         let hangs = row(
             r#"{ nothing_hangs = { topic = "t" } }"#,
-            "Topic t does not exist yet.",
+            "Topic t does not exist.",
             "An open transaction holds the last stable offset of t-0 at 1.",
         );
         check(&steps, &[hides, read, aborted, hangs]);
@@ -249,10 +249,10 @@ mod tests {
         );
         let once = row(
             r#"{ copied_once = { from = "t", to = "t", at_least = 4 } }"#,
-            "Topic t does not exist yet.",
+            "Topic t does not exist.",
             "2 records have been written to t, and this step needs 4.",
         );
-        let hangs = row(r#"{ nothing_hangs = { topic = "t" } }"#, "Topic t does not exist yet.", "done");
+        let hangs = row(r#"{ nothing_hangs = { topic = "t" } }"#, "Topic t does not exist.", "done");
         check(&ended, &[aborted, skipped, once, hangs]);
     }
 }

@@ -3,7 +3,7 @@
 use super::{
     Attempts, Judgement, Met, differs, open,
     program::{SETTLE_MS, STOPPED, failure, line_is_running, unreachable},
-    property::{Program, Role},
+    property::{Program, Role, record_limit},
     running,
 };
 use crate::{
@@ -20,6 +20,9 @@ const FIRST_ERROR_MS: u64 = 500;
 const OUTPUT_MS: u64 = 2_000;
 /// How long a Kafka Streams application gets to print something. It may first wait for a session timeout.
 const APPLICATION_OUTPUT_MS: u64 = 15_000;
+
+/// One instance for each terminal.
+const MAX_INSTANCES: usize = 8;
 
 /// A program that must run, whichever tool it is.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,7 +59,8 @@ impl ClientRequirement {
 
     /// Whether a program is right, and the task needs more of its kind.
     pub(super) fn needs_more_like(&self, program: &Program<'_>) -> bool {
-        self.comparisons.iter().find(|one| !program.meets(one)).is_some_and(|one| one.subject == "instances")
+        let unmet = self.comparisons.iter().find(|one| !program.meets(one)).filter(|one| one.subject == "instances");
+        unmet.is_some_and(|one| (1..MAX_INSTANCES).any(|more| one.accepts(&(program.instances() + more).to_string())))
     }
 
     /// Whether any program that the learner has run meets all comparisons.
@@ -88,10 +92,22 @@ impl ClientRequirement {
         }
     }
 
+    fn wants_running(&self) -> bool {
+        self.get("running").is_some_and(|running| running.accepts("true"))
+    }
+
     /// A noun phrase for such a program.
     pub(crate) fn describe(&self) -> String {
         let topic = self.get("topic").map_or(NONE.to_owned(), Comparison::wanted);
         msg!(goal_client, role = self.role.name(), topic)
+    }
+
+    /// A sentence that says that there is such a program, where there must be none.
+    pub(crate) fn describe_unwanted(&self) -> String {
+        match self.wants_running() {
+            true => msg!(goal_holds_client_running, client = self.describe()),
+            false => msg!(goal_holds_client, client = self.describe()),
+        }
     }
 
     /// The first way in which a program does not fit.
@@ -129,6 +145,10 @@ impl ClientRequirement {
         let unmet = || self.comparisons.iter().filter(|comparison| !program.meets(comparison));
         let has_outcome =
             ["exit", "output", "records", "refused", "denied"].iter().any(|subject| self.get(subject).is_some());
+        let limit = record_limit(&run.command);
+        if status.is_none() && limit < usize::MAX && self.wants_running() && self.fits(program) {
+            return differs(msg!(client_will_exit, limit));
+        }
         if program.has_role()
             && unmet().next().is_none()
             && (has_outcome || status == Some(0) || has_run_for(SETTLE_MS))
@@ -157,6 +177,7 @@ impl ClientRequirement {
                 open(Some(Mistake::Interrupted))
             }
             (_, Some(comparison)) => differs(self.explain(program, comparison)),
+            (_, None) if program.has_role() => differs(msg!(client_ended_at_once, role = self.role.name())),
             (_, None) => without_client(run),
         }
     }
@@ -168,6 +189,7 @@ impl ClientRequirement {
         let wanted = if is_punctuation { format!("`{wanted}`") } else { wanted };
         match (property.starts_with("--"), &*actual, &*wanted) {
             _ if checks::PROPERTIES.contains(&&**property) => checks::difference(property, &actual, &wanted),
+            _ if program.setting(property) == Some(NONE) => msg!(client_set_to_none, role, property, wanted),
             (true, NONE, "true") => msg!(client_needs_option, option = property),
             (true, NONE, _) if !comparison.names_values() => msg!(client_needs_option, option = property),
             (true, NONE, _) => msg!(client_needs_value, option = property, wanted),

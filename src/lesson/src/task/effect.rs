@@ -101,6 +101,7 @@ impl Effect {
                 let calls_service = || service::is_started_by(run) || ottla_prose::tool(&run.command) == "curl";
                 let is_plumbing_task = || self.own_tools.iter().all(|tool| is_plumbing(tool));
                 is_own
+                    || (self.information.is_some() && run.connected.is_some() && run.exit.is_some())
                     || (changes && (calls_service() || (is_plumbing_task() && has_edited_file(run))))
                     || self
                         .client

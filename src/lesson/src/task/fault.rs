@@ -9,6 +9,9 @@ use ottla_lab::{
 use ottla_view::Mistake;
 use std::mem::discriminant;
 
+/// How long the next command of the same line may take to inject its fault.
+const NEXT_COMMAND_MS: u64 = 1_000;
+
 pub(super) fn judge(orders: &[FaultCommand], attempts: Attempts<'_>) -> Judgement {
     let wanted: Vec<FaultCommand> = orders.iter().flat_map(each_direction).collect();
     let faults = attempts.actions().filter_map(|(id, action)| match action {
@@ -33,8 +36,20 @@ pub(super) fn judge(orders: &[FaultCommand], attempts: Attempts<'_>) -> Judgemen
         }
         // The rest of a line such as `fault stop 1; sleep 5; fault start 1` is still to come.
         _ if faults.clone().any(|(id, _)| attempts.is_new(id)) && is_sleeping(attempts) => running(),
+        (None, Some(wanted)) if is_partly_done(orders, attempts) => match faults.clone().next_back() {
+            Some((id, _)) if attempts.lab.now() < id.at().plus_millis(NEXT_COMMAND_MS) => running(),
+            _ => failed_script(attempts)
+                .map_or_else(|| differs(msg!(fault_incomplete, wanted = describe(wanted))), |it| open(Some(it))),
+        },
         _ => open(failed_script(attempts)),
     }
+}
+
+/// Whether the learner's last fault is one that the task asks for.
+pub(super) fn is_partly_done(orders: &[FaultCommand], attempts: Attempts<'_>) -> bool {
+    let last = attempts.actions().rfind(|(_, action)| matches!(action, Action::Fault(_)));
+    let Some((_, Action::Fault(fault))) = last.filter(|(id, _)| attempts.is_new(*id)) else { return false };
+    orders.iter().flat_map(each_direction).any(|order| fulfils(attempts.lab, fault, &order))
 }
 
 /// The failure of the last program, if it was meant to start, stop or signal a node.
@@ -96,8 +111,7 @@ fn describe(order: &FaultCommand) -> String {
                 NodeAction::FullDisk => "full",
                 NodeAction::FailDisk => "failing",
                 NodeAction::HealDisk => "healthy",
-                NodeAction::SkewClock(..0) => "behind",
-                NodeAction::SkewClock(_) => "ahead",
+                NodeAction::SkewClock(ms) => return describe_skew(&node, *ms),
             };
             msg!(fault_of_node, action, node)
         }
@@ -112,6 +126,12 @@ fn describe(order: &FaultCommand) -> String {
         }
         _ => msg!(fault_none).to_owned(),
     }
+}
+
+fn describe_skew(node: &str, ms: i64) -> String {
+    let seconds = ms.unsigned_abs() / 1000;
+    let (amount, unit) = if seconds.is_multiple_of(60) { (seconds / 60, "min") } else { (seconds, "s") };
+    msg!(fault_of_clock, node, amount, unit, direction = if ms < 0 { "behind" } else { "ahead" })
 }
 
 fn each_direction(order: &FaultCommand) -> Vec<FaultCommand> {
@@ -152,7 +172,7 @@ fn fulfils(lab: &Lab, fault: &InjectedFault, order: &FaultCommand) -> bool {
             };
             let is_action = match (action, done) {
                 (NodeAction::Kill, NodeAction::PowerCut) => true,
-                (NodeAction::SkewClock(wanted), NodeAction::SkewClock(done)) => wanted.signum() == done.signum(),
+                (NodeAction::SkewClock(wanted), NodeAction::SkewClock(done)) => wanted == done,
                 _ => discriminant(action) == discriminant(done),
             };
             is_target && is_action

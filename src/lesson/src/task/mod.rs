@@ -29,7 +29,7 @@ pub(crate) use client::ClientRequirement;
 pub(crate) use code::{CodeRequirement, CodeState};
 pub(crate) use effect::changes_cluster;
 pub(crate) use http::{calls_of, is_without_effect, only_reads};
-pub(crate) use property::Role;
+pub(crate) use property::{Role, record_limit};
 pub(crate) use requirement::{Requirement, is_plumbing};
 pub(crate) use signal::KILLED;
 

@@ -185,7 +185,7 @@ impl ProgramRequirement {
             (_, None) => running(),
             (Outcome::Failure, Some(0)) if self.is_piped_producer() && has_failed_to_produce(lab, run) => done,
             (Outcome::Failure | Outcome::Unreachable, Some(0)) => open(Some(Mistake::Succeeded)),
-            (Outcome::Failure, Some(_)) => done,
+            (Outcome::Failure, Some(status)) if !STOPPED.contains(&status) => done,
             (_, Some(0)) => self.after_success(lab, run),
             (_, Some(_)) => open(failure(lab, run).or(Some(Mistake::Interrupted))),
         }

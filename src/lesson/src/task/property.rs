@@ -68,7 +68,7 @@ pub(super) struct Program<'a> {
     pub(super) run: &'a ProgramRun,
     behavior: Option<&'a Behavior>,
     pub(super) role: Role,
-    /// The records that it fetched, or that were acknowledged to it.
+    /// The records that it received, or that were acknowledged to it.
     pub(super) records: u64,
 }
 
@@ -79,6 +79,9 @@ impl<'a> Program<'a> {
             Program { lab, run, behavior: activity.behavior(run.pid), role, records: activity.records_of(run.pid) };
         if program.setting("acks") == Some("0") {
             program.records = program.sent().len() as u64;
+        }
+        if program.behavior.is_some_and(|behavior| behavior.consumer.is_some()) {
+            program.records = program.records.min(record_limit(&run.command) as u64);
         }
         program
     }
@@ -191,12 +194,16 @@ impl<'a> Program<'a> {
             }
             name if checks::PROPERTIES.contains(&name) => checks::values(self.lab, self.run, name),
             name if self.role == Role::Application => vec![or_none(self.streams_property(name).as_deref())],
+            // Only the classic protocol assigns partitions in the client.
+            "partition.assignment.strategy" if self.setting("group.protocol").is_some_and(|it| it != "classic") => {
+                vec![NONE.to_owned()]
+            }
             name => vec![or_none(self.setting(name))],
         }
     }
 
     /// How many of the learner's programs with its group or transactional ID were running when it started, itself included.
-    fn instances(&self) -> usize {
+    pub(super) fn instances(&self) -> usize {
         let key = if self.role == Role::Producer { "transactional.id" } else { "group.id" };
         let mut earlier = self.lab.actions_after(ActionId::default()).rev().filter_map(|(id, action)| match action {
             Action::Program(run) => Some((id.at(), run)),
@@ -235,6 +242,15 @@ impl<'a> Program<'a> {
         (is_known || self.records > 0 || self.run.exit.is_some())
             .then(|| positions.iter().filter(|(_, holds)| *holds).map(|(name, _)| (*name).to_owned()).collect())
     }
+}
+
+/// The most records that a console consumer or kcat prints. It may fetch more.
+pub(crate) fn record_limit(command: &str) -> usize {
+    let is_kcat = ottla_prose::tool(command) == "kcat";
+    let mut words = command.split([' ', '=']).filter(|word| !word.is_empty());
+    let option = words.find_map(|word| word.strip_prefix(if is_kcat { "-c" } else { "--max-messages" }));
+    let number = option.and_then(|attached| if attached.is_empty() { words.next() } else { Some(attached) });
+    number.and_then(|number| number.parse().ok()).unwrap_or(usize::MAX)
 }
 
 /// The text at which the console producer or kcat splits a line into key and value.

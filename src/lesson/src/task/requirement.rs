@@ -148,6 +148,8 @@ pub(super) fn line_mistake(attempts: Attempts<'_>, program: &str, earlier: Optio
             Some(Mistake::TerminalBusy(line.terminal))
         }
         Some(Some(NOT_FOUND)) => failed(NOT_FOUND),
+        // Kafka's tools exit with status 1 after printing their help.
+        Some(Some(_)) if line.text.contains(" --help") => earlier,
         Some(Some(status @ 1..128)) if earlier.is_none() && is_attempt() => failed(status),
         _ => earlier,
     }

@@ -20,6 +20,8 @@ pub(crate) struct SignalRequirement {
     process: Vec<String>,
     /// Whether the task says how to go on after the process has exited.
     has_advice: bool,
+    /// Whether the command selects one of several processes.
+    spares_others: bool,
 }
 
 impl SignalRequirement {
@@ -30,7 +32,9 @@ impl SignalRequirement {
     pub(super) fn new(arguments: &[&str], check: &TaskCheck) -> SignalRequirement {
         let signal = arguments.iter().find_map(|word| Signal::parse(word.strip_prefix('-')?));
         let process = check.process.iter().flat_map(|words| words.split_whitespace()).map(str::to_owned).collect();
-        SignalRequirement { signal: signal.unwrap_or(Signal::Terminate), process, has_advice: check.advice.is_some() }
+        let spares_others = arguments.iter().any(|word| ["-o", "-n"].contains(word));
+        let (signal, has_advice) = (signal.unwrap_or(Signal::Terminate), check.advice.is_some());
+        SignalRequirement { signal, process, has_advice, spares_others }
     }
 
     fn is_target(&self, command: &str) -> bool {
@@ -58,6 +62,9 @@ impl SignalRequirement {
             Signal::Continue | Signal::Stop => {}
             _ => {
                 if let Some(ended) = self.ended(attempts, self.signal) {
+                    if self.spares_others && states.is_empty() {
+                        return differs(msg!(signal_none_left).to_owned());
+                    }
                     return met(sent.map_or(ended, |sent| sent.min(ended)));
                 }
             }

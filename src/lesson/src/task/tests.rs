@@ -448,3 +448,67 @@ fn a_window_that_only_dropped_a_record_has_no_result() {
     let expected = "The key downtown has no record in a window that starts at 20. ";
     assert!(matches!(&mistake, Some(Mistake::Differs(text)) if text.starts_with(expected)), "{mistake:?}");
 }
+
+#[test]
+fn a_part_of_the_faults_is_answered_with_the_rest() {
+    let lesson = lesson("acks");
+    let mut walker = at_task(&lesson, "fault link");
+    assert_eq!(
+        difference(&mut walker, 2, "fault link 1 2 cut"),
+        "This task also needs a cut link from node 1 to node 3. Run the rest of the command."
+    );
+    assert_eq!(attempt(&mut walker, 2, "fault link 1 3 cut"), None);
+}
+
+#[test]
+fn a_clock_must_be_wrong_by_the_amount_that_the_task_names() {
+    let lesson = lesson("timestamps");
+    let mut walker = at_task(&lesson, "fault clock");
+    let refusal = difference(&mut walker, 2, "fault clock 2 +90s");
+    assert!(
+        refusal.contains("to be 90 s ahead, and this task needs the clock of node 2 to be 60 min ahead"),
+        "{refusal}"
+    );
+    assert_eq!(attempt(&mut walker, 2, "fault clock 2 +60m"), None);
+}
+
+#[test]
+fn a_consumer_with_a_limit_has_received_only_what_it_prints() {
+    let lesson = lesson("first-records");
+    let walker = at_task(&lesson, "--from-beginning");
+    for (command, count) in [
+        (format!("kafka-console-consumer.sh {SERVER} --topic greetings --from-beginning --max-messages 2"), 2),
+        ("kcat -b localhost:9092 -C -t greetings -c1".to_owned(), 1),
+        ("kcat -b localhost:9092 -C -t greetings -e".to_owned(), 3),
+    ] {
+        let mut walker = walker.clone();
+        walker.run(2, &command, 6000);
+        let holds = format!(r#"["received greetings = {count}", {{"consumer": ["records = {count}"]}}]"#);
+        let predicate: crate::Predicate = serde_json::from_str(&holds).unwrap();
+        assert!(predicate.verdict(&crate::Facts::from_lab(&walker.lab)).is_done(), "{command}");
+    }
+}
+
+#[test]
+fn killing_both_instances_is_not_killing_one() {
+    let lesson = lesson("streams-failover");
+    let refusal = difference(&mut at_task(&lesson, "pkill"), 2, "pkill -9 -f samples.WordCount");
+    assert!(refusal.starts_with("No instance is left"), "{refusal}");
+}
+
+#[test]
+fn another_tool_that_shows_something_else_gets_a_verdict_and_help_gets_none() {
+    let lesson = lesson("offsets");
+    let walker = at_task(&lesson, "kafka-get-offsets.sh");
+    let refusal = difference(&mut walker.clone(), 1, &format!("kafka-topics.sh {SERVER} --list"));
+    assert!(refusal.starts_with("The output does not show the end offsets"), "{refusal}");
+    assert_eq!(attempt(&mut walker.clone(), 1, "kafka-get-offsets.sh --help").unwrap().mistake, None);
+}
+
+#[test]
+fn a_consumer_that_must_keep_running_may_not_have_a_limit() {
+    let lesson = lesson("broker-dies");
+    let command = format!("kafka-console-consumer.sh {SERVER} --topic payments --from-beginning --max-messages 2");
+    let refusal = difference(&mut at_task(&lesson, "--from-beginning"), 1, &command);
+    assert!(refusal.starts_with("This consumer exits when it has received its limit of 2"), "{refusal}");
+}

@@ -4,7 +4,8 @@
 //! lesson's text would then describe another cluster than the learner's.
 
 use super::{
-    Attempts, Task, changes_cluster,
+    Attempts, Requirement, Task, changes_cluster,
+    fault::is_partly_done,
     http::{calls_of, is_without_effect, only_reads},
     is_plumbing,
     property::Program,
@@ -28,7 +29,15 @@ impl Task {
     /// Whether the last attempt may be right, and only one of several that the task needs.
     fn may_be_partly_done(&self, attempts: Attempts<'_>) -> bool {
         let commands = calls(&self.text).into_iter().filter(|call| !is_plumbing(&call.program()));
-        self.needs_more_instances(attempts) || (!self.is_input() && commands.count() > 1)
+        self.needs_more_instances(attempts)
+            || self.has_some_faults(attempts)
+            || (!self.is_input() && commands.count() > 1)
+    }
+
+    /// Whether the task is judged by its faults, and the learner's last fault is one of them.
+    pub(super) fn has_some_faults(&self, attempts: Attempts<'_>) -> bool {
+        let is_begun = |it: &Requirement| matches!(it, Requirement::Faults(orders) if is_partly_done(orders, attempts));
+        self.effect.is_none() && self.requirements.iter().any(is_begun)
     }
 
     /// Whether the last program is running and fits the task, which asks for more of its kind.

@@ -101,6 +101,7 @@ impl Task {
         let running = attempts.unclaimed_programs().last().map(|(_, run)| run).filter(|run| run.exit.is_none());
         match &self.check.advice {
             _ if self.needs_more_instances(attempts) => msg!(advice_more_instances),
+            _ if self.has_some_faults(attempts) => msg!(advice_rest),
             Some(advice) => advice,
             None if self.can_undo(attempts) => msg!(advice_undo),
             None if self.client().is_some_and(|client| client.role == Role::Application) => msg!(advice_application),

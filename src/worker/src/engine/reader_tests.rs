@@ -63,7 +63,7 @@ fn time_waits_for_an_answer_and_goes_on_with_each_step() {
 fn a_question_of_the_next_step_lets_a_command_finish() {
     let mut engine = Engine::open(Some("rebalance"), None).unwrap();
     engine.handle_request(&LessonRequest::Begin { step: 0 }.into());
-    let describe = "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group eager";
+    let describe = "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group eager --state";
     type_line(&mut engine, &format!("for n in 1 2 3; do {describe}; sleep 10; done"));
     let (reason, seconds) = until_it_waits(&mut engine);
     assert_eq!(reason, PauseReason::Answer(0));

@@ -238,8 +238,9 @@ mod tests {
     #[test]
     fn undoing_an_attempt_keeps_the_earlier_tasks_of_its_step() {
         let mut engine = first_step("heartbeats");
-        let consume = |group: &str| format!("kcat -b localhost:9092 -G {group} -X session.timeout.ms=10000 alarms &");
-        attempt(&mut engine, &consume("north"));
+        let kcat = "kcat -b localhost:9092 -X session.timeout.ms=10000";
+        let consume = |group: &str| format!("{kcat} -G {group} -X client.id=consumer-d alarms &");
+        attempt(&mut engine, &format!("{kcat} -G north -X client.id=consumer-b alarms &"));
         assert_eq!(attempt(&mut engine, &consume("suoth")), Some(Leftovers::Undoable));
         assert!(undo(&mut engine));
         (0..100).for_each(|_| drop(engine.advance_time(100_000)));

@@ -1,0 +1,233 @@
+//! `ottla lesson try` for a lesson with steps: makes an author's attempts at its tasks, and reports the verdicts and
+//! sentences that a learner would get.
+
+use crate::{
+    Block, Facts, Finding, LessonDefinition, Step,
+    check::open,
+    check_code::Tester,
+    task::Task,
+    walk::{Blocked, Walker},
+};
+use ottla_prose::{Condition, fill_values};
+use ottla_view::{LabInput, Mistake, messages::Leftovers};
+
+/// The virtual time after each line of an attempt.
+const LINE_MS: u64 = 1_500;
+/// How many of the last lines of an attempt's output are reported.
+const OUTPUT_LINES: usize = 12;
+/// As many as a learner can open.
+const TERMINALS: usize = 8;
+
+impl LessonDefinition {
+    /// Makes the attempts in `script`, each in its own run, and returns a report. A line `@ task N` starts an attempt at that
+    /// task, counted from 1. Without any, the report describes the lesson's own run.
+    ///
+    /// # Errors
+    /// Fails if the script has a line before its first task, an unknown action or an unknown task, or if the lesson's own
+    /// commands do not complete it.
+    pub fn try_tasks(&self, script: &str, is_verbose: bool) -> Result<String, Finding> {
+        let attempts = parse(script)?;
+        let tester = Tester::new(self, Some(10));
+        let mut walker = Walker::quick(&tester, open(self)?);
+        while walker.lab.running().len() < TERMINALS {
+            walker.lab.apply(&LabInput::OpenTerminal);
+        }
+        let (mut starts, mut usual, mut report) = (Vec::new(), Vec::new(), Vec::new());
+        while let Some((_, task)) = walker.next_task()? {
+            walker.lab.take_chunks();
+            starts.push((walker.clone(), task.clone()));
+            walker.complete(&task)?;
+            usual.push(sentences(&walker, &task));
+            if attempts.is_empty() {
+                report.push(heading(&walker, &task));
+                report.extend(output(&mut walker, is_verbose));
+                report.extend(usual.last().into_iter().flatten().cloned());
+            }
+        }
+        for (number, lines) in attempts {
+            let start = number.checked_sub(1).and_then(|index| starts.get(index));
+            let (mut walker, task) = start.cloned().ok_or_else(|| Finding(format!("there is no task {number}")))?;
+            report.push(heading(&walker, &task));
+            attempt(&mut walker, &task, &lines, is_verbose, &mut report)?;
+            if let Err(blocked) = finish(&mut walker, task, &usual, is_verbose, &mut report) {
+                report.push(format!("blocked: {}", Finding::from(blocked).0));
+                report.extend(feedback(&walker));
+            }
+        }
+        Ok(report.join("\n"))
+    }
+}
+
+/// The lines of each attempt, with the number of its task.
+fn parse(script: &str) -> Result<Vec<(usize, Vec<&str>)>, Finding> {
+    let mut attempts: Vec<(usize, Vec<&str>)> = Vec::new();
+    for line in script.lines().filter(|line| !line.trim().is_empty()) {
+        match (line.strip_prefix("@ task ").and_then(|number| number.trim().parse().ok()), attempts.last_mut()) {
+            (Some(number), _) => attempts.push((number, Vec::new())),
+            (None, Some((_, lines))) => lines.push(line),
+            (None, None) => return Err(Finding(format!("start an attempt with `@ task N`, not with {line:?}"))),
+        }
+    }
+    Ok(attempts)
+}
+
+fn heading(walker: &Walker<'_>, task: &Task) -> String {
+    format!("== task {} in step {}, terminal {}", walker.task_number() + 1, task.step + 1, task.terminal + 1)
+}
+
+fn attempt(
+    walker: &mut Walker<'_>,
+    task: &Task,
+    lines: &[&str],
+    is_verbose: bool,
+    report: &mut Vec<String>,
+) -> Result<(), Finding> {
+    for line in lines {
+        let step = match (*line, Step::parse(line)) {
+            (_, Ok(step)) => step,
+            ("^C", _) => Step::Interrupt(task.terminal),
+            ("^D", _) => Step::EndOfInput(task.terminal),
+            (_, Err(error)) if line.starts_with("@ ") => return Err(Finding(error.to_string())),
+            _ => Step::Type(task.terminal, (*line).to_owned()),
+        };
+        walker.take(&step);
+        walker.pass(if let Step::Sleep(seconds) = step { seconds.min(3_600) * 1000 } else { LINE_MS });
+        walker.status();
+    }
+    let problem = walker.expect_refusal().err();
+    let status = walker.status();
+    report.extend(lines.iter().map(|line| format!("> {line}")));
+    report.extend(output(walker, is_verbose));
+    let undo = if walker.session.leftovers() == Leftovers::Undoable { " (undo is offered)" } else { "" };
+    report.push(match (problem, status.task.and_then(|task| task.mistake)) {
+        (Some(problem), _) => format!("it {problem}"),
+        (None, Some(Mistake::Differs(text))) => format!("it is refused{undo}: {text}"),
+        (None, Some(mistake)) => format!("it is refused{undo}: {mistake:?}"),
+        (None, None) => "the task stays open".to_owned(),
+    });
+    walker.session.overruled = None;
+    report.extend(feedback(walker));
+    Ok(())
+}
+
+/// Does the open tasks with the lesson's own commands. Reports the sentences of this step, and later ones that differ.
+fn finish(
+    walker: &mut Walker<'_>,
+    first: Task,
+    usual: &[Vec<String>],
+    is_verbose: bool,
+    report: &mut Vec<String>,
+) -> Result<(), Blocked> {
+    let (step, mut next) = (first.step, Some(first));
+    while let Some(task) = next {
+        let status = walker.status();
+        if !walker.is_done(&status) {
+            walker.complete(&task)?;
+        }
+        let shown = sentences(walker, &task);
+        let is_unusual = usual.get(walker.task_number() as usize) != Some(&shown);
+        if is_verbose || is_unusual || (task.step == step && !shown.is_empty()) {
+            let is_warned = walker.session.leftovers() == Leftovers::Remaining;
+            let warning = if is_warned { ", with a warning that the result may differ" } else { "" };
+            report.push(format!("after task {}{warning}:", walker.task_number() + 1));
+            report.extend(output(walker, is_verbose).into_iter().filter(|_| is_verbose));
+            report.extend(shown);
+        }
+        next = walker.next_task()?.map(|(_, task)| task);
+    }
+    Ok(())
+}
+
+/// The sentences that follow the current task, once the usual ones have appeared or have had enough time.
+fn sentences(walker: &Walker<'_>, task: &Task) -> Vec<String> {
+    let texts = texts_after(walker.session.definition(), walker.task_number());
+    let mut patient = walker.clone();
+    let is_last =
+        patient.session.tasks().get(walker.task_number() as usize + 1).is_none_or(|next| next.step != task.step);
+    let _ = patient.wait(|walker, _| !is_last || walker.session.has_reached_step_goals());
+    let results =
+        patient.await_results(|shown| texts.iter().all(|(number, _, it)| it.unusual || shown.contains(number)));
+    let describe =
+        |(number, html, condition): &(u32, &str, &Condition)| match results.iter().find(|(shown, _)| shown == number) {
+            Some((_, values)) => Some(format!("  shown: {}", plain(&fill_values(html, values)))),
+            None if condition.unusual => None,
+            None => {
+                let reason = patient.session.claims()[*number as usize].evaluate(&Facts::from_lab(&patient.lab)).err();
+                Some(format!("  missing: {} ({})", plain(&fill_values(html, &[])), reason.unwrap_or_default()))
+            }
+        };
+    texts.iter().filter_map(describe).collect()
+}
+
+/// The conditional texts between a task and the next, with their numbers and conditions.
+fn texts_after(lesson: &LessonDefinition, task: u32) -> Vec<(u32, &str, &Condition)> {
+    let (mut texts, mut html, mut tasks, mut conditions, mut is_same_step) = (Vec::new(), "", 0, 0, false);
+    for block in &lesson.blocks {
+        match block {
+            Block::Step(_) => is_same_step = false,
+            Block::Prose(text) | Block::Look { text, .. } => html = text,
+            Block::When(condition) => {
+                texts.extend((tasks == task + 1 && is_same_step).then_some((conditions, html, condition)));
+                conditions += 1;
+            }
+            other if other.is_task() => (tasks, is_same_step) = (tasks + 1, true),
+            _ => {}
+        }
+    }
+    texts
+}
+
+/// The texts of the `[[answer]]` and `[[missed]]` entries that apply now.
+fn feedback(walker: &Walker<'_>) -> Vec<String> {
+    let facts = Facts::from_lab(&walker.lab);
+    let answers = walker.session.lesson().answers.iter().filter(|answer| answer.when.verdict(&facts).is_done());
+    let missed = walker.session.missed().iter().filter(|(step, _)| *step == walker.session.step());
+    answers
+        .map(|answer| &answer.say)
+        .chain(missed.map(|(_, say)| say))
+        .map(|say| format!("  feedback: {say}"))
+        .collect()
+}
+
+/// What the terminals have printed since the last call.
+fn output(walker: &mut Walker<'_>, is_verbose: bool) -> Vec<String> {
+    let text: String = walker.lab.take_chunks().into_iter().map(|chunk| chunk.text).collect();
+    let lines: Vec<&str> = text.lines().filter(|line| !line.trim().is_empty()).collect();
+    let skipped = if is_verbose { 0 } else { lines.len().saturating_sub(OUTPUT_LINES) };
+    lines[skipped..].iter().map(|line| format!("  | {line}")).collect()
+}
+
+fn plain(html: &str) -> String {
+    let text: String = html.split('<').map(|part| part.split_once('>').map_or(part, |(_, after)| after)).collect();
+    text.trim().replace('\n', " ")
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::LessonDefinition;
+
+    fn report(script: &str) -> Result<String, String> {
+        LessonDefinition::by_id("acks").unwrap().try_tasks(script, false).map_err(|finding| finding.0)
+    }
+
+    #[test]
+    fn each_attempt_has_its_own_run_and_reports_what_the_learner_would_read() {
+        let report = report("@ task 8\nfault kill 2\n\n@ task 8\nfault power-cut 1\n").unwrap();
+        let attempts: Vec<&str> = report.split("== task 8 in step 4, terminal 3\n").skip(1).collect();
+        let [wrong, other] = attempts[..] else { panic!("{report}") };
+        for part in
+            ["  | broker 2: killed", "it is refused (undo is offered): You caused", "  missing: The tip is lost"]
+        {
+            assert!(wrong.contains(part), "{part}: {wrong}");
+        }
+        assert!(other.contains("it is accepted") && other.contains("  shown: The tip is lost"), "{other}");
+    }
+
+    #[test]
+    fn a_script_must_name_its_tasks() {
+        assert!(report("").unwrap().starts_with("== task 1 in step 1, terminal 1\n"));
+        assert!(report("ls").unwrap_err().contains("`@ task N`"));
+        assert_eq!(report("@ task 0\nls").unwrap_err(), "there is no task 0");
+        assert!(report("@ task 1\n@ fly").unwrap_err().starts_with("not a step"));
+    }
+}
