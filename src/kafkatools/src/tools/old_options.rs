@@ -38,6 +38,11 @@ pub fn hint(invocation: &Invocation) -> Option<String> {
         return None;
     }
     let name = super::command_of(invocation);
+    // These tools of Kafka 2.8 still have the option, so they failed for another reason.
+    let takes_zookeeper = ["kafka-topics", "kafka-configs", "kafka-reassign-partitions", "kafka-preferred-replica"];
+    if super::version_of(invocation).has_zookeeper() && takes_zookeeper.iter().any(|tool| name.starts_with(tool)) {
+        return None;
+    }
     let has_option = |option: &str| {
         let is_option =
             |word: &String| word.trim_start_matches('-').split('=').next() == Some(option) && word.starts_with('-');
