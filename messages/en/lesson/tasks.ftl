@@ -27,6 +27,8 @@ advice-more-instances = Leave it running, and start another one in a free termin
 advice-inspection = Check the command's options and filters, and run it again.
 advice-application = Stop it with Ctrl-C and run a corrected command. If it has processed records, restart the step to undo that.
 advice-record = Send a corrected record, or restart the step to undo what you sent.
+test-found-other = The test found a different problem than the one that this step is about.
+advice-code = Compare your code with the instructions, and test again.
 advice-rest = Run the rest of the command.
 advice-fault = Restart the step to undo it.
 
@@ -68,9 +70,11 @@ role-producer = producer
 role-consumer = consumer
 role-application = application
 role-program = program
+command-failed = The command failed.
 client-missing = That command did not start the kind of client that this task needs.
 client-ended-at-once = The { $role } ended as soon as it had started.
 client-will-exit = This consumer exits when it has received its limit of { $limit }, and this task needs it to keep running.
+client-splits-at-tab = The producer splits each line at a tab, the default `key.separator`, and this task needs { $wanted }.
 client-set-to-none = The { $role } has `{ $property }=none`, and this task needs { $wanted }.
 client-needs-option = This task needs the option `{ $option }`.
 client-needs-value = The option `{ $option }` is missing, and this task needs { $wanted }.
@@ -120,10 +124,14 @@ client-differs = { $property ->
         [none] The producer sent no record with a key, and this task needs { $wanted }.
        *[other] The record has the key `{ $actual }`, and this task needs { $wanted }.
     }
+    [unprinted] The consumer reached its limit before the last record. Run it without a limit.
     [value] No record has a value of the form that this task needs.
     [from] { $actual ->
         [none] The consumer ended before it fetched anything.
-       *[other] The consumer started at the { $actual } of the log, and this task needs it to start at the { $wanted }.
+       *[other] { $wanted ->
+            [middle] The consumer started at the { $actual } of the log, and this task needs it to start at a given offset.
+           *[other] The consumer started at the { $actual } of the log, and this task needs it to start at the { $wanted }.
+        }
     }
     [partition] { $actual ->
         [none] The consumer has not fetched from any partition.

@@ -14,6 +14,7 @@ look-show-line = Show this line in the terminal
 guess-you-predicted = You predicted
 guess-as-predicted = As you predicted
 guess-what-happened = What happened
+guess-expected = What usually happens
 
 ## What the dock says if the lesson has no instruction of its own
 

@@ -56,7 +56,11 @@ pub(crate) fn cards(actors: &[Actor], done: &[(&Task, ActionId)], lab: &Lab) -> 
         let run = runs.get(&command.pid).map(|(_, run)| *run);
         let fits = |actor: &usize| has_role(&actors[*actor], behavior);
         let of_task = run.and_then(|run| lines.get(&run.line?).copied());
-        let by_task = of_task.flatten().filter(fits);
+        // Two actors with one command may be started in either order.
+        let is_playing = |actor: usize| players[actor].iter().any(|it| it.exit.is_none() && it.command == command.line);
+        let at_home = run.and_then(|run| owner(run.terminal)).filter(|actor| fits(actor) && !is_playing(*actor));
+        let by_task =
+            of_task.flatten().filter(fits).map(|actor| at_home.filter(|_| is_playing(actor)).unwrap_or(actor));
         if let (Some(actor), Some(run)) = (by_task, run) {
             moved.insert(run.terminal, actor);
         }

@@ -165,7 +165,19 @@ impl Progress {
         let claimed: Vec<ActionId> = self.done().map(|(_, action)| action).collect();
         let since = Time::from_micros(self.task_opened().map_or(0, |(at, _)| at.at_us));
         let opened = self.opened_at();
-        judge(Attempts { lab: facts.lab, facts, claimed: &claimed, since, after, opened, has_reached_goals, code })
+        let done = self.done().filter_map(|(number, action)| Some((tasks.get(number as usize)?, action)));
+        let done = &done.collect::<Vec<_>>();
+        judge(Attempts {
+            lab: facts.lab,
+            facts,
+            claimed: &claimed,
+            done,
+            since,
+            after,
+            opened,
+            has_reached_goals,
+            code,
+        })
     }
 
     /// Judges a task in the light of the later tasks of its step, which the learner may have done first.
@@ -301,7 +313,7 @@ impl Progress {
         let idle_ms = lab.now().millis_since(last.map_or(opened, |(id, _)| id).at());
         let is_waiting = task.as_ref().map_or(awaits_goals, |task| task.is_running || task.start_first.is_some());
         let is_stuck = is_waiting && (is_held || idle_ms >= STUCK_MS);
-        let detour = self.0.iter().find_map(|(_, event)| match event {
+        let detour = self.0.iter().rev().find_map(|(_, event)| match event {
             Event::Detour { step: earlier, .. } if *earlier < step => Some(*earlier),
             _ => None,
         });

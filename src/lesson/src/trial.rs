@@ -5,7 +5,7 @@ use crate::{
     Block, Facts, Finding, LessonDefinition, Step,
     check::open,
     check_code::Tester,
-    task::Task,
+    task::{TERMINALS, Task},
     walk::{Blocked, Walker},
 };
 use ottla_prose::{Condition, fill_values};
@@ -15,8 +15,6 @@ use ottla_view::{LabInput, Mistake, messages::Leftovers};
 const LINE_MS: u64 = 1_500;
 /// How many of the last lines of an attempt's output are reported.
 const OUTPUT_LINES: usize = 12;
-/// As many as a learner can open.
-const TERMINALS: usize = 8;
 
 impl LessonDefinition {
     /// Makes the attempts in `script`, each in its own run, and returns a report. A line `@ task N` starts an attempt at that
@@ -29,7 +27,7 @@ impl LessonDefinition {
         let attempts = parse(script)?;
         let tester = Tester::new(self, Some(10));
         let mut walker = Walker::quick(&tester, open(self)?);
-        while walker.lab.running().len() < TERMINALS {
+        while walker.lab.running().len() < TERMINALS as usize {
             walker.lab.apply(&LabInput::OpenTerminal);
         }
         let (mut starts, mut usual, mut report) = (Vec::new(), Vec::new(), Vec::new());
@@ -127,9 +125,7 @@ fn finish(
         let shown = sentences(walker, &task);
         let is_unusual = usual.get(walker.task_number() as usize) != Some(&shown);
         if is_verbose || is_unusual || (task.step == step && !shown.is_empty()) {
-            let is_warned = walker.session.leftovers() == Leftovers::Remaining;
-            let warning = if is_warned { ", with a warning that the result may differ" } else { "" };
-            report.push(format!("after task {}{warning}:", walker.task_number() + 1));
+            report.push(format!("after task {}:", walker.task_number() + 1));
             report.extend(output(walker, is_verbose).into_iter().filter(|_| is_verbose));
             report.extend(shown);
         }

@@ -11,7 +11,7 @@ use crate::{
     task::{CodeRequirement, Task},
 };
 use ottla_lab::Lab;
-use ottla_view::{LessonStatus, Mistake};
+use ottla_view::{LabInput, LessonStatus, Mistake};
 use std::collections::BTreeSet;
 
 /// How often the learner looks at the lesson while waiting.
@@ -200,7 +200,11 @@ impl<'l> Walker<'l> {
                 }
                 self.pass(LOOK_MS);
             } else {
-                self.run(task.terminal, &task.text, LOOK_MS);
+                let terminal = status.task.and_then(|status| status.terminal).unwrap_or(task.terminal);
+                while self.lab.running().len() <= terminal as usize {
+                    self.lab.apply(&LabInput::OpenTerminal);
+                }
+                self.run(terminal, &task.text, LOOK_MS);
             }
         }
         self.await_acceptance(task, &format!("{:?}", task.text))

@@ -1,7 +1,7 @@
 //! Judges a task that asks for a producer, a consumer or another program by what the learner's programs did.
 
 use super::{
-    Attempts, Judgement, Met, differs, open,
+    Attempts, Judgement, Met, TERMINALS, differs, open,
     program::{SETTLE_MS, STOPPED, failure, line_is_running, unreachable},
     property::{Program, Role, record_limit},
     running,
@@ -20,9 +20,6 @@ const FIRST_ERROR_MS: u64 = 500;
 const OUTPUT_MS: u64 = 2_000;
 /// How long a Kafka Streams application gets to print something. It may first wait for a session timeout.
 const APPLICATION_OUTPUT_MS: u64 = 15_000;
-
-/// One instance for each terminal.
-const MAX_INSTANCES: usize = 8;
 
 /// A program that must run, whichever tool it is.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,7 +57,9 @@ impl ClientRequirement {
     /// Whether a program is right, and the task needs more of its kind.
     pub(super) fn needs_more_like(&self, program: &Program<'_>) -> bool {
         let unmet = self.comparisons.iter().find(|one| !program.meets(one)).filter(|one| one.subject == "instances");
-        unmet.is_some_and(|one| (1..MAX_INSTANCES).any(|more| one.accepts(&(program.instances() + more).to_string())))
+        unmet.is_some_and(|one| {
+            (1..TERMINALS as usize).any(|more| one.accepts(&(program.instances() + more).to_string()))
+        })
     }
 
     /// Whether any program that the learner has run meets all comparisons.
@@ -149,6 +148,10 @@ impl ClientRequirement {
         if status.is_none() && limit < usize::MAX && self.wants_running() && self.fits(program) {
             return differs(msg!(client_will_exit, limit));
         }
+        let may_be_cut_short = limit < usize::MAX && program.records == 0 && self.get("unprinted").is_some();
+        if status.is_none() && may_be_cut_short && self.fits(program) {
+            return running();
+        }
         if program.has_role()
             && unmet().next().is_none()
             && (has_outcome || status == Some(0) || has_run_for(SETTLE_MS))
@@ -189,6 +192,7 @@ impl ClientRequirement {
         let wanted = if is_punctuation { format!("`{wanted}`") } else { wanted };
         match (property.starts_with("--"), &*actual, &*wanted) {
             _ if checks::PROPERTIES.contains(&&**property) => checks::difference(property, &actual, &wanted),
+            _ if property == "key.separator" && actual == "\t" => msg!(client_splits_at_tab, wanted),
             _ if program.setting(property) == Some(NONE) => msg!(client_set_to_none, role, property, wanted),
             (true, NONE, "true") => msg!(client_needs_option, option = property),
             (true, NONE, _) if !comparison.names_values() => msg!(client_needs_option, option = property),

@@ -1,7 +1,8 @@
 //! Judges `:::edit` and `:::test` tasks by the lab's files and the results of testing them.
 
-use super::{Attempts, Judgement, met, open};
+use super::{Attempts, Judgement, differs, met, open};
 use crate::code::{TestResult, violation_named};
+use crate::messages::msg;
 use ottla_lab::{ActionId, protocol::LabInput};
 use ottla_prose::TestTask;
 use std::collections::BTreeMap;
@@ -55,7 +56,12 @@ impl CodeRequirement {
                 }
                 CodeRequirement::Test(TestTask::Open) => code.result.as_ref().is_some_and(|result| result.opened),
             };
-        if is_done { met(self.written(attempts).max(attempts.after)) } else { open(None) }
+        let has_failed = code.result.as_ref().is_some_and(|result| result.has_found(None));
+        match self {
+            _ if is_done => met(self.written(attempts).max(attempts.after)),
+            CodeRequirement::Test(TestTask::Fails(_)) if has_failed => differs(msg!(test_found_other).to_owned()),
+            _ => open(None),
+        }
     }
 
     /// When the editor last wrote the file. Only a later run of the program counts for the next task.

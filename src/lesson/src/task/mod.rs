@@ -19,6 +19,7 @@ mod requirement;
 mod script;
 mod service;
 mod signal;
+mod terminal;
 #[cfg(test)]
 mod tests;
 mod undo;
@@ -32,6 +33,7 @@ pub(crate) use http::{calls_of, is_without_effect, only_reads};
 pub(crate) use property::{Role, record_limit};
 pub(crate) use requirement::{Requirement, is_plumbing};
 pub(crate) use signal::KILLED;
+pub(crate) use terminal::TERMINALS;
 
 use crate::{
     Block, CommandHint, Facts, Lesson,
@@ -68,6 +70,8 @@ pub(crate) struct Attempts<'a> {
     pub(crate) facts: &'a Facts<'a>,
     /// The actions that completed other tasks.
     pub(crate) claimed: &'a [ActionId],
+    /// The same, with their tasks.
+    pub(crate) done: &'a [(&'a Task, ActionId)],
     /// When the task became the open one.
     pub(crate) since: Time,
     /// The last action of the tasks that must come first.

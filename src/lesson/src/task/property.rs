@@ -31,6 +31,7 @@ const PROPERTIES: &[&str] = &[
     "container",
     "topic",
     "records",
+    "unprinted",
     "key",
     "value",
     "key.separator",
@@ -181,6 +182,7 @@ impl<'a> Program<'a> {
             }
             "topic" => self.client().iter().flat_map(|client| client.topics.iter().cloned()).collect(),
             "records" => vec![self.records.to_string()],
+            "unprinted" => vec![self.lab.activity().records_of(self.run.pid).saturating_sub(self.records).to_string()],
             "key" => self.sent().iter().map(|record| or_none(record.key.as_deref())).collect(),
             "value" => self.sent().iter().map(|record| or_none(record.value.as_deref())).collect(),
             "key.separator" => vec![or_none(key_separator(&Arguments::parse(&self.run.command)))],

@@ -512,3 +512,43 @@ fn a_consumer_that_must_keep_running_may_not_have_a_limit() {
     let refusal = difference(&mut at_task(&lesson, "--from-beginning"), 1, &command);
     assert!(refusal.starts_with("This consumer exits when it has received its limit of 2"), "{refusal}");
 }
+
+#[test]
+fn a_task_avoids_the_terminal_of_a_program_that_the_lesson_needs() {
+    let lesson = lesson("acks");
+    let mut walker = at_task(&lesson, "--topic tips");
+    let producer = format!("kafka-console-producer.sh {SERVER} --topic tips --request-required-acks 1");
+    assert_eq!(attempt(&mut walker, 1, &producer), None);
+    let (_, line) = walker.next_task().unwrap().unwrap();
+    walker.complete(&line).unwrap();
+    let (_, next) = walker.next_task().unwrap().unwrap();
+    assert_eq!((next.terminal, walker.status().task.unwrap().terminal), (1, Some(0)));
+}
+
+#[test]
+fn a_task_for_all_records_refuses_a_limit_that_leaves_some_out() {
+    let lesson = lesson("acks");
+    let walker = at_task(&lesson, "--topic payments --from-beginning");
+    let consume = |limit: u32| {
+        let mut walker = walker.clone();
+        let options = "--bootstrap-server localhost:9093 --topic payments --from-beginning --max-messages";
+        walker.run(4, &format!("kafka-console-consumer.sh {options} {limit}"), 0);
+        walker.expect_refusal()
+    };
+    assert_eq!((consume(1), consume(2)), (Ok(()), Err("is accepted")));
+}
+
+#[test]
+fn a_command_with_a_variable_goes_to_the_terminal_that_has_it() {
+    let lesson = lesson("timestamps");
+    let mut walker = at_task(&lesson, "T=$(date");
+    let own = walker.session.tasks()[walker.task_number() as usize].clone();
+    walker.complete(&super::Task { terminal: 1, ..own }).unwrap();
+    loop {
+        let (_, task) = walker.next_task().unwrap().unwrap();
+        if task.text.contains("$T") {
+            break assert_eq!((task.terminal, walker.status().task.unwrap().terminal), (2, Some(1)));
+        }
+        walker.complete(&task).unwrap();
+    }
+}

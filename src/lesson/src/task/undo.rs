@@ -20,7 +20,8 @@ impl Task {
     pub(crate) fn can_undo(&self, attempts: Attempts<'_>) -> bool {
         let lab = attempts.lab;
         let mut actions = attempts.in_step().filter(|(id, _)| attempts.is_new(*id));
-        !self.may_be_partly_done(attempts)
+        self.code().is_none()
+            && !self.may_be_partly_done(attempts)
             && actions.clone().any(|(id, action)| has_lasting_effect(lab, id, action))
             && !actions.any(|(_, action)| is_own_work(lab, action))
             && !has_saved_file(attempts)
@@ -67,6 +68,8 @@ fn has_changed_cluster(lab: &Lab, run: &ProgramRun) -> bool {
     let group = lab.activity().members().get(run.pid).map(|member| member.group.as_str());
     let has_group = group.is_some_and(|group| !group.is_empty() && !group.starts_with("console-consumer-"));
     match (&behavior.producer, &behavior.consumer) {
+        // A console producer gets a producer ID before it has a record to send.
+        (None, None) if ottla_prose::tool(&run.command).ends_with("console-producer") => has_produced(),
         (None, None) if !calls_of(lab, run).is_empty() => !only_reads(lab, run) && !is_without_effect(lab, run),
         (None, None) => has_group || (changes_cluster(lab, run) && run.exit.is_none_or(|(_, status)| status == 0)),
         _ => has_group || has_produced(),

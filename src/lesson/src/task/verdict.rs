@@ -26,7 +26,8 @@ impl Task {
             Ok(met) => Ok(self.with_choices(attempts, met)),
             Err(status) => {
                 let mistake = status.mistake.map(|mistake| self.explain(attempts, mistake));
-                Err(TaskStatus { mistake, subject: self.subject(), ..status })
+                let terminal = status.terminal.or_else(|| self.other_terminal(attempts));
+                Err(TaskStatus { mistake, terminal, subject: self.subject(), ..status })
             }
         }
     }
@@ -90,8 +91,17 @@ impl Task {
             (Mistake::Failed { status: 1, .. }, _) if is_locked_out(attempts) => {
                 Mistake::Differs(msg!(client_locked_out).to_owned())
             }
+            // Repeating the task's own command cannot help.
+            (Mistake::Failed { error: None, .. }, _) if self.has_just_failed(attempts) => {
+                Mistake::Differs(format!("{} {}", msg!(command_failed), self.advice(attempts)))
+            }
             (other, _) => other,
         }
+    }
+
+    /// Whether the last line was the task's own command, for whose failure the lesson has advice.
+    fn has_just_failed(&self, attempts: Attempts<'_>) -> bool {
+        self.check.advice.is_some() && last_typed(attempts).iter().any(|line| line.trim() == self.text.trim())
     }
 
     fn advice(&self, attempts: Attempts<'_>) -> &str {
@@ -103,6 +113,7 @@ impl Task {
             _ if self.needs_more_instances(attempts) => msg!(advice_more_instances),
             _ if self.has_some_faults(attempts) => msg!(advice_rest),
             Some(advice) => advice,
+            None if self.code().is_some() => msg!(advice_code),
             None if self.can_undo(attempts) => msg!(advice_undo),
             None if self.client().is_some_and(|client| client.role == Role::Application) => msg!(advice_application),
             None if self.result_of_records().is_some() => msg!(advice_record),

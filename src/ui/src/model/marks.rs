@@ -3,7 +3,7 @@
 //! They are assigned in order of appearance and never change, so consecutive keys or consumers always look different.
 
 use super::key_color;
-use crate::model::order::distinct;
+use crate::model::order::{distinct, in_order};
 use crate::state::cluster::ClusterSnapshot;
 use ottla_view::{ClientCard, ClientKind};
 use std::collections::BTreeMap;
@@ -37,9 +37,12 @@ impl Marks {
             strips.clone().flat_map(|strip| &strip.cells).filter(|_| self.values.len() < key_color::HUES as usize);
         let values =
             distinct(cells.filter_map(|cell| cell.value.as_ref()).filter(|value| !self.values.contains(value)));
-        let keys = strips.flat_map(|strip| &strip.cells).filter_map(|cell| cell.key.as_ref());
         let room = MAX_KEYS.saturating_sub(self.keys.len());
-        let keys: Vec<&String> = keys.filter(|key| room > 0 && !self.keys.contains_key(*key)).collect();
+        let is_new = |key: &String| room > 0 && !self.keys.contains_key(key);
+        let keyed = strips.flat_map(|strip| &strip.cells).filter(|cell| cell.key.as_ref().is_some_and(is_new));
+        // After a reload, all keys are met at once. Their timestamps give them the colours that they had.
+        let keyed = in_order(keyed, |a, b| a.timestamp_ms > b.timestamp_ms);
+        let keys: Vec<&String> = keyed.into_iter().filter_map(|cell| cell.key.as_ref()).collect();
         let clients = picture.clients.iter().filter(|client| is_reader(client)).map(|client| client.pid);
         let holds = picture.groups.iter().flat_map(|group| &group.holds).map(|hold| hold.pid);
         let shared = picture.groups.iter().flat_map(|group| &group.shared);

@@ -31,10 +31,13 @@ impl State {
         is_refused && self.attempts.leftovers == Leftovers::Undoable
     }
 
-    /// Whether the open step was completed on top of a refused attempt.
+    /// Whether the open step was completed on top of a refused attempt, and lacks its usual result.
     pub fn has_leftovers(&self) -> bool {
         let is_current = self.status.step as usize == self.step();
-        is_current && self.attempts.leftovers == Leftovers::Remaining && self.turn() == Some(Turn::Done)
+        is_current
+            && self.attempts.leftovers == Leftovers::Remaining
+            && self.has_other_result()
+            && self.turn() == Some(Turn::Done)
     }
 
     pub(super) fn undo_attempts(&mut self, next: Option<Retry>) -> Vec<Effect> {

@@ -64,6 +64,8 @@ pub struct TurnState {
     selected_for: Option<u32>,
     /// The step's result has been shown.
     has_shown_result: bool,
+    /// So has the last sentence of the lesson's own run.
+    has_shown_usual: bool,
     /// The end of the slice of time that is being skipped.
     skip_until_us: Option<u64>,
 }
@@ -88,8 +90,7 @@ impl State {
     /// Whether a sentence after the step's last task is shown; `None` if it has none.
     fn shows_result(&self) -> Option<bool> {
         let results = self.open_step()?.pieces.iter().rev().take_while(|piece| !piece.is_action());
-        let is_shown = |number: u32| self.status.results.iter().any(|(shown, _)| *shown == number);
-        results.filter_map(|piece| Some(is_shown(piece.condition?))).reduce(|one, other| one || other)
+        results.filter_map(|piece| Some(self.shows_sentence(piece.condition?))).reduce(|one, other| one || other)
     }
 
     /// Whether the step is done, but in a way for which its text has no result.
@@ -99,10 +100,25 @@ impl State {
         is_current && is_missing && self.turn() == Some(Turn::Done) && self.line.visit.is_none()
     }
 
-    fn awaits_sentence(&self, step: &Step) -> bool {
+    /// Whether the step has not shown the result of the lesson's own run.
+    pub fn has_other_result(&self) -> bool {
+        !self.turn.has_shown_usual && self.open_step().is_some_and(|step| self.lacks_usual_sentence(step))
+    }
+
+    fn lacks_usual_sentence(&self, step: &Step) -> bool {
         let mut results = step.pieces.iter().rev().take_while(|piece| !piece.is_action());
         let last = results.find_map(|piece| piece.condition.filter(|_| !piece.is_unusual));
-        let is_missing = last.is_some_and(|number| self.status.results.iter().all(|(shown, _)| *shown != number));
+        last.is_some_and(|number| !self.shows_sentence(number))
+    }
+
+    fn shows_sentence(&self, number: u32) -> bool {
+        self.status.results.iter().any(|(shown, _)| *shown == number)
+    }
+
+    fn awaits_sentence(&self, step: &Step) -> bool {
+        let results = step.pieces.iter().rev().take_while(|piece| !piece.is_action());
+        let mut unusual = results.filter_map(|piece| piece.condition.filter(|_| piece.is_unusual));
+        let is_missing = self.lacks_usual_sentence(step) && !unusual.any(|number| self.shows_sentence(number));
         let has_time = self.clock.waits.is_none() && self.picture.now_us < self.last_task_us() + RESULT_US;
         is_missing && has_time && !self.turn.is_settled
     }
@@ -180,6 +196,7 @@ impl State {
         }
         self.select_task_terminal();
         self.turn.has_shown_result |= self.shows_result() == Some(true);
+        self.turn.has_shown_usual = !self.has_other_result();
         self.turn.is_settled = self.turn() == Some(Turn::Done);
         let (now_us, is_waiting) = (self.picture.now_us, self.is_waiting() && self.clock.waits.is_none());
         self.turn.skip_until_us.take_if(|_| !is_waiting);
@@ -205,9 +222,9 @@ impl State {
         let Some(piece) = pieces.find(|piece| piece.is_task() && !self.stand().is_done(piece)) else { return };
         let is_busy = |index: usize| self.terminals.all.get(index).is_some_and(|it| it.queue.running().is_some());
         let wanted = match piece.block {
-            Block::Find { terminal, given: CommandHint::Words(_), .. } => Some(terminal as usize),
-            Block::Run { terminal, .. } | Block::Find { terminal, .. } => {
-                Some(terminal as usize).filter(|_| is_busy(self.terminals.current) && self.step_is_untouched())
+            Block::Find { given: CommandHint::Words(_), .. } => self.task_terminal(),
+            Block::Run { .. } | Block::Find { .. } => {
+                self.task_terminal().filter(|_| is_busy(self.terminals.current) && self.step_is_untouched())
             }
             _ => None,
         };

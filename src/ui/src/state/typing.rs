@@ -78,6 +78,10 @@ impl State {
         let mut effects = self.apply(Action::Dialog(None));
         effects.extend(self.open_terminals(terminal));
         let terminal = terminal.min(self.terminals.all.len() - 1);
+        if is_from_dock {
+            // The dock has one command at a time, so a corrected one replaces the one that is waiting.
+            effects.extend(typed(terminal, self.terminals.at(terminal).queue.withdraw().1));
+        }
         self.terminals.at(terminal).queue.command(command, |line| runs(&self.commands, line));
         self.terminals.current = terminal;
         if self.layout.full.is_some_and(|pane| pane != Pane::Terminals) {

@@ -155,7 +155,7 @@ pub fn bytes(number: &str) -> String {
 /// A size in bytes, abbreviated.
 pub fn size(count: u64) -> String {
     match count {
-        1000..10_000 => bytes(&format!("{}.{}k", count / 1000, count % 1000 / 100)),
+        1000..9950 => bytes(&format!("{}.{}k", (count + 50) / 1000, (count + 50) % 1000 / 100)),
         _ => bytes(&crate::model::stage::short(count)),
     }
 }

@@ -103,3 +103,16 @@ fn a_step_leaves_a_busy_terminal_for_that_of_its_task() {
         assert_eq!(state.terminals.current, expected);
     }
 }
+
+#[test]
+fn a_corrected_command_replaces_the_one_that_waits_for_a_program() {
+    use crate::state::terminal::Turn::Waits;
+    let mut state = predicting();
+    state.terminals.run(vec![None, Some(ottla_view::Running { command: "cat".into(), reads: true })]);
+    for command in ["ls old", "ls new"] {
+        state.apply(Action::Run { terminal: 1, command: command.into() });
+    }
+    let queue = &state.terminals.all[1].queue;
+    assert!(matches!(queue.turn(), Waits { command: "ls new", .. }), "{queue:?}");
+    assert_eq!(queue.waiting().count(), 0);
+}

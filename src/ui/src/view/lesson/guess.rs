@@ -47,7 +47,10 @@ pub fn verdict(state: &State, piece: &Piece, is_tested: bool) -> Html {
         return html! { <div {key} hidden=true /> };
     };
     let text = |index: u32| answers.get(index as usize).map(|answer| rich(state, answer));
-    let is_right = is_tested && guess == *correct;
+    // The correct answer is about the lesson's own run.
+    let is_usual = !state.has_other_result();
+    let is_right = is_tested && is_usual && guess == *correct;
+    let result = if is_usual { msg!(guess_what_happened) } else { msg!(guess_expected) };
     html! {
         <div {key} class="guess prose">
             <p>{ rich(state, question) }</p>
@@ -58,7 +61,7 @@ pub fn verdict(state: &State, piece: &Piece, is_tested: bool) -> Html {
                     </dt>
                     <dd>{ text(guess) }</dd>
                 </div>
-                if is_tested && !is_right { <div><dt>{ msg!(guess_what_happened) }</dt><dd><b>{ text(*correct) }</b></dd></div> }
+                if is_tested && !is_right { <div><dt>{ result }</dt><dd><b>{ text(*correct) }</b></dd></div> }
             </dl>
         </div>
     }

@@ -33,8 +33,9 @@ pub fn task(state: &State, piece: &Piece, act: &Callback<Action>) -> Offer {
         instruction(rich(state, if caption.instruction.is_empty() { usual } else { &caption.instruction }))
     };
     let status = state.status.task.as_ref().filter(|task| task.number == piece.number);
+    let moved = |terminal: u32| status.and_then(|status| status.terminal).unwrap_or(terminal);
     let whole = |told: Html, terminal: u32, command: &str, notes: &[(String, String)]| {
-        let text = command.to_owned();
+        let (terminal, text) = (moved(terminal), command.to_owned());
         let mut primary = run(state, terminal, move || text.clone(), act);
         primary.name = (primary.label == msg!(command_run)).then(|| lesson_words::run(command, terminal));
         Offer::new(html! { <>{ told }{ card(command, notes) }</> }, primary)
@@ -45,7 +46,7 @@ pub fn task(state: &State, piece: &Piece, act: &Callback<Action>) -> Offer {
             whole(instruction(words::ENDED.into()), *terminal, command, &[])
         }
         (Block::Type { terminal, line }, None) => {
-            let terminal = status.and_then(|status| status.terminal).unwrap_or(*terminal);
+            let terminal = moved(*terminal);
             let (text, name) = (line.clone(), Some(words::type_line(line, terminal)));
             let primary = if state.can_undo_attempts() {
                 after_undo(msg!(dock_undo_and_send), move || Retry::Feed(terminal as usize, text.clone()), act)
@@ -64,7 +65,7 @@ pub fn task(state: &State, piece: &Piece, act: &Callback<Action>) -> Offer {
                 true => whole(told, *terminal, command, &caption.notes),
                 false => match command_after_edit(state, command, given) {
                     Some(command) => save_and_run(whole(told, *terminal, command, &[]), piece.number, act),
-                    None => find(state, told, (piece.number, *terminal), given, act),
+                    None => find(state, told, (piece.number, moved(*terminal)), given, act),
                 },
             }
         }
@@ -111,8 +112,16 @@ fn follow_terminal(state: &State, offer: &mut Offer, act: &Callback<Action>) {
     let is_running = state.status.task.as_ref().is_some_and(|task| task.is_running);
     match terminal.queue.turn() {
         Turn::Waits { .. } if !is_running => {
-            offer.primary =
-                Primary::new(Purpose::Stop, msg!(dock_stop_and_run), act.reform(move |()| Action::Interrupt(index)));
+            // The learner may have changed the blank since its command was queued.
+            let again = (offer.primary.purpose == Purpose::Run).then(|| offer.primary.on.clone());
+            let (stops_itself, act) = (again.is_some() && mistake(state).is_some(), act.clone());
+            let on = Callback::from(move |()| {
+                again.iter().for_each(|again| again.emit(()));
+                if !stops_itself {
+                    act.emit(Action::Interrupt(index));
+                }
+            });
+            offer.primary = Primary::new(Purpose::Stop, msg!(dock_stop_and_run), on);
         }
         Turn::Waits { .. } => {}
         _ => offer.primary.is_busy = terminal.queue.is_sending(),

@@ -1,0 +1,67 @@
+//! Chooses another terminal for a task if its own has a program that the lesson still needs, or lacks a variable.
+
+use super::{Attempts, Task};
+use ottla_lab::{Action, ActionId, ProgramRun};
+
+/// As many as a learner can open.
+pub(crate) const TERMINALS: u32 = 8;
+
+impl Task {
+    /// The terminal for the task's command, unless its own will do.
+    pub(super) fn other_terminal(&self, attempts: Attempts<'_>) -> Option<u32> {
+        if self.is_input() || self.code().is_some() {
+            return None;
+        }
+        match self.terminal_of_variable(attempts) {
+            Some(terminal) => Some(terminal).filter(|terminal| *terminal != self.terminal),
+            None => self.free_terminal(attempts),
+        }
+    }
+
+    /// Where the learner last set a variable that the command uses and does not set itself.
+    fn terminal_of_variable(&self, attempts: Attempts<'_>) -> Option<u32> {
+        let is_letter = |sign: char| sign.is_ascii_alphabetic() || sign == '_';
+        let names = self
+            .text
+            .split('$')
+            .skip(1)
+            .filter_map(|rest| rest.trim_start_matches('{').split(|sign| !is_letter(sign)).next());
+        let sets = |text: &str, name: &str| {
+            text.split([' ', ';', '\n']).any(|word| word.split_once('=').is_some_and(|(set, _)| set == name))
+        };
+        let names: Vec<&str> = names.filter(|name| !name.is_empty() && !sets(&self.text, name)).collect();
+        attempts.lab.actions_after(ActionId::default()).rev().find_map(|(_, action)| match action {
+            Action::Line(line) if names.iter().any(|name| sets(&line.text, name)) => Some(line.terminal),
+            _ => None,
+        })
+    }
+
+    /// A terminal without a needed program, if the task's own has one. Wrong attempts do not change the choice.
+    fn free_terminal(&self, attempts: Attempts<'_>) -> Option<u32> {
+        let foreground = attempts.lab.running();
+        let holds_terminal =
+            |run: &ProgramRun| run.exit.is_none() && foreground.get(run.terminal as usize).is_some_and(Option::is_some);
+        // The program of each earlier task that is still running, by terminal.
+        let held = attempts.done.iter().filter_map(|(task, done)| {
+            // A server's start follows its program, and is what completes the task.
+            let mut earlier = attempts.lab.actions_after(ActionId::default()).rev().skip_while(|(id, _)| id > done);
+            let (id, Action::Program(run)) = earlier.find(|(_, action)| !matches!(action, Action::Fault(_)))? else {
+                return None;
+            };
+            let is_its_own = id == *done || task.text.contains(ottla_prose::tool(&run.command));
+            (is_its_own && holds_terminal(run)).then_some((run.terminal, *task))
+        });
+        let held: Vec<(u32, &Task)> = held.collect();
+        let last = attempts.unclaimed_programs().last().filter(|_| self.needs_more_instances(attempts));
+        let first_instance = last.map(|(_, run)| run.terminal);
+        let is_needed = |task: &Task| {
+            task.terminal != self.terminal || task.text.trim_end().ends_with('&') || task.text.contains(" -daemon")
+        };
+        let guest = held.iter().find(|(terminal, task)| *terminal == self.terminal && is_needed(task));
+        if guest.is_none() && first_instance != Some(self.terminal) {
+            return None;
+        }
+        let is_free = |terminal: &u32| first_instance != Some(*terminal) && held.iter().all(|(at, _)| at != terminal);
+        guest.map(|(_, task)| task.terminal).into_iter().chain(0..TERMINALS).find(is_free)
+    }
+}
