@@ -5,7 +5,7 @@ import { dockButton, faultsMenu, openTimeline, predict, terminalTab } from './co
 import { learn } from './learner.mjs';
 import { inspectScreen } from './sight.mjs';
 import { ONLY_PYTHON, ONLY_WHOLE, looks, open, settles, shot, useSite, violations } from './site.mjs';
-import { SERVER, idle, sees, type } from './terminal.mjs';
+import { SERVER, enter, idle, sees, type } from './terminal.mjs';
 
 useSite();
 
@@ -202,5 +202,18 @@ test('a command card offers the spelling before Kafka 4.2, and Run uses the curr
   assert.deepEqual(await violations(page), []);
   await page.locator('#dock-button').click();
   await page.locator('.terminal-command', { hasText: '--command-property linger.ms=0' }).waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test('a corrected command that is typed undoes the refused one, and an inspection does not', async (t) => {
+  const { page, errors } = await open(t, { viewport: { width: 1366, height: 650 } });
+  const topics = (options) => type(page, 1, `kafka-topics.sh --bootstrap-server localhost:9092 ${options}`);
+  await topics('--create --topic greetings --partitions 2 --replication-factor 3');
+  await page.locator('.advice', { hasText: 'Your next try first undoes this one' }).waitFor();
+  await topics('--describe');
+  await sees(page, 1, 'PartitionCount: 2');
+  await idle(page, 1);
+  await enter(page, 1, 'kafka-topics.sh --bootstrap-server localhost:9092 --create --topic greetings --partitions 1 --replication-factor 3');
+  await page.locator('.dock-done').waitFor();
   assert.deepEqual(errors, []);
 });

@@ -44,7 +44,7 @@ test('a step that was missed says why, and gives the lab back with its programs 
   const cut = lesson.getByRole('button', { name: /^Run in terminal 2: fault link/ });
   await cut.waitFor();
   for (const name of ['ben', 'carla']) await type(page, 1, name);
-  const missed = lesson.locator('.advice', { hasText: 'This step can no longer be completed' });
+  const missed = lesson.locator('.advice', { hasText: 'This step cannot continue as it is' });
   await missed.getByText('The producer received its acknowledgements').waitFor();
   await shot(page, 'steps-missed');
   assert.deepEqual(await violations(page), []);

@@ -347,7 +347,7 @@ test('a step that was missed says why, and begins again', async (t) => {
   await verdict(page, [1]);
   await lesson.getByRole('button', { name: 'Send in terminal 1: hello' }).waitFor();
   await page.evaluate((message) => window.engineSays(message), { missed: [[1, 'The producer gave up after two minutes.']] });
-  const missed = lesson.locator('.advice', { hasText: 'This step can no longer be completed' });
+  const missed = lesson.locator('.advice', { hasText: 'This step cannot continue as it is' });
   await missed.getByText('The producer gave up after two minutes.').waitFor();
   await shot(page, 'ui-missed');
   assert.deepEqual(await violations(page), []);

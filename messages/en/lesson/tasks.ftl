@@ -19,7 +19,7 @@ goal-not-shown = No command or console view has shown { $information } yet.
 
 # A refusal is a difference followed by advice. Text between backticks is set as code.
 
-advice-undo = The attempt may have changed the cluster, so undo it before you try again.
+advice-undo = Your next try first undoes this one, which may have changed the cluster.
 advice-topic = Restart the step to undo the command, or delete the topic and create it again.
 advice-change = Run a corrected command, or restart the step to undo what you did.
 advice-running-client = Stop it with Ctrl-C and run a corrected command, or restart the step to undo what it did.
@@ -70,10 +70,12 @@ role-producer = producer
 role-consumer = consumer
 role-application = application
 role-program = program
+command-usage = The command failed, and printed its options after this message: `{ $error }`
 command-failed = The command failed.
 client-missing = That command did not start the kind of client that this task needs.
 client-ended-at-once = The { $role } ended as soon as it had started.
 client-will-exit = This consumer exits when it has received its limit of { $limit }, and this task needs it to keep running.
+client-parses-no-key = The producer does not split its lines into a key and a value. The console producer needs `parse.key=true` for that.
 client-splits-at-tab = The producer splits each line at a tab, the default `key.separator`, and this task needs { $wanted }.
 client-set-to-none = The { $role } has `{ $property }=none`, and this task needs { $wanted }.
 client-needs-option = This task needs the option `{ $option }`.

@@ -130,6 +130,7 @@ diagram-high-watermark = High watermark: { $offset }
 diagram-last-stable-offset = Last stable offset: { $offset }
 diagram-log-end-offset = Log end offset: { $offset }
 diagram-earlier = { $count } earlier
+diagram-not-shown = { $count } hidden
 diagram-records = { $count ->
     [one] 1 record
    *[other] { $count } records

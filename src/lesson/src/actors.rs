@@ -71,7 +71,13 @@ pub(crate) fn cards(actors: &[Actor], done: &[(&Task, ActionId)], lab: &Lab) -> 
         let has_words = |actor: &Actor| actor.runs.as_ref().is_some_and(|words| command.line.contains(words.as_str()));
         // `pkill -f WORDS` has the words too.
         let by_words = || actors.iter().position(has_words).filter(|_| !command.line.starts_with("pkill"));
-        if let Some(actor) = by_task.or_else(by_terminal).or_else(by_words) {
+        // An earlier run in the terminal in which the actor's task was then completed.
+        let by_later_task = || {
+            let terminal = free?.terminal;
+            let mut later = runs.values().filter(|(_, other)| other.terminal == terminal);
+            later.find_map(|(_, other)| lines.get(&other.line?).copied().flatten().filter(fits))
+        };
+        if let Some(actor) = by_task.or_else(by_terminal).or_else(by_words).or_else(by_later_task) {
             let (terminal, exit) = (run.map(|run| run.terminal), command.ended.map(|(_, status)| status));
             players[actor].retain(|earlier| earlier.pid != command.pid);
             players[actor].push(Player { pid: command.pid, command: &command.line, terminal, exit, behavior });
@@ -82,7 +88,10 @@ pub(crate) fn cards(actors: &[Actor], done: &[(&Task, ActionId)], lab: &Lab) -> 
 
 fn card(actor: &Actor, players: &[Player<'_>], lab: &Lab) -> ActorCard {
     let mut card = ActorCard::default();
-    let Some(newest) = players.iter().rfind(|player| player.exit.is_none()).or(players.last()) else { return card };
+    // An actor may consist of a client and a service.
+    let running = || players.iter().filter(|player| player.exit.is_none());
+    let client = running().rfind(|player| has_role(actor, player.behavior));
+    let Some(newest) = client.or(running().next_back()).or(players.last()) else { return card };
     card.pids =
         players.iter().map(|player| player.pid.0).filter(|pid| *pid != newest.pid.0).chain([newest.pid.0]).collect();
     (card.terminal, card.exit) = (newest.terminal, newest.exit);

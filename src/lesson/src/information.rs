@@ -161,6 +161,9 @@ impl Information {
         has_output
             && has(&self.subject)
             && match &*self.kind {
+                "transaction" => [&behavior.displayed, &behavior.redirected]
+                    .iter()
+                    .any(|text| text.split_whitespace().any(|word| word == self.subject)),
                 "topics" => has_topics() && !behavior.apis.contains(&(CreateTopics as i16)),
                 "partitions" => (has("Leader") || has("leader")) && (!self.subject.is_empty() || has_topics()),
                 "brokers" => view.brokers.iter().all(|broker| !broker.unfenced || has(&broker.port.to_string())),

@@ -62,6 +62,12 @@ impl ClientRequirement {
         })
     }
 
+    /// Whether a producer is right, and further runs could add the records that are missing.
+    pub(super) fn needs_more_from(&self, program: &Program<'_>) -> bool {
+        let is_short = |records: &Comparison| !program.meets(records) && records.accepts(&u32::MAX.to_string());
+        self.role == Role::Producer && self.fits(program) && self.get("records").is_some_and(is_short)
+    }
+
     /// Whether any program that the learner has run meets all comparisons.
     pub(crate) fn has_run(&self, lab: &Lab) -> bool {
         lab.actions_after(ActionId::default()).any(|(_, action)| {
@@ -176,7 +182,9 @@ impl ClientRequirement {
             (None, _) => running(),
             (Some(0), _) if line_is_running(lab, run) => running(),
             (Some(1..128), _) if self.get("exit").is_none() || difference.is_none() => open(failure(lab, run)),
-            (Some(status), _) if STOPPED.contains(&status) && difference.is_none_or(is_outcome) => {
+            (Some(status), _)
+                if STOPPED.contains(&status) && difference.is_none_or(is_outcome) && !has_timeout(lab, run) =>
+            {
                 open(Some(Mistake::Interrupted))
             }
             (_, Some(comparison)) => differs(self.explain(program, comparison)),
@@ -192,6 +200,7 @@ impl ClientRequirement {
         let wanted = if is_punctuation { format!("`{wanted}`") } else { wanted };
         match (property.starts_with("--"), &*actual, &*wanted) {
             _ if checks::PROPERTIES.contains(&&**property) => checks::difference(property, &actual, &wanted),
+            (_, NONE, _) if property == "key.separator" => msg!(client_parses_no_key).to_owned(),
             _ if property == "key.separator" && actual == "\t" => msg!(client_splits_at_tab, wanted),
             _ if program.setting(property) == Some(NONE) => msg!(client_set_to_none, role, property, wanted),
             (true, NONE, "true") => msg!(client_needs_option, option = property),
@@ -224,6 +233,11 @@ fn is_final(lab: &Lab, program: &Program<'_>, comparison: &Comparison) -> bool {
             }
             subject => !program.values(subject).is_empty(),
         }
+}
+
+/// Whether `timeout` was meant to stop the program.
+fn has_timeout(lab: &Lab, run: &ProgramRun) -> bool {
+    run.line.and_then(|line| lab.command_text(line)).is_some_and(|text| super::requirement::uses(text, "timeout"))
 }
 
 fn without_client(run: &ProgramRun) -> Judgement {

@@ -158,7 +158,7 @@ fn a_fault_counts_from_the_menu_too_but_not_on_another_broker() {
     let mut walker = at_task(&lesson, "fault kill 1");
     assert_eq!(
         difference(&mut walker.clone(), 2, "fault kill 2"),
-        "You caused a crash (SIGKILL) of node 2, and this task needs a crash (SIGKILL) of node 1. The attempt may have changed the cluster, so undo it before you try again."
+        "You caused a crash (SIGKILL) of node 2, and this task needs a crash (SIGKILL) of node 1. Your next try first undoes this one, which may have changed the cluster."
     );
     walker.lab.apply(&LabInput::Node { node: 1, action: ottla_view::NodeAction::Kill });
     let status = walker.status();
@@ -194,7 +194,7 @@ fn a_refusal_states_the_difference_and_a_way_forward_that_works() {
     let lesson = lesson("first-records");
     let mut walker = at_task(&lesson, "--create");
     let topics = |options: &str| format!("kafka-topics.sh {SERVER} --topic greetings {options}");
-    assert!(difference(&mut walker.clone(), 0, &topics("--create")).ends_with("undo it before you try again."));
+    assert!(difference(&mut walker.clone(), 0, &topics("--create")).ends_with("which may have changed the cluster."));
     // An undo would now lose a file.
     walker.run(0, "echo a > notes.txt", 100);
     let refusal = difference(&mut walker, 0, &topics("--create"));
@@ -551,4 +551,11 @@ fn a_command_with_a_variable_goes_to_the_terminal_that_has_it() {
         }
         walker.complete(&task).unwrap();
     }
+}
+
+#[test]
+fn an_error_above_a_list_of_options_is_quoted() {
+    let lesson = lesson("first-records");
+    let refusal = difference(&mut at_task(&lesson, "--create"), 0, &format!("kafka-topics.sh {SERVER} --topic a"));
+    assert!(refusal.contains("after this message: `Command must include exactly one action"), "{refusal}");
 }

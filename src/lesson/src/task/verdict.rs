@@ -95,6 +95,9 @@ impl Task {
             (Mistake::Failed { error: None, .. }, _) if self.has_just_failed(attempts) => {
                 Mistake::Differs(format!("{} {}", msg!(command_failed), self.advice(attempts)))
             }
+            (failed @ Mistake::Failed { error: None, .. }, _) => {
+                usage_error(attempts).map_or(failed, |error| Mistake::Differs(msg!(command_usage, error)))
+            }
             (other, _) => other,
         }
     }
@@ -136,6 +139,14 @@ fn last_typed(attempts: Attempts<'_>) -> Vec<String> {
     let first = lines.filter(|line| line.terminal == last.terminal).nth(attempts.lab.continued_lines(last.terminal));
     let command = first.and_then(|line| attempts.lab.command_text(line.number)).map(|text| text.replace('\n', " "));
     std::iter::once(last.text.clone()).chain(command).collect()
+}
+
+/// The error of a last program that followed it with its list of options, which scrolls the error away.
+fn usage_error(attempts: Attempts<'_>) -> Option<String> {
+    let (_, run) = attempts.unclaimed_programs().last()?;
+    let output = &attempts.lab.activity().behavior(run.pid)?.displayed;
+    let (error, _) = output.split_once("\nOption  ")?;
+    Some(error.lines().find(|line| !line.trim().is_empty())?.replace('`', "'").chars().take(MAX_SHOWN_CHARS).collect())
 }
 
 /// Whether the learner's last program found its state directory locked.

@@ -24,6 +24,13 @@ pub struct Attempts {
     next: Option<Retry>,
 }
 
+impl Attempts {
+    /// Whether the learner has continued without undoing one.
+    pub(super) fn are_left(&self) -> bool {
+        self.leftovers == Leftovers::Remaining
+    }
+}
+
 impl State {
     /// Whether the open task was refused, and its attempts should be undone.
     pub fn can_undo_attempts(&self) -> bool {
@@ -34,10 +41,18 @@ impl State {
     /// Whether the open step was completed on top of a refused attempt, and lacks its usual result.
     pub fn has_leftovers(&self) -> bool {
         let is_current = self.status.step as usize == self.step();
-        is_current
-            && self.attempts.leftovers == Leftovers::Remaining
-            && self.has_other_result()
-            && self.turn() == Some(Turn::Done)
+        is_current && self.attempts.are_left() && self.has_other_result() && self.turn() == Some(Turn::Done)
+    }
+
+    /// Whether a line that is typed at a prompt repeats the refused task, and does not inspect or repair the cluster.
+    pub(super) fn is_retry(&self, terminal: usize, line: &str) -> bool {
+        let Some(Turn::Task(Piece { block: Block::Run { command, .. } | Block::Find { command, .. }, .. })) =
+            self.turn()
+        else {
+            return false;
+        };
+        let is_at_prompt = self.terminals.all.get(terminal).is_some_and(|terminal| terminal.queue.is_idle());
+        self.can_undo_attempts() && is_at_prompt && !command.contains('\n') && purpose(line) == purpose(command)
     }
 
     pub(super) fn undo_attempts(&mut self, next: Option<Retry>) -> Vec<Effect> {
@@ -61,9 +76,39 @@ impl State {
     pub(super) fn attempt_update(&mut self, update: &AttemptUpdate) -> Vec<Effect> {
         match update {
             AttemptUpdate::Leftovers(leftovers) => self.attempts.leftovers = *leftovers,
-            AttemptUpdate::AttemptsUndone => return self.retry().map(|next| self.apply(next)).unwrap_or_default(),
+            AttemptUpdate::AttemptsUndone | AttemptUpdate::AttemptsKept => {
+                return self.retry().map(|next| self.apply(next)).unwrap_or_default();
+            }
             _ => {}
         }
         Vec::new()
+    }
+}
+
+/// The first program of a command that acts on the cluster, and the words that say what it does there.
+fn purpose(command: &str) -> (&str, Vec<&'static str>) {
+    const PROGRAMS: [&str; 9] = ["kafka", "kcat", "order-", "tweet-", "stream-", "curl", "fault", "python", "pkill"];
+    const ACTIONS: &str = "--create --alter --delete --describe --list --execute --verify --cancel --add --remove \
+        --reset-offsets --help -P -L POST PUT DELETE heal start resume list";
+    let words = || command.split([' ', '|', ';']);
+    let program = words().map(ottla_prose::tool).find(|tool| PROGRAMS.iter().any(|start| tool.starts_with(start)));
+    let actions = ACTIONS.split(' ').filter(|action| words().any(|word| word == *action));
+    (program.unwrap_or(command), actions.collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::purpose;
+
+    #[test]
+    fn a_corrected_command_has_the_same_purpose_and_a_repair_has_another() {
+        let create = purpose("kafka-topics.sh --create --topic a");
+        assert_eq!(purpose("bin/kafka-topics.sh --topic b --partitions 2 --create"), create);
+        for other in ["kafka-topics.sh --delete --topic a", "kafka-topics.sh --list", "kafka-configs.sh --create", "ls"]
+        {
+            assert_ne!(purpose(other), create, "{other}");
+        }
+        assert_eq!(purpose("seq 3|kafka-console-producer.sh"), purpose("echo a | kafka-console-producer.sh --topic t"));
+        assert_ne!(purpose("fault start 2"), purpose("fault kill 1"));
     }
 }

@@ -60,8 +60,8 @@ pub struct TurnState {
     pub look: Option<(usize, u32)>,
     /// The step has stopped waiting, and stays complete if its last sentence becomes false again.
     is_settled: bool,
-    /// The last task whose terminal was selected for the learner.
-    selected_for: Option<u32>,
+    /// The last task whose terminal was selected for the learner, and that terminal.
+    selected_for: Option<(u32, Option<usize>)>,
     /// The step's result has been shown.
     has_shown_result: bool,
     /// So has the last sentence of the lesson's own run.
@@ -119,7 +119,9 @@ impl State {
         let results = step.pieces.iter().rev().take_while(|piece| !piece.is_action());
         let mut unusual = results.filter_map(|piece| piece.condition.filter(|_| piece.is_unusual));
         let is_missing = self.lacks_usual_sentence(step) && !unusual.any(|number| self.shows_sentence(number));
-        let has_time = self.clock.waits.is_none() && self.picture.now_us < self.last_task_us() + RESULT_US;
+        // A stopped consumer of an earlier attempt may hold up its group for a session timeout.
+        let limit_us = if self.attempts.are_left() { 2 * RESULT_US } else { RESULT_US };
+        let has_time = self.clock.waits.is_none() && self.picture.now_us < self.last_task_us() + limit_us;
         is_missing && has_time && !self.turn.is_settled
     }
 
@@ -194,32 +196,36 @@ impl State {
             self.turn = TurnState { step, guess, ..TurnState::default() };
             return if is_ready && !self.is_theirs() { self.prepare_step() } else { Vec::new() };
         }
-        self.select_task_terminal();
+        let mut effects = self.select_task_terminal();
         self.turn.has_shown_result |= self.shows_result() == Some(true);
         self.turn.has_shown_usual = !self.has_other_result();
         self.turn.is_settled = self.turn() == Some(Turn::Done);
         let (now_us, is_waiting) = (self.picture.now_us, self.is_waiting() && self.clock.waits.is_none());
         self.turn.skip_until_us.take_if(|_| !is_waiting);
         let Some(until_us) = self.turn.skip_until_us.as_mut().filter(|until_us| now_us >= **until_us) else {
-            return Vec::new();
+            return effects;
         };
         *until_us = now_us + u64::from(SKIP_MS) * 1000;
-        vec![engine(ClockRequest::Advance { ms: SKIP_MS })]
+        effects.push(engine(ClockRequest::Advance { ms: SKIP_MS }));
+        effects
     }
 
     /// Opens the step's file, and selects the terminal of its first task.
     fn prepare_step(&mut self) -> Vec<Effect> {
         let file = self.staging.steps.get(self.step()).and_then(|step| step.edit.clone());
-        self.select_task_terminal();
-        file.map(|file| self.open_file(&file)).unwrap_or_default()
+        let mut effects = self.select_task_terminal();
+        effects.extend(file.map(|file| self.open_file(&file)).unwrap_or_default());
+        effects
     }
 
     /// Selects the terminal of a new task, so that a typed command does not go to an earlier task's program. A task with a
     /// button needs that only if the selected terminal is busy. A quoted line stays in view.
-    fn select_task_terminal(&mut self) {
+    fn select_task_terminal(&mut self) -> Vec<Effect> {
         let mut pieces =
             self.open_step().filter(|_| self.turn.step.is_some()).into_iter().flat_map(|step| &step.pieces);
-        let Some(piece) = pieces.find(|piece| piece.is_task() && !self.stand().is_done(piece)) else { return };
+        let Some(piece) = pieces.find(|piece| piece.is_task() && !self.stand().is_done(piece)) else {
+            return Vec::new();
+        };
         let is_busy = |index: usize| self.terminals.all.get(index).is_some_and(|it| it.queue.running().is_some());
         let wanted = match piece.block {
             Block::Find { given: CommandHint::Words(_), .. } => self.task_terminal(),
@@ -228,11 +234,16 @@ impl State {
             }
             _ => None,
         };
-        let number = Some(piece.number);
-        if std::mem::replace(&mut self.turn.selected_for, number) != number && self.quote().is_none() {
-            self.terminals.current =
-                wanted.filter(|index| *index < self.terminals.all.len()).unwrap_or(self.terminals.current);
+        let number = Some((piece.number, self.task_terminal()));
+        let is_new = std::mem::replace(&mut self.turn.selected_for, number) != number;
+        let Some(wanted) = wanted.filter(|_| is_new && self.quote().is_none()) else { return Vec::new() };
+        // Opening a terminal is an input, which would start a new run from an earlier moment or a shared link.
+        let may_open = self.line.visit.is_none() && !self.is_theirs() && self.terminals.is_open();
+        let effects = if may_open { self.open_terminals(wanted) } else { Vec::new() };
+        if wanted < self.terminals.all.len() {
+            self.terminals.current = wanted;
         }
+        effects
     }
 
     /// Whether no task of the open step is done, so that the selected terminal shows nothing that belongs to it.

@@ -1,6 +1,6 @@
 //! Handles the terminal actions for [`State::apply`]. All typed input goes through a terminal's queue.
 
-use super::{Effect, State, action::Action, layout::Pane, runs, terminal::Keys};
+use super::{Effect, State, action::Action, attempts::Retry, layout::Pane, runs, terminal::Keys};
 use crate::{
     protocol::InputRequest,
     state::terminal::{Turn, elsewhere},
@@ -10,6 +10,9 @@ use ottla_view::LabInput;
 impl State {
     pub(super) fn terminal(&mut self, action: Action) -> Vec<Effect> {
         match action {
+            Action::Line { terminal, text } if self.is_retry(terminal, &text) => {
+                return self.undo_attempts(Some(Retry::Run(terminal, text)));
+            }
             Action::Line { terminal, text } => return self.say(terminal, [text]),
             Action::Paste { terminal, text } => return self.say(terminal, text.lines().map(str::to_owned)),
             Action::EndOfInput(terminal) => {
@@ -64,6 +67,7 @@ impl State {
     /// Handles lines typed by the user.
     fn say(&mut self, terminal: usize, lines: impl IntoIterator<Item = String>) -> Vec<Effect> {
         let (mut effects, mut kept) = (Vec::new(), false);
+        self.forget_feedback();
         for line in lines {
             kept |= self.terminals.remember(terminal, &line);
             effects.extend(typed(terminal, self.terminals.at(terminal).queue.say(Keys::Line(line))));
@@ -76,6 +80,7 @@ impl State {
     fn run(&mut self, terminal: usize, command: &str) -> Vec<Effect> {
         let is_from_dock = self.dialog.is_none() && self.open_step().is_some() && !self.all_steps;
         let mut effects = self.apply(Action::Dialog(None));
+        self.forget_feedback();
         effects.extend(self.open_terminals(terminal));
         let terminal = terminal.min(self.terminals.all.len() - 1);
         if is_from_dock {
@@ -93,6 +98,13 @@ impl State {
             effects.push(Effect::FocusTerminal(terminal));
         }
         effects
+    }
+
+    /// Feedback is about the last attempt at a task. The next one may correct it.
+    fn forget_feedback(&mut self) {
+        if self.open_step().is_some() {
+            self.said.clear();
+        }
     }
 
     /// Withdraws a command that is waiting for a busy terminal, and optionally runs it in another one.

@@ -20,6 +20,8 @@ pub enum AttemptUpdate {
     Leftovers(Leftovers),
     /// The last reply to [`AttemptRequest::UndoAttempts`]. The task can be tried again.
     AttemptsUndone,
+    /// They could no longer be undone.
+    AttemptsKept,
 }
 
 /// What the refused attempts of the open step have left in the cluster.

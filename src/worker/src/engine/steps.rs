@@ -36,14 +36,14 @@ impl Engine {
     /// Goes back to the moment at which the open task opened. The earlier tasks of its step stay done.
     pub(super) fn undo_attempts(&mut self) -> Vec<WorkerUpdate> {
         let Some(session) = self.session.as_ref().filter(|_| self.leftovers() == Leftovers::Undoable) else {
-            return Vec::new();
+            return vec![AttemptUpdate::AttemptsKept.into()];
         };
         let is_undone = match session.task_start() {
             Some((at, inputs)) => self.branch_at(at, inputs),
             None => self.rewind_to_step_start(None),
         };
         if !is_undone {
-            return Vec::new();
+            return vec![AttemptUpdate::AttemptsKept.into()];
         }
         let mut all = self.restarted();
         all.push(AttemptUpdate::AttemptsUndone.into());

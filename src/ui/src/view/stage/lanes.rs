@@ -119,6 +119,13 @@ pub fn lane(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, is_large: boo
     let has_deleted = s.is_staged() && strip.log_start_offset > 0;
     let is_stacked = fit(s, &mut columns, unknown, has_deleted);
     let earlier = unknown + (known - columns.len()) as u64;
+    // Records between pinned columns are left out too.
+    let has_gap = columns.windows(2).any(|pair| pair[1].offset > pair[0].offset + 1);
+    let folded = if has_gap {
+        msg!(diagram_not_shown, count = short(earlier))
+    } else {
+        msg!(diagram_earlier, count = short(earlier))
+    };
     let is_folded = |at: i64| at < end && columns.iter().all(|column| column.offset != at);
     let stop = boundary(strip).filter(|_| !s.hides("mark:boundary") && s.labels(Term::HighWatermark));
     let stop_at = |is_here: &dyn Fn(i64) -> bool| {
@@ -141,7 +148,7 @@ pub fn lane(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, is_large: boo
             <ol class={classes!("log", is_stacked.then_some("is-stacked"))}>
                 if has_deleted { { deleted(s, strip.log_start_offset) } }
                 if earlier > 0 {
-                    <li class={classes!("earlier", early_stop.as_ref().and(stop_class))} data-stop={early_stop.clone()} data-place={early_stop.as_ref().map(|_| "mark:boundary")}><span>{ msg!(diagram_earlier, count = short(earlier)) }</span>{ standing(s, topic, row.partition, is_folded) }</li>
+                    <li class={classes!("earlier", early_stop.as_ref().and(stop_class))} data-stop={early_stop.clone()} data-place={early_stop.as_ref().map(|_| "mark:boundary")}><span>{ folded }</span>{ standing(s, topic, row.partition, is_folded) }</li>
                 }
                 { for columns.iter().map(column) }
                 <li class="column is-next">
