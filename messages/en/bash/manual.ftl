@@ -258,6 +258,7 @@ man-pkill-echo = report each process signalled
 man-pkill-count = print the number of matching processes
 man-ignored-processes = ignored: all processes are always shown
 man-ps-f = show parent IDs and start times
+man-ps-format = show these columns: pid, ppid, user, stat, state, comm, cmd, args or command
 man-ps-pid = show only these process IDs
 man-ps-note = Lists the processes on all hosts in the lab. TIME is the time since the process started.
 man-realpath-canonicalize = print the absolute path; symbolic links are not supported

@@ -107,15 +107,19 @@ pub fn ps(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     }
     let pids = numbers.iter().map(String::as_str).chain(args.values('p')).flat_map(|list| list.split(','));
     let pids: Vec<u32> = pids.filter_map(|pid| pid.parse().ok()).collect();
+    let row = |info| Row::new(io, invocation.env.catalogue, info);
+    let mut rows: Vec<Row> = io.cx.processes().values().map(row).collect();
+    rows.retain(|row| pids.is_empty() || pids.contains(&row.pid.0));
+    let columns: Vec<&str> = args.values('o').flat_map(|list| list.split([',', ' '])).collect();
+    if !columns.is_empty() {
+        return print_columns(io, &rows, &columns);
+    }
     let by_user = letters.iter().any(|word| word.contains('u'));
     io.line(match () {
         () if by_user => "USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND",
         () if args.has('f') => "UID          PID    PPID  C STIME TTY          TIME CMD",
         () => "    PID TTY      STAT   TIME COMMAND",
     });
-    let row = |info| Row::new(io, invocation.env.catalogue, info);
-    let mut rows: Vec<Row> = io.cx.processes().values().map(row).collect();
-    rows.retain(|row| pids.is_empty() || pids.contains(&row.pid.0));
     for row in &rows {
         let (pid, state, command) = (row.pid.0, row.state(), row.command());
         let (hours, minutes, seconds) = (row.seconds / 3600, row.seconds / 60, row.seconds % 60);
@@ -134,6 +138,36 @@ pub fn ps(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
             () => format!("{pid:>7} ?        {state:<4} {minutes:>3}:{seconds:02} {command}"),
         });
     }
+    u8::from(rows.is_empty())
+}
+
+/// `ps -o`. A column that is written as `NAME=HEADING` has that heading.
+fn print_columns(io: &mut Io<'_, '_>, rows: &[Row], columns: &[&str]) -> u8 {
+    let mut lines = vec![String::new(); rows.len() + 1];
+    for column in columns {
+        let (name, own_heading) = column.split_once('=').map_or((*column, None), |(name, own)| (name, Some(own)));
+        let (heading, value): (&str, fn(&Row) -> String) = match name {
+            "pid" => ("PID", |row| row.pid.0.to_string()),
+            "ppid" => ("PPID", |row| row.parent.to_string()),
+            "user" => ("USER", |_| "ottla".to_owned()),
+            "stat" => ("STAT", |row| row.state().to_string()),
+            "state" | "s" => ("S", |row| row.state().to_string()),
+            "comm" => ("COMMAND", |row| row.program.clone()),
+            "cmd" => ("CMD", Row::command),
+            "args" | "command" => ("COMMAND", Row::command),
+            _ => {
+                io.error(format!("error: unsupported column {name}"));
+                return 1;
+            }
+        };
+        let cells: Vec<String> =
+            [own_heading.unwrap_or(heading).to_owned()].into_iter().chain(rows.iter().map(value)).collect();
+        let width = cells.iter().map(String::len).max().unwrap_or(0);
+        for (line, cell) in lines.iter_mut().zip(cells) {
+            line.push_str(&if name.ends_with("pid") { format!("{cell:>7} ") } else { format!("{cell:<width$} ") });
+        }
+    }
+    lines.iter().map(|line| line.trim_end()).filter(|line| !line.is_empty()).for_each(|line| io.line(line));
     u8::from(rows.is_empty())
 }
 

@@ -193,6 +193,7 @@ pub const PAGES: &[Page] = &[
             flag('A', "", msg!(man_ignored_processes)),
             flag('e', "", msg!(man_ignored_processes)),
             flag('f', "", msg!(man_ps_f)),
+            with_value('o', "format", "LIST", msg!(man_ps_format)),
             with_value('p', "pid", "LIST", msg!(man_ps_pid)),
         ],
         &[msg!(man_ps_note)],
