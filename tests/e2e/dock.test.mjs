@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { dockButton, faultsMenu, openTimeline, predict, terminalTab } from './controls.mjs';
+import { advance } from './engine.mjs';
 import { learn } from './learner.mjs';
 import { inspectScreen } from './sight.mjs';
 import { ONLY_PYTHON, ONLY_WHOLE, looks, open, settles, shot, useSite, violations } from './site.mjs';
@@ -66,7 +67,7 @@ for (const [size] of looks(SIZES, 'laptop')) {
     await learn(page, { instead, until: 'Add an analytics service' });
     assert.match(await actor(page, 'web-shop').textContent(), /Web shop\s*exited\s*Produced 5 records/);
     assert.match(await terminalTab(page, 1).ariaSnapshot(), /Web shop/);
-    await predict(page, 'Nothing');
+    await predict(page, 'Neither shop has to change');
     await dockButton(page, 'Save prediction').click();
     await page.locator('#dock-blank').waitFor();
     assert.equal(await page.locator('.advice').count(), 0);
@@ -213,6 +214,8 @@ test('a corrected command that is typed undoes the refused one, and an inspectio
   await topics('--describe');
   await sees(page, 1, 'PartitionCount: 2');
   await idle(page, 1);
+  await advance(page, 2_000);
+  await dockButton(page, 'Undo and run again').waitFor();
   await enter(page, 1, 'kafka-topics.sh --bootstrap-server localhost:9092 --create --topic greetings --partitions 1 --replication-factor 3');
   await page.locator('.dock-done').waitFor();
   assert.deepEqual(errors, []);

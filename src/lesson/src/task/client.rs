@@ -62,12 +62,6 @@ impl ClientRequirement {
         })
     }
 
-    /// Whether a producer is right, and further runs could add the records that are missing.
-    pub(super) fn needs_more_from(&self, program: &Program<'_>) -> bool {
-        let is_short = |records: &Comparison| !program.meets(records) && records.accepts(&u32::MAX.to_string());
-        self.role == Role::Producer && self.fits(program) && self.get("records").is_some_and(is_short)
-    }
-
     /// Whether any program that the learner has run meets all comparisons.
     pub(crate) fn has_run(&self, lab: &Lab) -> bool {
         lab.actions_after(ActionId::default()).any(|(_, action)| {

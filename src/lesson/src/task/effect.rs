@@ -17,7 +17,7 @@ use super::{
 use crate::{Predicate, Verdict, comparison::SyntaxError, information::Information};
 use ottla_lab::{Action, ActionId, Lab, ProgramRun};
 use ottla_prose::TaskCheck;
-use ottla_view::Mistake;
+use ottla_view::{LabInput, Mistake};
 use ottla_wire::ApiKey;
 use ottla_world::Time;
 
@@ -157,6 +157,7 @@ impl Effect {
                 return running();
             }
             Action::Line(_) => id.at(),
+            Action::Fault(fault) if matches!(fault.input, LabInput::Link { .. }) => id.at().plus_millis(PROPAGATION_MS),
             Action::Fault(_) => id.at().plus_millis(NODE_MS),
         };
         let ended = program.and_then(|run| run.exit).map_or(id.at(), |(at, _)| at);

@@ -559,3 +559,10 @@ fn an_error_above_a_list_of_options_is_quoted() {
     let refusal = difference(&mut at_task(&lesson, "--create"), 0, &format!("kafka-topics.sh {SERVER} --topic a"));
     assert!(refusal.contains("after this message: `Command must include exactly one action"), "{refusal}");
 }
+
+#[test]
+fn healing_the_wrong_link_is_refused_at_once() {
+    let lesson = lesson("high-watermark");
+    let refusal = difference(&mut at_task(&lesson, "heal"), 2, "fault link 1 3 heal");
+    assert!(refusal.ends_with("Heal the link between brokers 1 and 2."), "{refusal}");
+}

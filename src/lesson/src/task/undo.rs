@@ -31,15 +31,8 @@ impl Task {
     fn may_be_partly_done(&self, attempts: Attempts<'_>) -> bool {
         let commands = calls(&self.text).into_iter().filter(|call| !is_plumbing(&call.program()));
         self.needs_more_instances(attempts)
-            || self.needs_more_records(attempts)
             || self.has_some_faults(attempts)
             || (!self.is_input() && commands.count() > 1)
-    }
-
-    /// Whether the last program is the right producer, and the task asks for more records than it has sent.
-    fn needs_more_records(&self, attempts: Attempts<'_>) -> bool {
-        let mut both = self.client().zip(attempts.unclaimed_programs().last()).into_iter();
-        both.any(|(client, (_, run))| client.needs_more_from(&Program::new(attempts.lab, run, client.role)))
     }
 
     /// Whether the task is judged by its faults, and the learner's last fault is one of them.

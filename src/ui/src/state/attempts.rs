@@ -73,12 +73,23 @@ impl State {
         }
     }
 
+    /// Makes the corrected attempt. The undo may have revived a program that the learner had stopped for this task.
+    fn try_again(&mut self) -> Vec<Effect> {
+        let Some(next) = self.retry() else { return Vec::new() };
+        let own = self.task_terminal().filter(|own| matches!(next, Action::Run { terminal, .. } if terminal == *own));
+        let mut effects = self.apply(next);
+        if let Some(busy) =
+            own.filter(|own| self.terminals.all.get(*own).is_some_and(|it| it.queue.running().is_some()))
+        {
+            effects.extend(self.apply(Action::Interrupt(busy)));
+        }
+        effects
+    }
+
     pub(super) fn attempt_update(&mut self, update: &AttemptUpdate) -> Vec<Effect> {
         match update {
             AttemptUpdate::Leftovers(leftovers) => self.attempts.leftovers = *leftovers,
-            AttemptUpdate::AttemptsUndone | AttemptUpdate::AttemptsKept => {
-                return self.retry().map(|next| self.apply(next)).unwrap_or_default();
-            }
+            AttemptUpdate::AttemptsUndone | AttemptUpdate::AttemptsKept => return self.try_again(),
             _ => {}
         }
         Vec::new()

@@ -201,7 +201,7 @@ pub fn card(s: &SceneContext<'_>, player: Player<'_>, topic: &str, neighbours: u
 
 /// Whether the scene marks committed offsets, and the actor's group has none.
 fn lacks_commit(s: &SceneContext<'_>, player: Player<'_>) -> bool {
-    let has_commit = |id: &str| s.groups().any(|group| group.id == id && !group.committed.is_empty());
+    let has_commit = |id: &str| s.picture.groups.iter().any(|group| group.id == id && !group.committed.is_empty());
     s.marks(ottla_prose::Mark::Bookmarks) && player.group().is_some_and(|id| !has_commit(id))
 }
 

@@ -71,7 +71,7 @@ pub fn task(state: &State, piece: &Piece, act: &Callback<Action>) -> Offer {
         }
         (block, _) => code(block, act),
     };
-    follow_terminal(state, &mut offer, act);
+    follow_terminal(state, piece, &mut offer, act);
     offer.assists.extend(
         last_edit(state, piece)
             .filter(|_| !matches!(piece.block, Block::Find { .. }))
@@ -103,7 +103,7 @@ fn run(state: &State, terminal: u32, command: impl Fn() -> String + 'static, act
 }
 
 /// The button waits while the task's terminal has input to send, and offers to stop a program that is in its way.
-fn follow_terminal(state: &State, offer: &mut Offer, act: &Callback<Action>) {
+fn follow_terminal(state: &State, piece: &Piece, offer: &mut Offer, act: &Callback<Action>) {
     let Some((index, terminal)) =
         state.task_terminal().and_then(|index| Some((index, state.terminals.all.get(index)?)))
     else {
@@ -111,21 +111,37 @@ fn follow_terminal(state: &State, offer: &mut Offer, act: &Callback<Action>) {
     };
     let is_running = state.status.task.as_ref().is_some_and(|task| task.is_running);
     match terminal.queue.turn() {
-        Turn::Waits { .. } if !is_running => {
+        Turn::Waits { command, .. } if !is_running => {
             // The learner may have changed the blank since its command was queued.
-            let again = (offer.primary.purpose == Purpose::Run).then(|| offer.primary.on.clone());
-            let (stops_itself, act) = (again.is_some() && mistake(state).is_some(), act.clone());
+            let around =
+                around_blank(piece).filter(|(before, after)| command.starts_with(before) && command.ends_with(after));
+            let act = act.clone();
             let on = Callback::from(move |()| {
-                again.iter().for_each(|again| again.emit(()));
-                if !stops_itself {
-                    act.emit(Action::Interrupt(index));
+                if let Some(((before, after), answer)) = around.as_ref().zip(blank().filter(|it| !it.is_empty())) {
+                    act.emit(Action::Run { terminal: index, command: format!("{before}{answer}{after}") });
                 }
+                act.emit(Action::Interrupt(index));
             });
             offer.primary = Primary::new(Purpose::Stop, msg!(dock_stop_and_run), on);
         }
         Turn::Waits { .. } => {}
         _ => offer.primary.is_busy = terminal.queue.is_sending(),
     }
+}
+
+/// The command before and after a task's blank.
+fn around_blank(piece: &Piece) -> Option<(String, String)> {
+    match &piece.block {
+        Block::Find {
+            given: CommandHint::AllBut(before, after) | CommandHint::Blank { before, after, .. }, ..
+        } => Some((before.clone(), after.clone())),
+        _ => None,
+    }
+}
+
+/// What the learner has entered in the blank, if one is shown.
+fn blank() -> Option<String> {
+    Some(dom::element(BLANK)?.dyn_into::<HtmlInputElement>().ok()?.value().trim().to_owned())
 }
 
 /// A command that the learner works out, by filling in a blank or by typing it.
@@ -139,10 +155,7 @@ fn find(
     let mut offer = match given {
         CommandHint::AllBut(before, after) | CommandHint::Blank { before, after, .. } => {
             let around = (before.clone(), after.clone());
-            let command = move || {
-                let input = dom::element(BLANK).and_then(|input| input.dyn_into::<HtmlInputElement>().ok());
-                format!("{}{}{}", around.0, input.map(|input| input.value()).unwrap_or_default().trim(), around.1)
-            };
+            let command = move || format!("{}{}{}", around.0, blank().unwrap_or_default(), around.1);
             let primary = run(state, terminal, command, act);
             Offer::new(html! { <>{ told }{ with_blank(number, (before, after), primary.on.clone()) }</> }, primary)
         }
