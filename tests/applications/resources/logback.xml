@@ -1,0 +1,7 @@
+<configuration>
+  <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
+    <encoder><pattern>%d{HH:mm:ss.SSS} %level %logger{0}: %msg%n%ex{2}</pattern></encoder>
+  </appender>
+  <logger name="org.apache.kafka.clients.consumer.internals" level="INFO"/>
+  <root level="WARN"><appender-ref ref="console"/></root>
+</configuration>

@@ -1,0 +1,152 @@
+"""Checks that `ottla test` gives the right verdict for each application in cases.toml."""
+
+import argparse
+import os
+import shutil
+import signal
+import subprocess
+import sys
+import time
+import tomllib
+from concurrent.futures import ThreadPoolExecutor, as_completed
+from dataclasses import dataclass, field
+from pathlib import Path
+from xml.etree import ElementTree
+
+HERE = Path(__file__).resolve().parent
+TARGET = HERE.parents[1] / "target" / "applications"
+BUILD = TARGET / "build"
+JVM_OPTIONS = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
+CASE_TIMEOUT_S = 1200
+STOP_TIMEOUT_S = 30
+SCENARIOS = [
+    "no-faults",
+    "writes-refused",
+    "bad-record",
+    "killed-before-commit",
+    "killed-after-commit",
+    "sigterm",
+    "paused",
+    "second-instance",
+    "acknowledgement-lost",
+    "leader-killed",
+]
+
+
+@dataclass(frozen=True)
+class Case:
+    """A table of cases.toml."""
+
+    name: str
+    java: str
+    fails: list[str] = field(default_factory=list)
+    says: str = ""
+    guarantee: str = "at-least-once"
+    wrapper: list[str] = field(default_factory=list)
+
+    @property
+    def report(self) -> Path:
+        return TARGET / "reports" / self.name
+
+
+def read_outcomes(junit: Path) -> dict[str, str]:
+    """Each scenario's outcome: `failure`, `error`, `skipped` or `passed`."""
+    return {
+        test.attrib["name"]: next((item.tag for item in test if item.tag in ("failure", "error", "skipped")), "passed")
+        for test in ElementTree.parse(junit).iter("testcase")
+    }
+
+
+def check(case: Case, status: int, output: str) -> list[str]:
+    """The differences between a finished run and what the case expects."""
+    problems = []
+    expected_status = 1 if case.fails else 0
+    if status != expected_status:
+        problems.append(f"exit status: expected {expected_status}, got {status}")
+    if " ".join(case.says.split()) not in " ".join(output.split()):
+        problems.append(f"the output does not contain {case.says!r}")
+    try:
+        outcomes = read_outcomes(case.report / "junit.xml")
+    except (OSError, ElementTree.ParseError) as error:
+        return [*problems, f"cannot read junit.xml: {error}"]
+    for scenario in ["no-faults", *case.fails] if case.fails else SCENARIOS:
+        expected = "failure" if scenario in case.fails else "passed"
+        if outcomes.get(scenario) != expected:
+            problems.append(f"{scenario}: expected {expected}, got {outcomes.get(scenario, 'no result')}")
+    return problems
+
+
+def run(case: Case, ottla: str, classpath: str) -> tuple[list[str], float]:
+    """Runs a case, and returns its problems and its duration in seconds."""
+    shutil.rmtree(case.report, ignore_errors=True)
+    case.report.mkdir(parents=True)
+    command = [ottla, "test", "--input", "orders", "--output", "invoices", "--guarantee", case.guarantee]
+    command += ["--base-port", "0", "--report", str(case.report)]
+    for scenario in case.fails:
+        command += ["--scenario", scenario]
+    command += ["--", *case.wrapper, "java", *JVM_OPTIONS, *case.java.split()]
+    output = case.report / "output.txt"
+    environment = {**os.environ, "CLASSPATH": classpath}
+    start = time.monotonic()
+    with (
+        output.open("wb") as log,
+        subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=environment) as process,
+    ):
+        try:
+            status = process.wait(CASE_TIMEOUT_S)
+            problems = check(case, status, output.read_text("utf-8", "replace"))
+        except subprocess.TimeoutExpired:
+            problems = [f"did not finish in {CASE_TIMEOUT_S} s"]
+            # SIGINT lets Ottla stop the application.
+            process.send_signal(signal.SIGINT)
+            try:
+                process.wait(STOP_TIMEOUT_S)
+            except subprocess.TimeoutExpired:
+                process.kill()
+    return problems, time.monotonic() - start
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("ottla", metavar="PATH_TO_OTTLA")
+    parser.add_argument("names", metavar="NAME", nargs="*", default=[], help="the cases to run (default: all)")
+    parser.add_argument("--jobs", metavar="N", type=int, default=1, help="how many cases run at once (default: 1)")
+    parser.add_argument("--no-build", action="store_true", help="use the last Maven build")
+    options = parser.parse_intermixed_args()
+    tables = tomllib.loads((HERE / "cases.toml").read_text("utf-8"))
+    if unknown := [name for name in options.names if name not in tables]:
+        parser.error(f"cases.toml has no case {', '.join(unknown)}")
+    if not shutil.which(options.ottla):
+        parser.error(f"{options.ottla} is not an executable file")
+    if options.jobs < 1:
+        parser.error("--jobs must be at least 1")
+    cases = [Case(name, **table) for name, table in tables.items() if name in options.names or not options.names]
+
+    if not options.no_build:
+        environment = {"MAVEN_OPTS": " ".join(JVM_OPTIONS), **os.environ}
+        if subprocess.call(["mvn", "--batch-mode", "--quiet", "compile"], cwd=HERE, env=environment) != 0:
+            return 2
+    if not (BUILD / "classpath.txt").exists():
+        parser.error("the applications are not built; run without --no-build")
+    classpath = f"{BUILD / 'classes'}{os.pathsep}{(BUILD / 'classpath.txt').read_text().strip()}"
+
+    failed = 0
+    pool = ThreadPoolExecutor(options.jobs)
+    try:
+        runs = {pool.submit(run, case, options.ottla, classpath): case for case in cases}
+        for finished in as_completed(runs):
+            case, (problems, seconds) = runs[finished], finished.result()
+            print(f"{'FAIL' if problems else 'ok':4}  {case.name:30} {seconds:4.0f} s", flush=True)
+            if problems:
+                failed += 1
+                for line in [*problems, f"see {case.report}"]:
+                    print(f"      {line}", flush=True)
+    finally:
+        # After Ctrl-C, the remaining cases must not start.
+        pool.shutdown(cancel_futures=True)
+    print(f"{len(cases) - failed} of {len(cases)} cases got the right verdict")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
