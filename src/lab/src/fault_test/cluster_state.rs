@@ -27,7 +27,7 @@ fn brokers(lab: &Lab) -> impl Iterator<Item = &BrokerNode> {
 }
 
 /// The newest metadata that a broker has.
-pub(super) fn metadata(lab: &Lab) -> Option<&MetadataImage> {
+pub fn metadata(lab: &Lab) -> Option<&MetadataImage> {
     brokers(lab).filter_map(BrokerNode::metadata).map(|image| &**image).max_by_key(|image| image.offset())
 }
 

@@ -6,7 +6,7 @@ use super::{
     identify,
 };
 use crate::Lab;
-use ottla_records::{Batch, Batches, Limits};
+use ottla_records::{Batch, Batches, Limits, Record};
 
 /// The most bytes that are read of a partition. A test's input is far smaller.
 const MAX_BYTES: u64 = 1 << 20;
@@ -146,21 +146,27 @@ fn identify_any(records: &[InputRecord], texts: [&str; 2]) -> Option<usize> {
 
 /// Visits each record that a `read_committed` consumer would receive.
 pub(super) fn read_committed(lab: &Lab, topic: &str, mut visit: impl FnMut(&StoredRecord)) {
-    let partitions = metadata(lab).and_then(|image| image.topic(topic)).into_iter().flat_map(|topic| &topic.partitions);
-    for (partition, state) in partitions {
-        for record in committed_batches(lab, state.leader, topic, *partition)
-            .iter()
-            .flat_map(|batch| batch.records(&Limits::default()).unwrap_or_default())
-        {
-            let [value, key] = [&record.value, &record.key]
-                .map(|bytes| String::from_utf8_lossy(bytes.as_deref().unwrap_or_default()).into_owned());
-            let has_headers = !record.headers.is_empty();
-            visit(&StoredRecord { partition: *partition, offset: record.offset, key, value, has_headers });
-        }
+    for (partition, record) in committed_records(lab, topic, MAX_BYTES) {
+        let [value, key] = [&record.value, &record.key]
+            .map(|bytes| String::from_utf8_lossy(bytes.as_deref().unwrap_or_default()).into_owned());
+        let has_headers = !record.headers.is_empty();
+        visit(&StoredRecord { partition, offset: record.offset, key, value, has_headers });
     }
 }
 
-fn committed_batches(lab: &Lab, leader: i32, topic: &str, partition: i32) -> Vec<Batch> {
+/// The records that a `read_committed` consumer would receive now, with their partitions. Reads about `max_bytes` of each
+/// partition, and nothing of one without a leader.
+pub fn committed_records(lab: &Lab, topic: &str, max_bytes: u64) -> impl Iterator<Item = (i32, Record)> {
+    let partitions = metadata(lab).and_then(|image| image.topic(topic)).into_iter().flat_map(|topic| &topic.partitions);
+    partitions.flat_map(move |(partition, state)| {
+        let batches = committed_batches(lab, state.leader, topic, *partition, max_bytes).into_iter();
+        batches
+            .flat_map(|batch| batch.records(&Limits::default()).unwrap_or_default())
+            .map(|record| (*partition, record))
+    })
+}
+
+fn committed_batches(lab: &Lab, leader: i32, topic: &str, partition: i32, max_bytes: u64) -> Vec<Batch> {
     let (Some(marks), Some(host)) = (leader_replica(lab, leader, topic, partition), lab.cluster.host(leader)) else {
         return Vec::new();
     };
@@ -168,7 +174,7 @@ fn committed_batches(lab: &Lab, leader: i32, topic: &str, partition: i32) -> Vec
     let end =
         log.producers().first_unstable_offset().map_or(marks.high_watermark, |first| first.min(marks.high_watermark));
     let aborted = log.aborted_transactions(offset, end);
-    let (mut batches, mut room) = (Vec::new(), MAX_BYTES);
+    let (mut batches, mut room) = (Vec::new(), max_bytes);
     while offset < end
         && room > 0
         && let Ok(chunk) = log.read(lab.world.disk(host), offset, room, end, true)

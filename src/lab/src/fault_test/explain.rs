@@ -1,7 +1,7 @@
 //! Explains a failing run in a few sentences, and chooses the time and the line at which to open it.
 
 use super::{
-    RecordKind, TestOutput, TestSpec,
+    Conclusion, RecordKind, TestOutput, TestSpec,
     checker::Breach,
     effects::Part,
     run::{End, Run},
@@ -155,11 +155,11 @@ fn loss(story: Story<'_>, record: usize, moments: &[Moment]) -> Vec<String> {
         Some(Position { topic, partition, offset }) if !has(MomentKind::Receipt) => {
             msg!(test_never_received, id, topic, partition, offset)
         }
-        Some(_) if has(MomentKind::Commit) => msg!(test_lost_after_commit, id, output),
+        Some(_) if has(MomentKind::Commit) => Conclusion::LostAfterCommit { id, output: &output }.to_string(),
         None if has(MomentKind::Effect) && !matches!(story.spec.output, TestOutput::Topic(_)) => {
             msg!(test_lost_before_consumer, id, output)
         }
-        _ => msg!(test_lost, id, output),
+        _ => Conclusion::Lost { id, output: &output }.to_string(),
     }];
     all.extend(story.spec.failure_file.as_ref().map(|file| match is_reported {
         true => msg!(test_reported_without_fault, file),
@@ -176,15 +176,19 @@ fn duplicate(story: Story<'_>, record: usize, moments: &[Moment]) -> Vec<String>
     let cause = if story.positions(record).len() > 1 {
         Some(msg!(test_twice_in_topic, id))
     } else if number(MomentKind::Receipt) > 1 {
-        Some(msg!(test_redelivered).to_owned())
+        Some(Conclusion::Redelivered.to_string())
     } else if is_topic && number(MomentKind::Effect) != 1 && first_failed_delivery(story).is_some() {
         Some(msg!(test_failed_but_written).to_owned())
     } else {
-        (is_topic && number(MomentKind::Effect) == 1).then(|| msg!(test_retried).to_owned())
+        (is_topic && number(MomentKind::Effect) == 1).then(|| Conclusion::Retried.to_string())
     };
     let is_unanswered = story.spec.output == TestOutput::Ledger && number(MomentKind::Effect) < count;
     let unanswered = is_unanswered.then(|| msg!(test_unanswered_charge).to_owned());
-    unanswered.into_iter().chain(cause).chain([msg!(test_duplicated, id, output, count)]).collect()
+    unanswered
+        .into_iter()
+        .chain(cause)
+        .chain([Conclusion::Duplicated { id, output: &output, count }.to_string()])
+        .collect()
 }
 
 fn reordering(story: Story<'_>, record: usize, other: usize) -> Vec<String> {
@@ -262,13 +266,8 @@ fn hang(story: Story<'_>) -> Account {
         let moments = story.record_moments(record);
         let is_received = moments.iter().any(|moment| moment.kind == MomentKind::Receipt);
         let advice = if is_received { msg!(test_not_redelivered) } else { msg!(test_check_subscription) };
-        account.conclusion.push(msg!(
-            test_still_waiting,
-            id = &story.checkpoint.records[record].id,
-            topic,
-            partition,
-            offset
-        ));
+        let id = &story.checkpoint.records[record].id;
+        account.conclusion.push(Conclusion::StillWaiting { id, topic: &topic, partition, offset }.to_string());
         account.conclusion.extend(run.supervisor.hanging(story.spec, now).is_none().then(|| advice.to_owned()));
         account.moments.extend(moments.into_iter().take(MAX_MOMENTS));
     }

@@ -8,6 +8,7 @@
 
 mod checker;
 mod cluster_state;
+mod conclusion;
 mod director;
 mod drain;
 mod effects;
@@ -26,6 +27,9 @@ mod story;
 mod supervisor;
 mod verdict;
 
+pub use cluster_state::metadata;
+pub use conclusion::{Conclusion, missing_record_verdict};
+pub use effects::committed_records;
 pub use input::{InputRecord, RecordKind, SpecialRecords, TestInput, identify};
 pub use runner::{FaultTest, RunResult};
 pub use scenario::Scenario;

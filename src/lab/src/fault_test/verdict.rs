@@ -4,6 +4,7 @@ use super::{
     TestSpec,
     checker::{Breach, Checker},
     effects::{in_topic, read_committed},
+    missing_record_verdict,
     run::{End, Run},
     setup::Checkpoint,
 };
@@ -37,8 +38,8 @@ impl Run {
         }
         let (checker, committed) = (self.checker(checkpoint), self.cluster.committed());
         let is_waiting = |(record, at): &(usize, Position)| {
-            let next = committed.get(&(at.topic.clone(), at.partition));
-            checker.is_outstanding(*record) && next.is_none_or(|next| *next <= at.offset)
+            let next = committed.get(&(at.topic.clone(), at.partition)).copied();
+            checker.is_outstanding(*record) && missing_record_verdict(at.offset, next) == Violation::Stuck
         };
         self.positions(checkpoint, spec).into_iter().filter(is_waiting).collect()
     }
