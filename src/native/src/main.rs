@@ -1,8 +1,9 @@
-//! The `ottla` binary, which runs the engine outside the browser: as a TCP server, a shell, a simulator, and a checker of lessons
-//! and transcripts.
+//! The `ottla` binary, which runs the engine outside the browser: as a TCP server, a shell, a simulator, and a checker of
+//! applications, lessons and transcripts.
 //!
 //! This crate supplies files, sockets and the clock. Kafka's behaviour is implemented in the engine's crates.
 
+mod app_test;
 mod export;
 mod files;
 mod fuzz;
@@ -53,6 +54,8 @@ enum Command {
     Sh(sh::Options),
     #[command(about = msg!(cli_serve))]
     Serve(Box<serve::Options>),
+    #[command(about = msg!(test_about))]
+    Test(Box<app_test::Options>),
     #[command(about = msg!(cli_export))]
     Export(export::Options),
     #[command(about = msg!(cli_page))]
@@ -100,6 +103,7 @@ fn main() -> ExitCode {
     match Ottla::parse().command {
         Command::Sh(options) => sh::main(&options),
         Command::Serve(options) => serve::main(&options),
+        Command::Test(options) => app_test::main(*options),
         Command::Export(options) => export::main(&options),
         Command::Page(options) => page::main(&options),
         Command::Transcript(Transcript::Check(options)) => transcript::main(&options),

@@ -85,6 +85,8 @@ const HOST: &[&str] = &[
     "broker",
     "client",
     "http",
+    "schema",
+    "text",
     "shell",
     "lab",
     "lesson",

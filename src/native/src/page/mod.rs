@@ -17,7 +17,7 @@ use std::{
 /// The files that `build.rs` embedded.
 pub const FILES: &[File] = include!(concat!(env!("OUT_DIR"), "/site.rs"));
 /// The default port. It is fixed because browsers store labs per origin.
-const PORT: u16 = 8092;
+pub const PORT: u16 = 8092;
 
 const SITE_MISSING: &str = msg!(cli_page_missing);
 

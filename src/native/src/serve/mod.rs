@@ -8,6 +8,7 @@ mod connection;
 mod control;
 mod data;
 mod descriptors;
+mod embedded;
 mod free_ports;
 mod listener;
 mod memory;
@@ -23,7 +24,10 @@ mod startup;
 mod topic_spec;
 mod web;
 
+pub use clock::wall_ms;
+pub use embedded::{EmbeddedServer, Traffic};
 pub use options::Options;
+pub use process::watch_signals;
 
 use crate::messages::msg;
 use data::{DataDir, DataError};
@@ -38,7 +42,7 @@ use thiserror::Error;
 
 /// An error that prevents the server from starting or continuing.
 #[derive(Debug, Error)]
-enum ServeError {
+pub enum ServeError {
     #[error("{0}")]
     Options(String),
     #[error("{}", msg!(cli_serve_port, port = _0, error = _1))]
@@ -90,6 +94,16 @@ pub fn reopen(dir: &Path) -> Result<Lab, String> {
 fn run(options: &Options) -> Result<(), ServeError> {
     // Identify the parent first, because it may exit while the data is loading.
     let parent = options.exit_with_parent.then(Parent::current);
+    let server = open(options)?;
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let served = runtime.block_on(server.run(options, parent));
+    // Tasks that still read from a client are not waited for.
+    runtime.shutdown_background();
+    served
+}
+
+/// Creates or loads the cluster, without running it.
+fn open(options: &Options) -> Result<Server, ServeError> {
     descriptors::limit();
     let (mut reservation, mut security) = (Reservation::default(), None);
     let mut configure = |stored| {
@@ -131,9 +145,5 @@ fn run(options: &Options) -> Result<(), ServeError> {
     }
     server_absences_in(lab.config().version, &lab.config().settings).for_each(output::log);
     security.iter().for_each(|security| security.install_console_files(&mut lab));
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    let served = runtime.block_on(Server::new(lab, data, reservation, security, options).run(options, parent));
-    // Tasks that still read from a client are not waited for.
-    runtime.shutdown_background();
-    served
+    Ok(Server::new(lab, data, reservation, security, options))
 }

@@ -35,6 +35,11 @@ pub(super) fn watch(parent: Option<Parent>, report: impl Fn(ProcessEvent) + Clon
     Ok(())
 }
 
+/// Calls `report` for each signal that asks the process to end. Must be called inside the Tokio runtime.
+pub fn watch_signals(report: fn()) -> io::Result<()> {
+    system::watch(None, move |_| report())
+}
+
 fn read_lines(report: impl Fn(String)) {
     let mut input = io::stdin().lock();
     loop {

@@ -3,7 +3,7 @@
 //! Virtual time follows the machine's clock, and a port is open only while its node accepts connections.
 
 use super::{
-    Options, ServeError,
+    Options, ServeError, Traffic,
     clock::Clock,
     connection::{ClientConnection, ConnectionEvent, Port},
     control::Control,
@@ -19,6 +19,7 @@ use super::{
     web::{self, Job, LabHandle, LivePage, Terminal},
 };
 use crate::messages::msg;
+use bytes::Bytes;
 use ottla_lab::{
     Lab, NodeKind,
     protocol::{LAPTOP, LabInput, NodeAction},
@@ -61,7 +62,7 @@ enum Event {
 
 /// The event loop's state: the lab, its listeners and its client connections.
 pub(super) struct Server {
-    lab: Lab,
+    pub(super) lab: Lab,
     data: Option<DataDir>,
     clock: Clock,
     connections: BTreeMap<ConnectionId, ClientConnection>,
@@ -75,10 +76,12 @@ pub(super) struct Server {
     is_ready: bool,
     is_verbose: bool,
     terminal: Terminal,
-    registry: Option<SchemaRegistry>,
+    pub(super) registry: Option<SchemaRegistry>,
     security: Option<Security>,
     given_advice: BTreeSet<&'static str>,
     stopping: Option<Stopping>,
+    /// An embedded server collects traffic here instead of passing it on.
+    intercepted: Option<Vec<Traffic>>,
 }
 
 /// The current phase of shutdown. Brokers stop first, because controlled shutdown needs a controller.
@@ -121,6 +124,7 @@ impl Server {
             security,
             given_advice: BTreeSet::new(),
             stopping: None,
+            intercepted: None,
         }
     }
 
@@ -131,18 +135,10 @@ impl Server {
         let live = LivePage::new(options.site.clone()).map_err(ServeError::Options)?;
         let has_live_page = options.console && live.has_site();
         let console_port = options.console.then(|| self.start_console(options.console_port, live)).transpose()?;
-        self.registry = options.schema_registry.then(|| self.bind_registry(options)).transpose()?;
-        startup::start(&mut self.lab, &options.topics, self.security.as_ref(), self.registry.as_mut(), |lab, ms| {
-            let until = lab.now().plus_millis(ms);
-            while step(lab, &mut self.data, until)? {}
-            lab.run_until(until);
-            Ok(())
-        })
-        .inspect_err(|_| self.log_events())?;
+        self.start_cluster(options)?;
         if has_live_page {
             self.lab.watch_outside_clients();
         }
-        self.clock = Clock::new(self.lab.now());
         loop {
             // The reply is printed once the fault has reached the files and the ports.
             let reply = self.accepts_lines().then(|| self.control.poll(&mut self.lab)).flatten();
@@ -158,6 +154,55 @@ impl Server {
             self.skip_shutdown_waits();
             self.wait().await;
         }
+    }
+
+    fn start_cluster(&mut self, options: &Options) -> Result<(), ServeError> {
+        self.registry = options.schema_registry.then(|| self.bind_registry(options)).transpose()?;
+        startup::start(&mut self.lab, &options.topics, self.security.as_ref(), self.registry.as_mut(), |lab, ms| {
+            let until = lab.now().plus_millis(ms);
+            while step(lab, &mut self.data, until)? {}
+            lab.run_until(until);
+            Ok(())
+        })
+        .inspect_err(|_| self.log_events())?;
+        self.clock = Clock::new(self.lab.now());
+        Ok(())
+    }
+
+    pub(super) async fn start_intercepting(&mut self, options: &Options) -> Result<(), ServeError> {
+        self.intercepted = Some(Vec::new());
+        self.start_cluster(options)?;
+        self.update_listeners().await.map(drop)
+    }
+
+    /// One round of the event loop of an embedded server.
+    pub(super) async fn intercept(&mut self, limit: Duration) -> Result<Vec<Traffic>, ServeError> {
+        self.advance()?;
+        self.update_listeners().await?;
+        if self.intercepted.as_ref().is_some_and(Vec::is_empty) {
+            tokio::time::timeout(limit, self.wait()).await.ok();
+        }
+        Ok(self.intercepted.replace(Vec::new()).unwrap_or_default())
+    }
+
+    fn pass_on(&mut self, traffic: Traffic) {
+        match (&mut self.intercepted, traffic) {
+            (Some(intercepted), traffic) => intercepted.push(traffic),
+            (None, Traffic::Request(connection, frame)) => self.lab.send_outside(connection, frame),
+            (None, Traffic::Response(connection, frame)) => self.respond(connection, frame),
+            (None, Traffic::Closed(connection)) => self.disconnect(connection),
+        }
+    }
+
+    pub(super) fn respond(&self, connection: ConnectionId, frame: Bytes) {
+        if let Some(client) = self.connections.get(&connection) {
+            client.send(frame);
+        }
+    }
+
+    pub(super) fn disconnect(&mut self, connection: ConnectionId) {
+        self.connections.remove(&connection);
+        self.lab.close_outside(connection);
     }
 
     fn start_console(&self, port: Option<u16>, live: LivePage) -> Result<u16, ServeError> {
@@ -219,13 +264,9 @@ impl Server {
             match input {
                 // The client has had a real handshake instead.
                 Input::Frame { frame, .. } if self.protocol().has_tls() && tls_record_size(&frame).is_some() => {}
-                Input::Frame { connection, frame } => {
-                    if let Some(client) = self.connections.get(&connection) {
-                        client.send(frame);
-                    }
-                }
+                Input::Frame { connection, frame } => self.pass_on(Traffic::Response(connection, frame)),
                 Input::Closed { connection } | Input::ConnectFailed { connection, .. } => {
-                    self.connections.remove(&connection);
+                    self.pass_on(Traffic::Closed(connection));
                 }
                 _ => {}
             }
@@ -299,15 +340,12 @@ impl Server {
             Event::Connection(connection, ConnectionEvent::Frame(frame)) => {
                 if let Some(client) = self.connections.get_mut(&connection) {
                     client.record_forwarded();
-                    self.lab.send_outside(connection, frame);
+                    self.pass_on(Traffic::Request(connection, frame));
                 }
             }
             // The next `advance` resumes reading.
             Event::Connection(_, ConnectionEvent::Drained) => {}
-            Event::Connection(connection, ConnectionEvent::Disconnected) => {
-                self.connections.remove(&connection);
-                self.lab.close_outside(connection);
-            }
+            Event::Connection(connection, ConnectionEvent::Disconnected) => self.pass_on(Traffic::Closed(connection)),
             Event::Job(job) => job.run(&mut self.lab),
             Event::Registry(exchange) => {
                 if let Some(registry) = &mut self.registry {

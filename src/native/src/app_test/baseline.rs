@@ -1,0 +1,205 @@
+//! The run without faults. It shows which output each record should have, and how the application works.
+
+use super::{
+    Test, TestError,
+    history::WriteOutcome,
+    output::{Matcher, Output, Part, RESULTS, Tally},
+    run::Run,
+    scenario::Scenario,
+    tracing,
+    verdict::Recording,
+    words::{list, place, printable},
+};
+use crate::messages::msg;
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ops::Range,
+    time::Duration,
+};
+
+/// This is longer than the default `auto.commit.interval.ms`.
+const MIN_PATIENCE: Duration = Duration::from_secs(8);
+/// This is longer than the default `commit.interval.ms` of Kafka Streams.
+const FIRST_COMMIT_TIMEOUT: Duration = Duration::from_secs(35);
+const QUIET_TIME: Duration = Duration::from_secs(1);
+/// A record that is fetched this often without any result is being retried.
+const RETRY_DELIVERIES: usize = 4;
+
+#[derive(Clone, Debug, Default)]
+pub struct Habits {
+    /// After this idle time, no more work is expected.
+    pub patience: Duration,
+    pub commits: bool,
+    pub has_group: bool,
+    pub writes: bool,
+    pub asks_for_acks: bool,
+    /// The topics that it both writes and consumes.
+    pub internal_topics: BTreeSet<String>,
+}
+
+pub struct Baseline {
+    pub matcher: Matcher,
+    pub habits: Habits,
+    /// The distinct outputs in all topics. More are duplicates.
+    pub tally: Tally,
+    /// With fewer outputs than these, a record is missing.
+    pub required: Tally,
+}
+
+impl Baseline {
+    /// Expects nothing yet.
+    pub fn empty(test: &Test) -> Baseline {
+        let habits = Habits { patience: MIN_PATIENCE.min(test.options.timeout()), ..Habits::default() };
+        Baseline {
+            matcher: Matcher::new(&test.input.records),
+            habits,
+            tally: Tally::default(),
+            required: Tally::default(),
+        }
+    }
+
+    pub fn measure(test: &Test) -> Result<(Baseline, Recording), TestError> {
+        let mut baseline = Baseline::empty(test);
+        let mut run = Run::start(test, &baseline, Scenario::NoFaults)?;
+        process_all(&mut run)?;
+        let (habits, mut recording) = (habits(&run), Recording::from(run));
+        baseline.habits = habits;
+        let opaque = tracing::opaque_topics(test, &baseline.matcher, &recording.outputs);
+        if !opaque.is_empty() {
+            baseline.matcher.traced = tracing::trace(test, &baseline, &opaque, &recording.outputs)?;
+            recording.notes.push(msg!(test_note_traced, output = list(opaque.iter().map(|topic| place(topic)))));
+        }
+        baseline.expect(test, &recording);
+        baseline.check_finished(test, &recording)?;
+        recording.notes.extend(baseline.notes(test, &recording));
+        Ok((baseline, recording))
+    }
+
+    pub fn expect(&mut self, test: &Test, recording: &Recording) {
+        let mut known = BTreeSet::new();
+        let is_new = |it: &&Output| known.insert((it.topic.clone(), Part::Both.of(it), self.matcher.sources(it)));
+        self.tally = self.matcher.tally(&recording.outputs.iter().filter(is_new).cloned().collect::<Vec<_>>());
+        self.required = self.tally.clone();
+        for (record, topics) in &mut self.required.counts {
+            // Another topic is required only of a record that has no other output, such as a dead letter.
+            let has_output = topics.keys().any(|topic| test.is_output(topic));
+            topics.retain(|topic, _| {
+                test.is_output(topic) || !(has_output || self.habits.internal_topics.contains(topic))
+            });
+            for (topic, count) in topics {
+                if recording.seen.pace.deliveries(*record) > 1 || !test.is_output(topic) {
+                    *count = 1;
+                }
+            }
+        }
+        // A record whose output the application tried to write was not filtered.
+        let refused = recording.seen.writes().filter(|write| matches!(write.outcome, WriteOutcome::Refused(_)));
+        for write in refused.filter(|write| test.is_output(&write.topic)) {
+            for record in &write.records {
+                self.required.counts.entry(*record).or_insert_with(|| BTreeMap::from([(write.topic.clone(), 1)]));
+            }
+        }
+    }
+
+    /// Whether any of these records has output in Kafka.
+    pub fn has_writes_for(&self, records: Range<usize>) -> bool {
+        records.flat_map(|record| self.tally.topics(record)).any(|topic| topic != RESULTS)
+    }
+
+    /// A topic that a record has reached, although it did not without faults.
+    pub fn diversion<'t>(&self, tally: &'t Tally, record: usize) -> Option<&'t str> {
+        tally.topics(record).find(|topic| self.tally.count(record, topic) + self.required.count(record, topic) == 0)
+    }
+
+    /// A topic that has too little of a record's output.
+    pub fn shortfall(&self, tally: &Tally, record: usize) -> Option<&str> {
+        self.required.topics(record).find(|topic| tally.count(record, topic) < self.required.count(record, topic))
+    }
+
+    /// The same, unless the record is in a dead-letter topic.
+    pub fn lacks(&self, tally: &Tally, record: usize) -> Option<&str> {
+        self.shortfall(tally, record).filter(|_| self.diversion(tally, record).is_none())
+    }
+
+    /// Fails if records lack output because the application got stuck, and not because it filters them.
+    fn check_finished(&self, test: &Test, recording: &Recording) -> Result<(), TestError> {
+        let seen = &recording.seen;
+        let is_open = |record: &usize| !self.tally.counts.contains_key(record) && !seen.offsets.is_passed(*record);
+        let open: Vec<usize> = (0..test.input.records.len()).filter(is_open).collect();
+        let is_stuck = |record: &usize| !(1..RETRY_DELIVERIES).contains(&seen.pace.deliveries(*record));
+        match open.first() {
+            Some(first) if recording.crashes > 0 || open.iter().any(is_stuck) => {
+                let key = printable(&test.input.records[*first].key);
+                Err(TestError::Application(msg!(test_stuck_without_faults, count = open.len(), key)))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn notes(&self, test: &Test, recording: &Recording) -> Vec<String> {
+        let total = test.input.records.len();
+        let count = (0..total).filter(|record| self.required.topics(*record).next().is_none()).count();
+        let mut notes = Vec::from_iter((count > 0).then(|| msg!(test_note_filtered, count, total)));
+        for topic in recording.seen.written.iter().filter(|topic| !test.is_output(topic)) {
+            notes.push(match self.required.records_in(topic) {
+                0 => msg!(test_note_other_topic, topic = printable(topic)),
+                count => msg!(test_note_dead_letters, count, topic),
+            });
+        }
+        let empty = test.outputs().filter(|topic| self.tally.records_in(topic) == 0);
+        notes.extend(empty.map(|topic| msg!(test_note_empty_output, output = place(topic))));
+        notes.extend((recording.crashes > 0).then(|| msg!(test_note_crashes, count = recording.crashes)));
+        notes
+    }
+}
+
+/// Gives the application the input in parts, as the other scenarios do, and waits until it has nothing left to do.
+fn process_all(run: &mut Run<'_>) -> Result<(), TestError> {
+    let (test, total) = (run.test, run.test.input.records.len());
+    let patience = run.baseline.habits.patience.max(run.startup);
+    let is_fetched = |run: &Run<'_>| run.sent().rev().all(|record| run.seen.pace.deliveries(record) > 0);
+    let is_committed = |run: &Run<'_>| run.sent().rev().all(|record| run.seen.offsets.is_passed(record));
+    let is_complete = |run: &Run<'_>| test.outputs().all(|topic| run.tally.records_in(topic) == total);
+    let has_output = |run: &Run<'_>| run.outputs.iter().any(|output| test.is_output(&output.topic));
+    let mut is_consuming = true;
+    for quarter in 1..=4 {
+        run.send(run.sent().end..total * quarter / 4)?;
+        is_consuming = is_consuming && run.wait_while_active(test.options.timeout(), is_fetched)?;
+    }
+    run.wait_while_active(FIRST_COMMIT_TIMEOUT.min(test.options.timeout()), |run| {
+        let idle = run.seen.pace.idle();
+        let is_quiet = idle >= patience.max(run.seen.pace.longest_gap * 3 / 2);
+        let has_commits = || run.sent().any(|record| run.seen.offsets.is_passed(record));
+        !is_consuming
+            || (idle >= QUIET_TIME && is_committed(run) && is_complete(run))
+            || (is_quiet && has_commits() && !run.has_internal_lag())
+    })?;
+    run.stop(!is_complete(run))?;
+    if has_output(run) { Ok(()) } else { Err(TestError::Application(why_no_output(run))) }
+}
+
+fn why_no_output(run: &Run<'_>) -> String {
+    let (output, first) = (list(run.test.outputs().map(place)), &run.test.input.records[0]);
+    let others: BTreeSet<&str> = run.outputs.iter().map(|output| place(&output.topic)).collect();
+    let last_write = run.seen.writes().filter(|write| run.test.is_output(&write.topic)).last();
+    let cause = match last_write.map(|write| write.outcome) {
+        Some(WriteOutcome::Refused(error)) => msg!(test_empty_refused, error = error.name()),
+        Some(WriteOutcome::Aborted) => msg!(test_empty_aborted).to_owned(),
+        _ if !others.is_empty() => msg!(test_empty_other_topics, others = list(others)),
+        _ => msg!(test_empty_input, key = printable(&first.key), value = printable(&first.text)),
+    };
+    msg!(test_empty, output, cause)
+}
+
+fn habits(run: &Run<'_>) -> Habits {
+    let seen = &run.seen;
+    Habits {
+        // A slow start suggests a busy machine.
+        patience: run.baseline.habits.patience.max(run.startup).max(seen.pace.longest_gap * 3 / 2),
+        commits: seen.offsets.has_commits(run.test.options.input()),
+        has_group: seen.clients.joins > 0,
+        writes: !seen.written.is_empty(),
+        asks_for_acks: seen.writes().any(|write| write.acks != 0),
+        internal_topics: seen.written.iter().filter(|topic| seen.offsets.has_commits(topic)).cloned().collect(),
+    }
+}

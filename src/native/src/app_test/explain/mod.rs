@@ -1,0 +1,143 @@
+//! Explains a loss or a duplicate by following one record through the history. It says only what the brokers have seen.
+
+mod duplicate;
+mod loss;
+mod steps;
+
+pub use steps::{Step, incident_step};
+
+use super::{
+    Test,
+    history::{Event, Incident, Write},
+    input::partition_of,
+    verdict::Recording,
+    words,
+};
+use crate::messages::msg;
+use std::collections::BTreeMap;
+
+/// The lesson that teaches a fix.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
+pub struct Lesson {
+    pub id: &'static str,
+    pub title: &'static str,
+}
+
+const AT_LEAST_ONCE: Lesson = Lesson { id: "at-least-once", title: msg!(test_lesson_at_least_once) };
+const ACKS: Lesson = Lesson { id: "acks", title: msg!(test_lesson_acks) };
+const RESET_POLICY: Lesson = Lesson { id: "reset-policy", title: "auto.offset.reset" };
+const DELIVERY: Lesson = Lesson { id: "python-delivery", title: msg!(test_lesson_delivery) };
+const DEAD_LETTERS: Lesson = Lesson { id: "dead-letters", title: msg!(test_lesson_dead_letters) };
+const COMMITS: Lesson = Lesson { id: "commits", title: msg!(test_lesson_commits) };
+const TRANSACTIONS: Lesson = Lesson { id: "transactions", title: msg!(test_lesson_transactions) };
+const FENCING: Lesson = Lesson { id: "fencing", title: msg!(test_lesson_fencing) };
+const IDEMPOTENCE: Lesson = Lesson { id: "idempotence", title: msg!(test_lesson_idempotence) };
+const IDEMPOTENT_CONSUMER: Lesson = Lesson { id: "idempotent-consumer", title: msg!(test_lesson_idempotent_consumer) };
+
+pub struct Explanation {
+    pub mistake: String,
+    pub consequence: String,
+    pub fix: &'static str,
+    pub lesson: Lesson,
+    /// The event at which it went wrong.
+    pub culprit: Option<usize>,
+}
+
+/// One affected record in a run.
+#[derive(Clone, Copy)]
+pub struct Story<'a> {
+    test: &'a Test,
+    recording: &'a Recording,
+    /// All records with the same verdict.
+    affected: &'a BTreeMap<usize, String>,
+    pub record: usize,
+    pub partition: i32,
+    pub offset: i64,
+}
+
+impl<'a> Story<'a> {
+    /// Chooses the record that shows the cause best: one whose write failed, or else one that follows the bad record.
+    pub fn choose(
+        test: &'a Test,
+        recording: &'a Recording,
+        affected: &'a BTreeMap<usize, String>,
+    ) -> Option<Story<'a>> {
+        let written = recording.seen.writes().flat_map(|write| &write.records).find(|it| affected.contains_key(it));
+        let after_bad = recording.bad_record.and_then(|bad| {
+            affected.range(bad..).map(|(record, _)| record).find(|record| partition_of(**record) == partition_of(bad))
+        });
+        let record = *after_bad.or(written).or(affected.keys().next())?;
+        let offset = *recording.seen.offsets.records.get(&record)?;
+        Some(Story { test, recording, affected, record, partition: partition_of(record), offset })
+    }
+
+    pub fn key(self) -> String {
+        words::printable(&self.test.input.records[self.record].key)
+    }
+
+    pub fn topic(self) -> &'a str {
+        &self.affected[&self.record]
+    }
+
+    pub fn partition_name(self) -> String {
+        format!("{}-{}", self.test.options.input(), self.partition)
+    }
+
+    fn events(self) -> impl DoubleEndedIterator<Item = (usize, &'a Event)> {
+        self.recording.seen.history.iter().enumerate()
+    }
+
+    fn writes(self) -> impl Iterator<Item = (usize, &'a Write)> {
+        self.events().filter_map(move |(at, event)| match event {
+            Event::Produced(write) if write.records.contains(&self.record) => Some((at, write)),
+            _ => None,
+        })
+    }
+
+    fn fetches(self) -> impl Iterator<Item = usize> {
+        self.events().filter_map(move |(at, event)| match event {
+            Event::Fetched { partition, offsets } if *partition == self.partition && offsets.contains(&self.offset) => {
+                Some(at)
+            }
+            _ => None,
+        })
+    }
+
+    fn incidents(self) -> impl DoubleEndedIterator<Item = (usize, &'a Incident)> {
+        self.events().filter_map(|(at, event)| if let Event::Incident(it) = event { Some((at, it)) } else { None })
+    }
+
+    /// The commits past the record, with their offsets.
+    pub fn commits(self) -> impl Iterator<Item = (usize, i64)> {
+        self.events().filter_map(move |(at, event)| match *event {
+            Event::Committed { partition, offset, .. } if partition == self.partition && offset > self.offset => {
+                Some((at, offset))
+            }
+            _ => None,
+        })
+    }
+
+    /// The offsets of the affected records of the partition that are below `end`.
+    fn affected_offsets(self, end: i64) -> String {
+        let all = self.recording.seen.offsets.in_partition(self.partition);
+        words::offsets(
+            all.filter(|(record, offset)| self.affected.contains_key(record) && *offset < end).map(|it| it.1),
+        )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_linked_lessons_have_these_titles() {
+        let losses = [AT_LEAST_ONCE, ACKS, RESET_POLICY, DELIVERY, DEAD_LETTERS, COMMITS];
+        for Lesson { id, title } in losses.into_iter().chain([TRANSACTIONS, FENCING, IDEMPOTENCE, IDEMPOTENT_CONSUMER])
+        {
+            let text =
+                std::fs::read_to_string(format!("{}/../../lessons/{id}.md", env!("CARGO_MANIFEST_DIR"))).unwrap();
+            assert!(text.contains(&format!("title = \"{title}\"")), "{id}");
+        }
+    }
+}

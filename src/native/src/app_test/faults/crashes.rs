@@ -1,0 +1,115 @@
+//! The faults that end the application: SIGKILL around a commit, and SIGTERM.
+
+use super::{FAULT_PERCENT, ROUND_PERCENT, Trigger, WARM_UP_PERCENT, catch, catch_at_work, is_write, missed};
+use crate::{
+    app_test::{
+        TestError,
+        baseline::Baseline,
+        history::Incident,
+        output::RESULTS,
+        process::Signal,
+        run::Run,
+        wire::{Call, Observer},
+    },
+    messages::msg,
+};
+use std::time::Duration;
+
+/// The delays of one broker's writes. The last is longer than the default `auto.commit.interval.ms`.
+const WRITE_DELAYS: [Duration; 3] = [Duration::from_millis(700), Duration::from_millis(700), Duration::from_secs(6)];
+/// After SIGTERM, writes stay delayed for this time. An application that does not wait for them has exited by then.
+const SHUTDOWN_DELAY: Duration = Duration::from_secs(2);
+const COMMIT_TIMEOUT: Duration = Duration::from_secs(5);
+/// Brokers cannot see whether a commit is ahead of a database, so the application is killed after several.
+const BLIND_KILLS: usize = 3;
+
+/// Kills the application at its first commit, which never arrives. The group has no offsets to resume from.
+pub(super) fn kill_before_commit(run: &mut Run<'_>) -> Result<Trigger, TestError> {
+    if !catch_commit(run, WARM_UP_PERCENT)? {
+        return missed(msg!(test_missed_no_commit));
+    }
+    run.record(Incident::KilledBeforeCommit);
+    run.kill().map(|()| Trigger::Fired)
+}
+
+/// Produces more input, and holds the first commit that covers any of it.
+fn catch_commit(run: &mut Run<'_>, percent: usize) -> Result<bool, TestError> {
+    let first = run.send_part(percent)?.start;
+    run.gate.hold(move |_, call, seen| seen.committed_by(call).iter().any(|record| *record >= first));
+    // An application that commits full batches needs more input.
+    Ok(catch(run, |_| true)? || (!run.send_part(100)?.is_empty() && catch(run, |_| true)?))
+}
+
+/// Whether a request commits a record whose output is not acknowledged.
+fn is_ahead(call: &Call, seen: &Observer, baseline: &Baseline) -> bool {
+    seen.committed_by(call).into_iter().any(|record| {
+        baseline.required.topics(record).any(|topic| topic != RESULTS && !seen.pace.is_acknowledged(record, topic))
+    })
+}
+
+pub(super) fn kill_after_commit(run: &mut Run<'_>) -> Result<Trigger, TestError> {
+    let mut has_fired = false;
+    if run.baseline.habits.writes && catch_early_commit(run)? {
+        has_fired = commit_and_kill(run)?;
+    } else {
+        for _ in 0..if run.test.options.results.is_some() { BLIND_KILLS } else { 1 } {
+            run.gate.open();
+            run.application.wanted = 1;
+            if run.next_part(ROUND_PERCENT).is_empty() || !catch_commit(run, ROUND_PERCENT)? {
+                break;
+            }
+            has_fired |= commit_and_kill(run)?;
+        }
+    }
+    if has_fired { Ok(Trigger::Fired) } else { missed(msg!(test_missed_no_commit)) }
+}
+
+/// Delays writes, and holds a commit that overtakes them. Only one connection is slow, so parallel work finishes out of order.
+fn catch_early_commit(run: &mut Run<'_>) -> Result<bool, TestError> {
+    let baseline = run.baseline;
+    let has_commit = |run: &Run<'_>| run.gate.held().any(|(_, call)| !is_write(call));
+    for delay in WRITE_DELAYS {
+        if !baseline.has_writes_for(run.send_part(ROUND_PERCENT)?) {
+            continue;
+        }
+        run.gate.hold(move |_, call, seen| is_write(call) || is_ahead(call, seen, baseline));
+        catch(run, |_| true)?;
+        let slow = run.gate.held().next().map(|(connection, _)| connection);
+        if has_commit(run) {
+            return Ok(true);
+        }
+        run.gate.hold(move |from, call, seen| (is_write(call) && Some(from) == slow) || is_ahead(call, seen, baseline));
+        if run.wait(delay, has_commit)? {
+            return Ok(true);
+        }
+        run.gate.hold(move |_, call, seen| is_ahead(call, seen, baseline));
+        run.wait_while_active(baseline.habits.patience, |run| has_commit(run) || run.missing().next().is_none())?;
+        if has_commit(run) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Lets the held commit take effect while the application is frozen, and kills it. Returns whether the commit succeeded.
+fn commit_and_kill(run: &mut Run<'_>) -> Result<bool, TestError> {
+    run.application.signal_all(Signal::Stop);
+    run.gate.hold(|_, call, _| is_write(call));
+    let commits = run.seen.commits;
+    let has_committed = run.wait(COMMIT_TIMEOUT, |run| run.seen.commits > commits)?;
+    run.record(Incident::Killed);
+    run.kill().map(|()| has_committed)
+}
+
+pub(super) fn terminate(run: &mut Run<'_>) -> Result<Trigger, TestError> {
+    if !catch_at_work(run, FAULT_PERCENT, |_| false)? {
+        return missed(msg!(test_missed_no_work));
+    }
+    run.record(Incident::Terminated);
+    run.terminate();
+    run.gate.hold(|_, call, _| is_write(call));
+    if !run.wait(SHUTDOWN_DELAY, |run| run.application.running() == 0)? {
+        run.gate.open();
+    }
+    run.wait_for_shutdown().map(|()| Trigger::Fired)
+}

@@ -1,0 +1,94 @@
+//! What each scenario does. A fault starts at one of the application's requests; times only limit how long it lasts.
+
+mod brokers;
+mod crashes;
+mod rebalances;
+
+use super::{
+    TestError, baseline::Habits, history::Incident, input::partition_of, run::Run, scenario::Scenario, wire::Call,
+};
+use crate::messages::msg;
+
+/// The shares of the input that are produced before a fault, and for a fault that happens once or several times.
+const WARM_UP_PERCENT: usize = 25;
+const FAULT_PERCENT: usize = 30;
+const ROUND_PERCENT: usize = 12;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Trigger {
+    Fired,
+    /// The fault did not happen, for this reason.
+    Missed(String),
+}
+
+fn missed(reason: &str) -> Result<Trigger, TestError> {
+    Ok(Trigger::Missed(reason.to_owned()))
+}
+
+/// Why a scenario cannot happen to this application at all.
+pub fn obstacle(scenario: Scenario, habits: &Habits) -> Option<&'static str> {
+    use Scenario::*;
+    match scenario {
+        WritesRefused | AcknowledgementLost if !habits.writes => Some(msg!(test_missed_no_producer)),
+        AcknowledgementLost if !habits.asks_for_acks => Some(msg!(test_missed_no_acks)),
+        KilledBeforeCommit | KilledAfterCommit if !habits.commits => Some(msg!(test_missed_never_commits)),
+        Paused | SecondInstance if !habits.has_group => Some(msg!(test_missed_no_group)),
+        _ => None,
+    }
+}
+
+pub fn inject(scenario: Scenario, run: &mut Run<'_>) -> Result<Trigger, TestError> {
+    if scenario != Scenario::KilledBeforeCommit {
+        run.send_part(WARM_UP_PERCENT)?;
+        run.catch_up()?;
+    }
+    match scenario {
+        Scenario::NoFaults => Ok(Trigger::Fired),
+        Scenario::WritesRefused => brokers::refuse_writes(run),
+        Scenario::BadRecord => send_bad_record(run),
+        Scenario::KilledBeforeCommit => crashes::kill_before_commit(run),
+        Scenario::KilledAfterCommit => crashes::kill_after_commit(run),
+        Scenario::Sigterm => crashes::terminate(run),
+        Scenario::Paused => rebalances::pause(run),
+        Scenario::SecondInstance => rebalances::add_instance(run),
+        Scenario::AcknowledgementLost => brokers::lose_acknowledgement(run),
+        Scenario::LeaderKilled => brokers::kill_leader(run),
+    }
+}
+
+fn send_bad_record(run: &mut Run<'_>) -> Result<Trigger, TestError> {
+    let part = run.next_part(FAULT_PERCENT);
+    // A filter on keys would drop some records before it looks at their value.
+    let middle = part.start.midpoint(part.end);
+    let record = (middle..part.end).find(|record| run.baseline.required.counts.contains_key(record)).unwrap_or(middle);
+    run.bad_record = Some(record);
+    run.send(part)?;
+    run.record(Incident::BadRecord { partition: partition_of(record), offset: run.seen.offsets.records[&record] });
+    match run.wait_while_active(run.baseline.habits.patience, |run| run.seen.pace.deliveries(record) > 0)? {
+        true => Ok(Trigger::Fired),
+        false => missed(msg!(test_missed_no_work)),
+    }
+}
+
+fn is_write(call: &Call) -> bool {
+    matches!(call, Call::Produce(_))
+}
+
+/// Waits until the gate holds a request of some kind.
+fn catch(run: &mut Run<'_>, is_wanted: impl Fn(&Call) -> bool) -> Result<bool, TestError> {
+    run.wait_while_active(run.baseline.habits.patience, |run| run.gate.held().any(|(_, call)| is_wanted(call)))
+}
+
+/// Produces more input, and holds the first request that shows the application at work on it. Requests of the kind `also` are
+/// held too.
+fn catch_at_work(run: &mut Run<'_>, percent: usize, also: fn(&Call) -> bool) -> Result<bool, TestError> {
+    let (part, baseline) = (run.send_part(percent)?, run.baseline);
+    let has_writes = baseline.has_writes_for(part.clone());
+    run.gate.hold(move |_, call, seen| match call {
+        Call::Produce(writes) => writes.iter().any(|write| write.records.range(part.clone()).next().is_some()),
+        // Work on a database shows only in the request that follows a fetch.
+        Call::Fetch(_) | Call::Commit(_) if !has_writes => part.clone().any(|record| seen.pace.deliveries(record) > 0),
+        _ => also(call),
+    });
+    catch(run, |call| !matches!(call, Call::Join(_)))
+}

@@ -1,0 +1,76 @@
+//! The faults that move partitions to a second instance.
+
+use super::{FAULT_PERCENT, Trigger, catch_at_work, is_write, missed};
+use crate::{
+    app_test::{TestError, history::Incident, process::Signal, run::Run, wire::Call},
+    messages::msg,
+};
+use std::time::Duration;
+
+/// A member learns of a rebalance from its next heartbeat, which by default comes within 3 seconds.
+const REBALANCE_TIME: Duration = Duration::from_secs(4);
+/// The second instance has done what it can after this idle time.
+const TAKEOVER_PATIENCE: Duration = Duration::from_secs(2);
+
+fn is_join(call: &Call) -> bool {
+    matches!(call, Call::Join(_))
+}
+
+/// Starts a second instance, and waits until `is_up`. Returns the reason if it does not get there.
+fn start_second(run: &mut Run<'_>, is_up: impl Fn(&Run<'_>) -> bool) -> Result<Option<String>, TestError> {
+    let (starts, crashes) = (run.application.starts, run.application.crashes.len());
+    let is_up = |run: &Run<'_>| run.application.starts > starts && is_up(run);
+    run.application.wanted = 2;
+    run.wait(run.test.options.timeout(), |run| is_up(run) || run.application.crashes.len() > crashes)?;
+    // If either exits, the other continues alone.
+    run.application.wanted = 1;
+    Ok(match run.application.crashes.get(crashes) {
+        _ if is_up(run) => None,
+        Some(status) => Some(msg!(test_second_exited, status)),
+        None => Some(msg!(test_second_silent, seconds = run.test.options.timeout_s)),
+    })
+}
+
+pub(super) fn add_instance(run: &mut Run<'_>) -> Result<Trigger, TestError> {
+    let older = run.seen.clients.open.clone();
+    run.gate.hold(move |connection, call, _| is_join(call) && !older.contains(&connection));
+    if let Some(reason) = start_second(run, |run| run.gate.held().next().is_some())? {
+        return missed(&reason);
+    }
+    // With a shared ID, the first instance is stopped, and no work can be in flight.
+    if run.application.serving() > 1 && run.seen.clients.shared_id.is_none() {
+        catch_at_work(run, FAULT_PERCENT, is_join)?;
+    }
+    run.record(Incident::SecondJoined);
+    run.gate.hold(|_, call, _| is_write(call));
+    run.wait(REBALANCE_TIME, |run| run.seen.offsets.has_newest_instance_fetched())?;
+    run.gate.open();
+    run.wait_while_active(run.baseline.habits.patience, |run| !run.seen.is_rebalancing())?;
+    Ok(Trigger::Fired)
+}
+
+/// Freezes the application inside its transaction, if it has one, but before it adds the offsets to it. Pending offsets would
+/// only make the second instance wait.
+pub(super) fn pause(run: &mut Run<'_>) -> Result<Trigger, TestError> {
+    if !catch_at_work(run, FAULT_PERCENT, |call| matches!(call, Call::CommitInTransaction(..)))? {
+        return missed(msg!(test_missed_no_work));
+    }
+    run.application.signal_oldest(Signal::Stop);
+    run.record(Incident::Paused);
+    let paused = run.seen.clients.open.clone();
+    run.gate.hold(move |connection, call, _| paused.contains(&connection) && !is_write(call));
+    run.expire_members(true)?;
+    match start_second(run, |run| run.seen.offsets.has_newest_instance_fetched())? {
+        Some(reason) => run.note(msg!(test_note_no_takeover, reason)),
+        None => {
+            let is_committed = |run: &Run<'_>| run.sent().rev().all(|record| run.seen.offsets.is_passed(record));
+            run.wait_while_active(TAKEOVER_PATIENCE, is_committed)?;
+        }
+    }
+    let (joins, running) = (run.seen.clients.joins, run.application.running());
+    run.application.signal_oldest(Signal::Continue);
+    run.record(Incident::Continued);
+    run.gate.open();
+    run.wait_while_active(REBALANCE_TIME, |run| run.seen.clients.joins > joins || run.application.running() < running)?;
+    Ok(Trigger::Fired)
+}

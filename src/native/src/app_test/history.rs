@@ -1,0 +1,80 @@
+//! What happened in a scenario, in order. Partitions and offsets are those of the input topic.
+
+use ottla_wire::ErrorCode;
+use std::{collections::BTreeSet, ops::RangeInclusive};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Event {
+    Fetched {
+        partition: i32,
+        offsets: RangeInclusive<i64>,
+    },
+    Produced(Write),
+    Committed {
+        partition: i32,
+        offset: i64,
+        kind: CommitKind,
+    },
+    /// A new instance fetches a partition for the first time.
+    Resumed {
+        partition: i32,
+        offset: i64,
+        committed: Option<i64>,
+    },
+    Incident(Incident),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CommitKind {
+    Plain,
+    Transactional,
+    /// In a transaction, but without the member ID that lets the coordinator reject a zombie.
+    Unfenced,
+}
+
+/// The part of a Produce request for one partition.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Write {
+    pub topic: String,
+    pub partition: i32,
+    /// The input records whose output it has.
+    pub records: BTreeSet<usize>,
+    pub acks: i16,
+    pub is_idempotent: bool,
+    pub transactional_id: Option<String>,
+    pub outcome: WriteOutcome,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WriteOutcome {
+    Unanswered,
+    Acknowledged,
+    AcknowledgementLost,
+    Refused(ErrorCode),
+    Aborted,
+}
+
+/// A fault, or a change in the application's processes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Incident {
+    Restarted,
+    SecondStarted,
+    SecondJoined,
+    /// With this status.
+    Exited(String),
+    Killed,
+    KilledBeforeCommit,
+    Terminated,
+    Paused,
+    Continued,
+    /// To this topic, or to all.
+    WritesRefused(Option<String>),
+    WritesAccepted,
+    BadRecord {
+        partition: i32,
+        offset: i64,
+    },
+    AcknowledgementLost,
+    BrokerCutOff(i32),
+    BrokerKilled(i32),
+}

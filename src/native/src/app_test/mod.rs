@@ -1,0 +1,161 @@
+//! `ottla test`: runs a real application under faults, and reports the records that it loses or duplicates.
+//!
+//! Each scenario is a [`run`] against a new [`cluster`]. The test sits between the sockets and the brokers ([`wire`]), so
+//! [`faults`] can start at exactly one request. The [`verdict`] compares the [`output`] with that of the run without faults
+//! ([`baseline`]), and [`explain`] finds the cause for the [`report`].
+
+#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "the application runs in real time")]
+
+mod baseline;
+mod cluster;
+mod explain;
+mod faults;
+mod history;
+mod input;
+mod log;
+mod options;
+mod output;
+mod process;
+mod report;
+mod run;
+mod scenario;
+mod script;
+mod supervisor;
+mod tracing;
+mod verdict;
+mod wire;
+mod words;
+
+pub use options::Options;
+
+use crate::{messages::msg, serve::ServeError};
+use baseline::Baseline;
+use clap::ValueEnum as _;
+use faults::Trigger;
+use report::{Console, Outcome, Report, Status};
+use run::Run;
+use scenario::Scenario;
+use std::{
+    io,
+    path::{Path, PathBuf},
+    process::ExitCode,
+    time::Instant,
+};
+use thiserror::Error;
+
+/// The conventional exit status after SIGINT.
+const INTERRUPTED: u8 = 130;
+
+/// Why the test cannot give a verdict.
+#[derive(Debug, Error)]
+pub enum TestError {
+    /// The command line has to change.
+    #[error("{0}")]
+    Options(String),
+    #[error("{}: {}", _0.display(), _1)]
+    File(PathBuf, String),
+    /// The application does not start or does not work.
+    #[error("{0}")]
+    Application(String),
+    #[error("{0}")]
+    Incomparable(String),
+    #[error("{}", msg!(test_script_failed, option = _0, reason = _1))]
+    Script(&'static str, String),
+    #[error("{}", msg!(test_cluster_failed, reason = _0))]
+    Cluster(String),
+    #[error("{}", msg!(test_interrupted))]
+    Interrupted,
+    #[error(transparent)]
+    Serve(#[from] ServeError),
+    #[error(transparent)]
+    System(#[from] io::Error),
+}
+
+impl TestError {
+    fn file(path: &Path) -> impl FnOnce(io::Error) -> TestError {
+        |error| TestError::File(path.to_owned(), error.to_string())
+    }
+}
+
+/// What all scenarios have in common.
+pub struct Test {
+    options: Options,
+    input: input::Input,
+    console: Console,
+}
+
+pub fn main(options: Options) -> ExitCode {
+    let status = test(options).unwrap_or_else(|error| {
+        eprintln!("ottla test: {error}");
+        2
+    });
+    ExitCode::from(if process::check_interrupt().is_err() { INTERRUPTED } else { status })
+}
+
+fn test(options: Options) -> Result<u8, TestError> {
+    options.check().map_err(TestError::Options)?;
+    let test = Test { input: input::Input::load(&options)?, options, console: Console::default() };
+    let _cleanup = process::Cleanup::install()?;
+    // If a port is taken, the application could reach someone else's cluster, so nothing may start or be reset.
+    drop(cluster::Cluster::start(&test.options)?);
+    report::prepare(&test.options)?;
+    test.console.introduce(&test);
+    let report = test.run_scenarios();
+    report.write(&test)?;
+    test.console.conclude(&test, &report);
+    Ok(report.conclusion().0)
+}
+
+impl Test {
+    /// The topics of `--output`, and [`output::RESULTS`] for `--results`.
+    fn outputs(&self) -> impl Iterator<Item = &str> {
+        self.options.outputs.iter().map(String::as_str).chain(self.options.results.as_ref().map(|_| output::RESULTS))
+    }
+
+    fn is_output(&self, topic: &str) -> bool {
+        self.outputs().any(|output| output == topic)
+    }
+
+    fn run_scenarios(&self) -> Report {
+        let (started, chosen) = (Instant::now(), &self.options.scenarios);
+        let is_chosen =
+            |scenario: &&Scenario| **scenario == Scenario::NoFaults || chosen.is_empty() || chosen.contains(scenario);
+        let (mut outcomes, mut baseline) = (Vec::<Outcome>::new(), None);
+        for &scenario in Scenario::value_variants().iter().filter(is_chosen) {
+            if outcomes.iter().any(|outcome| outcome.status == Status::Error) {
+                outcomes.push(Outcome::not_tested(self, scenario, msg!(test_not_reached)));
+                continue;
+            }
+            self.console.begin(scenario);
+            let started = Instant::now();
+            let result = match &baseline {
+                Some(baseline) => self.run_scenario(scenario, baseline),
+                None => Baseline::measure(self).and_then(|(measured, recording)| {
+                    Outcome::judge(self, scenario, baseline.insert(measured), &recording, Trigger::Fired)
+                }),
+            };
+            let mut outcome = result.unwrap_or_else(|error| Outcome::error(self, scenario, &error));
+            outcome.seconds = started.elapsed().as_secs();
+            self.console.row(&outcome);
+            outcomes.push(outcome);
+        }
+        Report { outcomes, duration: started.elapsed() }
+    }
+
+    fn run_scenario(&self, scenario: Scenario, baseline: &Baseline) -> Result<Outcome, TestError> {
+        if let Some(reason) = faults::obstacle(scenario, &baseline.habits) {
+            return Ok(Outcome::not_tested(self, scenario, reason));
+        }
+        let mut run = Run::start(self, baseline, scenario)?;
+        let trigger = faults::inject(scenario, &mut run)?;
+        run.drain()?;
+        if run.tally.counts.is_empty()
+            && run.sent().all(|record| run.seen.offsets.is_passed(record))
+            && run.seen.written.is_empty()
+            && scenario != Scenario::KilledBeforeCommit
+        {
+            return Err(TestError::Options(msg!(test_remembers).to_owned()));
+        }
+        Outcome::judge(self, scenario, baseline, &run.into(), trigger)
+    }
+}

@@ -1,0 +1,116 @@
+//! The command line of `ottla test`.
+
+use super::scenario::Scenario;
+use crate::messages::msg;
+use std::{path::PathBuf, time::Duration};
+
+const DEFAULT_PORT: u16 = 9092;
+const DEFAULT_TIMEOUT_S: u64 = 60;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+pub enum Guarantee {
+    AtLeastOnce,
+    ExactlyOnce,
+}
+
+impl Guarantee {
+    pub fn name(self) -> &'static str {
+        match self {
+            Guarantee::AtLeastOnce => "at-least-once",
+            Guarantee::ExactlyOnce => "exactly-once",
+        }
+    }
+}
+
+#[derive(Clone, Debug, clap::Args)]
+#[command(after_help = msg!(test_help))]
+pub struct Options {
+    #[arg(long, value_name = "TOPIC", value_parser = topic, required = true, help = msg!(test_help_input))]
+    pub input: Vec<String>,
+    #[arg(long = "output", value_name = "TOPIC", value_parser = topic, required_unless_present = "results", help = msg!(test_help_output))]
+    pub outputs: Vec<String>,
+    #[arg(long, default_value = "at-least-once", ignore_case = true, help = msg!(test_help_guarantee))]
+    pub guarantee: Guarantee,
+    #[arg(long = "scenario", value_name = "NAME", value_delimiter = ',', ignore_case = true, help = msg!(test_help_scenario))]
+    pub scenarios: Vec<Scenario>,
+    #[arg(long, value_name = "FILE", help = msg!(test_help_records))]
+    pub records: Option<PathBuf>,
+    #[arg(long, value_name = "COMMAND", help = msg!(test_help_results))]
+    pub results: Option<String>,
+    #[arg(long, value_name = "COMMAND", help = msg!(test_help_reset))]
+    pub reset: Option<String>,
+    #[arg(long, value_name = "PORT", default_value_t = DEFAULT_PORT, help = msg!(test_help_base_port))]
+    pub base_port: u16,
+    #[arg(long, help = msg!(test_help_schema_registry))]
+    pub schema_registry: bool,
+    #[arg(long, value_name = "PORT", requires = "schema_registry", help = msg!(cli_serve_schema_registry_port))]
+    pub schema_registry_port: Option<u16>,
+    #[arg(long, value_name = "FILE", requires = "schema_registry", help = msg!(test_help_value_schema))]
+    pub value_schema: Option<PathBuf>,
+    #[arg(long = "timeout", value_name = "SECONDS", default_value_t = DEFAULT_TIMEOUT_S, value_parser = clap::value_parser!(u64).range(1..=3600), help = msg!(test_help_timeout))]
+    pub timeout_s: u64,
+    #[arg(long, value_name = "DIR", default_value = "ottla-report", help = msg!(test_help_report))]
+    pub report: PathBuf,
+    #[arg(last = true, required = true, value_name = "COMMAND", help = msg!(test_help_command))]
+    pub command: Vec<String>,
+}
+
+fn topic(name: &str) -> Result<String, String> {
+    ottla_wire::topic_name_fault(name).map_or_else(|| Ok(name.to_owned()), Err)
+}
+
+impl Options {
+    pub fn check(&self) -> Result<(), String> {
+        match self.input.as_slice() {
+            [topic] if self.outputs.contains(topic) => Err(msg!(test_same_topic, topic)),
+            [_] => Ok(()),
+            _ => Err(msg!(test_one_input).to_owned()),
+        }
+    }
+
+    pub fn input(&self) -> &str {
+        &self.input[0]
+    }
+
+    pub fn timeout(&self) -> Duration {
+        Duration::from_secs(self.timeout_s)
+    }
+
+    pub fn log_path(&self, scenario: Scenario) -> PathBuf {
+        self.report.join(format!("{}.log", scenario.name()))
+    }
+
+    /// The application's command, quoted for a shell.
+    pub fn command_line(&self) -> String {
+        self.command.iter().map(|word| quote(word)).collect::<Vec<_>>().join(" ")
+    }
+
+    /// The command that repeats a scenario, in parts between which a line may break.
+    pub fn repeat(&self, scenario: Scenario) -> Vec<String> {
+        let path = |path: &Option<PathBuf>| path.as_ref().map(|path| path.display().to_string());
+        let mut options = vec![("input", Some(self.input().to_owned()))];
+        options.extend(self.outputs.iter().map(|topic| ("output", Some(topic.clone()))));
+        options.extend([
+            ("guarantee", (self.guarantee == Guarantee::ExactlyOnce).then(|| self.guarantee.name().to_owned())),
+            ("records", path(&self.records)),
+            ("results", self.results.clone()),
+            ("reset", self.reset.clone()),
+            ("base-port", (self.base_port != DEFAULT_PORT).then(|| self.base_port.to_string())),
+            ("schema-registry-port", self.schema_registry_port.map(|port| port.to_string())),
+            ("value-schema", path(&self.value_schema)),
+            ("timeout", (self.timeout_s != DEFAULT_TIMEOUT_S).then(|| self.timeout_s.to_string())),
+            ("scenario", Some(scenario.name().to_owned())),
+        ]);
+        let mut parts = vec!["ottla test".to_owned()];
+        parts.extend(options.into_iter().filter_map(|(name, value)| Some(format!("--{name} {}", quote(&value?)))));
+        parts.extend(self.schema_registry.then(|| "--schema-registry".to_owned()));
+        parts.push("--".to_owned());
+        parts.extend(self.command.iter().map(|word| quote(word)));
+        parts
+    }
+}
+
+fn quote(word: &str) -> String {
+    // Only a NUL cannot be quoted, and no argument has one.
+    shlex::try_quote(word).unwrap_or_default().into_owned()
+}

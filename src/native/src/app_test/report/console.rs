@@ -1,0 +1,178 @@
+//! Prints the progress, and the report in 80 columns.
+
+use super::{Outcome, Report, Status, limits, records::Records};
+use crate::{
+    app_test::{Test, log::OWN_PREFIX, scenario::Scenario, words},
+    messages::msg,
+};
+use std::{
+    cell::Cell,
+    io::{self, IsTerminal as _, Write as _},
+    time::{Duration, Instant},
+};
+
+const WIDTH: usize = 80;
+/// Where the text after a label such as "Repeat:" starts.
+const LABEL_WIDTH: usize = 11;
+const MAX_KEYS: usize = 3;
+const MAX_LOG_LINES: usize = 8;
+/// Without a terminal, progress is a new line this often.
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(20);
+const CLEAR_LINE: &str = "\r\x1b[K";
+const BOLD: &str = "1";
+const RED: &str = "1;31";
+const GREEN: &str = "32";
+const YELLOW: &str = "33";
+
+pub struct Console {
+    is_interactive: bool,
+    has_colours: bool,
+    scenario: Cell<(Scenario, Instant)>,
+    printed_at: Cell<Instant>,
+}
+
+impl Default for Console {
+    fn default() -> Console {
+        let is_capable = std::env::var_os("TERM").is_none_or(|name| name != "dumb");
+        Console {
+            is_interactive: is_capable && io::stderr().is_terminal(),
+            has_colours: is_capable
+                && io::stdout().is_terminal()
+                && std::env::var_os("NO_COLOR").is_none_or(|it| it.is_empty()),
+            scenario: Cell::new((Scenario::NoFaults, Instant::now())),
+            printed_at: Cell::new(Instant::now()),
+        }
+    }
+}
+
+fn wrap(text: &str, first_indent: &str) -> String {
+    let indent = " ".repeat(first_indent.len());
+    let options = textwrap::Options::new(WIDTH).break_words(false).word_splitter(textwrap::WordSplitter::NoHyphenation);
+    textwrap::fill(text, options.initial_indent(first_indent).subsequent_indent(&indent))
+}
+
+fn label(name: &str) -> String {
+    format!("{:LABEL_WIDTH$}", format!("  {name}"))
+}
+
+impl Console {
+    /// Ignores a closed pipe, so that the report's files are still written.
+    fn print(&self, text: &str) {
+        if self.is_interactive {
+            write!(io::stderr(), "{CLEAR_LINE}").ok();
+        }
+        writeln!(io::stdout(), "{text}").ok();
+        self.printed_at.set(Instant::now());
+    }
+
+    fn paint(&self, style: &str, text: &str) -> String {
+        if self.has_colours { format!("\x1b[{style}m{text}\x1b[0m") } else { text.to_owned() }
+    }
+
+    pub fn introduce(&self, test: &Test) {
+        let (options, output) = (&test.options, words::list(test.outputs().map(words::place)));
+        let (guarantee, count) = (options.guarantee.name(), test.input.records.len());
+        self.print(&wrap(&msg!(test_intro, guarantee, input = options.input(), output, count), ""));
+        self.print(&(msg!(test_intro_cluster, port = options.base_port) + "\n"));
+    }
+
+    pub fn begin(&self, scenario: Scenario) {
+        self.scenario.set((scenario, Instant::now()));
+    }
+
+    pub fn progress(&self, activity: &str) {
+        let (scenario, started) = self.scenario.get();
+        let line = format!("  ....  {:<24}{activity}, {}", scenario.name(), words::duration(started.elapsed()));
+        if self.is_interactive {
+            write!(io::stderr(), "{CLEAR_LINE}{line:.*}", WIDTH - 1).ok();
+        } else if self.printed_at.get().elapsed() >= PROGRESS_INTERVAL {
+            writeln!(io::stderr(), "{line}").ok();
+            self.printed_at.set(Instant::now());
+        }
+    }
+
+    pub fn row(&self, outcome: &Outcome) {
+        let (style, mark, count) = match outcome.status {
+            Status::Passed => (GREEN, msg!(test_mark_passed), outcome.count.as_str()),
+            Status::Failed => (RED, msg!(test_mark_failed), outcome.count.as_str()),
+            Status::NotTested => (YELLOW, "----", msg!(test_not_tested)),
+            Status::Error => (YELLOW, "----", msg!(test_summary_error)),
+        };
+        let time = msg!(test_seconds, seconds = outcome.seconds);
+        self.print(&format!("  {}  {:<24}{count:<15}{time:>5}", self.paint(style, mark), outcome.name));
+    }
+
+    pub fn conclude(&self, test: &Test, report: &Report) {
+        for outcome in &report.outcomes {
+            if outcome.status != Status::Passed || !outcome.notes.is_empty() {
+                self.details(outcome);
+            }
+            if outcome.status == Status::Error {
+                break;
+            }
+        }
+        let ((status, summary), path) = (report.conclusion(), test.options.report.join("index.html"));
+        if status != 2 {
+            self.print(&format!("\n{}", wrap(limits(&test.options), "")));
+        }
+        let (summary, duration) = (self.paint(BOLD, &summary), words::duration(report.duration));
+        self.print(&format!("\n{}", wrap(&msg!(test_last_line, summary, duration, path = path.display()), "")));
+    }
+
+    fn details(&self, outcome: &Outcome) {
+        let style = if outcome.status == Status::Failed { RED } else { BOLD };
+        self.print(&format!("\n{}", self.paint(style, &format!("{}: {}", outcome.title, outcome.headline))));
+        if outcome.status != Status::Passed {
+            self.print(&wrap(format!("{} {}", outcome.explanation, outcome.fix).trim_end(), "  "));
+        }
+        if matches!(outcome.status, Status::Failed | Status::Error) {
+            self.print("");
+        }
+        outcome.notes.iter().for_each(|note| self.print(&wrap(note, &label(msg!(test_label_note)))));
+        if let Some(records) = outcome.records.as_ref().filter(|_| outcome.status == Status::Failed) {
+            let name = if records.are_lost { msg!(test_label_lost) } else { msg!(test_label_keys) };
+            self.print(&wrap(&keys(records), &label(name)));
+        }
+        if let Some(log) = outcome.log.as_ref().filter(|_| outcome.status != Status::Passed) {
+            self.print(&(label(msg!(test_label_log)) + &outcome.log_path));
+            if outcome.quotes_log {
+                last_lines(log).iter().for_each(|line| self.print(&format!("    | {}", words::printable(line))));
+            }
+        }
+        if let Some(lesson) = outcome.lesson.filter(|_| outcome.status == Status::Failed) {
+            self.print(&(label(msg!(test_label_lesson)) + &msg!(test_lesson_link, title = lesson.title)));
+            self.print(&words::without_controls(&command_lines(&outcome.repeat)));
+        }
+    }
+}
+
+fn keys(records: &Records) -> String {
+    let first = records.rows.chunk_by(|a, b| a.partition == b.partition).next().unwrap_or_default();
+    let shown = &first[..first.len().min(MAX_KEYS)];
+    let keys = shown.iter().map(|row| row.key.as_str()).collect::<Vec<_>>().join(", ");
+    let offsets = words::offsets(shown.iter().map(|row| row.offset));
+    msg!(test_keys, keys, partition = &records.partition, offsets, more = records.rows.len() - shown.len())
+}
+
+/// The last lines that the application printed, without stack frames and repetitions.
+fn last_lines(log: &str) -> Vec<&str> {
+    let mut lines = Vec::new();
+    for line in log.lines().rev().filter(|line| !line.is_empty() && !line.starts_with([' ', '\t'])) {
+        if lines.len() < MAX_LOG_LINES && !line.starts_with(OWN_PREFIX) && !lines.contains(&line) {
+            lines.insert(0, line);
+        }
+    }
+    lines
+}
+
+/// Breaks a command with backslashes, so that it can be pasted.
+fn command_lines(parts: &[String]) -> String {
+    let mut text = label(msg!(test_label_repeat));
+    for part in parts {
+        if text.lines().last().map_or(0, str::len) + part.len() + 2 > WIDTH {
+            text += &format!("\\\n{:LABEL_WIDTH$}  ", "");
+        }
+        text += &format!("{part} ");
+    }
+    text.trim_end().to_owned()
+}

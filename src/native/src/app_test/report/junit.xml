@@ -1,0 +1,25 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Written by ottla test -->
+{% macro count(status) %}{{ outcomes | selectattr("status", "eq", status) | list | length }}{% endmacro %}
+<testsuite name="ottla test" tests="{{ outcomes | length }}" failures="{{ count('failed') }}" errors="{{ count('error') }}" skipped="{{ count('not-tested') }}" time="{{ seconds }}">
+  {% for outcome in outcomes %}
+  <testcase classname="ottla.{{ guarantee }}" name="{{ outcome.name }}" time="{{ outcome.seconds }}">
+    {% if outcome.status == "failed" %}
+    <failure type="{{ 'lost' if outcome.records.are_lost else 'duplicated' }}" message="{{ outcome.headline }}">{{ outcome.explanation }} {{ outcome.fix }}
+
+      {% for row in outcome.records.rows %}
+{{ input }}-{{ row.partition }}@{{ row.offset }} {{ row.key }} {{ row.value }}
+      {% endfor %}
+
+{{ outcome.repeat | join(" ") }}</failure>
+    {% elif outcome.status == "error" %}
+    <error message="{{ outcome.explanation }}"/>
+    {% elif outcome.status == "not-tested" %}
+    <skipped message="{{ outcome.explanation }}"/>
+    {% endif %}
+    <system-out>{{ outcome.title }}: {{ outcome.headline }}
+{{ outcome.notes | join("\n") }}</system-out>
+  </testcase>
+  {% endfor %}
+  <system-out>{{ limits }}</system-out>
+</testsuite>

@@ -1,0 +1,91 @@
+//! The lost or duplicated records of a scenario: a table of all, and the offsets around the one that is explained.
+
+use crate::app_test::{
+    Test,
+    explain::Story,
+    input::partition_of,
+    verdict::{Recording, Verdict},
+    words::{place, printable},
+};
+use serde::Serialize;
+
+const MAX_CELLS: usize = 7;
+
+#[derive(Debug, Serialize)]
+pub struct Row {
+    pub partition: i32,
+    pub offset: i64,
+    pub key: String,
+    value: String,
+}
+
+#[derive(Clone, Copy, Debug, Serialize)]
+#[serde(rename_all = "kebab-case")]
+enum Fate {
+    Done,
+    Lost,
+    Duplicated,
+    Bad,
+    /// Filtered, or still waiting.
+    NoOutput,
+    /// Stands for the offsets that are left out.
+    Gap,
+}
+
+#[derive(Debug, Serialize)]
+struct Cell {
+    offset: i64,
+    fate: Fate,
+    outputs: usize,
+}
+
+#[derive(Debug, Serialize)]
+pub struct Records {
+    pub are_lost: bool,
+    /// Those of `partition` come first.
+    pub rows: Vec<Row>,
+    pub partition: String,
+    output: String,
+    cells: Vec<Cell>,
+    /// The committed offset that skipped the records.
+    committed: Option<i64>,
+}
+
+impl Records {
+    pub fn new(test: &Test, recording: &Recording, verdict: &Verdict, story: Story<'_>) -> Records {
+        let (are_lost, offsets) = (!verdict.lost.is_empty(), &recording.seen.offsets);
+        let row = |record: &usize| {
+            let (input, offset) = (&test.input.records[*record], offsets.records[record]);
+            Row { partition: partition_of(*record), offset, key: printable(&input.key), value: printable(&input.text) }
+        };
+        let mut rows: Vec<Row> = if are_lost { &verdict.lost } else { &verdict.duplicated }.keys().map(row).collect();
+        rows.sort_by_key(|row| (row.partition != story.partition, row.partition));
+        let cell = |(record, offset)| {
+            let fate = match () {
+                () if verdict.lost.contains_key(&record) => Fate::Lost,
+                () if verdict.duplicated.contains_key(&record) => Fate::Duplicated,
+                () if recording.bad_record == Some(record) => Fate::Bad,
+                () if verdict.tally.counts.contains_key(&record) => Fate::Done,
+                () => Fate::NoOutput,
+            };
+            Cell { offset, fate, outputs: verdict.tally.count(record, story.topic()) }
+        };
+        let committed = story.commits().next().map(|(_, offset)| offset).filter(|_| are_lost);
+        let first = (story.offset - 2).max(0);
+        let shown = first..=committed.unwrap_or(0).max(first + MAX_CELLS as i64 - 1);
+        let mut cells: Vec<Cell> =
+            offsets.in_partition(story.partition).filter(|it| shown.contains(&it.1)).map(cell).collect();
+        if cells.len() > MAX_CELLS {
+            cells.drain(MAX_CELLS - 2..cells.len() - 2);
+            cells[MAX_CELLS - 3].fate = Fate::Gap;
+        }
+        Records {
+            are_lost,
+            rows,
+            partition: story.partition_name(),
+            output: place(story.topic()).to_owned(),
+            cells,
+            committed,
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! Starts a run, and says why an application does not get as far as consuming.
+
+use super::{MAX_CRASHES, Run};
+use crate::{
+    app_test::{
+        Test, TestError, baseline::Baseline, cluster::Cluster, input::PARTITIONS, log::Log, scenario::Scenario,
+        supervisor::Supervisor, words,
+    },
+    messages::msg,
+};
+use std::time::{Duration, Instant};
+
+/// An application with several consumers rebalances more than once when it starts.
+const SETTLING_TIME: Duration = Duration::from_millis(200);
+
+impl<'a> Run<'a> {
+    /// Returns once the application fetches every partition. Earlier input would be skipped with `auto.offset.reset=latest`.
+    pub fn start(test: &'a Test, baseline: &'a Baseline, scenario: Scenario) -> Result<Run<'a>, TestError> {
+        let (mut cluster, log) = (Cluster::start(&test.options)?, Log::create(&test.options.log_path(scenario))?);
+        if let Some(schema) = &test.input.schema {
+            cluster.register_schema(test.options.input(), schema)?;
+        }
+        let mut run = Run {
+            test,
+            baseline,
+            application: Supervisor::new(&test.options.command, &cluster.environment(), &log)?,
+            cluster,
+            seen: Default::default(),
+            gate: Default::default(),
+            notes: Vec::new(),
+            bad_record: None,
+            outputs: Vec::new(),
+            tally: Default::default(),
+            startup: Duration::ZERO,
+            log,
+            read_at: Instant::now(),
+            results: Vec::new(),
+            results_at: Instant::now(),
+            results_script: None,
+        };
+        run.seen.offsets.input = test.options.input().to_owned();
+        if let Some(line) = &test.options.reset {
+            run.run_script(line)?.map_err(|reason| TestError::Script("--reset", reason))?;
+        }
+        run.wait_for_partitions()?;
+        run.check_results_are_reset()?;
+        Ok(run)
+    }
+
+    fn wait_for_partitions(&mut self) -> Result<(), TestError> {
+        self.application.wanted = 1;
+        let has_partitions = |run: &Run<'_>| run.seen.offsets.fetched_partitions() == PARTITIONS as usize;
+        let mut unsettled_at = Instant::now();
+        self.wait(self.test.options.timeout(), |run| {
+            if !has_partitions(run) || run.seen.is_rebalancing() {
+                unsettled_at = Instant::now();
+            }
+            unsettled_at.elapsed() >= SETTLING_TIME
+                || run.application.crashes.len() >= MAX_CRASHES
+                || run.seen.clients.has_tried_login
+        })?;
+        self.startup = self.application.started_at.elapsed();
+        self.seen.pace.longest_gap = Duration::ZERO;
+        if has_partitions(self) { Ok(()) } else { Err(TestError::Application(self.why_not_consuming())) }
+    }
+
+    pub fn why_not_consuming(&self) -> String {
+        let (options, clients) = (&self.test.options, &self.seen.clients);
+        let (topic, seconds, count) = (options.input(), options.timeout_s, self.seen.offsets.fetched_partitions());
+        let others: Vec<_> = clients.topics.iter().filter(|name| !options.outputs.contains(name)).collect();
+        match self.application.crashes.last() {
+            _ if clients.has_tried_login => msg!(test_start_sasl).to_owned(),
+            _ if clients.has_share_group => msg!(test_start_share_group).to_owned(),
+            Some(status) if status.success() => msg!(test_start_finished, topic),
+            Some(status) => msg!(test_start_crashed, topic, status),
+            None if !clients.has_sent_request && clients.has_failed_to_talk => msg!(test_start_tls).to_owned(),
+            None if !clients.has_sent_request => msg!(test_start_silent, address = self.cluster.address(), seconds),
+            None if count > 0 => msg!(test_start_some_partitions, topic, count, total = PARTITIONS),
+            None if !others.is_empty() && !clients.topics.contains(topic) => {
+                msg!(test_start_other_topics, topic, others = words::printable(words::list(others)))
+            }
+            None => msg!(test_start_no_fetch, topic, seconds),
+        }
+    }
+
+    /// Results from an earlier run would hide every loss.
+    fn check_results_are_reset(&mut self) -> Result<(), TestError> {
+        let Some(line) = &self.test.options.results else { return Ok(()) };
+        // The command may fail until the application has created its table or file.
+        self.results = self.run_script(line)?.unwrap_or_default();
+        match self.results.iter().find(|line| !self.baseline.matcher.sources(line).is_empty()) {
+            Some(old) => Err(TestError::Options(msg!(test_results_not_reset, key = words::printable(&old.key)))),
+            None => Ok(()),
+        }
+    }
+}

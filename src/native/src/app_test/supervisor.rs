@@ -1,0 +1,102 @@
+//! Keeps the application's instances running, as Kubernetes or systemd would.
+
+use super::{
+    TestError,
+    log::Log,
+    process::{ProcessGroup, Signal},
+};
+use crate::messages::msg;
+use std::{
+    process::{Command, ExitStatus},
+    time::Instant,
+};
+
+struct Instance {
+    processes: ProcessGroup,
+    last_signal: Option<Signal>,
+}
+
+pub struct Supervisor {
+    command: Command,
+    /// Oldest first.
+    instances: Vec<Instance>,
+    /// An instance is started while there are fewer than this.
+    pub wanted: usize,
+    pub starts: usize,
+    pub started_at: Instant,
+    /// The statuses of the instances that have exited without being asked to.
+    pub crashes: Vec<ExitStatus>,
+    /// When an instance ended whose group members and transactions are not cleaned up yet.
+    pub ended_at: Option<Instant>,
+}
+
+impl Supervisor {
+    pub fn new(words: &[String], environment: &[(&str, String)], log: &Log) -> Result<Supervisor, TestError> {
+        let mut command = Command::new(&words[0]);
+        command.args(&words[1..]).envs(environment.iter().cloned()).stdout(log.handle()?).stderr(log.handle()?);
+        let (instances, crashes, started_at) = (Vec::new(), Vec::new(), Instant::now());
+        Ok(Supervisor { command, instances, wanted: 0, starts: 0, started_at, crashes, ended_at: None })
+    }
+
+    pub fn running(&self) -> usize {
+        self.instances.len()
+    }
+
+    /// The number of instances that have not been killed.
+    pub fn serving(&self) -> usize {
+        self.instances.iter().filter(|instance| instance.last_signal != Some(Signal::Kill)).count()
+    }
+
+    /// Whether no instance is left, and the cluster knows it.
+    pub fn is_down(&self) -> bool {
+        self.instances.is_empty() && self.ended_at.is_none()
+    }
+
+    pub fn is_paused(&self) -> bool {
+        self.instances.iter().any(|instance| instance.last_signal == Some(Signal::Stop))
+    }
+
+    pub fn start(&mut self) -> Result<(), TestError> {
+        let processes = ProcessGroup::spawn(&mut self.command).map_err(|error| {
+            TestError::Options(msg!(test_cannot_start, program = self.command.get_program().display(), error))
+        })?;
+        self.instances.push(Instance { processes, last_signal: None });
+        (self.starts, self.started_at) = (self.starts + 1, Instant::now());
+        Ok(())
+    }
+
+    pub fn signal_oldest(&mut self, signal: Signal) {
+        self.signal(1, signal);
+    }
+
+    pub fn signal_all(&mut self, signal: Signal) {
+        self.signal(self.instances.len(), signal);
+    }
+
+    fn signal(&mut self, count: usize, signal: Signal) {
+        for instance in self.instances.iter_mut().take(count) {
+            instance.processes.signal(signal);
+            instance.last_signal = Some(signal);
+        }
+    }
+
+    /// Removes the instances that have ended, and returns the status of one that has crashed since the last call.
+    pub fn reap(&mut self) -> Option<ExitStatus> {
+        let mut crash = None;
+        self.instances.retain_mut(|instance| {
+            // After SIGTERM, a wrapper may exit while its child is still shutting down.
+            if !matches!(instance.last_signal, Some(Signal::Kill | Signal::Terminate)) {
+                let Some(status) = instance.processes.status() else { return true };
+                instance.processes.signal(Signal::Kill);
+                (instance.last_signal, crash) = (Some(Signal::Kill), Some(status));
+            }
+            let has_ended = instance.processes.has_ended();
+            if has_ended {
+                self.ended_at = Some(Instant::now());
+            }
+            !has_ended
+        });
+        self.crashes.extend(crash);
+        crash
+    }
+}

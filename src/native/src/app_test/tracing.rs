@@ -1,0 +1,124 @@
+//! Finds the source of output that does not contain its input's key, such as output with hashed keys.
+//!
+//! Think of the input as a square table. One more run without faults gets it row by row, and another column by column. An
+//! output belongs to the record where its row and column cross. Output that is random or depends on the order of processing
+//! has no such record of its own, and cannot be compared.
+
+use super::{
+    Test, TestError,
+    baseline::Baseline,
+    output::{Matcher, Output, Part, Signature},
+    run::Run,
+    scenario::Scenario,
+    words::{place, printable},
+};
+use crate::messages::msg;
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
+
+/// One in this many outputs may belong to no record, such as the heading that `psql` prints.
+const TOLERATED_RATIO: usize = 10;
+const QUIET_TIME: Duration = Duration::from_millis(300);
+
+type Table = BTreeMap<Signature, usize>;
+
+fn in_topic<'o>(outputs: &'o [Output], topic: &'o str) -> impl Iterator<Item = &'o Output> {
+    outputs.iter().filter(move |output| output.topic == topic)
+}
+
+/// The outputs in which keys do not identify the input.
+pub(super) fn opaque_topics(test: &Test, matcher: &Matcher, outputs: &[Output]) -> Vec<String> {
+    let tally = matcher.tally(outputs);
+    let is_opaque = |topic: &&str| {
+        let unmatched = tally.unmatched.get(*topic).copied().unwrap_or(0);
+        let is_repeated = tally.counts.keys().any(|record| tally.count(*record, topic) > 1);
+        let is_combined = in_topic(outputs, topic).any(|output| matcher.sources(output).len() > 1);
+        let may_be_chance = matcher.has_short_keys() && tally.records_in(topic) < test.input.records.len();
+        unmatched * TOLERATED_RATIO > in_topic(outputs, topic).count()
+            || (is_repeated && (is_combined || may_be_chance))
+    };
+    test.outputs().filter(is_opaque).map(str::to_owned).collect()
+}
+
+/// A way to recognize the outputs of a topic that has held so far.
+struct Candidate<'o> {
+    topic: &'o str,
+    part: Part,
+    signatures: BTreeSet<Signature>,
+    /// The row and the column after which each output first appeared.
+    places: [Table; 2],
+}
+
+impl Candidate<'_> {
+    fn table(&self, width: usize, total: usize) -> Option<Table> {
+        let [rows, columns] = &self.places;
+        let source = |it: &Signature| Some((it.clone(), rows.get(it)? * width + columns.get(it)?));
+        let table: Table = self.signatures.iter().map(source).collect::<Option<_>>()?;
+        let records: BTreeSet<_> = table.values().filter(|record| **record < total).collect();
+        (records.len() == table.len()).then_some(table)
+    }
+}
+
+pub(super) fn trace(
+    test: &Test,
+    baseline: &Baseline,
+    topics: &[String],
+    outputs: &[Output],
+) -> Result<BTreeMap<String, (Part, Table)>, TestError> {
+    let (total, mut candidates) = (test.input.records.len(), Vec::new());
+    for (topic, part) in topics.iter().flat_map(|topic| [Part::Key, Part::Value, Part::Both].map(|part| (topic, part)))
+    {
+        let signatures: BTreeSet<_> = in_topic(outputs, topic).map(|output| part.of(output)).collect();
+        if signatures.len() == in_topic(outputs, topic).count() && signatures.len() <= total {
+            candidates.push(Candidate { topic, part, signatures, places: Default::default() });
+        }
+    }
+    let check = |candidates: &[Candidate<'_>]| {
+        let failed = topics.iter().find(|topic| candidates.iter().all(|candidate| candidate.topic != *topic));
+        let Some(example) = failed.and_then(|topic| in_topic(outputs, topic).last()) else { return Ok(()) };
+        let (key, value) = (printable(&example.key), printable(&example.value));
+        Err(TestError::Incomparable(msg!(test_incomparable, output = place(&example.topic), key, value)))
+    };
+    check(&candidates)?;
+    let width = total.isqrt() + 1;
+    for axis in 0..2 {
+        let mut run = Run::start(test, baseline, Scenario::NoFaults)?;
+        for line in 0..width {
+            process(&mut run, topics, (0..total).filter(|record| [record / width, record % width][axis] == line))?;
+            candidates.retain_mut(|candidate| {
+                in_topic(&run.outputs, candidate.topic).map(|output| candidate.part.of(output)).all(|signature| {
+                    candidate.places[axis].entry(signature.clone()).or_insert(line);
+                    candidate.signatures.contains(&signature)
+                })
+            });
+            check(&candidates)?;
+        }
+        run.kill()?;
+    }
+    candidates.retain(|candidate| candidate.table(width, total).is_some());
+    check(&candidates)?;
+    // In reverse, so that a topic's first candidate is the one that stays in the map.
+    Ok(candidates
+        .iter()
+        .rev()
+        .filter_map(|it| Some((it.topic.to_owned(), (it.part, it.table(width, total)?))))
+        .collect())
+}
+
+/// Produces some records, and waits for their output.
+fn process(
+    run: &mut Run<'_>,
+    topics: &[String],
+    records: impl Iterator<Item = usize> + Clone,
+) -> Result<(), TestError> {
+    let count = |run: &Run<'_>| run.outputs.iter().filter(|output| topics.contains(&output.topic)).count();
+    let most = count(run) + records.clone().count() * topics.len();
+    run.send(records.clone())?;
+    run.wait_while_active(run.baseline.habits.patience, |run| {
+        let is_committed = records.clone().all(|record| run.seen.offsets.is_passed(record));
+        count(run) >= most || (is_committed && run.seen.pace.idle() >= QUIET_TIME && !run.has_internal_lag())
+    })?;
+    run.refresh_output()
+}

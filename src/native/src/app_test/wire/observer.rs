@@ -1,0 +1,212 @@
+//! Follows the application's requests and their responses, and writes the history.
+
+use super::{
+    Call, Decoder, Member,
+    call::Commit,
+    clients::Clients,
+    offsets::Offsets,
+    pace::{Pace, Work},
+};
+use crate::app_test::history::{Event, Incident, Write, WriteOutcome};
+use bytes::Bytes;
+use ottla_records::Batches;
+use ottla_wire::{
+    ApiKey, ErrorCode, ResponseKind, decode_response,
+    messages::{FetchResponse, ProduceResponse},
+    peek_api, peek_correlation_id,
+};
+use ottla_world::ConnectionId;
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ops::Range,
+};
+
+/// A request without a response yet.
+struct Pending {
+    api: i16,
+    version: i16,
+    call: Call,
+    /// Its events in the history.
+    events: Range<usize>,
+}
+
+#[derive(Default)]
+struct Transaction {
+    /// Its writes in the history.
+    events: Vec<usize>,
+    commits: Vec<Commit>,
+}
+
+#[derive(Default)]
+pub struct Observer {
+    pub history: Vec<Event>,
+    pub clients: Clients,
+    pub offsets: Offsets,
+    pub pace: Pace,
+    /// The topics that the application has tried to write to.
+    pub written: BTreeSet<String>,
+    /// The records whose output a broker has refused.
+    pub refused: BTreeSet<usize>,
+    /// The number of commits that have succeeded.
+    pub commits: usize,
+    /// Whether the next acknowledgement is to be lost.
+    pub loses_acknowledgement: bool,
+    pending: BTreeMap<(ConnectionId, i32), Pending>,
+    transactions: BTreeMap<String, Transaction>,
+}
+
+impl Observer {
+    pub fn on_request(&mut self, connection: ConnectionId, frame: &Bytes, call: &Call) {
+        self.clients.on_request(connection, call);
+        let first = self.history.len();
+        match call {
+            Call::Fetch(rows) => {
+                for &(ref topic, partition, offset) in rows {
+                    if *topic == self.offsets.input && self.offsets.on_fetch(connection, partition, offset) {
+                        let committed = self.offsets.committed(topic, partition);
+                        self.history.push(Event::Resumed { partition, offset, committed });
+                        self.pace.restart_clock();
+                    }
+                }
+            }
+            Call::Produce(writes) => writes.iter().for_each(|write| self.on_write(write)),
+            Call::InitTransactions(id) => _ = self.transactions.remove(id),
+            _ => {}
+        }
+        if let Some((api, version, correlation_id)) = peek_api(frame) {
+            let pending = Pending { api, version, call: call.clone(), events: first..self.history.len() };
+            self.pending.insert((connection, correlation_id), pending);
+        }
+    }
+
+    fn on_write(&mut self, write: &Write) {
+        self.written.insert(write.topic.clone());
+        if let Some(id) = &write.transactional_id {
+            self.transactions.entry(id.clone()).or_default().events.push(self.history.len());
+        }
+        self.history.push(Event::Produced(write.clone()));
+    }
+
+    /// Returns whether the response is to be delivered.
+    pub fn on_response(&mut self, connection: ConnectionId, frame: &Bytes, decoder: Decoder<'_>) -> bool {
+        let pending = peek_correlation_id(frame).and_then(|id| self.pending.remove(&(connection, id)));
+        let Some(Pending { api, version, call, events }) = pending else { return true };
+        let Some((_, response)) = ApiKey::try_from(api).ok().and_then(|api| decode_response(api, version, frame).ok())
+        else {
+            return true;
+        };
+        match (call, response) {
+            (_, ResponseKind::Fetch(r)) => self.on_fetched(connection, &r, decoder),
+            (_, ResponseKind::Produce(r)) => return self.on_produced(events, &r, decoder),
+            (Call::Commit(commits), ResponseKind::OffsetCommit(r))
+                if r.topics.iter().flat_map(|topic| &topic.partitions).all(|row| row.error_code == 0) =>
+            {
+                self.on_committed(commits);
+            }
+            (Call::CommitInTransaction(id, commits), ResponseKind::TxnOffsetCommit(r))
+                if r.topics.iter().flat_map(|topic| &topic.partitions).all(|row| row.error_code == 0) =>
+            {
+                self.transactions.entry(id).or_default().commits.extend(commits);
+            }
+            (Call::EndTransaction { id, is_commit }, ResponseKind::EndTxn(r)) if r.error_code == 0 => {
+                self.end_transaction(&id, is_commit);
+            }
+            (Call::Join(member), ResponseKind::JoinGroup(r)) => {
+                self.clients.add(Member { id: r.member_id.to_string(), ..member }, connection);
+            }
+            _ => {}
+        }
+        true
+    }
+
+    fn on_fetched(&mut self, connection: ConnectionId, response: &FetchResponse, decoder: Decoder<'_>) {
+        let topics = response.responses.iter().filter(|it| decoder.topic(&it.topic, it.topic_id) == self.offsets.input);
+        for row in topics.flat_map(|topic| &topic.partitions) {
+            let batches = Batches::new(row.records.clone().unwrap_or_default()).map_while(Result::ok);
+            let (Some(last), partition) = (batches.last(), row.partition_index) else { continue };
+            let offsets = self.offsets.position(connection, partition)..=last.header.last_offset();
+            for (record, _) in self.offsets.in_partition(partition).filter(|(_, offset)| offsets.contains(offset)) {
+                self.pace.record(Work::Fetch(record));
+            }
+            self.history.push(Event::Fetched { partition, offsets });
+        }
+    }
+
+    fn on_produced(&mut self, events: Range<usize>, response: &ProduceResponse, decoder: Decoder<'_>) -> bool {
+        let mut is_lost = false;
+        for event in &mut self.history[events] {
+            let Event::Produced(write) = event else { continue };
+            let topics = response.responses.iter().filter(|it| decoder.topic(&it.name, it.topic_id) == write.topic);
+            let row = topics.flat_map(|topic| &topic.partition_responses).find(|row| row.index == write.partition);
+            write.outcome = match row.map(|row| ErrorCode::from_code(row.error_code)) {
+                Some(ErrorCode::None) if self.loses_acknowledgement && !write.records.is_empty() => {
+                    is_lost = true;
+                    WriteOutcome::AcknowledgementLost
+                }
+                Some(ErrorCode::None) => {
+                    write.records.iter().for_each(|record| self.pace.record(Work::Write(*record, write.topic.clone())));
+                    WriteOutcome::Acknowledged
+                }
+                Some(error) => {
+                    self.refused.extend(write.records.iter().filter(|_| !error.is_retriable()));
+                    WriteOutcome::Refused(error)
+                }
+                None => continue,
+            };
+        }
+        self.loses_acknowledgement &= !is_lost;
+        !is_lost
+    }
+
+    fn on_committed(&mut self, commits: Vec<Commit>) {
+        self.commits += 1;
+        for commit in commits.into_iter().filter(|commit| commit.offset >= 0) {
+            self.offsets.on_commit(&commit);
+            let Commit { topic, partition, offset, kind, .. } = commit;
+            self.history.extend((topic == self.offsets.input).then_some(Event::Committed { partition, offset, kind }));
+            self.pace.record(Work::Commit(topic, partition, offset));
+        }
+    }
+
+    pub fn end_transaction(&mut self, id: &str, is_commit: bool) {
+        let Transaction { events, commits } = self.transactions.remove(id).unwrap_or_default();
+        if is_commit {
+            return self.on_committed(commits);
+        }
+        for index in events {
+            if let Event::Produced(Write { outcome: outcome @ WriteOutcome::Acknowledged, .. }) =
+                &mut self.history[index]
+            {
+                *outcome = WriteOutcome::Aborted;
+            }
+        }
+    }
+
+    pub fn on_close(&mut self, connection: ConnectionId) {
+        self.clients.has_failed_to_talk |= !self.clients.open.remove(&connection);
+        self.offsets.on_close(connection);
+        self.pending.retain(|(other, _), _| *other != connection);
+    }
+
+    /// The records that the committed offsets move past if this request succeeds.
+    pub fn committed_by(&self, call: &Call) -> Vec<usize> {
+        let commits = match call {
+            Call::Commit(commits) => Some(commits),
+            Call::EndTransaction { id, is_commit: true } => self.transactions.get(id).map(|open| &open.commits),
+            _ => None,
+        };
+        commits.into_iter().flatten().flat_map(|commit| self.offsets.covered_by(commit)).collect()
+    }
+
+    pub fn is_rebalancing(&self) -> bool {
+        self.pending.values().any(|pending| matches!(pending.call, Call::Join(_)))
+    }
+
+    pub fn writes(&self) -> impl Iterator<Item = &Write> {
+        self.history.iter().filter_map(|event| if let Event::Produced(write) = event { Some(write) } else { None })
+    }
+
+    pub fn incidents(&self) -> impl Iterator<Item = &Incident> {
+        self.history.iter().filter_map(|event| if let Event::Incident(it) = event { Some(it) } else { None })
+    }
+}

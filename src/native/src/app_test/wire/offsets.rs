@@ -1,0 +1,97 @@
+//! Where the input records are, and how far the application has fetched and committed.
+
+use super::call::Commit;
+use crate::app_test::input::{PARTITIONS, partition_of};
+use ottla_lab::{fault_test::missing_record_verdict, protocol::Violation};
+use ottla_world::ConnectionId;
+use std::collections::{BTreeMap, BTreeSet};
+
+#[derive(Default)]
+pub struct Offsets {
+    pub input: String,
+    /// The offset of each record that has been produced.
+    pub records: BTreeMap<usize, i64>,
+    /// By topic, group and partition.
+    committed: BTreeMap<String, BTreeMap<String, BTreeMap<i32, i64>>>,
+    /// The last offset that each open connection has asked for in each partition.
+    positions: BTreeMap<(ConnectionId, i32), i64>,
+    /// The lowest offset that was asked for in each partition since the application was last down.
+    lowest: BTreeMap<i32, i64>,
+    /// The partitions that the newest instance has fetched, and the connections that are older than it.
+    taken_over: BTreeSet<i32>,
+    older: BTreeSet<ConnectionId>,
+}
+
+impl Offsets {
+    pub fn on_start(&mut self, open: &BTreeSet<ConnectionId>, is_only_instance: bool) {
+        (self.taken_over, self.older) = (BTreeSet::new(), open.clone());
+        if is_only_instance {
+            self.lowest.clear();
+        }
+    }
+
+    /// Returns whether this is the newest instance's first fetch of the partition.
+    pub fn on_fetch(&mut self, connection: ConnectionId, partition: i32, offset: i64) -> bool {
+        self.positions.insert((connection, partition), offset);
+        self.lowest.entry(partition).and_modify(|lowest| *lowest = offset.min(*lowest)).or_insert(offset);
+        !self.older.contains(&connection) && self.taken_over.insert(partition)
+    }
+
+    pub fn on_commit(&mut self, commit: &Commit) {
+        let groups = self.committed.entry(commit.topic.clone()).or_default();
+        groups.entry(commit.group.clone()).or_default().insert(commit.partition, commit.offset);
+    }
+
+    pub fn on_close(&mut self, connection: ConnectionId) {
+        self.positions.retain(|(other, _), _| *other != connection);
+    }
+
+    pub fn position(&self, connection: ConnectionId, partition: i32) -> i64 {
+        self.positions.get(&(connection, partition)).copied().unwrap_or(0)
+    }
+
+    /// Whether a consumer of the input is connected.
+    pub fn has_consumer(&self) -> bool {
+        !self.positions.is_empty()
+    }
+
+    /// The number of partitions that were fetched since the application was last down.
+    pub fn fetched_partitions(&self) -> usize {
+        self.lowest.range(0..PARTITIONS).count()
+    }
+
+    pub fn has_newest_instance_fetched(&self) -> bool {
+        !self.taken_over.is_empty()
+    }
+
+    pub fn has_commits(&self, topic: &str) -> bool {
+        self.committed.contains_key(topic)
+    }
+
+    /// Of several groups, any one could be the one that writes the output, so the slowest counts.
+    pub fn committed(&self, topic: &str, partition: i32) -> Option<i64> {
+        self.committed.get(topic)?.values().map(|offsets| offsets.get(&partition).copied()).min()?
+    }
+
+    /// Whether the application has committed past a record, or has restarted after it.
+    pub fn is_passed(&self, record: usize) -> bool {
+        let partition = partition_of(record);
+        let resume_offset = self.committed(&self.input, partition).max(self.lowest.get(&partition).copied());
+        self.records
+            .get(&record)
+            .is_some_and(|offset| missing_record_verdict(*offset, resume_offset) == Violation::Lost)
+    }
+
+    /// The records of a partition, with their offsets.
+    pub fn in_partition(&self, partition: i32) -> impl Iterator<Item = (usize, i64)> {
+        let all = self.records.iter().map(|(record, offset)| (*record, *offset));
+        all.filter(move |(record, _)| partition_of(*record) == partition)
+    }
+
+    /// The records that a commit moves past.
+    pub fn covered_by(&self, commit: &Commit) -> impl Iterator<Item = usize> {
+        let range = self.committed(&self.input, commit.partition).unwrap_or(0)..commit.offset;
+        let is_covered = move |(_, offset): &(usize, i64)| range.contains(offset) && commit.topic == self.input;
+        self.in_partition(commit.partition).filter(is_covered).map(|(record, _)| record)
+    }
+}

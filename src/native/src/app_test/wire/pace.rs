@@ -1,0 +1,66 @@
+//! Tells an application that is slow from one that is idle or repeats itself.
+
+use std::{
+    collections::BTreeMap,
+    time::{Duration, Instant},
+};
+
+/// Work is repeated after a restart or a rebalance. More repetitions than this are a retry loop.
+const MAX_REPEATS: usize = 4;
+
+/// A piece of work.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Work {
+    Fetch(usize),
+    Write(usize, String),
+    Commit(String, i32, i64),
+}
+
+pub struct Pace {
+    counts: BTreeMap<Work, usize>,
+    active_at: Instant,
+    /// The longest idle time that ended with more work.
+    pub longest_gap: Duration,
+    /// Grows with each piece of work that is done for the first time.
+    pub advances: usize,
+}
+
+impl Default for Pace {
+    fn default() -> Pace {
+        Pace { counts: BTreeMap::new(), active_at: Instant::now(), longest_gap: Duration::ZERO, advances: 0 }
+    }
+}
+
+impl Pace {
+    pub fn record(&mut self, work: Work) {
+        let is_write = matches!(work, Work::Write(..));
+        let count = self.counts.entry(work).or_default();
+        *count += 1;
+        match *count {
+            1 => self.advance(),
+            2..=MAX_REPEATS if is_write => self.restart_clock(),
+            _ => {}
+        }
+    }
+
+    pub fn advance(&mut self) {
+        (self.advances, self.longest_gap) = (self.advances + 1, self.longest_gap.max(self.idle()));
+        self.restart_clock();
+    }
+
+    pub fn restart_clock(&mut self) {
+        self.active_at = Instant::now();
+    }
+
+    pub fn idle(&self) -> Duration {
+        self.active_at.elapsed()
+    }
+
+    pub fn deliveries(&self, record: usize) -> usize {
+        self.counts.get(&Work::Fetch(record)).copied().unwrap_or(0)
+    }
+
+    pub fn is_acknowledged(&self, record: usize, topic: &str) -> bool {
+        self.counts.contains_key(&Work::Write(record, topic.to_owned()))
+    }
+}

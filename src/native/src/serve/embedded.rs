@@ -1,0 +1,59 @@
+//! A server inside another command, which drives the event loop and decides when each frame is passed on.
+
+use super::{Options, ServeError, open, server::Server};
+use bytes::Bytes;
+use ottla_lab::Lab;
+use ottla_world::ConnectionId;
+use std::time::Duration;
+use tokio::runtime::Runtime;
+
+/// Something that has reached one end of a connection, and is not passed on yet.
+#[derive(Debug)]
+pub enum Traffic {
+    Request(ConnectionId, Bytes),
+    Response(ConnectionId, Bytes),
+    Closed(ConnectionId),
+}
+
+/// A running cluster. Dropping it closes its ports.
+pub struct EmbeddedServer {
+    server: Server,
+    runtime: Runtime,
+}
+
+impl EmbeddedServer {
+    /// Starts the cluster and opens its ports.
+    pub fn start(options: &Options) -> Result<EmbeddedServer, ServeError> {
+        let mut server = open(options)?;
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        runtime.block_on(server.start_intercepting(options))?;
+        Ok(EmbeddedServer { server, runtime })
+    }
+
+    /// Runs the cluster for at most `limit`, and returns the traffic that has arrived.
+    pub fn poll(&mut self, limit: Duration) -> Result<Vec<Traffic>, ServeError> {
+        self.runtime.block_on(self.server.intercept(limit))
+    }
+
+    pub fn lab(&self) -> &Lab {
+        &self.server.lab
+    }
+
+    pub fn lab_mut(&mut self) -> &mut Lab {
+        &mut self.server.lab
+    }
+
+    pub fn registry_port(&self) -> Option<u16> {
+        self.server.registry.as_ref().map(|registry| registry.port())
+    }
+
+    /// Sends a response to its client.
+    pub fn respond(&self, connection: ConnectionId, frame: Bytes) {
+        self.server.respond(connection, frame);
+    }
+
+    /// Closes both ends of a connection.
+    pub fn disconnect(&mut self, connection: ConnectionId) {
+        self.server.disconnect(connection);
+    }
+}
