@@ -94,7 +94,7 @@ def compile_java(lessons: list[Lesson], libs: Path, classes: Path) -> None:
     subprocess.run([*JAVA, "-jar", compiler, *options, "-d", classes, HERE / "Compile.java"], check=True)
     jobs = []
     for lesson in lessons:
-        sources = [*lesson.java.values(), *(HERE / "java").glob("*.java")]
+        sources = [*lesson.java.values(), *(ROOT / "www/code/java").glob("*.java")]
         jobs.append("\n".join([*options, "-cp", used, "-d", str(classes / lesson.name), *map(str, sources)]))
     if subprocess.run([*JAVA, "-cp", f"{classes}{os.pathsep}{compiler}", "Compile", *jobs], check=False).returncode:
         raise CheckError("the Java files do not compile")
@@ -182,6 +182,8 @@ def parse_arguments() -> argparse.Namespace:
 def main() -> int:
     arguments = parse_arguments()
     allow_interrupts()
+    # The Java solutions would connect to that cluster instead of ours.
+    os.environ.pop("BOOTSTRAP_SERVERS", None)
     ottla, libs = arguments.ottla.resolve(), arguments.libs.resolve()
     lessons = load_lessons(ottla, arguments.lessons)
     languages = ["python", "java"] if arguments.java else ["python"]

@@ -7,6 +7,7 @@ import { download } from './download.js';
 import { Editor } from './editor.js';
 import { closeView, isRunnable, query, run, stop } from './engine.js';
 import { Files } from './files.js';
+import { prefersJava, rememberLanguage } from './language.js';
 import { NewFileForm, TEMPLATE, describeProblem } from './new-file.js';
 import { ReportPanel } from './report.js';
 import { failureMarks, programStatus } from './status.js';
@@ -151,7 +152,7 @@ export class CodeView {
     const blocks = state.lesson ? await textOf(state.lesson).then((text) => JSON.parse(text ?? '[]'), () => []) : [];
     if (files !== this.#files) return false;
     [this.#state, this.#files, this.#lessonFiles] = [state, new Files(state), blocks.find((/** @type {{ Code?: LessonFile[] }} */ block) => block.Code)?.Code ?? []];
-    [this.#path, this.#isJava, this.#isReportOpen, this.#message, this.#form.node.hidden] = ['', false, false, undefined, true];
+    [this.#path, this.#isJava, this.#isReportOpen, this.#message, this.#form.node.hidden] = ['', prefersJava(), false, undefined, true];
     this.#step = undefined;
     this.#editor.clear();
     this.#showSelection();
@@ -427,7 +428,7 @@ export class CodeView {
   #renderHeader(hasText) {
     const [file, java] = [this.#lessonFile, this.#java];
     const language = (/** @type {string} */ name, /** @type {boolean} */ isJava) =>
-      button(name, () => this.#select(this.#path, isJava), { isPressed: isJava === (java !== undefined) });
+      button(name, () => { rememberLanguage(isJava); this.#select(this.#path, isJava); }, { isPressed: isJava === (java !== undefined) });
     const reset = () => this.#replace(file?.starter ?? '', t('code-was-reset'));
     // A challenge's screen has the tabs, and every command and check sees the editor's text.
     const isBare = this.node.toggleAttribute('data-bare', this.node.closest('.work') !== null);

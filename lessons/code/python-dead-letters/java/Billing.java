@@ -21,14 +21,14 @@ public class Billing {
 
   public static void main(String[] args) throws Exception {
     Map<String, Object> consumerConfig = Map.of(
-        "bootstrap.servers", "localhost:9092",
+        "bootstrap.servers", System.getenv().getOrDefault("BOOTSTRAP_SERVERS", "localhost:9092"),
         "group.id", "billing",
         "auto.offset.reset", "earliest",
         "enable.auto.commit", false,
         "session.timeout.ms", 6000,
         "heartbeat.interval.ms", 1000);
     Map<String, Object> producerConfig = Map.of(
-        "bootstrap.servers", "localhost:9092");
+        "bootstrap.servers", System.getenv().getOrDefault("BOOTSTRAP_SERVERS", "localhost:9092"));
     // Bytes, so that a dead letter is the unchanged record.
     var consumer = new KafkaConsumer<>(consumerConfig, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     var producer = new KafkaProducer<>(producerConfig, new ByteArraySerializer(), new ByteArraySerializer());

@@ -14,7 +14,7 @@ public class OrderProducer {
   public static void main(String[] args) throws Exception {
     // enable.idempotence is true by default in Java.
     Map<String, Object> config = Map.of(
-        "bootstrap.servers", "localhost:9092",
+        "bootstrap.servers", System.getenv().getOrDefault("BOOTSTRAP_SERVERS", "localhost:9092"),
         "delivery.timeout.ms", 8000,
         "request.timeout.ms", 2000,
         "max.block.ms", 8000);

@@ -15,7 +15,8 @@ public class Billing {
 
   public static void main(String[] args) throws Exception {
     Map<String, Object> config = Map.of(
-        "bootstrap.servers", "localhost:9092,localhost:9093,localhost:9094",
+        "bootstrap.servers",
+        System.getenv().getOrDefault("BOOTSTRAP_SERVERS", "localhost:9092,localhost:9093,localhost:9094"),
         "group.id", "billing",
         "auto.offset.reset", "earliest",
         "enable.auto.commit", false,

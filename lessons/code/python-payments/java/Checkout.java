@@ -14,7 +14,8 @@ public class Checkout {
   public static void main(String[] args) throws Exception {
     // Never give up, so that no order is overtaken.
     Map<String, Object> config = Map.of(
-        "bootstrap.servers", "localhost:9092,localhost:9093,localhost:9094",
+        "bootstrap.servers",
+        System.getenv().getOrDefault("BOOTSTRAP_SERVERS", "localhost:9092,localhost:9093,localhost:9094"),
         "acks", "all",
         "enable.idempotence", true,
         "delivery.timeout.ms", Integer.MAX_VALUE,

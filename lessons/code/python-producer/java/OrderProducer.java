@@ -12,7 +12,7 @@ public class OrderProducer {
 
   public static void main(String[] args) throws Exception {
     Map<String, Object> config = Map.of(
-        "bootstrap.servers", "localhost:9092");
+        "bootstrap.servers", System.getenv().getOrDefault("BOOTSTRAP_SERVERS", "localhost:9092"));
 
     // close(), which the try statement calls, also waits for all records.
     try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {

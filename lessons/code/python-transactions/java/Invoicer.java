@@ -19,7 +19,7 @@ public class Invoicer {
   public static void main(String[] args) throws Exception {
     // read_committed is the default in librdkafka, but not in Java.
     Map<String, Object> consumerConfig = Map.of(
-        "bootstrap.servers", "localhost:9092",
+        "bootstrap.servers", System.getenv().getOrDefault("BOOTSTRAP_SERVERS", "localhost:9092"),
         "group.id", "invoicing",
         "auto.offset.reset", "earliest",
         "enable.auto.commit", false,
@@ -27,7 +27,7 @@ public class Invoicer {
         "session.timeout.ms", 6000,
         "heartbeat.interval.ms", 1000);
     Map<String, Object> producerConfig = Map.of(
-        "bootstrap.servers", "localhost:9092",
+        "bootstrap.servers", System.getenv().getOrDefault("BOOTSTRAP_SERVERS", "localhost:9092"),
         "transactional.id", "invoicer-1");
     var consumer = new KafkaConsumer<>(consumerConfig, new StringDeserializer(), new StringDeserializer());
     var producer = new KafkaProducer<>(producerConfig, new StringSerializer(), new StringSerializer());

@@ -13,7 +13,7 @@ public class Indexer {
 
   public static void main(String[] args) throws Exception {
     Map<String, Object> config = Map.of(
-        "bootstrap.servers", "localhost:9092",
+        "bootstrap.servers", System.getenv().getOrDefault("BOOTSTRAP_SERVERS", "localhost:9092"),
         "group.id", "indexer",
         "auto.offset.reset", "earliest",
         "enable.auto.commit", false,

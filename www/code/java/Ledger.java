@@ -1,11 +1,6 @@
-import java.util.HashSet;
-import java.util.Set;
-
-/** Stands in for the lab's ledger service, as www/python/ledger.py does, and writes the same ledger.jsonl. */
+/** Stands in for the lab's ledger service. Each charge is one line of ledger.jsonl in the working directory. */
 public final class Ledger {
   private static final JsonLines FILE = new JsonLines("ledger.jsonl");
-  /** The tests do not restart a program, so its keys need not outlive it. */
-  private static final Set<String> KEYS = new HashSet<>();
   private static final int FAIL_EVERY = Integer.parseInt(System.getenv().getOrDefault("LEDGER_FAIL_EVERY", "0"));
   private static int calls;
 
@@ -37,7 +32,7 @@ public final class Ledger {
     if (FAIL_EVERY > 0 && ++calls % FAIL_EVERY == 0) {
       throw new TemporaryException();
     }
-    if (idempotencyKey != null && !KEYS.add(idempotencyKey)) {
+    if (idempotencyKey != null && FILE.contains("key", idempotencyKey)) {
       return false;
     }
     FILE.append(JsonLines.object()

@@ -1,6 +1,6 @@
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** Stands in for the lab's search index, as www/python/search.py does, and writes the same search.jsonl. */
+/** Stands in for the lab's search index. Each call is one line of search.jsonl in the working directory. */
 public final class Search {
   private static final JsonLines FILE = new JsonLines("search.jsonl");
 
