@@ -1,0 +1,101 @@
+#!/usr/bin/env bash
+# Builds an exercise and runs it under `ottla test`. Exits with 0 if it passes, 1 if it fails, and 2 if it could not be checked.
+set -eo pipefail
+
+USAGE="Usage: ./check.sh EXERCISE [--solution] [--all] [OPTIONS OF OTTLA TEST]
+
+  EXERCISE    producer, poll-loop, listener, dead-letters or transactions
+  --solution  Check the files in solutions/ instead of yours
+  --all       Run all ten scenarios"
+
+stop() {
+  echo "$1" >&2
+  exit 2
+}
+
+select_exercise() {
+  options=(--input orders --output invoices)
+  case $exercise in
+    producer) scenarios=(writes-refused killed-after-commit leader-killed) ;;
+    poll-loop) scenarios=(writes-refused bad-record killed-after-commit sigterm) ;;
+    listener) scenarios=(writes-refused) ;;
+    dead-letters)
+      scenarios=(writes-refused)
+      options+=(--records orders-with-poison-pills.tsv)
+      ;;
+    transactions)
+      scenarios=(writes-refused killed-before-commit)
+      options+=(--guarantee exactly-once)
+      ;;
+    -h | --help) echo "$USAGE" && exit ;;
+    *) stop "$USAGE" ;;
+  esac
+}
+
+read_options() {
+  # With free ports, the check can run beside a Kafka broker on 9092.
+  local port=(--base-port 0) option previous scenario
+  for option; do
+    case $option in
+      --solution) folder=target/solution && continue ;;
+      --all) scenarios=() && continue ;;
+      --scenario | --scenario=*) scenarios=() ;;
+      --base-port | --base-port=*) port=() ;;
+      --report=*) report=${option#*=} ;;
+    esac
+    [[ $previous != --report ]] || report=$option
+    previous=$option
+    options+=("$option")
+  done
+  options+=("${port[@]}")
+  for scenario in "${scenarios[@]}"; do options+=(--scenario "$scenario"); done
+}
+
+find_tools() {
+  ottla=${OTTLA:-ottla}
+  # Maven prefers JAVA_HOME too.
+  java=${JAVA_HOME:+$JAVA_HOME/bin/}java
+  command -v "$ottla" >/dev/null || stop "$ottla was not found. Install Ottla and add it to PATH, or set OTTLA to the binary."
+  "$ottla" test --help &>/dev/null || stop "$ottla has no command \"test\". Install a newer release of Ottla."
+  [[ $("${java}c" -version 2>&1) =~ javac\ ([0-9]+) ]] || stop "${java}c was not found. Install a JDK, version 17 or newer."
+  ((BASH_REMATCH[1] >= 17)) || stop "${java}c is too old. Set JAVA_HOME to a JDK, version 17 or newer."
+  command -v mvn >/dev/null || stop "mvn was not found. Install Maven and add it to PATH."
+}
+
+build() {
+  if [[ $folder != . ]]; then
+    # The solution is built in a copy, so that your files stay as they are.
+    rm -rf target/solution
+    mkdir -p "$folder"
+    cp -R pom.xml src "$folder"
+    cp -R solutions/main "$folder/src"
+  fi
+  echo "Building with Maven. The first build downloads the libraries." >&2
+  MAVEN_OPTS=${MAVEN_OPTS:-${QUICK_START[*]}} mvn --quiet --batch-mode --file "$folder/pom.xml" compile >&2 ||
+    stop "The build failed. Fix the errors above, and run the check again."
+  # With the arguments in a file, the command that the report prints is short enough to repeat.
+  echo "${QUICK_START[*]} -cp \"$folder/target/classes:$(<"$folder/target/classpath.txt")\"" >"$folder/target/java.args"
+}
+
+# `ottla test` allows an application to filter its input or to block on a bad record. These exercises do not.
+reject() {
+  if grep -qF "$1" "$report/junit.xml"; then
+    echo "The exercise is not solved: $2"
+    exit 1
+  fi
+}
+
+# Each scenario starts a JVM at least once.
+QUICK_START=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC)
+exercise=$1
+folder=.
+report="ottla-report"
+select_exercise
+read_options "${@:2}"
+cd "$(dirname "$0")"
+find_tools
+build
+"$ottla" test "${options[@]}" -- "$java" "@$folder/target/java.args" "billing.${exercise//-/}.Application"
+reject "had no output even without faults" "some orders reach no topic, even without faults."
+reject "does not get past the bad record" "a record without a value blocks the orders after it."
+reject "<skipped" "a scenario could not be tested. The reason is above."

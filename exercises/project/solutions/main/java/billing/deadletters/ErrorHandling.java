@@ -1,0 +1,18 @@
+package billing.deadletters;
+
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.listener.DeadLetterPublishingRecoverer;
+import org.springframework.kafka.listener.DefaultErrorHandler;
+import org.springframework.util.backoff.FixedBackOff;
+
+/** Decides what happens to an order that fails. */
+@Configuration
+class ErrorHandling {
+  @Bean
+  DefaultErrorHandler errorHandler(KafkaTemplate<Object, Object> kafka) {
+    var recoverer = new DeadLetterPublishingRecoverer(kafka);
+    return new DefaultErrorHandler(recoverer, new FixedBackOff(200, 2));
+  }
+}

@@ -1,0 +1,16 @@
+package billing.listener;
+
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.kafka.listener.DefaultErrorHandler;
+import org.springframework.util.backoff.FixedBackOff;
+
+/** Decides what happens to an order that fails. */
+@Configuration
+class ErrorHandling {
+  @Bean
+  DefaultErrorHandler errorHandler() {
+    var backOff = new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS);
+    return new DefaultErrorHandler(backOff);
+  }
+}

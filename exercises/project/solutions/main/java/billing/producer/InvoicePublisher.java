@@ -1,0 +1,49 @@
+package billing.producer;
+
+import billing.Cluster;
+import billing.Invoice;
+import billing.InvoiceSerializer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Produces invoices. */
+class InvoicePublisher implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(InvoicePublisher.class);
+
+  private final KafkaProducer<String, Invoice> producer = new KafkaProducer<>(Map.of(
+      "bootstrap.servers", Cluster.BOOTSTRAP_SERVERS,
+      "key.serializer", StringSerializer.class,
+      "value.serializer", InvoiceSerializer.class,
+      "acks", "all"));
+
+  /** The caller commits the offsets of the orders when this method returns. */
+  void publish(List<Invoice> invoices) throws Exception {
+    // Callbacks run on the producer's I/O thread.
+    var failure = new AtomicReference<Exception>();
+    for (var invoice : invoices) {
+      var record = new ProducerRecord<>("invoices", invoice.orderId(), invoice);
+      producer.send(record, (metadata, error) -> {
+        if (error != null) {
+          LOG.error("No invoice for {}: {}", invoice.orderId(), error.toString());
+          failure.compareAndSet(null, error);
+        }
+      });
+    }
+    producer.flush();
+    if (failure.get() != null) {
+      throw new KafkaException("Some invoices were not stored", failure.get());
+    }
+  }
+
+  @Override
+  public void close() {
+    producer.close();
+  }
+}

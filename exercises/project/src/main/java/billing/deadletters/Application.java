@@ -1,0 +1,12 @@
+package billing.deadletters;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+
+/** Starts the beans of this package with application.properties and application-dead-letters.properties. */
+@SpringBootApplication
+public class Application {
+  public static void main(String[] args) {
+    new SpringApplicationBuilder(Application.class).profiles("dead-letters").run(args);
+  }
+}
