@@ -5,12 +5,18 @@
 //! `OTTLA_TEXTS` names the output directory for the texts and their index, `lessons.js`, which also has the revisions.
 
 use ottla_prose::{Chapter, Definitions, Prose, Staging, course, lab_part, read_lesson};
-use std::{env, fmt::Write as _, fs, path::PathBuf};
+use std::{
+    env,
+    fmt::Write as _,
+    fs,
+    path::{Path, PathBuf},
+};
 
 fn main() {
     ottla_catalog::generate("ui");
     let folder = |name: &str| PathBuf::from(env::var_os(name).expect("cargo says where"));
     let (lessons, out) = (folder("CARGO_MANIFEST_DIR").join("../../lessons"), folder("OUT_DIR"));
+    exercises(&lessons.with_file_name("exercises").join("chapter.json"), &out);
     let site = env::var_os("OTTLA_TEXTS").map_or_else(|| out.join("site"), PathBuf::from);
     println!("cargo::rerun-if-changed=build.rs");
     println!("cargo::rerun-if-env-changed=OTTLA_TEXTS");
@@ -52,4 +58,17 @@ fn main() {
     fs::write(out.join("lessons.rs"), table + "]").expect("cargo's folder can be written to");
     fs::write(site.join("lessons.js"), format!("{list}}};\n{revisions}}};\n"))
         .expect("the site's folder can be written to");
+}
+
+/// Compiles the titles of the chapter whose pages are static.
+fn exercises(file: &Path, out: &Path) {
+    println!("cargo::rerun-if-changed={}", file.display());
+    let text = fs::read_to_string(file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+    let chapter: serde_json::Value = text.parse().unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+    let title = format!("{} {}", course().len() + 1, chapter["title"].as_str().expect("the chapter has a title"));
+    let pages = chapter["pages"].as_array().expect("the chapter has pages").iter();
+    let pages = pages
+        .map(|page| format!("Stored {{ id: {}, title: {}, minutes: {} }}", page["id"], page["title"], page["minutes"]));
+    let code = format!("({title:?}, &[{}])", Vec::from_iter(pages).join(", "));
+    fs::write(out.join("exercises.rs"), code).expect("cargo's folder can be written to");
 }

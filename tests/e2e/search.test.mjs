@@ -58,8 +58,8 @@ test('terms, settings and errors lead to the right lesson first', () => {
 
 test('every title, error and tool finds its own page first', () => {
   for (const { id, title } of index.lessons) assert.equal(first(title), `#/lesson/${id}`, title);
-  for (const { name, also, clients, sample, lessons, link } of index.errors) {
-    const route = lessons.length > 0 ? `#/lesson/${lessons[0]}` : `#/run/${link}`;
+  for (const { name, also, clients, sample, lessons, link, exercise } of index.errors) {
+    const route = lessons.length > 0 ? `#/lesson/${lessons[0]}` : link ? `#/run/${link}` : `java/${exercise}.html`;
     for (const query of [name, ...also, ...Object.values(clients).flat(), `[2026-01-01 00:00:00,000] WARN ${sample}`]) assert.equal(first(query), route, query);
   }
   for (const { name } of index.tools.filter((tool) => tool.name !== 'kcat')) assert.equal(first(`bin/${name}.sh --help`), `#/tool/${name}`);
@@ -78,7 +78,7 @@ const IN_FIRST_THREE = {
   'lesson/broker-dies': ['a server died'],
   'lesson/rebalance': ['rebalnce'],
   'lesson/partitions': ['partiton'],
-  'lesson/lag': ['comsumer lag', 'consumerlag', 'consumer lag in Spring Boot'],
+  'lesson/lag': ['comsumer lag', 'consumerlag', 'consumer lag in Spring Boot', 'consumer lag in Quarkus'],
   'lesson/compaction': ['tombst', 'compation'],
   'lesson/offsets-topic': ['KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR'],
   'lesson/docker-listeners': ['connection refused', 'conection refused', "can't connect from my container", 'kafka connect to localhost'],

@@ -16,7 +16,7 @@ const READ_BLOCKS = ['Objective', 'Prose', 'Run', 'Type', 'Find', 'Edit', 'Test'
  */
 export async function showPreview(home) {
   const id = /^#\/lesson\/([^/]+)/.exec(location.hash)?.[1];
-  const link = findAll('.home-chapter a', home).find(({ dataset }) => dataset.lesson === id);
+  const link = findAll('.home-chapter a[data-lesson]', home).find(({ dataset }) => dataset.lesson === id);
   const pane = document.querySelector('.skeleton-lesson');
   if (!link || !pane) return;
   const [title = '', minutes = ''] = [...link.children].map((child) => child.textContent ?? '');

@@ -15,7 +15,7 @@ import { readProgress, updateProgress } from '../progress/store.js';
  * @returns {Lesson[]}
  */
 function lessonsIn(list, progress) {
-  return findAll('.home-lessons a', list).map((link) => {
+  return findAll('.home-lessons a[data-lesson]', list).map((link) => {
     const { lesson: id = '', kind = '', minutes } = link.dataset;
     const title = find('span', link).textContent ?? '';
     return { id, kind, title, minutes: Number(minutes), status: statusOf(progress.lessons?.[id]), link };

@@ -3,16 +3,17 @@
 /**
  * The index, as `src/pages/src/search.rs` writes it.
  * @typedef {{ lessons: Lesson[], terms: Term[], tools: Tool[], metrics: Metric[], errors: KnownError[], clientErrors: Note[],
- *   uncovered: Note[], pages: SitePage[], synonyms: Lists, questions: { lesson: Lists, tool: Lists } }} Index
+ *   uncovered: Note[], pages: SitePage[], exercises: Exercise[], synonyms: Lists, questions: { lesson: Lists, tool: Lists } }} Index
  * @typedef {Record<string, string[]>} Lists
  * @typedef {{ id: string, title: string, chapter: string, minutes: number, description: string, settings: string[],
  *   commands: string[], passages: string[], kind: 'lesson' | 'challenge' | 'project', concealed: boolean }} Lesson
  * @typedef {{ name: string, also: string[], says: string, lesson: string, anchor: string }} Term
  * @typedef {{ name: string, says: string }} Tool
  * @typedef {{ route: string, title: string, says: string, questions: string[] }} SitePage
+ * @typedef {{ id: string, title: string, description: string, questions: string[], passages: string[] }} Exercise
  * @typedef {{ name: string, also: string[], says: string }} Metric
  * @typedef {{ name: string, title: string | null, also: string[], clients: Lists, code?: number, retriable: boolean, says: string,
- *   fix: string, lessons: string[], link?: string, sample: string, anchor: string }} KnownError
+ *   fix: string, lessons: string[], link?: string, exercise?: string, sample: string, anchor: string }} KnownError
  * @typedef {{ name: string, forms: string[], says: string, lessons: string[] }} Note
  */
 
@@ -24,7 +25,7 @@
  */
 
 /** A lesson ranks above a reference entry that matches equally well. */
-const WEIGHTS = { lessons: 1, tools: 1, pages: 1, errors: 0.8, settings: 0.8, terms: 0.8, metrics: 0.7 };
+const WEIGHTS = { lessons: 1, tools: 1, pages: 1, exercises: 0.8, errors: 0.8, settings: 0.8, terms: 0.8, metrics: 0.7 };
 /** A challenge explains nothing, so it ranks below the lessons on its subject. */
 const CHALLENGE = { weight: 0.6, reference: ['challenge'] };
 
@@ -39,6 +40,12 @@ export const namesOf = ({ name, also = [], forms = [], clients = {} }) => [name,
  * @returns {Hit}
  */
 export const lessonHit = (lesson) => ({ route: `#/lesson/${lesson.id}`, title: lesson.title, text: lesson.description, lesson });
+
+/**
+ * @param {Exercise} exercise
+ * @returns {Hit}
+ */
+export const exerciseHit = ({ id, title, description }) => ({ route: `java/${id}.html`, title, text: description });
 
 /**
  * A setting or a metric, which opens the lesson about it.
@@ -58,7 +65,7 @@ export const referenceHit = (title, lesson, text) => ({ route: `#/lesson/${lesso
 const page = (kind, hit, text) => ({ kind, hit, weight: WEIGHTS[kind], names: [hit.title], description: hit.text, ...text });
 
 /** @param {Index} index */
-export function pagesOf({ lessons, terms, tools, metrics, errors, questions, pages }) {
+export function pagesOf({ lessons, terms, tools, metrics, errors, questions, pages, exercises }) {
   const teaching = lessons.filter(({ kind }) => kind !== 'challenge');
   const metricLesson = (/** @type {string} */ name) => teaching.find(({ passages }) => passages.some((passage) => passage.includes(name)))
     ?? lessons.find(({ id }) => id === 'monitoring');
@@ -70,6 +77,7 @@ export function pagesOf({ lessons, terms, tools, metrics, errors, questions, pag
       body: lesson.passages,
       ...lesson.kind === 'challenge' ? CHALLENGE : {},
     })),
+    ...exercises.map((each) => page('exercises', exerciseHit(each), { questions: each.questions, body: each.passages })),
     ...tools.map(({ name, says }) => page('tools', { route: `#/tool/${name}`, title: name, text: says }, { questions: questions.tool[name] })),
     ...errors.map((error) => page('errors', { route: `#/errors/${error.anchor}`, title: error.title ?? error.name, text: error.says }, {
       reference: namesOf(error),

@@ -1,7 +1,7 @@
 // Answers a query: recognises errors, terms and uncovered subjects, and groups the ranked pages. It uses no browser API, so tests
 // run it directly.
 import { IDENTIFIER, Language, keywords, phrase, stem, words } from './language.js';
-import { lessonHit, namesOf, pagesOf, referenceHit } from './pages.js';
+import { exerciseHit, lessonHit, namesOf, pagesOf, referenceHit } from './pages.js';
 import { Ranker } from './rank.js';
 
 /**
@@ -21,8 +21,8 @@ import { Ranker } from './rank.js';
 
 const GROUP_SIZE = 3;
 /** The kinds that compete for the first group. The others only define a word, or open a lesson. */
-const MAIN_KINDS = ['lessons', 'tools', 'errors', 'pages'];
-const GROUP_ORDER = /** @type {const} */ (['lessons', 'settings', 'terms', 'errors', 'metrics', 'tools']);
+const MAIN_KINDS = ['lessons', 'tools', 'errors', 'pages', 'exercises'];
+const GROUP_ORDER = /** @type {const} */ (['lessons', 'exercises', 'settings', 'terms', 'errors', 'metrics', 'tools']);
 /** Pages that score less are not shown. The best match usually scores between 1 and 2. */
 const MIN_SCORE = 0.3;
 /** The bonus for a lesson that the glossary names for the query, or whose reference lists the setting. */
@@ -99,6 +99,7 @@ export class Search {
       answer: error,
       groups: [
         { kind: 'reproductions', hits: reproductions },
+        { kind: 'exercises', hits: this.#index.exercises.filter(({ id }) => id === error.exercise).map(exerciseHit) },
         { kind: 'index', hits: [{ route: `#/errors/${error.anchor}`, title: error.name, label: 'search-index-entry' }] },
         { kind: 'related', hits: related.slice(0, GROUP_SIZE).map(lessonHit) },
       ],
@@ -106,7 +107,7 @@ export class Search {
   }
 
   /**
-   * What the course has on an uncovered subject, and on the rest of the query, as in "consumer lag in Spring Boot".
+   * What the course has on an uncovered subject, and on the rest of the query, as in "consumer lag in Quarkus".
    * @param {string} query
    * @param {Note} subject
    * @returns {Results}

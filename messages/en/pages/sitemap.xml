@@ -12,4 +12,7 @@
   <url><loc>{{ site_url }}experiment/{{ lesson.id }}.html</loc></url>
   {% endif %}
   {% endfor %}
+  {% for page in exercises.pages %}
+  <url><loc>{{ site_url }}java/{{ page.id }}.html</loc></url>
+  {% endfor %}
 </urlset>

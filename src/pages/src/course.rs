@@ -3,7 +3,7 @@
 use crate::{
     error::{Error, read},
     error_index::{self, KnownError},
-    html,
+    exercises, html,
     search_data::SearchData,
     spoilers,
 };
@@ -11,11 +11,13 @@ use ottla_prose::{Block, Experiment, Level, Prose, Reference, Staging};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use std::path::Path;
 
-/// Everything in `lessons/`.
+/// Everything in `lessons/` and `exercises/`.
 #[derive(Debug)]
 pub struct Course {
     /// The lessons in course order.
     pub lessons: Vec<Lesson>,
+    /// The chapter that runs on the learner's machine.
+    pub exercises: exercises::Chapter,
     /// The glossary in alphabetical order.
     pub terms: Vec<Term>,
     /// The tools that have a reference page.
@@ -89,7 +91,7 @@ struct GlossaryFile {
 }
 
 impl Course {
-    /// Reads the course from the `lessons` folder.
+    /// Reads the course from the `lessons` folder, and the `exercises` folder beside it.
     pub fn load(folder: &Path) -> Result<Course, Error> {
         let ids = ottla_prose::course().iter().flat_map(|chapter| chapter.ids().map(|id| (id, chapter.name)));
         let lessons = ids.map(|(id, chapter)| Lesson::load(&folder.join(format!("{id}.md")), chapter));
@@ -101,9 +103,11 @@ impl Course {
         terms.sort_by(|a, b| a.anchor.cmp(&b.anchor));
         let tools: std::collections::BTreeMap<String, String> = read_toml(&folder.join("tools.toml"))?;
         let tools: Vec<Tool> = tools.into_iter().map(|(name, says)| Tool { name, says }).collect();
+        let exercises = exercises::Chapter::load(&folder.with_file_name("exercises"))?;
         Ok(Course {
             search: SearchData::load(&folder.join("search.toml"), &lessons, &tools)?,
-            errors: error_index::load(&folder.join("errors.toml"), &lessons)?,
+            errors: error_index::load(&folder.join("errors.toml"), &lessons, &exercises.pages)?,
+            exercises,
             lessons,
             metrics: read_toml::<MetricsFile>(&folder.join("metrics.toml"))?.metric,
             terms,

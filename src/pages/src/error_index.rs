@@ -3,6 +3,7 @@
 use crate::{
     course::{Lesson, read_toml},
     error::Error,
+    exercises::Page,
     html,
     run_link::Run,
 };
@@ -16,6 +17,8 @@ pub enum Area {
     Security,
     Producing,
     Consuming,
+    #[serde(rename = "Java and Spring")]
+    Java,
     #[serde(rename = "Kafka Streams")]
     Streams,
     #[serde(rename = "Kafka Connect")]
@@ -47,6 +50,8 @@ pub struct KnownError {
     pub lessons: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub run: Option<Run>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub exercise: Option<String>,
     pub sample: String,
     /// Its anchor on the page.
     #[serde(skip_deserializing)]
@@ -62,7 +67,7 @@ struct ErrorsFile {
 }
 
 /// Reads the entries, ordered by area and then as in the file.
-pub fn load(path: &Path, lessons: &[Lesson]) -> Result<Vec<KnownError>, Error> {
+pub fn load(path: &Path, lessons: &[Lesson], exercises: &[Page]) -> Result<Vec<KnownError>, Error> {
     let mut errors = read_toml::<ErrorsFile>(path)?.error;
     for error in &mut errors {
         let malformed =
@@ -70,8 +75,11 @@ pub fn load(path: &Path, lessons: &[Lesson]) -> Result<Vec<KnownError>, Error> {
         if let Some(id) = error.lessons.iter().find(|id| !lessons.iter().any(|lesson| lesson.id == **id)) {
             return Err(malformed(format!("the course has no lesson {id}")));
         }
-        if error.lessons.is_empty() && error.run.is_none() {
-            return Err(malformed("add `lessons` or a `run` that reproduces it".to_owned()));
+        if let Some(id) = error.exercise.as_ref().filter(|id| !exercises.iter().any(|page| page.id == **id)) {
+            return Err(malformed(format!("the course has no exercise {id}")));
+        }
+        if error.lessons.is_empty() && error.run.is_none() && error.exercise.is_none() {
+            return Err(malformed("add `lessons` or a `run` that reproduces it, or an `exercise`".to_owned()));
         }
         let message = error.says.replace('`', "");
         let link = error.run.as_ref().map(|run| run.link(&message)).transpose();

@@ -16,6 +16,11 @@ pub fn inline_code(text: &str) -> String {
     parts.map(|(index, part)| if index % 2 == 1 { format!("<code>{part}</code>") } else { part.to_owned() }).collect()
 }
 
+/// Lets the keyboard reach code blocks and tables, which scroll sideways on a phone.
+pub fn focusable(html: &str) -> String {
+    html.replace("<pre>", "<pre tabindex=\"0\">").replace("<table>", "<table tabindex=\"0\">")
+}
+
 /// A name as an anchor: "Kafka Connect" becomes `kafka-connect`.
 pub fn anchor(name: &str) -> String {
     let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());

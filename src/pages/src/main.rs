@@ -4,15 +4,17 @@
 //! public address, the pages also get canonical links and preview images, and `sitemap.xml` is written. If `OTTLA_DOWNLOAD_URL` is
 //! set, the installation page links to it instead of showing `cargo install`.
 //!
-//! It also compiles the messages of the JavaScript views, and collects the Streams samples and the licence notices.
+//! It also compiles the messages of the JavaScript views, and collects the Streams samples, the Java exercises and the licence notices.
 //! `pages --binary-notices ROOT OUT` writes only the licence and notices of the `ottla` binary.
 
 mod challenge_list;
 mod course;
 mod error;
 mod error_index;
+mod exercises;
 mod html;
 mod manual;
+mod maven_project;
 mod notices;
 mod outline;
 mod render;
@@ -20,7 +22,7 @@ mod run_link;
 mod search;
 mod search_data;
 mod spoilers;
-mod streams_project;
+mod zip;
 
 use error::Error;
 use notices::{Notices, Product};
@@ -31,21 +33,28 @@ type Files = BTreeMap<String, String>;
 
 fn main() -> ExitCode {
     let args: Vec<_> = env::args_os().skip(1).collect();
-    let (files, out) = match args.as_slice() {
-        [root, out] => (site(Path::new(root)), out),
-        [flag, root, out] if flag == "--binary-notices" => (binary_notices(Path::new(root)), out),
+    let written = match args.as_slice() {
+        [root, out] => write_site(Path::new(root), Path::new(out)),
+        [flag, root, out] if flag == "--binary-notices" => {
+            binary_notices(Path::new(root)).and_then(|files| write(files, Path::new(out)))
+        }
         _ => {
             eprintln!("usage: pages [--binary-notices] ROOT OUT");
             return ExitCode::from(2);
         }
     };
-    match files.and_then(|files| write(files, Path::new(out))) {
+    match written {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("{error}");
             ExitCode::FAILURE
         }
     }
+}
+
+fn write_site(root: &Path, out: &Path) -> Result<(), Error> {
+    write(site(root)?, out)?;
+    write([("java/project.zip".to_owned(), exercises::archive(&root.join("exercises"))?)], out)
 }
 
 fn site(root: &Path) -> Result<Files, Error> {
@@ -59,7 +68,8 @@ fn site(root: &Path) -> Result<Files, Error> {
     for view in ["console", "code", "experiment", "passwords", "services", "topology"] {
         files.insert(format!("{view}/messages.js"), ottla_catalog::javascript_module(&root.join("messages"), view)?);
     }
-    files.insert("topology/project.json".to_owned(), streams_project::json(&root.join("lessons/streams"))?);
+    let samples = maven_project::files(&root.join("lessons/streams"))?;
+    files.insert("topology/project.json".to_owned(), serde_json::json!(samples).to_string());
     files.insert("LICENSE".to_owned(), notices.license);
     files.insert("NOTICE".to_owned(), notices.notice);
     files.insert("legal/rust.html".to_owned(), notices.standard_library);
@@ -76,10 +86,10 @@ fn binary_notices(root: &Path) -> Result<Files, Error> {
     ]))
 }
 
-fn write(files: Files, out: &Path) -> Result<(), Error> {
-    for (name, text) in files {
+fn write(files: impl IntoIterator<Item = (String, impl AsRef<[u8]>)>, out: &Path) -> Result<(), Error> {
+    for (name, content) in files {
         let path = out.join(name);
-        let written = fs::create_dir_all(path.parent().unwrap_or(out)).and_then(|()| fs::write(&path, text));
+        let written = fs::create_dir_all(path.parent().unwrap_or(out)).and_then(|()| fs::write(&path, content));
         written.map_err(|source| Error::Io { path, source })?;
     }
     Ok(())

@@ -18,8 +18,7 @@ pub fn to_html(markdown: &str) -> String {
     });
     let mut out = String::new();
     html::push_html(&mut out, events);
-    // These scroll sideways on a phone, so the keyboard must reach them.
-    out.replace("<pre>", "<pre tabindex=\"0\">").replace("<table>", "<table tabindex=\"0\">")
+    crate::html::focusable(&out)
 }
 
 #[cfg(test)]

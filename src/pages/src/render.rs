@@ -59,6 +59,12 @@ pub fn pages(
             render(format!("experiment/{}.html", lesson.id), "experiment.html", context! { lesson })?;
         }
     }
+    let exercises = &course.exercises.pages;
+    for (at, exercise) in exercises.iter().enumerate() {
+        let errors = Vec::from_iter(course.errors.iter().filter(|error| error.exercise.as_ref() == Some(&exercise.id)));
+        let values = context! { exercise, errors, previous => exercises[..at].last(), next => exercises.get(at + 1) };
+        render(format!("java/{}.html", exercise.id), "exercise.html", values)?;
+    }
     if site_url.is_some() {
         render("sitemap.xml".to_owned(), "sitemap.xml", context! {})?;
     }
@@ -108,6 +114,7 @@ fn environment(root: &Path, course: &Course) -> Environment<'static> {
         context! { id, title, description, after, optional, ..selection(path.ids().collect()) }
     });
     templates.add_global("chapters", chapters.collect::<Value>());
+    templates.add_global("exercises", Value::from_serialize(&course.exercises));
     templates.add_global("paths", paths.collect::<Value>());
     templates.add_global("lessons", Value::from_serialize(&course.lessons));
     templates.add_global("lesson_by_id", Value::from_serialize(&by_id));
@@ -117,7 +124,7 @@ fn environment(root: &Path, course: &Course) -> Environment<'static> {
     templates.add_filter("tool", |command: &str| ottla_prose::tool(command).to_owned());
     templates.add_filter("older_spelling", |command: &str| ottla_prose::older_spelling(command));
     let terms = course.terms.clone();
-    // Lesson text as HTML for a page in `lesson/`: terms link to the glossary, and routes to the live page.
+    // Lesson text as HTML for a page in `lesson/` or `java/`: terms link to the glossary, and routes to the live page.
     templates.add_filter("prose", move |text: &str| {
         let href = |text: &str| {
             terms.iter().find(|term| term.matches(text)).map(|term| format!("../glossary.html#{}", term.anchor))
@@ -242,7 +249,10 @@ mod tests {
         let (course, pages) = site(Some("https://example.org/ottla"));
         let pages = pages.unwrap();
         let count = course.lessons.len() + course.lessons.iter().filter(|lesson| lesson.experiment.is_some()).count();
-        assert_eq!(pages["sitemap.xml"].matches("<loc>https://example.org/ottla/").count(), count + 6);
+        assert_eq!(
+            pages["sitemap.xml"].matches("<loc>https://example.org/ottla/").count(),
+            count + course.exercises.pages.len() + 6
+        );
         let canonical = "<link rel=\"canonical\" href=\"https://example.org/ottla/lesson/acks.html\">";
         assert!(pages["lesson/acks.html"].contains(canonical));
         for url in ["example.org", "https://", "https://example.org/?a", "https://example.org/\"><b>"] {

@@ -3,6 +3,7 @@
 use crate::{
     course::{Course, Lesson, read_toml},
     error::Error,
+    exercises::{Page, Part},
     html::to_text,
 };
 use ottla_prose::Block;
@@ -17,14 +18,16 @@ struct SitePagesFile {
     page: Vec<toml::Table>,
 }
 
-/// The index of lessons, glossary terms, tools, metrics, errors and the site's own pages, with the contents of `search.toml`.
+/// The index of lessons, exercises, glossary terms, tools, metrics, errors and the site's own pages, with the contents of `search.toml`.
 pub fn index(root: &Path, course: &Course) -> Result<Value, Error> {
     let pages = read_toml::<SitePagesFile>(&root.join(SITE_PAGES))?.page;
     let lessons: Vec<Value> = course.lessons.iter().map(entry).collect();
+    let exercises: Vec<Value> = course.exercises.pages.iter().map(exercise_entry).collect();
     Ok(json!({
         "lessons": lessons, "terms": course.terms, "tools": course.tools, "metrics": course.metrics,
         "errors": course.errors, "synonyms": course.search.synonyms, "questions": course.search.questions,
         "clientErrors": course.search.client_errors, "uncovered": course.search.uncovered, "pages": pages,
+        "exercises": exercises,
     }))
 }
 
@@ -38,6 +41,20 @@ fn entry(lesson: &Lesson) -> Value {
     })
 }
 
+fn exercise_entry(Page { id, title, head, parts, .. }: &Page) -> Value {
+    let passages = parts.iter().flat_map(|part| match part {
+        Part::Prose { html } => paragraphs(html),
+        _ => Vec::new(),
+    });
+    let passages: Vec<String> = passages.collect();
+    json!({ "id": id, "title": title, "description": head.description, "questions": head.questions, "passages": passages })
+}
+
+fn paragraphs(html: &str) -> Vec<String> {
+    let parts = html.split("</p>").flat_map(|part| part.split("</li>"));
+    parts.map(to_text).filter(|text| !text.is_empty()).collect()
+}
+
 /// The searchable text of a block, one paragraph, list item or command at a time.
 fn passages(block: &Block) -> Vec<String> {
     match block {
@@ -46,10 +63,7 @@ fn passages(block: &Block) -> Vec<String> {
         | Block::Summary(html)
         | Block::Look { text: html, .. }
         | Block::Edit { instruction: html, .. }
-        | Block::Test { instruction: html, .. } => {
-            let parts = html.split("</p>").flat_map(|part| part.split("</li>"));
-            parts.map(to_text).filter(|text| !text.is_empty()).collect()
-        }
+        | Block::Test { instruction: html, .. } => paragraphs(html),
         Block::Run { command, .. } | Block::Find { command, .. } => vec![command.clone()],
         Block::Predict { question, because, .. } => vec![question.replace('`', ""), because.replace('`', "")],
         Block::Remember(text) => vec![text.clone()],

@@ -19,6 +19,9 @@ pub const SANDBOX: &str = "sandbox";
 
 const LESSONS: &[Stored] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
+/// The title and the static pages of the chapter whose exercises run on the learner's machine.
+pub(crate) const EXERCISES: (&str, &[Stored]) = include!(concat!(env!("OUT_DIR"), "/exercises.rs"));
+
 /// A chapter in the picker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chapter {

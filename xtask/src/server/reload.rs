@@ -26,7 +26,8 @@ new EventSource('./builds').onmessage = ({ data }) => {
 };
 ";
 /// What a build is made from.
-const SOURCES: [&str; 8] = ["src", "www", "lessons", "messages", "tools/src", "index.html", "Cargo.toml", "Cargo.lock"];
+const SOURCES: [&str; 9] =
+    ["src", "www", "lessons", "exercises", "messages", "tools/src", "index.html", "Cargo.toml", "Cargo.lock"];
 /// How often the sources are looked at.
 const LOOK: Duration = Duration::from_millis(500);
 /// How often a page hears that the server lives; only so is a page noticed that has gone.

@@ -3,6 +3,7 @@
 use super::navigation::neighbours;
 use crate::{
     course::{self, Chapter, Stored},
+    dom,
     host::ChallengeResult,
     model::route::Route,
     shared::Shared,
@@ -36,6 +37,7 @@ pub fn picker(props: &Picker) -> Html {
             </div>
             <nav class="picker" aria-label={text::LESSONS}>
                 { all }
+                { exercises_html() }
                 <section>
                     <h3>{ text::NO_LESSON }</h3>
                     <ul>
@@ -56,6 +58,23 @@ fn chapter_html(props: &Picker, chapter: &Chapter) -> Html {
             <ul>{ for chapter.lessons.iter().map(|entry| html! { <li>{ entry_html(props, entry) }</li> }) }</ul>
         </section>
     }
+}
+
+/// These links leave the lab, so an embedded lab opens them in a new tab.
+fn exercises_html() -> Html {
+    let (title, pages) = course::EXERCISES;
+    let item = |page: &Stored| {
+        html! {
+            <li>
+                <a class="picker-link" href={format!("./java/{}.html", page.id)} target={dom::is_framed().then_some("_blank")}>
+                    { Glyph::Right }
+                    <span class="picker-title">{ page.title }</span>
+                    <span class="picker-about">{ text::minutes(page.minutes) }</span>
+                </a>
+            </li>
+        }
+    };
+    html! { <section><h3>{ title }</h3><ul>{ for pages.iter().map(item) }</ul></section> }
 }
 
 fn entry_html(props: &Picker, entry: &Stored) -> Html {

@@ -1,4 +1,4 @@
-//! The Maven project of the sample Streams applications, which the diagram shows and offers as a download.
+//! Reads the Maven projects that the site offers as downloads.
 
 use crate::{
     Files,
@@ -6,11 +6,11 @@ use crate::{
 };
 use std::{fs, path::Path};
 
-/// A JSON object with the text of each file by its path, without Maven's output and hidden files.
-pub fn json(project: &Path) -> Result<String, Error> {
+/// The text of each file by its path, without Maven's output, test reports and hidden files.
+pub fn files(project: &Path) -> Result<Files, Error> {
     let mut files = Files::new();
     collect(project, "", &mut files)?;
-    Ok(serde_json::json!(files).to_string())
+    Ok(files)
 }
 
 fn collect(folder: &Path, prefix: &str, files: &mut Files) -> Result<(), Error> {
@@ -18,7 +18,7 @@ fn collect(folder: &Path, prefix: &str, files: &mut Files) -> Result<(), Error> 
     for entry in fs::read_dir(folder).map_err(failed)? {
         let entry = entry.map_err(failed)?;
         let (path, name) = (entry.path(), entry.file_name().to_string_lossy().into_owned());
-        if name.starts_with('.') || name == "target" {
+        if name.starts_with('.') || name == "target" || name == "ottla-report" {
             continue;
         }
         if path.is_dir() {
