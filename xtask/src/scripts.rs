@@ -38,9 +38,21 @@ pub fn lint() -> Result<()> {
     let python = format!("--python-executable={}", clients::installed("python/bin/python").display());
     check("mypy", &["--config-file", CONFIG, &python, "tests/rig", "tests/python", "www/python"])?;
     check("mypy", &["--config-file", CONFIG, "packages/python", "tests/packages", "examples/pytest"])?;
+    // Both have a module named `run`, so mypy cannot check them together.
+    for suite in ["tests/exercises", "tests/applications/run.py"] {
+        check("mypy", &["--config-file", CONFIG, &python, suite])?;
+    }
     // The scripts in `tests/options` and `tests/settings` are test input for Ottla's own shell.
     let mut find = Command::new("find");
-    find.args([".ci/run", "examples/run.sh", "src", "tests/clients", "tests/streams"]);
+    find.args([
+        ".ci/run",
+        "examples/run.sh",
+        "exercises",
+        "src",
+        "tests/applications",
+        "tests/clients",
+        "tests/streams",
+    ]);
     find.args(["-name", "node_modules", "-prune", "-o"]);
     find.args(["(", "-name", "*.sh", "-o", "-path", ".ci/run", ")", "-exec"]).arg(folder.join("bin/shellcheck"));
     // `load.sh` splits lists of broker ids into arrays on purpose, in a way that the bash 3 of macOS supports.

@@ -57,6 +57,12 @@ pub const CI: &[Stage] = &[
         check: || streams_oracle("lint"),
     },
     Stage {
+        name: "exercises",
+        about: "One Java exercise under ottla test: its starter fails and its solution passes",
+        needs: &[ExampleTools, Binary],
+        check: || python_suite("exercises", &["exercise/listener"]),
+    },
+    Stage {
         name: "e2e",
         about: "The main end-to-end tests, on the release site without Python",
         needs: &[Chromium, NodePackages, Clients, Binary, SiteWithoutPython],
@@ -107,6 +113,18 @@ pub const SLOW: &[Stage] = &[
         about: "The lessons' Python and Java solutions on ottla serve and Apache Kafka",
         needs: &[Clients, Binary],
         check: clients::solutions::everywhere,
+    },
+    Stage {
+        name: "exercises-all",
+        about: "Every Java exercise and the lessons' Java solutions under ottla test",
+        needs: &[ExampleTools, Binary],
+        check: || python_suite("exercises", &[]),
+    },
+    Stage {
+        name: "applications",
+        about: "ottla test gives correct and faulty applications the right verdict",
+        needs: &[ExampleTools, Clients, Binary],
+        check: || python_suite("applications", &[]),
     },
     Stage {
         name: "examples-all",
@@ -211,6 +229,12 @@ fn simulation() -> Result<()> {
 
 fn streams_oracle(mode: &str) -> Result<()> {
     run(&format!("oracle.sh {mode}"), Command::new(root().join("tests/streams/oracle.sh")).arg(mode))
+}
+
+/// Runs `run.py` in this folder of `tests/` with the `ottla` binary.
+fn python_suite(folder: &str, args: &[&str]) -> Result<()> {
+    let script = format!("tests/{folder}/run.py");
+    run(&script, Command::new("python3").arg(&script).arg(executable("debug", "ottla")).args(args).current_dir(root()))
 }
 
 fn kills() -> Result<()> {

@@ -6,6 +6,7 @@ const FOLDERS: &[&str] = &[
     ".ci/",
     "docs/",
     "examples/",
+    "exercises/",
     "lessons/",
     "messages/",
     "npm/",

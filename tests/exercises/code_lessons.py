@@ -1,0 +1,50 @@
+"""Tests the Java solutions of the code lessons, each as the Maven project that the Code view downloads."""
+
+import shutil
+from pathlib import Path
+
+from project import JAVA, ROOT, CheckError, build, cluster, run
+
+STAND_INS = ROOT / "www/code/java"
+# The key is the first value of a line of the ledger, and the second of a line of the index.
+LEDGER = ["--reset", ": > ledger.jsonl", "--results", "cut -d'\"' -f4 ledger.jsonl"]
+INDEX = ["--reset", ": > search.jsonl", "--results", "cut -d'\"' -f8 search.jsonl"]
+EXACTLY_ONCE = ["--guarantee", "exactly-once"]
+# The options of `ottla test` for each consumer.
+CONSUMERS = {
+    "python-commit/Billing": ["--input", "orders", *LEDGER],
+    "python-consumer/Billing": ["--input", "orders", *LEDGER],
+    "python-dead-letters/Billing": ["--input", "orders", *LEDGER, *EXACTLY_ONCE],
+    "python-idempotent/Billing": ["--input", "orders", *LEDGER, *EXACTLY_ONCE],
+    "python-payments/Billing": ["--input", "payments", *LEDGER, *EXACTLY_ONCE],
+    "python-rebalance/Billing": ["--input", "orders", *LEDGER],
+    "python-transactions/Invoicer": ["--input", "orders", "--output", "invoices", *EXACTLY_ONCE],
+    "python-tweets/Indexer": ["--input", "tweets", "--records", str(Path(__file__).with_name("posts.tsv")), *INDEX],
+}
+# The topic of each producer.
+PRODUCERS = {
+    "python-delivery/OrderProducer": "orders",
+    "python-payments/Checkout": "payments",
+    "python-producer/OrderProducer": "orders",
+}
+SOURCES = {f"{path.parts[-3]}/{path.stem}": path for path in sorted(ROOT.glob("lessons/code/*/java/*.java"))}
+
+
+def check(name: str, ottla: Path, folder: Path) -> None:
+    source, sources = SOURCES[name], folder / "src/main/java"
+    sources.mkdir(parents=True)
+    shutil.copy(STAND_INS / "pom.xml", folder)
+    for file in [source, *STAND_INS.glob("*.java"), Path(__file__).with_name("PrintTopic.java")]:
+        shutil.copy(file, sources)
+    java = [*JAVA, "-cp", build(folder)]
+    if name in CONSUMERS:
+        print(run([str(ottla), "test", "--base-port", "0", *CONSUMERS[name], "--", *java, source.stem], folder))
+    elif name in PRODUCERS:
+        orders = Path(shutil.copy(source.parents[1] / "starter/orders.jsonl", folder)).read_text(encoding="utf-8")
+        with cluster(ottla, PRODUCERS[name]) as env:
+            run(["mvn", "-q", "compile", "exec:java", f"-Dexec.mainClass={source.stem}"], folder, env=env)
+            stored = run([*java, "PrintTopic", PRODUCERS[name]], folder, env=env)
+        if sorted(stored.splitlines()) != sorted(orders.splitlines()):
+            raise CheckError(f"the topic does not have each order once:\n{stored}")
+    else:
+        raise CheckError(f"add it to CONSUMERS or PRODUCERS in {__file__}")
