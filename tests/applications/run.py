@@ -16,6 +16,7 @@ from xml.etree import ElementTree
 HERE = Path(__file__).resolve().parent
 TARGET = HERE.parents[1] / "target" / "applications"
 BUILD = TARGET / "build"
+PYTHON = TARGET.parent / "clients" / "python" / "bin" / "python"
 JVM_OPTIONS = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
 CASE_TIMEOUT_S = 1200
 STOP_TIMEOUT_S = 30
@@ -38,7 +39,12 @@ class Case:
     """A table of cases.toml."""
 
     name: str
-    java: str
+    java: str = ""
+    python: str = ""
+    options: list[str] = field(default_factory=lambda: ["--output", "invoices"])
+    passes: list[str] = field(default_factory=list)
+    skips: list[str] = field(default_factory=list)
+    ends: list[str] = field(default_factory=list)
     fails: list[str] = field(default_factory=list)
     says: str = ""
     guarantee: str = "at-least-once"
@@ -47,6 +53,19 @@ class Case:
     @property
     def report(self) -> Path:
         return TARGET / "reports" / self.name
+
+    @property
+    def expected(self) -> dict[str, str]:
+        """The scenarios to run, with their outcomes."""
+        lists = {"failure": self.fails, "passed": self.passes, "skipped": self.skips, "error": self.ends}
+        named = {scenario: outcome for outcome, scenarios in lists.items() for scenario in scenarios}
+        return {"no-faults": "passed", **named} if named else dict.fromkeys(SCENARIOS, "passed")
+
+    @property
+    def command(self) -> list[str]:
+        if self.python:
+            return [str(PYTHON), str(HERE / "styles.py"), *self.python.split()]
+        return [*self.wrapper, "java", *JVM_OPTIONS, *self.java.split()]
 
 
 def read_outcomes(junit: Path) -> dict[str, str]:
@@ -60,7 +79,7 @@ def read_outcomes(junit: Path) -> dict[str, str]:
 def check(case: Case, status: int, output: str) -> list[str]:
     """The differences between a finished run and what the case expects."""
     problems = []
-    expected_status = 1 if case.fails else 0
+    expected_status = 1 if case.fails else 2 if case.ends or (case.skips and not case.passes) else 0
     if status != expected_status:
         problems.append(f"exit status: expected {expected_status}, got {status}")
     if " ".join(case.says.split()) not in " ".join(output.split()):
@@ -69,8 +88,7 @@ def check(case: Case, status: int, output: str) -> list[str]:
         outcomes = read_outcomes(case.report / "junit.xml")
     except (OSError, ElementTree.ParseError) as error:
         return [*problems, f"cannot read junit.xml: {error}"]
-    for scenario in ["no-faults", *case.fails] if case.fails else SCENARIOS:
-        expected = "failure" if scenario in case.fails else "passed"
+    for scenario, expected in case.expected.items():
         if outcomes.get(scenario) != expected:
             problems.append(f"{scenario}: expected {expected}, got {outcomes.get(scenario, 'no result')}")
     return problems
@@ -80,13 +98,14 @@ def run(case: Case, ottla: str, classpath: str) -> tuple[list[str], float]:
     """Runs a case, and returns its problems and its duration in seconds."""
     shutil.rmtree(case.report, ignore_errors=True)
     case.report.mkdir(parents=True)
-    command = [ottla, "test", "--input", "orders", "--output", "invoices", "--guarantee", case.guarantee]
+    command = [ottla, "test", "--input", "orders", "--guarantee", case.guarantee]
+    command += [option.replace("{here}", str(HERE)) for option in case.options]
     command += ["--base-port", "0", "--report", str(case.report)]
-    for scenario in case.fails:
+    for scenario in case.expected:
         command += ["--scenario", scenario]
-    command += ["--", *case.wrapper, "java", *JVM_OPTIONS, *case.java.split()]
+    command += ["--", *case.command]
     output = case.report / "output.txt"
-    environment = {**os.environ, "CLASSPATH": classpath}
+    environment = {**os.environ, "CLASSPATH": classpath, "STATE": str(case.report / "state.txt")}
     start = time.monotonic()
     with (
         output.open("wb") as log,
@@ -106,12 +125,22 @@ def run(case: Case, ottla: str, classpath: str) -> tuple[list[str], float]:
     return problems, time.monotonic() - start
 
 
+def java_classpath(*, build: bool) -> str:
+    environment = {"MAVEN_OPTS": " ".join(JVM_OPTIONS), **os.environ}
+    if build and subprocess.call(["mvn", "--batch-mode", "--quiet", "compile"], cwd=HERE, env=environment) != 0:
+        sys.exit("the applications do not compile")
+    if not (BUILD / "classpath.txt").exists():
+        sys.exit("the applications are not built; run without --no-build")
+    return f"{BUILD / 'classes'}{os.pathsep}{(BUILD / 'classpath.txt').read_text().strip()}"
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("ottla", metavar="PATH_TO_OTTLA")
     parser.add_argument("names", metavar="NAME", nargs="*", default=[], help="the cases to run (default: all)")
     parser.add_argument("--jobs", metavar="N", type=int, default=1, help="how many cases run at once (default: 1)")
     parser.add_argument("--no-build", action="store_true", help="use the last Maven build")
+    parser.add_argument("--python", action="store_true", help="run only the Python cases, which need no build")
     options = parser.parse_intermixed_args()
     tables = tomllib.loads((HERE / "cases.toml").read_text("utf-8"))
     if unknown := [name for name in options.names if name not in tables]:
@@ -121,14 +150,8 @@ def main() -> int:
     if options.jobs < 1:
         parser.error("--jobs must be at least 1")
     cases = [Case(name, **table) for name, table in tables.items() if name in options.names or not options.names]
-
-    if not options.no_build:
-        environment = {"MAVEN_OPTS": " ".join(JVM_OPTIONS), **os.environ}
-        if subprocess.call(["mvn", "--batch-mode", "--quiet", "compile"], cwd=HERE, env=environment) != 0:
-            return 2
-    if not (BUILD / "classpath.txt").exists():
-        parser.error("the applications are not built; run without --no-build")
-    classpath = f"{BUILD / 'classes'}{os.pathsep}{(BUILD / 'classpath.txt').read_text().strip()}"
+    cases = [case for case in cases if case.python or not options.python]
+    classpath = java_classpath(build=not options.no_build) if any(case.java for case in cases) else ""
 
     failed = 0
     pool = ThreadPoolExecutor(options.jobs)

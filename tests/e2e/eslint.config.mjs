@@ -30,7 +30,7 @@ export default [
   { ...js.configs.recommended, ignores: UNLINTED },
   // Benchmarks sample over a duration.
   { files: ['tests/e2e/**'], ignores: ['**/*.bench.mjs', 'tests/e2e/retry.mjs'], rules: { 'no-restricted-syntax': ['error', ...SLEEPS] } },
-  { files: ['www/**'], languageOptions: { globals: globals.browser } },
+  { files: ['www/**', 'src/**'], languageOptions: { globals: globals.browser } },
   { files: ['npm/**', 'tests/**', 'tools/**'], languageOptions: { globals: globals.nodeBuiltin } },
   // End-to-end tests contain functions that run in the page.
   { files: ['tests/e2e/**'], languageOptions: { globals: globals.browser } },

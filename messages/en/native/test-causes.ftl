@@ -11,7 +11,11 @@ test-fix-rebalance = Before partitions are revoked, finish their queued records,
 
 test-mistake-exit = Your application committed offset { $offset } of { $partition } and then exited, without output for { $offsets }.
 test-mistake-refused-exit = The broker refused the output for { $id } with { $error }, and your application committed offset { $offset } of { $partition } before it exited.
+test-fix-refused-exit = Check the result of every send, and commit only if it succeeded: not in a finally block, and not with enable.auto.commit=true, which makes close() commit.
 test-fix-exit = Commit only after processing has succeeded: not before it, not in a finally block, and not with enable.auto.commit=true, which makes close() commit.
+
+test-mistake-ignored = After the restart, your application received { $id } again, but committed offset { $offset } of { $partition } without producing its output.
+test-fix-ignored = If it skips records that it has seen before, mark a record as seen only after its output is acknowledged.
 
 test-mistake-batch = After the bad record, your application committed offset { $offset } of { $partition } without output for { $offsets }.
 test-fix-batch = Handle errors for each record, so that one failure does not skip the rest of its batch.
@@ -84,7 +88,7 @@ test-step-continues = continues
 test-step-exited = Exited
 test-step-killed = Killed
 test-step-sigkill = with SIGKILL
-test-step-before-commit = with SIGKILL, before its first commit arrives
+test-step-before-commit = with SIGKILL, just before a commit arrives
 test-step-sigterm = asks it to stop
 test-step-paused = Paused
 test-step-expired = with SIGSTOP. Its session expires

@@ -23,12 +23,14 @@ test-help-reset = A shell command to run before each scenario, such as one that 
 test-help-base-port = The first of the three brokers' ports. 0 chooses free ports
 test-help-schema-registry = Also start a Schema Registry, and set SCHEMA_REGISTRY_URL
 test-help-value-schema = Register this Avro schema, and convert the input's JSON values to Avro
-test-help-timeout = The time limit for your application to start consuming, and for --results and --reset
+test-help-timeout = The time limit for your application to start consuming, and for --results and --reset [default: 60, and up to 300 on an overloaded machine]
+test-help-idle = The test expects no more work after your application has been idle for this time. Raise it if output or commits come on a slow timer
 test-help-report = The folder for index.html, junit.xml and the logs
 
 ## Errors in the options and files
 
 test-needs-unix = This command needs Unix signals. On Windows, run it in WSL.
+test-port-taken = Cannot listen on port { $port }: { $error }. Nothing was started. Stop the program that uses the port, or pass --base-port 0 if your application takes its brokers from BOOTSTRAP_SERVERS.
 test-one-input = --input takes one topic. Test each input topic separately.
 test-same-topic = { $topic } cannot be both the input and an output.
 test-foreign-file = This file is not from an earlier test, and was not replaced. Choose another folder with --report.
@@ -66,7 +68,7 @@ test-stuck-without-faults = Your application gets stuck even without faults. { $
 } Its log may say why. If it expects other input, supply that with --records.
 test-incomparable = The output in { $output } cannot be compared between runs. It does not name one input key, and it is random, combines records or depends on their order. Put the input's key into the output's key, its value or a header. One output had the key "{ $key }" and the value "{ $value }".
 test-unstable = The output cannot be compared between runs: { $key } reached { $output } in this scenario, but not without faults. Either your application loses records even without faults, or its filter depends on time, chance or earlier records.
-test-remembers = Your application skipped all input before the fault, although it processed the same records in an earlier scenario. It probably remembers their keys or offsets. Clear that state with --reset.
+test-remembers = Your application skipped all input, although it processed the same records in an earlier scenario. It probably remembers their keys or offsets. Clear that state with --reset.
 test-results-not-reset = --results lists { $key } before any input was produced. Give --reset a command that deletes the results of earlier runs.
 test-script-failed = The command of { $option } failed. { $reason }
 test-script-status = It ended with { $status }. { $error }
@@ -86,6 +88,8 @@ test-missed-no-group = Your application does not join a consumer group.
 test-missed-no-commit = Your application did not commit while the test waited. Try a shorter commit interval.
 test-missed-no-write = Your application wrote nothing while the test waited. It may have filtered that part of the input.
 test-missed-no-work = Your application did not work on the input while the test waited.
+test-missed-no-takeover = No instance took over during the pause. { $reason }
+test-missed-no-partition = The second instance joined the group, but fetched no partition. Run fewer than three consumers in each instance.
 test-second-exited = An instance exited ({ $status }) when two were running. They may need the same port, lock or state directory.
 test-second-silent = The second instance did not start consuming within { $seconds } seconds. It may be waiting for a lock.
 test-unfinished = Your application did not finish after the fault, even when it was restarted. Records without output: { $count }. { $whereabouts }
@@ -94,7 +98,7 @@ test-unrecognized = Records without output: { $count }. They may be dead letters
 
 ## Notes
 
-test-note-filtered = { $count } of { $total } records had no output even without faults. The test assumes that your application filters them, and does not check them. If it has no filter, it loses them.
+test-note-filtered = { $count } of { $total } records had no output even without faults. The test assumes that your application filters them, and does not check them. If it has no filter, it loses them or holds them back.
 test-note-traced = The output in { $output } does not name the input's keys. The test matched it to the input in two more runs.
 test-note-other-topic = Your application also writes to { $topic }. Add it with --output if every record must reach it.
 test-note-empty-output = Nothing was written to { $output }.
@@ -107,14 +111,17 @@ test-note-dead-letters = { $count ->
    *[other] { $count } records went to { $topic } instead of their output. They count as dead letters, and are not lost.
 }
 test-note-bad-record-in = The bad record went to { $topic }.
-test-note-blocked = Your application does not get past the bad record, even after a restart. { $count ->
+test-note-blocked = Your application does not get past the bad record while the test waits, even after a restart. { $count ->
     [one] 1 other record is
    *[other] { $count } other records are
-} waiting, and not lost. Skip such a record, or send it to a dead-letter topic.
+} waiting, and not lost. Skip such a record or send it to a dead-letter topic, without long retries.
 test-note-restarted = Your application kept running but stopped processing records, so the test restarted it. In production, a health check would have to do that.
 test-note-slow-shutdown = Your application was still running { $seconds } seconds after SIGTERM, so the test killed it.
-test-note-shared-id = Both instances use { $setting }={ $id }, so they fence each other, and the test continued with one. This is not a loss. To run several instances, give each its own ID.
-test-note-no-takeover = No instance took over during the pause. { $reason }
+test-note-shared-id = Both instances use { $setting }={ $id }, so they fence each other, and the test continued with one. This is not a loss. Unless the ID moves with its partition, each instance needs its own.
+test-note-not-refused = The test could not refuse the writes to { $topic } alone, because no more were sent.
+test-note-skipped = Your application left some records without output and continued with later ones. It had not committed past them, so the test restarted it. Check that no later commit would cover them.
+test-note-tail = Your application recovered, but held back the last records ({ $count }) without committing them. It may be waiting for a full batch.
+test-note-consumed = Your application also consumes { $topic }. If that is a retry topic, check that it does not drop records; the test cannot tell.
 
 ## The scenarios
 
@@ -125,7 +132,7 @@ test-writes-refused-about = The brokers refuse writes with TOPIC_AUTHORIZATION_F
 test-bad-record = A bad record
 test-bad-record-about = One record in the middle of a batch has no value. Only the other records are checked.
 test-killed-before = Killed before a commit
-test-killed-before-about = Your application is killed just before its first commit arrives, and more input is produced while it is down.
+test-killed-before-about = Your application is killed just before its first commit after a fetch arrives, and more input is produced while it is down.
 test-killed-after = Killed after a commit
 test-killed-after-about = Writes are delayed, and your application is killed at a commit that is ahead of its output, or else after a later one.
 test-sigterm = Stopped with SIGTERM
@@ -149,6 +156,7 @@ test-intro-cluster = { $port ->
 test-progress-starting = waiting for it to start consuming
 test-progress-stopping = waiting for it to stop
 test-progress-records = { $sent } records in, { $count } out
+test-log-cut = The log became too long, and lines were removed here
 test-log-end = End of the scenario
 test-mark-passed = PASS
 test-mark-failed = FAIL
@@ -158,7 +166,11 @@ test-count-duplicates = { $count ->
     [one] 1 duplicate
    *[other] { $count } duplicates
 }
-test-headline-passed = no record lost or duplicated
+test-count-unchecked = { $count } unchecked
+test-headline-passed = { $filtered ->
+    [0] no record lost or duplicated
+   *[other] none of the { $checked } checked records lost or duplicated
+}
 test-headline-passed-with = no record lost, { $count }
 test-headline-lost = { $count } of { $total } records lost
 test-headline-duplicated = { $count } of { $total } records duplicated
@@ -171,7 +183,7 @@ test-summary-passed = { $total ->
    *[other] All { $total } scenarios passed
 }
 test-summary-partly = { $passed } scenarios passed, { $untested } not tested
-test-summary-no-fault = No fault triggered
+test-summary-no-fault = No fault was tested
 test-summary-error = No verdict
 test-last-line = { $summary } in { $duration }. Report: { $path }
 test-limits = Not checked: the output's contents and order, writes to other systems, and what happens when a database or another service fails.

@@ -136,6 +136,7 @@ mod tests {
             "sh --brokers 1 --controllers 1 --seed 7",
             "serve --config num.partitions=4 --config log.retention.ms=-1 --base-port 19092 --verbose",
             "serve --version 2.8 --brokers 1",
+            "test --input orders --output invoices --scenario sigterm -- java -jar billing.jar",
             "export DIR --out FOLDER",
             "page --port 8093",
             "transcript check --tools target/clients/java --strict a.transcript --known known.txt b.transcript",

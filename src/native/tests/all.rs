@@ -1,5 +1,7 @@
 //! Links all integration tests into one binary. A suite can still run alone, as with `--test export`.
 
+#[path = "app_test.rs"]
+mod app_test;
 #[path = "course.rs"]
 mod course;
 #[path = "export.rs"]

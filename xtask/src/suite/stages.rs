@@ -63,6 +63,12 @@ pub const CI: &[Stage] = &[
         check: || python_suite("exercises", &["exercise/listener"]),
     },
     Stage {
+        name: "applications-python",
+        about: "The verdicts of ottla test on filters, changed keys, databases and Avro",
+        needs: &[Clients, Binary],
+        check: || python_suite("applications", &["--python", "--jobs", "6"]),
+    },
+    Stage {
         name: "e2e",
         about: "The main end-to-end tests, on the release site without Python",
         needs: &[Chromium, NodePackages, Clients, Binary, SiteWithoutPython],
@@ -124,7 +130,7 @@ pub const SLOW: &[Stage] = &[
         name: "applications",
         about: "ottla test gives correct and faulty applications the right verdict",
         needs: &[ExampleTools, Clients, Binary],
-        check: || python_suite("applications", &[]),
+        check: || python_suite("applications", &["--jobs", "2"]),
     },
     Stage {
         name: "examples-all",

@@ -17,8 +17,6 @@ use std::{
     time::Duration,
 };
 
-/// This is longer than the default `auto.commit.interval.ms`.
-const MIN_PATIENCE: Duration = Duration::from_secs(8);
 /// This is longer than the default `commit.interval.ms` of Kafka Streams.
 const FIRST_COMMIT_TIMEOUT: Duration = Duration::from_secs(35);
 const QUIET_TIME: Duration = Duration::from_secs(1);
@@ -30,6 +28,8 @@ pub struct Habits {
     /// After this idle time, no more work is expected.
     pub patience: Duration,
     pub commits: bool,
+    /// Whether it commits records before it sends their output, as it would with an outbox.
+    pub commits_early: bool,
     pub has_group: bool,
     pub writes: bool,
     pub asks_for_acks: bool,
@@ -44,23 +44,27 @@ pub struct Baseline {
     pub tally: Tally,
     /// With fewer outputs than these, a record is missing.
     pub required: Tally,
+    /// The records that were committed without any required output.
+    pub filtered: BTreeSet<usize>,
 }
 
 impl Baseline {
     /// Expects nothing yet.
     pub fn empty(test: &Test) -> Baseline {
-        let habits = Habits { patience: MIN_PATIENCE.min(test.options.timeout()), ..Habits::default() };
+        let habits = Habits { patience: Duration::from_secs(test.options.idle_s), ..Habits::default() };
         Baseline {
             matcher: Matcher::new(&test.input.records),
             habits,
             tally: Tally::default(),
             required: Tally::default(),
+            filtered: BTreeSet::new(),
         }
     }
 
     pub fn measure(test: &Test) -> Result<(Baseline, Recording), TestError> {
         let mut baseline = Baseline::empty(test);
-        let mut run = Run::start(test, &baseline, Scenario::NoFaults)?;
+        let mut run = Run::new(test, &baseline, Scenario::NoFaults)?;
+        run.launch()?;
         process_all(&mut run)?;
         let (habits, mut recording) = (habits(&run), Recording::from(run));
         baseline.habits = habits;
@@ -80,18 +84,18 @@ impl Baseline {
         let is_new = |it: &&Output| known.insert((it.topic.clone(), Part::Both.of(it), self.matcher.sources(it)));
         self.tally = self.matcher.tally(&recording.outputs.iter().filter(is_new).cloned().collect::<Vec<_>>());
         self.required = self.tally.clone();
+        // A topic that is not named is required only if it replaces the output, as a dead-letter topic does.
+        let with_output = self.tally.counts.values().filter(|topics| topics.keys().any(|topic| test.is_output(topic)));
+        let optional: BTreeSet<_> = with_output.flat_map(BTreeMap::keys).chain(&self.habits.internal_topics).collect();
         for (record, topics) in &mut self.required.counts {
-            // Another topic is required only of a record that has no other output, such as a dead letter.
-            let has_output = topics.keys().any(|topic| test.is_output(topic));
-            topics.retain(|topic, _| {
-                test.is_output(topic) || !(has_output || self.habits.internal_topics.contains(topic))
-            });
+            topics.retain(|topic, _| test.is_output(topic) || !optional.contains(topic));
             for (topic, count) in topics {
                 if recording.seen.pace.deliveries(*record) > 1 || !test.is_output(topic) {
                     *count = 1;
                 }
             }
         }
+        self.required.counts.retain(|_, topics| !topics.is_empty());
         // A record whose output the application tried to write was not filtered.
         let refused = recording.seen.writes().filter(|write| matches!(write.outcome, WriteOutcome::Refused(_)));
         for write in refused.filter(|write| test.is_output(&write.topic)) {
@@ -99,11 +103,14 @@ impl Baseline {
                 self.required.counts.entry(*record).or_insert_with(|| BTreeMap::from([(write.topic.clone(), 1)]));
             }
         }
+        let without_output = (0..test.input.records.len()).filter(|record| !self.required.counts.contains_key(record));
+        self.filtered = without_output.filter(|record| recording.seen.offsets.is_passed(*record)).collect();
     }
 
-    /// Whether any of these records has output in Kafka.
-    pub fn has_writes_for(&self, records: Range<usize>) -> bool {
-        records.flat_map(|record| self.tally.topics(record)).any(|topic| topic != RESULTS)
+    /// The first of these records that has output in this topic, or in any.
+    pub fn first_with_writes(&self, mut records: Range<usize>, topic: Option<&str>) -> Option<usize> {
+        records
+            .find(|record| self.tally.topics(*record).any(|it| it != RESULTS && topic.is_none_or(|topic| topic == it)))
     }
 
     /// A topic that a record has reached, although it did not without faults.
@@ -138,7 +145,7 @@ impl Baseline {
 
     fn notes(&self, test: &Test, recording: &Recording) -> Vec<String> {
         let total = test.input.records.len();
-        let count = (0..total).filter(|record| self.required.topics(*record).next().is_none()).count();
+        let count = total - self.required.counts.len();
         let mut notes = Vec::from_iter((count > 0).then(|| msg!(test_note_filtered, count, total)));
         for topic in recording.seen.written.iter().filter(|topic| !test.is_output(topic)) {
             notes.push(match self.required.records_in(topic) {
@@ -156,7 +163,7 @@ impl Baseline {
 /// Gives the application the input in parts, as the other scenarios do, and waits until it has nothing left to do.
 fn process_all(run: &mut Run<'_>) -> Result<(), TestError> {
     let (test, total) = (run.test, run.test.input.records.len());
-    let patience = run.baseline.habits.patience.max(run.startup);
+    let patience = run.baseline.habits.patience.max(run.startup / 2);
     let is_fetched = |run: &Run<'_>| run.sent().rev().all(|record| run.seen.pace.deliveries(record) > 0);
     let is_committed = |run: &Run<'_>| run.sent().rev().all(|record| run.seen.offsets.is_passed(record));
     let is_complete = |run: &Run<'_>| test.outputs().all(|topic| run.tally.records_in(topic) == total);
@@ -166,13 +173,13 @@ fn process_all(run: &mut Run<'_>) -> Result<(), TestError> {
         run.send(run.sent().end..total * quarter / 4)?;
         is_consuming = is_consuming && run.wait_while_active(test.options.timeout(), is_fetched)?;
     }
-    run.wait_while_active(FIRST_COMMIT_TIMEOUT.min(test.options.timeout()), |run| {
+    run.wait_while_active(FIRST_COMMIT_TIMEOUT.min(test.options.timeout()).max(patience), |run| {
         let idle = run.seen.pace.idle();
         let is_quiet = idle >= patience.max(run.seen.pace.longest_gap * 3 / 2);
         let has_commits = || run.sent().any(|record| run.seen.offsets.is_passed(record));
         !is_consuming
             || (idle >= QUIET_TIME && is_committed(run) && is_complete(run))
-            || (is_quiet && has_commits() && !run.has_internal_lag())
+            || (is_quiet && has_commits() && !run.outputs.is_empty() && run.in_transit().is_empty())
     })?;
     run.stop(!is_complete(run))?;
     if has_output(run) { Ok(()) } else { Err(TestError::Application(why_no_output(run))) }
@@ -195,8 +202,9 @@ fn habits(run: &Run<'_>) -> Habits {
     let seen = &run.seen;
     Habits {
         // A slow start suggests a busy machine.
-        patience: run.baseline.habits.patience.max(run.startup).max(seen.pace.longest_gap * 3 / 2),
+        patience: run.baseline.habits.patience.max(run.startup / 2).max(seen.pace.longest_gap * 3 / 2),
         commits: seen.offsets.has_commits(run.test.options.input()),
+        commits_early: seen.has_written_late,
         has_group: seen.clients.joins > 0,
         writes: !seen.written.is_empty(),
         asks_for_acks: seen.writes().any(|write| write.acks != 0),

@@ -5,6 +5,7 @@ use super::{
     input::{InputRecord, PARTITIONS},
     process::check_interrupt,
     wire::{Member, Protocol},
+    words::printable,
 };
 use crate::{
     messages::msg,
@@ -124,18 +125,16 @@ impl Cluster {
     }
 
     pub fn register_schema(&mut self, topic: &str, schema: &str) -> Result<(), TestError> {
-        let port = self.server.registry_port().unwrap_or_default();
-        let script = format!("curl -sSf --json @- localhost:{port}/subjects/{topic}-value/versions");
-        let body = serde_json::json!({ "schema": schema }).to_string();
-        let (curl, deadline) =
-            (self.server.lab_mut().spawn_script(&script, Some(&body)), Instant::now() + REQUEST_TIMEOUT);
-        loop {
-            match self.server.lab().exit_code(&curl) {
-                Some(0) => return Ok(()),
-                None if Instant::now() < deadline => self.fill_backlog()?,
-                _ => return Err(TestError::Cluster(self.server.lab_mut().take_output(&curl).1)),
-            }
+        let (port, body) =
+            (self.server.registry_port().unwrap_or_default(), serde_json::json!({ "schema": schema }).to_string());
+        let headers = format!("Host: localhost\r\nContent-Type: application/json\r\nContent-Length: {}", body.len());
+        let request = format!("POST /subjects/{topic}-value/versions HTTP/1.1\r\n{headers}\r\n\r\n{body}");
+        let response = self.exchange(port, &request.into())?.unwrap_or_default();
+        if response.starts_with(b"HTTP/1.1 200") {
+            return Ok(());
         }
+        let error = printable(response.rsplit(|byte| *byte == b'\n').next().unwrap_or_default());
+        Err(TestError::Cluster(msg!(test_request_failed, api = "Schema Registry", error)))
     }
 
     /// Produces records, each with or without its value, and returns their offsets.

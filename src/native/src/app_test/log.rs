@@ -1,6 +1,7 @@
 //! A scenario's log file: everything that the application prints, and a line for each fault.
 
 use super::{TestError, words::without_controls};
+use crate::messages::msg;
 use std::{
     fs::File,
     io::{self, Read as _, Seek as _, SeekFrom, Write as _},
@@ -8,6 +9,9 @@ use std::{
 };
 
 pub(super) const OWN_PREFIX: &str = "[ottla] ";
+
+/// A retry loop can log gigabytes.
+const MAX_BYTES: u64 = 16 << 20;
 
 pub(super) struct Log(File);
 
@@ -20,6 +24,13 @@ impl Log {
 
     pub(super) fn handle(&self) -> io::Result<File> {
         self.0.try_clone()
+    }
+
+    /// Keeps the start of a log that has become too long, which shows how the trouble began.
+    pub(super) fn limit_size(&self) {
+        if self.0.metadata().is_ok_and(|file| file.len() > MAX_BYTES) && self.0.set_len(MAX_BYTES / 2).is_ok() {
+            self.mark(msg!(test_log_cut));
+        }
     }
 
     pub(super) fn mark(&self, line: &str) {

@@ -21,6 +21,8 @@ mod run;
 mod scenario;
 mod script;
 mod supervisor;
+#[cfg(test)]
+mod tests;
 mod tracing;
 mod verdict;
 mod wire;
@@ -97,7 +99,10 @@ fn test(options: Options) -> Result<u8, TestError> {
     let test = Test { input: input::Input::load(&options)?, options, console: Console::default() };
     let _cleanup = process::Cleanup::install()?;
     // If a port is taken, the application could reach someone else's cluster, so nothing may start or be reset.
-    drop(cluster::Cluster::start(&test.options)?);
+    if let Err(error) = cluster::Cluster::start(&test.options) {
+        let TestError::Serve(ServeError::Port(port, error)) = error else { return Err(error) };
+        return Err(TestError::Options(msg!(test_port_taken, port, error)));
+    }
     report::prepare(&test.options)?;
     test.console.introduce(&test);
     let report = test.run_scenarios();
@@ -146,16 +151,9 @@ impl Test {
         if let Some(reason) = faults::obstacle(scenario, &baseline.habits) {
             return Ok(Outcome::not_tested(self, scenario, reason));
         }
-        let mut run = Run::start(self, baseline, scenario)?;
+        let mut run = Run::new(self, baseline, scenario)?;
         let trigger = faults::inject(scenario, &mut run)?;
         run.drain()?;
-        if run.tally.counts.is_empty()
-            && run.sent().all(|record| run.seen.offsets.is_passed(record))
-            && run.seen.written.is_empty()
-            && scenario != Scenario::KilledBeforeCommit
-        {
-            return Err(TestError::Options(msg!(test_remembers).to_owned()));
-        }
         Outcome::judge(self, scenario, baseline, &run.into(), trigger)
     }
 }

@@ -6,6 +6,9 @@ use std::{path::PathBuf, time::Duration};
 
 const DEFAULT_PORT: u16 = 9092;
 const DEFAULT_TIMEOUT_S: u64 = 60;
+const MAX_SLOWDOWN: u64 = 5;
+/// This is longer than the default `auto.commit.interval.ms`.
+const DEFAULT_IDLE_S: u64 = 8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub enum Guarantee {
@@ -47,8 +50,10 @@ pub struct Options {
     pub schema_registry_port: Option<u16>,
     #[arg(long, value_name = "FILE", requires = "schema_registry", help = msg!(test_help_value_schema))]
     pub value_schema: Option<PathBuf>,
-    #[arg(long = "timeout", value_name = "SECONDS", default_value_t = DEFAULT_TIMEOUT_S, value_parser = clap::value_parser!(u64).range(1..=3600), help = msg!(test_help_timeout))]
-    pub timeout_s: u64,
+    #[arg(long = "timeout", value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..=3600), help = msg!(test_help_timeout))]
+    timeout_s: Option<u64>,
+    #[arg(long = "idle-timeout", value_name = "SECONDS", default_value_t = DEFAULT_IDLE_S, value_parser = clap::value_parser!(u64).range(1..=3600), help = msg!(test_help_idle))]
+    pub idle_s: u64,
     #[arg(long, value_name = "DIR", default_value = "ottla-report", help = msg!(test_help_report))]
     pub report: PathBuf,
     #[arg(last = true, required = true, value_name = "COMMAND", help = msg!(test_help_command))]
@@ -62,6 +67,7 @@ fn topic(name: &str) -> Result<String, String> {
 impl Options {
     pub fn check(&self) -> Result<(), String> {
         match self.input.as_slice() {
+            _ if cfg!(not(unix)) => Err(msg!(test_needs_unix).to_owned()),
             [topic] if self.outputs.contains(topic) => Err(msg!(test_same_topic, topic)),
             [_] => Ok(()),
             _ => Err(msg!(test_one_input).to_owned()),
@@ -73,7 +79,10 @@ impl Options {
     }
 
     pub fn timeout(&self) -> Duration {
-        Duration::from_secs(self.timeout_s)
+        Duration::from_secs(self.timeout_s.unwrap_or_else(|| {
+            let load = std::fs::read_to_string("/proc/loadavg").unwrap_or_default();
+            default_timeout_s(&load, crate::files::processors())
+        }))
     }
 
     pub fn log_path(&self, scenario: Scenario) -> PathBuf {
@@ -98,7 +107,8 @@ impl Options {
             ("base-port", (self.base_port != DEFAULT_PORT).then(|| self.base_port.to_string())),
             ("schema-registry-port", self.schema_registry_port.map(|port| port.to_string())),
             ("value-schema", path(&self.value_schema)),
-            ("timeout", (self.timeout_s != DEFAULT_TIMEOUT_S).then(|| self.timeout_s.to_string())),
+            ("timeout", self.timeout_s.map(|seconds| seconds.to_string())),
+            ("idle-timeout", (self.idle_s != DEFAULT_IDLE_S).then(|| self.idle_s.to_string())),
             ("scenario", Some(scenario.name().to_owned())),
         ]);
         let mut parts = vec!["ottla test".to_owned()];
@@ -110,7 +120,15 @@ impl Options {
     }
 }
 
+/// On an overloaded machine, a JVM gets only a share of one processor. `load` is the text of Linux's `/proc/loadavg`.
+pub fn default_timeout_s(load: &str, processors: usize) -> u64 {
+    let load = load.split('.').next().and_then(|whole| whole.parse::<u64>().ok()).unwrap_or(0);
+    DEFAULT_TIMEOUT_S * (load / processors as u64).clamp(1, MAX_SLOWDOWN)
+}
+
 fn quote(word: &str) -> String {
     // Only a NUL cannot be quoted, and no argument has one.
-    shlex::try_quote(word).unwrap_or_default().into_owned()
+    let quoted = |word: &str| shlex::try_quote(word).unwrap_or_default().into_owned();
+    let is_plain_option = word.starts_with('-') && word.split('=').all(|part| quoted(part) == part);
+    if is_plain_option { word.to_owned() } else { quoted(word) }
 }

@@ -2,11 +2,16 @@
 
 use super::TestError;
 use std::{
-    io,
+    io::{self, Write as _},
     process::{Child, Command, ExitStatus, Stdio},
     sync::atomic::{AtomicBool, Ordering},
     thread,
+    time::{Duration, Instant},
 };
+
+/// The application and its descendants have this variable, with the process ID of the test.
+pub const MARKER: &str = "OTTLA_TEST_PID";
+const EXIT_TIMEOUT: Duration = Duration::from_secs(5);
 
 static IS_INTERRUPTED: AtomicBool = AtomicBool::new(false);
 
@@ -15,7 +20,7 @@ pub struct Cleanup(());
 
 impl Cleanup {
     pub fn install() -> Result<Cleanup, TestError> {
-        system::adopt_orphans()?;
+        system::adopt_orphans();
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         runtime.block_on(async { crate::serve::watch_signals(|| IS_INTERRUPTED.store(true, Ordering::Relaxed)) })?;
         thread::spawn(move || runtime.block_on(std::future::pending::<()>()));
@@ -48,7 +53,18 @@ impl ProcessGroup {
     pub fn spawn(command: &mut Command) -> io::Result<ProcessGroup> {
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(command, 0);
-        command.stdin(Stdio::null()).spawn().map(ProcessGroup)
+        command.spawn().map(ProcessGroup)
+    }
+
+    /// Also returns a watchdog: a shell that kills the group if the test itself is killed, which closes the shell's input.
+    pub fn spawn_watched(command: &mut Command) -> io::Result<(ProcessGroup, ProcessGroup)> {
+        let mut shell = Command::new("sh");
+        shell.args(["-c", "read group && ! read end && kill -s KILL -- -$group"]);
+        let mut watchdog =
+            ProcessGroup::spawn(shell.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()))?;
+        let group = ProcessGroup::spawn(command)?;
+        watchdog.0.stdin.iter_mut().try_for_each(|input| writeln!(input, "{}", group.0.id()))?;
+        Ok((group, watchdog))
     }
 
     pub fn signal(&self, signal: Signal) {
@@ -73,37 +89,43 @@ impl Drop for ProcessGroup {
             if self.0.kill().is_ok() {
                 self.0.wait().ok();
             }
+            let deadline = Instant::now() + EXIT_TIMEOUT;
+            while !self.has_ended() && Instant::now() < deadline {
+                thread::sleep(Duration::from_millis(1));
+            }
         }
     }
 }
 
 #[cfg(unix)]
 mod system {
-    use super::{Child, Signal, TestError};
+    use super::{Child, Signal};
     use rustix::process::{self, Pid, WaitOptions};
 
     /// In a container, nothing else may reap an orphan, and its process group would then never end.
-    pub fn adopt_orphans() -> Result<(), TestError> {
+    pub fn adopt_orphans() {
         #[cfg(target_os = "linux")]
         process::set_child_subreaper(Some(process::getpid())).ok();
-        Ok(())
     }
 
-    /// Kills the descendants that have left their process group. Only Linux lists them.
+    /// Kills the application's descendants that have left their process group. Only Linux lists them.
     pub fn kill_orphans() {
         let kill = |pid: &Pid| {
             process::kill_process(*pid, process::Signal::KILL).is_ok()
                 && process::waitpid(Some(*pid), WaitOptions::empty()).is_ok()
         };
         // The children of a killed orphan are the next orphans.
-        while children().filter(kill).count() > 0 {}
+        while orphans().filter(kill).count() > 0 {}
     }
 
-    fn children() -> impl Iterator<Item = Pid> {
-        let parent = format!("\nPPid:\t{}\n", std::process::id());
+    /// Other children, such as a `tee` that reads the test's output, must stay.
+    fn orphans() -> impl Iterator<Item = Pid> {
+        let own = std::process::id();
+        let signs = [("status", format!("\nPPid:\t{own}\n")), ("environ", format!("{}={own}\0", super::MARKER))];
         std::fs::read_dir("/proc").into_iter().flatten().flatten().filter_map(move |entry| {
             let pid = Pid::from_raw(entry.file_name().to_str()?.parse().ok()?)?;
-            std::fs::read_to_string(entry.path().join("status")).ok()?.contains(&parent).then_some(pid)
+            let read = |name| std::fs::read(entry.path().join(name)).unwrap_or_default();
+            signs.iter().all(|(name, sign)| String::from_utf8_lossy(&read(name)).contains(sign)).then_some(pid)
         })
     }
 
@@ -128,11 +150,9 @@ mod system {
 /// Windows has neither process groups nor these signals, so the test ends before it starts a command.
 #[cfg(not(unix))]
 mod system {
-    use super::{Child, Signal, TestError};
+    use super::{Child, Signal};
 
-    pub fn adopt_orphans() -> Result<(), TestError> {
-        Err(TestError::Options(crate::messages::msg!(test_needs_unix).to_owned()))
-    }
+    pub fn adopt_orphans() {}
 
     pub fn kill_orphans() {}
 

@@ -9,7 +9,7 @@ use super::{
 use crate::messages::msg;
 use std::{
     io::{self, PipeReader, Read as _},
-    process::Command,
+    process::{Command, Stdio},
     thread::{self, JoinHandle},
     time::{Duration, Instant},
 };
@@ -36,7 +36,7 @@ impl Script {
         let (stdout, stderr) = (io::pipe()?, io::pipe()?);
         let mut command = Command::new("sh");
         command.args(["-c", line]).envs(environment.iter().cloned()).stdout(stdout.1).stderr(stderr.1);
-        let processes = ProcessGroup::spawn(&mut command)?;
+        let processes = ProcessGroup::spawn(command.stdin(Stdio::null()))?;
         Ok(Script { processes, pipes: [stdout.0, stderr.0].map(collect), deadline: Instant::now() + limit })
     }
 

@@ -3,16 +3,17 @@
 use super::{
     TestError,
     log::Log,
-    process::{ProcessGroup, Signal},
+    process::{MARKER, ProcessGroup, Signal},
 };
 use crate::messages::msg;
 use std::{
-    process::{Command, ExitStatus},
+    process::{Command, ExitStatus, Stdio},
     time::Instant,
 };
 
 struct Instance {
     processes: ProcessGroup,
+    _watchdog: ProcessGroup,
     last_signal: Option<Signal>,
 }
 
@@ -34,6 +35,7 @@ impl Supervisor {
     pub fn new(words: &[String], environment: &[(&str, String)], log: &Log) -> Result<Supervisor, TestError> {
         let mut command = Command::new(&words[0]);
         command.args(&words[1..]).envs(environment.iter().cloned()).stdout(log.handle()?).stderr(log.handle()?);
+        command.env(MARKER, std::process::id().to_string()).stdin(Stdio::null());
         let (instances, crashes, started_at) = (Vec::new(), Vec::new(), Instant::now());
         Ok(Supervisor { command, instances, wanted: 0, starts: 0, started_at, crashes, ended_at: None })
     }
@@ -57,10 +59,10 @@ impl Supervisor {
     }
 
     pub fn start(&mut self) -> Result<(), TestError> {
-        let processes = ProcessGroup::spawn(&mut self.command).map_err(|error| {
+        let (processes, _watchdog) = ProcessGroup::spawn_watched(&mut self.command).map_err(|error| {
             TestError::Options(msg!(test_cannot_start, program = self.command.get_program().display(), error))
         })?;
-        self.instances.push(Instance { processes, last_signal: None });
+        self.instances.push(Instance { processes, _watchdog, last_signal: None });
         (self.starts, self.started_at) = (self.starts + 1, Instant::now());
         Ok(())
     }

@@ -84,7 +84,8 @@ pub(super) fn trace(
     check(&candidates)?;
     let width = total.isqrt() + 1;
     for axis in 0..2 {
-        let mut run = Run::start(test, baseline, Scenario::NoFaults)?;
+        let mut run = Run::new(test, baseline, Scenario::NoFaults)?;
+        run.launch()?;
         for line in 0..width {
             process(&mut run, topics, (0..total).filter(|record| [record / width, record % width][axis] == line))?;
             candidates.retain_mut(|candidate| {
@@ -118,7 +119,7 @@ fn process(
     run.send(records.clone())?;
     run.wait_while_active(run.baseline.habits.patience, |run| {
         let is_committed = records.clone().all(|record| run.seen.offsets.is_passed(record));
-        count(run) >= most || (is_committed && run.seen.pace.idle() >= QUIET_TIME && !run.has_internal_lag())
+        count(run) >= most || (is_committed && run.seen.pace.idle() >= QUIET_TIME && run.in_transit().is_empty())
     })?;
     run.refresh_output()
 }

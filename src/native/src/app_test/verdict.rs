@@ -9,7 +9,10 @@ use super::{
     words::{place, printable},
 };
 use crate::messages::msg;
-use std::collections::BTreeMap;
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ops::Range,
+};
 
 /// What remains of a run when its cluster is gone.
 #[derive(Default)]
@@ -19,14 +22,15 @@ pub struct Recording {
     pub notes: Vec<String>,
     pub bad_record: Option<usize>,
     pub crashes: usize,
-    pub has_internal_lag: bool,
+    pub in_transit: BTreeSet<usize>,
+    pub after_fault: Range<usize>,
 }
 
 impl From<Run<'_>> for Recording {
     fn from(run: Run<'_>) -> Recording {
-        let (crashes, has_internal_lag) = (run.application.crashes.len(), run.has_internal_lag());
-        let Run { seen, outputs, notes, bad_record, .. } = run;
-        Recording { seen, outputs, notes, bad_record, crashes, has_internal_lag }
+        let (crashes, in_transit) = (run.application.crashes.len(), run.in_transit());
+        let Run { seen, outputs, notes, bad_record, after_fault, .. } = run;
+        Recording { seen, outputs, notes, bad_record, crashes, in_transit, after_fault }
     }
 }
 
@@ -46,42 +50,67 @@ pub struct Verdict {
     pub waiting: BTreeMap<usize, String>,
     pub duplicated: BTreeMap<usize, String>,
     pub dead_letters: BTreeMap<usize, String>,
-    /// A topic with enough unrecognized new records to be the dead letters of the lost ones.
-    pub unrecognized: Option<String>,
+    /// Why the lost records may not be lost after all.
+    pub doubt: Option<String>,
 }
 
 impl Verdict {
     pub fn new(test: &Test, baseline: &Baseline, recording: &Recording) -> Result<Verdict, TestError> {
         let (tally, mut verdict) = (baseline.matcher.tally(&recording.outputs), Verdict::default());
-        for record in (0..test.input.records.len()).filter(|record| Some(*record) != recording.bad_record) {
-            let is_passed = recording.seen.offsets.is_passed(record) && !recording.has_internal_lag;
+        let (seen, records) = (&recording.seen, 0..test.input.records.len());
+        let has_tried = test.outputs().any(|topic| seen.written.contains(topic) || tally.records_in(topic) > 0);
+        if !has_tried
+            && records.clone().all(|record| seen.pace.deliveries(record) > 0 && seen.offsets.is_passed(record))
+        {
+            return Err(TestError::Options(msg!(test_remembers).to_owned()));
+        }
+        for record in records.filter(|record| Some(*record) != recording.bad_record) {
+            let is_passed = seen.offsets.is_passed(record) && !recording.in_transit.contains(&record);
             match (baseline.shortfall(&tally, record), baseline.diversion(&tally, record)) {
                 (Some(_), Some(topic)) => _ = verdict.dead_letters.insert(record, topic.to_owned()),
                 (Some(topic), None) if is_passed => _ = verdict.lost.insert(record, topic.to_owned()),
                 (Some(topic), None) => _ = verdict.waiting.insert(record, topic.to_owned()),
-                // Leaving out one value can change what a filter with state lets through.
                 (None, Some(topic))
-                    if recording.bad_record.is_none()
-                        && !baseline.required.counts.contains_key(&record)
+                    if baseline.filtered.contains(&record)
                         && test.is_output(topic)
                         && baseline.tally.records_in(topic) > 0 =>
                 {
                     let key = printable(&test.input.records[record].key);
-                    return Err(TestError::Incomparable(msg!(test_unstable, key, output = place(topic))));
+                    verdict.doubt = Some(msg!(test_unstable, key, output = place(topic)));
                 }
                 (None, _) => {}
             }
             let is_repeated = |topic: &&str| tally.count(record, topic) > baseline.tally.count(record, topic).max(1);
             verdict.duplicated.extend(test.outputs().find(is_repeated).map(|topic| (record, topic.to_owned())));
         }
+        // Only a missing value is a good reason for a filter to let other records through.
+        if let Some(reason) = verdict.doubt.take_if(|_| recording.bad_record.is_none()) {
+            return Err(TestError::Incomparable(reason));
+        }
+        verdict.tally = tally;
+        verdict.doubt = verdict
+            .doubt
+            .take()
+            .or_else(|| verdict.unrecognized(baseline, recording))
+            .filter(|_| !verdict.lost.is_empty());
+        Ok(verdict)
+    }
+
+    /// Says so if a topic has enough unmatched new records to be the dead letters of the lost ones.
+    fn unrecognized(&self, baseline: &Baseline, recording: &Recording) -> Option<String> {
         // The bad record's own dead letter explains no loss.
-        let needed =
-            verdict.lost.len() + usize::from(recording.bad_record.is_some_and(|bad| !tally.counts.contains_key(&bad)));
-        let could_explain = |(topic, count): &(&String, &usize)| {
+        let own = usize::from(recording.bad_record.is_some_and(|bad| !self.tally.counts.contains_key(&bad)));
+        let (topic, _) = self.tally.unmatched.iter().find(|(topic, count)| {
+            // Without faults, only records without output can be dead letters. More are something else, such as metrics.
             let usual = baseline.tally.unmatched.get(*topic).copied().unwrap_or(0);
-            !verdict.lost.is_empty() && usual < test.input.records.len() / 2 && **count >= usual + needed
-        };
-        verdict.unrecognized = tally.unmatched.iter().find(could_explain).map(|(topic, _)| topic.clone());
-        Ok(Verdict { tally, ..verdict })
+            usual <= baseline.filtered.len() && **count >= usual + own + self.lost.len()
+        })?;
+        Some(msg!(test_unrecognized, count = self.lost.len(), output = place(topic)))
+    }
+
+    /// Whether the application has dealt with every record up to the fault, and with some after it.
+    pub fn has_recovered(&self, recording: &Recording) -> bool {
+        self.waiting.keys().all(|record| recording.after_fault.contains(record))
+            && self.tally.counts.range(recording.after_fault.clone()).next().is_some()
     }
 }

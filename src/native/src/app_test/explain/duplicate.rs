@@ -40,6 +40,6 @@ impl Story<'_> {
         };
         let consequence = Conclusion::Duplicated { id: &self.key(), output: place(self.topic()), count }.to_string();
         let culprit = zombie_commit.or(writes.last().map(|(at, _)| *at)).or_else(|| self.fetches().nth(1));
-        Explanation { mistake, consequence, fix, lesson, culprit }
+        Explanation { sentences: [consequence, mistake], fix, lesson, culprit }
     }
 }

@@ -1,7 +1,8 @@
 //! Why a record was lost.
 
 use super::{
-    ACKS, AT_LEAST_ONCE, COMMITS, DEAD_LETTERS, DELIVERY, Explanation, Lesson, RESET_POLICY, Story, TRANSACTIONS,
+    ACKS, AT_LEAST_ONCE, COMMITS, DEAD_LETTERS, DELIVERY, Explanation, IDEMPOTENT_CONSUMER, Lesson, RESET_POLICY,
+    Story, TRANSACTIONS,
 };
 use crate::{
     app_test::{
@@ -28,13 +29,16 @@ impl Story<'_> {
         let (culprit, offset) = self.commits().next().or_else(|| self.resumption()).unzip();
         let (at, offset) = (culprit.unwrap_or(0), offset.unwrap_or(self.offset + 1));
         let mut consequence = Conclusion::LostAfterCommit { id: &id, output }.to_string();
-        let (mistake, fix, lesson) = self.failed_write(at, offset).unwrap_or_else(|| {
-            if self.ending_after(at) == Some(&Incident::Killed) && self.resumption().is_some_and(|it| it.1 == offset) {
-                consequence = msg!(test_then_killed, offset);
-            }
-            self.early_commit(at, offset)
-        });
-        Explanation { mistake, consequence, fix, lesson, culprit }
+        let (mistake, fix, lesson) =
+            self.ignored_redelivery(at, offset).or_else(|| self.failed_write(at, offset)).unwrap_or_else(|| {
+                if self.ending_after(at) == Some(&Incident::Killed)
+                    && self.resumption().is_some_and(|it| it.1 == offset)
+                {
+                    consequence = msg!(test_then_killed, offset);
+                }
+                self.early_commit(at, offset)
+            });
+        Explanation { sentences: [mistake, consequence], fix, lesson, culprit }
     }
 
     /// The first time that a new instance starts after the record, with its offset.
@@ -67,7 +71,12 @@ impl Story<'_> {
             }
             _ => return None,
         };
-        Some(Explanation { mistake, consequence, fix: msg!(test_fix_acks), lesson: ACKS, culprit: Some(at) })
+        Some(Explanation {
+            sentences: [mistake, consequence],
+            fix: msg!(test_fix_acks),
+            lesson: ACKS,
+            culprit: Some(at),
+        })
     }
 
     fn skipped_at_start(self) -> Option<Explanation> {
@@ -81,7 +90,18 @@ impl Story<'_> {
         };
         let consequence =
             msg!(test_then_skipped, offsets = self.affected_offsets(offset), output = place(self.topic()));
-        Some(Explanation { mistake, consequence, fix, lesson: RESET_POLICY, culprit: Some(at) })
+        Some(Explanation { sentences: [mistake, consequence], fix, lesson: RESET_POLICY, culprit: Some(at) })
+    }
+
+    /// A restarted application has received the record again, and has passed over it without any new fault.
+    fn ignored_redelivery(self, commit: usize, offset: i64) -> Option<Cause> {
+        let (restart, _) = self.incidents().rfind(|(at, _)| *at < commit).filter(|it| *it.1 == Incident::Restarted)?;
+        let is_redelivered = self.fetches().any(|at| at < restart) && self.fetches().any(|at| at > restart);
+        let is_undisturbed = self.recording.bad_record.is_none() && self.ending_after(commit).is_none();
+        (is_redelivered && is_undisturbed && self.writes().all(|(at, _)| at < restart)).then(|| {
+            let mistake = msg!(test_mistake_ignored, id = self.key(), offset, partition = self.partition_name());
+            (mistake, msg!(test_fix_ignored), IDEMPOTENT_CONSUMER)
+        })
     }
 
     fn failed_write(self, commit: usize, offset: i64) -> Option<Cause> {
@@ -104,7 +124,7 @@ impl Story<'_> {
                 DEAD_LETTERS,
             )
         } else if matches!(self.ending_after(commit), Some(Incident::Exited(_))) {
-            (msg!(test_mistake_refused_exit, id, error, offset, partition), msg!(test_fix_exit), COMMITS)
+            (msg!(test_mistake_refused_exit, id, error, offset, partition), msg!(test_fix_refused_exit), COMMITS)
         } else if attempts > 1 {
             let fix = if attempts == SPRING_ATTEMPTS { msg!(test_fix_spring) } else { msg!(test_fix_gave_up) };
             (msg!(test_mistake_gave_up, id, attempts, error, offset, partition), fix, DEAD_LETTERS)
@@ -129,7 +149,7 @@ impl Story<'_> {
             _ if is_exiting => (msg!(test_mistake_exit, offset, partition, offsets), msg!(test_fix_exit), COMMITS),
             Some(Incident::Terminated) => (mistake, msg!(test_fix_shutdown), COMMITS),
             Some(Incident::SecondJoined) => (mistake, msg!(test_fix_rebalance), COMMITS),
-            Some(Incident::BadRecord { .. }) if self.incidents().count() == 1 => {
+            Some(Incident::BadRecord { .. }) if self.incidents().all(|(_, it)| !matches!(it, Incident::Exited(_))) => {
                 (msg!(test_mistake_batch, offset, partition, offsets), msg!(test_fix_batch), DEAD_LETTERS)
             }
             _ if self.topic() == RESULTS => (mistake, msg!(test_fix_store), AT_LEAST_ONCE),

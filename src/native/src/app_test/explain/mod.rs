@@ -35,8 +35,8 @@ const IDEMPOTENCE: Lesson = Lesson { id: "idempotence", title: msg!(test_lesson_
 const IDEMPOTENT_CONSUMER: Lesson = Lesson { id: "idempotent-consumer", title: msg!(test_lesson_idempotent_consumer) };
 
 pub struct Explanation {
-    pub mistake: String,
-    pub consequence: String,
+    /// The mistake and its consequence, in the order in which they read best.
+    pub sentences: [String; 2],
     pub fix: &'static str,
     pub lesson: Lesson,
     /// The event at which it went wrong.
@@ -62,7 +62,8 @@ impl<'a> Story<'a> {
         recording: &'a Recording,
         affected: &'a BTreeMap<usize, String>,
     ) -> Option<Story<'a>> {
-        let written = recording.seen.writes().flat_map(|write| &write.records).find(|it| affected.contains_key(it));
+        let written =
+            recording.seen.writes().flat_map(|write| &write.records).filter(|it| affected.contains_key(it)).min();
         let after_bad = recording.bad_record.and_then(|bad| {
             affected.range(bad..).map(|(record, _)| record).find(|record| partition_of(**record) == partition_of(bad))
         });

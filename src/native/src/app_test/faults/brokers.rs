@@ -1,39 +1,52 @@
 //! The faults of the cluster: refused writes, a lost acknowledgement and a killed leader.
 
-use super::{FAULT_PERCENT, ROUND_PERCENT, Trigger, catch_at_work, missed};
+use super::{FAULT_PERCENT, ROUND_PERCENT, Trigger, catch_at_work, missed, send_for_writes};
 use crate::{
     app_test::{TestError, history::Incident, output::RESULTS, run::Run, wire::Call},
     messages::msg,
 };
-use std::time::Duration;
+use std::{collections::BTreeSet, time::Duration};
 
+const PROBE_PERCENT: usize = 5;
 const MAX_REFUSAL: Duration = Duration::from_secs(10);
 /// The time for which a leader accepts writes that it cannot replicate.
 const ISOLATION: Duration = Duration::from_millis(500);
 const FAILOVER_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Refuses the writes to all topics. With several outputs, each is then refused alone, because the application may check only one.
+/// Refuses the writes to all topics, and then repeats that where one error can have hidden another that the application ignores.
 pub(super) fn refuse_writes(run: &mut Run<'_>) -> Result<Trigger, TestError> {
-    let (required, mut has_fired) = (&run.baseline.required, false);
-    let mut topics: Vec<&str> = required.counts.keys().flat_map(|record| required.topics(*record)).collect();
-    topics.retain(|topic| *topic != RESULTS);
-    topics.sort_unstable();
-    topics.dedup();
-    for topic in [None].into_iter().chain(topics.iter().copied().map(Some).filter(|_| topics.len() > 1)) {
-        if topic.is_some() && !run.catch_up()? {
+    if !refuse(run, ROUND_PERCENT, None)? {
+        return missed(msg!(test_missed_no_write));
+    }
+    let baseline = run.baseline;
+    let topics: BTreeSet<&str> = baseline
+        .tally
+        .counts
+        .keys()
+        .flat_map(|record| baseline.tally.topics(*record))
+        .filter(|it| *it != RESULTS)
+        .collect();
+    let alone = topics.iter().filter(|topic| topics.len() > 1 && baseline.required.records_in(topic) > 0);
+    // After this error, librdkafka's next produce() raises an exception. A single record has no next one.
+    let again = (!run.application.crashes.is_empty()).then_some(None);
+    for topic in again.into_iter().chain(alone.copied().map(Some)) {
+        // More input shows whether the refused records were skipped, before a restart would deliver them again.
+        run.send_part(PROBE_PERCENT)?;
+        run.recover()?;
+        if run.missing().any(|record| run.seen.offsets.is_passed(record)) {
             break;
         }
-        has_fired |= refuse(run, topic)?;
+        if let (false, Some(topic)) = (refuse(run, 0, topic)?, topic) {
+            run.note(msg!(test_note_not_refused, topic));
+        }
     }
-    if has_fired { Ok(Trigger::Fired) } else { missed(msg!(test_missed_no_write)) }
+    Ok(Trigger::Fired)
 }
 
-fn refuse(run: &mut Run<'_>, topic: Option<&str>) -> Result<bool, TestError> {
-    let tally = &run.baseline.tally;
-    let is_affected =
-        |record: &usize| tally.topics(*record).any(|it| it != RESULTS && topic.is_none_or(|topic| topic == it));
-    let Some(first) = run.next_part(100).find(is_affected) else { return Ok(false) };
-    run.send(run.sent().end..run.next_part(ROUND_PERCENT).end.max(first + 1))?;
+/// Refuses the output of `percent` of the input, or of at least one record. Returns whether the application tried to write it.
+fn refuse(run: &mut Run<'_>, percent: usize, topic: Option<&str>) -> Result<bool, TestError> {
+    let (part, _) = send_for_writes(run, percent, topic)?;
+    let Some(first) = run.baseline.first_with_writes(part, topic) else { return Ok(false) };
     let filter = topic.map(|topic| format!("--topic {topic}")).unwrap_or_default();
     run.cluster.fault(&format!("request Produce error TOPIC_AUTHORIZATION_FAILED --count all {filter}"))?;
     run.record(Incident::WritesRefused(topic.map(str::to_owned)));
@@ -57,7 +70,7 @@ fn refuse(run: &mut Run<'_>, topic: Option<&str>) -> Result<bool, TestError> {
 }
 
 pub(super) fn lose_acknowledgement(run: &mut Run<'_>) -> Result<Trigger, TestError> {
-    run.send_part(FAULT_PERCENT)?;
+    send_for_writes(run, FAULT_PERCENT, None)?;
     run.seen.loses_acknowledgement = true;
     let has_fired = run.wait_while_active(run.baseline.habits.patience, |run| !run.seen.loses_acknowledgement)?;
     run.seen.loses_acknowledgement = false;

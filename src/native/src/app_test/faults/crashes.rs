@@ -1,6 +1,8 @@
 //! The faults that end the application: SIGKILL around a commit, and SIGTERM.
 
-use super::{FAULT_PERCENT, ROUND_PERCENT, Trigger, WARM_UP_PERCENT, catch, catch_at_work, is_write, missed};
+use super::{
+    FAULT_PERCENT, ROUND_PERCENT, Trigger, WARM_UP_PERCENT, catch, catch_at_work, is_write, missed, send_for_writes,
+};
 use crate::{
     app_test::{
         TestError,
@@ -23,19 +25,38 @@ const COMMIT_TIMEOUT: Duration = Duration::from_secs(5);
 /// Brokers cannot see whether a commit is ahead of a database, so the application is killed after several.
 const BLIND_KILLS: usize = 3;
 
-/// Kills the application at its first commit, which never arrives. The group has no offsets to resume from.
+/// Whether a request would give a partition its first committed offset. A commit before the first fetch does not count: that is
+/// how Spring makes `auto.offset.reset=latest` safe.
+pub(super) fn is_first_commit(call: &Call, seen: &Observer) -> bool {
+    matches!(call, Call::Commit(commits) if commits.iter().any(|commit| seen.offsets.is_first_after_fetch(commit)))
+        || !seen.committed_by(call).is_empty()
+}
+
+/// Kills the application at its first commit, which never arrives. If that covers no record, it is killed again at one that does.
 pub(super) fn kill_before_commit(run: &mut Run<'_>) -> Result<Trigger, TestError> {
-    if !catch_commit(run, WARM_UP_PERCENT)? {
+    run.send_part(WARM_UP_PERCENT)?;
+    if !wait_for_commit(run)? {
         return missed(msg!(test_missed_no_commit));
     }
+    let is_empty = run.gate.held().all(|(_, call)| run.seen.committed_by(call).is_empty());
     run.record(Incident::KilledBeforeCommit);
-    run.kill().map(|()| Trigger::Fired)
+    run.kill()?;
+    run.application.wanted = 1;
+    if is_empty && catch_commit(run)? {
+        run.record(Incident::KilledBeforeCommit);
+        run.kill()?;
+    }
+    Ok(Trigger::Fired)
 }
 
 /// Produces more input, and holds the first commit that covers any of it.
-fn catch_commit(run: &mut Run<'_>, percent: usize) -> Result<bool, TestError> {
-    let first = run.send_part(percent)?.start;
+fn catch_commit(run: &mut Run<'_>) -> Result<bool, TestError> {
+    let first = run.send_part(ROUND_PERCENT)?.start;
     run.gate.hold(move |_, call, seen| seen.committed_by(call).iter().any(|record| *record >= first));
+    wait_for_commit(run)
+}
+
+fn wait_for_commit(run: &mut Run<'_>) -> Result<bool, TestError> {
     // An application that commits full batches needs more input.
     Ok(catch(run, |_| true)? || (!run.send_part(100)?.is_empty() && catch(run, |_| true)?))
 }
@@ -55,7 +76,7 @@ pub(super) fn kill_after_commit(run: &mut Run<'_>) -> Result<Trigger, TestError>
         for _ in 0..if run.test.options.results.is_some() { BLIND_KILLS } else { 1 } {
             run.gate.open();
             run.application.wanted = 1;
-            if run.next_part(ROUND_PERCENT).is_empty() || !catch_commit(run, ROUND_PERCENT)? {
+            if run.next_part(ROUND_PERCENT).is_empty() || !catch_commit(run)? {
                 break;
             }
             has_fired |= commit_and_kill(run)?;
@@ -69,7 +90,7 @@ fn catch_early_commit(run: &mut Run<'_>) -> Result<bool, TestError> {
     let baseline = run.baseline;
     let has_commit = |run: &Run<'_>| run.gate.held().any(|(_, call)| !is_write(call));
     for delay in WRITE_DELAYS {
-        if !baseline.has_writes_for(run.send_part(ROUND_PERCENT)?) {
+        if !send_for_writes(run, ROUND_PERCENT, None)?.1 {
             continue;
         }
         run.gate.hold(move |_, call, seen| is_write(call) || is_ahead(call, seen, baseline));

@@ -8,6 +8,7 @@ use super::{
     TestError, baseline::Habits, history::Incident, input::partition_of, run::Run, scenario::Scenario, wire::Call,
 };
 use crate::messages::msg;
+use std::ops::Range;
 
 /// The shares of the input that are produced before a fault, and for a fault that happens once or several times.
 const WARM_UP_PERCENT: usize = 25;
@@ -37,8 +38,14 @@ pub fn obstacle(scenario: Scenario, habits: &Habits) -> Option<&'static str> {
     }
 }
 
+/// Starts the application, and returns when the fault is over.
 pub fn inject(scenario: Scenario, run: &mut Run<'_>) -> Result<Trigger, TestError> {
-    if scenario != Scenario::KilledBeforeCommit {
+    if scenario == Scenario::KilledBeforeCommit {
+        // The first commit can follow an empty poll.
+        run.gate.hold(|_, call, seen| crashes::is_first_commit(call, seen));
+        run.launch()?;
+    } else {
+        run.launch()?;
         run.send_part(WARM_UP_PERCENT)?;
         run.catch_up()?;
     }
@@ -70,6 +77,14 @@ fn send_bad_record(run: &mut Run<'_>) -> Result<Trigger, TestError> {
     }
 }
 
+/// Produces `percent` of the input, or more if a filter would leave none of it for this topic, or for any. Returns the records,
+/// and whether they have such output.
+fn send_for_writes(run: &mut Run<'_>, percent: usize, topic: Option<&str>) -> Result<(Range<usize>, bool), TestError> {
+    let (part, first) = (run.next_part(percent), run.baseline.first_with_writes(run.next_part(100), topic));
+    let part = part.start..part.end.max(first.map_or(0, |record| record + 1));
+    run.send(part.clone()).map(|()| (part, first.is_some()))
+}
+
 fn is_write(call: &Call) -> bool {
     matches!(call, Call::Produce(_))
 }
@@ -82,8 +97,7 @@ fn catch(run: &mut Run<'_>, is_wanted: impl Fn(&Call) -> bool) -> Result<bool, T
 /// Produces more input, and holds the first request that shows the application at work on it. Requests of the kind `also` are
 /// held too.
 fn catch_at_work(run: &mut Run<'_>, percent: usize, also: fn(&Call) -> bool) -> Result<bool, TestError> {
-    let (part, baseline) = (run.send_part(percent)?, run.baseline);
-    let has_writes = baseline.has_writes_for(part.clone());
+    let (part, has_writes) = send_for_writes(run, percent, None)?;
     run.gate.hold(move |_, call, seen| match call {
         Call::Produce(writes) => writes.iter().any(|write| write.records.range(part.clone()).next().is_some()),
         // Work on a database shows only in the request that follows a fetch.

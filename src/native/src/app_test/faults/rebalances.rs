@@ -21,13 +21,13 @@ fn start_second(run: &mut Run<'_>, is_up: impl Fn(&Run<'_>) -> bool) -> Result<O
     let (starts, crashes) = (run.application.starts, run.application.crashes.len());
     let is_up = |run: &Run<'_>| run.application.starts > starts && is_up(run);
     run.application.wanted = 2;
-    run.wait(run.test.options.timeout(), |run| is_up(run) || run.application.crashes.len() > crashes)?;
+    run.wait_for_start(|run| is_up(run) || run.application.crashes.len() > crashes)?;
     // If either exits, the other continues alone.
     run.application.wanted = 1;
     Ok(match run.application.crashes.get(crashes) {
         _ if is_up(run) => None,
         Some(status) => Some(msg!(test_second_exited, status)),
-        None => Some(msg!(test_second_silent, seconds = run.test.options.timeout_s)),
+        None => Some(msg!(test_second_silent, seconds = run.application.started_at.elapsed().as_secs())),
     })
 }
 
@@ -38,15 +38,19 @@ pub(super) fn add_instance(run: &mut Run<'_>) -> Result<Trigger, TestError> {
         return missed(&reason);
     }
     // With a shared ID, the first instance is stopped, and no work can be in flight.
-    if run.application.serving() > 1 && run.seen.clients.shared_id.is_none() {
-        catch_at_work(run, FAULT_PERCENT, is_join)?;
+    let has_both = run.application.serving() > 1 && run.seen.clients.shared_id.is_none();
+    if has_both && !catch_at_work(run, FAULT_PERCENT, is_join)? {
+        return missed(msg!(test_missed_no_work));
     }
     run.record(Incident::SecondJoined);
     run.gate.hold(|_, call, _| is_write(call));
     run.wait(REBALANCE_TIME, |run| run.seen.offsets.has_newest_instance_fetched())?;
     run.gate.open();
-    run.wait_while_active(run.baseline.habits.patience, |run| !run.seen.is_rebalancing())?;
-    Ok(Trigger::Fired)
+    run.wait_while_active(run.test.options.timeout(), |run| !run.seen.is_rebalancing())?;
+    match run.wait_while_active(run.baseline.habits.patience, |run| run.seen.offsets.has_newest_instance_fetched())? {
+        true => Ok(Trigger::Fired),
+        false => missed(msg!(test_missed_no_partition)),
+    }
 }
 
 /// Freezes the application inside its transaction, if it has one, but before it adds the offsets to it. Pending offsets would
@@ -60,17 +64,13 @@ pub(super) fn pause(run: &mut Run<'_>) -> Result<Trigger, TestError> {
     let paused = run.seen.clients.open.clone();
     run.gate.hold(move |connection, call, _| paused.contains(&connection) && !is_write(call));
     run.expire_members(true)?;
-    match start_second(run, |run| run.seen.offsets.has_newest_instance_fetched())? {
-        Some(reason) => run.note(msg!(test_note_no_takeover, reason)),
-        None => {
-            let is_committed = |run: &Run<'_>| run.sent().rev().all(|record| run.seen.offsets.is_passed(record));
-            run.wait_while_active(TAKEOVER_PATIENCE, is_committed)?;
-        }
-    }
+    let obstacle = start_second(run, |run| run.seen.offsets.has_newest_instance_fetched())?;
+    let is_committed = |run: &Run<'_>| run.sent().rev().all(|record| run.seen.offsets.is_passed(record));
+    run.wait_while_active(TAKEOVER_PATIENCE, is_committed)?;
     let (joins, running) = (run.seen.clients.joins, run.application.running());
     run.application.signal_oldest(Signal::Continue);
     run.record(Incident::Continued);
     run.gate.open();
     run.wait_while_active(REBALANCE_TIME, |run| run.seen.clients.joins > joins || run.application.running() < running)?;
-    Ok(Trigger::Fired)
+    Ok(obstacle.map_or(Trigger::Fired, |reason| Trigger::Missed(msg!(test_missed_no_takeover, reason))))
 }

@@ -103,11 +103,11 @@ impl Outcome {
         let duplicate = story(&verdict.duplicated);
         let no_verdict = match (trigger, story(&verdict.waiting).filter(|_| recording.bad_record.is_none())) {
             (Trigger::Missed(reason), _) => Some(reason),
-            (_, Some(story)) => Some(unfinished(test, story, recording, &verdict)),
+            (_, Some(story)) if !verdict.has_recovered(recording) => Some(unfinished(test, story, recording, &verdict)),
             _ => None,
         };
-        if let Some(topic) = &verdict.unrecognized {
-            outcome.explanation = msg!(test_unrecognized, count = verdict.lost.len(), output = place(topic));
+        if let Some(reason) = &verdict.doubt {
+            outcome.explanation.clone_from(reason);
         } else if let Some(story) = story(&verdict.lost) {
             let count = verdict.lost.len();
             (outcome.count, outcome.headline) = (msg!(test_count_lost, count), msg!(test_headline_lost, count, total));
@@ -126,21 +126,26 @@ impl Outcome {
                 outcome.headline = msg!(test_headline_passed_with, count = &outcome.count);
             }
         } else {
-            (outcome.status, outcome.headline) = (Status::Passed, msg!(test_headline_passed).to_owned());
+            let checked = baseline.required.counts.len();
+            (outcome.status, outcome.headline) =
+                (Status::Passed, msg!(test_headline_passed, filtered = total - checked, checked));
+            if scenario == Scenario::NoFaults && checked < total {
+                outcome.count = msg!(test_count_unchecked, count = total - checked);
+            }
         }
         Ok(outcome)
     }
 
     fn fail(&mut self, story: Story<'_>, explanation: Explanation) {
-        let Explanation { mistake, consequence, fix, lesson, culprit } = explanation;
-        (self.status, self.explanation) = (Status::Failed, format!("{mistake} {consequence}"));
+        let Explanation { sentences, fix, lesson, culprit } = explanation;
+        (self.status, self.explanation) = (Status::Failed, sentences.join(" "));
         (self.fix, self.lesson, self.steps) = (fix, Some(lesson), story.steps(culprit));
     }
 }
 
 fn unfinished(test: &Test, story: Story<'_>, recording: &Recording, verdict: &Verdict) -> String {
     let (topic, Story { partition, offset, .. }) = (test.options.input(), story);
-    let whereabouts = match recording.has_internal_lag {
+    let whereabouts = match recording.in_transit.contains(&story.record) {
         true => msg!(test_internal_lag).to_owned(),
         false => Conclusion::StillWaiting { id: &story.key(), topic, partition, offset }.to_string(),
     };
@@ -152,14 +157,22 @@ fn notes(recording: &Recording, verdict: &Verdict) -> Vec<String> {
     for topic in verdict.dead_letters.values().collect::<BTreeSet<_>>() {
         let count = verdict.dead_letters.values().filter(|other| *other == topic).count();
         notes.push(msg!(test_note_dead_letters, count, topic = place(topic)));
+        notes.extend(recording.seen.offsets.has_commits(topic).then(|| msg!(test_note_consumed, topic)));
     }
-    if let Some(bad) = recording.bad_record {
-        if !verdict.waiting.is_empty() {
-            notes.retain(|note| note != msg!(test_note_restarted));
-            notes.push(msg!(test_note_blocked, count = verdict.waiting.len()));
-        } else if let Some(topic) = verdict.tally.topics(bad).find(|topic| recording.is_side_topic(topic)) {
-            notes.push(msg!(test_note_bad_record_in, topic = place(topic)));
-        }
+    let count = verdict.waiting.len();
+    if count > 0 && (recording.bad_record.is_some() || verdict.has_recovered(recording)) {
+        notes.retain(|note| note != msg!(test_note_restarted));
+        notes.push(if verdict.has_recovered(recording) {
+            msg!(test_note_tail, count)
+        } else {
+            msg!(test_note_blocked, count)
+        });
     }
+    let topics = recording.bad_record.into_iter().flat_map(|bad| verdict.tally.topics(bad));
+    notes.extend(
+        topics
+            .filter(|topic| recording.is_side_topic(topic))
+            .map(|topic| msg!(test_note_bad_record_in, topic = place(topic))),
+    );
     notes
 }

@@ -9,7 +9,7 @@ use crate::app_test::{
 };
 use serde::Serialize;
 
-const MAX_CELLS: usize = 7;
+const MAX_CELLS: usize = 9;
 
 #[derive(Debug, Serialize)]
 pub struct Row {

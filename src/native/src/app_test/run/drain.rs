@@ -1,71 +1,20 @@
-//! Reads the output, and lets the application finish its work before it is judged.
+//! Lets the application finish its work before it is judged.
 
-use super::{RESULTS_INTERVAL, Run};
+use super::Run;
 use crate::{
-    app_test::{TestError, history::Incident, output::Output, script::Script},
+    app_test::{TestError, history::Incident, input::partition_of, output::Output},
     messages::msg,
 };
-use std::time::{Duration, Instant};
+use std::{collections::BTreeSet, time::Duration};
 
 /// Duplicates can still follow the last missing record.
 const QUIET_TIME: Duration = Duration::from_millis(400);
-/// The time for an acknowledged transaction or write to become readable.
-const REPLICATION_TIME: Duration = Duration::from_millis(50);
+/// The additional time for an application to use up its retries, or to commit on a slow timer.
+const LONG_BACKOFF: Duration = Duration::from_secs(25);
 /// How often an application is restarted because it has stopped consuming.
 const MAX_RESTARTS: usize = 2;
 
 impl Run<'_> {
-    pub(super) fn read_output(&mut self) {
-        let topics = self.seen.written.iter().filter(|topic| *topic != self.test.options.input());
-        let stored =
-            topics.flat_map(|topic| self.cluster.read_committed(topic).map(|(_, record)| Output::new(topic, record)));
-        let outputs: Vec<Output> = stored.chain(self.results.iter().cloned()).collect();
-        if outputs != self.outputs {
-            let tally = self.baseline.matcher.tally(&outputs);
-            let named = |outputs: &[Output]| outputs.iter().filter(|output| self.test.is_output(&output.topic)).count();
-            // Before the output is understood, any of it counts as progress.
-            if tally.counts.len() > self.tally.counts.len()
-                || (tally.counts.is_empty() && named(&outputs) > named(&self.outputs))
-            {
-                self.seen.pace.advance();
-            }
-            (self.outputs, self.tally) = (outputs, tally);
-        }
-        self.read_at = Instant::now();
-    }
-
-    /// A failure is ignored here, because a database can be locked for a moment.
-    pub(super) fn poll_results(&mut self) -> Result<(), TestError> {
-        let Some(line) = &self.test.options.results else { return Ok(()) };
-        if let Some(script) = self.results_script.take_if(Script::is_over) {
-            self.results = script.finish().unwrap_or_else(|_| std::mem::take(&mut self.results));
-            self.results_at = Instant::now();
-        }
-        let is_working = !self.sent().is_empty() && self.application.running() > 0;
-        if is_working && self.results_script.is_none() && self.results_at.elapsed() >= RESULTS_INTERVAL {
-            self.results_script = Some(Script::start(line, &self.cluster.environment(), self.test.options.timeout())?);
-        }
-        Ok(())
-    }
-
-    pub(super) fn run_script(&mut self, line: &str) -> Result<Result<Vec<Output>, String>, TestError> {
-        let limit = self.test.options.timeout();
-        let mut script = Script::start(line, &self.cluster.environment(), limit)?;
-        self.wait(limit, |_| script.is_over())?;
-        Ok(script.finish())
-    }
-
-    /// Reads the output as it is now, with a new run of `--results`.
-    pub fn refresh_output(&mut self) -> Result<(), TestError> {
-        self.wait(REPLICATION_TIME, |_| false)?;
-        if let Some(line) = &self.test.options.results {
-            self.results = self.run_script(line)?.map_err(|reason| TestError::Script("--results", reason))?;
-            self.results_script = None;
-        }
-        self.read_output();
-        Ok(())
-    }
-
     /// The produced records that lack some of their output.
     pub fn missing(&self) -> impl Iterator<Item = usize> {
         self.sent()
@@ -73,15 +22,30 @@ impl Run<'_> {
             .filter(|record| Some(*record) != self.bad_record && self.baseline.lacks(&self.tally, *record).is_some())
     }
 
-    /// Whether records wait in a topic that the application both writes and consumes, such as a repartition topic.
-    pub fn has_internal_lag(&self) -> bool {
-        let offsets = &self.seen.offsets;
+    /// The records that wait in a topic that the application both writes and consumes, such as a repartition topic.
+    pub fn in_transit(&self) -> BTreeSet<usize> {
+        let (offsets, mut all) = (&self.seen.offsets, BTreeSet::new());
         let is_consumed =
             |topic: &&String| offsets.has_commits(topic) || self.baseline.habits.internal_topics.contains(*topic);
-        self.seen.written.iter().filter(is_consumed).any(|topic| {
-            let mut records = self.cluster.read_committed(topic);
-            records.any(|(partition, record)| offsets.committed(topic, partition).unwrap_or(0) <= record.offset)
-        })
+        for topic in self.seen.written.iter().filter(is_consumed) {
+            let records = self.cluster.read_committed(topic);
+            for (_, record) in
+                records.filter(|(partition, it)| offsets.committed(topic, *partition).unwrap_or(0) <= it.offset)
+            {
+                let sources = self.baseline.matcher.sources(&Output::new(topic, record));
+                if sources.is_empty() {
+                    return self.sent().collect();
+                }
+                all.extend(sources);
+            }
+        }
+        all
+    }
+
+    /// The missing records that can still be delivered.
+    fn waiting(&self) -> Vec<usize> {
+        let in_transit = self.in_transit();
+        self.missing().filter(|record| !self.seen.offsets.is_passed(*record) || in_transit.contains(record)).collect()
     }
 
     /// Waits for the output of everything that has been produced. Returns whether it has arrived.
@@ -89,38 +53,74 @@ impl Run<'_> {
         self.wait_while_active(self.baseline.habits.patience, |run| run.missing().next().is_none())
     }
 
+    /// Like [`Run::catch_up`], but restarts an application that stays up without processing the waiting records.
+    pub fn recover(&mut self) -> Result<(), TestError> {
+        // A restart does not remove a bad record.
+        for _ in 0..if self.bad_record.is_some() { 1 } else { MAX_RESTARTS } {
+            // A wait that ends without idle time means that the application keeps exiting.
+            if self.catch_up()? || self.waiting().is_empty() || self.seen.pace.idle() < QUIET_TIME {
+                return Ok(());
+            }
+            let has_later_output = |record| {
+                self.tally.counts.range(record + 1..).any(|(later, _)| partition_of(*later) == partition_of(record))
+            };
+            let has_skipped = self.waiting().into_iter().any(has_later_output);
+            // A restart would reset the application's count of attempts, and repair what its next commit would lose.
+            let is_decided = |run: &Run<'_>| run.missing().all(|record| run.seen.offsets.is_passed(record));
+            if (has_skipped || self.bad_record.is_some())
+                && self.wait_while_active(LONG_BACKOFF, is_decided)?
+                && self.waiting().is_empty()
+            {
+                break;
+            }
+            self.record(if has_skipped { Incident::Terminated } else { Incident::Killed });
+            self.shut_down(has_skipped)?;
+            self.application.wanted = 1;
+            if !self.waiting().is_empty() {
+                self.note(if has_skipped { msg!(test_note_skipped) } else { msg!(test_note_restarted) }.to_owned());
+            }
+        }
+        self.catch_up().map(drop)
+    }
+
     /// Produces the rest of the input, and stops the application once it has done all that it can.
     pub fn drain(&mut self) -> Result<(), TestError> {
         self.gate.open();
-        self.application.wanted = self.application.wanted.max(1);
-        self.send(self.sent().end..self.test.input.records.len())?;
-        // A restart does not remove a bad record.
-        let max_restarts = if self.bad_record.is_some() { 1 } else { MAX_RESTARTS };
-        for restarts in 0..=max_restarts {
-            let is_done = |run: &Run<'_>| run.seen.pace.idle() >= QUIET_TIME && run.missing().next().is_none();
-            let is_done = self.wait_while_active(self.baseline.habits.patience, is_done)?;
-            let is_waiting =
-                self.missing().any(|record| !self.seen.offsets.is_passed(record)) || self.has_internal_lag();
-            if is_done || !is_waiting || restarts == max_restarts || self.seen.pace.idle() < QUIET_TIME {
-                break;
-            }
-            self.note(msg!(test_note_restarted).to_owned());
-            self.record(Incident::Killed);
-            self.kill()?;
+        self.application.wanted = 1;
+        self.after_fault = self.sent().end..self.test.input.records.len();
+        self.send(self.after_fault.clone())?;
+        self.recover()?;
+        let seems_lost = |run: &Run<'_>| run.missing().any(|record| run.seen.offsets.is_passed(record));
+        // An outbox may be sent only after a restart.
+        if seems_lost(self) && self.baseline.habits.commits_early && self.application.starts == 1 {
+            self.record(Incident::Terminated);
+            self.shut_down(true)?;
             self.application.wanted = 1;
+            self.catch_up()?;
         }
-        let may_hold_output = self.missing().any(|record| self.seen.offsets.is_passed(record));
-        self.stop(may_hold_output)
+        if self.missing().next().is_none() {
+            // Duplicates come before the last records, which a filter may leave without output.
+            let is_delivered =
+                |run: &Run<'_>| run.after_fault.clone().all(|record| run.seen.pace.deliveries(record) > 0);
+            self.wait_while_active(self.baseline.habits.patience, |run| {
+                run.seen.pace.idle() >= QUIET_TIME && is_delivered(run)
+            })?;
+        }
+        self.stop(seems_lost(self))
+    }
+
+    fn shut_down(&mut self, is_graceful: bool) -> Result<(), TestError> {
+        if is_graceful {
+            self.terminate();
+            self.wait(self.baseline.habits.patience, |run| run.application.running() == 0)?;
+        }
+        self.kill()
     }
 
     /// Ends the run. An application that may still hold output in memory gets the chance to write it.
     pub fn stop(&mut self, may_hold_output: bool) -> Result<(), TestError> {
         self.log.mark(msg!(test_log_end));
-        if may_hold_output {
-            self.terminate();
-            self.wait(self.baseline.habits.patience, |run| run.application.running() == 0)?;
-        }
-        self.kill()?;
+        self.shut_down(may_hold_output)?;
         self.refresh_output()
     }
 }

@@ -2,6 +2,7 @@
 
 mod drain;
 mod instances;
+mod reading;
 mod start;
 
 use super::{
@@ -24,9 +25,8 @@ use std::{
     time::{Duration, Instant},
 };
 
-/// How often the output is read, and how often `--results` runs.
+/// How often the output is read.
 const READ_INTERVAL: Duration = Duration::from_millis(100);
-const RESULTS_INTERVAL: Duration = Duration::from_millis(500);
 /// A wait in which the application stays active ends after this many times `--timeout`.
 const MAX_WAIT_TIMEOUTS: u32 = 10;
 /// The test stops waiting for an application that exits this often without progress.
@@ -44,6 +44,8 @@ pub struct Run<'a> {
     pub notes: Vec<String>,
     /// The record that is produced without its value.
     pub bad_record: Option<usize>,
+    /// The records that were produced after the fault.
+    pub after_fault: Range<usize>,
     /// The output when it was last read.
     pub outputs: Vec<Output>,
     pub tally: Tally,
@@ -72,6 +74,7 @@ impl Run<'_> {
                 self.poll_results()?;
                 self.read_output();
                 self.show_progress();
+                self.log.limit_size();
             }
         }
     }
@@ -82,7 +85,7 @@ impl Run<'_> {
         patience: Duration,
         mut is_done: impl FnMut(&Self) -> bool,
     ) -> Result<bool, TestError> {
-        let timeout = self.test.options.timeout();
+        let timeout = self.test.options.timeout().max(patience);
         let (mut advances, mut crashes, mut result) = (self.seen.pace.advances, self.application.crashes.len(), false);
         self.seen.pace.restart_clock();
         let has_ended = self.wait(timeout * MAX_WAIT_TIMEOUTS, |run| {

@@ -14,8 +14,8 @@ use std::time::{Duration, Instant};
 const SETTLING_TIME: Duration = Duration::from_millis(200);
 
 impl<'a> Run<'a> {
-    /// Returns once the application fetches every partition. Earlier input would be skipped with `auto.offset.reset=latest`.
-    pub fn start(test: &'a Test, baseline: &'a Baseline, scenario: Scenario) -> Result<Run<'a>, TestError> {
+    /// Starts the cluster, and runs `--reset`.
+    pub fn new(test: &'a Test, baseline: &'a Baseline, scenario: Scenario) -> Result<Run<'a>, TestError> {
         let (mut cluster, log) = (Cluster::start(&test.options)?, Log::create(&test.options.log_path(scenario))?);
         if let Some(schema) = &test.input.schema {
             cluster.register_schema(test.options.input(), schema)?;
@@ -29,6 +29,7 @@ impl<'a> Run<'a> {
             gate: Default::default(),
             notes: Vec::new(),
             bad_record: None,
+            after_fault: 0..0,
             outputs: Vec::new(),
             tally: Default::default(),
             startup: Duration::ZERO,
@@ -42,17 +43,19 @@ impl<'a> Run<'a> {
         if let Some(line) = &test.options.reset {
             run.run_script(line)?.map_err(|reason| TestError::Script("--reset", reason))?;
         }
-        run.wait_for_partitions()?;
-        run.check_results_are_reset()?;
         Ok(run)
     }
 
-    fn wait_for_partitions(&mut self) -> Result<(), TestError> {
+    /// Starts the application, and returns once it fetches every partition or waits at the gate. Earlier input would be skipped
+    /// with `auto.offset.reset=latest`.
+    pub fn launch(&mut self) -> Result<(), TestError> {
         self.application.wanted = 1;
-        let has_partitions = |run: &Run<'_>| run.seen.offsets.fetched_partitions() == PARTITIONS as usize;
+        let has_partitions = |run: &Run<'_>| {
+            run.seen.offsets.fetched_partitions() == PARTITIONS as usize || run.gate.held().next().is_some()
+        };
         let mut unsettled_at = Instant::now();
-        self.wait(self.test.options.timeout(), |run| {
-            if !has_partitions(run) || run.seen.is_rebalancing() {
+        self.wait_for_start(|run| {
+            if !has_partitions(run) || (run.seen.is_rebalancing() && run.gate.held().next().is_none()) {
                 unsettled_at = Instant::now();
             }
             unsettled_at.elapsed() >= SETTLING_TIME
@@ -61,12 +64,23 @@ impl<'a> Run<'a> {
         })?;
         self.startup = self.application.started_at.elapsed();
         self.seen.pace.longest_gap = Duration::ZERO;
-        if has_partitions(self) { Ok(()) } else { Err(TestError::Application(self.why_not_consuming())) }
+        if has_partitions(self) {
+            self.check_results_are_reset()
+        } else {
+            Err(TestError::Application(self.why_not_consuming()))
+        }
     }
 
-    pub fn why_not_consuming(&self) -> String {
+    /// Waits for `--timeout`, whose default can grow with the load in the meantime.
+    pub fn wait_for_start(&mut self, mut is_done: impl FnMut(&Self) -> bool) -> Result<(), TestError> {
+        let started = Instant::now();
+        while !self.wait(Duration::from_secs(1), &mut is_done)? && started.elapsed() < self.test.options.timeout() {}
+        Ok(())
+    }
+
+    fn why_not_consuming(&self) -> String {
         let (options, clients) = (&self.test.options, &self.seen.clients);
-        let (topic, seconds, count) = (options.input(), options.timeout_s, self.seen.offsets.fetched_partitions());
+        let (topic, seconds, count) = (options.input(), self.startup.as_secs(), self.seen.offsets.fetched_partitions());
         let others: Vec<_> = clients.topics.iter().filter(|name| !options.outputs.contains(name)).collect();
         match self.application.crashes.last() {
             _ if clients.has_tried_login => msg!(test_start_sasl).to_owned(),

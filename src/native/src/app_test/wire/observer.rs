@@ -47,6 +47,8 @@ pub struct Observer {
     pub written: BTreeSet<String>,
     /// The records whose output a broker has refused.
     pub refused: BTreeSet<usize>,
+    /// Whether a record was committed before its output was sent.
+    pub has_written_late: bool,
     /// The number of commits that have succeeded.
     pub commits: usize,
     /// Whether the next acknowledgement is to be lost.
@@ -81,6 +83,7 @@ impl Observer {
 
     fn on_write(&mut self, write: &Write) {
         self.written.insert(write.topic.clone());
+        self.has_written_late |= write.records.iter().any(|record| self.offsets.is_passed(*record));
         if let Some(id) = &write.transactional_id {
             self.transactions.entry(id.clone()).or_default().events.push(self.history.len());
         }

@@ -88,6 +88,12 @@ impl Offsets {
         all.filter(move |(record, _)| partition_of(*record) == partition)
     }
 
+    pub fn is_first_after_fetch(&self, commit: &Commit) -> bool {
+        commit.topic == self.input
+            && self.lowest.contains_key(&commit.partition)
+            && self.committed(&self.input, commit.partition).is_none()
+    }
+
     /// The records that a commit moves past.
     pub fn covered_by(&self, commit: &Commit) -> impl Iterator<Item = usize> {
         let range = self.committed(&self.input, commit.partition).unwrap_or(0)..commit.offset;

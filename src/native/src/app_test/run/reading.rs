@@ -1,0 +1,62 @@
+//! Reads the output from the topics and from `--results`.
+
+use super::Run;
+use crate::app_test::{TestError, output::Output, script::Script};
+use std::time::{Duration, Instant};
+
+const RESULTS_INTERVAL: Duration = Duration::from_millis(500);
+/// The time for an acknowledged transaction or write to become readable.
+const REPLICATION_TIME: Duration = Duration::from_millis(50);
+
+impl Run<'_> {
+    pub(super) fn read_output(&mut self) {
+        let topics = self.seen.written.iter().filter(|topic| *topic != self.test.options.input());
+        let stored =
+            topics.flat_map(|topic| self.cluster.read_committed(topic).map(|(_, record)| Output::new(topic, record)));
+        let outputs: Vec<Output> = stored.chain(self.results.iter().cloned()).collect();
+        if outputs != self.outputs {
+            let tally = self.baseline.matcher.tally(&outputs);
+            let named = |outputs: &[Output]| outputs.iter().filter(|output| self.test.is_output(&output.topic)).count();
+            // Before the output is understood, any of it counts as progress.
+            if tally.counts.len() > self.tally.counts.len()
+                || (tally.counts.is_empty() && named(&outputs) > named(&self.outputs))
+            {
+                self.seen.pace.advance();
+            }
+            (self.outputs, self.tally) = (outputs, tally);
+        }
+        self.read_at = Instant::now();
+    }
+
+    /// A failure is ignored here, because a database can be locked for a moment.
+    pub(super) fn poll_results(&mut self) -> Result<(), TestError> {
+        let Some(line) = &self.test.options.results else { return Ok(()) };
+        if let Some(script) = self.results_script.take_if(Script::is_over) {
+            self.results = script.finish().unwrap_or_else(|_| std::mem::take(&mut self.results));
+            self.results_at = Instant::now();
+        }
+        let is_working = !self.sent().is_empty() && self.application.running() > 0;
+        if is_working && self.results_script.is_none() && self.results_at.elapsed() >= RESULTS_INTERVAL {
+            self.results_script = Some(Script::start(line, &self.cluster.environment(), self.test.options.timeout())?);
+        }
+        Ok(())
+    }
+
+    pub(super) fn run_script(&mut self, line: &str) -> Result<Result<Vec<Output>, String>, TestError> {
+        let limit = self.test.options.timeout();
+        let mut script = Script::start(line, &self.cluster.environment(), limit)?;
+        self.wait(limit, |_| script.is_over())?;
+        Ok(script.finish())
+    }
+
+    /// Reads the output as it is now, with a new run of `--results`.
+    pub fn refresh_output(&mut self) -> Result<(), TestError> {
+        self.wait(REPLICATION_TIME, |_| false)?;
+        if let Some(line) = &self.test.options.results {
+            self.results = self.run_script(line)?.map_err(|reason| TestError::Script("--results", reason))?;
+            self.results_script = None;
+        }
+        self.read_output();
+        Ok(())
+    }
+}

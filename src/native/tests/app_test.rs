@@ -1,0 +1,99 @@
+//! `ottla test` with commands that never consume. `tests/applications` checks its verdicts with real clients.
+
+#![cfg(unix)]
+#![allow(clippy::disallowed_methods, reason = "the commands run in real time")]
+
+use rustix::process::{Pid, Signal, kill_process, test_kill_process};
+use std::{
+    fs,
+    net::TcpListener,
+    path::{Path, PathBuf},
+    process::{Command, Stdio},
+    thread,
+    time::Duration,
+};
+
+fn folder(name: &str) -> PathBuf {
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("app-test").join(name);
+    fs::remove_dir_all(&path).ok();
+    fs::create_dir_all(&path).unwrap();
+    path
+}
+
+fn ottla(folder: &Path, options: &[&str], script: &str) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_ottla"));
+    command.args(["test", "--input", "orders", "--output", "invoices", "--base-port", "0"]).args(options);
+    command.args(["--", "sh", "-c", script]).current_dir(folder);
+    command
+}
+
+fn assert_cannot_run(mut command: Command, reason: &str) {
+    let output = command.output().unwrap();
+    let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+    assert!(text.split_whitespace().collect::<Vec<_>>().join(" ").contains(reason), "{text}");
+    assert_eq!(output.status.code(), Some(2), "{text}");
+}
+
+#[test]
+fn nothing_runs_if_the_port_is_taken() {
+    let (folder, other) = (folder("port"), TcpListener::bind("127.0.0.1:0").unwrap());
+    let port = other.local_addr().unwrap().port().to_string();
+    assert_cannot_run(
+        ottla(&folder, &["--base-port", &port, "--reset", "touch reset"], "touch ran"),
+        "Nothing was started",
+    );
+    assert_eq!(fs::read_dir(folder).unwrap().count(), 0);
+}
+
+#[test]
+fn a_command_that_does_not_consume_gets_its_likely_cause() {
+    let folder = folder("causes");
+    for (options, script, reason) in [
+        (&["--timeout", "1"][..], "sleep 100", "from the variable BOOTSTRAP_SERVERS"),
+        (&[], "sleep 100 &", "stay in the foreground"),
+        (&[], "echo $SERVER_PORT ${SPRING_KAFKA_BOOTSTRAP_SERVERS%%:*}; exit 3", "| 0 localhost"),
+        (&["--reset", "echo no such table >&2; false"], "sleep 100", "no such table"),
+        (&["--reset", "sleep 100", "--timeout", "1"], "sleep 100", "did not finish within --timeout"),
+    ] {
+        assert_cannot_run(ottla(&folder, options, script), reason);
+        let junit = fs::read_to_string(folder.join("ottla-report/junit.xml")).unwrap();
+        assert!(junit.contains(r#"tests="10" failures="0" errors="1" skipped="9""#), "{junit}");
+    }
+}
+
+#[test]
+fn the_report_replaces_no_file_of_the_user() {
+    let folder = folder("foreign");
+    fs::write(folder.join("index.html"), "mine").unwrap();
+    assert_cannot_run(ottla(&folder, &["--report", "."], "true"), "not from an earlier test");
+    assert_eq!(fs::read_to_string(folder.join("index.html")).unwrap(), "mine");
+}
+
+#[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs setsid")]
+fn an_interrupt_leaves_no_process_behind() {
+    for signal in [Signal::INT, Signal::TERM] {
+        let folder = folder("interrupt");
+        let script = "trap '' INT TERM; sleep 100 & a=$!; setsid sh -c 'echo $0 $1 $$ > new; mv new pids; kill -STOP $$' $$ $a & wait";
+        let mut child = ottla(&folder, &[], script).stdout(Stdio::null()).spawn().unwrap();
+        while !folder.join("pids").exists() && child.try_wait().unwrap().is_none() {
+            thread::sleep(Duration::from_millis(20));
+        }
+        kill_process(Pid::from_child(&child), signal).unwrap();
+        assert_eq!(child.wait().unwrap().code(), Some(130));
+        let pids = fs::read_to_string(folder.join("pids")).unwrap();
+        let is_alive = |pid: &str| test_kill_process(Pid::from_raw(pid.parse().unwrap()).unwrap()).is_ok();
+        assert_eq!(pids.split_whitespace().map(is_alive).collect::<Vec<_>>(), [false; 3]);
+    }
+}
+
+#[test]
+fn the_application_ends_even_if_the_test_is_killed() {
+    let folder = folder("killed");
+    assert!(Command::new("mkfifo").arg(folder.join("pipe")).status().unwrap().success());
+    let mut child =
+        ottla(&folder, &[], "sleep 2; exec > pipe; sleep 100; echo survived").stdout(Stdio::null()).spawn().unwrap();
+    let pipe = fs::File::open(folder.join("pipe")).unwrap();
+    child.kill().and_then(|()| child.wait()).unwrap();
+    assert_eq!(std::io::read_to_string(pipe).unwrap(), "");
+}
