@@ -22,7 +22,6 @@ mod run_link;
 mod search;
 mod search_data;
 mod spoilers;
-mod zip;
 
 use error::Error;
 use notices::{Notices, Product};

@@ -1,12 +1,21 @@
 //! Splits source files and recorded output into lines of highlighted tokens.
 
-use super::diff::{self, Change};
 use serde::Serialize;
+use similar::{Algorithm, ChangeTag, capture_diff_slices};
 
 /// How many unchanged lines are shown around a change.
 const CONTEXT: usize = 3;
 const KEYWORDS: &str = "boolean break byte catch class else extends false final finally for if implements import new null \
     private public return static super this throw throws true try var void volatile while";
+
+/// What a solution does with a line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+enum Change {
+    Same,
+    Removed,
+    Added,
+}
 
 /// A line of a listing.
 #[derive(Debug, Serialize)]
@@ -26,7 +35,7 @@ pub fn code(path: &str, text: &str) -> Vec<Line> {
 
 /// The changes from a starter to its solution. An ellipsis separates those that are far apart.
 pub fn changes(path: &str, starter: &str, solution: &str) -> Vec<Line> {
-    let all = diff::lines(&Vec::from_iter(starter.lines()), &Vec::from_iter(solution.lines()));
+    let all = diff(&Vec::from_iter(starter.lines()), &Vec::from_iter(solution.lines()));
     let is_code_change = |(change, line): &(Change, &str)| *change != Change::Same && !line.starts_with("import ");
     let is_shown = |at: &usize| {
         all[*at].0 != Change::Same
@@ -40,6 +49,16 @@ pub fn changes(path: &str, starter: &str, solution: &str) -> Vec<Line> {
         lines.push(source_line(path, all[at].0, all[at].1));
     }
     lines
+}
+
+fn diff<'a>(old: &[&'a str], new: &[&'a str]) -> Vec<(Change, &'a str)> {
+    let operations = capture_diff_slices(Algorithm::Myers, old, new);
+    let lines = operations.iter().flat_map(|operation| operation.iter_changes(old, new)).map(|line| match line.tag() {
+        ChangeTag::Equal => (Change::Same, line.value()),
+        ChangeTag::Delete => (Change::Removed, line.value()),
+        ChangeTag::Insert => (Change::Added, line.value()),
+    });
+    lines.collect()
 }
 
 /// The output of a check, with its verdicts marked.

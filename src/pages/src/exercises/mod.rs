@@ -1,16 +1,19 @@
 //! The chapter in `exercises/`, whose code runs on the learner's machine. Its pages are static; see `docs/exercises.md`.
 
-mod diff;
 mod listing;
 
 use crate::{
     error::{Error, read},
-    maven_project, zip,
+    maven_project,
 };
 use listing::Line;
 use pulldown_cmark::{Options, Parser};
 use serde::{Deserialize, Serialize};
-use std::path::Path;
+use std::{
+    io::{self, Write as _},
+    path::Path,
+};
+use zip::{DateTime, ZipWriter, write::SimpleFileOptions};
 
 /// The folder that the download unpacks into.
 const PROJECT_NAME: &str = "ottla-java";
@@ -77,7 +80,19 @@ impl Chapter {
 /// The Maven project as a ZIP archive.
 pub fn archive(folder: &Path) -> Result<Vec<u8>, Error> {
     let path = folder.join("project");
-    zip::archive(PROJECT_NAME, &maven_project::files(&path)?).map_err(|source| Error::Io { path, source })
+    pack(&maven_project::files(&path)?).map_err(|source| Error::Io { path, source })
+}
+
+/// A fixed date keeps the build reproducible.
+fn pack(files: &crate::Files) -> io::Result<Vec<u8>> {
+    let mut archive = ZipWriter::new(io::Cursor::new(Vec::new()));
+    let options = SimpleFileOptions::default().last_modified_time(DateTime::default());
+    for (path, text) in files {
+        let mode = if text.starts_with("#!") { 0o755 } else { 0o644 };
+        archive.start_file(format!("{PROJECT_NAME}/{path}"), options.unix_permissions(mode))?;
+        archive.write_all(text.as_bytes())?;
+    }
+    Ok(archive.finish()?.into_inner())
 }
 
 fn parts(page: &Path, body: &str) -> Result<Vec<Part>, Error> {
