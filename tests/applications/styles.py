@@ -1,4 +1,4 @@
-"""A correct at-least-once application. Each argument changes one thing about it, and some of the changes are mistakes."""
+"""A correct at-least-once application. Each argument changes one thing about it, which can be a mistake."""
 
 import fcntl
 import hashlib

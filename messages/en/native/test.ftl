@@ -185,7 +185,10 @@ test-summary-passed = { $total ->
 test-summary-partly = { $passed } scenarios passed, { $untested } not tested
 test-summary-no-fault = No fault was tested
 test-summary-error = No verdict
-test-last-line = { $summary } in { $duration }. Report: { $path }
+test-last-line = { $status ->
+    [2] { $summary }. Report: { $path }
+   *[other] { $summary } in { $duration }. Report: { $path }
+}
 test-limits = Not checked: the output's contents and order, writes to other systems, and what happens when a database or another service fails.
 test-limits-results = Not checked: what happens when your database fails, and the results' contents. The test cannot delay database writes, so it can miss an early commit.
 test-label-note = Note:

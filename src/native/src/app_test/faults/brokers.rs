@@ -9,6 +9,7 @@ use std::{collections::BTreeSet, time::Duration};
 
 const PROBE_PERCENT: usize = 5;
 const MAX_REFUSAL: Duration = Duration::from_secs(10);
+const LATE_WRITE_TIME: Duration = Duration::from_secs(1);
 /// The time for which a leader accepts writes that it cannot replicate.
 const ISOLATION: Duration = Duration::from_millis(500);
 const FAILOVER_TIMEOUT: Duration = Duration::from_secs(60);
@@ -61,8 +62,8 @@ fn refuse(run: &mut Run<'_>, percent: usize, topic: Option<&str>) -> Result<bool
             let mut refused = run.seen.refused.iter().chain([&first]);
             run.application.crashes.len() > crashes || refused.any(|record| run.seen.offsets.is_passed(*record))
         })?;
-        // The commit can be ahead of the write, which must still meet the fault.
-        run.wait(ISOLATION, |run| !run.seen.refused.is_empty())?;
+        // The commit can be ahead of an asynchronous write or dead letter, which must still meet the fault.
+        run.wait(LATE_WRITE_TIME, |run| run.application.crashes.len() > crashes)?;
     }
     run.cluster.fault("heal")?;
     run.record(Incident::WritesAccepted);

@@ -116,7 +116,7 @@ impl Console {
             self.print(&format!("\n{}", wrap(limits(&test.options), "")));
         }
         let (summary, duration) = (self.paint(BOLD, &summary), words::duration(report.duration));
-        self.print(&format!("\n{}", wrap(&msg!(test_last_line, summary, duration, path = path.display()), "")));
+        self.print(&format!("\n{}", wrap(&msg!(test_last_line, status, summary, duration, path = path.display()), "")));
     }
 
     fn details(&self, outcome: &Outcome) {
