@@ -3,7 +3,10 @@
 test-mistake-early = Your application committed offset { $offset } of { $partition } before it had produced the output for { $offsets }.
 test-mistake-unacknowledged = Your application committed offset { $offset } of { $partition } without an acknowledgement of the output for { $offsets }.
 test-mistake-commit-first = Your application committed offset { $offset } of { $partition } before it sent the output for { $id }, which the broker then refused with { $error }.
-test-then-killed = Ottla killed it at that moment, and after the restart it resumed at { $offset } and skipped those records.
+test-then-killed = Ottla killed it at that moment, and after the restart it resumed at { $offset } and skipped { $count ->
+    [one] that record
+   *[other] those records
+}.
 test-fix-wait = Commit an offset only after the output of every earlier record is acknowledged.
 test-fix-store = Commit an offset only after the result of every earlier record is stored.
 test-fix-shutdown = At shutdown, finish the queued records and wait for their output, or commit only the offsets of finished records.

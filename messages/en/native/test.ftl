@@ -17,7 +17,8 @@ test-help-input = The topic that your application consumes
 test-help-output = A topic that it writes to. Can be repeated
 test-help-guarantee = With exactly-once, duplicates fail the test too
 test-help-scenario = Run only this scenario, after no-faults. Can be repeated
-test-help-records = Your own input, one record per line: KEY, a tab and VALUE, or only VALUE. If every line contains {"{"}n{"}"}, the lines are repeated with a new number in its place
+# clap would turn the placeholder itself into a line break.
+test-help-records = Your own input, one record per line: KEY, a tab and VALUE, or only VALUE. If every line contains the letter n in curly braces, the lines are repeated with a new number in its place
 test-help-results = A shell command that prints the processed keys, one per line, if your application writes to a database
 test-help-reset = A shell command to run before each scenario, such as one that empties that database
 test-help-base-port = The first of the three brokers' ports. 0 chooses free ports
@@ -38,6 +39,7 @@ test-file-too-large = The file is larger than { $most } MiB.
 test-too-many-records = The file has { $count } records, and the limit is { $most }.
 test-too-few-records = The test needs at least { $least } records, and the file has { $count }. Add more, or put {"{"}n{"}"} into the key or ID on every line, as in order-{"{"}n{"}"}. The lines are then repeated with a new number in its place.
 test-line-too-long = Line { $line } is longer than { $most } KiB.
+test-json-document = The file is a JSON document. Put each record on one line; for an array, jq -c '.[]' does that.
 test-bad-line = Line { $line } is not a record. Write VALUE, or KEY<tab>VALUE, or NAME:TEXT,NAME:TEXT<tab>KEY<tab>VALUE with headers.
 test-repeated-key = Line { $line } repeats the key { $key } of line { $first }. Every key must be unique.
 test-key-without-number = Line { $line } is repeated, so its key must contain {"{"}n{"}"} too.
@@ -81,7 +83,7 @@ test-not-reached = The test ended before this scenario.
 
 ## Why a scenario was not tested
 
-test-missed-no-producer = Your application does not write to Kafka.
+test-missed-no-producer = Your application did not write to Kafka in the run without faults.
 test-missed-no-acks = Your application produces with acks=0, so there is no acknowledgement to lose.
 test-missed-never-commits = Your application did not commit any offset in the run without faults.
 test-missed-no-group = Your application does not join a consumer group.
@@ -99,6 +101,7 @@ test-unrecognized = Records without output: { $count }. They may be dead letters
 ## Notes
 
 test-note-filtered = { $count } of { $total } records had no output even without faults. The test assumes that your application filters them, and does not check them. If it has no filter, it loses them or holds them back.
+test-note-few-records = With fewer than { $least } records, the test can miss a mistake in the handling of batches.
 test-note-traced = The output in { $output } does not name the input's keys. The test matched it to the input in two more runs.
 test-note-other-topic = Your application also writes to { $topic }. Add it with --output if every record must reach it.
 test-note-empty-output = Nothing was written to { $output }.

@@ -3,6 +3,7 @@
 use super::{
     Test, TestError,
     history::WriteOutcome,
+    input::ADVISED_RECORDS,
     output::{Matcher, Output, Part, RESULTS, Tally},
     run::Run,
     scenario::Scenario,
@@ -147,7 +148,10 @@ impl Baseline {
         let total = test.input.records.len();
         let count = total - self.required.counts.len();
         let mut notes = Vec::from_iter((count > 0).then(|| msg!(test_note_filtered, count, total)));
-        for topic in recording.seen.written.iter().filter(|topic| !test.is_output(topic)) {
+        notes.extend((total < ADVISED_RECORDS).then(|| msg!(test_note_few_records, least = ADVISED_RECORDS)));
+        for topic in
+            recording.seen.written.difference(&self.habits.internal_topics).filter(|topic| !test.is_output(topic))
+        {
             notes.push(match self.required.records_in(topic) {
                 0 => msg!(test_note_other_topic, topic = printable(topic)),
                 count => msg!(test_note_dead_letters, count, topic),

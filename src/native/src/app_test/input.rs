@@ -9,8 +9,10 @@ use std::{collections::BTreeMap, fs::File, io::Read as _, path::Path};
 
 pub const PARTITIONS: i32 = 3;
 const DEFAULT_RECORDS: usize = 200;
-/// A scenario sends up to six parts, each with several records for every partition.
-const MIN_RECORDS: usize = 60;
+/// A scenario sends up to six parts, each with a record for every partition.
+const MIN_RECORDS: usize = 20;
+/// With fewer records, a partition's batch can be a single record.
+pub const ADVISED_RECORDS: usize = 60;
 const MAX_RECORDS: usize = 2000;
 const MAX_FILE_MIB: usize = 8;
 const MAX_LINE_KIB: usize = 256;
@@ -77,7 +79,12 @@ pub fn orders() -> Vec<InputRecord> {
 }
 
 pub fn parse(text: &str) -> Result<Vec<InputRecord>, String> {
-    let lines: Vec<(usize, &str)> = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()).collect();
+    let mut lines: Vec<(usize, &str)> = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()).collect();
+    match lines.first().map(|(_, line)| line.trim().to_ascii_lowercase()).as_deref() {
+        Some("[" | "{" | "[{") => return Err(msg!(test_json_document).to_owned()),
+        Some("key\tvalue" | "headers\tkey\tvalue") => _ = lines.remove(0),
+        _ => {}
+    }
     let is_template = !lines.is_empty() && lines.iter().all(|(_, line)| line.contains(NUMBER));
     let count = if is_template { lines.len().max(DEFAULT_RECORDS) } else { lines.len() };
     if count > MAX_RECORDS {
@@ -110,7 +117,17 @@ fn parse_line(text: &str, number: usize) -> Option<InputRecord> {
         [key, value] => (Vec::new(), key.trim().to_owned(), value),
         _ => (Vec::new(), format!("record-{number}"), text),
     };
-    (!key.is_empty()).then(|| InputRecord::new(key, value.to_owned(), headers))
+    (!key.is_empty()).then(|| InputRecord::new(key, unquote(value), headers))
+}
+
+/// A spreadsheet puts quotes around a JSON object, and doubles those in it. The result is not valid JSON, so it is unambiguous.
+fn unquote(value: &str) -> String {
+    match value.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) {
+        Some(inner) if inner.starts_with('{') && inner[1..].trim_start().starts_with("\"\"") => {
+            inner.replace("\"\"", "\"")
+        }
+        _ => value.to_owned(),
+    }
 }
 
 fn encode_avro(records: &mut [InputRecord], schema: &str) -> Result<(), String> {

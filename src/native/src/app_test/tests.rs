@@ -171,6 +171,8 @@ fn records_are_read_as_people_save_them() {
         assert_eq!(input::Input::load(&options(&["--records", path.to_str().unwrap()])).unwrap().records, expected);
     }
     std::fs::remove_file(path).unwrap();
+    let spreadsheet = input::parse("Key\tValue\t\nk{n}\t\"{\"\"id\"\":{n}}\"\t\n\t\t\n").unwrap();
+    assert_eq!((&*spreadsheet[0].key, &*spreadsheet[0].text), ("k101", r#"{"id":101}"#));
 }
 
 #[test]
@@ -180,6 +182,7 @@ fn unusable_records_are_refused_with_their_line() {
         ("a\t1\n\na\t2".to_owned(), "Line 3 repeats the key a of line 1"),
         ("a\t{n}".to_owned(), "its key must contain {n}"),
         ("a\t1\n\t2".to_owned(), "Line 2 is not a record"),
+        ("[\n{},\n{}\n]".to_owned(), "a JSON document"),
         ("a\tb\tc".to_owned(), "Line 1 is not a record"),
         ("x\n".repeat(2001), "the limit is 2000"),
         ("x".repeat(300_000), "Line 1 is longer"),

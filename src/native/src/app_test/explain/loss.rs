@@ -8,7 +8,7 @@ use crate::{
     app_test::{
         history::{Event, Incident, WriteOutcome},
         output::RESULTS,
-        words::place,
+        words::{self, place},
     },
     messages::msg,
 };
@@ -34,7 +34,7 @@ impl Story<'_> {
                 if self.ending_after(at) == Some(&Incident::Killed)
                     && self.resumption().is_some_and(|it| it.1 == offset)
                 {
-                    consequence = msg!(test_then_killed, offset);
+                    consequence = msg!(test_then_killed, offset, count = self.affected_offsets(offset).len());
                 }
                 self.early_commit(at, offset)
             });
@@ -88,8 +88,11 @@ impl Story<'_> {
             }
             _ => (msg!(test_mistake_latest, partition, offset), msg!(test_fix_latest)),
         };
-        let consequence =
-            msg!(test_then_skipped, offsets = self.affected_offsets(offset), output = place(self.topic()));
+        let consequence = msg!(
+            test_then_skipped,
+            offsets = words::offsets(self.affected_offsets(offset)),
+            output = place(self.topic())
+        );
         Some(Explanation { sentences: [mistake, consequence], fix, lesson: RESET_POLICY, culprit: Some(at) })
     }
 
@@ -136,7 +139,7 @@ impl Story<'_> {
     }
 
     fn early_commit(self, commit: usize, offset: i64) -> Cause {
-        let (partition, offsets) = (self.partition_name(), self.affected_offsets(offset));
+        let (partition, offsets) = (self.partition_name(), words::offsets(self.affected_offsets(offset)));
         let is_unanswered =
             self.writes().any(|(_, write)| write.topic == self.topic() && write.outcome == WriteOutcome::Unanswered);
         let before = self.incidents().rfind(|(at, _)| *at < commit).map(|(_, incident)| incident);

@@ -119,11 +119,9 @@ impl<'a> Story<'a> {
     }
 
     /// The offsets of the affected records of the partition that are below `end`.
-    fn affected_offsets(self, end: i64) -> String {
+    fn affected_offsets(self, end: i64) -> Vec<i64> {
         let all = self.recording.seen.offsets.in_partition(self.partition);
-        words::offsets(
-            all.filter(|(record, offset)| self.affected.contains_key(record) && *offset < end).map(|it| it.1),
-        )
+        all.filter(|(record, offset)| self.affected.contains_key(record) && *offset < end).map(|it| it.1).collect()
     }
 }
 

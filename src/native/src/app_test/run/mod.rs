@@ -156,7 +156,8 @@ impl Run<'_> {
     /// The next `percent` of the input, or what is left of it before the reserve.
     pub fn next_part(&self, percent: usize) -> Range<usize> {
         let (start, total) = (self.sent().end, self.test.input.records.len());
-        start..(start + total * percent / 100).min(total - total * RESERVE_PERCENT / 100)
+        let share = |percent: usize| if percent == 0 { 0 } else { (total * percent / 100).max(PARTITIONS as usize) };
+        start..(start + share(percent)).min(total - share(RESERVE_PERCENT))
     }
 
     pub fn send_part(&mut self, percent: usize) -> Result<Range<usize>, TestError> {
