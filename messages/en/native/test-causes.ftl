@@ -50,7 +50,7 @@ test-then-skipped = It skipped { $offsets }, whose output is missing from { $out
 test-mistake-zombie = The paused instance could still commit its transaction after another had taken over, because it sent the offsets without its member ID.
 test-fix-zombie = Pass the consumer's own groupMetadata() to sendOffsetsToTransaction(), or use one transactional.id for each input partition.
 test-mistake-offsets-outside = Your application committed a transaction with a record's output, and then received and processed that record again.
-test-fix-offsets-outside = Add each partition's next offset (the last processed offset plus 1) to the same transaction with sendOffsetsToTransaction(), and commit nowhere else.
+test-fix-offsets-outside = Commit the output and the next input offset in the same transaction, with sendOffsetsToTransaction() or, in Spring, by sending inside the container's transaction.
 test-mistake-repeated = Your application received a record once, but wrote its output more than once.
 test-fix-repeated = Write each output once, and leave retries to an idempotent producer or repeat them in a new transaction.
 test-fix-idempotence = Set enable.idempotence=true.

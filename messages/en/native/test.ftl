@@ -113,6 +113,10 @@ test-note-dead-letters = { $count ->
     [one] 1 record went to { $topic } instead of its output. It counts as a dead letter, and is not lost.
    *[other] { $count } records went to { $topic } instead of their output. They count as dead letters, and are not lost.
 }
+test-note-diverted = { $count ->
+    [one] Because of the fault, 1 valid record went to { $topic }. It counts as a dead letter, and is not lost.
+   *[other] Because of the fault, { $count } valid records went to { $topic }. They count as dead letters, and are not lost.
+}
 test-note-bad-record-in = The bad record went to { $topic }.
 test-note-blocked = Your application does not get past the bad record while the test waits, even after a restart. { $count ->
     [one] 1 other record is

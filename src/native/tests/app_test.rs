@@ -62,6 +62,14 @@ fn a_command_that_does_not_consume_gets_its_likely_cause() {
 }
 
 #[test]
+fn a_script_can_name_itself_as_the_command_to_repeat() {
+    let folder = folder("repeat");
+    ottla(&folder, &[], "true").env("OTTLA_TEST_REPEAT", "check producer").output().unwrap();
+    let page = fs::read_to_string(folder.join("ottla-report/index.html")).unwrap();
+    assert!(page.contains("<span>check producer</span> <span>--scenario sigterm</span>") && !page.contains("--input"));
+}
+
+#[test]
 fn the_report_replaces_no_file_of_the_user() {
     let folder = folder("foreign");
     fs::write(folder.join("index.html"), "mine").unwrap();

@@ -96,6 +96,10 @@ impl Options {
 
     /// The command that repeats a scenario, in parts between which a line may break.
     pub fn repeat(&self, scenario: Scenario) -> Vec<String> {
+        // A script that builds the application first must be repeated as a whole, or a fix would not be tested.
+        if let Some(script) = std::env::var("OTTLA_TEST_REPEAT").ok().filter(|script| !script.is_empty()) {
+            return vec![script, format!("--scenario {}", scenario.name())];
+        }
         let path = |path: &Option<PathBuf>| path.as_ref().map(|path| path.display().to_string());
         let mut options = vec![("input", Some(self.input().to_owned()))];
         options.extend(self.outputs.iter().map(|topic| ("output", Some(topic.clone()))));

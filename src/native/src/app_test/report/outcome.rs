@@ -156,7 +156,7 @@ fn notes(recording: &Recording, verdict: &Verdict) -> Vec<String> {
     let mut notes = recording.notes.clone();
     for topic in verdict.dead_letters.values().collect::<BTreeSet<_>>() {
         let count = verdict.dead_letters.values().filter(|other| *other == topic).count();
-        notes.push(msg!(test_note_dead_letters, count, topic = place(topic)));
+        notes.push(msg!(test_note_diverted, count, topic = place(topic)));
         notes.extend(recording.seen.offsets.has_commits(topic).then(|| msg!(test_note_consumed, topic)));
     }
     let count = verdict.waiting.len();

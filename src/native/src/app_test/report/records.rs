@@ -5,9 +5,10 @@ use crate::app_test::{
     explain::Story,
     input::partition_of,
     verdict::{Recording, Verdict},
-    words::{place, printable},
+    words::{list, place, printable},
 };
 use serde::Serialize;
+use std::collections::BTreeSet;
 
 const MAX_CELLS: usize = 9;
 
@@ -58,7 +59,8 @@ impl Records {
             let (input, offset) = (&test.input.records[*record], offsets.records[record]);
             Row { partition: partition_of(*record), offset, key: printable(&input.key), value: printable(&input.text) }
         };
-        let mut rows: Vec<Row> = if are_lost { &verdict.lost } else { &verdict.duplicated }.keys().map(row).collect();
+        let affected = if are_lost { &verdict.lost } else { &verdict.duplicated };
+        let mut rows: Vec<Row> = affected.keys().map(row).collect();
         rows.sort_by_key(|row| (row.partition != story.partition, row.partition));
         let cell = |(record, offset)| {
             let fate = match () {
@@ -83,7 +85,7 @@ impl Records {
             are_lost,
             rows,
             partition: story.partition_name(),
-            output: place(story.topic()).to_owned(),
+            output: list(affected.values().map(|topic| place(topic)).collect::<BTreeSet<_>>()),
             cells,
             committed,
         }
