@@ -71,16 +71,17 @@ build() {
     cp -R solutions/main "$folder/src"
   fi
   echo "Building with Maven. The first build downloads the libraries." >&2
-  MAVEN_OPTS=${MAVEN_OPTS:-${QUICK_START[*]}} mvn --quiet --batch-mode --file "$folder/pom.xml" compile >&2 ||
-    stop "The build failed. Fix the errors above, and run the check again."
-  # With the arguments in a file, the command that the report prints is short enough to repeat.
+  local errors
+  errors=$(MAVEN_OPTS=${MAVEN_OPTS:-${QUICK_START[*]}} mvn --quiet --batch-mode --file "$folder/pom.xml" compile 2>&1) ||
+    stop "$errors"$'\n'"The build failed. Fix the errors above, and run the check again."
+  # With the arguments in a file, the command that the report shows stays short.
   echo "${QUICK_START[*]} -cp \"$folder/target/classes:$(<"$folder/target/classpath.txt")\"" >"$folder/target/java.args"
 }
 
 # `ottla test` allows an application to filter its input or to block on a bad record. These exercises do not.
 reject() {
   if grep -qF "$1" "$report/junit.xml"; then
-    echo "The exercise is not solved: $2"
+    echo $'\n'"The exercise asks for more than that report does, and is not solved: $2"
     exit 1
   fi
 }
@@ -95,7 +96,13 @@ read_options "${@:2}"
 cd "$(dirname "$0")"
 find_tools
 build
+export OTTLA_TEST_REPEAT="./check.sh $exercise"
+[[ $folder == . ]] || OTTLA_TEST_REPEAT+=" --solution"
 "$ottla" test "${options[@]}" -- "$java" "@$folder/target/java.args" "billing.${exercise//-/}.Application"
 reject "had no output even without faults" "some orders reach no topic, even without faults."
 reject "does not get past the bad record" "a record without a value blocks the orders after it."
 reject "<skipped" "a scenario could not be tested. The reason is above."
+case $exercise in
+  listener) echo "The outage lasted only ten seconds. Check yourself that the number of attempts has no limit." ;;
+  dead-letters) echo "Only keys were compared. Check yourself that a poison pill's dead letter has its original bytes." ;;
+esac
