@@ -81,7 +81,7 @@ build() {
 # `ottla test` allows an application to filter its input or to block on a bad record. These exercises do not.
 reject() {
   if grep -qF "$1" "$report/junit.xml"; then
-    echo $'\n'"The exercise asks for more than that report does, and is not solved: $2"
+    echo $'\n'"No scenario failed, but the exercise is not solved yet: $2"
     exit 1
   fi
 }
@@ -104,5 +104,5 @@ reject "does not get past the bad record" "a record without a value blocks the o
 reject "<skipped" "a scenario could not be tested. The reason is above."
 case $exercise in
   listener) echo "The outage lasted only ten seconds. Check yourself that the number of attempts has no limit." ;;
-  dead-letters) echo "Only keys were compared. Check yourself that a poison pill's dead letter has its original bytes." ;;
+  dead-letters) echo "Only keys were compared. If your recoverer sends record.value(), a poison pill's dead letter is empty." ;;
 esac

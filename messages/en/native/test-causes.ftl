@@ -24,7 +24,7 @@ test-mistake-batch = After the bad record, your application committed offset { $
 test-fix-batch = Handle errors for each record, so that one failure does not skip the rest of its batch.
 
 test-mistake-refused = The broker refused the output for { $id } with { $error }, and your application still committed offset { $offset } of { $partition }.
-test-fix-refused = Check the result of every send, and after a failure retry, seek back or exit, because any later commit also covers the failed record.
+test-fix-refused = Check the result of every send, and if one fails, send it again or exit, because any later commit also covers the failed record.
 
 test-mistake-gave-up = Your application gave up on { $id } after { $attempts } refused writes ({ $error }), and committed offset { $offset } of { $partition }.
 test-fix-gave-up = Keep retrying, exit without committing, or send the record to a dead-letter topic and check that write.
@@ -61,7 +61,6 @@ test-fix-upsert = Make the write idempotent, for example with a unique key in th
 
 test-lesson-at-least-once = At-least-once delivery
 test-lesson-acks = Acks: 0, 1 and all
-test-lesson-delivery = Delivery callbacks and errors
 test-lesson-dead-letters = Poison pills and dead-letter topics
 test-lesson-commits = Commit strategies
 test-lesson-transactions = Exactly-once with transactions

@@ -1,8 +1,8 @@
 //! Why a record was lost.
 
 use super::{
-    ACKS, AT_LEAST_ONCE, COMMITS, DEAD_LETTERS, DELIVERY, Explanation, IDEMPOTENT_CONSUMER, Lesson, RESET_POLICY,
-    Story, TRANSACTIONS,
+    ACKS, AT_LEAST_ONCE, COMMITS, DEAD_LETTERS, Explanation, IDEMPOTENT_CONSUMER, Lesson, RESET_POLICY, Story,
+    TRANSACTIONS,
 };
 use crate::{
     app_test::{
@@ -134,7 +134,7 @@ impl Story<'_> {
         } else if last.transactional_id.is_some() {
             (msg!(test_mistake_aborted, id, offset, partition), msg!(test_fix_aborted), TRANSACTIONS)
         } else {
-            (msg!(test_mistake_refused, id, error, offset, partition), msg!(test_fix_refused), DELIVERY)
+            (msg!(test_mistake_refused, id, error, offset, partition), msg!(test_fix_refused), AT_LEAST_ONCE)
         })
     }
 

@@ -26,7 +26,6 @@ pub struct Lesson {
 const AT_LEAST_ONCE: Lesson = Lesson { id: "at-least-once", title: msg!(test_lesson_at_least_once) };
 const ACKS: Lesson = Lesson { id: "acks", title: msg!(test_lesson_acks) };
 const RESET_POLICY: Lesson = Lesson { id: "reset-policy", title: "auto.offset.reset" };
-const DELIVERY: Lesson = Lesson { id: "python-delivery", title: msg!(test_lesson_delivery) };
 const DEAD_LETTERS: Lesson = Lesson { id: "dead-letters", title: msg!(test_lesson_dead_letters) };
 const COMMITS: Lesson = Lesson { id: "commits", title: msg!(test_lesson_commits) };
 const TRANSACTIONS: Lesson = Lesson { id: "transactions", title: msg!(test_lesson_transactions) };
@@ -131,7 +130,7 @@ mod tests {
 
     #[test]
     fn the_linked_lessons_have_these_titles() {
-        let losses = [AT_LEAST_ONCE, ACKS, RESET_POLICY, DELIVERY, DEAD_LETTERS, COMMITS];
+        let losses = [AT_LEAST_ONCE, ACKS, RESET_POLICY, DEAD_LETTERS, COMMITS];
         for Lesson { id, title } in losses.into_iter().chain([TRANSACTIONS, FENCING, IDEMPOTENCE, IDEMPOTENT_CONSUMER])
         {
             let text =
