@@ -21,7 +21,7 @@ async function boot() {
   chunk.catch(() => {}); // Whatever needs the failed download reports it.
   if (!isEmbedded) page.then(loadChunk).then(enableOffline).catch(console.warn);
   const suffix = await storageSuffix();
-  // What the window's program imports; see `src/window/src/page.rs`.
+  // What the window's program imports; see `src/site/window/src/page.rs`.
   Object.assign(globalThis, {
     ottlaStorageSuffix: suffix,
     ottlaStartWorker: () => new EngineWorker(),

@@ -1,4 +1,4 @@
-// The engine's lazy chunk: the functions that `src/worker/lazy.rules` moves out of the engine's module, and the text of the manual pages.
+// The engine's lazy chunk: the functions that `src/site/worker/lazy.rules` moves out of the engine's module, and the text of the manual pages.
 //
 // The window downloads the chunk and posts it to the worker; see www/engine-loader.js.
 
@@ -19,7 +19,7 @@ export function linkChunk({ BUILD, exported }, chunk) {
 /**
  * A message of a manual page. Each catalogue is a custom section of the chunk, with a zero byte between its messages.
  * @param {WebAssembly.Module} chunk
- * @param {string} key `CATALOGUE:INDEX`; see `src/catalog/src/manual.rs`.
+ * @param {string} key `CATALOGUE:INDEX`; see `src/support/catalog/src/manual.rs`.
  */
 export function manualText(chunk, key) {
   const [catalogue, index] = key.split(':');

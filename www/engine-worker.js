@@ -1,6 +1,6 @@
 // The engine's worker, as the window's program sees it.
 //
-// A worker that needs the lazy chunk before it has arrived ends with a record of its run; see `src/worker/src/host/handover.rs`. This
+// A worker that needs the lazy chunk before it has arrived ends with a record of its run; see `src/site/worker/src/host/handover.rs`. This
 // class then waits for the chunk and starts another worker, which continues the run. The window's program sees only a pause.
 import { waitForChunk } from './engine-loader.js';
 

@@ -15,7 +15,7 @@
 {
   const home = document.currentScript instanceof HTMLScriptElement ? new URL('.', document.currentScript.src).href : '';
 
-  /** What the framed page says: `src/window/src/framed.rs`.
+  /** What the framed page says: `src/site/window/src/framed.rs`.
    * @typedef {object} Told
    * @property {'goals'} ottla
    * @property {string | null} lesson

@@ -1,4 +1,4 @@
-// Starts the live page of `ottla serve`: the window's program without an engine. See `src/ui/src/view/live`.
+// Starts the live page of `ottla serve`: the window's program without an engine. See `src/site/ui/src/view/live`.
 import { fetchHalf, start } from './program.js';
 
 /** A server that is suspended accepts a connection and never responds. */

@@ -1,4 +1,4 @@
-// Sends the queries of the console and the Code view to the lab's worker. `src/window/src/queries.rs` relays them.
+// Sends the queries of the console and the Code view to the lab's worker. `src/site/window/src/queries.rs` relays them.
 
 /** How soon a query is repeated while the worker is opening a lab. */
 const RETRY_MS = 200;

@@ -1,5 +1,5 @@
 // Chooses between the front page and the lab by setting `data-view` on the root element. A blocking classic script, so that a
-// visitor of a lesson's address never sees the front page. The lab's own routes are in `src/ui/src/model/route.rs`.
+// visitor of a lesson's address never sees the front page. The lab's own routes are in `src/site/ui/src/model/route.rs`.
 {
   const root = document.documentElement;
   const LAB = /^#\/*(?:(?:lesson|tool|run)\/[^/]|(?:sandbox|console)\/*$)/;

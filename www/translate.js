@@ -1,4 +1,4 @@
-// Formats the messages of the console and the Code view. `src/catalog` compiles each view's Fluent catalogue into its `messages.js`.
+// Formats the messages of the console and the Code view. `src/support/catalog` compiles each view's Fluent catalogue into its `messages.js`.
 
 /**
  * @typedef {{ name: string, language: string, variants: [key: string, Pattern][], fallback: Pattern }} Selector

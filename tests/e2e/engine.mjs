@@ -1,4 +1,4 @@
-// Waits for the engine's acknowledgements and advances its clock. `src/window/src/automation.rs` describes the protocol.
+// Waits for the engine's acknowledgements and advances its clock. `src/site/window/src/automation.rs` describes the protocol.
 import assert from 'node:assert/strict';
 import { withTimeout } from './retry.mjs';
 

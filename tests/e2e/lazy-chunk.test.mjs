@@ -1,4 +1,4 @@
-// The engine's lazy chunk (`src/worker/lazy.rules`), and the download size that it keeps within budget.
+// The engine's lazy chunk (`src/site/worker/lazy.rules`), and the download size that it keeps within budget.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -53,10 +53,10 @@ test('the first lesson needs no lazy chunk and stays within the download budget'
   const { page, errors } = await openWithoutChunk(t, '#/lesson/first-records');
   const needsChunk = indicator(page, 'loading').waitFor({ timeout: 0 }).then(() => true, () => false);
   const won = firstLesson(page).then(() => advance(page, 60_000));
-  assert.ok(!await Promise.race([needsChunk, won]), 'the first lesson calls a function that src/worker/lazy.rules makes lazy');
+  assert.ok(!await Promise.race([needsChunk, won]), 'the first lesson calls a function that src/site/worker/lazy.rules makes lazy');
   const bytes = [...site.sent.values()].reduce((sum, size) => sum + size);
   t.diagnostic(`${bytes} bytes until the first lesson is won`);
-  assert.ok(bytes <= MAX_DOWNLOAD_BYTES, `${bytes} bytes: make more of the engine lazy in src/worker/lazy.rules`);
+  assert.ok(bytes <= MAX_DOWNLOAD_BYTES, `${bytes} bytes: make more of the engine lazy in src/site/worker/lazy.rules`);
   assert.deepEqual([...site.sent.keys()].filter((file) => file.startsWith('lessons/')), [await built('lessons/first-records.json')]);
   assert.deepEqual(errors, []);
 });

@@ -1,4 +1,4 @@
-// The sandbox's starting points. `src/lab/tests/starts.rs` tests their commands and their things to try.
+// The sandbox's starting points. `src/cluster/lab/tests/starts.rs` tests their commands and their things to try.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { stepMenu } from './controls.mjs';

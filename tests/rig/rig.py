@@ -49,7 +49,7 @@ def isolate(versions: set[str]) -> None:
 def mount_certificates(folder: Path) -> None:
     """Shows the lab's ready-made certificates at their path in a lab, to the rig's processes only."""
     target = folder / "kafka/tls"
-    shutil.copytree(ROOT / "src/security/certificates", target)
+    shutil.copytree(ROOT / "src/kafka/security/certificates", target)
     for name in ("broker", "expired", "misnamed", "mara", "stranger"):
         key = target / f"{name}.key" if (target / f"{name}.key").exists() else target / "broker.key"
         (target / f"{name}.pem").write_text(key.read_text() + (target / f"{name}.crt").read_text())

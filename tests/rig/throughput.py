@@ -30,7 +30,7 @@ IDLE_S = 5
 PORT = 9092
 OTHER_PORT = 19092
 CONSOLE_PORT = 8090
-# As in src/ui/src/view/live/mod.rs.
+# As in src/site/ui/src/view/live/mod.rs.
 POLL_S = 0.3
 ACL_COUNT = 1000
 # The cluster has no ACL, so the client can add ACLs. Its topics have some, so every request depends on them.

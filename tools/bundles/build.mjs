@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 
 const HERE = new URL('./', import.meta.url);
-/** The bundle of each entry point. `src/pages/src/notices/mod.rs` lists them too. */
+/** The bundle of each entry point. `src/site/pages/src/notices/mod.rs` lists them too. */
 const BUNDLES = { 'codemirror.js': 'www/code/codemirror.js', 'search.js': 'www/search/libraries.js' };
 
 /**

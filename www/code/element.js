@@ -1,4 +1,4 @@
-// The element `<ottla-code>`, which `src/ui/src/view/lazy_view.rs` renders.
+// The element `<ottla-code>`, which `src/site/ui/src/view/lazy_view.rs` renders.
 import { CodeView } from './view.js';
 
 /** Defines the element. There is one view, so it keeps its open file and undo history while another view is shown. */

@@ -1,4 +1,4 @@
-// What the Code view asks of the lab. `src/worker/src/engine/code/query.rs` answers the queries.
+// What the Code view asks of the lab. `src/site/worker/src/engine/code/query.rs` answers the queries.
 import { quote } from '../console/quote.js';
 import { queryWorker } from '../query.js';
 

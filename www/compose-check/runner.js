@@ -2,7 +2,7 @@
 
 /**
  * Answers each file with its report.
- * @param {{ checkCompose: (file: string, env?: string) => string }} engine The export of `src/worker/src/compose.rs`.
+ * @param {{ checkCompose: (file: string, env?: string) => string }} engine The export of `src/site/worker/src/compose.rs`.
  */
 export function serve(engine) {
   addEventListener('message', ({ data }) => {

@@ -11,7 +11,7 @@ import { storageSuffix } from '../storage.js';
 
 const suffix = await storageSuffix();
 const DRAFT_KEY = `ottla-compose${suffix}`;
-/** `src/ui/src/dom/storage.rs` takes this value. */
+/** `src/site/ui/src/dom/storage.rs` takes this value. */
 const LAB_KEY = `ottla-compose-lab${suffix}`;
 
 /**

@@ -1,6 +1,6 @@
 // The console in the lab: the element `<ottla-console>`, whose backend is the page's worker.
 //
-// `src/ui/src/view/lazy_view.rs` renders the element and runs its commands.
+// `src/site/ui/src/view/lazy_view.rs` renders the element and runs its commands.
 import { stored } from '../dom.js';
 import { queryWorker } from '../query.js';
 import { createConsole } from './app.js';

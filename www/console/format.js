@@ -82,7 +82,7 @@ export function readable(name, value) {
 }
 
 /**
- * The colour class of a key. The hash is that of `src/ui/src/model/key_color.rs`, so the diagram uses the same colour.
+ * The colour class of a key. The hash is that of `src/site/ui/src/model/key_color.rs`, so the diagram uses the same colour.
  * @param {string} key
  */
 export function keyColor(key) {

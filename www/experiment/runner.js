@@ -1,7 +1,7 @@
 // The worker's side of an experiment. It works in short slices, so that a request for other values cancels a stale run at once.
 
 /**
- * The engine's exports; see `src/worker/src/experiment.rs`. Each throws its error as a string.
+ * The engine's exports; see `src/site/worker/src/experiment.rs`. Each throws its error as a string.
  * @typedef {object} Engine
  * @property {(json: string) => void} openExperiment
  * @property {(choice: Uint32Array) => void} startExperiment

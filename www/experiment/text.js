@@ -3,7 +3,7 @@ import { h, svg } from '../console/dom.js';
 
 /** @import { Head } from './session.js' */
 
-/** The order of `src/ui/src/model/chips.rs`, so that an actor has the colour that it had in the lesson. */
+/** The order of `src/site/ui/src/model/chips.rs`, so that an actor has the colour that it had in the lesson. */
 const HUES = [0, 1, 2, 4, 6, 5, 3];
 
 /** @param {Head} head */

@@ -30,7 +30,7 @@ class Run {
     for (const part of engine) this.#worker.postMessage(part);
   }
 
-  /** @param {unknown} request A `Request` (`src/view/src/messages.rs`). */
+  /** @param {unknown} request A `Request` (`src/simulation/view/src/messages.rs`). */
   send(request) {
     this.#worker.postMessage(JSON.stringify(request));
   }
@@ -39,7 +39,7 @@ class Run {
     this.#worker.terminate();
   }
 
-  /** @param {any} envelope A `FromWorker<Update>` (`src/view/src/envelope.rs`). */
+  /** @param {any} envelope A `FromWorker<Update>` (`src/simulation/view/src/envelope.rs`). */
   #receive(envelope) {
     if (envelope === 'Ready') this.send({ open: { lesson: null, owns_storage: false } });
     else if (!envelope.Message) this.#onEnd(false);

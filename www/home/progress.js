@@ -35,7 +35,7 @@ function totals(lessons) {
 const includes = (lessons, lesson) => lessons.some(({ id }) => id === lesson?.id);
 
 /**
- * The path on which the learner takes a lesson, by the rule of `position` in `src/ui/src/model/path.rs`.
+ * The path on which the learner takes a lesson, by the rule of `position` in `src/site/ui/src/model/path.rs`.
  * @param {Path[]} paths
  * @param {Lesson | undefined} lesson
  * @returns {Path | undefined}

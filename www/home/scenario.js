@@ -1,7 +1,7 @@
 // The run behind the front page's diagram: with acks=1, a leader failure loses an acknowledged record.
 
 /**
- * The parts of `LabView` (`src/view/src/cluster.rs`) that the front page reads.
+ * The parts of `LabView` (`src/simulation/view/src/cluster.rs`) that the front page reads.
  * @typedef {{ offset: number, value: string | null, confirmed: boolean }} Cell
  * @typedef {{ topic: string, high_watermark: number, log_end_offset: number, cells: Cell[] }} Replica
  * @typedef {{ id: number, state: string, replicas: Replica[] }} Broker
@@ -17,7 +17,7 @@
 
 /**
  * @typedef {object} Step
- * @property {object[]} inputs Each is a `LabInput` (`src/view/src/input.rs`).
+ * @property {object[]} inputs Each is a `LabInput` (`src/simulation/view/src/input.rs`).
  * @property {(view: View) => boolean} until When the step is complete.
  * @property {number} [hold_ms] Virtual time for the visitor to look at the result.
  * @property {number} [speed] Virtual time per real time, 1 by default.

@@ -1,6 +1,6 @@
 // The Python interpreter in a worker: downloads its wasm module on first use, and creates an instance for each program.
 //
-// `src/worker/src/host/python.rs` calls these functions. `src/monty/src/main.rs` has the module's exports.
+// `src/site/worker/src/host/python.rs` calls these functions. `src/runtime/monty/src/main.rs` has the module's exports.
 import { twice } from '../program.js';
 
 /** The module's build id and size, filled in by the build. They stay empty while `cargo xtask serve` builds it in the background. */

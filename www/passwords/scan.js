@@ -2,7 +2,7 @@
 import { asciiText, findSecrets } from './find.js';
 
 /**
- * The inputs of a journal that carry text; see `src/view/src/input.rs`.
+ * The inputs of a journal that carry text; see `src/simulation/view/src/input.rs`.
  * @typedef {string | { type: { terminal: number, text: string } } | { edited: { text?: string } } | { died: { words: string } }
  *   | { upload: { path: string, content: { text: string } | { base64: string } } } | { run: { script: string, stdin?: string } }} LabInput
  */
@@ -73,7 +73,7 @@ function inJournal(journal) {
 }
 
 /**
- * The secrets in a link; see `src/lab/src/link.rs`.
+ * The secrets in a link; see `src/cluster/lab/src/link.rs`.
  * @param {string} link
  */
 export async function scanLink(link) {

@@ -1,4 +1,4 @@
-// The outline of the course, which `src/pages/src/outline.rs` writes into the page.
+// The outline of the course, which `src/site/pages/src/outline.rs` writes into the page.
 import { find } from '../dom.js';
 import { statusOf } from './status.js';
 

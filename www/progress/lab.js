@@ -1,4 +1,4 @@
-// The saved progress for the lab, which keeps a copy in memory; see `src/ui/src/dom/progress.rs`. Each function takes that copy as JSON.
+// The saved progress for the lab, which keeps a copy in memory; see `src/site/ui/src/dom/progress.rs`. Each function takes that copy as JSON.
 import { REVISIONS } from '../texts.js';
 import { parseExported } from './format.js';
 import { mergeProgress } from './merge.js';

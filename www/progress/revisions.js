@@ -1,5 +1,5 @@
 // Converts between saved progress, which may come from any version of a lesson, and the lab's copy, which knows only this build's.
-// The lab numbers questions by position. They are saved under keys that change with the question; see `src/prose/src/revision.rs`.
+// The lab numbers questions by position. They are saved under keys that change with the question; see `src/course/prose/src/revision.rs`.
 
 /**
  * @typedef {import('./format.js').Progress} Progress

@@ -1,4 +1,4 @@
-// The base of the elements that `src/ui/src/view/stage/lazy.rs` renders inside the diagram.
+// The base of the elements that `src/site/ui/src/view/stage/lazy.rs` renders inside the diagram.
 import { h, patch } from '../console/dom.js';
 
 /** @import { Child } from '../console/dom.js' */

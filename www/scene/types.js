@@ -1,4 +1,4 @@
-// What the window and the lazily loaded scenes exchange. `src/ui/src/view/stage/lazy.rs` writes the snapshot and reads the commands.
+// What the window and the lazily loaded scenes exchange. `src/site/ui/src/view/stage/lazy.rs` writes the snapshot and reads the commands.
 
 /** @import { ConnectWorker, ExitedProgram, RecordCell, SchemasView, SecurityView, StreamsInstance } from '../types/view.js' */
 

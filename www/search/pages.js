@@ -1,7 +1,7 @@
 // The search index as a list of pages: what is searched of each, and how it appears as a result.
 
 /**
- * The index, as `src/pages/src/search.rs` writes it.
+ * The index, as `src/site/pages/src/search.rs` writes it.
  * @typedef {{ lessons: Lesson[], terms: Term[], tools: Tool[], metrics: Metric[], errors: KnownError[], clientErrors: Note[],
  *   uncovered: Note[], pages: SitePage[], exercises: Exercise[], synonyms: Lists, questions: { lesson: Lists, tool: Lists } }} Index
  * @typedef {Record<string, string[]>} Lists

@@ -71,7 +71,7 @@ Set OTTLA_DOWNLOAD_URL to the page that lists the release files to link it from 
 ";
 
 const FIRST_CALLS: &str = "\
-`cargo xtask first-calls` is no longer needed: src/worker/lazy.rules chooses the engine's lazily loaded code by module path.";
+`cargo xtask first-calls` is no longer needed: src/site/worker/lazy.rules chooses the engine's lazily loaded code by module path.";
 
 /// Each command, its options, and whether it takes positional arguments.
 const COMMANDS: [(&str, &[&str], bool); 15] = [

@@ -10,7 +10,7 @@ use crate::{
 const CONFIG: &str = "tests/lint/pyproject.toml";
 /// The folders with Python.
 const PYTHON: [&str; 6] =
-    ["tests", "packages/python", "examples/pytest", "lessons/code", "src/monty/python", "www/python"];
+    ["tests", "packages/python", "examples/pytest", "lessons/code", "src/runtime/monty/python", "www/python"];
 
 /// Installs the pinned linters, and the pytest example's libraries for their types, unless they are up to date.
 pub fn install_linters() -> Result<()> {

@@ -20,7 +20,7 @@ use crate::{
 const PROGRAMS: [(&str, &str); 2] = [("ottla-window", "window"), ("ottla-worker", ENGINE)];
 const ENGINE: &str = "engine";
 /// The rules that choose the engine's lazily loaded functions.
-const LAZY_RULES: &str = "src/worker/lazy.rules";
+const LAZY_RULES: &str = "src/site/worker/lazy.rules";
 /// Compiler flags of the release build. `split` needs v0 symbol names, which include generic arguments. The inlining limit keeps
 /// large functions out of their only caller: otherwise a broker compiles to one huge function, which cannot be split and which
 /// browsers are slow to optimize.

@@ -1,4 +1,4 @@
-### The sandbox's starting points. Their commands are in `src/ui/src/state/starts.txt`.
+### The sandbox's starting points. Their commands are in `src/site/ui/src/state/starts.txt`.
 
 starts-label = Starting point
 starts-run = Start: { $title }

@@ -7,7 +7,7 @@ mod imports;
 use anyhow::{Context, Result, bail, ensure};
 use walrus::{ModuleConfig, passes::gc};
 
-/// The memory and the exports of `src/monty/src/main.rs`. The other exports serve only wasm-bindgen.
+/// The memory and the exports of `src/runtime/monty/src/main.rs`. The other exports serve only wasm-bindgen.
 const EXPORTS: [&str; 6] = ["memory", "initialize", "reserve", "buffer", "respond", "fill_random"];
 
 fn main() -> Result<()> {

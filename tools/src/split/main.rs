@@ -1,6 +1,6 @@
 //! `split FILE.wasm CHUNK.wasm RULES` moves the functions that RULES marks as lazy out of FILE.wasm and into CHUNK.wasm.
 //!
-//! `cargo xtask build` runs it on the engine, with `src/worker/lazy.rules`. The module must have demangled function names.
+//! `cargo xtask build` runs it on the engine, with `src/site/worker/lazy.rules`. The module must have demangled function names.
 mod cut;
 mod rules;
 

@@ -102,14 +102,14 @@ mod tests {
     fn problems(text: &str) -> Vec<String> {
         let cli = "# CLI\n## `ottla serve`, for clients\n```sh\n# a comment\n```\n";
         let sources = [Source::of("docs/page.md", text), Source::of("docs/cli.md", cli)];
-        let files = ["docs/page.md", "docs/cli.md", "README.md", "src/lab", "lessons"];
+        let files = ["docs/page.md", "docs/cli.md", "README.md", "src/cluster/lab", "lessons"];
         check(&sources, &|path| files.contains(&path)).iter().map(Finding::to_string).collect()
     }
 
     #[test]
     fn working_links_and_paths_pass() {
         let text = "# Top\n[a](cli.md#ottla-serve-for-clients) [`b`](../README.md) [c](#top) [d](https://example.org/x)\n\
-                    `src/lab`, `lessons/ID.md`, `lessons/*.md`, `[e](code.md)`, `dist/src/x` and src/prose in prose.";
+                    `src/cluster/lab`, `lessons/ID.md`, `lessons/*.md`, `[e](code.md)`, `dist/src/x` and src/course/prose in prose.";
         assert_eq!(problems(text), [""; 0]);
         assert_eq!(problems("+++\n`src/gone`"), [""; 0]);
     }
@@ -123,9 +123,9 @@ mod tests {
             ("[`a`](cli.md#gone)", "1: no such heading: cli.md#gone"),
             ("[a](cli.md#a-comment)", "1: no such heading: cli.md#a-comment"),
             ("[a](#gone)", "1: no such heading: #gone"),
-            ("See `src/lab/gone.rs`.", "1: no such path: src/lab/gone.rs"),
+            ("See `src/cluster/lab/gone.rs`.", "1: no such path: src/cluster/lab/gone.rs"),
             ("`tests/gone/NAME.toml`", "1: no such path: tests/gone"),
-            ("`src/lab/README.md`", "1: no such path: src/lab/README.md"),
+            ("`src/cluster/lab/README.md`", "1: no such path: src/cluster/lab/README.md"),
             ("```sh\ncargo install --path src/gone\n```", "2: no such path: src/gone"),
         ];
         for (text, problem) in cases {

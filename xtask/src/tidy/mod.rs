@@ -2,7 +2,7 @@
 //!
 //! Serves `cargo xtask tidy`, the list of steps, and `cargo test` (the last test below). Each rule is a function from text
 //! to findings, tested on text that breaks it, so that a rule that has stopped working fails too.
-mod floors;
+mod layers;
 mod lessons;
 mod links;
 mod prose;
@@ -91,10 +91,8 @@ fn check(root: &Path) -> io::Result<Vec<Finding>> {
         if source.path.ends_with(".rs") {
             findings.extend(rust::check(source));
         }
-        if source.path.ends_with("Cargo.toml") {
-            findings.extend(floors::check(source));
-        }
     }
+    findings.extend(layers::check(&sources));
     findings.extend(lessons::check(&sources));
     findings.extend(suites::check(&sources));
     findings.extend(links::check(&sources, &|path| root.join(path).exists()));
@@ -138,6 +136,6 @@ mod tests {
         let mut sources = Vec::new();
         read_tree(&crate::process::root(), Path::new(""), &mut sources).unwrap();
         let has = |path: &str| sources.iter().any(|source| source.path == path);
-        assert!(has("Cargo.toml") && has("src/lib.rs") && has("src/world/Cargo.toml"));
+        assert!(has("Cargo.toml") && has("src/lib.rs") && has("src/simulation/world/Cargo.toml"));
     }
 }

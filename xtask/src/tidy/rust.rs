@@ -13,23 +13,9 @@ const UNFINISHED: &[&str] = &["todo!", "dbg!", "unimplemented!", "#[ignore"];
 /// The same run must come out of the same inputs: nothing of this may be named in an engine crate.
 const UNREPEATABLE: &[&str] = &["HashMap", "HashSet", "RandomState", "Instant", "SystemTime"];
 
-const ENGINE: &[&str] = &[
-    "fact",
-    "world",
-    "zookeeper",
-    "records",
-    "wire",
-    "log",
-    "controller",
-    "broker",
-    "client",
-    "command",
-    "bash",
-    "kafkatools",
-    "shell",
-    "lab",
-    "lesson",
-];
+const ENGINE_LAYERS: &[&str] = &["simulation", "kafka", "runtime", "services", "terminal", "cluster", "course"];
+/// Crates in those layers that run outside the engine.
+const OUTSIDE_ENGINE: &[&str] = &["monty", "verify"];
 
 /// What is wrong with a Rust file.
 pub fn check(source: &Source) -> Vec<Finding> {
@@ -58,8 +44,8 @@ pub fn check(source: &Source) -> Vec<Finding> {
 /// Whether a file is part of the engine. A bench is not: it measures the engine by a real clock.
 fn is_engine(path: &str) -> bool {
     let mut parts = path.split('/');
-    let in_engine = parts.next() == Some("src") && parts.next().is_some_and(|name| ENGINE.contains(&name));
-    in_engine && parts.next() != Some("benches")
+    let in_engine = parts.next() == Some("src") && parts.next().is_some_and(|layer| ENGINE_LAYERS.contains(&layer));
+    in_engine && parts.next().is_some_and(|name| !OUTSIDE_ENGINE.contains(&name)) && parts.next() != Some("benches")
 }
 
 fn words(source: &Source, lines: &[&str], words: &[&str], why: &str) -> Vec<Finding> {
@@ -169,9 +155,9 @@ mod tests {
     #[test]
     fn the_engine_names_nothing_unrepeatable() {
         let text = "//! a\nuse std::collections::HashMap;\nstruct InstantCoffee;\n";
-        assert_eq!(rules("src/log/src/lib.rs", text)[0].0, 2);
-        assert_eq!(rules("src/log/src/lib.rs", text).len(), 1);
+        assert_eq!(rules("src/kafka/log/src/lib.rs", text)[0].0, 2);
+        assert_eq!(rules("src/kafka/log/src/lib.rs", text).len(), 1);
         assert_eq!(rules("src/native/src/main.rs", text), []);
-        assert_eq!(rules("src/log/benches/log.rs", text), []);
+        assert_eq!(rules("src/kafka/log/benches/log.rs", text), []);
     }
 }

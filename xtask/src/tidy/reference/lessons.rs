@@ -3,7 +3,7 @@ use std::mem::take;
 
 use super::{Source, code_list, strings, table, text_of};
 
-const PREDICATES: &str = "src/lesson/src/predicate";
+const PREDICATES: &str = "src/course/lesson/src/predicate";
 
 /// A variant of an enum, named as in lesson files.
 #[derive(Debug, PartialEq, Eq)]
@@ -15,9 +15,9 @@ struct Variant {
 }
 
 pub fn scenes(sources: &[Source]) -> Option<String> {
-    let text = text_of(sources, "src/prose/src/scene.rs")?;
+    let text = text_of(sources, "src/course/prose/src/scene.rs")?;
     let rows = |text, name| Some(variants(text, name)?.into_iter().map(|one| [format!("`{}`", one.name), one.doc]));
-    let figures = rows(text_of(sources, "src/prose/src/staging.rs")?, "Figure")?;
+    let figures = rows(text_of(sources, "src/course/prose/src/staging.rs")?, "Figure")?;
     let constant = |name: &str| {
         let value = text.split_once(&format!("const {name}:"))?.1.split_once("];")?.0;
         Some(strings(value).map(|(string, _)| string).collect::<Vec<_>>())

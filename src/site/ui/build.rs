@@ -1,0 +1,74 @@
+//! Compiles the UI's message catalogue and the lessons.
+//!
+//! Lesson titles are compiled in. Each lesson is written to a file that is fetched when it opens: an array of two JSON
+//! strings, with its text for the window and its lab for the worker. The text is its staging, followed by its blocks.
+//! `OTTLA_TEXTS` names the output directory for the texts and their index, `lessons.js`, which also has the revisions.
+
+use ottla_prose::{Chapter, Definitions, Prose, Staging, course, lab_part, read_lesson};
+use std::{
+    env,
+    fmt::Write as _,
+    fs,
+    path::{Path, PathBuf},
+};
+
+fn main() {
+    ottla_catalog::generate("ui");
+    let folder = |name: &str| PathBuf::from(env::var_os(name).expect("cargo says where"));
+    let (lessons, out) = (folder("CARGO_MANIFEST_DIR").join("../../../lessons"), folder("OUT_DIR"));
+    exercises(&lessons.with_file_name("exercises").join("chapter.json"), &out);
+    let site = env::var_os("OTTLA_TEXTS").map_or_else(|| out.join("site"), PathBuf::from);
+    println!("cargo::rerun-if-changed=build.rs");
+    println!("cargo::rerun-if-env-changed=OTTLA_TEXTS");
+    println!("cargo::rustc-env=OTTLA_TEXTS={}", site.display());
+    // Remove stale files, such as those of deleted lessons.
+    drop(fs::remove_dir_all(&site));
+    fs::create_dir_all(site.join("lessons")).expect("the site's folder can be written to");
+    let (mut table, mut list) = (String::from("&[\n"), String::from("export const LESSONS = {\n"));
+    let mut revisions = String::from("export const REVISIONS = {\n");
+    let glossary = lessons.join("glossary.toml");
+    println!("cargo::rerun-if-changed={}", glossary.display());
+    for folder in ["code", "shared"].map(|name| lessons.join(name)).iter().filter(|folder| folder.is_dir()) {
+        println!("cargo::rerun-if-changed={}", folder.display());
+    }
+    let definitions = Definitions::parse(&fs::read_to_string(&glossary).expect("the glossary can be read"))
+        .unwrap_or_else(|error| panic!("{}: {error}", glossary.display()));
+    for id in course().iter().flat_map(Chapter::ids) {
+        let file = lessons.join(format!("{id}.md"));
+        println!("cargo::rerun-if-changed={}", file.display());
+        let text = read_lesson(&file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+        let mut prose = Prose::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+        definitions.attach(&mut prose.blocks);
+        let staging = Staging::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+        let staging = serde_json::to_string(&staging).expect("the staging is plain data");
+        let blocks = serde_json::to_string(&prose.blocks).expect("blocks are plain data");
+        let blocks = blocks.replacen('[', &format!("[{{\"Staging\":{staging}}},"), 1);
+        let lab = lab_part(&text).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+        let both = serde_json::to_string(&[blocks, lab]).expect("strings are plain data");
+        fs::write(site.join(format!("lessons/{id}.json")), both).expect("the site's folder can be written to");
+        let Prose { title, minutes, .. } = prose;
+        writeln!(table, "Stored {{ id: {id:?}, title: {title:?}, minutes: {minutes} }},")
+            .expect("a text takes any text");
+        let ottla_prose::Revision { steps, questions, .. } =
+            ottla_prose::Revision::parse(&text).expect("its lab was parsed");
+        writeln!(revisions, "  '{id}': {{ steps: {steps}, questions: {questions:?} }},")
+            .expect("a text takes any text");
+        writeln!(list, "  '{id}': './lessons/{id}.json',").expect("a text takes any text");
+    }
+    fs::write(out.join("lessons.rs"), table + "]").expect("cargo's folder can be written to");
+    fs::write(site.join("lessons.js"), format!("{list}}};\n{revisions}}};\n"))
+        .expect("the site's folder can be written to");
+}
+
+/// Compiles the titles of the chapter whose pages are static.
+fn exercises(file: &Path, out: &Path) {
+    println!("cargo::rerun-if-changed={}", file.display());
+    let text = fs::read_to_string(file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+    let chapter: serde_json::Value = text.parse().unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+    let title = format!("{} {}", course().len() + 1, chapter["title"].as_str().expect("the chapter has a title"));
+    let pages = chapter["pages"].as_array().expect("the chapter has pages").iter();
+    let pages = pages
+        .map(|page| format!("Stored {{ id: {}, title: {}, minutes: {} }}", page["id"], page["title"], page["minutes"]));
+    let code = format!("({title:?}, &[{}])", Vec::from_iter(pages).join(", "));
+    fs::write(out.join("exercises.rs"), code).expect("cargo's folder can be written to");
+}
