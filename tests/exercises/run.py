@@ -1,4 +1,4 @@
-"""Tests the course's Java: the exercises, their errors and the code lessons' solutions. See docs/exercises.md."""
+"""Tests the course's Java: the exercises, their errors and the code lessons' solutions. See docs/code-lessons.md."""
 
 import argparse
 import shutil

@@ -1,4 +1,4 @@
-// What the page stores in the tab's session storage; see docs/stored-formats.md.
+// What the page stores in the tab's session storage; see docs/reference/stored-formats.md.
 import { storageSuffix } from '../storage.js';
 
 /** @import { Files } from './checker.js' */

@@ -1,4 +1,4 @@
-//! Parses a lesson file: a TOML header between `+++` lines, then Markdown. `docs/lessons.md` describes the format.
+//! Parses a lesson file: a TOML header between `+++` lines, then Markdown. `docs/reference/lesson-format.md` describes the format.
 //!
 //! Unknown keys and missing parts are errors that name their location.
 

@@ -1,4 +1,4 @@
-//! Parses a lesson's body into blocks, each between `:::name` and `:::`. `docs/lessons.md` lists them.
+//! Parses a lesson's body into blocks, each between `:::name` and `:::`. `docs/reference/lesson-format.md` lists them.
 //!
 //! HTML is generated only from Markdown. Raw HTML in a lesson is shown as text.
 

@@ -1,4 +1,4 @@
-//! The `[experiment]` table of a lesson: a scenario that runs again for each choice of values. `docs/experiments.md` describes it.
+//! The `[experiment]` table of a lesson: a scenario that runs again for each choice of values. `docs/reference/lesson-format.md` describes it.
 
 use crate::halves;
 use serde::{Deserialize, Serialize};

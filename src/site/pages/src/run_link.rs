@@ -1,6 +1,6 @@
 //! Builds the share link of a run from its commands.
 //!
-//! The link and journal formats are frozen (`docs/stored-formats.md`), so the generator writes them without the engine. The
+//! The link and journal formats are frozen (`docs/reference/stored-formats.md`), so the generator writes them without the engine. The
 //! tests of the error index open every link with the engine.
 
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};

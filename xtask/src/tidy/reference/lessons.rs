@@ -1,4 +1,4 @@
-//! The reference tables of `docs/lessons.md`, from the enums that lesson files are parsed into and their doc comments.
+//! The tables of scenes and predicates, from the enums that lesson files are parsed into and their doc comments.
 use std::mem::take;
 
 use super::{Source, code_list, strings, table, text_of};

@@ -15,8 +15,8 @@ type Render = fn(&[Source]) -> Option<String>;
 
 /// Each section's page, its name in `<!-- generated: NAME -->`, and its renderer.
 const SECTIONS: &[(&str, &str, Render)] = &[
-    ("docs/lessons.md", "scenes", lessons::scenes),
-    ("docs/lessons.md", "predicates", lessons::predicates),
+    ("docs/reference/lesson-format.md", "scenes", lessons::scenes),
+    ("docs/reference/lesson-checks.md", "predicates", lessons::predicates),
     ("docs/compatibility.md", "tools", compatibility::tools),
     ("docs/compatibility.md", "apis", compatibility::apis),
     ("docs/compatibility.md", "settings", compatibility::settings),

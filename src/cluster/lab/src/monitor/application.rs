@@ -141,7 +141,7 @@ impl Application {
         }
     }
 
-    /// `docs/incidents.md` lists the names.
+    /// `docs/reference/challenge-format.md` lists the names.
     pub(super) fn number(&self, now: Time, what: &str) -> Option<i64> {
         let queues = || self.account.queues.values();
         let number = match what {

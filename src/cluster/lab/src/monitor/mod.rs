@@ -123,7 +123,7 @@ impl Lab {
         self.monitored().map(row).collect()
     }
 
-    /// One of an application's numbers, which `docs/incidents.md` lists.
+    /// One of an application's numbers, which `docs/reference/challenge-format.md` lists.
     pub fn application_number(&self, name: &str, what: &str) -> Option<i64> {
         self.monitor.as_ref()?.applications.get(name)?.number(self.now(), what)
     }

@@ -1,4 +1,4 @@
-//! Challenges: lessons with requirements instead of steps. `docs/challenges.md` describes the format.
+//! Challenges: lessons with requirements instead of steps. `docs/reference/challenge-format.md` describes the format.
 //!
 //! The lab's seed is the variant, so a stored or shared run needs no other record of it. A [`SolutionCheck`] plays each
 //! requirement's runs on copies of the lab, and [`proof`] verifies that it accepts and refuses what the author expects.

@@ -1,4 +1,4 @@
-//! How each measure is read. `docs/lesson-checks.md` lists them.
+//! How each measure is read. `docs/reference/lesson-checks.md` lists them.
 
 use super::streams::{seconds_since_midnight, stream_time_ms};
 use crate::{Facts, connect::state_name};

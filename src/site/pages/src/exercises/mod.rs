@@ -1,4 +1,4 @@
-//! The chapter in `exercises/`, whose code runs on the learner's machine. Its pages are static; see `docs/exercises.md`.
+//! The chapter in `exercises/`, whose code runs on the learner's machine. Its pages are static; see `docs/code-lessons.md`.
 
 mod listing;
 

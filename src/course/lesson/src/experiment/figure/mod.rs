@@ -16,7 +16,7 @@ const MAX_COLUMNS: u32 = 40;
 
 type Draw = fn(Subject<'_>) -> Option<Figure>;
 
-/// The form of each kind of figure, and the function that draws it. `docs/experiments.md` lists them.
+/// The form of each kind of figure, and the function that draws it. `docs/reference/lesson-format.md` lists them.
 const FIGURES: &[(&str, Draw)] = &[
     ("offsets TOPIC", logs::offsets),
     ("segments TOPIC", logs::segments),

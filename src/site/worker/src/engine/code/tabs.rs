@@ -16,7 +16,7 @@ use ottla_view::{
 };
 use serde::{Deserialize, Serialize};
 
-/// The open tabs. This is also their stored form, which is frozen; see docs/stored-formats.md.
+/// The open tabs. This is also their stored form, which is frozen; see docs/reference/stored-formats.md.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Tabs {

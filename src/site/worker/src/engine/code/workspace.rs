@@ -16,7 +16,7 @@ pub(super) struct SourceFile {
     pub(super) version: u32,
 }
 
-/// The stored form of a workspace. It is frozen; see docs/stored-formats.md.
+/// The stored form of a workspace. It is frozen; see docs/reference/stored-formats.md.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct StoredWorkspace {

@@ -1,4 +1,4 @@
-//! `sample-service`: a team's long-running application, for incidents. `docs/incidents.md` describes its options and settings.
+//! `sample-service`: a team's long-running application, for incidents. `docs/reference/challenge-format.md` describes its options and settings.
 //!
 //! Its options stand for its code and its traffic. What an operator can change is in its properties file.
 
