@@ -30,7 +30,7 @@ pub fn stage() -> Result<()> {
 fn archive(manual: &str, project: &Path) -> Result<()> {
     let install = code_block(manual, "The archive", "sh")?;
     let contents = "ls LICENSE NOTICE NOTICES.txt NOTICES-rust.html";
-    let pages_in_readme = r"for page in $(grep -oE '[a-z-]+\.md' README.txt); do ls docs/$page; done";
+    let pages_in_readme = r"for page in $(grep -oE '[a-z/-]+\.md' README.txt); do ls docs/$page; done";
     run("new installation", &mut shell(project, &[install, contents, pages_in_readme])?)
 }
 

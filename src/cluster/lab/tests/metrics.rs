@@ -170,10 +170,10 @@ fn the_search_data_and_the_manual_list_the_catalog() {
     }
     let path = |file: &str| format!("{}/../../../{file}", env!("CARGO_MANIFEST_DIR"));
     let read = |file| std::fs::read_to_string(path(file)).unwrap();
-    let manual = read("docs/metrics.md");
+    let manual = read("docs/reference/monitoring.md");
     let heading = "## All metrics\n\n";
     let manual = format!("{}{heading}{table}", manual.split(heading).next().unwrap());
-    for (file, text) in [("lessons/metrics.toml", data), ("docs/metrics.md", manual)] {
+    for (file, text) in [("lessons/metrics.toml", data), ("docs/reference/monitoring.md", manual)] {
         if std::env::var_os("UPDATE_DOCS").is_some() {
             std::fs::write(path(file), &text).unwrap();
         }

@@ -1,4 +1,4 @@
-//! The limits on a program. docs/python.md states the same values.
+//! The limits on a program. docs/reference/python.md states the same values.
 
 /// The size of a source file, in bytes.
 pub(crate) const MAX_SOURCE: usize = 128 * 1024;

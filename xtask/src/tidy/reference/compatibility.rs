@@ -1,4 +1,4 @@
-//! The tables of `docs/compatibility.md`, from the TOML files that tests compare with the engine.
+//! The tables of `docs/reference/supported.md`, from the TOML files that tests compare with the engine.
 use super::{Source, code_list, strings, table, text_of};
 
 /// The files of `tests/settings`, and what their settings configure.

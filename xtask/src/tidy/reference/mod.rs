@@ -17,9 +17,9 @@ type Render = fn(&[Source]) -> Option<String>;
 const SECTIONS: &[(&str, &str, Render)] = &[
     ("docs/reference/lesson-format.md", "scenes", lessons::scenes),
     ("docs/reference/lesson-checks.md", "predicates", lessons::predicates),
-    ("docs/compatibility.md", "tools", compatibility::tools),
-    ("docs/compatibility.md", "apis", compatibility::apis),
-    ("docs/compatibility.md", "settings", compatibility::settings),
+    ("docs/reference/supported.md", "tools", compatibility::tools),
+    ("docs/reference/supported.md", "apis", compatibility::apis),
+    ("docs/reference/supported.md", "settings", compatibility::settings),
 ];
 
 /// The sections that are out of date or cannot be generated.
@@ -83,7 +83,7 @@ mod tests {
     #[test]
     fn a_section_must_match_its_source() {
         let rule = |page: &str, tools: &str| {
-            let sources = [Source::of("docs/compatibility.md", page), Source::of("lessons/tools.toml", tools)];
+            let sources = [Source::of("docs/reference/supported.md", page), Source::of("lessons/tools.toml", tools)];
             check(&sources).into_iter().map(|finding| finding.rule).find(|rule| rule.contains("`tools`"))
         };
         let page = "Intro\n<!-- generated: tools -->\n\n| Tool | Purpose |\n|---|---|\n| `kcat` | Produces. |\n\n\

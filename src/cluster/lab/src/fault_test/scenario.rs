@@ -12,7 +12,7 @@ pub(super) const CONSUMERS: u32 = 3;
 /// The longest wait for something that a healthy cluster or a working program does within seconds.
 const SOON_MS: u64 = 60_000;
 
-/// A directed scenario. `docs/faults.md` describes them.
+/// A directed scenario. `docs/reference/fault-tests.md` describes them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]

@@ -1,4 +1,4 @@
-//! The errors of the REST API. `docs/schema-registry.md` lists the phrases that must stay Confluent's.
+//! The errors of the REST API. `docs/reference/schema-registry.md` lists the phrases that must stay Confluent's.
 
 use crate::messages::msg;
 use ottla_http::reason_phrase;
