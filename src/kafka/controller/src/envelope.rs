@@ -5,16 +5,13 @@ use ottla_security::KafkaPrincipal;
 
 /// Version 0 of the format, and the principal type as a compact string.
 const PREFIX: &[u8] = b"\0\0\x05User";
+/// The maximum size of the varint that holds the length of a name.
+const MAX_LENGTH_BYTES: u32 = 4;
 
 /// Serializes a principal for the `RequestPrincipal` field.
 pub fn serialize_principal(principal: &KafkaPrincipal) -> Bytes {
     let mut out = BytesMut::from(PREFIX);
-    let mut length = principal.name().len() + 1;
-    while length >= 0x80 {
-        out.put_u8(length as u8 | 0x80);
-        length >>= 7;
-    }
-    out.put_u8(length as u8);
+    ottla_varint::put_unsigned(&mut out, principal.name().len() as u64 + 1);
     out.put_slice(principal.name().as_bytes());
     // The client has no delegation token, and there are no tagged fields.
     out.put_slice(&[0, 0]);
@@ -23,9 +20,8 @@ pub fn serialize_principal(principal: &KafkaPrincipal) -> Bytes {
 
 /// Reads a principal of type `User`. Returns `None` for anything else.
 pub(crate) fn deserialize_principal(bytes: &[u8]) -> Option<KafkaPrincipal> {
-    let rest = bytes.strip_prefix(PREFIX)?;
-    let (varint, rest) = rest.split_at(rest.iter().take(4).position(|byte| *byte < 0x80)? + 1);
-    let length = varint.iter().rev().fold(0_usize, |length, byte| (length << 7) | usize::from(byte & 0x7f));
+    let mut rest = bytes.strip_prefix(PREFIX)?;
+    let length = ottla_varint::get_unsigned(&mut rest, MAX_LENGTH_BYTES).ok()? as usize;
     Some(KafkaPrincipal::user(std::str::from_utf8(rest.get(..length.checked_sub(1)?)?).ok()?))
 }
 

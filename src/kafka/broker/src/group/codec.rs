@@ -2,6 +2,7 @@
 //! error. Writing cannot fail; `put_string` truncates a string that is too long.
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
+use ottla_varint::VarintError;
 use ottla_wire::{Uuid, schema::SchemaError};
 use thiserror::Error;
 
@@ -51,12 +52,8 @@ pub(crate) fn put_bytes(out: &mut BytesMut, bytes: &Bytes) {
     out.put_slice(bytes);
 }
 
-pub(crate) fn put_varint(out: &mut BytesMut, mut value: u32) {
-    while value >= 0x80 {
-        out.put_u8((value & 0x7f) as u8 | 0x80);
-        value >>= 7;
-    }
-    out.put_u8(value as u8);
+pub(crate) fn put_varint(out: &mut BytesMut, value: u32) {
+    ottla_varint::put_unsigned(out, value.into());
 }
 
 /// Writes a compact string: its length plus one, then its bytes.
@@ -78,15 +75,10 @@ pub(crate) fn get_i64(from: &mut Bytes) -> Read<i64> {
 }
 
 pub(crate) fn get_varint(from: &mut Bytes) -> Read<u32> {
-    let mut value = 0u64;
-    for shift in [0, 7, 14, 21, 28] {
-        let byte = from.try_get_u8().map_err(|_| RecordError::Truncated)?;
-        value |= u64::from(byte & 0x7f) << shift;
-        if byte & 0x80 == 0 {
-            return u32::try_from(value).map_err(|_| RecordError::BadLength);
-        }
-    }
-    Err(RecordError::BadLength)
+    ottla_varint::get_u32(from).map_err(|error| match error {
+        VarintError::Truncated => RecordError::Truncated,
+        _ => RecordError::BadLength,
+    })
 }
 
 pub(crate) fn take(from: &mut Bytes, len: usize) -> Read<Bytes> {

@@ -139,7 +139,7 @@ pub fn write_fetch_response(correlation_id: i32, response: &RaftResponse, voters
     // An empty list of aborted transactions, and no preferred read replica.
     out.put_u8(NO_ABORTED_TRANSACTIONS);
     out.put_i32(-1);
-    put_varint(&mut out, u32::try_from(data.records.len()).ok()?.checked_add(1)?);
+    ottla_varint::put_unsigned(&mut out, u32::try_from(data.records.len()).ok()?.checked_add(1)?.into());
     out.put_slice(&data.records);
     out.put_slice(&[1, 1, 9]);
     out.put_i32(leader_id);
@@ -184,14 +184,6 @@ pub fn read_fetch_response(frame: &Bytes) -> Option<(i32, RaftResponse)> {
     Some((correlation_id, RaftResponse { error: RaftError::None, epoch, leader_id: Some(leader_id), body }))
 }
 
-fn put_varint(out: &mut BytesMut, mut value: u32) {
-    while value >= 0x80 {
-        out.put_u8(value as u8 | 0x80);
-        value >>= 7;
-    }
-    out.put_u8(value as u8);
-}
-
 struct Cursor<'a>(&'a [u8]);
 
 impl<'a> Cursor<'a> {
@@ -227,15 +219,8 @@ impl<'a> Cursor<'a> {
         self.array().map(i64::from_be_bytes)
     }
 
+    /// Reads a varint of up to four bytes, which cannot overflow.
     fn varint(&mut self) -> Option<u32> {
-        let mut value = 0;
-        for shift in [0, 7, 14, 21] {
-            let byte = self.u8()?;
-            value |= u32::from(byte & 0x7f) << shift;
-            if byte < 0x80 {
-                return Some(value);
-            }
-        }
-        None
+        Some(ottla_varint::get_unsigned(&mut self.0, 4).ok()? as u32)
     }
 }

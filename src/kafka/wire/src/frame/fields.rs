@@ -63,9 +63,9 @@ impl WireFormat for Option<String> {
 
     fn write(&self, out: &mut BytesMut, _: i16) {
         match self {
-            None => put_varint(out, 0),
+            None => ottla_varint::put_unsigned(out, 0),
             Some(text) => {
-                put_varint(out, text.len() + 1);
+                ottla_varint::put_unsigned(out, text.len() as u64 + 1);
                 out.put_slice(text.as_bytes());
             }
         }
@@ -78,7 +78,7 @@ impl WireFormat for String {
     }
 
     fn write(&self, out: &mut BytesMut, _: i16) {
-        put_varint(out, self.len() + 1);
+        ottla_varint::put_unsigned(out, self.len() as u64 + 1);
         out.put_slice(self.as_bytes());
     }
 }
@@ -94,7 +94,7 @@ impl<T: WireFormat> WireFormat for Vec<T> {
     }
 
     fn write(&self, out: &mut BytesMut, version: i16) {
-        put_varint(out, self.len() + 1);
+        ottla_varint::put_unsigned(out, self.len() as u64 + 1);
         self.iter().for_each(|item| item.write(out, version));
     }
 }
@@ -109,7 +109,7 @@ impl<T: WireFormat> WireFormat for Option<Vec<T>> {
 
     fn write(&self, out: &mut BytesMut, version: i16) {
         match self {
-            None => put_varint(out, 0),
+            None => ottla_varint::put_unsigned(out, 0),
             Some(items) => items.write(out, version),
         }
     }
@@ -166,12 +166,4 @@ pub(super) fn skip_tagged_fields(cursor: &mut Cursor<'_>) -> DecodeResult<()> {
         cursor.take(length as usize)?;
     }
     Ok(())
-}
-
-pub(super) fn put_varint(out: &mut BytesMut, mut value: usize) {
-    while value >= 0x80 {
-        out.put_u8((value & 0x7f) as u8 | 0x80);
-        value >>= 7;
-    }
-    out.put_u8(value as u8);
 }

@@ -16,6 +16,7 @@ use std::ops::Range;
 
 use bytes::{Buf, Bytes, TryGetError};
 use kafka_protocol::protocol::buf::ByteBuf;
+use ottla_varint::{MAX_INT_BYTES, VarintError};
 
 /// The number of elements that may be reserved beyond the number of remaining bytes. Tag numbers and small integer fields are
 /// below this value, so they are neither rejected nor clamped.
@@ -42,15 +43,12 @@ impl BoundedBuf {
 
     /// Returns the next varint and its size in bytes without consuming it, or `None` if it is truncated.
     fn peek_varint(&self) -> Option<(u64, usize)> {
-        let mut value = 0u64;
-        for index in 0..5 {
-            let byte = *self.bytes.get(index)?;
-            value |= u64::from(byte & 0x7f) << (7 * index);
-            if byte < 0x80 {
-                return Some((value, index + 1));
-            }
+        let mut rest = &self.bytes[..];
+        match ottla_varint::get_unsigned(&mut rest, MAX_INT_BYTES) {
+            // The decoder stops after five bytes and accepts the value so far.
+            Ok(value) | Err(VarintError::TooLong(value)) => Some((value, self.bytes.len() - rest.len())),
+            Err(_) => None,
         }
-        Some((value, 5))
     }
 }
 

@@ -3,6 +3,7 @@
 
 use super::{Field, Schema, SchemaError, Type, json};
 use crate::{config::ConfigValue, java::uuid_text};
+use ottla_varint::VarintError;
 use uuid::Uuid;
 
 type DecodeResult<T> = Result<T, SchemaError>;
@@ -47,15 +48,10 @@ impl<'a> Cursor<'a> {
     /// # Errors
     /// [`SchemaError::Truncated`], or [`SchemaError::BadLength`] if the varint exceeds 32 bits.
     pub fn varint(&mut self) -> DecodeResult<u32> {
-        let mut value = 0u64;
-        for shift in [0, 7, 14, 21, 28] {
-            let [byte] = self.array()?;
-            value |= u64::from(byte & 0x7f) << shift;
-            if byte & 0x80 == 0 {
-                return u32::try_from(value).map_err(|_| SchemaError::BadLength);
-            }
-        }
-        Err(SchemaError::BadLength)
+        ottla_varint::get_u32(&mut self.rest).map_err(|error| match error {
+            VarintError::Truncated => SchemaError::Truncated,
+            _ => SchemaError::BadLength,
+        })
     }
 
     /// Reads a length, or `None` for null. In non-flexible versions, string lengths are 16 bits and all others are 32.

@@ -102,14 +102,7 @@ impl<'a> Encoder<'a> {
         match kind {
             Type::Float => self.out.extend((value as f32).to_le_bytes()),
             Type::Double => self.out.extend((value as f64).to_le_bytes()),
-            _ => {
-                let mut zigzag = ((value << 1) ^ (value >> 63)).cast_unsigned();
-                while zigzag >= 0x80 {
-                    self.out.push(zigzag as u8 | 0x80);
-                    zigzag >>= 7;
-                }
-                self.out.push(zigzag as u8);
-            }
+            _ => ottla_varint::put_signed(&mut self.out, value),
         }
     }
 

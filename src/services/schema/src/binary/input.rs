@@ -1,5 +1,7 @@
 //! Reads the primitives of the binary encoding.
 
+use ottla_varint::VarintError;
+
 use crate::{Error, ErrorKind};
 
 pub(super) struct Input<'a> {
@@ -23,25 +25,21 @@ impl<'a> Input<'a> {
     }
 
     pub(super) fn int(&mut self) -> Result<i32, Error> {
-        let zigzag = self.varint(5, "Invalid int encoding")? as u32;
-        Ok((zigzag >> 1).cast_signed() ^ -(zigzag & 1).cast_signed())
+        self.varint(ottla_varint::get_i32, "Invalid int encoding")
     }
 
     pub(super) fn long(&mut self) -> Result<i64, Error> {
-        let zigzag = self.varint(10, "Invalid long encoding")?;
-        Ok((zigzag >> 1).cast_signed() ^ -(zigzag & 1).cast_signed())
+        self.varint(ottla_varint::get_i64, "Invalid long encoding")
     }
 
-    fn varint(&mut self, max_bytes: u32, problem: &str) -> Result<u64, Error> {
-        let mut value = 0;
-        for index in 0..max_bytes {
-            let [byte] = self.array()?;
-            value |= u64::from(byte & 0x7f) << (7 * index);
-            if byte < 0x80 {
-                return Ok(value);
-            }
-        }
-        Err(malformed(problem.to_owned()))
+    fn varint<T>(&mut self, get: fn(&mut &'a [u8]) -> Result<T, VarintError>, problem: &str) -> Result<T, Error> {
+        let mut rest = &self.bytes[self.position..];
+        let result = get(&mut rest);
+        self.position = self.bytes.len() - rest.len();
+        result.map_err(|error| match error {
+            VarintError::Truncated => truncated(),
+            _ => malformed(problem.to_owned()),
+        })
     }
 
     /// Reads a length, and that many bytes.

@@ -1,6 +1,7 @@
 //! Big-endian numbers and length-prefixed bytes. Reading past the end is an error.
 
 use bytes::BufMut;
+use ottla_varint::VarintError;
 
 use crate::processor::Exception;
 
@@ -41,15 +42,10 @@ impl<'a> Reader<'a> {
 
     /// Reads a zigzag-encoded number.
     pub fn varint(&mut self) -> Result<i32, Exception> {
-        let mut bits = 0;
-        for shift in (0..u32::BITS).step_by(7) {
-            let byte = self.u8()?;
-            bits |= u32::from(byte & 0x7f) << shift;
-            if byte < 0x80 {
-                return Ok((bits >> 1).cast_signed() ^ -(bits & 1).cast_signed());
-            }
-        }
-        Err(Exception::illegal_argument("Varint is too long"))
+        ottla_varint::get_i32(&mut self.0).map_err(|error| match error {
+            VarintError::Truncated => Exception::buffer_underflow(),
+            _ => Exception::illegal_argument("Varint is too long"),
+        })
     }
 
     /// Reads what [`put_sized`] wrote.
@@ -71,10 +67,5 @@ pub(super) fn put_sized(out: &mut Vec<u8>, bytes: Option<&[u8]>) {
 
 /// Writes a length as a zigzag-encoded number.
 pub(crate) fn put_varint(out: &mut Vec<u8>, length: usize) {
-    let mut bits = length << 1;
-    while bits >= 0x80 {
-        out.push(bits as u8 | 0x80);
-        bits >>= 7;
-    }
-    out.push(bits as u8);
+    ottla_varint::put_signed(out, length as i64);
 }

@@ -1,7 +1,8 @@
 //! Moves newer fields between their wire position and their struct's tagged fields.
 
 use super::Added;
-use bytes::{Buf, BufMut, Bytes, BytesMut};
+use bytes::{BufMut, Bytes, BytesMut};
+use ottla_records::varint::put_unsigned_varint;
 
 /// The wire layout of a field. All structs use flexible versions, so they end with tagged fields.
 #[derive(Debug, Clone, Copy)]
@@ -80,7 +81,7 @@ impl Rewriter {
                     if self.direction == Direction::ToWire =>
                 {
                     if matches!(field, FieldLayout::ReplacesString(_)) {
-                        let length = read_varint(&mut self.input)?.saturating_sub(1);
+                        let length = ottla_varint::get_u32(&mut self.input).ok()?.saturating_sub(1);
                         self.take(length as usize)?;
                     }
                     positions.push((added, self.out.len()));
@@ -89,7 +90,7 @@ impl Rewriter {
                 FieldLayout::Added(added) | FieldLayout::ReplacesString(added) => {
                     let value = self.take(added.default.len())?;
                     if matches!(field, FieldLayout::ReplacesString(_)) {
-                        put_varint(&mut self.out, EMPTY_STRING);
+                        put_unsigned_varint(&mut self.out, EMPTY_STRING);
                     }
                     if value != added.default {
                         values.push((added, value));
@@ -104,8 +105,9 @@ impl Rewriter {
     /// tagged fields.
     fn rewrite_tagged_fields(&mut self, positions: &[(&Added, usize)], values: &[(&Added, Bytes)]) -> Option<()> {
         let mut tagged_fields: Vec<(u32, Bytes)> = Vec::new();
-        for _ in 0..read_varint(&mut self.input)? {
-            let (tag, size) = (read_varint(&mut self.input)?, read_varint(&mut self.input)?);
+        for _ in 0..ottla_varint::get_u32(&mut self.input).ok()? {
+            let (tag, size) =
+                (ottla_varint::get_u32(&mut self.input).ok()?, ottla_varint::get_u32(&mut self.input).ok()?);
             let value = self.take(size as usize)?;
             match positions.iter().find(|(added, _)| added.tag == tag && added.default.len() == value.len()) {
                 Some(_) if self.direction == Direction::ToCodecVersion => {}
@@ -114,10 +116,10 @@ impl Rewriter {
             }
         }
         tagged_fields.extend(values.iter().map(|(added, value)| (added.tag, value.clone())));
-        put_varint(&mut self.out, tagged_fields.len() as u32);
+        put_unsigned_varint(&mut self.out, tagged_fields.len() as u32);
         for (tag, value) in tagged_fields {
-            put_varint(&mut self.out, tag);
-            put_varint(&mut self.out, value.len() as u32);
+            put_unsigned_varint(&mut self.out, tag);
+            put_unsigned_varint(&mut self.out, value.len() as u32);
             self.out.put(value);
         }
         Some(())
@@ -135,8 +137,8 @@ impl Rewriter {
 
     /// Copies and returns a compact length: the length plus one, or 0 for null.
     fn copy_varint(&mut self) -> Option<u32> {
-        let value = read_varint(&mut self.input)?;
-        put_varint(&mut self.out, value);
+        let value = ottla_varint::get_u32(&mut self.input).ok()?;
+        put_unsigned_varint(&mut self.out, value);
         Some(value)
     }
 
@@ -145,24 +147,4 @@ impl Rewriter {
         let count = self.copy_varint()?.saturating_sub(1) as usize;
         self.copy(count.checked_mul(size)?)
     }
-}
-
-fn read_varint(input: &mut Bytes) -> Option<u32> {
-    let mut value = 0u64;
-    for shift in [0, 7, 14, 21, 28] {
-        let byte = input.try_get_u8().ok()?;
-        value |= u64::from(byte & 0x7f) << shift;
-        if byte & 0x80 == 0 {
-            return u32::try_from(value).ok();
-        }
-    }
-    None
-}
-
-fn put_varint(out: &mut BytesMut, mut value: u32) {
-    while value >= 0x80 {
-        out.put_u8((value & 0x7f) as u8 | 0x80);
-        value >>= 7;
-    }
-    out.put_u8(value as u8);
 }

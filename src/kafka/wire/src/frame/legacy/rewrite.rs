@@ -149,7 +149,7 @@ impl Rewriter<'_> {
         let length = self.input.length(reads_flexible, is_string)?;
         match (length, writes_flexible) {
             (None, true) => self.out.put_u8(0),
-            (Some(length), true) => put_varint(&mut self.out, length + 1),
+            (Some(length), true) => ottla_varint::put_unsigned(&mut self.out, length as u64 + 1),
             (None, false) if is_string => self.out.put_i16(-1),
             (None, false) => self.out.put_i32(if keeps_null { -1 } else { 0 }),
             (Some(length), false) if is_string => self.out.put_i16(length as i16),
@@ -162,12 +162,4 @@ impl Rewriter<'_> {
         let length = self.input.length(false, true)?;
         self.input.take(length.unwrap_or(0)).map(drop)
     }
-}
-
-fn put_varint(out: &mut BytesMut, mut value: usize) {
-    while value >= 0x80 {
-        out.put_u8((value & 0x7f) as u8 | 0x80);
-        value >>= 7;
-    }
-    out.put_u8(value as u8);
 }
