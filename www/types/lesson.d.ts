@@ -26,7 +26,7 @@ link: string, };
  */
 export type Figure = {
 /**
- * How to read it.
+ * An explanation of the figure.
  */
 caption: string, is_timeline: boolean,
 /**
@@ -55,6 +55,6 @@ export type FigureRow = { title: string, note: string, cells: Array<FigureCell>,
 frames: Array<[number, number]>, };
 
 /**
- * How a cell looks.
+ * The style of a cell.
  */
 export type Tone = "solid" | "faded" | "absent" | "harm" | "notable" | "success" | "failure";

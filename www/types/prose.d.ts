@@ -34,7 +34,7 @@ export type Experiment = {
  */
 question: string,
 /**
- * What happens in the scenario.
+ * A description of the scenario.
  */
 text: string,
 /**
@@ -58,7 +58,7 @@ actors: Array<string>,
  */
 handle: Array<ExperimentHandle>,
 /**
- * The handle whose every value is run, for the plots and the goal.
+ * The name of the handle that is swept: the plots and the goal use one run for each of its values.
  */
 sweep: string | null,
 /**
@@ -92,11 +92,11 @@ when: Array<string>,
 throughout: boolean, };
 
 /**
- * A value that the learner changes.
+ * A parameter of the experiment, with the control that the learner changes it with.
  */
 export type ExperimentHandle = {
 /**
- * Its name in placeholders, conditions and the address.
+ * Its name in placeholders, conditions and the URL.
  */
 name: string,
 /**
@@ -112,7 +112,7 @@ note: string | null,
  */
 values: Array<string>,
 /**
- * What the scenario gets for each value, if not the value itself.
+ * For each value, the text that replaces the placeholder. The default is the value itself.
  */
 inserts: Array<string> | null,
 /**

@@ -5,7 +5,7 @@ use std::{env, fmt::Write as _, fs, path::PathBuf};
 
 fn main() {
     ottla_catalog::generate("lesson");
-    let folder = |name: &str| PathBuf::from(env::var_os(name).expect("cargo says where"));
+    let folder = |name: &str| PathBuf::from(env::var_os(name).expect("Cargo sets this variable"));
     let lessons = folder("CARGO_MANIFEST_DIR").join("../../../lessons");
     println!("cargo::rerun-if-changed=build.rs");
     for folder in ["code", "shared"].map(|name| lessons.join(name)).iter().filter(|folder| folder.is_dir()) {
@@ -16,7 +16,7 @@ fn main() {
         let file = lessons.join(format!("{id}.md"));
         println!("cargo::rerun-if-changed={}", file.display());
         let text = read_lesson(&file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
-        writeln!(texts, "({id:?}, {text:?}),").expect("a text takes any text");
+        writeln!(texts, "({id:?}, {text:?}),").expect("writing to a String cannot fail");
     }
-    fs::write(folder("OUT_DIR").join("texts.rs"), texts + "]").expect("cargo's folder can be written to");
+    fs::write(folder("OUT_DIR").join("texts.rs"), texts + "]").expect("OUT_DIR is writable");
 }

@@ -10,7 +10,7 @@ use ottla_prose::{Actor, ActorRole};
 use ottla_view::{ActorCard, RecordCell};
 use ottla_world::{Pid, ProcessState};
 
-/// The most received records that a card lists.
+/// The maximum number of received records that a card lists.
 const MAX_RECEIVED: usize = 24;
 
 /// The number of seconds for which a card has a byte rate.
@@ -43,45 +43,56 @@ pub(crate) fn cards(actors: &[Actor], done: &[(&Task, ActionId)], lab: &Lab) -> 
         _ => None,
     });
     let runs: OrderedMap<_, _> = runs.collect();
-    let owner = |terminal: u32| actors.iter().position(|actor| actor.terminal == Some(terminal + 1));
+    let actor_of_terminal = |terminal: u32| actors.iter().position(|actor| actor.terminal == Some(terminal + 1));
     // The actor of each command line that completed a task. All runs of a loop belong to it.
-    let lines = done.iter().filter(|(task, _)| task.code().is_none()).filter_map(|(task, action)| {
+    let actor_by_line = done.iter().filter(|(task, _)| task.code().is_none()).filter_map(|(task, action)| {
         let (_, run) = runs.values().find(|(id, _)| id == action)?;
-        Some((run.line?, owner(task.terminal)))
+        Some((run.line?, actor_of_terminal(task.terminal)))
     });
-    let lines: OrderedMap<u64, Option<usize>> = lines.collect();
-    let mut moved = OrderedMap::new();
+    let actor_by_line: OrderedMap<u64, Option<usize>> = actor_by_line.collect();
+    let mut terminal_overrides = OrderedMap::new();
     let mut players: Vec<Vec<Player<'_>>> = actors.iter().map(|_| Vec::new()).collect();
     for command in lab.activity().commands() {
         let Some(behavior) = lab.activity().behavior(command.pid) else { continue };
         let run = runs.get(&command.pid).map(|(_, run)| *run);
         let fits = |actor: &usize| has_role(&actors[*actor], behavior);
         // A task without an actor may need several instances, which the learner can start with more than one line.
-        let has_twin = |run: &&ProgramRun| {
-            let mut same = runs.values().filter(|(_, it)| it.terminal == run.terminal && it.command == run.command);
-            run.exit.is_none() && same.any(|(_, it)| it.line.is_some_and(|line| lines.get(&line) == Some(&None)))
+        let repeats_actorless_task = |run: &&ProgramRun| {
+            let mut same =
+                runs.values().filter(|(_, other)| other.terminal == run.terminal && other.command == run.command);
+            run.exit.is_none()
+                && same.any(|(_, other)| other.line.is_some_and(|line| actor_by_line.get(&line) == Some(&None)))
         };
-        let of_task = run.and_then(|run| lines.get(&run.line?).copied()).or_else(|| run.filter(has_twin).map(|_| None));
+        let task_actor = run
+            .and_then(|run| actor_by_line.get(&run.line?).copied())
+            .or_else(|| run.filter(repeats_actorless_task).map(|_| None));
         // Two actors with one command may be started in either order.
-        let is_playing = |actor: usize| players[actor].iter().any(|it| it.exit.is_none() && it.command == command.line);
-        let at_home = run.and_then(|run| owner(run.terminal)).filter(|actor| fits(actor) && !is_playing(*actor));
-        let by_task =
-            of_task.flatten().filter(fits).map(|actor| at_home.filter(|_| is_playing(actor)).unwrap_or(actor));
+        let is_playing =
+            |actor: usize| players[actor].iter().any(|other| other.exit.is_none() && other.command == command.line);
+        let terminal_actor =
+            run.and_then(|run| actor_of_terminal(run.terminal)).filter(|actor| fits(actor) && !is_playing(*actor));
+        let by_task = task_actor
+            .flatten()
+            .filter(fits)
+            .map(|actor| terminal_actor.filter(|_| is_playing(actor)).unwrap_or(actor));
         if let (Some(actor), Some(run)) = (by_task, run) {
-            moved.insert(run.terminal, actor);
+            terminal_overrides.insert(run.terminal, actor);
         }
         // A task without an actor stays without one, in whichever terminal it was done.
-        let free = run.filter(|_| of_task != Some(None));
-        let by_terminal =
-            || free.and_then(|run| moved.get(&run.terminal).copied().or(owner(run.terminal))).filter(fits);
+        let assignable = run.filter(|_| task_actor != Some(None));
+        let by_terminal = || {
+            assignable
+                .and_then(|run| terminal_overrides.get(&run.terminal).copied().or(actor_of_terminal(run.terminal)))
+                .filter(fits)
+        };
         let has_words = |actor: &Actor| actor.runs.as_ref().is_some_and(|words| command.line.contains(words.as_str()));
-        // `pkill -f WORDS` has the words too.
+        // The command line of `pkill -f WORDS` contains the same words.
         let by_words = || actors.iter().position(has_words).filter(|_| !command.line.starts_with("pkill"));
         // An earlier run in the terminal in which the actor's task was then completed.
         let by_later_task = || {
-            let terminal = free?.terminal;
+            let terminal = assignable?.terminal;
             let mut later = runs.values().filter(|(_, other)| other.terminal == terminal);
-            later.find_map(|(_, other)| lines.get(&other.line?).copied().flatten().filter(fits))
+            later.find_map(|(_, other)| actor_by_line.get(&other.line?).copied().flatten().filter(fits))
         };
         if let Some(actor) = by_task.or_else(by_terminal).or_else(by_words).or_else(by_later_task) {
             let (terminal, exit) = (run.map(|run| run.terminal), command.ended.map(|(_, status)| status));
@@ -147,7 +158,7 @@ fn add_sent(card: &mut ActorCard, newest: &Player<'_>, lab: &Lab) {
     });
 }
 
-/// The seconds are counted from the program's first request, and end with its last one or with the present.
+/// The acknowledged bytes in each second, from the program's first request to its last one, or to now if it is running.
 fn bytes_per_second(player: &Player<'_>, lab: &Lab) -> Vec<u64> {
     let batches = || lab.activity().acknowledged().values().flatten().filter(|batch| batch.pid == player.pid);
     let Some(start) = batches().map(|batch| batch.asked_at).min() else { return Vec::new() };

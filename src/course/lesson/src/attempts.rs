@@ -3,10 +3,10 @@
 
 use crate::{
     Block, CommandHint, Finding, Step,
-    check::LOOK_MS,
+    check::STEP_DELAY_MS,
     check_code::Tester,
+    scripted_learner::{Blocked, ScriptedLearner},
     task::{Arguments, Requirement, Task},
-    walk::{Blocked, Walker},
 };
 use ottla_lab::{Action, FaultCommand, FaultTarget, Lab, ProgramRun, protocol::LabInput};
 use ottla_prose::Outcome;
@@ -21,7 +21,8 @@ enum Attempt {
     Run(String),
     /// Runs a command that is close enough to the task's that it may have the same effect.
     Variation(String),
-    /// Runs this command, unless it does not fail: some of Kafka's scripts ignore unknown options.
+    /// Runs a command that should fail. It is skipped if it succeeds, because some of Kafka's scripts ignore unknown
+    /// options.
     Failing(String),
     /// Starts the task's command and presses Ctrl-C before it has finished.
     Interrupt,
@@ -39,37 +40,37 @@ pub(crate) fn check_attempts<'l>(tester: &'l Tester<'l>, mut lab: Lab) -> Vec<Fi
         lab.apply(&LabInput::OpenTerminal);
     }
     let mut findings = Vec::new();
-    if let Err(blocked) = check_valid_variations(Walker::quick(tester, lab.clone())) {
+    if let Err(blocked) = check_valid_variations(ScriptedLearner::quick(tester, lab.clone())) {
         let how = "with other terminals, option order, record text and free names";
         findings.push(Finding(format!("{how}: {}", Finding::from(blocked).0)));
     }
-    findings.extend(check_wrong_attempts(Walker::quick(tester, lab)).err());
+    findings.extend(check_wrong_attempts(ScriptedLearner::quick(tester, lab)).err());
     findings
 }
 
-fn check_valid_variations(mut walker: Walker<'_>) -> Result<(), Blocked> {
-    while let Some((_, task)) = walker.next_task()? {
+fn check_valid_variations(mut learner: ScriptedLearner<'_>) -> Result<(), Blocked> {
+    while let Some((_, task)) = learner.next_task()? {
         let terminal = (task.terminal + OTHER_TERMINALS) % (2 * OTHER_TERMINALS);
         let mut text = task.text.clone();
         match task.requirements.last() {
             Some(Requirement::Input(input)) if !input.is_exact && task.effect.is_none() => {
-                text = format!("{}my own text {}", input.key().unwrap_or_default(), walker.lab.entries().len());
+                text = format!("{}my own text {}", input.key().unwrap_or_default(), learner.lab.entries().len());
             }
             Some(Requirement::Program(program)) => {
                 if let Some(free) = program.free() {
                     text = text.replace(&free.written, &free.written.replace(&free.value, "my-own-name"));
                 }
-                text = text.split_inclusive(['|', '&', ';', '\n']).map(reorder).collect();
+                text = text.split_inclusive(['|', '&', ';', '\n']).map(reverse_options).collect();
             }
             _ => {}
         }
-        walker.complete(&Task { terminal, text, ..task })?;
+        learner.complete(&Task { terminal, text, ..task })?;
     }
     Ok(())
 }
 
 /// Reverses the long options of a simple command, unless it has subcommands or other positional arguments.
-fn reorder(part: &str) -> String {
+fn reverse_options(part: &str) -> String {
     let command = part.trim_end_matches(['|', '&', ';', '\n', ' ']);
     let mut options: Vec<&str> = command.split(" --").collect();
     let is_split_in_quotes = command.matches('\'').count() % 2 == 1;
@@ -79,54 +80,56 @@ fn reorder(part: &str) -> String {
     options.join(" --") + &part[command.len()..]
 }
 
-/// Makes wrong attempts before every task. Where they have spoiled the lesson, it must say so, and going back to the step
-/// that it offers must repair it.
-fn check_wrong_attempts(mut walker: Walker<'_>) -> Result<(), Finding> {
+/// Makes wrong attempts before every task. If they block the lesson, it must report that, and restarting the step that
+/// it offers must unblock it.
+fn check_wrong_attempts(mut learner: ScriptedLearner<'_>) -> Result<(), Finding> {
     // The learner's state at the start of each step, and the first task whose wrong attempts have not been made yet.
-    let mut step_starts: Vec<Walker<'_>> = Vec::new();
+    let mut step_starts: Vec<ScriptedLearner<'_>> = Vec::new();
     let mut untried = 0;
     // The step that was restarted, if no wrong attempt has been made since.
     let mut restarted = None;
     loop {
-        let result = match walker.next_task_with(|start| step_starts.push(start.clone())) {
+        let result = match learner.next_task_with(|start| step_starts.push(start.clone())) {
             Ok(None) => return Ok(()),
             Ok(Some((block, task))) => {
-                if walker.task_number() >= untried {
-                    (untried, restarted) = (walker.task_number() + 1, None);
-                    refuse(&mut walker, block, &task).map_err(|text| Finding(format!("{:?}: {text}", task.text)))?;
+                if learner.task_number() >= untried {
+                    (untried, restarted) = (learner.task_number() + 1, None);
+                    check_refusals(&mut learner, block, &task)
+                        .map_err(|text| Finding(format!("{:?}: {text}", task.text)))?;
                 }
-                walker.complete(&task)
+                learner.complete(&task)
             }
             Err(blocked) => Err(blocked),
         };
         let Err(blocked) = result else { continue };
         let Blocked { status, is_missed, .. } = &blocked;
-        let says_so = *is_missed || status.is_stuck || status.task.as_ref().is_some_and(|task| task.mistake.is_some());
+        let is_reported =
+            *is_missed || status.is_stuck || status.task.as_ref().is_some_and(|task| task.mistake.is_some());
         let offered = status.go_back_to.unwrap_or(status.step) as usize;
-        if !says_so || restarted.is_some_and(|step| offered >= step) {
+        if !is_reported || restarted.is_some_and(|step| offered >= step) {
             let reason = Finding::from(blocked).0;
             return Err(Finding(format!(
                 "after wrong attempts the lesson cannot be completed, and offers no step to go back to: {reason}"
             )));
         }
         step_starts.truncate(offered + 1);
-        walker = step_starts[offered].clone();
+        learner = step_starts[offered].clone();
         restarted = Some(offered);
     }
 }
 
 /// Makes each wrong attempt at the current task. Each must be refused with feedback, unless it has the task's effect and the
 /// lesson can be completed from there.
-fn refuse(walker: &mut Walker<'_>, block: &Block, task: &Task) -> Result<(), String> {
-    let status = walker.status();
-    if walker.is_done(&status) {
+fn check_refusals(learner: &mut ScriptedLearner<'_>, block: &Block, task: &Task) -> Result<(), String> {
+    let status = learner.status();
+    if learner.is_done(&status) {
         return Ok(());
     }
-    for attempt in attempts(block, task, &walker.lab) {
-        let mut trial = walker.clone();
-        let Some(name) = make(&mut trial, task, &attempt) else { continue };
+    for attempt in wrong_attempts(block, task, &learner.lab) {
+        let mut trial = learner.clone();
+        let Some(name) = perform_attempt(&mut trial, task, &attempt) else { continue };
         let Err(problem) = trial.expect_refusal() else {
-            *walker = trial;
+            *learner = trial;
             continue;
         };
         let status = trial.status();
@@ -135,7 +138,7 @@ fn refuse(walker: &mut Walker<'_>, block: &Block, task: &Task) -> Result<(), Str
             return Err(format!("{name} {problem}"));
         }
         // Earlier wrong attempts may be what blocks the lesson.
-        let mut control = walker.clone();
+        let mut control = learner.clone();
         if let Err(blocked) = trial.finish()
             && control.complete(task).and_then(|()| control.finish()).is_ok()
         {
@@ -145,7 +148,7 @@ fn refuse(walker: &mut Walker<'_>, block: &Block, task: &Task) -> Result<(), Str
     Ok(())
 }
 
-fn attempts(block: &Block, task: &Task, lab: &Lab) -> Vec<Attempt> {
+fn wrong_attempts(block: &Block, task: &Task, lab: &Lab) -> Vec<Attempt> {
     let mut all = vec![Attempt::TypeIntoProgram, Attempt::Run("no-such-command".to_owned())];
     match &task.requirements[0] {
         Requirement::Input(input) => {
@@ -154,19 +157,19 @@ fn attempts(block: &Block, task: &Task, lab: &Lab) -> Vec<Attempt> {
             return wrong.into_iter().chain([Attempt::TypeIntoShell]).collect();
         }
         Requirement::Program(program) => {
-            let broken = |word: &str| match ottla_prose::tool(word) == program.wanted.program {
+            let with_unknown_option = |word: &str| match ottla_prose::tool(word) == program.wanted.program {
                 true => format!("{} --no-such-option ", word.trim_end()),
                 false => word.to_owned(),
             };
-            all.push(Attempt::Failing(task.text.split_inclusive([' ', '\n']).map(broken).collect()));
+            all.push(Attempt::Failing(task.text.split_inclusive([' ', '\n']).map(with_unknown_option).collect()));
             all.extend((program.outcome == Outcome::Success).then_some(Attempt::Interrupt));
         }
-        Requirement::Faults(orders) => {
-            let is_meant = |id: &i32| {
-                orders.iter().any(|order| matches!(order, FaultCommand::Node(FaultTarget::Node(node), _) if node == id))
+        Requirement::Faults(faults) => {
+            let is_target = |id: &i32| {
+                faults.iter().any(|fault| matches!(fault, FaultCommand::Node(FaultTarget::Node(node), _) if node == id))
             };
             let other =
-                lab.view().brokers.iter().map(|broker| broker.id).rfind(|id| !is_meant(id) && lab.node_is_alive(*id));
+                lab.view().brokers.iter().map(|broker| broker.id).rfind(|id| !is_target(id) && lab.node_is_alive(*id));
             all.push(Attempt::Run("fault kill 999".to_owned()));
             all.extend(other.map(|id| Attempt::Run(format!("fault power-cut {id}"))));
         }
@@ -196,58 +199,58 @@ fn wrong_blanks(block: &Block, task: &Task) -> Vec<Attempt> {
         return Vec::new();
     };
     let answer = &command[before.len()..command.len() - after.len()];
-    let takes_other = matches!(&task.requirements[0], Requirement::Program(program) if program.free().is_some());
+    let accepts_any_name = matches!(&task.requirements[0], Requirement::Program(program) if program.free().is_some());
     let other = match answer.parse::<u64>() {
         Ok(number) => (number + 1).to_string(),
         Err(_) => format!("{answer}x"),
     };
-    let answers = std::iter::once(String::new()).chain((!takes_other).then_some(other));
+    let answers = std::iter::once(String::new()).chain((!accepts_any_name).then_some(other));
     answers.map(|answer| Attempt::Variation(format!("{before}{answer}{after}"))).collect()
 }
 
 /// Makes an attempt and returns its description; `None` if it does not apply.
-fn make(walker: &mut Walker<'_>, task: &Task, attempt: &Attempt) -> Option<String> {
+fn perform_attempt(learner: &mut ScriptedLearner<'_>, task: &Task, attempt: &Attempt) -> Option<String> {
     let terminal = task.terminal;
     Some(match attempt {
         Attempt::Run(command) | Attempt::Variation(command) => {
-            walker.run(terminal, command, LOOK_MS / 4);
+            learner.run(terminal, command, STEP_DELAY_MS / 4);
             format!("the attempt {command:?}")
         }
         Attempt::Failing(command) => {
-            let mut trial = walker.clone();
-            trial.run(terminal, command, LOOK_MS / 4);
+            let mut trial = learner.clone();
+            trial.run(terminal, command, STEP_DELAY_MS / 4);
             let is_failure =
                 |action: &Action| matches!(action, Action::Program(ProgramRun { exit: Some((_, 1..)), .. }));
-            if !trial.lab.actions_after(walker.lab.action_cursor()).any(|(_, action)| is_failure(action)) {
+            if !trial.lab.actions_after(learner.lab.action_cursor()).any(|(_, action)| is_failure(action)) {
                 return None;
             }
-            *walker = trial;
+            *learner = trial;
             format!("the failing command {command:?}")
         }
         Attempt::Interrupt => {
-            let mut trial = walker.clone();
-            trial.run(terminal, task.text.lines().next()?, LOOK_MS / 4);
+            let mut trial = learner.clone();
+            trial.run(terminal, task.text.lines().next()?, STEP_DELAY_MS / 4);
             trial
                 .status()
                 .task
                 .filter(|status| status.is_running && trial.lab.running()[terminal as usize].is_some())?;
-            *walker = trial;
-            walker.take(&Step::Interrupt(terminal));
+            *learner = trial;
+            learner.perform(&Step::Interrupt(terminal));
             "an interrupted run".to_owned()
         }
         Attempt::TypeIntoProgram => {
-            walker.run(terminal, "cat", 100);
-            walker.take(&Step::Type(terminal, task.text.lines().next()?.to_owned()));
-            walker.pass(100);
+            learner.run(terminal, "cat", 100);
+            learner.perform(&Step::Type(terminal, task.text.lines().next()?.to_owned()));
+            learner.wait_ms(100);
             "typing it into a running program".to_owned()
         }
         Attempt::Line(line) => {
-            walker.take(&Step::Type(terminal, line.clone()));
-            walker.pass(500);
+            learner.perform(&Step::Type(terminal, line.clone()));
+            learner.wait_ms(500);
             format!("the line {line:?}")
         }
         Attempt::TypeIntoShell => {
-            walker.run(terminal, &task.text, 500);
+            learner.run(terminal, &task.text, 500);
             "typing it at the shell's prompt".to_owned()
         }
     })

@@ -7,32 +7,33 @@ use ottla_view::LessonStatus;
 
 /// A text that must appear in its step.
 #[derive(Clone)]
-struct Expected<'l> {
+struct ExpectedText<'l> {
     step: u32,
     tasks_before: u32,
     html: &'l str,
     place: Option<(&'l Place, Scene)>,
     /// Its condition, with its number.
     condition: Option<(u32, &'l Condition)>,
-    /// Why it was not shown at the last look, or what is wrong with showing it.
+    /// Why it was not shown at the last observation, or what is wrong with showing it.
     problem: Option<String>,
 }
 
 /// The texts that have not appeared yet.
 #[derive(Clone)]
 pub(crate) struct Audit<'l> {
-    expected: Vec<Expected<'l>>,
+    expected: Vec<ExpectedText<'l>>,
     /// Whether placeholders must have the values that the lesson file gives.
     compares_values: bool,
 }
 
 impl<'l> Audit<'l> {
     pub(crate) fn new(lesson: &'l Lesson, compares_values: bool) -> Audit<'l> {
-        let (mut expected, mut scene) = (Vec::<Expected<'l>>::new(), Scene::default());
+        let (mut expected, mut scene) = (Vec::<ExpectedText<'l>>::new(), Scene::default());
         let (mut steps, mut tasks_before, mut conditions) = (0_u32, 0, 0);
         for block in &lesson.blocks {
             let step = steps.saturating_sub(1);
-            let text = move |html, place| Expected { step, tasks_before, html, place, condition: None, problem: None };
+            let text =
+                move |html, place| ExpectedText { step, tasks_before, html, place, condition: None, problem: None };
             match block {
                 Block::Step(head) => (steps, scene) = (steps + 1, head.scene.clone().unwrap_or(scene)),
                 Block::Prose(html) => expected.push(text(html.as_str(), None)),
@@ -48,12 +49,13 @@ impl<'l> Audit<'l> {
         Audit { expected, compares_values }
     }
 
-    /// Whether a text that comes no later than this many tasks has yet to appear in the step.
+    /// Whether the step has a text that is due after at most `tasks` tasks and has not appeared yet.
     pub(crate) fn awaits(&self, step: u32, tasks: u32) -> bool {
         self.expected.iter().any(|text| text.step == step && text.tasks_before <= tasks && !text.is_unusual())
     }
 
-    pub(crate) fn look(&mut self, session: &Session, status: &LessonStatus, lab: &Lab) {
+    /// Removes the texts that are shown now, and records why each other text that is due is not shown.
+    pub(crate) fn observe(&mut self, session: &Session, status: &LessonStatus, lab: &Lab) {
         self.expected.retain_mut(|text| {
             if text.step != status.step || text.tasks_before > session.next_task() {
                 return true;
@@ -71,8 +73,8 @@ impl<'l> Audit<'l> {
     }
 
     pub(crate) fn findings(&self) -> Vec<Finding> {
-        let finding = |text: &Expected<'_>| {
-            let start: String = plain(text.html).chars().take(60).collect();
+        let finding = |text: &ExpectedText<'_>| {
+            let start: String = strip_tags(text.html).chars().take(60).collect();
             Some(Finding(format!("in step {}, {:?}: {}", text.step + 1, start.trim(), text.problem.as_ref()?)))
         };
         self.expected.iter().filter_map(finding).collect()
@@ -80,12 +82,12 @@ impl<'l> Audit<'l> {
 }
 
 /// A lesson's HTML as one line without tags.
-pub(crate) fn plain(html: &str) -> String {
+pub(crate) fn strip_tags(html: &str) -> String {
     let text: String = html.split('<').map(|part| part.split_once('>').map_or(part, |(_, after)| after)).collect();
     text.trim().replace('\n', " ")
 }
 
-impl Expected<'_> {
+impl ExpectedText<'_> {
     fn is_unusual(&self) -> bool {
         self.condition.is_some_and(|(_, condition)| condition.unusual)
     }
@@ -110,8 +112,8 @@ impl Expected<'_> {
         let (place, scene) = self.place.as_ref()?;
         let staging = &session.definition().staging;
         let result = self.condition.and_then(|(number, _)| status.results.iter().find(|(shown, _)| *shown == number));
-        let moved = result.and_then(|(number, values)| staging.place_in_run(*number, values));
-        let place = moved.as_ref().unwrap_or(place);
+        let resolved = result.and_then(|(number, values)| staging.place_in_run(*number, values));
+        let place = resolved.as_ref().unwrap_or(place);
         if place.as_str().starts_with("output:") {
             let quote = quoted_output(&fill_values(self.html, result.map_or(&[], |(_, values)| values)))?;
             let mut programs =
@@ -126,7 +128,7 @@ impl Expected<'_> {
 
 /// Whether a step draws a place that depends only on its staging; `None` for any other place.
 fn is_staged(place: &Place, scene: &Scene, staging: &Staging, step: u32) -> Option<bool> {
-    let (kind, which) = place.as_str().split_once(':')?;
+    let (kind, id) = place.as_str().split_once(':')?;
     // A `Lesson` has no staging, so there is nothing to compare these places with.
     let Some(step) = staging.steps.get(step as usize) else {
         return matches!(kind, "actor" | "latest").then_some(true);
@@ -136,9 +138,7 @@ fn is_staged(place: &Place, scene: &Scene, staging: &Staging, step: u32) -> Opti
             let actor = staging.actors.iter().find(|actor| actor.place() == place.as_str());
             Some(actor.is_some_and(|actor| step.actors.as_ref().is_none_or(|names| names.contains(&actor.name))))
         }
-        "latest" => {
-            Some(step.labels(Term::Latest) && scene.topics.last().map(String::as_str) == which.split('/').next())
-        }
+        "latest" => Some(step.labels(Term::Latest) && scene.topics.last().map(String::as_str) == id.split('/').next()),
         _ => (step.outline.as_ref() == Some(place)).then_some(true),
     }
 }

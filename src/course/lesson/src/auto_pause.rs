@@ -1,8 +1,9 @@
 //! Pauses virtual time while the learner is reading.
 //!
-//! Time always runs for a few seconds after each input, so that a command can answer. It then pauses at a question that has
-//! been reached, and while one of the lesson's `[[wait]]` conditions holds. A question of a later step is not on screen yet,
-//! so it lets the learner's commands finish. One of a finished step has no answer if it was edited since, and never pauses time.
+//! Time always runs for a few seconds after each input, so that a command can print its output. It then pauses at a
+//! question that has been reached, and while one of the lesson's `[[wait]]` conditions holds. A question of a later
+//! step is not on screen yet, so it lets the learner's commands finish. A question of a finished step never pauses
+//! time, even if an edit of the lesson has discarded its answer.
 
 use crate::{Block, Facts, Lesson, PauseReason, Session, Wait};
 use ottla_lab::{Lab, protocol::LabInput};
@@ -10,7 +11,7 @@ use ottla_prose::tool;
 use ottla_world::Time;
 
 /// Virtual time that passes after a step with a question was opened, in milliseconds.
-const READ_MS: u64 = 1000;
+const STEP_OPENED_DELAY_MS: u64 = 1000;
 /// A question that pauses sooner than this default does so because a program would soon reveal the answer.
 const DEFAULT_AFTER_MS: u64 = 15_000;
 
@@ -18,10 +19,10 @@ const DEFAULT_AFTER_MS: u64 = 15_000;
 #[derive(Clone, Debug, Default)]
 pub struct AutoPause {
     questions: Vec<Question>,
-    stretches: Vec<Wait>,
+    waits: Vec<Wait>,
     /// The time of the learner's last action.
-    stepped: Time,
-    holds: Option<PauseReason>,
+    last_action_at: Time,
+    reason: Option<PauseReason>,
     /// The open step, from 0.
     step: u32,
     next_task: u32,
@@ -43,7 +44,7 @@ struct Question {
     is_reached: bool,
     after_ms: u64,
     /// The program of the preceding task, if the pause is there to stop it from revealing the answer.
-    stops: Option<String>,
+    revealing_program: Option<String>,
 }
 
 impl AutoPause {
@@ -67,18 +68,26 @@ impl AutoPause {
                 Block::Predict { after, .. } => {
                     let (number, is_reached) = (questions.len() as u32, tasks_before == 0);
                     let (step, after_ms) = (steps.saturating_sub(1), after.saturating_mul(1000));
-                    let stops = program.filter(|_| after_ms < DEFAULT_AFTER_MS).map(str::to_owned);
-                    questions.push(Question { number, step, tasks_before, follows_task, is_reached, after_ms, stops });
+                    let revealing_program = program.filter(|_| after_ms < DEFAULT_AFTER_MS).map(str::to_owned);
+                    questions.push(Question {
+                        number,
+                        step,
+                        tasks_before,
+                        follows_task,
+                        is_reached,
+                        after_ms,
+                        revealing_program,
+                    });
                 }
                 _ => {}
             }
         }
-        AutoPause { questions, stretches: lesson.waits.clone(), stepped: now, ..AutoPause::default() }
+        AutoPause { questions, waits: lesson.waits.clone(), last_action_at: now, ..AutoPause::default() }
     }
 
     /// The reason that time is paused, if it is.
     pub fn holds(&self) -> Option<PauseReason> {
-        self.holds
+        self.reason
     }
 
     /// Records an action by the learner, which resumes time.
@@ -88,8 +97,8 @@ impl AutoPause {
             self.terminals.push(*terminal);
         }
         self.is_last_input_typed = matches!(input, LabInput::Type { .. });
-        self.stepped = now;
-        self.holds = None;
+        self.last_action_at = now;
+        self.reason = None;
     }
 
     /// Updates the questions from the session. A question is reached when the tasks and goals before it are done.
@@ -101,8 +110,8 @@ impl AutoPause {
         }
         (self.step, self.next_task) = (step, next_task);
         for question in &mut self.questions {
-            let is_near = question.step == step || (question.step > step && has_goals);
-            question.is_reached = next_task >= question.tasks_before && is_near;
+            let is_due = question.step == step || (question.step > step && has_goals);
+            question.is_reached = next_task >= question.tasks_before && is_due;
         }
     }
 
@@ -111,45 +120,45 @@ impl AutoPause {
         for question in self.questions.iter_mut().filter(|question| question.step <= step) {
             question.is_reached = question.step == step && !question.follows_task;
             if question.is_reached {
-                question.after_ms = question.after_ms.min(READ_MS);
+                question.after_ms = question.after_ms.min(STEP_OPENED_DELAY_MS);
             }
         }
-        (self.step, self.stepped) = (step, now);
+        (self.step, self.last_action_at) = (step, now);
     }
 
     /// Records that a question was answered.
     pub fn answered(&mut self, number: u32) {
         self.questions.retain(|question| question.number != number);
-        if self.holds == Some(PauseReason::Answer(number)) {
-            self.holds = None;
+        if self.reason == Some(PauseReason::Answer(number)) {
+            self.reason = None;
         }
     }
 
     /// Resumes time on the learner's request. The conditions that currently pause it are disabled for this lab.
     pub fn let_go(&mut self, lab: &Lab) {
-        while let Some(holds) = self.found(lab) {
-            match holds {
+        while let Some(cause) = self.pause_cause(lab) {
+            match cause {
                 PauseCause::Question(number) => self.answered(number),
-                PauseCause::Stretch(at) => drop(self.stretches.remove(at)),
+                PauseCause::Wait(index) => drop(self.waits.remove(index)),
             }
         }
-        self.holds = None;
+        self.reason = None;
     }
 
     /// Re-evaluates whether time is paused.
     pub fn look(&mut self, lab: &Lab) {
-        self.holds = self.found(lab).map(|found| match found {
+        self.reason = self.pause_cause(lab).map(|cause| match cause {
             PauseCause::Question(number) => PauseReason::Answer(number),
-            PauseCause::Stretch(_) => PauseReason::Step,
+            PauseCause::Wait(_) => PauseReason::Step,
         });
     }
 
     /// Advances the lab with `run` up to `until`, or until time pauses.
     pub fn pass(&mut self, lab: &mut Lab, until: Time, mut run: impl FnMut(&mut Lab, Time)) {
-        while self.holds.is_none() {
-            let look = self.next_look(lab.now()).filter(|at| *at <= until);
-            run(lab, look.unwrap_or(until));
-            match look {
+        while self.reason.is_none() {
+            let deadline = self.next_deadline(lab.now()).filter(|at| *at <= until);
+            run(lab, deadline.unwrap_or(until));
+            match deadline {
                 Some(at) if lab.now() >= at => self.look(lab),
                 _ => return,
             }
@@ -157,34 +166,35 @@ impl AutoPause {
     }
 
     /// The next time at which a delay after the learner's last action ends.
-    fn next_look(&self, now: Time) -> Option<Time> {
+    fn next_deadline(&self, now: Time) -> Option<Time> {
         let questions = self.questions.iter().filter(|question| question.is_reached);
-        let after = questions.map(|question| question.after_ms).chain(self.stretches.iter().map(after_ms));
-        after.map(|after_ms| self.stepped.plus_millis(after_ms)).filter(|at| *at > now).min()
+        let after = questions.map(|question| question.after_ms).chain(self.waits.iter().map(after_ms));
+        after.map(|after_ms| self.last_action_at.plus_millis(after_ms)).filter(|at| *at > now).min()
     }
 
     /// Whether the learner is waiting for a command. One that reads the terminal is waiting for the learner instead.
     fn awaits_command(&self, question: &Question, lab: &Lab) -> bool {
         let running = lab.running();
-        let must_stop = |command: &str| command.split(' ').any(|word| question.stops.as_deref() == Some(tool(word)));
+        let must_stop =
+            |command: &str| command.split(' ').any(|word| question.revealing_program.as_deref() == Some(tool(word)));
         let mut commands = self.terminals.iter().filter_map(|terminal| running.get(*terminal as usize)?.as_ref());
         commands.any(|running| !running.reads && !must_stop(&running.command))
     }
 
-    fn found(&self, lab: &Lab) -> Option<PauseCause> {
-        let due = |after_ms: u64| lab.now() >= self.stepped.plus_millis(after_ms);
+    fn pause_cause(&self, lab: &Lab) -> Option<PauseCause> {
+        let due = |after_ms: u64| lab.now() >= self.last_action_at.plus_millis(after_ms);
         let mut questions = self.questions.iter().filter(|question| question.is_reached && due(question.after_ms));
         if let Some(question) =
             questions.find(|question| question.step <= self.step || !self.awaits_command(question, lab))
         {
             return Some(PauseCause::Question(question.number));
         }
-        let due: Vec<usize> = (0..self.stretches.len()).filter(|at| due(after_ms(&self.stretches[*at]))).collect();
+        let due: Vec<usize> = (0..self.waits.len()).filter(|index| due(after_ms(&self.waits[*index]))).collect();
         if due.is_empty() {
             return None;
         }
         let facts = Facts::from_lab(lab);
-        due.into_iter().find(|at| self.stretches[*at].lasts.verdict(&facts).is_done()).map(PauseCause::Stretch)
+        due.into_iter().find(|index| self.waits[*index].lasts.verdict(&facts).is_done()).map(PauseCause::Wait)
     }
 }
 
@@ -193,7 +203,7 @@ enum PauseCause {
     /// A question, by its number.
     Question(u32),
     /// A `[[wait]]` condition, by its index.
-    Stretch(usize),
+    Wait(usize),
 }
 
 fn after_ms(wait: &Wait) -> u64 {

@@ -6,7 +6,7 @@
 use crate::{
     AutoPause, Block, ErrorIndex, Lesson, LessonDefinition, PauseReason, Session, Step, Term,
     alternatives::check_alternatives, attempts::check_attempts, audit::Audit, check_code::Tester, code::upload,
-    glossary, lint::lint, walk::Walker,
+    glossary, lint::lint, scripted_learner::ScriptedLearner,
 };
 use ottla_collections::StableSort;
 use ottla_lab::{Lab, protocol::LabInput};
@@ -29,7 +29,7 @@ pub struct CheckOptions<'a> {
 }
 
 /// The virtual time after each step, during which a learner looks at the result, in milliseconds.
-pub(crate) const LOOK_MS: u64 = 4000;
+pub(crate) const STEP_DELAY_MS: u64 = 4000;
 /// How long a solution may take to take effect after its last step, in milliseconds.
 const SOLUTION_TIMEOUT_MS: u64 = 30_000;
 /// The time that a slow learner spends reading before each step, in milliseconds.
@@ -39,13 +39,13 @@ pub(crate) const READING_MS: u64 = 60_000;
 ///
 /// # Errors
 /// Fails if the lab cannot be created or a setup script fails.
-pub(crate) fn open(lesson: &Lesson) -> Result<Lab, Finding> {
-    let mut lab = Lab::new(lesson.lab_config()).map_err(|e| Finding(e.to_string()))?;
+pub(crate) fn open_lab(lesson: &Lesson) -> Result<Lab, Finding> {
+    let mut lab = Lab::new(lesson.lab_config()).map_err(|error| Finding(error.to_string()))?;
     if !lab.settle() {
         return Err(Finding("the cluster does not start".into()));
     }
     for script in &lesson.setup {
-        match run(&mut lab, script) {
+        match run_script(&mut lab, script) {
             Some(0) => {}
             Some(code) => return Err(Finding(format!("a setup command exits with status {code}: {script}"))),
             None => return Err(Finding(format!("a setup command does not finish: {script}"))),
@@ -57,7 +57,7 @@ pub(crate) fn open(lesson: &Lesson) -> Result<Lab, Finding> {
     if lesson.conceal_until.is_some() {
         lab.apply(&LabInput::Conceal(true));
     }
-    for _ in 0..terminals(lesson) {
+    for _ in 0..terminal_count(lesson) {
         lab.apply(&LabInput::OpenTerminal);
     }
     lab.run_for_ms(1000);
@@ -65,7 +65,7 @@ pub(crate) fn open(lesson: &Lesson) -> Result<Lab, Finding> {
 }
 
 /// The number of terminals that the lesson uses, at least two. The page opens missing ones on demand.
-fn terminals(lesson: &Lesson) -> u32 {
+fn terminal_count(lesson: &Lesson) -> u32 {
     let used = lesson.blocks.iter().filter_map(|block| match block {
         Block::Run { terminal, .. } | Block::Type { terminal, .. } | Block::Find { terminal, .. } => Some(terminal + 1),
         _ => None,
@@ -73,7 +73,7 @@ fn terminals(lesson: &Lesson) -> u32 {
     used.max().unwrap_or(0).max(2)
 }
 
-fn run(lab: &mut Lab, script: &str) -> Option<u8> {
+fn run_script(lab: &mut Lab, script: &str) -> Option<u8> {
     let spawned = lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None })?;
     let limit = lab.now().plus_millis(60_000);
     while lab.exit_code(&spawned).is_none() && lab.step(limit) {}
@@ -120,23 +120,23 @@ fn find_problems(lesson: &LessonDefinition, glossary: &[Term], options: CheckOpt
         findings.extend(crate::challenge::proof::prove(lesson, challenge, options));
         return findings;
     }
-    let lab = match open(lesson) {
+    let lab = match open_lab(lesson) {
         Ok(lab) => lab,
         Err(finding) => {
             findings.push(finding);
             return findings;
         }
     };
-    findings.extend(start(lesson, &lab));
+    findings.extend(check_initial_state(lesson, &lab));
     let has_steps = lesson.steps().next().is_some();
     if has_steps {
-        findings.extend(walk(&tester, &lab, options));
+        findings.extend(check_steps(&tester, &lab, options));
     } else {
         if let Err(missing) = play(lesson, lab.clone(), &lesson.solution) {
             findings.push(Finding(format!("the solution does not reach all goals: {missing}")));
         }
         if !options.is_quick
-            && let Err(missing) = read_slowly(lesson, lab.clone())
+            && let Err(missing) = play_slowly(lesson, lab.clone())
         {
             findings.push(Finding(format!("with a minute of reading before each step, goals are missed: {missing}")));
         }
@@ -147,36 +147,40 @@ fn find_problems(lesson: &LessonDefinition, glossary: &[Term], options: CheckOpt
         }
     }
     if !has_steps || lesson.predates_checks() {
-        findings.extend(prose(&tester, lab));
+        findings.extend(check_usage_errors(&tester, lab));
     }
     findings
 }
 
-fn walk<'l>(tester: &'l Tester<'l>, lab: &Lab, options: CheckOptions<'_>) -> Vec<Finding> {
+fn check_steps<'l>(tester: &'l Tester<'l>, lab: &Lab, options: CheckOptions<'_>) -> Vec<Finding> {
     let lesson = tester.lesson;
-    let is_current = !lesson.predates_checks();
-    let mut quick = Walker::quick(tester, lab.clone());
-    quick.audit = is_current.then(|| Audit::new(lesson, true));
+    let has_checks = !lesson.predates_checks();
+    let mut quick = ScriptedLearner::quick(tester, lab.clone());
+    quick.audit = has_checks.then(|| Audit::new(lesson, true));
     if let Err(blocked) = quick.finish() {
         return vec![blocked.into()];
     }
     let mut findings = quick.audit.as_ref().map(Audit::findings).unwrap_or_default();
-    let has_true_texts = is_current && findings.is_empty();
+    let has_passed_audit = has_checks && findings.is_empty();
     findings.extend(options.errors.iter().flat_map(|index| index.check(&lesson.id, &terminal_output(&mut quick.lab))));
-    if is_current {
+    if has_checks {
         findings.extend(check_alternatives(tester, lab.clone(), options.is_quick));
     }
     if options.is_quick {
         return findings;
     }
-    let mut slow = Walker::slow(tester, lab.clone());
-    slow.audit = has_true_texts.then(|| Audit::new(lesson, false));
-    let late = match slow.finish() {
+    let mut slow = ScriptedLearner::slow(tester, lab.clone());
+    slow.audit = has_passed_audit.then(|| Audit::new(lesson, false));
+    let slow_findings = match slow.finish() {
         Ok(()) => slow.audit.as_ref().map(Audit::findings).unwrap_or_default(),
         Err(blocked) => vec![blocked.into()],
     };
-    findings.extend(late.iter().map(|late| Finding(format!("with a minute of reading before each task: {}", late.0))));
-    if is_current {
+    findings.extend(
+        slow_findings
+            .iter()
+            .map(|finding| Finding(format!("with a minute of reading before each task: {}", finding.0))),
+    );
+    if has_checks {
         findings.extend(check_attempts(tester, lab.clone()));
     }
     findings
@@ -190,55 +194,62 @@ fn terminal_output(lab: &mut Lab) -> String {
 }
 
 /// Checks that the lesson starts unsolved and without feedback, and that each goal has three hints.
-fn start(lesson: &LessonDefinition, lab: &Lab) -> Vec<Finding> {
+fn check_initial_state(lesson: &LessonDefinition, lab: &Lab) -> Vec<Finding> {
     let mut session = Session::from_definition(lesson.clone(), BTreeSet::new());
-    let (goals, said) = session.look(lab);
+    let (goals, feedback) = session.look(lab);
     let mut findings = Vec::new();
     if !goals.iter().any(|goal| !goal.done) {
         findings.push(Finding("all goals are already met at the start".into()));
     }
-    findings.extend(said.into_iter().map(|words| Finding(format!("feedback is shown before any input: {words}"))));
+    findings.extend(feedback.into_iter().map(|text| Finding(format!("feedback is shown before any input: {text}"))));
     for goal in &lesson.goals {
         (0..3).for_each(|_| session.hint(&goal.id));
     }
-    let stuck = session.look(lab).0.into_iter().filter(|goal| goal.more_hints > 0 || goal.hints.len() != 3);
-    findings.extend(stuck.map(|goal| Finding(format!("the goal {:?} does not have three hints", goal.id))));
+    let without_three_hints =
+        session.look(lab).0.into_iter().filter(|goal| goal.more_hints > 0 || goal.hints.len() != 3);
+    findings
+        .extend(without_three_hints.map(|goal| Finding(format!("the goal {:?} does not have three hints", goal.id))));
     findings
 }
 
-/// Plays steps. If they do not win, returns what is missing.
+/// Plays steps. If they do not reach all goals, returns what is missing.
 fn play(lesson: &LessonDefinition, mut lab: Lab, steps: &[Step]) -> Result<(), String> {
     let mut session = Session::from_definition(lesson.clone(), BTreeSet::new());
     for step in steps {
-        take(&mut lab, step);
+        perform_step(&mut lab, step);
         session.look(&lab);
     }
-    win(&mut session, &mut lab, |lab| lab.run_for_ms(1000))
+    wait_for_goals(&mut session, &mut lab, |lab| lab.run_for_ms(1000))
 }
 
-/// Advances one second at a time until the lesson is won. On timeout, returns what is missing.
-fn win(session: &mut Session, lab: &mut Lab, mut second: impl FnMut(&mut Lab)) -> Result<(), String> {
+/// Advances one second at a time until all goals are reached. On timeout, returns what is missing.
+fn wait_for_goals(
+    session: &mut Session,
+    lab: &mut Lab,
+    mut advance_one_second: impl FnMut(&mut Lab),
+) -> Result<(), String> {
     for _ in 0..SOLUTION_TIMEOUT_MS / 1000 {
         session.look(lab);
         if session.is_won() {
             return Ok(());
         }
-        second(lab);
+        advance_one_second(lab);
     }
     let (goals, _) = session.look(lab);
-    let missing = goals.iter().filter(|g| !g.done).map(|g| format!("{}: {}", g.id, g.missing));
+    let missing = goals.iter().filter(|goal| !goal.done).map(|goal| format!("{}: {}", goal.id, goal.missing));
     if session.is_won() { Ok(()) } else { Err(missing.collect::<Vec<_>>().join("; ")) }
 }
 
 /// Plays the solution as a slow learner, who answers each prediction when time pauses for it and reads for a minute
 /// before each step. Time runs during that minute unless the lesson pauses it.
-fn read_slowly(lesson: &LessonDefinition, mut lab: Lab) -> Result<(), String> {
+fn play_slowly(lesson: &LessonDefinition, mut lab: Lab) -> Result<(), String> {
     let mut session = Session::from_definition(lesson.clone(), BTreeSet::new());
     let mut auto_pause = AutoPause::new(lesson, lab.now());
     for step in &lesson.solution {
-        let ms = if let Step::Sleep(seconds) = step { seconds.saturating_mul(1000) + LOOK_MS } else { READING_MS };
+        let ms =
+            if let Step::Sleep(seconds) = step { seconds.saturating_mul(1000) + STEP_DELAY_MS } else { READING_MS };
         for _ in 0..ms / 1000 {
-            second(&mut auto_pause, &mut lab);
+            advance_one_second(&mut auto_pause, &mut lab);
         }
         session.look(&lab);
         session.status(&lab, false);
@@ -248,11 +259,11 @@ fn read_slowly(lesson: &LessonDefinition, mut lab: Lab) -> Result<(), String> {
             lab.apply(&input);
         }
     }
-    win(&mut session, &mut lab, |lab| second(&mut auto_pause, lab))
+    wait_for_goals(&mut session, &mut lab, |lab| advance_one_second(&mut auto_pause, lab))
 }
 
 /// Passes one second of the learner's time. Virtual time advances too, unless it is paused.
-fn second(auto_pause: &mut AutoPause, lab: &mut Lab) {
+fn advance_one_second(auto_pause: &mut AutoPause, lab: &mut Lab) {
     if let Some(PauseReason::Answer(question)) = auto_pause.holds() {
         auto_pause.answered(question);
     }
@@ -263,13 +274,13 @@ fn second(auto_pause: &mut AutoPause, lab: &mut Lab) {
     }
 }
 
-fn take(lab: &mut Lab, step: &Step) {
+fn perform_step(lab: &mut Lab, step: &Step) {
     step.take(lab);
-    lab.run_for_ms(LOOK_MS);
+    lab.run_for_ms(STEP_DELAY_MS);
 }
 
 /// Runs every command of a lesson that cannot declare its expected failures: none may be unknown or have a usage error.
-fn prose<'l>(tester: &'l Tester<'l>, lab: Lab) -> Vec<Finding> {
+fn check_usage_errors<'l>(tester: &'l Tester<'l>, lab: Lab) -> Vec<Finding> {
     const USAGE_ERRORS: [&str; 5] = [
         "command not found",
         "syntax error",
@@ -277,20 +288,21 @@ fn prose<'l>(tester: &'l Tester<'l>, lab: Lab) -> Vec<Finding> {
         "is not a recognized option",
         "Missing required argument",
     ];
-    let mut walker = Walker::quick(tester, lab);
+    let mut learner = ScriptedLearner::quick(tester, lab);
     let mut findings = Vec::new();
-    for task in walker.session.tasks().to_vec() {
+    for task in learner.session.tasks().to_vec() {
         if task.is_input() {
-            take(&mut walker.lab, &Step::Type(task.terminal, task.text));
+            perform_step(&mut learner.lab, &Step::Type(task.terminal, task.text));
             continue;
         }
-        walker.lab.take_chunks();
-        walker.run(task.terminal, &task.text, LOOK_MS);
-        let chunks = walker.lab.take_chunks().into_iter().filter(|chunk| chunk.terminal == task.terminal);
+        learner.lab.take_chunks();
+        learner.run(task.terminal, &task.text, STEP_DELAY_MS);
+        let chunks = learner.lab.take_chunks().into_iter().filter(|chunk| chunk.terminal == task.terminal);
         let text: String = chunks.map(|chunk| chunk.text).collect();
         // An option of an older Kafka is shown on purpose, and our own note follows it.
-        let is_old = text.lines().any(|line| line.starts_with("[ottla] --"));
-        let error = text.lines().find(|line| !is_old && USAGE_ERRORS.iter().any(|error| line.contains(error)));
+        let is_legacy_option = text.lines().any(|line| line.starts_with("[ottla] --"));
+        let error =
+            text.lines().find(|line| !is_legacy_option && USAGE_ERRORS.iter().any(|error| line.contains(error)));
         findings.extend(error.map(|line| Finding(format!("the command {:?} fails: {line}", task.text))));
     }
     findings
@@ -340,11 +352,11 @@ S
 "#;
 
     #[test]
-    fn false_sentences_missing_places_refused_hints_and_second_verdicts_are_found() {
+    fn reports_false_sentences_missing_places_refused_hints_and_conflicting_verdicts() {
         let findings = |text: &str| {
             let lesson = LessonDefinition::parse(text).unwrap();
             let options = CheckOptions { is_quick: true, ..CheckOptions::default() };
-            walk(&Tester::new(&lesson, None), &open(&lesson).unwrap(), options)
+            check_steps(&Tester::new(&lesson, None), &open_lab(&lesson).unwrap(), options)
         };
         assert_eq!(findings(LESSON), []);
         for (right, wrong, expected) in [
@@ -368,14 +380,14 @@ S
     }
 
     #[test]
-    fn a_lesson_that_has_lost_its_staging_still_passes() {
+    fn a_lesson_without_its_staging_still_passes() {
         let options = CheckOptions { is_quick: true, ..CheckOptions::default() };
         assert_eq!(check_with_options(&Lesson::by_id("first-records").unwrap(), &glossary().unwrap(), options), []);
     }
 
     #[test]
     fn only_the_full_check_notices_that_a_slow_learner_misses_a_step() {
-        // In this version, no sentence is about a state that only a wait preserves.
+        // No result sentence in this version of the lesson depends on a `[[wait]]`.
         let mut lesson = Lesson::parse(include_str!("../../../../tests/stored/b91c27ce/lessons/acks.md")).unwrap();
         lesson.waits.clear();
         let check = |is_quick| {

@@ -9,7 +9,7 @@ use std::{cell::RefCell, collections::BTreeMap};
 
 type Files = BTreeMap<String, String>;
 
-/// Tests versions of a lesson's code. It makes only the runs that a question needs, and none of them twice.
+/// Tests versions of a lesson's code. Runs are executed on demand, and their results are cached.
 pub(crate) struct Tester<'l> {
     pub(crate) lesson: &'l LessonDefinition,
     /// The number of runs that count as a pass, if it is lower than the lesson's.
@@ -24,7 +24,7 @@ impl<'l> Tester<'l> {
     }
 
     /// The first run with this violation, or with any. Only the first `max_runs` are searched.
-    fn find(&self, files: &Files, violation: Option<Violation>, max_runs: Option<u32>) -> Option<RunResult> {
+    fn find_failure(&self, files: &Files, violation: Option<Violation>, max_runs: Option<u32>) -> Option<RunResult> {
         let plan = self.lesson.test_plan(files.clone())?;
         let mut tests = self.tests.borrow_mut();
         let test = tests.entry(plan.code).or_insert_with(|| FaultTest::new(plan));
@@ -33,12 +33,12 @@ impl<'l> Tester<'l> {
         results.take(max_runs.unwrap_or(u32::MAX) as usize).find(|result| result.violations.iter().any(is_wanted))
     }
 
-    /// What a learner gets from doing a `:::test` task with these files.
+    /// The result of a `:::test` task with these files.
     pub(crate) fn result(&self, files: &Files, task: &TestTask) -> TestResult {
         let failing = match task {
-            TestTask::Passes => self.find(files, None, self.max_runs),
-            TestTask::Fails(Some(name)) => self.find(files, violation_named(name).ok(), None),
-            TestTask::Fails(None) | TestTask::Open => self.find(files, None, None),
+            TestTask::Passes => self.find_failure(files, None, self.max_runs),
+            TestTask::Fails(Some(name)) => self.find_failure(files, violation_named(name).ok(), None),
+            TestTask::Fails(None) | TestTask::Open => self.find_failure(files, None, None),
         };
         TestResult {
             code: crate::code::digest(files),
@@ -55,11 +55,11 @@ impl<'l> Tester<'l> {
         if lesson.test.is_none() {
             return findings;
         }
-        if self.find(&lesson.code.version(STARTER), None, None).is_none() {
+        if self.find_failure(&lesson.code.version(STARTER), None, None).is_none() {
             findings.push(Finding("the starter passes the test".to_owned()));
         }
         let solution = lesson.code.version(SOLUTION);
-        if let Some(run) = self.find(&solution, None, self.max_runs) {
+        if let Some(run) = self.find_failure(&solution, None, self.max_runs) {
             findings.push(Finding(format!("the solution fails the test: {}", self.explain(solution, run.seed))));
         }
         findings
@@ -73,11 +73,11 @@ impl<'l> Tester<'l> {
         }
         for wrong in &lesson.wrong_code {
             let files = lesson.code.version(&wrong.version());
-            if self.find(&files, Some(wrong.violation), None).is_some() {
+            if self.find_failure(&files, Some(wrong.violation), None).is_some() {
                 continue;
             }
             let expected = serde_json::json!(wrong.violation);
-            findings.push(Finding(match self.find(&files, None, None) {
+            findings.push(Finding(match self.find_failure(&files, None, None) {
                 Some(run) => format!(
                     "{} is never reported as {expected}, but: {}",
                     wrong.version(),

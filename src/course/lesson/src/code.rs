@@ -34,7 +34,7 @@ impl WrongCode {
     }
 }
 
-/// What a test found in one version of the code.
+/// The result of testing one version of the code.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct TestResult {

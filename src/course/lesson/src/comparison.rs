@@ -92,10 +92,12 @@ impl Comparison {
 
     pub(crate) fn accepts(&self, actual: &str) -> bool {
         match &self.expected {
-            Expected::OneOf(all) => all.iter().any(|one| one == actual),
-            Expected::NoneOf(all) => all.iter().all(|one| one != actual),
+            Expected::OneOf(values) => values.iter().any(|candidate| candidate == actual),
+            Expected::NoneOf(values) => values.iter().all(|candidate| candidate != actual),
             Expected::Between(low, high) => actual.parse().is_ok_and(|number| (*low..=*high).contains(&number)),
-            Expected::Has(all) => all.iter().all(|one| actual.split(',').any(|item| item.trim() == one)),
+            Expected::Has(values) => {
+                values.iter().all(|candidate| actual.split(',').any(|item| item.trim() == candidate))
+            }
             Expected::Matches(pattern) => pattern.is_match(actual),
         }
     }
@@ -103,7 +105,7 @@ impl Comparison {
     /// Whether [`Comparison::wanted`] names values, and does not just ask for any value or for another one.
     pub(crate) fn names_values(&self) -> bool {
         match &self.expected {
-            Expected::OneOf(all) => all.iter().any(|one| one != NONE),
+            Expected::OneOf(values) => values.iter().any(|candidate| candidate != NONE),
             Expected::Between(..) | Expected::Has(_) => true,
             Expected::NoneOf(_) | Expected::Matches(_) => false,
         }
@@ -116,17 +118,19 @@ impl Comparison {
 
     /// The accepted values, in words.
     pub(crate) fn wanted(&self) -> String {
-        let either = |all: &[String]| {
-            let named = all.iter().filter(|one| *one != NONE).cloned();
+        let either = |values: &[String]| {
+            let named = values.iter().filter(|candidate| *candidate != NONE).cloned();
             named.reduce(|first, second| msg!(wanted_either, first, second))
         };
         match &self.expected {
-            Expected::OneOf(all) => either(all).unwrap_or_else(|| NONE.to_owned()),
-            Expected::NoneOf(all) => either(all).map_or(msg!(wanted_any).to_owned(), |value| msg!(wanted_other, value)),
+            Expected::OneOf(values) => either(values).unwrap_or_else(|| NONE.to_owned()),
+            Expected::NoneOf(values) => {
+                either(values).map_or(msg!(wanted_any).to_owned(), |value| msg!(wanted_other, value))
+            }
             Expected::Between(low, i64::MAX) => msg!(wanted_at_least, low),
             Expected::Between(i64::MIN, high) => msg!(wanted_at_most, high),
             Expected::Between(low, high) => msg!(wanted_between, low, high),
-            Expected::Has(all) => msg!(wanted_list, items = all.join(", ")),
+            Expected::Has(values) => msg!(wanted_list, items = values.join(", ")),
             Expected::Matches(_) => msg!(wanted_pattern).to_owned(),
         }
     }
@@ -159,10 +163,10 @@ mod tests {
     }
 
     #[test]
-    fn any_sequence_of_tokens_is_read_or_refused() {
+    fn parsing_arbitrary_tokens_does_not_panic() {
         let tokens = ["", " = ", " >= ", " ~ ", " has ", "é", "1", "..", "|", "("];
         for number in 0..10_000 {
-            let text = [1, 10, 100, 1000].map(|place| tokens[number / place % 10]).concat();
+            let text = [1, 10, 100, 1000].map(|divisor| tokens[number / divisor % 10]).concat();
             match Comparison::parse(&text) {
                 Ok(comparison) => assert!(text.contains(&comparison.subject) && text.contains(' '), "{text:?}"),
                 Err(error) => assert_eq!(matches!(error, SyntaxError::NoOperator(_)), !text.contains(' '), "{text:?}"),

@@ -14,7 +14,7 @@ impl Facts<'_> {
         self.view.workers().iter().filter(|worker| !worker.is_paused)
     }
 
-    /// A connector, as the newest worker that knows it has it.
+    /// Looks up a connector on the newest worker that knows of it.
     pub(crate) fn connector(&self, name: &str) -> Option<&ConnectorRow> {
         self.workers().rev().flat_map(|worker| &worker.connectors).find(|connector| connector.name == name)
     }
@@ -45,7 +45,8 @@ impl Facts<'_> {
             Some(ConnectState::Running) => connector.kind == ConnectorType::Sink && self.is_behind(&connector.name),
             _ => false,
         };
-        self.workers().any(|one| !has_joined(one) || is_rebalancing(one) || one.connectors.iter().any(is_unfinished))
+        self.workers()
+            .any(|worker| !has_joined(worker) || is_rebalancing(worker) || worker.connectors.iter().any(is_unfinished))
     }
 
     /// Whether a sink has no partitions yet, or has not reached the end of one.
@@ -57,8 +58,9 @@ impl Facts<'_> {
             || offsets.any(|offset| {
                 let position = offset.position.as_ref().or(offset.committed.as_ref());
                 let position = position.and_then(|text| text.parse().ok()).unwrap_or(0_i64);
-                let mut own = logs.clone().filter(|log| format!("{}-{}", log.topic, log.partition) == offset.partition);
-                own.any(|log| position < log.high_watermark)
+                let mut partition_logs =
+                    logs.clone().filter(|log| format!("{}-{}", log.topic, log.partition) == offset.partition);
+                partition_logs.any(|log| position < log.high_watermark)
             })
     }
 
@@ -68,7 +70,7 @@ impl Facts<'_> {
         Some(values.map(|value| String::from_utf8_lossy(&value).into_owned()).collect())
     }
 
-    /// The lines of a file that end with a newline. A file source waits for it.
+    /// The lines of a file that end with a newline. A file source connector ignores an unterminated line.
     pub(crate) fn lines_of(&self, path: &str) -> Option<Vec<String>> {
         let bytes = self.lab.download(path).ok()?;
         let text = String::from_utf8_lossy(&bytes);

@@ -46,17 +46,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_lesson_reads_and_is_named_as_its_file() {
+    fn every_lesson_parses_and_its_id_matches_its_file_name() {
         for (id, _) in TEXTS {
-            let lesson = LessonDefinition::by_id(id).unwrap_or_else(|e| panic!("{id}: {e}"));
+            let lesson = LessonDefinition::by_id(id).unwrap_or_else(|error| panic!("{id}: {error}"));
             assert_eq!(lesson.id, *id);
-            let played = LessonDefinition::played(id).unwrap_or_else(|e| panic!("{id}: {e}"));
-            let of = |lesson: &LessonDefinition| {
+            let played = LessonDefinition::played(id).unwrap_or_else(|error| panic!("{id}: {error}"));
+            let engine_fields = |lesson: &LessonDefinition| {
                 let crate::Lesson { lab, setup, goals, answers, waits, .. } = &lesson.lesson;
                 format!("{lab:?}{setup:?}{goals:?}{answers:?}{waits:?}")
             };
-            assert_eq!((of(&played), &played.revision), (of(&lesson), &lesson.revision), "{id}");
-            assert!(lesson.needs.iter().all(|n| lesson_text(n).is_some()), "{id} needs a lesson that is not there");
+            assert_eq!((engine_fields(&played), &played.revision), (engine_fields(&lesson), &lesson.revision), "{id}");
+            assert!(
+                lesson.needs.iter().all(|prerequisite| lesson_text(prerequisite).is_some()),
+                "{id} needs a lesson that is not there"
+            );
         }
     }
 

@@ -28,6 +28,7 @@ pub struct ErrorIndex {
 #[derive(Clone, Debug, Deserialize)]
 struct Entry {
     name: String,
+    /// Other names of the error, such as its Java exception.
     #[serde(default)]
     also: Vec<String>,
     #[serde(default)]

@@ -95,7 +95,7 @@ pub struct Goal {
     pub hints: Vec<String>,
 }
 
-/// A wrong solution, which must not win the lesson.
+/// A wrong solution, which must not complete the lesson.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct WrongSolution {
@@ -180,7 +180,7 @@ pub(crate) struct Head {
     revision: ottla_prose::Revision,
 }
 
-/// The parts of a lesson that every release has. See [`LessonDefinition`].
+/// A lesson's lab, goals, text and code. [`LessonDefinition`] adds the other parts of its file.
 #[derive(Clone, Debug)]
 pub struct Lesson {
     /// Its id in links and file names.
@@ -246,7 +246,7 @@ impl LessonDefinition {
         lesson.staging = Staging::parse(&text).map_err(LessonError::Missing)?;
         lesson.revision = ottla_prose::Revision::parse(&text).map_err(LessonError::Missing)?;
         lesson.experiment = Experiment::parse(&text).map_err(LessonError::Missing)?;
-        lesson.complete()?;
+        lesson.validate_structure()?;
         lesson.validate_conditions()?;
         lesson.check_code()?;
         Ok(lesson)
@@ -254,9 +254,9 @@ impl LessonDefinition {
 
     /// Builds a lesson from its front matter and blocks.
     pub(crate) fn from_parts(head: Head, mut blocks: Vec<Block>) -> Result<LessonDefinition, LessonError> {
-        let steps = |all: &[String]| all.iter().map(|s| Step::parse(s)).collect::<Result<Vec<_>, _>>();
-        let solution = if head.solution.is_empty() { asked(&blocks) } else { steps(&head.solution)? };
-        let wrong = head.wrong.iter().map(|w| Ok((w.name.clone(), steps(&w.run)?)));
+        let steps = |all: &[String]| all.iter().map(|text| Step::parse(text)).collect::<Result<Vec<_>, _>>();
+        let solution = if head.solution.is_empty() { solution_from_tasks(&blocks) } else { steps(&head.solution)? };
+        let wrong = head.wrong.iter().map(|solution| Ok((solution.name.clone(), steps(&solution.run)?)));
         let lesson = Lesson {
             solution,
             wrong: wrong.collect::<Result<_, StepError>>()?,
@@ -290,15 +290,16 @@ impl LessonDefinition {
 }
 
 impl Lesson {
-    fn complete(&self) -> Result<(), LessonError> {
+    fn validate_structure(&self) -> Result<(), LessonError> {
         let missing = |text: &str| Err(LessonError::Missing(format!("{}: {text}", self.id)));
-        if !self.blocks.iter().any(|b| matches!(b, Block::Remember(_) | Block::Summary(_))) {
+        if !self.blocks.iter().any(|block| matches!(block, Block::Remember(_) | Block::Summary(_))) {
             return missing("a lesson needs a :::summary");
         }
         self.lab_config().check().or_else(|error| missing(&error.to_string()))?;
         if self.challenge.is_some() {
-            let guides = |block: &Block| block.is_task() || matches!(block, Block::Step(_) | Block::Predict { .. });
-            let is_guided = !self.goals.is_empty() || self.blocks.iter().any(guides);
+            let is_guidance =
+                |block: &Block| block.is_task() || matches!(block, Block::Step(_) | Block::Predict { .. });
+            let is_guided = !self.goals.is_empty() || self.blocks.iter().any(is_guidance);
             return if is_guided { missing("a challenge has no steps, tasks, predictions or goals") } else { Ok(()) };
         }
         let has_code_tasks = self.blocks.iter().any(|block| matches!(block, Block::Edit { .. } | Block::Test { .. }));
@@ -308,10 +309,10 @@ impl Lesson {
         if self.goals.is_empty() || (self.solution.is_empty() && !has_code_tasks) {
             return missing("a lesson needs at least one goal and a solution");
         }
-        if self.goals.iter().any(|g| g.hints.len() != 3) {
+        if self.goals.iter().any(|goal| goal.hints.len() != 3) {
             return missing("each goal needs three hints: a clue, the command's syntax and the full command");
         }
-        if !self.blocks.iter().any(|b| matches!(b, Block::Predict { .. })) {
+        if !self.blocks.iter().any(|block| matches!(block, Block::Predict { .. })) {
             return missing("a lesson needs a prediction (:::predict)");
         }
         if self.conceal_until.as_ref().is_some_and(|id| self.goals.iter().all(|goal| goal.id != *id)) {
@@ -356,7 +357,7 @@ impl Lesson {
 }
 
 /// Derives a solution from the tasks in the text. A terminal's running program is interrupted before its next command.
-fn asked(blocks: &[Block]) -> Vec<Step> {
+fn solution_from_tasks(blocks: &[Block]) -> Vec<Step> {
     let mut used = OrderedSet::new();
     let mut all = Vec::new();
     for block in blocks {
@@ -379,19 +380,19 @@ mod tests {
     use crate::{Lesson, LessonError, lesson_text};
 
     #[test]
-    fn a_lesson_reads_however_it_was_saved() {
+    fn parsing_ignores_a_bom_line_endings_and_surrounding_whitespace() {
         let text = lesson_text("acks").unwrap();
         let read = |text: &str| Lesson::parse(text).map(|lesson| format!("{lesson:?}"));
         let expected = read(text).unwrap();
-        for (how, saved) in [
-            ("a mark", format!("\u{feff}{text}")),
+        for (case, saved) in [
+            ("byte order mark", format!("\u{feff}{text}")),
             ("Windows", text.replace('\n', "\r\n")),
             ("mixed", text.replacen('\n', "\r\n", 9)),
-            ("blanks behind lines", text.replace('\n', " \n")),
+            ("trailing spaces", text.replace('\n', " \n")),
             ("empty lines around", format!("\n\n{text}\n\n")),
-            ("no end of the last line", text.trim_end().to_owned()),
+            ("no final newline", text.trim_end().to_owned()),
         ] {
-            assert_eq!(read(&saved).unwrap(), expected, "{how}");
+            assert_eq!(read(&saved).unwrap(), expected, "{case}");
         }
         assert!(matches!(Lesson::parse(&format!("text\n{text}")), Err(LessonError::NoHead)));
     }

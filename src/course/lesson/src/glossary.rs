@@ -58,11 +58,11 @@ mod tests {
     use std::collections::BTreeSet;
 
     #[test]
-    fn every_word_stands_once_with_a_sentence() {
+    fn every_term_is_unique_and_has_a_definition_and_a_lesson() {
         let mut seen = BTreeSet::new();
         for term in glossary().unwrap() {
             for form in std::iter::once(&term.name).chain(&term.also) {
-                assert!(seen.insert(form.to_lowercase()), "{form} stands twice");
+                assert!(seen.insert(form.to_lowercase()), "{form} is defined twice");
             }
             assert!(term.says.ends_with('.'), "{}: a sentence ends with a full stop", term.name);
             assert!(lesson_text(&term.lesson).is_some(), "{}: there is no lesson {}", term.name, term.lesson);

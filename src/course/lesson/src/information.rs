@@ -6,12 +6,13 @@ use crate::{
     comparison::{Pattern, SyntaxError},
     measure::check_arguments,
     messages::msg,
-    task::{calls_of, is_plumbing},
+    task::{http_calls, is_shell_utility},
 };
 use ottla_lab::{Action, ActionId, Behavior, HttpCall, ProgramRun};
 use ottla_wire::ApiKey::{self, *};
 
-/// The form of each kind of information, the requests that return it, and the console's views of it. `*` is its argument.
+/// For each kind of information: its syntax, the Kafka APIs that return it, and the console routes that show it. In a
+/// route, `*` is the argument.
 const KINDS: &[(&str, &[ApiKey], &[&str])] = &[
     ("topics", &[Metadata], &["topics"]),
     ("partitions [TOPIC]", &[Metadata, DescribeTopicPartitions], &["topic * partitions"]),
@@ -52,7 +53,7 @@ pub struct Information {
     ports: Vec<u16>,
     /// The HTTP status of a response. Without it, any status below 400 counts.
     status: Option<u16>,
-    /// What must also be left in the terminal after the learner's filters.
+    /// Patterns that the terminal output must also match, after any filters in the learner's pipeline.
     prints: Vec<Pattern>,
 }
 
@@ -63,63 +64,69 @@ impl Information {
         let index = index.ok_or_else(|| SyntaxError::Unknown("information", shown.to_owned()))?;
         check_arguments(shown, KINDS[index].0)?;
         let prints = prints.iter().map(|text| Pattern::parse(text)).collect::<Result<_, _>>()?;
-        let (subject, ports) = subject.trim().split_once(' ').unwrap_or((subject.trim(), ""));
-        let ports = ports.trim().split_terminator(',').map(str::parse).collect::<Result<_, _>>();
-        let mut ports: Vec<u16> = ports.map_err(|_| SyntaxError::Arguments(shown.to_owned(), KINDS[index].0))?;
-        let status = if kind == "response" { ports.pop() } else { None };
-        Ok(Information { index, kind: kind.to_owned(), subject: subject.to_owned(), ports, status, prints })
+        let (subject, numbers) = subject.trim().split_once(' ').unwrap_or((subject.trim(), ""));
+        let numbers = numbers.trim().split_terminator(',').map(str::parse).collect::<Result<_, _>>();
+        let mut numbers: Vec<u16> = numbers.map_err(|_| SyntaxError::Arguments(shown.to_owned(), KINDS[index].0))?;
+        // The last argument is an HTTP status for `response`, and a list of JMX ports for `metric`.
+        let status = if kind == "response" { numbers.pop() } else { None };
+        Ok(Information { index, kind: kind.to_owned(), subject: subject.to_owned(), ports: numbers, status, prints })
     }
 
-    /// A noun phrase for it.
+    /// Its name in messages, as a noun phrase.
     pub(crate) fn name(&self) -> String {
         let subject = if self.subject.is_empty() { msg!(information_all_topics) } else { &self.subject };
         msg!(information_name, kind = self.kind, subject)
     }
 
-    /// The program after `after` that completed it. If the console showed it, that is `after` itself.
-    pub(crate) fn find(&self, facts: &Facts<'_>, after: ActionId) -> Option<ActionId> {
-        let with_port = |last: ActionId, port: &u16| Some(last.max(self.first_source(facts, after, Some(*port))?));
+    /// The first program run since `cursor` by which all of the information had been shown. Returns `cursor` itself if
+    /// only the console showed it.
+    pub(crate) fn find(&self, facts: &Facts<'_>, cursor: ActionId) -> Option<ActionId> {
+        let with_port = |last: ActionId, port: &u16| Some(last.max(self.first_source(facts, cursor, Some(*port))?));
         let found =
-            self.first_source(facts, after, None).and_then(|first| self.ports.iter().try_fold(first, with_port));
-        found.or_else(|| self.is_in_console(facts.lab.console_view(after)?).then_some(after))
+            self.first_source(facts, cursor, None).and_then(|first| self.ports.iter().try_fold(first, with_port));
+        found.or_else(|| self.is_in_console(facts.lab.console_view(cursor)?).then_some(cursor))
     }
 
-    /// What the programs after `after` have left out.
-    pub(crate) fn difference(&self, facts: &Facts<'_>, after: ActionId) -> String {
-        let is_shown = |port| self.first_source(facts, after, port).is_some();
+    /// A message that says what the programs since `cursor` have not shown.
+    pub(crate) fn difference(&self, facts: &Facts<'_>, cursor: ActionId) -> String {
+        let is_shown = |port| self.first_source(facts, cursor, port).is_some();
         match self.ports.iter().find(|port| is_shown(None) && !is_shown(Some(**port))) {
             Some(port) => msg!(information_missing_port, port = port.to_string()),
-            None if self.is_incomplete(facts, after) => msg!(information_incomplete).to_owned(),
+            None if self.is_incomplete(facts, cursor) => msg!(information_incomplete).to_owned(),
             None => msg!(information_missing, information = self.name()),
         }
     }
 
     /// Whether a program has printed the information, so that only `prints` can be unmet.
-    fn is_incomplete(&self, facts: &Facts<'_>, after: ActionId) -> bool {
-        Information { prints: Vec::new(), ..self.clone() }.first_source(facts, after, None).is_some()
+    fn is_incomplete(&self, facts: &Facts<'_>, cursor: ActionId) -> bool {
+        Information { prints: Vec::new(), ..self.clone() }.first_source(facts, cursor, None).is_some()
     }
 
-    fn first_source(&self, facts: &Facts<'_>, after: ActionId, port: Option<u16>) -> Option<ActionId> {
-        let programs = facts.lab.actions_after(after).filter_map(|(id, action)| match action {
-            Action::Program(run) if !is_only_text(run) => Some((id, run, facts.activity.behavior(run.pid)?)),
+    /// The first program run since `cursor` that showed the information, from the JMX `port` if one is given.
+    fn first_source(&self, facts: &Facts<'_>, cursor: ActionId, port: Option<u16>) -> Option<ActionId> {
+        let programs = facts.lab.actions_after(cursor).filter_map(|(id, action)| match action {
+            Action::Program(run) if !is_echo_or_help(run) => Some((id, run, facts.activity.behavior(run.pid)?)),
             _ => None,
         });
-        let printer = |pattern: &Pattern| programs.clone().find(|(.., other)| pattern.is_match(&other.displayed));
+        let first_printer_of =
+            |pattern: &Pattern| programs.clone().find(|(.., other)| pattern.is_match(&other.displayed));
         let is_source = |(_, run, behavior): &(ActionId, &ProgramRun, &Behavior)| match &*self.kind {
             "output" => self.prints.iter().any(|pattern| pattern.is_match(&behavior.displayed)),
-            "response" | "connector_status" => calls_of(facts.lab, run).iter().any(|call| self.is_answer(call)),
+            "response" | "connector_status" => {
+                http_calls(facts.lab, run).iter().any(|call| self.matches_http_call(call))
+            }
             _ if matches!(run.exit, Some((_, 1..128))) => false,
             "metric" if port.is_some_and(|port| !reads_jmx_port(run, port)) => false,
-            "metric" if is_plumbing(ottla_prose::tool(&run.command)) => false,
-            "ledger" => run.connected.is_some() && behavior.apis.is_empty() && has_entry(facts, behavior),
+            "metric" if is_shell_utility(ottla_prose::tool(&run.command)) => false,
+            "ledger" => run.connected.is_some() && behavior.apis.is_empty() && shows_ledger(facts, behavior),
             "under_replicated" => run.exit.is_some() && shows_isr(run, behavior),
-            _ => self.was_requested(behavior) && self.is_named(facts, behavior),
+            _ => self.was_requested(behavior) && self.is_in_output(facts, behavior),
         };
         let (source, ..) = programs.clone().find(is_source)?;
-        self.prints.iter().try_fold(source, |last, pattern| Some(last.max(printer(pattern)?.0)))
+        self.prints.iter().try_fold(source, |last, pattern| Some(last.max(first_printer_of(pattern)?.0)))
     }
 
-    fn is_answer(&self, call: &HttpCall) -> bool {
+    fn matches_http_call(&self, call: &HttpCall) -> bool {
         let has_status = call.status.is_some_and(|status| self.status.map_or(status < 400, |wanted| wanted == status));
         let has = |text: &str| call.target.contains(text);
         has_status
@@ -153,7 +160,7 @@ impl Information {
     }
 
     /// Whether the output, before any filter, names everything that the information is about.
-    fn is_named(&self, facts: &Facts<'_>, behavior: &Behavior) -> bool {
+    fn is_in_output(&self, facts: &Facts<'_>, behavior: &Behavior) -> bool {
         let has = |word: &str| has_printed(behavior, word);
         let view = &facts.view;
         let has_topics = || view.topics.iter().all(|topic| topic.internal || has(&topic.name));
@@ -184,20 +191,20 @@ fn has_printed(behavior: &Behavior, word: &str) -> bool {
     behavior.displayed.contains(word) || behavior.redirected.contains(word)
 }
 
-fn has_entry(facts: &Facts<'_>, behavior: &Behavior) -> bool {
+fn shows_ledger(facts: &Facts<'_>, behavior: &Behavior) -> bool {
     facts
         .lab
         .book()
         .is_some_and(|ledger| ledger.entries().first().is_none_or(|entry| has_printed(behavior, &entry.record)))
 }
 
-/// With `--under-replicated-partitions`, no output is an answer too.
+/// Whether a program showed the state of the ISR. With `--under-replicated-partitions`, empty output counts too.
 fn shows_isr(run: &ProgramRun, behavior: &Behavior) -> bool {
     ["Isr:", "isrs", "UnderReplicatedPartitions"].iter().any(|word| has_printed(behavior, word))
         || (run.connected.is_some() && run.command.contains(" --under-rep"))
 }
 
 /// Whether a program prints its arguments or its manual, which say nothing about the cluster.
-fn is_only_text(run: &ProgramRun) -> bool {
+fn is_echo_or_help(run: &ProgramRun) -> bool {
     ["echo", "printf", "man"].contains(&ottla_prose::tool(&run.command)) || run.command.contains(" --help")
 }

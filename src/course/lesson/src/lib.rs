@@ -34,12 +34,12 @@ mod auto_pause;
 mod predicate;
 mod progress;
 mod schemas;
+mod scripted_learner;
 mod security;
 mod session;
 mod step;
 mod task;
 mod trial;
-mod walk;
 
 pub use auto_pause::AutoPause;
 pub use challenge::{

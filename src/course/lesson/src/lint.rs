@@ -10,91 +10,100 @@ const LONG_MINUTES: std::ops::RangeInclusive<u32> = 3..=40;
 
 /// Returns all problems that can be found without running the lesson.
 pub(crate) fn lint(lesson: &Lesson, glossary: &[Term]) -> Vec<Finding> {
-    let mut all = place(lesson);
+    let mut problems = check_position(lesson);
     let minutes = if lesson.files.is_empty() && lesson.challenge.is_none() { MINUTES } else { LONG_MINUTES };
     if !minutes.contains(&lesson.minutes) {
-        all.push(format!("minutes is {}, but must be from {} to {}", lesson.minutes, minutes.start(), minutes.end()));
+        problems.push(format!(
+            "minutes is {}, but must be from {} to {}",
+            lesson.minutes,
+            minutes.start(),
+            minutes.end()
+        ));
     }
     if lesson.wrong.is_empty() && lesson.wrong_code.is_empty() && lesson.challenge.is_none() {
-        all.push("the lesson has no [[wrong]] sequence or wrong solution".to_owned());
+        problems.push("the lesson has no [[wrong]] sequence or wrong solution".to_owned());
     }
-    all.extend(steps(lesson));
-    all.extend(words(lesson, glossary));
-    all.into_iter().map(Finding).collect()
+    problems.extend(check_steps(lesson));
+    problems.extend(check_wording(lesson, glossary));
+    problems.into_iter().map(Finding).collect()
 }
 
 /// Checks that the lesson is in the course, after its prerequisites.
-fn place(lesson: &Lesson) -> Vec<String> {
+fn check_position(lesson: &Lesson) -> Vec<String> {
     let ids: Vec<&str> = course().iter().flat_map(crate::Chapter::ids).collect();
-    let Some(at) = ids.iter().position(|id| *id == lesson.id) else {
+    let Some(position) = ids.iter().position(|id| *id == lesson.id) else {
         return vec![format!("the course has no lesson {}", lesson.id)];
     };
-    let late = |need: &&String| !ids[..at].contains(&need.as_str());
+    let is_not_earlier = |need: &&String| !ids[..position].contains(&need.as_str());
     lesson
         .needs
         .iter()
-        .filter(late)
+        .filter(is_not_earlier)
         .map(|need| format!("the prerequisite {need} is not earlier in the course"))
         .collect()
 }
 
 /// Checks that step names are unique, that steps refer to existing goals, and that each goal ends a step.
-fn steps(lesson: &Lesson) -> Vec<String> {
+fn check_steps(lesson: &Lesson) -> Vec<String> {
     let steps: Vec<&StepHead> = lesson.steps().collect();
     if steps.is_empty() {
         return Vec::new();
     }
-    let mut all = Vec::new();
-    let named = |name: &str| steps.iter().filter(|step| step.name == name).count();
-    all.extend(
-        steps.iter().filter(|step| named(&step.name) > 1).map(|step| format!("two steps are called {:?}", step.name)),
+    let mut problems = Vec::new();
+    let count_named = |name: &str| steps.iter().filter(|step| step.name == name).count();
+    problems.extend(
+        steps
+            .iter()
+            .filter(|step| count_named(&step.name) > 1)
+            .map(|step| format!("two steps are called {:?}", step.name)),
     );
-    let missed = lesson.missed.iter().filter(|missed| named(&missed.step) == 0);
-    all.extend(missed.map(|missed| format!("[[missed]] names the unknown step {:?}", missed.step)));
-    let ends: Vec<&String> = steps.iter().flat_map(|step| &step.goals).collect();
-    let is_goal = |id: &&&String| !lesson.goals.iter().any(|goal| goal.id == ***id);
-    all.extend(ends.iter().filter(is_goal).map(|id| format!("a step lists the unknown goal {id:?}")));
-    let loose = lesson.goals.iter().filter(|goal| !ends.contains(&&goal.id));
-    all.extend(loose.map(|goal| format!("no step lists the goal {:?}", goal.id)));
+    let missed = lesson.missed.iter().filter(|missed| count_named(&missed.step) == 0);
+    problems.extend(missed.map(|missed| format!("[[missed]] names the unknown step {:?}", missed.step)));
+    let listed_goals: Vec<&String> = steps.iter().flat_map(|step| &step.goals).collect();
+    let is_unknown = |id: &&&String| !lesson.goals.iter().any(|goal| goal.id == ***id);
+    problems.extend(listed_goals.iter().filter(is_unknown).map(|id| format!("a step lists the unknown goal {id:?}")));
+    let unlisted = lesson.goals.iter().filter(|goal| !listed_goals.contains(&&goal.id));
+    problems.extend(unlisted.map(|goal| format!("no step lists the goal {:?}", goal.id)));
     if !matches!(lesson.blocks.iter().find(|block| !matches!(block, Block::Objective(_))), Some(Block::Step(_))) {
-        all.push("only :::objective may come before the first :::step".to_owned());
+        problems.push("only :::objective may come before the first :::step".to_owned());
     }
-    all
+    problems
 }
 
 /// Checks that emphasized terms are in the glossary, that there are no exclamation marks, and that Kafka's
 /// documentation is linked.
-fn words(lesson: &Lesson, glossary: &[Term]) -> Vec<String> {
-    let mut all = Vec::new();
-    let mut documented = false;
+fn check_wording(lesson: &Lesson, glossary: &[Term]) -> Vec<String> {
+    let mut problems = Vec::new();
+    let mut has_docs_link = false;
     for block in &lesson.blocks {
         match block {
-            Block::Reference(reference) => documented |= !reference.docs.is_empty(),
+            Block::Reference(reference) => has_docs_link |= !reference.docs.is_empty(),
             Block::Prose(html) | Block::Objective(html) | Block::Summary(html) => {
-                all.extend(unknown_terms(html, glossary));
-                all.extend(exclamation(html));
+                problems.extend(unknown_terms(html, glossary));
+                problems.extend(find_exclamation(html));
             }
             Block::Production(html) => {
-                documented |= html.contains("documentation:");
-                all.extend(exclamation(html));
+                has_docs_link |= html.contains("documentation:");
+                problems.extend(find_exclamation(html));
             }
             Block::Predict { question, because, answers, .. } => {
-                all.extend([question, because].into_iter().chain(answers).filter_map(|text| exclamation(text)));
+                problems
+                    .extend([question, because].into_iter().chain(answers).filter_map(|text| find_exclamation(text)));
             }
-            Block::Remember(text) => all.extend(exclamation(text)),
+            Block::Remember(text) => problems.extend(find_exclamation(text)),
             Block::Look { text, .. }
             | Block::Edit { instruction: text, .. }
             | Block::Test { instruction: text, .. } => {
-                all.extend(unknown_terms(text, glossary));
-                all.extend(exclamation(text));
+                problems.extend(unknown_terms(text, glossary));
+                problems.extend(find_exclamation(text));
             }
-            Block::Step(step) => all.extend(
-                [Some(&step.name), step.later.as_ref()].into_iter().flatten().filter_map(|text| exclamation(text)),
+            Block::Step(step) => problems.extend(
+                [Some(&step.name), step.later.as_ref()].into_iter().flatten().filter_map(|text| find_exclamation(text)),
             ),
             Block::Find {
                 given: CommandHint::Words(words) | CommandHint::Blank { instruction: words, .. }, ..
             } => {
-                all.extend(exclamation(words));
+                problems.extend(find_exclamation(words));
             }
             Block::Run { .. }
             | Block::Type { .. }
@@ -106,12 +115,12 @@ fn words(lesson: &Lesson, glossary: &[Term]) -> Vec<String> {
             | Block::Code(_) => {}
         }
     }
-    let said = lesson.goals.iter().map(|goal| &goal.text).chain(lesson.answers.iter().map(|answer| &answer.say));
-    all.extend(said.filter_map(|text| exclamation(text)));
-    if !documented {
-        all.push(":::reference has no link to Kafka's documentation".to_owned());
+    let texts = lesson.goals.iter().map(|goal| &goal.text).chain(lesson.answers.iter().map(|answer| &answer.say));
+    problems.extend(texts.filter_map(|text| find_exclamation(text)));
+    if !has_docs_link {
+        problems.push(":::reference has no link to Kafka's documentation".to_owned());
     }
-    all
+    problems
 }
 
 fn unknown_terms(html: &str, glossary: &[Term]) -> Vec<String> {
@@ -121,9 +130,9 @@ fn unknown_terms(html: &str, glossary: &[Term]) -> Vec<String> {
     unknown.map(|text| format!("the glossary does not have {text:?} (for emphasis, use **bold**)")).collect()
 }
 
-fn exclamation(text: &str) -> Option<String> {
-    let shouted = text.split_whitespace().find(|word| word.ends_with('!') && word.len() > 1)?;
-    Some(format!("remove the exclamation mark: {shouted}"))
+fn find_exclamation(text: &str) -> Option<String> {
+    let exclaimed = text.split_whitespace().find(|word| word.ends_with('!') && word.len() > 1)?;
+    Some(format!("remove the exclamation mark: {exclaimed}"))
 }
 
 #[cfg(test)]
@@ -132,28 +141,28 @@ mod tests {
     use crate::glossary;
 
     #[test]
-    fn terms_and_exclamations() {
+    fn reports_unknown_terms_and_exclamation_marks() {
         let term = Term { name: "batch".into(), also: vec!["batches".into()], lesson: "a".into(), says: "B.".into() };
         let html = "A <em>batch</em>, <em>Batches</em> and a <em>base\noffset</em>.";
         let unknown = unknown_terms(html, std::slice::from_ref(&term));
         assert_eq!(unknown, ["the glossary does not have \"base offset\" (for emphasis, use **bold**)"]);
-        assert_eq!(exclamation("Look! There"), Some("remove the exclamation mark: Look!".to_owned()));
-        assert_eq!(exclamation("a != b"), None);
+        assert_eq!(find_exclamation("Look! There"), Some("remove the exclamation mark: Look!".to_owned()));
+        assert_eq!(find_exclamation("a != b"), None);
     }
 
     #[test]
-    fn a_lesson_of_the_course_is_well() {
+    fn every_lesson_of_the_course_passes() {
         for id in course().iter().flat_map(crate::Chapter::ids) {
             assert_eq!(lint(&Lesson::by_id(id).unwrap(), &glossary().unwrap()), [], "{id}");
         }
     }
 
     #[test]
-    fn what_is_wrong_is_found() {
+    fn reports_a_late_prerequisite_a_long_duration_and_no_wrong_solution() {
         let mut lesson = Lesson::by_id("offsets").unwrap();
         (lesson.minutes, lesson.wrong) = (20, Vec::new());
         lesson.needs = vec!["order".into()];
-        let found: Vec<String> = lint(&lesson, &glossary().unwrap()).into_iter().map(|f| f.0).collect();
+        let found: Vec<String> = lint(&lesson, &glossary().unwrap()).into_iter().map(|finding| finding.0).collect();
         let expected = [
             "the prerequisite order is not earlier in the course",
             "minutes is 20, but must be from 3 to 8",

@@ -86,8 +86,8 @@ impl Diagram<'_> {
         self.places.insert(format!("{kind}:{id}"));
     }
 
-    fn mark(&mut self, word: &str, is_there: bool) {
-        if is_there {
+    fn mark(&mut self, word: &str, is_shown: bool) {
+        if is_shown {
             self.add("mark", word);
         }
     }
@@ -143,7 +143,7 @@ impl Diagram<'_> {
         self.partitions(topic, partition);
         for client in self.consumers_of(&topic.name) {
             self.consumer(client);
-            if let Some(group) = client.group.as_deref().filter(|group| is_named(group)) {
+            if let Some(group) = client.group.as_deref().filter(|group| has_explicit_id(group)) {
                 self.add("group", group);
             }
         }
@@ -160,22 +160,23 @@ impl Diagram<'_> {
     fn committed_offsets(&mut self, topic: &str, row: &PartitionRow, is_shown: impl Fn(i64) -> bool) {
         let is_marked =
             self.scene.marks.contains(&Mark::Bookmarks) || matches!(self.scene.show, Show::Lag | Show::Outside);
-        let mut offsets = self.groups().filter(|group| is_named(&group.id)).flat_map(|group| &group.committed);
-        let is_here = offsets.any(|(name, number, at)| name == topic && *number == row.partition && is_shown(*at));
-        self.mark("bookmark", is_marked && is_here);
+        let mut offsets = self.groups().filter(|group| has_explicit_id(&group.id)).flat_map(|group| &group.committed);
+        let has_offset = offsets.any(|(name, number, at)| name == topic && *number == row.partition && is_shown(*at));
+        self.mark("bookmark", is_marked && has_offset);
     }
 
     /// A partition without its records.
-    fn summary(&mut self, topic: &str, row: &PartitionRow) {
+    fn partition_summary(&mut self, topic: &str, row: &PartitionRow) {
         self.mark("missing", row.leader.is_none());
         self.committed_offsets(topic, row, |_| true);
     }
 
+    /// A partition with the records of its leader.
     fn lane(&mut self, topic: &str, row: &PartitionRow) {
-        self.summary(topic, row);
+        self.partition_summary(topic, row);
         self.add("end", format_args!("{topic}-{}", row.partition));
         let Some(log) = self.leader(topic, row) else { return };
-        self.mark("boundary", has_boundary(log));
+        self.mark("boundary", has_unreadable_tail(log));
         let mut shared = self.groups().flat_map(|group| &group.shared);
         let shared = shared.find(|shared| shared.topic == topic && shared.partition == row.partition);
         for record in &log.cells {
@@ -216,7 +217,7 @@ impl Diagram<'_> {
             (Show::History, ..) => topics.iter().for_each(|topic| self.history(topic)),
             (Show::Writer, ..) => topics.iter().for_each(|topic| self.buffers(topic)),
             (Show::Quorum, ..) => self.quorum(),
-            (Show::Outside, ..) => self.outside(),
+            (Show::Outside, ..) => self.external_systems(),
         }
         self.status_bar();
         self.scene.metrics.iter().for_each(|metric| self.add("metric", metric.name()));
@@ -229,7 +230,7 @@ impl Diagram<'_> {
     fn tiles(&mut self, topic: &TopicRow) {
         self.partitions(topic, |_, _, _| {});
         let consumers = self.consumers_of(&topic.name);
-        for group in self.groups().filter(|group| is_named(&group.id)) {
+        for group in self.groups().filter(|group| has_explicit_id(&group.id)) {
             let has_member = consumers.iter().any(|client| client.group.as_ref() == Some(&group.id));
             if has_member || group.committed.iter().any(|(name, ..)| *name == topic.name) {
                 self.add("group", &group.id);
@@ -242,7 +243,7 @@ impl Diagram<'_> {
         self.mark("missing", row.leader.is_none());
         if let Some(leader) = leader {
             self.add("end", &name);
-            self.mark("boundary", has_boundary(leader));
+            self.mark("boundary", has_unreadable_tail(leader));
             self.committed_offsets(topic, row, |at| at == leader.log_end_offset);
         }
         for id in &row.replicas {
@@ -284,12 +285,12 @@ impl Diagram<'_> {
     }
 
     fn lag(&mut self, topic: &str, row: &PartitionRow) {
-        self.summary(topic, row);
-        let group = self.groups().find(|group| group.past.iter().any(|past| past.topic == topic));
+        self.partition_summary(topic, row);
+        let group = self.groups().find(|group| group.past.iter().any(|history| history.topic == topic));
         let mut histories = group.into_iter().flat_map(|group| &group.past);
-        let history = histories.find(|past| past.topic == topic && past.partition == row.partition);
-        let now = history.and_then(|history| history.points.last());
-        self.mark("lag", now.is_some_and(|(_, at)| at.end - at.committed.or(at.position).unwrap_or(0) > LOW_LAG));
+        let history = histories.find(|history| history.topic == topic && history.partition == row.partition);
+        let latest = history.and_then(|history| history.points.last());
+        self.mark("lag", latest.is_some_and(|(_, at)| at.end - at.committed.or(at.position).unwrap_or(0) > LOW_LAG));
     }
 
     fn placement(&mut self) {
@@ -319,8 +320,8 @@ impl Diagram<'_> {
     fn history(&mut self, topic: &TopicRow) {
         let view = self.view;
         self.producers(&topic.name, |_| true);
-        self.partitions(topic, Self::summary);
-        for group in self.groups().filter(|group| is_named(&group.id)) {
+        self.partitions(topic, Self::partition_summary);
+        for group in self.groups().filter(|group| has_explicit_id(&group.id)) {
             let members: Vec<_> = view.clients.iter().filter(|card| card.group.as_ref() == Some(&group.id)).collect();
             let spans: Vec<_> = group.holds.iter().filter(|span| span.topic == topic.name).collect();
             if !members.is_empty() || !spans.is_empty() {
@@ -331,16 +332,18 @@ impl Diagram<'_> {
                 self.mark("idle", is_idle(client, group));
             }
             for span in &spans {
-                let Some(end_us) = span.to_us.filter(|end_us| end_us + HISTORY_US > view.now_us) else { continue };
+                let Some(revoked_us) = span.to_us.filter(|revoked_us| revoked_us + HISTORY_US > view.now_us) else {
+                    continue;
+                };
                 let later = spans.iter().filter(|next| next.partition == span.partition && next.from_us > span.from_us);
                 let next_us = later.map(|next| next.from_us).min().or((!members.is_empty()).then_some(view.now_us));
-                self.mark("nobody", next_us.is_some_and(|next_us| next_us > end_us + SHORTEST_GAP_US));
+                self.mark("nobody", next_us.is_some_and(|next_us| next_us > revoked_us + SHORTEST_GAP_US));
             }
         }
     }
 
     fn buffers(&mut self, topic: &TopicRow) {
-        self.partitions(topic, Self::summary);
+        self.partitions(topic, Self::partition_summary);
         for client in self.view.clients.iter().filter(|client| produces(client, &topic.name)) {
             let Some(producer) = &client.producer else { continue };
             let used = producer.buffer_bytes.saturating_sub(producer.free_bytes);
@@ -370,7 +373,7 @@ impl Diagram<'_> {
         self.consumers_of(&to.name).into_iter().for_each(|client| self.consumer(client));
     }
 
-    fn outside(&mut self) {
+    fn external_systems(&mut self) {
         for topic in self.topics() {
             self.producers(&topic.name, |client| !is_consumer(client));
             self.partitions(topic, Self::lane);
@@ -395,12 +398,13 @@ impl Diagram<'_> {
         let offsets: Vec<i64> =
             ledger.entries.iter().filter_map(|entry| entry.record.strip_prefix(&prefix)?.parse().ok()).collect();
         for record in self.leader(topic, row).into_iter().flat_map(|log| &log.cells) {
-            let times = offsets.iter().filter(|offset| **offset == record.offset).count();
+            let entry_count = offsets.iter().filter(|offset| **offset == record.offset).count();
             let words = record.value.iter().flat_map(|value| value.split([' ', ',']));
             let mut orders = words.filter_map(|word| word.strip_prefix("order="));
-            let is_entered = times > 0 || orders.any(|order| ledger.entries.iter().any(|entry| entry.order == order));
-            self.mark("twice", times > 1);
-            self.mark("missing", !is_entered && offsets.iter().any(|offset| *offset > record.offset));
+            let is_in_ledger =
+                entry_count > 0 || orders.any(|order| ledger.entries.iter().any(|entry| entry.order == order));
+            self.mark("twice", entry_count > 1);
+            self.mark("missing", !is_in_ledger && offsets.iter().any(|offset| *offset > record.offset));
         }
     }
 
@@ -429,7 +433,7 @@ fn produces(client: &ClientCard, topic: &str) -> bool {
 }
 
 /// Whether a group's ID was chosen, not generated by a console tool.
-fn is_named(group: &str) -> bool {
+fn has_explicit_id(group: &str) -> bool {
     !group.starts_with("console-consumer-") && !group.starts_with("console-share-consumer")
 }
 
@@ -437,6 +441,7 @@ fn is_idle(client: &ClientCard, group: &GroupRow) -> bool {
     client.positions.is_empty() && group.members.len() > 1 && group.state == "Stable"
 }
 
-fn has_boundary(log: &ReplicaStrip) -> bool {
+/// Whether the last stable offset or the high watermark is before the end of the log.
+fn has_unreadable_tail(log: &ReplicaStrip) -> bool {
     log.last_stable_offset.is_some() || log.high_watermark < log.log_end_offset
 }

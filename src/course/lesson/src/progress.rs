@@ -54,16 +54,16 @@ enum Event {
     },
 }
 
-/// What tasks are judged on.
+/// The lesson's tasks and the state of the run, as needed to judge a task.
 #[derive(Clone, Copy)]
-pub(crate) struct Run<'a> {
+pub(crate) struct JudgeContext<'a> {
     pub(crate) tasks: &'a [Task],
     pub(crate) facts: &'a Facts<'a>,
     pub(crate) code: &'a CodeState,
     /// Whether the open step has goals, and all are reached.
     pub(crate) has_reached_goals: bool,
     /// Whether time is paused until the learner does something.
-    pub(crate) is_held: bool,
+    pub(crate) is_paused: bool,
 }
 
 /// The log of a learner's progress.
@@ -105,7 +105,7 @@ impl Progress {
     }
 
     /// Marks tasks as done without a verdict.
-    pub(crate) fn assume(&mut self, tasks: &[u32], lab: &Lab) {
+    pub(crate) fn mark_done(&mut self, tasks: &[u32], lab: &Lab) {
         let done = |task: &u32| Event::Done { task: *task, met: Met { action: lab.action_cursor(), ..Met::default() } };
         self.0.extend(tasks.iter().map(|task| (RunPosition::from_lab(lab), done(task))));
     }
@@ -135,7 +135,7 @@ impl Progress {
         opened.map_or(self.step(), |(step, _)| step)
     }
 
-    /// The entry with which the open task became the open one.
+    /// The log entry at which the current task became current.
     fn task_opened(&self) -> Option<&(RunPosition, Event)> {
         self.0.iter().rfind(|(_, event)| !matches!(event, Event::Detour { .. }))
     }
@@ -147,24 +147,25 @@ impl Progress {
     }
 
     /// What the refused attempts of the open step have left in the cluster. `status` is that of its open task.
-    pub(crate) fn leftovers(&mut self, run: Run<'_>, status: Option<&TaskStatus>) -> Leftovers {
+    pub(crate) fn leftovers(&mut self, context: JudgeContext<'_>, status: Option<&TaskStatus>) -> Leftovers {
         let leftover = Event::Detour { step: self.step(), is_leftover: true };
-        let is_noted = self.0.iter().any(|(_, event)| *event == leftover);
-        let refused = status.filter(|status| status.mistake.is_some()).and_then(|it| run.tasks.get(it.number as usize));
-        if !refused.is_some_and(|task| self.with_attempts(run, task, |attempts| task.can_undo(attempts))) {
-            return match refused.is_some_and(|task| self.with_attempts(run, task, |it| task.is_blocked(it))) {
+        let is_recorded = self.0.iter().any(|(_, event)| *event == leftover);
+        let refused =
+            status.filter(|status| status.mistake.is_some()).and_then(|it| context.tasks.get(it.number as usize));
+        if !refused.is_some_and(|task| self.with_attempts(context, task, |attempts| task.can_undo(attempts))) {
+            return match refused.is_some_and(|task| self.with_attempts(context, task, |it| task.is_blocked(it))) {
                 true => Leftovers::Blocking,
-                false if is_noted => Leftovers::Remaining,
+                false if is_recorded => Leftovers::Remaining,
                 false => Leftovers::None,
             };
         }
-        self.0.extend((!is_noted).then(|| (RunPosition::from_lab(run.facts.lab), leftover)));
+        self.0.extend((!is_recorded).then(|| (RunPosition::from_lab(context.facts.lab), leftover)));
         Leftovers::Undoable
     }
 
     /// Calls `judge` with the actions that count for a task.
-    fn with_attempts<T>(&self, run: Run<'_>, task: &Task, judge: impl FnOnce(Attempts<'_>) -> T) -> T {
-        let Run { tasks, facts, code, has_reached_goals, is_held } = run;
+    fn with_attempts<T>(&self, context: JudgeContext<'_>, task: &Task, judge: impl FnOnce(Attempts<'_>) -> T) -> T {
+        let JudgeContext { tasks, facts, code, has_reached_goals, is_paused } = context;
         let comes_first = |number: u32| tasks.get(number as usize).is_none_or(|earlier| !task.may_precede(earlier));
         let after =
             self.done().filter(|(number, _)| comes_first(*number)).map(|(_, action)| action).max().unwrap_or_default();
@@ -182,36 +183,42 @@ impl Progress {
             after,
             opened,
             has_reached_goals,
-            is_held,
+            is_paused,
             code,
         })
     }
 
-    /// Judges a task in the light of the later tasks of its step, which the learner may have done first.
-    fn judge(&self, run: Run<'_>, number: usize) -> Judgement {
-        let judge = |task: &Task| self.with_attempts(run, task, |attempts| task.judge(attempts));
-        let task = &run.tasks[number];
+    /// Judges a task, allowing for later tasks of its step that the learner has done first.
+    fn judge(&self, context: JudgeContext<'_>, number: usize) -> Judgement {
+        let judge = |task: &Task| self.with_attempts(context, task, |attempts| task.judge(attempts));
+        let task = &context.tasks[number];
         let mut status = match judge(task) {
             Ok(met) => return Ok(met),
             Err(status) => status,
         };
-        let mut later = run.tasks[number + 1..].iter().take_while(|later| later.may_precede(task));
-        let purpose = later.clone().find(|later| !later.is_preparation());
-        if task.is_preparation() && purpose.is_some_and(|purpose| purpose.is_change() && judge(purpose).is_ok()) {
+        let mut later = context.tasks[number + 1..].iter().take_while(|later| later.may_precede(task));
+        let main_task = later.clone().find(|later| !later.is_preparation());
+        if task.is_preparation() && main_task.is_some_and(|main_task| main_task.is_change() && judge(main_task).is_ok())
+        {
             return Ok(Met { text: Some(String::new()), ..Met::default() });
         }
-        let is_last_attempt = |met: Met| Some(met.action) >= last_line(run.facts.lab);
+        let is_last_attempt = |met: Met| Some(met.action) >= last_line(context.facts.lab);
         if status.mistake.is_some() && later.any(|later| judge(later).is_ok_and(is_last_attempt)) {
             (status.mistake, status.is_ahead) = (None, true);
         }
         Err(status)
     }
 
-    /// Accepts the open task if it refuses the very attempt that met the step's goals, so that there is only one verdict.
+    /// Accepts the open task if the attempt that it refused has met the step's goals, so that task and goals agree.
     /// `goals_met` is the position at which they were met.
-    pub(crate) fn defer_to_goals(&mut self, run: Run<'_>, status: &TaskStatus, goals_met: ActionId) -> bool {
+    pub(crate) fn defer_to_goals(
+        &mut self,
+        context: JudgeContext<'_>,
+        status: &TaskStatus,
+        goals_met: ActionId,
+    ) -> bool {
         use Mistake::{Differs, ExtraArgument, Incomplete, MissingArgument, WrongArgument};
-        let (lab, task) = (run.facts.lab, &run.tasks[status.number as usize]);
+        let (lab, task) = (context.facts.lab, &context.tasks[status.number as usize]);
         let is_difference = matches!(
             status.mistake,
             Some(Differs(_) | ExtraArgument(_) | Incomplete | MissingArgument(_) | WrongArgument(_))
@@ -221,7 +228,7 @@ impl Progress {
             return false;
         }
         let met =
-            self.with_attempts(run, task, |attempts| task.with_choices(attempts, Met { action, ..Met::default() }));
+            self.with_attempts(context, task, |attempts| task.with_choices(attempts, Met { action, ..Met::default() }));
         self.0.push((RunPosition::from_lab(lab), Event::Done { task: status.number, met }));
         true
     }
@@ -238,22 +245,22 @@ impl Progress {
     }
 
     /// Completes the tasks of the open step whose effects have happened, and returns the state of the first other one.
-    pub(crate) fn advance(&mut self, run: Run<'_>) -> Option<TaskStatus> {
-        let (tasks, lab) = (run.tasks, run.facts.lab);
-        if !run.code.passes() {
+    pub(crate) fn advance(&mut self, context: JudgeContext<'_>) -> Option<TaskStatus> {
+        let (tasks, lab) = (context.tasks, context.facts.lab);
+        if !context.code.passes() {
             self.reopen_test(tasks);
         }
         loop {
             let number = self.next_task(tasks);
             if tasks.get(number as usize).is_none_or(|task| task.step != self.step()) {
-                self.note_detour(lab);
+                self.record_detour(lab);
                 return None;
             }
-            match self.judge(run, number as usize) {
+            match self.judge(context, number as usize) {
                 Ok(met) => self.0.push((RunPosition::from_lab(lab), Event::Done { task: number, met })),
                 Err(status) => {
                     if status.mistake.is_some() {
-                        self.note_detour(lab);
+                        self.record_detour(lab);
                     }
                     return Some(TaskStatus { number, ..status });
                 }
@@ -262,7 +269,7 @@ impl Progress {
     }
 
     /// Remembers the open step if an action since its last completed task may have changed the cluster.
-    fn note_detour(&mut self, lab: &Lab) {
+    fn record_detour(&mut self, lab: &Lab) {
         let detour = Event::Detour { step: self.step(), is_leftover: false };
         let mut actions = lab.actions_after(self.last_done().max(self.opened_at()));
         if self.0.iter().all(|(_, event)| *event != detour)
@@ -273,16 +280,16 @@ impl Progress {
     }
 
     /// Derives the progress of a finished run whose steps were not recorded, such as a shared link.
-    pub(crate) fn infer(run: Run<'_>) -> Progress {
+    pub(crate) fn infer(context: JudgeContext<'_>) -> Progress {
         let mut progress =
             Progress(vec![(RunPosition::default(), Event::Opened { step: 0, cursor: ActionId::default() })]);
-        for (number, task) in (0..).zip(run.tasks) {
-            let (next, cursor) = (progress.next_task(run.tasks), progress.last_done());
-            // A task that was left out may end its step, but the steps after that one prove nothing.
+        for (number, task) in (0..).zip(context.tasks) {
+            let (next, cursor) = (progress.next_task(context.tasks), progress.last_done());
+            // Tolerate a skipped task, but stop once the tasks are more than two steps ahead of the progress.
             if number >= next + 2 && task.step > progress.step() + 2 {
                 break;
             }
-            let met = progress.with_attempts(run, task, |attempts| {
+            let met = progress.with_attempts(context, task, |attempts| {
                 let attempts = Attempts { opened: ActionId::default(), ..attempts };
                 // Only the final state is known, so the lesson's own command is better evidence of when a task was done.
                 task.judge_command(attempts).ok().or_else(|| {
@@ -307,26 +314,26 @@ impl Progress {
     }
 
     /// Builds the status from the open task. `awaits_goals` is whether the step's goals are not reached yet, and
-    /// `is_held` whether time is paused.
+    /// `is_paused` whether time is paused.
     pub(crate) fn status(
         &self,
         task: Option<TaskStatus>,
         lab: &Lab,
         awaits_goals: bool,
-        is_held: bool,
+        is_paused: bool,
     ) -> LessonStatus {
         let (step, opened) = (self.step(), self.opened_at());
         let last = lab.actions_after(opened).rfind(|(_, action)| !matches!(action, Action::Program(_)));
         let idle_ms = lab.now().millis_since(last.map_or(opened, |(id, _)| id).at());
         let is_waiting = task.as_ref().map_or(awaits_goals, |task| task.is_running || task.start_first.is_some());
-        let is_stuck = is_waiting && (is_held || idle_ms >= STUCK_MS);
+        let is_stuck = is_waiting && (is_paused || idle_ms >= STUCK_MS);
         let detour = self.0.iter().rev().find_map(|(_, event)| match event {
             Event::Detour { step: earlier, .. } if *earlier < step => Some(*earlier),
             _ => None,
         });
         let has_mistake = task.as_ref().is_some_and(|task| task.mistake.is_some());
         let names = self.0.iter().filter_map(|(_, event)| match event {
-            Event::Done { met, .. } => met.name.clone().filter(|(own, chosen)| own != chosen),
+            Event::Done { met, .. } => met.name.clone().filter(|(original, chosen)| original != chosen),
             _ => None,
         });
         let places = self.0.iter().filter_map(|(_, event)| match event {
@@ -342,7 +349,7 @@ impl Progress {
             step,
             done: self.done().map(|(task, _)| task).collect(),
             task,
-            names: names.chain(places.into_iter().filter(|(own, chosen)| own != chosen)).collect(),
+            names: names.chain(places.into_iter().filter(|(original, chosen)| original != chosen)).collect(),
             texts: texts.collect(),
             is_stuck,
             go_back_to: if is_stuck { detour.or(step.checked_sub(1)) } else { detour.filter(|_| has_mistake) },

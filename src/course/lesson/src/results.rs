@@ -63,8 +63,8 @@ impl Results {
         self.0.is_empty()
     }
 
-    /// Evaluates the sentences that the learner has reached in the open step. One that a task follows describes the
-    /// moment before that task, so it stays as it was when the learner moves on.
+    /// Evaluates the sentences that the learner has reached in the open step. A sentence before a task describes the
+    /// state before that task, so it is frozen once the learner starts the task.
     pub(crate) fn update(
         &mut self,
         claims: &[Claim],

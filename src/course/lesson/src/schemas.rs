@@ -28,10 +28,12 @@ impl AvroRecord {
 }
 
 impl Facts<'_> {
-    /// The schema ID in each of a topic's values that is not null, with its offset. It is `None` outside the wire format.
+    /// The schema ID in each of a topic's values that is not null, with its offset. It is `None` if the value has no wire format header.
     pub(crate) fn schema_ids(&self, topic: &str) -> Vec<(i64, Option<i32>)> {
         let records = self.records_of(topic).unwrap_or_default().into_iter();
-        records.filter_map(|(_, it)| Some((it.offset, wire::split(&it.value?).ok().map(|(id, _)| id)))).collect()
+        records
+            .filter_map(|(_, record)| Some((record.offset, wire::split(&record.value?).ok().map(|(id, _)| id))))
+            .collect()
     }
 
     pub(crate) fn avro_records(&self, topic: &str) -> Vec<AvroRecord> {

@@ -1,12 +1,12 @@
 //! One learner's progress in a lesson: the open step, tasks, goals and hints. A goal that was reached stays reached,
-//! except that editing the code takes back a passed test until its step is finished.
+//! except that editing the code invalidates a passed test until its step is finished.
 
 use crate::{
     Facts, Goal, Lesson, LessonDefinition, TestResult, Verdict,
     challenge::SOLVED,
     code::{TestResults, add_imported_files, digest, text_in},
     messages::msg,
-    progress::{Progress, Run},
+    progress::{JudgeContext, Progress},
     results::{Claim, Results, claims},
     task::{CodeState, Task, tasks},
 };
@@ -52,7 +52,7 @@ pub struct SavedSession {
     results: Results,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     missed_in: BTreeMap<u32, u32>,
-    /// The revision of the sentences that `results` and `feedback_given` count; `None` is 0.
+    /// The revision of the sentences that the indexes in `results` and `feedback_given` refer to; `None` is 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     sentences: Option<u32>,
 }
@@ -65,7 +65,7 @@ pub struct Session {
     progress: Progress,
     done: BTreeSet<String>,
     hints: BTreeMap<String, usize>,
-    said: BTreeSet<usize>,
+    feedback_given: BTreeSet<usize>,
     missed: Vec<(u32, String)>,
     /// For each step that can no longer be completed, the step in which that happened.
     missed_in: BTreeMap<u32, u32>,
@@ -104,7 +104,7 @@ impl Session {
             progress: Progress::default(),
             done,
             hints: BTreeMap::new(),
-            said: BTreeSet::new(),
+            feedback_given: BTreeSet::new(),
             missed: Vec::new(),
             tests: TestResults::default(),
             files_at_step: BTreeMap::new(),
@@ -117,7 +117,7 @@ impl Session {
         SavedSession {
             goals: self.done.clone(),
             hints: self.hints.clone(),
-            feedback_given: self.said.clone(),
+            feedback_given: self.feedback_given.clone(),
             progress: self.progress.clone(),
             tests: self.tests.clone(),
             files_at_step: self.files_at_step.clone(),
@@ -132,7 +132,7 @@ impl Session {
         if saved.sentences.unwrap_or(0) != self.lesson.revision.sentences {
             (saved.results, saved.feedback_given) = Default::default();
         }
-        (self.done, self.hints, self.said) = (saved.goals, saved.hints, saved.feedback_given);
+        (self.done, self.hints, self.feedback_given) = (saved.goals, saved.hints, saved.feedback_given);
         (self.progress, self.tests, self.files_at_step) = (saved.progress, saved.tests, saved.files_at_step);
         (self.results, self.missed_in, self.goals_met) = (saved.results, saved.missed_in, None);
     }
@@ -156,7 +156,7 @@ impl Session {
     pub fn is_won(&self) -> bool {
         match self.lesson.challenge {
             Some(_) => self.done.contains(SOLVED),
-            None => self.lesson.goals.iter().all(|g| self.done.contains(&g.id)),
+            None => self.lesson.goals.iter().all(|goal| self.done.contains(&goal.id)),
         }
     }
 
@@ -196,10 +196,10 @@ impl Session {
         !self.progress.is_empty()
     }
 
-    /// Takes over progress that was stored outside the engine, unless the session has its own.
+    /// Imports progress that was stored outside the engine, unless the session has its own.
     pub fn import(&mut self, step: u32, tasks: &[u32], lab: &Lab) {
         if self.progress.is_empty() {
-            self.progress.assume(tasks, lab);
+            self.progress.mark_done(tasks, lab);
             self.open_step(step, lab);
         }
     }
@@ -214,31 +214,31 @@ impl Session {
     /// Derives the steps and tasks from the lab's history, for a run that was recorded without them.
     pub fn infer_progress(&mut self, lab: &Lab) {
         let (facts, code) = (&Facts::from_lab(lab), &self.code_state(lab));
-        let run = Run { tasks: &self.tasks, facts, code, has_reached_goals: false, is_held: false };
-        self.progress = Progress::infer(run);
+        let context = JudgeContext { tasks: &self.tasks, facts, code, has_reached_goals: false, is_paused: false };
+        self.progress = Progress::infer(context);
     }
 
-    /// Judges the open step's tasks. `is_held` says that time is paused until the learner does something.
-    pub fn status(&mut self, lab: &Lab, is_held: bool) -> LessonStatus {
+    /// Judges the open step's tasks. `is_paused` says that time is paused until the learner does something.
+    pub fn status(&mut self, lab: &Lab, is_paused: bool) -> LessonStatus {
         let code = self.code_state(lab);
         let facts = Facts { test: code.result.clone(), ..Facts::from_lab(lab) };
         let has_goals = self.lesson.steps().nth(self.step() as usize).is_some_and(|step| !step.goals.is_empty());
         let has_reached_goals = has_goals && self.has_reached_step_goals();
-        let run = Run { tasks: &self.tasks, facts: &facts, code: &code, has_reached_goals, is_held };
-        let mut task = self.progress.advance(run);
+        let context = JudgeContext { tasks: &self.tasks, facts: &facts, code: &code, has_reached_goals, is_paused };
+        let mut task = self.progress.advance(context);
         if let (Some(refused), Some(goals_met)) = (&task, self.goals_met)
-            && self.progress.defer_to_goals(run, refused, goals_met)
+            && self.progress.defer_to_goals(context, refused, goals_met)
         {
-            self.overruled = std::mem::replace(&mut task, self.progress.advance(run));
+            self.overruled = std::mem::replace(&mut task, self.progress.advance(context));
         }
-        self.leftovers = self.progress.leftovers(run, task.as_ref());
+        self.leftovers = self.progress.leftovers(context, task.as_ref());
         let is_attempting = task.as_ref().is_some_and(|task| task.is_running || task.mistake.is_some());
         self.results.update(&self.claims, self.step(), self.next_task(), is_attempting, &facts);
         let steps = self.lesson.steps().count() as u32;
         // The result of a challenge also depends on the hints, which the window records.
         let is_completed =
             if steps == 0 { self.lesson.challenge.is_none() && self.is_won() } else { self.step() == steps };
-        let status = self.progress.status(task, lab, !self.has_reached_step_goals(), is_held);
+        let status = self.progress.status(task, lab, !self.has_reached_step_goals(), is_paused);
         let go_back_to = match self.missed_in.get(&status.step) {
             Some(cause) => (*cause < status.step).then_some(*cause),
             None if status.is_stuck => status.go_back_to.filter(|_| {
@@ -312,7 +312,7 @@ impl Session {
         self.tests.record(result);
     }
 
-    /// Takes over the test results and the passed check of another session, so that going back in the run keeps them.
+    /// Copies the test results and the passed check of another session, so that going back in the run keeps them.
     pub fn keep_tests_of(&mut self, other: &Session) {
         self.tests.clone_from(&other.tests);
         if other.lesson.challenge.is_some() && other.is_won() {
@@ -358,16 +358,17 @@ impl Session {
     /// Evaluates the goals. Returns their states and the feedback for newly detected mistakes.
     pub fn look(&mut self, lab: &Lab) -> (Vec<GoalState>, Vec<String>) {
         let facts = Facts { test: self.code_state(lab).result, ..Facts::from_lab(lab) };
-        let mut said = Vec::new();
-        for (n, answer) in self.lesson.answers.iter().enumerate() {
-            if !self.said.contains(&n) && answer.when.verdict(&facts).is_done() {
-                self.said.insert(n);
-                said.push(counted(&answer.say, lab));
+        let mut feedback = Vec::new();
+        for (index, answer) in self.lesson.answers.iter().enumerate() {
+            if !self.feedback_given.contains(&index) && answer.when.verdict(&facts).is_done() {
+                self.feedback_given.insert(index);
+                feedback.push(fill_feedback(&answer.say, lab));
             }
         }
-        let passed = self.lesson.missed.iter().filter(|missed| missed.when.verdict(&facts).is_done());
-        let place = |name: &str| self.lesson.steps().position(|step| step.name == name);
-        self.missed = passed.filter_map(|missed| Some((place(&missed.step)? as u32, missed.say.clone()))).collect();
+        let triggered = self.lesson.missed.iter().filter(|missed| missed.when.verdict(&facts).is_done());
+        let step_index = |name: &str| self.lesson.steps().position(|step| step.name == name);
+        self.missed =
+            triggered.filter_map(|missed| Some((step_index(&missed.step)? as u32, missed.say.clone()))).collect();
         let cause = |step| self.missed_in.get(step).copied().unwrap_or_else(|| self.progress.step_of_last_change(lab));
         self.missed_in = self.missed.iter().map(|(step, _)| (*step, cause(step))).collect();
         let had_goals = self.has_reached_step_goals();
@@ -397,15 +398,15 @@ impl Session {
         if !had_goals && self.has_reached_step_goals() {
             self.goals_met = Some(lab.action_cursor());
         }
-        (states, said)
+        (states, feedback)
     }
 }
 
 /// Fills in a feedback text's placeholders: `{time}` is the elapsed virtual time and `{lost}` the number of lost
 /// acknowledged records.
-fn counted(say: &str, lab: &Lab) -> String {
+fn fill_feedback(template: &str, lab: &Lab) -> String {
     let seconds = lab.now().as_millis() / 1000;
     let time = msg!(elapsed_time, minutes = seconds / 60, seconds = seconds % 60);
-    let lost = if say.contains("{lost}") { lab.view().ledger.lost } else { 0 };
-    say.replace("{time}", &time).replace("{lost}", &lost.to_string())
+    let lost = if template.contains("{lost}") { lab.view().ledger.lost } else { 0 };
+    template.replace("{time}", &time).replace("{lost}", &lost.to_string())
 }

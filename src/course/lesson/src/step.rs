@@ -37,7 +37,7 @@ impl Step {
     /// # Errors
     /// Fails if the text is not in the step notation.
     pub fn parse(text: &str) -> Result<Step, StepError> {
-        read(text).ok_or_else(|| StepError(text.to_owned()))
+        parse_step(text).ok_or_else(|| StepError(text.to_owned()))
     }
 
     /// The lab inputs for this step in the lab's current state. A sleep has none.
@@ -49,7 +49,7 @@ impl Step {
             Step::EndOfInput(terminal) => LabInput::EndOfInput { terminal: *terminal },
             Step::Sleep(_) => return Vec::new(),
             // A fault that would have no effect, such as killing a node that is down, gives no inputs.
-            Step::Fault(order) => return lab.inputs_of(order).unwrap_or_default(),
+            Step::Fault(fault) => return lab.inputs_of(fault).unwrap_or_default(),
         }]
     }
 
@@ -64,9 +64,9 @@ impl Step {
     }
 }
 
-fn read(text: &str) -> Option<Step> {
+fn parse_step(text: &str) -> Option<Step> {
     if let Some(action) = text.strip_prefix("@ ") {
-        return read_action(action);
+        return parse_action(action);
     }
     let (terminal, rest) = text.strip_prefix('[')?.split_once(']')?;
     let terminal = terminal.parse::<u32>().ok()?.checked_sub(1)?;
@@ -79,7 +79,7 @@ fn read(text: &str) -> Option<Step> {
 }
 
 /// Parses the short forms for link faults, which apply to both directions and take delays in milliseconds.
-fn read_link(words: &[&str]) -> Option<FaultCommand> {
+fn parse_link_fault(words: &[&str]) -> Option<FaultCommand> {
     let (a, b, action) = match words {
         ["cut", a, b] => (a, b, LinkAction::Cut),
         ["heal", a, b] => (a, b, LinkAction::Heal),
@@ -89,12 +89,12 @@ fn read_link(words: &[&str]) -> Option<FaultCommand> {
     Some(FaultCommand::Link { from: a.parse().ok()?, to: b.parse().ok()?, action, both: true })
 }
 
-fn read_action(text: &str) -> Option<Step> {
+fn parse_action(text: &str) -> Option<Step> {
     let words: Vec<&str> = text.split_whitespace().collect();
     if let ["sleep", seconds] = words[..] {
         return Some(Step::Sleep(seconds.parse().ok()?));
     }
-    read_link(&words).or_else(|| FaultCommand::parse(&words).ok()).map(Step::Fault)
+    parse_link_fault(&words).or_else(|| FaultCommand::parse(&words).ok()).map(Step::Fault)
 }
 
 #[cfg(test)]
@@ -103,21 +103,21 @@ mod tests {
     use ottla_lab::{FaultTarget, protocol::NodeAction};
 
     #[test]
-    fn notation() {
+    fn parses_terminal_input_faults_and_sleeps() {
         assert_eq!(Step::parse("[2] ls | wc"), Ok(Step::Type(1, "ls | wc".into())));
         assert_eq!(Step::parse("[1]^C"), Ok(Step::Interrupt(0)));
-        let order = |text: &str| match Step::parse(text) {
-            Ok(Step::Fault(order)) => order,
+        let fault = |text: &str| match Step::parse(text) {
+            Ok(Step::Fault(fault)) => fault,
             other => panic!("{text}: {other:?}"),
         };
         let leader = FaultTarget::LeaderOf("orders".into(), 0);
-        assert_eq!(order("@ kill leader orders 0"), FaultCommand::Node(leader, NodeAction::Kill));
+        assert_eq!(fault("@ kill leader orders 0"), FaultCommand::Node(leader, NodeAction::Kill));
         assert_eq!(Step::parse("@ sleep 9"), Ok(Step::Sleep(9)));
         let link = |from, to, action| FaultCommand::Link { from, to, action, both: true };
-        assert_eq!(order("@ slow 1 0 500"), link(1, 0, LinkAction::Slow(500)));
-        assert_eq!(order("@ cut 1 2"), link(1, 2, LinkAction::Cut));
-        assert_eq!(order("@ link 1 2 lossy 20%"), link(1, 2, LinkAction::Lossy(20)));
-        assert_eq!(order("@ disk 2 full"), FaultCommand::Node(FaultTarget::Node(2), NodeAction::FullDisk));
+        assert_eq!(fault("@ slow 1 0 500"), link(1, 0, LinkAction::Slow(500)));
+        assert_eq!(fault("@ cut 1 2"), link(1, 2, LinkAction::Cut));
+        assert_eq!(fault("@ link 1 2 lossy 20%"), link(1, 2, LinkAction::Lossy(20)));
+        assert_eq!(fault("@ disk 2 full"), FaultCommand::Node(FaultTarget::Node(2), NodeAction::FullDisk));
         for bad in ["", "ls", "[0] ls", "[x] ls", "@ kill", "@ fly 1", "@ sleep"] {
             assert!(Step::parse(bad).is_err(), "{bad}");
         }

@@ -3,11 +3,11 @@
 
 use crate::{
     Block, Facts, Finding, LessonDefinition, Step,
-    audit::plain,
-    check::open,
+    audit::strip_tags,
+    check::open_lab,
     check_code::Tester,
+    scripted_learner::{Blocked, ScriptedLearner},
     task::{TERMINALS, Task},
-    walk::{Blocked, Walker},
 };
 use ottla_prose::{Condition, fill_values};
 use ottla_view::{LabInput, Mistake, messages::Leftovers};
@@ -27,30 +27,30 @@ impl LessonDefinition {
     pub fn try_tasks(&self, script: &str, is_verbose: bool) -> Result<String, Finding> {
         let attempts = parse(script)?;
         let tester = Tester::new(self, Some(10));
-        let mut walker = Walker::quick(&tester, open(self)?);
-        while walker.lab.running().len() < TERMINALS as usize {
-            walker.lab.apply(&LabInput::OpenTerminal);
+        let mut learner = ScriptedLearner::quick(&tester, open_lab(self)?);
+        while learner.lab.running().len() < TERMINALS as usize {
+            learner.lab.apply(&LabInput::OpenTerminal);
         }
-        let (mut starts, mut usual, mut report) = (Vec::new(), Vec::new(), Vec::new());
-        while let Some((_, task)) = walker.next_task()? {
-            walker.lab.take_chunks();
-            starts.push((walker.clone(), task.clone()));
-            walker.complete(&task)?;
-            usual.push(sentences(&walker, &task));
+        let (mut starts, mut reference_sentences, mut report) = (Vec::new(), Vec::new(), Vec::new());
+        while let Some((_, task)) = learner.next_task()? {
+            learner.lab.take_chunks();
+            starts.push((learner.clone(), task.clone()));
+            learner.complete(&task)?;
+            reference_sentences.push(sentences(&learner, &task));
             if attempts.is_empty() {
-                report.push(heading(&walker, &task));
-                report.extend(output(&mut walker, is_verbose));
-                report.extend(usual.last().into_iter().flatten().cloned());
+                report.push(heading(&learner, &task));
+                report.extend(output(&mut learner, is_verbose));
+                report.extend(reference_sentences.last().into_iter().flatten().cloned());
             }
         }
         for (number, lines) in attempts {
             let start = number.checked_sub(1).and_then(|index| starts.get(index));
-            let (mut walker, task) = start.cloned().ok_or_else(|| Finding(format!("there is no task {number}")))?;
-            report.push(heading(&walker, &task));
-            attempt(&mut walker, &task, &lines, is_verbose, &mut report)?;
-            if let Err(blocked) = finish(&mut walker, task, &usual, is_verbose, &mut report) {
+            let (mut learner, task) = start.cloned().ok_or_else(|| Finding(format!("there is no task {number}")))?;
+            report.push(heading(&learner, &task));
+            attempt(&mut learner, &task, &lines, is_verbose, &mut report)?;
+            if let Err(blocked) = finish(&mut learner, task, &reference_sentences, is_verbose, &mut report) {
                 report.push(format!("blocked: {}", Finding::from(blocked).0));
-                report.extend(feedback(&walker));
+                report.extend(feedback(&learner));
             }
         }
         Ok(report.join("\n"))
@@ -70,12 +70,12 @@ fn parse(script: &str) -> Result<Vec<(usize, Vec<&str>)>, Finding> {
     Ok(attempts)
 }
 
-fn heading(walker: &Walker<'_>, task: &Task) -> String {
-    format!("== task {} in step {}, terminal {}", walker.task_number() + 1, task.step + 1, task.terminal + 1)
+fn heading(learner: &ScriptedLearner<'_>, task: &Task) -> String {
+    format!("== task {} in step {}, terminal {}", learner.task_number() + 1, task.step + 1, task.terminal + 1)
 }
 
 fn attempt(
-    walker: &mut Walker<'_>,
+    learner: &mut ScriptedLearner<'_>,
     task: &Task,
     lines: &[&str],
     is_verbose: bool,
@@ -89,68 +89,69 @@ fn attempt(
             (_, Err(error)) if line.starts_with("@ ") => return Err(Finding(error.to_string())),
             _ => Step::Type(task.terminal, (*line).to_owned()),
         };
-        walker.take(&step);
-        walker.pass(if let Step::Sleep(seconds) = step { seconds.min(3_600) * 1000 } else { LINE_MS });
-        walker.status();
+        learner.perform(&step);
+        learner.wait_ms(if let Step::Sleep(seconds) = step { seconds.min(3_600) * 1000 } else { LINE_MS });
+        learner.status();
     }
-    let problem = walker.expect_refusal().err();
-    let status = walker.status();
+    let problem = learner.expect_refusal().err();
+    let status = learner.status();
     report.extend(lines.iter().map(|line| format!("> {line}")));
-    report.extend(output(walker, is_verbose));
-    let undo = if walker.session.leftovers() == Leftovers::Undoable { " (undo is offered)" } else { "" };
+    report.extend(output(learner, is_verbose));
+    let undo = if learner.session.leftovers() == Leftovers::Undoable { " (undo is offered)" } else { "" };
     report.push(match (problem, status.task.and_then(|task| task.mistake)) {
         (Some(problem), _) => format!("it {problem}"),
         (None, Some(Mistake::Differs(text))) => format!("it is refused{undo}: {text}"),
         (None, Some(mistake)) => format!("it is refused{undo}: {mistake:?}"),
         (None, None) => "the task stays open".to_owned(),
     });
-    walker.session.overruled = None;
-    report.extend(feedback(walker));
+    learner.session.overruled = None;
+    report.extend(feedback(learner));
     Ok(())
 }
 
 /// Does the open tasks with the lesson's own commands. Reports the sentences of this step, and later ones that differ.
 fn finish(
-    walker: &mut Walker<'_>,
+    learner: &mut ScriptedLearner<'_>,
     first: Task,
-    usual: &[Vec<String>],
+    reference_sentences: &[Vec<String>],
     is_verbose: bool,
     report: &mut Vec<String>,
 ) -> Result<(), Blocked> {
     let (step, mut next) = (first.step, Some(first));
     while let Some(task) = next {
-        let status = walker.status();
-        if !walker.is_done(&status) {
-            walker.complete(&task)?;
+        let status = learner.status();
+        if !learner.is_done(&status) {
+            learner.complete(&task)?;
         }
-        let shown = sentences(walker, &task);
-        let is_unusual = usual.get(walker.task_number() as usize) != Some(&shown);
+        let shown = sentences(learner, &task);
+        let is_unusual = reference_sentences.get(learner.task_number() as usize) != Some(&shown);
         if is_verbose || is_unusual || (task.step == step && !shown.is_empty()) {
-            report.push(format!("after task {}:", walker.task_number() + 1));
-            report.extend(output(walker, is_verbose).into_iter().filter(|_| is_verbose));
+            report.push(format!("after task {}:", learner.task_number() + 1));
+            report.extend(output(learner, is_verbose).into_iter().filter(|_| is_verbose));
             report.extend(shown);
         }
-        next = walker.next_task()?.map(|(_, task)| task);
+        next = learner.next_task()?.map(|(_, task)| task);
     }
     Ok(())
 }
 
 /// The sentences that follow the current task, once the usual ones have appeared or have had enough time.
-fn sentences(walker: &Walker<'_>, task: &Task) -> Vec<String> {
-    let texts = texts_after(walker.session.definition(), walker.task_number());
-    let mut patient = walker.clone();
+fn sentences(learner: &ScriptedLearner<'_>, task: &Task) -> Vec<String> {
+    let texts = texts_after(learner.session.definition(), learner.task_number());
+    let mut lookahead = learner.clone();
     let is_last =
-        patient.session.tasks().get(walker.task_number() as usize + 1).is_none_or(|next| next.step != task.step);
-    let _ = patient.wait(|walker, _| !is_last || walker.session.has_reached_step_goals());
-    let results =
-        patient.await_results(|shown| texts.iter().all(|(number, _, it)| it.unusual || shown.contains(number)));
+        lookahead.session.tasks().get(learner.task_number() as usize + 1).is_none_or(|next| next.step != task.step);
+    let _ = lookahead.wait_until(|learner, _| !is_last || learner.session.has_reached_step_goals());
+    let results = lookahead
+        .await_results(|shown| texts.iter().all(|(number, _, condition)| condition.unusual || shown.contains(number)));
     let describe =
         |(number, html, condition): &(u32, &str, &Condition)| match results.iter().find(|(shown, _)| shown == number) {
-            Some((_, values)) => Some(format!("  shown: {}", plain(&fill_values(html, values)))),
+            Some((_, values)) => Some(format!("  shown: {}", strip_tags(&fill_values(html, values)))),
             None if condition.unusual => None,
             None => {
-                let reason = patient.session.claims()[*number as usize].evaluate(&Facts::from_lab(&patient.lab)).err();
-                Some(format!("  missing: {} ({})", plain(&fill_values(html, &[])), reason.unwrap_or_default()))
+                let reason =
+                    lookahead.session.claims()[*number as usize].evaluate(&Facts::from_lab(&lookahead.lab)).err();
+                Some(format!("  missing: {} ({})", strip_tags(&fill_values(html, &[])), reason.unwrap_or_default()))
             }
         };
     texts.iter().filter_map(describe).collect()
@@ -175,20 +176,20 @@ fn texts_after(lesson: &LessonDefinition, task: u32) -> Vec<(u32, &str, &Conditi
 }
 
 /// The texts of the `[[answer]]` and `[[missed]]` entries that apply now.
-fn feedback(walker: &Walker<'_>) -> Vec<String> {
-    let facts = Facts::from_lab(&walker.lab);
-    let answers = walker.session.lesson().answers.iter().filter(|answer| answer.when.verdict(&facts).is_done());
-    let missed = walker.session.missed().iter().filter(|(step, _)| *step == walker.session.step());
+fn feedback(learner: &ScriptedLearner<'_>) -> Vec<String> {
+    let facts = Facts::from_lab(&learner.lab);
+    let answers = learner.session.lesson().answers.iter().filter(|answer| answer.when.verdict(&facts).is_done());
+    let missed = learner.session.missed().iter().filter(|(step, _)| *step == learner.session.step());
     answers
         .map(|answer| &answer.say)
-        .chain(missed.map(|(_, say)| say))
-        .map(|say| format!("  feedback: {say}"))
+        .chain(missed.map(|(_, text)| text))
+        .map(|text| format!("  feedback: {text}"))
         .collect()
 }
 
 /// What the terminals have printed since the last call.
-fn output(walker: &mut Walker<'_>, is_verbose: bool) -> Vec<String> {
-    let text: String = walker.lab.take_chunks().into_iter().map(|chunk| chunk.text).collect();
+fn output(learner: &mut ScriptedLearner<'_>, is_verbose: bool) -> Vec<String> {
+    let text: String = learner.lab.take_chunks().into_iter().map(|chunk| chunk.text).collect();
     let lines: Vec<&str> = text.lines().filter(|line| !line.trim().is_empty()).collect();
     let skipped = if is_verbose { 0 } else { lines.len().saturating_sub(OUTPUT_LINES) };
     lines[skipped..].iter().map(|line| format!("  | {line}")).collect()

@@ -11,7 +11,7 @@ pub enum Block {
     Prose(String),
     /// A command to run with a click.
     Run {
-        /// Which terminal, from 0.
+        /// The zero-based terminal index.
         terminal: u32,
         /// The command.
         command: String,
@@ -29,22 +29,22 @@ pub enum Block {
         /// The virtual seconds after the learner's last action at which time pauses for the answer.
         after: u64,
     },
-    /// The one line to remember.
+    /// A one-line takeaway. Older lesson files have it instead of [`Block::Summary`].
     Remember(String),
-    /// What differs in production, as HTML.
+    /// A note on how a production cluster differs, as HTML.
     Production(String),
     /// The start of a step. The following blocks belong to it.
     Step(StepHead),
     /// A line to type into a running program.
     Type {
-        /// Which terminal, from 0.
+        /// The zero-based terminal index.
         terminal: u32,
         /// The line.
         line: String,
     },
     /// A command that the learner has to work out.
     Find {
-        /// Which terminal, from 0.
+        /// The zero-based terminal index.
         terminal: u32,
         /// The whole command.
         command: String,
@@ -74,7 +74,7 @@ pub enum Block {
         file: String,
         /// The folder with the lesson's own edit, such as `solution`.
         version: String,
-        /// What to change, as HTML.
+        /// The instruction, as HTML.
         instruction: String,
         /// The [`code_digest`](crate::code_digest) of the file's starter.
         starter_digest: u32,

@@ -35,12 +35,12 @@ pub fn blocks(body: &str) -> Result<Vec<Block>, String> {
     parse(body).map(|(blocks, _)| blocks)
 }
 
-/// Stands for a placeholder in the template of a place.
+/// Marks the position of a placeholder in the template of a [`Place`].
 pub(crate) const PLACE_VALUE: &str = "{}";
 
-/// The blocks of a body, and its staging without the actors.
+/// Parses a body into its blocks and its [`Staging`]. The actors are in the header, so they are left empty.
 pub(crate) fn parse(body: &str) -> Result<(Vec<Block>, Staging), String> {
-    let (mut out, mut prose) = (Body::default(), String::new());
+    let (mut parser, mut prose) = (BodyParser::default(), String::new());
     let mut lines = body.lines();
     while let Some(line) = lines.next() {
         let Some(name) = line.strip_prefix(":::") else {
@@ -48,7 +48,7 @@ pub(crate) fn parse(body: &str) -> Result<(Vec<Block>, Staging), String> {
             prose.push('\n');
             continue;
         };
-        flush(&mut out.blocks, &mut prose);
+        flush_prose(&mut parser.blocks, &mut prose);
         let mut inner = String::new();
         loop {
             match lines.next() {
@@ -62,31 +62,31 @@ pub(crate) fn parse(body: &str) -> Result<(Vec<Block>, Staging), String> {
                 None => return Err(format!(":::{name} is not closed")),
             }
         }
-        out.add(name.trim(), &inner)?;
+        parser.add(name.trim(), &inner)?;
     }
-    flush(&mut out.blocks, &mut prose);
-    out.expect_no_open_place()?;
-    link_edits(&mut out.blocks)?;
-    Ok((out.blocks, out.staging))
+    flush_prose(&mut parser.blocks, &mut prose);
+    parser.expect_no_pending_place()?;
+    link_edits(&mut parser.blocks)?;
+    Ok((parser.blocks, parser.staging))
 }
 
-/// A body as far as it has been read.
+/// The blocks and the staging that have been parsed so far.
 #[derive(Default)]
-struct Body {
+struct BodyParser {
     blocks: Vec<Block>,
     staging: Staging,
     /// The template of the last `:::look`'s place and its placeholders, until a `:::when` takes them.
-    open_place: Option<(String, Vec<(String, String)>)>,
+    pending_place: Option<(String, Vec<(String, String)>)>,
 }
 
-impl Body {
+impl BodyParser {
     /// Adds one `:::` block.
     fn add(&mut self, name: &str, inner: &str) -> Result<(), String> {
         let (kind, rest) = first_word(name);
         if name == "when" {
             return self.add_condition(inner);
         }
-        self.expect_no_open_place()?;
+        self.expect_no_pending_place()?;
         let inner = inner.trim_end();
         match kind {
             "step" => {
@@ -100,7 +100,7 @@ impl Body {
             _ => {
                 let instruction = if matches!(kind, "run" | "type") { first_word(rest).1 } else { "" };
                 let caption = TaskCaption { instruction: instruction.to_owned(), notes: Vec::new() };
-                let blocks = read(name, inner)?;
+                let blocks = parse_directive(name, inner)?;
                 self.staging.tasks.extend(blocks.iter().filter(|block| block.is_task()).map(|_| caption.clone()));
                 self.blocks.extend(blocks);
             }
@@ -116,7 +116,7 @@ impl Body {
             return Err("quote the output between backticks".to_owned());
         }
         self.blocks.push(Block::Look { place, text });
-        self.open_place = (!values.is_empty()).then_some((template, values));
+        self.pending_place = (!values.is_empty()).then_some((template, values));
         Ok(())
     }
 
@@ -124,7 +124,7 @@ impl Body {
         let mut condition =
             Condition::attach(inner, self.blocks.last_mut()).map_err(|error| format!(":::when: {error}"))?;
         if matches!(self.blocks.last(), Some(Block::Look { .. }))
-            && let Some((template, values)) = self.open_place.take()
+            && let Some((template, values)) = self.pending_place.take()
         {
             let number = self.blocks.iter().filter(|block| matches!(block, Block::When(_))).count();
             self.staging.places.push((number as u32, template));
@@ -134,8 +134,8 @@ impl Body {
         Ok(())
     }
 
-    fn expect_no_open_place(&self) -> Result<(), String> {
-        let open = self.open_place.as_ref();
+    fn expect_no_pending_place(&self) -> Result<(), String> {
+        let open = self.pending_place.as_ref();
         open.map_or(Ok(()), |(place, _)| Err(format!(":::look {place}: a place with a placeholder needs a :::when")))
     }
 
@@ -177,7 +177,7 @@ fn link_edits(blocks: &mut [Block]) -> Result<(), String> {
     Ok(())
 }
 
-fn flush(out: &mut Vec<Block>, prose: &mut String) {
+fn flush_prose(out: &mut Vec<Block>, prose: &mut String) {
     if !prose.trim().is_empty() {
         out.push(Block::Prose(to_html(prose)));
     }
@@ -185,31 +185,31 @@ fn flush(out: &mut Vec<Block>, prose: &mut String) {
 }
 
 /// Parses the contents of one `:::` block.
-fn read(name: &str, inner: &str) -> Result<Vec<Block>, String> {
+fn parse_directive(name: &str, inner: &str) -> Result<Vec<Block>, String> {
     let (kind, rest) = first_word(name);
     Ok(match kind {
-        "run" => vec![Block::Run { terminal: terminal(name, first_word(rest).0)?, command: inner.to_owned() }],
+        "run" => vec![Block::Run { terminal: parse_terminal(name, first_word(rest).0)?, command: inner.to_owned() }],
         "type" => {
-            let terminal = terminal(name, first_word(rest).0)?;
+            let terminal = parse_terminal(name, first_word(rest).0)?;
             inner.lines().map(|line| Block::Type { terminal, line: line.to_owned() }).collect()
         }
-        "find" => vec![find(name, rest, inner)?],
-        "edit" => vec![edit(rest, inner)?],
-        "test" => vec![Block::Test { expect: test_task(rest)?, instruction: to_html(inner) }],
+        "find" => vec![parse_find(name, rest, inner)?],
+        "edit" => vec![parse_edit(rest, inner)?],
+        "test" => vec![Block::Test { expect: parse_test_task(rest)?, instruction: to_html(inner) }],
         "file" if rest.is_empty() => return Err(":::file needs a path, such as starter/consumer.py".to_owned()),
         "file" => vec![Block::File { path: rest.to_owned(), text: format!("{inner}\n") }],
-        _ => vec![block(name, inner)?],
+        _ => vec![parse_simple_block(name, inner)?],
     })
 }
 
-fn terminal(name: &str, number: &str) -> Result<u32, String> {
+fn parse_terminal(name: &str, number: &str) -> Result<u32, String> {
     let number: u32 = number.parse().map_err(|_| format!(":::{name}: which terminal?"))?;
     number.checked_sub(1).ok_or_else(|| "terminals count from 1".to_owned())
 }
 
-fn find(name: &str, rest: &str, inner: &str) -> Result<Block, String> {
+fn parse_find(name: &str, rest: &str, inner: &str) -> Result<Block, String> {
     let (number, words) = rest.split_once(char::is_whitespace).unwrap_or((rest, ""));
-    let terminal = terminal(name, number)?;
+    let terminal = parse_terminal(name, number)?;
     let instruction = words.trim().to_owned();
     let blank = inner.split_once("[[").and_then(|(before, rest)| Some((before, rest.split_once("]]")?)));
     // With an instruction the blank is optional, so `[[ -f file ]]` is bash's test.
@@ -229,7 +229,7 @@ fn find(name: &str, rest: &str, inner: &str) -> Result<Block, String> {
     Ok(Block::Find { terminal, command, given })
 }
 
-fn edit(rest: &str, inner: &str) -> Result<Block, String> {
+fn parse_edit(rest: &str, inner: &str) -> Result<Block, String> {
     let (file, version) = match rest.split_whitespace().collect::<Vec<_>>()[..] {
         [file] => (file, SOLUTION),
         [file, version] => (file, version),
@@ -246,7 +246,7 @@ fn edit(rest: &str, inner: &str) -> Result<Block, String> {
     })
 }
 
-fn test_task(rest: &str) -> Result<TestTask, String> {
+fn parse_test_task(rest: &str) -> Result<TestTask, String> {
     match rest.split_whitespace().collect::<Vec<_>>()[..] {
         ["passes"] => Ok(TestTask::Passes),
         ["fails"] => Ok(TestTask::Fails(None)),
@@ -256,7 +256,7 @@ fn test_task(rest: &str) -> Result<TestTask, String> {
     }
 }
 
-fn reference(inner: &str) -> Result<Reference, String> {
+fn parse_reference(inner: &str) -> Result<Reference, String> {
     let reference: Reference = toml::from_str(inner).map_err(|error| format!(":::reference: {error}"))?;
     match reference.docs.iter().find(|link| !link.url.starts_with("https://")) {
         Some(link) => Err(format!(":::reference: {} is not an https address", link.url)),
@@ -264,21 +264,22 @@ fn reference(inner: &str) -> Result<Reference, String> {
     }
 }
 
-fn block(name: &str, inner: &str) -> Result<Block, String> {
+/// Parses a block that has no arguments after its name.
+fn parse_simple_block(name: &str, inner: &str) -> Result<Block, String> {
     match name {
         "predict" => {
-            let q: Question = toml::from_str(inner).map_err(|e| format!(":::predict: {e}"))?;
-            if q.correct as usize >= q.answers.len() {
+            let prediction: Question = toml::from_str(inner).map_err(|e| format!(":::predict: {e}"))?;
+            if prediction.correct as usize >= prediction.answers.len() {
                 return Err(":::predict: the right answer is not among the answers".to_owned());
             }
-            let Question { question, answers, correct, because, after } = q;
+            let Question { question, answers, correct, because, after } = prediction;
             Ok(Block::Predict { question, answers, correct, because, after })
         }
         "remember" => Ok(Block::Remember(inner.to_owned())),
         "check" => TaskCheck::parse(inner).map(Block::Check).map_err(|error| format!(":::check: {error}")),
         "objective" => Ok(Block::Objective(to_html(inner))),
         "summary" => Ok(Block::Summary(to_html(inner))),
-        "reference" => reference(inner).map(Block::Reference),
+        "reference" => parse_reference(inner).map(Block::Reference),
         "production" => Ok(Block::Production(to_html(inner))),
         _ => Err(format!("unknown block :::{name}")),
     }
@@ -299,7 +300,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn blocks_of_all_kinds() {
+    fn parses_prose_commands_and_predictions() {
         let body = "Hello *you* <script>x</script>\n:::run 2\nls -l\n:::\n:::predict\nquestion = \"Q\"\nanswers = [\"a\"]\n\
                     correct = 0\nbecause = \"b\"\n:::\n:::remember\nOne line.\n:::\n";
         let all = blocks(body).unwrap();
@@ -313,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn objective_summary_reference_and_blanks() {
+    fn parses_objectives_summaries_references_and_blanks() {
         let body = ":::objective\nLearn `acks`.\n:::\n:::find 1 Add the option\nls [[-l]] x\n:::\n\
                     :::find 1 Test it\n[[ -f x ]]\n:::\n:::summary\n- One\n:::\n:::reference\nsettings = [\"acks\"]\n:::\n";
         let all = blocks(body).unwrap();
@@ -329,7 +330,7 @@ mod tests {
     }
 
     #[test]
-    fn steps_and_what_they_ask_for() {
+    fn parses_steps_and_their_tasks() {
         let body = ":::step Write into it\nscene = { show = \"copies\", topics = [\"tips\"] }\ngoals = [\"written\"]\n\
                     mend_everything = false\n:::\n\
                     :::type 2\none euro\ntwo euros\n:::\n:::find 1\nls [[-l]] x\n:::\n:::find 1 List all files\nls -a\n:::\n\

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 /// The highest variant of a challenge. The lowest is 1.
 pub const MAX_VARIANT: u32 = 999;
 
-/// What a challenge asks for.
+/// The kind of a challenge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ChallengeKind {
@@ -22,10 +22,10 @@ pub enum ChallengeKind {
 pub struct ChallengeBrief {
     /// Its kind.
     pub kind: ChallengeKind,
-    /// What the diagram shows.
+    /// The diagram's scene.
     #[serde(default)]
     pub scene: Scene,
-    /// The possible values of each `%{NAME}`. Lists of equal length are chosen from together.
+    /// The possible values of each `%{NAME}`. A variant uses the same index in all lists of equal length.
     #[serde(default)]
     pub values: BTreeMap<String, Vec<String>>,
     /// The requirements.
@@ -61,7 +61,7 @@ impl ChallengeBrief {
 }
 
 /// A variant's choice among `count` alternatives. Variant 1 gets the first, and no variant repeats the choice of the one
-/// before it. Addresses of variants depend on this sequence.
+/// before it. Links to variants depend on this sequence, so it must not change.
 pub fn choose(variant: u32, count: usize, purpose: &str) -> usize {
     if count < 2 {
         return 0;
@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn related_values_stay_together_and_are_text_in_html() {
+    fn lists_of_equal_length_share_an_index_and_values_are_escaped_in_html() {
         let table = "kind = 'build'\nrequirement = []\nvalues = { a = ['1', '<2'], b = ['x', 'y'], c = [] }";
         let brief: ChallengeBrief = toml::from_str(table).unwrap();
         assert_eq!(brief.fill("%{a}%{b} %{c}", 1), "1x %{c}");

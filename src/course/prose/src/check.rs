@@ -26,9 +26,9 @@ pub struct TaskCheck {
     pub shown: Option<String>,
     /// Regular expressions that the output in the terminal must match.
     pub prints: Vec<String>,
-    /// The way forward after a refusal, if the usual advice does not fit.
+    /// The advice that follows a refusal, if the default advice does not fit.
     pub advice: Option<String>,
-    /// Explanations that replace a refusal, each after a regular expression for the line that was typed.
+    /// Anticipated mistakes: a regular expression for the typed line, and the explanation that replaces the refusal.
     pub mistakes: Vec<(String, String)>,
     /// Other commands that must complete the task.
     pub accepts: Vec<String>,

@@ -1,6 +1,6 @@
 //! The source files that belong to a lesson.
 //!
-//! They are kept in `code/ID/` beside the lesson. Reading the lesson appends each of them as a `:::file` block, so everything
+//! They are stored in `code/ID/` beside the lesson. Reading the lesson appends each of them as a `:::file` block, so everything
 //! after that works on one self-contained text.
 
 use crate::Block;
@@ -53,7 +53,7 @@ pub struct JavaFile {
     pub source: String,
 }
 
-/// What a `:::test` task asks for.
+/// The result that completes a `:::test` task.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TestTask {
     /// All runs pass.
@@ -85,7 +85,7 @@ impl LessonCode {
         self.0.get(&format!("{folder}/{name}")).map(String::as_str)
     }
 
-    /// The files that a folder has itself, by name.
+    /// The files in one folder, by name. Unlike [`Self::version`], this does not fall back on other folders.
     pub fn folder(&self, folder: &str) -> BTreeMap<String, String> {
         let name = |path: &str| Some(path.strip_prefix(folder)?.strip_prefix('/')?.to_owned());
         self.0.iter().filter_map(|(path, text)| Some((name(path)?, text.clone()))).collect()
@@ -107,7 +107,7 @@ impl LessonCode {
         self.0.keys().map(String::as_str)
     }
 
-    /// What the page needs of a file; `None` if it has no starter.
+    /// The versions of a file that the page needs; `None` if it has no starter.
     pub(crate) fn for_page(&self, file: &LessonFile) -> Option<CodeFile> {
         let starter = self.get(STARTER, &file.name)?;
         let java = |name: &String| Some(JavaFile { name: name.clone(), source: self.get("java", name)?.to_owned() });
@@ -166,10 +166,11 @@ fn append_folder(lesson: &mut String, folder: &Path, prefix: &str) -> io::Result
             append_folder(lesson, &path, &format!("{prefix}{name}/"))?;
             continue;
         }
-        let named = |reason: &dyn std::fmt::Display| io::Error::other(format!("{}: {reason}", path.display()));
-        let text = read_text(&path).map_err(|error| named(&error))?;
+        let error_with_path =
+            |reason: &dyn std::fmt::Display| io::Error::other(format!("{}: {reason}", path.display()));
+        let text = read_text(&path).map_err(|error| error_with_path(&error))?;
         if text.lines().any(|line| line.trim_end() == ":::") {
-            return Err(named(&"a line of only ::: would end the file's block"));
+            return Err(error_with_path(&"a line of only ::: would end the file's block"));
         }
         lesson.push_str(&format!("\n:::file {prefix}{name}\n{}\n:::\n", text.trim_end()));
     }

@@ -7,7 +7,7 @@ pub fn tool(line: &str) -> &str {
 }
 
 /// The options that identify a command's topic or group.
-const ABOUT: [&str; 3] = ["--topic", "-t", "--group"];
+const TARGET_OPTIONS: [&str; 3] = ["--topic", "-t", "--group"];
 
 /// Whether a typed line is equivalent to `wanted`: the same tool, topic and group, with all of its flags (`--create`,
 /// `--from-beginning`). For `fault`, the subcommand must match.
@@ -19,28 +19,30 @@ pub fn does(typed: &str, wanted: &str) -> bool {
     }
     if tool == "fault" {
         // Healing one fault and healing all faults are equivalent.
-        let does = |line: &str| {
+        let subcommand = |line: &str| {
             line.split_whitespace().find(|word| *word == "heal").or(line.split_whitespace().nth(1)).map(str::to_owned)
         };
-        return does(typed) == does(wanted);
+        return subcommand(typed) == subcommand(wanted);
     }
     let words: Vec<&str> =
         wanted.split_whitespace().take_while(|word| !matches!(*word, "|" | "&&" | ";" | "&")).collect();
-    let is_elsewhere = |option: &&str| match (value(typed, option), value(wanted, option)) {
+    let has_other_value = |option: &&str| match (option_value(typed, option), option_value(wanted, option)) {
         // A variable's value is unknown here, so accept it.
         (Some(typed), Some(wanted)) => typed != wanted && !typed.contains('$'),
         _ => false,
     };
-    if ABOUT.iter().any(is_elsewhere) {
+    if TARGET_OPTIONS.iter().any(has_other_value) {
         return false;
     }
     let is_switch =
-        |at: usize| words[at].starts_with("--") && words.get(at + 1).is_none_or(|next| next.starts_with('-'));
-    (0..words.len()).filter(|at| is_switch(*at)).all(|at| typed.split_whitespace().any(|word| word == words[at]))
+        |index: usize| words[index].starts_with("--") && words.get(index + 1).is_none_or(|next| next.starts_with('-'));
+    (0..words.len())
+        .filter(|index| is_switch(*index))
+        .all(|index| typed.split_whitespace().any(|word| word == words[index]))
 }
 
 /// The value of an option in a line, given after a space or `=`.
-fn value<'l>(line: &'l str, option: &str) -> Option<&'l str> {
+fn option_value<'l>(line: &'l str, option: &str) -> Option<&'l str> {
     let mut words = line.split_whitespace();
     let value = words.find_map(|word| match word.strip_prefix(option)? {
         "" => Some(None),
@@ -55,7 +57,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn another_way_of_saying_it_counts() {
+    fn an_equivalent_command_matches() {
         let wanted = "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic greetings --partitions 1";
         assert!(does("bin/kafka-topics --create --bootstrap-server localhost:9094 --topic greetings", wanted));
         assert!(!does("kafka-topics.sh --bootstrap-server localhost:9092 --list", wanted));
@@ -69,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn the_same_on_another_topic_does_not_count() {
+    fn a_command_for_another_topic_or_group_does_not_match() {
         let wanted = "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic greetings";
         for topic in ["--topic greetings", "--topic=greetings", "--topic 'greetings'", "--topic \"$TOPIC\"", ""] {
             assert!(does(&format!("kafka-topics.sh --create {topic}"), wanted), "{topic}");

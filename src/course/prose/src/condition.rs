@@ -26,26 +26,26 @@ impl Condition {
         };
         let parsed = with_predicate_as_json(text, "holds").and_then(toml::Table::try_into);
         let condition: Condition = parsed.map_err(|error| error.to_string())?;
-        let (marked, values) = take_placeholders(html, |usual| [VALUE_START, usual, VALUE_END].concat())?;
-        *html = marked;
+        let (rendered, values) = take_placeholders(html, |usual| [VALUE_START, usual, VALUE_END].concat())?;
+        *html = rendered;
         Ok(Condition { values, ..condition })
     }
 }
 
-/// Replaces each placeholder with what `mark` makes of its usual value. Also returns the usual values and the measures.
+/// Replaces each `{{USUAL VALUE: MEASURE}}` with `render(usual value)`. Also returns each usual value with its measure.
 pub(crate) fn take_placeholders(
     text: &str,
-    mark: impl Fn(&str) -> String,
+    render: impl Fn(&str) -> String,
 ) -> Result<(String, Vec<(String, String)>), String> {
     let mut parts = text.split("{{");
-    let (mut marked, mut values) = (parts.next().unwrap_or_default().to_owned(), Vec::new());
+    let (mut rendered, mut values) = (parts.next().unwrap_or_default().to_owned(), Vec::new());
     for part in parts {
         let placeholder = part.split_once("}}").and_then(|(inner, rest)| Some((inner.split_once(": ")?, rest)));
         let ((usual, measure), rest) = placeholder.ok_or("write a placeholder as {{USUAL VALUE: MEASURE}}")?;
         values.push((usual.to_owned(), measure.to_owned()));
-        marked.extend([&mark(usual), rest]);
+        rendered.extend([&render(usual), rest]);
     }
-    Ok((marked, values))
+    Ok((rendered, values))
 }
 
 /// The output that a sentence quotes: its first inline code, as plain text.

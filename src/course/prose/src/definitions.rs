@@ -14,8 +14,10 @@ pub struct Definitions {
 #[derive(Clone, Debug, Deserialize)]
 struct Entry {
     name: String,
+    /// Other forms of the term.
     #[serde(default)]
     also: Vec<String>,
+    /// The definition.
     says: String,
 }
 
@@ -52,8 +54,8 @@ impl Definitions {
         self.entries.iter().find(|entry| is_term(&entry.name) || entry.also.iter().any(is_term))
     }
 
-    /// `count` numbers the tooltips of a lesson. A definition is an attribute, so that it is not part of the sentence for
-    /// selection and for find-in-page.
+    /// Adds tooltips to one block's HTML; `count` numbers them across the lesson. A definition is an attribute, so that
+    /// text selection and find-in-page skip it.
     fn annotate(&self, html: &str, count: &mut u32) -> String {
         let mut parts = html.split("<em>");
         let mut out = parts.next().unwrap_or_default().to_owned();
@@ -64,7 +66,7 @@ impl Definitions {
                 continue;
             };
             *count += 1;
-            let (name, definition) = (attribute(&entry.name), attribute(&entry.says));
+            let (name, definition) = (escape_attribute(&entry.name), escape_attribute(&entry.says));
             out += &format!(
                 "<em class=\"term\" tabindex=\"0\" aria-describedby=\"definition-{count}\">{term}\
                  <span class=\"definition\" id=\"definition-{count}\" role=\"tooltip\" data-term=\"{name}\" \
@@ -76,7 +78,7 @@ impl Definitions {
 }
 
 /// Plain text as the value of a double-quoted HTML attribute, without markdown's code marks.
-fn attribute(text: &str) -> String {
+fn escape_attribute(text: &str) -> String {
     text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('`', "")
 }
 

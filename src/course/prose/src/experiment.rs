@@ -3,7 +3,7 @@
 use crate::halves;
 use serde::{Deserialize, Serialize};
 
-/// The most combinations of values. `lesson check` runs them all.
+/// The maximum number of combinations of values. `lesson check` runs them all.
 const MAX_RUNS: usize = 100;
 
 /// A scenario, the values that a learner can change in it, and what is shown of its result.
@@ -14,7 +14,7 @@ const MAX_RUNS: usize = 100;
 pub struct Experiment {
     /// The question that it answers, which is the title of its own page.
     pub question: String,
-    /// What happens in the scenario.
+    /// A description of the scenario.
     pub text: String,
     /// Its cluster, with the keys of a lesson's `lab`.
     #[cfg_attr(test, ts(type = "unknown"))]
@@ -28,7 +28,7 @@ pub struct Experiment {
     pub actors: Vec<String>,
     /// The values that the learner changes.
     pub handle: Vec<ExperimentHandle>,
-    /// The handle whose every value is run, for the plots and the goal.
+    /// The name of the handle that is swept: the plots and the goal use one run for each of its values.
     pub sweep: Option<String>,
     /// The numbers that are read from each run.
     pub measure: Vec<ExperimentMeasure>,
@@ -38,13 +38,13 @@ pub struct Experiment {
     pub goal: Option<ExperimentGoal>,
 }
 
-/// A value that the learner changes.
+/// A parameter of the experiment, with the control that the learner changes it with.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct ExperimentHandle {
-    /// Its name in placeholders, conditions and the address.
+    /// Its name in placeholders, conditions and the URL.
     pub name: String,
     /// Its label.
     pub label: String,
@@ -52,7 +52,7 @@ pub struct ExperimentHandle {
     pub note: Option<String>,
     /// Its values, in the order shown.
     pub values: Vec<String>,
-    /// What the scenario gets for each value, if not the value itself.
+    /// For each value, the text that replaces the placeholder. The default is the value itself.
     pub inserts: Option<Vec<String>>,
     /// The value that it starts with.
     pub initial: String,
@@ -153,7 +153,8 @@ impl Experiment {
         if (needs_sweep || self.sweep.is_some()) && self.sweep_index().is_none() {
             return Err("sweep must name a handle; a plot and a goal with throughout need one".to_owned());
         }
-        let is_shown = |name: &String| self.measure.iter().any(|one| one.name == *name && one.label.is_some());
+        let is_shown =
+            |name: &String| self.measure.iter().any(|measure| measure.name == *name && measure.label.is_some());
         match self.sentence.iter().filter_map(|sentence| sentence.look.as_ref()).find(|look| !is_shown(look)) {
             Some(look) => Err(format!("look = {look:?} must name a measure with a label")),
             None => Ok(()),

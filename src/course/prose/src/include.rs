@@ -16,19 +16,19 @@ pub(crate) fn resolve(text: String, lesson: &Path) -> io::Result<String> {
         Some(Value::String(name)) => lesson.with_file_name(name),
         Some(_) => return Err(io::Error::other("include must be the path of a TOML file")),
     };
-    let named = |reason: &dyn std::fmt::Display| io::Error::other(format!("{}: {reason}", path.display()));
-    let shared = read_text(&path).map_err(|error| named(&error))?;
-    let mut merged: Table = ottla_text::plain(&shared).parse().map_err(|error| named(&error))?;
+    let error_with_path = |reason: &dyn std::fmt::Display| io::Error::other(format!("{}: {reason}", path.display()));
+    let shared = read_text(&path).map_err(|error| error_with_path(&error))?;
+    let mut merged: Table = ottla_text::plain(&shared).parse().map_err(|error| error_with_path(&error))?;
     merge(&mut merged, head);
     Ok(format!("+++\n{merged}+++\n{body}"))
 }
 
 /// Tables are merged, and lists are appended. Any other value of the lesson replaces the shared one.
-fn merge(shared: &mut Table, own: Table) {
-    for (key, value) in own {
+fn merge(shared: &mut Table, overrides: Table) {
+    for (key, value) in overrides {
         match (shared.get_mut(&key), value) {
-            (Some(Value::Table(table)), Value::Table(own)) => merge(table, own),
-            (Some(Value::Array(items)), Value::Array(own)) => items.extend(own),
+            (Some(Value::Table(table)), Value::Table(overrides)) => merge(table, overrides),
+            (Some(Value::Array(items)), Value::Array(overrides)) => items.extend(overrides),
             (_, value) => drop(shared.insert(key, value)),
         }
     }

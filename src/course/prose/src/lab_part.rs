@@ -2,8 +2,9 @@
 
 use crate::{Block, CommandHint, Revision, blocks, halves};
 
-/// Extracts the front matter and the blocks that involve the lab: commands and predictions. Returns them as a JSON array of two.
-/// The front matter gains the key `revision`, because the rest is not enough to compute it.
+/// Extracts the front matter and the blocks that the engine needs, such as steps, tasks and conditions, as the JSON
+/// array `[front matter, blocks]`. The front matter gains the key `revision`, which can only be computed from the whole
+/// file.
 ///
 /// # Errors
 /// Fails if the text is not a lesson.
@@ -15,11 +16,11 @@ pub fn lab_part(text: &str) -> Result<String, String> {
     let revision = toml::Value::try_from(Revision::from_parts(&head, &blocks)?).map_err(|error| error.to_string())?;
     head.insert("revision".to_owned(), revision);
     // Only the check needs these, and it reads the original file.
-    for checked in ["wrong", "solution"] {
-        head.insert(checked.to_owned(), toml::Value::Array(Vec::new()));
+    for key in ["wrong", "solution"] {
+        head.insert(key.to_owned(), toml::Value::Array(Vec::new()));
     }
     head.remove("wrong_code");
-    let is_played = |block: &Block| {
+    let is_needed_by_lab = |block: &Block| {
         matches!(
             block,
             Block::Run { .. }
@@ -34,7 +35,7 @@ pub fn lab_part(text: &str) -> Result<String, String> {
                 | Block::Remember(_)
         )
     };
-    let steps: Vec<Block> = blocks.into_iter().filter(is_played).map(without_prose).collect();
+    let steps: Vec<Block> = blocks.into_iter().filter(is_needed_by_lab).map(without_prose).collect();
     serde_json::to_string(&(head, steps)).map_err(|error| error.to_string())
 }
 

@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_tool_of_a_line_gets_its_own_names() {
+    fn the_options_of_each_tool_in_a_line_are_rewritten() {
         for (command, older) in [
             (
                 "cat a | kafka-console-producer.sh --command-property acks=1; kafka-console-consumer.sh --command-property a=b",

@@ -43,12 +43,12 @@ impl Revision {
         let id = head.get("id").and_then(Value::as_str);
         let line = UNVERSIONED.lines().find(|line| line.split(' ').next() == id).unwrap_or_default();
         let old: Vec<u32> = line.split(' ').skip(1).filter_map(|word| u32::from_str_radix(word, 16).ok()).collect();
-        let unless_old = |index: usize, digest: u32| if old.get(index) == Some(&digest) { 0 } else { digest };
+        let zero_if_unchanged = |index: usize, digest: u32| if old.get(index) == Some(&digest) { 0 } else { digest };
         let key =
             |digest: u32| (0..).zip(old.iter().skip(2)).find(|(_, old)| **old == digest).map_or(digest, |(at, _)| at);
         Ok(Revision {
-            steps: unless_old(0, steps_digest(head, blocks)),
-            sentences: unless_old(1, sentences_digest(head, blocks)),
+            steps: zero_if_unchanged(0, steps_digest(head, blocks)),
+            sentences: zero_if_unchanged(1, sentences_digest(head, blocks)),
             questions: blocks.iter().filter_map(question_digest).map(key).collect(),
         })
     }

@@ -27,7 +27,7 @@ pub struct Scene {
     pub java: Option<String>,
 }
 
-/// The kind of scene that the diagram shows.
+/// The kind of scene that the diagram shows. Where a variant has an alias, lessons use the alias.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Show {
@@ -233,8 +233,7 @@ pub struct PlaceError(String);
 
 impl fmt::Display for PlaceError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let kinds: Vec<String> =
-            PLACES.iter().map(|(kind, which)| format!("{}:{which}", standard_name(kind))).collect();
+        let kinds: Vec<String> = PLACES.iter().map(|(kind, id)| format!("{}:{id}", standard_name(kind))).collect();
         let marks: Vec<&str> = MARKS.iter().copied().map(standard_name).collect();
         write!(
             f,
@@ -255,22 +254,28 @@ impl Place {
     /// Fails if the kind is unknown or the identifier is malformed.
     pub fn parse(text: &str) -> Result<Place, PlaceError> {
         let error = || PlaceError(text.to_owned());
-        let (kind, which) = text.split_once(':').ok_or_else(error)?;
-        let (kind, which) = (diagram_name(kind), if kind == "mark" { diagram_name(which) } else { which });
-        let plain = |c: char| c.is_ascii_alphanumeric() || "._-@/".contains(c);
-        let known = PLACES.iter().any(|(name, _)| *name == kind);
-        let marked = kind != "mark" || MARKS.contains(&which);
-        let whole = match kind {
-            "record" => which.rsplit_once('@').is_some_and(|(lane, offset)| is_lane(lane) && is_number(offset)),
-            "copy" => which.rsplit_once('/').is_some_and(|(lane, broker)| is_lane(lane) && is_number(broker)),
-            "lane" | "end" => is_lane(which),
-            "broker" | "controller" | "disk" | "subtopology" | "worker" | "version" | "output" => is_number(which),
-            "task" => which.split_once('_').is_some_and(|(id, partition)| is_number(id) && is_number(partition)),
-            "check" => matches!(which, "tls" | "sasl" | "authorizer"),
-            _ => !which.is_empty(),
+        let (kind, id) = text.split_once(':').ok_or_else(error)?;
+        let (kind, id) = (diagram_name(kind), if kind == "mark" { diagram_name(id) } else { id });
+        let is_allowed = |c: char| c.is_ascii_alphanumeric() || "._-@/".contains(c);
+        let is_known_kind = PLACES.iter().any(|(name, _)| *name == kind);
+        let is_known_mark = kind != "mark" || MARKS.contains(&id);
+        let is_well_formed = match kind {
+            "record" => {
+                id.rsplit_once('@').is_some_and(|(partition, offset)| is_partition(partition) && is_number(offset))
+            }
+            "copy" => {
+                id.rsplit_once('/').is_some_and(|(partition, broker)| is_partition(partition) && is_number(broker))
+            }
+            "lane" | "end" => is_partition(id),
+            "broker" | "controller" | "disk" | "subtopology" | "worker" | "version" | "output" => is_number(id),
+            "task" => id
+                .split_once('_')
+                .is_some_and(|(subtopology, partition)| is_number(subtopology) && is_number(partition)),
+            "check" => matches!(id, "tls" | "sasl" | "authorizer"),
+            _ => !id.is_empty(),
         };
-        if known && marked && whole && which.chars().all(plain) {
-            Ok(Place(format!("{kind}:{which}")))
+        if is_known_kind && is_known_mark && is_well_formed && id.chars().all(is_allowed) {
+            Ok(Place(format!("{kind}:{id}")))
         } else {
             Err(error())
         }
@@ -286,7 +291,7 @@ fn is_number(text: &str) -> bool {
     text.parse::<u64>().is_ok()
 }
 
-fn is_lane(text: &str) -> bool {
+fn is_partition(text: &str) -> bool {
     text.rsplit_once('-').is_some_and(|(topic, partition)| !topic.is_empty() && is_number(partition))
 }
 
@@ -325,8 +330,8 @@ mod tests {
     }
 
     #[test]
-    fn places() {
-        for well in [
+    fn valid_places_parse_and_malformed_ones_are_rejected() {
+        for valid in [
             "topic:orders",
             "lane:my-orders-0",
             "record:orders-0@12",
@@ -346,9 +351,9 @@ mod tests {
             "listener:SASL_SSL",
             "metric:FencedBrokerCount",
         ] {
-            assert_eq!(Place::parse(well).unwrap().as_str(), well);
+            assert_eq!(Place::parse(valid).unwrap().as_str(), valid);
         }
-        for bad in [
+        for invalid in [
             "",
             "orders",
             "topic:",
@@ -366,7 +371,7 @@ mod tests {
             "topic:a b",
             "topic:\"]",
         ] {
-            assert!(Place::parse(bad).is_err(), "{bad}");
+            assert!(Place::parse(invalid).is_err(), "{invalid}");
         }
     }
 }

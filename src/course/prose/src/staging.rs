@@ -23,14 +23,14 @@ pub struct Staging {
     pub(crate) places: Vec<(u32, String)>,
 }
 
-/// An application in a lesson's story. Whichever program plays it has its name, letter and colour.
+/// An application in a lesson's story. The program that plays it is drawn with its name, letter and colour.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Actor {
     /// Its name. The page shows it as a chip wherever the text has it.
     pub name: String,
-    /// What it does with Kafka.
+    /// Its role.
     pub role: ActorRole,
     /// The terminal of its tasks, from 1.
     pub terminal: Option<u32>,
@@ -40,7 +40,7 @@ pub struct Actor {
     pub topic: Option<String>,
 }
 
-/// What an actor does with Kafka.
+/// The kind of Kafka client that an actor is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -64,7 +64,7 @@ impl Actor {
     }
 }
 
-/// What one step draws, and which pane gets the space.
+/// The presentation of one step: its diagram and its layout.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct StepStaging {
@@ -74,7 +74,7 @@ pub struct StepStaging {
     pub actors: Option<Vec<String>>,
     /// What a record's tile shows: `key`, `value`, or the name of a field of its value. Empty for both key and value.
     pub tiles: String,
-    /// What decides the colour of a record.
+    /// The attribute that determines a record's colour.
     pub color: Coloring,
     /// The terms that the diagram labels. `None` labels all but [`Term::MinIsr`] and those from [`Term::Latest`] on.
     pub terms: Option<Vec<Term>>,
@@ -88,7 +88,7 @@ pub struct StepStaging {
     pub waiting: Option<String>,
 }
 
-/// The scenes that were added after [`Show`](crate::Show).
+/// Further scenes. [`Show`](crate::Show) is exhaustive, so it cannot gain variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Figure {
@@ -100,7 +100,7 @@ pub enum Figure {
     Rates,
 }
 
-/// What decides the colour of a record.
+/// The attribute that determines a record's colour.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -162,7 +162,7 @@ pub enum Space {
     Terminal,
 }
 
-/// What the dock says about a task.
+/// The instruction and the notes that are shown with a task.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct TaskCaption {

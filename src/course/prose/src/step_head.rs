@@ -27,25 +27,25 @@ struct Keys {
 const FIGURES: [(&str, Figure, &str); 3] =
     [("brokers", Figure::Brokers, "placement"), ("calls", Figure::Calls, "lanes"), ("rates", Figure::Rates, "lanes")];
 
-/// Parses a step. What it draws is inherited from `before`, key by key.
-pub(crate) fn parse(name: &str, text: &str, before: StepStaging) -> Result<(StepHead, StepStaging), String> {
+/// Parses a step. If it omits a key for the diagram's contents, it inherits that key from `previous`.
+pub(crate) fn parse(name: &str, text: &str, previous: StepStaging) -> Result<(StepHead, StepStaging), String> {
     if name.is_empty() {
         return Err(":::step: it has no name".to_owned());
     }
-    let named = |error: toml::de::Error| format!(":::step {name}: {error}");
-    let mut table: toml::Table = toml::from_str(text).map_err(named)?;
+    let error_with_step = |error: toml::de::Error| format!(":::step {name}: {error}");
+    let mut table: toml::Table = toml::from_str(text).map_err(error_with_step)?;
     let figure = table.get_mut("scene").and_then(|scene| scene.get_mut("show")).and_then(|show| {
         let (_, figure, nearest) = FIGURES.iter().find(|(word, ..)| show.as_str() == Some(word))?;
         *show = (*nearest).into();
         Some(*figure)
     });
-    let keys: Keys = table.try_into().map_err(named)?;
+    let keys: Keys = table.try_into().map_err(error_with_step)?;
     let staging = StepStaging {
-        figure: if keys.scene.is_some() { figure } else { before.figure },
-        actors: keys.actors.or(before.actors),
-        tiles: keys.tiles.unwrap_or(before.tiles),
-        color: keys.color.unwrap_or(before.color),
-        terms: keys.terms.or(before.terms),
+        figure: if keys.scene.is_some() { figure } else { previous.figure },
+        actors: keys.actors.or(previous.actors),
+        tiles: keys.tiles.unwrap_or(previous.tiles),
+        color: keys.color.unwrap_or(previous.color),
+        terms: keys.terms.or(previous.terms),
         outline: keys.outline,
         space: keys.space,
         edit: keys.edit,

@@ -2,23 +2,24 @@
 
 use serde::{Deserialize, Serialize};
 
-/// What a challenge's screen shows besides its brief. Its texts have placeholders.
+/// The contents of a challenge's screen besides its brief. Its texts have placeholders.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 #[non_exhaustive]
 pub struct Workspace {
-    /// How hard it is.
+    /// Its difficulty.
     pub level: Level,
     /// One for each requirement, in order.
     #[serde(rename = "requirement")]
     pub requirements: Vec<RequirementLink>,
     /// The alert that starts an incident.
     pub alert: Option<Alert>,
-    /// What a learner can name as the cause, besides the nodes. An incident without it does not ask for its cause.
+    /// The components that a learner can name as the cause, besides the nodes. If `None`, the incident does not ask for
+    /// its cause.
     pub components: Option<Components>,
 }
 
-/// How hard a challenge is.
+/// The difficulty of a challenge.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -32,7 +33,7 @@ pub enum Level {
     Hard,
 }
 
-/// Where to learn what a requirement needs.
+/// A link from a requirement to the lesson that teaches it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct RequirementLink {

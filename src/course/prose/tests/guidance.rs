@@ -1,4 +1,4 @@
-//! Guidance fades along a learning path. The Style section of `docs/lessons.md` states the rules.
+//! Checks that tasks give less help as a learning path goes on. The manual's style rules for lessons describe this.
 #![allow(clippy::disallowed_methods, reason = "reads the lesson files")]
 
 use ottla_prose::{Block, Chapter, CommandHint, Prose, course, is_challenge, paths};
@@ -36,7 +36,7 @@ fn command(block: &Block) -> Option<&str> {
     }
 }
 
-/// What a learner has to know to type a command: a kind of fault, or a Kafka tool with its subcommand, options and
+/// The parts of a command that a learner has to know: a kind of fault, or a Kafka tool with its subcommand, options and
 /// setting names. Other programs have no parts.
 fn parts(command: &str) -> Vec<String> {
     let words: Vec<_> = command.split_whitespace().collect();
@@ -104,7 +104,7 @@ fn blank(block: &Block) -> Option<(&str, &str)> {
 }
 
 #[test]
-fn a_familiar_command_is_asked_for_by_its_result() {
+fn a_task_with_a_familiar_command_gives_only_an_instruction() {
     let lessons = lessons().unwrap();
     let taught = lessons.iter().map(|(id, blocks)| (*id, taught_parts(blocks))).collect();
     let mut violations = Vec::new();

@@ -1,7 +1,7 @@
 //! Distinguishes shell commands from input for the foreground program. A line that no shell could run counts as input.
 
 /// Shell keywords that can start a command.
-const BEGINNINGS: &[&str] =
+const KEYWORDS: &[&str] =
     &["!", "(", "((", "[[", "case", "for", "function", "if", "select", "time", "until", "while", "{"];
 
 /// Whether a line starts with a known command, a shell keyword or an assignment. `is_known` recognizes command names
@@ -18,7 +18,7 @@ pub fn is_command(line: &str, is_known: impl Fn(&str) -> bool) -> bool {
     };
     let name = word.rsplit('/').next().unwrap_or(word);
     line.starts_with(['(', '$', '#'])
-        || BEGINNINGS.contains(&word)
+        || KEYWORDS.contains(&word)
         || assigned.is_some_and(is_name)
         || is_known(name)
         || name.strip_suffix(".sh").is_some_and(is_known)

@@ -19,9 +19,9 @@ use std::fmt;
 /// # Errors
 /// Fails if the text is not valid JSON for `T`.
 pub fn from_str<'a, T: Deserialize<'a>>(text: &'a str) -> Result<T, serde_json::Error> {
-    let mut reader = serde_json::Deserializer::from_str(text);
-    let value = T::deserialize(Compact(&mut reader))?;
-    reader.end()?;
+    let mut deserializer = serde_json::Deserializer::from_str(text);
+    let value = T::deserialize(Compact(&mut deserializer))?;
+    deserializer.end()?;
     Ok(value)
 }
 
@@ -38,23 +38,23 @@ struct Struct<V> {
 struct Fields<'de, A> {
     names: std::slice::Iter<'static, &'static str>,
     entries: A,
-    /// Entries that appeared before their field's turn.
-    early: Vec<(String, &'de RawValue)>,
+    /// Entries that appeared before their field was requested.
+    buffered: Vec<(String, &'de RawValue)>,
 }
 
 /// Where a field's value was found.
-enum Found<'de> {
+enum FieldLocation<'de> {
     Next,
-    Early(&'de RawValue),
-    Nowhere,
+    Buffered(&'de RawValue),
+    Absent,
 }
 
 /// Matches a key against the expected field name. Yields the key if it differs.
 struct ExpectedName(&'static str);
 
-macro_rules! pass_on {
-    ($($name:ident($($argument:ident: $of:ty),*)),+ $(,)?) => {
-        $(fn $name<V: Visitor<'de>>(self, $($argument: $of,)* visitor: V) -> Result<V::Value, Self::Error> {
+macro_rules! forward_deserialize {
+    ($($name:ident($($argument:ident: $type_name:ty),*)),+ $(,)?) => {
+        $(fn $name<V: Visitor<'de>>(self, $($argument: $type_name,)* visitor: V) -> Result<V::Value, Self::Error> {
             self.0.$name($($argument,)* Compact(visitor))
         })+
     };
@@ -63,7 +63,7 @@ macro_rules! pass_on {
 impl<'de, D: Deserializer<'de>> Deserializer<'de> for Compact<D> {
     type Error = D::Error;
 
-    pass_on! {
+    forward_deserialize! {
         deserialize_any(), deserialize_bool(), deserialize_i8(), deserialize_i16(), deserialize_i32(), deserialize_i64(), deserialize_i128(),
         deserialize_u8(), deserialize_u16(), deserialize_u32(), deserialize_u64(), deserialize_u128(), deserialize_f32(), deserialize_f64(),
         deserialize_char(), deserialize_str(), deserialize_string(), deserialize_bytes(), deserialize_byte_buf(), deserialize_option(),
@@ -86,9 +86,9 @@ impl<'de, D: Deserializer<'de>> Deserializer<'de> for Compact<D> {
     }
 }
 
-macro_rules! hand_over {
-    ($($name:ident: $of:ty),+ $(,)?) => {
-        $(fn $name<E: Error>(self, value: $of) -> Result<V::Value, E> {
+macro_rules! forward_visit {
+    ($($name:ident: $type_name:ty),+ $(,)?) => {
+        $(fn $name<E: Error>(self, value: $type_name) -> Result<V::Value, E> {
             self.0.$name(value)
         })+
     };
@@ -97,7 +97,7 @@ macro_rules! hand_over {
 impl<'de, V: Visitor<'de>> Visitor<'de> for Compact<V> {
     type Value = V::Value;
 
-    hand_over! {
+    forward_visit! {
         visit_bool: bool, visit_i8: i8, visit_i16: i16, visit_i32: i32, visit_i64: i64, visit_i128: i128, visit_u8: u8, visit_u16: u16,
         visit_u32: u32, visit_u64: u64, visit_u128: u128, visit_f32: f32, visit_f64: f64, visit_char: char, visit_str: &str,
         visit_borrowed_str: &'de str, visit_string: String, visit_bytes: &[u8], visit_borrowed_bytes: &'de [u8], visit_byte_buf: Vec<u8>,
@@ -139,16 +139,16 @@ impl<'de, V: Visitor<'de>> Visitor<'de> for Compact<V> {
 impl<'de, S: DeserializeSeed<'de>> DeserializeSeed<'de> for Compact<S> {
     type Value = S::Value;
 
-    fn deserialize<D: Deserializer<'de>>(self, reader: D) -> Result<S::Value, D::Error> {
-        self.0.deserialize(Compact(reader))
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<S::Value, D::Error> {
+        self.0.deserialize(Compact(deserializer))
     }
 }
 
 impl<'de, V: Visitor<'de>> DeserializeSeed<'de> for Struct<V> {
     type Value = V::Value;
 
-    fn deserialize<D: Deserializer<'de>>(self, reader: D) -> Result<V::Value, D::Error> {
-        reader.deserialize_map(self)
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<V::Value, D::Error> {
+        deserializer.deserialize_map(self)
     }
 }
 
@@ -160,7 +160,7 @@ impl<'de, V: Visitor<'de>> Visitor<'de> for Struct<V> {
     }
 
     fn visit_map<A: MapAccess<'de>>(self, entries: A) -> Result<V::Value, A::Error> {
-        let mut fields = Fields { names: self.names.iter(), entries, early: Vec::new() };
+        let mut fields = Fields { names: self.names.iter(), entries, buffered: Vec::new() };
         let value = self.visitor.visit_seq(&mut fields)?;
         while fields.entries.next_entry::<IgnoredAny, IgnoredAny>()?.is_some() {}
         Ok(value)
@@ -169,18 +169,18 @@ impl<'de, V: Visitor<'de>> Visitor<'de> for Struct<V> {
 
 impl<'de, A: MapAccess<'de>> Fields<'de, A> {
     #[inline(never)]
-    fn find(&mut self) -> Result<Found<'de>, A::Error> {
-        let Some(name) = self.names.next() else { return Ok(Found::Nowhere) };
-        if let Some(at) = self.early.iter().position(|(early, _)| early == name) {
-            return Ok(Found::Early(self.early.swap_remove(at).1));
+    fn find(&mut self) -> Result<FieldLocation<'de>, A::Error> {
+        let Some(name) = self.names.next() else { return Ok(FieldLocation::Absent) };
+        if let Some(at) = self.buffered.iter().position(|(buffered, _)| buffered == name) {
+            return Ok(FieldLocation::Buffered(self.buffered.swap_remove(at).1));
         }
         while let Some(other) = self.entries.next_key_seed(ExpectedName(name))? {
             match other {
-                None => return Ok(Found::Next),
-                Some(other) => self.early.push((other, self.entries.next_value()?)),
+                None => return Ok(FieldLocation::Next),
+                Some(other) => self.buffered.push((other, self.entries.next_value()?)),
             }
         }
-        Ok(Found::Nowhere)
+        Ok(FieldLocation::Absent)
     }
 }
 
@@ -189,13 +189,13 @@ impl<'de, A: MapAccess<'de>> SeqAccess<'de> for &mut Fields<'de, A> {
 
     fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, A::Error> {
         match self.find()? {
-            Found::Next => self.entries.next_value_seed(Compact(seed)).map(Some),
-            Found::Early(value) => {
-                let mut reader: serde_json::Deserializer<StrRead<'de>> =
+            FieldLocation::Next => self.entries.next_value_seed(Compact(seed)).map(Some),
+            FieldLocation::Buffered(value) => {
+                let mut deserializer: serde_json::Deserializer<StrRead<'de>> =
                     serde_json::Deserializer::from_str(value.get());
-                seed.deserialize(Compact(&mut reader)).map(Some).map_err(A::Error::custom)
+                seed.deserialize(Compact(&mut deserializer)).map(Some).map_err(A::Error::custom)
             }
-            Found::Nowhere => Ok(None),
+            FieldLocation::Absent => Ok(None),
         }
     }
 }
@@ -203,8 +203,8 @@ impl<'de, A: MapAccess<'de>> SeqAccess<'de> for &mut Fields<'de, A> {
 impl<'de> DeserializeSeed<'de> for ExpectedName {
     type Value = Option<String>;
 
-    fn deserialize<D: Deserializer<'de>>(self, reader: D) -> Result<Option<String>, D::Error> {
-        reader.deserialize_str(self)
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Option<String>, D::Error> {
+        deserializer.deserialize_str(self)
     }
 }
 
@@ -292,38 +292,38 @@ mod tests {
     }
 
     #[derive(Debug, PartialEq, Serialize, Deserialize)]
-    struct All {
+    struct Document {
         shapes: Vec<Shape>,
         by_name: BTreeMap<String, (bool, char)>,
         #[serde(default)]
-        missing: Option<Box<All>>,
+        missing: Option<Box<Document>>,
     }
 
-    fn same<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: &T) {
+    fn assert_round_trip<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: &T) {
         assert_eq!(from_str::<T>(&serde_json::to_string(value).unwrap()).unwrap(), *value);
     }
 
     #[test]
-    fn what_was_written_comes_back() {
+    fn values_round_trip_and_fields_may_be_in_any_order() {
         let named =
             Shape::Named { a: Some(1.5), rest: vec![Shape::Nothing, Shape::Named { a: None, rest: Vec::new() }] };
         let shapes = vec![Shape::One(Number(u64::MAX)), Shape::Two(-3, "\"\u{e9}\n".into()), named];
         let by_name = BTreeMap::from([("x".to_owned(), (true, 'x'))]);
-        let inner = All { shapes: Vec::new(), by_name: BTreeMap::new(), missing: None };
-        same(&All { shapes, by_name, missing: Some(Box::new(inner)) });
-        assert_eq!(from_str::<All>(r#"{"other":[{}],"shapes":[],"by_name":{}}"#).unwrap().missing, None);
+        let inner = Document { shapes: Vec::new(), by_name: BTreeMap::new(), missing: None };
+        assert_round_trip(&Document { shapes, by_name, missing: Some(Box::new(inner)) });
+        assert_eq!(from_str::<Document>(r#"{"other":[{}],"shapes":[],"by_name":{}}"#).unwrap().missing, None);
         let other_order = r#"{"missing":{"by_name":{},"shapes":[]},"by_name":{"b":[true,"b"]},"x":1,"shapes":[{"Named":{"rest":[],"a":2}}]}"#;
-        let read: All = from_str(other_order).unwrap();
+        let read: Document = from_str(other_order).unwrap();
         assert_eq!(read.shapes, [Shape::Named { a: Some(2.0), rest: Vec::new() }]);
         assert!(read.missing.is_some() && read.by_name["b"] == (true, 'b'));
     }
 
     #[test]
-    fn other_texts_are_refused() {
+    fn invalid_json_is_rejected() {
         for text in
             ["", "{}", r#"[[],{},null]"#, r#"{"shapes":[],"by_name":{}} x"#, r#"{"shapes":["Four"],"by_name":{}}"#]
         {
-            assert!(from_str::<All>(text).is_err(), "{text}");
+            assert!(from_str::<Document>(text).is_err(), "{text}");
         }
     }
 }

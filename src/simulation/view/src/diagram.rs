@@ -13,13 +13,13 @@ pub struct DiagramView {
     /// The version of Kafka, such as `4.3`.
     #[serde(default)]
     pub version: String,
-    /// What each of the lesson's actors has done, in the order of the lesson file.
+    /// The state of each of the lesson's actors, in the order of the lesson file.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub actors: Vec<ActorCard>,
     /// The effective `min.insync.replicas` of each topic for which it is above 1.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub min_isr: Vec<(String, i32)>,
-    /// What scenes still show of the programs in [`LabView::ended`], in the same order.
+    /// Details of the programs in [`LabView::ended`], in the same order.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub exited: Vec<ExitedProgram>,
     /// The connectors and subjects, as places such as `connector:orders`. The one that changed last is last.
@@ -57,7 +57,7 @@ pub struct ExitedProgram {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ActorCard {
-    /// The process ids of all of them, oldest first. Empty until the actor has run.
+    /// The process ids of all the programs, oldest first. Empty until the actor has run.
     pub pids: Vec<u32>,
     /// The zero-based index of its terminal.
     pub terminal: Option<u32>,
@@ -69,7 +69,7 @@ pub struct ActorCard {
     pub group: Option<String>,
     /// Its producer's `acks`.
     pub acks: Option<String>,
-    /// The records that it has received, or the acknowledged records that all of them have sent to its topics.
+    /// The records that it has received, or the acknowledged records that all the programs have sent to its topics.
     pub records: u64,
     /// The value of the last record that it sent, and whether that record was acknowledged.
     pub last_sent: Option<(String, bool)>,
@@ -77,7 +77,7 @@ pub struct ActorCard {
     pub start: Option<(i64, bool)>,
     /// The last records that it received, in that order.
     pub received: Vec<crate::RecordCell>,
-    /// For each of them that has no Kafka client and has exited, the status of its HTTP response, if it got one.
+    /// For each program that has no Kafka client and has exited, the status of its HTTP response, if it got one.
     pub responses: Vec<Option<u16>>,
     /// The bytes that brokers accepted from it in each of the last 20 seconds of its run.
     pub bytes_per_second: Vec<u64>,
@@ -85,7 +85,7 @@ pub struct ActorCard {
     pub quota_bytes: Option<u64>,
     /// Whether it is suspended with SIGSTOP.
     pub is_paused: bool,
-    /// When the latest heartbeats of all of them reached the group coordinator, in microseconds, oldest first.
+    /// When the latest heartbeats of all the programs reached the group coordinator, in microseconds, oldest first.
     pub heartbeats_us: Vec<u64>,
 }
 

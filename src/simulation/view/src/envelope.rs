@@ -40,7 +40,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn large_numbers_survive() {
+    fn messages_round_trip_with_64_bit_integers() {
         for message in [FromWorker::Ready, FromWorker::Message(u64::MAX), FromWorker::Panicked("why".into())] {
             assert_eq!(decode::<FromWorker<u64>>(&encode(&message)).unwrap(), message);
         }

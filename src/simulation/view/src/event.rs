@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 /// An event in a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[allow(missing_docs, reason = "the fields are named for what they are")]
+#[allow(missing_docs, reason = "the variants' comments describe their fields")]
 pub enum EventKind {
     /// An event described only by its text.
     #[default]
@@ -145,7 +145,7 @@ pub enum ClientEvent {
     Takes,
     /// The client took over this `transactional.id` from another producer.
     TookOver,
-    /// The client was told that the topic does not exist.
+    /// A broker responded that the topic does not exist.
     NoTopic,
 }
 
@@ -164,7 +164,7 @@ pub struct Fault {
 /// The kinds of fault and recovery for nodes, links and programs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[allow(missing_docs, reason = "the fields are named for what they are")]
+#[allow(missing_docs, reason = "the variants' comments describe their fields")]
 pub enum FaultKind {
     /// The process was killed.
     Killed,

@@ -12,7 +12,7 @@ pub struct LessonStatus {
     pub done: Vec<u32>,
     /// The next task of the open step.
     pub task: Option<TaskStatus>,
-    /// Names that the learner chose, each after the lesson's own name that it replaces.
+    /// Pairs of a name in the lesson and the name that the learner chose instead.
     pub names: Vec<(String, String)>,
     /// What the learner typed for completed tasks that left them a choice, by task. It is empty if they typed nothing.
     pub texts: Vec<(u32, String)>,
@@ -32,7 +32,8 @@ pub struct LessonStatus {
 pub struct TaskStatus {
     /// The task's number in the lesson.
     pub number: u32,
-    /// For a line of input: the terminal in which its program runs.
+    /// The terminal to use: for a line of input, the one in which its program runs. For a command, it is set only if
+    /// the suggested terminal is unsuitable.
     pub terminal: Option<u32>,
     /// An attempt is in progress.
     pub is_running: bool,
@@ -52,7 +53,7 @@ pub struct TaskStatus {
 pub enum Mistake {
     /// The command ended with an error.
     Failed {
-        /// Where its output is.
+        /// The terminal that has its output.
         terminal: u32,
         /// Its exit status.
         status: u8,

@@ -27,7 +27,7 @@ pub struct LivePoll {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct LiveState {
-    /// Differs after each start of the server.
+    /// An identifier that changes with each start of the server.
     pub server: String,
     /// The cluster, with a card for each real client.
     pub diagram: DiagramView,
@@ -52,7 +52,7 @@ pub enum LiveFault {
     Input(LabInput),
 }
 
-/// What only the live diagram has.
+/// The parts of the diagram that only the live page has.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct LiveDiagram {
@@ -62,7 +62,7 @@ pub struct LiveDiagram {
     pub deduplicated: Option<(String, i64)>,
 }
 
-/// What brokers know about a real client, besides its [`crate::ClientCard`], whose `command` is its `client.id`.
+/// The details of a real client that its [`crate::ClientCard`] lacks. The card's `command` is the `client.id`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct OutsideClient {
@@ -70,7 +70,7 @@ pub struct OutsideClient {
     pub pid: u32,
     /// Its library and version; empty if it did not report them.
     pub software: String,
-    /// A consumer's letter.
+    /// The letter that labels a consumer in the diagram.
     pub letter: Option<char>,
     /// A group member's ID.
     pub member_id: Option<String>,
@@ -82,7 +82,7 @@ pub struct OutsideClient {
 pub struct LiveEvent {
     /// The event.
     pub line: EventLine,
-    /// How it is marked.
+    /// Its highlighting.
     pub tone: Tone,
 }
 
@@ -93,16 +93,16 @@ impl LiveEvent {
     }
 }
 
-/// How an event is marked.
+/// The highlighting of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Tone {
-    /// Not at all.
+    /// No highlighting.
     Plain,
-    /// As an injected fault or as damage.
+    /// An injected fault, or damage.
     Fault,
-    /// As damage that Kafka prevented.
+    /// Damage that Kafka prevented.
     Prevented,
 }
 
@@ -112,7 +112,7 @@ pub enum Tone {
 pub struct ArmedFault {
     /// Its number.
     pub id: u32,
-    /// What it does.
+    /// Its description.
     pub text: String,
     /// The number of requests that it has affected.
     pub hits: u64,

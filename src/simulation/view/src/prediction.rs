@@ -21,7 +21,7 @@ pub trait ClusterState {
     /// The leader replica of a partition.
     fn led(&self, topic: &str, row: &PartitionRow) -> Option<&ReplicaStrip> {
         let leader = self.brokers().find(|broker| Some(broker.id) == row.leader)?;
-        leader.replicas.iter().find(|strip| strip.topic == topic && strip.partition == row.partition)
+        leader.replicas.iter().find(|replica| replica.topic == topic && replica.partition == row.partition)
     }
 }
 
@@ -45,26 +45,26 @@ impl ClusterState for LabView {
 
 impl Question {
     /// The partition that the question is about.
-    pub fn row<'s>(&self, seen: &'s impl ClusterState) -> Option<&'s PartitionRow> {
-        let topic = seen.topics().iter().find(|topic| topic.name == self.topic)?;
+    pub fn row<'s>(&self, state: &'s impl ClusterState) -> Option<&'s PartitionRow> {
+        let topic = state.topics().iter().find(|topic| topic.name == self.topic)?;
         topic.partitions.iter().find(|row| row.partition == self.partition)
     }
 
     /// The current value of what the question asks about; `None` if there is none, such as no leader.
-    pub fn value(&self, seen: &impl ClusterState) -> Option<i64> {
+    pub fn value(&self, state: &impl ClusterState) -> Option<i64> {
         match self.asks {
             PredictionKind::Controller => {
-                let mut leads = seen.controllers().filter(|card| card.role == "Leader");
-                leads.find(|card| card.state == NodeState::Running).map(|card| card.id.into())
+                let mut leaders = state.controllers().filter(|card| card.role == "Leader");
+                leaders.find(|card| card.state == NodeState::Running).map(|card| card.id.into())
             }
-            PredictionKind::Leader => self.row(seen)?.leader.map(i64::from),
-            PredictionKind::Readable => seen.led(&self.topic, self.row(seen)?).map(|strip| strip.high_watermark),
+            PredictionKind::Leader => self.row(state)?.leader.map(i64::from),
+            PredictionKind::Readable => state.led(&self.topic, self.row(state)?).map(|replica| replica.high_watermark),
             PredictionKind::Again => {
                 let last = self.reader.as_ref()?;
-                let group = seen.groups().find(|group| group.id == last.group)?;
-                let mut next = group.holds.iter().filter(|hold| hold.from_us > last.since_us);
-                next.find_map(|hold| {
-                    hold.began.filter(|_| hold.topic == self.topic && hold.partition == self.partition)
+                let group = state.groups().find(|group| group.id == last.group)?;
+                let mut later_spans = group.holds.iter().filter(|span| span.from_us > last.since_us);
+                later_spans.find_map(|span| {
+                    span.began.filter(|_| span.topic == self.topic && span.partition == self.partition)
                 })
             }
         }

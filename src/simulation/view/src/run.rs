@@ -237,9 +237,9 @@ mod tests {
         ];
         for input in inputs {
             let stored = serde_json::to_string(&input).unwrap();
-            let moment = TimelineEntry { at_us: 1, what: TimelineEvent::Did { input, reads: true } };
-            assert!(encode(&moment).contains(&stored));
-            assert_eq!(decode::<TimelineEntry>(&encode(&moment)).unwrap(), moment);
+            let entry = TimelineEntry { at_us: 1, what: TimelineEvent::Did { input, reads: true } };
+            assert!(encode(&entry).contains(&stored));
+            assert_eq!(decode::<TimelineEntry>(&encode(&entry)).unwrap(), entry);
         }
     }
 }

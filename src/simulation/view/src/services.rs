@@ -13,11 +13,11 @@ pub struct OrderLedgerCard {
     pub entries: Vec<OrderLedgerRow>,
     /// The total number of entries.
     pub entry_count: u64,
-    /// The number of distinct orders booked.
+    /// The number of distinct orders.
     pub orders: u64,
-    /// The number of orders booked more than once.
+    /// The number of orders with more than one entry.
     pub repeated: u64,
-    /// The number of duplicate bookings that were ignored.
+    /// The number of duplicate entries that were ignored.
     pub ignored: u64,
 }
 
@@ -32,9 +32,9 @@ pub struct OrderLedgerRow {
     pub customer: String,
     /// The amount.
     pub amount: i64,
-    /// The record it was booked for, as `orders-0@3`.
+    /// The record that caused it, as `orders-0@3`.
     pub record: String,
-    /// Which booking of this order it is; 2 is the first duplicate.
+    /// Its position among this order's entries, from 1; 2 is the first duplicate.
     pub time: u32,
 }
 

@@ -51,7 +51,7 @@ pub struct Cause {
 pub struct Explanation {
     /// The causes, newest first. The last is the root cause.
     pub chain: Vec<Cause>,
-    /// A setting that is certain to have prevented the problem, in the form a what-if run takes, such as `acks=all`.
+    /// A setting that would certainly have prevented the problem, in the form a what-if run takes, such as `acks=all`.
     pub instead: Option<String>,
 }
 
@@ -65,10 +65,17 @@ mod tests {
     };
 
     #[test]
-    fn an_answer_arrives_as_it_was() {
+    fn an_explanation_round_trips_through_json() {
         let what = EventKind::Program(23, ClientEvent::Told, "tips-0".into(), -1);
-        let event =
-            EventLine { id: 7, at_us: 9, node: Some(1), text: "told".into(), what, because: None, interesting: true };
+        let event = EventLine {
+            id: 7,
+            at_us: 9,
+            node: Some(1),
+            text: "acknowledged".into(),
+            what,
+            because: None,
+            interesting: true,
+        };
         let chain = vec![Cause { event, place: Some("broker:1".into()) }];
         for message in [
             Update::Inspect(InspectUpdate::Why(Some(Box::new(Explanation {

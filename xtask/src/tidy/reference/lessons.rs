@@ -37,9 +37,9 @@ pub fn scenes(sources: &[Source]) -> Option<String> {
     ))
 }
 
-/// One table for each row of the `concerns!` macro, such as `Topic: topics::TopicPredicate,`.
+/// One table for each row of the `subjects!` macro, such as `Topic: topics::TopicPredicate,`.
 pub fn predicates(sources: &[Source]) -> Option<String> {
-    let list = text_of(sources, &format!("{PREDICATES}/mod.rs"))?.split_once("\nconcerns! {\n")?.1.split_once("\n}")?.0;
+    let list = text_of(sources, &format!("{PREDICATES}/mod.rs"))?.split_once("\nsubjects! {\n")?.1.split_once("\n}")?.0;
     let (mut sections, mut title) = (Vec::new(), "");
     for line in list.lines().map(str::trim) {
         if let Some(doc) = line.strip_prefix("/// ") {
@@ -110,7 +110,7 @@ mod tests {
 
     #[test]
     fn predicates_are_listed_with_their_arguments() {
-        let list = "\nconcerns! {\n    /// Tools.\n    Tool: tools::ToolPredicate,\n}\n";
+        let list = "\nsubjects! {\n    /// Tools.\n    Tool: tools::ToolPredicate,\n}\n";
         let tools = "pub enum ToolPredicate {\n    /// A tool\n    /// ran.\n    ToolRan {\n        /// Its name: any.\n        \
                      tool: Option<u32>,\n        #[serde(default)]\n        with: Vec<i32>,\n    },\n    /// Nothing ran.\n    \
                      Idle {},\n}\n";

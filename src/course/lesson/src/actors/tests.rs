@@ -1,6 +1,6 @@
 //! Tests of which programs play an actor.
 
-use crate::{LessonDefinition, Session, Step, check::open};
+use crate::{LessonDefinition, Session, Step, check::open_lab};
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::ActorCard;
 
@@ -45,7 +45,7 @@ producer = ["topic = t", "records >= 1"]
 
 fn play(steps: &[&str]) -> Vec<ActorCard> {
     let lesson = LessonDefinition::parse(LESSON).unwrap();
-    let mut lab: Lab = open(&lesson).unwrap();
+    let mut lab: Lab = open_lab(&lesson).unwrap();
     lab.apply(&LabInput::OpenTerminal);
     let mut session = Session::from_definition(lesson, Default::default());
     session.open_step(0, &lab);
@@ -76,7 +76,7 @@ fn the_program_that_completes_a_task_plays_its_actor_in_any_terminal() {
 }
 
 #[test]
-fn a_consumer_lists_what_it_received_and_who_produced_it() {
+fn a_consumer_card_lists_the_received_records_with_their_producers() {
     let produce = "[1] printf 'a\\nb\\n' | kcat -b localhost:9092 -P -t t";
     let consume = "[3] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t";
     let cards = play(&[produce, consume, "[2] echo c | kcat -b localhost:9092 -P -t t"]);
@@ -88,7 +88,7 @@ fn a_consumer_lists_what_it_received_and_who_produced_it() {
 }
 
 #[test]
-fn a_processor_has_not_received_what_it_produced() {
+fn a_processors_output_does_not_count_as_received() {
     let cards = play(&[
         "[1] printf 'a\\nb\\n' | kcat -b localhost:9092 -P -t t",
         "[3] stream-processor --id copy --from t --to u",
@@ -98,7 +98,7 @@ fn a_processor_has_not_received_what_it_produced() {
 }
 
 #[test]
-fn a_program_without_the_role_plays_nobody() {
+fn a_program_with_another_role_gets_no_actor() {
     let cards = play(&[
         "[1] kafka-topics.sh --bootstrap-server localhost:9092 --list",
         "[3] echo a | kcat -b localhost:9092 -P -t t",
@@ -109,7 +109,7 @@ fn a_program_without_the_role_plays_nobody() {
 #[test]
 fn a_producer_has_its_bytes_per_second_and_the_quota_that_applies_to_it() {
     let lesson = LessonDefinition::parse(LESSON).unwrap();
-    let mut lab = open(&lesson).unwrap();
+    let mut lab = open_lab(&lesson).unwrap();
     let quota = |entity: &str, rate: u32| {
         format!(
             "kafka-configs.sh --bootstrap-server localhost:9092 --alter {entity} --add-config producer_byte_rate={rate}"
@@ -144,10 +144,10 @@ fn a_suspended_member_is_paused_and_sends_no_more_heartbeats() {
 }
 
 #[test]
-fn a_program_that_completes_a_task_without_an_actor_plays_nobody() {
+fn a_program_that_completes_an_actorless_task_gets_no_actor() {
     let text = LESSON.replace(":::run 1\n", ":::run 4\n");
     let lesson = LessonDefinition::parse(&text).unwrap();
-    let mut lab = open(&lesson).unwrap();
+    let mut lab = open_lab(&lesson).unwrap();
     let mut session = Session::from_definition(lesson, Default::default());
     session.open_step(0, &lab);
     Step::Type(0, "order-producer --topic t --count 2".to_owned()).take(&mut lab);
@@ -159,12 +159,12 @@ fn a_program_that_completes_a_task_without_an_actor_plays_nobody() {
 /// The cards at the first task of a course lesson that contains `text`, after these commands.
 fn cards_after(id: &str, text: &str, commands: &[(u32, &str)]) -> Vec<ActorCard> {
     let lesson = LessonDefinition::by_id(id).unwrap();
-    let mut walker = crate::task::tests::at_task(&lesson, text);
+    let mut learner = crate::task::tests::at_task(&lesson, text);
     for (terminal, command) in commands {
-        walker.run(*terminal, command, 8000);
-        walker.status();
+        learner.run(*terminal, command, 8000);
+        learner.status();
     }
-    walker.session.actors(&walker.lab)
+    learner.session.actors(&learner.lab)
 }
 
 #[test]
@@ -176,7 +176,7 @@ fn a_refused_attempt_that_still_runs_does_not_hide_the_accepted_one() {
 }
 
 #[test]
-fn instances_for_a_task_without_an_actor_play_nobody_if_started_in_two_goes() {
+fn instances_for_an_actorless_task_get_no_actor_if_two_commands_start_them() {
     let start = "for n in 1 2; do order-processor --topic trial --group trial --work-ms 200 > /dev/null & done";
     let cards = cards_after("partition-count", "for n in 1 2 3 4;", &[(0, start), (0, start)]);
     assert_eq!((cards[0].pids.len(), cards[0].exit), (1, Some(0)));

@@ -1,4 +1,4 @@
-//! The items of a run: what a learner could do, and what must then be true.
+//! The actions in a challenge's run: a learner's steps, and the conditions that must then hold.
 
 use crate::{Predicate, Step, measure::MeasurePredicate};
 use serde::{Deserialize, Deserializer, de::Error};
@@ -18,7 +18,7 @@ pub(super) enum Action {
 pub(super) struct Expectation {
     pub(super) condition: Condition,
     pub(super) within_ms: u64,
-    /// What happened if the condition does not hold in time. Without it, the run continues.
+    /// The failure message if the condition does not hold in time. Without one, the run continues.
     pub(super) say: Option<String>,
 }
 

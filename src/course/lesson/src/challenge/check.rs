@@ -16,7 +16,7 @@ pub struct SolutionCheck {
     run: Option<Run>,
     /// The inputs that each failed run added, by requirement and run.
     failures: OrderedMap<(usize, usize), Vec<JournalEntry<LabInput>>>,
-    /// What the last run of an incident saw. It lacks the evidence.
+    /// The debrief from an incident's last run, without the evidence.
     debrief: Option<Debrief>,
 }
 
@@ -49,11 +49,12 @@ impl SolutionCheck {
         let mut outcome = run.advance();
         let mut lab = self.run.take_if(|_| outcome != CheckOutcome::Pending)?.lab;
         if variant.incident.is_some() && requirement + 1 == variant.requirements.len() {
-            let debrief = self.challenge.review(&lab, self.start.now());
+            let debrief = self.challenge.build_debrief(&lab, self.start.now());
             if outcome == CheckOutcome::Passed {
                 outcome = harm::outcome(&debrief);
             } else {
-                // A run that could not finish is no harm, and must not end the incident.
+                // A run that could not finish proves no harm. Fail the first requirement, so that the incident stays
+                // open.
                 self.report.requirements[0].runs[0] = outcome.clone();
             }
             self.debrief = Some(debrief);

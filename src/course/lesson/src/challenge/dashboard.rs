@@ -5,8 +5,9 @@ use crate::messages::msg;
 use ottla_lab::Lab;
 use ottla_view::messages::{Dashboard, Panel};
 
-/// The number of values in a plot, and the shortest period that one covers.
+/// The maximum number of values in a plot.
 const MAX_VALUES: u64 = 90;
+/// The shortest period that one value covers.
 const STEP_US: u64 = 5_000_000;
 /// A plot leaves out the first minute, in which the applications start.
 const WARM_UP_US: u64 = 60_000_000;
@@ -36,10 +37,10 @@ pub(super) fn is_panel(name: &str) -> bool {
 fn panel(name: &str, history: &[(u64, i64)], (from_us, until_us): (u64, u64)) -> Option<Panel> {
     let ((title, unit), mut panel) = (labels(name)?, Panel::default());
     let count = ((until_us - from_us) / STEP_US).clamp(1, MAX_VALUES);
-    let edge = |index: u64| from_us + (until_us - from_us) * index / count;
-    let known_at = |at_us: u64| history.partition_point(|(since_us, _)| *since_us <= at_us);
+    let bucket_start = |index: u64| from_us + (until_us - from_us) * index / count;
+    let points_until = |at_us: u64| history.partition_point(|(since_us, _)| *since_us <= at_us);
     let highest = |index| {
-        let (first, last) = (known_at(edge(index)), known_at(edge(index + 1)));
+        let (first, last) = (points_until(bucket_start(index)), points_until(bucket_start(index + 1)));
         history[first.min(last.saturating_sub(1))..last].iter().map(|(_, value)| *value).max().unwrap_or(0)
     };
     panel.values = (0..count).map(highest).collect();
@@ -57,7 +58,7 @@ impl Challenge {
         let histories: Vec<_> = incident.panels.iter().map(|name| lab.panel_history(name)).collect();
         let mut dashboard = Dashboard::default();
         dashboard.panels =
-            incident.panels.iter().zip(&histories).filter_map(|(it, all)| panel(it, all, period)).collect();
+            incident.panels.iter().zip(&histories).filter_map(|(name, history)| panel(name, history, period)).collect();
         if let (Some(threshold), Some(first)) = (incident.threshold(), dashboard.panels.first_mut()) {
             first.is_firing = first.value > threshold;
             let before = histories[0].iter().rev().skip_while(|(at_us, _)| *at_us > started_us);

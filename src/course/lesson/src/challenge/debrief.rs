@@ -6,24 +6,24 @@ use ottla_view::messages::{Debrief, Evidence};
 use ottla_world::Time;
 use regex::Regex;
 
-/// How long the commands of the evidence may take.
-const EVIDENCE_MS: u64 = 30_000;
+/// The timeout for the evidence commands.
+const EVIDENCE_TIMEOUT_MS: u64 = 30_000;
 const MAX_EVIDENCE_LINES: usize = 3;
-/// How much of a line is shown on each side of its telling part, before it is extended to whole words.
+/// How much of a line is shown on each side of its highlighted part, before it is extended to whole words.
 const CONTEXT_CHARS: usize = 24;
 
 impl Challenge {
-    /// The debrief without its evidence. The lab has run on from the moment at which it was `checked`.
-    pub(super) fn review(&self, lab: &Lab, checked: Time) -> Debrief {
+    /// Builds the debrief without its evidence. The check started at `checked_at`, and `lab` has advanced since.
+    pub(super) fn build_debrief(&self, lab: &Lab, checked_at: Time) -> Debrief {
         let (cause, mut debrief) = (self.variant.cause(), Debrief::default());
-        debrief.actions = history::actions(lab, checked);
+        debrief.actions = history::actions(lab, checked_at);
         let first_change = debrief.actions.iter().find(|row| row.is_change).map(|row| Time::from_micros(row.at_us));
-        debrief.harm = harm::caused(cause, lab, first_change);
+        debrief.harm = harm::caused_by_learner(cause, lab, first_change);
         (debrief.title, debrief.lesson) = (cause.title.clone(), cause.lesson.clone());
         debrief.unrelated = self.variant.incident.iter().map(|incident| incident.unrelated.as_str()).collect();
         debrief.dashboard = self.dashboard(lab).unwrap_or_default();
         debrief.dashboard.panels.truncate(1);
-        (debrief.started_us, debrief.checked_us) = (handover(lab).0.as_micros(), checked.as_micros());
+        (debrief.started_us, debrief.checked_us) = (handover(lab).0.as_micros(), checked_at.as_micros());
         debrief
     }
 
@@ -38,7 +38,7 @@ impl Challenge {
         lab.stop_tracking_disks();
         let scripts: Vec<_> =
             specs.iter().map(|it| lab.spawn_script(&format!("exec 2>&1\n{}", it.command), None)).collect();
-        let limit = lab.now().plus_millis(EVIDENCE_MS);
+        let limit = lab.now().plus_millis(EVIDENCE_TIMEOUT_MS);
         while scripts.iter().any(|script| lab.exit_code(script).is_none()) && lab.step(limit) {}
         let found = specs.iter().zip(&scripts).map(|(spec, script)| {
             let mut evidence = Evidence::default();
@@ -57,7 +57,7 @@ fn context_len<'a>(characters: impl Iterator<Item = &'a char>) -> usize {
     candidates.take_while(|(index, character)| *index < CONTEXT_CHARS || **character != ' ').count()
 }
 
-/// The first different lines that match, with runs of spaces collapsed. The first group, if there is one, is the telling part.
+/// The first distinct lines that match, with runs of spaces collapsed. The first group, if there is one, is the highlighted part.
 fn excerpts(output: &str, pattern: &Regex) -> Vec<[String; 3]> {
     let mut all = Vec::new();
     for line in output.lines().map(|line| Vec::from_iter(line.split_whitespace()).join(" ")) {

@@ -16,11 +16,13 @@ use ottla_world::Time;
 
 /// The check lets this much time pass, so that an application that was just stopped has an outage.
 const OBSERVATION_S: u64 = 70;
+/// Harm that ended longer than this before the learner took over is ignored.
 const SYMPTOM_MS: u64 = 60_000;
-/// A healthy consumer may wait this long, as for a transaction. A standstill that is younger at the first change is no symptom.
+/// A healthy consumer may stall this long, for example behind an open transaction. An outage counts as a symptom only
+/// if it began more than this long before the learner's first change.
 const USUAL_WAIT_MS: u64 = 15_000;
-/// The most periods that a failed check names.
-const MAX_NAMED: usize = 3;
+/// The maximum number of periods of harm that a failed check reports.
+const MAX_REPORTED_PERIODS: usize = 3;
 
 /// The last requirement of an incident. [`outcome`] judges its run.
 pub(super) fn requirement() -> Requirement {
@@ -28,23 +30,23 @@ pub(super) fn requirement() -> Requirement {
     Requirement { text: msg!(harm_requirement).to_owned(), method: msg!(harm_method).to_owned(), runs }
 }
 
-/// The lab at the end of that run.
-pub(super) fn observed(lab: &Lab) -> Lab {
+/// A clone of the lab, advanced by the observation period.
+pub(super) fn after_observation(lab: &Lab) -> Lab {
     let mut lab = lab.clone();
     lab.run_for_ms(OBSERVATION_S * 1000);
     lab
 }
 
-/// The learner's harm, oldest first. Without a change there is none.
-pub(super) fn caused(cause: &Cause, lab: &Lab, first_change: Option<Time>) -> Vec<HarmRow> {
+/// The harm that the learner caused, oldest first. It is empty if they changed nothing.
+pub(super) fn caused_by_learner(cause: &Cause, lab: &Lab, first_change: Option<Time>) -> Vec<HarmRow> {
     let (Some(first_change), (started, _)) = (first_change, handover(lab)) else { return Vec::new() };
     let mut all = lab.harm();
     all.retain(|harm| harm.until.plus_millis(SYMPTOM_MS) >= started);
     all.stable_sort_by_key(|harm| harm.from);
     let is_symptom = |harm: &Harm| {
         let grace_ms = if harm.kind == HarmKind::Outage { USUAL_WAIT_MS } else { 0 };
-        let is_alike = |other: &&Harm| other.application == harm.application && other.kind == harm.kind;
-        all.iter().filter(is_alike).any(|other| other.from.plus_millis(grace_ms) < first_change)
+        let is_same_kind = |other: &&Harm| other.application == harm.application && other.kind == harm.kind;
+        all.iter().filter(is_same_kind).any(|other| other.from.plus_millis(grace_ms) < first_change)
             || cause.unavoidable.get(&harm.application).is_some_and(|kinds| kinds.contains(&harm.kind))
     };
     all.iter().filter(|harm| !is_symptom(harm)).map(row).collect()
@@ -74,8 +76,8 @@ pub(super) fn outcome(debrief: &Debrief) -> CheckOutcome {
             msg!(harm_past, name, team, text)
         }
     };
-    let mut sentences: Vec<String> = debrief.harm.iter().take(MAX_NAMED).map(sentence).collect();
-    sentences.extend((debrief.harm.len() > MAX_NAMED).then(|| msg!(harm_more).to_owned()));
+    let mut sentences: Vec<String> = debrief.harm.iter().take(MAX_REPORTED_PERIODS).map(sentence).collect();
+    sentences.extend((debrief.harm.len() > MAX_REPORTED_PERIODS).then(|| msg!(harm_more).to_owned()));
     let has_happened = |row: &HarmRow| row.until_us.min(row.from_us + SYMPTOM_MS * 1000) <= debrief.checked_us;
     sentences.extend(debrief.harm.iter().any(has_happened).then(|| msg!(harm_stays).to_owned()));
     if sentences.is_empty() { CheckOutcome::Passed } else { CheckOutcome::Failed(sentences.join(" ")) }

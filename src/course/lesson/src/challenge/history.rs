@@ -1,4 +1,4 @@
-//! Lists what the learner did in an incident, and tells changes from commands that only read.
+//! Lists what the learner did in an incident, and distinguishes changes from read-only commands.
 
 use super::incident::handover;
 use crate::{messages::msg, task::only_inspects};
@@ -6,12 +6,12 @@ use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::messages::ActionRow;
 use ottla_world::Time;
 
-/// The lab knows the whole text of at least this many of the latest commands. For older ones, each line counts.
+/// The lab knows the whole text of at least this many of the latest commands. Each older line counts as a command.
 const KNOWN_COMMANDS: u64 = 1_000;
 const NOT_FOUND: u8 = 127;
-/// A longer command is cut.
+/// Longer commands are truncated.
 const MAX_LINE_CHARS: usize = 300;
-/// The most commands of one row. The others are counted, but their text is dropped.
+/// The maximum number of commands in one row. The others are counted, but their text is dropped.
 const MAX_LINES: usize = 40;
 
 /// The learner's actions until `end`. Consecutive commands that only read share a row.

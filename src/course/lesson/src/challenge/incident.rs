@@ -1,4 +1,4 @@
-//! The parts of a challenge's file that only an incident with a statement of its cause has.
+//! The keys of a challenge file that describe an incident in which the learner must state the cause.
 
 use super::spec::Cause;
 use ottla_lab::{Lab, LabConfig, protocol::LabInput};
@@ -25,7 +25,7 @@ pub(super) struct Statements {
     pub(super) faults: Vec<String>,
 }
 
-/// A command that points to the cause, and a regular expression for the telling part of its output.
+/// A command that points to the cause, and a regular expression for the highlighted part of its output.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct EvidenceSpec {

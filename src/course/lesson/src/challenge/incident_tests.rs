@@ -68,14 +68,14 @@ fn an_outage_that_begins_while_the_learner_reads_is_not_their_harm() {
 }
 
 #[test]
-fn the_learners_own_service_and_records_are_nobodys_harm() {
+fn the_learners_own_test_service_and_records_do_not_count_as_harm() {
     let record = "echo id=test-1-1 amount=5 | kcat -b localhost:9092 -P -t orders";
     let (outcome, debrief) = attempt(&["timeout 3 sample-service --to orders", record, FIX, record]);
     assert_eq!((outcome, debrief.actions.len()), (Solved, 4));
 }
 
 #[test]
-fn an_application_that_is_left_stopped_is_harmed_after_the_action_that_stopped_it() {
+fn leaving_an_application_stopped_counts_as_an_outage() {
     let (outcome, debrief) = attempt(&[FIX, "@ sleep 20", "pkill -f 'name sho[p]'"]);
     let harm: Vec<_> = debrief.harm.iter().map(|harm| (harm.team.as_str(), harm.text.starts_with("outage"))).collect();
     assert_eq!((outcome, harm), (FixedWithHarm, vec![("Shop", true)]));
@@ -87,7 +87,7 @@ fn the_proof_needs_the_alert_the_evidence_and_statements_that_can_be_chosen() {
     let problems = |right: &str, wrong: &str| {
         let lesson = LessonDefinition::parse(&INCIDENT.replace(right, wrong)).unwrap();
         let mut all = lint(&lesson, lesson.challenge.as_ref().unwrap());
-        // It has one cause, which keeps it short.
+        // The fixture has only one cause, so ignore the rules that need several.
         all.retain(|problem| !problem.contains("three causes") && !problem.contains("every cause"));
         if all.is_empty() { format!("{:?}", lesson.prove_variant(1, true)) } else { all.concat() }
     };

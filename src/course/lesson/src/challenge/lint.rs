@@ -6,8 +6,8 @@ use ottla_prose::{ChallengeKind, FAULT_KINDS};
 
 pub(super) fn lint(lesson: &Lesson, challenge: &Challenge) -> Vec<String> {
     let (brief, variant) = (&challenge.template.brief, &challenge.variant);
-    let mut all = Vec::new();
-    let mut require = |holds: bool, problem: &str| all.extend((!holds).then(|| problem.to_owned()));
+    let mut problems = Vec::new();
+    let mut require = |holds: bool, problem: &str| problems.extend((!holds).then(|| problem.to_owned()));
     require(ottla_prose::is_challenge(&lesson.id), "the ID of a challenge starts with challenge-");
     require(brief.kind == ChallengeKind::Build || variant.causes.len() >= 3, "a diagnosis needs at least three causes");
     require(!variant.wrong.is_empty(), "add a destructive shortcut as [[challenge.wrong]]");
@@ -38,14 +38,14 @@ pub(super) fn lint(lesson: &Lesson, challenge: &Challenge) -> Vec<String> {
         }
     }
     if let Some(incident) = &variant.incident {
-        all.extend(lint_incident(lesson, variant, incident));
+        problems.extend(lint_incident(lesson, variant, incident));
     }
-    all
+    problems
 }
 
 fn lint_incident(lesson: &Lesson, variant: &Variant, incident: &Incident) -> Vec<String> {
-    let mut all = Vec::new();
-    let mut require = |holds: bool, problem: String| all.extend((!holds).then_some(problem));
+    let mut problems = Vec::new();
+    let mut require = |holds: bool, problem: String| problems.extend((!holds).then_some(problem));
     incident.panels.iter().for_each(|panel| require(is_panel(panel), format!("there is no panel {panel:?}")));
     let offered = incident.offered_components(&lesson.lab_config());
     for cause in &variant.causes {
@@ -76,7 +76,10 @@ fn lint_incident(lesson: &Lesson, variant: &Variant, incident: &Incident) -> Vec
     }
     let accepted: Vec<_> = variant.causes.iter().map(|cause| cause.accepted_statements()).collect();
     for statement in accepted.first().into_iter().flatten() {
-        require(!accepted.iter().all(|all| all.contains(statement)), format!("every cause accepts {statement:?}"));
+        require(
+            !accepted.iter().all(|statements| statements.contains(statement)),
+            format!("every cause accepts {statement:?}"),
+        );
     }
-    all
+    problems
 }

@@ -8,7 +8,7 @@ use super::{
     run::Run,
     spec::{Attempt, Variant},
 };
-use crate::{CheckOptions, Finding, Lesson, LessonDefinition, Step, check::open};
+use crate::{CheckOptions, Finding, Lesson, LessonDefinition, Step, check::open_lab};
 use ottla_lab::Lab;
 use ottla_prose::MAX_VARIANT;
 use ottla_view::messages::{CheckOutcome, CheckReport, IncidentOutcome};
@@ -32,6 +32,7 @@ enum Expected {
     FixedWithHarm,
     /// Not solved, even with a correct statement of the cause.
     Refused,
+    /// Not solved as long as the cause is not stated.
     RefusedWithoutCause,
     /// Not solved, and not blamed for any harm.
     Harmless,
@@ -75,9 +76,10 @@ impl LessonDefinition {
             let mut run = Run::new(lab.clone(), with_code(self, actions), &challenge.variant.functions);
             if let CheckOutcome::Failed(reason) = run.finish() { Err(reason) } else { Ok(run.lab) }
         };
-        // After a change, however harmless, any new kind of harm would be the learner's.
-        let reading = [Step::Type(0, "touch notes.txt".to_owned()), Step::Sleep(INVESTIGATION_S)].map(Action::Step);
-        let later = LazyCell::new(|| play(&lab, reading.into()));
+        // Start with a harmless change, because harm is attributed to the learner only after their first change.
+        let investigation =
+            [Step::Type(0, "touch notes.txt".to_owned()), Step::Sleep(INVESTIGATION_S)].map(Action::Step);
+        let later = LazyCell::new(|| play(&lab, investigation.into()));
         let cases = cases(&challenge.variant).into_iter().take(if is_quick { 2 } else { usize::MAX });
         let problems = cases.filter_map(|Case { name, actions, is_late, expected }| {
             let start = if is_late { later.as_ref().map_err(String::clone) } else { Ok(&lab) };
@@ -111,7 +113,7 @@ impl LessonDefinition {
 fn open_variant(lesson: &LessonDefinition, number: u32) -> Result<(Arc<Challenge>, Lab), Finding> {
     let lesson = lesson.clone().into_variant(number.into()).map_err(|error| Finding(error.to_string()))?;
     let challenge = lesson.challenge.clone().ok_or_else(|| Finding("the lesson has no [challenge]".to_owned()))?;
-    let mut lab = open(&lesson)?;
+    let mut lab = open_lab(&lesson)?;
     lab.take_chunks();
     Ok((challenge, lab))
 }
@@ -172,7 +174,7 @@ fn difference(challenge: &Arc<Challenge>, lab: &Lab, expected: Expected) -> Opti
     }
     let failed = failure(check.report());
     if is_incident && expected == Expected::Harmless {
-        let harm = harm::outcome(&challenge.review(&harm::observed(lab), lab.now()));
+        let harm = harm::outcome(&challenge.build_debrief(&harm::after_observation(lab), lab.now()));
         if let CheckOutcome::Failed(reason) = harm {
             return Some(format!("counts as harm: {reason}"));
         }
@@ -190,7 +192,7 @@ fn difference(challenge: &Arc<Challenge>, lab: &Lab, expected: Expected) -> Opti
     }
 }
 
-/// Whether an incident shows its alert and its evidence at the start.
+/// Reports an alert that does not fire, and evidence that does not appear, at the start of an incident.
 fn missing_symptoms(challenge: &Challenge, lab: &Lab) -> Vec<String> {
     let Some((incident, dashboard)) = challenge.variant.incident.as_ref().zip(challenge.dashboard(lab)) else {
         return Vec::new();

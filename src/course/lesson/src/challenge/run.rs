@@ -11,7 +11,7 @@ use ottla_world::Time;
 
 /// The number of events in one slice.
 const SLICE_EVENTS: u32 = 500;
-/// A run with more events fails, so that a check also ends beside a load test.
+/// A run with more events fails, so that a check ends even while a load test is running.
 const MAX_EVENTS: u64 = 500_000;
 /// How long a command or a script may take. A command is then interrupted.
 const COMMAND_TIMEOUT_MS: u64 = 150_000;
@@ -37,7 +37,7 @@ pub(super) struct Run {
     started: Option<Time>,
     script: Option<(Spawned, Time)>,
     wake_at: Time,
-    last_event: u64,
+    event_limit: u64,
 }
 
 /// The state of the current action.
@@ -48,7 +48,7 @@ enum Poll {
 }
 
 impl Run {
-    /// The run gets terminals of its own, because the learner's may be busy or in another directory.
+    /// Creates a run. It opens its own terminals, because the learner's may be busy or in another directory.
     pub(super) fn new(lab: Lab, actions: Vec<Action>, functions: &str) -> Run {
         let baseline = |action: &Action| match action {
             Action::Expect(expectation) => match &expectation.condition {
@@ -66,14 +66,14 @@ impl Run {
             started: None,
             script: None,
             wake_at: lab.now(),
-            last_event: lab.world().events() + MAX_EVENTS,
+            event_limit: lab.world().events() + MAX_EVENTS,
             lab,
         }
     }
 
     /// Does one slice of work.
     pub(super) fn advance(&mut self) -> CheckOutcome {
-        if self.lab.world().events() > self.last_event {
+        if self.lab.world().events() > self.event_limit {
             return CheckOutcome::Failed(msg!(challenge_too_busy).to_owned());
         }
         if (0..SLICE_EVENTS).all(|_| self.lab.step(self.wake_at)) {
@@ -144,7 +144,7 @@ impl Run {
     }
 
     fn poll_expectation(&mut self, expectation: &Expectation, elapsed_ms: u64) -> Poll {
-        match (self.test(&expectation.condition), &expectation.say) {
+        match (self.evaluate(&expectation.condition), &expectation.say) {
             (None, _) => Poll::WaitMs(POLL_MS),
             (Some(Verdict::Missing(_)), _) if elapsed_ms < expectation.within_ms => Poll::WaitMs(RETRY_MS),
             (Some(Verdict::Missing(found)), Some(say)) => Poll::Failed(say.replace(FOUND, &found).trim().to_owned()),
@@ -153,7 +153,7 @@ impl Run {
     }
 
     /// Returns `None` while a script is running. A negative verdict has the value that was found.
-    fn test(&mut self, condition: &Condition) -> Option<Verdict> {
+    fn evaluate(&mut self, condition: &Condition) -> Option<Verdict> {
         let (measure, found) = match condition {
             Condition::Script(script) => return self.poll_script(script),
             Condition::Holds(Predicate::Measure(measure)) => (measure, measure.value(&Facts::from_lab(&self.lab))),

@@ -78,7 +78,7 @@ pub(super) struct Requirement {
     pub(super) runs: Vec<Vec<Action>>,
 }
 
-/// One thing that can be wrong at the start.
+/// A possible root cause, with its setup, hints and solutions.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Cause {
@@ -133,8 +133,12 @@ impl Template {
         let mut incident = None;
         if let Value::Object(keys) = &mut table {
             keys.retain(|key, _| !["kind", "scene", "values", "level"].contains(&key.as_str()));
-            let own = Value::Object(Incident::KEYS.iter().filter_map(|key| keys.remove_entry(*key)).collect());
-            incident = own.as_object().is_some_and(|own| !own.is_empty()).then_some(own);
+            let incident_keys =
+                Value::Object(Incident::KEYS.iter().filter_map(|key| keys.remove_entry(*key)).collect());
+            incident = incident_keys
+                .as_object()
+                .is_some_and(|incident_keys| !incident_keys.is_empty())
+                .then_some(incident_keys);
         }
         let table: Table = read(table)?;
         if table.cause.is_empty() || table.requirement.is_empty() {
@@ -150,10 +154,10 @@ impl Template {
         });
         let causes: Vec<Cause> = causes.collect::<Result<_, _>>()?;
         let cause_index = choose(number, causes.len(), &self.id);
-        let own = filler(causes[cause_index].values.clone());
-        let mut setup: Vec<String> = own.read(self.setup.clone().into())?;
+        let cause_filler = filler(causes[cause_index].values.clone());
+        let mut setup: Vec<String> = cause_filler.read(self.setup.clone().into())?;
         setup.extend_from_slice(&causes[cause_index].setup);
-        let requirements = self.table.requirement.iter().map(|table| self.requirement(table, &own));
+        let requirements = self.table.requirement.iter().map(|table| self.requirement(table, &cause_filler));
         let mut requirements: Vec<_> = requirements.collect::<Result<_, _>>()?;
         // Every cause gets the same lists and panels, or they would give it away.
         let incident = self.incident.clone().map(|table| filler(Values::new()).read(table));
@@ -163,10 +167,10 @@ impl Template {
             number,
             setup,
             files: filler(Values::new()).read(self.table.files.clone().into())?,
-            functions: own.text(&self.table.functions)?,
+            functions: cause_filler.text(&self.table.functions)?,
             requirements,
             incident,
-            wrong: own.read(self.table.wrong.clone().into())?,
+            wrong: cause_filler.read(self.table.wrong.clone().into())?,
             causes,
             cause_index,
         })
@@ -174,8 +178,8 @@ impl Template {
 
     fn requirement(&self, table: &RequirementTable, filler: &Filler<'_>) -> Result<Requirement, LessonError> {
         let once = [Values::new()];
-        let runs = if table.each.is_empty() { &once[..] } else { &table.each }.iter().map(|of_run| {
-            let values = filler.values.clone().into_iter().chain(of_run.clone()).collect();
+        let runs = if table.each.is_empty() { &once[..] } else { &table.each }.iter().map(|run_values| {
+            let values = filler.values.clone().into_iter().chain(run_values.clone()).collect();
             Filler { values, ..*filler }.read([&self.table.prepare[..], &table.run].concat().into())
         });
         let runs = runs.collect::<Result<_, _>>()?;
@@ -192,11 +196,11 @@ struct Filler<'a> {
 
 impl Filler<'_> {
     fn text(&self, text: &str) -> Result<String, LessonError> {
-        let own = self
+        let partly_filled = self
             .values
             .iter()
             .fold(text.to_owned(), |text, (name, value)| text.replace(&format!("%{{{name}}}"), value));
-        let filled = self.brief.fill(&own, self.number);
+        let filled = self.brief.fill(&partly_filled, self.number);
         match filled.replace(FOUND, "").split_once("%{").and_then(|(_, rest)| rest.split('}').next()) {
             Some(name) => Err(invalid(&format!("%{{{name}}} has no value"))),
             None => Ok(filled),

@@ -48,7 +48,7 @@ fn findings(text: &str) -> String {
 }
 
 #[test]
-fn each_kind_of_wrong_verdict_and_mistake_in_the_file_is_found() {
+fn the_proof_reports_wrong_verdicts_and_invalid_files() {
     assert_eq!(findings(CHALLENGE), "[]");
     for (right, wrong, expected) in [
         ("; rm %{missing}", "", "variant 1 (a): doing nothing passes"),
@@ -86,7 +86,7 @@ fn a_failed_run_replays_from_the_checked_lab() {
 }
 
 #[test]
-fn a_file_without_any_one_line_is_read_or_refused() {
+fn removing_any_line_except_prose_is_reported() {
     let lines: Vec<&str> = CHALLENGE.lines().collect();
     let without = |index: usize| [&lines[..index], &lines[index + 1..]].concat().join("\n");
     let harmless: Vec<&str> =

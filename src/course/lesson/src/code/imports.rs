@@ -1,18 +1,18 @@
-//! Finds the learner's other files that the programs under test need. Data files stay out, because programs write to them.
+//! Finds the learner's other files that the programs under test need. Data files are excluded, because programs write to them.
 
 use std::collections::BTreeMap;
 
 const MAX_FILES: usize = 50;
 const SETTINGS_EXTENSIONS: [&str; 4] = [".ini", ".cfg", ".conf", ".properties"];
 
-/// Adds the modules that `files` import and the settings files that they name, as far as `read` has them.
+/// Adds the modules that `files` import and the settings files that they name, if `read` finds them.
 pub fn add_imported_files(files: &mut BTreeMap<String, String>, read: impl Fn(&str) -> Option<String>) {
-    let mut wanted: Vec<String> = files.iter().flat_map(|(path, text)| references(path, text)).collect();
-    while let Some(path) = wanted.pop().filter(|_| files.len() < MAX_FILES) {
+    let mut pending: Vec<String> = files.iter().flat_map(|(path, text)| references(path, text)).collect();
+    while let Some(path) = pending.pop().filter(|_| files.len() < MAX_FILES) {
         if !files.contains_key(&path)
             && let Some(text) = read(&path)
         {
-            wanted.extend(references(&path, &text));
+            pending.extend(references(&path, &text));
             files.insert(path, text);
         }
     }
@@ -21,7 +21,9 @@ pub fn add_imported_files(files: &mut BTreeMap<String, String>, read: impl Fn(&s
 /// The paths that a file may refer to. Most of them do not exist.
 fn references(path: &str, text: &str) -> Vec<String> {
     let is_settings = |name: &&str| {
-        SETTINGS_EXTENSIONS.iter().any(|end| name.ends_with(end)) && !name.starts_with('/') && !name.contains("..")
+        SETTINGS_EXTENSIONS.iter().any(|suffix| name.ends_with(suffix))
+            && !name.starts_with('/')
+            && !name.contains("..")
     };
     let mut all: Vec<String> = text.split(['"', '\'']).filter(is_settings).map(str::to_owned).collect();
     for module in imported_modules(text) {
@@ -30,7 +32,7 @@ fn references(path: &str, text: &str) -> Vec<String> {
         parts.truncate(if name == module { 0 } else { parts.len().saturating_sub(module.len() - name.len()) });
         for part in name.split('.').filter(|part| !part.is_empty()) {
             parts.push(part);
-            all.extend([".py", "/__init__.py"].map(|end| parts.join("/") + end));
+            all.extend([".py", "/__init__.py"].map(|suffix| parts.join("/") + suffix));
         }
     }
     all

@@ -1,7 +1,7 @@
 //! The format of lessons with code, and how test results count in a session.
 
 use super::upload;
-use crate::{Lesson, Session, check::open};
+use crate::{Lesson, Session, check::open_lab};
 use ottla_lab::Lab;
 use ottla_view::{TestReport, Violation};
 use std::collections::{BTreeMap, BTreeSet};
@@ -38,7 +38,7 @@ fn format_errors_name_their_cause() {
 
 fn start() -> (Session, Lab) {
     let lesson = Lesson::parse(TEXT).unwrap();
-    let (lab, mut session) = (open(&lesson).unwrap(), Session::new(lesson, BTreeSet::new()));
+    let (lab, mut session) = (open_lab(&lesson).unwrap(), Session::new(lesson, BTreeSet::new()));
     session.open_step(0, &lab);
     (session, lab)
 }
@@ -64,7 +64,7 @@ fn only_the_named_violation_completes_a_task() {
 }
 
 #[test]
-fn an_edit_takes_back_a_pass_until_the_step_is_finished() {
+fn an_edit_invalidates_a_pass_until_the_step_is_finished() {
     let (mut session, mut lab) = start();
     session.open_step(1, &lab);
     assert_eq!(state(&mut session, &lab), (vec![], false));

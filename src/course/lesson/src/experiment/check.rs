@@ -23,13 +23,13 @@ fn problems(experiment: &Experiment) -> Vec<String> {
     }
     let mut problems: Vec<String> = runs.iter().flat_map(|(_, outcome)| run_problems(experiment, outcome)).collect();
     for (index, sentence) in (0..).zip(&experiment.sentence) {
-        if runs.iter().flat_map(|(_, outcome)| &outcome.sentences).all(|(fitting, _)| *fitting != index) {
+        if runs.iter().flat_map(|(_, outcome)| &outcome.sentences).all(|(matched, _)| *matched != index) {
             problems.push(format!("no run fits the sentence {:?}", sentence.say));
         }
     }
     for (index, handle) in experiment.handle.iter().enumerate() {
         let differs = |(choice, outcome): &(Vec<usize>, ExperimentOutcome)| {
-            along(&runs, choice, index)
+            runs_varying(&runs, choice, index)
                 .any(|other| (&other.measures, &other.figure) != (&outcome.measures, &outcome.figure))
         };
         if !runs.iter().any(differs) {
@@ -60,16 +60,16 @@ fn run_problems(experiment: &Experiment, outcome: &ExperimentOutcome) -> Vec<Str
 }
 
 /// The runs that differ from `choice` at most in one handle.
-fn along<'r>(runs: &'r Runs, choice: &'r [usize], handle: usize) -> impl Iterator<Item = &'r ExperimentOutcome> {
-    let is_along =
+fn runs_varying<'r>(runs: &'r Runs, choice: &'r [usize], handle: usize) -> impl Iterator<Item = &'r ExperimentOutcome> {
+    let has_same_other_values =
         move |other: &[usize]| (0..choice.len()).all(|index| index == handle || other[index] == choice[index]);
-    runs.iter().filter(move |(other, _)| is_along(other)).map(|(_, outcome)| outcome)
+    runs.iter().filter(move |(other, _)| has_same_other_values(other)).map(|(_, outcome)| outcome)
 }
 
 fn goal_problem(experiment: &Experiment, runs: &Runs) -> Option<String> {
     let goal = experiment.goal.as_ref()?;
     let is_met = |(choice, outcome): &&(Vec<usize>, ExperimentOutcome)| match experiment.sweep_index() {
-        Some(sweep) if goal.throughout => along(runs, choice, sweep).all(|other| other.meets_goal),
+        Some(sweep) if goal.throughout => runs_varying(runs, choice, sweep).all(|other| other.meets_goal),
         _ => outcome.meets_goal,
     };
     let is_initial = |choice: &[usize]| {

@@ -49,12 +49,12 @@ impl From<serde_json::Error> for ExperimentError {
 pub struct ExperimentRunner {
     experiment: Experiment,
     /// For each cluster, the run just before the first line with a placeholder. Later runs start from a copy.
-    starts: Vec<(Value, Run)>,
-    current: Option<Attempt>,
+    checkpoints: Vec<(Value, Run)>,
+    current: Option<ActiveRun>,
 }
 
 #[derive(Debug)]
-struct Attempt {
+struct ActiveRun {
     choice: Vec<usize>,
     lab: Value,
     lines: Vec<String>,
@@ -64,7 +64,7 @@ struct Attempt {
 impl ExperimentRunner {
     /// Creates a runner. It does no work yet.
     pub fn new(experiment: Experiment) -> ExperimentRunner {
-        ExperimentRunner { experiment, starts: Vec::new(), current: None }
+        ExperimentRunner { experiment, checkpoints: Vec::new(), current: None }
     }
 
     /// Like [`ExperimentRunner::new`], from the experiment as JSON.
@@ -84,11 +84,11 @@ impl ExperimentRunner {
         let inserts = Values::inserts(&self.experiment, choice)?;
         let lab = inserts.fill_json(&self.experiment.lab)?;
         let lines = script_lines(&self.experiment).map(|line| inserts.fill(line)).collect::<Result<_, _>>()?;
-        let run = match self.starts.iter().find(|(other, _)| *other == lab) {
+        let run = match self.checkpoints.iter().find(|(other, _)| *other == lab) {
             Some((_, start)) => start.clone(),
             None => Run::new(&serde_json::from_value(lab.clone())?)?,
         };
-        self.current = Some(Attempt { choice: choice.to_vec(), lab, lines, run });
+        self.current = Some(ActiveRun { choice: choice.to_vec(), lab, lines, run });
         Ok(())
     }
 
@@ -98,15 +98,16 @@ impl ExperimentRunner {
     /// Fails if no run was started, the script does not end, or the result cannot be described.
     pub fn advance(&mut self) -> Result<Option<ExperimentOutcome>, ExperimentError> {
         let no_run = || ExperimentError::Invalid("no run was started".to_owned());
-        let Attempt { choice, lab, lines, run } = self.current.as_mut().ok_or_else(no_run)?;
+        let ActiveRun { choice, lab, lines, run } = self.current.as_mut().ok_or_else(no_run)?;
         if !run.wait()? {
             return Ok(None);
         }
-        let shared = script_lines(&self.experiment).take_while(|line| !line.contains(values::OPENING)).count();
-        if run.typed() == shared && self.starts.iter().all(|(other, _)| other != lab) {
-            self.starts.push((lab.clone(), run.clone()));
+        let shared =
+            script_lines(&self.experiment).take_while(|line| !line.contains(values::PLACEHOLDER_START)).count();
+        if run.lines_typed() == shared && self.checkpoints.iter().all(|(other, _)| other != lab) {
+            self.checkpoints.push((lab.clone(), run.clone()));
         }
-        if let Some(line) = lines.get(run.typed()) {
+        if let Some(line) = lines.get(run.lines_typed()) {
             run.type_line(line);
             return Ok(None);
         }

@@ -1,8 +1,8 @@
-//! What the page shows of one run.
+//! The result of one run of an experiment, as the page shows it.
 
 use super::{
     ExperimentError,
-    figure::{Figure, Subject},
+    figure::{Figure, FigureInput},
     run::Run,
     values::Values,
 };
@@ -33,8 +33,8 @@ pub struct ExperimentOutcome {
 impl ExperimentOutcome {
     pub(super) fn read(experiment: &Experiment, choice: &[usize], run: &Run) -> Result<Self, ExperimentError> {
         let (facts, inserts) = (Facts::from_lab(&run.lab), Values::inserts(experiment, choice)?);
-        let subject = Subject { facts: &facts, marks: &run.marks, actors: &experiment.actors, name: "", count: 0 };
-        let figure = Figure::draw(&inserts.fill(&experiment.figure)?, subject)?;
+        let input = FigureInput { facts: &facts, marks: &run.marks, actors: &experiment.actors, name: "", count: 0 };
+        let figure = Figure::draw(&inserts.fill(&experiment.figure)?, input)?;
         let read = |measure: &ExperimentMeasure| {
             let value = match &measure.of {
                 Some(text) => Measure::parse(&inserts.fill(text)?)?.read(&facts),
@@ -44,7 +44,7 @@ impl ExperimentOutcome {
         };
         let measures = experiment.measure.iter().map(read).collect::<Result<Vec<_>, ExperimentError>>()?;
         let mut values = Values::chosen(experiment, choice)?;
-        let says = msg!(experiment_link, question = experiment.question, values = values.describe());
+        let description = msg!(experiment_link, question = experiment.question, values = values.describe());
         values.0.extend(experiment.measure.iter().map(|measure| measure.name.clone()).zip(measures.clone()));
         let mut sentences = Vec::new();
         for (index, sentence) in (0..).zip(&experiment.sentence) {
@@ -53,7 +53,8 @@ impl ExperimentOutcome {
             }
         }
         let meets_goal = experiment.goal.as_ref().map_or(Ok(false), |goal| values.meet(&goal.when))?;
-        let link = Link { journal: run.lab.journal(), at_us: run.lab.now().as_micros(), lesson: None, says };
+        let link =
+            Link { journal: run.lab.journal(), at_us: run.lab.now().as_micros(), lesson: None, says: description };
         let link = link.to_text().map_err(|error| ExperimentError::Invalid(error.to_string()))?;
         Ok(ExperimentOutcome { measures, sentences, meets_goal, figure, link, values: values.describe() })
     }

@@ -37,8 +37,8 @@ impl Run {
         Ok(Run { lab, marks: Vec::new(), lines: Vec::new(), is_at_prompt: false })
     }
 
-    /// The number of lines so far.
-    pub(super) fn typed(&self) -> usize {
+    /// The number of lines typed so far.
+    pub(super) fn lines_typed(&self) -> usize {
         self.lines.len()
     }
 

@@ -119,12 +119,12 @@ fn the_check_compares_sentences_plots_and_goals_with_the_results() {
 }
 
 #[test]
-fn any_sequence_of_placeholder_tokens_is_filled_or_refused() {
+fn filling_arbitrary_placeholder_tokens_does_not_panic() {
     let values = Values(vec![("n".to_owned(), "1".to_owned()), ("m".to_owned(), "2".to_owned())]);
     assert_eq!(values.fill("%{n} %{n|is|are}, %{m} %{m|is|are} {n}").unwrap(), "1 is, 2 are {n}");
     let tokens = ["", "%{", "}", "n", "|", "é", "%", "m|a|b"];
     for number in 0..8_usize.pow(5) {
-        let text = [1, 8, 64, 512, 4096].map(|place| tokens[number / place % 8]).concat();
+        let text = [1, 8, 64, 512, 4096].map(|divisor| tokens[number / divisor % 8]).concat();
         match values.fill(&text) {
             Ok(filled) => assert_eq!(filled == text, !text.contains("%{"), "{text:?}"),
             Err(_) => assert!(text.contains("%{"), "{text:?}"),

@@ -5,7 +5,7 @@ use crate::comparison::Comparison;
 use ottla_prose::{Experiment, ExperimentHandle};
 use serde_json::Value;
 
-pub(super) const OPENING: &str = "%{";
+pub(super) const PLACEHOLDER_START: &str = "%{";
 
 /// Names and their values, in the order of the lesson file.
 #[derive(Clone, Debug)]
@@ -17,7 +17,7 @@ impl Values {
         Values::pick(experiment, choice, |handle| &handle.values)
     }
 
-    /// What the scenario gets for them.
+    /// The text that each handle inserts into the scenario's placeholders.
     pub(super) fn inserts(experiment: &Experiment, choice: &[usize]) -> Result<Values, ExperimentError> {
         Values::pick(experiment, choice, |handle| handle.inserts.as_ref().unwrap_or(&handle.values))
     }
@@ -40,9 +40,9 @@ impl Values {
         found.map(|(_, value)| value.as_str()).ok_or_else(|| ExperimentError::Invalid(format!("unknown name {name:?}")))
     }
 
-    /// Replaces `%{NAME}` with its value, and `%{NAME|ONE|OTHER}` with the words that fit that number.
+    /// Replaces `%{NAME}` with its value, and `%{NAME|ONE|OTHER}` with `ONE` if the value is 1, or else `OTHER`.
     pub(super) fn fill(&self, text: &str) -> Result<String, ExperimentError> {
-        let mut parts = text.split(OPENING);
+        let mut parts = text.split(PLACEHOLDER_START);
         let mut filled = parts.next().unwrap_or_default().to_owned();
         for part in parts {
             let malformed = || ExperimentError::Invalid(format!("malformed placeholder in {text:?}"));
@@ -74,7 +74,7 @@ impl Values {
         items.try_for_each(|item| self.fill_json(item).map(|filled| *item = filled))
     }
 
-    /// Whether all comparisons hold. Each is read, so that a mistake shows in every run.
+    /// Whether all comparisons hold. It does not short-circuit, so that every run reports a malformed one.
     pub(super) fn meet(&self, comparisons: &[String]) -> Result<bool, ExperimentError> {
         comparisons.iter().try_fold(true, |all, text| {
             let comparison = Comparison::parse(&self.fill(text)?)?;

@@ -1,5 +1,6 @@
 //! Named values of the cluster, such as `end_offset orders 2`. Conditions compare them, and result sentences show them.
 
+mod arguments;
 mod connect;
 mod readings;
 mod streams;
@@ -13,6 +14,7 @@ use crate::{
     comparison::{Comparison, NONE, SyntaxError},
     messages::msg,
 };
+use arguments::Arguments;
 use readings::{MEASURES, Reading};
 
 /// How much of a record a message quotes.
@@ -38,13 +40,18 @@ impl Measure {
         Ok(Measure { index, words })
     }
 
+    fn arguments(&self) -> Arguments<'_> {
+        Arguments::new(MEASURES[self.index].0, &self.words)
+    }
+
+    /// The measure's name at index 0, and then its arguments. An omitted argument is empty.
     fn word(&self, index: usize) -> &str {
         self.words.get(index).map_or("", String::as_str)
     }
 
     /// The current value; `None` if its subject does not exist.
     pub(crate) fn read(&self, facts: &Facts<'_>) -> Option<String> {
-        MEASURES[self.index].1(Reading { facts, first: self.word(1), second: self.word(2), third: self.word(3) })
+        MEASURES[self.index].1(Reading { facts, args: &self.arguments() })
     }
 
     /// The current value as a clause, such as "orders has 3 partitions".
@@ -52,6 +59,7 @@ impl Measure {
         self.describe_value(self.read(facts).as_deref())
     }
 
+    /// Describes a value. One message covers all measures, so it takes their arguments by position.
     fn describe_value(&self, value: Option<&str>) -> String {
         let (name, second, third) = (self.word(0), self.word(2), self.word(3));
         let has_partition = MEASURES[self.index].0.contains("PARTITION") && !second.is_empty();
@@ -117,48 +125,50 @@ impl MeasurePredicate {
         if self.comparison.accepts(value.as_deref().unwrap_or(NONE)) {
             return Verdict::Done;
         }
-        let (name, first, wanted) = (self.measure.word(0), self.measure.word(1), self.comparison.wanted());
+        let (name, subject, wanted) = (self.measure.word(0), self.measure.word(1), self.comparison.wanted());
         let is_about_topic = MEASURES[self.measure.index].0.contains("TOPIC");
         let is_stopped = MEASURES[self.measure.index].0.contains(" CLASS")
-            && Reading { facts, first, second: "", third: "" }.instances().is_none();
+            && Reading { facts, args: &self.measure.arguments() }.instances().is_none();
         let is_about_connector = MEASURES[self.measure.index].0.contains("CONNECTOR");
-        if let Some(reason) = facts.why_no_connector(first).filter(|_| is_about_connector) {
+        if let Some(reason) = facts.why_no_connector(subject).filter(|_| is_about_connector) {
             return Verdict::Missing(reason);
         }
         let needs_registry = ["subject", "schema_version", "compatibility", "field_default"].contains(&name);
-        if let Some(reason) = needs_registry.then(|| facts.why_no_subject(first)).flatten() {
+        if let Some(reason) = needs_registry.then(|| facts.why_no_subject(subject)).flatten() {
             return Verdict::Missing(reason);
         }
         Verdict::Missing(match (name, value) {
-            _ if is_stopped => msg!(measure_no_instance, class = first),
+            _ if is_stopped => msg!(measure_no_instance, class = subject),
             ("contents", Some(all)) => match all.lines().last() {
                 Some(last) => msg!(
                     measure_contents_differ,
-                    topic = first,
+                    topic = subject,
                     last =
                         last.strip_prefix("null:").unwrap_or(last).chars().take(MAX_RECORD_CHARS).collect::<String>()
                 ),
-                None => msg!(measure_topic_empty, topic = first),
+                None => msg!(measure_topic_empty, topic = subject),
             },
             ("stored", Some(_)) if wanted == NONE => msg!(measure_still_stored, key = self.measure.word(2)),
-            ("latest" | "stored", None) if !is_about_topic || facts.topic(first).is_some() => self.describe(facts),
+            ("latest" | "stored", None) if !is_about_topic || facts.topic(subject).is_some() => self.describe(facts),
             ("partitions" | "members" | "documents" | "file", Some(_)) if wanted == NONE => {
-                msg!(measure_still_exists, name, first)
+                msg!(measure_still_exists, name, first = subject)
             }
             ("largest_increase", Some(_)) => self.describe(facts),
             // The wanted stream time, converter, chain or level is what the learner has to work out.
             ("storage" | "variable" | "stream_time" | "value_converter" | "transforms", _)
             | ("skipped" | "killed_workers" | "compatibility", _)
             | ("header" | "unframed_offset", None)
-                if !is_about_topic || facts.topic(first).is_some() =>
+                if !is_about_topic || facts.topic(subject).is_some() =>
             {
                 self.describe(facts)
             }
-            ("property" | "lines", None) if facts.lab.download(first).is_err() => msg!(measure_no_file, path = first),
+            ("property" | "lines", None) if facts.lab.download(subject).is_err() => {
+                msg!(measure_no_file, path = subject)
+            }
             ("property", None) => self.describe(facts),
-            ("file", None) => msg!(measure_no_file, path = first),
-            ("file", Some(_)) => msg!(measure_file_differs, path = first),
-            (_, None) if is_about_topic && facts.topic(first).is_none() => msg!(goal_no_topic, topic = first),
+            ("file", None) => msg!(measure_no_file, path = subject),
+            ("file", Some(_)) => msg!(measure_file_differs, path = subject),
+            (_, None) if is_about_topic && facts.topic(subject).is_none() => msg!(goal_no_topic, topic = subject),
             (_, value) => self.difference(value.as_deref()),
         })
     }

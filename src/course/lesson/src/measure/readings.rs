@@ -1,6 +1,9 @@
 //! How each measure is read. `docs/reference/lesson-checks.md` lists them.
 
-use super::streams::{seconds_since_midnight, stream_time_ms};
+use super::{
+    arguments::Arguments,
+    streams::{seconds_since_midnight, stream_time_ms},
+};
 use crate::{Facts, connect::state_name};
 use ottla_collections::{OrderedMap, StableSort};
 use ottla_lab::{
@@ -13,18 +16,16 @@ use ottla_view::{
     streams::TaskState::{Running, Standby},
 };
 
-/// A lab and the arguments of a measure. An argument that is left out is empty.
+/// A lab and the arguments of a measure.
 #[derive(Clone, Copy)]
 pub(super) struct Reading<'a> {
     pub(super) facts: &'a Facts<'a>,
-    pub(super) first: &'a str,
-    pub(super) second: &'a str,
-    pub(super) third: &'a str,
+    pub(super) args: &'a Arguments<'a>,
 }
 
 type Read = fn(Reading<'_>) -> Option<String>;
 
-/// The form of each measure, and the function that reads it.
+/// The syntax of each measure, and the function that reads it.
 pub(super) const MEASURES: &[(&str, Read)] = &[
     ("partitions TOPIC", |r| text(r.partitions()?.count())),
     ("replication_factor TOPIC", |r| text(r.partitions()?.map(|row| row.replicas.len()).min()?)),
@@ -33,26 +34,28 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("leader TOPIC [PARTITION]", |r| text(r.partitions()?.next()?.leader?)),
     ("leader_epoch TOPIC [PARTITION]", |r| text(r.partitions()?.next()?.leader_epoch)),
     ("led_by TOPIC NODE", |r| {
-        text(r.facts.topic(r.first)?.partitions.iter().filter(|row| row.leader == r.second.parse().ok()).count())
+        text(
+            r.facts.topic(r.args.topic)?.partitions.iter().filter(|row| row.leader == r.args.node.parse().ok()).count(),
+        )
     }),
     ("under_replicated TOPIC", |r| text(r.partitions()?.filter(|row| row.isr.len() < row.replicas.len()).count())),
-    ("setting TOPIC KEY", |r| r.facts.lab.topic_setting(r.first, r.second)),
+    ("setting TOPIC KEY", |r| r.facts.lab.topic_setting(r.args.topic, r.args.key)),
     ("create_requests TOPIC", |r| {
         let creations = r.facts.activity.client_history().creations().iter();
-        text(creations.filter(|creation| creation.topics.iter().any(|topic| topic == r.first)).count())
+        text(creations.filter(|creation| creation.topics.iter().any(|topic| topic == r.args.topic)).count())
     }),
     ("start_offset TOPIC [PARTITION]", |r| r.sum(|log| log.log_start_offset)),
     ("end_offset TOPIC [PARTITION]", |r| r.sum(|log| log.log_end_offset)),
     ("last_offset TOPIC PARTITION", |r| r.sum(|log| log.log_end_offset - 1)),
     ("high_watermark TOPIC [PARTITION]", |r| r.sum(|log| log.high_watermark)),
     ("replica_end TOPIC PARTITION NODE", |r| {
-        text(r.replica(r.third.parse().ok()?, r.second.parse().ok()?)?.log_end_offset)
+        text(r.replica(r.args.node.parse().ok()?, r.args.partition.parse().ok()?)?.log_end_offset)
     }),
     ("records TOPIC [PARTITION]", |r| r.sum(|log| log.earlier_records as i64 + log.cells.len() as i64)),
     ("segments TOPIC [PARTITION]", |r| r.sum(|log| log.older_segments as i64 + log.segments.len() as i64)),
     ("active_segment TOPIC PARTITION", |r| r.sum(|log| log.segments.last().map_or(0, |last| last.base_offset))),
     ("kilobytes TOPIC [PARTITION]", |r| {
-        let segments = r.partitions()?.flat_map(|row| r.facts.lab.leader_segments(r.first, row.partition));
+        let segments = r.partitions()?.flat_map(|row| r.facts.lab.leader_segments(r.args.topic, row.partition));
         text((segments.map(|segment| segment.size_bytes).sum::<u64>() + 500) / 1000)
     }),
     ("key TOPIC PARTITION OFFSET", |r| excerpt(&r.record()?.key?)),
@@ -61,27 +64,33 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("sent TOPIC NUMBER", |r| {
         let programs = r.facts.activity.commands().iter().filter_map(|run| r.facts.activity.behavior(run.pid));
         let mut sent: Vec<_> =
-            programs.flat_map(|program| &program.sent).filter(|sent| sent.topic == r.first).collect();
+            programs.flat_map(|program| &program.sent).filter(|sent| sent.topic == r.args.topic).collect();
         sent.stable_sort_by_key(|record| record.at);
         sent.dedup_by(|retry, first| (&retry.key, &retry.value) == (&first.key, &first.value));
-        excerpt(sent.get(r.second.parse::<usize>().ok()?.checked_sub(1)?)?.value.as_ref()?.as_bytes())
+        excerpt(sent.get(r.args.number.parse::<usize>().ok()?.checked_sub(1)?)?.value.as_ref()?.as_bytes())
     }),
     ("partitions_of_key TOPIC KEY", |r| {
         let written = r.facts.activity.story().written().iter();
         list(
-            written.filter(|one| one.topic == r.first && one.key.as_deref() == Some(r.second)).map(|one| one.partition),
+            written
+                .filter(|record| record.topic == r.args.topic && record.key.as_deref() == Some(r.args.key))
+                .map(|record| record.partition),
         )
     }),
-    ("latest TOPIC KEY", |r| excerpt(r.pairs(r.first)?.iter().rfind(|(key, _)| key == r.second)?.1.as_bytes())),
+    ("latest TOPIC KEY", |r| {
+        excerpt(r.keys_and_values(r.args.topic)?.iter().rfind(|(key, _)| key == r.args.key)?.1.as_bytes())
+    }),
     ("newest TOPIC [KEY]", |r| {
-        let has_key = |key: Option<&str>| r.second.is_empty() || key == Some(r.second);
+        let has_key = |key: Option<&str>| r.args.key.is_empty() || key == Some(r.args.key);
         let mut written = r.facts.activity.story().written().iter();
-        let record = written.rfind(|one| one.topic == r.first && has_key(one.key.as_deref()))?;
+        let record = written.rfind(|record| record.topic == r.args.topic && has_key(record.key.as_deref()))?;
         Some(format!("{}-{}@{}", record.topic, record.partition, record.offset))
     }),
     ("highest_key TOPIC", |r| excerpt(r.highest()?.0.as_bytes())),
     ("highest_value TOPIC", |r| text(r.highest()?.1)),
-    ("contents TOPIC", |r| Some(r.pairs(r.first)?.iter().flat_map(|(key, value)| [key, ":", value, "\n"]).collect())),
+    ("contents TOPIC", |r| {
+        Some(r.keys_and_values(r.args.topic)?.iter().flat_map(|(key, value)| [key, ":", value, "\n"]).collect())
+    }),
     ("surplus TOPIC INPUT [KEY]", |r| text(r.surplus()?)),
     ("largest_increase TOPIC [CLASS]", |r| text(r.largest_increase()?.1)),
     ("largest_increase_key TOPIC [CLASS]", |r| excerpt(r.largest_increase()?.0.as_bytes())),
@@ -91,16 +100,16 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("longest_pause TOPIC", |r| text(r.longest_pause_ms() / 1000)),
     ("longest_without_producer TOPIC", |r| text(r.longest_without_producer_ms() / 1000)),
     ("batches TOPIC", |r| text(r.acknowledged().count())),
-    ("lost TOPIC", |r| text(r.facts.ledger.lost_in(r.first))),
-    ("duplicates TOPIC", |r| text(r.facts.ledger.duplicated_in(r.first))),
+    ("lost TOPIC", |r| text(r.facts.ledger.lost_in(r.args.topic))),
+    ("duplicates TOPIC", |r| text(r.facts.ledger.duplicated_in(r.args.topic))),
     ("received TOPIC [NUMBER]", |r| text(r.received()?.count())),
     ("first_received TOPIC [NUMBER]", |r| text(r.received()?.min()?)),
-    ("application NAME VALUE", |r| match r.second {
+    ("application NAME VALUE", |r| match r.args.value {
         "status" => {
-            let row = r.facts.lab.applications().into_iter().find(|row| row.name == r.first)?;
+            let row = r.facts.lab.applications().into_iter().find(|row| row.name == r.args.name)?;
             serde_json::to_value(row.status).ok()?.as_str().map(str::to_owned)
         }
-        what => text(r.facts.lab.application_number(r.first, what)?),
+        metric => text(r.facts.lab.application_number(r.args.name, metric)?),
     }),
     ("members GROUP", |r| text(r.group()?.members.len())),
     ("idle_members GROUP", |r| text(r.group()?.members.iter().filter(|member| member.assigned.is_empty()).count())),
@@ -126,19 +135,21 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("standby_tasks CLASS", |r| text(r.tasks(Standby)?.count())),
     ("processed CLASS", |r| text(r.tasks(Running)?.map(|task| task.processed).sum::<u64>())),
     ("dropped CLASS", |r| text(r.tasks(Running)?.map(|task| task.dropped).sum::<u64>())),
-    ("restored CLASS", |r| text(r.stores()?.filter_map(|store| store.restore).map(|one| one.restored).sum::<u64>())),
-    ("stored CLASS KEY", |r| text(&r.entries()?.find(|entry| entry.key == r.second)?.value)),
+    ("restored CLASS", |r| {
+        text(r.stores()?.filter_map(|store| store.restore).map(|restore| restore.restored).sum::<u64>())
+    }),
+    ("stored CLASS KEY", |r| text(&r.entries()?.find(|entry| entry.key == r.args.key)?.value)),
     ("cached CLASS", |r| text(r.entries()?.filter(|entry| entry.is_dirty).count())),
     ("stream_time CLASS", |r| text(seconds_since_midnight(r.tasks(Running)?.filter_map(stream_time_ms).max()?))),
     ("windows CLASS KEY", |r| text(r.windows()?.count())),
     ("window CLASS KEY START", |r| {
-        let window = r.windows()?.find(|window| r.third.parse() == Ok(seconds_since_midnight(window.start_ms)))?;
+        let window = r.windows()?.find(|window| r.args.start.parse() == Ok(seconds_since_midnight(window.start_ms)))?;
         // A window that only dropped late records has no result.
         text(&window.value).filter(|value| !value.is_empty())
     }),
     ("late_records CLASS", |r| text(r.arrivals()?.filter(|arrival| arrival.late > 0).count())),
     ("state NODE", |r| {
-        text(match r.facts.lab.cluster().state(r.facts.lab.world(), r.first.parse().ok()?) {
+        text(match r.facts.lab.cluster().state(r.facts.lab.world(), r.args.node.parse().ok()?) {
             NodeState::Running => "running",
             NodeState::Paused => "paused",
             NodeState::Stopping => "stopping",
@@ -153,14 +164,23 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
         text(servers.find(|server| server.role == "leader" && server.state == NodeState::Running)?.id)
     }),
     ("metric NAME [NODE]", |r| {
-        let counts = |owner: &MetricOwner| r.second.parse().ok().is_none_or(|node| *owner == MetricOwner::Node(node));
-        let values = r.facts.lab.metric_values(r.first).into_iter().filter(|(owner, _)| counts(owner));
+        let is_selected =
+            |owner: &MetricOwner| r.args.node.parse().ok().is_none_or(|node| *owner == MetricOwner::Node(node));
+        let values = r.facts.lab.metric_values(r.args.name).into_iter().filter(|(owner, _)| is_selected(owner));
         text(values.map(|(_, value)| value).reduce(|a, b| a + b)? as i64)
     }),
-    ("quota KEY CLIENT", |r| text(r.facts.lab.client_quota(Some(r.second), r.first)? as i64)),
-    ("default_quota KEY", |r| text(r.facts.lab.client_quota(None, r.first)? as i64)),
+    ("quota KEY CLIENT", |r| text(r.facts.lab.client_quota(Some(r.args.client), r.args.key)? as i64)),
+    ("default_quota KEY", |r| text(r.facts.lab.client_quota(None, r.args.key)? as i64)),
     ("ledger_entries [ORDER]", |r| {
-        text(r.facts.lab.book()?.entries().iter().filter(|entry| r.first.is_empty() || entry.order == r.first).count())
+        text(
+            r.facts
+                .lab
+                .book()?
+                .entries()
+                .iter()
+                .filter(|entry| r.args.order.is_empty() || entry.order == r.args.order)
+                .count(),
+        )
     }),
     ("ledger_duplicates", |r| text(r.facts.view.book.as_ref()?.repeated)),
     ("ledger_ignored", |r| text(r.facts.view.book.as_ref()?.ignored)),
@@ -168,43 +188,50 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("workers [GROUP]", |r| text(r.worker_count())),
     ("killed_workers", |r| text(r.killed_workers())),
     ("connector_setting CONNECTOR KEY", |r| r.connector_setting()),
-    ("task_state CONNECTOR", |r| r.facts.task_state(r.first).map(state_name)),
-    ("task_worker CONNECTOR", |r| text(&r.facts.connect_tasks(r.first).first()?.0.id)),
+    ("task_state CONNECTOR", |r| r.facts.task_state(r.args.connector).map(state_name)),
+    ("task_worker CONNECTOR", |r| text(&r.facts.connect_tasks(r.args.connector).first()?.0.id)),
     ("value_converter CONNECTOR", |r| r.stage_classes(false)),
     ("transforms CONNECTOR", |r| r.stage_classes(true)),
     ("source_offset CONNECTOR", |r| text(r.source_offset()?)),
     ("skipped CONNECTOR", |r| {
-        text(r.facts.connect_tasks(r.first).iter().map(|(_, task)| task.counters.skipped).reduce(|a, b| a + b)?)
+        text(
+            r.facts
+                .connect_tasks(r.args.connector)
+                .iter()
+                .map(|(_, task)| task.counters.skipped)
+                .reduce(|a, b| a + b)?,
+        )
     }),
     ("variable NAME", |r| {
         let terminals = 0..r.facts.lab.running().len() as u32;
         // The longest value, so that an earlier mistake in another terminal does not hide a more precise one.
         text(
             terminals
-                .filter_map(|terminal| r.facts.lab.shell_variable(terminal, r.first))
+                .filter_map(|terminal| r.facts.lab.shell_variable(terminal, r.args.name))
                 .max_by_key(|value| value.len())?,
         )
     }),
-    ("file PATH", |r| r.file(r.first)),
-    ("lines PATH", |r| text(r.facts.lines_of(r.first)?.len())),
+    ("file PATH", |r| r.file(r.args.path)),
+    ("lines PATH", |r| text(r.facts.lines_of(r.args.path)?.len())),
     ("repeated_lines PATH TOPIC", |r| text(r.repeated_lines()?)),
-    ("property PATH KEY", |r| r.property(r.first, r.second)),
-    ("subject TOPIC", |r| text(&r.facts.subject_of(r.first)?.name)),
-    ("schema_version TOPIC", |r| text(r.facts.latest_version(r.first)?.version)),
+    ("property PATH KEY", |r| r.property(r.args.path, r.args.key)),
+    ("subject TOPIC", |r| text(&r.facts.subject_of(r.args.topic)?.name)),
+    ("schema_version TOPIC", |r| text(r.facts.latest_version(r.args.topic)?.version)),
     ("field_default TOPIC FIELD", |r| {
-        let field = r.facts.latest_version(r.first)?.schema.fields.iter().find(|field| field.name == r.second)?;
+        let field =
+            r.facts.latest_version(r.args.topic)?.schema.fields.iter().find(|field| field.name == r.args.field)?;
         text(field.default.as_ref()?.trim_matches('"'))
     }),
-    ("compatibility TOPIC", |r| text(r.facts.compatibility(r.first)?)),
-    ("unframed_offset TOPIC", |r| text(r.facts.schema_ids(r.first).into_iter().find(|(_, id)| id.is_none())?.0)),
+    ("compatibility TOPIC", |r| text(r.facts.compatibility(r.args.topic)?)),
+    ("unframed_offset TOPIC", |r| text(r.facts.schema_ids(r.args.topic).into_iter().find(|(_, id)| id.is_none())?.0)),
     ("storage CONFIG", |r| {
         let cluster_id = |directory: String| r.property(&format!("{directory}/meta.properties"), "cluster.id");
-        let (lab, own) = (r.facts.lab, cluster_id(r.property(r.first, "log.dirs")?));
+        let (lab, stored_id) = (r.facts.lab, cluster_id(r.property(r.args.config, "log.dirs")?));
         let controller =
             r.facts.activity.active_controller().and_then(|(node, _)| cluster_id(lab.cluster().log_dir(node)));
-        text(match own {
+        text(match stored_id {
             None => "unformatted",
-            Some(own) if controller.is_some_and(|id| id != own) => "foreign",
+            Some(stored_id) if controller.is_some_and(|id| id != stored_id) => "foreign",
             Some(_) => "formatted",
         })
     }),
@@ -230,16 +257,17 @@ fn list(numbers: impl Iterator<Item = i32>) -> Option<String> {
 impl<'a> Reading<'a> {
     /// The given partition, or all of the topic.
     fn partitions(self) -> Option<impl Iterator<Item = &'a PartitionRow> + Clone> {
-        let wanted = self.second.parse::<i32>().ok();
+        let wanted = self.args.partition.parse::<i32>().ok();
         Some(
             self.facts
-                .topic(self.first)?
+                .topic(self.args.topic)?
                 .partitions
                 .iter()
                 .filter(move |row| wanted.is_none_or(|n| n == row.partition)),
         )
     }
 
+    /// The brokers that are in this list for every selected partition.
     fn brokers_in_all(self, brokers: fn(&PartitionRow) -> &Vec<i32>) -> Option<String> {
         let rows = self.partitions()?;
         let is_in_all = |id: &i32| rows.clone().all(|row| brokers(row).contains(id));
@@ -248,14 +276,14 @@ impl<'a> Reading<'a> {
 
     fn replica(self, broker: i32, partition: i32) -> Option<&'a ReplicaStrip> {
         let broker = self.facts.view.brokers.iter().find(|card| card.id == broker)?;
-        broker.replicas.iter().find(|log| log.topic == self.first && log.partition == partition)
+        broker.replicas.iter().find(|log| log.topic == self.args.topic && log.partition == partition)
     }
 
     /// A sum over the leaders' logs; `None` if a partition has no leader.
-    fn sum(self, of: impl Fn(&ReplicaStrip) -> i64 + Copy) -> Option<String> {
+    fn sum(self, value_of: impl Fn(&ReplicaStrip) -> i64 + Copy) -> Option<String> {
         text(
             self.partitions()?
-                .map(|row| self.replica(row.leader?, row.partition).map(of))
+                .map(|row| self.replica(row.leader?, row.partition).map(value_of))
                 .reduce(|a, b| Some(a? + b?))??,
         )
     }
@@ -265,17 +293,17 @@ impl<'a> Reading<'a> {
     }
 
     fn record(self) -> Option<LogRecord> {
-        let offset: i64 = self.third.parse().ok()?;
+        let offset: i64 = self.args.offset.parse().ok()?;
         self.facts
             .lab
-            .leader_records(self.first, self.second.parse().ok()?)
+            .leader_records(self.args.topic, self.args.partition.parse().ok()?)
             .into_iter()
-            .find(|one| one.offset == offset)
+            .find(|record| record.offset == offset)
     }
 
     /// The longest time in which the topic got no acknowledgement although its latest producer was still running.
     fn longest_pause_ms(self) -> u64 {
-        let partitions = self.facts.activity.acknowledged().iter().filter(|((topic, _), _)| topic == self.first);
+        let partitions = self.facts.activity.acknowledged().iter().filter(|((topic, _), _)| topic == self.args.topic);
         let mut times: Vec<_> =
             partitions.flat_map(|(_, batches)| batches).map(|batch| (batch.at, batch.pid)).collect();
         times.stable_sort();
@@ -289,7 +317,8 @@ impl<'a> Reading<'a> {
     fn longest_without_producer_ms(self) -> u64 {
         let (lab, acknowledged) = (self.facts.lab, self.facts.activity.acknowledged());
         let mut spans = OrderedMap::new();
-        for batch in acknowledged.iter().filter(|((topic, _), _)| topic == self.first).flat_map(|(_, batches)| batches)
+        for batch in
+            acknowledged.iter().filter(|((topic, _), _)| topic == self.args.topic).flat_map(|(_, batches)| batches)
         {
             let end = if lab.world().is_alive(batch.pid) { lab.now() } else { batch.at };
             let span = spans.entry(batch.pid).or_insert((batch.at, end));
@@ -307,7 +336,8 @@ impl<'a> Reading<'a> {
 
     /// The number of records in each acknowledged batch.
     fn acknowledged(self) -> impl Iterator<Item = u32> {
-        let partitions = self.facts.activity.acknowledged().iter().filter(move |((topic, _), _)| topic == self.first);
+        let partitions =
+            self.facts.activity.acknowledged().iter().filter(move |((topic, _), _)| topic == self.args.topic);
         partitions.flat_map(|(_, batches)| batches).map(|batch| batch.records)
     }
 
@@ -316,10 +346,10 @@ impl<'a> Reading<'a> {
         let activity = self.facts.activity;
         let mut consumers = activity.commands().iter().rev().filter(|run| {
             let consumer = activity.behavior(run.pid).and_then(|program| program.consumer.as_ref());
-            consumer.is_some_and(|consumer| consumer.topics.contains(self.first))
+            consumer.is_some_and(|consumer| consumer.topics.contains(self.args.topic))
         });
-        let run = consumers.nth(self.second.parse::<usize>().unwrap_or(1).checked_sub(1)?)?;
-        let reads = activity.reads().iter().filter(move |read| read.pid == run.pid && read.topic == self.first);
+        let run = consumers.nth(self.args.number.parse::<usize>().unwrap_or(1).checked_sub(1)?)?;
+        let reads = activity.reads().iter().filter(move |read| read.pid == run.pid && read.topic == self.args.topic);
         Some(reads.take(crate::task::record_limit(&run.line)).map(|read| read.offset))
     }
 
@@ -332,6 +362,6 @@ impl<'a> Reading<'a> {
     }
 
     fn group(self) -> Option<&'a GroupRow> {
-        self.facts.view.groups.iter().find(|group| group.id == self.first)
+        self.facts.view.groups.iter().find(|group| group.id == self.args.group)
     }
 }

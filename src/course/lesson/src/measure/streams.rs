@@ -1,4 +1,4 @@
-//! The readings of a Kafka Streams application, and of the keyed topics that it consumes and produces.
+//! The measures of a Kafka Streams application, and of the keyed topics that it consumes and produces.
 
 use super::readings::Reading;
 use ottla_view::streams::{ArrivalRow, StoreEntry, StoreRow, StreamsInstance, TaskRow, TaskState, WindowRow};
@@ -26,9 +26,10 @@ impl<'a> Reading<'a> {
     /// The instances of the class that have the `application.id` of its newest one, without paused instances.
     pub(super) fn instances(self) -> Option<impl Iterator<Item = &'a StreamsInstance>> {
         let all = self.facts.view.streams.iter();
-        let of_class = all.filter(move |instance| !instance.is_paused && simple_name(&instance.class) == self.first);
-        let id = &of_class.clone().next_back()?.application_id;
-        Some(of_class.filter(move |instance| instance.application_id == *id))
+        let class_instances =
+            all.filter(move |instance| !instance.is_paused && simple_name(&instance.class) == self.args.class);
+        let id = &class_instances.clone().next_back()?.application_id;
+        Some(class_instances.filter(move |instance| instance.application_id == *id))
     }
 
     pub(super) fn tasks(self, state: TaskState) -> Option<impl Iterator<Item = &'a TaskRow>> {
@@ -50,11 +51,11 @@ impl<'a> Reading<'a> {
     /// The windows of the given key.
     pub(super) fn windows(self) -> Option<impl Iterator<Item = &'a WindowRow>> {
         let all = self.tasks(TaskState::Running)?.flat_map(|task| &task.windows).flat_map(|view| &view.windows);
-        Some(all.filter(move |window| window.key == self.second))
+        Some(all.filter(move |window| window.key == self.args.key))
     }
 
     /// The key and value of each record of a topic, with `null` for a missing one.
-    pub(super) fn pairs(self, topic: &str) -> Option<Vec<(String, String)>> {
+    pub(super) fn keys_and_values(self, topic: &str) -> Option<Vec<(String, String)>> {
         let text = |field: Option<&[u8]>| String::from_utf8_lossy(field.unwrap_or(b"null")).into_owned();
         let records = self.facts.records_of(topic)?;
         Some(records.iter().map(|(_, record)| (text(record.key.as_deref()), text(record.value.as_deref()))).collect())
@@ -62,7 +63,7 @@ impl<'a> Reading<'a> {
 
     /// The key whose latest value is the highest number, and that number.
     pub(super) fn highest(self) -> Option<(String, i64)> {
-        let latest: BTreeMap<String, String> = self.pairs(self.first)?.into_iter().collect();
+        let latest: BTreeMap<String, String> = self.keys_and_values(self.args.topic)?.into_iter().collect();
         latest
             .into_iter()
             .filter_map(|(key, value)| Some((key, value.trim().parse().ok()?)))
@@ -72,10 +73,10 @@ impl<'a> Reading<'a> {
     /// The key whose number grew most from one record of the topic to the next, and by how much. With a class, the values
     /// in its stores count as the newest records.
     pub(super) fn largest_increase(self) -> Option<(String, i64)> {
-        let stored = Reading { first: self.second, ..self }.entries().into_iter().flatten();
+        let stored = self.entries().into_iter().flatten();
         let stored = stored.map(|entry| (entry.key.clone(), entry.value.clone()));
         let mut latest: BTreeMap<String, i64> = BTreeMap::new();
-        let increases = self.pairs(self.first)?.into_iter().chain(stored).filter_map(|(key, value)| {
+        let increases = self.keys_and_values(self.args.topic)?.into_iter().chain(stored).filter_map(|(key, value)| {
             let number: i64 = value.trim().parse().ok()?;
             let before = latest.insert(key.clone(), number).unwrap_or(0);
             Some((key, number.saturating_sub(before)))
@@ -83,14 +84,14 @@ impl<'a> Reading<'a> {
         increases.max_by_key(|(_, increase)| *increase)
     }
 
-    /// The sum of each key's latest number in the first topic, minus the sum of all its numbers in the second.
+    /// The sum of each key's latest number in the topic, minus the sum of all its numbers in the input topic.
     pub(super) fn surplus(self) -> Option<i128> {
         let number = |(key, value): (String, String)| {
-            let is_wanted = self.third.is_empty() || key == self.third;
+            let is_wanted = self.args.key.is_empty() || key == self.args.key;
             value.trim().parse::<i64>().ok().filter(|_| is_wanted && key != "null").map(i128::from)
         };
-        let latest: BTreeMap<String, String> = self.pairs(self.first)?.into_iter().collect();
-        let expected: i128 = self.pairs(self.second)?.into_iter().filter_map(number).sum();
+        let latest: BTreeMap<String, String> = self.keys_and_values(self.args.topic)?.into_iter().collect();
+        let expected: i128 = self.keys_and_values(self.args.input)?.into_iter().filter_map(number).sum();
         Some(latest.into_iter().filter_map(number).sum::<i128>() - expected)
     }
 }

@@ -78,13 +78,14 @@ fn every_measure_has_a_message_and_is_in_the_manual() {
 fn a_missing_or_empty_value_reads_as_a_sentence() {
     for (form, _) in MEASURES {
         let measure = Measure::parse(&form.replace(['[', ']'], "").replace(char::is_uppercase, "1")).unwrap();
-        for (comparison, value) in
-            [">= 1", "= 5", "!= none", "~ x"].into_iter().flat_map(|one| [(one, None), (one, Some(""))])
+        for (comparison, value) in [">= 1", "= 5", "!= none", "~ x"]
+            .into_iter()
+            .flat_map(|comparison| [(comparison, None), (comparison, Some(""))])
         {
             let comparison = Comparison::parse(&format!("x {comparison}")).unwrap();
             let text = MeasurePredicate { measure: measure.clone(), comparison }.difference(value);
-            let faults = [" none", " ,", " .", "  ", "=,", "needs one", "something else"];
-            assert!(!faults.iter().any(|fault| text.contains(fault)), "{form}: {text}");
+            let artifacts = [" none", " ,", " .", "  ", "=,", "needs one", "something else"];
+            assert!(!artifacts.iter().any(|artifact| text.contains(artifact)), "{form}: {text}");
         }
     }
 }

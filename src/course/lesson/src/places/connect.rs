@@ -1,4 +1,4 @@
-//! The places of the scenes `connect` and `schemas`.
+//! The diagram elements that a lesson can refer to in the scenes `connect` and `schemas`.
 
 use super::Diagram;
 use ottla_view::{
@@ -56,7 +56,7 @@ impl Diagram<'_> {
         self.mark("magic-byte", records.iter().any(|record| record.length > 0));
         self.mark(
             "schema-id",
-            records.iter().any(|one| !matches!(one.layout, WireLayout::Null | WireLayout::Unframed)),
+            records.iter().any(|record| !matches!(record.layout, WireLayout::Null | WireLayout::Unframed)),
         );
         self.mark("payload", records.iter().any(|record| matches!(record.layout, WireLayout::Avro { .. })));
     }

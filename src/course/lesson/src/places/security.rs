@@ -1,4 +1,4 @@
-//! The places of the scene `security`.
+//! The diagram elements that a lesson can refer to in the scene `security`.
 
 use super::Diagram;
 use ottla_view::security::{AclRow, Check, ClientChecks};

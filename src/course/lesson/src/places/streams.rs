@@ -1,4 +1,4 @@
-//! The places of the scenes `topology` and `windows`.
+//! The diagram elements that a lesson can refer to in the scenes `topology` and `windows`.
 
 use super::Diagram;
 use crate::measure::simple_name;
@@ -8,10 +8,11 @@ use ottla_view::streams::{StreamsInstance, WindowsView};
 impl Diagram<'_> {
     /// The application of the scene's Java class, or else the newest one. Without any, the topics are drawn as lanes.
     pub(super) fn application(&mut self) {
-        let all = &self.view.streams;
-        let of_scene = all.iter().rfind(|one| self.scene.java.as_deref() == Some(simple_name(&one.class)));
-        let Some(newest) = of_scene.or(all.last()) else { return self.each_topic(Self::lane) };
-        for instance in all.iter().filter(|one| one.application_id == newest.application_id) {
+        let instances = &self.view.streams;
+        let scene_instance =
+            instances.iter().rfind(|instance| self.scene.java.as_deref() == Some(simple_name(&instance.class)));
+        let Some(newest) = scene_instance.or(instances.last()) else { return self.each_topic(Self::lane) };
+        for instance in instances.iter().filter(|instance| instance.application_id == newest.application_id) {
             if self.scene.show == Show::Windows {
                 instance.tasks.iter().flat_map(|task| &task.windows).for_each(|windows| self.windows(windows));
             } else {

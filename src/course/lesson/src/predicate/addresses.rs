@@ -48,29 +48,48 @@ impl AddressPredicate {
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             AddressPredicate::AskedEachBroker {} => {
-                let asked: OrderedSet<u16> = facts.alone().map(|(port, _)| port).collect();
-                let ports = facts.view.brokers.iter().map(|b| b.port).filter(|port| !asked.contains(port));
-                let left: Vec<String> = ports.map(|port| format!("localhost:{port}")).collect();
-                done_if(left.is_empty(), || msg!(goal_bootstrap_unused, addresses = left.join(", ")))
+                let used: OrderedSet<u16> = facts.single_address_commands().map(|(port, _)| port).collect();
+                let ports = facts.view.brokers.iter().map(|broker| broker.port).filter(|port| !used.contains(port));
+                let unused: Vec<String> = ports.map(|port| format!("localhost:{port}")).collect();
+                done_if(unused.is_empty(), || msg!(goal_bootstrap_unused, addresses = unused.join(", ")))
             }
             AddressPredicate::ReadThroughAnotherBroker { topic } => {
-                let other = |(port, command): (u16, &Command)| {
-                    let broker = |id: &i32| facts.view.brokers.iter().any(|b| b.id == *id && b.port != port);
-                    let read = facts.activity.reads().iter().any(|r| r.pid == command.pid && r.topic == *topic);
-                    read && facts.activity.client_history().answered(command.pid).any(|id| broker(&id))
+                let consumed_from_other = |(port, command): (u16, &Command)| {
+                    let is_other_broker =
+                        |id: &i32| facts.view.brokers.iter().any(|broker| broker.id == *id && broker.port != port);
+                    let has_consumed =
+                        facts.activity.reads().iter().any(|record| record.pid == command.pid && record.topic == *topic);
+                    has_consumed && facts.activity.client_history().answered(command.pid).any(|id| is_other_broker(&id))
                 };
-                done_if(facts.alone().any(other), || msg!(goal_bootstrap_same_broker, topic))
+                done_if(facts.single_address_commands().any(consumed_from_other), || {
+                    msg!(goal_bootstrap_same_broker, topic)
+                })
             }
             AddressPredicate::OnlyDeadAddresses {} => {
-                let dead = |c: &Command| !ports(c).is_empty() && ports(c).iter().all(|port| c.down.contains(port));
-                let waited = |c: &Command| c.ended.map_or(facts.lab.now(), |(at, _)| at) >= c.at.plus_millis(WAIT_MS);
-                let tried = facts.activity.commands().iter().any(|c| dead(c) && waited(c) && !facts.was_answered(c));
+                let has_only_dead = |command: &Command| {
+                    !bootstrap_ports(command).is_empty()
+                        && bootstrap_ports(command).iter().all(|port| command.down.contains(port))
+                };
+                let has_waited = |command: &Command| {
+                    command.ended.map_or(facts.lab.now(), |(at, _)| at) >= command.at.plus_millis(WAIT_MS)
+                };
+                let tried = facts
+                    .activity
+                    .commands()
+                    .iter()
+                    .any(|command| has_only_dead(command) && has_waited(command) && !facts.got_response(command));
                 done_if(tried, || msg!(goal_bootstrap_dead_untried).to_owned())
             }
             AddressPredicate::ConnectedPastDeadAddress {} => {
-                let past =
-                    |c: &Command| ports(c).len() > 1 && ports(c).first().is_some_and(|port| c.down.contains(port));
-                let connected = facts.activity.commands().iter().any(|c| past(c) && facts.was_answered(c));
+                let starts_with_dead = |command: &Command| {
+                    bootstrap_ports(command).len() > 1
+                        && bootstrap_ports(command).first().is_some_and(|port| command.down.contains(port))
+                };
+                let connected = facts
+                    .activity
+                    .commands()
+                    .iter()
+                    .any(|command| starts_with_dead(command) && facts.got_response(command));
                 done_if(connected, || msg!(goal_bootstrap_list_untried).to_owned())
             }
         }
@@ -78,7 +97,7 @@ impl AddressPredicate {
 }
 
 /// The ports that a command line names as bootstrap servers.
-fn ports(command: &Command) -> Vec<u16> {
+fn bootstrap_ports(command: &Command) -> Vec<u16> {
     let arguments = Arguments::parse(&command.line);
     let list = arguments.get(ADDRESS).map_or("", |address| &address.value);
     list.split(',')
@@ -87,14 +106,14 @@ fn ports(command: &Command) -> Vec<u16> {
 }
 
 impl Facts<'_> {
-    pub(super) fn was_answered(&self, command: &Command) -> bool {
+    pub(super) fn got_response(&self, command: &Command) -> bool {
         self.activity.client_history().answered(command.pid).next().is_some()
     }
 
     /// The commands that had a single bootstrap address and got a response.
-    fn alone(&self) -> impl Iterator<Item = (u16, &Command)> {
-        self.activity.commands().iter().filter_map(|command| match ports(command)[..] {
-            [port] if self.was_answered(command) => Some((port, command)),
+    fn single_address_commands(&self) -> impl Iterator<Item = (u16, &Command)> {
+        self.activity.commands().iter().filter_map(|command| match bootstrap_ports(command)[..] {
+            [port] if self.got_response(command) => Some((port, command)),
             _ => None,
         })
     }
@@ -105,7 +124,7 @@ mod tests {
     use crate::predicate::table::{Row, check};
 
     #[test]
-    fn table() {
+    fn verdicts_before_and_after_the_steps() {
         let steps = [
             "[1] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --replica-assignment 2",
             "[1] echo one | kafka-console-producer.sh --bootstrap-server=localhost:9093 --topic t",

@@ -46,6 +46,7 @@ pub enum BatchingPredicate {
 #[derive(Clone, Debug, Default)]
 struct ProduceCost {
     records: u64,
+    /// The time and the partition of each request.
     requests: OrderedSet<(u64, i32)>,
 }
 
@@ -66,29 +67,28 @@ impl BatchingPredicate {
         match self {
             BatchingPredicate::FewerRequests { topic, times, records } => facts.fewer_requests(topic, *times, *records),
             BatchingPredicate::CodecsMeasured { measured, codecs, records } => {
-                facts.sizes(measured, codecs, *records).map_or_else(Verdict::Missing, |_| Verdict::Done)
+                facts.best_codec(measured, codecs, *records).map_or_else(Verdict::Missing, |_| Verdict::Done)
             }
-            BatchingPredicate::BestCodecChosen { topic, measured, codecs, records } => {
-                facts.sizes(measured, codecs, *records).map_or_else(Verdict::Missing, |best| facts.chose(topic, best))
-            }
+            BatchingPredicate::BestCodecChosen { topic, measured, codecs, records } => facts
+                .best_codec(measured, codecs, *records)
+                .map_or_else(Verdict::Missing, |best| facts.uses_codec(topic, best)),
         }
     }
 }
 
 impl Facts<'_> {
     fn fewer_requests(&self, topic: &str, times: u32, records: u32) -> Verdict {
-        let mut spent: OrderedMap<Pid, ProduceCost> = OrderedMap::new();
-        for ((_, partition), batches) in self.activity.acknowledged().iter().filter(|((t, _), _)| t == topic) {
+        let mut costs: OrderedMap<Pid, ProduceCost> = OrderedMap::new();
+        for ((_, partition), batches) in self.activity.acknowledged().iter().filter(|((name, _), _)| name == topic) {
             for batch in batches {
-                let spent = spent.entry(batch.pid).or_default();
-                spent.records += u64::from(batch.records);
-                spent.requests.insert((batch.asked_at.as_micros(), *partition));
+                let cost = costs.entry(batch.pid).or_default();
+                cost.records += u64::from(batch.records);
+                cost.requests.insert((batch.asked_at.as_micros(), *partition));
             }
         }
-        let counts: Vec<(u64, u64)> =
-            spent.values().map(|spent| (spent.records, spent.requests.len() as u64)).collect();
-        let enough = counts.iter().filter(|(written, _)| *written >= u64::from(records));
-        let pairs = enough.clone().flat_map(|a| enough.clone().map(move |b| (a, b))).filter(|(a, b)| a.0 == b.0);
+        let counts: Vec<(u64, u64)> = costs.values().map(|cost| (cost.records, cost.requests.len() as u64)).collect();
+        let eligible = counts.iter().filter(|(record_count, _)| *record_count >= u64::from(records));
+        let pairs = eligible.clone().flat_map(|a| eligible.clone().map(move |b| (a, b))).filter(|(a, b)| a.0 == b.0);
         // Find the pair with the largest ratio, cross-multiplying to avoid fractions.
         let best = pairs.max_by(|(a, b), (c, d)| (a.1 * d.1).cmp(&(c.1 * b.1)));
         match best {
@@ -101,15 +101,16 @@ impl Facts<'_> {
     }
 
     /// The codec with the fewest bytes per record. The error lists the codecs that have not been measured yet.
-    fn sizes(&self, measured: &str, codecs: &[String], records: u32) -> Result<&'static str, String> {
+    fn best_codec(&self, topic_prefix: &str, codecs: &[String], records: u32) -> Result<&'static str, String> {
         let mut sizes: OrderedMap<&'static str, (u64, u64)> = OrderedMap::new();
-        let places = self.activity.acknowledged().iter().filter(|((topic, _), _)| topic.starts_with(measured));
-        for batch in places.flat_map(|(_, batches)| batches) {
-            let (written, bytes) = sizes.entry(batch.codec).or_default();
-            *written += u64::from(batch.records);
+        let partitions = self.activity.acknowledged().iter().filter(|((topic, _), _)| topic.starts_with(topic_prefix));
+        for batch in partitions.flat_map(|(_, batches)| batches) {
+            let (record_count, bytes) = sizes.entry(batch.codec).or_default();
+            *record_count += u64::from(batch.records);
             *bytes += batch.bytes;
         }
-        let is_measured = |codec: &&String| sizes.get(codec.as_str()).is_some_and(|(n, _)| *n >= u64::from(records));
+        let is_measured =
+            |codec: &&String| sizes.get(codec.as_str()).is_some_and(|(count, _)| *count >= u64::from(records));
         let missing: Vec<&str> = codecs.iter().filter(|codec| !is_measured(codec)).map(String::as_str).collect();
         if !missing.is_empty() {
             return Err(msg!(goal_codecs_unmeasured, count = records, codecs = missing.join(", ")));
@@ -118,8 +119,9 @@ impl Facts<'_> {
         best.map(|(codec, _)| codec).ok_or_else(|| msg!(goal_no_codec_measured).to_owned())
     }
 
-    fn chose(&self, topic: &str, best: &str) -> Verdict {
-        let batches = self.activity.acknowledged().iter().filter(|((t, _), _)| t == topic).flat_map(|(_, all)| all);
+    fn uses_codec(&self, topic: &str, best: &str) -> Verdict {
+        let batches =
+            self.activity.acknowledged().iter().filter(|((name, _), _)| name == topic).flat_map(|(_, batches)| batches);
         match batches.max_by_key(|batch| batch.at).map(|batch| batch.codec) {
             None => Verdict::Missing(msg!(goal_topic_empty, topic)),
             Some(codec) => done_if(codec == best, || msg!(goal_codec_not_best, topic, codec)),
@@ -132,7 +134,7 @@ mod tests {
     use crate::predicate::table::{Row, check};
 
     #[test]
-    fn table() {
+    fn verdicts_before_and_after_the_steps() {
         let run = |linger: &str, codec: &str| {
             format!(
                 "[1] kafka-producer-perf-test.sh --bootstrap-server localhost:9092 --topic t --num-records 40 --record-size 200 \

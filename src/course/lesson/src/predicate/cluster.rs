@@ -64,10 +64,10 @@ impl ClusterPredicate {
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             ClusterPredicate::LeaderKilled { topic } => {
-                done_if(facts.leader_killed(topic).is_some(), || msg!(goal_leader_not_killed, topic))
+                done_if(facts.leader_killed_at(topic).is_some(), || msg!(goal_leader_not_killed, topic))
             }
             ClusterPredicate::LeaderStopped { topic } => {
-                done_if(facts.leader_hit(topic, &[Signal::Terminate]).is_some(), || {
+                done_if(facts.leader_signalled_at(topic, &[Signal::Terminate]).is_some(), || {
                     msg!(goal_leader_not_stopped, topic)
                 })
             }
@@ -89,42 +89,46 @@ impl ClusterPredicate {
             }
             ClusterPredicate::LeaderMoved { topic } => facts.leader_moved(topic),
             ClusterPredicate::WrittenAfterLeaderKilled { topic, at_least } => {
-                let Some(at) = facts.leader_killed(topic) else {
+                let Some(at) = facts.leader_killed_at(topic) else {
                     return Verdict::Missing(msg!(goal_leader_alive, topic));
                 };
-                let written = facts.written(topic, at);
-                let missing = || msg!(goal_acknowledged_since_kill, count = written, wanted = at_least);
-                done_if(written >= u64::from(*at_least), missing)
+                let acknowledged = facts.acknowledged_count(topic, at);
+                let missing = || msg!(goal_acknowledged_since_kill, count = acknowledged, wanted = at_least);
+                done_if(acknowledged >= u64::from(*at_least), missing)
             }
         }
     }
 }
 
 impl Facts<'_> {
-    fn leader_hit(&self, topic: &str, signals: &[Signal]) -> Option<Time> {
-        let hit = |fault: &Fault| match fault {
+    /// When a leader of the topic first got one of these signals. A power cut counts as SIGKILL.
+    fn leader_signalled_at(&self, topic: &str, signals: &[Signal]) -> Option<Time> {
+        let matches_signal = |fault: &Fault| match fault {
             Fault::Signal { signal, .. } => signals.contains(signal),
             Fault::PowerCut { .. } => signals.contains(&Signal::Kill),
             _ => false,
         };
         let faults = self.activity.node_faults();
-        faults.iter().find(|f| hit(&f.fault) && f.led.iter().any(|(t, _)| t == topic)).map(|f| f.at)
+        faults
+            .iter()
+            .find(|injected| matches_signal(&injected.fault) && injected.led.iter().any(|(name, _)| name == topic))
+            .map(|injected| injected.at)
     }
 
-    fn leader_killed(&self, topic: &str) -> Option<Time> {
-        self.leader_hit(topic, &[Signal::Kill])
+    fn leader_killed_at(&self, topic: &str) -> Option<Time> {
+        self.leader_signalled_at(topic, &[Signal::Kill])
     }
 
     fn leader_moved(&self, topic: &str) -> Verdict {
         let Some(row) = self.topic(topic) else { return Verdict::Missing(no_topic(topic)) };
-        let moved = row.partitions.iter().any(|p| p.leader_epoch > 0 && p.leader.is_some());
+        let moved = row.partitions.iter().any(|partition| partition.leader_epoch > 0 && partition.leader.is_some());
         done_if(moved, || {
             let leaders: Vec<String> = row
                 .partitions
                 .iter()
-                .map(|p| match p.leader {
-                    Some(id) => msg!(goal_leader_unchanged, partition = p.partition, broker = id),
-                    None => msg!(goal_partition_leaderless, partition = p.partition),
+                .map(|partition| match partition.leader {
+                    Some(id) => msg!(goal_leader_unchanged, partition = partition.partition, broker = id),
+                    None => msg!(goal_partition_leaderless, partition = partition.partition),
                 })
                 .collect();
             leaders.join(" ")
@@ -137,7 +141,7 @@ mod tests {
     use crate::predicate::table::{Row, check};
 
     #[test]
-    fn table() {
+    fn verdicts_before_and_after_the_steps() {
         let steps = [
             "[1] kafka-topics.sh --bootstrap-server localhost:9092,localhost:9093 --create --topic t --replica-assignment 2:1",
             "[1] kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t",

@@ -28,7 +28,7 @@ impl CommandPredicate {
         let is_match = |run: &Command| {
             matches!(run.ended, Some((_, 0))) && ottla_prose::tool(&run.line) == wanted.program && {
                 let typed = Arguments::parse(&run.line);
-                !typed.has("--help") && wanted.all.iter().all(|argument| typed.cover(argument))
+                !typed.has("--help") && wanted.all.iter().all(|argument| typed.covers_argument(argument))
             }
         };
         done_if(facts.activity.commands().iter().any(is_match), || msg!(goal_not_succeeded, command))

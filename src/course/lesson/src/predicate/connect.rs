@@ -73,7 +73,7 @@ impl ConnectPredicate {
         use ConnectPredicate as P;
         let problem = match self {
             P::ConnectorRunning { connector, topic } => {
-                facts.why_not_running(connector).or_else(|| facts.other_topic(connector, topic.as_ref()?))
+                facts.why_not_running(connector).or_else(|| facts.why_topic_unused(connector, topic.as_ref()?))
             }
             P::TaskFailed { connector, error } => {
                 let mut traces = facts.connector(connector).into_iter().flat_map(|row| &row.tasks);
@@ -112,7 +112,7 @@ pub(super) fn quote(text: &str) -> String {
 
 impl Facts<'_> {
     /// Says that no worker is running, and how to restart the one that a lesson's setup started in the background.
-    fn no_worker(&self) -> String {
+    fn no_worker_message(&self) -> String {
         let settings = self.lines_of("worker.properties").unwrap_or_default();
         let is_distributed = settings.iter().any(|line| line.starts_with("config.storage.topic"));
         if is_distributed { msg!(goal_worker_stopped) } else { msg!(goal_no_worker) }.to_owned()
@@ -120,7 +120,7 @@ impl Facts<'_> {
 
     /// Why there is no such connector; `None` if there is.
     pub(crate) fn why_no_connector(&self, connector: &str) -> Option<String> {
-        let Some(worker) = self.workers().next_back() else { return Some(self.no_worker()) };
+        let Some(worker) = self.workers().next_back() else { return Some(self.no_worker_message()) };
         let names: Vec<&str> = worker.connectors.iter().map(|row| &*row.name).collect();
         self.connector(connector).is_none().then(|| match &names[..] {
             [] => msg!(goal_no_connector, connector),
@@ -128,14 +128,14 @@ impl Facts<'_> {
         })
     }
 
-    /// Why no running connector of this type has a task that `fits`; `None` if one has. `absent` says that none exists.
+    /// Why no running connector of this type has a task that `fits`; `None` if one has. `absent` is the fallback message.
     pub(super) fn why_no_task(
         &self,
         kind: ConnectorType,
         fits: impl Fn(&ConnectTask) -> bool,
         absent: String,
     ) -> Option<String> {
-        let Some(worker) = self.workers().next_back() else { return Some(self.no_worker()) };
+        let Some(worker) = self.workers().next_back() else { return Some(self.no_worker_message()) };
         let tasks = self.workers().flat_map(|worker| &worker.tasks).filter(|task| task.kind == kind && fits(task));
         let problems: Option<Vec<String>> = tasks.map(|task| self.why_not_running(&task.connector)).collect();
         // A connector that is stopped, or has failed while starting, has no task that could fit.
@@ -158,19 +158,21 @@ impl Facts<'_> {
         }
     }
 
-    fn other_topic(&self, connector: &str, topic: &str) -> Option<String> {
+    fn why_topic_unused(&self, connector: &str, topic: &str) -> Option<String> {
         let tasks = self.connect_tasks(connector);
-        let uses_it = tasks.iter().flat_map(|(_, task)| &task.topics).any(|own| own == topic);
+        let uses_it = tasks.iter().flat_map(|(_, task)| &task.topics).any(|name| name == topic);
         (!uses_it).then(|| msg!(goal_connector_other_topic, connector, topic))
     }
 
-    /// A task that is stopped reports UNASSIGNED, so two RUNNING states in a row mean that its worker was lost.
+    /// Whether the first task failed over. A task that is stopped reports UNASSIGNED, so two RUNNING states in a row
+    /// mean that its worker was lost.
     fn was_taken_over(&self, connector: &str) -> bool {
         let key = format!("status-task-{connector}-0");
         let topic = self.workers().find_map(|worker| worker.group.as_ref()?.internal_topics.last());
         let records = topic.and_then(|topic| self.records_of(topic)).unwrap_or_default();
         let statuses = records.iter().filter(|(_, record)| record.key.as_deref() == Some(key.as_bytes()));
-        let is_running = |value: &[u8]| serde_json::from_slice(value).is_ok_and(|it: Value| it["state"] == "RUNNING");
+        let is_running =
+            |value: &[u8]| serde_json::from_slice(value).is_ok_and(|status: Value| status["state"] == "RUNNING");
         let running: Vec<bool> = statuses.map(|(_, record)| record.value.as_deref().is_some_and(is_running)).collect();
         running.windows(2).any(|pair| pair == [true, true])
     }

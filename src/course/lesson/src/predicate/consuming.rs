@@ -8,7 +8,7 @@ use ottla_lab::{AssignmentSpan, Generation};
 use ottla_world::{Pid, Time};
 use serde::Deserialize;
 
-/// A predicate about consumers at work.
+/// A predicate about fetching, redelivery and assignments. Where a variant has an alias, lessons use the alias.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ConsumingPredicate {
@@ -33,7 +33,7 @@ pub enum ConsumingPredicate {
         /// The minimum number of duplicated orders.
         at_least: u32,
         /// The maximum number of duplicated orders.
-        #[serde(default = "any_number")]
+        #[serde(default = "unlimited")]
         at_most: u32,
     },
     /// The learner produced `ASSIGNOR=NUMBER` to the topic before a group with that assignor had two members, and the
@@ -56,14 +56,14 @@ pub enum ConsumingPredicate {
     },
 }
 
-fn any_number() -> u32 {
+fn unlimited() -> u32 {
     u32::MAX
 }
 
 /// The minimum time that a consumer must have been fetching, in milliseconds.
-const MEASURED_MS: u64 = 10_000;
+const MIN_FETCHING_MS: u64 = 10_000;
 /// Records produced up to this long after the first fetch are backlog and do not count toward latency, in milliseconds.
-const SETTLED_MS: i64 = 1000;
+const WARM_UP_MS: i64 = 1000;
 
 /// The owner of each partition.
 type Assignment = OrderedMap<(String, i32), Pid>;
@@ -87,22 +87,24 @@ impl ConsumingPredicate {
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             ConsumingPredicate::SeldomAndSoon { topic, fetches, within_ms } => {
-                facts.seldom_and_soon(topic, u64::from(*fetches), i64::from(*within_ms))
+                facts.few_fetches_low_latency(topic, u64::from(*fetches), i64::from(*within_ms))
             }
             ConsumingPredicate::BookedAgain { topic, orders, at_least, at_most } => {
-                facts.booked_again(topic, *orders, *at_least..=*at_most)
+                facts.duplicates_in_ledger(topic, *orders, *at_least..=*at_most)
             }
             ConsumingPredicate::MostForetold { topic, assignor } => {
-                facts.check_prediction(topic, assignor, assignor, 2, |now, _| {
-                    let mut of: OrderedMap<Pid, i64> = OrderedMap::new();
-                    now.values().for_each(|pid| *of.entry(*pid).or_default() += 1);
-                    of.into_values().max().unwrap_or(0)
+                facts.check_prediction(topic, assignor, assignor, 2, |current, _| {
+                    let mut partition_counts: OrderedMap<Pid, i64> = OrderedMap::new();
+                    current.values().for_each(|pid| *partition_counts.entry(*pid).or_default() += 1);
+                    partition_counts.into_values().max().unwrap_or(0)
                 })
             }
             ConsumingPredicate::MovesForetold { topic, assignor } => {
                 let name = format!("{assignor} moves");
-                facts.check_prediction(topic, assignor, &name, 3, |now, before| {
-                    let moved = before.iter().filter(|(place, pid)| now.get(*place).is_some_and(|other| other != *pid));
+                facts.check_prediction(topic, assignor, &name, 3, |current, before| {
+                    let moved = before
+                        .iter()
+                        .filter(|(partition, pid)| current.get(*partition).is_some_and(|other| other != *pid));
                     moved.count() as i64
                 })
             }
@@ -111,38 +113,42 @@ impl ConsumingPredicate {
 }
 
 impl Facts<'_> {
-    fn seldom_and_soon(&self, topic: &str, fetches: u64, within_ms: i64) -> Verdict {
+    fn few_fetches_low_latency(&self, topic: &str, fetches: u64, within_ms: i64) -> Verdict {
         // The difference between the run's wall clock and its virtual time.
-        let offset_ms = self.view.wall_ms - (self.view.now_us / 1000) as i64;
+        let clock_offset_ms = self.view.wall_ms - (self.view.now_us / 1000) as i64;
         let mut missing = msg!(goal_fetches_not_measured, topic);
         for (pid, fetching) in self.activity.members().fetching() {
-            let began_ms = fetching.first.as_millis() as i64 + offset_ms + SETTLED_MS;
-            let took_ms = fetching.last.as_millis() - fetching.first.as_millis();
-            let read = self.handed(topic).filter(|r| r.pid == *pid && r.timestamp_ms >= began_ms);
-            let latest = read.map(|r| r.at.as_millis() as i64 + offset_ms - r.timestamp_ms).max();
-            let Some(latest) = latest.filter(|_| took_ms >= MEASURED_MS) else { continue };
-            let in_ten_seconds = fetching.requests * MEASURED_MS / took_ms;
-            if in_ten_seconds <= fetches && latest <= within_ms {
+            let warm_up_end_ms = fetching.first.as_millis() as i64 + clock_offset_ms + WARM_UP_MS;
+            let duration_ms = fetching.last.as_millis() - fetching.first.as_millis();
+            let delivered = self
+                .delivered_records(topic)
+                .filter(|record| record.pid == *pid && record.timestamp_ms >= warm_up_end_ms);
+            let max_latency_ms =
+                delivered.map(|record| record.at.as_millis() as i64 + clock_offset_ms - record.timestamp_ms).max();
+            let Some(max_latency_ms) = max_latency_ms.filter(|_| duration_ms >= MIN_FETCHING_MS) else { continue };
+            let in_ten_seconds = fetching.requests * MIN_FETCHING_MS / duration_ms;
+            if in_ten_seconds <= fetches && max_latency_ms <= within_ms {
                 return Verdict::Done;
             }
-            missing = msg!(goal_fetches_measured, count = in_ten_seconds, latest);
+            missing = msg!(goal_fetches_measured, count = in_ten_seconds, latest = max_latency_ms);
         }
         Verdict::Missing(missing)
     }
 
-    fn booked_again(&self, topic: &str, orders: u32, wanted: std::ops::RangeInclusive<u32>) -> Verdict {
-        let mut times: OrderedMap<&str, u32> = OrderedMap::new();
-        for record in self.lab.book().into_iter().flat_map(|book| book.entries()).map(|entry| entry.record.as_str()) {
-            if record.rsplit_once('-').is_some_and(|(of, _)| of == topic) {
-                *times.entry(record).or_default() += 1;
+    fn duplicates_in_ledger(&self, topic: &str, orders: u32, wanted: std::ops::RangeInclusive<u32>) -> Verdict {
+        let mut counts: OrderedMap<&str, u32> = OrderedMap::new();
+        for record in self.lab.book().into_iter().flat_map(|ledger| ledger.entries()).map(|entry| entry.record.as_str())
+        {
+            if record.rsplit_once('-').is_some_and(|(name, _)| name == topic) {
+                *counts.entry(record).or_default() += 1;
             }
         }
-        let (booked, twice) = (times.len(), times.values().filter(|times| **times > 1).count());
-        let all = booked as u64 >= u64::from(orders);
-        let fits = u32::try_from(twice).is_ok_and(|twice| wanted.contains(&twice));
-        done_if(all && fits, || match all {
-            false => msg!(goal_orders_partly_booked, booked, orders, topic, twice),
-            true => msg!(goal_orders_all_booked, topic, twice),
+        let (recorded, duplicated) = (counts.len(), counts.values().filter(|count| **count > 1).count());
+        let has_all = recorded as u64 >= u64::from(orders);
+        let fits = u32::try_from(duplicated).is_ok_and(|duplicated| wanted.contains(&duplicated));
+        done_if(has_all && fits, || match has_all {
+            false => msg!(goal_orders_partly_booked, booked = recorded, orders, topic, twice = duplicated),
+            true => msg!(goal_orders_all_booked, topic, twice = duplicated),
         })
     }
 
@@ -154,25 +160,31 @@ impl Facts<'_> {
         assignor: &str,
         name: &str,
         members: usize,
-        truth: impl Fn(&Assignment, &Assignment) -> i64,
+        actual: impl Fn(&Assignment, &Assignment) -> i64,
     ) -> Verdict {
-        let said = |before: Time| {
-            let mut written =
-                self.written_since_created(topic).filter(|r| r.at < before).collect::<Vec<_>>().into_iter().rev();
-            written.find_map(|r| r.value.trim().strip_prefix(name)?.strip_prefix('=')?.trim().parse::<i64>().ok())
+        let prediction_before = |before: Time| {
+            let mut written = self
+                .acknowledged_since_created(topic)
+                .filter(|record| record.at < before)
+                .collect::<Vec<_>>()
+                .into_iter()
+                .rev();
+            written.find_map(|record| {
+                record.value.trim().strip_prefix(name)?.strip_prefix('=')?.trim().parse::<i64>().ok()
+            })
         };
-        let mut missing = match said(Time::MAX) {
+        let mut missing = match prediction_before(Time::MAX) {
             None => msg!(goal_prediction_missing, assignor, name, topic),
             Some(number) => {
                 msg!(goal_prediction_pending, name, number, assignor, members)
             }
         };
-        let groups: OrderedSet<&str> = self.generations(assignor).map(|one| one.group.as_str()).collect();
+        let groups: OrderedSet<&str> = self.generations(assignor).map(|generation| generation.group.as_str()).collect();
         for group in groups {
-            let Some((at, now, before)) = self.assignment_of(group, members) else { continue };
-            let truth = truth(&now, &before);
-            match said(at) {
-                Some(number) if number == truth => return Verdict::Done,
+            let Some((at, current, before)) = self.assignment_of(group, members) else { continue };
+            let actual = actual(&current, &before);
+            match prediction_before(at) {
+                Some(number) if number == actual => return Verdict::Done,
                 Some(number) => missing = msg!(goal_prediction_wrong, name, number, group),
                 None => missing = msg!(goal_prediction_late, group, members, assignor),
             }
@@ -181,30 +193,30 @@ impl Facts<'_> {
     }
 
     fn generations(&self, assignor: &str) -> impl Iterator<Item = &Generation> {
-        self.activity.members().generations().iter().filter(move |one| one.assignor == assignor)
+        self.activity.members().generations().iter().filter(move |generation| generation.assignor == assignor)
     }
 
     /// The first complete assignment of a group with at least `members` owners: its time, the assignment, and the
     /// previous one.
     fn assignment_of(&self, group: &str, members: usize) -> Option<(Time, Assignment, Assignment)> {
-        let holds = self.holds(group);
-        let at = |moment: Time| -> Assignment {
-            let then = |hold: &&&AssignmentSpan| hold.from <= moment && hold.to.is_none_or(|to| to > moment);
-            holds.iter().filter(then).map(|hold| ((hold.topic.clone(), hold.partition), hold.pid)).collect()
+        let spans = self.assignment_spans(group);
+        let assignment_at = |moment: Time| -> Assignment {
+            let is_active = |span: &&&AssignmentSpan| span.from <= moment && span.to.is_none_or(|to| to > moment);
+            spans.iter().filter(is_active).map(|span| ((span.topic.clone(), span.partition), span.pid)).collect()
         };
-        let moments: OrderedSet<Time> = holds.iter().map(|hold| hold.from).collect();
-        let whole = holds.iter().map(|hold| (&hold.topic, hold.partition)).collect::<OrderedSet<_>>().len();
+        let moments: OrderedSet<Time> = spans.iter().map(|span| span.from).collect();
+        let partition_count = spans.iter().map(|span| (&span.topic, span.partition)).collect::<OrderedSet<_>>().len();
         let mut before = Assignment::new();
         for moment in moments {
-            let now = at(moment);
+            let current = assignment_at(moment);
             // Members receive their assignments one at a time, so skip partial states.
-            if now.len() < whole {
+            if current.len() < partition_count {
                 continue;
             }
-            if now.values().collect::<OrderedSet<_>>().len() >= members {
-                return Some((moment, now, before));
+            if current.values().collect::<OrderedSet<_>>().len() >= members {
+                return Some((moment, current, before));
             }
-            before = now;
+            before = current;
         }
         None
     }
@@ -219,13 +231,13 @@ mod tests {
     }
 
     #[test]
-    fn what_reading_brings_about() {
+    fn verdicts_on_redelivery_predicted_assignments_and_fetch_rates() {
         check(
             &[
                 "[1] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --partitions 3",
-                "[1] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic said --partitions 1",
+                "[1] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic predictions --partitions 1",
                 "[1] ledger serve &",
-                "[2] kafka-console-producer.sh --bootstrap-server localhost:9092 --topic said",
+                "[2] kafka-console-producer.sh --bootstrap-server localhost:9092 --topic predictions",
                 "[2] range=2",
                 "[1] order-producer --topic t --count 6 --rate 0 --quiet",
                 "[1] order-processor --topic t --group a --crash-at before-commit &",
@@ -245,14 +257,14 @@ mod tests {
                     "All orders from t are in the ledger, 4 of them twice.",
                 ),
                 row(
-                    r#"{ most_foretold = { topic = "said", assignor = "range" } }"#,
-                    "There is no prediction for range yet. Produce range=NUMBER to said.",
+                    r#"{ most_foretold = { topic = "predictions", assignor = "range" } }"#,
+                    "There is no prediction for range yet. Produce range=NUMBER to predictions.",
                     "done",
                 ),
                 row(
-                    r#"{ moves_foretold = { topic = "said", assignor = "range" } }"#,
-                    "There is no prediction for range yet. Produce range moves=NUMBER to said.",
-                    "There is no prediction for range yet. Produce range moves=NUMBER to said.",
+                    r#"{ moves_foretold = { topic = "predictions", assignor = "range" } }"#,
+                    "There is no prediction for range yet. Produce range moves=NUMBER to predictions.",
+                    "There is no prediction for range yet. Produce range moves=NUMBER to predictions.",
                 ),
                 row(
                     r#"{ seldom_and_soon = { topic = "nothing", fetches = 1, within_ms = 1 } }"#,

@@ -6,7 +6,7 @@ use crate::{Facts, messages::msg};
 use ottla_lab::protocol::NodeState;
 use serde::Deserialize;
 
-/// A predicate about the current state.
+/// A predicate about the current state. Where a variant has an alias, lessons use the alias.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum PresentPredicate {
@@ -30,7 +30,7 @@ pub enum PresentPredicate {
         #[serde(default)]
         with: Vec<String>,
         /// The minimum number of instances.
-        #[serde(default = "once")]
+        #[serde(default = "default_count")]
         at_least: u32,
     },
     /// Producers are waiting for a response for at least `at_least` records of the topic (default 1).
@@ -39,7 +39,7 @@ pub enum PresentPredicate {
         /// The topic's name.
         topic: String,
         /// The minimum count.
-        #[serde(default = "once")]
+        #[serde(default = "default_count")]
         at_least: u32,
     },
     /// The leaders' logs of the topic hold at least `at_least` records, acknowledged or not.
@@ -58,7 +58,7 @@ pub enum PresentPredicate {
     },
 }
 
-fn once() -> u32 {
+fn default_count() -> u32 {
     1
 }
 
@@ -96,41 +96,41 @@ impl PresentPredicate {
                 done_if(nodes.any(|found| found == (*node, NodeState::Paused)), || msg!(goal_node_not_paused, node))
             }
             PresentPredicate::ToolRuns { tool, with, at_least } => {
-                let running = facts.runs(tool, with).filter(|command| command.ended.is_none()).count();
+                let running = facts.tool_runs(tool, with).filter(|command| command.ended.is_none()).count();
                 done_if(running as u64 >= u64::from(*at_least), || {
                     msg!(goal_tool_instances, count = running, wanted = at_least, tool)
                 })
             }
             PresentPredicate::AnswersAwaited { topic, at_least } => {
-                let count = facts.unanswered(topic);
+                let count = facts.unacknowledged_count(topic);
                 done_if(count >= u64::from(*at_least), || msg!(goal_records_unacknowledged, count, wanted = at_least))
             }
             PresentPredicate::RecordsLogged { topic, at_least } => {
-                let count = facts.logged(topic);
+                let count = facts.leader_record_count(topic);
                 done_if(count >= u64::from(*at_least), || msg!(goal_records_logged, count, wanted = at_least))
             }
             PresentPredicate::InSync { topic, broker } => {
                 let mut partitions = facts.topic(topic).into_iter().flat_map(|row| &row.partitions);
-                let held = |ids: &[i32]| ids.contains(broker);
-                let out = partitions.any(|row| held(&row.replicas) && !held(&row.isr));
-                done_if(!out, || msg!(goal_not_in_isr, broker, topic))
+                let has_broker = |ids: &[i32]| ids.contains(broker);
+                let is_out_of_sync = partitions.any(|row| has_broker(&row.replicas) && !has_broker(&row.isr));
+                done_if(!is_out_of_sync, || msg!(goal_not_in_isr, broker, topic))
             }
         }
     }
 }
 
 impl Facts<'_> {
-    fn unanswered(&self, topic: &str) -> u64 {
+    fn unacknowledged_count(&self, topic: &str) -> u64 {
         let producers = self.view.clients.iter().filter_map(|client| client.producer.as_ref());
         let rows = producers.flat_map(|producer| &producer.partitions);
-        let of_topic = rows.filter(|row| row.partition.rsplit_once('-').is_some_and(|(name, _)| name == topic));
-        of_topic.map(|row| row.waiting + row.in_flight).sum()
+        let topic_rows = rows.filter(|row| row.partition.rsplit_once('-').is_some_and(|(name, _)| name == topic));
+        topic_rows.map(|row| row.waiting + row.in_flight).sum()
     }
 
-    fn logged(&self, topic: &str) -> u64 {
+    fn leader_record_count(&self, topic: &str) -> u64 {
         let replicas = self.view.brokers.iter().flat_map(|broker| &broker.replicas);
-        let led = replicas.filter(|replica| replica.is_leader && replica.topic == topic);
-        led.map(|replica| u64::try_from(replica.log_end_offset - replica.log_start_offset).unwrap_or(0)).sum()
+        let leaders = replicas.filter(|replica| replica.is_leader && replica.topic == topic);
+        leaders.map(|replica| u64::try_from(replica.log_end_offset - replica.log_start_offset).unwrap_or(0)).sum()
     }
 }
 
@@ -139,7 +139,7 @@ mod tests {
     use crate::predicate::table::{Row, check};
 
     #[test]
-    fn table() {
+    fn verdicts_before_and_after_the_steps() {
         let row = |when, before, after| Row { when, before, after };
         check(
             &[

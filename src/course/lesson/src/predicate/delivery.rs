@@ -7,7 +7,7 @@ use ottla_lab::FailoverBatch;
 use ottla_world::{Fault, Signal};
 use serde::Deserialize;
 
-/// A predicate about delivery guarantees.
+/// A predicate about delivery guarantees. Where a variant has an alias, lessons use the alias.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum DeliveryPredicate {
@@ -77,32 +77,38 @@ impl DeliveryPredicate {
 
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         use DeliveryPredicate as P;
-        let enough = |count: u64, wanted: u32, missing: &dyn Fn(u64) -> String| {
+        let require_at_least = |count: u64, wanted: u32, missing: &dyn Fn(u64) -> String| {
             done_if(count >= u64::from(wanted), || missing(count))
         };
         match self {
             P::LostWithAcks { topic, acks, at_least } => {
-                let asked = if *acks == 1 { "1" } else { "all" };
+                let acks_name = if *acks == 1 { "1" } else { "all" };
                 let lost = facts.ledger.lost_with(topic, *acks);
-                enough(lost, *at_least, &|count| msg!(goal_lost_with_acks, count, wanted = at_least, acks = asked))
+                require_at_least(lost, *at_least, &|count| {
+                    msg!(goal_lost_with_acks, count, wanted = at_least, acks = acks_name)
+                })
             }
             P::KeptThroughFailover { topic, at_least } => match facts.ledger.lost_in(topic) {
-                0 => enough(facts.survived_failover(topic), *at_least, &|count| {
+                0 => require_at_least(facts.survived_failover(topic), *at_least, &|count| {
                     msg!(goal_survived_failover, count, wanted = at_least)
                 }),
                 lost => Verdict::Missing(msg!(goal_records_lost, count = lost, topic)),
             },
-            P::Duplicated { topic, at_least } => enough(facts.ledger.duplicated_in(topic), *at_least, &|count| {
-                msg!(goal_duplicated, count, wanted = at_least)
-            }),
-            P::OutOfOrder { topic, at_least } => enough(facts.ledger.out_of_order_in(topic), *at_least, &|count| {
-                msg!(goal_out_of_order, count, wanted = at_least)
-            }),
+            P::Duplicated { topic, at_least } => {
+                require_at_least(facts.ledger.duplicated_in(topic), *at_least, &|count| {
+                    msg!(goal_duplicated, count, wanted = at_least)
+                })
+            }
+            P::OutOfOrder { topic, at_least } => {
+                require_at_least(facts.ledger.out_of_order_in(topic), *at_least, &|count| {
+                    msg!(goal_out_of_order, count, wanted = at_least)
+                })
+            }
             P::RepeatedWithoutHarm { topic, at_least } => match facts.ledger.duplicated_in(topic) {
-                0 => enough(facts.ledger.repeated_without_harm(topic), *at_least, &|count| {
+                0 => require_at_least(facts.ledger.repeated_without_harm(topic), *at_least, &|count| {
                     msg!(goal_retried_safely, count, wanted = at_least)
                 }),
-                twice => Verdict::Missing(msg!(goal_has_duplicates, topic, count = twice)),
+                duplicated => Verdict::Missing(msg!(goal_has_duplicates, topic, count = duplicated)),
             },
         }
     }
@@ -110,14 +116,15 @@ impl DeliveryPredicate {
 
 impl Facts<'_> {
     fn survived_failover(&self, topic: &str) -> u64 {
-        let died_meanwhile = |batch: &FailoverBatch| {
+        let leader_died_in_flight = |batch: &FailoverBatch| {
             self.activity.node_faults().iter().any(|fault| {
-                let ends = matches!(fault.fault, Fault::Signal { signal: Signal::Kill, .. } | Fault::PowerCut { .. });
-                ends && fault.node == batch.first_asked && (batch.asked_at..=batch.told_at).contains(&fault.at)
+                let is_crash =
+                    matches!(fault.fault, Fault::Signal { signal: Signal::Kill, .. } | Fault::PowerCut { .. });
+                is_crash && fault.node == batch.first_asked && (batch.asked_at..=batch.told_at).contains(&fault.at)
             })
         };
         let batches = self.ledger.handed_over(topic).filter(|batch| batch.acks == -1);
-        batches.filter(died_meanwhile).map(|batch| batch.records).sum()
+        batches.filter(leader_died_in_flight).map(|batch| batch.records).sum()
     }
 }
 
@@ -130,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn acks_under_the_same_fault() {
+    fn a_leader_crash_loses_a_record_with_acks_1_but_not_with_acks_all() {
         let create = |topic: &str| {
             format!(
                 "[3] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic {topic} --replica-assignment 1:2:3"
@@ -159,15 +166,15 @@ mod tests {
         ];
         let steps: Vec<&str> = steps.iter().map(String::as_str).collect();
         let lost = "No record that was acknowledged with acks=1 has been lost yet.";
-        let kept = "No new leader has acknowledged a record after a leader failure yet.";
+        let no_failover = "No new leader has acknowledged a record after a leader failure yet.";
         check(
             &steps,
             &[
                 row(r#"{ lost_with_acks = { topic = "one", acks = 1, at_least = 1 } }"#, lost, "done"),
-                row(r#"{ kept_through_failover = { topic = "all", at_least = 1 } }"#, kept, "done"),
+                row(r#"{ kept_through_failover = { topic = "all", at_least = 1 } }"#, no_failover, "done"),
                 row(
                     r#"{ kept_through_failover = { topic = "one", at_least = 1 } }"#,
-                    kept,
+                    no_failover,
                     "1 acknowledged record of one was lost.",
                 ),
                 row(
@@ -180,17 +187,17 @@ mod tests {
     }
 
     #[test]
-    fn an_answer_that_is_lost() {
+    fn a_lost_response_causes_a_duplicate_unless_the_producer_is_idempotent() {
         let create = "[1] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --replica-assignment 1";
-        let plain = "[1] kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t --request-timeout-ms 2000 \
+        let non_idempotent = "[1] kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t --request-timeout-ms 2000 \
                      --command-property enable.idempotence=false";
-        let safe =
+        let idempotent =
             "[2] kafka-console-producer.sh --bootstrap-server localhost:9092 --topic safe --request-timeout-ms 2000";
         let steps = [
             create,
             "[2] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic safe --replica-assignment 1",
-            plain,
-            safe,
+            non_idempotent,
+            idempotent,
             "[1] a",
             "[2] a",
             "@ link 1 clients one-way",
@@ -199,16 +206,16 @@ mod tests {
             "@ heal 1 0",
             "@ sleep 5",
         ];
-        let twice = r#"{ duplicated = { topic = "t", at_least = 1 } }"#;
-        let once = r#"{ repeated_without_harm = { topic = "safe", at_least = 1 } }"#;
-        let harm = r#"{ repeated_without_harm = { topic = "t", at_least = 1 } }"#;
+        let duplicated = r#"{ duplicated = { topic = "t", at_least = 1 } }"#;
+        let deduplicated = r#"{ repeated_without_harm = { topic = "safe", at_least = 1 } }"#;
+        let not_deduplicated = r#"{ repeated_without_harm = { topic = "t", at_least = 1 } }"#;
         let none = "No batch has been retried without creating a duplicate yet.";
         check(
             &steps,
             &[
-                row(twice, "No record has been duplicated yet.", "done"),
-                row(once, none, "done"),
-                row(harm, none, "t contains 1 duplicate record."),
+                row(duplicated, "No record has been duplicated yet.", "done"),
+                row(deduplicated, none, "done"),
+                row(not_deduplicated, none, "t contains 1 duplicate record."),
             ],
         );
     }

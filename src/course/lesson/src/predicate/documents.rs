@@ -80,12 +80,14 @@ impl DocumentPredicate {
             Self::DocumentsHave { index, at_least, fields, without, id, newest, only } => {
                 let all = facts.newest_documents(index);
                 let (count, wanted) = (all.len(), *at_least as usize);
-                let wrong = all.into_iter().take(if *newest { wanted } else { count }).find_map(|(own, document)| {
-                    let subject = msg!(goal_document, index, id = quote(own));
-                    let other_id = id.as_ref().filter(|id| document.source.get(*id).map(text).as_ref() != Some(own));
-                    wrong_field(&subject, &document.source, fields, without, *only)
-                        .or_else(|| Some(msg!(goal_id_differs, subject = &subject, field = other_id?)))
-                });
+                let wrong =
+                    all.into_iter().take(if *newest { wanted } else { count }).find_map(|(document_id, document)| {
+                        let subject = msg!(goal_document, index, id = quote(document_id));
+                        let other_id =
+                            id.as_ref().filter(|id| document.source.get(*id).map(text).as_ref() != Some(document_id));
+                        wrong_field(&subject, &document.source, fields, without, *only)
+                            .or_else(|| Some(msg!(goal_id_differs, subject = &subject, field = other_id?)))
+                    });
                 wrong.or_else(|| (count < wanted).then(|| msg!(goal_too_few_documents, index, count, wanted)))
             }
             Self::RecordHas { topic, fields, without, only } => match facts.records_of(topic) {
@@ -97,13 +99,17 @@ impl DocumentPredicate {
             },
             Self::RecordsIndexed { topic, index, dead_letters } => {
                 let consumes = |task: &ConnectTask| task.topics.contains(topic);
-                let has_letters = |letters: &String| {
+                let why_no_dead_letter_topic = |dead_letter_topic: &String| {
                     let fits = |task: &ConnectTask| consumes(task) && task.dead_letter_topic == *dead_letters;
-                    facts.why_no_task(ConnectorType::Sink, fits, msg!(goal_no_dead_letter_topic, letters))
+                    facts.why_no_task(
+                        ConnectorType::Sink,
+                        fits,
+                        msg!(goal_no_dead_letter_topic, letters = dead_letter_topic),
+                    )
                 };
                 (facts.why_no_task(ConnectorType::Sink, consumes, msg!(goal_no_sink, topic)))
                     .or_else(|| facts.missing_record(topic, index, dead_letters.as_deref()))
-                    .or_else(|| has_letters(dead_letters.as_ref()?))
+                    .or_else(|| why_no_dead_letter_topic(dead_letters.as_ref()?))
             }
         };
         problem.map_or(Verdict::Done, Verdict::Missing)
@@ -146,29 +152,35 @@ impl Facts<'_> {
         all
     }
 
-    fn missing_record(&self, topic: &str, index: &str, letters: Option<&str>) -> Option<String> {
+    fn missing_record(&self, topic: &str, index: &str, dead_letter_topic: Option<&str>) -> Option<String> {
         let Some(records) = self.records_of(topic) else { return Some(no_topic(topic)) };
         let documents = self.newest_documents(index).into_iter();
         // A document belongs to a record by its field `id`, or by the ID that a sink with `key.ignore=true` gives it.
-        let ids: BTreeSet<String> =
-            documents.flat_map(|(id, one)| [Some(id.clone()), one.source.get("id").map(text)]).flatten().collect();
+        let ids: BTreeSet<String> = documents
+            .flat_map(|(id, document)| [Some(id.clone()), document.source.get("id").map(text)])
+            .flatten()
+            .collect();
         let mut tasks = self.workers().flat_map(|worker| &worker.tasks);
-        let kept_in = letters.or_else(|| tasks.find_map(|task| task.dead_letter_topic.as_deref()));
-        let dead = kept_in.and_then(|topic| self.records_of(topic)).unwrap_or_default();
-        let has_envelope = records.iter().find_map(|(_, record)| payload(record)).is_some_and(|(_, has)| has);
+        let effective_topic = dead_letter_topic.or_else(|| tasks.find_map(|task| task.dead_letter_topic.as_deref()));
+        let dead_letters = effective_topic.and_then(|topic| self.records_of(topic)).unwrap_or_default();
+        let has_envelope =
+            records.iter().find_map(|(_, record)| payload(record)).is_some_and(|(_, is_enveloped)| is_enveloped);
         records.iter().filter(|(_, record)| !record.is_tombstone).find_map(|(partition, record)| {
-            let fields = payload(record).filter(|(_, has)| *has == has_envelope).map(|(fields, _)| fields);
+            let fields =
+                payload(record).filter(|(_, is_enveloped)| *is_enveloped == has_envelope).map(|(fields, _)| fields);
             let id = fields.and_then(|fields| fields.get("id").map(text));
             let offset = record.offset;
             if ids.contains(&format!("{topic}+{partition}+{offset}")) || id.as_ref().is_some_and(|id| ids.contains(id))
             {
                 return None;
             }
-            match (id, dead.iter().any(|(_, letter)| letter.value == record.value)) {
-                (Some(_), true) => Some(msg!(goal_record_dead_lettered, topic, offset, index, letters = kept_in?)),
+            match (id, dead_letters.iter().any(|(_, letter)| letter.value == record.value)) {
+                (Some(_), true) => {
+                    Some(msg!(goal_record_dead_lettered, topic, offset, index, letters = effective_topic?))
+                }
                 (Some(_), false) => Some(msg!(goal_record_not_indexed, topic, offset, index)),
                 (None, true) => None,
-                (None, false) => Some(msg!(goal_record_dropped, topic, offset, index, letters = letters?)),
+                (None, false) => Some(msg!(goal_record_dropped, topic, offset, index, letters = dead_letter_topic?)),
             }
         })
     }
@@ -179,7 +191,7 @@ mod tests {
     use crate::predicate::table::{Row, check};
 
     #[test]
-    fn a_sink_that_skips_a_record_does_not_account_for_it() {
+    fn a_skipped_record_is_reported_if_a_dead_letter_topic_is_required() {
         let steps = [
             "[1] search-index & connect-standalone.sh config/connect-standalone.properties",
             r#"[2] printf '%s\n' '{"id":"a","n":1}' oops '{"id":"b"}' | kcat -b localhost:9092 -P -t t"#,

@@ -7,7 +7,7 @@ use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_lab::Entry;
 use serde::Deserialize;
 
-/// A predicate about effects.
+/// A predicate about effects outside Kafka. A record is *booked* once it has an entry in the external ledger.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum EffectPredicate {
@@ -67,37 +67,37 @@ impl EffectPredicate {
     }
 
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
-        let Some(book) = facts.lab.book() else { return Verdict::Missing(msg!(goal_ledger_not_running).to_owned()) };
+        let Some(ledger) = facts.lab.book() else { return Verdict::Missing(msg!(goal_ledger_not_running).to_owned()) };
         match self {
-            EffectPredicate::AllBooked { topic, at_least } => facts.all_booked(topic, *at_least),
+            EffectPredicate::AllBooked { topic, at_least } => facts.all_in_ledger(topic, *at_least),
             EffectPredicate::BookedTwice { at_least } => {
-                let twice = repeated(book.entries());
-                let missing = || msg!(goal_booked_twice, count = twice, wanted = at_least);
-                done_if(twice >= u64::from(*at_least), missing)
+                let duplicates = duplicate_count(ledger.entries());
+                let missing = || msg!(goal_booked_twice, count = duplicates, wanted = at_least);
+                done_if(duplicates >= u64::from(*at_least), missing)
             }
             EffectPredicate::RepeatsIgnored { at_least } => {
-                let (twice, ignored) = (repeated(book.entries()), book.ignored().len() as u64);
-                if twice > 0 {
-                    return Verdict::Missing(msg!(goal_ledger_has_duplicates, count = twice));
+                let (duplicates, ignored) = (duplicate_count(ledger.entries()), ledger.ignored().len() as u64);
+                if duplicates > 0 {
+                    return Verdict::Missing(msg!(goal_ledger_has_duplicates, count = duplicates));
                 }
                 let missing = || msg!(goal_duplicates_ignored, count = ignored, wanted = at_least);
                 done_if(ignored >= u64::from(*at_least), missing)
             }
             EffectPredicate::KilledBeforeCommit { group } => facts.killed_before_commit(group),
-            EffectPredicate::NeverBooked { topic, group, passed } => facts.never_booked(topic, group, *passed),
+            EffectPredicate::NeverBooked { topic, group, passed } => facts.skipped_by_group(topic, group, *passed),
         }
     }
 }
 
 /// The number of records that one group entered more than once.
-fn repeated(entries: &[Entry]) -> u64 {
+fn duplicate_count(entries: &[Entry]) -> u64 {
     let mut times: OrderedMap<(&str, &str), u32> = OrderedMap::new();
     entries.iter().for_each(|entry| *times.entry((&entry.record, &entry.by)).or_default() += 1);
     times.values().filter(|times| **times > 1).count() as u64
 }
 
 /// Parses `orders-0@3` into topic, partition and offset.
-fn place(record: &str) -> Option<(&str, i32, i64)> {
+fn parse_record_id(record: &str) -> Option<(&str, i32, i64)> {
     let (partition, offset) = record.rsplit_once('@')?;
     let (topic, partition) = partition.rsplit_once('-')?;
     Some((topic, partition.parse().ok()?, offset.parse().ok()?))
@@ -108,18 +108,19 @@ const KILLED: u8 = 137;
 
 impl Facts<'_> {
     /// The partitions and offsets of a topic's records in the ledger, optionally only those that one group entered.
-    fn booked(&self, topic: &str, group: Option<&str>) -> OrderedSet<(i32, i64)> {
-        let entries = self.lab.book().map_or(&[][..], |book| book.entries());
-        let by = entries.iter().filter(|entry| group.is_none_or(|group| entry.by == group));
-        let places = by.filter_map(|entry| place(&entry.record)).filter(|(name, ..)| *name == topic);
-        places.map(|(_, partition, offset)| (partition, offset)).collect()
+    fn offsets_in_ledger(&self, topic: &str, group: Option<&str>) -> OrderedSet<(i32, i64)> {
+        let entries = self.lab.book().map_or(&[][..], |ledger| ledger.entries());
+        let group_entries = entries.iter().filter(|entry| group.is_none_or(|group| entry.by == group));
+        let records =
+            group_entries.filter_map(|entry| parse_record_id(&entry.record)).filter(|(name, ..)| *name == topic);
+        records.map(|(_, partition, offset)| (partition, offset)).collect()
     }
 
-    fn all_booked(&self, topic: &str, at_least: u32) -> Verdict {
+    fn all_in_ledger(&self, topic: &str, at_least: u32) -> Verdict {
         if self.topic(topic).is_none() {
             return Verdict::Missing(no_topic(topic));
         }
-        let booked = self.booked(topic, None);
+        let in_ledger = self.offsets_in_ledger(topic, None);
         let logs = self.view.brokers.iter().flat_map(|broker| &broker.replicas);
         let leaders = logs.filter(|log| log.topic == topic && log.is_leader);
         let all: Vec<(i32, i64)> = leaders
@@ -128,48 +129,52 @@ impl Facts<'_> {
         if (all.len() as u64) < u64::from(at_least) {
             return Verdict::Missing(msg!(goal_orders_produced, count = all.len() as u64, wanted = at_least));
         }
-        let missing = all.iter().filter(|place| !booked.contains(place)).count();
+        let missing = all.iter().filter(|position| !in_ledger.contains(position)).count();
         done_if(missing == 0, || msg!(goal_orders_unbooked, missing))
     }
 
     /// The group's committed offset for a partition, or 0 before its first commit.
-    fn committed(&self, group: &str, topic: &str, partition: i32) -> i64 {
+    fn committed_offset(&self, group: &str, topic: &str, partition: i32) -> i64 {
         let row = self.view.groups.iter().find(|row| row.id == group);
-        let here = |(name, number, _): &&(String, i32, i64)| name == topic && *number == partition;
-        row.and_then(|row| row.committed.iter().find(here)).map_or(0, |(.., offset)| *offset)
+        let is_partition = |(name, number, _): &&(String, i32, i64)| name == topic && *number == partition;
+        row.and_then(|row| row.committed.iter().find(is_partition)).map_or(0, |(.., offset)| *offset)
     }
 
     fn killed_before_commit(&self, group: &str) -> Verdict {
-        let killed = self.runs("order-processor", &[]).any(|run| matches!(run.ended, Some((_, KILLED))));
+        let killed = self.tool_runs("order-processor", &[]).any(|run| matches!(run.ended, Some((_, KILLED))));
         if !killed {
             return Verdict::Missing(msg!(goal_processor_not_killed).to_owned());
         }
-        let entries = self.lab.book().map_or(&[][..], |book| book.entries());
-        let places = entries.iter().filter(|entry| entry.by == group).filter_map(|entry| place(&entry.record));
-        let mut open = places.filter(|(topic, partition, offset)| *offset >= self.committed(group, topic, *partition));
-        let alive = self.runs("order-processor", &[]).any(|run| run.ended.is_none());
-        done_if(!alive && open.next().is_some(), || msg!(goal_processor_killed_elsewhere).to_owned())
+        let entries = self.lab.book().map_or(&[][..], |ledger| ledger.entries());
+        let records =
+            entries.iter().filter(|entry| entry.by == group).filter_map(|entry| parse_record_id(&entry.record));
+        let mut uncommitted =
+            records.filter(|(topic, partition, offset)| *offset >= self.committed_offset(group, topic, *partition));
+        let is_alive = self.tool_runs("order-processor", &[]).any(|run| run.ended.is_none());
+        done_if(!is_alive && uncommitted.next().is_some(), || msg!(goal_processor_killed_elsewhere).to_owned())
     }
 
-    fn never_booked(&self, topic: &str, group: &str, passed: bool) -> Verdict {
-        let booked = self.booked(topic, Some(group));
-        let alive = |pid| self.lab.world().is_alive(pid);
-        let runs: OrderedSet<u32> = self.runs("order-processor", &[]).map(|run| run.pid.0).collect();
-        let reads = self.activity.reads().iter().filter(|read| read.topic == topic && runs.contains(&read.pid.0));
-        let held: OrderedSet<(i32, i64)> =
-            reads.clone().filter(|read| alive(read.pid)).map(|read| (read.partition, read.offset)).collect();
+    fn skipped_by_group(&self, topic: &str, group: &str, needs_later_record: bool) -> Verdict {
+        let in_ledger = self.offsets_in_ledger(topic, Some(group));
+        let is_alive = |pid| self.lab.world().is_alive(pid);
+        let pids: OrderedSet<u32> = self.tool_runs("order-processor", &[]).map(|run| run.pid.0).collect();
+        let reads = self.activity.reads().iter().filter(|read| read.topic == topic && pids.contains(&read.pid.0));
+        let in_progress: OrderedSet<(i32, i64)> =
+            reads.clone().filter(|read| is_alive(read.pid)).map(|read| (read.partition, read.offset)).collect();
         let lost = reads.map(|read| (read.partition, read.offset)).filter(|(partition, offset)| {
-            let place = &(*partition, *offset);
-            *offset < self.committed(group, topic, *partition) && !booked.contains(place) && !held.contains(place)
+            let position = &(*partition, *offset);
+            *offset < self.committed_offset(group, topic, *partition)
+                && !in_ledger.contains(position)
+                && !in_progress.contains(position)
         });
         let lost: Vec<(i32, i64)> = lost.collect();
         if lost.is_empty() {
             return Verdict::Missing(msg!(goal_no_order_skipped, group));
         }
-        let later =
-            |(partition, offset): &(i32, i64)| booked.range((*partition, offset + 1)..(*partition, i64::MAX)).next();
+        let next_in_ledger =
+            |(partition, offset): &(i32, i64)| in_ledger.range((*partition, offset + 1)..(*partition, i64::MAX)).next();
         let missing = || msg!(goal_no_later_order, group);
-        done_if(!passed || lost.iter().any(|place| later(place).is_some()), missing)
+        done_if(!needs_later_record || lost.iter().any(|position| next_in_ledger(position).is_some()), missing)
     }
 }
 
@@ -177,10 +182,10 @@ impl Facts<'_> {
 mod tests {
     use crate::predicate::table::{Row, check};
 
-    const NONE: &str = "The ledger is not running. Start it with: ledger serve &";
+    const NO_LEDGER: &str = "The ledger is not running. Start it with: ledger serve &";
 
     fn rows(all: &[(&'static str, &'static str)]) -> Vec<Row> {
-        all.iter().map(|(when, after)| Row { when, before: NONE, after }).collect()
+        all.iter().map(|(when, after)| Row { when, before: NO_LEDGER, after }).collect()
     }
 
     const START: [&str; 3] = [
@@ -190,7 +195,7 @@ mod tests {
     ];
 
     #[test]
-    fn processed_first() {
+    fn a_crash_between_processing_and_commit_duplicates_a_record() {
         let steps =
             ["[1] order-processor --commit each --crash-at before-commit:2", "[1] order-processor", "@ sleep 10"];
         check(
@@ -216,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn committed_first() {
+    fn a_crash_between_commit_and_processing_loses_a_record() {
         let steps = ["[1] order-processor --commit before --crash-at before-processing:2"];
         check(
             &[&START[..], &steps].concat(),
@@ -233,7 +238,7 @@ mod tests {
     }
 
     #[test]
-    fn booked_under_its_id() {
+    fn an_idempotent_processor_ignores_redelivered_records() {
         let steps = [
             "[1] order-processor --idempotent --crash-at before-commit",
             "[2] order-processor --idempotent",

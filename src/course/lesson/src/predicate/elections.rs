@@ -1,7 +1,7 @@
 //! Predicates about leader and controller elections. An election is unclean if the new leader was neither in the ISR
 //! nor an eligible leader replica immediately before.
 
-use super::{Verdict, done_if, replication::NOTED_MS, topics::no_topic};
+use super::{Verdict, done_if, replication::OBSERVATION_DELAY_MS, topics::no_topic};
 use crate::{Facts, messages::msg};
 use ottla_collections::OrderedMap;
 use ottla_lab::{PartitionStep, protocol::NodeState};
@@ -102,14 +102,14 @@ impl ElectionPredicate {
                 done_if(changes == u64::from(*exactly), || msg!(goal_leader_changes, topic, count = changes, exactly))
             }
             P::WentLeaderless { topic } => {
-                let without = facts.steps(topic).any(|s| s.after.leader.is_none());
-                done_if(without, || msg!(goal_never_leaderless, topic))
+                let was_leaderless = facts.partition_changes(topic).any(|change| change.after.leader.is_none());
+                done_if(was_leaderless, || msg!(goal_never_leaderless, topic))
             }
             P::UncleanElection { topic } => {
-                done_if(facts.unclean_at(topic).is_some(), || msg!(goal_no_unclean_election, topic))
+                done_if(facts.unclean_election_at(topic).is_some(), || msg!(goal_no_unclean_election, topic))
             }
             P::CleanElection { topic } => {
-                done_if(facts.steps(topic).any(is_clean), || msg!(goal_no_clean_election, topic))
+                done_if(facts.partition_changes(topic).any(is_clean), || msg!(goal_no_clean_election, topic))
             }
             P::AcknowledgedLost { topic, at_least } => {
                 let lost = facts.ledger.lost_in(topic);
@@ -117,99 +117,123 @@ impl ElectionPredicate {
             }
             P::ReadSinceUncleanElection { topic, at_least } => facts.read_since_unclean(topic, *at_least),
             P::TailTruncated { topic } => {
-                let truncated = facts.activity.truncations().iter().any(|t| t.from > t.to && t.topic == *topic);
+                let truncated = facts
+                    .activity
+                    .truncations()
+                    .iter()
+                    .any(|truncation| truncation.from > truncation.to && truncation.topic == *topic);
                 done_if(truncated, || msg!(goal_not_truncated, topic))
             }
-            P::PreferredLeaderBack { topic } => facts.preferred_back(topic),
-            P::ActiveControllerKilled {} => done_if(facts.active_killed().is_some(), || facts.still_active()),
+            P::PreferredLeaderBack { topic } => facts.preferred_leaders_restored(topic),
+            P::ActiveControllerKilled {} => {
+                done_if(facts.killed_controller_epoch().is_some(), || facts.active_controller_message())
+            }
             P::ControllerMoved {} => facts.controller_moved(),
             P::ControllerMajorityDown {} => {
                 let all = facts.view.controllers.len();
-                let running = facts.view.controllers.iter().filter(|c| c.state == NodeState::Running).count();
+                let running =
+                    facts.view.controllers.iter().filter(|controller| controller.state == NodeState::Running).count();
                 done_if(running * 2 <= all, || msg!(goal_quorum_has_majority, running, all))
             }
-            P::CreateFailedWhileRecordsFlowed {} => facts.create_failed_while_flowing(),
+            P::CreateFailedWhileRecordsFlowed {} => facts.create_failed_while_producing(),
         }
     }
 }
 
 /// The new leader, if this change elected a different one.
-fn new_leader(step: &PartitionStep) -> Option<i32> {
-    let before = step.before.as_ref()?;
-    step.after.leader.filter(|_| step.after.leader_epoch > before.leader_epoch && step.after.leader != before.leader)
+fn new_leader(change: &PartitionStep) -> Option<i32> {
+    let before = change.before.as_ref()?;
+    change
+        .after
+        .leader
+        .filter(|_| change.after.leader_epoch > before.leader_epoch && change.after.leader != before.leader)
 }
 
-fn was_complete(step: &PartitionStep, node: i32) -> bool {
+fn had_all_committed_records(change: &PartitionStep, node: i32) -> bool {
     // If the ISR and ELR are empty, the last known leader is elected when it returns, and no committed record is lost.
-    let alone = |set: &[i32]| set == [node];
-    step.before.as_ref().is_some_and(|before| {
-        let last = before.isr.is_empty() && before.elr.is_empty() && alone(&before.last_known);
-        before.isr.contains(&node) || before.elr.contains(&node) || last
+    let is_only_member = |set: &[i32]| set == [node];
+    change.before.as_ref().is_some_and(|before| {
+        let is_last_known_leader = before.isr.is_empty() && before.elr.is_empty() && is_only_member(&before.last_known);
+        before.isr.contains(&node) || before.elr.contains(&node) || is_last_known_leader
     })
 }
 
-fn is_clean(step: &PartitionStep) -> bool {
-    let leaderless = step.before.as_ref().is_some_and(|before| before.leader.is_none());
-    leaderless && new_leader(step).is_some_and(|leader| was_complete(step, leader))
+fn is_clean(change: &PartitionStep) -> bool {
+    let leaderless = change.before.as_ref().is_some_and(|before| before.leader.is_none());
+    leaderless && new_leader(change).is_some_and(|leader| had_all_committed_records(change, leader))
 }
 
 impl Facts<'_> {
     /// Changes of the topic's partitions, in order.
-    fn steps(&self, topic: &str) -> impl Iterator<Item = &PartitionStep> {
-        self.activity.partition_steps().iter().filter(move |step| step.topic == topic)
+    fn partition_changes(&self, topic: &str) -> impl Iterator<Item = &PartitionStep> {
+        self.activity.partition_steps().iter().filter(move |change| change.topic == topic)
     }
 
     fn leader_changes(&self, topic: &str) -> u64 {
         let mut leaders: OrderedMap<i32, i32> = OrderedMap::new();
         let mut changes = 0;
-        for step in self.steps(topic) {
-            if let Some(leader) = step.after.leader {
-                let last = leaders.insert(step.partition, leader);
+        for change in self.partition_changes(topic) {
+            if let Some(leader) = change.after.leader {
+                let last = leaders.insert(change.partition, leader);
                 changes += u64::from(last.is_some_and(|last| last != leader));
             }
         }
         changes
     }
 
-    fn unclean_at(&self, topic: &str) -> Option<Time> {
-        let unclean = |step: &&PartitionStep| new_leader(step).is_some_and(|leader| !was_complete(step, leader));
-        self.steps(topic).find(unclean).map(|step| step.at)
+    fn unclean_election_at(&self, topic: &str) -> Option<Time> {
+        let is_unclean = |change: &&PartitionStep| {
+            new_leader(change).is_some_and(|leader| !had_all_committed_records(change, leader))
+        };
+        self.partition_changes(topic).find(is_unclean).map(|change| change.at)
     }
 
     fn read_since_unclean(&self, topic: &str, at_least: u32) -> Verdict {
-        let Some(at) = self.unclean_at(topic) else {
+        let Some(at) = self.unclean_election_at(topic) else {
             return Verdict::Missing(msg!(goal_no_unclean_election, topic));
         };
-        let since = self.activity.commands().iter().filter(|command| command.at.plus_millis(NOTED_MS) > at);
-        let of = |pid| self.activity.reads().iter().filter(|r| r.pid == pid && r.topic == topic).count() as u64;
-        let max = since.map(|command| of(command.pid)).max().unwrap_or(0);
+        let later_commands =
+            self.activity.commands().iter().filter(|command| command.at.plus_millis(OBSERVATION_DELAY_MS) > at);
+        let consumed_by = |pid| {
+            self.activity.reads().iter().filter(|record| record.pid == pid && record.topic == topic).count() as u64
+        };
+        let max = later_commands.map(|command| consumed_by(command.pid)).max().unwrap_or(0);
         done_if(max >= u64::from(at_least), || msg!(goal_read_since_election, count = max, wanted = at_least))
     }
 
-    fn preferred_back(&self, topic: &str) -> Verdict {
+    fn preferred_leaders_restored(&self, topic: &str) -> Verdict {
         let Some(row) = self.topic(topic) else { return Verdict::Missing(no_topic(topic)) };
-        let away =
-            self.steps(topic).any(|s| s.after.leader.is_some() && s.after.leader != s.after.replicas.first().copied());
-        if !away {
+        let has_moved = self.partition_changes(topic).any(|change| {
+            change.after.leader.is_some() && change.after.leader != change.after.replicas.first().copied()
+        });
+        if !has_moved {
             return Verdict::Missing(msg!(goal_preferred_never_left, topic));
         }
-        let other = row.partitions.iter().find(|p| p.leader.is_none() || p.leader != p.replicas.first().copied());
-        done_if(other.is_none(), || {
-            other.map_or_else(String::new, |p| match p.leader.zip(p.replicas.first()) {
+        let not_preferred = row
+            .partitions
+            .iter()
+            .find(|partition| partition.leader.is_none() || partition.leader != partition.replicas.first().copied());
+        done_if(not_preferred.is_none(), || {
+            not_preferred.map_or_else(String::new, |partition| match partition.leader.zip(partition.replicas.first()) {
                 Some((leader, preferred)) => {
-                    msg!(goal_leader_not_preferred, topic, partition = p.partition, leader, preferred)
+                    msg!(goal_leader_not_preferred, topic, partition = partition.partition, leader, preferred)
                 }
-                None => msg!(goal_partition_leaderless, partition = p.partition),
+                None => msg!(goal_partition_leaderless, partition = partition.partition),
             })
         })
     }
 
-    fn active_killed(&self) -> Option<i32> {
-        let dies = |fault: &Fault| matches!(fault, Fault::Signal { signal: Signal::Kill, .. } | Fault::PowerCut { .. });
-        self.activity.node_faults().iter().filter(|f| dies(&f.fault)).find_map(|f| f.active_epoch)
+    fn killed_controller_epoch(&self) -> Option<i32> {
+        let is_crash =
+            |fault: &Fault| matches!(fault, Fault::Signal { signal: Signal::Kill, .. } | Fault::PowerCut { .. });
+        self.activity
+            .node_faults()
+            .iter()
+            .filter(|injected| is_crash(&injected.fault))
+            .find_map(|injected| injected.active_epoch)
     }
 
-    fn still_active(&self) -> String {
+    fn active_controller_message(&self) -> String {
         let active = self.activity.active_controller();
         active.map_or_else(
             || msg!(goal_no_active_controller).to_owned(),
@@ -218,21 +242,24 @@ impl Facts<'_> {
     }
 
     fn controller_moved(&self) -> Verdict {
-        let Some(epoch) = self.active_killed() else { return Verdict::Missing(self.still_active()) };
+        let Some(epoch) = self.killed_controller_epoch() else {
+            return Verdict::Missing(self.active_controller_message());
+        };
         let moved = self.activity.active_controller().is_some_and(|(_, now)| now > epoch);
         done_if(moved, || msg!(goal_no_new_controller, epoch))
     }
 
-    fn create_failed_while_flowing(&self) -> Verdict {
+    fn create_failed_while_producing(&self) -> Verdict {
         let failed = self.activity.client_history().creations().iter().filter_map(|creation| {
-            let command = self.activity.commands().iter().find(|c| c.pid == creation.pid)?;
+            let command = self.activity.commands().iter().find(|command| command.pid == creation.pid)?;
             let (ended, code) = command.ended?;
             (code != 0 && creation.answered.is_none()).then_some((creation.at, ended))
         });
         let spans: Vec<(Time, Time)> = failed.collect();
         let batches = || self.activity.acknowledged().values().flatten();
-        let flowed = spans.iter().any(|(from, to)| batches().any(|b| b.asked_at > *from && b.at < *to));
-        done_if(flowed, || match spans.is_empty() {
+        let has_produced =
+            spans.iter().any(|(from, to)| batches().any(|batch| batch.asked_at > *from && batch.at < *to));
+        done_if(has_produced, || match spans.is_empty() {
             true => msg!(goal_create_not_failed).to_owned(),
             false => msg!(goal_create_failed_idle).to_owned(),
         })
@@ -248,7 +275,7 @@ mod tests {
     }
 
     #[test]
-    fn unclean() {
+    fn an_unclean_election_loses_acknowledged_records() {
         let steps = [
             "[1] kafka-topics.sh --bootstrap-server localhost:9093 --create --topic t --replica-assignment 1:3",
             "[1] kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t",
@@ -301,7 +328,7 @@ mod tests {
     }
 
     #[test]
-    fn clean() {
+    fn the_return_of_the_last_leader_is_a_clean_election() {
         let steps = [
             "[1] kafka-topics.sh --bootstrap-server localhost:9093 --create --topic t --replica-assignment 1",
             "@ kill 1",
@@ -327,7 +354,7 @@ mod tests {
     }
 
     #[test]
-    fn controllers() {
+    fn without_a_controller_topic_creation_fails_but_producing_continues() {
         let steps = [
             "[1] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --replica-assignment 1",
             "[1] kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t",
@@ -355,7 +382,7 @@ mod tests {
     }
 
     #[test]
-    fn divergent_tail() {
+    fn a_returning_leader_truncates_its_divergent_tail() {
         let steps = [
             "[1] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --replica-assignment 1:2:3",
             "[1] kafka-console-producer.sh --bootstrap-server localhost:9092,localhost:9093 --topic t --producer-property acks=1",

@@ -9,9 +9,9 @@ use serde::Deserialize;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum TestPredicate {
-    /// The current code passed every run of the test. Editing it takes the goal back until its step is finished.
+    /// The current code passed every run of the test. An edit resets the goal, unless its step is finished.
     TestPassed {},
-    /// The test of the current code found `violation`, or any violation without it.
+    /// The test of the current code found `violation`, or any violation if none is given.
     TestFound {
         /// The violation, such as `lost`.
         #[serde(default)]

@@ -53,19 +53,20 @@ impl KeyPredicate {
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             KeyPredicate::KeyInPartitions { topic, at_least } => {
-                let places = facts.places_of_keys(topic);
-                let widest = places.iter().filter(|(key, _)| key.is_some()).max_by_key(|(_, places)| places.len());
-                let count = widest.map_or(0, |(_, places)| places.len() as u64);
-                done_if(count >= u64::from(*at_least), || match widest {
-                    Some((Some(key), places)) => {
-                        msg!(goal_key_partitions, key, partitions = super::comma_separated(places))
+                let partitions = facts.partitions_by_key(topic);
+                let most_spread =
+                    partitions.iter().filter(|(key, _)| key.is_some()).max_by_key(|(_, partitions)| partitions.len());
+                let count = most_spread.map_or(0, |(_, partitions)| partitions.len() as u64);
+                done_if(count >= u64::from(*at_least), || match most_spread {
+                    Some((Some(key), partitions)) => {
+                        msg!(goal_key_partitions, key, partitions = super::comma_separated(partitions))
                     }
                     _ => msg!(goal_no_keyed_record, topic),
                 })
             }
-            KeyPredicate::PartitionsPredicted { topic, at_least } => facts.predicted(topic, *at_least),
+            KeyPredicate::PartitionsPredicted { topic, at_least } => facts.partitions_predicted(topic, *at_least),
             KeyPredicate::KeylessInPartitions { topic, at_least } => {
-                let count = facts.places_of_keys(topic).get(&None).map_or(0, |places| places.len() as u64);
+                let count = facts.partitions_by_key(topic).get(&None).map_or(0, |partitions| partitions.len() as u64);
                 done_if(count >= u64::from(*at_least), || msg!(goal_keyless_partitions, count, wanted = at_least))
             }
         }
@@ -73,25 +74,25 @@ impl KeyPredicate {
 }
 
 impl Facts<'_> {
-    fn places_of_keys(&self, topic: &str) -> OrderedMap<Option<String>, BTreeSet<i32>> {
-        let mut places: OrderedMap<Option<String>, BTreeSet<i32>> = OrderedMap::new();
-        for record in self.written_since_created(topic) {
-            places.entry(record.key.clone()).or_default().insert(record.partition);
+    fn partitions_by_key(&self, topic: &str) -> OrderedMap<Option<String>, BTreeSet<i32>> {
+        let mut partitions: OrderedMap<Option<String>, BTreeSet<i32>> = OrderedMap::new();
+        for record in self.acknowledged_since_created(topic) {
+            partitions.entry(record.key.clone()).or_default().insert(record.partition);
         }
-        places
+        partitions
     }
 
-    fn predicted(&self, topic: &str, at_least: u32) -> Verdict {
-        let mut first: OrderedMap<&str, bool> = OrderedMap::new();
-        for record in self.written_since_created(topic) {
+    fn partitions_predicted(&self, topic: &str, at_least: u32) -> Verdict {
+        let mut is_correct_by_key: OrderedMap<&str, bool> = OrderedMap::new();
+        for record in self.acknowledged_since_created(topic) {
             if let Some(key) = &record.key {
-                first.entry(key).or_insert_with(|| record.value.trim().parse() == Ok(record.partition));
+                is_correct_by_key.entry(key).or_insert_with(|| record.value.trim().parse() == Ok(record.partition));
             }
         }
-        let right = first.values().filter(|right| **right).count() as u64;
-        done_if(right >= u64::from(at_least), || {
-            let wrong = first.len() as u64 - right;
-            msg!(goal_keys_predicted, right, wanted = at_least, wrong)
+        let correct = is_correct_by_key.values().filter(|correct| **correct).count() as u64;
+        done_if(correct >= u64::from(at_least), || {
+            let wrong = is_correct_by_key.len() as u64 - correct;
+            msg!(goal_keys_predicted, right = correct, wanted = at_least, wrong)
         })
     }
 }
@@ -101,7 +102,7 @@ mod tests {
     use crate::predicate::table::{Row, check};
 
     #[test]
-    fn table() {
+    fn verdicts_before_and_after_the_steps() {
         let tool = "kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t";
         let keyed = format!("[1] {tool} --reader-property parse.key=true --reader-property key.separator=:");
         let steps = [

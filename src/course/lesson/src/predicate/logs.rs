@@ -65,12 +65,14 @@ impl LogPredicate {
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             LogPredicate::LogStartsAt { topic, at_least } => {
-                let Some(start) = facts.leaders(topic).map(|r| r.log_start_offset).max() else {
+                let Some(start) = facts.leaders(topic).map(|replica| replica.log_start_offset).max() else {
                     return Verdict::Missing(no_topic(topic));
                 };
                 done_if(start >= i64::from(*at_least), || msg!(goal_log_start_unchanged, topic, start))
             }
-            LogPredicate::BeginningDeleted { topic, at_least } => facts.beginning_deleted(topic, i64::from(*at_least)),
+            LogPredicate::BeginningDeleted { topic, at_least } => {
+                facts.start_moved_by_delete_records(topic, i64::from(*at_least))
+            }
             LogPredicate::StartMovedByRetention { topic, by } => facts.start_moved_by_retention(topic, *by),
         }
     }
@@ -79,18 +81,26 @@ impl LogPredicate {
 impl Facts<'_> {
     /// The leader replicas of a topic.
     pub(super) fn leaders<'a>(&'a self, topic: &'a str) -> impl Iterator<Item = &'a ReplicaStrip> {
-        let replicas = self.view.brokers.iter().flat_map(|b| &b.replicas);
-        replicas.filter(move |r| r.topic == topic && r.is_leader)
+        let replicas = self.view.brokers.iter().flat_map(|broker| &broker.replicas);
+        replicas.filter(move |replica| replica.topic == topic && replica.is_leader)
     }
 
     /// The highest log start offset that `DeleteRecords` has set for a partition since the topic was created.
     fn deleted_up_to(&self, topic: &str, partition: i32) -> i64 {
-        let deletions =
-            self.activity.story().deletions().iter().filter(|d| d.topic == topic && d.partition == partition);
-        deletions.filter(|d| d.at >= self.created_at(topic)).map(|d| d.low_watermark).max().unwrap_or(0)
+        let deletions = self
+            .activity
+            .story()
+            .deletions()
+            .iter()
+            .filter(|deletion| deletion.topic == topic && deletion.partition == partition);
+        deletions
+            .filter(|deletion| deletion.at >= self.created_at(topic))
+            .map(|deletion| deletion.low_watermark)
+            .max()
+            .unwrap_or(0)
     }
 
-    fn beginning_deleted(&self, topic: &str, at_least: i64) -> Verdict {
+    fn start_moved_by_delete_records(&self, topic: &str, at_least: i64) -> Verdict {
         let mut missing = no_topic(topic);
         for log in self.leaders(topic) {
             let (start, end) = (log.log_start_offset, log.log_end_offset);
@@ -106,19 +116,21 @@ impl Facts<'_> {
         Verdict::Missing(missing)
     }
 
-    fn start_moved_by_retention(&self, topic: &str, by: Retention) -> Verdict {
-        let by = match by {
+    fn start_moved_by_retention(&self, topic: &str, reason: Retention) -> Verdict {
+        let reason = match reason {
             Retention::Time => SegmentDeletionReason::Time,
             Retention::Size => SegmentDeletionReason::Size,
         };
         let mut missing = no_topic(topic);
         for log in self.leaders(topic) {
             let (partition, start) = (log.partition, log.log_start_offset);
-            let retired = self.activity.story().retired().iter();
-            let retired = retired.filter(|r| (r.topic.as_str(), r.partition) == (topic, partition));
-            let mut retired = retired.filter(|r| r.at >= self.created_at(topic) && r.base_offset < start);
+            let deleted_segments = self.activity.story().retired().iter();
+            let deleted_segments =
+                deleted_segments.filter(|segment| (segment.topic.as_str(), segment.partition) == (topic, partition));
+            let mut deleted_segments =
+                deleted_segments.filter(|segment| segment.at >= self.created_at(topic) && segment.base_offset < start);
             let deleted = self.deleted_up_to(topic, log.partition);
-            if start > deleted && retired.any(|r| r.by == by) {
+            if start > deleted && deleted_segments.any(|segment| segment.by == reason) {
                 return Verdict::Done;
             }
             missing = match () {
@@ -126,15 +138,15 @@ impl Facts<'_> {
                     msg!(goal_log_start_by_client, topic, start)
                 }
                 () if start > 0 => msg!(goal_log_start_by_other_rule, topic, start),
-                () => self.oldest(topic, log.partition),
+                () => self.describe_oldest_record(topic, log.partition),
             };
         }
         Verdict::Missing(missing)
     }
 
-    fn oldest(&self, topic: &str, partition: i32) -> String {
-        let written = self.written_since_created(topic).filter(|r| r.partition == partition);
-        match written.map(|r| r.timestamp_ms).min() {
+    fn describe_oldest_record(&self, topic: &str, partition: i32) -> String {
+        let written = self.acknowledged_since_created(topic).filter(|record| record.partition == partition);
+        match written.map(|record| record.timestamp_ms).min() {
             None => msg!(goal_log_empty, topic),
             Some(first) => {
                 let age = age(self.view.wall_ms.saturating_sub(first));
@@ -162,7 +174,7 @@ mod tests {
     const PRODUCE: &str = "[1] kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t";
 
     #[test]
-    fn beginnings_deleted() {
+    fn delete_records_advances_the_log_start_offset() {
         let steps = [
             "[1] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t",
             PRODUCE,
@@ -192,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn beginnings_that_got_old() {
+    fn time_retention_advances_the_log_start_offset() {
         let steps = [
             "[1] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --config retention.ms=60000",
             PRODUCE,
@@ -217,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn ages() {
+    fn an_age_uses_its_largest_whole_unit() {
         let cases = [(0, "0 seconds"), (1999, "1 second"), (7_200_000, "2 hours"), (7 * 86_400_000, "7 days")];
         for (ms, words) in cases {
             assert_eq!(age(ms), words);

@@ -8,7 +8,7 @@ use ottla_lab::{AssignmentSpan, MemberEvent, MemberStep};
 use ottla_world::{Pid, Time};
 use serde::Deserialize;
 
-/// A predicate about members of groups.
+/// A predicate about members of groups. Where a variant has an alias, lessons use the alias.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum MembershipPredicate {
@@ -62,9 +62,9 @@ pub enum MembershipPredicate {
 }
 
 /// The default heartbeat interval of three seconds plus the time for the rebalance, in milliseconds.
-const HEARTBEAT_MS: u64 = 3500;
+const REASSIGNMENT_MS: u64 = 3500;
 /// A member that exits within this time of leaving its group left because it was shutting down, in milliseconds.
-const ENDING_MS: u64 = 3000;
+const SHUTDOWN_MS: u64 = 3000;
 /// The exit code of a program that was killed.
 const KILLED: u8 = 137;
 
@@ -102,17 +102,17 @@ impl MembershipPredicate {
             MembershipPredicate::TakenOverAfterSession { group } => facts.taken_over_after_session(group),
             MembershipPredicate::TakenOverAtOnce { group } => facts.taken_over_at_once(group),
             MembershipPredicate::LeftByItself { group } => {
-                let left = facts.member_steps(group).filter(|step| step.what == MemberEvent::Left);
-                let went_on = |step: &MemberStep| {
-                    let limit = step.at.plus_millis(ENDING_MS);
-                    facts.lab.now() > limit && facts.ended(step.pid).is_none_or(|(at, _)| at > limit)
+                let left = facts.member_events(group).filter(|event| event.what == MemberEvent::Left);
+                let kept_running = |event: &MemberStep| {
+                    let limit = event.at.plus_millis(SHUTDOWN_MS);
+                    facts.lab.now() > limit && facts.exit_of(event.pid).is_none_or(|(at, _)| at > limit)
                 };
-                done_if(left.into_iter().any(went_on), || msg!(goal_no_member_left, group))
+                done_if(left.into_iter().any(kept_running), || msg!(goal_no_member_left, group))
             }
-            MembershipPredicate::RestartedWithoutRebalance { group } => facts.restarted(group),
+            MembershipPredicate::RestartedWithoutRebalance { group } => facts.restarted_without_rebalance(group),
             MembershipPredicate::TwinFenced { group } => {
                 let fenced = MemberEvent::Refused("FENCED_INSTANCE_ID".to_owned());
-                done_if(facts.member_steps(group).any(|step| step.what == fenced), || {
+                done_if(facts.member_events(group).any(|event| event.what == fenced), || {
                     msg!(goal_no_member_fenced, group)
                 })
             }
@@ -121,34 +121,35 @@ impl MembershipPredicate {
 }
 
 /// The move of a partition from one member to another.
-struct Move<'a> {
+struct PartitionMove<'a> {
     from: &'a AssignmentSpan,
     to: &'a AssignmentSpan,
 }
 
 impl<'a> Facts<'a> {
     /// The member events of a group.
-    pub(super) fn member_steps(&self, group: &str) -> impl Iterator<Item = &'a MemberStep> {
+    pub(super) fn member_events(&self, group: &str) -> impl Iterator<Item = &'a MemberStep> {
         let group = group.to_owned();
-        self.activity.members().steps().iter().filter(move |step| step.group == group)
+        self.activity.members().steps().iter().filter(move |event| event.group == group)
     }
 
     /// The ownership periods of a group's partitions.
-    pub(super) fn holds(&self, group: &str) -> Vec<&'a AssignmentSpan> {
-        self.activity.members().holds().iter().filter(|hold| hold.group == group).collect()
+    pub(super) fn assignment_spans(&self, group: &str) -> Vec<&'a AssignmentSpan> {
+        self.activity.members().holds().iter().filter(|span| span.group == group).collect()
     }
 
     /// A process's exit time and exit code.
-    pub(super) fn ended(&self, pid: Pid) -> Option<(Time, u8)> {
+    pub(super) fn exit_of(&self, pid: Pid) -> Option<(Time, u8)> {
         self.activity.commands().iter().rev().find(|command| command.pid == pid)?.ended
     }
 
-    fn handovers(&self, holds: &[&'a AssignmentSpan]) -> Vec<Move<'a>> {
+    fn partition_moves(&self, spans: &[&'a AssignmentSpan]) -> Vec<PartitionMove<'a>> {
         let mut all = Vec::new();
-        for (n, to) in holds.iter().enumerate() {
-            let same = |hold: &&&AssignmentSpan| (&hold.topic, hold.partition) == (&to.topic, to.partition);
-            if let Some(from) = holds[..n].iter().rev().find(same).filter(|from| from.pid != to.pid) {
-                all.push(Move { from, to });
+        for (index, to) in spans.iter().enumerate() {
+            let is_same_partition =
+                |span: &&&AssignmentSpan| (&span.topic, span.partition) == (&to.topic, to.partition);
+            if let Some(from) = spans[..index].iter().rev().find(is_same_partition).filter(|from| from.pid != to.pid) {
+                all.push(PartitionMove { from, to });
             }
         }
         all
@@ -169,21 +170,21 @@ impl<'a> Facts<'a> {
 
     fn consumption_paused(&self, group: &str, at_least_ms: u64) -> Verdict {
         let mut by_member: OrderedMap<Pid, Vec<(Time, Time)>> = OrderedMap::new();
-        for hold in self.holds(group) {
-            by_member.entry(hold.pid).or_default().push((hold.from, hold.to.unwrap_or(Time::MAX)));
+        for span in self.assignment_spans(group) {
+            by_member.entry(span.pid).or_default().push((span.from, span.to.unwrap_or(Time::MAX)));
         }
         let mut longest = None;
         for (pid, spans) in &mut by_member {
             spans.stable_sort();
-            let mut busy_until = spans[0].1;
+            let mut assigned_until = spans[0].1;
             for (from, to) in spans.iter().copied() {
-                let left = |step: &MemberStep| {
-                    step.pid == *pid && step.what == MemberEvent::Left && (busy_until..=from).contains(&step.at)
+                let left = |event: &MemberStep| {
+                    event.pid == *pid && event.what == MemberEvent::Left && (assigned_until..=from).contains(&event.at)
                 };
-                if from > busy_until && !self.member_steps(group).any(left) {
-                    longest = longest.max(Some(from.as_millis() - busy_until.as_millis()));
+                if from > assigned_until && !self.member_events(group).any(left) {
+                    longest = longest.max(Some(from.as_millis() - assigned_until.as_millis()));
                 }
-                busy_until = busy_until.max(to);
+                assigned_until = assigned_until.max(to);
             }
         }
         done_if(longest.is_some_and(|ms| ms >= at_least_ms), || match longest {
@@ -193,44 +194,44 @@ impl<'a> Facts<'a> {
     }
 
     fn moved_without_stopping(&self, group: &str) -> Verdict {
-        let holds = self.holds(group);
-        let moves = self.handovers(&holds);
-        let alive = |one: &&Move<'_>| {
-            let at = one.from.to.unwrap_or(Time::MAX);
-            self.ended(one.from.pid).is_none_or(|(ended, _)| ended > at.plus_millis(ENDING_MS))
+        let spans = self.assignment_spans(group);
+        let moves = self.partition_moves(&spans);
+        let has_live_owner = |moved: &&PartitionMove<'_>| {
+            let at = moved.from.to.unwrap_or(Time::MAX);
+            self.exit_of(moved.from.pid).is_none_or(|(ended, _)| ended > at.plus_millis(SHUTDOWN_MS))
         };
-        let alive: Vec<&Move<'_>> = moves.iter().filter(alive).collect();
-        let reads_on = |one: &&Move<'_>| {
-            let (began, over) = (one.from.to.unwrap_or(Time::MAX), one.to.from);
-            holds.iter().any(|hold| hold.from < began && hold.to.is_none_or(|to| to > over))
+        let live_moves: Vec<&PartitionMove<'_>> = moves.iter().filter(has_live_owner).collect();
+        let kept_consuming = |moved: &&PartitionMove<'_>| {
+            let (revoked_at, assigned_at) = (moved.from.to.unwrap_or(Time::MAX), moved.to.from);
+            spans.iter().any(|span| span.from < revoked_at && span.to.is_none_or(|to| to > assigned_at))
         };
-        done_if(alive.iter().any(reads_on), || match alive.is_empty() {
+        done_if(live_moves.iter().any(kept_consuming), || match live_moves.is_empty() {
             true => msg!(goal_no_partition_moved, group),
             false => msg!(goal_rebalances_eager, group),
         })
     }
 
     /// The first time that another member was assigned a partition that this member owned until `at`.
-    fn taken_over(&self, group: &str, pid: Pid, at: Time) -> Option<Time> {
-        let holds = self.holds(group);
-        let mine = |one: &Move<'_>| one.from.pid == pid && one.from.to == Some(at);
-        self.handovers(&holds).iter().filter(|one| mine(one)).map(|one| one.to.from).min()
+    fn reassigned_at(&self, group: &str, pid: Pid, at: Time) -> Option<Time> {
+        let spans = self.assignment_spans(group);
+        let is_from_member = |moved: &PartitionMove<'_>| moved.from.pid == pid && moved.from.to == Some(at);
+        self.partition_moves(&spans).iter().filter(|moved| is_from_member(moved)).map(|moved| moved.to.from).min()
     }
 
     fn taken_over_after_session(&self, group: &str) -> Verdict {
         let mut missing = msg!(goal_no_member_killed, group);
-        for step in self.member_steps(group).filter(|step| step.what == MemberEvent::Ended(KILLED)) {
-            let session_ms = self.activity.members().get(step.pid).map_or(0, |member| member.session_timeout_ms);
-            let had = |hold: &&AssignmentSpan| hold.pid == step.pid && hold.to == Some(step.at);
-            if session_ms == 0 || !self.holds(group).iter().any(had) {
+        for event in self.member_events(group).filter(|event| event.what == MemberEvent::Ended(KILLED)) {
+            let session_ms = self.activity.members().get(event.pid).map_or(0, |member| member.session_timeout_ms);
+            let was_owned = |span: &&AssignmentSpan| span.pid == event.pid && span.to == Some(event.at);
+            if session_ms == 0 || !self.assignment_spans(group).iter().any(was_owned) {
                 continue;
             }
-            let Some(taken) = self.taken_over(group, step.pid, step.at) else {
+            let Some(reassigned_at) = self.reassigned_at(group, event.pid, event.at) else {
                 missing = msg!(goal_not_reassigned, group);
                 continue;
             };
-            let after_ms = taken.as_millis() - step.at.as_millis();
-            if after_ms + HEARTBEAT_MS >= session_ms && after_ms <= session_ms + HEARTBEAT_MS {
+            let after_ms = reassigned_at.as_millis() - event.at.as_millis();
+            if after_ms + REASSIGNMENT_MS >= session_ms && after_ms <= session_ms + REASSIGNMENT_MS {
                 return Verdict::Done;
             }
             missing = msg!(goal_reassigned_after, after_ms);
@@ -240,34 +241,34 @@ impl<'a> Facts<'a> {
 
     fn taken_over_at_once(&self, group: &str) -> Verdict {
         let mut missing = msg!(goal_no_clean_leave, group);
-        for step in self.member_steps(group).filter(|step| step.what == MemberEvent::Left) {
-            let ended = self.ended(step.pid).is_some_and(|(at, _)| at <= step.at.plus_millis(ENDING_MS));
-            match self.taken_over(group, step.pid, step.at).filter(|_| ended) {
-                Some(taken) if taken <= step.at.plus_millis(HEARTBEAT_MS) => return Verdict::Done,
+        for event in self.member_events(group).filter(|event| event.what == MemberEvent::Left) {
+            let ended = self.exit_of(event.pid).is_some_and(|(at, _)| at <= event.at.plus_millis(SHUTDOWN_MS));
+            match self.reassigned_at(group, event.pid, event.at).filter(|_| ended) {
+                Some(reassigned_at) if reassigned_at <= event.at.plus_millis(REASSIGNMENT_MS) => return Verdict::Done,
                 _ => missing = msg!(goal_not_reassigned_at_once, group),
             }
         }
         Verdict::Missing(missing)
     }
 
-    fn restarted(&self, group: &str) -> Verdict {
+    fn restarted_without_rebalance(&self, group: &str) -> Verdict {
         let mut ended: Vec<(&str, i32)> = Vec::new();
         let mut last: OrderedMap<Pid, (&str, i32)> = OrderedMap::new();
-        let mut came_back = None;
-        for step in self.member_steps(group) {
-            match &step.what {
+        let mut rejoined = None;
+        for event in self.member_events(group) {
+            match &event.what {
                 MemberEvent::Joined { generation, instance: Some(instance) } => {
                     if ended.contains(&(instance.as_str(), *generation)) {
                         return Verdict::Done;
                     }
-                    came_back = came_back.or(ended.iter().find(|(name, _)| name == instance).map(|_| instance));
-                    last.insert(step.pid, (instance, *generation));
+                    rejoined = rejoined.or(ended.iter().find(|(name, _)| name == instance).map(|_| instance));
+                    last.insert(event.pid, (instance, *generation));
                 }
-                MemberEvent::Ended(_) => ended.extend(last.remove(&step.pid)),
+                MemberEvent::Ended(_) => ended.extend(last.remove(&event.pid)),
                 _ => {}
             }
         }
-        Verdict::Missing(match (came_back, ended.is_empty()) {
+        Verdict::Missing(match (rejoined, ended.is_empty()) {
             (Some(instance), _) => msg!(goal_static_member_late, instance),
             (None, false) => msg!(goal_static_member_away, group),
             (None, true) => msg!(goal_static_member_running, group),
@@ -287,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn members_come_and_go() {
+    fn a_clean_leave_reassigns_partitions_without_a_session_timeout() {
         check(
             &[CREATE, MEMBER, MEMBER, MEMBER, "@ sleep 4", "[1] kill %1", "@ sleep 4"],
             &[
@@ -326,11 +327,11 @@ mod tests {
     }
 
     #[test]
-    fn members_with_names() {
-        let named = "[2] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --group g --command-property group.instance.id=one";
-        let twin = "[1] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --group g --command-property group.instance.id=one";
+    fn a_static_member_rejoins_without_a_rebalance_and_a_duplicate_id_is_fenced() {
+        let static_member = "[2] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --group g --command-property group.instance.id=one";
+        let duplicate = "[1] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --group g --command-property group.instance.id=one";
         check(
-            &[CREATE, named, "@ sleep 4", "[2]^C", named, twin, "@ sleep 4"],
+            &[CREATE, static_member, "@ sleep 4", "[2]^C", static_member, duplicate, "@ sleep 4"],
             &[
                 row(
                     r#"{ restarted_without_rebalance = { group = "g" } }"#,

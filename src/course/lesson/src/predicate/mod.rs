@@ -5,7 +5,7 @@
 //! in that file's table test. Its name in lesson files is the variant's name in snake case and must be unique across
 //! all files, which a test checks. Where a variant has a serde alias, lessons and the manual use that.
 //!
-//! To add a subject, add its file, a `mod` line (so that rustfmt finds it), and a row in `concerns!`.
+//! To add a subject, add its file, a `mod` line (so that rustfmt finds it), and a row in `subjects!`.
 
 mod addresses;
 mod batching;
@@ -57,14 +57,14 @@ use serde::{
 use serde_json::{Map, Value};
 
 /// Generates `Predicate` and its dispatch from one row per subject.
-macro_rules! concerns {
-    ($($(#[$about:meta])* $name:ident: $file:ident::$concern:ident,)+) => {
-        $(pub use $file::$concern;)+
+macro_rules! subjects {
+    ($($(#[$doc:meta])* $name:ident: $file:ident::$subject:ident,)+) => {
+        $(pub use $file::$subject;)+
 
         /// A predicate, as lesson files write it: `when = { topic_exists = { topic = "orders" } }`.
         #[derive(Clone, Debug, PartialEq, Eq)]
         pub enum Predicate {
-            $($(#[$about])* $name($concern),)+
+            $($(#[$doc])* $name($subject),)+
             /// A comparison of a measure: `"partitions orders = 3"`.
             Measure(MeasurePredicate),
             /// `shown = "lag billing"` or `prints = [..]`: true if the learner was given this information.
@@ -84,40 +84,40 @@ macro_rules! concerns {
             /// Evaluates the predicate.
             pub fn verdict(&self, facts: &Facts<'_>) -> Verdict {
                 match self {
-                    $(Predicate::$name(one) => one.verdict(facts),)+
-                    Predicate::Measure(one) => one.verdict(facts),
-                    Predicate::Shown(one) => done_if(one.find(facts, ActionId::default()).is_some(), || {
-                        msg!(goal_not_shown, information = one.name())
+                    $(Predicate::$name(inner) => inner.verdict(facts),)+
+                    Predicate::Measure(inner) => inner.verdict(facts),
+                    Predicate::Shown(inner) => done_if(inner.find(facts, ActionId::default()).is_some(), || {
+                        msg!(goal_not_shown, information = inner.name())
                     }),
-                    Predicate::Client(one) => done_if(one.has_run(facts.lab), || one.why_unmet(facts.lab)),
+                    Predicate::Client(inner) => done_if(inner.has_run(facts.lab), || inner.why_unmet(facts.lab)),
                     Predicate::All(all) => all_of(all, facts),
                     Predicate::Any(any) => any_of(any, facts),
-                    Predicate::Not(one) => none_of(one, facts),
+                    Predicate::Not(inner) => negate(inner, facts),
                 }
             }
 
             /// Describes the predicate in whole sentences, assuming it holds. For `any`, only the members that hold are described.
             fn describe(&self, facts: &Facts<'_>) -> String {
-                let joined = |all: &[Predicate]| all.iter().map(|one| one.describe(facts)).collect::<Vec<_>>().join(" ");
+                let joined = |all: &[Predicate]| all.iter().map(|inner| inner.describe(facts)).collect::<Vec<_>>().join(" ");
                 match self {
-                    $(Predicate::$name(one) => one.describe(),)+
-                    Predicate::Measure(one) => one.describe(facts),
-                    Predicate::Shown(one) => msg!(goal_holds_shown, information = one.name()),
-                    Predicate::Client(one) => one.describe_unwanted(),
+                    $(Predicate::$name(inner) => inner.describe(),)+
+                    Predicate::Measure(inner) => inner.describe(facts),
+                    Predicate::Shown(inner) => msg!(goal_holds_shown, information = inner.name()),
+                    Predicate::Client(inner) => inner.describe_unwanted(),
                     Predicate::All(all) => joined(all),
                     Predicate::Any(any) => {
-                        let hold = any.iter().filter(|one| one.verdict(facts).is_done()).cloned();
-                        joined(&hold.collect::<Vec<_>>())
+                        let holding = any.iter().filter(|inner| inner.verdict(facts).is_done()).cloned();
+                        joined(&holding.collect::<Vec<_>>())
                     }
-                    Predicate::Not(one) => msg!(goal_holds_not, state = one.describe(facts)),
+                    Predicate::Not(inner) => msg!(goal_holds_not, state = inner.describe(facts)),
                 }
             }
         }
 
         /// Parses a predicate, given as a table with its name, using the enum that has a variant of that name.
-        fn from_named_table(name: &str, whole: Value) -> Result<Predicate, String> {
-            $(if names::variants::<$concern>().contains(&name) {
-                return read(whole).map(Predicate::$name);
+        fn from_named_table(name: &str, table: Value) -> Result<Predicate, String> {
+            $(if names::variants::<$subject>().contains(&name) {
+                return read(table).map(Predicate::$name);
             })+
             Err("there is none of that name".to_owned())
         }
@@ -125,12 +125,12 @@ macro_rules! concerns {
         /// The predicate names of each subject.
         #[cfg(test)]
         fn all_names() -> Vec<&'static [&'static str]> {
-            vec![$(names::variants::<$concern>(),)+]
+            vec![$(names::variants::<$subject>(),)+]
         }
     };
 }
 
-concerns! {
+subjects! {
     /// Topics and their configuration.
     Topic: topics::TopicPredicate,
     /// Produced and consumed records.
@@ -198,8 +198,8 @@ impl Predicate {
     pub(crate) fn is_about_test(&self) -> bool {
         match self {
             Predicate::All(all) | Predicate::Any(all) => all.iter().any(Predicate::is_about_test),
-            Predicate::Not(one) => one.is_about_test(),
-            one => matches!(one, Predicate::Test(_)),
+            Predicate::Not(inner) => inner.is_about_test(),
+            inner => matches!(inner, Predicate::Test(_)),
         }
     }
 
@@ -208,7 +208,7 @@ impl Predicate {
         match self {
             Predicate::All(all) => all.iter().any(Predicate::needs_passing_code),
             Predicate::Any(any) => !any.is_empty() && any.iter().all(Predicate::needs_passing_code),
-            one => matches!(one, Predicate::Test(TestPredicate::TestPassed {})),
+            inner => matches!(inner, Predicate::Test(TestPredicate::TestPassed {})),
         }
     }
 }
@@ -230,21 +230,21 @@ impl Verdict {
 }
 
 fn all_of(all: &[Predicate], facts: &Facts<'_>) -> Verdict {
-    all.iter().map(|one| one.verdict(facts)).find(|verdict| !verdict.is_done()).unwrap_or(Verdict::Done)
+    all.iter().map(|inner| inner.verdict(facts)).find(|verdict| !verdict.is_done()).unwrap_or(Verdict::Done)
 }
 
 /// Evaluates `any`. If no member holds, the first one's message is used.
 fn any_of(any: &[Predicate], facts: &Facts<'_>) -> Verdict {
-    let verdicts: Vec<Verdict> = any.iter().map(|one| one.verdict(facts)).collect();
+    let verdicts: Vec<Verdict> = any.iter().map(|inner| inner.verdict(facts)).collect();
     let done = verdicts.iter().any(Verdict::is_done);
     if done { Verdict::Done } else { verdicts.into_iter().next().unwrap_or(Verdict::Done) }
 }
 
 /// Evaluates `not`. If the inner predicate holds, the message describes it.
-fn none_of(one: &Predicate, facts: &Facts<'_>) -> Verdict {
-    match one {
-        Predicate::Not(one) => one.verdict(facts),
-        one => done_if(!one.verdict(facts).is_done(), || msg!(goal_forbidden, state = one.describe(facts))),
+fn negate(inner: &Predicate, facts: &Facts<'_>) -> Verdict {
+    match inner {
+        Predicate::Not(inner) => inner.verdict(facts),
+        inner => done_if(!inner.verdict(facts).is_done(), || msg!(goal_forbidden, state = inner.describe(facts))),
     }
 }
 
@@ -264,11 +264,11 @@ impl<'de> Deserialize<'de> for Predicate {
                 "a predicate is a table with one name: { topic_exists = { topic = \"orders\" } }",
             ));
         };
-        named(&name, value).map_err(|reason| D::Error::custom(format!("predicate {name}: {reason}")))
+        parse_named(&name, value).map_err(|reason| D::Error::custom(format!("predicate {name}: {reason}")))
     }
 }
 
-fn named(name: &str, value: Value) -> Result<Predicate, String> {
+fn parse_named(name: &str, value: Value) -> Result<Predicate, String> {
     let shown = |kind: &str, prints: &[String]| {
         Information::parse(kind, prints).map(Predicate::Shown).map_err(|error| error.to_string())
     };
@@ -286,8 +286,8 @@ fn named(name: &str, value: Value) -> Result<Predicate, String> {
         "not" => return Ok(Predicate::Not(Box::new(read(value)?))),
         _ => {}
     }
-    let whole = Value::Object(Map::from_iter([(name.to_owned(), value)]));
-    from_named_table(name, whole)
+    let table = Value::Object(Map::from_iter([(name.to_owned(), value)]));
+    from_named_table(name, table)
 }
 
 fn read<T: DeserializeOwned>(value: Value) -> Result<T, String> {
@@ -316,7 +316,9 @@ mod tests {
     }
 
     fn read(text: &str) -> Result<Predicate, String> {
-        toml::from_str::<When>(&format!("when = {text}")).map(|w| w.when).map_err(|e| e.message().to_owned())
+        toml::from_str::<When>(&format!("when = {text}"))
+            .map(|parsed| parsed.when)
+            .map_err(|error| error.message().to_owned())
     }
 
     #[test]
@@ -332,7 +334,7 @@ mod tests {
     }
 
     #[test]
-    fn lesson_files_write_them_so() {
+    fn parses_named_and_nested_predicates() {
         let exists = Predicate::Topic(TopicPredicate::TopicExists { topic: "a".into() });
         assert_eq!(read(r#"{ topic_exists = { topic = "a" } }"#), Ok(exists.clone()));
         let all = r#"{ all = [{ topic_exists = { topic = "a" } }, { not = { topic_exists = { topic = "a" } } }] }"#;
@@ -346,7 +348,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_said() {
+    fn parse_errors_name_the_predicate_and_the_problem() {
         let cases = [
             ("{}", "a predicate is a table with one name"),
             (r#"{ topic_flies = { topic = "a" } }"#, "predicate topic_flies: there is none of that name"),

@@ -32,7 +32,7 @@ impl<'de> Deserializer<'de> for VariantCollector<'_> {
         _: V,
     ) -> Result<V::Value, Error> {
         *self.names = variants;
-        Err(serde::de::Error::custom("only the names are asked"))
+        Err(serde::de::Error::custom("this deserializer only collects variant names"))
     }
 
     forward_to_deserialize_any! {
@@ -53,7 +53,7 @@ mod tests {
     }
 
     #[test]
-    fn names_of_an_enum() {
+    fn returns_the_serde_names_of_the_variants() {
         assert_eq!(variants::<Fruit>(), ["red_apple", "pear"]);
         assert!(variants::<String>().is_empty());
         assert!(matches!([Fruit::RedApple, Fruit::Pear], [Fruit::RedApple, Fruit::Pear]));

@@ -35,10 +35,10 @@ impl NetworkPredicate {
     pub(super) fn describe(&self) -> String {
         match self {
             Self::AdvertisedUnreachable { container } => {
-                msg!(goal_holds_advertised_unreachable, place = place(container.as_deref()))
+                msg!(goal_holds_advertised_unreachable, place = describe_location(container.as_deref()))
             }
             Self::ClientServed { topic, container } => {
-                msg!(goal_holds_client_served, topic, place = place(container.as_deref()))
+                msg!(goal_holds_client_served, topic, place = describe_location(container.as_deref()))
             }
             Self::Advertises { address } => msg!(goal_holds_advertises, address),
         }
@@ -51,13 +51,13 @@ impl NetworkPredicate {
                 let mut addresses =
                     routes.filter(|route| route.container == *container).flat_map(|route| &route.advertised);
                 done_if(addresses.any(|row| row.status.is_failure()), || {
-                    msg!(goal_advertised_untried, place = place(container.as_deref()))
+                    msg!(goal_advertised_untried, place = describe_location(container.as_deref()))
                 })
             }
             Self::ClientServed { topic, container } => {
                 let served =
                     routes.filter(|route| route.container == *container).any(|route| was_served(facts, route, topic));
-                done_if(served, || msg!(goal_client_not_served, topic, place = place(container.as_deref())))
+                done_if(served, || msg!(goal_client_not_served, topic, place = describe_location(container.as_deref())))
             }
             Self::Advertises { address } => {
                 let is_unfenced = |id| facts.view.brokers.iter().any(|broker| broker.id == id && broker.unfenced);
@@ -77,6 +77,6 @@ fn was_served(facts: &Facts<'_>, route: &ClientRoute, topic: &str) -> bool {
         || facts.activity.reads().iter().any(|record| record.pid.0 == route.pid && record.topic == topic)
 }
 
-fn place(container: Option<&str>) -> String {
+fn describe_location(container: Option<&str>) -> String {
     container.map_or_else(|| msg!(goal_on_host).to_owned(), |container| msg!(goal_in_container, container))
 }

@@ -53,21 +53,24 @@ impl OperationPredicate {
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             OperationPredicate::MetricAtLeast { name, value, node, client } => {
-                let counts = |owner: &MetricOwner| match owner {
+                let is_selected = |owner: &MetricOwner| match owner {
                     MetricOwner::Node(id) => client.is_none() && node.is_none_or(|node| node == *id),
                     MetricOwner::Client { client_id, .. } => {
                         node.is_none() && client.as_ref().is_none_or(|client| client == client_id)
                     }
                 };
                 let values = facts.lab.metric_values(name);
-                let sum = values.iter().filter(|(owner, _)| counts(owner)).map(|(_, value)| value).sum::<f64>() as u64;
+                let sum =
+                    values.iter().filter(|(owner, _)| is_selected(owner)).map(|(_, value)| value).sum::<f64>() as u64;
                 done_if(sum >= u64::from(*value), || msg!(goal_metric_below, name, actual = sum, value))
             }
             OperationPredicate::BrokerRestarted { broker } => {
                 let card = facts.view.brokers.iter().find(|card| card.id == *broker && card.unfenced);
                 let process = card.and_then(|card| facts.lab.world().process_info(Pid(card.pid?)));
-                let first = facts.lab.actions_after(ActionId::default()).next().map(|(id, _)| id.at());
-                let is_new = process.zip(first).is_some_and(|(process, first)| process.started >= first);
+                let first_action_at = facts.lab.actions_after(ActionId::default()).next().map(|(id, _)| id.at());
+                let is_new = process
+                    .zip(first_action_at)
+                    .is_some_and(|(process, first_action_at)| process.started >= first_action_at);
                 done_if(is_new, || msg!(goal_broker_not_restarted, broker))
             }
         }
@@ -79,7 +82,7 @@ mod tests {
     use crate::predicate::table::{Row, check};
 
     #[test]
-    fn table() {
+    fn verdicts_before_and_after_the_steps() {
         let row = |when, before, after| Row { when, before, after };
         let (none, second) = ("UnderReplicatedPartitions is 0, which is below 1.", "Broker 2 has not restarted yet.");
         let third = "Broker 3 has not restarted yet.";

@@ -9,7 +9,7 @@ use ottla_world::{Pid, Time};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
-/// A predicate about pipelines.
+/// A predicate about pipelines. Where a variant has an alias, lessons use the alias.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum PipelinePredicate {
@@ -96,16 +96,18 @@ impl PipelinePredicate {
                 facts.indexed(topic, index, *at_least, *again)
             }
             PipelinePredicate::IndexedTwice { index } => {
-                let twice = facts.documents(index).values().filter(|(times, _)| *times > 1).count();
-                done_if(twice > 0, || msg!(goal_index_no_duplicate, index))
+                let duplicated = facts.document_counts(index).values().filter(|(count, _)| *count > 1).count();
+                done_if(duplicated > 0, || msg!(goal_index_no_duplicate, index))
             }
-            PipelinePredicate::CountsRight { from, to, at_least } => facts.counts_right(from, to, *at_least),
+            PipelinePredicate::CountsRight { from, to, at_least } => facts.counts_match(from, to, *at_least),
             PipelinePredicate::BookedOrKept { topic, dead_letters } => {
                 facts.booked_or_dead_lettered(topic, dead_letters)
             }
-            PipelinePredicate::ReadWhole { topic, at_least, readers } => facts.read_whole(topic, *at_least, *readers),
+            PipelinePredicate::ReadWhole { topic, at_least, readers } => {
+                facts.fully_consumed(topic, *at_least, *readers)
+            }
             PipelinePredicate::RestartedAfterKill { program, with } => {
-                let mut runs = facts.runs(program, with).skip_while(|run| !matches!(run.ended, Some((_, KILLED))));
+                let mut runs = facts.tool_runs(program, with).skip_while(|run| !matches!(run.ended, Some((_, KILLED))));
                 if runs.next().is_none() {
                     return Verdict::Missing(msg!(goal_program_not_killed, program));
                 }
@@ -119,25 +121,27 @@ impl Facts<'_> {
     /// The records of a topic on its leaders' disks; `None` if there is no such topic.
     pub(crate) fn records_of(&self, topic: &str) -> Option<Vec<(i32, LogRecord)>> {
         let row = self.topic(topic)?;
-        let of = |partition: i32| self.lab.leader_records(topic, partition).into_iter().map(move |r| (partition, r));
-        Some(row.partitions.iter().flat_map(|row| of(row.partition)).collect())
+        let partition_records = |partition: i32| {
+            self.lab.leader_records(topic, partition).into_iter().map(move |record| (partition, record))
+        };
+        Some(row.partitions.iter().flat_map(|row| partition_records(row.partition)).collect())
     }
 
     /// For each distinct document text in an index, the number of documents with it and their highest version.
-    fn documents(&self, index: &str) -> OrderedMap<String, (u32, u64)> {
+    fn document_counts(&self, index: &str) -> OrderedMap<String, (u32, u64)> {
         let mut all: OrderedMap<String, (u32, u64)> = OrderedMap::new();
         let documents = self.lab.documents().and_then(|documents| documents.shared_indices().get(index));
         for document in documents.into_iter().flat_map(|index| index.values()) {
-            let (times, version) = all.entry(document.text.clone()).or_default();
-            *times += 1;
+            let (count, version) = all.entry(document.text.clone()).or_default();
+            *count += 1;
             *version = document.version.max(*version);
         }
         all
     }
 
-    fn indexed(&self, topic: &str, index: &str, at_least: u32, again: bool) -> Verdict {
+    fn indexed(&self, topic: &str, index: &str, at_least: u32, needs_redelivery: bool) -> Verdict {
         let Some(records) = self.records_of(topic) else { return Verdict::Missing(no_topic(topic)) };
-        let documents = self.documents(index);
+        let documents = self.document_counts(index);
         let values = records.iter().filter_map(|(_, record)| std::str::from_utf8(record.value.as_deref()?).ok());
         // A record is also accounted for if a later one with the same ID has replaced its document.
         let id = |text: &str| Some(serde_json::from_str::<serde_json::Value>(text).ok()?.get("id")?.to_string());
@@ -146,18 +150,24 @@ impl Facts<'_> {
         let missing = values
             .filter(|value| !documents.contains_key(*value) && id(value).is_none_or(|id| !replaced.contains(&id)))
             .count();
-        let twice = documents.values().filter(|(times, _)| *times > 1).count();
+        let duplicated = documents.values().filter(|(count, _)| *count > 1).count();
         if (records.len() as u64) < u64::from(at_least) {
             return Verdict::Missing(msg!(goal_records_produced, count = records.len() as u64, wanted = at_least));
         }
-        if missing > 0 || twice > 0 {
-            return Verdict::Missing(msg!(goal_index_incomplete, index, missing, total = records.len(), twice));
+        if missing > 0 || duplicated > 0 {
+            return Verdict::Missing(msg!(
+                goal_index_incomplete,
+                index,
+                missing,
+                total = records.len(),
+                twice = duplicated
+            ));
         }
-        let came_again = documents.values().any(|(_, version)| *version > 1);
-        done_if(!again || came_again, || msg!(goal_index_no_redelivery).to_owned())
+        let was_redelivered = documents.values().any(|(_, version)| *version > 1);
+        done_if(!needs_redelivery || was_redelivered, || msg!(goal_index_no_redelivery).to_owned())
     }
 
-    fn counts_right(&self, from: &str, to: &str, at_least: u32) -> Verdict {
+    fn counts_match(&self, from: &str, to: &str, at_least: u32) -> Verdict {
         let Some(records) = self.records_of(from) else { return Verdict::Missing(no_topic(from)) };
         let Some(counts) = self.records_of(to) else { return Verdict::Missing(no_topic(to)) };
         let text = |bytes: Option<&[u8]>| String::from_utf8_lossy(bytes.unwrap_or_default()).into_owned();
@@ -178,35 +188,39 @@ impl Facts<'_> {
         }
     }
 
-    fn read_whole(&self, topic: &str, at_least: u32, readers: u32) -> Verdict {
+    fn fully_consumed(&self, topic: &str, at_least: u32, consumers: u32) -> Verdict {
         let batches = self.activity.acknowledged().iter().filter(|((name, _), _)| name == topic);
-        let written = self.written(topic, Time::ZERO);
+        let acknowledged = self.acknowledged_count(topic, Time::ZERO);
         let last = batches.flat_map(|(_, batches)| batches).map(|batch| batch.at).max().unwrap_or(Time::ZERO);
-        if written < u64::from(at_least) {
-            return Verdict::Missing(msg!(goal_records_produced, count = written, wanted = at_least));
+        if acknowledged < u64::from(at_least) {
+            return Verdict::Missing(msg!(goal_records_produced, count = acknowledged, wanted = at_least));
         }
         let mut read: OrderedMap<Pid, u64> = OrderedMap::new();
         let reads = self.activity.reads().iter().filter(|read| read.topic == topic);
-        reads.for_each(|one| *read.entry(one.pid).or_default() += 1);
-        let late = self.activity.commands().iter().filter(|command| command.at > last);
-        let whole = late.filter(|command| read.get(&command.pid) == Some(&written)).count() as u64;
-        done_if(whole >= u64::from(readers), || msg!(goal_read_whole, count = whole, wanted = readers))
+        reads.for_each(|record| *read.entry(record.pid).or_default() += 1);
+        let later_commands = self.activity.commands().iter().filter(|command| command.at > last);
+        let complete_consumers =
+            later_commands.filter(|command| read.get(&command.pid) == Some(&acknowledged)).count() as u64;
+        done_if(complete_consumers >= u64::from(consumers), || {
+            msg!(goal_read_whole, count = complete_consumers, wanted = consumers)
+        })
     }
 
     fn booked_or_dead_lettered(&self, topic: &str, dead_letters: &str) -> Verdict {
         let Some(records) = self.records_of(topic) else { return Verdict::Missing(no_topic(topic)) };
-        let Some(book) = self.lab.book() else { return Verdict::Missing(msg!(goal_ledger_not_running).to_owned()) };
-        let dead = self.records_of(dead_letters).unwrap_or_default();
-        let is_booked = |place: &str| book.entries().iter().any(|entry| entry.record == place);
-        let is_dead_letter = |record: &LogRecord| dead.iter().any(|(_, letter)| letter.value == record.value);
-        let open = records.iter().filter(|(partition, record)| {
-            !is_booked(&format!("{topic}-{partition}@{}", record.offset)) && !is_dead_letter(record)
+        let Some(ledger) = self.lab.book() else { return Verdict::Missing(msg!(goal_ledger_not_running).to_owned()) };
+        let dead_letter_records = self.records_of(dead_letters).unwrap_or_default();
+        let is_in_ledger = |record_id: &str| ledger.entries().iter().any(|entry| entry.record == record_id);
+        let is_dead_letter =
+            |record: &LogRecord| dead_letter_records.iter().any(|(_, letter)| letter.value == record.value);
+        let unhandled = records.iter().filter(|(partition, record)| {
+            !is_in_ledger(&format!("{topic}-{partition}@{}", record.offset)) && !is_dead_letter(record)
         });
-        let open = open.count();
-        if dead.is_empty() {
+        let unhandled = unhandled.count();
+        if dead_letter_records.is_empty() {
             return Verdict::Missing(msg!(goal_dead_letters_empty, dead_letters));
         }
-        done_if(open == 0, || msg!(goal_records_unhandled, count = open, dead_letters))
+        done_if(unhandled == 0, || msg!(goal_records_unhandled, count = unhandled, dead_letters))
     }
 }
 
@@ -220,7 +234,7 @@ mod tests {
     ];
 
     #[test]
-    fn an_index() {
+    fn indexing_by_post_id_avoids_duplicate_documents() {
         let steps = [
             "[1] search-index &",
             "[1] tweet-indexer --ids post --crash-at before-commit",
@@ -264,7 +278,7 @@ mod tests {
     }
 
     #[test]
-    fn counts() {
+    fn output_counts_are_compared_with_the_input() {
         let steps = [
             "[1] stream-processor --id a --from tweets --to right --count-by-key --count 20",
             "[1] stream-processor --id b --from tweets --to wrong --count-by-key --count 5",
@@ -283,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn dead_letters() {
+    fn a_malformed_record_goes_to_the_dead_letter_topic() {
         let steps = [
             "[1] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic orders --partitions 1",
             "[1] ledger serve &",

@@ -69,34 +69,39 @@ impl PlacementPredicate {
 
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
-            PlacementPredicate::Placed { topic, replicas } => facts.placed(topic, replicas),
+            PlacementPredicate::Placed { topic, replicas } => facts.has_assignment(topic, replicas),
             PlacementPredicate::CreateRefused { error } => {
                 let mut refusals = facts.activity.client_history().refusals().iter();
-                let refused = refusals.any(|r| r.api == "CreateTopics" && r.error == *error);
+                let refused = refusals.any(|refusal| refusal.api == "CreateTopics" && refusal.error == *error);
                 done_if(refused, || msg!(goal_create_not_rejected, error))
             }
-            PlacementPredicate::BrokerWithout { topic, partitions } => facts.broker_without(topic, *partitions),
+            PlacementPredicate::BrokerWithout { topic, partitions } => facts.broker_without_replica(topic, *partitions),
             PlacementPredicate::MovedAway { topic, from } => {
-                let wanted = |p: &PartitionRow| !p.replicas.iter().any(|id| from.contains(id));
-                facts.moved(topic, wanted, |p| {
+                let wanted = |partition: &PartitionRow| !partition.replicas.iter().any(|id| from.contains(id));
+                facts.reassigned_and_in_sync(topic, wanted, |partition| {
                     msg!(
                         goal_still_on_old_brokers,
                         topic,
-                        partition = p.partition,
-                        replicas = comma_separated(&p.replicas)
+                        partition = partition.partition,
+                        replicas = comma_separated(&partition.replicas)
                     )
                 })
             }
             PlacementPredicate::ReplicaAdded { topic, at_least } => {
-                if !facts.moves(topic).any(|(_, before, after)| after.len() > before.len()) {
+                if !facts.reassignments(topic).any(|(_, before, after)| after.len() > before.len()) {
                     return Verdict::Missing(msg!(goal_no_replica_added, topic));
                 }
-                let wanted = |p: &PartitionRow| p.replicas.len() as u64 >= u64::from(*at_least);
-                facts.moved(topic, wanted, |p| {
-                    msg!(goal_too_few_replicas, topic, partition = p.partition, replicas = comma_separated(&p.replicas))
+                let wanted = |partition: &PartitionRow| partition.replicas.len() as u64 >= u64::from(*at_least);
+                facts.reassigned_and_in_sync(topic, wanted, |partition| {
+                    msg!(
+                        goal_too_few_replicas,
+                        topic,
+                        partition = partition.partition,
+                        replicas = comma_separated(&partition.replicas)
+                    )
                 })
             }
-            PlacementPredicate::MoveVerified { topic } => facts.move_verified(topic),
+            PlacementPredicate::MoveVerified { topic } => facts.reassignment_verified(topic),
         }
     }
 }
@@ -108,13 +113,13 @@ fn assignment(replicas: &[Vec<i32>]) -> String {
 }
 
 impl Facts<'_> {
-    fn placed(&self, topic: &str, replicas: &[Vec<i32>]) -> Verdict {
+    fn has_assignment(&self, topic: &str, replicas: &[Vec<i32>]) -> Verdict {
         let Some(row) = self.topic(topic) else { return Verdict::Missing(no_topic(topic)) };
-        let have: Vec<Vec<i32>> = row.partitions.iter().map(|p| p.replicas.clone()).collect();
-        done_if(have == replicas, || msg!(goal_assignment_differs, topic, assignment = assignment(&have)))
+        let actual: Vec<Vec<i32>> = row.partitions.iter().map(|partition| partition.replicas.clone()).collect();
+        done_if(actual == replicas, || msg!(goal_assignment_differs, topic, assignment = assignment(&actual)))
     }
 
-    fn broker_without(&self, topic: &str, partitions: u32) -> Verdict {
+    fn broker_without_replica(&self, topic: &str, partitions: u32) -> Verdict {
         let Some(row) = self.topic(topic) else { return Verdict::Missing(no_topic(topic)) };
         if row.partitions.len() as u64 != u64::from(partitions) {
             return Verdict::Missing(msg!(
@@ -124,21 +129,21 @@ impl Facts<'_> {
                 wanted = partitions
             ));
         }
-        let holds = |id: i32| row.partitions.iter().any(|p| p.replicas.contains(&id));
-        let without = self.view.brokers.iter().any(|b| !holds(b.id));
-        done_if(without, || msg!(goal_every_broker_has_replica, topic))
+        let has_replica = |id: i32| row.partitions.iter().any(|partition| partition.replicas.contains(&id));
+        let has_unused_broker = self.view.brokers.iter().any(|broker| !has_replica(broker.id));
+        done_if(has_unused_broker, || msg!(goal_every_broker_has_replica, topic))
     }
 
     /// The completed reassignments of the topic's partitions: the time, the old replicas and the new replicas.
-    fn moves(&self, topic: &str) -> impl Iterator<Item = (Time, &Vec<i32>, &Vec<i32>)> {
+    fn reassignments(&self, topic: &str) -> impl Iterator<Item = (Time, &Vec<i32>, &Vec<i32>)> {
         let steps: Vec<&PartitionStep> =
             self.activity.partition_steps().iter().filter(|step| step.topic == topic).collect();
         let mut moves = Vec::new();
-        for (n, step) in steps.iter().enumerate() {
-            let is_done = |s: &PartitionStep| s.after.adding.is_empty() && s.after.removing.is_empty();
-            let earlier = steps[..n].iter().rev().take_while(|_| step.before.is_some());
-            let mut earlier = earlier.filter(|s| s.partition == step.partition);
-            if let Some(from) = earlier.find(|s| is_done(s))
+        for (index, step) in steps.iter().enumerate() {
+            let is_done = |change: &PartitionStep| change.after.adding.is_empty() && change.after.removing.is_empty();
+            let earlier = steps[..index].iter().rev().take_while(|_| step.before.is_some());
+            let mut earlier = earlier.filter(|change| change.partition == step.partition);
+            if let Some(from) = earlier.find(|change| is_done(change))
                 && is_done(step)
                 && from.after.replicas != step.after.replicas
             {
@@ -148,42 +153,42 @@ impl Facts<'_> {
         moves.into_iter()
     }
 
-    fn moved(
+    fn reassigned_and_in_sync(
         &self,
         topic: &str,
         wanted: impl Fn(&PartitionRow) -> bool,
         missing: impl Fn(&PartitionRow) -> String,
     ) -> Verdict {
         let Some(row) = self.topic(topic) else { return Verdict::Missing(no_topic(topic)) };
-        if self.moves(topic).next().is_none() {
-            let current: Vec<Vec<i32>> = row.partitions.iter().map(|p| p.replicas.clone()).collect();
+        if self.reassignments(topic).next().is_none() {
+            let current: Vec<Vec<i32>> = row.partitions.iter().map(|partition| partition.replicas.clone()).collect();
             return Verdict::Missing(msg!(goal_not_reassigned_from, topic, assignment = assignment(&current)));
         }
-        if let Some(p) = row.partitions.iter().find(|p| !wanted(p)) {
-            return Verdict::Missing(missing(p));
+        if let Some(partition) = row.partitions.iter().find(|partition| !wanted(partition)) {
+            return Verdict::Missing(missing(partition));
         }
-        let behind = row.partitions.iter().find(|p| p.isr.len() < p.replicas.len());
-        done_if(behind.is_none(), || {
-            behind.map_or_else(String::new, |p| {
+        let under_replicated = row.partitions.iter().find(|partition| partition.isr.len() < partition.replicas.len());
+        done_if(under_replicated.is_none(), || {
+            under_replicated.map_or_else(String::new, |partition| {
                 msg!(
                     goal_under_replicated,
                     topic,
-                    partition = p.partition,
-                    replicas = comma_separated(&p.replicas),
-                    isr = comma_separated(&p.isr)
+                    partition = partition.partition,
+                    replicas = comma_separated(&partition.replicas),
+                    isr = comma_separated(&partition.isr)
                 )
             })
         })
     }
 
-    fn move_verified(&self, topic: &str) -> Verdict {
-        let Some(at) = self.moves(topic).map(|(at, ..)| at).last() else {
+    fn reassignment_verified(&self, topic: &str) -> Verdict {
+        let Some(at) = self.reassignments(topic).map(|(at, ..)| at).last() else {
             return Verdict::Missing(msg!(goal_no_reassignment, topic));
         };
         let verified = self.activity.commands().iter().any(|command| {
-            let ended_well = command.ended.is_some_and(|(_, code)| code == 0);
+            let has_succeeded = command.ended.is_some_and(|(_, code)| code == 0);
             let verifies = command.line.split_whitespace().any(|word| word == "--verify");
-            command.at > at && verifies && ended_well
+            command.at > at && verifies && has_succeeded
         });
         done_if(verified, || msg!(goal_reassignment_unverified, topic))
     }
@@ -194,7 +199,7 @@ mod tests {
     use crate::predicate::table::{Row, check};
 
     #[test]
-    fn table() {
+    fn verdicts_before_and_after_the_steps() {
         let plan = r#"{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[2,3]}]}"#;
         let reassign =
             "kafka-reassign-partitions.sh --bootstrap-server localhost:9092 --reassignment-json-file plan.json";

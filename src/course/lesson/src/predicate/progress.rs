@@ -8,7 +8,7 @@ use ottla_lab::{MemberEvent, protocol::GroupRow};
 use ottla_world::{Pid, Time};
 use serde::Deserialize;
 
-/// A predicate about groups' offsets.
+/// A predicate about groups' offsets. Where a variant has an alias, lessons use the alias.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ProgressPredicate {
@@ -55,7 +55,7 @@ pub enum ProgressPredicate {
         /// The threshold.
         records: u32,
     },
-    /// Someone tried to reset the group's offsets while it had members.
+    /// A reset of the group's offsets was attempted while it had members.
     ResetRefused {
         /// The group.
         group: String,
@@ -95,7 +95,7 @@ pub enum ResetPolicy {
 
 impl ResetPolicy {
     /// Whether a `ListOffsets` timestamp corresponds to this policy.
-    fn asks_for(self, timestamp_ms: i64) -> bool {
+    fn matches_timestamp(self, timestamp_ms: i64) -> bool {
         match self {
             ResetPolicy::Earliest => timestamp_ms == -2,
             ResetPolicy::Latest => timestamp_ms == -1,
@@ -144,20 +144,25 @@ impl ProgressPredicate {
         match self {
             ProgressPredicate::ResumedWhereCommitted { group } => facts.resumed(group),
             ProgressPredicate::BeganByPolicy { topic, policy } => {
-                let mut steps = facts.activity.members().steps().iter();
-                let asked = steps.any(|step| match &step.what {
-                    MemberEvent::Reset { topic: of, timestamp_ms, .. } => of == topic && policy.asks_for(*timestamp_ms),
+                let mut events = facts.activity.members().steps().iter();
+                let has_happened = events.any(|event| match &event.what {
+                    MemberEvent::Reset { topic: name, timestamp_ms, .. } => {
+                        name == topic && policy.matches_timestamp(*timestamp_ms)
+                    }
                     _ => false,
                 });
-                done_if(asked, || msg!(goal_reset_policy_unused, topic, policy = policy.name()))
+                done_if(has_happened, || msg!(goal_reset_policy_unused, topic, policy = policy.name()))
             }
-            ProgressPredicate::RefusedToGuess { topic } => facts.refused_to_guess(topic),
+            ProgressPredicate::RefusedToGuess { topic } => facts.exited_without_offset(topic),
             ProgressPredicate::AskedOutOfRange { topic } => {
-                let mut steps = facts.activity.members().steps().iter();
-                let asked = steps.any(|step| matches!(&step.what, MemberEvent::OutOfRange(of, _) if of == topic));
-                done_if(asked, || msg!(goal_no_out_of_range, topic))
+                let mut events = facts.activity.members().steps().iter();
+                let has_happened =
+                    events.any(|event| matches!(&event.what, MemberEvent::OutOfRange(name, _) if name == topic));
+                done_if(has_happened, || msg!(goal_no_out_of_range, topic))
             }
-            ProgressPredicate::CaughtUpByMoreMembers { group, from } => facts.caught_up(group, i64::from(*from)),
+            ProgressPredicate::CaughtUpByMoreMembers { group, from } => {
+                facts.caught_up_by_scaling(group, i64::from(*from))
+            }
             ProgressPredicate::CaughtUp { group } => {
                 let row = facts.view.groups.iter().find(|row| row.id == *group);
                 let lag = row.filter(|row| !row.committed.is_empty()).map(|row| Facts::lag(row, facts.view.now_us));
@@ -176,7 +181,7 @@ impl ProgressPredicate {
                 facts.reset_and_read(group, (topic, *partition), i64::from(*offset))
             }
             ProgressPredicate::GivenTwice { group, at_least } => {
-                let count = facts.given_twice(group);
+                let count = facts.redelivered_count(group);
                 done_if(count >= u64::from(*at_least), || msg!(goal_delivered_twice, count, wanted = at_least))
             }
         }
@@ -190,15 +195,15 @@ impl Facts<'_> {
 
     /// When a process first joined a group.
     fn joined_at(&self, pid: Pid) -> Option<Time> {
-        let mut steps = self.activity.members().steps().iter();
-        steps.find(|step| step.pid == pid && matches!(step.what, MemberEvent::Joined { .. })).map(|step| step.at)
+        let mut events = self.activity.members().steps().iter();
+        events.find(|event| event.pid == pid && matches!(event.what, MemberEvent::Joined { .. })).map(|event| event.at)
     }
 
     /// The group's last commit for a partition up to `at`: the committing process and the offset.
-    fn committed_before(&self, group: &str, place: (&str, i32), at: Time) -> Option<(Pid, i64)> {
-        let commits = self.member_steps(group).filter(|step| step.at <= at).filter_map(|step| match &step.what {
-            MemberEvent::Committed(topic, partition, offset) if (topic.as_str(), *partition) == place => {
-                Some((step.pid, *offset))
+    fn committed_before(&self, group: &str, topic_partition: (&str, i32), at: Time) -> Option<(Pid, i64)> {
+        let commits = self.member_events(group).filter(|event| event.at <= at).filter_map(|event| match &event.what {
+            MemberEvent::Committed(topic, partition, offset) if (topic.as_str(), *partition) == topic_partition => {
+                Some((event.pid, *offset))
             }
             _ => None,
         });
@@ -206,14 +211,17 @@ impl Facts<'_> {
     }
 
     fn resumed(&self, group: &str) -> Verdict {
-        let mut missing = match self.member_steps(group).any(|step| matches!(step.what, MemberEvent::Committed(..))) {
+        let mut missing = match self.member_events(group).any(|event| matches!(event.what, MemberEvent::Committed(..)))
+        {
             true => msg!(goal_not_resumed, group),
             false => msg!(goal_no_commit, group),
         };
         for ((pid, topic, partition), offset) in self.activity.story().began() {
             let Some(joined) = self.joined_at(*pid).filter(|_| self.group_of(*pid) == Some(group)) else { continue };
-            let Some((by, committed)) = self.committed_before(group, (topic, *partition), joined) else { continue };
-            let has_ended = by != *pid && self.ended(by).is_some_and(|(at, _)| at <= joined);
+            let Some((committer, committed)) = self.committed_before(group, (topic, *partition), joined) else {
+                continue;
+            };
+            let has_ended = committer != *pid && self.exit_of(committer).is_some_and(|(at, _)| at <= joined);
             if has_ended && *offset == committed && committed > 0 {
                 return Verdict::Done;
             }
@@ -224,95 +232,107 @@ impl Facts<'_> {
         Verdict::Missing(missing)
     }
 
-    fn refused_to_guess(&self, topic: &str) -> Verdict {
-        let refused = self.activity.commands().iter().any(|command| {
+    fn exited_without_offset(&self, topic: &str) -> Verdict {
+        let has_exited = self.activity.commands().iter().any(|command| {
             let consumer = self.activity.behavior(command.pid).and_then(|program| program.consumer.as_ref());
-            let steps = || self.activity.members().steps().iter().filter(|step| step.pid == command.pid);
+            let events = || self.activity.members().steps().iter().filter(|event| event.pid == command.pid);
             consumer.is_some_and(|consumer| consumer.topics.contains(topic))
                 && matches!(command.ended, Some((_, ..128)))
-                && steps().any(|step| matches!(step.what, MemberEvent::Joined { .. }))
-                && !steps().any(|step| matches!(step.what, MemberEvent::Reset { .. }))
+                && events().any(|event| matches!(event.what, MemberEvent::Joined { .. }))
+                && !events().any(|event| matches!(event.what, MemberEvent::Reset { .. }))
                 && !self.activity.members().fetching().contains_key(&command.pid)
         });
-        done_if(refused, || msg!(goal_no_missing_offset_error, topic))
+        done_if(has_exited, || msg!(goal_no_missing_offset_error, topic))
     }
 
     /// A group's total lag at a point in time.
     fn lag(group: &GroupRow, at_us: u64) -> i64 {
-        let of_partition = group.past.iter().map(|past| {
-            let known = past.points.partition_point(|(since, _)| *since <= at_us);
-            let offsets = known.checked_sub(1).and_then(|n| past.points.get(n)).map(|(_, offsets)| offsets);
+        let partition_lags = group.past.iter().map(|history| {
+            let known = history.points.partition_point(|(since, _)| *since <= at_us);
+            let offsets = known.checked_sub(1).and_then(|n| history.points.get(n)).map(|(_, offsets)| offsets);
             offsets.map_or(0, |at| at.end - at.committed.unwrap_or(0))
         });
-        of_partition.sum()
+        partition_lags.sum()
     }
 
-    fn caught_up(&self, id: &str, from: i64) -> Verdict {
+    fn caught_up_by_scaling(&self, id: &str, min_peak: i64) -> Verdict {
         let Some(group) = self.view.groups.iter().find(|row| row.id == id) else {
             return Verdict::Missing(msg!(goal_no_group, group = id));
         };
         let moments: OrderedSet<u64> =
-            group.past.iter().flat_map(|past| past.points.iter().map(|(at, _)| *at)).collect();
-        let worst = moments.into_iter().map(|at| (Self::lag(group, at), at)).max_by_key(|(lag, at)| (*lag, *at));
-        let (max, at_us) = worst.unwrap_or((0, 0));
-        let now = Self::lag(group, self.view.now_us);
+            group.past.iter().flat_map(|history| history.points.iter().map(|(at, _)| *at)).collect();
+        let peak = moments.into_iter().map(|at| (Self::lag(group, at), at)).max_by_key(|(lag, at)| (*lag, *at));
+        let (peak_lag, at_us) = peak.unwrap_or((0, 0));
+        let current_lag = Self::lag(group, self.view.now_us);
         let members = |at_us: u64| {
-            let holds = self.holds(id);
-            let then =
-                holds.iter().filter(|h| h.from.as_micros() <= at_us && h.to.is_none_or(|to| to.as_micros() > at_us));
-            then.map(|hold| hold.pid).collect::<OrderedSet<_>>().len()
+            let spans = self.assignment_spans(id);
+            let active = spans
+                .iter()
+                .filter(|span| span.from.as_micros() <= at_us && span.to.is_none_or(|to| to.as_micros() > at_us));
+            active.map(|span| span.pid).collect::<OrderedSet<_>>().len()
         };
-        let (then, today) = (members(at_us), members(self.view.now_us));
-        let is_small = now <= today as i64;
-        done_if(max >= from && is_small && today > then, || match () {
-            () if max < from => msg!(goal_lag_too_small, group = id, lag = now, wanted = from),
-            () if !is_small => msg!(goal_lag_remains, group = id, lag = now, count = today),
-            () => msg!(goal_caught_up_without_members, group = id, most = max),
+        let (members_at_peak, members_now) = (members(at_us), members(self.view.now_us));
+        let is_small = current_lag <= members_now as i64;
+        done_if(peak_lag >= min_peak && is_small && members_now > members_at_peak, || match () {
+            () if peak_lag < min_peak => msg!(goal_lag_too_small, group = id, lag = current_lag, wanted = min_peak),
+            () if !is_small => msg!(goal_lag_remains, group = id, lag = current_lag, count = members_now),
+            () => msg!(goal_caught_up_without_members, group = id, most = peak_lag),
         })
     }
 
     fn reset_refused(&self, group: &str) -> Verdict {
         let with = ["--reset-offsets".to_owned(), "--execute".to_owned(), group.to_owned()];
-        let mut runs = self.runs("kafka-consumer-groups", &with);
+        let mut runs = self.tool_runs("kafka-consumer-groups", &with);
         let refused = runs.any(|run| {
-            let active =
-                self.holds(group).iter().any(|hold| hold.from <= run.at && hold.to.is_none_or(|to| to > run.at));
-            let did =
-                |pid| self.member_steps(group).any(|s| s.pid == pid && matches!(s.what, MemberEvent::Committed(..)));
-            active && run.ended.is_some() && self.was_answered(run) && !did(run.pid)
+            let active = self
+                .assignment_spans(group)
+                .iter()
+                .any(|span| span.from <= run.at && span.to.is_none_or(|to| to > run.at));
+            let has_committed = |pid| {
+                self.member_events(group)
+                    .any(|event| event.pid == pid && matches!(event.what, MemberEvent::Committed(..)))
+            };
+            active && run.ended.is_some() && self.got_response(run) && !has_committed(run.pid)
         });
         done_if(refused, || msg!(goal_reset_not_tried, group))
     }
 
-    fn reset_and_read(&self, group: &str, place: (&str, i32), offset: i64) -> Verdict {
-        let resets = self.member_steps(group).filter(|step| self.activity.members().get(step.pid).is_none());
+    fn reset_and_read(&self, group: &str, topic_partition: (&str, i32), offset: i64) -> Verdict {
+        let resets = self.member_events(group).filter(|event| self.activity.members().get(event.pid).is_none());
         let resets: Vec<(Time, i64)> = resets
-            .filter_map(|step| match &step.what {
-                MemberEvent::Committed(topic, n, offset) if (topic.as_str(), *n) == place => Some((step.at, *offset)),
+            .filter_map(|event| match &event.what {
+                MemberEvent::Committed(topic, n, offset) if (topic.as_str(), *n) == topic_partition => {
+                    Some((event.at, *offset))
+                }
                 _ => None,
             })
             .collect();
         let Some((_, last)) = resets.last() else {
-            return Verdict::Missing(msg!(goal_offset_not_reset, group, topic = place.0, partition = place.1));
+            return Verdict::Missing(msg!(
+                goal_offset_not_reset,
+                group,
+                topic = topic_partition.0,
+                partition = topic_partition.1
+            ));
         };
-        let began = self.activity.story().began().iter().any(|((pid, topic, partition), from)| {
+        let has_started = self.activity.story().began().iter().any(|((pid, topic, partition), from)| {
             let after = |at: Time| resets.iter().any(|(reset, to)| *reset < at && *to == offset);
-            (topic.as_str(), *partition, *from) == (place.0, place.1, offset)
+            (topic.as_str(), *partition, *from) == (topic_partition.0, topic_partition.1, offset)
                 && self.group_of(*pid) == Some(group)
                 && self.joined_at(*pid).is_some_and(after)
         });
-        done_if(began, || match *last == offset {
+        done_if(has_started, || match *last == offset {
             true => msg!(goal_not_read_from_reset, group, offset),
-            false => msg!(goal_reset_elsewhere, group, topic = place.0, partition = place.1, last),
+            false => msg!(goal_reset_elsewhere, group, topic = topic_partition.0, partition = topic_partition.1, last),
         })
     }
 
-    fn given_twice(&self, group: &str) -> u64 {
-        let mut to: OrderedMap<(&str, i32, i64), OrderedSet<Pid>> = OrderedMap::new();
-        for record in self.activity.story().handed().iter().filter(|r| self.group_of(r.pid) == Some(group)) {
-            to.entry((&record.topic, record.partition, record.offset)).or_default().insert(record.pid);
+    fn redelivered_count(&self, group: &str) -> u64 {
+        let mut consumers_by_record: OrderedMap<(&str, i32, i64), OrderedSet<Pid>> = OrderedMap::new();
+        for record in self.activity.story().handed().iter().filter(|record| self.group_of(record.pid) == Some(group)) {
+            consumers_by_record.entry((&record.topic, record.partition, record.offset)).or_default().insert(record.pid);
         }
-        to.values().filter(|pids| pids.len() > 1).count() as u64
+        consumers_by_record.values().filter(|pids| pids.len() > 1).count() as u64
     }
 }
 
@@ -328,7 +348,7 @@ mod tests {
     }
 
     #[test]
-    fn committed_offsets() {
+    fn verdicts_on_resuming_resetting_and_lag() {
         let read = "[1] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --group g --from-beginning --max-messages 4";
         let reset = "[1] kafka-consumer-groups.sh --bootstrap-server localhost:9092 --group g --topic t --reset-offsets --to-offset 2 --execute";
         check(

@@ -106,11 +106,11 @@ impl ReadingPredicate {
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             ReadingPredicate::ReadFromOffset { topic, partition, offset } => {
-                facts.read_from(topic, |p, o| p == *partition && o == i64::from(*offset))
+                facts.read_from(topic, |index, start| index == *partition && start == i64::from(*offset))
             }
             ReadingPredicate::SameOffsetRead { topic, offset, partitions } => {
-                let seen = facts.handed(topic).filter(|r| r.offset == i64::from(*offset));
-                let from: BTreeSet<i32> = seen.map(|r| r.partition).collect();
+                let seen = facts.delivered_records(topic).filter(|record| record.offset == i64::from(*offset));
+                let from: BTreeSet<i32> = seen.map(|record| record.partition).collect();
                 done_if(from.len() as u64 >= u64::from(*partitions), || {
                     msg!(goal_same_offset_read, offset, count = from.len(), wanted = partitions)
                 })
@@ -119,18 +119,22 @@ impl ReadingPredicate {
             ReadingPredicate::KeyReadInOrder { topic, at_least } => facts.key_read_in_order(topic, *at_least),
             ReadingPredicate::OffsetForTimeFound { topic } => facts.offset_for_time(topic),
             ReadingPredicate::ReadFromTime { topic } => match facts.offset_for_time(topic) {
-                Verdict::Done => facts.read_from(topic, |p, o| facts.found_by_time(topic).any(|found| found == (p, o))),
+                Verdict::Done => facts.read_from(topic, |partition, offset| {
+                    facts.found_by_time(topic).any(|found| found == (partition, offset))
+                }),
                 missing => missing,
             },
             ReadingPredicate::AppendTimeRead { topic, off_by_ms } => {
                 facts.append_time_read(topic, i64::from(*off_by_ms))
             }
             ReadingPredicate::ReadFromMovedStart { topic } => {
-                let start = |p| facts.leaders(topic).find(|r| r.partition == p).map_or(0, |r| r.log_start_offset);
-                facts.read_from(topic, |p, o| o > 0 && o == start(p))
+                let start = |partition| {
+                    facts.leaders(topic).find(|log| log.partition == partition).map_or(0, |log| log.log_start_offset)
+                };
+                facts.read_from(topic, |partition, offset| offset > 0 && offset == start(partition))
             }
-            ReadingPredicate::ReadFromSegment { topic } => facts.read_from(topic, |p, o| {
-                facts.lab.leader_segments(topic, p).iter().skip(1).any(|segment| segment.base_offset == o)
+            ReadingPredicate::ReadFromSegment { topic } => facts.read_from(topic, |partition, offset| {
+                facts.lab.leader_segments(topic, partition).iter().skip(1).any(|segment| segment.base_offset == offset)
             }),
         }
     }
@@ -138,18 +142,20 @@ impl ReadingPredicate {
 
 impl<'a> Facts<'a> {
     /// The records of a topic that were delivered to consumers, in order.
-    pub(super) fn handed(&self, topic: &str) -> impl Iterator<Item = &'a ObservedRecord> {
+    pub(super) fn delivered_records(&self, topic: &str) -> impl Iterator<Item = &'a ObservedRecord> {
         let topic = topic.to_owned();
-        self.activity.story().handed().iter().filter(move |r| r.topic == topic)
+        self.activity.story().handed().iter().filter(move |record| record.topic == topic)
     }
 
-    /// Whether a consumer started at a partition and offset that match `meant`, and received the record there.
-    fn read_from(&self, topic: &str, meant: impl Fn(i32, i64) -> bool) -> Verdict {
-        let began = self.activity.story().began().iter().filter(|((_, t, _), _)| t == topic);
+    /// Whether a consumer started at a partition and offset that match `is_wanted`, and received the record there.
+    fn read_from(&self, topic: &str, is_wanted: impl Fn(i32, i64) -> bool) -> Verdict {
+        let starts = self.activity.story().began().iter().filter(|((_, name, _), _)| name == topic);
         let mut last = None;
-        for ((pid, _, partition), offset) in began {
-            let handed = |r: &ObservedRecord| r.pid == *pid && r.partition == *partition && r.offset == *offset;
-            if meant(*partition, *offset) && self.handed(topic).any(handed) {
+        for ((pid, _, partition), offset) in starts {
+            let is_first_record = |record: &ObservedRecord| {
+                record.pid == *pid && record.partition == *partition && record.offset == *offset
+            };
+            if is_wanted(*partition, *offset) && self.delivered_records(topic).any(is_first_record) {
                 return Verdict::Done;
             }
             last = last.max(Some((*pid, *partition, *offset)));
@@ -163,57 +169,63 @@ impl<'a> Facts<'a> {
     }
 
     fn append_time_read(&self, topic: &str, off_by_ms: i64) -> Verdict {
-        let stamped: Vec<&ObservedRecord> = self.handed(topic).filter(|r| r.append_time).collect();
-        let own_time = |r: &ObservedRecord| {
-            let mut written = self.written_since_created(topic);
-            written.find(|w| w.partition == r.partition && w.offset == r.offset).map(|w| w.timestamp_ms)
+        let with_append_time: Vec<&ObservedRecord> =
+            self.delivered_records(topic).filter(|record| record.append_time).collect();
+        let create_time = |record: &ObservedRecord| {
+            let mut written = self.acknowledged_since_created(topic);
+            written
+                .find(|produced| produced.partition == record.partition && produced.offset == record.offset)
+                .map(|produced| produced.timestamp_ms)
         };
-        let off = |r: &&ObservedRecord| own_time(r).map_or(0, |own| (r.timestamp_ms - own).abs());
-        let max = stamped.iter().map(off).max();
+        let difference_ms = |record: &&ObservedRecord| {
+            create_time(record).map_or(0, |created_ms| (record.timestamp_ms - created_ms).abs())
+        };
+        let max = with_append_time.iter().map(difference_ms).max();
         done_if(max.is_some_and(|max| max >= off_by_ms), || match max {
-            _ if self.handed(topic).next().is_none() => msg!(goal_topic_not_read, topic),
+            _ if self.delivered_records(topic).next().is_none() => msg!(goal_topic_not_read, topic),
             None => msg!(goal_only_create_time, topic),
             Some(max) => msg!(goal_append_time_close, most = max),
         })
     }
 
-    fn by_consumer(&self, topic: &str) -> OrderedMap<Pid, Vec<&'a ObservedRecord>> {
+    /// The delivered records of each consumer that received records from more than one partition.
+    fn multi_partition_consumers(&self, topic: &str) -> OrderedMap<Pid, Vec<&'a ObservedRecord>> {
         let mut all: OrderedMap<Pid, Vec<&ObservedRecord>> = OrderedMap::new();
-        for record in self.handed(topic) {
+        for record in self.delivered_records(topic) {
             all.entry(record.pid).or_default().push(record);
         }
-        all.retain(|_, records| records.iter().any(|r| r.partition != records[0].partition));
+        all.retain(|_, records| records.iter().any(|record| record.partition != records[0].partition));
         all
     }
 
     fn read_in_another_order(&self, topic: &str) -> Verdict {
-        let consumers = self.by_consumer(topic);
-        let disorder = |records: &Vec<&ObservedRecord>| {
+        let consumers = self.multi_partition_consumers(topic);
+        let is_out_of_order = |records: &Vec<&ObservedRecord>| {
             let mut newest = i64::MIN;
-            records.iter().any(|r| {
-                let earlier = r.timestamp_ms < newest;
-                newest = newest.max(r.timestamp_ms);
+            records.iter().any(|record| {
+                let earlier = record.timestamp_ms < newest;
+                newest = newest.max(record.timestamp_ms);
                 earlier
             })
         };
-        done_if(consumers.values().any(disorder), || match consumers.is_empty() {
+        done_if(consumers.values().any(is_out_of_order), || match consumers.is_empty() {
             true => msg!(goal_one_partition_read, topic),
             false => msg!(goal_read_in_order, topic),
         })
     }
 
     fn key_read_in_order(&self, topic: &str, at_least: u32) -> Verdict {
-        let consumers = self.by_consumer(topic);
+        let consumers = self.multi_partition_consumers(topic);
         let mut max = 0;
         for records in consumers.values() {
-            let mut of_key: OrderedMap<&str, (u64, i64)> = OrderedMap::new();
+            let mut by_key: OrderedMap<&str, (u64, i64)> = OrderedMap::new();
             for record in records {
                 let Some(key) = &record.key else { continue };
-                let (count, newest) = of_key.entry(key).or_insert((0, i64::MIN));
+                let (count, newest) = by_key.entry(key).or_insert((0, i64::MIN));
                 *count = if record.timestamp_ms >= *newest { *count + 1 } else { 0 };
                 *newest = record.timestamp_ms;
             }
-            max = max.max(of_key.values().map(|(count, _)| *count).max().unwrap_or(0));
+            max = max.max(by_key.values().map(|(count, _)| *count).max().unwrap_or(0));
         }
         done_if(max >= u64::from(at_least), || match consumers.is_empty() {
             true => msg!(goal_one_partition_read, topic),
@@ -223,24 +235,27 @@ impl<'a> Facts<'a> {
 
     /// The partitions and offsets that lookups by timestamp returned, excluding log start offsets.
     fn found_by_time(&self, topic: &str) -> impl Iterator<Item = (i32, i64)> {
-        let asked = self.activity.story().times().iter().filter(move |t| t.topic == topic);
-        let start =
-            |partition| self.leaders(topic).find(|r| r.partition == partition).map_or(0, |r| r.log_start_offset);
-        asked.filter_map(|t| Some((t.partition, t.offset?))).filter(move |(p, offset)| *offset > start(*p))
+        let lookups = self.activity.story().times().iter().filter(move |lookup| lookup.topic == topic);
+        let start = |partition| {
+            self.leaders(topic).find(|log| log.partition == partition).map_or(0, |log| log.log_start_offset)
+        };
+        lookups
+            .filter_map(|lookup| Some((lookup.partition, lookup.offset?)))
+            .filter(move |(partition, offset)| *offset > start(*partition))
     }
 
     fn offset_for_time(&self, topic: &str) -> Verdict {
-        let asked = || self.activity.story().times().iter().filter(|t| t.topic == topic);
+        let lookups = || self.activity.story().times().iter().filter(|lookup| lookup.topic == topic);
         // Take the last requested timestamp, preferring a response that has an offset.
-        let last = asked().map(|t| t.timestamp_ms).next_back();
-        let last = asked().filter(|t| Some(t.timestamp_ms) == last).max_by_key(|t| t.offset);
+        let last = lookups().map(|lookup| lookup.timestamp_ms).next_back();
+        let last = lookups().filter(|lookup| Some(lookup.timestamp_ms) == last).max_by_key(|lookup| lookup.offset);
         done_if(self.found_by_time(topic).next().is_some(), || match last {
             None => msg!(goal_no_timestamp_lookup, topic),
-            Some(asked) if asked.offset.is_none() => {
-                msg!(goal_timestamp_too_late, timestamp_ms = asked.timestamp_ms, topic)
+            Some(lookup) if lookup.offset.is_none() => {
+                msg!(goal_timestamp_too_late, timestamp_ms = lookup.timestamp_ms, topic)
             }
-            Some(asked) => {
-                msg!(goal_timestamp_too_early, timestamp_ms = asked.timestamp_ms, topic)
+            Some(lookup) => {
+                msg!(goal_timestamp_too_early, timestamp_ms = lookup.timestamp_ms, topic)
             }
         })
     }
@@ -258,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn order_over_partitions() {
+    fn order_is_preserved_per_key_but_not_across_partitions() {
         let read = "[2] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --from-beginning";
         check(
             &[CREATE, PRODUCE, "[1] alice:1", "[1] carol:1", "[1] alice:2", "[1] carol:2", read],
@@ -288,12 +303,12 @@ mod tests {
     }
 
     #[test]
-    fn offsets_and_times() {
+    fn verdicts_on_start_offsets_and_timestamp_lookups() {
         let read = "[2] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --partition 0 --offset 1";
         // The lab's wall clock starts at 1767225600000.
-        let ask = "[1] kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic t --time 1767225600000";
+        let get_offsets = "[1] kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic t --time 1767225600000";
         check(
-            &[CREATE, PRODUCE, "[1] alice:1", "[1] alice:2", "[1]^D", read, ask],
+            &[CREATE, PRODUCE, "[1] alice:1", "[1] alice:2", "[1]^D", read, get_offsets],
             &[
                 row(
                     r#"{ read_from_offset = { topic = "t", partition = 0, offset = 1 } }"#,
@@ -325,9 +340,9 @@ mod tests {
     }
 
     #[test]
-    fn times_of_brokers() {
+    fn log_append_time_uses_the_brokers_clock() {
         let create = "[1] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --config message.timestamp.type=LogAppendTime";
-        let ask = "[1] kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic t --time $T";
+        let get_offsets = "[1] kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic t --time $T";
         let read = "[1] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --partition 0 --offset 1";
         check(
             &[
@@ -340,7 +355,7 @@ mod tests {
                 PRODUCE,
                 "[1] alice:2",
                 "[1]^D",
-                ask,
+                get_offsets,
                 read,
             ],
             &[

@@ -13,7 +13,7 @@ use serde::Deserialize;
 pub enum RecordPredicate {
     /// At least `at_least` records of the topic were acknowledged.
     RecordsWritten {
-        /// Its name.
+        /// The topic's name.
         topic: String,
         /// The minimum count.
         at_least: u32,
@@ -29,14 +29,14 @@ pub enum RecordPredicate {
     },
     /// One consumer received at least `at_least` records of the topic.
     RecordsRead {
-        /// Its name.
+        /// The topic's name.
         topic: String,
         /// The minimum count.
         at_least: u32,
     },
     /// The topic has at least `partitions` partitions, and each has a record.
     RecordsOnEveryPartition {
-        /// Its name.
+        /// The topic's name.
         topic: String,
         /// The minimum number of partitions.
         partitions: u32,
@@ -72,18 +72,20 @@ impl RecordPredicate {
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             RecordPredicate::RecordsWritten { topic, at_least } => {
-                let written = facts.written(topic, Time::ZERO);
-                done_if(written >= u64::from(*at_least), || {
-                    msg!(goal_records_acknowledged, topic, count = written, wanted = at_least)
+                let acknowledged = facts.acknowledged_count(topic, Time::ZERO);
+                done_if(acknowledged >= u64::from(*at_least), || {
+                    msg!(goal_records_acknowledged, topic, count = acknowledged, wanted = at_least)
                 })
             }
             RecordPredicate::KeyWritten { topic, key, at_least } => {
-                let written = facts.written_since_created(topic).filter(|r| r.key.as_ref() == Some(key)).count() as u64;
-                let missing = || msg!(goal_key_acknowledged, count = written, wanted = at_least, key);
-                done_if(written >= u64::from(*at_least), missing)
+                let acknowledged =
+                    facts.acknowledged_since_created(topic).filter(|record| record.key.as_ref() == Some(key)).count()
+                        as u64;
+                let missing = || msg!(goal_key_acknowledged, count = acknowledged, wanted = at_least, key);
+                done_if(acknowledged >= u64::from(*at_least), missing)
             }
             RecordPredicate::RecordsRead { topic, at_least } => {
-                let read = facts.max_read(topic);
+                let read = facts.max_consumed_count(topic);
                 let missing = || msg!(goal_records_read, count = read, wanted = at_least);
                 done_if(read >= u64::from(*at_least), missing)
             }
@@ -97,14 +99,15 @@ impl RecordPredicate {
 
 impl Facts<'_> {
     /// The number of the topic's records that were acknowledged from `after` on.
-    pub(super) fn written(&self, topic: &str, after: Time) -> u64 {
-        let batches = self.activity.acknowledged().iter().filter(|((t, _), _)| t == topic).flat_map(|(_, all)| all);
-        batches.filter(|b| b.at >= after).map(|b| u64::from(b.records)).sum()
+    pub(super) fn acknowledged_count(&self, topic: &str, after: Time) -> u64 {
+        let batches =
+            self.activity.acknowledged().iter().filter(|((name, _), _)| name == topic).flat_map(|(_, batches)| batches);
+        batches.filter(|batch| batch.at >= after).map(|batch| u64::from(batch.records)).sum()
     }
 
-    fn max_read(&self, topic: &str) -> u64 {
+    fn max_consumed_count(&self, topic: &str) -> u64 {
         let mut by_consumer: OrderedMap<u32, u64> = OrderedMap::new();
-        for read in self.activity.reads().iter().filter(|r| r.topic == topic) {
+        for read in self.activity.reads().iter().filter(|record| record.topic == topic) {
             *by_consumer.entry(read.pid.0).or_default() += 1;
         }
         by_consumer.into_values().max().unwrap_or(0)
@@ -121,25 +124,30 @@ impl Facts<'_> {
             ));
         }
         let has_record = |partition: i32| {
-            let replicas = self.view.brokers.iter().flat_map(|b| &b.replicas);
+            let replicas = self.view.brokers.iter().flat_map(|broker| &broker.replicas);
             replicas
-                .filter(|r| r.topic == topic && r.partition == partition)
-                .any(|r| r.high_watermark > r.log_start_offset)
+                .filter(|replica| replica.topic == topic && replica.partition == partition)
+                .any(|replica| replica.high_watermark > replica.log_start_offset)
         };
-        let empty: Vec<String> =
-            row.partitions.iter().map(|p| p.partition).filter(|p| !has_record(*p)).map(|p| p.to_string()).collect();
+        let empty: Vec<String> = row
+            .partitions
+            .iter()
+            .map(|partition| partition.partition)
+            .filter(|partition| !has_record(*partition))
+            .map(|partition| partition.to_string())
+            .collect();
         done_if(empty.is_empty(), || msg!(goal_partitions_empty, partitions = empty.join(", ")))
     }
 
     fn nothing_lost(&self, topic: &str, at_least: u32) -> Verdict {
         // Losses are forgotten when a topic is recreated, so its earlier acknowledgements must not count either.
-        let written = self.written(topic, self.created_at(topic));
+        let acknowledged = self.acknowledged_count(topic, self.created_at(topic));
         let lost = self.ledger.lost_in(topic);
         if lost > 0 {
             return Verdict::Missing(msg!(goal_records_lost, count = lost, topic));
         }
-        done_if(written >= u64::from(at_least), || {
-            msg!(goal_records_acknowledged, topic, count = written, wanted = at_least)
+        done_if(acknowledged >= u64::from(at_least), || {
+            msg!(goal_records_acknowledged, topic, count = acknowledged, wanted = at_least)
         })
     }
 }
@@ -163,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn table() {
+    fn verdicts_before_and_after_the_steps() {
         let steps = [
             "[1] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --partitions 2",
             "[1] kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t",

@@ -8,7 +8,7 @@ use ottla_lab::{Acknowledged, EmptyFetch};
 use ottla_world::{Fault, Signal, Time};
 use serde::Deserialize;
 
-/// A predicate about replication.
+/// A predicate about replication. Where a variant has an alias, lessons use the alias.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ReplicationPredicate {
@@ -113,21 +113,22 @@ impl ReplicationPredicate {
         use ReplicationPredicate as P;
         match self {
             P::FollowerLeftIsr { topic, by_leader } => facts.follower_left(topic, *by_leader),
-            P::FollowerBackInIsr { topic, by_leader } => facts.follower_back(topic, *by_leader),
+            P::FollowerBackInIsr { topic, by_leader } => facts.follower_rejoined(topic, *by_leader),
             P::AcknowledgedWith { topic, acks } => {
                 done_if(facts.acknowledged_with(topic, *acks), || msg!(goal_not_acknowledged_with, topic, acks))
             }
             P::WrittenWhileFollowerOut { topic, at_least } => {
-                let leaves = facts.leaves(topic);
-                let written: u64 = leaves.iter().map(|leave| facts.written_meanwhile(topic, leave)).sum();
+                let departures = facts.departures(topic);
+                let written: u64 =
+                    departures.iter().map(|departure| facts.acknowledged_while_out(topic, departure)).sum();
                 done_if(written >= u64::from(*at_least), || {
                     msg!(goal_acknowledged_while_out, count = written, wanted = at_least)
                 })
             }
             P::ReplicaDied { topic } => done_if(facts.replica_died(topic), || msg!(goal_all_replicas_up, topic)),
-            P::CopiedEverywhere { topic, at_least } => facts.copied_everywhere(topic, *at_least),
+            P::CopiedEverywhere { topic, at_least } => facts.fully_replicated(topic, *at_least),
             P::WaitedAtHighWatermark { topic } => {
-                done_if(!facts.waits(topic).is_empty(), || msg!(goal_no_wait_at_watermark, topic))
+                done_if(!facts.high_watermark_waits(topic).is_empty(), || msg!(goal_no_wait_at_watermark, topic))
             }
             P::ReadAfterWaiting { topic } => facts.read_after_waiting(topic),
             P::WriteRefused { topic, error } => {
@@ -139,7 +140,7 @@ impl ReplicationPredicate {
 }
 
 /// A follower's departure from the ISR.
-struct Leave {
+struct IsrDeparture {
     partition: i32,
     node: i32,
     /// When it had last joined the ISR.
@@ -151,65 +152,74 @@ struct Leave {
 
 /// The maximum delay between a metadata change being committed and being recorded, in milliseconds. An idle cluster is
 /// only inspected at its next event.
-pub(super) const NOTED_MS: u64 = 600;
+pub(super) const OBSERVATION_DELAY_MS: u64 = 600;
 /// The time after a produce request from which an empty fetch counts as waiting for the record, in milliseconds. It is
 /// longer than a healthy cluster takes to replicate.
-const WAITED_MS: u64 = 300;
+const MIN_WAIT_MS: u64 = 300;
 
 fn ends_process(fault: &Fault) -> bool {
     matches!(fault, Fault::Signal { signal: Signal::Kill | Signal::Terminate, .. } | Fault::PowerCut { .. })
 }
 
 impl Facts<'_> {
-    fn leaves(&self, topic: &str) -> Vec<Leave> {
-        let mut leaves: Vec<Leave> = Vec::new();
+    /// The departures from the topic's ISRs, except those of followers that died.
+    fn departures(&self, topic: &str) -> Vec<IsrDeparture> {
+        let mut departures: Vec<IsrDeparture> = Vec::new();
         let mut joined: OrderedMap<(i32, i32), Time> = OrderedMap::new();
-        for step in self.activity.partition_steps().iter().filter(|step| step.topic == topic) {
-            let Some(before) = &step.before else { continue };
-            for node in step.after.isr.iter().filter(|node| !before.isr.contains(node)) {
-                joined.insert((step.partition, *node), step.at);
-                let open = |l: &&mut Leave| (l.partition, l.node) == (step.partition, *node) && l.returned.is_none();
-                if let Some(leave) = leaves.iter_mut().find(open) {
-                    leave.returned = Some(step.at);
+        for change in self.activity.partition_steps().iter().filter(|change| change.topic == topic) {
+            let Some(before) = &change.before else { continue };
+            for node in change.after.isr.iter().filter(|node| !before.isr.contains(node)) {
+                joined.insert((change.partition, *node), change.at);
+                let is_still_out = |departure: &&mut IsrDeparture| {
+                    (departure.partition, departure.node) == (change.partition, *node) && departure.returned.is_none()
+                };
+                if let Some(departure) = departures.iter_mut().find(is_still_out) {
+                    departure.returned = Some(change.at);
                 }
             }
-            let left = before.isr.iter().filter(|node| !step.after.isr.contains(node));
-            for node in left.filter(|node| step.after.replicas.contains(node)) {
-                leaves.push(Leave {
-                    partition: step.partition,
+            let left = before.isr.iter().filter(|node| !change.after.isr.contains(node));
+            for node in left.filter(|node| change.after.replicas.contains(node)) {
+                departures.push(IsrDeparture {
+                    partition: change.partition,
                     node: *node,
-                    joined: joined.get(&(step.partition, *node)).copied().unwrap_or(Time::ZERO),
-                    at: step.at,
+                    joined: joined.get(&(change.partition, *node)).copied().unwrap_or(Time::ZERO),
+                    at: change.at,
                     returned: None,
-                    by_leader: !step.fenced.contains(node),
+                    by_leader: !change.fenced.contains(node),
                 });
             }
         }
-        leaves.retain(|leave| !self.died_meanwhile(leave));
-        leaves
+        departures.retain(|departure| !self.follower_died(departure));
+        departures
     }
 
-    fn died_meanwhile(&self, leave: &Leave) -> bool {
-        let deaths = self.activity.node_faults().iter().filter(|f| f.node == leave.node && ends_process(&f.fault));
-        deaths.map(|f| f.at).any(|at| at > leave.joined && leave.returned.is_none_or(|returned| at < returned))
+    fn follower_died(&self, departure: &IsrDeparture) -> bool {
+        let deaths = self
+            .activity
+            .node_faults()
+            .iter()
+            .filter(|injected| injected.node == departure.node && ends_process(&injected.fault));
+        deaths
+            .map(|injected| injected.at)
+            .any(|at| at > departure.joined && departure.returned.is_none_or(|returned| at < returned))
     }
 
     fn replica_died(&self, topic: &str) -> bool {
         let Some(row) = self.topic(topic) else { return false };
-        let holds = |node: i32| row.partitions.iter().any(|p| p.replicas.contains(&node));
-        self.activity.node_faults().iter().any(|f| ends_process(&f.fault) && holds(f.node))
+        let has_replica = |node: i32| row.partitions.iter().any(|partition| partition.replicas.contains(&node));
+        self.activity.node_faults().iter().any(|injected| ends_process(&injected.fault) && has_replica(injected.node))
     }
 
     fn follower_left(&self, topic: &str, by_leader: bool) -> Verdict {
         let Some(row) = self.topic(topic) else { return Verdict::Missing(no_topic(topic)) };
-        let left = self.leaves(topic).iter().any(|leave| leave.by_leader || !by_leader);
+        let left = self.departures(topic).iter().any(|departure| departure.by_leader || !by_leader);
         done_if(left, || {
-            let isr = |p: &ottla_lab::protocol::PartitionRow| {
+            let isr = |partition: &ottla_lab::protocol::PartitionRow| {
                 msg!(
                     goal_partition_isr,
-                    partition = p.partition,
-                    replicas = comma_separated(&p.replicas),
-                    isr = comma_separated(&p.isr)
+                    partition = partition.partition,
+                    replicas = comma_separated(&partition.replicas),
+                    isr = comma_separated(&partition.isr)
                 )
             };
             let missing = if by_leader { msg!(goal_no_follower_removed) } else { msg!(goal_no_follower_left) };
@@ -219,41 +229,51 @@ impl Facts<'_> {
 
     fn acknowledged_with(&self, topic: &str, acks: i16) -> bool {
         let all = self.activity.acknowledged().iter();
-        all.filter(|((t, _), _)| t == topic).flat_map(|(_, batches)| batches).any(|batch| batch.acks == acks)
+        all.filter(|((name, _), _)| name == topic).flat_map(|(_, batches)| batches).any(|batch| batch.acks == acks)
     }
 
-    fn follower_back(&self, topic: &str, by_leader: bool) -> Verdict {
-        let mut leaves = self.leaves(topic);
-        leaves.retain(|leave| leave.by_leader || !by_leader);
-        done_if(leaves.iter().any(|leave| leave.returned.is_some()), || match leaves.last() {
-            Some(leave) => {
-                msg!(goal_follower_still_out, broker = leave.node, topic, partition = leave.partition)
+    fn follower_rejoined(&self, topic: &str, by_leader: bool) -> Verdict {
+        let mut departures = self.departures(topic);
+        departures.retain(|departure| departure.by_leader || !by_leader);
+        done_if(departures.iter().any(|departure| departure.returned.is_some()), || match departures.last() {
+            Some(departure) => {
+                msg!(goal_follower_still_out, broker = departure.node, topic, partition = departure.partition)
             }
             None => msg!(goal_no_follower_left_topic, topic),
         })
     }
 
-    fn written_meanwhile(&self, topic: &str, leave: &Leave) -> u64 {
-        let batches = self.activity.acknowledged().get(&(topic.to_owned(), leave.partition));
-        let meanwhile = |b: &&Acknowledged| {
-            b.at.plus_millis(NOTED_MS) >= leave.at && leave.returned.is_none_or(|returned| b.at < returned)
+    fn acknowledged_while_out(&self, topic: &str, departure: &IsrDeparture) -> u64 {
+        let batches = self.activity.acknowledged().get(&(topic.to_owned(), departure.partition));
+        let is_while_out = |batch: &&Acknowledged| {
+            batch.at.plus_millis(OBSERVATION_DELAY_MS) >= departure.at
+                && departure.returned.is_none_or(|returned| batch.at < returned)
         };
-        batches.into_iter().flatten().filter(meanwhile).map(|b| u64::from(b.records)).sum()
+        batches.into_iter().flatten().filter(is_while_out).map(|batch| u64::from(batch.records)).sum()
     }
 
-    fn copied_everywhere(&self, topic: &str, at_least: u32) -> Verdict {
+    fn fully_replicated(&self, topic: &str, at_least: u32) -> Verdict {
         let Some(row) = self.topic(topic) else { return Verdict::Missing(no_topic(topic)) };
         let mut max = 0;
-        for p in &row.partitions {
-            let strips = self.view.brokers.iter().flat_map(|b| b.replicas.iter().map(move |r| (b.id, r)));
-            let ends: OrderedMap<i32, i64> = strips
-                .filter(|(_, r)| r.topic == topic && r.partition == p.partition)
-                .map(|(id, r)| (id, r.log_end_offset))
+        for partition in &row.partitions {
+            let replicas = self
+                .view
+                .brokers
+                .iter()
+                .flat_map(|broker| broker.replicas.iter().map(move |replica| (broker.id, replica)));
+            let log_end_offsets: OrderedMap<i32, i64> = replicas
+                .filter(|(_, replica)| replica.topic == topic && replica.partition == partition.partition)
+                .map(|(id, replica)| (id, replica.log_end_offset))
                 .collect();
-            let end = p.leader.and_then(|leader| ends.get(&leader)).copied();
-            let behind = p.replicas.iter().find(|id| end.is_none() || ends.get(id).copied() != end);
-            if let Some(id) = behind.or_else(|| p.replicas.iter().find(|id| !p.isr.contains(id))) {
-                return Verdict::Missing(msg!(goal_replica_behind, topic, partition = p.partition, broker = id));
+            let end = partition.leader.and_then(|leader| log_end_offsets.get(&leader)).copied();
+            let behind = partition.replicas.iter().find(|id| end.is_none() || log_end_offsets.get(id).copied() != end);
+            if let Some(id) = behind.or_else(|| partition.replicas.iter().find(|id| !partition.isr.contains(id))) {
+                return Verdict::Missing(msg!(
+                    goal_replica_behind,
+                    topic,
+                    partition = partition.partition,
+                    broker = id
+                ));
             }
             max = max.max(end.unwrap_or(0));
         }
@@ -263,26 +283,29 @@ impl Facts<'_> {
 
     /// The partition, high watermark and consumer of each empty fetch for a record that was already in the leader's
     /// log.
-    fn waits(&self, topic: &str) -> Vec<(i32, i64, &EmptyFetch)> {
-        let places = self.activity.client_history().waits().iter().filter(|((t, _), _)| t == topic);
-        let all =
-            places.flat_map(|(place, waits)| waits.iter().map(move |(high_watermark, w)| (place, *high_watermark, w)));
-        let was_there = |place: &(String, i32), high_watermark: i64, waited: &EmptyFetch| {
-            let batches = self.activity.acknowledged().get(place);
+    fn high_watermark_waits(&self, topic: &str) -> Vec<(i32, i64, &EmptyFetch)> {
+        let partitions = self.activity.client_history().waits().iter().filter(|((name, _), _)| name == topic);
+        let all = partitions.flat_map(|(partition, waits)| {
+            waits.iter().map(move |(high_watermark, fetch)| (partition, *high_watermark, fetch))
+        });
+        let was_in_log = |partition: &(String, i32), high_watermark: i64, fetch: &EmptyFetch| {
+            let batches = self.activity.acknowledged().get(partition);
             batches
                 .into_iter()
                 .flatten()
-                .any(|batch| batch.base_offset >= high_watermark && waited.at >= batch.asked_at.plus_millis(WAITED_MS))
+                .any(|batch| batch.base_offset >= high_watermark && fetch.at >= batch.asked_at.plus_millis(MIN_WAIT_MS))
         };
-        all.filter(|(place, mark, w)| was_there(place, *mark, w)).map(|(place, mark, w)| (place.1, mark, w)).collect()
+        all.filter(|(partition, offset, fetch)| was_in_log(partition, *offset, fetch))
+            .map(|(partition, offset, fetch)| (partition.1, offset, fetch))
+            .collect()
     }
 
     fn read_after_waiting(&self, topic: &str) -> Verdict {
-        let waits = self.waits(topic);
+        let waits = self.high_watermark_waits(topic);
         // Any read must have come after the wait, because the record was above the high watermark until then.
         let read = |&(partition, offset, _): &(i32, i64, &EmptyFetch)| {
             let mut reads = self.activity.reads().iter();
-            reads.any(|r| (r.partition, r.offset) == (partition, offset) && r.topic == topic)
+            reads.any(|record| (record.partition, record.offset) == (partition, offset) && record.topic == topic)
         };
         done_if(waits.iter().any(read), || match waits.first() {
             Some((partition, offset, _)) => {
@@ -294,16 +317,19 @@ impl Facts<'_> {
 
     fn refused_at(&self, topic: &str, error: &str) -> Option<Time> {
         let mut refusals = self.activity.client_history().refusals().iter();
-        refusals.find(|r| r.api == "Produce" && r.topic == topic && r.error == error).map(|r| r.at)
+        refusals
+            .find(|refusal| refusal.api == "Produce" && refusal.topic == topic && refusal.error == error)
+            .map(|refusal| refusal.at)
     }
 
     fn accepted_after_refusal(&self, topic: &str, error: &str) -> Verdict {
         let Some(at) = self.refused_at(topic, error) else {
             return Verdict::Missing(msg!(goal_not_rejected, topic, error));
         };
-        let batches = self.activity.acknowledged().iter().filter(|((t, _), _)| t == topic).flat_map(|(_, all)| all);
-        let mut later = batches.filter(|b| b.at > at);
-        done_if(later.any(|b| b.acks == -1), || msg!(goal_not_accepted_since, topic))
+        let batches =
+            self.activity.acknowledged().iter().filter(|((name, _), _)| name == topic).flat_map(|(_, batches)| batches);
+        let mut later = batches.filter(|batch| batch.at > at);
+        done_if(later.any(|batch| batch.acks == -1), || msg!(goal_not_accepted_since, topic))
     }
 }
 
@@ -319,7 +345,7 @@ mod tests {
     }
 
     #[test]
-    fn paused_and_refused() {
+    fn a_paused_follower_leaves_the_isr_and_writes_are_rejected_until_it_rejoins() {
         let steps = [
             CREATE,
             PRODUCE,
@@ -360,7 +386,7 @@ mod tests {
     }
 
     #[test]
-    fn a_refused_batch_leaves_a_gap_that_ends_after_one_more_error() {
+    fn a_rejected_batch_leaves_a_sequence_gap_that_fails_one_more_batch() {
         let steps = [CREATE, PRODUCE, "[1] first", "@ pause 3", "@ sleep 10", "[1] no", "@ resume 3", "@ sleep 5"];
         let steps: Vec<&str> = steps.into_iter().chain(["[1] no again", "[1] yes"]).collect();
         let refused = r#"{ write_refused = { topic = "t", error = "OUT_OF_ORDER_SEQUENCE_NUMBER" } }"#;
@@ -388,7 +414,7 @@ mod tests {
     }
 
     #[test]
-    fn killed_is_not_left() {
+    fn a_killed_follower_does_not_count_as_lagging() {
         check(
             &[CREATE, "@ kill 3", "@ sleep 10", "@ start 3", "@ sleep 10"],
             &[
@@ -407,7 +433,7 @@ mod tests {
     }
 
     #[test]
-    fn the_next_reader_gets_what_the_first_one_waited_for() {
+    fn an_awaited_record_may_be_consumed_by_another_consumer() {
         let produce =
             "[1] kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t --producer-property acks=1";
         let consume = "[2] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --from-beginning";
@@ -420,7 +446,7 @@ mod tests {
     }
 
     #[test]
-    fn cut_off() {
+    fn a_cut_link_stalls_the_high_watermark_and_the_leader_shrinks_the_isr() {
         let produce =
             "[1] kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t --producer-property acks=1";
         let consume = "[2] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --from-beginning";

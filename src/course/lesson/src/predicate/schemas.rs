@@ -127,17 +127,18 @@ impl Facts<'_> {
             return Some(no_topic(topic));
         }
         let difference = |record: &AvroRecord| {
-            let lacks = with.iter().find_map(|field| {
+            let missing_field = with.iter().find_map(|field| {
                 let (field, wanted) =
                     field.split_once('=').map_or((&**field, None), |(name, value)| (name, Some(value)));
                 let Some(found) = record.value(field) else { return Some(msg!(goal_avro_lacks, topic, field)) };
                 let (wanted, offset) = (wanted.filter(|wanted| *wanted != found)?, record.offset);
                 Some(msg!(goal_avro_differs, topic, offset, field, found = quote(&found), wanted))
             });
-            let has = || Some(msg!(goal_avro_has, topic, field = without.iter().find(|field| record.has(field))?));
+            let forbidden_field =
+                || Some(msg!(goal_avro_has, topic, field = without.iter().find(|field| record.has(field))?));
             let other_id =
                 || Some(msg!(goal_no_avro_id, topic, id = id.filter(|id| record.id().as_ref() != Some(id))?));
-            other_id().or(lacks).or_else(has)
+            other_id().or(missing_field).or_else(forbidden_field)
         };
         let mut records = self.avro_records(topic);
         // An idempotent consumer ignores the later records with the same ID.
@@ -155,7 +156,13 @@ impl Facts<'_> {
     fn why_no_field(&self, topic: &str, field: &str, has_default: Option<bool>) -> Option<String> {
         let Some(latest) = self.latest_version(topic) else { return Some(msg!(goal_no_subject, topic)) };
         let version = latest.version;
-        match latest.schema.fields.iter().find(|one| one.name == field).map(|one| one.default.is_some()) {
+        match latest
+            .schema
+            .fields
+            .iter()
+            .find(|candidate| candidate.name == field)
+            .map(|candidate| candidate.default.is_some())
+        {
             None => Some(msg!(goal_version_lacks, version, field)),
             Some(actual) if has_default.is_none_or(|wanted| wanted == actual) => None,
             Some(true) => Some(msg!(goal_field_has_default, version, field)),

@@ -126,13 +126,13 @@ fn require_listeners(
     for (broker, index) in facts.view.brokers.iter().zip(0..) {
         let port = first_port.map(|first| (u32::from(first) + index).to_string());
         let listeners = facts.lab.security().listeners(broker.id);
-        let (own, others): (Vec<_>, Vec<_>) = listeners.iter().partition(|listener| listener.protocol == protocol);
-        let has_port = |port: &str| own.iter().any(|listener| listener.address.rsplit(':').next() == Some(port));
+        let (matching, others): (Vec<_>, Vec<_>) = listeners.iter().partition(|listener| listener.protocol == protocol);
+        let has_port = |port: &str| matching.iter().any(|listener| listener.address.rsplit(':').next() == Some(port));
         let problem = match () {
             () if listeners.is_empty() || !broker.unfenced => "down",
-            () if own.is_empty() => "missing",
+            () if matching.is_empty() => "missing",
             () if !port.as_deref().is_none_or(has_port) => "port",
-            () if is_inter_broker && !own.iter().any(|listener| listener.is_inter_broker) => "unused",
+            () if is_inter_broker && !matching.iter().any(|listener| listener.is_inter_broker) => "unused",
             () if is_only && !others.is_empty() => "others",
             () => continue,
         };

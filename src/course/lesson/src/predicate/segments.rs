@@ -58,7 +58,9 @@ impl SegmentPredicate {
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             SegmentPredicate::SegmentsOnDisk { topic, at_least } => {
-                let logs = facts.leaders(topic).map(|r| facts.lab.leader_segments(topic, r.partition).len() as u64);
+                let logs = facts
+                    .leaders(topic)
+                    .map(|replica| facts.lab.leader_segments(topic, replica.partition).len() as u64);
                 let Some(max) = logs.max() else { return Verdict::Missing(no_topic(topic)) };
                 let missing = || msg!(goal_segments, count = max, wanted = at_least, topic);
                 done_if(max >= u64::from(*at_least), missing)
@@ -67,7 +69,7 @@ impl SegmentPredicate {
                 done_if(facts.segment_dumped(topic, file), || msg!(goal_segment_not_dumped, file, topic))
             }
             SegmentPredicate::Compacted { topic, at_least } => facts.compacted(topic, *at_least),
-            SegmentPredicate::TombstoneVanished { topic } => facts.tombstone_vanished(topic),
+            SegmentPredicate::TombstoneVanished { topic } => facts.tombstone_removed(topic),
         }
     }
 }
@@ -76,27 +78,27 @@ impl SegmentPredicate {
 struct Log {
     start: i64,
     /// The base offset of the active segment, which is never compacted.
-    active: i64,
+    active_base_offset: i64,
     records: Vec<LogRecord>,
 }
 
 impl Log {
-    fn holds(&self, offset: i64) -> bool {
-        self.records.binary_search_by_key(&offset, |r| r.offset).is_ok()
+    fn contains(&self, offset: i64) -> bool {
+        self.records.binary_search_by_key(&offset, |record| record.offset).is_ok()
     }
 
     /// Whether compaction removed the record, as opposed to the log start offset passing it.
-    fn lacks(&self, record: &ObservedRecord) -> bool {
-        record.offset >= self.start && record.offset < self.active && !self.holds(record.offset)
+    fn was_compacted_away(&self, record: &ObservedRecord) -> bool {
+        record.offset >= self.start && record.offset < self.active_base_offset && !self.contains(record.offset)
     }
 
     /// The first record before the active segment whose key occurs again before that segment.
     fn superseded(&self) -> Option<&LogRecord> {
-        let mut later = OrderedSet::new();
-        let below = self.records.iter().filter(|r| r.segment < self.active);
+        let mut later_keys = OrderedSet::new();
+        let cleanable = self.records.iter().filter(|record| record.segment < self.active_base_offset);
         let mut found = None;
-        for record in below.rev() {
-            if record.key.is_some() && !later.insert(&record.key) {
+        for record in cleanable.rev() {
+            if record.key.is_some() && !later_keys.insert(&record.key) {
                 found = Some(record);
             }
         }
@@ -107,38 +109,41 @@ impl Log {
 impl<'a> Facts<'a> {
     /// When the newest topic of this name was created, or time zero if that was not observed.
     pub(super) fn created_at(&self, topic: &str) -> Time {
-        let steps = self.activity.partition_steps().iter().filter(|s| s.topic == topic && s.before.is_none());
+        let steps =
+            self.activity.partition_steps().iter().filter(|change| change.topic == topic && change.before.is_none());
         // The commit is observed a few milliseconds late, but no record is produced that soon.
-        steps.filter(|s| s.partition == 0).map(|s| s.at).max().unwrap_or(Time::ZERO)
+        steps.filter(|change| change.partition == 0).map(|change| change.at).max().unwrap_or(Time::ZERO)
     }
 
     /// The records acknowledged since the newest topic of this name was created.
-    pub(super) fn written_since_created(&self, topic: &str) -> impl Iterator<Item = &'a ObservedRecord> {
+    pub(super) fn acknowledged_since_created(&self, topic: &str) -> impl Iterator<Item = &'a ObservedRecord> {
         let (topic, created) = (topic.to_owned(), self.created_at(topic));
-        self.activity.story().written().iter().filter(move |r| r.topic == topic && r.at >= created)
+        self.activity.story().written().iter().filter(move |record| record.topic == topic && record.at >= created)
     }
 
     fn segment_dumped(&self, topic: &str, file: &str) -> bool {
-        let of_topic = |word: &str| {
+        let is_segment_path = |word: &str| {
             let Some((folder, name)) = word.rsplit_once('/') else { return false };
             let folder = folder.rsplit('/').next().unwrap_or(folder);
             let partition = folder.strip_prefix(topic).and_then(|rest| rest.strip_prefix('-'));
             let base = name.strip_suffix(file).and_then(|rest| rest.strip_suffix('.'));
-            partition.is_some_and(|p| p.parse::<u32>().is_ok()) && base.is_some_and(|b| b.len() == 20)
+            partition.is_some_and(|number| number.parse::<u32>().is_ok())
+                && base.is_some_and(|digits| digits.len() == 20)
         };
         self.activity.commands().iter().any(|command| {
             let mut words = command.line.split([' ', ',']);
-            let tool = words.next().map(|w| w.rsplit('/').next().unwrap_or(w).trim_end_matches(".sh"));
-            tool == Some("kafka-dump-log") && matches!(command.ended, Some((_, 0))) && words.any(of_topic)
+            let tool = words.next().map(|path| path.rsplit('/').next().unwrap_or(path).trim_end_matches(".sh"));
+            tool == Some("kafka-dump-log") && matches!(command.ended, Some((_, 0))) && words.any(is_segment_path)
         })
     }
 
     fn logs(&self, topic: &str) -> Vec<(i32, Log)> {
         let log = |partition: i32, start: i64| {
-            let active = self.lab.leader_segments(topic, partition).last().map_or(0, |s| s.base_offset);
-            (partition, Log { start, active, records: self.lab.leader_records(topic, partition) })
+            let active_base_offset =
+                self.lab.leader_segments(topic, partition).last().map_or(0, |segment| segment.base_offset);
+            (partition, Log { start, active_base_offset, records: self.lab.leader_records(topic, partition) })
         };
-        self.leaders(topic).map(|r| log(r.partition, r.log_start_offset)).collect()
+        self.leaders(topic).map(|replica| log(replica.partition, replica.log_start_offset)).collect()
     }
 
     fn compacted(&self, topic: &str, at_least: u32) -> Verdict {
@@ -146,36 +151,37 @@ impl<'a> Facts<'a> {
         if logs.is_empty() {
             return Verdict::Missing(no_topic(topic));
         }
-        let mut gone = 0;
+        let mut removed = 0;
         for (partition, log) in &logs {
             if let Some(record) = log.superseded() {
-                let key = record.key.as_ref().map(|k| String::from_utf8_lossy(k).into_owned()).unwrap_or_default();
+                let key =
+                    record.key.as_ref().map(|bytes| String::from_utf8_lossy(bytes).into_owned()).unwrap_or_default();
                 let offset = record.offset;
                 return Verdict::Missing(msg!(goal_key_not_compacted, key, offset));
             }
-            let written = self.written_since_created(topic).filter(|r| r.partition == *partition);
-            gone += written.filter(|r| log.lacks(r)).count() as u64;
+            let written = self.acknowledged_since_created(topic).filter(|record| record.partition == *partition);
+            removed += written.filter(|record| log.was_compacted_away(record)).count() as u64;
         }
-        done_if(gone >= u64::from(at_least), || msg!(goal_records_compacted, count = gone, wanted = at_least))
+        done_if(removed >= u64::from(at_least), || msg!(goal_records_compacted, count = removed, wanted = at_least))
     }
 
-    fn tombstone_vanished(&self, topic: &str) -> Verdict {
+    fn tombstone_removed(&self, topic: &str) -> Verdict {
         let logs = self.logs(topic);
         if logs.is_empty() {
             return Verdict::Missing(no_topic(topic));
         }
         let mut missing = msg!(goal_no_tombstone, topic);
-        for tombstone in self.written_since_created(topic).filter(|r| r.is_tombstone) {
+        for tombstone in self.acknowledged_since_created(topic).filter(|record| record.is_tombstone) {
             let Some((_, log)) = logs.iter().find(|(partition, _)| *partition == tombstone.partition) else { continue };
             let key = tombstone.key.clone().unwrap_or_default();
-            let earlier = |r: &&LogRecord| {
-                let same = r.key.as_ref().is_some_and(|k| String::from_utf8_lossy(k) == key);
-                same && r.offset < tombstone.offset
+            let earlier = |record: &&LogRecord| {
+                let same = record.key.as_ref().is_some_and(|bytes| String::from_utf8_lossy(bytes) == key);
+                same && record.offset < tombstone.offset
             };
             missing = match log.records.iter().find(earlier) {
-                Some(r) => msg!(goal_key_still_present, key, offset = r.offset),
-                None if log.lacks(tombstone) => return Verdict::Done,
-                None if log.holds(tombstone.offset) => {
+                Some(record) => msg!(goal_key_still_present, key, offset = record.offset),
+                None if log.was_compacted_away(tombstone) => return Verdict::Done,
+                None if log.contains(tombstone.offset) => {
                     msg!(goal_tombstone_still_present, key, offset = tombstone.offset)
                 }
                 None => msg!(goal_tombstone_not_compacted, topic, start = log.start),
@@ -237,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_may_stand_again_in_the_active_segment_only() {
+    fn a_record_in_the_active_segment_does_not_supersede_earlier_ones() {
         let record = |offset, segment, key: &'static str| LogRecord {
             offset,
             segment,
@@ -246,9 +252,9 @@ mod tests {
             is_tombstone: false,
             headers: Vec::new(),
         };
-        let log = |records| Log { start: 0, active: 5, records };
+        let log = |records| Log { start: 0, active_base_offset: 5, records };
         assert_eq!(log(vec![record(1, 0, "a"), record(2, 0, "b"), record(6, 5, "a")]).superseded(), None);
         let twice = log(vec![record(1, 0, "a"), record(2, 0, "a")]);
-        assert_eq!(twice.superseded().map(|r| r.offset), Some(1));
+        assert_eq!(twice.superseded().map(|record| record.offset), Some(1));
     }
 }

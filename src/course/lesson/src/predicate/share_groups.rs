@@ -7,7 +7,7 @@ use ottla_lab::{AcknowledgeType, AcknowledgedRecord, AcquiredRecord};
 use ottla_world::Pid;
 use serde::Deserialize;
 
-/// A predicate about share groups.
+/// A predicate about share groups. Where a variant has an alias, lessons use the alias.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum SharingPredicate {
@@ -57,27 +57,27 @@ impl SharingPredicate {
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             SharingPredicate::PartitionShared { topic, members } => {
-                let mut readers: OrderedMap<(&str, i32), OrderedSet<Pid>> = OrderedMap::new();
+                let mut members_by_partition: OrderedMap<(&str, i32), OrderedSet<Pid>> = OrderedMap::new();
                 for acquired in facts.acquired(topic) {
-                    readers.entry((&acquired.group, acquired.partition)).or_default().insert(acquired.pid);
+                    members_by_partition.entry((&acquired.group, acquired.partition)).or_default().insert(acquired.pid);
                 }
-                let max = readers.values().map(OrderedSet::len).max().unwrap_or(0) as u64;
+                let max = members_by_partition.values().map(OrderedSet::len).max().unwrap_or(0) as u64;
                 done_if(max >= u64::from(*members), || {
                     msg!(goal_partition_shared, count = max, wanted = members, topic)
                 })
             }
             SharingPredicate::Redelivered { topic } => {
-                let again = |ack: &AcknowledgedRecord| {
-                    facts.acquired(topic).any(|acquired| is_same(acquired, ack) && acquired.at > ack.at)
+                let is_redelivered = |ack: &AcknowledgedRecord| {
+                    facts.acquired(topic).any(|acquired| is_same_record(acquired, ack) && acquired.at > ack.at)
                 };
                 let mut released = facts.acknowledged(topic, AcknowledgeType::Released).peekable();
-                let is_none = released.peek().is_none();
-                done_if(released.any(again), || match is_none {
+                let has_no_release = released.peek().is_none();
+                done_if(released.any(is_redelivered), || match has_no_release {
                     true => msg!(goal_not_released, topic),
                     false => msg!(goal_not_redelivered, topic),
                 })
             }
-            SharingPredicate::GivenUp { topic, deliveries } => facts.given_up(topic, *deliveries),
+            SharingPredicate::GivenUp { topic, deliveries } => facts.delivery_limit_reached(topic, *deliveries),
             SharingPredicate::RecordRejected { topic } => {
                 let is_done = facts.acknowledged(topic, AcknowledgeType::Rejected).next().is_some();
                 done_if(is_done, || msg!(goal_no_record_rejected, topic))
@@ -86,7 +86,7 @@ impl SharingPredicate {
     }
 }
 
-fn is_same(acquired: &AcquiredRecord, ack: &AcknowledgedRecord) -> bool {
+fn is_same_record(acquired: &AcquiredRecord, ack: &AcknowledgedRecord) -> bool {
     (&acquired.group, acquired.partition, acquired.offset) == (&ack.group, ack.partition, ack.offset)
 }
 
@@ -96,18 +96,23 @@ impl<'a> Facts<'a> {
         self.activity.sharing().acquired().iter().filter(move |acquired| acquired.topic == topic)
     }
 
-    fn acknowledged(&self, topic: &str, how: AcknowledgeType) -> impl Iterator<Item = &'a AcknowledgedRecord> {
+    fn acknowledged(
+        &self,
+        topic: &str,
+        acknowledge_type: AcknowledgeType,
+    ) -> impl Iterator<Item = &'a AcknowledgedRecord> {
         let topic = topic.to_owned();
         let all = self.activity.sharing().acknowledged().iter();
-        all.filter(move |ack| ack.topic == topic && ack.acknowledge_type == how)
+        all.filter(move |ack| ack.topic == topic && ack.acknowledge_type == acknowledge_type)
     }
 
-    fn given_up(&self, topic: &str, deliveries: u32) -> Verdict {
-        let last_of = |ack: &AcknowledgedRecord| self.acquired(topic).filter(|acquired| is_same(acquired, ack)).last();
+    fn delivery_limit_reached(&self, topic: &str, deliveries: u32) -> Verdict {
+        let last_delivery =
+            |ack: &AcknowledgedRecord| self.acquired(topic).filter(|acquired| is_same_record(acquired, ack)).last();
         let is_last = |acquired: &AcquiredRecord, ack: &AcknowledgedRecord| acquired.at <= ack.at;
-        let returned = self.acknowledged(topic, AcknowledgeType::Released);
-        let returned = returned.filter_map(|ack| last_of(ack).filter(|acquired| is_last(acquired, ack)));
-        let max = returned.map(|acquired| u64::from(acquired.deliveries.unsigned_abs())).max().unwrap_or(0);
+        let released = self.acknowledged(topic, AcknowledgeType::Released);
+        let released = released.filter_map(|ack| last_delivery(ack).filter(|acquired| is_last(acquired, ack)));
+        let max = released.map(|acquired| u64::from(acquired.deliveries.unsigned_abs())).max().unwrap_or(0);
         done_if(max >= u64::from(deliveries), || msg!(goal_delivery_attempts, count = max, wanted = deliveries, topic))
     }
 }
@@ -117,7 +122,7 @@ mod tests {
     use crate::predicate::table::{Row, check};
 
     #[test]
-    fn records_of_share_groups() {
+    fn a_released_record_is_redelivered_to_another_member() {
         let read = "[2] kafka-console-share-consumer.sh --bootstrap-server localhost:9092 --topic t --group g --max-messages 1";
         let release = &format!("{read} --release");
         let row = |when, before, after| Row { when, before, after };

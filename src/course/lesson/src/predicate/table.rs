@@ -46,16 +46,16 @@ pub(super) fn check(steps: &[&str], rows: &[Row]) {
     }
     for row in rows {
         compare(&lab, row.when, row.after);
-        let opposite = verdict(&lab, &format!("{{ not = {} }}", row.when));
+        let negated = verdict(&lab, &format!("{{ not = {} }}", row.when));
         if row.after == "done" {
-            let describe = opposite.strip_prefix("This must change first: ").and_then(|rest| rest.strip_suffix('.'));
+            let description = negated.strip_prefix("This must change first: ").and_then(|rest| rest.strip_suffix('.'));
             assert!(
-                describe.is_some_and(|describe| !describe.is_empty() && !describe.ends_with('.')),
-                "{}: {opposite}",
+                description.is_some_and(|description| !description.is_empty() && !description.ends_with('.')),
+                "{}: {negated}",
                 row.when
             );
         } else {
-            assert_eq!(opposite, "done", "not: {}", row.when);
+            assert_eq!(negated, "done", "not: {}", row.when);
         }
     }
     assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));

@@ -65,7 +65,7 @@ impl ToolPredicate {
 
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
-            ToolPredicate::ToolRan { tool, with } => done_if(facts.runs(tool, with).next().is_some(), || {
+            ToolPredicate::ToolRan { tool, with } => done_if(facts.tool_runs(tool, with).next().is_some(), || {
                 msg!(goal_tool_not_run, command = command_line(tool, with))
             }),
             ToolPredicate::ToolReported { tool, error, exception, setting } => {
@@ -75,8 +75,8 @@ impl ToolPredicate {
                         && setting.as_deref().is_none_or(|name| cause.setting == Some(name))
                 };
                 let mut reports = facts.activity.diagnostics().iter().filter(|report| matches(&report.cause));
-                let done =
-                    reports.any(|report| tool.is_empty() || facts.runs(tool, &[]).any(|run| run.pid == report.pid));
+                let done = reports
+                    .any(|report| tool.is_empty() || facts.tool_runs(tool, &[]).any(|run| run.pid == report.pid));
                 done_if(done, || match problem([error, exception, setting]) {
                     Some(problem) => msg!(goal_tool_not_reported, tool = reporter(tool), problem),
                     None => msg!(goal_tool_not_reported_any, tool = reporter(tool)),
@@ -84,12 +84,12 @@ impl ToolPredicate {
             }
             ToolPredicate::ToolComplained { tool, of } => {
                 let mut lines = facts.activity.complaints().iter().filter(|complaint| complaint.line.contains(of));
-                let done = lines.any(|complaint| facts.runs(tool, &[]).any(|run| run.pid == complaint.pid));
+                let done = lines.any(|complaint| facts.tool_runs(tool, &[]).any(|run| run.pid == complaint.pid));
                 done_if(done, || msg!(goal_tool_no_error, tool, text = of))
             }
             ToolPredicate::ToolFailed { tool, with } => {
-                let failed = |command: &Command| matches!(command.ended, Some((_, 1..BY_SIGNAL)));
-                done_if(facts.runs(tool, with).any(failed), || {
+                let failed = |command: &Command| matches!(command.ended, Some((_, 1..SIGNAL_EXIT_BASE)));
+                done_if(facts.tool_runs(tool, with).any(failed), || {
                     msg!(goal_tool_not_failed, command = command_line(tool, with))
                 })
             }
@@ -118,15 +118,15 @@ fn is_argument(word: &str, wanted: &str) -> bool {
 }
 
 /// Exit codes from this value up mean that a signal ended the program.
-const BY_SIGNAL: u8 = 128;
+const SIGNAL_EXIT_BASE: u8 = 128;
 
 impl<'a> Facts<'a> {
     /// The runs of a tool with these words among its arguments.
-    pub(super) fn runs(&self, tool: &str, with: &[String]) -> impl Iterator<Item = &'a Command> {
+    pub(super) fn tool_runs(&self, tool: &str, with: &[String]) -> impl Iterator<Item = &'a Command> {
         self.activity.commands().iter().filter(move |command| {
             let words: Vec<&str> = command.line.split_whitespace().collect();
-            let name = words.first().map(|w| w.rsplit('/').next().unwrap_or(w).trim_end_matches(".sh"));
-            name == Some(tool) && with.iter().all(|w| words.iter().any(|word| is_argument(word, w)))
+            let name = words.first().map(|path| path.rsplit('/').next().unwrap_or(path).trim_end_matches(".sh"));
+            name == Some(tool) && with.iter().all(|wanted| words.iter().any(|word| is_argument(word, wanted)))
         })
     }
 }
@@ -172,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn table() {
+    fn verdicts_before_and_after_the_steps() {
         let row = |when, before, after| Row { when, before, after };
         check(
             &[

@@ -6,7 +6,7 @@ use ottla_collections::OrderedSet;
 use ottla_lab::protocol::TopicRow;
 use serde::Deserialize;
 
-/// A predicate about topics.
+/// A predicate about topics. Where a variant has an alias, lessons use the alias.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum TopicPredicate {
@@ -72,22 +72,23 @@ impl TopicPredicate {
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             TopicPredicate::TopicExists { topic } => done_if(facts.topic(topic).is_some(), || no_topic(topic)),
-            TopicPredicate::TopicHasPartitions { topic, at_least } => facts.counted(
+            TopicPredicate::TopicHasPartitions { topic, at_least } => facts.require_count(
                 topic,
                 *at_least,
                 |row| row.partitions.len(),
                 |count| msg!(goal_too_few_partitions, topic, count, wanted = at_least),
             ),
             TopicPredicate::TopicReplicated { topic, at_least } => {
-                let replicas = |row: &TopicRow| row.partitions.iter().map(|p| p.replicas.len()).min().unwrap_or(0);
-                facts.counted(topic, *at_least, replicas, |count| {
+                let replicas =
+                    |row: &TopicRow| row.partitions.iter().map(|partition| partition.replicas.len()).min().unwrap_or(0);
+                facts.require_count(topic, *at_least, replicas, |count| {
                     msg!(goal_replication_factor_low, topic, count, wanted = at_least)
                 })
             }
             TopicPredicate::MadeByWriting { at_least } => {
-                let made = facts.auto_created_topics();
-                done_if(made >= u64::from(*at_least), || {
-                    msg!(goal_topics_auto_created, count = made, wanted = at_least)
+                let created = facts.auto_created_topics();
+                done_if(created >= u64::from(*at_least), || {
+                    msg!(goal_topics_auto_created, count = created, wanted = at_least)
                 })
             }
             TopicPredicate::AskedInVain {} => {
@@ -97,8 +98,8 @@ impl TopicPredicate {
                 if facts.topic(topic).is_none() {
                     return Verdict::Missing(no_topic(topic));
                 }
-                let set = facts.lab.topic_setting(topic, key);
-                done_if(set.as_ref() == Some(value), || match &set {
+                let configured = facts.lab.topic_setting(topic, key);
+                done_if(configured.as_ref() == Some(value), || match &configured {
                     Some(other) => msg!(goal_topic_config_differs, topic, key, value = other),
                     None => msg!(goal_topic_config_unset, key, topic),
                 })
@@ -115,26 +116,28 @@ pub(super) fn no_topic(topic: &str) -> String {
 impl Facts<'_> {
     /// Looks up a topic in the metadata.
     pub(crate) fn topic(&self, name: &str) -> Option<&TopicRow> {
-        self.view.topics.iter().find(|t| t.name == name)
+        self.view.topics.iter().find(|topic| topic.name == name)
     }
 
     fn auto_created_topics(&self) -> u64 {
-        let asked = |topic: &str| {
+        let was_created_explicitly = |topic: &str| {
             let mut creations = self.activity.client_history().creations().iter();
             creations.any(|creation| creation.topics.iter().any(|name| name == topic))
         };
         let written = self.activity.acknowledged().keys().map(|(topic, _)| topic.as_str());
-        let written: OrderedSet<&str> = written.filter(|topic| self.topic(topic).is_some() && !asked(topic)).collect();
+        let written: OrderedSet<&str> =
+            written.filter(|topic| self.topic(topic).is_some() && !was_created_explicitly(topic)).collect();
         written.len() as u64
     }
 
     fn requested_missing_topic(&self) -> bool {
-        let ended = |pid| self.activity.commands().iter().any(|command| command.pid == pid && command.ended.is_some());
-        let mut asked = self.activity.client_history().unknown().iter();
-        asked.any(|(pid, topics)| ended(*pid) && topics.iter().any(|topic| self.topic(topic).is_none()))
+        let has_exited =
+            |pid| self.activity.commands().iter().any(|command| command.pid == pid && command.ended.is_some());
+        let mut requests = self.activity.client_history().unknown().iter();
+        requests.any(|(pid, topics)| has_exited(*pid) && topics.iter().any(|topic| self.topic(topic).is_none()))
     }
 
-    fn counted(
+    fn require_count(
         &self,
         topic: &str,
         wanted: u32,
@@ -142,8 +145,8 @@ impl Facts<'_> {
         missing: impl Fn(usize) -> String,
     ) -> Verdict {
         let Some(row) = self.topic(topic) else { return Verdict::Missing(no_topic(topic)) };
-        let have = count(row);
-        done_if(have as u64 >= u64::from(wanted), || missing(have))
+        let actual = count(row);
+        done_if(actual as u64 >= u64::from(wanted), || missing(actual))
     }
 }
 
@@ -152,7 +155,7 @@ mod tests {
     use crate::predicate::table::{Row, check};
 
     #[test]
-    fn table() {
+    fn verdicts_before_and_after_the_steps() {
         let create = "[1] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --partitions 2 --replication-factor 3 --config retention.ms=5000";
         let row = |when, before, after| Row { when, before, after };
         let steps = [

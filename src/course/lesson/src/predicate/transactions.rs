@@ -8,7 +8,7 @@ use ottla_lab::protocol::{RecordCell, ReplicaStrip, TransactionOutcome};
 use ottla_world::Pid;
 use serde::Deserialize;
 
-/// A predicate about transactions.
+/// A predicate about transactions. Where a variant has an alias, lessons use the alias.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum TransactionPredicate {
@@ -76,14 +76,14 @@ impl TransactionPredicate {
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             TransactionPredicate::OpenTransactionHides { topic } => {
-                done_if(facts.hides(topic), || msg!(goal_nothing_blocked, topic))
+                done_if(facts.has_blocked_records(topic), || msg!(goal_nothing_blocked, topic))
             }
-            TransactionPredicate::NothingHangs { topic } => facts.nothing_hangs(topic),
+            TransactionPredicate::NothingHangs { topic } => facts.no_blocking_transaction(topic),
             TransactionPredicate::UncommittedRead { topic } => {
-                let loose: OrderedSet<(i32, i64)> =
-                    facts.with_fate(topic, |fate| fate != TransactionOutcome::Committed).collect();
+                let uncommitted: OrderedSet<(i32, i64)> =
+                    facts.offsets_with_outcome(topic, |outcome| outcome != TransactionOutcome::Committed).collect();
                 let mut reads = facts.activity.reads().iter().filter(|read| read.topic == *topic);
-                done_if(reads.any(|read| loose.contains(&(read.partition, read.offset))), || {
+                done_if(reads.any(|read| uncommitted.contains(&(read.partition, read.offset))), || {
                     msg!(goal_no_uncommitted_read, topic)
                 })
             }
@@ -91,8 +91,8 @@ impl TransactionPredicate {
             TransactionPredicate::AbortedSkipped { topic } => facts.aborted_skipped(topic),
             TransactionPredicate::CopiedOnce { from, to, at_least } => facts.copied_once(from, to, *at_least),
             TransactionPredicate::CopiedTwice { from, to } => {
-                let twice = facts.copies(from, to).values().any(|times| *times > 1);
-                done_if(twice, || msg!(goal_no_duplicate_output, from, to))
+                let duplicated = facts.output_counts(from, to).values().any(|count| *count > 1);
+                done_if(duplicated, || msg!(goal_no_duplicate_output, from, to))
             }
         }
     }
@@ -101,85 +101,91 @@ impl TransactionPredicate {
 /// A record's key and value as text.
 type KeyAndValue<'a> = (Option<&'a str>, Option<&'a str>);
 
-fn key_and_value(cell: &RecordCell) -> KeyAndValue<'_> {
-    (cell.key.as_deref(), cell.value.as_deref())
+fn key_and_value(record: &RecordCell) -> KeyAndValue<'_> {
+    (record.key.as_deref(), record.value.as_deref())
 }
 
 impl Facts<'_> {
-    fn leading(&self, topic: &str) -> impl Iterator<Item = &ReplicaStrip> + use<'_> {
+    fn leader_logs(&self, topic: &str) -> impl Iterator<Item = &ReplicaStrip> + use<'_> {
         let topic = topic.to_owned();
-        self.view.brokers.iter().flat_map(|b| &b.replicas).filter(move |r| r.is_leader && r.topic == topic)
+        self.view
+            .brokers
+            .iter()
+            .flat_map(|broker| &broker.replicas)
+            .filter(move |replica| replica.is_leader && replica.topic == topic)
     }
 
-    fn with_fate(
+    fn offsets_with_outcome(
         &self,
         topic: &str,
-        is_meant: impl Fn(TransactionOutcome) -> bool,
+        is_wanted: impl Fn(TransactionOutcome) -> bool,
     ) -> impl Iterator<Item = (i32, i64)> {
-        let cells = self.leading(topic).flat_map(|r| r.cells.iter().map(|cell| (r.partition, cell)));
-        let meant = cells.filter(move |(_, cell)| cell.fate.is_some_and(&is_meant));
-        meant.map(|(partition, cell)| (partition, cell.offset))
+        let records =
+            self.leader_logs(topic).flat_map(|replica| replica.cells.iter().map(|record| (replica.partition, record)));
+        let matching = records.filter(move |(_, record)| record.fate.is_some_and(&is_wanted));
+        matching.map(|(partition, record)| (partition, record.offset))
     }
 
-    fn hides(&self, topic: &str) -> bool {
-        self.leading(topic).any(|replica| {
+    fn has_blocked_records(&self, topic: &str) -> bool {
+        self.leader_logs(topic).any(|replica| {
             let Some(stable) = replica.last_stable_offset else { return false };
-            let behind = |cell: &&RecordCell| (stable..replica.high_watermark).contains(&cell.offset);
-            replica.cells.iter().filter(behind).any(|cell| cell.fate != Some(TransactionOutcome::Open))
+            let is_blocked = |record: &&RecordCell| (stable..replica.high_watermark).contains(&record.offset);
+            replica.cells.iter().filter(is_blocked).any(|record| record.fate != Some(TransactionOutcome::Open))
         })
     }
 
-    fn nothing_hangs(&self, topic: &str) -> Verdict {
+    fn no_blocking_transaction(&self, topic: &str) -> Verdict {
         if self.topic(topic).is_none() {
             return Verdict::Missing(no_topic(topic));
         }
-        let waits = |replica: &ReplicaStrip| {
+        let blocked_at = |replica: &ReplicaStrip| {
             let stable = replica.last_stable_offset.filter(|stable| *stable < replica.high_watermark)?;
             Some((replica.partition, stable))
         };
-        match self.leading(topic).find_map(waits) {
+        match self.leader_logs(topic).find_map(blocked_at) {
             None => Verdict::Done,
             Some((partition, offset)) => Verdict::Missing(msg!(goal_blocked_by_transaction, topic, partition, offset)),
         }
     }
 
     fn transaction_aborted(&self, topic: &str) -> Verdict {
-        if self.with_fate(topic, |fate| fate == TransactionOutcome::Open).next().is_some() {
+        if self.offsets_with_outcome(topic, |outcome| outcome == TransactionOutcome::Open).next().is_some() {
             return Verdict::Missing(msg!(goal_transaction_open, topic));
         }
-        let aborted = self.with_fate(topic, |fate| fate == TransactionOutcome::Aborted).next();
+        let aborted = self.offsets_with_outcome(topic, |outcome| outcome == TransactionOutcome::Aborted).next();
         done_if(aborted.is_some(), || msg!(goal_no_transaction_aborted, topic))
     }
 
     fn aborted_skipped(&self, topic: &str) -> Verdict {
         let aborted: OrderedSet<(i32, i64)> =
-            self.with_fate(topic, |fate| fate == TransactionOutcome::Aborted).collect();
+            self.offsets_with_outcome(topic, |outcome| outcome == TransactionOutcome::Aborted).collect();
         let mut read: OrderedMap<Pid, OrderedSet<(i32, i64)>> = OrderedMap::new();
         for record in self.activity.reads().iter().filter(|read| read.topic == topic) {
             read.entry(record.pid).or_default().insert((record.partition, record.offset));
         }
         let skipped = read.values().any(|read| {
-            aborted.iter().all(|place| !read.contains(place))
+            aborted.iter().all(|position| !read.contains(position))
                 && aborted.iter().any(|(partition, offset)| {
-                    let of = |at: &&(i32, i64)| at.0 == *partition;
-                    read.iter().filter(of).any(|at| at.1 < *offset) && read.iter().filter(of).any(|at| at.1 > *offset)
+                    let in_partition = |at: &&(i32, i64)| at.0 == *partition;
+                    read.iter().filter(in_partition).any(|at| at.1 < *offset)
+                        && read.iter().filter(in_partition).any(|at| at.1 > *offset)
                 })
         });
         done_if(skipped, || msg!(goal_aborted_not_skipped, topic))
     }
 
     /// How often each record of `from` occurs among the committed records of `to`, by key and value.
-    fn copies(&self, from: &str, to: &str) -> OrderedMap<KeyAndValue<'_>, u64> {
-        let read = self.leading(from).flat_map(|r| &r.cells);
-        let mut copies: OrderedMap<KeyAndValue<'_>, u64> = read.map(|cell| (key_and_value(cell), 0)).collect();
-        for cell in self.leading(to).flat_map(|r| &r.cells) {
-            if matches!(cell.fate, None | Some(TransactionOutcome::Committed))
-                && let Some(times) = copies.get_mut(&key_and_value(cell))
+    fn output_counts(&self, from: &str, to: &str) -> OrderedMap<KeyAndValue<'_>, u64> {
+        let read = self.leader_logs(from).flat_map(|replica| &replica.cells);
+        let mut counts: OrderedMap<KeyAndValue<'_>, u64> = read.map(|record| (key_and_value(record), 0)).collect();
+        for record in self.leader_logs(to).flat_map(|replica| &replica.cells) {
+            if matches!(record.fate, None | Some(TransactionOutcome::Committed))
+                && let Some(count) = counts.get_mut(&key_and_value(record))
             {
-                *times += 1;
+                *count += 1;
             }
         }
-        copies
+        counts
     }
 
     fn copied_once(&self, from: &str, to: &str, at_least: u32) -> Verdict {
@@ -188,14 +194,14 @@ impl Facts<'_> {
                 return Verdict::Missing(no_topic(topic));
             }
         }
-        let copies = self.copies(from, to);
-        let (once, twice) =
-            (copies.values().filter(|times| **times == 1).count(), copies.values().filter(|times| **times > 1).count());
-        if twice > 0 {
-            return Verdict::Missing(msg!(goal_duplicate_output, count = twice, from, to));
+        let counts = self.output_counts(from, to);
+        let (once, duplicated) =
+            (counts.values().filter(|count| **count == 1).count(), counts.values().filter(|count| **count > 1).count());
+        if duplicated > 0 {
+            return Verdict::Missing(msg!(goal_duplicate_output, count = duplicated, from, to));
         }
-        let all = once == copies.len() && once as u64 >= u64::from(at_least);
-        done_if(all, || msg!(goal_records_forwarded, count = once, wanted = at_least.max(copies.len() as u32), to))
+        let all = once == counts.len() && once as u64 >= u64::from(at_least);
+        done_if(all, || msg!(goal_records_forwarded, count = once, wanted = at_least.max(counts.len() as u32), to))
     }
 }
 
@@ -204,7 +210,7 @@ mod tests {
     use crate::predicate::table::{Row, check};
 
     #[test]
-    fn open_hidden_and_aborted() {
+    fn an_open_transaction_blocks_later_records_until_it_is_aborted() {
         let steps = [
             "[1] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --partitions 1 --replication-factor 3",
             "[1] echo first | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t",
@@ -213,7 +219,7 @@ mod tests {
             "[2] kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --from-beginning --max-messages 4",
         ];
         let row = |when, before, after| Row { when, before, after };
-        let hides = row(
+        let blocked = row(
             r#"{ open_transaction_hides = { topic = "t" } }"#,
             "No record of t is blocked by an open transaction yet.",
             "done",
@@ -228,12 +234,12 @@ mod tests {
             "No transaction on t has been aborted yet.",
             "A transaction on t is still open.",
         );
-        let hangs = row(
+        let unblocked = row(
             r#"{ nothing_hangs = { topic = "t" } }"#,
             "Topic t does not exist.",
             "An open transaction holds the last stable offset of t-0 at 1.",
         );
-        check(&steps, &[hides, read, aborted, hangs]);
+        check(&steps, &[blocked, read, aborted, unblocked]);
         let mut ended = steps.to_vec();
         ended.extend([
             "[2] kafka-transactions.sh --bootstrap-server localhost:9092 forceTerminateTransaction --transactionalId x",
@@ -252,7 +258,7 @@ mod tests {
             "Topic t does not exist.",
             "2 records have been written to t, and this step needs 4.",
         );
-        let hangs = row(r#"{ nothing_hangs = { topic = "t" } }"#, "Topic t does not exist.", "done");
-        check(&ended, &[aborted, skipped, once, hangs]);
+        let unblocked = row(r#"{ nothing_hangs = { topic = "t" } }"#, "Topic t does not exist.", "done");
+        check(&ended, &[aborted, skipped, once, unblocked]);
     }
 }

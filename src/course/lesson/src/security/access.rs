@@ -8,11 +8,11 @@ use ottla_security::{
     acl::{Access, AclBinding, AclOperation, CLUSTER_NAME, PatternType, ResourceType, Rule, WILDCARD},
 };
 
-/// Follows a prefix to make a name that no ACL spells out, and which therefore stands for all such names.
+/// Appended to a prefix to form a name that no literal ACL matches. That name represents all others with the prefix.
 const ANY_SUFFIX: char = '…';
 /// The address of the terminals' machine.
-const OWN_HOST: &str = "127.0.0.1";
-/// An address that stands for all hosts that no ACL names.
+const CLIENT_HOST: &str = "127.0.0.1";
+/// An address that represents all hosts that no ACL names.
 const OTHER_HOST: &str = "192.0.2.1";
 
 const RESOURCE_TYPES: [ResourceType; 6] = [
@@ -54,7 +54,7 @@ impl Entry {
 
     fn covers(&self, other: &Entry) -> bool {
         let has_name =
-            self.name.strip_suffix(ANY_SUFFIX).map_or(self.name == other.name, |own| other.name.starts_with(own));
+            self.name.strip_suffix(ANY_SUFFIX).map_or(self.name == other.name, |prefix| other.name.starts_with(prefix));
         let has_operation = self.operation == other.operation || self.operation.implies(other.operation);
         self.resource_type == other.resource_type && has_name && has_operation
     }
@@ -84,7 +84,7 @@ pub(crate) fn require_allowed(facts: &Facts<'_>, user: &str, access: &[String]) 
     let listed = Entry::parse_all(access)?;
     let narrower: Vec<Entry> = listed.iter().flat_map(|entry| narrower_prefixes(facts, &acls, entry)).collect();
     for entry in listed.iter().chain(&narrower) {
-        match entry.decide(facts, &principal, OWN_HOST)? {
+        match entry.decide(facts, &principal, CLIENT_HOST)? {
             rule if rule.is_allowed() => {}
             Rule::Acl(_) => return Err(msg!(goal_denied_by_acl, user, access = entry.describe())),
             _ => return Err(msg!(goal_not_allowed, user, access = entry.describe())),
@@ -95,7 +95,7 @@ pub(crate) fn require_allowed(facts: &Facts<'_>, user: &str, access: &[String]) 
 
 /// Fails with the first entry that the user is allowed, from any host.
 pub(crate) fn require_denied(facts: &Facts<'_>, user: &str, access: &[String]) -> Result<(), String> {
-    refuse_all(facts, user, &Entry::parse_all(access)?)
+    require_all_denied(facts, user, &Entry::parse_all(access)?)
 }
 
 /// Fails with something that the user is allowed and `access` does not cover.
@@ -109,12 +109,12 @@ pub(crate) fn require_only(facts: &Facts<'_>, user: &str, access: &[String]) -> 
         }
     }
     others.retain(|other| !listed.iter().any(|entry| entry.covers(other)));
-    refuse_all(facts, user, &others)
+    require_all_denied(facts, user, &others)
 }
 
-fn refuse_all(facts: &Facts<'_>, user: &str, entries: &[Entry]) -> Result<(), String> {
+fn require_all_denied(facts: &Facts<'_>, user: &str, entries: &[Entry]) -> Result<(), String> {
     let (principal, acls) = (KafkaPrincipal::user(user), facts.lab.security().acls());
-    let mut hosts = vec![OWN_HOST];
+    let mut hosts = vec![CLIENT_HOST];
     for host in acls.iter().map(|acl| if acl.entry.host == WILDCARD { OTHER_HOST } else { &acl.entry.host }) {
         if !hosts.contains(&host) {
             hosts.push(host);
@@ -123,12 +123,12 @@ fn refuse_all(facts: &Facts<'_>, user: &str, entries: &[Entry]) -> Result<(), St
     for (host, entry) in hosts.into_iter().flat_map(|host| entries.iter().map(move |entry| (host, entry))) {
         match entry.decide(facts, &principal, host)? {
             Rule::SuperUser => return Err(msg!(goal_super_user, user)),
-            ref rule @ Rule::Acl(ref acl) if rule.is_allowed() && is_general(acl) && host == OWN_HOST => {
+            ref rule @ Rule::Acl(ref acl) if rule.is_allowed() && is_general(acl) && host == CLIENT_HOST => {
                 let (principal, operation) = (&acl.entry.principal, acl.entry.operation.pascal_name());
                 return Err(msg!(goal_too_wide_acl, user, access = entry.describe(), principal, operation));
             }
             rule if rule.is_allowed() => {
-                let host = if host == OWN_HOST { "own" } else { "other" };
+                let host = if host == CLIENT_HOST { "own" } else { "other" };
                 return Err(msg!(goal_too_wide, user, access = entry.describe(), host));
             }
             _ => {}

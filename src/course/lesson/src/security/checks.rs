@@ -1,4 +1,4 @@
-//! What a program met at the three checks of a secured listener: TLS, SASL and the authorizer.
+//! A program's results at the three checks of a secured listener: TLS, SASL and the authorizer.
 
 use crate::{comparison::NONE, messages::msg};
 use ottla_lab::{Lab, ProgramRun};
@@ -27,7 +27,9 @@ pub(crate) fn values(lab: &Lab, run: &ProgramRun, property: &str) -> Vec<String>
             "mechanism" => values.extend(attempt.mechanism.clone()),
             "listener" => values.push(attempt.listener.clone()),
             "security.protocol" => values.push(attempt.protocol.clone()),
-            "certificate_name" => values.extend(attempt.server_certificate.iter().flat_map(|own| own.names.clone())),
+            "certificate_name" => {
+                values.extend(attempt.server_certificate.iter().flat_map(|certificate| certificate.names.clone()))
+            }
             "verifies" => values.push(attempt.skipped_check.is_none().to_string()),
             "refused" => values.extend(attempt.failure.map(|failure| failure_name(failure).to_owned())),
             _ => values.extend(attempt.accesses.iter().filter(|access| !access.is_allowed).map(access_name)),
@@ -66,7 +68,7 @@ fn attempts<'a>(lab: &'a Lab, run: &ProgramRun) -> impl Iterator<Item = &'a Atte
     lab.security().attempts().filter(move |attempt| attempt.pid == pid)
 }
 
-/// A denial that the program was told about, as opposed to a resource that was left out of a list.
+/// A denial that the program received as an error, as opposed to a resource that was left out of a list.
 fn denial<'a>(lab: &'a Lab, run: &ProgramRun) -> Option<(&'a Attempt, &'a Access)> {
     let is_reported = |access: &&Access| !access.is_allowed && !access.is_silent;
     attempts(lab, run).find_map(|attempt| Some((attempt, attempt.accesses.iter().find(is_reported)?)))

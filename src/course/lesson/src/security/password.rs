@@ -4,11 +4,11 @@ use ottla_security::ScramCredential;
 use ottla_wire::scram::ScramMechanism;
 use std::cell::RefCell;
 
-/// How many results are remembered.
+/// The size of the cache.
 const MAX_RESULTS: usize = 8;
 
 thread_local! {
-    /// The latest results. A goal is judged at every update of the page, and PBKDF2 is slow on purpose.
+    /// A cache of the latest results. A goal is judged at every update of the page, and PBKDF2 is slow on purpose.
     static RESULTS: RefCell<Vec<(ScramCredential, String, bool)>> = const { RefCell::new(Vec::new()) };
 }
 

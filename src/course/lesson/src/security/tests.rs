@@ -27,7 +27,7 @@ fn lab_after(lines: &[&str]) -> Lab {
     lab
 }
 
-/// Each row is a predicate and its message, which is empty if it holds.
+/// Asserts verdicts. Each row is a predicate and its message, which is empty if it holds.
 fn expect(lab: &Lab, rows: &[(&str, &str)]) {
     let facts = Facts::from_lab(lab);
     for (text, expected) in rows {
@@ -142,7 +142,7 @@ fn users_listeners_and_logins_are_read_from_the_cluster() {
 }
 
 #[test]
-fn a_time_without_a_producer_is_remembered() {
+fn a_gap_between_two_producers_is_measured() {
     let (start, stop) = ("order-producer --bootstrap-server localhost:9092 --quiet", "pkill -f =old");
     let (old, new) = (format!("{start} --property client.id=old &"), format!("{start} &"));
     let predicate: Predicate = toml::Value::from("longest_without_producer orders >= 4").try_into().unwrap();

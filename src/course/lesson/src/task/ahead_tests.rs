@@ -1,6 +1,6 @@
 //! Verdicts on work that was done before its step opened, and on two tasks with the same command.
 
-use crate::{LessonDefinition, Step, check::open, check_code::Tester, walk::Walker};
+use crate::{LessonDefinition, Step, check::open_lab, check_code::Tester, scripted_learner::ScriptedLearner};
 
 const PRODUCE: &str = "kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t";
 const CONSUME: &str = "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t";
@@ -89,31 +89,31 @@ because = "c"
 "#;
 
 /// A learner who has created the topic, and has not opened the second step yet.
-fn before_next() -> Walker<'static> {
+fn after_first_step() -> ScriptedLearner<'static> {
     let lesson = Box::leak(Box::new(LessonDefinition::parse(LESSON).unwrap()));
-    let mut walker = Walker::quick(Box::leak(Box::new(Tester::new(lesson, None))), open(lesson).unwrap());
-    let (_, task) = walker.next_task().unwrap().unwrap();
-    walker.complete(&task).unwrap();
-    walker
+    let mut learner = ScriptedLearner::quick(Box::leak(Box::new(Tester::new(lesson, None))), open_lab(lesson).unwrap());
+    let (_, task) = learner.next_task().unwrap().unwrap();
+    learner.complete(&task).unwrap();
+    learner
 }
 
 /// Types lines into the first terminal. `^C` presses that key.
-fn enter(walker: &mut Walker<'_>, lines: &[&str]) {
+fn enter(learner: &mut ScriptedLearner<'_>, lines: &[&str]) {
     for line in lines {
-        walker.take(&if *line == "^C" { Step::Interrupt(0) } else { Step::Type(0, (*line).to_owned()) });
-        walker.pass(2000);
-        walker.status();
+        learner.perform(&if *line == "^C" { Step::Interrupt(0) } else { Step::Type(0, (*line).to_owned()) });
+        learner.wait_ms(2000);
+        learner.status();
     }
 }
 
 /// Opens a step, and returns how many tasks are done then.
-fn done_in(walker: &mut Walker<'_>, step: u32) -> usize {
-    walker.session.open_step(step, &walker.lab);
-    walker.status().done.len()
+fn done_in(learner: &mut ScriptedLearner<'_>, step: u32) -> usize {
+    learner.session.open_step(step, &learner.lab);
+    learner.status().done.len()
 }
 
 #[test]
-fn records_that_are_sent_ahead_count_for_the_step_that_starts_their_producer() {
+fn records_sent_early_count_for_the_step_that_starts_their_producer() {
     let (all, each) = (format!("seq 3 {PIPE}"), format!("echo x {PIPE}"));
     let cases: [(&[&str], usize); 6] = [
         (&[PRODUCE, "x", "y", "z"], 5),
@@ -123,31 +123,31 @@ fn records_that_are_sent_ahead_count_for_the_step_that_starts_their_producer() {
         (&[PRODUCE, "x", "y"], 4),
         (&[&each], 1),
     ];
-    let start = before_next();
+    let start = after_first_step();
     for (lines, done) in cases {
-        let mut walker = start.clone();
-        enter(&mut walker, lines);
-        assert_eq!(done_in(&mut walker, 1), done, "{lines:?}");
+        let mut learner = start.clone();
+        enter(&mut learner, lines);
+        assert_eq!(done_in(&mut learner, 1), done, "{lines:?}");
     }
 }
 
 #[test]
 fn an_extra_record_does_not_complete_a_later_request_for_one_more() {
-    let mut walker = before_next();
-    enter(&mut walker, &[PRODUCE, "w", "x", "y", "z"]);
-    assert_eq!(done_in(&mut walker, 1), 5);
-    enter(&mut walker, &["extra"]);
-    assert_eq!(done_in(&mut walker, 2), 5);
-    enter(&mut walker, &["one more"]);
-    assert_eq!(walker.status().done.len(), 6);
+    let mut learner = after_first_step();
+    enter(&mut learner, &[PRODUCE, "w", "x", "y", "z"]);
+    assert_eq!(done_in(&mut learner, 1), 5);
+    enter(&mut learner, &["extra"]);
+    assert_eq!(done_in(&mut learner, 2), 5);
+    enter(&mut learner, &["one more"]);
+    assert_eq!(learner.status().done.len(), 6);
 }
 
 #[test]
 fn a_task_shows_what_was_typed_for_it_and_not_for_an_earlier_task() {
-    let mut walker = before_next();
-    walker.session.open_step(3, &walker.lab);
-    walker.run(0, &format!("{CONSUME} --from-beginning"), 5000);
-    walker.status();
-    walker.run(1, CONSUME, 5000);
-    assert_eq!(walker.status().texts, [(7, CONSUME.to_owned())]);
+    let mut learner = after_first_step();
+    learner.session.open_step(3, &learner.lab);
+    learner.run(0, &format!("{CONSUME} --from-beginning"), 5000);
+    learner.status();
+    learner.run(1, CONSUME, 5000);
+    assert_eq!(learner.status().texts, [(7, CONSUME.to_owned())]);
 }

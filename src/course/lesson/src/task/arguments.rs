@@ -32,7 +32,7 @@ const DEFAULTS: &[(&str, &str)] = &[
     ("client:isolation.level", "read_uncommitted"),
 ];
 
-/// A command's program, by the usual one of its names.
+/// The canonical name of a command's program.
 pub(super) fn program_name(command: &str) -> &str {
     match ottla_prose::tool(command) {
         "python" => "python3",
@@ -46,7 +46,7 @@ pub(crate) struct Argument {
     /// An option such as `--topic`, a setting such as `client:acks`, or empty for a positional argument.
     pub(crate) name: String,
     pub(crate) value: String,
-    /// As it was typed.
+    /// The argument as it was typed.
     pub(crate) written: String,
 }
 
@@ -70,7 +70,7 @@ impl Argument {
 /// A program and its arguments.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Arguments {
-    /// Without folder and `.sh`.
+    /// The program's name, without its directory and `.sh`.
     pub(crate) program: String,
     pub(crate) all: Vec<Argument>,
 }
@@ -88,8 +88,8 @@ impl Arguments {
                 Some((option, value)) if word.starts_with("--") => (option, Some(value)),
                 _ => (word, None),
             };
-            let takes = |next: &&str| !is_option(next) && !SWITCHES.contains(&option);
-            let value = attached.or_else(|| words.next_if(takes)).unwrap_or_default();
+            let is_value = |next: &&str| !is_option(next) && !SWITCHES.contains(&option);
+            let value = attached.or_else(|| words.next_if(is_value)).unwrap_or_default();
             let Some(scope) = parsed.scope_of(option).filter(|_| value.contains('=')) else {
                 parsed.push(option, value, format!("{option} {value}").trim_end().to_owned());
                 continue;
@@ -104,7 +104,7 @@ impl Arguments {
         parsed
     }
 
-    /// What the `key=value` pairs of an option configure.
+    /// The scope of an option's `key=value` pairs: `format`, `client` or `topic`.
     fn scope_of(&self, option: &str) -> Option<&'static str> {
         match option {
             "--property" if self.program.contains("-console-") => Some("format"),
@@ -146,8 +146,8 @@ impl Arguments {
     }
 
     /// Whether these arguments have `wanted`, or its effect.
-    pub(crate) fn cover(&self, wanted: &Argument) -> bool {
-        if self.all.iter().any(|own| wanted.accepts(own)) {
+    pub(crate) fn covers_argument(&self, wanted: &Argument) -> bool {
+        if self.all.iter().any(|argument| wanted.accepts(argument)) {
             return true;
         }
         let describes_all = self.has("--describe")
@@ -170,7 +170,7 @@ mod tests {
 
     fn covers(typed: &str, wanted: &str) -> bool {
         let (typed, wanted) = (Arguments::parse(typed), Arguments::parse(wanted));
-        typed.program == wanted.program && wanted.all.iter().all(|argument| typed.cover(argument))
+        typed.program == wanted.program && wanted.all.iter().all(|argument| typed.covers_argument(argument))
     }
 
     #[test]

@@ -1,8 +1,8 @@
 //! Judges a task that asks for a producer, a consumer or another program by what the learner's programs did.
 
 use super::{
-    Attempts, Judgement, Met, TERMINALS, differs, open,
-    program::{SETTLE_MS, STOPPED, failure, line_is_running, unreachable},
+    Attempts, Judgement, Met, TERMINALS, differs, not_done,
+    program::{INTERRUPTED_STATUSES, SETTLE_MS, failure, line_is_running, unreachable},
     property::{Program, Role, record_limit},
     running,
 };
@@ -32,9 +32,13 @@ impl ClientRequirement {
     pub(crate) fn parse(role: Role, texts: &[String]) -> Result<ClientRequirement, SyntaxError> {
         let comparisons: Vec<Comparison> =
             texts.iter().map(|text| Comparison::parse(text)).collect::<Result<_, _>>()?;
-        let role = if comparisons.iter().any(|one| one.subject == "class") { Role::Application } else { role };
+        let role =
+            if comparisons.iter().any(|comparison| comparison.subject == "class") { Role::Application } else { role };
         // An application can define properties of its own, so any name may be one.
-        match comparisons.iter().find(|one| role != Role::Application && !Program::has_property(&one.subject)) {
+        match comparisons
+            .iter()
+            .find(|comparison| role != Role::Application && !Program::has_property(&comparison.subject))
+        {
             Some(unknown) => Err(SyntaxError::Unknown("property", unknown.subject.clone())),
             None => Ok(ClientRequirement { role, comparisons }),
         }
@@ -51,14 +55,19 @@ impl ClientRequirement {
 
     /// Whether a program has the role and meets all comparisons except that of the number of records.
     pub(super) fn fits(&self, program: &Program<'_>) -> bool {
-        program.has_role() && self.comparisons.iter().all(|one| one.subject == "records" || program.meets(one))
+        program.has_role()
+            && self.comparisons.iter().all(|comparison| comparison.subject == "records" || program.meets(comparison))
     }
 
-    /// Whether a program is right, and the task needs more of its kind.
-    pub(super) fn needs_more_like(&self, program: &Program<'_>) -> bool {
-        let unmet = self.comparisons.iter().find(|one| !program.meets(one)).filter(|one| one.subject == "instances");
-        unmet.is_some_and(|one| {
-            (1..TERMINALS as usize).any(|more| one.accepts(&(program.instances() + more).to_string()))
+    /// Whether the first comparison that a program fails is that of `instances`, and more instances would meet it.
+    pub(super) fn needs_more_instances_of(&self, program: &Program<'_>) -> bool {
+        let unmet = self
+            .comparisons
+            .iter()
+            .find(|comparison| !program.meets(comparison))
+            .filter(|comparison| comparison.subject == "instances");
+        unmet.is_some_and(|comparison| {
+            (1..TERMINALS as usize).any(|more| comparison.accepts(&(program.instances() + more).to_string()))
         })
     }
 
@@ -67,7 +76,7 @@ impl ClientRequirement {
         lab.actions_after(ActionId::default()).any(|(_, action)| {
             let Action::Program(run) = action else { return false };
             let program = Program::new(lab, run, self.role);
-            program.has_role() && self.comparisons.iter().all(|one| program.meets(one))
+            program.has_role() && self.comparisons.iter().all(|comparison| program.meets(comparison))
         })
     }
 
@@ -84,7 +93,7 @@ impl ClientRequirement {
         let Some(newest) = running.rfind(|program| program.meets(class)) else {
             return msg!(measure_no_instance, class = class.wanted());
         };
-        match self.comparisons.iter().find(|one| newest.has_role() && !newest.meets(one)) {
+        match self.comparisons.iter().find(|comparison| newest.has_role() && !newest.meets(comparison)) {
             // The state of a goal is shown as plain text.
             Some(unmet) if unmet.subject != "output" => self.explain(&newest, unmet).replace('`', ""),
             _ => msg!(goal_no_output, class = class.wanted()),
@@ -92,7 +101,10 @@ impl ClientRequirement {
     }
 
     fn topics(&self) -> impl Iterator<Item = String> {
-        self.comparisons.iter().filter(|one| one.subject == "topic" && one.names_values()).map(Comparison::wanted)
+        self.comparisons
+            .iter()
+            .filter(|comparison| comparison.subject == "topic" && comparison.names_values())
+            .map(Comparison::wanted)
     }
 
     fn wants_running(&self) -> bool {
@@ -105,7 +117,7 @@ impl ClientRequirement {
         msg!(goal_client, role = self.role.name(), topic)
     }
 
-    /// A sentence that says that there is such a program, where there must be none.
+    /// The message for a matching program where there must be none.
     pub(crate) fn describe_unwanted(&self) -> String {
         match self.wants_running() {
             true => msg!(goal_holds_client_running, client = self.describe()),
@@ -115,15 +127,19 @@ impl ClientRequirement {
 
     /// The first way in which a program does not fit.
     pub(super) fn difference(&self, program: &Program<'_>) -> Option<String> {
-        self.comparisons.iter().find(|one| !program.meets(one)).map(|one| self.explain(program, one))
+        self.comparisons
+            .iter()
+            .find(|comparison| !program.meets(comparison))
+            .map(|comparison| self.explain(program, comparison))
     }
 
-    /// `own_tools` are the programs in the lesson's own command. Their failures are attempts even if no client started.
-    pub(super) fn judge(&self, attempts: Attempts<'_>, own_tools: &[String]) -> Judgement {
-        let (mut last, mut produced) = (open(None), 0);
+    /// Judges the learner's programs. `task_tools` are those in the lesson's own command; their failures count as
+    /// attempts even if no client started.
+    pub(super) fn judge(&self, attempts: Attempts<'_>, task_tools: &[String]) -> Judgement {
+        let (mut last, mut produced) = (not_done(None), 0);
         for (id, run) in attempts.unclaimed_programs() {
             let mut program = Program::new(attempts.lab, run, self.role);
-            if !program.has_role() && !own_tools.iter().any(|tool| tool == program.name()) {
+            if !program.has_role() && !task_tools.iter().any(|tool| tool == program.name()) {
                 continue;
             }
             // Records may come from several runs, such as those of a loop.
@@ -171,7 +187,7 @@ impl ClientRequirement {
             return differs(self.difference(program).filter(|_| is_wanted).unwrap_or(refusal));
         }
         if let Some(mistake) = unreachable(lab, id, run) {
-            return open(Some(mistake));
+            return not_done(Some(mistake));
         }
         let difference = unmet().find(|comparison| program.has_role() && is_final(lab, program, comparison));
         let is_outcome = |comparison: &Comparison| ["exit", "records"].contains(&&*comparison.subject);
@@ -179,11 +195,13 @@ impl ClientRequirement {
             (None, Some(comparison)) if has_run_for(FIRST_ERROR_MS) => differs(self.explain(program, comparison)),
             (None, _) => running(),
             (Some(0), _) if line_is_running(lab, run) => running(),
-            (Some(1..128), _) if self.get("exit").is_none() || difference.is_none() => open(failure(lab, run)),
+            (Some(1..128), _) if self.get("exit").is_none() || difference.is_none() => not_done(failure(lab, run)),
             (Some(status), _)
-                if STOPPED.contains(&status) && difference.is_none_or(is_outcome) && !has_timeout(lab, run) =>
+                if INTERRUPTED_STATUSES.contains(&status)
+                    && difference.is_none_or(is_outcome)
+                    && !has_timeout(lab, run) =>
             {
-                open(Some(Mistake::Interrupted))
+                not_done(Some(Mistake::Interrupted))
             }
             (_, Some(comparison)) => differs(self.explain(program, comparison)),
             (_, None) if program.has_role() => differs(msg!(client_ended_at_once, role = self.role.name())),
@@ -242,5 +260,5 @@ fn has_timeout(lab: &Lab, run: &ProgramRun) -> bool {
 }
 
 fn without_client(run: &ProgramRun) -> Judgement {
-    if run.command.contains(" --help") { open(None) } else { differs(msg!(client_missing).to_owned()) }
+    if run.command.contains(" --help") { not_done(None) } else { differs(msg!(client_missing).to_owned()) }
 }

@@ -1,6 +1,6 @@
 //! Judges `:::edit` and `:::test` tasks by the lab's files and the results of testing them.
 
-use super::{Attempts, Judgement, differs, met, open};
+use super::{Attempts, Judgement, differs, met, not_done};
 use crate::code::{TestResult, violation_named};
 use crate::messages::msg;
 use ottla_lab::{ActionId, protocol::LabInput};
@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 pub(crate) struct CodeState {
     /// The digest of each file that is not empty.
     pub(crate) files: BTreeMap<String, u32>,
-    /// The same when the step was opened.
+    /// The digests when the step was opened.
     pub(crate) files_at_step: BTreeMap<String, u32>,
     /// The result of testing the current files.
     pub(crate) result: Option<TestResult>,
@@ -24,7 +24,7 @@ impl CodeState {
     }
 }
 
-/// Something to do with the lesson's code.
+/// The requirement of an `:::edit` or `:::test` task.
 #[derive(Clone, Debug)]
 pub(crate) enum CodeRequirement {
     /// A file is changed.
@@ -58,14 +58,14 @@ impl CodeRequirement {
             };
         let has_failed = code.result.as_ref().is_some_and(|result| result.has_found(None));
         match self {
-            _ if is_done => met(self.written(attempts).max(attempts.after)),
+            _ if is_done => met(self.last_saved(attempts).max(attempts.after)),
             CodeRequirement::Test(TestTask::Fails(_)) if has_failed => differs(msg!(test_found_other).to_owned()),
-            _ => open(None),
+            _ => not_done(None),
         }
     }
 
     /// When the editor last wrote the file. Only a later run of the program counts for the next task.
-    fn written(&self, attempts: Attempts<'_>) -> ActionId {
+    fn last_saved(&self, attempts: Attempts<'_>) -> ActionId {
         let CodeRequirement::Edit { file, .. } = self else { return ActionId::default() };
         let mut entries = attempts.lab.entries().iter().rev();
         let last = entries.find(|entry| matches!(&entry.input, LabInput::Upload { path, .. } if path == file));

@@ -5,10 +5,10 @@ use super::{
     client::ClientRequirement,
     differs,
     fault::failed_script,
-    http, met, open,
-    program::{STOPPED, failure, line_is_running, unreachable},
+    http, met, not_done,
+    program::{INTERRUPTED_STATUSES, failure, line_is_running, unreachable},
     property::{Program, Role},
-    requirement::{is_plumbing, line_mistake, uses},
+    requirement::{is_shell_utility, line_mistake, uses},
     running,
     script::calls,
     service,
@@ -28,22 +28,22 @@ use ottla_world::Time;
 /// How long a change takes to reach the brokers after its command has ended.
 const PROPAGATION_MS: u64 = 1_200;
 /// How long a node may take to start or to shut down.
-const NODE_MS: u64 = 12_000;
-/// How long a client gets after its first fetch or its last record.
+const NODE_TRANSITION_MS: u64 = 12_000;
+/// The processing time that a client is allowed after its first fetch or its last record.
 const PROCESSING_MS: u64 = 3_000;
-/// How long the right client gets to bring about a task's state if it keeps running. This outlasts a session timeout.
+/// How long a matching client that keeps running has to reach the task's state. This exceeds a session timeout.
 const RUNNING_CLIENT_MS: u64 = 60_000;
-/// How long it gets if the lesson expects its command to be a mistake.
+/// The same limit for a command that matches an anticipated mistake.
 const KNOWN_MISTAKE_MS: u64 = 8_000;
 
-/// What completes a task.
+/// The effect that completes a task.
 #[derive(Clone, Debug)]
 pub(crate) struct Effect {
     pub(super) state: Option<Predicate>,
     pub(super) client: Option<ClientRequirement>,
     pub(super) information: Option<Information>,
     /// The programs in the lesson's own command. They only decide which runs count as attempts and get feedback.
-    own_tools: Vec<String>,
+    task_tools: Vec<String>,
     /// The anticipated mistakes that the lesson's own command does not match.
     known_mistakes: Vec<Pattern>,
 }
@@ -59,30 +59,30 @@ impl Effect {
         }
         let information = shown.map(|shown| Information::parse(shown, &check.prints)).transpose()?;
         let state = check.state.as_deref().map(serde_json::from_str).transpose()?;
-        let mut own_tools: Vec<String> = calls(command).iter().map(|call| call.program()).collect();
-        if !own_tools.iter().all(|tool| is_plumbing(tool)) {
-            own_tools.retain(|tool| !is_plumbing(tool));
+        let mut task_tools: Vec<String> = calls(command).iter().map(|call| call.program()).collect();
+        if !task_tools.iter().all(|tool| is_shell_utility(tool)) {
+            task_tools.retain(|tool| !is_shell_utility(tool));
         }
         let is_given = state.is_some() || client.is_some() || information.is_some();
         let patterns = check.mistakes.iter().map(|(typed, _)| Pattern::parse(typed));
         let mut known_mistakes = patterns.collect::<Result<Vec<_>, _>>()?;
         known_mistakes.retain(|pattern| !pattern.is_match(command));
-        Ok(is_given.then_some(Effect { state, client, information, own_tools, known_mistakes }))
+        Ok(is_given.then_some(Effect { state, client, information, task_tools, known_mistakes }))
     }
 
     pub(super) fn judge(&self, attempts: Attempts<'_>) -> Judgement {
         match self.judge_action(attempts).and_then(|met| self.judge_state(attempts, met)) {
             Err(status) if !status.is_running => {
-                open(line_mistake(attempts, self.own_tools.first().map_or("", String::as_str), status.mistake))
+                not_done(line_mistake(attempts, self.task_tools.first().map_or("", String::as_str), status.mistake))
             }
             other => other,
         }
     }
 
-    /// The verdict without the state.
+    /// Judges the client or the information, and ignores the cluster's state.
     fn judge_action(&self, attempts: Attempts<'_>) -> Judgement {
         match (&self.client, &self.information) {
-            (Some(client), _) => client.judge(attempts, &self.own_tools),
+            (Some(client), _) => client.judge(attempts, &self.task_tools),
             (_, Some(information)) => {
                 let (facts, after) = (attempts.facts, attempts.after.max(attempts.opened));
                 match information.find(facts, after) {
@@ -102,32 +102,32 @@ impl Effect {
     }
 
     fn last_attempt<'a>(&self, attempts: Attempts<'a>) -> Option<(ActionId, &'a Action)> {
-        let changes = self.state.is_some();
+        let needs_state = self.state.is_some();
         attempts.in_step().rfind(|(_, action)| match action {
             Action::Program(run) if run.command.contains(" --help") => false,
-            // A look at a REST API is no attempt to change something.
+            // A read-only REST request is not an attempt to change something.
             Action::Program(run) if self.information.is_none() && http::only_reads(attempts.lab, run) => false,
             Action::Program(run) => {
                 let calls_service = || service::is_started_by(run) || ottla_prose::tool(&run.command) == "curl";
-                let is_plumbing_task = || self.own_tools.iter().all(|tool| is_plumbing(tool));
-                self.is_own(run)
+                let is_utility_task = || self.task_tools.iter().all(|tool| is_shell_utility(tool));
+                self.is_task_tool(run)
                     || (self.information.is_some() && run.connected.is_some() && run.exit.is_some())
-                    || (changes && (calls_service() || (is_plumbing_task() && has_edited_file(run))))
+                    || (needs_state && (calls_service() || (is_utility_task() && has_edited_file(run))))
                     || self
                         .client
                         .as_ref()
                         .is_some_and(|client| client.fits(&Program::new(attempts.lab, run, client.role)))
-                    || (changes && changes_cluster(attempts.lab, run))
+                    || (needs_state && changes_cluster(attempts.lab, run))
             }
             Action::Line(line) => {
-                let writes_file = || changes && calls(&line.text).iter().any(|call| call.writes.is_some());
-                let is_like = |tool: &String| match SignalRequirement::is_sent_by(tool) {
+                let writes_file = || needs_state && calls(&line.text).iter().any(|call| call.writes.is_some());
+                let is_attempt_with = |tool: &String| match SignalRequirement::is_sent_by(tool) {
                     true => uses(&line.text, tool),
-                    false => is_plumbing(tool) && (uses(&line.text, tool) || writes_file()),
+                    false => is_shell_utility(tool) && (uses(&line.text, tool) || writes_file()),
                 };
-                attempts.lab.command_line(line.number).is_some() && self.own_tools.iter().any(is_like)
+                attempts.lab.command_line(line.number).is_some() && self.task_tools.iter().any(is_attempt_with)
             }
-            Action::Fault(_) => changes,
+            Action::Fault(_) => needs_state,
         })
     }
 
@@ -135,8 +135,8 @@ impl Effect {
     fn refuse(&self, attempts: Attempts<'_>, difference: String) -> Judgement {
         let lab = attempts.lab;
         let Some((id, action)) = self.last_attempt(attempts).filter(|(id, _)| attempts.is_new(*id)) else {
-            let is_fault = self.own_tools.iter().any(|tool| tool == "fault");
-            return open(failed_script(attempts).filter(|_| is_fault));
+            let is_fault = self.task_tools.iter().any(|tool| tool == "fault");
+            return not_done(failed_script(attempts).filter(|_| is_fault));
         };
         let program = if let Action::Program(run) = action { Some(run) } else { None };
         if let Some(error) = program.and_then(|run| http::failure(lab, run).or_else(|| service::failure(lab, run))) {
@@ -146,20 +146,24 @@ impl Effect {
             return differs(refusal);
         }
         let starts_service = program.is_some_and(service::is_started_by);
-        let settled = match action {
+        let settles_at = match action {
             Action::Program(run) if starts_service && run.exit.is_none() => id.at(),
             Action::Program(run) => match (run.exit, unreachable(lab, id, run).or_else(|| failure(lab, run))) {
-                // Repeating that command can never work, so the learner needs to hear what differs.
+                // Repeating that command can never work, so the learner needs to see the difference.
                 (_, Some(Mistake::Failed { error: Some(error), .. })) if error == "TOPIC_ALREADY_EXISTS" => id.at(),
-                (_, Some(mistake)) => return open(Some(mistake)),
-                // A service never finishes, so stopping it is no mistake of its own.
-                (Some((_, status)), _) if STOPPED.contains(&status) && starts_service => return differs(difference),
-                (Some((_, status)), _) if STOPPED.contains(&status) => return open(Some(Mistake::Interrupted)),
+                (_, Some(mistake)) => return not_done(Some(mistake)),
+                // A service never finishes, so stopping it is not a mistake in itself.
+                (Some((_, status)), _) if INTERRUPTED_STATUSES.contains(&status) && starts_service => {
+                    return differs(difference);
+                }
+                (Some((_, status)), _) if INTERRUPTED_STATUSES.contains(&status) => {
+                    return not_done(Some(Mistake::Interrupted));
+                }
                 (Some((at, _)), _) if !line_is_running(lab, run) => at.plus_millis(PROPAGATION_MS),
                 (None, _) if self.client.is_none() => match processed_at(lab, run) {
                     Some(at) => at,
                     // Another program, which waits for the learner, only prepares the next attempt.
-                    None if !self.is_own(run) && reads_terminal(lab, run) => return open(None),
+                    None if !self.is_task_tool(run) && reads_terminal(lab, run) => return not_done(None),
                     None => return running(),
                 },
                 (None, _) if self.is_known_mistake(lab, run) => id.at().plus_millis(KNOWN_MISTAKE_MS),
@@ -171,15 +175,15 @@ impl Effect {
             }
             Action::Line(_) => id.at(),
             Action::Fault(fault) if matches!(fault.input, LabInput::Link { .. }) => id.at().plus_millis(PROPAGATION_MS),
-            Action::Fault(_) => id.at().plus_millis(NODE_MS),
+            Action::Fault(_) => id.at().plus_millis(NODE_TRANSITION_MS),
         };
         let ended = program.and_then(|run| run.exit).map_or(id.at(), |(at, _)| at);
         let is_reacting = || self.state.is_some() && service::is_reacting(attempts.facts, ended, starts_service);
-        if !attempts.is_held && (lab.now() < settled || is_reacting()) { running() } else { differs(difference) }
+        if !attempts.is_paused && (lab.now() < settles_at || is_reacting()) { running() } else { differs(difference) }
     }
 
-    fn is_own(&self, run: &ProgramRun) -> bool {
-        self.own_tools.iter().any(|tool| tool == ottla_prose::tool(&run.command))
+    fn is_task_tool(&self, run: &ProgramRun) -> bool {
+        self.task_tools.iter().any(|tool| tool == ottla_prose::tool(&run.command))
     }
 
     fn is_known_mistake(&self, lab: &Lab, run: &ProgramRun) -> bool {

@@ -9,13 +9,13 @@ const MAX_MESSAGE_CHARS: usize = 240;
 const COULD_NOT_CONNECT: u8 = 7;
 
 /// The HTTP requests of a program.
-pub(crate) fn calls_of<'a>(lab: &'a Lab, run: &ProgramRun) -> &'a [HttpCall] {
+pub(crate) fn http_calls<'a>(lab: &'a Lab, run: &ProgramRun) -> &'a [HttpCall] {
     lab.activity().behavior(run.pid).map_or(&[], |behavior| &behavior.http)
 }
 
 /// Whether a program made HTTP requests and none to Kafka, and all of them read something without an error.
 pub(crate) fn only_reads(lab: &Lab, run: &ProgramRun) -> bool {
-    let calls = calls_of(lab, run);
+    let calls = http_calls(lab, run);
     let uses_kafka = lab.activity().behavior(run.pid).is_some_and(|behavior| !behavior.apis.is_empty());
     !calls.is_empty()
         && !uses_kafka
@@ -26,7 +26,7 @@ pub(crate) fn only_reads(lab: &Lab, run: &ProgramRun) -> bool {
 pub(crate) fn is_without_effect(lab: &Lab, run: &ProgramRun) -> bool {
     let is_harmless =
         |call: &HttpCall| ["GET", "HEAD"].contains(&&*call.method) || matches!(call.status, Some(400..500));
-    let calls = calls_of(lab, run);
+    let calls = http_calls(lab, run);
     ottla_prose::tool(&run.command) == "curl" && !calls.is_empty() && calls.iter().all(is_harmless)
 }
 
@@ -36,7 +36,7 @@ pub(super) fn failure(lab: &Lab, run: &ProgramRun) -> Option<String> {
     if status == COULD_NOT_CONNECT {
         return Some(msg!(http_no_server).to_owned());
     }
-    calls_of(lab, run).iter().rfind(|call| call.is_error()).map(describe)
+    http_calls(lab, run).iter().rfind(|call| call.is_error()).map(describe)
 }
 
 fn describe(call: &HttpCall) -> String {

@@ -43,12 +43,12 @@ impl InputRequirement {
         });
         let (programs, others): (Vec<_>, Vec<_>) = programs.partition(|program| self.fits(lab, program));
         let (mut status, mut last) = (TaskStatus::default(), ActionId::default());
-        let own_runs = runs_of_step(attempts, &programs);
+        let step_runs = runs_of_step(attempts, &programs);
         for program in &programs {
-            let is_own = own_runs.contains(&program.run.pid);
-            let from = if is_own { attempts.after } else { attempts.after.max(attempts.opened) };
-            let is_open = |record: &Record| record.id > from && !attempts.claimed.contains(&record.id);
-            for record in records(lab, program).into_iter().filter(is_open) {
+            let is_step_run = step_runs.contains(&program.run.pid);
+            let from = if is_step_run { attempts.after } else { attempts.after.max(attempts.opened) };
+            let is_unclaimed = |record: &Record| record.id > from && !attempts.claimed.contains(&record.id);
+            for record in records(lab, program).into_iter().filter(is_unclaimed) {
                 let mistake = failure(lab, program.run).filter(|_| !record.is_read).or_else(|| self.compare(&record));
                 if record.is_read && mistake.is_none() {
                     return Ok(record.met());
@@ -66,7 +66,7 @@ impl InputRequirement {
         if let (Some(client), Some(other)) = (&self.client, others.iter().rfind(has_sent)) {
             status.mistake = client.difference(other).map(Mistake::Differs);
         }
-        if programs.iter().any(|program| is_held_back(attempts, program)) {
+        if programs.iter().any(|program| is_buffered_by_kcat(attempts, program)) {
             status.mistake = Some(Mistake::InputNotSent);
         }
         Err(self.with_terminal(lab, programs.iter(), status))
@@ -79,8 +79,9 @@ impl InputRequirement {
         mut programs: impl DoubleEndedIterator<Item = &'a Program<'a>>,
         status: TaskStatus,
     ) -> TaskStatus {
-        let terminal =
-            programs.rfind(|one| is_in_foreground(lab, one.run) && self.fits(lab, one)).map(|one| one.run.terminal);
+        let terminal = programs
+            .rfind(|program| is_in_foreground(lab, program.run) && self.fits(lab, program))
+            .map(|program| program.run.terminal);
         TaskStatus { terminal, start_first: terminal.is_none().then(|| self.command.clone()), ..status }
     }
 
@@ -107,13 +108,13 @@ impl InputRequirement {
 /// producer has none, because it asks for one more record from an earlier producer.
 fn runs_of_step(attempts: Attempts<'_>, fitting: &[Program<'_>]) -> Vec<Pid> {
     let runs = attempts.actions().filter_map(|(id, action)| match action {
-        Action::Program(run) if fitting.iter().any(|one| one.run.pid == run.pid) => {
+        Action::Program(run) if fitting.iter().any(|program| program.run.pid == run.pid) => {
             Some((run.pid, attempts.claimed.contains(&id)))
         }
         _ => None,
     });
-    let takes_all = attempts.has_reached_goals && runs.clone().any(|(_, is_claimed)| is_claimed);
-    runs.filter(|(_, is_claimed)| *is_claimed || takes_all).map(|(pid, _)| pid).collect()
+    let accepts_all = attempts.has_reached_goals && runs.clone().any(|(_, is_claimed)| is_claimed);
+    runs.filter(|(_, is_claimed)| *is_claimed || accepts_all).map(|(pid, _)| pid).collect()
 }
 
 /// A record that the learner gave to a producer.
@@ -122,6 +123,7 @@ pub(super) struct Record {
     key: Option<String>,
     value: String,
     text: String,
+    /// Whether the producer has read it and survived.
     is_read: bool,
 }
 
@@ -132,7 +134,8 @@ impl Record {
     }
 }
 
-/// The lines that were typed into a program, which count even while no broker is reachable; without any, the records that it sent.
+/// The records given to a producer. These are the typed lines, which count even while no broker is reachable. If none
+/// were typed, they are the records that it sent.
 pub(super) fn records(lab: &Lab, program: &Program<'_>) -> Vec<Record> {
     let (run, arguments) = (program.run, Arguments::parse(&program.run.command));
     let typed = lab.actions_after(ActionId::default()).filter_map(|(id, action)| {
@@ -156,7 +159,7 @@ pub(super) fn records(lab: &Lab, program: &Program<'_>) -> Vec<Record> {
             is_read: true,
         }
     });
-    // Other producers hold their input back, as kcat does, or treat it in a way that only their requests show.
+    // Other producers buffer their input, as kcat does, or treat it in a way that only their requests show.
     let takes_lines =
         !program.has_role() || (program.name() == "kafka-console-producer" && !program.has_reader_config());
     let typed: Vec<Record> = typed.filter(|_| takes_lines).collect();
@@ -164,7 +167,7 @@ pub(super) fn records(lab: &Lab, program: &Program<'_>) -> Vec<Record> {
 }
 
 /// Whether a line was typed into kcat, which sends nothing until its buffer is full or its input ends.
-pub(super) fn is_held_back(attempts: Attempts<'_>, program: &Program<'_>) -> bool {
+pub(super) fn is_buffered_by_kcat(attempts: Attempts<'_>, program: &Program<'_>) -> bool {
     let is_input = |(id, action): (ActionId, &Action)| matches!(action, Action::Line(line) if attempts.lab.receiver_of(line, id.at()) == program.run.line);
     program.name() == "kcat"
         && program.run.exit.is_none()

@@ -6,30 +6,30 @@ const READ_ONLY: &str = "[ [[ awk basename cat cd clear column comm cut date df 
     file find free grep head help history hostname jobs journalctl jps jq less ls man more nano nc nl paste pgrep ping \
     printf ps pwd read seq sleep sort ss stat tac tail test tr true type uname uniq uptime vi vim wc which whoami";
 /// Tools that engineers try, and that change nothing because the lab does not have them.
-const MISSING: &str = "dig dmesg htop iostat ip jstack lsof netstat tc telnet top vmstat";
+const UNAVAILABLE_TOOLS: &str = "dig dmesg htop iostat ip jstack lsof netstat tc telnet top vmstat";
 const KEYWORDS: [&str; 10] = ["if", "then", "elif", "else", "fi", "while", "until", "do", "done", "!"];
 /// Parts of the names of Kafka's tools that always change something.
 const WRITING_TOOLS: [&str; 9] =
     ["produce", "delete", "election", "server-", "storage", "reset", "e2e", "verifiable", "share-consumer"];
-/// The starts of the words with which the other tools do.
+/// Prefixes of the options and subcommands with which Kafka's other tools change something.
 const WRITING_WORDS: &str = "--alter --create --delete --execute --add --remove --cancel --verify abort forceTerminate \
     unregister upgrade downgrade disable add-controller remove-controller";
 
 /// Whether a command leaves the cluster, its applications and their files alone.
 pub(crate) fn only_inspects(text: &str) -> bool {
-    let words = || text.split(|sign: char| sign.is_whitespace() || ";|&".contains(sign));
+    let words = || text.split(|character: char| character.is_whitespace() || ";|&".contains(character));
     // `calls` does not look into conditions, substitutions and functions.
     if text.contains(['`', '}'])
         || text.contains("$(")
         || words().any(|word| ["if", "while", "until", "case"].contains(&word))
     {
         let mut commands = words_of_commands(text);
-        if commands.any(|command| is_hidden_change(&command)) {
+        if commands.any(|command| is_nested_change(&command)) {
             return false;
         }
     }
     written_files(text).iter().all(|path| is_scratch(path))
-        && calls(text).iter().all(|call| words_read(&Vec::from_iter(call.text().split_whitespace())))
+        && calls(text).iter().all(|call| is_read_only(&Vec::from_iter(call.text().split_whitespace())))
 }
 
 fn words_of_commands(text: &str) -> impl Iterator<Item = Vec<&str>> {
@@ -37,19 +37,20 @@ fn words_of_commands(text: &str) -> impl Iterator<Item = Vec<&str>> {
     commands.map(|command| command.split_whitespace().skip_while(|word| KEYWORDS.contains(word)).collect())
 }
 
-/// The text was split without regard to quotes, so only familiar programs count.
-fn is_hidden_change(words: &[&str]) -> bool {
+/// Whether a command inside a condition, substitution or function changes something. The text was split without regard
+/// to quotes, so only known programs count.
+fn is_nested_change(words: &[&str]) -> bool {
     const PROGRAMS: &str =
         "bash cp fallocate fault iptables kcat kill mv pkill python3 rm sed ssh sudo systemctl truncate";
     let is_familiar = |name: &str| name.starts_with("kafka-") || PROGRAMS.split(' ').any(|program| program == name);
-    words.first().is_some_and(|program| is_familiar(ottla_prose::tool(program))) && !words_read(words)
+    words.first().is_some_and(|program| is_familiar(ottla_prose::tool(program))) && !is_read_only(words)
 }
 
 fn is_scratch(path: &str) -> bool {
     path.starts_with("/dev/") || path.starts_with("/tmp/")
 }
 
-fn words_read(words: &[&str]) -> bool {
+fn is_read_only(words: &[&str]) -> bool {
     let Some((program, rest)) = words.split_first() else { return true };
     let has = |wanted: &[&str]| rest.iter().any(|word| wanted.contains(word));
     let has_flag =
@@ -85,7 +86,7 @@ fn words_read(words: &[&str]) -> bool {
             let is_writing = |word: &&str| WRITING_WORDS.split(' ').any(|start| word.starts_with(start));
             !WRITING_TOOLS.iter().any(|part| name.contains(part)) && !rest.iter().any(is_writing)
         }
-        name => READ_ONLY.split(' ').chain(MISSING.split(' ')).any(|known| known == name),
+        name => READ_ONLY.split(' ').chain(UNAVAILABLE_TOOLS.split(' ')).any(|known| known == name),
     }
 }
 
@@ -94,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn commands_that_only_read_are_told_from_changes() {
+    fn distinguishes_read_only_commands_from_changes() {
         let only_reads = |line: &&str| only_inspects(line);
         let reading = [
             "grep -h WARN apps/*/app.log | sort > /tmp/a",

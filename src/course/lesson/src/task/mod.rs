@@ -30,10 +30,10 @@ pub(crate) use arguments::{ADDRESS, Arguments};
 pub(crate) use client::ClientRequirement;
 pub(crate) use code::{CodeRequirement, CodeState};
 pub(crate) use effect::changes_cluster;
-pub(crate) use http::{calls_of, is_without_effect, only_reads};
+pub(crate) use http::{http_calls, is_without_effect, only_reads};
 pub(crate) use inspection::only_inspects;
 pub(crate) use property::{Role, record_limit};
-pub(crate) use requirement::{Requirement, is_plumbing};
+pub(crate) use requirement::{Requirement, is_shell_utility};
 pub(crate) use signal::KILLED;
 pub(crate) use terminal::TERMINALS;
 
@@ -57,7 +57,7 @@ pub(crate) struct Task {
     pub(crate) terminal: u32,
     /// The command, or the line of input.
     pub(crate) text: String,
-    /// What its command consists of. They decide the verdict only if there is no effect.
+    /// The requirements derived from its command. They decide the verdict only if it has no `effect`.
     pub(crate) requirements: Vec<Requirement>,
     pub(crate) effect: Option<Effect>,
     pub(crate) check: TaskCheck,
@@ -72,23 +72,24 @@ pub(crate) struct Attempts<'a> {
     pub(crate) facts: &'a Facts<'a>,
     /// The actions that completed other tasks.
     pub(crate) claimed: &'a [ActionId],
-    /// The same, with their tasks.
+    /// The completed tasks, each with the action that completed it.
     pub(crate) done: &'a [(&'a Task, ActionId)],
     /// When the task became the open one.
     pub(crate) since: Time,
     /// The last action of the tasks that must come first.
     pub(crate) after: ActionId,
-    /// Where the task's step was opened. Of what came before, only lasting effects count, and no mistakes.
+    /// The last action before the task's step opened. Earlier actions count only for their lasting effects, and never
+    /// as mistakes.
     pub(crate) opened: ActionId,
     /// Whether the step has goals, and all are reached. Producers that ran before it opened have then done its work.
     pub(crate) has_reached_goals: bool,
     /// Whether time is paused, so that waiting for an effect is pointless.
-    pub(crate) is_held: bool,
+    pub(crate) is_paused: bool,
     pub(crate) code: &'a CodeState,
 }
 
 impl<'a> Attempts<'a> {
-    /// Whether an action was an attempt at this task. Earlier ones can complete it, but are no mistakes.
+    /// Whether an action was an attempt at this task. Earlier ones can complete it, but never count as mistakes.
     pub(crate) fn is_new(self, id: ActionId) -> bool {
         id > self.opened && id.at() >= self.since && self.claimed.iter().all(|claimed| id > *claimed)
     }
@@ -142,12 +143,12 @@ fn running() -> Judgement {
     Err(TaskStatus { is_running: true, ..TaskStatus::default() })
 }
 
-fn open(mistake: Option<Mistake>) -> Judgement {
+fn not_done(mistake: Option<Mistake>) -> Judgement {
     Err(TaskStatus { mistake, ..TaskStatus::default() })
 }
 
 fn differs(difference: String) -> Judgement {
-    open(Some(Mistake::Differs(difference)))
+    not_done(Some(Mistake::Differs(difference)))
 }
 
 impl Task {
@@ -175,7 +176,7 @@ impl Task {
         self.client().is_some_and(|client| client.role == Role::Producer && !client.has_result())
     }
 
-    /// Whether it means the same if it is done before `earlier`.
+    /// Whether the learner may do this task before `earlier` without changing the result.
     pub(crate) fn may_precede(&self, earlier: &Task) -> bool {
         let only_starts = earlier.is_input() || earlier.client().is_some_and(|client| !client.has_result());
         let uses_client = self.is_input() || self.client().is_some();
@@ -278,7 +279,7 @@ pub(crate) fn validate(check: &TaskCheck) -> Result<(), SyntaxError> {
 }
 
 fn mistakes(check: &TaskCheck) -> Result<Vec<(Pattern, String)>, SyntaxError> {
-    check.mistakes.iter().map(|(typed, say)| Ok((Pattern::parse(typed)?, say.clone()))).collect()
+    check.mistakes.iter().map(|(typed, explanation)| Ok((Pattern::parse(typed)?, explanation.clone()))).collect()
 }
 
 /// The `:::check` block after the first of `blocks`. It applies to all lines of a `:::type` block.

@@ -3,8 +3,8 @@
 
 use super::{
     Attempts, Judgement, Met, Requirement, Task, differs,
-    input::{is_held_back, records},
-    open,
+    input::{is_buffered_by_kcat, records},
+    not_done,
     program::{failure, unreachable},
     property::{Program, Role},
     requirement::line_mistake,
@@ -18,7 +18,7 @@ use ottla_view::{Mistake, TaskStatus, streams::InstanceState};
 const PROCESSING_MS: u64 = 3_000;
 
 impl Task {
-    /// The state that the learner's records must bring about, if the task sends records and has no other effect.
+    /// The state that the learner's records must lead to, if the task sends records and has no other effect.
     pub(crate) fn result_of_records(&self) -> Option<&Predicate> {
         let effect = self.effect.as_ref().filter(|effect| effect.client.is_none() && effect.information.is_none())?;
         effect.state.as_ref().filter(|_| self.is_input() || self.text.contains("| kcat "))
@@ -33,7 +33,9 @@ impl Task {
         let producers: Vec<_> =
             programs.filter(|(_, program)| program.has_role() || program.name() == "kafka-console-producer").collect();
         judge(result, &producers, attempts).map_err(|status| match &self.requirements[..] {
-            [Requirement::Input(input)] => input.with_terminal(lab, producers.iter().map(|(_, one)| one), status),
+            [Requirement::Input(input)] => {
+                input.with_terminal(lab, producers.iter().map(|(_, producer)| producer), status)
+            }
             _ if status.is_running => status,
             _ => TaskStatus { mistake: line_mistake(attempts, "kcat", status.mistake), ..status },
         })
@@ -42,19 +44,22 @@ impl Task {
 
 fn judge(result: &Predicate, producers: &[(ActionId, Program<'_>)], attempts: Attempts<'_>) -> Judgement {
     let lab = attempts.lab;
-    let all = producers.iter().flat_map(|(id, one)| records(lab, one).into_iter().map(|record| (record, *id, one.run)));
+    let all = producers
+        .iter()
+        .flat_map(|(id, producer)| records(lab, producer).into_iter().map(|record| (record, *id, producer.run)));
     let last = all.filter(|(record, ..)| attempts.is_new(record.id)).max_by_key(|(record, ..)| record.id);
     let Verdict::Missing(difference) = result.verdict(attempts.facts) else {
         let without_record = Met { action: attempts.after, text: Some(String::new()), ..Met::default() };
         return Ok(last.map_or(without_record, |(record, ..)| record.met()));
     };
-    if producers.iter().any(|(_, program)| is_held_back(attempts, program)) {
-        return open(Some(Mistake::InputNotSent));
+    if producers.iter().any(|(_, program)| is_buffered_by_kcat(attempts, program)) {
+        return not_done(Some(Mistake::InputNotSent));
     }
-    let Some((record, started, run)) = last else { return open(None) };
-    let is_rebalancing = attempts.facts.view.streams.iter().any(|one| one.state == InstanceState::Rebalancing);
+    let Some((record, started, run)) = last else { return not_done(None) };
+    let is_rebalancing =
+        attempts.facts.view.streams.iter().any(|instance| instance.state == InstanceState::Rebalancing);
     match failure(lab, run).or_else(|| unreachable(lab, started, run)) {
-        Some(mistake) => open(Some(mistake)),
+        Some(mistake) => not_done(Some(mistake)),
         None if is_rebalancing || lab.now() < record.id.at().plus_millis(PROCESSING_MS) => running(),
         None => differs(difference),
     }

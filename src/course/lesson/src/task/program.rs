@@ -4,7 +4,7 @@
 use super::{
     Attempts, Judgement, Met, Requirement, Task,
     arguments::{ADDRESS, Argument, Arguments},
-    open, running,
+    not_done, running,
     script::{Call, calls},
     service::is_service,
 };
@@ -20,7 +20,7 @@ const CONNECT_MS: u64 = 2_000;
 /// How long a program with wrong arguments gets to report its own error first.
 const FIRST_ERROR_MS: u64 = 1_000;
 /// The exit statuses of Ctrl-C and SIGTERM.
-pub(super) const STOPPED: [u8; 2] = [130, 143];
+pub(super) const INTERRUPTED_STATUSES: [u8; 2] = [130, 143];
 
 /// A program that must run.
 #[derive(Clone, Debug)]
@@ -32,7 +32,7 @@ pub(crate) struct ProgramRequirement {
     pub(crate) outcome: Outcome,
     pub(crate) check: TaskCheck,
     /// Options with which other tasks of the lesson run this program. Adding one changes the experiment.
-    contrasts: Vec<String>,
+    significant_options: Vec<String>,
     /// Values that the lesson already gave to the free option.
     used_names: Vec<String>,
     /// The lesson cannot declare expected failures, so its own command counts whatever the outcome.
@@ -49,7 +49,7 @@ impl ProgramRequirement {
             call: call.clone(),
             wanted,
             check: check.clone(),
-            contrasts: Vec::new(),
+            significant_options: Vec::new(),
             used_names: Vec::new(),
             is_lenient: false,
         }
@@ -59,6 +59,7 @@ impl ProgramRequirement {
         &self.wanted.program
     }
 
+    /// The argument whose value the learner may choose, such as a group's name.
     pub(crate) fn free(&self) -> Option<&Argument> {
         self.wanted.get(Arguments::canonical(self.check.free.as_deref()?))
     }
@@ -75,7 +76,7 @@ impl ProgramRequirement {
     }
 
     pub(super) fn judge(&self, attempts: Attempts<'_>) -> Judgement {
-        let mut last = open(None);
+        let mut last = not_done(None);
         for (id, run) in self.runs(attempts.actions()) {
             let is_early = id <= attempts.opened;
             if is_early && run.exit.is_some() {
@@ -97,13 +98,13 @@ impl ProgramRequirement {
             let failure = failure(lab, run).filter(|_| self.outcome != Outcome::Failure);
             let is_looping = self.call.is_in_loop && line_is_running(lab, run);
             let may_fail_soon = run.exit.is_none() && lab.now() < id.at().plus_millis(FIRST_ERROR_MS);
-            return if is_looping || may_fail_soon { running() } else { open(failure.or(Some(mistake))) };
+            return if is_looping || may_fail_soon { running() } else { not_done(failure.or(Some(mistake))) };
         }
-        let name = self.free().and_then(|own| Some((own.value.clone(), typed.get(&own.name)?.value.clone())));
-        let is_own_command = self.is_lenient && self.extra(&typed).next().is_none();
+        let name = self.free().and_then(|free| Some((free.value.clone(), typed.get(&free.name)?.value.clone())));
+        let is_task_command = self.is_lenient && self.extra(&typed).next().is_none();
         let is_over = run.exit.is_some() || lab.now() >= id.at().plus_millis(CONNECT_MS);
         match self.outcome_of(lab, id.at(), run, &typed) {
-            Err(status) if !(is_own_command && is_over) => Err(status),
+            Err(status) if !(is_task_command && is_over) => Err(status),
             _ => Ok(Met { action: id, name, ..Met::default() }),
         }
     }
@@ -115,20 +116,23 @@ impl ProgramRequirement {
         }
         let wanted = Arguments::parse(&self.call.expand(|name| lab.shell_variable(run.terminal, name)));
         for (argument, unexpanded) in wanted.all.iter().zip(&self.wanted.all) {
-            let (own, is_shown) = (typed.get(&argument.name), self.shown.contains(unexpanded));
+            let (actual, is_shown) = (typed.get(&argument.name), self.shown.contains(unexpanded));
             let is_free = self.free() == Some(argument);
-            if let Some(own) = own.filter(|own| is_free && self.used_names.contains(&own.value)) {
-                return Some(Mistake::NameInUse(own.value.clone()));
+            if let Some(actual) = actual.filter(|actual| is_free && self.used_names.contains(&actual.value)) {
+                return Some(Mistake::NameInUse(actual.value.clone()));
             }
-            let takes_any = is_free || (argument.name == ADDRESS && !self.check.exact);
+            let accepts_any = is_free || (argument.name == ADDRESS && !self.check.exact);
             // A task given in words may not mention how to format the output.
             let is_optional = argument.is_cosmetic() && self.shown.is_empty();
-            if typed.cover(argument) || is_optional || (takes_any && own.is_some()) || self.lists_address(argument, own)
+            if typed.covers_argument(argument)
+                || is_optional
+                || (accepts_any && actual.is_some())
+                || self.lists_address(argument, actual)
             {
                 continue;
             }
-            return Some(match own.filter(|_| !argument.name.is_empty()) {
-                Some(own) => Mistake::WrongArgument(own.written.clone()),
+            return Some(match actual.filter(|_| !argument.name.is_empty()) {
+                Some(actual) => Mistake::WrongArgument(actual.written.clone()),
                 None if is_shown => Mistake::MissingArgument(argument.written.clone()),
                 None => Mistake::Incomplete,
             });
@@ -136,7 +140,7 @@ impl ProgramRequirement {
         // Any unknown option makes a tool fail, which must not pass for the failure that the task is about.
         let matters = |extra: &&Argument| {
             self.outcome == Outcome::Failure
-                || self.contrasts.contains(&extra.name)
+                || self.significant_options.contains(&extra.name)
                 || ["--help", "--version", "--dry-run"].contains(&&*extra.name)
         };
         self.extra(typed).find(matters).map(|extra| Mistake::ExtraArgument(extra.written.clone()))
@@ -152,20 +156,23 @@ impl ProgramRequirement {
         }
     }
 
-    /// Whether `own` is a list of bootstrap servers where the task wants one: any second address will do.
-    fn lists_address(&self, wanted: &Argument, own: Option<&Argument>) -> bool {
+    /// Whether `actual` is a list of bootstrap servers where the task wants one: any second address will do.
+    fn lists_address(&self, wanted: &Argument, actual: Option<&Argument>) -> bool {
         let is_list = |value: &str| value.split(',').filter(|address| !address.is_empty()).count() > 1;
-        wanted.name == ADDRESS && is_list(&wanted.value) && own.is_some_and(|own| is_list(&own.value))
+        wanted.name == ADDRESS && is_list(&wanted.value) && actual.is_some_and(|actual| is_list(&actual.value))
     }
 
     fn extra<'a>(&self, typed: &'a Arguments) -> impl Iterator<Item = &'a Argument> {
-        typed.all.iter().filter(|own| !self.wanted.has(&own.name) && !own.is_cosmetic() && !own.is_default())
+        typed
+            .all
+            .iter()
+            .filter(|actual| !self.wanted.has(&actual.name) && !actual.is_cosmetic() && !actual.is_default())
     }
 
     fn outcome_of(&self, lab: &Lab, started: Time, run: &ProgramRun, typed: &Arguments) -> Judgement {
         let done = Ok(Met::default());
         let survives = |from: Time, ms| run.exit.map_or(lab.now(), |(at, _)| at) >= from.plus_millis(ms);
-        let is_silent = run.connected.is_none() && survives(started, CONNECT_MS);
+        let has_no_response = run.connected.is_none() && survives(started, CONNECT_MS);
         let is_server = self.name().ends_with("server-start");
         let is_up = if is_server {
             survives(started, CONNECT_MS)
@@ -174,32 +181,37 @@ impl ProgramRequirement {
         };
         match (self.outcome, run.exit.map(|(_, status)| status)) {
             (Outcome::Running, _) if is_up => done,
-            (Outcome::Unreachable, _) if is_silent => done,
-            (_, Some(status)) if STOPPED.contains(&status) && !is_silent && !self.has_produced_by_hand(lab, run) => {
-                open(Some(Mistake::Interrupted))
+            (Outcome::Unreachable, _) if has_no_response => done,
+            (_, Some(status))
+                if INTERRUPTED_STATUSES.contains(&status)
+                    && !has_no_response
+                    && !self.has_produced_by_hand(lab, run) =>
+            {
+                not_done(Some(Mistake::Interrupted))
             }
-            (_, _) if is_silent && typed.has(ADDRESS) => {
-                open(typed.get(ADDRESS).map(|address| Mistake::Unreachable(address.value.clone())))
+            (_, _) if has_no_response && typed.has(ADDRESS) => {
+                not_done(typed.get(ADDRESS).map(|address| Mistake::Unreachable(address.value.clone())))
             }
             (Outcome::Success, _) if self.has_produced_by_hand(lab, run) => done,
             (_, None) => running(),
             (Outcome::Failure, Some(0)) if self.is_piped_producer() && has_failed_to_produce(lab, run) => done,
-            (Outcome::Failure | Outcome::Unreachable, Some(0)) => open(Some(Mistake::Succeeded)),
-            (Outcome::Failure, Some(status)) if !STOPPED.contains(&status) => done,
+            (Outcome::Failure | Outcome::Unreachable, Some(0)) => not_done(Some(Mistake::Succeeded)),
+            (Outcome::Failure, Some(status)) if !INTERRUPTED_STATUSES.contains(&status) => done,
             (_, Some(0)) => self.after_success(lab, run),
-            (_, Some(_)) => open(failure(lab, run).or(Some(Mistake::Interrupted))),
+            (_, Some(_)) => not_done(failure(lab, run).or(Some(Mistake::Interrupted))),
         }
     }
 
-    /// An exit status of 0 is not enough for a loop that has more to do, or for a producer, which only logs its errors.
+    /// Judges a run that exited with status 0. That is not enough for an unfinished loop, or for a producer, which only
+    /// logs its errors.
     fn after_success(&self, lab: &Lab, run: &ProgramRun) -> Judgement {
         let line = run.line.and_then(|line| lab.command_line(line));
         if line.is_some_and(|line| line.is_interrupted) && self.outcome == Outcome::Success {
-            open(Some(Mistake::Interrupted))
+            not_done(Some(Mistake::Interrupted))
         } else if self.call.is_in_loop && line_is_running(lab, run) {
             running()
         } else if self.is_piped_producer() && !has_produced(lab, run) {
-            open(Some(Mistake::NothingProduced))
+            not_done(Some(Mistake::NothingProduced))
         } else {
             Ok(Met::default())
         }
@@ -209,14 +221,14 @@ impl ProgramRequirement {
         self.call.piped_from.is_some() && (self.name().ends_with("-console-producer") || self.wanted.has("-P"))
     }
 
-    /// `echo record | producer` can also be done by typing the record into a producer.
+    /// Whether a task of the form `echo record | producer` was done, possibly by typing the record into the producer.
     fn has_produced_by_hand(&self, lab: &Lab, run: &ProgramRun) -> bool {
         let is_one_record = self.call.piped_from.as_deref() == Some("echo") && !self.call.is_in_loop;
         is_one_record && self.is_piped_producer() && has_produced(lab, run)
     }
 }
 
-/// The mistake of a run that has waited in vain for its bootstrap server.
+/// The mistake of a run that got no response from its bootstrap server.
 pub(super) fn unreachable(lab: &Lab, id: ActionId, run: &ProgramRun) -> Option<Mistake> {
     if run.connected.is_some() || run.exit.map_or(lab.now(), |(at, _)| at) < id.at().plus_millis(CONNECT_MS) {
         return None;
@@ -232,7 +244,8 @@ fn has_produced(lab: &Lab, run: &ProgramRun) -> bool {
     lab.activity().acknowledged().values().any(|batches| batches.iter().rev().any(|batch| batch.pid == run.pid))
 }
 
-/// A console producer logs the error of a record that it could not send, and still exits with status 0.
+/// Whether a producer logged an exception and had no record acknowledged. The console producer still exits with status
+/// 0 then.
 fn has_failed_to_produce(lab: &Lab, run: &ProgramRun) -> bool {
     let mut reports = lab.activity().diagnostics().iter().filter(|report| report.pid == run.pid);
     !has_produced(lab, run) && reports.any(|report| !report.cause.exceptions.is_empty())
@@ -283,9 +296,11 @@ pub(super) fn compare_tasks(tasks: &mut [Task], is_lenient: bool) {
     let all: Vec<Arguments> = programs.iter().map(|program| program.wanted.clone()).collect();
     for program in &mut programs {
         let others = all.iter().filter(|other| other.program == program.wanted.program).flat_map(|other| &other.all);
-        let same_option = |other: &&Argument| program.free().is_some_and(|own| own.name == other.name && own != *other);
+        let same_option =
+            |other: &&Argument| program.free().is_some_and(|free| free.name == other.name && free != *other);
         program.used_names = others.clone().filter(same_option).map(|other| other.value.clone()).collect();
-        program.contrasts = others.filter(|other| !other.name.is_empty()).map(|other| other.name.clone()).collect();
+        program.significant_options =
+            others.filter(|other| !other.name.is_empty()).map(|other| other.name.clone()).collect();
         program.is_lenient = is_lenient;
     }
 }

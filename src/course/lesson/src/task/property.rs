@@ -166,15 +166,20 @@ impl<'a> Program<'a> {
     /// The values of a property, such as each topic of a consumer. There are none until it is known.
     pub(super) fn values(&self, property: &str) -> Vec<String> {
         let or_none = |value: Option<&str>| value.unwrap_or(NONE).to_owned();
-        let option =
-            |name| Arguments::parse(&self.run.command).get(Arguments::canonical(name)).map(|one| one.value.clone());
+        let option = |name| {
+            Arguments::parse(&self.run.command).get(Arguments::canonical(name)).map(|argument| argument.value.clone())
+        };
         let starts = self.behavior.iter().flat_map(|behavior| &behavior.starts);
         match property {
             "name" => vec![self.name().to_owned()],
             "class" => vec![or_none(self.streams_class())],
             "running" => vec![self.run.exit.is_none().to_string()],
             "exit" => self.run.exit.iter().map(|(_, status)| status.to_string()).collect(),
-            "output" => self.behavior.iter().flat_map(|all| [all.displayed.clone(), all.redirected.clone()]).collect(),
+            "output" => self
+                .behavior
+                .iter()
+                .flat_map(|behavior| [behavior.displayed.clone(), behavior.redirected.clone()])
+                .collect(),
             "bootstrap" => vec![or_none(option(ADDRESS).as_deref())],
             "container" => {
                 let routes = self.lab.activity().routes().iter().filter(|route| route.pid == self.run.pid.0);
@@ -197,7 +202,9 @@ impl<'a> Program<'a> {
             name if checks::PROPERTIES.contains(&name) => checks::values(self.lab, self.run, name),
             name if self.role == Role::Application => vec![or_none(self.streams_property(name).as_deref())],
             // Only the classic protocol assigns partitions in the client.
-            "partition.assignment.strategy" if self.setting("group.protocol").is_some_and(|it| it != "classic") => {
+            "partition.assignment.strategy"
+                if self.setting("group.protocol").is_some_and(|protocol| protocol != "classic") =>
+            {
                 vec![NONE.to_owned()]
             }
             name => vec![or_none(self.setting(name))],
@@ -235,8 +242,8 @@ impl<'a> Program<'a> {
     fn start_positions(&self) -> Option<Vec<String>> {
         let Behavior { starts, lookups, .. } = self.behavior?;
         let is_known = self.lab.now() >= self.first_fetch()?.plus_millis(ALL_PARTITIONS_MS);
-        let is_at_end = |(place, start): (&(String, i32), &FetchStart)| {
-            start.offset >= start.high_watermark || lookups.contains(&(place.clone(), LATEST, start.offset))
+        let is_at_end = |(partition, start): (&(String, i32), &FetchStart)| {
+            start.offset >= start.high_watermark || lookups.contains(&(partition.clone(), LATEST, start.offset))
         };
         let (end, beginning) =
             (starts.iter().all(is_at_end), starts.values().all(|start| start.offset <= start.log_start_offset));
@@ -246,7 +253,7 @@ impl<'a> Program<'a> {
     }
 }
 
-/// The most records that a console consumer or kcat prints. It may fetch more.
+/// The maximum number of records that a console consumer or kcat prints. It may fetch more.
 pub(crate) fn record_limit(command: &str) -> usize {
     let is_kcat = ottla_prose::tool(command) == "kcat";
     let mut words = command.split([' ', '=']).filter(|word| !word.is_empty());

@@ -3,7 +3,7 @@
 use super::{
     Attempts, CodeRequirement, Judgement, Task, fault,
     input::InputRequirement,
-    met, open,
+    met, not_done,
     program::ProgramRequirement,
     script::{Call, calls},
     signal::SignalRequirement,
@@ -13,7 +13,7 @@ use ottla_prose::TaskCheck;
 use ottla_view::Mistake;
 
 /// Commands that only prepare input or filter output. The learner may replace them.
-const PLUMBING: &[&str] = &[
+const SHELL_UTILITIES: &[&str] = &[
     "awk", "cat", "cut", "date", "echo", "grep", "head", "jps", "jq", "ls", "printf", "ps", "sed", "seq", "sleep",
     "sort", "tail", "tr", "uniq", "wc",
 ];
@@ -47,16 +47,16 @@ pub(super) fn derive(command: &str, shown: Option<&str>, check: &TaskCheck) -> V
     for call in &calls {
         let (program, text) = (call.program(), call.text());
         let words: Vec<&str> = text.split_whitespace().skip(1).collect();
-        if let ("fault", Ok(order)) = (&*program, FaultCommand::parse(&words))
-            && !matches!(order, FaultCommand::List | FaultCommand::Help)
+        if let ("fault", Ok(fault_command)) = (&*program, FaultCommand::parse(&words))
+            && !matches!(fault_command, FaultCommand::List | FaultCommand::Help)
         {
             match requirements.last_mut() {
-                Some(Requirement::Faults(orders)) => orders.push(order),
-                _ => requirements.push(Requirement::Faults(vec![order])),
+                Some(Requirement::Faults(fault_commands)) => fault_commands.push(fault_command),
+                _ => requirements.push(Requirement::Faults(vec![fault_command])),
             }
         } else if SignalRequirement::is_sent_by(&program) {
             requirements.push(Requirement::Signal(SignalRequirement::new(&words, check)));
-        } else if !is_plumbing(&program) {
+        } else if !is_shell_utility(&program) {
             requirements.push(Requirement::Program(Box::new(ProgramRequirement::new(call, shown, check))));
         } else if let Some(file) = &call.writes {
             requirements.push(Requirement::File(file.clone()));
@@ -68,8 +68,8 @@ pub(super) fn derive(command: &str, shown: Option<&str>, check: &TaskCheck) -> V
     requirements
 }
 
-pub(crate) fn is_plumbing(program: &str) -> bool {
-    PLUMBING.contains(&program)
+pub(crate) fn is_shell_utility(program: &str) -> bool {
+    SHELL_UTILITIES.contains(&program)
         || SCRIPT_RUNNERS.contains(&program)
         || ottla_lab::BUILTINS.iter().any(|builtin| builtin.name == program)
 }
@@ -96,7 +96,7 @@ impl Requirement {
     pub(super) fn judge(&self, attempts: Attempts<'_>) -> Judgement {
         let (judgement, program) = match self {
             Requirement::Program(program) => (program.judge(attempts), program.name()),
-            Requirement::Faults(orders) => (fault::judge(orders, attempts), "fault"),
+            Requirement::Faults(fault_commands) => (fault::judge(fault_commands, attempts), "fault"),
             Requirement::Signal(signal) => (signal.judge(attempts), "kill"),
             Requirement::Input(input) => return input.judge(attempts),
             Requirement::Code(code) => return code.judge(attempts),
@@ -106,7 +106,7 @@ impl Requirement {
             Requirement::Shell(name) => (succeeded(attempts, |line| uses(&line.text, name)), name.as_str()),
         };
         match judgement {
-            Err(status) if !status.is_running => open(line_mistake(attempts, program, status.mistake)),
+            Err(status) if !status.is_running => not_done(line_mistake(attempts, program, status.mistake)),
             other => other,
         }
     }
@@ -114,12 +114,13 @@ impl Requirement {
 
 /// Whether a line calls a command, or one that does the same job.
 pub(super) fn uses(line: &str, name: &str) -> bool {
-    const ALIKE: &[&[&str]] =
+    const EQUIVALENT_COMMANDS: &[&[&str]] =
         &[&["ps", "jps", "pgrep"], &["grep", "cat"], &["kill", "pkill", "killall"], SCRIPT_RUNNERS];
-    let is_it =
-        |program: &str| program == name || ALIKE.iter().any(|all| all.contains(&program) && all.contains(&name));
+    let is_match = |program: &str| {
+        program == name || EQUIVALENT_COMMANDS.iter().any(|all| all.contains(&program) && all.contains(&name))
+    };
     let calls = calls(line);
-    (name.is_empty() && calls.is_empty()) || calls.iter().any(|call| is_it(&call.program()))
+    (name.is_empty() && calls.is_empty()) || calls.iter().any(|call| is_match(&call.program()))
 }
 
 /// The first command line that passes `test` and exited with status 0.
@@ -128,7 +129,7 @@ fn succeeded(attempts: Attempts<'_>, test: impl Fn(&ottla_lab::TypedLine) -> boo
         let Action::Line(line) = action else { return false };
         attempts.lab.command_line(line.number).is_some_and(|command| command.status == Some(0)) && test(line)
     });
-    found.map_or(open(None), |(id, _)| met(id))
+    found.map_or(not_done(None), |(id, _)| met(id))
 }
 
 /// The mistake in the last typed line if it never ran, or failed before `program` could start; otherwise `earlier`.

@@ -5,7 +5,7 @@ use ottla_lab::lang::{Command, Compound, Descriptor, List, Part, RedirectKind, W
 /// A placeholder for a value that is known only when the command runs.
 pub(super) const UNKNOWN: char = '\0';
 
-/// A simple command and its place in the line.
+/// A simple command and its context in the line.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Call {
     words: Vec<Word>,
@@ -20,7 +20,7 @@ pub(super) struct Call {
 }
 
 impl Call {
-    /// The command line, with the values that `variable` knows.
+    /// The command line, with variables expanded by the lookup function `variable`.
     pub(super) fn expand<'v>(&self, variable: impl Fn(&str) -> Option<&'v str>) -> String {
         self.words.iter().map(|word| expand(word, &variable)).collect::<Vec<_>>().join(" ")
     }
@@ -80,11 +80,11 @@ fn files_of_command(command: &Command) -> Vec<String> {
         Command::Compound { compound, redirects } => (redirects, lists_of(compound)),
         Command::Function { .. } => return Vec::new(),
     };
-    let own = redirects.iter().filter_map(|redirect| match &redirect.kind {
+    let redirected = redirects.iter().filter_map(|redirect| match &redirect.kind {
         Write(file) | Append(file) | Clobber(file) | Both(file, _) => Some(expand(file, &|_| None)),
         _ => None,
     });
-    own.chain(lists.into_iter().flat_map(files_of_list)).collect()
+    redirected.chain(lists.into_iter().flat_map(files_of_list)).collect()
 }
 
 fn lists_of(compound: &Compound) -> Vec<&List> {
@@ -100,11 +100,11 @@ fn lists_of(compound: &Compound) -> Vec<&List> {
     }
 }
 
-fn collect(list: &List, around: &Call, calls: &mut Vec<Call>) {
+fn collect(list: &List, enclosing: &Call, calls: &mut Vec<Call>) {
     for item in list {
         let rest = item.and_or.rest.iter().map(|(_, pipeline)| pipeline);
         for pipeline in std::iter::once(&item.and_or.first).chain(rest) {
-            let mut call = Call { is_background: around.is_background || item.background, ..around.clone() };
+            let mut call = Call { is_background: enclosing.is_background || item.background, ..enclosing.clone() };
             for (command, text) in pipeline.commands.iter().zip(&pipeline.texts) {
                 collect_command(command, &call, calls);
                 call.piped_from = Some(ottla_prose::tool(text).to_owned());
@@ -113,10 +113,10 @@ fn collect(list: &List, around: &Call, calls: &mut Vec<Call>) {
     }
 }
 
-fn collect_command(command: &Command, around: &Call, calls: &mut Vec<Call>) {
+fn collect_command(command: &Command, enclosing: &Call, calls: &mut Vec<Call>) {
     match command {
         Command::Simple(simple) if !simple.words.is_empty() => {
-            let mut call = Call { words: simple.words.clone(), ..around.clone() };
+            let mut call = Call { words: simple.words.clone(), ..enclosing.clone() };
             call.unwrap_docker_exec();
             for redirect in &simple.redirects {
                 match (&redirect.fd, &redirect.kind) {
@@ -131,9 +131,9 @@ fn collect_command(command: &Command, around: &Call, calls: &mut Vec<Call>) {
         }
         Command::Compound { compound, .. } => match compound {
             Compound::For { body, .. } | Compound::While { body, .. } | Compound::Count { body, .. } => {
-                collect(body, &Call { is_in_loop: true, ..around.clone() }, calls);
+                collect(body, &Call { is_in_loop: true, ..enclosing.clone() }, calls);
             }
-            Compound::Group(body) | Compound::Subshell(body) => collect(body, around, calls),
+            Compound::Group(body) | Compound::Subshell(body) => collect(body, enclosing, calls),
             _ => {}
         },
         _ => {}

@@ -10,7 +10,7 @@ const REACTION_MS: u64 = 4_000;
 /// How long a service may stay busy before the attempt is judged anyway.
 const BUSY_MS: u64 = 20_000;
 
-/// Whether a program is such a server, which keeps running after it has done what a task asks for.
+/// Whether a program is one of these servers. A server keeps running after it has done what a task asks for.
 pub(super) fn is_service(program: &str) -> bool {
     SERVICES.contains(&program)
 }
@@ -25,7 +25,7 @@ pub(super) fn failure(lab: &Lab, run: &ProgramRun) -> Option<String> {
     behavior.displayed.contains("BindException").then(|| msg!(service_port_in_use).to_owned())
 }
 
-/// Whether a service may still bring about the effect of an attempt that ended, or started a service, at `since`.
+/// Whether a service may still produce the effect of an attempt that ended, or started a service, at `since`.
 pub(super) fn is_reacting(facts: &Facts<'_>, since: Time, starts_service: bool) -> bool {
     let elapsed_ms = facts.lab.now().millis_since(since);
     let has_service = starts_service || !facts.view.workers().is_empty();

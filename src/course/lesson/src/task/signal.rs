@@ -1,6 +1,6 @@
 //! Judges `kill` and `pkill` by what happened to the process.
 
-use super::{Attempts, Judgement, differs, met, open, requirement::uses, running};
+use super::{Attempts, Judgement, differs, met, not_done, requirement::uses, running};
 use crate::messages::msg;
 use ottla_lab::{Action, ActionId};
 use ottla_prose::TaskCheck;
@@ -18,10 +18,10 @@ pub(crate) struct SignalRequirement {
     pub(crate) signal: Signal,
     /// Words in the command line of the process; any process, if there are none.
     process: Vec<String>,
-    /// Whether the task says how to go on after the process has exited.
+    /// Whether the task has advice for the case that the process has exited.
     has_advice: bool,
     /// Whether the command selects one of several processes.
-    spares_others: bool,
+    targets_one_process: bool,
 }
 
 impl SignalRequirement {
@@ -32,9 +32,9 @@ impl SignalRequirement {
     pub(super) fn new(arguments: &[&str], check: &TaskCheck) -> SignalRequirement {
         let signal = arguments.iter().find_map(|word| Signal::parse(word.strip_prefix('-')?));
         let process = check.process.iter().flat_map(|words| words.split_whitespace()).map(str::to_owned).collect();
-        let spares_others = arguments.iter().any(|word| ["-o", "-n"].contains(word));
+        let targets_one_process = arguments.iter().any(|word| ["-o", "-n"].contains(word));
         let (signal, has_advice) = (signal.unwrap_or(Signal::Terminate), check.advice.is_some());
-        SignalRequirement { signal, process, has_advice, spares_others }
+        SignalRequirement { signal, process, has_advice, targets_one_process }
     }
 
     fn is_target(&self, command: &str) -> bool {
@@ -61,8 +61,8 @@ impl SignalRequirement {
             }
             Signal::Continue | Signal::Stop => {}
             _ => {
-                if let Some(ended) = self.ended(attempts, self.signal) {
-                    if self.spares_others && !self.has_survivor(attempts, ended) {
+                if let Some(ended) = self.target_exit(attempts, self.signal) {
+                    if self.targets_one_process && !self.has_survivor(attempts, ended) {
                         return differs(msg!(signal_none_left).to_owned());
                     }
                     return met(sent.map_or(ended, |sent| sent.min(ended)));
@@ -71,14 +71,14 @@ impl SignalRequirement {
         }
         let has_shut_down = self.signal == Signal::Kill
             && self
-                .ended(attempts, Signal::Terminate)
+                .target_exit(attempts, Signal::Terminate)
                 .is_some_and(|ended| ended.at() >= attempts.since && self.has_no_start_after(attempts, ended));
         match sent {
             _ if self.has_advice && has_shut_down => differs(msg!(signal_not_killed).to_owned()),
             _ if self.has_advice && states.is_empty() => differs(msg!(signal_no_process).to_owned()),
-            _ if states.is_empty() => open(Some(Mistake::ProcessGone)),
+            _ if states.is_empty() => not_done(Some(Mistake::ProcessGone)),
             Some(sent) if lab.now() < sent.at().plus_millis(SHUTDOWN_MS) => running(),
-            _ => open(sent.map(|_| Mistake::WrongSignal)),
+            _ => not_done(sent.map(|_| Mistake::WrongSignal)),
         }
     }
 
@@ -94,7 +94,7 @@ impl SignalRequirement {
     }
 
     /// When a target ended in the way that the signal causes. Ctrl-C is as good as SIGTERM: both shut down cleanly.
-    fn ended(&self, attempts: Attempts<'_>, signal: Signal) -> Option<ActionId> {
+    fn target_exit(&self, attempts: Attempts<'_>, signal: Signal) -> Option<ActionId> {
         let mut commands = attempts.lab.activity().commands().iter().rev();
         commands.find_map(|command| {
             let (at, status) = command.ended.filter(|(at, _)| *at >= attempts.after.at())?;

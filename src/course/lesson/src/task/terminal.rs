@@ -3,11 +3,11 @@
 use super::{Attempts, Task};
 use ottla_lab::{Action, ActionId, ProgramRun};
 
-/// As many as a learner can open.
+/// The maximum number of terminals that a learner can open.
 pub(crate) const TERMINALS: u32 = 8;
 
 impl Task {
-    /// The terminal for the task's command, unless its own will do.
+    /// The terminal for the task's command, or `None` if the suggested one is suitable.
     pub(super) fn other_terminal(&self, attempts: Attempts<'_>) -> Option<u32> {
         if self.is_input() || self.code().is_some() {
             return None;
@@ -18,14 +18,14 @@ impl Task {
         }
     }
 
-    /// Where the learner last set a variable that the command uses and does not set itself.
+    /// The terminal in which the learner last set a variable that the command uses and does not set itself.
     fn terminal_of_variable(&self, attempts: Attempts<'_>) -> Option<u32> {
-        let is_letter = |sign: char| sign.is_ascii_alphabetic() || sign == '_';
+        let is_letter = |character: char| character.is_ascii_alphabetic() || character == '_';
         let names = self
             .text
             .split('$')
             .skip(1)
-            .filter_map(|rest| rest.trim_start_matches('{').split(|sign| !is_letter(sign)).next());
+            .filter_map(|rest| rest.trim_start_matches('{').split(|character| !is_letter(character)).next());
         let sets = |text: &str, name: &str| {
             text.split([' ', ';', '\n']).any(|word| word.split_once('=').is_some_and(|(set, _)| set == name))
         };
@@ -42,11 +42,11 @@ impl Task {
     /// A terminal without a needed program, if the task's own has one. Wrong attempts do not change the choice.
     fn free_terminal(&self, attempts: Attempts<'_>) -> Option<u32> {
         let foreground = attempts.lab.running();
-        let holds_terminal =
+        let occupies_terminal =
             |run: &ProgramRun| run.exit.is_none() && foreground.get(run.terminal as usize).is_some_and(Option::is_some);
         // The program of each earlier task that is still running, by terminal.
-        let held = attempts.done.iter().filter_map(|(task, done)| {
-            // A server's start follows its program, and is what completes the task.
+        let occupied = attempts.done.iter().filter_map(|(task, done)| {
+            // Starting a server completes its task with a fault action, which follows the action of the program.
             let mut earlier = attempts.lab.actions_after(ActionId::default()).rev().skip_while(|(id, _)| id > done);
             let (id, Action::Program(run)) = earlier.find(|(_, action)| !matches!(action, Action::Fault(_)))? else {
                 return None;
@@ -54,10 +54,10 @@ impl Task {
             let tool = ottla_prose::tool(&run.command);
             // A broker that was started with Kafka's script in place of `fault`.
             let is_server = tool.ends_with("-server-start") && task.text.starts_with("fault ");
-            let is_its_own = id == *done || task.text.contains(tool) || is_server;
-            (is_its_own && holds_terminal(run)).then_some((run.terminal, *task))
+            let belongs_to_task = id == *done || task.text.contains(tool) || is_server;
+            (belongs_to_task && occupies_terminal(run)).then_some((run.terminal, *task))
         });
-        let held: Vec<(u32, &Task)> = held.collect();
+        let occupied: Vec<(u32, &Task)> = occupied.collect();
         let last = attempts.unclaimed_programs().last().filter(|_| self.needs_more_instances(attempts));
         let first_instance = last.map(|(_, run)| run.terminal);
         let is_needed = |task: &Task| {
@@ -67,11 +67,12 @@ impl Task {
                 || task.text.trim_end().ends_with('&')
                 || task.text.contains(" -daemon")
         };
-        let guest = held.iter().find(|(terminal, task)| *terminal == self.terminal && is_needed(task));
-        if guest.is_none() && first_instance != Some(self.terminal) {
+        let occupant = occupied.iter().find(|(terminal, task)| *terminal == self.terminal && is_needed(task));
+        if occupant.is_none() && first_instance != Some(self.terminal) {
             return None;
         }
-        let is_free = |terminal: &u32| first_instance != Some(*terminal) && held.iter().all(|(at, _)| at != terminal);
-        guest.map(|(_, task)| task.terminal).into_iter().chain(0..TERMINALS).find(is_free)
+        let is_free =
+            |terminal: &u32| first_instance != Some(*terminal) && occupied.iter().all(|(used, _)| used != terminal);
+        occupant.map(|(_, task)| task.terminal).into_iter().chain(0..TERMINALS).find(is_free)
     }
 }

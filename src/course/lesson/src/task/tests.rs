@@ -1,6 +1,6 @@
 //! Verdicts on attempts in the course's own lessons. `lesson check` generates such attempts for every task.
 
-use crate::{Block, LessonDefinition, Step, check::open, check_code::Tester, walk::Walker};
+use crate::{Block, LessonDefinition, Step, check::open_lab, check_code::Tester, scripted_learner::ScriptedLearner};
 use ottla_lab::protocol::LabInput;
 use ottla_prose::{Outcome, TaskCheck};
 use ottla_view::{LessonStatus, Mistake, TaskStatus};
@@ -8,31 +8,31 @@ use ottla_view::{LessonStatus, Mistake, TaskStatus};
 const SERVER: &str = "--bootstrap-server localhost:9092";
 
 /// A learner who has followed the lesson up to the first task that contains `text`.
-pub(crate) fn at_task<'l>(lesson: &'l LessonDefinition, text: &str) -> Walker<'l> {
-    let mut walker = Walker::quick(Box::leak(Box::new(Tester::new(lesson, None))), open(lesson).unwrap());
+pub(crate) fn at_task<'l>(lesson: &'l LessonDefinition, text: &str) -> ScriptedLearner<'l> {
+    let mut learner = ScriptedLearner::quick(Box::leak(Box::new(Tester::new(lesson, None))), open_lab(lesson).unwrap());
     loop {
-        let (_, task) = walker.next_task().unwrap().expect("the lesson has such a task");
+        let (_, task) = learner.next_task().unwrap().expect("the lesson has such a task");
         if task.text.contains(text) {
-            return walker;
+            return learner;
         }
-        walker.complete(&task).unwrap();
+        learner.complete(&task).unwrap();
     }
 }
 
 /// Runs a command, and returns the task's status unless it is done.
-fn attempt(walker: &mut Walker<'_>, terminal: u32, command: &str) -> Option<TaskStatus> {
-    walker.run(terminal, command, 3000);
-    let status = walker.status();
-    if walker.is_done(&status) { None } else { status.task }
+fn attempt(learner: &mut ScriptedLearner<'_>, terminal: u32, command: &str) -> Option<TaskStatus> {
+    learner.run(terminal, command, 3000);
+    let status = learner.status();
+    if learner.is_done(&status) { None } else { status.task }
 }
 
-fn mistake(walker: &mut Walker<'_>, terminal: u32, command: &str) -> Mistake {
-    attempt(walker, terminal, command).and_then(|task| task.mistake).expect("the attempt is refused")
+fn mistake(learner: &mut ScriptedLearner<'_>, terminal: u32, command: &str) -> Mistake {
+    attempt(learner, terminal, command).and_then(|task| task.mistake).expect("the attempt is refused")
 }
 
 /// The text of a refusal that states a difference.
-fn difference(walker: &mut Walker<'_>, terminal: u32, command: &str) -> String {
-    match mistake(walker, terminal, command) {
+fn difference(learner: &mut ScriptedLearner<'_>, terminal: u32, command: &str) -> String {
+    match mistake(learner, terminal, command) {
         Mistake::Differs(text) => text,
         other => panic!("{command}: {other:?}"),
     }
@@ -56,161 +56,161 @@ fn lesson(id: &str) -> LessonDefinition {
 #[test]
 fn a_refused_request_leaves_the_task_open_and_names_the_error() {
     let lesson = lesson("first-records");
-    let mut walker = at_task(&lesson, "--create");
+    let mut learner = at_task(&lesson, "--create");
     let create =
         |factor: u32| format!("kafka-topics {SERVER} --topic=greetings --create --replication-factor {factor}");
     let error = Some("INVALID_REPLICATION_FACTOR".to_owned());
-    assert_eq!(mistake(&mut walker, 0, &create(4)), Mistake::Failed { terminal: 0, status: 1, error });
-    assert_eq!(attempt(&mut walker, 1, &create(3)), None);
+    assert_eq!(mistake(&mut learner, 0, &create(4)), Mistake::Failed { terminal: 0, status: 1, error });
+    assert_eq!(attempt(&mut learner, 1, &create(3)), None);
 }
 
 #[test]
 fn a_producer_that_logs_an_error_has_failed_although_it_exits_with_0() {
     let lesson = without_effects("record-too-large", Some(Outcome::Failure));
-    let mut walker = at_task(&lesson, "console-producer");
+    let mut learner = at_task(&lesson, "console-producer");
     let produce = format!("kafka-console-producer.sh {SERVER} --topic reports");
-    assert_eq!(mistake(&mut walker, 0, &format!("echo small | {produce}")), Mistake::Succeeded);
-    assert_eq!(mistake(&mut walker, 0, &format!("{produce} < /dev/null")), Mistake::Succeeded);
-    assert_eq!(attempt(&mut walker, 0, &format!("cat report.txt | {produce}")), None);
+    assert_eq!(mistake(&mut learner, 0, &format!("echo small | {produce}")), Mistake::Succeeded);
+    assert_eq!(mistake(&mut learner, 0, &format!("{produce} < /dev/null")), Mistake::Succeeded);
+    assert_eq!(attempt(&mut learner, 0, &format!("cat report.txt | {produce}")), None);
 }
 
 #[test]
-fn input_follows_its_program_to_another_terminal() {
+fn an_input_task_uses_the_terminal_in_which_its_producer_runs() {
     let lesson = lesson("first-records");
-    let mut walker = at_task(&lesson, "console-producer");
-    assert_eq!(attempt(&mut walker, 1, &format!("kafka-console-producer.sh --topic greetings {SERVER}")), None);
-    walker.next_task().unwrap();
-    assert_eq!(attempt(&mut walker, 0, "hello").unwrap().terminal, Some(1), "bash is not the producer");
-    walker.take(&Step::Type(1, "my own words".to_owned()));
-    walker.pass(500);
-    let LessonStatus { done, texts, .. } = walker.status();
+    let mut learner = at_task(&lesson, "console-producer");
+    assert_eq!(attempt(&mut learner, 1, &format!("kafka-console-producer.sh --topic greetings {SERVER}")), None);
+    learner.next_task().unwrap();
+    assert_eq!(attempt(&mut learner, 0, "hello").unwrap().terminal, Some(1), "bash is not the producer");
+    learner.perform(&Step::Type(1, "my own words".to_owned()));
+    learner.wait_ms(500);
+    let LessonStatus { done, texts, .. } = learner.status();
     assert_eq!((done, texts.last()), (vec![0, 1, 2], Some(&(2, "my own words".to_owned()))));
-    assert_eq!(walker.status().names, [("writer:1".to_owned(), "writer:2".to_owned())]);
+    assert_eq!(learner.status().names, [("writer:1".to_owned(), "writer:2".to_owned())]);
 }
 
 #[test]
 fn the_wrong_signal_is_not_accepted() {
     let lesson = lesson("on-call-2");
-    let mut walker = at_task(&lesson, "kill -CONT");
-    assert_eq!(mistake(&mut walker, 0, "pkill -CONT -f billing-a"), Mistake::WrongSignal);
-    assert!(difference(&mut walker, 0, "pkill -9 -f billing-b").starts_with("A killed consumer cannot leave"));
+    let mut learner = at_task(&lesson, "kill -CONT");
+    assert_eq!(mistake(&mut learner, 0, "pkill -CONT -f billing-a"), Mistake::WrongSignal);
+    assert!(difference(&mut learner, 0, "pkill -9 -f billing-b").starts_with("A killed consumer cannot leave"));
 }
 
 #[test]
 fn describing_all_groups_completes_the_task_and_its_goal() {
     let lesson = lesson("on-call-2");
-    let mut walker = at_task(&lesson, "--describe");
-    assert_eq!(attempt(&mut walker, 1, &format!("kafka-consumer-groups.sh {SERVER} --describe --all-groups")), None);
-    assert!(walker.session.done().contains("found"));
+    let mut learner = at_task(&lesson, "--describe");
+    assert_eq!(attempt(&mut learner, 1, &format!("kafka-consumer-groups.sh {SERVER} --describe --all-groups")), None);
+    assert!(learner.session.done().contains("found"));
 }
 
 #[test]
 fn a_command_typed_into_a_running_program_does_not_count() {
     let lesson = lesson("groups");
-    let mut walker = at_task(&lesson, "--describe");
-    walker.take(&Step::Type(0, format!("kafka-consumer-groups.sh {SERVER} --describe --group packing")));
-    walker.pass(3000);
-    assert_eq!(walker.status().task.unwrap().mistake, Some(Mistake::TerminalBusy(0)));
+    let mut learner = at_task(&lesson, "--describe");
+    learner.perform(&Step::Type(0, format!("kafka-consumer-groups.sh {SERVER} --describe --group packing")));
+    learner.wait_ms(3000);
+    assert_eq!(learner.status().task.unwrap().mistake, Some(Mistake::TerminalBusy(0)));
 }
 
 #[test]
 fn any_new_group_name_is_accepted() {
     let lesson = lesson("groups");
-    let mut walker = at_task(&lesson, "invoices");
+    let mut learner = at_task(&lesson, "invoices");
     let consume = |group: &str| format!("kafka-console-consumer.sh {SERVER} --topic orders --group {group}");
-    assert!(difference(&mut walker, 5, &consume("packing")).contains("packing"));
-    assert_eq!(attempt(&mut walker, 5, &consume("billing")), None);
-    assert_eq!(walker.status().names, [("invoices".to_owned(), "billing".to_owned())]);
+    assert!(difference(&mut learner, 5, &consume("packing")).contains("packing"));
+    assert_eq!(attempt(&mut learner, 5, &consume("billing")), None);
+    assert_eq!(learner.status().names, [("invoices".to_owned(), "billing".to_owned())]);
 }
 
 #[test]
 fn a_task_without_an_effect_compares_the_command() {
     let lesson = without_effects("offsets", None);
-    let mut walker = at_task(&lesson, "--partition 2");
+    let mut learner = at_task(&lesson, "--partition 2");
     let consume = |blank: &str| format!("kafka-console-consumer.sh {SERVER} --topic orders {blank} --max-messages 1");
-    assert_eq!(mistake(&mut walker, 0, &consume("")), Mistake::Incomplete);
+    assert_eq!(mistake(&mut learner, 0, &consume("")), Mistake::Incomplete);
     let wrong = Mistake::WrongArgument("--partition 0".to_owned());
-    assert_eq!(mistake(&mut walker, 0, &consume("--partition 0 --offset 1")), wrong);
+    assert_eq!(mistake(&mut learner, 0, &consume("--partition 0 --offset 1")), wrong);
 }
 
 #[test]
 fn an_interrupted_producer_leaves_its_step_open() {
     let lesson = lesson("offsets");
-    let mut walker = at_task(&lesson, "order-producer");
-    walker.run(0, "order-producer --count 9 --rate 3 --keys ada,bob,june", 1200);
-    assert!(walker.status().task.unwrap().is_running);
-    walker.take(&Step::Interrupt(0));
-    walker.pass(3000);
-    assert_eq!(walker.status().task.unwrap().mistake, Some(Mistake::Interrupted));
+    let mut learner = at_task(&lesson, "order-producer");
+    learner.run(0, "order-producer --count 9 --rate 3 --keys ada,bob,june", 1200);
+    assert!(learner.status().task.unwrap().is_running);
+    learner.perform(&Step::Interrupt(0));
+    learner.wait_ms(3000);
+    assert_eq!(learner.status().task.unwrap().mistake, Some(Mistake::Interrupted));
 }
 
 #[test]
 fn a_dead_bootstrap_server_is_named() {
     let lesson = lesson("zookeeper");
-    let mut walker = at_task(&lesson, "console-producer");
+    let mut learner = at_task(&lesson, "console-producer");
     let produce = format!("kafka-console-producer.sh {SERVER} --topic clicks");
-    assert_eq!(mistake(&mut walker, 0, &produce), Mistake::Unreachable("localhost:9092".to_owned()));
+    assert_eq!(mistake(&mut learner, 0, &produce), Mistake::Unreachable("localhost:9092".to_owned()));
 }
 
 #[test]
 fn a_fault_counts_from_the_menu_too_but_not_on_another_broker() {
     let lesson = lesson("acks");
-    let mut walker = at_task(&lesson, "fault kill 1");
+    let mut learner = at_task(&lesson, "fault kill 1");
     assert_eq!(
-        difference(&mut walker.clone(), 2, "fault kill 2"),
+        difference(&mut learner.clone(), 2, "fault kill 2"),
         "You caused a crash (SIGKILL) of node 2, and this task needs a crash (SIGKILL) of node 1. This attempt may have changed the cluster, so the button below undoes it."
     );
-    walker.lab.apply(&LabInput::Node { node: 1, action: ottla_view::NodeAction::Kill });
-    let status = walker.status();
-    assert!(walker.is_done(&status));
+    learner.lab.apply(&LabInput::Node { node: 1, action: ottla_view::NodeAction::Kill });
+    let status = learner.status();
+    assert!(learner.is_done(&status));
 }
 
 #[test]
 fn a_lesson_is_completed_only_after_its_last_step() {
     let lesson = lesson("first-records");
-    let mut walker = at_task(&lesson, "still there?");
-    assert!(!walker.status().is_completed && walker.session.is_won());
-    walker.take(&Step::Type(0, "still there?".to_owned()));
-    walker.pass(500);
-    walker.finish().unwrap();
-    assert!(walker.status().is_completed);
+    let mut learner = at_task(&lesson, "still there?");
+    assert!(!learner.status().is_completed && learner.session.is_won());
+    learner.perform(&Step::Type(0, "still there?".to_owned()));
+    learner.wait_ms(500);
+    learner.finish().unwrap();
+    assert!(learner.status().is_completed);
 }
 
 #[test]
 fn the_steps_of_a_recorded_run_are_inferred() {
     let lesson = lesson("first-records");
-    let mut walker = at_task(&lesson, "--from-beginning");
+    let mut learner = at_task(&lesson, "--from-beginning");
     let command = format!("kafka-console-consumer.sh {SERVER} --topic greetings --from-beginning");
-    assert_eq!(attempt(&mut walker, 2, &command), None);
-    let LessonStatus { step, done, .. } = walker.status();
+    assert_eq!(attempt(&mut learner, 2, &command), None);
+    let LessonStatus { step, done, .. } = learner.status();
     let mut inferred = crate::Session::from_definition(lesson.clone(), Default::default());
-    inferred.infer_progress(&walker.lab);
-    let status = inferred.status(&walker.lab, false);
+    inferred.infer_progress(&learner.lab);
+    let status = inferred.status(&learner.lab, false);
     assert_eq!((status.step, status.done), (step, done));
 }
 
 #[test]
-fn a_refusal_states_the_difference_and_a_way_forward_that_works() {
+fn a_refusal_states_the_difference_and_gives_working_advice() {
     let lesson = lesson("first-records");
-    let mut walker = at_task(&lesson, "--create");
+    let mut learner = at_task(&lesson, "--create");
     let topics = |options: &str| format!("kafka-topics.sh {SERVER} --topic greetings {options}");
-    assert!(difference(&mut walker.clone(), 0, &topics("--create")).ends_with("so the button below undoes it."));
+    assert!(difference(&mut learner.clone(), 0, &topics("--create")).ends_with("so the button below undoes it."));
     // An undo would now lose a file.
-    walker.run(0, "echo a > notes.txt", 100);
-    let refusal = difference(&mut walker, 0, &topics("--create"));
+    learner.run(0, "echo a > notes.txt", 100);
+    let refusal = difference(&mut learner, 0, &topics("--create"));
     assert!(refusal.contains("1 replica") && refusal.contains("delete the topic"), "{refusal}");
-    assert!(walker.session.done().is_empty(), "the goal agrees");
-    assert_eq!(difference(&mut walker, 0, &topics("--create --replication-factor 3")), refusal);
-    walker.run(0, &topics("--delete"), 3000);
-    assert_eq!(attempt(&mut walker, 0, &topics("--create --replica-assignment 3:1:2")), None);
+    assert!(learner.session.done().is_empty(), "the goal agrees");
+    assert_eq!(difference(&mut learner, 0, &topics("--create --replication-factor 3")), refusal);
+    learner.run(0, &topics("--delete"), 3000);
+    assert_eq!(attempt(&mut learner, 0, &topics("--create --replica-assignment 3:1:2")), None);
 }
 
 #[test]
 fn an_expected_mistake_is_found_in_any_line_of_a_command() {
     let lesson = lesson("streams-of-life");
-    let mut walker = at_task(&lesson, "score<50");
+    let mut learner = at_task(&lesson, "score<50");
     let command = "stream-processor --filter 'score>50' \\\n--from messages --to inbox";
-    assert!(difference(&mut walker, 0, command).contains("delivers the spam"));
+    assert!(difference(&mut learner, 0, command).contains("delivers the spam"));
 }
 
 #[test]
@@ -222,46 +222,46 @@ fn python_is_another_name_of_python3() {
 #[test]
 fn one_pipe_into_kcat_starts_the_producer_and_types_its_lines() {
     let lesson = lesson("first-records");
-    let mut walker = at_task(&lesson, "console-producer");
-    walker.run(1, "seq 2 | kcat -b localhost:9093 -P -t greetings", 3000);
-    assert_eq!(walker.status().done, [0, 1, 2, 3], "two records are not three");
+    let mut learner = at_task(&lesson, "console-producer");
+    learner.run(1, "seq 2 | kcat -b localhost:9093 -P -t greetings", 3000);
+    assert_eq!(learner.status().done, [0, 1, 2, 3], "two records are not three");
 }
 
 #[test]
 fn the_inspections_of_a_step_may_come_in_any_order() {
     let lesson = lesson("on-call-2");
-    let mut walker = at_task(&lesson, "--list");
-    assert!(attempt(&mut walker, 0, "echo billing").is_some());
-    let open = attempt(&mut walker, 0, &format!("kafka-consumer-groups.sh {SERVER} --describe --group billing"));
+    let mut learner = at_task(&lesson, "--list");
+    assert!(attempt(&mut learner, 0, "echo billing").is_some());
+    let open = attempt(&mut learner, 0, &format!("kafka-consumer-groups.sh {SERVER} --describe --group billing"));
     assert_eq!(open.and_then(|task| task.mistake), None);
-    assert_eq!(attempt(&mut walker, 0, &format!("kafka-groups.sh {SERVER} --list")), None);
-    assert_eq!(walker.status().done, [0, 1]);
+    assert_eq!(attempt(&mut learner, 0, &format!("kafka-groups.sh {SERVER} --list")), None);
+    assert_eq!(learner.status().done, [0, 1]);
 }
 
 #[test]
 fn the_console_gives_information_only_in_the_view_that_has_it() {
     let lesson = lesson("on-call-2");
-    let mut walker = at_task(&lesson, "--describe");
+    let mut learner = at_task(&lesson, "--describe");
     for (view, is_done) in [(r#""topics""#, false), (r#""group","other""#, false), (r#""group","billing""#, true)] {
-        walker.lab.note_console_view(&format!(r#"{{"cluster":{{"view":[{view}]}}}}"#));
-        let status = walker.status();
-        assert_eq!(walker.is_done(&status), is_done, "{view}");
+        learner.lab.note_console_view(&format!(r#"{{"cluster":{{"view":[{view}]}}}}"#));
+        let status = learner.status();
+        assert_eq!(learner.is_done(&status), is_done, "{view}");
     }
 }
 
 #[test]
 fn an_outage_offers_the_step_in_which_it_happened() {
     let lesson = lesson("rolling-restart");
-    let mut walker = at_task(&lesson, "fault stop 2");
-    let step = walker.session.step();
-    walker.run(1, "fault stop 2; fault stop 3; sleep 6; fault start 2; fault start 3", 20_000);
-    walker.status();
-    walker.session.open_step(step + 1, &walker.lab);
+    let mut learner = at_task(&lesson, "fault stop 2");
+    let step = learner.session.step();
+    learner.run(1, "fault stop 2; fault stop 3; sleep 6; fault start 2; fault start 3", 20_000);
+    learner.status();
+    learner.session.open_step(step + 1, &learner.lab);
     let mut reloaded = crate::Session::from_definition(lesson.clone(), Default::default());
-    reloaded.restore(serde_json::from_str(&serde_json::to_string(&walker.session.save()).unwrap()).unwrap());
-    reloaded.look(&walker.lab);
+    reloaded.restore(serde_json::from_str(&serde_json::to_string(&learner.session.save()).unwrap()).unwrap());
+    reloaded.look(&learner.lab);
     assert!(reloaded.missed().iter().any(|(missed, _)| *missed == step + 1));
-    assert_eq!(reloaded.status(&walker.lab, false).go_back_to, Some(step));
+    assert_eq!(reloaded.status(&learner.lab, false).go_back_to, Some(step));
 }
 
 #[test]
@@ -276,154 +276,157 @@ fn the_course_compares_commands_only_where_they_are_the_subject() {
 }
 
 #[test]
-fn a_restarted_consumer_is_not_another_one() {
+fn a_restarted_consumer_does_not_count_as_a_second_member() {
     let lesson = lesson("groups");
-    let mut walker = at_task(&lesson, "--group packing");
+    let mut learner = at_task(&lesson, "--group packing");
     let consume = format!("kafka-console-consumer.sh {SERVER} --topic orders --group packing");
-    assert_eq!(attempt(&mut walker, 0, &consume), None);
+    assert_eq!(attempt(&mut learner, 0, &consume), None);
     loop {
-        let (_, task) = walker.next_task().unwrap().unwrap();
+        let (_, task) = learner.next_task().unwrap().unwrap();
         if task.text.contains("console-consumer") {
             break;
         }
-        walker.complete(&task).unwrap();
+        learner.complete(&task).unwrap();
     }
     assert_eq!(
-        difference(&mut walker, 0, &consume),
+        difference(&mut learner, 0, &consume),
         "This is the only such consumer that you have running, and this task needs at least 2. \
          Keep what is running, and start another one in a free terminal."
     );
-    assert_eq!(attempt(&mut walker, 1, &consume), None);
+    assert_eq!(attempt(&mut learner, 1, &consume), None);
 }
 
 #[test]
 fn a_metric_must_come_from_each_node_that_the_task_names() {
     let lesson = lesson("monitoring");
-    let mut walker = at_task(&lesson, "for port in");
+    let mut learner = at_task(&lesson, "for port in");
     let read = "kafka-jmx.sh --one-time --object-name kafka.server:type=ReplicaManager,name=UnderReplicatedPartitions";
-    assert!(difference(&mut walker, 0, read).contains("JMX port 10000"));
+    assert!(difference(&mut learner, 0, read).contains("JMX port 10000"));
     let second = format!("{read} --jmx-url service:jmx:rmi:///jndi/rmi://127.0.0.1:10000/jmxrmi");
-    assert_eq!(attempt(&mut walker, 0, &second), None);
+    assert_eq!(attempt(&mut learner, 0, &second), None);
 }
 
 #[test]
 fn a_start_script_that_fails_is_reported_and_a_start_from_the_menu_shows_no_command() {
     let lesson = lesson("monitoring");
-    let mut walker = at_task(&lesson, "fault start");
-    assert!(matches!(mistake(&mut walker, 0, "kafka-server-start.sh missing.properties"), Mistake::Failed { .. }));
+    let mut learner = at_task(&lesson, "fault start");
+    assert!(matches!(mistake(&mut learner, 0, "kafka-server-start.sh missing.properties"), Mistake::Failed { .. }));
     for node in [2, 3] {
-        walker.lab.apply(&LabInput::Node { node, action: ottla_lab::protocol::NodeAction::Start });
+        learner.lab.apply(&LabInput::Node { node, action: ottla_lab::protocol::NodeAction::Start });
     }
-    walker.pass(500);
-    assert!(walker.status().texts.contains(&(walker.task_number(), String::new())));
+    learner.wait_ms(500);
+    assert!(learner.status().texts.contains(&(learner.task_number(), String::new())));
 }
 
 #[test]
 fn a_streams_application_is_judged_by_its_class_and_its_effective_properties() {
     let lesson = lesson("streams-late-records");
-    let mut walker = at_task(&lesson, "SurgePricing");
+    let mut learner = at_task(&lesson, "SurgePricing");
     let start = "echo window.grace.seconds=5 > a.properties; kafka-run-class.sh samples.SurgePricing a.properties";
-    let refusal = difference(&mut walker.clone(), 0, &format!("{start} window.grace.seconds=2"));
+    let refusal = difference(&mut learner.clone(), 0, &format!("{start} window.grace.seconds=2"));
     assert!(refusal.starts_with("The application has `window.grace.seconds=2`, and this task needs 5."), "{refusal}");
-    assert_eq!(attempt(&mut walker, 2, start), None);
+    assert_eq!(attempt(&mut learner, 2, start), None);
 }
 
 #[test]
 fn a_record_is_judged_by_its_result_and_a_timestamp_that_is_too_high_misses_the_step() {
     let lesson = lesson("streams-late-records");
-    let mut walker = at_task(&lesson, "downtown:2");
-    let send = |walker: &mut Walker<'_>, line: &str| {
-        walker.take(&Step::Type(1, line.to_owned()));
-        walker.pass(4000);
-        walker.status()
+    let mut learner = at_task(&lesson, "downtown:2");
+    let send = |learner: &mut ScriptedLearner<'_>, line: &str| {
+        learner.perform(&Step::Type(1, line.to_owned()));
+        learner.wait_ms(4000);
+        learner.status()
     };
-    let task = send(&mut walker, "downtown:12").task.unwrap();
+    let task = send(&mut learner, "downtown:12").task.unwrap();
     let expected = "The result for downtown in the window that starts at 0 is 1, and this lesson needs at least 2.";
     assert!(matches!(&task.mistake, Some(Mistake::Differs(text)) if text.starts_with(expected)), "{task:?}");
-    assert_eq!((task.terminal, walker.session.missed()), (Some(1), &[][..]));
+    assert_eq!((task.terminal, learner.session.missed()), (Some(1), &[][..]));
 
-    let mut spoiled = walker.clone();
+    let mut spoiled = learner.clone();
     let step = send(&mut spoiled, "downtown:20").step;
     assert!(matches!(spoiled.session.missed(), [(missed, _)] if *missed == step));
 
-    let status = send(&mut walker, "downtown:7");
-    assert!(status.texts.contains(&(walker.task_number(), "downtown:7".to_owned())), "{status:?}");
-    walker.finish().unwrap();
+    let status = send(&mut learner, "downtown:7");
+    assert!(status.texts.contains(&(learner.task_number(), "downtown:7".to_owned())), "{status:?}");
+    learner.finish().unwrap();
 }
 
 /// What a goal is still missing; empty once it is reached.
-fn missing(walker: &mut Walker<'_>, id: &str) -> String {
-    walker.session.look(&walker.lab).0.into_iter().find(|goal| goal.id == id).unwrap().missing
+fn missing(learner: &mut ScriptedLearner<'_>, id: &str) -> String {
+    learner.session.look(&learner.lab).0.into_iter().find(|goal| goal.id == id).unwrap().missing
 }
 
 #[test]
 fn a_failover_needs_an_instance_that_was_running_during_the_crash() {
     let lesson = lesson("streams-failover");
-    let mut walker = at_task(&lesson, "state.dir=b");
+    let mut learner = at_task(&lesson, "state.dir=b");
     let start = "kafka-run-class.sh samples.WordCount num.standby.replicas=1";
-    assert!(difference(&mut walker, 1, &format!("{start} state.dir=a")).contains("has locked that state directory"));
+    assert!(difference(&mut learner, 1, &format!("{start} state.dir=a")).contains("has locked that state directory"));
 
-    let mut walker = at_task(&lesson, "pkill -9 -o");
-    walker.run(2, "pkill -9 -f samples.WordCount", 1000);
-    assert!(difference(&mut walker, 0, &format!("{start} state.dir=a")).starts_with("No instance survived"));
+    let mut learner = at_task(&lesson, "pkill -9 -o");
+    learner.run(2, "pkill -9 -f samples.WordCount", 1000);
+    assert!(difference(&mut learner, 0, &format!("{start} state.dir=a")).starts_with("No instance survived"));
 
-    let mut walker = at_task(&lesson, "state.dir=b num.standby");
+    let mut learner = at_task(&lesson, "state.dir=b num.standby");
     let typo = start.replace("replicas", "replica");
-    assert!(difference(&mut walker, 1, &typo).contains("leaves `num.standby.replicas` at its default"));
+    assert!(difference(&mut learner, 1, &typo).contains("leaves `num.standby.replicas` at its default"));
 
-    let mut walker = at_task(&lesson, "milk tea");
-    assert_eq!(attempt(&mut walker, 2, "echo tea | kcat -b localhost:9092 -P -t lines"), None);
-    walker.next_task().unwrap();
-    assert!(difference(&mut walker, 0, "").contains("exited without SIGKILL"));
-    walker.run(2, "pkill -9 -f samples.WordCount", 1000);
-    walker.run(0, &format!("{start} state.dir=c"), 15_000);
-    assert!(missing(&mut walker, "promoted").contains("Run two instances, then kill one."));
-    walker.run(1, &format!("{start} state.dir=b"), 10_000);
-    walker.run(2, "pkill -9 -o -f samples.WordCount", 1000);
-    walker.finish().unwrap();
+    let mut learner = at_task(&lesson, "milk tea");
+    assert_eq!(attempt(&mut learner, 2, "echo tea | kcat -b localhost:9092 -P -t lines"), None);
+    learner.next_task().unwrap();
+    assert!(difference(&mut learner, 0, "").contains("exited without SIGKILL"));
+    learner.run(2, "pkill -9 -f samples.WordCount", 1000);
+    learner.run(0, &format!("{start} state.dir=c"), 15_000);
+    assert!(missing(&mut learner, "promoted").contains("Run two instances, then kill one."));
+    learner.run(1, &format!("{start} state.dir=b"), 10_000);
+    learner.run(2, "pkill -9 -o -f samples.WordCount", 1000);
+    learner.finish().unwrap();
 }
 
 #[test]
-fn a_payment_that_is_committed_or_added_twice_misses_its_crash() {
+fn a_clean_shutdown_or_a_duplicate_payment_marks_the_crash_step_as_missed() {
     let lesson = lesson("streams-exactly-once");
     for (payment, signal, reason) in
         [("ada:10", "TERM", "clean shutdown"), ("bob:10", "TERM", "clean shutdown"), ("bob:10", "KILL", "added twice")]
     {
-        let mut walker = at_task(&lesson, payment);
+        let mut learner = at_task(&lesson, payment);
         assert_eq!(
-            attempt(&mut walker, 1, &format!("echo {payment} | kcat -b localhost:9092 -P -t payments -K :")),
+            attempt(&mut learner, 1, &format!("echo {payment} | kcat -b localhost:9092 -P -t payments -K :")),
             None
         );
-        assert_eq!(walker.session.missed(), []);
-        walker.run(1, &format!("pkill -{signal} -f samples.Balances"), 1000);
-        walker.run(0, "kafka-run-class.sh samples.Balances", 16_000);
-        let step = walker.status().step;
-        let missed = walker.session.missed();
-        assert!(missed.iter().any(|(at, say)| *at == step && say.contains(reason)), "{payment} {signal}: {missed:?}");
+        assert_eq!(learner.session.missed(), []);
+        learner.run(1, &format!("pkill -{signal} -f samples.Balances"), 1000);
+        learner.run(0, "kafka-run-class.sh samples.Balances", 16_000);
+        let step = learner.status().step;
+        let missed = learner.session.missed();
+        assert!(
+            missed.iter().any(|(at, explanation)| *at == step && explanation.contains(reason)),
+            "{payment} {signal}: {missed:?}"
+        );
     }
 }
 
 #[test]
 fn a_task_that_a_part_of_its_command_completes_shows_only_that_part() {
     let lesson = lesson("connect-tweets");
-    let mut walker = at_task(&lesson, "_doc/8 | jq");
+    let mut learner = at_task(&lesson, "_doc/8 | jq");
     let part = "curl -s localhost:9200/tweets/_doc/8";
-    assert_eq!(attempt(&mut walker, 0, part), None);
-    assert_eq!(walker.status().texts.last().map(|(_, text)| &**text), Some(part));
+    assert_eq!(attempt(&mut learner, 0, part), None);
+    assert_eq!(learner.status().texts.last().map(|(_, text)| &**text), Some(part));
 }
 
 #[test]
 fn a_mistake_that_the_advice_covers_offers_no_earlier_step() {
     let lesson = lesson("connect-tweets");
-    let mut walker = at_task(&lesson, "echo oops");
-    walker.run(1, &format!("kafka-topics.sh {SERVER} --create --topic unrelated"), 3000);
-    assert_eq!(attempt(&mut walker, 0, "echo oops | kcat -b localhost:9092 -P -t tweets"), None);
-    while let Some((_, task)) = walker.next_task().unwrap().filter(|(_, task)| !task.text.contains("restore")) {
-        walker.complete(&task).unwrap();
+    let mut learner = at_task(&lesson, "echo oops");
+    learner.run(1, &format!("kafka-topics.sh {SERVER} --create --topic unrelated"), 3000);
+    assert_eq!(attempt(&mut learner, 0, "echo oops | kcat -b localhost:9092 -P -t tweets"), None);
+    while let Some((_, task)) = learner.next_task().unwrap().filter(|(_, task)| !task.text.contains("restore")) {
+        learner.complete(&task).unwrap();
     }
-    walker.run(0, r#"curl -X PATCH localhost:8083/connectors/search/config --json '{"transforms":"key"}'"#, 3000);
-    walker.pass(10_000);
-    let LessonStatus { task, go_back_to, .. } = walker.status();
+    learner.run(0, r#"curl -X PATCH localhost:8083/connectors/search/config --json '{"transforms":"key"}'"#, 3000);
+    learner.wait_ms(10_000);
+    let LessonStatus { task, go_back_to, .. } = learner.status();
     assert!(matches!(task, Some(TaskStatus { mistake: Some(Mistake::Differs(_)), .. })), "{task:?}");
     assert_eq!(go_back_to, None);
 }
@@ -431,69 +434,69 @@ fn a_mistake_that_the_advice_covers_offers_no_earlier_step() {
 #[test]
 fn a_client_that_keeps_running_without_the_tasks_state_gets_feedback() {
     let lesson = lesson("offsets");
-    let mut walker = at_task(&lesson, "order-producer");
+    let mut learner = at_task(&lesson, "order-producer");
     // One key fills only one partition, however long the producer runs.
-    walker.run(0, "order-producer --rate 3 --keys ada", 5_000);
-    assert!(walker.status().task.unwrap().is_running);
-    walker.pass(60_000);
-    assert!(matches!(walker.status().task.unwrap().mistake, Some(Mistake::Differs(_))));
+    learner.run(0, "order-producer --rate 3 --keys ada", 5_000);
+    assert!(learner.status().task.unwrap().is_running);
+    learner.wait_ms(60_000);
+    assert!(matches!(learner.status().task.unwrap().mistake, Some(Mistake::Differs(_))));
 }
 
 #[test]
 fn a_window_that_only_dropped_a_record_has_no_result() {
     let lesson = lesson("streams-windows");
-    let mut walker = at_task(&lesson, "downtown:20");
+    let mut learner = at_task(&lesson, "downtown:20");
     for line in ["downtown:200", "downtown:20"] {
-        walker.take(&Step::Type(1, line.to_owned()));
-        walker.pass(4000);
+        learner.perform(&Step::Type(1, line.to_owned()));
+        learner.wait_ms(4000);
     }
-    let mistake = walker.status().task.unwrap().mistake;
+    let mistake = learner.status().task.unwrap().mistake;
     let expected = "The key downtown has no record in a window that starts at 20. ";
     assert!(matches!(&mistake, Some(Mistake::Differs(text)) if text.starts_with(expected)), "{mistake:?}");
 }
 
 #[test]
-fn a_part_of_the_faults_is_answered_with_the_rest() {
+fn after_some_of_the_faults_the_feedback_names_the_missing_one() {
     let lesson = lesson("acks");
-    let mut walker = at_task(&lesson, "fault link");
+    let mut learner = at_task(&lesson, "fault link");
     assert_eq!(
-        difference(&mut walker, 2, "fault link 1 2 cut"),
+        difference(&mut learner, 2, "fault link 1 2 cut"),
         "This task also needs a cut link from node 1 to node 3. Run the rest of the command."
     );
-    assert_eq!(attempt(&mut walker, 2, "fault link 1 3 cut"), None);
+    assert_eq!(attempt(&mut learner, 2, "fault link 1 3 cut"), None);
 }
 
 #[test]
-fn a_clock_must_be_wrong_by_the_amount_that_the_task_names() {
+fn the_clock_skew_must_match_the_task() {
     let lesson = lesson("timestamps");
-    let mut walker = at_task(&lesson, "fault clock");
-    let refusal = difference(&mut walker, 2, "fault clock 2 +90s");
+    let mut learner = at_task(&lesson, "fault clock");
+    let refusal = difference(&mut learner, 2, "fault clock 2 +90s");
     assert!(
         refusal.contains("to be 90 s ahead, and this task needs the clock of node 2 to be 60 min ahead"),
         "{refusal}"
     );
-    assert_eq!(attempt(&mut walker, 2, "fault clock 2 +60m"), None);
+    assert_eq!(attempt(&mut learner, 2, "fault clock 2 +60m"), None);
 }
 
 #[test]
 fn a_consumer_with_a_limit_has_received_only_what_it_prints() {
     let lesson = lesson("first-records");
-    let walker = at_task(&lesson, "--from-beginning");
+    let learner = at_task(&lesson, "--from-beginning");
     for (command, count) in [
         (format!("kafka-console-consumer.sh {SERVER} --topic greetings --from-beginning --max-messages 2"), 2),
         ("kcat -b localhost:9092 -C -t greetings -c1".to_owned(), 1),
         ("kcat -b localhost:9092 -C -t greetings -e".to_owned(), 3),
     ] {
-        let mut walker = walker.clone();
-        walker.run(2, &command, 6000);
+        let mut learner = learner.clone();
+        learner.run(2, &command, 6000);
         let holds = format!(r#"["received greetings = {count}", {{"consumer": ["records = {count}"]}}]"#);
         let predicate: crate::Predicate = serde_json::from_str(&holds).unwrap();
-        assert!(predicate.verdict(&crate::Facts::from_lab(&walker.lab)).is_done(), "{command}");
+        assert!(predicate.verdict(&crate::Facts::from_lab(&learner.lab)).is_done(), "{command}");
     }
 }
 
 #[test]
-fn killing_both_instances_is_not_killing_one() {
+fn killing_both_instances_is_refused_if_one_must_survive() {
     let lesson = lesson("streams-failover");
     let refusal = difference(&mut at_task(&lesson, "pkill"), 2, "pkill -9 -f samples.WordCount");
     assert!(refusal.starts_with("No instance survived"), "{refusal}");
@@ -502,10 +505,10 @@ fn killing_both_instances_is_not_killing_one() {
 #[test]
 fn another_tool_that_shows_something_else_gets_a_verdict_and_help_gets_none() {
     let lesson = lesson("offsets");
-    let walker = at_task(&lesson, "kafka-get-offsets.sh");
-    let refusal = difference(&mut walker.clone(), 1, &format!("kafka-topics.sh {SERVER} --list"));
+    let learner = at_task(&lesson, "kafka-get-offsets.sh");
+    let refusal = difference(&mut learner.clone(), 1, &format!("kafka-topics.sh {SERVER} --list"));
     assert!(refusal.starts_with("The output does not show the end offsets"), "{refusal}");
-    assert_eq!(attempt(&mut walker.clone(), 1, "kafka-get-offsets.sh --help").unwrap().mistake, None);
+    assert_eq!(attempt(&mut learner.clone(), 1, "kafka-get-offsets.sh --help").unwrap().mistake, None);
 }
 
 #[test]
@@ -519,24 +522,24 @@ fn a_consumer_that_must_keep_running_may_not_have_a_limit() {
 #[test]
 fn a_task_avoids_the_terminal_of_a_program_that_the_lesson_needs() {
     let lesson = lesson("acks");
-    let mut walker = at_task(&lesson, "--topic tips");
+    let mut learner = at_task(&lesson, "--topic tips");
     let producer = format!("kafka-console-producer.sh {SERVER} --topic tips --request-required-acks 1");
-    assert_eq!(attempt(&mut walker, 1, &producer), None);
-    let (_, line) = walker.next_task().unwrap().unwrap();
-    walker.complete(&line).unwrap();
-    let (_, next) = walker.next_task().unwrap().unwrap();
-    assert_eq!((next.terminal, walker.status().task.unwrap().terminal), (1, Some(0)));
+    assert_eq!(attempt(&mut learner, 1, &producer), None);
+    let (_, line) = learner.next_task().unwrap().unwrap();
+    learner.complete(&line).unwrap();
+    let (_, next) = learner.next_task().unwrap().unwrap();
+    assert_eq!((next.terminal, learner.status().task.unwrap().terminal), (1, Some(0)));
 }
 
 #[test]
 fn a_task_for_all_records_refuses_a_limit_that_leaves_some_out() {
     let lesson = lesson("acks");
-    let walker = at_task(&lesson, "--topic payments --from-beginning");
+    let learner = at_task(&lesson, "--topic payments --from-beginning");
     let consume = |limit: u32| {
-        let mut walker = walker.clone();
+        let mut learner = learner.clone();
         let options = "--bootstrap-server localhost:9093 --topic payments --from-beginning --max-messages";
-        walker.run(4, &format!("kafka-console-consumer.sh {options} {limit}"), 0);
-        walker.expect_refusal()
+        learner.run(4, &format!("kafka-console-consumer.sh {options} {limit}"), 0);
+        learner.expect_refusal()
     };
     assert_eq!((consume(1), consume(2)), (Ok(()), Err("is accepted")));
 }
@@ -544,15 +547,15 @@ fn a_task_for_all_records_refuses_a_limit_that_leaves_some_out() {
 #[test]
 fn a_command_with_a_variable_goes_to_the_terminal_that_has_it() {
     let lesson = lesson("timestamps");
-    let mut walker = at_task(&lesson, "T=$(date");
-    let own = walker.session.tasks()[walker.task_number() as usize].clone();
-    walker.complete(&super::Task { terminal: 1, ..own }).unwrap();
+    let mut learner = at_task(&lesson, "T=$(date");
+    let own = learner.session.tasks()[learner.task_number() as usize].clone();
+    learner.complete(&super::Task { terminal: 1, ..own }).unwrap();
     loop {
-        let (_, task) = walker.next_task().unwrap().unwrap();
+        let (_, task) = learner.next_task().unwrap().unwrap();
         if task.text.contains("$T") {
-            break assert_eq!((task.terminal, walker.status().task.unwrap().terminal), (2, Some(1)));
+            break assert_eq!((task.terminal, learner.status().task.unwrap().terminal), (2, Some(1)));
         }
-        walker.complete(&task).unwrap();
+        learner.complete(&task).unwrap();
     }
 }
 
@@ -580,29 +583,29 @@ fn a_wrong_link_is_named_in_the_direction_that_was_typed() {
 #[test]
 fn an_attempt_is_judged_when_time_pauses_before_it_has_settled() {
     let lesson = lesson("retention");
-    let mut walker = at_task(&lesson, "kafka-get-offsets.sh");
-    walker.run(1, &format!("kafka-get-offsets.sh {SERVER} --topic clicks"), 1000);
-    assert!(walker.status().task.unwrap().is_running);
-    let status = walker.session.status(&walker.lab, true);
+    let mut learner = at_task(&lesson, "kafka-get-offsets.sh");
+    learner.run(1, &format!("kafka-get-offsets.sh {SERVER} --topic clicks"), 1000);
+    assert!(learner.status().task.unwrap().is_running);
+    let status = learner.session.status(&learner.lab, true);
     assert!(!status.is_stuck && matches!(status.task.unwrap().mistake, Some(Mistake::Differs(_))));
 }
 
 #[test]
 fn an_anticipated_mistake_in_a_client_that_keeps_running_is_named_within_seconds() {
     let lesson = lesson("retry-topics");
-    let mut walker = at_task(&lesson, "LEDGER_FAIL_EVERY");
-    walker.run(0, "LEDGER_FAIL_EVERY=2 python3 billing.py orders", 10_000);
-    let mistake = walker.status().task.unwrap().mistake;
+    let mut learner = at_task(&lesson, "LEDGER_FAIL_EVERY");
+    learner.run(0, "LEDGER_FAIL_EVERY=2 python3 billing.py orders", 10_000);
+    let mistake = learner.status().task.unwrap().mistake;
     assert!(matches!(&mistake, Some(Mistake::Differs(text)) if text.starts_with("The third charge")), "{mistake:?}");
 }
 
 #[test]
-fn a_producer_that_is_started_again_for_a_kill_is_not_waited_for() {
+fn restarting_the_producer_is_not_an_attempt_at_a_kill_task() {
     let lesson = lesson("idempotence");
-    let mut walker = at_task(&lesson, "pkill -9");
-    walker.take(&Step::Interrupt(0));
-    walker.pass(2000);
-    let task = attempt(&mut walker, 0, &format!("kafka-console-producer.sh {SERVER} --topic visitors")).unwrap();
+    let mut learner = at_task(&lesson, "pkill -9");
+    learner.perform(&Step::Interrupt(0));
+    learner.wait_ms(2000);
+    let task = attempt(&mut learner, 0, &format!("kafka-console-producer.sh {SERVER} --topic visitors")).unwrap();
     assert_eq!((task.is_running, task.mistake), (false, None));
 }
 
@@ -615,15 +618,15 @@ fn a_reset_without_execute_is_called_a_preview() {
 }
 
 #[test]
-fn a_task_is_blocked_once_its_own_command_fails_after_an_attempt_that_stays() {
+fn a_task_is_blocked_if_its_command_fails_after_an_irreversible_attempt() {
     use ottla_view::messages::Leftovers;
     let lesson = lesson("reset-policy");
-    let mut walker = at_task(&lesson, "old.json");
-    let task = walker.session.tasks()[walker.task_number() as usize].clone();
+    let mut learner = at_task(&lesson, "old.json");
+    let task = learner.session.tasks()[learner.task_number() as usize].clone();
     for (command, leftovers) in [(task.text.replace("15", "17"), Leftovers::None), (task.text, Leftovers::Blocking)] {
-        walker.run(0, &command, 6000);
-        assert!(walker.status().task.unwrap().mistake.is_some());
-        assert_eq!(walker.session.leftovers(), leftovers);
+        learner.run(0, &command, 6000);
+        assert!(learner.status().task.unwrap().mistake.is_some());
+        assert_eq!(learner.session.leftovers(), leftovers);
     }
 }
 
@@ -631,26 +634,26 @@ fn a_task_is_blocked_once_its_own_command_fails_after_an_attempt_that_stays() {
 fn a_task_with_two_topics_names_both() {
     let lesson = lesson("assignors");
     let consume = format!("kafka-console-consumer.sh {SERVER} --group by-range --topic lunch");
-    let mut walker = at_task(&lesson, "by-range");
-    walker.run(0, &consume, 8000);
-    let mistake = walker.status().task.unwrap().mistake;
+    let mut learner = at_task(&lesson, "by-range");
+    learner.run(0, &consume, 8000);
+    let mistake = learner.status().task.unwrap().mistake;
     assert!(matches!(&mistake, Some(Mistake::Differs(text)) if text.contains("`breakfast`, `lunch`")), "{mistake:?}");
 }
 
 #[test]
 fn a_broker_that_runs_in_the_terminal_of_the_next_task_is_not_stopped() {
     let lesson = lesson("rolling-restart");
-    let mut walker = at_task(&lesson, "fault start 1");
-    walker.run(1, "kafka-server-start.sh config/server.properties", 20_000);
-    let (_, task) = walker.next_task().unwrap().unwrap();
+    let mut learner = at_task(&lesson, "fault start 1");
+    learner.run(1, "kafka-server-start.sh config/server.properties", 20_000);
+    let (_, task) = learner.next_task().unwrap().unwrap();
     assert_eq!((task.text.as_str(), task.terminal), ("fault stop 2; sleep 5; fault start 2", 1));
-    assert_eq!(walker.status().task.unwrap().terminal, Some(0));
+    assert_eq!(learner.status().task.unwrap().terminal, Some(0));
 }
 
 #[test]
-fn a_look_at_the_processes_keeps_the_explanation_of_the_attempt() {
+fn running_ps_does_not_replace_the_feedback_on_the_last_attempt() {
     let lesson = lesson("on-call-5");
-    let mut walker = at_task(&lesson, "pkill");
-    let explanation = difference(&mut walker, 1, "kill order-producer");
-    assert_eq!(difference(&mut walker, 1, "ps aux"), explanation);
+    let mut learner = at_task(&lesson, "pkill");
+    let explanation = difference(&mut learner, 1, "kill order-producer");
+    assert_eq!(difference(&mut learner, 1, "ps aux"), explanation);
 }

@@ -1,13 +1,13 @@
 //! Decides whether the refused attempts at a task should be undone.
 //!
 //! A corrected command often cannot repair a wrong one: its records stay in the log, and its group has committed offsets. The
-//! lesson's text would then describe another cluster than the learner's.
+//! lesson's text would then no longer match the learner's cluster.
 
 use super::{
     Attempts, Requirement, Task, changes_cluster,
     fault::is_partly_done,
-    http::{calls_of, is_without_effect, only_reads},
-    is_plumbing,
+    http::{http_calls, is_without_effect, only_reads},
+    is_shell_utility,
     property::Program,
     script::calls,
     signal::SignalRequirement,
@@ -23,7 +23,7 @@ impl Task {
         self.code().is_none()
             && !self.may_be_partly_done(attempts)
             && actions.clone().any(|(id, action)| has_lasting_effect(lab, id, action))
-            && !actions.any(|(_, action)| is_own_work(lab, action))
+            && !actions.any(|(_, action)| may_change_files_or_shell(lab, action))
             && !has_saved_file(attempts)
     }
 
@@ -33,11 +33,12 @@ impl Task {
             Action::Line(line) if attempts.is_new(id) => Some((id, line.text.trim())),
             _ => None,
         });
-        let own = self.text.lines().rev().map(|own| lines.next().filter(|(_, typed)| *typed == own.trim()));
-        let Some(Some((start, _))) = own.collect::<Option<Vec<_>>>().map(|mut own| own.pop()) else { return false };
+        let matched =
+            self.text.lines().rev().map(|task_line| lines.next().filter(|(_, typed)| *typed == task_line.trim()));
+        let Some(Some((start, _))) = matched.collect::<Option<Vec<_>>>().map(|mut all| all.pop()) else { return false };
         let mut earlier = attempts.in_step().filter(|(id, _)| attempts.is_new(*id) && *id < start);
-        let is_own = |(_, typed): (ActionId, &str)| self.text.lines().any(|own| own.trim() == typed);
-        lines.any(|before| !is_own(before))
+        let is_task_line = |(_, typed): (ActionId, &str)| self.text.lines().any(|task_line| task_line.trim() == typed);
+        lines.any(|before| !is_task_line(before))
             && !self.is_inspection()
             && !has_saved_file(attempts)
             && !self.needs_more_instances(attempts)
@@ -46,7 +47,7 @@ impl Task {
 
     /// Whether the last attempt may be right, and only one of several that the task needs.
     fn may_be_partly_done(&self, attempts: Attempts<'_>) -> bool {
-        let commands = calls(&self.text).into_iter().filter(|call| !is_plumbing(&call.program()));
+        let commands = calls(&self.text).into_iter().filter(|call| !is_shell_utility(&call.program()));
         self.needs_more_instances(attempts)
             || self.has_some_faults(attempts)
             || (!self.is_input() && commands.count() > 1)
@@ -54,15 +55,16 @@ impl Task {
 
     /// Whether the task is judged by its faults, and the learner's last fault is one of them.
     pub(super) fn has_some_faults(&self, attempts: Attempts<'_>) -> bool {
-        let is_begun = |it: &Requirement| matches!(it, Requirement::Faults(orders) if is_partly_done(orders, attempts));
-        self.effect.is_none() && self.requirements.iter().any(is_begun)
+        let is_started = |item: &Requirement| matches!(item, Requirement::Faults(fault_commands) if is_partly_done(fault_commands, attempts));
+        self.effect.is_none() && self.requirements.iter().any(is_started)
     }
 
     /// Whether the last program is running and fits the task, which asks for more of its kind.
     pub(super) fn needs_more_instances(&self, attempts: Attempts<'_>) -> bool {
         let running = attempts.unclaimed_programs().last().map(|(_, run)| run).filter(|run| run.exit.is_none());
-        let mut both = self.client().zip(running).into_iter();
-        both.any(|(client, run)| client.needs_more_like(&Program::new(attempts.lab, run, client.role)))
+        let mut client_and_run = self.client().zip(running).into_iter();
+        client_and_run
+            .any(|(client, run)| client.needs_more_instances_of(&Program::new(attempts.lab, run, client.role)))
     }
 }
 
@@ -87,7 +89,7 @@ fn has_changed_cluster(lab: &Lab, run: &ProgramRun) -> bool {
     match (&behavior.producer, &behavior.consumer) {
         // A console producer gets a producer ID before it has a record to send.
         (None, None) if ottla_prose::tool(&run.command).ends_with("console-producer") => has_produced(),
-        (None, None) if !calls_of(lab, run).is_empty() => !only_reads(lab, run) && !is_without_effect(lab, run),
+        (None, None) if !http_calls(lab, run).is_empty() => !only_reads(lab, run) && !is_without_effect(lab, run),
         (None, None) => has_group || (changes_cluster(lab, run) && run.exit.is_none_or(|(_, status)| status == 0)),
         _ => has_group || has_produced(),
     }
@@ -100,29 +102,29 @@ fn is_record(lab: &Lab, id: ActionId, line: &TypedLine) -> bool {
         Action::Program(run) if run.terminal == line.terminal => Some(run),
         _ => None,
     });
-    programs.next_back().and_then(|run| lab.activity().behavior(run.pid)).is_some_and(|it| it.producer.is_some())
+    programs.next_back().and_then(|run| lab.activity().behavior(run.pid)).is_some_and(|item| item.producer.is_some())
 }
 
 /// Whether a command may have changed a file or the shell, which the next attempt may rely on. Any unfamiliar one may have.
-fn is_own_work(lab: &Lab, action: &Action) -> bool {
+fn may_change_files_or_shell(lab: &Lab, action: &Action) -> bool {
     const NOT_FOUND: u8 = 127;
     let Action::Line(line) = action else { return false };
     let (Some(text), Some(command)) = (lab.command_text(line.number), lab.command_line(line.number)) else {
         return false;
     };
-    let (bare, calls) = (without_quotations(text), calls(text));
-    let mut first_words = bare.split([';', '&', '\n']).filter_map(|part| part.split_whitespace().next());
+    let (unquoted, calls) = (without_quoted_text(text), calls(text));
+    let mut first_words = unquoted.split([';', '&', '\n']).filter_map(|part| part.split_whitespace().next());
     let is_unfamiliar = calls.is_empty() || !calls.iter().all(|call| leaves_files_alone(&call.text()));
-    bare.replace(">&", "").contains(['>', '('])
+    unquoted.replace(">&", "").contains(['>', '('])
         || first_words.any(|word| word.contains('=') && !word.starts_with('-'))
         || (is_unfamiliar && command.status != Some(NOT_FOUND) && !text.trim().is_empty())
 }
 
-fn without_quotations(text: &str) -> String {
+fn without_quoted_text(text: &str) -> String {
     let mut quote = None;
-    let is_outside = |sign: &char| match (quote, *sign) {
-        (None, '\'' | '"') => quote.replace(*sign).is_some(),
-        (Some(open), _) => quote.take_if(|_| open == *sign).is_some(),
+    let is_outside = |character: &char| match (quote, *character) {
+        (None, '\'' | '"') => quote.replace(*character).is_some(),
+        (Some(open), _) => quote.take_if(|_| open == *character).is_some(),
         (None, _) => true,
     };
     text.chars().filter(is_outside).collect()

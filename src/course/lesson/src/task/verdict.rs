@@ -1,4 +1,4 @@
-//! The verdict on a task as the learner reads it: what they did, or what differs and how to go on.
+//! The verdict on a task as the learner reads it: what they did, or what differs and what to do next.
 
 use super::{
     Arguments, Attempts, Judgement, Met, Requirement, Task,
@@ -52,7 +52,7 @@ impl Task {
         let is_new = attempts.actions().any(|(id, _)| id == met.action);
         // Another task may have the same command, and what was typed for that one is no evidence.
         let earlier = attempts.claimed.iter().copied().filter(|id| *id < met.action).fold(attempts.after, Ord::max);
-        met.text = match command_behind(lab, met.action).filter(|_| is_new) {
+        met.text = match causing_command(lab, met.action).filter(|_| is_new) {
             Some(line) if self.text.contains(line.trim()) && self.was_typed(lab, earlier) => None,
             line => Some(line.unwrap_or_default().chars().take(MAX_SHOWN_CHARS).collect()),
         };
@@ -71,14 +71,16 @@ impl Task {
             Action::Line(line) => Some(&line.text),
             _ => None,
         });
-        self.text.lines().all(|own| typed.clone().flat_map(|text| text.lines()).any(|line| line.trim() == own.trim()))
+        self.text
+            .lines()
+            .all(|expected| typed.clone().flat_map(|text| text.lines()).any(|line| line.trim() == expected.trim()))
     }
 
     fn chosen_name(&self, lab: &Lab, run: &ProgramRun, role: Role) -> Option<(String, String)> {
         let Some(Requirement::Program(program)) = self.requirements.last() else { return None };
-        let own = program.free()?;
-        let chosen = Program::new(lab, run, role).values(own.name.trim_start_matches("client:")).pop()?;
-        Some((own.value.clone(), chosen))
+        let free = program.free()?;
+        let chosen = Program::new(lab, run, role).values(free.name.trim_start_matches("client:")).pop()?;
+        Some((free.value.clone(), chosen))
     }
 
     fn explain(&self, attempts: Attempts<'_>, mistake: Mistake) -> Mistake {
@@ -86,7 +88,7 @@ impl Task {
         let anticipated = self.mistakes.iter().find(|(pattern, _)| typed.iter().any(|text| pattern.is_match(text)));
         match (mistake, anticipated) {
             (busy @ Mistake::TerminalBusy(_), _) => busy,
-            (_, Some((_, say))) => Mistake::Differs(say.clone()),
+            (_, Some((_, explanation))) => Mistake::Differs(explanation.clone()),
             (Mistake::Differs(_), _) if self.was_only_previewed(&typed) => {
                 Mistake::Differs(msg!(reset_only_previewed).to_owned())
             }
@@ -118,8 +120,8 @@ impl Task {
     }
 
     fn advice(&self, attempts: Attempts<'_>) -> &str {
-        let own = Arguments::parse(&self.text);
-        let created = own.get("--topic").filter(|_| own.has("--create"));
+        let task_command = Arguments::parse(&self.text);
+        let created = task_command.get("--topic").filter(|_| task_command.has("--create"));
         let has_client = self.client().is_some() || self.is_input();
         let running = attempts.unclaimed_programs().last().map(|(_, run)| run).filter(|run| run.exit.is_none());
         match &self.check.advice {
@@ -140,21 +142,22 @@ impl Task {
 }
 
 /// The last line that was typed in the step and, if it ends a command of several lines, that command as one line.
-fn last_typed(attempts: Attempts<'_>, own: &str) -> Vec<String> {
+fn last_typed(attempts: Attempts<'_>, task_command: &str) -> Vec<String> {
     let lines = attempts.in_step().rev().filter_map(|(_, action)| match action {
         Action::Line(line) => Some(line),
         _ => None,
     });
-    // A look at the processes is not what the verdict is about, unless the task asks for one.
-    let is_look = |text: &str| text.split(' ').next().is_some_and(|word| ["ps", "jps", "clear", "pwd"].contains(&word));
-    let lines = lines.skip_while(|line| is_look(&line.text) && !is_look(own));
+    // Skip incidental commands such as `ps`, unless the task asks for one.
+    let is_incidental =
+        |text: &str| text.split(' ').next().is_some_and(|word| ["ps", "jps", "clear", "pwd"].contains(&word));
+    let lines = lines.skip_while(|line| is_incidental(&line.text) && !is_incidental(task_command));
     let Some(last) = lines.clone().next() else { return Vec::new() };
     let first = lines.filter(|line| line.terminal == last.terminal).nth(attempts.lab.continued_lines(last.terminal));
     let command = first.and_then(|line| attempts.lab.command_text(line.number)).map(|text| text.replace('\n', " "));
     std::iter::once(last.text.clone()).chain(command).collect()
 }
 
-/// The error of a last program that followed it with its list of options, which scrolls the error away.
+/// The last program's usage error, if it then printed its list of options, which scrolls the error out of view.
 fn usage_error(attempts: Attempts<'_>) -> Option<String> {
     let (_, run) = attempts.unclaimed_programs().last()?;
     let output = &attempts.lab.activity().behavior(run.pid)?.displayed;
@@ -169,7 +172,7 @@ fn is_locked_out(attempts: Attempts<'_>) -> bool {
 }
 
 /// The command line that caused an action; `None` for a fault from the menu.
-fn command_behind(lab: &Lab, id: ActionId) -> Option<&str> {
+fn causing_command(lab: &Lab, id: ActionId) -> Option<&str> {
     /// A program that injects a fault does so this soon after its start.
     const FAULT_MS: u64 = 1_000;
     let mut earlier = lab.actions_after(ActionId::default()).rev().skip_while(|(other, _)| *other > id);

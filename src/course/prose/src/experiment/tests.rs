@@ -1,4 +1,4 @@
-//! What an author can get wrong in an `[experiment]` table.
+//! Tests of parsing and validating the `[experiment]` table.
 
 use super::*;
 
@@ -16,7 +16,7 @@ sentence = [{ when = [], say = "S.", look = "m" }]
 "#;
 
 #[test]
-fn a_lesson_has_an_experiment_or_none_however_it_was_saved() {
+fn the_table_is_optional_and_parses_with_a_bom_and_crlf() {
     let experiment = Experiment::parse(LESSON).unwrap();
     assert_eq!(experiment.as_ref().unwrap().handle[0].values, ["1", "2"]);
     assert_eq!(Experiment::parse(&format!("\u{feff}{}", LESSON.replace('\n', "\r\n"))).unwrap(), experiment);
@@ -24,7 +24,7 @@ fn a_lesson_has_an_experiment_or_none_however_it_was_saved() {
 }
 
 #[test]
-fn each_mistake_is_named() {
+fn validation_errors_name_the_mistake() {
     let many = format!("{:?}", Vec::from_iter((1..=101).map(|number| number.to_string())));
     for (right, wrong, message) in [
         (r#"name = "m""#, r#"name = "a""#, "must be unique"),

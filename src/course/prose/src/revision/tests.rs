@@ -1,4 +1,4 @@
-//! Which edits of a lesson change which part of its revision.
+//! Tests of which edits of a lesson change which part of its revision.
 
 use super::*;
 
@@ -45,7 +45,7 @@ hints = ["Look at broker 1"]
 "#;
 
 /// The parts that an edit changes.
-fn changed(lesson: &str, from: &str, to: &str) -> String {
+fn changed_parts(lesson: &str, from: &str, to: &str) -> String {
     assert!(lesson.contains(from), "{from}");
     let [old, new] = [lesson, &lesson.replacen(from, to, 1)].map(|text| Revision::parse(text).unwrap());
     let parts = [
@@ -79,7 +79,7 @@ fn an_edit_changes_only_the_part_that_stored_progress_depends_on() {
         ("\"Yes\", \"No\"", "\"No\", \"Yes\"", "questions"),
         ("correct = 0", "correct = 1", "questions"),
     ] {
-        assert_eq!(changed(LESSON, from, to), expected, "{from} → {to}");
+        assert_eq!(changed_parts(LESSON, from, to), expected, "{from} → {to}");
     }
     assert_eq!(Revision::parse(&LESSON.replace('\n', "\r\n")), Revision::parse(LESSON));
     assert!(Revision::parse(&LESSON.replace("title", "revision")).is_err());
@@ -90,7 +90,7 @@ fn a_challenge_changes_with_what_its_setup_uses() {
     for (from, to, expected) in
         [("are late", "are slow", ""), ("Look at", "Check", ""), ("stop 1", "stop 2", "steps"), ("eu", "us", "steps")]
     {
-        assert_eq!(changed(CHALLENGE, from, to), expected, "{from} → {to}");
+        assert_eq!(changed_parts(CHALLENGE, from, to), expected, "{from} → {to}");
     }
 }
 
@@ -102,7 +102,7 @@ fn the_digests_are_frozen() {
 }
 
 #[test]
-fn what_is_unchanged_since_b91c27ce_keeps_its_implied_number() {
+fn parts_unchanged_since_the_last_unversioned_release_keep_their_numbers() {
     let old = include_str!("../../../../../tests/stored/b91c27ce/lessons/acks.md");
     assert_eq!(Revision::parse(old), Ok(Revision { steps: 0, sentences: 0, questions: vec![0, 1] }));
     let another = ":::predict\nquestion = \"New?\"\nanswers = [\"Yes\"]\ncorrect = 0\nbecause = \"\"\n:::\n:::predict";

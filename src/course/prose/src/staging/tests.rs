@@ -10,7 +10,7 @@ fn file(head: &str, body: &str) -> String {
 }
 
 #[test]
-fn drawing_keys_last_until_a_step_changes_them() {
+fn a_step_inherits_the_staging_keys_that_it_does_not_set() {
     let body = ":::step One\nscene = { show = \"brokers\" }\ntiles = \"spam\"\nterms = [\"offsets\"]\noutline = \"topic:a\"\n:::\n\
                 :::step Two\ncolor = \"producer\"\n:::\n:::step Three\nscene = { show = \"lanes\" }\ntiles = \"\"\n:::\n";
     let steps = Staging::parse(&file(SHOP, body)).unwrap().steps;
@@ -61,7 +61,7 @@ fn a_place_takes_its_values_from_the_result_of_its_sentence() {
 }
 
 #[test]
-fn mistakes_are_named() {
+fn validation_errors_name_the_mistake() {
     for (head, body, expected) in [
         (SHOP, ":::step One\nactors = [\"Shop\"]\n:::\n", "unknown actor \"Shop\""),
         (&SHOP.repeat(2), "", "has the name or the terminal"),

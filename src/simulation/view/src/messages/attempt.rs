@@ -16,26 +16,26 @@ pub enum AttemptRequest {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum AttemptUpdate {
-    /// What they have left behind. It follows [`super::LessonUpdate::Progress`].
+    /// Their remaining effects. It follows [`super::LessonUpdate::Progress`].
     Leftovers(Leftovers),
     /// The last reply to [`AttemptRequest::UndoAttempts`]. The task can be tried again.
     AttemptsUndone,
-    /// They could no longer be undone.
+    /// The attempts could no longer be undone.
     AttemptsKept,
 }
 
-/// What the refused attempts of the open step have left in the cluster.
+/// The effects that the refused attempts of the open step have left in the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Leftovers {
-    /// Nothing that is known.
+    /// No known effects.
     #[default]
     None,
     /// The open task was refused, and undoing its attempts loses none of the learner's other work.
     Undoable,
     /// The learner has continued without undoing an attempt, so the step's results may differ from its text.
     Remaining,
-    /// The same, and the task's own command has been refused since.
+    /// An attempt was not undone, and the task's own command has been refused since.
     Blocking,
 }

@@ -48,8 +48,8 @@ pub enum EditorUpdate {
 pub struct FileTabs {
     /// Their paths from the home directory.
     pub paths: Vec<String>,
-    /// How many of the first ones cannot be closed.
+    /// The number of tabs at the start of `paths` that cannot be closed.
     pub permanent: usize,
-    /// The one that the editor shows.
+    /// The path of the file that the editor shows.
     pub shown: Option<String>,
 }

@@ -17,7 +17,7 @@ pub enum IncidentRequest {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum IncidentUpdate {
-    /// The correct statements of the variant's cause. The window judges them, because its attempts outlast the lab.
+    /// The correct statements of the variant's cause. The window judges them, because the learner's attempts outlast the lab.
     AcceptedStatements(Vec<String>),
     /// The dashboard has changed.
     Dashboard(Box<Dashboard>),
@@ -25,15 +25,15 @@ pub enum IncidentUpdate {
     Debrief(Box<Debrief>),
 }
 
-/// How far an incident is.
+/// The outcome of an incident so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum IncidentOutcome {
-    /// The repair or the cause is missing.
+    /// It is not repaired yet, or its cause has not been stated.
     Open,
-    /// Both are there, but an application was harmed.
+    /// It is repaired and its cause is known, but an application was harmed.
     FixedWithHarm,
-    /// Both are there, without harm.
+    /// It is repaired and its cause is known, and no application was harmed.
     Solved,
 }
 
@@ -71,7 +71,7 @@ pub struct Dashboard {
 #[serde(default)]
 #[non_exhaustive]
 pub struct Panel {
-    /// What it shows.
+    /// Its title.
     pub title: String,
     /// The unit of its values; empty for a count.
     pub unit: String,
@@ -79,7 +79,7 @@ pub struct Panel {
     pub value: i64,
     /// Whether that is above the alert's threshold.
     pub is_firing: bool,
-    /// The highest value in each of equally long periods.
+    /// The maximum in each period. All periods have the same length.
     pub values: Vec<i64>,
     /// The start of the first period.
     pub from_us: u64,
@@ -96,21 +96,21 @@ pub struct ApplicationRow {
     pub name: String,
     /// Its team.
     pub team: String,
-    /// How it is doing.
+    /// Its health.
     pub status: ApplicationStatus,
 }
 
-/// How an application is doing.
+/// The health of an application.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum ApplicationStatus {
-    /// None of the others.
+    /// It has none of the problems below.
     #[default]
     Healthy,
-    /// Records have waited long, but their number shrinks in every such partition.
+    /// It is late, but the backlog is shrinking in every affected partition.
     CatchingUp,
-    /// Records have waited long.
+    /// Records have waited too long to be processed.
     Late,
     /// It has recently missed records, or processed some twice.
     Mismatch,
@@ -120,7 +120,7 @@ pub enum ApplicationStatus {
     Down,
 }
 
-/// What happened in an incident. It is stored with the last check.
+/// The review that is shown after an incident. It is stored with the last check.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 #[non_exhaustive]
@@ -129,9 +129,9 @@ pub struct Debrief {
     pub title: String,
     /// The ID of the lesson about it.
     pub lesson: Option<String>,
-    /// What showed the cause when the learner took over.
+    /// The evidence of the cause that was available when the learner took over.
     pub evidence: Vec<Evidence>,
-    /// A sentence about what had nothing to do with the incident.
+    /// A sentence about the symptoms that were unrelated to the incident.
     pub unrelated: String,
     /// The dashboard a minute after the check, with its first panel only.
     pub dashboard: Dashboard,
@@ -139,7 +139,7 @@ pub struct Debrief {
     pub started_us: u64,
     /// When the check started.
     pub checked_us: u64,
-    /// What the learner did, in order.
+    /// The learner's actions, in order.
     pub actions: Vec<ActionRow>,
     /// The harm that the learner caused, in order.
     pub harm: Vec<HarmRow>,
@@ -150,11 +150,11 @@ pub struct Debrief {
 #[serde(default)]
 #[non_exhaustive]
 pub struct Evidence {
-    /// What it shows.
+    /// An explanation of the output.
     pub text: String,
     /// The command.
     pub command: String,
-    /// Lines of its output, each as the text before the telling part, that part, and the rest.
+    /// Lines of its output, each as the text before the highlighted part, that part, and the rest.
     pub lines: Vec<[String; 3]>,
 }
 

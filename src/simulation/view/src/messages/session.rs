@@ -29,7 +29,7 @@ pub enum SessionRequest {
     OpenVariant(u32),
     /// Replaces the sandbox with a new cluster.
     Make(ClusterSpec),
-    /// Asks whether a cluster can be created. It needs no open lab, and leaves an open one alone.
+    /// Asks whether a cluster can be created. It needs no open lab, and does not change one.
     CheckCluster(ClusterSpec),
     /// Replays a journal file from the beginning in a separate lab.
     OpenRun(String),

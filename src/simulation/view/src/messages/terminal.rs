@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum InputRequest {
-    /// Something a person does to the lab.
+    /// Applies an input to the lab.
     #[serde(rename = "input")]
     Apply(LabInput),
     /// Requests tab completions.

@@ -1,6 +1,6 @@
 //! Figures with one column per record, which follow it to the replicas or to the ledger.
 
-use super::{Figure, FigureCell, FigureRow, MAX_COLUMNS, Subject, Tone, count};
+use super::{Figure, FigureCell, FigureInput, FigureRow, MAX_COLUMNS, Tone, count};
 use crate::messages::msg;
 use ottla_collections::OrderedSet;
 use ottla_lab::{
@@ -9,46 +9,46 @@ use ottla_lab::{
 };
 use ottla_world::Time;
 
-/// What a producer saw of the records with the values 1 to `count`, and which replicas have them.
-pub(super) fn replicas(subject: Subject<'_>) -> Option<Figure> {
-    let partition = subject.facts.topic(subject.name)?.partitions.first()?;
-    let activity = subject.facts.activity;
+/// The producer's result for each of the records with the values 1 to `count`, and the replicas that have them.
+pub(super) fn replicas(input: FigureInput<'_>) -> Option<Figure> {
+    let partition = input.facts.topic(input.name)?.partitions.first()?;
+    let activity = input.facts.activity;
     let (has_exited, producer) = activity.commands().iter().find_map(|run| {
         let program = activity.behavior(run.pid)?;
-        program.producer.as_ref()?.topics.contains(subject.name).then_some((run.ended.is_some(), program))
+        program.producer.as_ref()?.topics.contains(input.name).then_some((run.ended.is_some(), program))
     })?;
-    let response = |column| response(subject, producer, has_exited, column);
-    let responses = FigureRow::new(subject.actor(0), (0..subject.count).map(response));
+    let response = |column| response(input, producer, has_exited, column);
+    let responses = FigureRow::new(input.actor(0), (0..input.count).map(response));
     let is_lost = |column: u32| {
-        let is_in_leader = partition.leader.is_none_or(|leader| has_record(subject, leader, column));
+        let is_in_leader = partition.leader.is_none_or(|leader| has_record(input, leader, column));
         responses.cells[column as usize].tone == Tone::Success && !is_in_leader
     };
-    let lost: Vec<u32> = (0..subject.count).filter(|column| is_lost(*column)).collect();
+    let lost: Vec<u32> = (0..input.count).filter(|column| is_lost(*column)).collect();
     let sent_before = |at: Time| {
         let sent = producer.sent.iter().filter(|record| record.at <= at);
         OrderedSet::from_iter(sent.map(|record| &record.value)).len() as u32
     };
     let totals = vec![
-        ("succeeded", count(responses.with_tone(Tone::Success))),
-        ("failed", count(responses.with_tone(Tone::Failure))),
+        ("succeeded", count(responses.starts_with_tone(Tone::Success))),
+        ("failed", count(responses.starts_with_tone(Tone::Failure))),
         ("lost", count(lost.iter())),
     ];
-    let brokers = partition.replicas.iter().map(|broker| replica(subject, partition, *broker, &lost));
+    let brokers = partition.replicas.iter().map(|broker| replica(input, partition, *broker, &lost));
     Some(Figure {
-        length: subject.count,
-        ticks: (0..subject.count).map(|column| (column, msg!(experiment_record, number = column + 1))).collect(),
-        marks: subject.marks.iter().map(|(at, text)| (sent_before(*at), text.clone())).collect(),
+        length: input.count,
+        ticks: (0..input.count).map(|column| (column, msg!(experiment_record, number = column + 1))).collect(),
+        marks: input.marks.iter().map(|(at, text)| (sent_before(*at), text.clone())).collect(),
         rows: [responses].into_iter().chain(brokers).collect(),
         totals,
         ..Figure::default()
     })
 }
 
-fn response(subject: Subject<'_>, producer: &Behavior, has_exited: bool, column: u32) -> FigureCell {
+fn response(input: FigureInput<'_>, producer: &Behavior, has_exited: bool, column: u32) -> FigureCell {
     let value = (column + 1).to_string();
     let mut settings = producer.producer.iter().flat_map(|setup| &setup.settings);
     let expects_no_response = settings.any(|(name, value)| *name == "acks" && value == "0");
-    let (tone, text) = if subject.written().any(|record| record.value == value) {
+    let (tone, text) = if input.acknowledged().any(|record| record.value == value) {
         (Tone::Success, msg!(experiment_acknowledged))
     } else if expects_no_response && producer.sent.iter().any(|record| record.value.as_ref() == Some(&value)) {
         (Tone::Success, msg!(experiment_sent))
@@ -60,20 +60,19 @@ fn response(subject: Subject<'_>, producer: &Behavior, has_exited: bool, column:
     FigureCell::column(column, tone, text)
 }
 
-fn has_record(subject: Subject<'_>, broker: i32, column: u32) -> bool {
+fn has_record(input: FigureInput<'_>, broker: i32, column: u32) -> bool {
     let value = Some((column + 1).to_string());
-    subject.log(broker, 0).is_some_and(|log| log.cells.iter().any(|record| record.value == value))
+    input.log(broker, 0).is_some_and(|log| log.cells.iter().any(|record| record.value == value))
 }
 
-fn replica(subject: Subject<'_>, partition: &PartitionRow, broker: i32, lost: &[u32]) -> FigureRow {
-    let is_running =
-        subject.facts.view.brokers.iter().any(|card| card.id == broker && card.state == NodeState::Running);
+fn replica(input: FigureInput<'_>, partition: &PartitionRow, broker: i32, lost: &[u32]) -> FigureRow {
+    let is_running = input.facts.view.brokers.iter().any(|card| card.id == broker && card.state == NodeState::Running);
     let cell = |column: u32| {
         let tile = |tone| FigureCell::column(column, tone, (column + 1).to_string());
-        match (has_record(subject, broker, column), lost.contains(&column)) {
-            (true, true) => Some(tile(Tone::Harm).noted(msg!(experiment_lost))),
+        match (has_record(input, broker, column), lost.contains(&column)) {
+            (true, true) => Some(tile(Tone::Harm).with_note(msg!(experiment_lost))),
             (true, false) => Some(tile(if is_running { Tone::Solid } else { Tone::Faded })),
-            (false, true) => Some(FigureCell::column(column, Tone::Absent, "").noted(msg!(experiment_missing))),
+            (false, true) => Some(FigureCell::column(column, Tone::Absent, "").with_note(msg!(experiment_missing))),
             (false, false) => None,
         }
     };
@@ -86,37 +85,37 @@ fn replica(subject: Subject<'_>, partition: &PartitionRow, broker: i32, lost: &[
     };
     let role = msg!(experiment_role, role);
     let note = if is_running { role } else { msg!(experiment_down, role) };
-    FigureRow { note, ..FigureRow::new(msg!(experiment_broker, broker), (0..subject.count).filter_map(cell)) }
+    FigureRow { note, ..FigureRow::new(msg!(experiment_broker, broker), (0..input.count).filter_map(cell)) }
 }
 
 /// The records of the first partition that each consumer fetched, and how often each is in the ledger.
-pub(super) fn deliveries(subject: Subject<'_>) -> Option<Figure> {
-    let (ledger, length) = (subject.facts.lab.book()?, (subject.written().count() as u32).min(MAX_COLUMNS));
-    let consumers: OrderedSet<_> = subject.fetched().map(|record| record.pid).collect();
+pub(super) fn deliveries(input: FigureInput<'_>) -> Option<Figure> {
+    let (ledger, length) = (input.facts.lab.book()?, (input.acknowledged().count() as u32).min(MAX_COLUMNS));
+    let consumers: OrderedSet<_> = input.fetched().map(|record| record.pid).collect();
     let consumer = |(index, pid): (usize, _)| {
-        let offsets = subject.fetched().filter(|record| record.pid == pid).map(|record| record.offset);
+        let offsets = input.fetched().filter(|record| record.pid == pid).map(|record| record.offset);
         let first = offsets.min().unwrap_or(0);
         let cell = FigureCell::span(first as u32, length, Tone::Faded, msg!(experiment_resumes, offset = first));
-        let cell = FigureCell { actor: Some(subject.actor(index)), ..cell };
-        FigureRow { note: msg!(experiment_restarted).to_owned(), ..FigureRow::new(subject.actor(index), [cell]) }
+        let cell = FigureCell { actor: Some(input.actor(index)), ..cell };
+        FigureRow { note: msg!(experiment_restarted).to_owned(), ..FigureRow::new(input.actor(index), [cell]) }
     };
     let charges = |column: u32| {
-        let source = format!("{}-0@{column}", subject.name);
+        let source = format!("{}-0@{column}", input.name);
         let entries = Vec::from_iter(ledger.entries().iter().filter(|entry| entry.record == source));
         let is_ignored = entries.first().is_some_and(|entry| ledger.ignored().contains_key(&entry.order));
         let cell = |tone| FigureCell::column(column, tone, msg!(experiment_times, count = entries.len()));
         match entries.len() {
-            0 => cell(Tone::Harm).noted(msg!(experiment_lost)),
-            1 if is_ignored => cell(Tone::Solid).noted(msg!(experiment_ignored)),
+            0 => cell(Tone::Harm).with_note(msg!(experiment_lost)),
+            1 if is_ignored => cell(Tone::Solid).with_note(msg!(experiment_ignored)),
             1 => cell(Tone::Solid),
-            _ => cell(Tone::Notable).noted(msg!(experiment_duplicate)),
+            _ => cell(Tone::Notable).with_note(msg!(experiment_duplicate)),
         }
     };
     let charged = FigureRow::new(msg!(experiment_ledger), (0..length).map(charges));
     let totals = vec![
-        ("once", count(charged.with_tone(Tone::Solid))),
-        ("lost", count(charged.with_tone(Tone::Harm))),
-        ("repeated", count(charged.with_tone(Tone::Notable))),
+        ("once", count(charged.starts_with_tone(Tone::Solid))),
+        ("lost", count(charged.starts_with_tone(Tone::Harm))),
+        ("repeated", count(charged.starts_with_tone(Tone::Notable))),
     ];
     let restarts = consumers.iter().copied().enumerate().skip(1).map(consumer);
     Some(Figure {

@@ -1,31 +1,32 @@
 //! Figures of what is in a topic: its offsets, segments, keys and batches.
 
-use super::{Figure, FigureCell, FigureRow, MAX_COLUMNS, Subject, Tone, count, seconds};
+use super::{Figure, FigureCell, FigureInput, FigureRow, MAX_COLUMNS, Tone, count, seconds};
 use crate::messages::msg;
 use ottla_collections::OrderedSet;
 use ottla_lab::protocol::{PartitionRow, RecordCell};
 
-/// Each partition's records, of which those that a consumer fetched stand out.
-pub(super) fn offsets(subject: Subject<'_>) -> Option<Figure> {
+/// Each partition's records, with those that a consumer fetched highlighted.
+pub(super) fn offsets(input: FigureInput<'_>) -> Option<Figure> {
     let row = |partition: &PartitionRow| {
-        let log = subject.log(partition.leader?, partition.partition)?;
+        let log = input.log(partition.leader?, partition.partition)?;
         let cell = |record: &RecordCell| {
-            let is_fetched = subject.fetched().any(|one| (one.partition, one.offset) == (log.partition, record.offset));
+            let is_fetched =
+                input.fetched().any(|observed| (observed.partition, observed.offset) == (log.partition, record.offset));
             let tone = if is_fetched { Tone::Solid } else { Tone::Faded };
             let cell = FigureCell::column(record.offset as u32, tone, record.value.clone().unwrap_or_default());
-            let consumed = FigureCell { actor: Some(subject.actor(0)), ..cell.clone() };
-            if is_fetched { consumed.noted(msg!(experiment_consumed)) } else { cell }
+            let consumed = FigureCell { actor: Some(input.actor(0)), ..cell.clone() };
+            if is_fetched { consumed.with_note(msg!(experiment_consumed)) } else { cell }
         };
         let end = FigureCell::column(log.log_end_offset as u32, Tone::Absent, msg!(experiment_log_end));
         let title = msg!(experiment_partition, partition = log.partition);
         Some(FigureRow::new(title, log.cells.iter().map(cell).chain([end])))
     };
-    let rows: Vec<FigureRow> = subject.facts.topic(subject.name)?.partitions.iter().map(row).collect::<Option<_>>()?;
+    let rows: Vec<FigureRow> = input.facts.topic(input.name)?.partitions.iter().map(row).collect::<Option<_>>()?;
     let length = rows.iter().filter_map(|row| row.cells.last()).map(|cell| cell.to).max()?.min(MAX_COLUMNS);
     Some(Figure {
-        caption: msg!(experiment_offsets, topic = subject.name),
+        caption: msg!(experiment_offsets, topic = input.name),
         ticks: (0..length).map(|offset| (offset, msg!(experiment_offset, offset))).collect(),
-        totals: vec![("consumed", count(subject.fetched()))],
+        totals: vec![("consumed", count(input.fetched()))],
         length,
         rows,
         ..Figure::default()
@@ -33,13 +34,14 @@ pub(super) fn offsets(subject: Subject<'_>) -> Option<Figure> {
 }
 
 /// The records of the first partition with their ages, in their segments or deleted.
-pub(super) fn segments(subject: Subject<'_>) -> Option<Figure> {
-    let log = subject.log(subject.facts.topic(subject.name)?.partitions.first()?.leader?, 0)?;
-    let now_ms = subject.facts.lab.world().true_wall_ms();
-    let records = subject.written().filter(|record| record.partition == 0).take(MAX_COLUMNS as usize);
-    let ages: Vec<(u32, i64)> = records.map(|one| (one.offset as u32, now_ms - one.timestamp_ms)).collect();
+pub(super) fn segments(input: FigureInput<'_>) -> Option<Figure> {
+    let log = input.log(input.facts.topic(input.name)?.partitions.first()?.leader?, 0)?;
+    let now_ms = input.facts.lab.world().true_wall_ms();
+    let records = input.acknowledged().filter(|record| record.partition == 0).take(MAX_COLUMNS as usize);
+    let ages: Vec<(u32, i64)> =
+        records.map(|observed| (observed.offset as u32, now_ms - observed.timestamp_ms)).collect();
     let (start, length) = (log.log_start_offset as u32, ages.len() as u32);
-    let retention_ms = subject.facts.lab.topic_setting(subject.name, "retention.ms").and_then(|text| text.parse().ok());
+    let retention_ms = input.facts.lab.topic_setting(input.name, "retention.ms").and_then(|text| text.parse().ok());
     let cell = |(offset, age_ms): &(u32, i64)| {
         let is_overdue = retention_ms.is_some_and(|limit_ms: i64| (0..*age_ms).contains(&limit_ms));
         let stored = if is_overdue { Tone::Notable } else { Tone::Solid };
@@ -48,13 +50,13 @@ pub(super) fn segments(subject: Subject<'_>) -> Option<Figure> {
     let bounds: Vec<u32> = log.segments.iter().map(|segment| segment.base_offset as u32).chain([length]).collect();
     let row = FigureRow {
         frames: bounds.windows(2).map(|pair| (pair[0], pair[1])).filter(|(from, to)| from < to).collect(),
-        ..FigureRow::new(subject.name, ages.iter().map(cell))
+        ..FigureRow::new(input.name, ages.iter().map(cell))
     };
     Some(Figure {
         caption: msg!(experiment_segments).to_owned(),
         totals: vec![
-            ("deleted", count(row.with_tone(Tone::Absent))),
-            ("overdue", count(row.with_tone(Tone::Notable))),
+            ("deleted", count(row.starts_with_tone(Tone::Absent))),
+            ("overdue", count(row.starts_with_tone(Tone::Notable))),
             ("oldest_s", ages.iter().find(|(offset, _)| *offset >= start).map(|(_, age_ms)| seconds(*age_ms))),
         ],
         length,
@@ -64,16 +66,21 @@ pub(super) fn segments(subject: Subject<'_>) -> Option<Figure> {
 }
 
 /// For each key, the partitions of its first and its last record.
-pub(super) fn keys(subject: Subject<'_>) -> Option<Figure> {
-    let keys: OrderedSet<&str> = subject.written().filter_map(|record| record.key.as_deref()).collect();
+pub(super) fn keys(input: FigureInput<'_>) -> Option<Figure> {
+    let keys: OrderedSet<&str> = input.acknowledged().filter_map(|record| record.key.as_deref()).collect();
     let (mut before, mut after) = (Vec::new(), Vec::new());
     for (column, key) in (0..MAX_COLUMNS).zip(keys.iter()) {
-        let partitions = || subject.written().filter(|one| one.key.as_deref() == Some(key)).map(|one| one.partition);
+        let partitions = || {
+            input
+                .acknowledged()
+                .filter(|observed| observed.key.as_deref() == Some(key))
+                .map(|observed| observed.partition)
+        };
         let (first, last) = (partitions().next()?, partitions().last()?);
         before.push(FigureCell::column(column, Tone::Solid, first.to_string()));
         after.push(match first == last {
             true => FigureCell::column(column, Tone::Solid, last.to_string()),
-            false => FigureCell::column(column, Tone::Notable, last.to_string()).noted(msg!(experiment_moved)),
+            false => FigureCell::column(column, Tone::Notable, last.to_string()).with_note(msg!(experiment_moved)),
         });
     }
     let rows =
@@ -82,27 +89,28 @@ pub(super) fn keys(subject: Subject<'_>) -> Option<Figure> {
         caption: msg!(experiment_keys).to_owned(),
         length: rows[0].cells.len() as u32,
         ticks: (0..MAX_COLUMNS).zip(keys.iter().map(|key| (*key).to_owned())).collect(),
-        totals: vec![("moved", count(rows[1].with_tone(Tone::Notable)))],
+        totals: vec![("moved", count(rows[1].starts_with_tone(Tone::Notable)))],
         rows: rows.into(),
         ..Figure::default()
     })
 }
 
 /// Some records of the first partition, framed by batch.
-pub(super) fn batches(subject: Subject<'_>) -> Option<Figure> {
-    let batches = subject.facts.activity.acknowledged().get(&(subject.name.to_owned(), 0))?;
-    let mut row = FigureRow::new(subject.actor(0), []);
+pub(super) fn batches(input: FigureInput<'_>) -> Option<Figure> {
+    let batches = input.facts.activity.acknowledged().get(&(input.name.to_owned(), 0))?;
+    let mut row = FigureRow::new(input.actor(0), []);
     let mut length = 0;
     // The first batches also hold what the producer buffered while it connected.
     for (batch, tone) in batches[batches.len() / 2..].iter().zip([Tone::Solid, Tone::Faded].into_iter().cycle()) {
-        let tile = |column| FigureCell { actor: Some(subject.actor(0)), ..FigureCell::column(column, tone, "") };
+        let tile = |column| FigureCell { actor: Some(input.actor(0)), ..FigureCell::column(column, tone, "") };
         if length < MAX_COLUMNS {
             row.frames.push((length, length + batch.records));
             row.cells.extend((length..MAX_COLUMNS.min(length + batch.records)).map(tile));
             length = row.cells.len() as u32;
         }
     }
-    let latencies = Vec::from_iter(subject.written().map(|one| subject.wall_ms(one.at) - one.timestamp_ms));
+    let latencies =
+        Vec::from_iter(input.acknowledged().map(|observed| input.wall_ms(observed.at) - observed.timestamp_ms));
     let mean = |sum: i64, count: usize| (2 * sum + count as i64).checked_div(2 * count as i64);
     let records = batches.iter().map(|batch| i64::from(batch.records)).sum();
     Some(Figure {

@@ -1,4 +1,4 @@
-//! The figure of a run: rows of cells on one axis. Each kind also counts its totals, so a number and its picture always agree.
+//! The figure of a run: rows of cells on one axis. Each kind also counts its totals, so the numbers and the figure always agree.
 
 mod delivery;
 mod logs;
@@ -11,12 +11,12 @@ use ottla_lab::{ObservedRecord, protocol::ReplicaStrip};
 use ottla_world::Time;
 use serde::Serialize;
 
-/// The most columns that a figure can be asked for.
+/// The maximum number of columns in a figure.
 const MAX_COLUMNS: u32 = 40;
 
-type Draw = fn(Subject<'_>) -> Option<Figure>;
+type Draw = fn(FigureInput<'_>) -> Option<Figure>;
 
-/// The form of each kind of figure, and the function that draws it. `docs/reference/lesson-format.md` lists them.
+/// The syntax of each kind of figure, and the function that draws it. `docs/reference/lesson-format.md` lists them.
 const FIGURES: &[(&str, Draw)] = &[
     ("offsets TOPIC", logs::offsets),
     ("segments TOPIC", logs::segments),
@@ -31,11 +31,13 @@ const FIGURES: &[(&str, Draw)] = &[
 
 /// A finished run, and the arguments of its figure.
 #[derive(Clone, Copy)]
-pub(super) struct Subject<'a> {
+pub(super) struct FigureInput<'a> {
     pub(super) facts: &'a Facts<'a>,
     pub(super) marks: &'a [(Time, String)],
     pub(super) actors: &'a [String],
+    /// The figure's first argument: a topic, a group or a key.
     pub(super) name: &'a str,
+    /// The figure's `COUNT` argument, or 0.
     pub(super) count: u32,
 }
 
@@ -43,7 +45,7 @@ pub(super) struct Subject<'a> {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct Figure {
-    /// How to read it.
+    /// An explanation of the figure.
     caption: String,
     is_timeline: bool,
     /// The length of the axis.
@@ -79,7 +81,7 @@ struct FigureCell {
     actor: Option<String>,
 }
 
-/// How a cell looks.
+/// The style of a cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -101,7 +103,7 @@ enum Tone {
 }
 
 impl Figure {
-    pub(super) fn draw(text: &str, subject: Subject<'_>) -> Result<Figure, ExperimentError> {
+    pub(super) fn draw(text: &str, input: FigureInput<'_>) -> Result<Figure, ExperimentError> {
         let mut words = text.split_whitespace();
         let kind = words.next();
         let found = FIGURES.iter().find(|(form, _)| form.split(' ').next() == kind);
@@ -110,7 +112,7 @@ impl Figure {
         let name = words.next().unwrap_or_default();
         let count = words.next().map_or(Some(0), |word| word.parse().ok().filter(|count| *count <= MAX_COLUMNS));
         let count = count.ok_or_else(|| SyntaxError::Arguments(text.to_owned(), form))?;
-        draw(Subject { name, count, ..subject })
+        draw(FigureInput { name, count, ..input })
             .filter(|figure| figure.length > 0)
             .ok_or_else(|| ExperimentError::Invalid(format!("the run has nothing to draw for {text:?}")))
     }
@@ -130,7 +132,7 @@ impl FigureRow {
     }
 
     /// The columns or times at which its cells of one tone start.
-    fn with_tone(&self, tone: Tone) -> impl DoubleEndedIterator<Item = u32> {
+    fn starts_with_tone(&self, tone: Tone) -> impl DoubleEndedIterator<Item = u32> {
         self.cells.iter().filter(move |cell| cell.tone == tone).map(|cell| cell.from)
     }
 }
@@ -144,12 +146,12 @@ impl FigureCell {
         FigureCell::span(column, column.saturating_add(1), tone, text)
     }
 
-    fn noted(self, note: impl Into<String>) -> FigureCell {
+    fn with_note(self, note: impl Into<String>) -> FigureCell {
         FigureCell { note: note.into(), ..self }
     }
 }
 
-impl<'a> Subject<'a> {
+impl<'a> FigureInput<'a> {
     /// The name of the program that the figure draws in this position.
     fn actor(self, index: usize) -> String {
         self.actors.get(index).or(self.actors.last()).cloned().unwrap_or_default()
@@ -162,7 +164,7 @@ impl<'a> Subject<'a> {
     }
 
     /// The acknowledged records of the topic, in order.
-    fn written(self) -> impl Iterator<Item = &'a ObservedRecord> {
+    fn acknowledged(self) -> impl Iterator<Item = &'a ObservedRecord> {
         self.facts.activity.story().written().iter().filter(move |record| record.topic == self.name)
     }
 

@@ -4,7 +4,7 @@
 use crate::{
     AutoPause, Block, Finding, PauseReason, Session, Step,
     audit::Audit,
-    check::{LOOK_MS, READING_MS},
+    check::{READING_MS, STEP_DELAY_MS},
     check_code::Tester,
     code::upload,
     progress::STUCK_MS,
@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 /// How often the learner looks at the lesson while waiting.
 const POLL_MS: u64 = 500;
 /// How long a result sentence may take to become true.
-const RESULT_MS: u64 = 30_000;
+const RESULT_TIMEOUT_MS: u64 = 30_000;
 
 /// Why the learner cannot continue.
 #[derive(Clone, Debug)]
@@ -36,7 +36,7 @@ impl From<Blocked> for Finding {
 
 /// A learner in a lab.
 #[derive(Clone)]
-pub(crate) struct Walker<'l> {
+pub(crate) struct ScriptedLearner<'l> {
     tester: &'l Tester<'l>,
     pub(crate) lab: Lab,
     pub(crate) session: Session,
@@ -44,21 +44,35 @@ pub(crate) struct Walker<'l> {
     auto_pause: Option<AutoPause>,
     /// Set for a learner who checks the text against the run.
     pub(crate) audit: Option<Audit<'l>>,
-    /// The next block.
+    /// The index of the next block.
     position: usize,
+    /// The numbers of steps, tasks and questions before `position`.
     steps: u32,
     tasks: u32,
     questions: u32,
 }
 
-impl<'l> Walker<'l> {
-    pub(crate) fn quick(tester: &'l Tester<'l>, lab: Lab) -> Walker<'l> {
+impl<'l> ScriptedLearner<'l> {
+    pub(crate) fn quick(tester: &'l Tester<'l>, lab: Lab) -> ScriptedLearner<'l> {
         let session = Session::from_definition(tester.lesson.clone(), BTreeSet::new());
-        Walker { tester, lab, session, auto_pause: None, audit: None, position: 0, steps: 0, tasks: 0, questions: 0 }
+        ScriptedLearner {
+            tester,
+            lab,
+            session,
+            auto_pause: None,
+            audit: None,
+            position: 0,
+            steps: 0,
+            tasks: 0,
+            questions: 0,
+        }
     }
 
-    pub(crate) fn slow(tester: &'l Tester<'l>, lab: Lab) -> Walker<'l> {
-        Walker { auto_pause: Some(AutoPause::new(tester.lesson, lab.now())), ..Walker::quick(tester, lab) }
+    pub(crate) fn slow(tester: &'l Tester<'l>, lab: Lab) -> ScriptedLearner<'l> {
+        ScriptedLearner {
+            auto_pause: Some(AutoPause::new(tester.lesson, lab.now())),
+            ..ScriptedLearner::quick(tester, lab)
+        }
     }
 
     /// Does the remaining tasks as they are written.
@@ -77,26 +91,26 @@ impl<'l> Walker<'l> {
     /// Waits for the texts after this many tasks, in a copy of the run, so that the lesson's timing does not depend on it.
     fn await_texts(&mut self, tasks: u32) {
         let awaits =
-            |walker: &Self| walker.audit.as_ref().is_some_and(|audit| audit.awaits(walker.session.step(), tasks));
+            |learner: &Self| learner.audit.as_ref().is_some_and(|audit| audit.awaits(learner.session.step(), tasks));
         if !awaits(self) {
             return;
         }
-        let mut patient = self.clone();
-        for _ in 0..RESULT_MS / POLL_MS {
-            if awaits(&patient) {
-                patient.pass(POLL_MS);
+        let mut lookahead = self.clone();
+        for _ in 0..RESULT_TIMEOUT_MS / POLL_MS {
+            if awaits(&lookahead) {
+                lookahead.wait_ms(POLL_MS);
             }
         }
-        self.audit = patient.audit;
+        self.audit = lookahead.audit;
     }
 
-    /// Waits until the numbers of the sentences that are shown are enough, or for as long as a sentence may take.
+    /// Waits until `is_enough` accepts the numbers of the result sentences that are shown, or until the timeout.
     pub(crate) fn await_results(&mut self, is_enough: impl Fn(&[u32]) -> bool) -> Vec<(u32, Vec<String>)> {
-        for _ in 0..RESULT_MS / POLL_MS {
+        for _ in 0..RESULT_TIMEOUT_MS / POLL_MS {
             if is_enough(&self.status().results.iter().map(|(number, _)| *number).collect::<Vec<_>>()) {
                 break;
             }
-            self.pass(POLL_MS);
+            self.wait_ms(POLL_MS);
         }
         self.status().results
     }
@@ -109,7 +123,7 @@ impl<'l> Walker<'l> {
                 !task.is_running && (task.mistake.is_some() || task.is_ahead || task.start_first.is_some())
             })
         };
-        let waited = self.wait(|walker, status| walker.is_done(status) || is_explained(status));
+        let waited = self.wait_until(|learner, status| learner.is_done(status) || is_explained(status));
         let status = self.status();
         if self.session.overruled.is_some() {
             Err("meets the step's goals, although the task refuses it")
@@ -122,12 +136,12 @@ impl<'l> Walker<'l> {
         }
     }
 
-    /// Reads on to the next task, ending steps and answering questions on the way; `None` at the end of the lesson.
+    /// Advances to the next task, ending steps and answering questions on the way; `None` at the end of the lesson.
     pub(crate) fn next_task(&mut self) -> Result<Option<(&'l Block, Task)>, Blocked> {
         self.next_task_with(|_| {})
     }
 
-    /// As [`Walker::next_task`], and calls `opened` at the start of each step.
+    /// As [`ScriptedLearner::next_task`], and calls `opened` at the start of each step.
     pub(crate) fn next_task_with(
         &mut self,
         mut opened: impl FnMut(&Self),
@@ -158,16 +172,23 @@ impl<'l> Walker<'l> {
     }
 
     fn next_step(&mut self) -> Result<(), Blocked> {
-        self.wait(|walker, _| walker.steps == 0 || walker.session.has_reached_step_goals()).map_err(|status| {
-            let goals = self.session.look(&self.lab).0.into_iter().filter(|goal| !goal.done);
-            let own =
-                self.tester.lesson.steps().nth(status.step as usize).map(|step| &step.goals[..]).unwrap_or_default();
-            let missing: Vec<String> = goals
-                .filter(|goal| own.contains(&goal.id))
-                .map(|goal| format!("{}: {}", goal.id, goal.missing))
-                .collect();
-            self.blocked(status, &format!("the tasks are done, but goals are not met: {}", missing.join("; ")))
-        })?;
+        self.wait_until(|learner, _| learner.steps == 0 || learner.session.has_reached_step_goals()).map_err(
+            |status| {
+                let goals = self.session.look(&self.lab).0.into_iter().filter(|goal| !goal.done);
+                let step_goals = self
+                    .tester
+                    .lesson
+                    .steps()
+                    .nth(status.step as usize)
+                    .map(|step| &step.goals[..])
+                    .unwrap_or_default();
+                let missing: Vec<String> = goals
+                    .filter(|goal| step_goals.contains(&goal.id))
+                    .map(|goal| format!("{}: {}", goal.id, goal.missing))
+                    .collect();
+                self.blocked(status, &format!("the tasks are done, but goals are not met: {}", missing.join("; ")))
+            },
+        )?;
         if self.steps > 0 {
             self.await_texts(self.tasks);
         }
@@ -180,7 +201,7 @@ impl<'l> Walker<'l> {
     /// Does the current task as its button does, and waits until it is accepted.
     pub(crate) fn complete(&mut self, task: &Task) -> Result<(), Blocked> {
         if self.auto_pause.is_some() {
-            self.pass(READING_MS);
+            self.wait_ms(READING_MS);
         }
         let status = self.status();
         self.await_texts(self.task_number());
@@ -192,19 +213,19 @@ impl<'l> Walker<'l> {
         } else if !self.is_done(&status) {
             if task.is_input() {
                 let status = status.task.unwrap_or_default();
-                status.start_first.iter().for_each(|command| self.run(task.terminal, command, LOOK_MS));
+                status.start_first.iter().for_each(|command| self.run(task.terminal, command, STEP_DELAY_MS));
                 let terminal = status.terminal.unwrap_or(task.terminal);
-                self.take(&Step::Type(terminal, task.text.clone()));
+                self.perform(&Step::Type(terminal, task.text.clone()));
                 if self.status().task.is_some_and(|task| task.mistake == Some(Mistake::InputNotSent)) {
-                    self.take(&Step::EndOfInput(terminal));
+                    self.perform(&Step::EndOfInput(terminal));
                 }
-                self.pass(LOOK_MS);
+                self.wait_ms(STEP_DELAY_MS);
             } else {
                 let terminal = status.task.and_then(|status| status.terminal).unwrap_or(task.terminal);
                 while self.lab.running().len() <= terminal as usize {
                     self.lab.apply(&LabInput::OpenTerminal);
                 }
-                self.run(terminal, &task.text, LOOK_MS);
+                self.run(terminal, &task.text, STEP_DELAY_MS);
             }
         }
         self.await_acceptance(task, &format!("{:?}", task.text))
@@ -212,14 +233,14 @@ impl<'l> Walker<'l> {
 
     /// Waits until the current task is done by its own verdict.
     pub(crate) fn await_acceptance(&mut self, task: &Task, attempt: &str) -> Result<(), Blocked> {
-        let waited = self.wait(Walker::is_done);
+        let waited = self.wait_until(ScriptedLearner::is_done);
         if let Some(mistake) = self.session.overruled.take().and_then(|refused| refused.mistake) {
             let status = Box::new(self.status());
             return Err(self.blocked(status, &format!("{attempt} meets the goals, but is refused: {mistake:?}")));
         }
         waited.map_err(|status| {
             let state = status.task.clone().unwrap_or_default();
-            let why = match state.mistake {
+            let reason = match state.mistake {
                 Some(mistake) => format!("{mistake:?}"),
                 None if state.is_running => "it does not finish".to_owned(),
                 None if matches!(task.code(), Some(CodeRequirement::Test(_))) => {
@@ -227,7 +248,7 @@ impl<'l> Walker<'l> {
                 }
                 None => "it has no effect".to_owned(),
             };
-            self.blocked(status, &format!("{attempt} is not accepted: {why}"))
+            self.blocked(status, &format!("{attempt} is not accepted: {reason}"))
         })
     }
 
@@ -255,31 +276,34 @@ impl<'l> Walker<'l> {
         self.tasks - 1
     }
 
-    /// Stops whatever runs in a terminal, and types a command there, waiting `ms` after each line.
+    /// Interrupts a terminal's foreground program, and types a command there, waiting `ms` after each line.
     pub(crate) fn run(&mut self, terminal: u32, command: &str, ms: u64) {
-        self.take(&Step::Interrupt(terminal));
-        self.pass(500);
+        self.perform(&Step::Interrupt(terminal));
+        self.wait_ms(500);
         let mut open_braces = 0;
         for line in command.lines() {
-            self.take(&Step::Type(terminal, line.to_owned()));
+            self.perform(&Step::Type(terminal, line.to_owned()));
             // The lines of a JSON body are pasted at once.
             open_braces =
                 (open_braces + usize::from(line.ends_with('{'))).saturating_sub(usize::from(line.starts_with('}')));
-            self.pass(if open_braces > 0 { 0 } else { ms });
+            self.wait_ms(if open_braces > 0 { 0 } else { ms });
         }
     }
 
-    /// Waits until `test` holds. Returns the status as an error if the lesson reports being stuck first, or on timeout.
-    pub(crate) fn wait(&mut self, test: impl Fn(&Self, &LessonStatus) -> bool) -> Result<(), Box<LessonStatus>> {
+    /// Waits until `condition` holds. Returns the status as an error if the lesson reports being stuck first, or on timeout.
+    pub(crate) fn wait_until(
+        &mut self,
+        condition: impl Fn(&Self, &LessonStatus) -> bool,
+    ) -> Result<(), Box<LessonStatus>> {
         let mut status = self.status();
         for _ in 0..=STUCK_MS / POLL_MS {
-            if test(self, &status) {
+            if condition(self, &status) {
                 return Ok(());
             }
             if status.is_stuck {
                 break;
             }
-            self.pass(POLL_MS);
+            self.wait_ms(POLL_MS);
             status = self.status();
         }
         Err(Box::new(status))
@@ -294,13 +318,14 @@ impl<'l> Walker<'l> {
     pub(crate) fn status(&mut self) -> LessonStatus {
         self.session.look(&self.lab);
         self.session.reveal_if_due(&mut self.lab);
-        let is_held = self.auto_pause.as_ref().is_some_and(|auto_pause| auto_pause.holds() == Some(PauseReason::Step));
-        let status = self.session.status(&self.lab, is_held);
-        self.audit.iter_mut().for_each(|audit| audit.look(&self.session, &status, &self.lab));
+        let is_paused =
+            self.auto_pause.as_ref().is_some_and(|auto_pause| auto_pause.holds() == Some(PauseReason::Step));
+        let status = self.session.status(&self.lab, is_paused);
+        self.audit.iter_mut().for_each(|audit| audit.observe(&self.session, &status, &self.lab));
         status
     }
 
-    pub(crate) fn take(&mut self, step: &Step) {
+    pub(crate) fn perform(&mut self, step: &Step) {
         for input in step.inputs(&self.lab) {
             self.auto_pause.iter_mut().for_each(|auto_pause| auto_pause.stepped(&input, self.lab.now()));
             self.lab.apply(&input);
@@ -308,7 +333,7 @@ impl<'l> Walker<'l> {
     }
 
     /// Lets this much of the learner's time pass.
-    pub(crate) fn pass(&mut self, mut ms: u64) {
+    pub(crate) fn wait_ms(&mut self, mut ms: u64) {
         // A sentence may be true only for a moment.
         while ms > 0 && self.audit.as_ref().is_some_and(|audit| audit.awaits(self.session.step(), self.tasks)) {
             self.advance(ms.min(POLL_MS));
