@@ -1,4 +1,4 @@
-# The summaries of Kafka's tools for `help`, and the headings of their manual pages.
+# The summaries of Kafka's tools for `help`.
 
 summary-connect-distributed = start a Kafka Connect worker that shares its connectors with a group
 summary-connect-standalone = start a single Kafka Connect worker, with connectors from files
@@ -40,11 +40,3 @@ summary-zookeeper-server-start-about = start a ZooKeeper server
 summary-zookeeper-server-stop-about = stop the ZooKeeper servers
 summary-zookeeper-shell-about = browse and edit znodes in ZooKeeper
 summary-kafka-preferred-replica-election-about = move leadership back to the preferred replicas
-manual-heading-name = NAME
-manual-heading-synopsis = SYNOPSIS
-manual-heading-description = DESCRIPTION
-manual-heading-options = OPTIONS
-manual-heading-examples = EXAMPLES
-manual-heading-see-also = SEE ALSO
-manual-heading-command = OPTIONS FOR { $command }
-manual-option-with-default = { $description } (default: { $value })

@@ -4,7 +4,7 @@ use crate::worker::Properties;
 use bytes::Bytes;
 use ottla_client::JavaError;
 use ottla_command::files::{Files, has_place, resolve};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_world::DiskError;
 
 const DEV_NULL: &str = "dev/null";

@@ -1,7 +1,7 @@
 //! Read-only access to the Connect workers in a world.
 
 use crate::{herder::Herder, launcher::ConnectMain};
-use ottla_kafkatools::{Clients, jvm::JavaProcess};
+use ottla_java::{Clients, JavaProcess};
 use ottla_view::connect::ConnectWorker;
 use ottla_world::{Pid, World};
 

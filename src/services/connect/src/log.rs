@@ -2,7 +2,7 @@
 
 use ottla_client::{Level, LogLine};
 use ottla_command::calendar::DateTime;
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 
 /// Logs a line at level `INFO`.
 pub(crate) fn info(tool: &mut Tool<'_, '_>, text: &str, logger: &'static str) {

@@ -1,7 +1,7 @@
 //! Read-only access to the registries in a world.
 
 use crate::{launcher::RegistryMain, server::Registry};
-use ottla_kafkatools::jvm::JavaProcess;
+use ottla_java::JavaProcess;
 use ottla_schema::Schema;
 use ottla_view::schemas::RegistryView;
 use ottla_world::{Pid, World};

@@ -1,7 +1,7 @@
 //! Read-only access to the Streams instances in a world.
 
 use crate::{launcher::StreamsMain, runtime::KafkaStreams, topology::Topology};
-use ottla_kafkatools::{Clients, jvm::JavaProcess};
+use ottla_java::{Clients, JavaProcess};
 use ottla_view::streams::StreamsInstance;
 use ottla_world::{Pid, World};
 

@@ -4,9 +4,8 @@
 //! those with `--zookeeper`, access ZooKeeper or files directly.
 
 mod apps;
+mod argparse;
 mod compat;
-mod diagnostic;
-mod java;
 pub mod jmx;
 mod legacy;
 pub mod manual;
@@ -26,27 +25,10 @@ pub mod librdkafka {
     };
 }
 
-/// The console producer and consumer, for crates that add a line reader or a message formatter.
-pub mod console {
-    pub use crate::tools::{
-        console_consumer::{ConsoleConsumer, Deserializer},
-        console_plugin::{FormatterClass, MessageFormatter, ReaderClass, RecordReader},
-        console_producer::ConsoleProducer,
-    };
-}
-
 /// The client side of HTTP, for programs that call the lab's services.
 pub mod http {
     pub use crate::apps::http::{Address, Exchange, Failure, Request, Response};
     pub use crate::apps::{ledger::PORT as LEDGER_PORT, search::PORT as SEARCH_PORT};
-}
-
-/// The simulated JVM, for Java programs in other crates.
-pub mod jvm {
-    pub use crate::java::jackson::{Scalar, Tree, parse_bytes as parse_json_bytes};
-    pub use crate::java::json::hint as json_hint;
-    pub use crate::java::{format_date, parse_date};
-    pub use crate::tools::{JavaProcess, Main, STARTUP_US, Tool};
 }
 
 mod messages {
@@ -54,21 +36,19 @@ mod messages {
 }
 
 pub use apps::{
-    Document, Documents, Entry, Index, LedgerServer, OrderLedger, Post, SERVICES, SearchServer, ServiceEvent,
-    ServiceFact, SharedIndex,
+    Document, Documents, Entry, Index, LedgerServer, OrderLedger, SERVICES, SearchServer, ServiceEvent, ServiceFact,
+    SharedIndex,
 };
-pub use diagnostic::{Cause, Diagnostic, Diagnostics};
-pub use java::{parse_properties, stack_trace};
-pub use tools::{
-    Clients, KAFKA_TOOLS, START_SERVER, START_ZOOKEEPER, TOOLS_2_8, TOOLS_3_9, commands_of, validate_server,
-};
+pub use tools::{KAFKA_TOOLS, START_SERVER, START_ZOOKEEPER, TOOLS_2_8, TOOLS_3_9, commands_of, validate_server};
 
 use ottla_command::catalogue::Section;
+use ottla_java::JavaProcess;
 use ottla_world::{Pid, World};
-use tools::JavaProcess;
 
 #[allow(deprecated)]
-pub use crate::compat::Book;
+pub use crate::compat::{
+    Book, Cause, Clients, Diagnostic, Diagnostics, Post, console, jvm, parse_properties, stack_trace,
+};
 
 /// The sample applications, for the catalogue.
 pub const APPLICATIONS: Section = apps::SECTION;

@@ -19,10 +19,8 @@ use crate::{
 };
 use ottla_client::{ConnectionFailure, Node};
 use ottla_interpreter::{Call, Value};
-use ottla_kafkatools::{
-    Clients,
-    librdkafka::{Refused, Server},
-};
+use ottla_java::Clients;
+use ottla_kafkatools::librdkafka::{Refused, Server};
 use ottla_security::ClientSecurity;
 use ottla_world::{Context, Input, Time};
 use std::collections::BTreeMap;

@@ -18,7 +18,7 @@ use consumer::KafkaConsumer;
 use exchange::Exchange;
 use ottla_command::files::Files;
 use ottla_interpreter::Value;
-use ottla_kafkatools::Clients;
+use ottla_java::Clients;
 use ottla_security::ClientSecurity;
 use ottla_world::{Context, Input, Time};
 use producer::KafkaProducer;

@@ -30,7 +30,7 @@ pub use command::PYTHON;
 pub use pacing::PROCESSING_VARIABLE;
 pub use status::{Blocked, CallRecord, Ending, Exited, Outcome, Position, Status};
 
-use ottla_kafkatools::Clients;
+use ottla_java::Clients;
 use ottla_world::{Pid, World};
 use process::PythonProcess;
 

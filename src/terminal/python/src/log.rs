@@ -6,10 +6,8 @@ use crate::{
 };
 use ottla_client::{DisconnectCause, Level, Node};
 use ottla_interpreter::Value;
-use ottla_kafkatools::{
-    Cause, Diagnostic, Diagnostics,
-    librdkafka::{FailureKind, Refused, Release, Server, connect_failure, describe_failure},
-};
+use ottla_java::{Cause, Diagnostic, Diagnostics};
+use ottla_kafkatools::librdkafka::{FailureKind, Refused, Release, Server, connect_failure, describe_failure};
 use ottla_security::tls_record_size;
 use ottla_wire::{ApiKey, peek_api};
 use ottla_world::{ConnectionId, Context, Fd, Input, Output, Time};

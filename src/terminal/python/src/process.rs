@@ -15,7 +15,7 @@ use crate::{
 };
 use ottla_command::program::Invocation;
 use ottla_interpreter::{Call, Interpreter, Launch, Next, Project, Reply, Stream, Turn, Value};
-use ottla_kafkatools::{Cause, Clients, Diagnostic, Diagnostics};
+use ottla_java::{Cause, Clients, Diagnostic, Diagnostics};
 use ottla_world::{Context, Fd, Input, Process, Signal, Time};
 use std::{any::Any, collections::BTreeSet};
 

@@ -16,10 +16,10 @@ pub use ottla_bash::{
     SYSTEMCTL_VERBS, WRAPPERS, docker_exec, edited_file, flags_of, lang,
 };
 pub use ottla_command::{calendar, files, getopt, script};
+pub use ottla_java::{Cause, Clients, Diagnostic, Diagnostics, parse_properties, stack_trace};
 pub use ottla_kafkatools::{
-    Cause, Clients, Diagnostic, Diagnostics, Document, Documents, Entry, Index, LedgerServer, OrderLedger, SERVICES,
-    START_SERVER, START_ZOOKEEPER, SearchServer, ServiceEvent, ServiceFact, SharedIndex, jmx, parse_properties,
-    stack_trace, validate_server,
+    Document, Documents, Entry, Index, LedgerServer, OrderLedger, SERVICES, START_SERVER, START_ZOOKEEPER,
+    SearchServer, ServiceEvent, ServiceFact, SharedIndex, jmx, validate_server,
 };
 pub use ottla_python as python;
 pub use program::{CommandInfo, CommandKind};
@@ -30,7 +30,8 @@ pub use ottla_kafkatools::Book;
 
 /// The manual pages of Kafka's tools and of the Avro console tools.
 pub mod manual {
-    pub use ottla_kafkatools::manual::{Entry, Example, Page, Section, pages, register, resolve};
+    pub use ottla_java::manual::{Entry, Example, Page, Section};
+    pub use ottla_kafkatools::manual::{pages, register, resolve};
 
     /// Whether a tool has a page. Does not build the page.
     pub fn has_page(name: &str) -> bool {

@@ -6,7 +6,7 @@ pub(crate) use number::{float_text, parse_double, parse_integer};
 pub(crate) use ottla_wire::java::Pattern;
 
 use crate::data::DAY_MS;
-use ottla_kafkatools::jvm::format_date;
+use ottla_java::format_date;
 
 pub(crate) const ISO_DATE: &str = "yyyy-MM-dd";
 pub(crate) const ISO_TIME: &str = "HH:mm:ss.SSS'Z'";

@@ -4,7 +4,7 @@ use super::oracle::run;
 use super::props;
 use crate::{ConfigDef, MAX_DEPTH, enrich};
 use base64::{Engine, prelude::BASE64_STANDARD};
-use ottla_kafkatools::stack_trace;
+use ottla_java::stack_trace;
 
 const JSON: &str = "json.JsonConverter";
 const HEADER: &str = "storage.SimpleHeaderConverter";

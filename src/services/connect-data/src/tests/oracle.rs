@@ -5,7 +5,7 @@ use crate::plugins::{self, Plugin, PluginKind};
 use crate::{ConnectRecord, Header, HeaderConverter, JsonConverter, Props, SchemaAndValue, TransformationChain, Value};
 use bytes::Bytes;
 use ottla_client::JavaError;
-use ottla_kafkatools::stack_trace;
+use ottla_java::stack_trace;
 use std::io::{BufRead, BufReader};
 
 const RECORDING: &[u8] = include_bytes!("../../../../../tests/connect-data/recording.jsonl.gz");

@@ -5,7 +5,7 @@ use crate::config::{ConfigKey, ConfigType, Importance, Validator};
 use crate::data::{ConnectRecord, SchemaAndValue};
 use crate::error::{Result, data_exception};
 use crate::java::Pattern;
-use ottla_kafkatools::jvm::format_date;
+use ottla_java::format_date;
 use std::sync::Arc;
 
 /// The longest name, and template for a name, that a router accepts. A chain of routers could otherwise double it at every stage.

@@ -6,7 +6,7 @@ use crate::config::{Config, ConfigKey, ConfigType, Importance, Validator};
 use crate::data::{ConnectRecord, DAY_MS, LogicalType, Schema, SchemaAndValue, SchemaBuilder, Type, Value};
 use crate::error::{Result, connect_exception, data_exception, null_pointer};
 use ottla_client::JavaError;
-use ottla_kafkatools::jvm::{format_date, parse_date};
+use ottla_java::{format_date, parse_date};
 use std::sync::Arc;
 
 pub(super) const TIMESTAMP_CONVERTER: Class = Class {

@@ -10,7 +10,7 @@ pub(crate) use keys::COUNT;
 use crate::{connectors::Plugins, messages::msg, worker::Properties};
 use ottla_client::JavaError;
 use ottla_connect_data::{Config, with_prefix};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use providers::Providers;
 use std::rc::Rc;
 

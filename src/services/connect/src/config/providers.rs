@@ -3,7 +3,7 @@
 use crate::{files, worker::Properties};
 use ottla_client::JavaError;
 use ottla_connect_data::invalid_value;
-use ottla_kafkatools::{jvm::Tool, parse_properties};
+use ottla_java::{Tool, parse_properties};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, Debug)]

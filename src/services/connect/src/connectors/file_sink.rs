@@ -4,7 +4,7 @@ use super::{ConnectorPlugin, Put, SinkTask, Task};
 use crate::{errors::connect_exception, files, messages::msg};
 use ottla_client::JavaError;
 use ottla_connect_data::{ConfigDef, ConfigKey, ConfigType, ConnectRecord, Importance};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_view::connect::{ConnectorType, ExternalKind, ExternalSystem};
 use std::{mem, task::Poll};
 

@@ -7,7 +7,7 @@ use ottla_command::files::{Files, resolve};
 use ottla_connect_data::{
     Config, ConfigDef, ConfigKey, ConfigType, ConnectRecord, Importance, SchemaAndValue, Validator,
 };
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_view::connect::{ConnectorType, ExternalKind, ExternalSystem};
 use ottla_world::{Input, Time};
 use serde_json::{Value, json};

@@ -11,7 +11,7 @@ pub(crate) use plugins::Plugins;
 use crate::worker::{ConnectorOffset, Properties};
 use ottla_client::JavaError;
 use ottla_connect_data::{Config, ConfigDef, ConnectRecord};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_view::connect::{ConnectorType, ExternalSystem};
 use ottla_world::{Context, Input, Time};
 use serde_json::Value;

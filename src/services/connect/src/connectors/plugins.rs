@@ -4,7 +4,7 @@ use super::{ConnectorPlugin, file_sink, file_source, search_index, tweets};
 use crate::{errors::connect_exception, worker::Properties};
 use ottla_client::JavaError;
 use ottla_command::files::{Files, KAFKA_HOME, normalize, resolve};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_view::connect::ConnectorType;
 use ottla_wire::KafkaVersion;
 

@@ -7,7 +7,8 @@ use ottla_connect_data::{
     Config, ConfigDef, ConfigKey, ConfigType, ConnectRecord, Importance, Schema, SchemaAndValue, SchemaBuilder, Struct,
     Type, Validator, Value,
 };
-use ottla_kafkatools::{Post, jvm::Tool};
+use ottla_java::Tool;
+use ottla_sample_data::Post;
 use ottla_view::connect::{ConnectorType, ExternalKind, ExternalSystem};
 use ottla_world::{Rng, Time};
 use serde_json::json;

@@ -9,7 +9,7 @@ use crate::worker::{
     ConnectorOffset, OffsetsRequestId, OffsetsResponse, Properties, StatusChange, TargetState, Worker, WorkerEvent,
 };
 use ottla_client::JavaError;
-use ottla_kafkatools::{jvm::Tool, stack_trace};
+use ottla_java::{Tool, stack_trace};
 use ottla_view::connect::ConnectState;
 use std::collections::BTreeMap;
 

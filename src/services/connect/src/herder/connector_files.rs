@@ -5,7 +5,7 @@ use crate::errors::connect_exception;
 use crate::files::read_text;
 use crate::rest::body;
 use ottla_client::JavaError;
-use ottla_kafkatools::jvm::{Tool, json_hint};
+use ottla_java::{Tool, json::hint as json_hint};
 
 /// Reads a connector file: a JSON configuration, the JSON of `POST /connectors`, or properties.
 pub(super) fn read(tool: &mut Tool<'_, '_>, path: &str) -> Result<PutConnector, JavaError> {

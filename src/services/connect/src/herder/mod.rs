@@ -30,7 +30,7 @@ use crate::log;
 use crate::rest::RestServer;
 use crate::worker::Worker;
 use ottla_client::{Admin, AdminRequest, AdminResponse, JavaError};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_world::{Input, Time};
 use running::RunningHerder;
 

@@ -9,7 +9,7 @@ use crate::errors::execution_exception;
 use crate::rest::RestServer;
 use crate::worker::Worker;
 use ottla_client::JavaError;
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_world::{Input, Time};
 use std::collections::VecDeque;
 use std::task::Poll;

@@ -9,7 +9,7 @@ use super::{
 use crate::errors::connect_exception;
 use crate::worker::TargetState;
 use ottla_client::JavaError;
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_view::connect::ConnectState;
 use std::collections::VecDeque;
 

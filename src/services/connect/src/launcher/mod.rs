@@ -9,7 +9,7 @@ use ottla_command::{
     catalogue::Section,
     program::{Invocation, Program},
 };
-use ottla_kafkatools::jvm::{JavaProcess, STARTUP_US};
+use ottla_java::{JavaProcess, STARTUP_US};
 
 /// The catalogue section that runs the two scripts. It must come before Kafka's tools, which have their names and manual pages.
 pub const CONNECT: Section = Section { commands: &[], program, page: |_| None, class: |_| None, release: None };

@@ -8,10 +8,7 @@ use crate::{
     worker::Properties,
 };
 use ottla_client::JavaError;
-use ottla_kafkatools::{
-    Clients,
-    jvm::{Main, Tool},
-};
+use ottla_java::{Clients, Main, Tool};
 use ottla_world::{Input, Sink, Stdio, Time};
 use std::fmt;
 

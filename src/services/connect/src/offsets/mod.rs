@@ -11,7 +11,7 @@ use crate::{
 };
 use bytes::Bytes;
 use ottla_client::{JavaError, ReadId, SendId, TopicLog, TopicLogEvent};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_world::{Input, Time};
 use serde_json::{Value, json};
 use std::{collections::BTreeMap, task::Poll};

@@ -6,7 +6,7 @@ use crate::herder::{
     AbstractHerder, ConfigMap, HerderError, HerderRequest, Loggers, Reply, entities::strings, not_found,
 };
 use ottla_http::Request;
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 
 pub(super) fn run(
     tool: &Tool<'_, '_>,

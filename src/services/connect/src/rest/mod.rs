@@ -16,7 +16,7 @@ use crate::herder::{AbstractHerder, HerderError, HerderRequest, HerderResult, Re
 use ottla_client::JavaError;
 use ottla_command::calendar::DateTime;
 use ottla_http::{Request, RequestId, Response, Server};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_world::{Context, Input, Time};
 use std::collections::BTreeMap;
 

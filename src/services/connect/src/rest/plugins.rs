@@ -7,7 +7,7 @@ use crate::herder::{AbstractHerder, ConfigMap, HerderError, Reply, validation};
 use ottla_client::JavaError;
 use ottla_connect_data::plugins::{self, PluginKind};
 use ottla_http::Request;
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_schema::Json;
 
 pub(super) fn run(

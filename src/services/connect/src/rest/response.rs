@@ -3,7 +3,7 @@
 use crate::herder::{HerderError, HerderResult, Reply, entities::object};
 use ottla_command::calendar::DateTime;
 use ottla_http::{Request, Response, percent_encode, reason_phrase};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_schema::Json;
 
 const LOGGER: &str = "org.apache.kafka.connect.runtime.rest.errors.ConnectExceptionMapper";

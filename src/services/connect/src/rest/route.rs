@@ -5,7 +5,7 @@ use crate::herder::entities::object;
 use crate::herder::{AbstractHerder, HerderError, HerderRequest, Reply};
 use crate::messages::msg;
 use ottla_http::{Request, Response};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 
 /// The commit from which Kafka 4.3.1 was built.
 const COMMIT: &str = "26b251a451ce941d";

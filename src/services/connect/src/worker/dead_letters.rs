@@ -9,7 +9,7 @@ use crate::{
 };
 use bytes::Bytes;
 use ottla_client::{ConsumerRecord, JavaError, NewTopic, Producer, ProducerEvent, ProducerRecord};
-use ottla_kafkatools::{jvm::Tool, stack_trace};
+use ottla_java::{Tool, stack_trace};
 use ottla_view::connect::{RecordOutcome, TracedRecord};
 use ottla_world::{Context, Input, Time};
 use std::task::{Poll, ready};

@@ -23,7 +23,7 @@ use crate::{config::WorkerConfig, errors::connect_exception, offsets::OffsetStor
 use connector::WorkerConnector;
 use offset_requests::{OffsetsAction, OffsetsRequest};
 use ottla_client::JavaError;
-use ottla_kafkatools::{Clients, jvm::Tool, stack_trace};
+use ottla_java::{Clients, Tool, stack_trace};
 use ottla_view::connect::ConnectTask;
 use ottla_world::{Input, Time};
 use settings::ConnectorSettings;

@@ -3,7 +3,7 @@
 use super::{ConnectorTaskId, StatusChange, WorkerEvent, settings::ConnectorSettings};
 use ottla_client::JavaError;
 use ottla_fact::{ConnectFact, ConnectFactKind};
-use ottla_kafkatools::stack_trace;
+use ottla_java::stack_trace;
 use ottla_view::connect::{
     ConnectError, ConnectState, ConnectTask, ConnectorType, MAX_TRACED_CHARS, MAX_TRACED_RECORDS, RecordOutcome,
     TracedRecord,

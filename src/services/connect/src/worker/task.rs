@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{connectors::Task, offsets::OffsetStore};
 use ottla_client::JavaError;
-use ottla_kafkatools::{Clients, jvm::Tool};
+use ottla_java::{Clients, Tool};
 use ottla_view::connect::{ConnectState, ConnectTask};
 use ottla_world::{Context, Input, Time};
 use std::task::Poll;

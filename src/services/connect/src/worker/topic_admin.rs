@@ -3,7 +3,7 @@
 use super::Properties;
 use crate::log;
 use ottla_client::{Admin, AdminRequest, AdminResponse, JavaError, NewTopic};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use std::task::Poll;
 
 #[derive(Clone)]

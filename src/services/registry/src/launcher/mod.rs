@@ -10,7 +10,7 @@ use ottla_command::{
     catalogue::{CommandInfo, CommandKind, Section},
     program::{Invocation, Program},
 };
-use ottla_kafkatools::jvm::{JavaProcess, STARTUP_US};
+use ottla_java::{JavaProcess, STARTUP_US};
 
 const START: &str = "schema-registry-start";
 const STOP: &str = "schema-registry-stop";

@@ -11,11 +11,7 @@ use ottla_command::{
     files::{Files, resolve},
     manual_text,
 };
-use ottla_kafkatools::{
-    Clients,
-    jvm::{Main, Tool},
-    parse_properties,
-};
+use ottla_java::{Clients, Main, Tool, parse_properties};
 use ottla_world::{Input, Sink, Stdio, Time};
 use std::fmt;
 

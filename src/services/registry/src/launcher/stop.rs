@@ -1,7 +1,7 @@
 //! `schema-registry-stop`, which terminates every registry and waits for it to exit.
 
 use super::RegistryMain;
-use ottla_kafkatools::jvm::{Main, Tool};
+use ottla_java::{Main, Tool};
 use ottla_world::{Input, Pid, Signal, Time};
 
 const CHECK_INTERVAL_MS: u64 = 250;

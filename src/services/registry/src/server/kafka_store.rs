@@ -6,7 +6,7 @@ use super::{
 };
 use crate::messages::msg;
 use ottla_client::{ConsumerRecord, JavaError, Level, LogLine, ReadId, SendId, TopicLog, TopicLogEvent, TopicLogInfo};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_world::{Input, Time};
 use std::collections::BTreeSet;
 

@@ -17,7 +17,7 @@ use kafka_store::KafkaStore;
 use ottla_client::JavaError;
 use ottla_fact::SchemaFact;
 use ottla_http::{Request, RequestId, Server};
-use ottla_kafkatools::{Clients, jvm::Tool};
+use ottla_java::{Clients, Tool};
 use ottla_view::schemas::{MAX_REJECTED_SCHEMAS, RejectedSchema};
 use ottla_world::{Context, Input, Time};
 use std::collections::BTreeMap;

@@ -7,10 +7,8 @@ use crate::{
 };
 use bytes::Bytes;
 use ottla_client::{ConsumerRecord, JavaError, RecordTimestampType};
-use ottla_kafkatools::{
-    console::{Deserializer, MessageFormatter},
-    jvm::Tool,
-};
+use ottla_console_clients::{Deserializer, MessageFormatter};
+use ottla_java::Tool;
 use ottla_world::{Context, Input, Time};
 use std::task::{Poll, ready};
 

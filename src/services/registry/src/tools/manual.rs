@@ -2,10 +2,11 @@
 
 use super::{FORMATTER, READER};
 use crate::{
-    launcher::{AVRO_CONSUMER, AVRO_PRODUCER, console_tool_of},
+    launcher::{AVRO_CONSUMER, AVRO_PRODUCER},
     messages::msg,
 };
-use ottla_kafkatools::manual::{self, Example, Page};
+use ottla_console_clients::{CONSUMER_OPTIONS, PRODUCER_OPTIONS};
+use ottla_java::manual::{Example, Page, Section};
 
 const PRODUCER_EXAMPLES: &[Example] = &[Example {
     does: msg!(manual_avro_producer_example),
@@ -19,26 +20,28 @@ const CONSUMER_EXAMPLES: &[Example] = &[Example {
 
 /// Builds the manual page of an Avro console tool.
 pub fn manual_page(name: &str) -> Option<Page> {
-    let base = manual::page(console_tool_of(name)?)?;
+    let synopsis = vec![format!("{name} [OPTION [VALUE]]...")];
     let mut page = match name {
         AVRO_PRODUCER => Page {
             name: AVRO_PRODUCER,
             summary: msg!(summary_avro_producer),
             about: msg!(manual_avro_producer_about),
+            synopsis,
+            sections: vec![Section::new("", "", PRODUCER_OPTIONS)],
             examples: PRODUCER_EXAMPLES,
             see: &[AVRO_CONSUMER, "kafka-console-producer"],
-            ..base
         },
-        _ => Page {
+        AVRO_CONSUMER => Page {
             name: AVRO_CONSUMER,
             summary: msg!(summary_avro_consumer),
             about: msg!(manual_avro_consumer_about),
+            synopsis,
+            sections: vec![Section::new("", "", CONSUMER_OPTIONS)],
             examples: CONSUMER_EXAMPLES,
             see: &[AVRO_PRODUCER, "kafka-console-consumer"],
-            ..base
         },
+        _ => return None,
     };
-    page.synopsis = vec![format!("{name} [OPTION [VALUE]]...")];
     for option in page.sections.iter_mut().flat_map(|section| &mut section.options) {
         match option.flags.first().map(String::as_str) {
             Some("--line-reader") => option.default = READER,

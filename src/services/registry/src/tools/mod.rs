@@ -13,10 +13,8 @@ use crate::{
 };
 use ottla_client::JavaError;
 use ottla_command::program::Invocation;
-use ottla_kafkatools::{
-    console::{ConsoleConsumer, ConsoleProducer, FormatterClass, ReaderClass},
-    jvm::JavaProcess,
-};
+use ottla_console_clients::{ConsoleConsumer, ConsoleProducer, FormatterClass, ReaderClass};
+use ottla_java::JavaProcess;
 use ottla_world::Process;
 
 const READER: &str = "io.confluent.kafka.formatter.AvroMessageReader";

@@ -8,7 +8,8 @@ use crate::{
 use bytes::Bytes;
 use ottla_client::{JavaError, ProducerRecord};
 use ottla_command::files::{Files, resolve};
-use ottla_kafkatools::{console::RecordReader, jvm::Tool};
+use ottla_console_clients::RecordReader;
+use ottla_java::Tool;
 use ottla_schema::{Schema, from_json};
 use ottla_world::{Context, Input, Time};
 use std::task::{Poll, ready};

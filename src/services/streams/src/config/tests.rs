@@ -5,7 +5,7 @@ use ottla_wire::Uuid;
 
 fn config(settings: &str) -> Result<StreamsConfig, JavaError> {
     let text = format!("application.id=app bootstrap.servers=a:1,b:2 {settings}");
-    StreamsConfig::new(ottla_kafkatools::parse_properties(&text.replace(' ', "\n")))
+    StreamsConfig::new(ottla_java::parse_properties(&text.replace(' ', "\n")))
 }
 
 #[test]

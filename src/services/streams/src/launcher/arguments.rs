@@ -7,7 +7,7 @@ use crate::{
 };
 use ottla_client::JavaError;
 use ottla_command::files::{Files, resolve};
-use ottla_kafkatools::{jvm::Tool, parse_properties};
+use ottla_java::{Tool, parse_properties};
 
 /// The arguments after the class name.
 #[derive(Default)]

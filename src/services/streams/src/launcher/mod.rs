@@ -10,7 +10,7 @@ use ottla_command::{
     catalogue::Section,
     program::{Invocation, Program},
 };
-use ottla_kafkatools::jvm::{JavaProcess, STARTUP_US, Tool};
+use ottla_java::{JavaProcess, STARTUP_US, Tool};
 
 const STREAMS_PACKAGE: &str = "org.apache.kafka.streams.";
 

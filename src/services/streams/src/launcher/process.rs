@@ -10,10 +10,7 @@ use crate::{
 };
 use ottla_client::{JavaError, Level};
 use ottla_command::calendar::DateTime;
-use ottla_kafkatools::{
-    Cause, Clients,
-    jvm::{Main, Tool},
-};
+use ottla_java::{Cause, Clients, Main, Tool};
 use ottla_view::streams::StreamsInstance;
 use ottla_wire::KafkaVersion;
 use ottla_world::{Fd, Input, Pid, Time};

@@ -12,7 +12,7 @@ use crate::{
 };
 use bytes::Bytes;
 use ottla_client::{ConsumerRecord, JavaError, Level};
-use ottla_kafkatools::stack_trace;
+use ottla_java::stack_trace;
 
 const DESERIALIZER_LOGGER: &str = "org.apache.kafka.streams.processor.internals.RecordDeserializer";
 const NODE_LOGGER: &str = "org.apache.kafka.streams.processor.internals.ProcessorNode";

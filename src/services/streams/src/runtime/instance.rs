@@ -7,7 +7,7 @@ use super::{
 use crate::{config::StreamsConfig, messages::msg, topology::Topology};
 use ottla_client::{Admin, JavaError};
 use ottla_fact::{StreamsFact, StreamsFactKind};
-use ottla_kafkatools::{Clients, jvm::Tool};
+use ottla_java::{Clients, Tool};
 use ottla_view::streams::{InstanceState, StreamsInstance};
 use ottla_world::{Input, Pid, Time};
 use std::rc::Rc;

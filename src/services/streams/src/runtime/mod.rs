@@ -21,7 +21,7 @@ pub(crate) use instance::{KafkaStreams, State};
 use crate::{config::StreamsConfig, processor::RawRecord, topology::Topology};
 use ottla_client::{Admin, AdminEvent, AdminResponse, CallId, ConsumerRecord, JavaError, Level, LogLine};
 use ottla_fact::{StreamsFact, StreamsFactKind};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_world::Time;
 use state_directory::StateDirectory;
 

@@ -4,7 +4,7 @@ use super::errors::{exception, streams_exception};
 use crate::{config::StreamsConfig, group::TaskId, topology::Topology};
 use ottla_client::{JavaError, Level, LogLine};
 use ottla_command::files::{entries, make_directory, resolve};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_wire::Uuid;
 use ottla_world::{Context, ProcessInfo, Time};
 use std::collections::{BTreeMap, BTreeSet};

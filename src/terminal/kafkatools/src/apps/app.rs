@@ -1,11 +1,11 @@
 //! Option parsing, help and usage errors for the sample applications.
 
-use crate::{
-    java::{self, Kind, OptionSpec, Parsed, flag, required_arg},
-    messages::msg,
-    tools::{Clients, Main, Tool},
-};
+use crate::messages::msg;
 use ottla_client::JavaError;
+use ottla_java::{
+    Clients, Main, Tool,
+    options::{Kind, OptionSpec, Parsed, flag, required_arg},
+};
 use ottla_world::{Input, Time};
 use std::fmt::Debug;
 
@@ -97,7 +97,7 @@ impl<A: App> AppMain<A> {
         let AppInfo { name, description, options, operands } = A::ABOUT;
         let parsed = Parsed::parse(options, &tool.invocation.args).map_err(|error| describe_error(&error));
         if parsed.as_ref().is_ok_and(|parsed| parsed.has("help")) {
-            tool.print(format!("{name}: {description}\n\n{}", java::help(None, options)).as_bytes());
+            tool.print(format!("{name}: {description}\n\n{}", ottla_java::options::help(None, options)).as_bytes());
             return tool.exit(0);
         }
         let check_operands =

@@ -1,9 +1,9 @@
 //! `--crash-at`: kills a program at a named point, like `kill -9`. Nothing is closed, committed or sent afterwards.
 
-use crate::{
-    java::{Kind, OptionSpec, Parsed, required_arg},
-    messages::msg,
-    tools::Tool,
+use crate::messages::msg;
+use ottla_java::{
+    Tool,
+    options::{Kind, OptionSpec, Parsed, required_arg},
 };
 use std::ops::RangeInclusive;
 

@@ -17,19 +17,15 @@ mod streams;
 pub use ledger::{Entry, LedgerServer, OrderLedger};
 pub use search::{Document, Documents, Index, SearchServer, SharedIndex};
 pub use service::{ServiceEvent, ServiceFact};
-pub use source::Post;
 
-use crate::{
-    java::OptionSpec,
-    messages::msg,
-    tools::{JavaProcess, STARTUP_US},
-};
+use crate::{messages::msg, tools::java_process};
 use app::{App, AppInfo, AppMain};
 use ledger::LedgerCommand;
 use ottla_command::{
     catalogue::{CommandInfo, CommandKind, Section},
     program::{Invocation, Program},
 };
+use ottla_java::{JavaProcess, STARTUP_US, options::OptionSpec};
 use ottla_world::Process;
 use processor::Processor;
 use service::Service;
@@ -78,12 +74,12 @@ pub fn options(name: &str) -> &'static [OptionSpec] {
 }
 
 fn app<A: App>(invocation: &Invocation) -> Box<dyn Process> {
-    JavaProcess::boxed(AppMain::<A>::new(), invocation)
+    java_process(AppMain::<A>::new(), invocation)
 }
 
 /// The clients of a process that is a `sample-service`.
 #[inline(never)]
-pub(crate) fn service_clients(process: &JavaProcess) -> Option<Vec<crate::Clients<'_>>> {
+pub(crate) fn service_clients(process: &JavaProcess) -> Option<Vec<ottla_java::Clients<'_>>> {
     process.main::<AppMain<Service>>()?.started().map(Service::all_clients)
 }
 

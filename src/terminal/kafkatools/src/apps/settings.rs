@@ -2,7 +2,8 @@
 //! application's defaults.
 
 use super::app::{describe_error, text};
-use crate::{java::Parsed, java::parse_properties, messages::msg, tools::Tool};
+use crate::messages::msg;
+use ottla_java::{Tool, options::Parsed, parse_properties};
 use ottla_wire::config::{ConfigKind, config_key};
 use std::collections::BTreeMap;
 

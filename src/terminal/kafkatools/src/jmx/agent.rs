@@ -1,10 +1,8 @@
 //! Simulates the JVM's JMX agent, which binds `JMX_PORT` before the program starts. If binding fails, the JVM exits.
 
-use crate::{
-    messages::msg,
-    tools::{JavaProcess, Main, STARTUP_US, Tool, command_of},
-};
+use crate::{messages::msg, tools::java_process};
 use ottla_command::program::Invocation;
+use ottla_java::{JavaProcess, Main, STARTUP_US, Tool, command_of};
 use ottla_world::{Input, Pid, Sink, Time, World};
 
 const FRAME: &str = "\tat jdk.management.agent/jdk.internal.agent.Agent.startAgent(Agent.java:447)";
@@ -34,7 +32,7 @@ pub fn refuse_port(world: &mut World, pid: Pid) {
     let Some((invocation, port)) = setting(world, pid) else { return };
     let (mut invocation, port) = (invocation.clone(), port.to_owned());
     invocation.env.variables.remove("JMX_PORT");
-    world.go_on_as(pid, JavaProcess::boxed(FailedAgent { port }, &invocation), invocation.command_line(), STARTUP_US);
+    world.go_on_as(pid, java_process(FailedAgent { port }, &invocation), invocation.command_line(), STARTUP_US);
 }
 
 #[derive(Clone, Debug)]

@@ -56,7 +56,11 @@ pub fn client_attributes(world: &World, pid: Pid, version: KafkaVersion) -> Vec<
 }
 
 /// The attributes of one producer and one consumer.
-pub fn attributes_of(clients: crate::Clients<'_>, version: KafkaVersion, now: ottla_world::Time) -> Vec<Attribute> {
+pub fn attributes_of(
+    clients: ottla_java::Clients<'_>,
+    version: KafkaVersion,
+    now: ottla_world::Time,
+) -> Vec<Attribute> {
     let producer = clients.producer.map(|p| (Client::Producer, "producer", p.client_id(), p.sensor_snapshot(now)));
     let consumer = clients.consumer.map(|c| (Client::Consumer, "consumer", c.client_id(), c.sensor_snapshot(now)));
     let mut attributes = Vec::new();

@@ -1,10 +1,11 @@
 //! The command line of `JmxTool`.
 
-use crate::{
-    java::{Argument, Kind, OptionSpec, Parsed, flag, format_date, required_arg},
-    messages::msg,
-};
+use crate::messages::msg;
 use ottla_client::JavaError;
+use ottla_java::{
+    format_date,
+    options::{Argument, Kind, OptionSpec, Parsed, flag, required_arg},
+};
 
 const ATTRIBUTES: OptionSpec = required_arg("attributes", Kind::String, "name", msg!(jmx_option_attributes));
 const DATE_FORMAT: OptionSpec = required_arg("date-format", Kind::String, "format", msg!(jmx_option_date_format));

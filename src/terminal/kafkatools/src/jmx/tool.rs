@@ -5,12 +5,9 @@ use super::{
     object_name::ObjectName,
     options::{Options, TABLE, TABLE_2_8},
 };
-use crate::{
-    java::{Parsed, format_date},
-    messages::msg,
-    tools::{Main, Tool},
-};
+use crate::messages::msg;
 use ottla_client::JavaError;
+use ottla_java::{Main, Tool, format_date, options::Parsed};
 use ottla_wire::KafkaVersion;
 use ottla_world::{Input, Signal, Sink, Time};
 use std::collections::{BTreeMap, BTreeSet};

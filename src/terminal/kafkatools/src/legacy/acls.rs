@@ -3,14 +3,11 @@
 
 use super::znodes::{Responses, Round, ZnodeCommand};
 use crate::{
-    java::{Parsed, parse_key_values, throwable},
     messages::msg,
-    tools::{
-        Tool,
-        acls::{Next, Run, fail, parse},
-    },
+    tools::acls::{Next, Run, fail, parse},
 };
 use ottla_client::JavaError;
+use ottla_java::{Tool, options::Parsed, parse_key_values, throwable};
 use ottla_security::acl::{
     AUTHORIZER_CLASS_NAME, AclBinding, Authorizer, AuthorizerError, AuthorizerKind, ResourcePattern,
     zookeeper::{AclChange, Purpose, ZkAclStore, is_storable, path_of},

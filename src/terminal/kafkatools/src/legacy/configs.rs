@@ -4,10 +4,10 @@
 use super::options::CONFIGS;
 use super::topics::config_json;
 use super::znodes::{Responses, Round, ZnodeCommand, json};
-use crate::tools::Tool;
 use crate::tools::configs::{CommandError, added, deleted};
-use crate::{java::Parsed, tools::scram::from_setting};
+use crate::tools::scram::from_setting;
 use ottla_client::{JavaError, Level, LogLine};
+use ottla_java::{Tool, options::Parsed};
 use ottla_security::user_znode::{desanitize, format_credential, sanitize};
 use ottla_wire::{
     KafkaVersion,

@@ -4,10 +4,10 @@
 
 use super::options::PREFERRED;
 use super::preferred::{DEPRECATED, partitions};
-use crate::java::{Parsed, stack_trace};
 use crate::tools::leader_election::LeaderElection;
 use crate::tools::{AdminCommand, AdminResult, AdminTool, Step};
 use ottla_client::{AdminRequest, AdminResponse, ElectionType, JavaError, TopicPartition};
+use ottla_java::{options::Parsed, stack_trace};
 use std::collections::BTreeMap;
 
 /// The wording that differs between the two tools.
@@ -46,7 +46,7 @@ fn report(io: &mut AdminTool<'_, '_, '_>, wording: &Wording, results: Results) -
         trace.push_str(&format!("\tSuppressed: {error}\n"));
     }
     let text = format!("Exception in thread \"main\" {trace}");
-    io.tool.report(ottla_world::Fd::Stderr, &text, None, crate::Cause::from_exception(&root));
+    io.tool.report(ottla_world::Fd::Stderr, &text, None, ottla_java::Cause::from_exception(&root));
     Step::Exit(1)
 }
 

@@ -1,25 +1,20 @@
 //! The differences between the tools of Kafka 2.8 and 3.9 and the current ones, mostly as per-version tables.
 
 mod acls;
-mod clients;
 mod configs;
 mod elections;
 mod options;
-mod output;
 mod preferred;
 mod reassign;
-mod renamed;
 mod topics;
 mod znodes;
 mod zookeeper_shell;
 
-pub(crate) use clients::{client_settings, producer};
-pub(crate) use options::remove_unsupported_properties;
-pub(crate) use output::{logs, release, versioned_text, warning};
-pub(crate) use renamed::{parse, table};
+pub(crate) use options::LEGACY_OPTIONS;
 
-use crate::tools::{self, AdminMain, JavaProcess, STARTUP_US, version_of};
+use crate::tools::{self, AdminMain, java_process};
 use ottla_command::program::{Invocation, Program};
+use ottla_java::{STARTUP_US, legacy::translate_args, version_of};
 use ottla_wire::KafkaVersion;
 use ottla_world::Process;
 use znodes::ZnodeMain;
@@ -32,15 +27,15 @@ fn has_option(invocation: &Invocation, option: &str) -> bool {
 
 /// Creates the `zookeeper-shell` process.
 pub(crate) fn zookeeper_shell(invocation: &Invocation) -> Box<dyn Process> {
-    JavaProcess::boxed(zookeeper_shell::ZooKeeperShell::new(version_of(invocation)), invocation)
+    java_process(zookeeper_shell::ZooKeeperShell::new(version_of(invocation)), invocation)
 }
 
 /// Creates the `kafka-preferred-replica-election` process.
 pub(crate) fn preferred_election(invocation: &Invocation) -> Box<dyn Process> {
     let has = |option| has_option(invocation, option);
     match has("--bootstrap-server") && !has("--zookeeper") && !has("--help") {
-        true => JavaProcess::boxed(AdminMain::<elections::PreferredThroughBroker>::default(), invocation),
-        false => JavaProcess::boxed(ZnodeMain::<preferred::PreferredElection>::default(), invocation),
+        true => java_process(AdminMain::<elections::PreferredThroughBroker>::default(), invocation),
+        false => java_process(ZnodeMain::<preferred::PreferredElection>::default(), invocation),
     }
 }
 
@@ -49,22 +44,20 @@ pub(crate) fn program(version: KafkaVersion, name: &str, invocation: &Invocation
     let uses_zookeeper = has_option(invocation, "--zookeeper");
     let process = match (name, version) {
         ("kafka-acls", _) if has_option(invocation, "--authorizer-properties") => {
-            JavaProcess::boxed(ZnodeMain::<acls::ZkAcls>::default(), invocation)
+            java_process(ZnodeMain::<acls::ZkAcls>::default(), invocation)
         }
         ("kafka-topics", KafkaVersion::V2_8) if uses_zookeeper => {
-            JavaProcess::boxed(ZnodeMain::<topics::Topics>::default(), invocation)
+            java_process(ZnodeMain::<topics::Topics>::default(), invocation)
         }
-        ("kafka-configs", _) if uses_zookeeper => {
-            JavaProcess::boxed(ZnodeMain::<configs::Configs>::default(), invocation)
-        }
+        ("kafka-configs", _) if uses_zookeeper => java_process(ZnodeMain::<configs::Configs>::default(), invocation),
         ("kafka-reassign-partitions", KafkaVersion::V2_8) if uses_zookeeper => {
-            JavaProcess::boxed(ZnodeMain::<reassign::Reassign>::default(), invocation)
+            java_process(ZnodeMain::<reassign::Reassign>::default(), invocation)
         }
         ("kafka-leader-election", KafkaVersion::V2_8) => {
-            JavaProcess::boxed(AdminMain::<elections::Elections>::default(), invocation)
+            java_process(AdminMain::<elections::Elections>::default(), invocation)
         }
         ("kafka-producer-perf-test" | "kafka-verifiable-consumer" | "kafka-verifiable-producer", _) => {
-            let args = renamed::translate_args(&[], options::TEST_NAMES, &invocation.args);
+            let args = translate_args(&[], options::TEST_NAMES, &invocation.args);
             return tools::program(name, &Invocation { args, ..invocation.clone() });
         }
         _ => return None,

@@ -1,59 +1,14 @@
 //! The option tables of Kafka 2.8 and 3.9, expressed as changes to the current tables.
 
-use crate::tools::{
-    acls, configs, console_consumer, console_producer, consumer_groups, dump_log, get_offsets, leader_election, perf,
-    reassign, topics,
+use crate::messages::msg;
+use crate::tools::{acls, configs, consumer_groups, dump_log, get_offsets, leader_election, perf, reassign, topics};
+use ottla_java::{
+    legacy::{LegacyOptions, patch_table, with_old_name},
+    options::{Kind, OptionSpec, flag, required_arg},
 };
-use crate::{
-    java::{Kind, OptionSpec, flag, required_arg},
-    messages::msg,
-};
-use ottla_collections::StableSort;
-use ottla_wire::KafkaVersion::{self, V2_8, V3_9};
-use std::{collections::BTreeMap, sync::LazyLock};
+use ottla_wire::KafkaVersion::{V2_8, V3_9};
+use std::sync::LazyLock;
 
-/// A tool's options in an old version.
-pub(super) struct LegacyTool {
-    pub(super) version: KafkaVersion,
-    pub(super) tool: &'static str,
-    pub(super) table: LazyLock<Vec<OptionSpec>>,
-    /// Pairs of old and current option names. An empty current name means that the option is ignored.
-    pub(super) renamed: &'static [(&'static str, &'static str)],
-}
-
-/// The current table with options removed, added or replaced, sorted by name.
-fn patch_table(current: &[OptionSpec], removed: &[&str], added: &[OptionSpec]) -> Vec<OptionSpec> {
-    let is_retained =
-        |option: &&OptionSpec| !removed.contains(&option.name) && !added.iter().any(|o| o.name == option.name);
-    let mut table: Vec<OptionSpec> = current.iter().filter(is_retained).chain(added).copied().collect();
-    table.stable_sort_by_key(|option| option.name);
-    table
-}
-
-const NEWER_PRODUCER_OPTIONS: &[&str] = &["command-config", "command-property", "reader-property"];
-const PRODUCER_NAMES: &[(&str, &str)] = &[
-    ("broker-list", "bootstrap-server"),
-    ("max-partition-memory-bytes", "batch-size"),
-    ("producer-property", "command-property"),
-    ("producer.config", "command-config"),
-    ("property", "reader-property"),
-];
-/// In 2.8, `--batch-size` was a record count and had no effect.
-const PRODUCER_NAMES_2_8: &[(&str, &str)] = &[
-    ("batch-size", ""),
-    ("broker-list", "bootstrap-server"),
-    ("max-partition-memory-bytes", "batch-size"),
-    ("producer-property", "command-property"),
-    ("producer.config", "command-config"),
-    ("property", "reader-property"),
-];
-const NEWER_CONSUMER_OPTIONS: &[&str] = &["command-config", "command-property", "formatter-property"];
-const CONSUMER_NAMES: &[(&str, &str)] = &[
-    ("consumer-property", "command-property"),
-    ("consumer.config", "command-config"),
-    ("property", "formatter-property"),
-    ("whitelist", "include"),
-];
 const PERF_NAMES: &[(&str, &str)] = &[
     ("broker-list", "bootstrap-server"),
     ("consumer.config", "command-config"),
@@ -70,11 +25,6 @@ pub(super) const TEST_NAMES: &[(&str, &str)] = &[
 ];
 
 const BROKER_LIST: OptionSpec = required_arg("broker-list", Kind::String, "broker-list", msg!(old_broker_list));
-/// A current option under its old name.
-fn with_old_name(current: &[OptionSpec], name: &'static str, old: &'static str) -> OptionSpec {
-    let option = current.iter().find(|option| option.name == name).copied();
-    OptionSpec { name: old, ..option.unwrap_or(flag(old, "")) }
-}
 
 /// The options of `kafka-reassign-partitions` in Kafka 2.8.
 pub(super) static REASSIGN: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
@@ -103,38 +53,6 @@ pub(super) static PREFERRED: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
 
 const ZOOKEEPER_URLS: OptionSpec = required_arg("zookeeper", Kind::String, "urls", msg!(old_zookeeper));
 
-fn producer_names() -> [OptionSpec; 6] {
-    let with_old_name = |name, old| with_old_name(console_producer::TABLE, name, old);
-    [
-        BROKER_LIST,
-        with_old_name("command-property", "producer-property"),
-        with_old_name("command-config", "producer.config"),
-        with_old_name("reader-property", "property"),
-        PARTITION_MEMORY,
-        with_old_name("line-reader", "line-reader").or("kafka.tools.ConsoleProducer$LineMessageReader"),
-    ]
-}
-
-fn consumer_names() -> [OptionSpec; 4] {
-    let with_old_name = |name, old| with_old_name(console_consumer::TABLE, name, old);
-    [
-        with_old_name("command-property", "consumer-property"),
-        with_old_name("command-config", "consumer.config"),
-        with_old_name("formatter-property", "property"),
-        KEY_DESERIALIZER,
-    ]
-}
-
-const KEY_DESERIALIZER: OptionSpec =
-    required_arg("key-deserializer", Kind::String, "deserializer for key", msg!(option_key_deserializer));
-const PARTITION_MEMORY: OptionSpec = required_arg(
-    "max-partition-memory-bytes",
-    Kind::Integer,
-    "memory in bytes per partition",
-    msg!(old_max_partition_memory_bytes),
-)
-.or("16384");
-
 /// The options of `kafka-topics` in Kafka 2.8.
 pub(super) static TOPICS_2_8: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
     let added = [
@@ -157,39 +75,6 @@ pub(super) static CONFIGS: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
         &[&added[..], &[flag("force", msg!(option_force))]].concat(),
     )
 });
-
-fn producer_2_8() -> Vec<OptionSpec> {
-    let with_kind = |name, kind| OptionSpec { kind, ..with_old_name(console_producer::TABLE, name, name) };
-    let overrides = [
-        required_arg("batch-size", Kind::Integer, "size", msg!(old_batch_size)).or("200"),
-        OptionSpec { kind: Kind::Long, ..PARTITION_MEMORY },
-        with_kind("request-required-acks", Kind::String).or("1"),
-        with_kind("retry-backoff-ms", Kind::Integer),
-        with_kind("timeout", Kind::Integer),
-    ];
-    patch_table(
-        &patch_table(console_producer::TABLE, NEWER_PRODUCER_OPTIONS, &producer_names()),
-        &["reader-config"],
-        &overrides,
-    )
-}
-
-fn consumer_2_8() -> Vec<OptionSpec> {
-    let formatter = required_arg("formatter", Kind::String, "class", msg!(option_formatter));
-    let overrides = [
-        formatter.or("kafka.tools.DefaultMessageFormatter"),
-        required_arg("timeout-ms", Kind::Integer, "timeout_ms", msg!(option_timeout_ms)),
-        required_arg("whitelist", Kind::String, "whitelist", msg!(option_include)),
-    ];
-    let removed = [NEWER_CONSUMER_OPTIONS, &["formatter-config", "include"]].concat();
-    patch_table(console_consumer::TABLE, &removed, &[&consumer_names()[..], &overrides].concat())
-}
-
-fn consumer_3_9() -> Vec<OptionSpec> {
-    let whitelist = "DEPRECATED: the old name of --include.";
-    let overrides = [required_arg("whitelist", Kind::String, "Java regex (String)", whitelist)];
-    patch_table(console_consumer::TABLE, NEWER_CONSUMER_OPTIONS, &[&consumer_names()[..], &overrides].concat())
-}
 
 fn groups(removed: &[&str]) -> Vec<OptionSpec> {
     let server =
@@ -272,48 +157,25 @@ fn acls_3_9() -> Vec<OptionSpec> {
     patch_table(acls::TABLE, &["bootstrap-controller"], &deprecated)
 }
 
-const fn old(
-    version: KafkaVersion,
-    tool: &'static str,
-    table: fn() -> Vec<OptionSpec>,
-    renamed: &'static [(&'static str, &'static str)],
-) -> LegacyTool {
-    LegacyTool { version, tool, table: LazyLock::new(table), renamed }
-}
-
-/// The tools whose options differ from the current ones.
+/// The tools whose options differ from the current ones. The console clients have their own table.
 #[rustfmt::skip]
-pub(super) static LEGACY_TOOLS: [LegacyTool; 22] = [
-    old(V2_8, "kafka-console-producer", producer_2_8, PRODUCER_NAMES_2_8),
-    old(V3_9, "kafka-console-producer", || patch_table(console_producer::TABLE, NEWER_PRODUCER_OPTIONS, &producer_names()), PRODUCER_NAMES),
-    old(V2_8, "kafka-console-consumer", consumer_2_8, CONSUMER_NAMES),
-    old(V3_9, "kafka-console-consumer", consumer_3_9, CONSUMER_NAMES),
-    old(V2_8, "kafka-configs", || patch_table(&CONFIGS, &["bootstrap-controller"], &[]), &[("force", "")]),
-    old(V3_9, "kafka-configs", || CONFIGS.clone(), &[("force", "")]),
-    old(V2_8, "kafka-consumer-groups", || groups(&["type", "validate-regex"]), &[]),
-    old(V3_9, "kafka-consumer-groups", || groups(&["validate-regex"]), &[]),
-    old(V2_8, "kafka-consumer-perf-test", consumer_perf, PERF_NAMES),
-    old(V3_9, "kafka-consumer-perf-test", consumer_perf, PERF_NAMES),
-    old(V2_8, "kafka-dump-log", || patch_table(dump_log::TABLE, &["max-bytes", "remote-log-metadata-decoder", "share-group-state-decoder"], &[]), &[]),
-    old(V3_9, "kafka-dump-log", || patch_table(dump_log::TABLE, &["share-group-state-decoder"], &[]), &[]),
-    old(V2_8, "kafka-get-offsets", offsets_2_8, &[("broker-list", "bootstrap-server"), ("max-wait-ms", ""), ("offsets", "")]),
-    old(V3_9, "kafka-get-offsets", offsets_3_9, &[("broker-list", "bootstrap-server")]),
-    old(V2_8, "kafka-leader-election", election, &[("admin.config", "command-config")]),
-    old(V3_9, "kafka-leader-election", election, &[("admin.config", "command-config")]),
-    old(V2_8, "kafka-reassign-partitions", || REASSIGN.clone(), &[]),
-    old(V3_9, "kafka-reassign-partitions", reassign_3_9, &[]),
-    old(V2_8, "kafka-topics", || TOPICS_2_8.clone(), &[("disable-rack-aware", ""), ("force", "")]),
-    old(V3_9, "kafka-topics", topics_3_9, &[]),
-    old(V2_8, "kafka-acls", acls_2_8, &[]),
-    old(V3_9, "kafka-acls", acls_3_9, &[]),
+pub(crate) static LEGACY_OPTIONS: [LegacyOptions; 18] = [
+    LegacyOptions::new(V2_8, "kafka-configs", || patch_table(&CONFIGS, &["bootstrap-controller"], &[]), &[("force", "")]),
+    LegacyOptions::new(V3_9, "kafka-configs", || CONFIGS.clone(), &[("force", "")]),
+    LegacyOptions::new(V2_8, "kafka-consumer-groups", || groups(&["type", "validate-regex"]), &[]),
+    LegacyOptions::new(V3_9, "kafka-consumer-groups", || groups(&["validate-regex"]), &[]),
+    LegacyOptions::new(V2_8, "kafka-consumer-perf-test", consumer_perf, PERF_NAMES),
+    LegacyOptions::new(V3_9, "kafka-consumer-perf-test", consumer_perf, PERF_NAMES),
+    LegacyOptions::new(V2_8, "kafka-dump-log", || patch_table(dump_log::TABLE, &["max-bytes", "remote-log-metadata-decoder", "share-group-state-decoder"], &[]), &[]),
+    LegacyOptions::new(V3_9, "kafka-dump-log", || patch_table(dump_log::TABLE, &["share-group-state-decoder"], &[]), &[]),
+    LegacyOptions::new(V2_8, "kafka-get-offsets", offsets_2_8, &[("broker-list", "bootstrap-server"), ("max-wait-ms", ""), ("offsets", "")]),
+    LegacyOptions::new(V3_9, "kafka-get-offsets", offsets_3_9, &[("broker-list", "bootstrap-server")]),
+    LegacyOptions::new(V2_8, "kafka-leader-election", election, &[("admin.config", "command-config")]),
+    LegacyOptions::new(V3_9, "kafka-leader-election", election, &[("admin.config", "command-config")]),
+    LegacyOptions::new(V2_8, "kafka-reassign-partitions", || REASSIGN.clone(), &[]),
+    LegacyOptions::new(V3_9, "kafka-reassign-partitions", reassign_3_9, &[]),
+    LegacyOptions::new(V2_8, "kafka-topics", || TOPICS_2_8.clone(), &[("disable-rack-aware", ""), ("force", "")]),
+    LegacyOptions::new(V3_9, "kafka-topics", topics_3_9, &[]),
+    LegacyOptions::new(V2_8, "kafka-acls", acls_2_8, &[]),
+    LegacyOptions::new(V3_9, "kafka-acls", acls_3_9, &[]),
 ];
-
-/// Removes the console reader and formatter properties that `version` does not know and therefore ignores.
-pub(crate) fn remove_unsupported_properties(version: KafkaVersion, properties: &mut BTreeMap<String, String>) {
-    let unsupported: &[&str] = match version {
-        KafkaVersion::V2_8 => &["null.marker", "parse.headers", "print.delivery", "print.epoch"],
-        KafkaVersion::V3_9 => &["print.delivery", "print.epoch"],
-        KafkaVersion::V4_3 => &[],
-    };
-    properties.retain(|name, _| !unsupported.contains(&name.as_str()));
-}

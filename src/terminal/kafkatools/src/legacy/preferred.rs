@@ -2,10 +2,9 @@
 
 use super::options::PREFERRED;
 use super::znodes::{Responses, Round, ZnodeCommand, json, names};
-use crate::java::Parsed;
-use crate::tools::Tool;
 use ottla_client::{JavaError, TopicPartition};
 use ottla_collections::StableSort;
+use ottla_java::{Tool, options::Parsed};
 use ottla_zookeeper::{CreateMode, Request};
 
 const PATH: &str = "/admin/preferred_replica_election";
@@ -83,7 +82,7 @@ impl ZnodeCommand for PreferredElection {
 
 /// Reads the partitions from a JSON file.
 pub(super) fn partitions(tool: &mut Tool<'_, '_>, path: &str) -> Result<Vec<TopicPartition>, JavaError> {
-    use crate::java::json::{array, field, int, optional_field, parse, text};
+    use ottla_java::json::{array, field, int, optional_field, parse, text};
     let content = tool.read_json_file(path).ok_or_else(|| JavaError::new("java.nio.file.NoSuchFileException", path))?;
     let empty = || JavaError::new("kafka.admin.AdminOperationException", "Preferred replica election data is empty");
     let value = parse(&content).ok_or_else(empty)?;

@@ -3,14 +3,14 @@
 
 use super::options::REASSIGN;
 use super::znodes::{Responses, Round, ZnodeCommand, json, names};
-use crate::tools::Tool;
+use crate::messages::msg;
 use crate::tools::reassign::{Plan, brokers, check, propose, read, topics, write};
-use crate::{
-    java::{self, Parsed, required},
-    messages::msg,
-};
 use ottla_client::{JavaError, TopicPartition};
 use ottla_collections::StableSort;
+use ottla_java::{
+    Tool,
+    options::{Parsed, required},
+};
 use ottla_zookeeper::{Answer, CreateMode, Request};
 use std::collections::BTreeSet;
 
@@ -44,7 +44,7 @@ impl ZnodeCommand for Reassign {
         let parsed = Parsed::parse(&REASSIGN, &args).map_err(|error| tool.uncaught(&error)).map_err(|()| 1)?;
         if let Err(message) = self.check(&parsed) {
             tool.eprintln(message);
-            tool.eprint(java::help(tool.help_width(), &REASSIGN));
+            tool.eprint(ottla_java::options::help(tool.help_width(), &REASSIGN));
             return Err(1);
         }
         self.parsed = parsed;

@@ -1,8 +1,8 @@
 //! Runs the `--zookeeper` tools. A tool sends requests in rounds and receives each round's responses together, in request
 //! order.
 
-use crate::tools::{Main, Tool};
 use ottla_client::JavaError;
+use ottla_java::{Main, Tool};
 use ottla_world::{Input, Time};
 use ottla_zookeeper::{Answer, ConnectString, Request, RequestId, Session, SessionEvent, ZkError};
 use std::fmt::Debug;

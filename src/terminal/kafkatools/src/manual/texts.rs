@@ -1,13 +1,6 @@
 //! Descriptions and examples for manual pages. Every example must run on a cluster with a topic `orders` and a group `billing`.
 
-/// An example command line with its description.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Example {
-    /// The description.
-    pub does: &'static str,
-    /// The command line.
-    pub line: &'static str,
-}
+use ottla_java::manual::Example;
 
 /// The prose of a tool's manual page.
 #[derive(Clone, Copy, Debug)]

@@ -1,8 +1,9 @@
 //! Runs tools that use the admin client. At most one call is in flight, and its result determines the next step.
 
-use super::tool::{Clients, JavaProcess, Main, Tool};
+use super::java_process;
 use ottla_client::{Admin, AdminRequest, AdminResponse, JavaError};
 use ottla_command::program::Invocation;
+use ottla_java::{Clients, Main, Tool};
 use ottla_wire::config::ConfigKind;
 use ottla_world::{Input, Process, Signal, Time};
 use std::{collections::BTreeMap, fmt::Debug};
@@ -55,7 +56,7 @@ impl AdminTool<'_, '_, '_> {
     /// # Errors
     /// The exceptions of Kafka's `Admin.create`.
     pub fn open(&mut self, config: &BTreeMap<String, String>) -> Result<(), JavaError> {
-        let config = crate::legacy::client_settings(self.tool, ConfigKind::Admin, config);
+        let config = ottla_java::legacy::client_settings(self.tool, ConfigKind::Admin, config);
         let admin = Admin::in_jvm(&config, self.tool).inspect_err(|error| self.tool.print_attached_logs(error))?;
         *self.admin = Some(admin);
         Ok(())
@@ -176,5 +177,5 @@ impl<C: AdminCommand> Main for AdminMain<C> {
 
 /// Creates the process for an [`AdminCommand`].
 pub fn admin_process<C: AdminCommand + Default>(invocation: &Invocation) -> Box<dyn Process> {
-    JavaProcess::boxed(AdminMain::<C>::default(), invocation)
+    java_process(AdminMain::<C>::default(), invocation)
 }

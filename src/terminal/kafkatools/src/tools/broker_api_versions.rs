@@ -1,12 +1,10 @@
 //! `kafka-broker-api-versions` (`BrokerApiVersionsCommand`): prints each broker's ApiVersions response.
 
 use super::admin::{AdminCommand, AdminResult, AdminTool, Step};
-use crate::{
-    java::{Kind, OptionSpec, Parsed, flag, required_arg},
-    messages::msg,
-};
+use crate::messages::msg;
 use ottla_client::{AdminRequest, AdminResponse, JavaError, Node};
 use ottla_collections::StableSort;
+use ottla_java::options::{Kind, OptionSpec, Parsed, flag, required_arg};
 use ottla_wire::{
     KafkaVersion,
     api::{Role, advertised, api_name},

@@ -2,14 +2,16 @@
 
 use super::{
     registry::{TOOLS, ToolSpec},
-    run_class, strip_sh, unsupported, version_of,
+    run_class, unsupported,
 };
 use crate::{legacy, manual};
 use ottla_command::{
     catalogue::{CommandInfo, CommandKind, Section},
     program::{Invocation, Program},
 };
+use ottla_java::{JavaProcess, Main, Script, command_of, legacy::LegacyOptions, strip_sh, version_of};
 use ottla_wire::KafkaVersion::{self, V2_8, V3_9, V4_3};
+use ottla_world::Process;
 
 /// The tools of the latest version.
 pub const COMMANDS: &[CommandInfo] = &commands::<{ count(V4_3) }>(V4_3);
@@ -106,6 +108,22 @@ pub fn program(name: &str, invocation: &Invocation) -> Option<Program> {
     }
     let ToolSpec { process, reads_stdin, startup_us, .. } = *find(name)?;
     Some(Program { process: process(invocation), reads_stdin, startup_us })
+}
+
+/// Creates the process of a tool or sample application, with the settings of the invoked script.
+pub fn java_process(main: impl Main, invocation: &Invocation) -> Box<dyn Process> {
+    JavaProcess::with_script(main, invocation, script(invocation))
+}
+
+fn script(invocation: &Invocation) -> Script {
+    let (name, is_legacy) = (command_of(invocation), version_of(invocation).has_zookeeper());
+    let mut script = Script::default();
+    script.help_width = find(name).and_then(|tool| tool.old_help_width.filter(|_| is_legacy).or(tool.help_width));
+    script.legacy_options = LegacyOptions::find(&legacy::LEGACY_OPTIONS, invocation);
+    script.warning = run_class::deprecation_warning(&invocation.name);
+    // The sample applications end on SIGPIPE, so that `| head` stops them.
+    script.exits_on_sigpipe = crate::APPLICATIONS.commands.iter().any(|command| command.name == name);
+    script
 }
 
 #[cfg(test)]

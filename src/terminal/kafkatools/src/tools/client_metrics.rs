@@ -2,11 +2,12 @@
 //! least one config.
 
 use super::admin::{AdminCommand, AdminResult, AdminTool, Step};
-use crate::{
-    java::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg, throwable},
-    messages::msg,
-};
+use crate::messages::msg;
 use ottla_client::{AdminRequest, AdminResponse, AlterConfigOp, ConfigResource, ConfigResourceType, JavaError};
+use ottla_java::{
+    options::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg},
+    throwable,
+};
 use std::collections::{BTreeMap, VecDeque};
 
 /// The tool's command-line options.

@@ -5,15 +5,15 @@ use super::{
     sub_commands::{admin_config, read},
 };
 use crate::{
-    java::{
-        Kind, OptionSpec,
-        argparse::{Arguments, CommandSpec, GroupSpec, HELP, command, exactly_one},
-        execution, flag, required_arg,
-    },
+    argparse::{Arguments, CommandSpec, GroupSpec, HELP, command, exactly_one},
     messages::msg,
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, Node};
 use ottla_collections::StableSort;
+use ottla_java::{
+    execution,
+    options::{Kind, OptionSpec, flag, required_arg},
+};
 
 const LOGGER: &str = "org.apache.kafka.clients.admin.KafkaAdminClient";
 const SERVER: OptionSpec = required_arg("bootstrap-server", Kind::String, "", msg!(option_bootstrap)).letter("b");

@@ -5,10 +5,10 @@ use super::{
     registry::{DEFAULTS, ToolSpec},
 };
 use crate::{
-    java::{OptionSpec, flag},
     manual::{Text, run},
     messages::msg,
 };
+use ottla_java::options::{OptionSpec, flag};
 
 const OPTIONS: &[OptionSpec] = &[flag("", msg!(connect_daemon)).letter("daemon")];
 

@@ -1,11 +1,13 @@
 //! `kafka-delete-records` (`DeleteRecordsCommand`). Each partition succeeds or fails independently.
 
 use super::admin::{AdminCommand, AdminResult, AdminTool, Step};
-use crate::{
-    java::{Kind, OptionSpec, flag, hash_set_order, json, partition_hash, required, required_arg},
-    messages::msg,
-};
+use crate::messages::msg;
 use ottla_client::{AdminRequest, AdminResponse, JavaError, TopicPartition};
+use ottla_java::{
+    hash_set_order, json,
+    options::{Kind, OptionSpec, flag, required, required_arg},
+    partition_hash,
+};
 use serde_json::Value;
 use std::collections::BTreeMap;
 

@@ -1,12 +1,10 @@
 //! `kafka-groups` (`GroupsCommand`): lists groups of all types, in the order that the brokers return them.
 
 use super::admin::{AdminCommand, AdminResult, AdminTool, Step};
-use crate::{
-    java::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg},
-    messages::msg,
-};
+use crate::messages::msg;
 use ottla_client::{AdminRequest, AdminResponse, GroupListing, JavaError};
 use ottla_command::pad;
+use ottla_java::options::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg};
 use std::collections::BTreeMap;
 
 /// The tool's command-line options.

@@ -1,12 +1,14 @@
 //! `kafka-log-dirs` (`LogDirsCommand`). A log directory without matching partitions is shown with an empty list.
 
 use super::admin::{AdminCommand, AdminResult, AdminTool, Step};
-use crate::{
-    java::{Kind, OptionSpec, execution, flag, hash_set_order, partition_hash, required, required_arg},
-    messages::msg,
-};
+use crate::messages::msg;
 use ottla_client::{AdminRequest, AdminResponse, JavaError, LogDir, ResultMap};
 use ottla_collections::StableSort;
+use ottla_java::{
+    execution, hash_set_order,
+    options::{Kind, OptionSpec, flag, required, required_arg},
+    partition_hash,
+};
 use ottla_wire::{
     KafkaVersion,
     java::{order_by_hash, string_hash},

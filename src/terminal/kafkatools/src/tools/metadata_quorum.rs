@@ -6,14 +6,11 @@ use super::{
     table::table,
 };
 use crate::{
-    java::{
-        Kind,
-        argparse::{Arguments, CommandSpec, GroupSpec, HELP, Rule, command, exactly_one},
-        flag, required_arg,
-    },
+    argparse::{Arguments, CommandSpec, GroupSpec, HELP, Rule, command, exactly_one},
     messages::msg,
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, QuorumInfo, QuorumReplica};
+use ottla_java::options::{Kind, flag, required_arg};
 use ottla_wire::java::{uuid_from_text, uuid_text};
 
 /// The error for adding a controller to a static quorum.

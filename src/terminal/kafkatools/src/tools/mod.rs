@@ -11,10 +11,6 @@ mod cluster;
 
 pub mod configs;
 mod connect;
-pub mod console_consumer;
-pub mod console_plugin;
-pub mod console_producer;
-mod console_share_consumer;
 pub(crate) mod consumer_groups;
 mod delete_records;
 pub(crate) mod dump_log;
@@ -26,8 +22,6 @@ pub(crate) mod kcat;
 pub mod leader_election;
 mod log_dirs;
 mod metadata_quorum;
-mod old_options;
-mod output;
 pub(crate) mod perf;
 pub mod reassign;
 mod registry;
@@ -41,33 +35,20 @@ mod streams_groups;
 mod streams_reset;
 mod sub_commands;
 mod table;
-mod tool;
 pub mod topics;
 mod transactions;
 mod unsupported;
 mod verifiable;
 
-use crate::java::{OptionSpec, argparse::CommandSpec};
+use crate::argparse::CommandSpec;
 pub(crate) use admin::{AdminCommand, AdminMain, AdminResult, AdminTool, Step};
 #[cfg(test)]
 pub use catalogue::COMMANDS;
-pub use catalogue::{KAFKA_TOOLS, TOOLS_2_8, TOOLS_3_9, all, find, program};
-use ottla_command::program::Invocation;
-use ottla_wire::KafkaVersion;
+pub use catalogue::{KAFKA_TOOLS, TOOLS_2_8, TOOLS_3_9, all, find, java_process, program};
+use ottla_java::{options::OptionSpec, strip_sh};
 pub use registry::ToolSpec;
 pub use server::{START_SERVER, START_ZOOKEEPER};
 pub use server_config::validate_server;
-pub use tool::{Clients, JavaProcess, Main, STARTUP_US, Tool};
-
-/// A tool's name without the `.sh` suffix.
-pub fn strip_sh(name: &str) -> &str {
-    name.strip_suffix(".sh").unwrap_or(name)
-}
-
-/// The invoked tool's name, without its directory or `.sh`.
-pub(crate) fn command_of(invocation: &Invocation) -> &str {
-    strip_sh(invocation.name.rsplit('/').next().unwrap_or_default())
-}
 
 /// A tool's command-line syntax.
 #[derive(Clone, Copy, Debug)]
@@ -103,15 +84,10 @@ pub fn commands_of(name: &str) -> Vec<&'static str> {
     }
 }
 
-/// The Kafka version of the invoked tool.
-pub fn version_of(invocation: &Invocation) -> KafkaVersion {
-    invocation.env.catalogue.release().and_then(|release| release.parse().ok()).unwrap_or_default()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::java::argparse::usage;
+    use crate::argparse::usage;
 
     /// Usage texts recorded from the real tools.
     const USAGES: &str = include_str!("usages.txt");

@@ -1,14 +1,13 @@
 //! The table of Kafka's tools. The shell, `/opt/kafka/bin`, completion, `help`, `man`, `jps` and the UI all read it.
 
 use super::{
-    JavaProcess, STARTUP_US,
     Syntax::{self, Commands, Options},
     acls,
     admin::admin_process,
-    broker_api_versions, client_metrics, cluster, configs, connect, console_consumer, console_producer,
-    console_share_consumer, consumer_groups, delete_records, dump_log, end_to_end, features, get_offsets, groups, kcat,
-    leader_election, log_dirs, metadata_quorum, perf, reassign, run_class, server, share_groups, storage,
-    streams_groups, streams_reset, topics, transactions, verifiable,
+    broker_api_versions, client_metrics, cluster, configs, connect, consumer_groups, delete_records, dump_log,
+    end_to_end, features, get_offsets, groups, java_process, kcat, leader_election, log_dirs, metadata_quorum, perf,
+    reassign, run_class, server, share_groups, storage, streams_groups, streams_reset, topics, transactions,
+    verifiable,
 };
 use crate::{
     jmx, legacy,
@@ -16,6 +15,10 @@ use crate::{
     messages::msg,
 };
 use ottla_command::program::Invocation;
+use ottla_console_clients::{
+    CONSUMER_OPTIONS, ConsoleConsumer, ConsoleProducer, ConsoleShareConsumer, PRODUCER_OPTIONS, SHARE_CONSUMER_OPTIONS,
+};
+use ottla_java::{JavaProcess, STARTUP_US};
 use ottla_wire::KafkaVersion::{self, V2_8, V3_9, V4_3};
 use ottla_world::Process;
 
@@ -58,7 +61,7 @@ pub(super) const DEFAULTS: ToolSpec = ToolSpec {
     until: V4_3,
     class: None,
     syntax: Options(&[]),
-    process: |call| JavaProcess::boxed(run_class::ClassNotFound, call),
+    process: |call| java_process(run_class::ClassNotFound, call),
     reads_stdin: false,
     startup_us: STARTUP_US,
     help_width: None,
@@ -205,9 +208,8 @@ pub const TOOLS: &[ToolSpec] = &[
         name: "kafka-console-consumer",
         summary: msg!(summary_kafka_console_consumer),
         class: Some("org.apache.kafka.tools.consumer.ConsoleConsumer"),
-        syntax: Options(console_consumer::TABLE),
-        process: |call| JavaProcess::boxed(console_consumer::ConsoleConsumer::default(), call),
-        help_width: Some(80),
+        syntax: Options(CONSUMER_OPTIONS),
+        process: |call| JavaProcess::boxed(ConsoleConsumer::default(), call),
         manual: Some(Text {
             about: msg!(manual_kafka_console_consumer_about),
             examples: &[
@@ -228,10 +230,9 @@ pub const TOOLS: &[ToolSpec] = &[
         name: "kafka-console-producer",
         summary: msg!(summary_kafka_console_producer),
         class: Some("org.apache.kafka.tools.ConsoleProducer"),
-        syntax: Options(console_producer::TABLE),
-        process: |call| JavaProcess::boxed(console_producer::ConsoleProducer::default(), call),
+        syntax: Options(PRODUCER_OPTIONS),
+        process: |call| JavaProcess::boxed(ConsoleProducer::default(), call),
         reads_stdin: true,
-        old_help_width: Some(80),
         manual: Some(Text {
             about: msg!(manual_kafka_console_producer_about),
             examples: &[
@@ -253,9 +254,8 @@ pub const TOOLS: &[ToolSpec] = &[
         summary: msg!(summary_kafka_console_share_consumer),
         since: V4_3,
         class: Some("org.apache.kafka.tools.consumer.ConsoleShareConsumer"),
-        syntax: Options(console_share_consumer::TABLE),
-        process: |call| JavaProcess::boxed(console_share_consumer::ConsoleShareConsumer::default(), call),
-        help_width: Some(79),
+        syntax: Options(SHARE_CONSUMER_OPTIONS),
+        process: |call| JavaProcess::boxed(ConsoleShareConsumer::default(), call),
         manual: Some(Text {
             about: msg!(manual_kafka_console_share_consumer_about),
             examples: &[run(
@@ -298,7 +298,7 @@ pub const TOOLS: &[ToolSpec] = &[
         summary: msg!(summary_kafka_consumer_perf_test),
         class: Some("org.apache.kafka.tools.ConsumerPerformance"),
         syntax: Options(perf::TABLE),
-        process: |call| JavaProcess::boxed(perf::ConsumerPerf::default(), call),
+        process: |call| java_process(perf::ConsumerPerf::default(), call),
         manual: Some(Text {
             about: msg!(manual_kafka_consumer_perf_test_about),
             examples: &[run(
@@ -331,7 +331,7 @@ pub const TOOLS: &[ToolSpec] = &[
         summary: msg!(summary_kafka_dump_log),
         class: Some("org.apache.kafka.tools.DumpLogSegments"),
         syntax: Options(dump_log::TABLE),
-        process: |call| JavaProcess::boxed(dump_log::DumpLog, call),
+        process: |call| java_process(dump_log::DumpLog, call),
         manual: Some(Text {
             about: msg!(manual_kafka_dump_log_about),
             examples: &[run(
@@ -348,7 +348,7 @@ pub const TOOLS: &[ToolSpec] = &[
         since: V3_9,
         class: Some("org.apache.kafka.tools.EndToEndLatency"),
         syntax: Options(end_to_end::TABLE),
-        process: |call| JavaProcess::boxed(end_to_end::EndToEnd::default(), call),
+        process: |call| java_process(end_to_end::EndToEnd::default(), call),
         manual: Some(Text {
             about: msg!(manual_kafka_e2e_latency_about),
             examples: &[run(
@@ -428,7 +428,7 @@ pub const TOOLS: &[ToolSpec] = &[
         since: V3_9,
         class: Some("org.apache.kafka.tools.JmxTool"),
         syntax: Options(jmx::TABLE),
-        process: |call| JavaProcess::boxed(jmx::JmxTool::default(), call),
+        process: |call| java_process(jmx::JmxTool::default(), call),
         help_width: Some(79),
         manual: Some(Text {
             about: msg!(manual_kafka_jmx_about),
@@ -516,7 +516,7 @@ pub const TOOLS: &[ToolSpec] = &[
         summary: msg!(summary_kafka_producer_perf_test),
         class: Some("org.apache.kafka.tools.ProducerPerformance"),
         syntax: Commands(&perf::PRODUCER),
-        process: |call| JavaProcess::boxed(perf::ProducerPerf::default(), call),
+        process: |call| java_process(perf::ProducerPerf::default(), call),
         manual: Some(Text {
             about: msg!(manual_kafka_producer_perf_test_about),
             examples: &[run(
@@ -555,7 +555,7 @@ pub const TOOLS: &[ToolSpec] = &[
         name: "kafka-run-class",
         summary: msg!(summary_kafka_run_class),
         syntax: Options(&[]),
-        process: |call| JavaProcess::boxed(run_class::ClassNotFound, call),
+        process: |call| java_process(run_class::ClassNotFound, call),
         manual: Some(Text {
             about: msg!(manual_kafka_run_class_about),
             examples: &[
@@ -574,7 +574,7 @@ pub const TOOLS: &[ToolSpec] = &[
         summary: msg!(summary_kafka_server_start),
         class: Some("kafka.Kafka"),
         syntax: Options(server::START),
-        process: |call| JavaProcess::boxed(server::ServerStart, call),
+        process: |call| java_process(server::ServerStart, call),
         manual: Some(Text {
             about: msg!(manual_kafka_server_start_about),
             examples: &[run(
@@ -589,7 +589,7 @@ pub const TOOLS: &[ToolSpec] = &[
         name: "kafka-server-stop",
         summary: msg!(summary_kafka_server_stop),
         syntax: Options(server::STOP),
-        process: |call| JavaProcess::boxed(server::ServerStop, call),
+        process: |call| java_process(server::ServerStop, call),
         manual: Some(Text {
             about: msg!(manual_kafka_server_stop_about),
             examples: &[run("kafka-server-stop.sh --node-id=2", msg!(manual_kafka_server_stop_example))],
@@ -620,7 +620,7 @@ pub const TOOLS: &[ToolSpec] = &[
         summary: msg!(summary_kafka_storage),
         class: Some("kafka.tools.StorageTool"),
         syntax: Commands(&storage::TOOL),
-        process: |call| JavaProcess::boxed(storage::Storage, call),
+        process: |call| java_process(storage::Storage, call),
         manual: Some(Text {
             about: msg!(manual_kafka_storage_about),
             examples: &[run("kafka-storage.sh random-uuid", msg!(manual_kafka_storage_example))],
@@ -713,7 +713,7 @@ pub const TOOLS: &[ToolSpec] = &[
         summary: msg!(summary_kafka_verifiable_consumer),
         class: Some("org.apache.kafka.tools.VerifiableConsumer"),
         syntax: Commands(&verifiable::CONSUMER),
-        process: |call| JavaProcess::boxed(verifiable::VerifiableConsumer::default(), call),
+        process: |call| java_process(verifiable::VerifiableConsumer::default(), call),
         manual: Some(Text {
             about: msg!(manual_kafka_verifiable_consumer_about),
             examples: &[run(
@@ -729,7 +729,7 @@ pub const TOOLS: &[ToolSpec] = &[
         summary: msg!(summary_kafka_verifiable_producer),
         class: Some("org.apache.kafka.tools.VerifiableProducer"),
         syntax: Commands(&verifiable::PRODUCER),
-        process: |call| JavaProcess::boxed(verifiable::VerifiableProducer::default(), call),
+        process: |call| java_process(verifiable::VerifiableProducer::default(), call),
         manual: Some(Text {
             about: msg!(manual_kafka_verifiable_producer_about),
             examples: &[run(
@@ -744,7 +744,7 @@ pub const TOOLS: &[ToolSpec] = &[
         name: "kafkacat",
         summary: msg!(summary_kafkacat),
         syntax: Options(kcat::TABLE),
-        process: |call| JavaProcess::boxed(kcat::Kcat::default(), call),
+        process: |call| java_process(kcat::Kcat::default(), call),
         reads_stdin: true,
         startup_us: NATIVE_STARTUP_US,
         ..DEFAULTS
@@ -753,7 +753,7 @@ pub const TOOLS: &[ToolSpec] = &[
         name: "kcat",
         summary: msg!(summary_kcat),
         syntax: Options(kcat::TABLE),
-        process: |call| JavaProcess::boxed(kcat::Kcat::default(), call),
+        process: |call| java_process(kcat::Kcat::default(), call),
         reads_stdin: true,
         startup_us: NATIVE_STARTUP_US,
         manual: Some(Text {
@@ -774,14 +774,14 @@ pub const TOOLS: &[ToolSpec] = &[
         name: "zookeeper-server-start",
         summary: msg!(summary_zookeeper_server_start_about),
         until: V3_9,
-        process: |call| JavaProcess::boxed(server::ServerStart, call),
+        process: |call| java_process(server::ServerStart, call),
         ..DEFAULTS
     },
     ToolSpec {
         name: "zookeeper-server-stop",
         summary: msg!(summary_zookeeper_server_stop_about),
         until: V3_9,
-        process: |call| JavaProcess::boxed(server::ServerStop, call),
+        process: |call| java_process(server::ServerStop, call),
         ..DEFAULTS
     },
     ToolSpec {

@@ -1,6 +1,6 @@
 //! `kafka-run-class`: runs a tool by its main class. Any other class fails with `ClassNotFoundException`.
 
-use super::tool::{Main, Tool};
+use ottla_java::{Main, Tool};
 use ottla_wire::KafkaVersion::{self, V2_8, V3_9};
 use ottla_world::{Input, Time};
 

@@ -1,14 +1,14 @@
 //! The start and stop scripts for Kafka and ZooKeeper. This crate cannot run a server, so a start script passes the
 //! configuration to the host, which replaces the script's process with the server.
 
-use super::tool::{Main, Tool};
-use crate::{
-    Cause,
-    java::{self, Kind, OptionSpec, flag, parse_key_values, parse_properties, required_arg},
-    messages::msg,
-};
+use crate::messages::msg;
 use ottla_client::{JavaError, Level};
 use ottla_command::{calendar::DateTime, files::resolve};
+use ottla_java::{
+    Cause, Main, Tool,
+    options::{Kind, OptionSpec, flag, required_arg},
+    parse_key_values, parse_properties,
+};
 use ottla_security::jaas_file_in;
 use ottla_world::{Context, Fd, Input, Pid, ProcessInfo, Signal, Sink, Stdio, Time};
 use std::collections::BTreeMap;
@@ -153,8 +153,10 @@ fn report_missing_file(tool: &mut Tool<'_, '_>, file: &str, error: &JavaError) {
         );
         return tool.report(Fd::Stdout, &text, Some(Level::Error), Cause::default());
     }
-    let text =
-        format!("[{time}] ERROR Exiting Kafka due to fatal exception (kafka.Kafka$)\n{}", java::stack_trace(error));
+    let text = format!(
+        "[{time}] ERROR Exiting Kafka due to fatal exception (kafka.Kafka$)\n{}",
+        ottla_java::stack_trace(error)
+    );
     tool.report(Fd::Stdout, &text, Some(Level::Error), Cause::from_exception(error));
 }
 

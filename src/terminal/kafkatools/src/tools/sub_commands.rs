@@ -1,11 +1,8 @@
 //! Argument parsing, error output and admin client configuration for the tools that use argparse4j.
 
-use super::tool::Tool;
-use crate::java::{
-    VERSION,
-    argparse::{Arguments, CommandSpec, EarlyExit, parse},
-};
+use crate::argparse::{Arguments, CommandSpec, EarlyExit, parse};
 use ottla_client::JavaError;
+use ottla_java::{Tool, VERSION};
 use std::collections::BTreeMap;
 
 /// The commit ID that `kafka-transactions --version` prints.

@@ -1,9 +1,10 @@
 //! Stubs for the parts of Kafka's distribution that Ottla does not support. Each prints a message that suggests an alternative.
 
-use super::tool::{JavaProcess, Main, Tool};
-use crate::{Cause, messages::msg};
+use super::java_process;
+use crate::messages::msg;
 use ottla_client::Level;
 use ottla_command::program::{Invocation, Program};
+use ottla_java::{Cause, Main, Tool};
 use ottla_wire::KafkaVersion;
 use ottla_world::{Fd, Input, Time};
 
@@ -24,7 +25,7 @@ pub fn program(version: KafkaVersion, name: &str, invocation: &Invocation) -> Op
     } else {
         return None;
     };
-    Some(Program { process: JavaProcess::boxed(Notice(line), invocation), reads_stdin: false, startup_us: 1000 })
+    Some(Program { process: java_process(Notice(line), invocation), reads_stdin: false, startup_us: 1000 })
 }
 
 /// Extracts the script name from a Windows path. Bash drops unquoted backslashes, so `bin\windows\kafka-topics` arrives as

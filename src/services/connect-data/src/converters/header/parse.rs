@@ -3,7 +3,7 @@
 use super::merge::align;
 use crate::data::{Decimal, LogicalType, MAX_DEPTH, Map, Schema, SchemaAndValue, SchemaBuilder, Type, Value};
 use crate::java::{ISO_DATE, ISO_TIME, ISO_TIMESTAMP, trim};
-use ottla_kafkatools::jvm::parse_date;
+use ottla_java::parse_date;
 
 /// Reads a literal, number, date, list or map. Any other text is a string.
 pub(crate) fn parse_string(text: &str) -> SchemaAndValue {

@@ -3,7 +3,7 @@
 use crate::data::{Decimal, MAX_DEPTH};
 use crate::error::Result;
 use ottla_client::JavaError;
-use ottla_kafkatools::jvm::{Scalar, Tree, parse_json_bytes};
+use ottla_java::jackson::{self, Scalar, Tree};
 use std::collections::BTreeMap;
 
 /// A JSON value. Objects keep the order of their fields.
@@ -55,7 +55,7 @@ impl Node {
 
     /// `JsonDeserializer.deserialize`.
     pub(super) fn parse(bytes: &[u8]) -> Result<Node> {
-        let cause = match parse_json_bytes(bytes, true) {
+        let cause = match jackson::parse_bytes(bytes, true) {
             Ok(None) => return Ok(Node::Missing),
             Ok(Some(Measured(node, ..=MAX_DEPTH))) => return Ok(node),
             Ok(Some(Measured(_, depth))) => JavaError::new(

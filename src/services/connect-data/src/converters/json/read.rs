@@ -3,7 +3,7 @@
 use super::{JsonConverter, binary, node::Node};
 use crate::data::{DAY_MS, Decimal, LogicalType, Map, Schema, Struct, Type, Value, decimal_scale, time_from_millis};
 use crate::error::{Result, data_exception};
-use ottla_kafkatools::jvm::Scalar;
+use ottla_java::jackson::Scalar;
 
 /// The most values that absent fields may add to one record. Defaults could otherwise make a small record huge.
 const MAX_ADDED_VALUES: usize = 1_000_000;

@@ -4,7 +4,7 @@ use crate::{errors::connect_exception, log, messages::msg};
 use ottla_client::JavaError;
 use ottla_connect_data::Config;
 use ottla_http::{Exchange, Failure, Response, Url};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_world::{Context, Input, Time};
 use serde_json::Value;
 use std::{collections::VecDeque, task::Poll};

@@ -14,7 +14,7 @@ use ottla_connect_data::{
     ConfigValue, ConnectRecord, Importance, JsonConverter, Props, Validator, Value, invalid_value,
 };
 use ottla_http::Url;
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_view::connect::{ConnectorType, ExternalKind, ExternalSystem};
 use ottla_world::{Context, Input, Time};
 use serde_json::json;

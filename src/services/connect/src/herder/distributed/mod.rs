@@ -15,7 +15,7 @@ use crate::config::WorkerConfig;
 use crate::errors::connect_exception;
 use crate::log;
 use ottla_client::{JavaError, Jvm};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_view::connect::ConnectState;
 use ottla_world::{Context, Input, Time};
 use reconfigure::Reconfigurations;

@@ -4,7 +4,7 @@ use super::{DistributedHerder, LOGGER, Step, WRITE_TIMEOUT_MS};
 use crate::herder::{AbstractHerder, Job, group::ConnectProtocol};
 use crate::log;
 use ottla_client::{GroupStep, JavaError, Level};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 
 /// The number of failures to catch up after which a worker stops its jobs.
 const BACKOFF_RETRIES: u64 = 5;

@@ -6,7 +6,7 @@ use crate::herder::{AbstractHerder, ConfigMap, storage::ConfigRecord};
 use crate::rest::Forward;
 use ottla_client::JavaError;
 use ottla_http::Request;
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_schema::Json;
 use ottla_world::{Input, Time};
 use std::collections::BTreeMap;

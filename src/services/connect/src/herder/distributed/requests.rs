@@ -7,7 +7,7 @@ use crate::herder::{
     AbstractHerder, Caller, ConfigMap, HerderError, HerderRequest, Job, PutConnector, Reply, not_found,
 };
 use crate::worker::TargetState;
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 
 const TASKS_FAILURE: &str = "Error writing task configurations to Kafka";
 

@@ -4,7 +4,7 @@ use super::{ClusterConfigState, ConfigRecord, ConfigUpdate, parse_value};
 use crate::config::{InternalTopic, WorkerConfig};
 use crate::log;
 use ottla_client::{ConsumerRecord, JavaError, Jvm, ReadId, SendId, TopicLog, TopicLogEvent, TopicLogInfo};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_world::{Context, Input, Time};
 
 const LOGGER: &str = "org.apache.kafka.connect.storage.KafkaConfigBackingStore";

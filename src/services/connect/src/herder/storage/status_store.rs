@@ -6,7 +6,7 @@ use crate::herder::{entities::object, group::Job};
 use crate::log;
 use crate::worker::ConnectorTaskId;
 use ottla_client::{ConsumerRecord, JavaError, Jvm, SendId, TopicLog, TopicLogEvent};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_schema::Json;
 use ottla_view::connect::ConnectState;
 use ottla_world::{Context, Input, Time};

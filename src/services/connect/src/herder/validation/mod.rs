@@ -16,7 +16,7 @@ use crate::messages::msg;
 use crate::worker::Properties;
 use ottla_client::JavaError;
 use ottla_connect_data::{ConfigDef, enrich, plugins, with_prefix};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_schema::Json;
 use ottla_view::connect::ConnectorType;
 use ottla_wire::java::{order_by_hash, string_hash};

@@ -2,7 +2,7 @@
 
 use crate::messages::msg;
 use ottla_client::JavaError;
-use ottla_kafkatools::jvm::parse_json_bytes;
+use ottla_java::jackson;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_json::{Map, Value};
 
@@ -240,7 +240,7 @@ impl Reader {
 
     /// The document's first syntax error.
     fn syntax_error(&self) -> Option<JavaError> {
-        let error = parse_json_bytes::<Value>(self.text.as_bytes(), false).err()?;
+        let error = jackson::parse_bytes::<Value>(self.text.as_bytes(), false).err()?;
         Some(JavaError::new(&error.class, self.with_chain(error.text().to_owned())))
     }
 

@@ -6,7 +6,7 @@ mod source;
 use super::{ConnectorOffset, OffsetsResponse, settings::ConnectorSettings};
 use crate::offsets::OffsetStore;
 use ottla_client::JavaError;
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_view::connect::ConnectorType;
 use ottla_world::{Context, Input, Time};
 use sink::SinkRequest;

@@ -7,7 +7,7 @@ use crate::{
     worker::{ConnectorOffset, LOGGER, OffsetsResponse, settings::ConnectorSettings},
 };
 use ottla_client::{Admin, AdminRequest, AdminResponse, JavaError, OffsetAndMetadata, TopicPartition};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_wire::java::{order_as_timeline, order_by_hash, string_hash, topic_partition_hash};
 use serde_json::{Value, json};
 use std::{collections::BTreeMap, task::Poll};

@@ -8,7 +8,7 @@ use crate::{
     worker::{ConnectorOffset, OffsetsResponse, Properties, settings::ConnectorSettings},
 };
 use ottla_client::{JavaError, ReadId};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_world::Time;
 use serde_json::Value;
 use std::task::{Poll, ready};

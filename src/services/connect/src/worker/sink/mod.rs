@@ -18,7 +18,7 @@ use crate::{connectors::SinkTask, log};
 use batch::Batch;
 use committer::Committer;
 use ottla_client::{Consumer, ConsumerEvent, JavaError};
-use ottla_kafkatools::{Clients, jvm::Tool};
+use ottla_java::{Clients, Tool};
 use ottla_view::connect::ConnectTask;
 use ottla_world::{Context, Input, Time};
 use std::task::{Poll, ready};

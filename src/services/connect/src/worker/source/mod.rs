@@ -19,7 +19,7 @@ use crate::{
 };
 use committer::{Committer, Submitted};
 use ottla_client::{JavaError, Producer, ProducerEvent, ReadId, SendId};
-use ottla_kafkatools::{Clients, jvm::Tool};
+use ottla_java::{Clients, Tool};
 use ottla_view::connect::{ConnectTask, RecordOutcome, TracedRecord};
 use ottla_world::{Context, Input, Time};
 use serde_json::Value;

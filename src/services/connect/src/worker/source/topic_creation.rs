@@ -6,7 +6,7 @@ use crate::{
 };
 use ottla_client::{JavaError, NewTopic};
 use ottla_connect_data::{ConfigDef, ConfigKey, ConfigType, Importance, invalid_value, with_prefix};
-use ottla_kafkatools::jvm::Tool;
+use ottla_java::Tool;
 use ottla_wire::java::Pattern;
 use std::{
     collections::BTreeSet,

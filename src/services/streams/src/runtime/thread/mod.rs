@@ -16,7 +16,7 @@ use crate::{
 };
 use commit::{Commit, Purpose};
 use ottla_client::{ConsumerRecord, JavaError, TopicPartition};
-use ottla_kafkatools::{Clients, jvm::Tool};
+use ottla_java::{Clients, Tool};
 use ottla_view::streams::TaskRow;
 use ottla_wire::Uuid;
 use ottla_world::{Input, Time};

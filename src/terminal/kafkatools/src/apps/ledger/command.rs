@@ -6,9 +6,11 @@ use crate::{
         app::{App, AppInfo, HELP},
         http::{Address, Exchange, Failure, Request, Response},
     },
-    java::{Kind, OptionSpec, Parsed, required_arg},
     messages::msg,
-    tools::Tool,
+};
+use ottla_java::{
+    Tool,
+    options::{Kind, OptionSpec, Parsed, required_arg},
 };
 use ottla_world::{Input, Time};
 

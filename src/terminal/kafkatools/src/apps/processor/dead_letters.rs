@@ -1,11 +1,9 @@
 //! Copies unprocessable records to a dead-letter topic. A record counts as processed only once its copy is acknowledged.
 
 use super::job::record_location;
-use crate::{
-    apps::app::describe_error,
-    tools::{Clients, Tool},
-};
+use crate::apps::app::describe_error;
 use ottla_client::{ConsumerRecord, Producer, ProducerEvent, ProducerRecord};
+use ottla_java::{Clients, Tool};
 use ottla_world::{Input, Time};
 
 /// The producer for the dead-letter topic.

@@ -1,13 +1,11 @@
 //! The application-specific part of a processor: turns records into HTTP requests, and responses into output.
 
-use crate::{
-    apps::{
-        app::AppInfo,
-        http::{Address, Failure, Request, Response},
-    },
-    java::Parsed,
+use crate::apps::{
+    app::AppInfo,
+    http::{Address, Failure, Request, Response},
 };
 use ottla_client::ConsumerRecord;
+use ottla_java::options::Parsed;
 use std::fmt::Debug;
 
 /// The application-specific logic of a processor.

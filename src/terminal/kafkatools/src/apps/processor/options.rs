@@ -5,9 +5,9 @@ use crate::{
         app::{choice, number, text},
         crash::{Crash, CrashPoint},
     },
-    java::{Kind, OptionSpec, Parsed, required_arg},
     messages::msg,
 };
+use ottla_java::options::{Kind, OptionSpec, Parsed, required_arg};
 
 /// `--commit`.
 pub(super) const COMMIT: OptionSpec =

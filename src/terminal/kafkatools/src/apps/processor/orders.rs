@@ -12,10 +12,10 @@ use crate::{
         http::{Address, Failure, Request, Response},
         ledger::{Entry, SERVER, address, unreachable_message},
     },
-    java::{Kind, Parsed, flag, required_arg},
     messages::msg,
 };
 use ottla_client::ConsumerRecord;
+use ottla_java::options::{Kind, Parsed, flag, required_arg};
 
 const ABOUT: AppInfo = AppInfo {
     name: "order-processor",

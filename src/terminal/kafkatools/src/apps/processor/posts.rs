@@ -11,10 +11,10 @@ use crate::{
         http::{Address, Failure, Request, Response},
         search,
     },
-    java::{Kind, Parsed, required_arg},
     messages::msg,
 };
 use ottla_client::ConsumerRecord;
+use ottla_java::options::{Kind, Parsed, required_arg};
 use serde_json::{Map, Value, json};
 
 const ABOUT: AppInfo = AppInfo {

@@ -12,11 +12,10 @@ use crate::{
         http::{AttemptResult, RetryingClient},
         settings::{ClientSettings, describe_config_error},
     },
-    java::Parsed,
     messages::msg,
-    tools::{Clients, Tool},
 };
 use ottla_client::{Consumer, ConsumerEvent, ConsumerRecord, OffsetAndMetadata, Producer, TopicPartition};
+use ottla_java::{Clients, Tool, options::Parsed};
 use ottla_wire::config::ConfigKind;
 use ottla_world::{Input, Signal, Time};
 use std::{

@@ -1,8 +1,9 @@
 //! A service's own log lines, in log4j's layout, and its reports to the lab.
 
 use super::{ServiceEvent, ServiceFact, options::Options};
-use crate::{messages::msg, tools::Tool};
+use crate::messages::msg;
 use ottla_command::calendar::DateTime;
+use ottla_java::Tool;
 use ottla_world::Time;
 
 const SUMMARY_INTERVAL_MS: u64 = 30_000;

@@ -19,11 +19,8 @@ use self::{
     worker::Worker,
 };
 use super::app::{App, AppInfo};
-use crate::{
-    java::Parsed,
-    messages::msg,
-    tools::{Clients, Tool},
-};
+use crate::messages::msg;
+use ottla_java::{Clients, Tool, options::Parsed};
 use ottla_world::{Input, Time};
 
 /// The main class.

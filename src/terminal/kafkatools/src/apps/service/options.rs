@@ -5,9 +5,11 @@ use crate::{
         app::{AppInfo, CONFIG, HELP, number, text},
         settings::ClientSettings,
     },
-    java::{Kind, Parsed, flag, required_arg},
     messages::msg,
-    tools::Tool,
+};
+use ottla_java::{
+    Tool,
+    options::{Kind, Parsed, flag, required_arg},
 };
 use std::collections::BTreeMap;
 

@@ -4,10 +4,10 @@ use super::{ServiceEvent, log::ServiceLog, options::Options};
 use crate::{
     apps::{app::describe_error, fields::field, settings::describe_config_error},
     messages::msg,
-    tools::{Clients, Tool},
 };
 use bytes::Bytes;
 use ottla_client::{JavaError, Producer, ProducerEvent, ProducerRecord, SendId, TransactionCall};
+use ottla_java::{Clients, Tool};
 use ottla_wire::config::ConfigKind;
 use ottla_world::{Input, Time};
 use std::collections::BTreeMap;

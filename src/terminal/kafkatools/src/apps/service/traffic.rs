@@ -1,8 +1,8 @@
 //! Generates the records of a service without an input topic.
 
 use super::options::Options;
-use crate::tools::Tool;
 use bytes::Bytes;
+use ottla_java::Tool;
 use ottla_world::Time;
 
 const CUSTOMERS: u64 = 60;

@@ -4,10 +4,10 @@ use super::{ServiceEvent, log::ServiceLog, options::Options};
 use crate::{
     apps::{app::describe_error, fields::field, settings::describe_config_error},
     messages::msg,
-    tools::Tool,
 };
 use bytes::Bytes;
 use ottla_client::{Consumer, ConsumerEvent, ConsumerRecord, TopicPartition};
+use ottla_java::Tool;
 use ottla_wire::config::ConfigKind;
 use ottla_world::{Input, Time};
 use std::collections::VecDeque;

@@ -8,5 +8,5 @@ mod posts;
 mod program;
 
 pub use orders::Orders;
-pub use posts::{Post, Posts};
+pub use posts::Posts;
 pub use program::Source;

@@ -6,9 +6,9 @@ use super::{
 };
 use crate::{
     apps::app::{AppInfo, BOOTSTRAP, COMMAND_CONFIG, CONFIG, HELP, PROPERTY, number, text},
-    java::{Kind, Parsed, required_arg},
     messages::msg,
 };
+use ottla_java::options::{Kind, Parsed, required_arg};
 use ottla_world::Rng;
 
 const ABOUT: AppInfo = AppInfo {

@@ -5,11 +5,13 @@ use crate::{
         app::{App, AppInfo, describe_error, number, text},
         settings::{ClientSettings, describe_config_error},
     },
-    java::{Kind, OptionSpec, Parsed, flag, required_arg},
     messages::msg,
-    tools::{Clients, Tool},
 };
 use ottla_client::{Producer, ProducerEvent, ProducerRecord, SendId};
+use ottla_java::{
+    Clients, Tool,
+    options::{Kind, OptionSpec, Parsed, flag, required_arg},
+};
 use ottla_wire::config::ConfigKind;
 use ottla_world::{Input, Rng, Signal, Time};
 use std::{collections::BTreeMap, fmt::Debug};

@@ -6,9 +6,9 @@ use crate::{
         app::{AppInfo, BOOTSTRAP, COMMAND_CONFIG, CONFIG, HELP, PROPERTY, choice, number, text},
         crash::{CRASH_AT, Crash},
     },
-    java::{Kind, Parsed, flag, required_arg},
     messages::msg,
 };
+use ottla_java::options::{Kind, Parsed, flag, required_arg};
 
 pub(super) const ABOUT: AppInfo = AppInfo {
     name: "stream-processor",

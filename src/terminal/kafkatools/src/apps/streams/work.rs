@@ -11,15 +11,14 @@ use crate::{
         crash::{Crash, CrashPoint},
         settings::{ClientSettings, describe_config_error},
     },
-    java::Parsed,
     messages::msg,
-    tools::{Clients, Tool},
 };
 use bytes::Bytes;
 use ottla_client::{
     Admin, AdminRequest, AdminResponse, Consumer, ConsumerEvent, ConsumerRecord, JavaError, NewTopic,
     OffsetAndMetadata, Producer, ProducerEvent, ProducerRecord, SendId, TopicPartition, TransactionCall,
 };
+use ottla_java::{Clients, Tool, options::Parsed};
 use ottla_wire::config::ConfigKind;
 use ottla_world::{Input, Signal, Time};
 use std::collections::{BTreeMap, VecDeque};

@@ -1,7 +1,7 @@
 //! A topic's state in ZooKeeper, and its `--describe` output.
 
-use crate::java::Parsed;
 use ottla_collections::StableSort;
+use ottla_java::options::Parsed;
 use ottla_wire::{KafkaVersion, config::described_place};
 use ottla_zookeeper::{Answer, ZkError};
 use serde_json::Value;

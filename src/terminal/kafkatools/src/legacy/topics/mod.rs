@@ -5,11 +5,14 @@ mod placement;
 
 use super::options::TOPICS_2_8;
 use super::znodes::{Responses, Round, ZnodeCommand, json, names};
-use crate::java::{Parsed, required};
-use crate::tools::{Tool, topics::include::IncludeList, topics::parse_assignment, topics::parse_configs};
+use crate::tools::topics::{include::IncludeList, parse_assignment, parse_configs};
 use describe::Topic;
 use ottla_client::JavaError;
 use ottla_collections::StableSort;
+use ottla_java::{
+    Tool,
+    options::{Parsed, required},
+};
 use ottla_wire::Uuid;
 use ottla_wire::java::uuid_text;
 use ottla_zookeeper::{CreateMode, Request};

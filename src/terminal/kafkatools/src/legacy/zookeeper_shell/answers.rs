@@ -3,8 +3,8 @@
 use super::ZooKeeperShell;
 use super::command::{Failure, Next, PERMS, Step, parse_acl};
 use super::table::Parsed;
-use crate::tools::Tool;
 use ottla_collections::StableSort;
+use ottla_java::Tool;
 use ottla_wire::KafkaVersion;
 use ottla_zookeeper::{Answer, Request, Stat, ZkError, child_of, java_date};
 

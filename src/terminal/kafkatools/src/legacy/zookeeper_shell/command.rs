@@ -2,8 +2,9 @@
 
 use super::ZooKeeperShell;
 use super::table::{self, Parsed};
-use crate::{messages::msg, tools::Tool};
+use crate::messages::msg;
 use bytes::Bytes;
+use ottla_java::Tool;
 use ottla_zookeeper::message::WatcherKind;
 use ottla_zookeeper::{Acl, CreateMode, Id, Release, Request, RequestId, check_path, perms};
 
@@ -226,7 +227,7 @@ impl ZooKeeperShell {
             Some(Ok(version)) => version,
             Some(Err(_)) => {
                 let text = format!("For input string: \"{}\"", command.value('v').unwrap_or_default());
-                tool.uncaught(&crate::java::throwable("java.lang.NumberFormatException", text));
+                tool.uncaught(&ottla_java::throwable("java.lang.NumberFormatException", text));
                 -1
             }
         };

@@ -6,8 +6,8 @@ mod answers;
 mod command;
 mod table;
 
-use crate::tools::{Main, Tool};
 use command::{Failure, Next, PendingCommand};
+use ottla_java::{Main, Tool};
 use ottla_wire::KafkaVersion;
 use ottla_world::{Input, Time};
 use ottla_zookeeper::{ConnectString, EventKind, Session, SessionEvent};
@@ -81,7 +81,7 @@ impl ZooKeeperShell {
         match ConnectString::parse(server) {
             Ok(connect) => self.session = Some(Session::from_connect_string(connect, TIMEOUT_MS).impatient()),
             Err(error) => {
-                let error = crate::java::throwable("java.lang.IllegalArgumentException", error.to_string());
+                let error = ottla_java::throwable("java.lang.IllegalArgumentException", error.to_string());
                 tool.uncaught(&error);
             }
         }

@@ -6,10 +6,10 @@ mod plan;
 mod run;
 
 use super::admin::{AdminCommand, AdminResult, AdminTool, Step};
-use crate::java::Parsed;
 pub use options::TABLE;
 pub(crate) use options::parse;
 use ottla_client::{AdminRequest, AdminResponse, JavaError};
+use ottla_java::options::Parsed;
 pub(crate) use run::{Next, Run, fail};
 use std::collections::BTreeMap;
 

@@ -1,10 +1,9 @@
 //! The options of `kafka-acls` (`AclCommandOptions`), validated in the same order as in Kafka.
 
-use crate::{
-    java::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg},
-    legacy,
-    messages::msg,
-    tools::Tool,
+use crate::messages::msg;
+use ottla_java::{
+    Tool,
+    options::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg},
 };
 use ottla_wire::KafkaVersion;
 
@@ -42,7 +41,7 @@ const DEPRECATED: &str = "Warning: support for ACL configuration directly throug
 
 /// Parses and checks the command line. The error is the exit code, after the help, the version or the mistake has been printed.
 pub(crate) fn parse(tool: &mut Tool<'_, '_>) -> Result<Parsed, u8> {
-    let table = legacy::table(tool.invocation).unwrap_or(TABLE);
+    let table = tool.options(TABLE);
     let checked = match Parsed::parse(table, &tool.invocation.args) {
         Err(error) if tool.version().has_zookeeper() => {
             tool.uncaught(&error);

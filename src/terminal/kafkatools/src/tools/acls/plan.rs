@@ -1,7 +1,7 @@
 //! Turns the options into the resources and entries that a command is about.
 
-use crate::java::{Parsed, throwable};
 use ottla_client::JavaError;
+use ottla_java::{options::Parsed, throwable};
 use ottla_security::acl::{
     AccessControlEntry,
     AclOperation::{self, *},

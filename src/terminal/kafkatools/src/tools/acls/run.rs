@@ -4,11 +4,8 @@ use super::{
     options::TABLE,
     plan::{self, CommandError, Target},
 };
-use crate::{
-    java::{Parsed, throwable},
-    tools::Tool,
-};
 use ottla_client::JavaError;
+use ottla_java::{Tool, options::Parsed, throwable};
 use ottla_security::acl::{
     AccessControlEntry, AccessControlEntryFilter, AclBinding, AclBindingFilter, ResourcePatternFilter,
 };

@@ -1,9 +1,7 @@
 //! The options of `kafka-configs`, validated in the same order as in Kafka.
 
-use crate::{
-    java::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg},
-    messages::msg,
-};
+use crate::messages::msg;
+use ottla_java::options::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg};
 use ottla_wire::topic_name_fault;
 use std::collections::BTreeMap;
 

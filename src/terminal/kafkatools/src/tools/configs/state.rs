@@ -7,7 +7,6 @@ use super::{
     quotas::{self, QuotaCommand},
 };
 use crate::{
-    java::Parsed,
     messages::msg,
     tools::admin::{AdminCommand, AdminResult, AdminTool, Step},
 };
@@ -16,6 +15,7 @@ use ottla_client::{
     JavaError,
 };
 use ottla_collections::StableSort;
+use ottla_java::options::Parsed;
 use ottla_wire::{KafkaVersion, config::described_place, java::unsized_hash_map_order};
 use std::collections::BTreeMap;
 

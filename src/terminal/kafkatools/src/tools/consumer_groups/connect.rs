@@ -1,7 +1,8 @@
 //! Creates the admin client of the consumer, share and streams group tools.
 
-use crate::{java::Parsed, tools::admin::AdminTool};
+use crate::tools::admin::AdminTool;
 use ottla_client::JavaError;
+use ottla_java::options::Parsed;
 use std::collections::BTreeMap;
 
 /// The default of `--timeout`.

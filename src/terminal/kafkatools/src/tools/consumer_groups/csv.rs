@@ -5,8 +5,8 @@ use super::{
     failure::runtime,
     plan::{FilePlan, OffsetsByPartition},
 };
-use crate::java::Parsed;
 use ottla_client::{JavaError, TopicPartition};
+use ottla_java::options::Parsed;
 use std::collections::BTreeMap;
 
 const PACKAGE: &str = "org.apache.kafka.tools.consumer.group.CsvUtils$";

@@ -2,12 +2,10 @@
 //! trace and exits with code 0.
 
 use super::options::TABLE;
-pub use crate::java::execution;
-use crate::{
-    java::OptionSpec,
-    tools::admin::{AdminTool, Step},
-};
+use crate::tools::admin::{AdminTool, Step};
 use ottla_client::JavaError;
+pub use ottla_java::execution;
+use ottla_java::options::OptionSpec;
 
 /// The reason that an action failed.
 #[derive(Clone, Debug)]

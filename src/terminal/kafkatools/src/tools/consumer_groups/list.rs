@@ -1,9 +1,10 @@
 //! `kafka-consumer-groups --list`. State and type filters are case-insensitive and are applied by the brokers.
 
 use super::failure::Failure;
-use crate::{java::Parsed, tools::admin::AdminResult};
+use crate::tools::admin::AdminResult;
 use ottla_client::{AdminRequest, AdminResponse, GroupListing, JavaError};
 use ottla_command::pad;
+use ottla_java::options::Parsed;
 use ottla_wire::KafkaVersion;
 
 const STATES: [&str; 7] =

@@ -1,9 +1,7 @@
 //! The options of `kafka-consumer-groups` (`ConsumerGroupCommandOptions`), validated in the same order as in Kafka.
 
-use crate::{
-    java::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg},
-    messages::msg,
-};
+use crate::messages::msg;
+use ottla_java::options::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg};
 
 /// The reset scenarios, in the order that Kafka lists them.
 pub const SCENARIOS: [&str; 8] =

@@ -7,11 +7,11 @@ use super::{
     failure::{Failure, runtime},
     options::SCENARIOS,
 };
-use crate::java::{Parsed, hash_set_order, partition_hash};
 use ottla_client::{
     AdminRequest, AdminResponse, JavaError, OffsetAndMetadata, OffsetSpec, SharePosition, StreamsGroupDescription,
     TopicDescription, TopicPartition,
 };
+use ottla_java::{hash_set_order, options::Parsed, partition_hash};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Offsets by partition.

@@ -6,13 +6,11 @@ use super::{
     plan::{Decision, Lookup, OffsetsByPartition, Reset, ResetInputs, StreamsGroup},
     table::{fixed, growing, lines},
 };
-use crate::{
-    java::{Parsed, hash_set_order, partition_hash},
-    tools::admin::AdminTool,
-};
+use crate::tools::admin::AdminTool;
 use ottla_client::{
     AdminRequest, AdminResponse, GroupDescription, JavaError, Level, LogLine, OffsetAndMetadata, TopicPartition,
 };
+use ottla_java::{hash_set_order, options::Parsed, partition_hash};
 use ottla_wire::{KafkaVersion, java::string_hash};
 use std::collections::BTreeMap;
 

@@ -13,11 +13,9 @@ use super::{
     regex_check::validate,
     reset::{Next, OffsetReset},
 };
-use crate::{
-    java::Parsed,
-    tools::admin::{AdminCommand, AdminResult, AdminTool, Step},
-};
+use crate::tools::admin::{AdminCommand, AdminResult, AdminTool, Step};
 use ottla_client::{AdminRequest, AdminResponse, GroupDescription, JavaError, OffsetSpec, TopicPartition};
+use ottla_java::options::Parsed;
 use ottla_wire::{KafkaVersion, java::unsized_hash_map_order};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,8 +1,8 @@
 //! Dumps the batches and records of a `.log` or `.checkpoint` file, and counts any invalid trailing bytes.
 
 use super::{Dump, FileName, read};
-use crate::tools::tool::Tool;
 use ottla_client::JavaError;
+use ottla_java::Tool;
 use ottla_records::{Batch, Batches, ControlType, EndTransactionMarker, Limits, Record, TimestampType};
 use ottla_wire::KafkaVersion;
 use ottla_wire::schema::{Cursor, SNAPSHOT_FOOTER, SNAPSHOT_HEADER, Schema, to_json};

@@ -1,8 +1,8 @@
 //! Decodes record keys and values (`DumpLogSegments.MessageParser`). Undecodable internal records are reported and skipped, but
 //! a coordinator record without a key is fatal.
 
-use crate::java::Parsed;
 use ottla_client::JavaError;
+use ottla_java::options::Parsed;
 use ottla_records::Record;
 use ottla_wire::schema::{CoordinatorLog, coordinator_key, coordinator_value, metadata_record};
 

@@ -2,10 +2,10 @@
 //! log segment.
 
 use super::{Dump, FileName, read};
-use crate::tools::tool::Tool;
 use bytes::{Buf, Bytes};
 use ottla_client::JavaError;
 use ottla_command::files::{Files, resolve};
+use ottla_java::Tool;
 use ottla_records::{Batch, Batches, Limits, NO_TIMESTAMP};
 use std::collections::BTreeMap;
 

@@ -7,12 +7,11 @@ mod options;
 
 pub use options::TABLE;
 
-use super::tool::{Main, Tool};
-use crate::java::throwable;
 use bytes::Bytes;
 use decoder::Decoder;
 use ottla_client::JavaError;
 use ottla_command::files::{Files, resolve};
+use ottla_java::{Main, Tool, throwable};
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;
 

@@ -1,11 +1,9 @@
 //! The options of `kafka-dump-log`. A decoder implies `--print-data-log`, which implies `--deep-iteration`.
 
 use super::{Decoder, Dump};
-use crate::{
-    java::{Kind, OptionSpec, Parsed, flag, optional, required_arg},
-    messages::msg,
-};
+use crate::messages::msg;
 use ottla_client::JavaError;
+use ottla_java::options::{Kind, OptionSpec, Parsed, flag, optional, required_arg};
 use std::collections::BTreeMap;
 
 const STRING_DECODER: &str = "org.apache.kafka.tools.api.StringDecoder";

@@ -1,10 +1,8 @@
 //! The named and positional arguments of `kafka-e2e-latency` (`EndToEndLatencyCommandOptions`), validated in the same order as
 //! in Kafka.
 
-use crate::{
-    java::{Kind, OptionSpec, Parsed, flag, optional, required, required_arg},
-    messages::msg,
-};
+use crate::messages::msg;
+use ottla_java::options::{Kind, OptionSpec, Parsed, flag, optional, required, required_arg};
 
 /// An option with an optional integer value that defaults to 0.
 const fn number(name: &'static str, shown: &'static str, description: &'static str) -> OptionSpec {

@@ -1,16 +1,13 @@
 //! The measurement loop (`EndToEndLatency`). Each record is sent after the previous one is consumed.
 
 use super::options::{Options, TABLE, options, to_named_args};
-use crate::{
-    java::{Parsed, Random, throwable},
-    tools::tool::{Clients, Main, Tool},
-};
 use bytes::Bytes;
 use ottla_client::{
     Admin, AdminRequest, AdminResponse, Consumer, ConsumerEvent, JavaError, NewTopic, Producer, ProducerEvent,
     ProducerRecord, TopicPartition,
 };
 use ottla_collections::StableSort;
+use ottla_java::{Clients, Main, Random, Tool, options::Parsed, throwable};
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;
 

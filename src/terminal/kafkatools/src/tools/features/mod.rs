@@ -8,7 +8,7 @@ use super::{
     admin::{AdminCommand, AdminResult, AdminTool, Step},
     sub_commands::{admin_config, report_early_exit},
 };
-use crate::java::argparse::{Arguments, EarlyExit, parse};
+use crate::argparse::{Arguments, EarlyExit, parse};
 pub use options::TOOL;
 use ottla_client::{AdminRequest, AdminResponse, FeatureMetadata, JavaError};
 use std::collections::BTreeMap;
@@ -78,7 +78,7 @@ impl AdminCommand for Features {
 /// Prints a command-line error and exits with code 1.
 fn usage_error(io: &mut AdminTool<'_, '_, '_>, message: &str) -> Step {
     let text = format!("Command line error: {message}. Type --help for help.");
-    io.tool.report(ottla_world::Fd::Stderr, &text, None, crate::Cause::default());
+    io.tool.report(ottla_world::Fd::Stderr, &text, None, ottla_java::Cause::default());
     Step::Exit(1)
 }
 

@@ -1,13 +1,10 @@
 //! The subcommands and options of `kafka-features`.
 
 use crate::{
-    java::{
-        Kind, OptionSpec,
-        argparse::{CommandSpec, HELP, at_most_one, command},
-        flag, required_arg,
-    },
+    argparse::{CommandSpec, HELP, at_most_one, command},
     messages::msg,
 };
+use ottla_java::options::{Kind, OptionSpec, flag, required_arg};
 
 const METADATA: OptionSpec = required_arg("metadata", Kind::String, "", msg!(features_metadata));
 const RELEASE: OptionSpec = required_arg("release-version", Kind::String, "", msg!(features_release_version));

@@ -1,10 +1,8 @@
 //! The options of `kafka-get-offsets`.
 
-use crate::{
-    java::{Kind, OptionSpec, flag, required_arg},
-    messages::msg,
-};
+use crate::messages::msg;
 use ottla_client::OffsetSpec;
+use ottla_java::options::{Kind, OptionSpec, flag, required_arg};
 use ottla_wire::KafkaVersion;
 
 /// The tool's command-line options.

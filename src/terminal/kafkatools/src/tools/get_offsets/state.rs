@@ -5,11 +5,12 @@ use super::{
     filter::{Filter, FilterError},
     options::{TABLE, offset_spec},
 };
-use crate::{
-    java::{Parsed, execution, required},
-    tools::admin::{AdminCommand, AdminResult, AdminTool, Step},
-};
+use crate::tools::admin::{AdminCommand, AdminResult, AdminTool, Step};
 use ottla_client::{AdminRequest, AdminResponse, JavaError, OffsetSpec, TopicPartition};
+use ottla_java::{
+    execution,
+    options::{Parsed, required},
+};
 use ottla_wire::{KafkaVersion, java::hash_map_order};
 use std::collections::BTreeMap;
 

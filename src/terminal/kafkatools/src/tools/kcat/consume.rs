@@ -7,10 +7,10 @@ use super::{
     options::{Options, StartOffset},
     stdout::Stdout,
 };
-use crate::tools::tool::Tool;
 use ottla_client::{
     ConnectionFailure, Consumer, ConsumerEvent, ConsumerRecord, JavaError, OffsetAndMetadata, TopicPartition,
 };
+use ottla_java::Tool;
 use ottla_world::{Input, Sink, Time};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -6,7 +6,7 @@ use super::{
     options::Options,
     security::{Release, describe_failure},
 };
-use crate::tools::tool::Tool;
+use ottla_java::Tool;
 use ottla_wire::{
     ApiKey, RequestKind, ResponseKind,
     messages::{MetadataRequest, MetadataResponse, metadata_request::MetadataRequestTopic},

@@ -2,7 +2,7 @@
 //! without delay if the name is invalid or the user may not describe the topic.
 
 use super::{errors::broker_error, input::InputBuffer, options::Options};
-use crate::tools::tool::Tool;
+use ottla_java::Tool;
 use ottla_wire::ErrorCode;
 use ottla_world::Time;
 

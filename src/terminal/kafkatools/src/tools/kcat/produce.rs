@@ -7,9 +7,9 @@ use super::{
     metadata_request::{MetadataReply, log},
     options::Options,
 };
-use crate::tools::tool::Tool;
 use bytes::Bytes;
 use ottla_client::{ConnectionFailure, JavaError, Producer, ProducerEvent, ProducerRecord, TransactionCall};
+use ottla_java::Tool;
 use ottla_world::{Input, Time};
 
 /// How long keyless records stick to one partition: the default of `sticky.partitioning.linger.ms`.

@@ -4,10 +4,10 @@ use super::{
     consume::Bounds,
     options::{Options, StartOffset},
 };
-use crate::tools::tool::Tool;
 use ottla_client::{
     Admin, AdminRequest, AdminResponse, CallId, ConnectionFailure, JavaError, OffsetSpec, TopicPartition,
 };
+use ottla_java::Tool;
 use ottla_world::{Input, Time};
 use std::collections::{BTreeMap, VecDeque};
 

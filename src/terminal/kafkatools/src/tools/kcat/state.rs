@@ -11,10 +11,10 @@ use super::{
     query::{Query, bounds_by_partition, spec},
     security::{LoginFailure, Release, SecurityError, describe_failure, read_security},
 };
-use crate::tools::tool::{Clients, Main, Tool};
 use ottla_client::{DisconnectCause, JavaError, TopicPartition};
 use ottla_collections::StableSort;
 use ottla_command::files::{Files, resolve};
+use ottla_java::{Clients, Main, Tool};
 use ottla_wire::schema::quoted;
 use ottla_world::{Input, Signal, Source, Time};
 use std::collections::BTreeMap;

@@ -1,6 +1,6 @@
 //! kcat's standard output. C's stdio buffers it in blocks unless it is a terminal or `-u` is given.
 
-use crate::tools::tool::Tool;
+use ottla_java::Tool;
 use ottla_world::Sink;
 
 /// The size of glibc's buffer for a pipe or a file.

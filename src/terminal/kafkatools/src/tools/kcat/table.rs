@@ -1,9 +1,7 @@
 //! The options of kcat 1.7.1 as built by Linux distributions, without mock clusters or Avro.
 
-use crate::{
-    java::{Kind, OptionSpec, flag, required_arg},
-    messages::msg,
-};
+use crate::messages::msg;
+use ottla_java::options::{Kind, OptionSpec, flag, required_arg};
 
 const fn letter(letter: &'static str, description: &'static str) -> OptionSpec {
     flag("", description).letter(letter)
@@ -54,6 +52,6 @@ pub const TABLE: &[OptionSpec] = &[
 
 /// Returns the letters of the options that take a value if `with_value` is true, and the letters of the flags otherwise.
 pub fn letters(with_value: bool) -> String {
-    let takes = |option: &&OptionSpec| (option.argument != crate::java::Argument::None) == with_value;
+    let takes = |option: &&OptionSpec| (option.argument != ottla_java::options::Argument::None) == with_value;
     TABLE.iter().filter(takes).map(|option| option.letter).collect()
 }

@@ -1,10 +1,12 @@
 //! The options and JSON file of `kafka-leader-election`, validated in the same order as in Kafka.
 
-use crate::{
-    java::{Kind, OptionSpec, Parsed, flag, hash_set_order, json, partition_hash, required_arg},
-    messages::msg,
-};
+use crate::messages::msg;
 use ottla_client::{JavaError, TopicPartition};
+use ottla_java::{
+    hash_set_order, json,
+    options::{Kind, OptionSpec, Parsed, flag, required_arg},
+    partition_hash,
+};
 use serde_json::Value;
 
 /// The tool's command-line options.

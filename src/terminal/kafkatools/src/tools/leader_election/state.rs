@@ -2,11 +2,11 @@
 
 use super::options::{TABLE, check, parse_partitions, runtime};
 use crate::{
-    java::{hash_set_order, partition_hash, stack_trace},
     messages::msg,
     tools::admin::{AdminCommand, AdminResult, AdminTool, Step},
 };
 use ottla_client::{AdminRequest, AdminResponse, ElectionType, JavaError, TopicPartition};
+use ottla_java::{hash_set_order, partition_hash, stack_trace};
 use std::collections::BTreeMap;
 
 const USAGE: &str = msg!(leader_election_about);
@@ -143,7 +143,7 @@ impl LeaderElection {
             trace.push_str(&format!("\tSuppressed: {error}\n"));
         }
         io.tool.eprintln(message);
-        io.tool.report(ottla_world::Fd::Stderr, &format!("{trace}\n"), None, crate::Cause::from_exception(&root));
+        io.tool.report(ottla_world::Fd::Stderr, &format!("{trace}\n"), None, ottla_java::Cause::from_exception(&root));
         Step::Exit(1)
     }
 }

@@ -1,15 +1,13 @@
 //! `kafka-consumer-perf-test` (`ConsumerPerformance`). Whole polls are counted, so the total may exceed `--num-records`.
 
 use super::metrics::{Client, Report};
-use crate::{
-    java::{
-        Argument, Kind, OptionSpec, Parsed, flag, format_date, invalid_with, one_of, parse_key_values, required,
-        required_arg,
-    },
-    messages::msg,
-    tools::tool::{Clients, Main, Tool},
-};
+use crate::messages::msg;
 use ottla_client::{Consumer, ConsumerEvent, JavaError, Sensor};
+use ottla_java::{
+    Clients, Main, Tool, format_date,
+    options::{Argument, Kind, OptionSpec, Parsed, flag, invalid_with, one_of, required, required_arg},
+    parse_key_values,
+};
 use ottla_wire::KafkaVersion;
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;

@@ -1,9 +1,9 @@
 //! The table that `--print-metrics` prints (`ToolsUtils.printMetrics`), computed from a client's sensors.
 
-use crate::{legacy, tools::tool::Tool};
 use ottla_client::{Scope, Sensor, Sensors, Series};
 use ottla_collections::StableSort;
 use ottla_command::pad;
+use ottla_java::Tool;
 use ottla_wire::KafkaVersion::{self, V2_8, V3_9, V4_3};
 use ottla_world::Time;
 
@@ -280,7 +280,7 @@ impl Report {
                 V3_9 => "f745dfdcee2b9851",
                 V4_3 => "26b251a451ce941d",
             };
-            let release = legacy::release(version).split(' ').next().unwrap_or_default();
+            let release = ottla_java::legacy::release(version).split(' ').next().unwrap_or_default();
             let info = [("commit-id", commit), ("start-time-ms", &self.start_ms.to_string()), ("version", release)];
             rows.extend(info.map(|(name, value)| (key(&format!("app-info:{name}"), &Scope::Client), value.to_owned())));
         }

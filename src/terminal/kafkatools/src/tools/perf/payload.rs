@@ -1,12 +1,10 @@
 //! Record values for `kafka-producer-perf-test`. A payload file is split like Java's `Scanner` does.
 
-use crate::{
-    java::{SplittableRandom, argparse::Arguments, throwable},
-    tools::tool::Tool,
-};
+use crate::argparse::Arguments;
 use bytes::Bytes;
 use ottla_client::JavaError;
 use ottla_command::files::resolve;
+use ottla_java::{SplittableRandom, Tool, throwable};
 
 /// The maximum generated value size, equal to the default `socket.request.max.bytes`.
 const MAX_RECORD_BYTES: u64 = 104_857_600;

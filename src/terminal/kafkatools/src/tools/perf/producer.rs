@@ -8,17 +8,11 @@ use super::{
     throttler::Throttler,
 };
 use crate::{
-    java::{
-        SplittableRandom,
-        argparse::{Arguments, help, usage_error},
-        parse_key_values,
-    },
-    tools::{
-        sub_commands::{read, report_early_exit},
-        tool::{Clients, Main, Tool},
-    },
+    argparse::{Arguments, help, usage_error},
+    tools::sub_commands::{read, report_early_exit},
 };
 use ottla_client::{JavaError, Producer, ProducerEvent, ProducerRecord, SendId, Sensor, TransactionCall};
+use ottla_java::{Clients, Main, SplittableRandom, Tool, parse_key_values};
 use ottla_wire::KafkaVersion;
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;

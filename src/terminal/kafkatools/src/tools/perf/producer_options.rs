@@ -1,13 +1,10 @@
 //! The options of `kafka-producer-perf-test` (`ConfigPostProcessor`).
 
 use crate::{
-    java::{
-        Kind, OptionSpec,
-        argparse::{Arguments, CommandSpec, HELP, command, exactly_one},
-        flag, required_arg,
-    },
+    argparse::{Arguments, CommandSpec, HELP, command, exactly_one},
     messages::msg,
 };
+use ottla_java::options::{Kind, OptionSpec, flag, required_arg};
 
 const ABOUT: &str = msg!(producer_perf_about);
 const PROPERTIES: &str = "PROP-NAME=PROP-VALUE";

@@ -1,9 +1,7 @@
 //! The options of `kafka-reassign-partitions`. Each action has its own required and permitted options.
 
-use crate::{
-    java::{Kind, OptionSpec, Parsed, flag, optional, required_arg},
-    messages::msg,
-};
+use crate::messages::msg;
+use ottla_java::options::{Kind, OptionSpec, Parsed, flag, optional, required_arg};
 
 /// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
@@ -84,7 +82,7 @@ pub fn action(parsed: &Parsed) -> Result<Action, String> {
     if parsed.has("bootstrap-server") == parsed.has("bootstrap-controller") {
         return Err("Please specify either --bootstrap-server or --bootstrap-controller".into());
     }
-    crate::java::required(parsed, needed)?;
+    ottla_java::options::required(parsed, needed)?;
     let known = |option: &&OptionSpec| {
         option.name == name
             || COMMON_OPTIONS.contains(&option.name)

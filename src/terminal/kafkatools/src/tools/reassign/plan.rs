@@ -1,9 +1,9 @@
 //! Parses, validates and formats reassignment plans as JSON.
 
 use super::moves::Dirs;
-pub use crate::java::execution;
-use crate::java::json::{array, check_version, field, int, optional_field, parse, text as string, try_parse};
 use ottla_client::{JavaError, TopicPartition};
+pub use ottla_java::execution;
+use ottla_java::json::{array, check_version, field, int, optional_field, parse, text as string, try_parse};
 use ottla_wire::KafkaVersion;
 use serde_json::Value;
 use std::collections::BTreeMap;

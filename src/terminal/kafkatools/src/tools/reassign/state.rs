@@ -8,12 +8,10 @@ use super::{
     propose::propose,
     throttle,
 };
-use crate::{
-    java::Parsed,
-    tools::admin::{AdminCommand, AdminResult, AdminTool, Step},
-};
+use crate::tools::admin::{AdminCommand, AdminResult, AdminTool, Step};
 use ottla_client::{AdminRequest, AdminResponse, JavaError, PartitionReassignment, TopicDescription, TopicPartition};
 use ottla_collections::StableSort;
+use ottla_java::options::Parsed;
 use ottla_wire::KafkaVersion;
 use ottla_world::Time;
 use std::collections::{BTreeMap, BTreeSet};

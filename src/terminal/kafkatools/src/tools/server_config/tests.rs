@@ -1,7 +1,7 @@
 //! Compares the validation with recorded results of Kafka's `KafkaConfig`; see `tests/oracles/README.md`.
 
 use super::validate_server;
-use crate::java::stack_trace;
+use ottla_java::stack_trace;
 use ottla_wire::KafkaVersion;
 use std::collections::BTreeMap;
 

@@ -4,22 +4,20 @@ use super::{
     describe,
     options::{TABLE, check},
 };
-use crate::{
-    java::Parsed,
-    tools::{
-        admin::{AdminCommand, AdminResult, AdminTool, Step},
-        consumer_groups::{
-            connect::{DEFAULT_TIMEOUT_MS, connect},
-            failure::{Failure, execution, print_error, runtime, unexpected},
-            list::{group_listings, parse_names},
-            reset::{Next, OffsetReset},
-        },
+use crate::tools::{
+    admin::{AdminCommand, AdminResult, AdminTool, Step},
+    consumer_groups::{
+        connect::{DEFAULT_TIMEOUT_MS, connect},
+        failure::{Failure, execution, print_error, runtime, unexpected},
+        list::{group_listings, parse_names},
+        reset::{Next, OffsetReset},
     },
 };
 use ottla_client::{
     AdminRequest, AdminResponse, GroupDescription, GroupListing, JavaError, SharePosition, TopicPartition,
 };
 use ottla_collections::StableSort;
+use ottla_java::options::Parsed;
 use ottla_wire::java::unsized_hash_map_order;
 use std::collections::BTreeMap;
 

@@ -6,20 +6,20 @@ use super::{
     features::{feature_dependencies, version_mapping, versions},
     scram::parse_bootstrap_user,
     sub_commands::read,
-    tool::{Main, Tool},
 };
 use crate::{
-    java::{
-        Kind, OptionSpec,
-        argparse::{Arguments, CommandSpec, HELP, at_most_one, command},
-        flag, parse_properties, required_arg,
-    },
+    argparse::{Arguments, CommandSpec, HELP, at_most_one, command},
     messages::msg,
 };
 use bootstrap::{BootstrapRecords, meta_text, voters_snapshot};
 use ottla_client::JavaError;
 use ottla_collections::StableSort;
 use ottla_command::files::{Files, resolve};
+use ottla_java::{
+    Main, Tool,
+    options::{Kind, OptionSpec, flag, required_arg},
+    parse_properties,
+};
 use ottla_wire::{
     Uuid,
     java::{random_uuid, unsized_hash_map_order, uuid_from_text, uuid_text},

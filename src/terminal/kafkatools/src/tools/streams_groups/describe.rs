@@ -1,18 +1,16 @@
 //! Runs `kafka-streams-groups --describe`, one group at a time.
 
 use super::tables;
-use crate::{
-    java::Parsed,
-    tools::{
-        admin::{AdminResult, AdminTool},
-        consumer_groups::{
-            failure::{Failure, execution, print_error, unexpected},
-            plan::{Lookup, ResetInputs},
-            reset::Next,
-        },
+use crate::tools::{
+    admin::{AdminResult, AdminTool},
+    consumer_groups::{
+        failure::{Failure, execution, print_error, unexpected},
+        plan::{Lookup, ResetInputs},
+        reset::Next,
     },
 };
 use ottla_client::{AdminRequest, AdminResponse, StreamsGroupDescription, TopicPartition};
+use ottla_java::options::Parsed;
 use std::collections::VecDeque;
 
 /// A `--describe` in progress.

@@ -2,19 +2,17 @@
 //! selected internal topics are deleted.
 
 use super::internal_topics::{deletable, deletion_errors};
-use crate::{
-    java::Parsed,
-    tools::{
-        admin::{AdminResult, AdminTool},
-        consumer_groups::{
-            failure::{Failure, execution, print_error, runtime, unexpected},
-            plan::StreamsGroup,
-            reset::{Next, OffsetReset},
-        },
+use crate::tools::{
+    admin::{AdminResult, AdminTool},
+    consumer_groups::{
+        failure::{Failure, execution, print_error, runtime, unexpected},
+        plan::StreamsGroup,
+        reset::{Next, OffsetReset},
     },
 };
 use ottla_client::{AdminRequest, AdminResponse};
 use ottla_collections::StableSort;
+use ottla_java::options::Parsed;
 use ottla_wire::java::unsized_hash_map_order;
 use std::collections::VecDeque;
 

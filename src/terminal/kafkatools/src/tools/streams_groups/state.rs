@@ -7,21 +7,19 @@ use super::{
     reset::GroupReset,
     tables,
 };
-use crate::{
-    java::Parsed,
-    tools::{
-        admin::{AdminCommand, AdminResult, AdminTool, Step},
-        consumer_groups::{
-            connect::{DEFAULT_TIMEOUT_MS, connect},
-            delete_offsets::OffsetDeletion,
-            failure::{Failure, execution, runtime, unexpected},
-            list::{group_listings, parse_names},
-            plan::committed_request,
-            reset::Next,
-        },
+use crate::tools::{
+    admin::{AdminCommand, AdminResult, AdminTool, Step},
+    consumer_groups::{
+        connect::{DEFAULT_TIMEOUT_MS, connect},
+        delete_offsets::OffsetDeletion,
+        failure::{Failure, execution, runtime, unexpected},
+        list::{group_listings, parse_names},
+        plan::committed_request,
+        reset::Next,
     },
 };
 use ottla_client::{AdminRequest, AdminResponse, StreamsGroupDescription};
+use ottla_java::options::Parsed;
 
 const USAGE: &str = "This tool helps to list, or describe streams groups.";
 

@@ -1,13 +1,11 @@
 //! The tables of `kafka-streams-groups`, with the same columns and row order as in Kafka.
 
-use crate::{
-    java::{hash_set_order, partition_hash},
-    tools::consumer_groups::{
-        plan::ResetInputs,
-        table::{Column, fixed, growing, lines},
-    },
+use crate::tools::consumer_groups::{
+    plan::ResetInputs,
+    table::{Column, fixed, growing, lines},
 };
 use ottla_client::{GroupListing, StreamsGroupDescription, StreamsMemberAssignment, StreamsMemberDescription};
+use ottla_java::{hash_set_order, partition_hash};
 
 /// Formats a table without the empty line that the other group tools print first.
 fn table(columns: &[Column], rows: &[Vec<String>]) -> String {

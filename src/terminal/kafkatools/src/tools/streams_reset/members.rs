@@ -1,10 +1,7 @@
 //! The errors for an application whose group still has members.
 
-use crate::{
-    java::{hash_set_order, partition_hash},
-    tools::Tool,
-};
 use ottla_client::{JavaError, MemberDescription, TopicPartition};
+use ottla_java::{Tool, hash_set_order, partition_hash};
 use std::collections::BTreeSet;
 
 /// The exception that ends a reset without `--force`.

@@ -1,9 +1,7 @@
 //! The options of `kafka-streams-application-reset`.
 
-use crate::{
-    java::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg},
-    messages::msg,
-};
+use crate::messages::msg;
+use ottla_java::options::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg};
 
 /// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[

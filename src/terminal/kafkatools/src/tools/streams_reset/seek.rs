@@ -1,17 +1,12 @@
 //! Computes and prints the new offsets of an application's input and intermediate topics. The messages, the CSV format and the
 //! start of `--shift-by` differ from those of the group tools.
 
-use crate::{
-    java::{Parsed, hash_set_order, partition_hash},
-    tools::{
-        Tool,
-        consumer_groups::{
-            datetime::{parse_datetime, parse_duration},
-            plan::{Lookup, OffsetsByPartition, ResetInputs, unreadable_file},
-        },
-    },
+use crate::tools::consumer_groups::{
+    datetime::{parse_datetime, parse_duration},
+    plan::{Lookup, OffsetsByPartition, ResetInputs, unreadable_file},
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, TopicPartition};
+use ottla_java::{Tool, hash_set_order, options::Parsed, partition_hash};
 
 /// Where the input partitions move to.
 #[derive(Clone, Debug)]

@@ -5,17 +5,14 @@ use super::{
     options::{TABLE, check, topics},
     seek::Seek,
 };
-use crate::{
-    java::Parsed,
-    tools::{
-        Tool,
-        admin::{AdminCommand, AdminResult, AdminTool, Step},
-        consumer_groups::{failure::execution, plan::OffsetsByPartition},
-        streams_groups::internal_topics::{deletion_errors, is_internal},
-    },
+use crate::tools::{
+    admin::{AdminCommand, AdminResult, AdminTool, Step},
+    consumer_groups::{failure::execution, plan::OffsetsByPartition},
+    streams_groups::internal_topics::{deletion_errors, is_internal},
 };
 use ottla_client::{AdminRequest, AdminResponse, GroupDescription, JavaError, OffsetAndMetadata, TopicPartition};
 use ottla_collections::StableSort;
+use ottla_java::{Tool, options::Parsed};
 use ottla_wire::java::unsized_hash_map_order;
 use std::collections::BTreeMap;
 

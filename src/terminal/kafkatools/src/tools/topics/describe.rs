@@ -1,10 +1,10 @@
 //! The output of `kafka-topics --describe`, in Kafka's format and order.
 
-use crate::java::Parsed;
 use ottla_client::{
     ConfigEntry, ConfigSource, PartitionDescription, PartitionReassignment, TopicDescription, TopicPartition,
 };
 use ottla_collections::StableSort;
+use ottla_java::options::Parsed;
 use ottla_wire::{KafkaVersion, config::described_place, java::uuid_text};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,9 +1,7 @@
 //! The options of `kafka-topics` (`TopicCommandOptions`), validated in the same order as in Kafka.
 
-use crate::{
-    java::{Kind, OptionSpec, Parsed, flag, invalid_with, required, required_arg},
-    messages::msg,
-};
+use crate::messages::msg;
+use ottla_java::options::{Kind, OptionSpec, Parsed, flag, invalid_with, required, required_arg};
 use ottla_wire::KafkaVersion;
 
 const USE_KAFKA_CONFIGS: &str = " (To alter topic configurations, the kafka-configs tool can be used.)";

@@ -5,11 +5,9 @@ use super::{
     include::IncludeList,
     options::{TABLE, actions, check},
 };
-use crate::{
-    java::Parsed,
-    tools::admin::{AdminCommand, AdminResult, AdminTool, Step},
-};
+use crate::tools::admin::{AdminCommand, AdminResult, AdminTool, Step};
 use ottla_client::{AdminRequest, AdminResponse, ConfigResource, JavaError, NewPartitions, NewTopic, TopicPartition};
+use ottla_java::options::Parsed;
 use ottla_wire::{
     KafkaVersion, Uuid,
     config::{ConfigError, validate_topic_configs_in},

@@ -2,7 +2,7 @@
 //! idle for longer than the maximum timeout, and unknown to their coordinator.
 
 use super::{Failure, failure, to_strings};
-use crate::java::argparse::Arguments;
+use crate::argparse::Arguments;
 use ottla_client::{AdminRequest, AdminResponse, JavaError, ProducerState, TopicPartition};
 use std::collections::BTreeMap;
 

@@ -9,7 +9,7 @@ use super::{
     sub_commands::{admin_config, read},
     table::table,
 };
-use crate::java::argparse::Arguments;
+use crate::argparse::Arguments;
 use hanging::Search;
 pub use options::TOOL;
 use ottla_client::{AdminRequest, AdminResponse, JavaError, ProducerState, TopicPartition, TransactionDescription};

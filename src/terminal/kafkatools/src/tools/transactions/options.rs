@@ -1,13 +1,10 @@
 //! The subcommands and options of `kafka-transactions`.
 
 use crate::{
-    java::{
-        Kind, OptionSpec,
-        argparse::{CommandSpec, GroupSpec, HELP, Rule, command},
-        flag, required_arg,
-    },
+    argparse::{CommandSpec, GroupSpec, HELP, Rule, command},
     messages::msg,
 };
+use ottla_java::options::{Kind, OptionSpec, flag, required_arg};
 
 const TOPIC: OptionSpec = required_arg("topic", Kind::String, "", msg!(option_topic));
 const PARTITION: OptionSpec = required_arg("partition", Kind::Integer, "", msg!(transactions_partition));

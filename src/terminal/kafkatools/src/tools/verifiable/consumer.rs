@@ -3,15 +3,14 @@
 
 use super::{CommandError, fail_startup, print_event, read, settings, text};
 use crate::{
-    java::{
-        Kind,
-        argparse::{CommandSpec, GroupSpec, HELP, Rule, command},
-        flag, required_arg,
-    },
+    argparse::{CommandSpec, GroupSpec, HELP, Rule, command},
     messages::msg,
-    tools::tool::{Clients, Main, Tool},
 };
 use ottla_client::{Consumer, ConsumerEvent, ConsumerRecord, JavaError, OffsetAndMetadata, TopicPartition};
+use ottla_java::{
+    Clients, Main, Tool,
+    options::{Kind, flag, required_arg},
+};
 use ottla_wire::schema::quoted;
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;

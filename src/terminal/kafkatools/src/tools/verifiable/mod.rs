@@ -7,12 +7,10 @@ mod producer;
 pub use consumer::{TOOL as CONSUMER, VerifiableConsumer};
 pub use producer::{TOOL as PRODUCER, VerifiableProducer};
 
-use super::{
-    sub_commands::{self, report_early_exit},
-    tool::Tool,
-};
-use crate::java::argparse::{Arguments, CommandSpec, help, usage_error};
+use super::sub_commands::{self, report_early_exit};
+use crate::argparse::{Arguments, CommandSpec, help, usage_error};
 use ottla_client::JavaError;
+use ottla_java::Tool;
 use std::collections::BTreeMap;
 
 /// A startup error.

@@ -2,16 +2,15 @@
 
 use super::{CommandError, fail_startup, print_event, read, settings, text};
 use crate::{
-    java::{
-        Kind,
-        argparse::{Arguments, CommandSpec, GroupSpec, HELP, Rule, command},
-        required_arg,
-    },
+    argparse::{Arguments, CommandSpec, GroupSpec, HELP, Rule, command},
     messages::msg,
-    tools::tool::{Clients, Main, Tool},
 };
 use bytes::Bytes;
 use ottla_client::{Producer, ProducerEvent, ProducerRecord, SendId};
+use ottla_java::{
+    Clients, Main, Tool,
+    options::{Kind, required_arg},
+};
 use ottla_wire::schema::quoted;
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;
