@@ -22,7 +22,7 @@ mod partitions;
 mod producers;
 mod record_history;
 mod records;
-mod refused;
+mod rejections;
 mod routes;
 mod samples;
 mod secured;
@@ -38,19 +38,19 @@ use crate::{
 };
 pub use behavior::{Behavior, ClientSetup, FetchStart, SentRecord};
 pub use bounded_log::BoundedLog;
-pub(crate) use causes::link;
+pub(crate) use causes::link_state;
 pub use client_history::{ClientHistory, EmptyFetch, Refusal, TopicCreation};
 use connection::ObservedConnection;
 use diagnostics::DiagnosticLog;
 pub use diagnostics::LoggedDiagnostic;
 use events::Events;
-pub(crate) use groups::Coordinated;
+pub(crate) use groups::CoordinatedGroup;
 use groups::Groups;
 pub use http::HttpCall;
 use in_flight::FramesInFlight;
 pub(crate) use in_flight::{FrameInFlight, TLS_FRAME};
 use lags::{GroupPositions, Lags};
-pub(crate) use members::Place;
+pub(crate) use members::PartitionKey;
 pub use members::{AssignmentSpan, FetchStats, Generation, Member, MemberEvent, MemberStep, Members};
 use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_fact::{ControllerFact, Fact, LogFact};
@@ -63,7 +63,7 @@ pub use record_history::{
     Deletion, ObservedRecord, RecordHistory, SegmentDeletion, SegmentDeletionReason, TimestampLookup,
 };
 use records::{AcknowledgedBatches, DeliveredRecords};
-use refused::Refusals;
+use rejections::Rejections;
 pub use samples::{Sampled, Samples};
 pub(crate) use secured::{OpenConnection, has_secured_broker};
 pub use share_groups::{AcknowledgeType, AcknowledgedRecord, AcquiredRecord, LastDelivery, ShareHistory};
@@ -127,7 +127,7 @@ pub struct Command {
 /// A truncation of a replica's log where it diverged from the leader's.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Truncation {
-    /// When it started.
+    /// When the log was truncated.
     pub at: Time,
     /// The broker.
     pub node: i32,
@@ -144,7 +144,7 @@ pub struct Truncation {
 /// A signal or power cut that hit a node, with the node's leaderships at that time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeFault {
-    /// When it started.
+    /// When the fault was injected.
     pub at: Time,
     /// The node.
     pub node: i32,
@@ -156,43 +156,44 @@ pub struct NodeFault {
     pub active_epoch: Option<i32>,
 }
 
-/// The maximum number of records, batches and commands to store. Later ones are only counted.
-const REMEMBERED: usize = 20_000;
+/// The maximum number of delivered records, of commands and of truncations to store.
+const MAX_HISTORY_ENTRIES: usize = 20_000;
 
 /// The observed history of a lab.
 #[derive(Clone, Debug, Default)]
 pub struct Activity {
-    talks: OrderedMap<ConnectionId, ObservedConnection>,
-    flights: FramesInFlight,
+    connections: OrderedMap<ConnectionId, ObservedConnection>,
+    frames_in_flight: FramesInFlight,
     topic_names: OrderedMap<[u8; 16], String>,
     acknowledged: AcknowledgedBatches,
     acknowledged_records: u64,
     reads: DeliveredRecords,
     read_records: u64,
     fetched_again: u64,
-    records_of: OrderedMap<Pid, u64>,
+    record_counts: OrderedMap<Pid, u64>,
     positions: OrderedMap<Pid, OrderedMap<(String, i32), i64>>,
-    kinds: OrderedMap<Pid, (bool, bool)>,
+    /// Whether each process has produced, and whether it has fetched.
+    client_kinds: OrderedMap<Pid, (bool, bool)>,
     groups: OrderedMap<Pid, String>,
     commands: Vec<Command>,
     behaviors: behavior::Behaviors,
     node_faults: Vec<NodeFault>,
     client_history: ClientHistory,
-    refusals: Refusals,
+    rejections: Rejections,
     routes: routes::Routes,
-    story: RecordHistory,
-    sharing: ShareHistory,
+    record_history: RecordHistory,
+    share_history: ShareHistory,
     diagnostics: DiagnosticLog,
-    complaints: DiagnosticLog,
+    error_lines: DiagnosticLog,
     partitions: Partitions,
     lags: Lags,
     members: Members,
-    writers: ProducerHistories,
+    producer_histories: ProducerHistories,
     truncations: Vec<Truncation>,
-    thrown_away: TruncatedTails,
-    coordinated: Groups,
+    truncated_tails: TruncatedTails,
+    coordinated_groups: Groups,
     /// The node id and epoch of the controller that became active most recently.
-    active: Option<(i32, i32)>,
+    active_controller: Option<(i32, i32)>,
     errors_seen: BTreeMap<String, u64>,
     ledger: Ledger,
     events: Events,
@@ -208,7 +209,7 @@ pub struct Activity {
 impl Activity {
     /// The batches acknowledged to producers, by topic and partition, in acknowledgement order.
     pub fn acknowledged(&self) -> &BTreeMap<(String, i32), Vec<Acknowledged>> {
-        self.acknowledged.by_place()
+        self.acknowledged.by_partition()
     }
 
     /// The number of acknowledged records.
@@ -264,7 +265,7 @@ impl Activity {
     /// Printed lines that read like errors, whatever their origin. Only the predicate `tool_complained` of older lesson
     /// files needs them; use [`Activity::diagnostics`] instead.
     pub fn complaints(&self) -> &[LoggedDiagnostic] {
-        self.complaints.lines()
+        self.error_lines.lines()
     }
 
     /// The addresses that the latest clients of a Docker lab used, oldest first.
@@ -274,12 +275,12 @@ impl Activity {
 
     /// The history of individual records.
     pub fn story(&self) -> &RecordHistory {
-        &self.story
+        &self.record_history
     }
 
     /// The history of records in share groups.
     pub fn sharing(&self) -> &ShareHistory {
-        &self.sharing
+        &self.share_history
     }
 
     /// The state changes of the partitions of non-internal topics, in order.
@@ -288,18 +289,18 @@ impl Activity {
     }
 
     /// The most recent events that can be part of an explanation, in order.
-    pub(crate) fn past(&self) -> impl Iterator<Item = &EventLine> {
-        self.events.past()
+    pub(crate) fn recent_events(&self) -> impl Iterator<Item = &EventLine> {
+        self.events.recent_events()
     }
 
     /// The nodes that are not responding to a client, or that it lost its connection to, each with the time this began.
-    pub(crate) fn unheard(&self, now: Time, pid: Pid) -> Vec<(i32, Time)> {
-        unheard(&self.talks, &self.client_history, now, pid)
+    pub(crate) fn unresponsive_nodes(&self, now: Time, pid: Pid) -> Vec<(i32, Time)> {
+        unresponsive_nodes(&self.connections, &self.client_history, now, pid)
     }
 
     /// The node id and epoch of the controller that became active most recently.
     pub fn active_controller(&self) -> Option<(i32, i32)> {
-        self.active
+        self.active_controller
     }
 
     /// The log truncations, in order.
@@ -316,13 +317,13 @@ impl Activity {
         &self.ledger
     }
 
-    pub(crate) fn flights(&self) -> &FramesInFlight {
-        &self.flights
+    pub(crate) fn frames_in_flight(&self) -> &FramesInFlight {
+        &self.frames_in_flight
     }
 
     /// The number of records that a process has consumed, or has produced and had acknowledged.
     pub fn records_of(&self, pid: Pid) -> u64 {
-        self.records_of.get(&pid).copied().unwrap_or(0)
+        self.record_counts.get(&pid).copied().unwrap_or(0)
     }
 
     /// A consumer's position in each partition that it has read from.
@@ -331,33 +332,33 @@ impl Activity {
     }
 
     /// Whether a process has sent `Produce` requests, and whether it has sent fetch requests.
-    pub(crate) fn kind_of(&self, pid: Pid) -> (bool, bool) {
-        self.kinds.get(&pid).copied().unwrap_or_default()
+    pub(crate) fn produces_and_fetches(&self, pid: Pid) -> (bool, bool) {
+        self.client_kinds.get(&pid).copied().unwrap_or_default()
     }
 
     /// The producers' metrics over time.
     pub(crate) fn producer_histories(&self) -> Vec<ProducerHistory> {
-        self.writers.rows()
+        self.producer_histories.rows()
     }
 
     /// A group's offsets over time, by partition.
-    pub(crate) fn offsets_past(&self, group: &str) -> Vec<OffsetHistory> {
+    pub(crate) fn offset_history(&self, group: &str) -> Vec<OffsetHistory> {
         self.lags.for_group(group)
     }
 
     /// A group's committed offset for a partition.
-    pub(crate) fn committed(&self, group: &str, place: &(String, i32)) -> Option<i64> {
-        self.lags.committed(group, place)
+    pub(crate) fn committed(&self, group: &str, topic_partition: &(String, i32)) -> Option<i64> {
+        self.lags.committed(group, topic_partition)
     }
 
     /// The groups by id, as their current or last coordinator has them.
-    pub(crate) fn coordinated(&self, world: &World, cluster: &Cluster) -> OrderedMap<String, Coordinated> {
-        self.coordinated.now(world, cluster)
+    pub(crate) fn coordinated_groups(&self, world: &World, cluster: &Cluster) -> OrderedMap<String, CoordinatedGroup> {
+        self.coordinated_groups.current(world, cluster)
     }
 
     /// The batches that a broker recently truncated from a partition's log.
-    pub(crate) fn thrown_away(&self, now: Time, node: i32, partition: &str) -> Vec<Batch> {
-        self.thrown_away.batches(now, node, partition)
+    pub(crate) fn truncated_batches(&self, now: Time, node: i32, partition: &str) -> Vec<Batch> {
+        self.truncated_tails.batches(now, node, partition)
     }
 
     pub(crate) fn group_of(&self, pid: Pid) -> Option<&str> {
@@ -366,7 +367,7 @@ impl Activity {
 
     /// The processes a process has connections to.
     pub(crate) fn peers_of(&self, pid: Pid) -> OrderedSet<Pid> {
-        self.talks.values().filter(|t| t.client == pid).map(|t| t.server).collect()
+        self.connections.values().filter(|observed| observed.client == pid).map(|observed| observed.server).collect()
     }
 
     /// Takes the periodic samples that are due.
@@ -376,8 +377,8 @@ impl Activity {
             self.lags.force_sample();
         }
         self.lags.poll(world, cluster, &GroupPositions { groups: &self.groups, positions: &self.positions });
-        self.coordinated.poll(world, cluster);
-        self.writers.poll(world, self.kinds.iter().filter(|(_, kind)| kind.0).map(|(pid, _)| *pid));
+        self.coordinated_groups.poll(world, cluster);
+        self.producer_histories.poll(world, self.client_kinds.iter().filter(|(_, kind)| kind.0).map(|(pid, _)| *pid));
     }
 
     /// Records a trace event and returns the event log lines that it produces.
@@ -390,22 +391,22 @@ impl Activity {
                 self.opened(world, cluster, *connection, (*client, *server), *port)
             }
             TraceEvent::Closed { at, connection } => {
-                let talk = self.talks.remove(connection);
-                if let Some((client, node)) = talk.and_then(|talk| Some((talk.client, talk.node()?))) {
-                    self.client_history.leave(*at, client, node);
+                let observed = self.connections.remove(connection);
+                if let Some((client, node)) = observed.and_then(|observed| Some((observed.client, observed.node()?))) {
+                    self.client_history.record_disconnect(*at, client, node);
                 }
             }
             TraceEvent::Sent { at, arrives, connection, from, to, frame } => {
-                if let Some(talk) = self.talks.get_mut(connection) {
-                    let (key, is_response) = talk.api_of(*at, *from, frame);
+                if let Some(observed) = self.connections.get_mut(connection) {
+                    let (key, is_response) = observed.api_of(*at, *from, frame);
                     if let Some(arrives) = arrives {
-                        self.flights.push(*at, *arrives, *from, *to, key, is_response);
+                        self.frames_in_flight.push(*at, *arrives, *from, *to, key, is_response);
                     }
                 }
             }
             TraceEvent::Delivered { at, connection, from, frame, .. } => self.delivered(*at, *connection, *from, frame),
             TraceEvent::Started { at, pid, host, command, .. }
-                if *host == cluster.laptop() && self.commands.len() < REMEMBERED =>
+                if *host == cluster.laptop() && self.commands.len() < MAX_HISTORY_ENTRIES =>
             {
                 let down = cluster.nodes.iter().filter(|(id, _)| cluster.state(world, **id) != NodeState::Running);
                 let down = down.map(|(_, node)| node.port).collect();
@@ -415,30 +416,32 @@ impl Activity {
                 if let Some(command) = self.commands.iter_mut().rev().find(|c| c.pid == *pid) {
                     command.ended = Some((*at, status.map_or(137, ottla_world::ExitStatus::shell_code)));
                 }
-                self.members.ended(*at, *pid, status.map_or(137, ottla_world::ExitStatus::shell_code));
+                self.members.record_exit(*at, *pid, status.map_or(137, ottla_world::ExitStatus::shell_code));
                 self.forget(*at, *pid);
             }
             TraceEvent::Printed { sink: ottla_world::Sink::Pipe(_), .. } => {}
-            TraceEvent::Printed { at, pid, data, .. } => self.complaints.printed(*at, *pid, data),
+            TraceEvent::Printed { at, pid, data, .. } => self.error_lines.printed(*at, *pid, data),
             TraceEvent::Connecting { pid, address, error, .. } if ottla_shell::clients_of(world, *pid).is_some() => {
                 self.routes.connecting(world, *pid, address, *error);
             }
-            TraceEvent::Cut { at, host, path, data } => self.thrown_away.cut(*at, *host, path, data),
-            TraceEvent::Fault { at, fault } => self.fault(*at, world, cluster, fault),
+            TraceEvent::Cut { at, host, path, data } => {
+                self.truncated_tails.record_removed_bytes(*at, *host, path, data)
+            }
+            TraceEvent::Fault { at, fault } => self.record_fault(*at, world, cluster, fault),
             _ => {}
         }
-        self.events.watch(world, cluster, event);
+        self.events.observe(world, cluster, event);
         let lines =
             if self.outside.is_some() { outside::observe(self, world, cluster, event) } else { self.events.take() };
         lines.iter().for_each(|line| self.ledger.handle_event(line));
-        self.ledger.look(world, cluster, self.partitions.steps());
+        self.ledger.scan(world, cluster, self.partitions.steps());
         lines
     }
 
     fn observe_note(&mut self, world: &World, cluster: &Cluster, (at, pid): (Time, Pid), note: &ottla_world::Note) {
         let node = || world.process_info(pid).map_or(LAPTOP, |info| cluster.node_of(info));
         if let Some(fact) = note.fact() {
-            self.noted(at, cluster, node(), fact);
+            self.record_fact(at, cluster, node(), fact);
         }
         if let Some(hit) = note.fact() {
             self.fault_hit(at, node(), hit);
@@ -453,8 +456,9 @@ impl Activity {
             self.schema_fact(at, pid, fact);
         }
         if let Some(diagnostics) = note.fact() {
-            let (talks, client_history) = (&self.talks, &self.client_history);
-            self.diagnostics.reported(at, pid, diagnostics, || unheard(talks, client_history, at, pid));
+            let (connections, client_history) = (&self.connections, &self.client_history);
+            self.diagnostics
+                .reported(at, pid, diagnostics, || unresponsive_nodes(connections, client_history, at, pid));
         }
     }
 
@@ -463,22 +467,22 @@ impl Activity {
         if ottla_shell::streams::is_instance(world, client) {
             self.streams_instances.insert(client);
         }
-        self.meet_service(world, client);
-        self.client_history.meet(client, open.node);
-        self.talks.insert(id, ObservedConnection::new(open, server));
+        self.register_service(world, client);
+        self.client_history.record_connect(client, open.node);
+        self.connections.insert(id, ObservedConnection::new(open, server));
     }
 
     /// Drops what is tracked only while a process runs.
     fn forget(&mut self, at: Time, pid: Pid) {
-        self.writers.ended(at, pid);
-        self.kinds.remove(&pid);
+        self.producer_histories.ended(at, pid);
+        self.client_kinds.remove(&pid);
         self.positions.remove(&pid);
         self.groups.remove(&pid);
         self.source_topics.remove(&pid);
         self.client_history.forget(pid);
     }
 
-    fn fault(&mut self, at: Time, world: &World, cluster: &Cluster, fault: &ottla_world::Fault) {
+    fn record_fault(&mut self, at: Time, world: &World, cluster: &Cluster, fault: &ottla_world::Fault) {
         use ottla_world::Fault;
         let node = match fault {
             Fault::Signal { pid, .. } => cluster.nodes.iter().find(|(_, n)| n.pid == Some(*pid)).map(|(id, _)| *id),
@@ -487,21 +491,23 @@ impl Activity {
         };
         let Some(node) = node else { return };
         let led = crate::views::led_by(world, cluster, node);
-        let active_epoch = self.active.filter(|(active, _)| *active == node).map(|(_, epoch)| epoch);
+        let active_epoch = self.active_controller.filter(|(active, _)| *active == node).map(|(_, epoch)| epoch);
         self.node_faults.push(NodeFault { at, node, fault: fault.clone(), led, active_epoch });
     }
 
     /// Records a fact that a node reported.
-    fn noted(&mut self, at: Time, cluster: &Cluster, node: i32, fact: &Fact) {
+    fn record_fact(&mut self, at: Time, cluster: &Cluster, node: i32, fact: &Fact) {
         match fact {
-            Fact::Decided(_) => self.partitions.expect(at),
-            Fact::Controller(id, ControllerFact::Active { epoch }) => self.active = Some((*id, *epoch)),
-            Fact::Log(name, LogFact::SegmentsDeleted { segments, .. }) => self.story.retire(at, name, segments),
+            Fact::Decided(_) => self.partitions.start_polling(at),
+            Fact::Controller(id, ControllerFact::Active { epoch }) => self.active_controller = Some((*id, *epoch)),
+            Fact::Log(name, LogFact::SegmentsDeleted { segments, .. }) => {
+                self.record_history.record_deleted_segments(at, name, segments)
+            }
             Fact::Log(name, LogFact::Truncated { from, to, .. }) => {
                 if let Some(host) = cluster.host(node) {
-                    self.thrown_away.truncated(at, (node, host), &name.to_string());
+                    self.truncated_tails.truncated(at, (node, host), &name.to_string());
                 }
-                if self.truncations.len() < REMEMBERED {
+                if self.truncations.len() < MAX_HISTORY_ENTRIES {
                     let (topic, partition) = (name.topic.clone(), name.partition);
                     self.truncations.push(Truncation { at, node, topic, partition, from: *from, to: *to });
                 }
@@ -511,13 +517,15 @@ impl Activity {
     }
 }
 
-fn unheard(
-    talks: &OrderedMap<ConnectionId, ObservedConnection>,
+fn unresponsive_nodes(
+    connections: &OrderedMap<ConnectionId, ObservedConnection>,
     client_history: &ClientHistory,
     now: Time,
     pid: Pid,
 ) -> Vec<(i32, Time)> {
-    let mine = || talks.values().filter(|talk| talk.client == pid);
-    let lost = client_history.left(pid).filter(|(node, _)| mine().all(|talk| talk.node() != Some(*node)));
-    mine().filter_map(|talk| talk.is_silent(now)).chain(lost).collect()
+    let own_connections = || connections.values().filter(|observed| observed.client == pid);
+    let lost = client_history
+        .disconnects(pid)
+        .filter(|(node, _)| own_connections().all(|observed| observed.node() != Some(*node)));
+    own_connections().filter_map(|observed| observed.overdue_request(now)).chain(lost).collect()
 }

@@ -4,7 +4,7 @@
 use std::{collections::VecDeque, ops::RangeInclusive, sync::Arc};
 
 /// The number of entries after which an append starts a new block.
-const BLOCK: usize = 64;
+const BLOCK_LEN: usize = 64;
 
 /// A map from `K` to `V`. No block is empty.
 #[derive(Clone, Debug)]
@@ -38,29 +38,29 @@ impl<K: Copy + Ord, V: Clone> Blocks<K, V> {
     /// Iterates over the entries whose keys are in a range.
     pub(crate) fn range(&self, keys: RangeInclusive<K>) -> impl Iterator<Item = (K, &V)> {
         let (first, last) = keys.into_inner();
-        let behind = self.blocks.range(self.block_of(&first)..).flat_map(|block| block.iter());
-        let here = behind.skip_while(move |(key, _)| *key < first).take_while(move |(key, _)| *key <= last);
-        here.map(|(key, value)| (*key, value))
+        let tail = self.blocks.range(self.block_of(&first)..).flat_map(|block| block.iter());
+        let in_range = tail.skip_while(move |(key, _)| *key < first).take_while(move |(key, _)| *key <= last);
+        in_range.map(|(key, value)| (*key, value))
     }
 
     /// Returns a mutable reference to the value of a key.
     pub(crate) fn get_mut(&mut self, key: &K) -> Option<&mut V> {
-        let at = self.block_of(key);
-        let block = self.blocks.get_mut(at)?;
-        let at = block.binary_search_by_key(key, |(key, _)| *key).ok()?;
-        Some(&mut Arc::make_mut(block)[at].1)
+        let index = self.block_of(key);
+        let block = self.blocks.get_mut(index)?;
+        let index = block.binary_search_by_key(key, |(key, _)| *key).ok()?;
+        Some(&mut Arc::make_mut(block)[index].1)
     }
 
-    /// Replaces each value in a range of keys for which `other` returns a new one.
-    pub(crate) fn change(&mut self, keys: RangeInclusive<K>, mut other: impl FnMut(K, &V) -> Option<V>) {
+    /// Replaces each value in a range of keys for which `replacement` returns a new one.
+    pub(crate) fn update_range(&mut self, keys: RangeInclusive<K>, mut replacement: impl FnMut(K, &V) -> Option<V>) {
         let from = self.block_of(keys.start());
         for block in self.blocks.range_mut(from..).take_while(|block| block[0].0 <= *keys.end()) {
-            for at in 0..block.len() {
-                let (key, value) = &block[at];
+            for index in 0..block.len() {
+                let (key, value) = &block[index];
                 if keys.contains(key)
-                    && let Some(other) = other(*key, value)
+                    && let Some(replacement) = replacement(*key, value)
                 {
-                    Arc::make_mut(block)[at].1 = other;
+                    Arc::make_mut(block)[index].1 = replacement;
                 }
             }
         }
@@ -69,17 +69,19 @@ impl<K: Copy + Ord, V: Clone> Blocks<K, V> {
     /// Inserts an entry. The key must not be present yet.
     pub(crate) fn insert(&mut self, key: K, value: V) {
         self.len += 1;
-        let at = self.block_of(&key).min(self.blocks.len().saturating_sub(1));
-        let Some(block) = self.blocks.get_mut(at) else { return self.blocks.push_back(Arc::new(vec![(key, value)])) };
+        let index = self.block_of(&key).min(self.blocks.len().saturating_sub(1));
+        let Some(block) = self.blocks.get_mut(index) else {
+            return self.blocks.push_back(Arc::new(vec![(key, value)]));
+        };
         let is_newest = block.last().is_none_or(|(last, _)| *last < key);
-        if is_newest && block.len() >= BLOCK {
+        if is_newest && block.len() >= BLOCK_LEN {
             return self.blocks.push_back(Arc::new(vec![(key, value)]));
         }
         let block = Arc::make_mut(block);
         block.insert(block.partition_point(|(other, _)| *other < key), (key, value));
-        if block.len() > 2 * BLOCK {
-            let behind = block.split_off(BLOCK);
-            self.blocks.insert(at + 1, Arc::new(behind));
+        if block.len() > 2 * BLOCK_LEN {
+            let tail = block.split_off(BLOCK_LEN);
+            self.blocks.insert(index + 1, Arc::new(tail));
         }
     }
 
@@ -107,9 +109,9 @@ mod tests {
 
     /// Compares with `BTreeMap`, using mostly increasing keys, and checks that clones do not change.
     #[test]
-    fn it_is_a_map() {
+    fn behaves_like_a_btree_map() {
         let (mut blocks, mut map) = (Blocks::default(), BTreeMap::new());
-        let mut kept = Vec::new();
+        let mut snapshots = Vec::new();
         for nth in 0..3_000_u64 {
             let key = if nth % 7 == 0 { (nth * 7_919) % 3_000 * 2 + 1 } else { nth * 2 };
             if map.insert(key, nth).is_none() {
@@ -122,28 +124,28 @@ mod tests {
             }
             if nth % 250 == 0 {
                 let keys = nth..=nth + 300;
-                blocks.change(keys.clone(), |_, value| (value % 2 == 0).then_some(value + 1));
+                blocks.update_range(keys.clone(), |_, value| (value % 2 == 0).then_some(value + 1));
                 map.range_mut(keys.clone()).filter(|(_, value)| **value % 2 == 0).for_each(|(_, value)| *value += 1);
                 assert!(blocks.range(keys.clone()).eq(map.range(keys).map(|(key, value)| (*key, value))));
-                kept.push((blocks.clone(), map.clone()));
+                snapshots.push((blocks.clone(), map.clone()));
             }
         }
-        kept.push((blocks, map));
-        for (blocks, map) in &kept {
+        snapshots.push((blocks, map));
+        for (blocks, map) in &snapshots {
             assert_eq!(blocks.len(), map.len());
             assert!(blocks.iter().rev().eq(map.iter().rev().map(|(key, value)| (*key, value))));
-            assert!(blocks.blocks.iter().all(|block| !block.is_empty() && block.len() <= 2 * BLOCK));
+            assert!(blocks.blocks.iter().all(|block| !block.is_empty() && block.len() <= 2 * BLOCK_LEN));
         }
     }
 
     #[test]
-    fn clones_share_what_has_not_changed() {
+    fn clones_share_unchanged_blocks() {
         let mut blocks = Blocks::default();
-        (0..10 * BLOCK).for_each(|key| blocks.insert(key, key));
+        (0..10 * BLOCK_LEN).for_each(|key| blocks.insert(key, key));
         let before = blocks.clone();
-        blocks.insert(10 * BLOCK, 0);
+        blocks.insert(10 * BLOCK_LEN, 0);
         blocks.pop_first();
-        blocks.change(0..=10 * BLOCK, |key, _| (key == 3 * BLOCK).then_some(0));
+        blocks.update_range(0..=10 * BLOCK_LEN, |key, _| (key == 3 * BLOCK_LEN).then_some(0));
         let shared = before.blocks.iter().filter(|block| blocks.blocks.iter().any(|other| Arc::ptr_eq(block, other)));
         assert_eq!(shared.count(), 8);
     }

@@ -41,9 +41,10 @@ pub(crate) struct Node {
     stopping: bool,
     /// The configuration of a server that the user started, by hand or with Compose. Such a server may be both broker and controller.
     plan: Option<Box<ServerPlan>>,
-    /// For a node of the lab's configuration: what it read from a file at its last start. `None` if it started with the defaults.
+    /// For a built-in node, the configuration that it read from a file at its last start. `None` if it started with the
+    /// defaults.
     loaded: Option<Box<ServerPlan>>,
-    /// What it logged if its file prevented its last start.
+    /// The error that it logged, if its configuration prevented its last start.
     pub(crate) start_error: Option<String>,
     /// How its last process ended.
     pub(crate) exit: Option<Exit>,
@@ -56,7 +57,7 @@ impl Node {
         Node { kind, spec, host, port, pid, stopping: false, plan, loaded, start_error, exit: None }
     }
 
-    /// The ports of `localhost` that lead to one of its ports.
+    /// The ports of `localhost` that are forwarded to one of its ports.
     pub(crate) fn published(&self, port: u16) -> impl Iterator<Item = u16> {
         let is_container = self.spec.container.is_some();
         let published = self.spec.ports.iter().filter(move |(_, inside)| is_container && *inside == port);
@@ -94,10 +95,10 @@ const ZOOKEEPER_LOG: &str = "logs/zookeeper.out";
 pub(crate) const ZOOKEEPER_MAIN: &str = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 
 /// The startup delay of a node, in microseconds. It models the JVM's startup time.
-pub(crate) const RESTART_US: u64 = 1_000_000;
+pub(crate) const STARTUP_DELAY_US: u64 = 1_000_000;
 /// The startup delay of a ZooKeeper-mode broker after an unclean shutdown, in microseconds. Until its old session
 /// expires (`zookeeper.session.timeout.ms`), the broker would fail to register and exit.
-pub(crate) const OLD_SESSIONS_US: u64 = 21_000_000;
+pub(crate) const SESSION_EXPIRY_DELAY_US: u64 = 21_000_000;
 
 /// The hosts and nodes of a lab.
 #[derive(Clone, Debug)]
@@ -116,7 +117,7 @@ impl Cluster {
         let laptop = world.add_host(LAPTOP_NAME);
         let mut nodes = OrderedMap::new();
         for (id, kind, spec) in config.node_specs() {
-            let host = spec.place(world);
+            let host = spec.provision(world);
             nodes.insert(id, Node::new(kind, spec, host));
         }
         if config.docker {
@@ -128,13 +129,13 @@ impl Cluster {
     }
 
     /// The hosts that share the disk budget: the laptop and the brokers.
-    pub(crate) fn budgeted(&self) -> Vec<HostId> {
+    pub(crate) fn budgeted_hosts(&self) -> Vec<HostId> {
         let brokers = self.nodes.values().filter(|node| node.kind == NodeKind::Broker).map(|node| node.host);
         let hosts: OrderedSet<HostId> = [self.laptop].into_iter().chain(brokers).collect();
         hosts.into_iter().collect()
     }
 
-    /// What the cluster was built from.
+    /// The configuration that the cluster was built from.
     pub(crate) fn config(&self) -> &LabConfig {
         &self.config
     }
@@ -176,7 +177,7 @@ impl Cluster {
         self.node_owning(host).unwrap_or_else(|| self.laptop_id())
     }
 
-    /// The node that has a host of its own.
+    /// The node that runs on a host. `None` for the laptop, which several nodes may share.
     pub(crate) fn node_owning(&self, host: HostId) -> Option<i32> {
         self.nodes.iter().find(|(_, node)| node.host == host && host != self.laptop).map(|(id, _)| *id)
     }
@@ -193,8 +194,8 @@ impl Cluster {
 
     /// The node id of a process, if it is a broker or controller.
     pub(crate) fn kafka_server(&self, pid: Pid) -> Option<i32> {
-        let is_it = |node: &Node| node.pid == Some(pid) && node.kind != NodeKind::ZooKeeper;
-        self.nodes.iter().find(|(_, node)| is_it(node)).map(|(id, _)| *id)
+        let is_match = |node: &Node| node.pid == Some(pid) && node.kind != NodeKind::ZooKeeper;
+        self.nodes.iter().find(|(_, node)| is_match(node)).map(|(id, _)| *id)
     }
 
     /// The directory of a node's logs on its host's disk.
@@ -260,9 +261,9 @@ impl Cluster {
         for id in ids {
             let (node, has_zookeeper) = (&self.nodes[&id], self.config.version.has_zookeeper());
             let has = |file: &str| world.disk(node.host).exists(&format!("node-{id}/{file}"));
-            let was_cut_off = has("meta.properties") && !has(CLEAN_SHUTDOWN_FILE);
-            let waits = has_zookeeper && node.kind == NodeKind::Broker && was_cut_off;
-            self.start(world, id, self.delay_us(id) + if waits { OLD_SESSIONS_US } else { 0 });
+            let had_unclean_shutdown = has("meta.properties") && !has(CLEAN_SHUTDOWN_FILE);
+            let awaits_session_expiry = has_zookeeper && node.kind == NodeKind::Broker && had_unclean_shutdown;
+            self.start(world, id, self.delay_us(id) + if awaits_session_expiry { SESSION_EXPIRY_DELAY_US } else { 0 });
         }
     }
 
@@ -270,7 +271,7 @@ impl Cluster {
     /// brokers start later, as they would if started by hand.
     fn delay_us(&self, id: i32) -> u64 {
         let is_later = self.config.version.has_zookeeper() && self.config.broker_ids().skip(1).any(|later| later == id);
-        if is_later { RESTART_US } else { 0 }
+        if is_later { STARTUP_DELAY_US } else { 0 }
     }
 
     /// Applies an action to a node. An action that does not apply, such as pausing a node that is down, has no effect.
@@ -306,7 +307,7 @@ impl Cluster {
             node.stopping = action == NodeAction::Stop || (node.stopping && action != NodeAction::Start);
         }
         if action == NodeAction::Start && self.pid(world, id).is_none() {
-            self.start(world, id, RESTART_US);
+            self.start(world, id, STARTUP_DELAY_US);
         }
     }
 
@@ -371,7 +372,7 @@ impl Cluster {
     /// Registers a server that the user started as process `pid`, and returns whether it became a node. If another host or a
     /// live server already has its id, it runs but is not shown in the diagram; the controller rejects it.
     pub(crate) fn adopt(&mut self, world: &mut World, spec: NodeSpec, plan: &ServerPlan, pid: Option<Pid>) -> bool {
-        let host = spec.place(world);
+        let host = spec.provision(world);
         let known = self.nodes.get(&plan.id);
         if known.is_some_and(|node| node.host != host) || self.pid(world, plan.id).is_some() {
             return false;
@@ -386,13 +387,13 @@ impl Cluster {
     pub(crate) fn resume(&mut self, world: &mut World) {
         for plan in ServerPlan::previously_running((self.config.version, &self.cluster_id), world.disk(self.laptop)) {
             self.adopt(world, NodeSpec::started_by_hand(&plan), &plan, None);
-            let waits = plan.version.has_zookeeper() && plan.broker.is_some();
-            self.start(world, plan.id, if waits { OLD_SESSIONS_US } else { RESTART_US });
+            let awaits_session_expiry = plan.version.has_zookeeper() && plan.broker.is_some();
+            self.start(world, plan.id, if awaits_session_expiry { SESSION_EXPIRY_DELAY_US } else { STARTUP_DELAY_US });
         }
     }
 
     /// The node whose server uses a directory of a host now.
-    pub(crate) fn user_of(&self, world: &World, host: HostId, log_dir: &str) -> Option<i32> {
+    pub(crate) fn node_using_dir(&self, world: &World, host: HostId, log_dir: &str) -> Option<i32> {
         let ids = self.nodes.iter().filter(|(_, node)| node.host == host).map(|(id, _)| *id);
         ids.filter(|id| self.log_dir(*id) == log_dir).find(|id| self.pid(world, *id).is_some())
     }

@@ -40,11 +40,11 @@ const LISTENER_SETTINGS: &[&str] = &["inter.broker.listener.name", "listener.sec
 /// The settings that an authorizer reads. Kafka's table of broker settings does not list them.
 const AUTHORIZER_SETTINGS: &[&str] = &["allow.everyone.if.no.acl.found", "super.users"];
 
-/// The longest settings text.
+/// The maximum size of the settings text.
 const MAX_SETTINGS_BYTES: usize = 32 << 10;
-/// The longest rack name.
+/// The maximum length of a rack name.
 const MAX_RACK_CHARS: usize = 64;
-/// The most problems that are reported at once.
+/// The maximum number of problems reported at once.
 const MAX_PROBLEMS: usize = 12;
 /// A trial start fails if the brokers are not ready after this much virtual time.
 const TRIAL_MS: u64 = 30_000;

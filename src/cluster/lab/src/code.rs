@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 /// The largest file that the Code view edits.
 pub const MAX_EDITED_BYTES: usize = 100_000;
-/// The most Python files that the Code view lists.
+/// The maximum number of Python files that the Code view lists.
 pub const MAX_EDITED_FILES: usize = 50;
 
 /// Why the Code view cannot edit a file.

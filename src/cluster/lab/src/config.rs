@@ -30,7 +30,7 @@ pub struct LabConfig {
     /// The number of controllers or ZooKeeper servers, 1 to 5.
     pub controllers: u32,
     /// The first broker's port. The other brokers use the following ports, and the controllers start 100 higher.
-    #[serde(skip_serializing_if = "is_usual_port")]
+    #[serde(skip_serializing_if = "is_default_port")]
     pub base_port: u16,
     /// The seed of all random streams.
     pub seed: u64,
@@ -52,9 +52,9 @@ pub struct LabConfig {
 /// The client, quorum and election ports of the first ZooKeeper server. Each further server adds one.
 const ZOOKEEPER_PORTS: [u16; 3] = [2181, 2888, 3888];
 /// The offsets of ZooKeeper's ports from a non-default `base_port`.
-const ZOOKEEPERS_ABOVE: [u16; 3] = [110, 120, 130];
+const ZOOKEEPER_PORT_OFFSETS: [u16; 3] = [110, 120, 130];
 
-#[allow(clippy::trivially_copy_pass_by_ref, reason = "serde asks so")]
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "serde requires a reference")]
 fn is_latest(version: &KafkaVersion) -> bool {
     *version == KafkaVersion::default()
 }
@@ -68,28 +68,28 @@ pub mod version_text {
     ///
     /// # Errors
     /// Returns the serializer's error.
-    #[allow(clippy::trivially_copy_pass_by_ref, reason = "serde asks so")]
-    pub fn serialize<S: Serializer>(version: &KafkaVersion, to: S) -> Result<S::Ok, S::Error> {
-        to.serialize_str(version.as_str())
+    #[allow(clippy::trivially_copy_pass_by_ref, reason = "serde requires a reference")]
+    pub fn serialize<S: Serializer>(version: &KafkaVersion, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(version.as_str())
     }
 
     /// Deserializes a version.
     ///
     /// # Errors
     /// Fails if the version is unknown.
-    pub fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<KafkaVersion, D::Error> {
-        String::deserialize(from)?.parse().map_err(D::Error::custom)
+    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<KafkaVersion, D::Error> {
+        String::deserialize(deserializer)?.parse().map_err(D::Error::custom)
     }
 }
 
 /// Kafka's default port.
-const USUAL_PORT: u16 = 9092;
+const DEFAULT_PORT: u16 = 9092;
 /// The offset of the controllers' ports from the brokers'.
-const CONTROLLERS_ABOVE: u16 = 100;
+const CONTROLLER_PORT_OFFSET: u16 = 100;
 
-#[allow(clippy::trivially_copy_pass_by_ref, reason = "serde asks so")]
-fn is_usual_port(port: &u16) -> bool {
-    *port == USUAL_PORT
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "serde requires a reference")]
+fn is_default_port(port: &u16) -> bool {
+    *port == DEFAULT_PORT
 }
 
 impl Default for LabConfig {
@@ -100,7 +100,7 @@ impl Default for LabConfig {
             ids: Vec::new(),
             racks: Vec::new(),
             controllers: 3,
-            base_port: USUAL_PORT,
+            base_port: DEFAULT_PORT,
             seed: 1,
             start_ms: 1_767_225_600_000,
             settings: BTreeMap::new(),
@@ -142,8 +142,8 @@ pub enum LabError {
 impl LabConfig {
     /// The default configuration for a Kafka version, with its usual number of controllers or ZooKeeper servers.
     pub fn for_version(version: KafkaVersion) -> LabConfig {
-        let usual = LabConfig::default();
-        LabConfig { version, controllers: if version.has_zookeeper() { 1 } else { usual.controllers }, ..usual }
+        let default = LabConfig::default();
+        LabConfig { version, controllers: if version.has_zookeeper() { 1 } else { default.controllers }, ..default }
     }
 
     /// Checks the bounds.
@@ -166,8 +166,8 @@ impl LabConfig {
             SecuredListeners(self).check()?;
         }
         let ids: BTreeSet<i32> = self.ids.iter().copied().filter(|id| (100..1000).contains(id)).collect();
-        let as_many = ids.len() == self.ids.len() && ids.len() == self.brokers as usize;
-        if self.ids.is_empty() || as_many { Ok(()) } else { Err(LabError::Ids) }
+        let one_id_per_broker = ids.len() == self.ids.len() && ids.len() == self.brokers as usize;
+        if self.ids.is_empty() || one_id_per_broker { Ok(()) } else { Err(LabError::Ids) }
     }
 
     /// Whether the lab has no servers until the user starts them.
@@ -195,15 +195,15 @@ impl LabConfig {
     pub fn zookeepers(&self) -> impl Iterator<Item = (i32, [u16; 3])> + use<> {
         let count = if self.version.has_zookeeper() { self.controllers as u16 } else { 0 };
         let first = match self.base_port {
-            USUAL_PORT => ZOOKEEPER_PORTS,
-            other => ZOOKEEPERS_ABOVE.map(|above| other + above),
+            DEFAULT_PORT => ZOOKEEPER_PORTS,
+            other => ZOOKEEPER_PORT_OFFSETS.map(|offset| other + offset),
         };
-        (0..count).map(move |at| (21 + i32::from(at), first.map(|port| port + at)))
+        (0..count).map(move |index| (21 + i32::from(index), first.map(|port| port + index)))
     }
 
     /// The controllers with their ports.
     pub fn voters(&self) -> impl Iterator<Item = (i32, u16)> + use<> {
-        self.controller_ids().zip(self.base_port + CONTROLLERS_ABOVE..)
+        self.controller_ids().zip(self.base_port + CONTROLLER_PORT_OFFSET..)
     }
 
     /// The rack of a broker; `None` for other nodes, and in a lab without racks.
@@ -253,18 +253,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bounds() {
-        let of = |brokers, controllers| LabConfig { brokers, controllers, ..LabConfig::default() }.check().is_ok();
-        assert!(of(1, 1) && of(9, 5) && of(0, 0));
-        assert!(!of(0, 1) && !of(10, 1) && !of(1, 0) && !of(1, 6));
-        let of = |base_port| LabConfig { base_port, ..LabConfig::default() }.check().is_ok();
-        assert!(of(1024) && of(65_000) && !of(80) && !of(65_001));
-        let of = |ids: &[i32]| LabConfig { ids: ids.to_vec(), ..LabConfig::default() }.check().is_ok();
-        assert!(of(&[101, 102, 103]) && !of(&[101, 102]) && !of(&[101, 101, 102]) && !of(&[1, 11, 12]));
+    fn sizes_ports_and_ids_must_be_in_range() {
+        let is_valid =
+            |brokers, controllers| LabConfig { brokers, controllers, ..LabConfig::default() }.check().is_ok();
+        assert!(is_valid(1, 1) && is_valid(9, 5) && is_valid(0, 0));
+        assert!(!is_valid(0, 1) && !is_valid(10, 1) && !is_valid(1, 0) && !is_valid(1, 6));
+        let is_valid = |base_port| LabConfig { base_port, ..LabConfig::default() }.check().is_ok();
+        assert!(is_valid(1024) && is_valid(65_000) && !is_valid(80) && !is_valid(65_001));
+        let is_valid = |ids: &[i32]| LabConfig { ids: ids.to_vec(), ..LabConfig::default() }.check().is_ok();
+        assert!(
+            is_valid(&[101, 102, 103])
+                && !is_valid(&[101, 102])
+                && !is_valid(&[101, 101, 102])
+                && !is_valid(&[1, 11, 12])
+        );
     }
 
     #[test]
-    fn ids_and_stored_form() {
+    fn omitted_fields_have_defaults_and_unknown_ones_are_rejected() {
         let config: LabConfig = serde_json::from_str(r#"{"brokers":2}"#).unwrap();
         assert_eq!(config.broker_ids().collect::<Vec<_>>(), [1, 2]);
         assert_eq!(config.voters().collect::<Vec<_>>(), [(11, 9192), (12, 9193), (13, 9194)]);

@@ -10,15 +10,15 @@ use ottla_world::{ConnectionId, Input};
 use std::collections::BTreeSet;
 
 /// ZooKeeper's default of `jute.maxbuffer`.
-const LARGEST_ZOOKEEPER_REQUEST: i32 = 0xfffff;
+const MAX_ZOOKEEPER_REQUEST_BYTES: i32 = 0xfffff;
 
 impl Lab {
     /// The id of each node that currently accepts connections, with each port of `localhost` that leads to one of its listeners.
     pub fn listening_nodes(&self) -> impl Iterator<Item = (i32, u16)> {
         self.cluster.nodes.iter().flat_map(|(id, node)| {
             // A broker with a host of its own may have several listeners.
-            let has_all = node.kind == NodeKind::Broker && node.host != self.cluster.laptop();
-            let ports = self.world.listening_ports(node.host).filter(move |port| has_all || *port == node.port);
+            let owns_all_ports = node.kind == NodeKind::Broker && node.host != self.cluster.laptop();
+            let ports = self.world.listening_ports(node.host).filter(move |port| owns_all_ports || *port == node.port);
             ports.flat_map(|port| node.published(port)).map(move |port| (*id, port))
         })
     }
@@ -33,8 +33,8 @@ impl Lab {
         })
     }
 
-    /// The nodes that a port of `localhost` may lead to, each with its own port.
-    fn nodes_behind(&self, port: u16) -> impl Iterator<Item = (i32, &Node, u16)> {
+    /// The nodes that a port of `localhost` may be forwarded to, each with the destination port.
+    fn nodes_at_port(&self, port: u16) -> impl Iterator<Item = (i32, &Node, u16)> {
         self.cluster.nodes.iter().filter_map(move |(id, node)| {
             let inside = node.spec.ports.iter().find(|(outside, _)| *outside == port).map(|(_, inside)| *inside);
             let is_private = node.spec.container.is_some() && !node.is_built_in();
@@ -44,7 +44,7 @@ impl Lab {
 
     /// The name and security protocol of the listener at a port, while its broker or controller is running.
     pub fn listener_at(&self, port: u16) -> Option<(String, SecurityProtocol)> {
-        self.nodes_behind(port).find_map(|(id, node, port)| {
+        self.nodes_at_port(port).find_map(|(id, node, port)| {
             let (name, settings) = match self.cluster.controller(&self.world, id) {
                 Some(controller) if node.port_as(NodeKind::Controller) == Some(port) => {
                     (controller_listener(&controller.config().settings), &controller.config().settings)
@@ -70,14 +70,14 @@ impl Lab {
 
     /// Whether the node at a port is a ZooKeeper server, which accepts four-letter commands as well as frames.
     pub fn takes_words_at(&self, port: u16) -> bool {
-        self.nodes_behind(port).any(|(_, node, port)| node.port == port && node.kind == NodeKind::ZooKeeper)
+        self.nodes_at_port(port).any(|(_, node, port)| node.port == port && node.kind == NodeKind::ZooKeeper)
     }
 
     /// The maximum request size of the node at a port, in bytes (`socket.request.max.bytes`, or ZooKeeper's
     /// `jute.maxbuffer`). A client that announces a larger request is disconnected.
     pub fn largest_request_at(&self, port: u16) -> i32 {
         if self.takes_words_at(port) {
-            return LARGEST_ZOOKEEPER_REQUEST;
+            return MAX_ZOOKEEPER_REQUEST_BYTES;
         }
         let node = self.listening_nodes().find(|(_, at)| *at == port).map(|(id, _)| id);
         let settings = node.map(|id| self.cluster.settings(id)).unwrap_or_default();
@@ -139,9 +139,9 @@ impl Lab {
     /// # Errors
     /// Fails if the arguments are invalid or do not apply in the current state.
     pub fn fault(&mut self, words: &[&str]) -> Result<String, String> {
-        let said = self.run_fault_line(words);
+        let output = self.run_fault_line(words);
         self.drain();
-        said
+        output
     }
 
     /// Whether all running brokers are registered, unfenced and have loaded the metadata.

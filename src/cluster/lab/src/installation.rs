@@ -144,7 +144,7 @@ pub(crate) fn property_value(value: &str) -> String {
         match u8::try_from(unit).map(char::from) {
             Ok('\\') => out.push_str(r"\\"),
             Ok(' ') if out.is_empty() => out.push_str(r"\ "),
-            Ok(letter) if letter == ' ' || letter.is_ascii_graphic() => out.push(letter),
+            Ok(c) if c == ' ' || c.is_ascii_graphic() => out.push(c),
             _ => _ = write!(out, "\\u{unit:04x}"),
         }
     }

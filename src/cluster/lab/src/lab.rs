@@ -14,7 +14,7 @@ use crate::{
     Activity, Cluster, LabConfig, LabError, LabJournal,
     code::PythonExits,
     docker::{self, CONTAINER_HOST_PREFIX, PROJECT_FILE},
-    faults::{HitWait, registry::HitRegistry},
+    faults::{HitWait, registry::FaultedRegistry},
     history::History,
     hosts::state::Hosts,
     metrics::MetricHistory,
@@ -25,7 +25,7 @@ use crate::{
     server,
     xray::Xray,
 };
-use disks::is_vital;
+use disks::is_exempt_from_budget;
 use ottla_collections::OrderedMap;
 use ottla_shell::program::{Invocation, environment};
 use ottla_world::{
@@ -50,7 +50,7 @@ pub struct Lab {
     pub(crate) python_exits: PythonExits,
     pub(crate) history: History,
     pub(crate) hosts: Hosts,
-    pub(crate) hit_registry: Option<HitRegistry>,
+    pub(crate) faulted_registry: Option<FaultedRegistry>,
     pub(crate) hit_waits: Vec<HitWait>,
     pub(crate) metric_history: MetricHistory,
     node_logs: NodeLogs,
@@ -61,14 +61,14 @@ pub struct Lab {
     chunks: Vec<TerminalChunk>,
     events: Vec<EventLine>,
     /// Script output that has not been taken yet.
-    written: OrderedMap<Stream, Vec<u8>>,
-    printed: OrderedMap<Stream, u64>,
+    script_output: OrderedMap<Stream, Vec<u8>>,
+    printed_bytes: OrderedMap<Stream, u64>,
     exits: OrderedMap<Pid, u8>,
     stopped_at_interesting: bool,
-    is_astray: bool,
+    has_diverged: bool,
     is_concealed: bool,
     /// Requests to edit a file that the host has not taken yet.
-    editing: Vec<EditRequest>,
+    edit_requests: Vec<EditRequest>,
     /// A scratch buffer, reused between events to avoid allocations.
     trace: Vec<TraceEvent>,
     /// The shells of the terminals.
@@ -86,7 +86,7 @@ enum Stream {
 /// The maximum time for a cluster to become ready, in milliseconds of virtual time.
 const SETTLE_LIMIT_MS: u64 = 30_000;
 /// The interval between readiness checks, in milliseconds of virtual time.
-const SETTLE_LOOK_MS: u64 = 20;
+const SETTLE_POLL_MS: u64 = 20;
 
 impl Lab {
     /// Creates a lab and starts its nodes.
@@ -131,7 +131,7 @@ impl Lab {
         if config.is_bare() && disks.is_empty() {
             server::unpack(&mut world, cluster.laptop(), config.version);
         }
-        world.set_disk_budget(cluster.budgeted(), DISK_BUDGET_BYTES, is_vital);
+        world.set_disk_budget(cluster.budgeted_hosts(), DISK_BUDGET_BYTES, is_exempt_from_budget);
         cluster.start_all(&mut world);
         cluster.resume(&mut world);
         start_services(&mut world, &cluster, &config);
@@ -157,7 +157,7 @@ impl Lab {
             python_exits: PythonExits::default(),
             history: History::default(),
             hosts: Hosts::default(),
-            hit_registry: None,
+            faulted_registry: None,
             hit_waits: Vec::new(),
             metric_history: MetricHistory::new(start),
             node_logs: NodeLogs::default(),
@@ -166,13 +166,13 @@ impl Lab {
             terminals: Vec::new(),
             chunks: Vec::new(),
             events: Vec::new(),
-            written: OrderedMap::new(),
-            printed: OrderedMap::new(),
+            script_output: OrderedMap::new(),
+            printed_bytes: OrderedMap::new(),
             exits: OrderedMap::new(),
             stopped_at_interesting: false,
-            is_astray: false,
+            has_diverged: false,
             is_concealed: false,
-            editing: Vec::new(),
+            edit_requests: Vec::new(),
             trace: Vec::new(),
             shells: Vec::new(),
             tap: None,
@@ -181,7 +181,7 @@ impl Lab {
 
     /// Whether a replay has diverged from the recorded run. That is known at a recovery and at the end of the journal.
     pub fn is_astray(&self) -> bool {
-        self.is_astray
+        self.has_diverged
     }
 
     /// Whether the cause of an incident is concealed from the learner.
@@ -190,7 +190,7 @@ impl Lab {
     }
 
     /// Prepends the inputs of an earlier run and adopts its origin.
-    pub(crate) fn begin_with(&mut self, mut entries: Vec<JournalEntry<LabInput>>, origin: Origin) {
+    pub(crate) fn prepend_run(&mut self, mut entries: Vec<JournalEntry<LabInput>>, origin: Origin) {
         entries.append(&mut self.entries);
         (self.entries, self.origin) = (entries, origin);
     }
@@ -271,7 +271,7 @@ impl Lab {
             if self.now() >= limit {
                 return false;
             }
-            self.run_for_ms(SETTLE_LOOK_MS);
+            self.run_for_ms(SETTLE_POLL_MS);
         }
         true
     }

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 /// The version prefix of a link.
-const FORM: &str = "1.";
+const VERSION_PREFIX: &str = "1.";
 /// The maximum length of a link, in characters. Mail and chat programs truncate longer URLs.
 const MAX_LINK_CHARS: usize = 16_000;
 /// The maximum decompressed size, in bytes.
@@ -103,22 +103,22 @@ impl Link {
         if is_too_long(&self.journal) || compared.is_some_and(is_too_long) {
             return Err(LinkError::TooLong);
         }
-        let says = self.says.chars().take(MAX_NOTE_CHARS).collect();
-        let about = LinkMetadata {
+        let message = self.says.chars().take(MAX_NOTE_CHARS).collect();
+        let metadata = LinkMetadata {
             at: self.at_us,
             lesson: self.lesson.clone(),
-            says,
+            says: message,
             compared: compared.map(text_without_hash),
             history_hash: recorded_hash(&self.journal).map(str::to_owned),
             compared_history_hash: compared.and_then(recorded_hash).map(str::to_owned),
         };
-        let about = serde_json::to_string(&about).map_err(|error| LinkError::Damaged(error.to_string()))?;
-        let text = format!("{about}\n{}", text_without_hash(&self.journal));
+        let metadata = serde_json::to_string(&metadata).map_err(|error| LinkError::Damaged(error.to_string()))?;
+        let text = format!("{metadata}\n{}", text_without_hash(&self.journal));
         if text.len() as u64 > MAX_BYTES {
             return Err(LinkError::TooLong);
         }
-        let packed = Compression::Gzip.codec().compress(text.as_bytes(), Some(9));
-        let link = format!("{FORM}{}", URL_SAFE_NO_PAD.encode(packed));
+        let compressed = Compression::Gzip.codec().compress(text.as_bytes(), Some(9));
+        let link = format!("{VERSION_PREFIX}{}", URL_SAFE_NO_PAD.encode(compressed));
         if link.len() > MAX_LINK_CHARS { Err(LinkError::TooLong) } else { Ok(link) }
     }
 
@@ -137,27 +137,29 @@ impl Link {
     pub fn parse_comparison(text: &str) -> Result<(Link, Option<LabJournal>), LinkError> {
         let damaged = |reason: &str| LinkError::Damaged(reason.to_owned());
         let text = text.trim();
-        let (form, packed) = text.split_once('.').ok_or_else(|| damaged(msg!(error_link_prefix)))?;
-        if !FORM.starts_with(form) || form.is_empty() {
-            let is_number = !form.is_empty() && form.bytes().all(|byte| byte.is_ascii_digit());
+        let (version, compressed) = text.split_once('.').ok_or_else(|| damaged(msg!(error_link_prefix)))?;
+        if !VERSION_PREFIX.starts_with(version) || version.is_empty() {
+            let is_number = !version.is_empty() && version.bytes().all(|byte| byte.is_ascii_digit());
             return Err(if is_number { LinkError::LaterForm } else { damaged(msg!(error_link_prefix)) });
         }
         if text.len() > MAX_LINK_CHARS {
             return Err(LinkError::TooLong);
         }
-        let packed = URL_SAFE_NO_PAD.decode(packed).map_err(|_| damaged(msg!(error_link_changed)))?;
-        let bytes = Compression::Gzip.codec().decompress(&packed, MAX_BYTES);
+        let compressed = URL_SAFE_NO_PAD.decode(compressed).map_err(|_| damaged(msg!(error_link_changed)))?;
+        let bytes = Compression::Gzip.codec().decompress(&compressed, MAX_BYTES);
         let bytes = bytes.map_err(|_| damaged(msg!(error_link_changed)))?;
         let text = String::from_utf8(bytes).map_err(|_| damaged(msg!(error_link_not_text)))?;
-        let (about, journal) = text.split_once('\n').ok_or_else(|| damaged(msg!(error_link_no_run)))?;
-        let about: LinkMetadata = serde_json::from_str(about).map_err(|error| LinkError::Damaged(error.to_string()))?;
-        let journal = parse_with_hash(journal, about.history_hash)?;
-        let compared = about.compared.map(|text| parse_with_hash(&text, about.compared_history_hash)).transpose()?;
+        let (metadata, journal) = text.split_once('\n').ok_or_else(|| damaged(msg!(error_link_no_run)))?;
+        let metadata: LinkMetadata =
+            serde_json::from_str(metadata).map_err(|error| LinkError::Damaged(error.to_string()))?;
+        let journal = parse_with_hash(journal, metadata.history_hash)?;
+        let compared =
+            metadata.compared.map(|text| parse_with_hash(&text, metadata.compared_history_hash)).transpose()?;
         if is_too_long(&journal) || compared.as_ref().is_some_and(is_too_long) {
             return Err(LinkError::TooLong);
         }
-        let says = about.says.chars().take(MAX_NOTE_CHARS).collect();
-        Ok((Link { journal, at_us: about.at, lesson: about.lesson, says }, compared))
+        let message = metadata.says.chars().take(MAX_NOTE_CHARS).collect();
+        Ok((Link { journal, at_us: metadata.at, lesson: metadata.lesson, says: message }, compared))
     }
 }
 
@@ -166,8 +168,8 @@ impl Lab {
     ///
     /// # Errors
     /// Fails if the run is too long or starts from saved disks.
-    pub fn link(&self, at: Time, lesson: Option<String>, says: &str) -> Result<String, LinkError> {
-        self.comparison_link(None, at, lesson, says)
+    pub fn link(&self, at: Time, lesson: Option<String>, message: &str) -> Result<String, LinkError> {
+        self.comparison_link(None, at, lesson, message)
     }
 
     /// As [`Lab::link`], with a second run that opens beside this one.
@@ -179,12 +181,12 @@ impl Lab {
         compared: Option<&LabJournal>,
         at: Time,
         lesson: Option<String>,
-        says: &str,
+        message: &str,
     ) -> Result<String, LinkError> {
         if self.starts_from_disks() {
             return Err(LinkError::FromDisks);
         }
-        Link { journal: self.journal(), at_us: at.as_micros(), lesson, says: says.to_owned() }.encode(compared)
+        Link { journal: self.journal(), at_us: at.as_micros(), lesson, says: message.to_owned() }.encode(compared)
     }
 }
 
@@ -194,7 +196,7 @@ mod tests {
     use crate::LabConfig;
 
     #[test]
-    fn a_run_comes_back_from_its_link() {
+    fn a_link_replays_to_the_same_state() {
         let mut lab = Lab::new(LabConfig::default()).unwrap();
         lab.apply(&LabInput::OpenTerminal);
         lab.run_for_ms(500);
@@ -221,13 +223,13 @@ mod tests {
         let (link, compared) = Link::parse_comparison(&text).unwrap();
         assert_eq!((link.journal, compared), (left.journal(), Some(right.journal())));
 
-        let packed = URL_SAFE_NO_PAD.decode(&text[FORM.len()..]).unwrap();
-        let plain = String::from_utf8(Compression::Gzip.codec().decompress(&packed, MAX_BYTES).unwrap()).unwrap();
+        let compressed = URL_SAFE_NO_PAD.decode(&text[VERSION_PREFIX.len()..]).unwrap();
+        let plain = String::from_utf8(Compression::Gzip.codec().decompress(&compressed, MAX_BYTES).unwrap()).unwrap();
         assert!(plain.contains(&format!("{:016x}", left.history_hash())) && !plain.contains("\"end"), "{plain}");
     }
 
     #[test]
-    fn what_is_no_link_is_refused_with_a_reason() {
+    fn an_invalid_link_is_rejected_with_a_reason() {
         let lab = Lab::new(LabConfig::default()).unwrap();
         let text = lab.link(Time::ZERO, None, "").unwrap();
         let half = &text[..text.len() / 2];

@@ -16,7 +16,8 @@ pub(crate) struct NodeSpec {
     pub(crate) host_name: String,
     /// The container that it runs in.
     pub(crate) container: Option<ContainerSpec>,
-    /// The ports of `localhost` that lead to it, each with its own port. Outside a container it also gets any port that it binds.
+    /// Its port mappings, as (port of `localhost`, port of the node). Outside a container, any port that it binds is
+    /// reachable too.
     pub(crate) ports: Vec<(u16, u16)>,
 }
 
@@ -32,8 +33,8 @@ impl NodeSpec {
         host_named(world, &self.host_name)
     }
 
-    /// Gives it its host, its container and its ports.
-    pub(crate) fn place(&self, world: &mut World) -> HostId {
+    /// Sets up the node's host, container and published ports in the world.
+    pub(crate) fn provision(&self, world: &mut World) -> HostId {
         let host = self.host(world);
         if let Some(container) = &self.container {
             world.put_container(container.clone(), Some(host));

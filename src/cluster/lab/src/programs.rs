@@ -32,7 +32,7 @@ impl Programs {
         &self.ended
     }
 
-    /// What those programs were while they ran.
+    /// The topics and roles that those programs had.
     pub(crate) fn exited(&self) -> &[ExitedProgram] {
         &self.exited
     }
@@ -45,14 +45,14 @@ impl Programs {
     pub(crate) fn observe(&mut self, world: &World, cluster: &Cluster, shells: &[Pid], event: &TraceEvent) {
         match event {
             TraceEvent::Opened { client, server, .. } if is_node(world, cluster, *server) => {
-                self.meet(world, cluster, shells, *client);
+                self.record_client(world, cluster, shells, *client);
             }
             // A client that cannot reach any broker opens no connection, but it prints an error.
             TraceEvent::Printed { pid, .. } if !self.is_running(*pid) && has_client(world, *pid) => {
-                self.meet(world, cluster, shells, *pid);
+                self.record_client(world, cluster, shells, *pid);
             }
             TraceEvent::Note { pid, note, .. } if note.fact::<StreamsFact>().is_some() => {
-                self.meet(world, cluster, shells, *pid);
+                self.record_client(world, cluster, shells, *pid);
             }
             // `Started` for a known process means that another program has replaced it.
             TraceEvent::Started { pid, .. } => {
@@ -66,8 +66,9 @@ impl Programs {
         }
     }
 
-    /// A process is gone when its exit is traced, so it is described whenever it connects.
-    fn meet(&mut self, world: &World, cluster: &Cluster, shells: &[Pid], pid: Pid) {
+    /// Updates a program's description. This happens whenever it connects, because the process is gone by the time its
+    /// exit is traced.
+    fn record_client(&mut self, world: &World, cluster: &Cluster, shells: &[Pid], pid: Pid) {
         let Some(info) = world.process_info(pid).filter(|info| is_program(cluster, info)) else { return };
         let running = Arc::make_mut(&mut self.running);
         if !running.contains_key(&pid) {

@@ -109,7 +109,7 @@ impl StoredOrigin {
             };
             files.iter().map(decode).collect::<Result<BTreeMap<_, _>, _>>()
         };
-        self.disks.iter().map(|(host, of)| Ok((host.clone(), files(of)?))).collect()
+        self.disks.iter().map(|(host, stored)| Ok((host.clone(), files(stored)?))).collect()
     }
 }
 
@@ -155,7 +155,7 @@ impl Lab {
         // The last inputs may be newer than the saved disks.
         run.entries.retain(|entry| entry.at <= start);
         run.entries.push(JournalEntry { at: start, input: LabInput::Reopened { disks: digest } });
-        self.begin_with(run.entries, Origin::new(config, Time::from_micros(before.start_us), disks));
+        self.prepend_run(run.entries, Origin::new(config, Time::from_micros(before.start_us), disks));
     }
 
     /// Creates a journal's lab in its state before the first input. If another version recorded the journal

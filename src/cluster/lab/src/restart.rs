@@ -72,25 +72,25 @@ fn remainder(line: &str, program: &str) -> String {
     let Some((finished, rest)) = line[..start].rmatch_indices([';', '&', '\n']).find_map(split) else {
         return line.to_owned();
     };
-    let mut kept = Vec::new();
+    let mut commands = Vec::new();
     for item in &finished {
         let later = item.and_or.rest.iter().map(|(_, pipeline)| pipeline);
         for pipeline in [&item.and_or.first].into_iter().chain(later) {
             match (&*pipeline.commands[0], &pipeline.texts[..]) {
-                (Command::Function { name, text, .. }, _) => kept.push(format!("{name}() {text}")),
+                (Command::Function { name, text, .. }, _) => commands.push(format!("{name}() {text}")),
                 (Command::Simple(simple), [text]) => {
                     let is_needed = match simple.words.first() {
                         Some(word) => word.plain().is_some_and(|word| DECLARATIONS.contains(&word)),
                         None => simple.redirects.is_empty(),
                     };
-                    kept.extend(is_needed.then(|| text.clone()));
+                    commands.extend(is_needed.then(|| text.clone()));
                 }
                 _ => {}
             }
         }
     }
-    kept.push(rest.to_owned());
-    kept.join("; ")
+    commands.push(rest.to_owned());
+    commands.join("; ")
 }
 
 #[cfg(test)]

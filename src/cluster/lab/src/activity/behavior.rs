@@ -1,7 +1,7 @@
 //! What each program did, in terms that are the same for every tool: its clients' settings, its requests and its output.
 //! Lessons judge tasks by this.
 
-use super::{HttpCall, Place};
+use super::{HttpCall, PartitionKey};
 use ottla_client::{Consumer, Producer, ShareConsumer};
 use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_records::{Batch, Limits};
@@ -37,9 +37,9 @@ pub struct Behavior {
     /// The API keys of its requests that reached a node.
     pub apis: BTreeSet<i16>,
     /// The timestamp and the result of its `ListOffsets` lookups, by partition.
-    pub lookups: Vec<(Place, i64, i64)>,
+    pub lookups: Vec<(PartitionKey, i64, i64)>,
     /// Where it began to fetch each partition.
-    pub starts: BTreeMap<Place, FetchStart>,
+    pub starts: BTreeMap<PartitionKey, FetchStart>,
     /// Its first records that reached a broker, acknowledged or not.
     pub sent: Vec<SentRecord>,
     /// Its first HTTP requests.
@@ -96,9 +96,9 @@ impl Behaviors {
         self.0.get(&pid).map(Arc::as_ref)
     }
 
-    /// Unshares a program's entry only if it is about to change.
-    fn get_mut_if(&mut self, pid: Pid, changes: impl FnOnce(&Behavior) -> bool) -> Option<&mut Behavior> {
-        if !changes(self.get(pid)?) {
+    /// Returns a program's entry if `will_change` holds for it. Otherwise the entry stays shared with checkpoints.
+    fn get_mut_if(&mut self, pid: Pid, will_change: impl FnOnce(&Behavior) -> bool) -> Option<&mut Behavior> {
+        if !will_change(self.get(pid)?) {
             return None;
         }
         Arc::make_mut(&mut self.0).get_mut(&pid).map(Arc::make_mut)
@@ -108,10 +108,12 @@ impl Behaviors {
         match event {
             TraceEvent::Started { pid, host, .. } if *host == laptop => self.started(world, *pid),
             TraceEvent::Sent { from, frame, .. } => match HttpCall::from_request(frame) {
-                Some(call) => self.called(*from, call),
+                Some(call) => self.record_http_request(*from, call),
                 None => self.inspect_clients(world, *from),
             },
-            TraceEvent::Delivered { to, frame, .. } if frame.starts_with(b"HTTP/") => self.answered(*to, frame),
+            TraceEvent::Delivered { to, frame, .. } if frame.starts_with(b"HTTP/") => {
+                self.record_http_response(*to, frame)
+            }
             TraceEvent::Printed { pid, sink, data, .. } => self.printed(*pid, sink, data),
             _ => {}
         }
@@ -128,17 +130,18 @@ impl Behaviors {
     }
 
     fn inspect_clients(&mut self, world: &World, pid: Pid) {
-        let Some(behavior) = self.get_mut_if(pid, |known| known.inspections < MAX_INSPECTIONS) else { return };
+        let Some(behavior) = self.get_mut_if(pid, |behavior| behavior.inspections < MAX_INSPECTIONS) else { return };
         behavior.inspections += 1;
         let Some(clients) = ottla_shell::clients_of(world, pid) else { return };
-        let update = |setup: &mut Option<ClientSetup>, settings, given: Option<&str>, known: Option<BTreeSet<&str>>| {
-            let Some(settings) = settings else { return };
-            let setup = setup.get_or_insert_default();
-            setup.settings = settings;
-            setup.topics.extend(known.into_iter().flatten().chain(given).map(str::to_owned));
-        };
+        let update =
+            |setup: &mut Option<ClientSetup>, settings, configured: Option<&str>, used: Option<BTreeSet<&str>>| {
+                let Some(settings) = settings else { return };
+                let setup = setup.get_or_insert_default();
+                setup.settings = settings;
+                setup.topics.extend(used.into_iter().flatten().chain(configured).map(str::to_owned));
+            };
         let (producer, consumer, member) = (clients.producer, clients.consumer, clients.share_consumer);
-        let of_share_group =
+        let share_settings =
             |member: &ShareConsumer| vec![("group.id", member.group().into()), ("group.protocol", "share".into())];
         update(
             &mut behavior.producer,
@@ -152,17 +155,17 @@ impl Behaviors {
             clients.source,
             consumer.map(Consumer::topics),
         );
-        update(&mut behavior.consumer, member.map(of_share_group), clients.source, member.map(ShareConsumer::topics));
+        update(&mut behavior.consumer, member.map(share_settings), clients.source, member.map(ShareConsumer::topics));
     }
 
-    fn called(&mut self, pid: Pid, call: HttpCall) {
-        if let Some(behavior) = self.get_mut_if(pid, |known| known.http.len() < MAX_HTTP_CALLS) {
+    fn record_http_request(&mut self, pid: Pid, call: HttpCall) {
+        if let Some(behavior) = self.get_mut_if(pid, |behavior| behavior.http.len() < MAX_HTTP_CALLS) {
             behavior.http.push(call);
         }
     }
 
-    fn answered(&mut self, pid: Pid, frame: &[u8]) {
-        let is_waiting = |known: &Behavior| known.http.last().is_some_and(|call| call.status.is_none());
+    fn record_http_response(&mut self, pid: Pid, frame: &[u8]) {
+        let is_waiting = |behavior: &Behavior| behavior.http.last().is_some_and(|call| call.status.is_none());
         if let Some(call) = self.get_mut_if(pid, is_waiting).and_then(|behavior| behavior.http.last_mut())
             && let Some((status, body)) = HttpCall::parse_response(frame)
         {
@@ -171,27 +174,29 @@ impl Behaviors {
     }
 
     pub(super) fn requested(&mut self, pid: Pid, api_key: i16) {
-        if let Some(behavior) = self.get_mut_if(pid, |known| !known.apis.contains(&api_key)) {
+        if let Some(behavior) = self.get_mut_if(pid, |behavior| !behavior.apis.contains(&api_key)) {
             behavior.apis.insert(api_key);
         }
     }
 
-    pub(super) fn looked_up(&mut self, pid: Pid, place: &Place, timestamp: i64, offset: i64) {
-        if let Some(behavior) = self.get_mut_if(pid, |known| known.lookups.len() < 4 * MAX_ITEMS) {
-            behavior.lookups.push((place.clone(), timestamp, offset));
+    pub(super) fn looked_up(&mut self, pid: Pid, topic_partition: &PartitionKey, timestamp: i64, offset: i64) {
+        if let Some(behavior) = self.get_mut_if(pid, |behavior| behavior.lookups.len() < 4 * MAX_ITEMS) {
+            behavior.lookups.push((topic_partition.clone(), timestamp, offset));
         }
     }
 
-    pub(super) fn fetched(&mut self, pid: Pid, place: &Place, start: FetchStart) {
-        let is_first = |known: &Behavior| known.starts.len() < MAX_ITEMS && !known.starts.contains_key(place);
+    pub(super) fn record_fetch_response(&mut self, pid: Pid, topic_partition: &PartitionKey, start: FetchStart) {
+        let is_first =
+            |behavior: &Behavior| behavior.starts.len() < MAX_ITEMS && !behavior.starts.contains_key(topic_partition);
         if let Some(behavior) = self.get_mut_if(pid, is_first) {
-            behavior.starts.insert(place.clone(), start);
+            behavior.starts.insert(topic_partition.clone(), start);
         }
     }
 
     pub(super) fn produced(&mut self, at: Time, pid: Pid, topic: &str, batch: &Batch) {
         // A retry has the CRC of its first attempt.
-        let is_new = |known: &Behavior| known.sent.len() < MAX_ITEMS && !known.batch_crcs.contains(&batch.header.crc);
+        let is_new =
+            |behavior: &Behavior| behavior.sent.len() < MAX_ITEMS && !behavior.batch_crcs.contains(&batch.header.crc);
         let Some(behavior) = self.get_mut_if(pid, is_new) else { return };
         behavior.batch_crcs.insert(batch.header.crc);
         let text = |field: &[u8]| prefix(field, MAX_FIELD_BYTES);
@@ -202,13 +207,13 @@ impl Behaviors {
     }
 
     fn printed(&mut self, pid: Pid, sink: &Sink, data: &[u8]) {
-        let room = |known: &Behavior| {
-            let is_client = known.producer.is_some() || known.consumer.is_some();
+        let remaining_bytes = |behavior: &Behavior| {
+            let is_client = behavior.producer.is_some() || behavior.consumer.is_some();
             let limit = if is_client { MAX_CLIENT_OUTPUT_BYTES } else { MAX_OUTPUT_BYTES };
-            limit.saturating_sub(known.displayed.len() + known.redirected.len())
+            limit.saturating_sub(behavior.displayed.len() + behavior.redirected.len())
         };
-        let Some(behavior) = self.get_mut_if(pid, |known| room(known) > 0) else { return };
-        let text = prefix(data, room(behavior));
+        let Some(behavior) = self.get_mut_if(pid, |behavior| remaining_bytes(behavior) > 0) else { return };
+        let text = prefix(data, remaining_bytes(behavior));
         match sink {
             Sink::Terminal(_) => behavior.displayed.push_str(&text),
             Sink::Null => {}

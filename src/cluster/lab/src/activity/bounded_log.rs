@@ -3,32 +3,32 @@
 use std::sync::Arc;
 
 /// The number of elements per chunk.
-const CHUNK: usize = 256;
+const CHUNK_LEN: usize = 256;
 
 /// An append-only list with a maximum length.
 #[derive(Clone, Debug)]
 pub struct BoundedLog<T> {
-    full: Vec<Arc<[T]>>,
-    last: Vec<T>,
+    full_chunks: Vec<Arc<[T]>>,
+    last_chunk: Vec<T>,
     capacity: usize,
     /// Whether a full list evicts its oldest elements. Otherwise it ignores new ones.
-    forgets: bool,
+    evicts: bool,
 }
 
 impl<T> BoundedLog<T> {
     /// Creates an empty list that accepts at most `capacity` elements.
-    pub(super) fn up_to(capacity: usize) -> BoundedLog<T> {
-        BoundedLog { full: Vec::new(), last: Vec::new(), capacity, forgets: false }
+    pub(super) fn bounded(capacity: usize) -> BoundedLog<T> {
+        BoundedLog { full_chunks: Vec::new(), last_chunk: Vec::new(), capacity, evicts: false }
     }
 
     /// Creates an empty list that retains roughly the `capacity` newest elements.
-    pub(super) fn newest(capacity: usize) -> BoundedLog<T> {
-        BoundedLog { forgets: true, ..BoundedLog::up_to(capacity) }
+    pub(super) fn evicting(capacity: usize) -> BoundedLog<T> {
+        BoundedLog { evicts: true, ..BoundedLog::bounded(capacity) }
     }
 
     /// Returns the number of elements.
     pub fn len(&self) -> usize {
-        self.full.len() * CHUNK + self.last.len()
+        self.full_chunks.len() * CHUNK_LEN + self.last_chunk.len()
     }
 
     /// Returns `true` if the list has no elements.
@@ -38,7 +38,7 @@ impl<T> BoundedLog<T> {
 
     /// Iterates over the elements, oldest first.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
-        self.full.iter().flat_map(|chunk| chunk.iter()).chain(&self.last)
+        self.full_chunks.iter().flat_map(|chunk| chunk.iter()).chain(&self.last_chunk)
     }
 
     /// Whether the list has reached its maximum length.
@@ -47,16 +47,16 @@ impl<T> BoundedLog<T> {
     }
 
     /// Appends an element, unless the list is full and does not evict.
-    pub(super) fn push(&mut self, one: T) {
+    pub(super) fn push(&mut self, element: T) {
         if self.is_full() {
-            if !self.forgets || self.full.is_empty() {
+            if !self.evicts || self.full_chunks.is_empty() {
                 return;
             }
-            self.full.remove(0);
+            self.full_chunks.remove(0);
         }
-        self.last.push(one);
-        if self.last.len() == CHUNK {
-            self.full.push(std::mem::take(&mut self.last).into());
+        self.last_chunk.push(element);
+        if self.last_chunk.len() == CHUNK_LEN {
+            self.full_chunks.push(std::mem::take(&mut self.last_chunk).into());
         }
     }
 }
@@ -66,8 +66,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn order_and_bound() {
-        let mut list = BoundedLog::up_to(1000);
+    fn a_full_list_ignores_new_elements() {
+        let mut list = BoundedLog::bounded(1000);
         assert!(list.is_empty());
         (0..2000).for_each(|n| list.push(n));
         assert_eq!((list.len(), list.is_full()), (1000, true));
@@ -75,10 +75,13 @@ mod tests {
     }
 
     #[test]
-    fn the_newest_stay() {
-        let mut list = BoundedLog::newest(1000);
+    fn an_evicting_list_retains_the_newest_elements() {
+        let mut list = BoundedLog::evicting(1000);
         (0..5000).for_each(|n| list.push(n));
-        let kept: Vec<i32> = list.iter().copied().collect();
-        assert!((1000 - CHUNK..=1000).contains(&kept.len()) && kept.iter().copied().eq(5000 - kept.len() as i32..5000));
+        let retained: Vec<i32> = list.iter().copied().collect();
+        assert!(
+            (1000 - CHUNK_LEN..=1000).contains(&retained.len())
+                && retained.iter().copied().eq(5000 - retained.len() as i32..5000)
+        );
     }
 }

@@ -1,7 +1,7 @@
 //! The clients' rejected requests, topic creations and empty fetches, taken from their own frames. Lesson predicates
 //! read them.
 
-use super::{cached::Cached, members::Place};
+use super::{cached::Cached, members::PartitionKey};
 use crate::blocks::Blocks;
 use ottla_collections::OrderedMap;
 use ottla_world::{Pid, Time};
@@ -59,19 +59,19 @@ pub(crate) struct TransactionalProducer {
 }
 
 /// The maximum number of entries in each collection.
-const REMEMBERED: usize = 2000;
+const MAX_ENTRIES: usize = 2000;
 
 /// The history of client requests. Checkpoints share it, copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub struct ClientHistory {
     refusals: Arc<Vec<Refusal>>,
     creations: Arc<Vec<TopicCreation>>,
-    waits: OrderedMap<Place, Blocks<i64, EmptyFetch>>,
-    all_waits: Cached<BTreeMap<Place, BTreeMap<i64, EmptyFetch>>>,
-    answered: Arc<OrderedMap<Pid, BTreeSet<i32>>>,
-    unknown: Arc<BTreeMap<Pid, BTreeSet<String>>>,
-    named: Arc<Vec<TransactionalProducer>>,
-    left: Arc<OrderedMap<Pid, OrderedMap<i32, Time>>>,
+    empty_fetches: OrderedMap<PartitionKey, Blocks<i64, EmptyFetch>>,
+    all_empty_fetches: Cached<BTreeMap<PartitionKey, BTreeMap<i64, EmptyFetch>>>,
+    responding_nodes: Arc<OrderedMap<Pid, BTreeSet<i32>>>,
+    unknown_topics: Arc<BTreeMap<Pid, BTreeSet<String>>>,
+    transactional_producers: Arc<Vec<TransactionalProducer>>,
+    disconnects: Arc<OrderedMap<Pid, OrderedMap<i32, Time>>>,
 }
 
 impl ClientHistory {
@@ -86,13 +86,13 @@ impl ClientHistory {
     }
 
     /// The last empty fetch for each partition and high watermark.
-    pub fn waits(&self) -> &BTreeMap<Place, BTreeMap<i64, EmptyFetch>> {
-        self.all_waits.get(|| {
+    pub fn waits(&self) -> &BTreeMap<PartitionKey, BTreeMap<i64, EmptyFetch>> {
+        self.all_empty_fetches.get(|| {
             let mut all = BTreeMap::<_, BTreeMap<_, _>>::new();
-            for (place, waits) in &self.waits {
-                let here = all.entry(place.clone()).or_default();
-                for (high_watermark, waited) in waits.iter() {
-                    here.insert(high_watermark, waited.clone());
+            for (topic_partition, fetches) in &self.empty_fetches {
+                let by_watermark = all.entry(topic_partition.clone()).or_default();
+                for (high_watermark, fetch) in fetches.iter() {
+                    by_watermark.insert(high_watermark, fetch.clone());
                 }
             }
             all
@@ -101,97 +101,103 @@ impl ClientHistory {
 
     /// The nodes that have responded to a client.
     pub fn answered(&self, pid: Pid) -> impl Iterator<Item = i32> {
-        self.answered.get(&pid).into_iter().flatten().copied()
+        self.responding_nodes.get(&pid).into_iter().flatten().copied()
     }
 
     /// The topics for which each client received `UNKNOWN_TOPIC_OR_PARTITION` in a metadata response.
     pub fn unknown(&self) -> &BTreeMap<Pid, BTreeSet<String>> {
-        &self.unknown
+        &self.unknown_topics
     }
 
     /// The producers that initialized with a `transactional.id`, in order.
-    pub(crate) fn named(&self) -> &[TransactionalProducer] {
-        &self.named
+    pub(crate) fn transactional_producers(&self) -> &[TransactionalProducer] {
+        &self.transactional_producers
     }
 
     /// Records that a producer initialized with a `transactional.id`.
-    pub(super) fn name(&mut self, at: Time, pid: Pid, id: String) {
-        if self.named.len() < REMEMBERED {
-            Arc::make_mut(&mut self.named).push(TransactionalProducer { at, pid, id });
+    pub(super) fn record_transactional_id(&mut self, at: Time, pid: Pid, id: String) {
+        if self.transactional_producers.len() < MAX_ENTRIES {
+            Arc::make_mut(&mut self.transactional_producers).push(TransactionalProducer { at, pid, id });
         }
     }
 
     /// The nodes that a client has lost its connection to, each with the time of the disconnect.
-    pub(super) fn left(&self, pid: Pid) -> impl Iterator<Item = (i32, Time)> {
-        self.left.get(&pid).into_iter().flatten().map(|(node, at)| (*node, *at))
+    pub(super) fn disconnects(&self, pid: Pid) -> impl Iterator<Item = (i32, Time)> {
+        self.disconnects.get(&pid).into_iter().flatten().map(|(node, at)| (*node, *at))
     }
 
     /// Records that a client's connection to a node closed.
-    pub(super) fn leave(&mut self, at: Time, pid: Pid, node: i32) {
-        if self.left.len() < REMEMBERED || self.left.contains_key(&pid) {
-            Arc::make_mut(&mut self.left).entry(pid).or_default().entry(node).or_insert(at);
+    pub(super) fn record_disconnect(&mut self, at: Time, pid: Pid, node: i32) {
+        if self.disconnects.len() < MAX_ENTRIES || self.disconnects.contains_key(&pid) {
+            Arc::make_mut(&mut self.disconnects).entry(pid).or_default().entry(node).or_insert(at);
         }
     }
 
     /// Records that a client connected to a node.
-    pub(super) fn meet(&mut self, pid: Pid, node: i32) {
-        if self.left.get(&pid).is_some_and(|nodes| nodes.contains_key(&node)) {
-            Arc::make_mut(&mut self.left).entry(pid).or_default().remove(&node);
+    pub(super) fn record_connect(&mut self, pid: Pid, node: i32) {
+        if self.disconnects.get(&pid).is_some_and(|nodes| nodes.contains_key(&node)) {
+            Arc::make_mut(&mut self.disconnects).entry(pid).or_default().remove(&node);
         }
     }
 
     /// Removes the lost connections of a client that has exited.
     pub(super) fn forget(&mut self, pid: Pid) {
-        if self.left.contains_key(&pid) {
-            Arc::make_mut(&mut self.left).remove(&pid);
+        if self.disconnects.contains_key(&pid) {
+            Arc::make_mut(&mut self.disconnects).remove(&pid);
         }
     }
 
     /// Records that a client received `UNKNOWN_TOPIC_OR_PARTITION` for a topic.
-    pub(super) fn is_unknown(&mut self, pid: Pid, topic: &str) {
-        let known = self.unknown.get(&pid);
-        let is_new = known.is_none_or(|topics| topics.len() < REMEMBERED && !topics.contains(topic));
-        if is_new && (known.is_some() || self.unknown.len() < REMEMBERED) {
-            Arc::make_mut(&mut self.unknown).entry(pid).or_default().insert(topic.to_owned());
+    pub(super) fn record_unknown_topic(&mut self, pid: Pid, topic: &str) {
+        let known = self.unknown_topics.get(&pid);
+        let is_new = known.is_none_or(|topics| topics.len() < MAX_ENTRIES && !topics.contains(topic));
+        if is_new && (known.is_some() || self.unknown_topics.len() < MAX_ENTRIES) {
+            Arc::make_mut(&mut self.unknown_topics).entry(pid).or_default().insert(topic.to_owned());
         }
     }
 
     /// Records that a node responded to a client.
-    pub(super) fn answer(&mut self, pid: Pid, node: i32) {
-        Arc::make_mut(&mut self.answered).entry(pid).or_default().insert(node);
+    pub(super) fn record_response(&mut self, pid: Pid, node: i32) {
+        Arc::make_mut(&mut self.responding_nodes).entry(pid).or_default().insert(node);
     }
 
-    pub(super) fn refuse(&mut self, refusal: Refusal) {
-        if self.refusals.len() < REMEMBERED {
+    pub(super) fn record_rejection(&mut self, refusal: Refusal) {
+        if self.refusals.len() < MAX_ENTRIES {
             Arc::make_mut(&mut self.refusals).push(refusal);
         }
     }
 
-    pub(super) fn create(&mut self, at: Time, pid: Pid, topics: Vec<String>) {
-        if self.creations.len() < REMEMBERED {
+    pub(super) fn record_create_request(&mut self, at: Time, pid: Pid, topics: Vec<String>) {
+        if self.creations.len() < MAX_ENTRIES {
             Arc::make_mut(&mut self.creations).push(TopicCreation { at, pid, topics, answered: None });
         }
     }
 
-    pub(super) fn created(&mut self, at: Time, pid: Pid) {
+    pub(super) fn record_create_response(&mut self, at: Time, pid: Pid) {
         if let Some(creation) = Arc::make_mut(&mut self.creations).iter_mut().rev().find(|c| c.pid == pid) {
             creation.answered = Some(at);
         }
     }
 
     /// Records an empty fetch at the high watermark.
-    pub(super) fn wait(&mut self, at: Time, pid: Pid, place: &Place, high_watermark: i64) {
-        if !self.waits.contains_key(place) {
-            self.waits.insert(place.clone(), Blocks::default());
+    pub(super) fn record_empty_fetch(
+        &mut self,
+        at: Time,
+        pid: Pid,
+        topic_partition: &PartitionKey,
+        high_watermark: i64,
+    ) {
+        if !self.empty_fetches.contains_key(topic_partition) {
+            self.empty_fetches.insert(topic_partition.clone(), Blocks::default());
         }
-        let Some(waits) = self.waits.get_mut(place) else { return };
-        if let Some(waited) = waits.get_mut(&high_watermark) {
-            *waited = EmptyFetch { at, pid };
-        } else if waits.len() < REMEMBERED {
-            waits.insert(high_watermark, EmptyFetch { at, pid });
+        let Some(fetches) = self.empty_fetches.get_mut(topic_partition) else { return };
+        if let Some(fetch) = fetches.get_mut(&high_watermark) {
+            *fetch = EmptyFetch { at, pid };
+        } else if fetches.len() < MAX_ENTRIES {
+            fetches.insert(high_watermark, EmptyFetch { at, pid });
         } else {
             return;
         }
-        self.all_waits = Cached::default();
+        self.all_empty_fetches = Cached::default();
     }
 }

@@ -3,7 +3,7 @@
 
 use super::{
     Activity,
-    members::{MemberKey, Place, assigned, owned_partitions},
+    members::{MemberKey, PartitionKey, assigned, owned_partitions},
 };
 use crate::{messages::msg, protocol::EventKind};
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind};
@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 #[derive(Clone, Debug, Default)]
 pub(super) struct PendingCommit {
     group: String,
-    offsets: Vec<(Place, i64)>,
+    offsets: Vec<(PartitionKey, i64)>,
 }
 
 impl Activity {
@@ -32,34 +32,34 @@ impl Activity {
                 let owned = self.members.combine_owned(key, owned);
                 let instance = r.group_instance_id.as_ref().map(ToString::to_string);
                 let session_timeout_ms = u64::try_from(r.session_timeout_ms).unwrap_or(0);
-                self.members.joins((at, pid), &r.group_id, (instance, session_timeout_ms), owned);
+                self.members.record_join_request((at, pid), &r.group_id, (instance, session_timeout_ms), owned);
                 &r.group_id
             }
             RequestKind::ConsumerGroupHeartbeat(r) => {
                 if r.member_epoch == 0 {
                     let instance = r.instance_id.as_ref().map(ToString::to_string);
-                    self.members.joins((at, pid), &r.group_id, (instance, 0), BTreeSet::new());
+                    self.members.record_join_request((at, pid), &r.group_id, (instance, 0), BTreeSet::new());
                 }
-                self.members.beat(at, pid);
+                self.members.record_heartbeat(at, pid);
                 if let Some(topics) = &r.topic_partitions {
-                    let places = topics.iter().flat_map(|topic| {
+                    let partitions = topics.iter().flat_map(|topic| {
                         let name = self.topic_names.get(topic.topic_id.as_bytes()).cloned().unwrap_or_default();
                         topic.partitions.iter().map(move |n| (name.clone(), *n))
                     });
-                    let places = places.collect();
-                    self.members.owns(at, key, places);
+                    let partitions = partitions.collect();
+                    self.members.set_assignment(at, key, partitions);
                 }
                 if r.member_epoch < 0 {
-                    self.members.leaves(at, key);
+                    self.members.record_leave(at, key);
                 }
                 &r.group_id
             }
             RequestKind::Heartbeat(_) => {
-                self.members.beat(at, pid);
+                self.members.record_heartbeat(at, pid);
                 return None;
             }
             RequestKind::LeaveGroup(_) => {
-                self.members.leaves(at, key);
+                self.members.record_leave(at, key);
                 return None;
             }
             RequestKind::OffsetCommit(r) => {
@@ -88,22 +88,22 @@ impl Activity {
         &mut self,
         at: Time,
         key: MemberKey,
-        committing: Option<&PendingCommit>,
+        commit: Option<&PendingCommit>,
         body: &ResponseKind,
     ) {
-        let who = (at, key.0);
+        let caller = (at, key.0);
         let error = match body {
             ResponseKind::JoinGroup(r) => r.error_code,
             ResponseKind::SyncGroup(r) => r.error_code,
             ResponseKind::Heartbeat(r) => r.error_code,
             ResponseKind::ConsumerGroupHeartbeat(r) => r.error_code,
             ResponseKind::OffsetCommit(r) => {
-                let parts = r.topics.iter().flat_map(|t| &t.partitions);
-                parts.map(|p| p.error_code).find(|code| *code != 0).unwrap_or(0)
+                let partitions = r.topics.iter().flat_map(|t| &t.partitions);
+                partitions.map(|p| p.error_code).find(|code| *code != 0).unwrap_or(0)
             }
             ResponseKind::TxnOffsetCommit(r) => {
-                let parts = r.topics.iter().flat_map(|t| &t.partitions);
-                parts.map(|p| p.error_code).find(|code| *code != 0).unwrap_or(0)
+                let partitions = r.topics.iter().flat_map(|t| &t.partitions);
+                partitions.map(|p| p.error_code).find(|code| *code != 0).unwrap_or(0)
             }
             _ => return,
         };
@@ -111,37 +111,37 @@ impl Activity {
             ErrorCode::None => {}
             // Every new member gets this response first (KIP-394).
             ErrorCode::MemberIdRequired => return,
-            error => return self.members.refused(at, key, error.name()),
+            error => return self.members.record_error(at, key, error.name()),
         }
         match body {
             ResponseKind::JoinGroup(r) => {
-                self.members.is_called(key, &r.member_id);
+                self.members.set_member_id(key, &r.member_id);
                 let assignor = r.protocol_name.as_ref().map(ToString::to_string).unwrap_or_default();
-                self.joined(who, r.generation_id, &assignor);
+                self.joined(caller, r.generation_id, &assignor);
             }
-            ResponseKind::SyncGroup(r) => self.members.owns(at, key, assigned(&r.assignment)),
+            ResponseKind::SyncGroup(r) => self.members.set_assignment(at, key, assigned(&r.assignment)),
             ResponseKind::ConsumerGroupHeartbeat(r) if r.member_epoch > 0 => {
                 if let Some(id) = &r.member_id {
-                    self.members.is_called(key, id);
+                    self.members.set_member_id(key, id);
                 }
-                self.joined(who, r.member_epoch, "");
+                self.joined(caller, r.member_epoch, "");
             }
             _ => {}
         }
-        if let Some(committing) = committing {
-            for (place, offset) in &committing.offsets {
-                self.members.committed(who, &committing.group, place.clone(), *offset);
+        if let Some(commit) = commit {
+            for (topic_partition, offset) in &commit.offsets {
+                self.members.committed(caller, &commit.group, topic_partition.clone(), *offset);
             }
-            let group = committing.group.clone();
+            let group = commit.group.clone();
             let text = msg!(event_offsets_committed, group);
-            self.events.add_event_throttled(who.0, None, EventKind::Committed { group }, text);
+            self.events.add_event_throttled(caller.0, None, EventKind::Committed { group }, text);
         }
     }
 
-    pub(super) fn joined(&mut self, who: (Time, Pid), generation: i32, assignor: &str) {
-        if let Some(group) = self.members.joined(who, generation, assignor) {
+    pub(super) fn joined(&mut self, caller: (Time, Pid), generation: i32, assignor: &str) {
+        if let Some(group) = self.members.joined(caller, generation, assignor) {
             let text = msg!(event_rebalanced, group, generation);
-            self.events.add_event(who.0, None, EventKind::Rebalanced { group, generation }, text);
+            self.events.add_event(caller.0, None, EventKind::Rebalanced { group, generation }, text);
         }
     }
 }

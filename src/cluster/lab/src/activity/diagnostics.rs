@@ -19,18 +19,18 @@ pub struct LoggedDiagnostic {
     /// What went wrong, as the program reported it.
     pub cause: Cause,
     /// The nodes that were not responding to the program at that time, each with the time this began.
-    pub(crate) unheard: Vec<(i32, Time)>,
+    pub(crate) unresponsive_nodes: Vec<(i32, Time)>,
 }
 
 /// The maximum number of lines to store per kind; the rest are only counted. Lines that differ only in digits are of
 /// the same kind.
-const OF_A_KIND: u64 = 20;
+const MAX_LINES_PER_KIND: u64 = 20;
 /// The maximum number of kinds per program. All further lines count as one kind.
-const KINDS: usize = 100;
+const MAX_KINDS: usize = 100;
 /// The maximum number of lines to store. The lines of the oldest program are evicted first.
-const REMEMBERED: usize = 10_000;
+const MAX_LINES: usize = 10_000;
 /// The maximum length of a stored line, in characters.
-const TEXT: usize = 400;
+const MAX_LINE_CHARS: usize = 400;
 
 /// The number of lines that a program printed, by kind.
 type Kinds = BTreeMap<String, u64>;
@@ -47,13 +47,26 @@ impl DiagnosticLog {
         &self.lines
     }
 
-    /// Adds what a program reported; `unheard` finds the nodes that had not answered it by then.
-    pub(super) fn reported(&mut self, at: Time, pid: Pid, note: &Diagnostics, unheard: impl Fn() -> Vec<(i32, Time)>) {
+    /// Adds what a program reported; `unresponsive_nodes` finds the nodes that had not answered it by then.
+    pub(super) fn reported(
+        &mut self,
+        at: Time,
+        pid: Pid,
+        note: &Diagnostics,
+        unresponsive_nodes: impl Fn() -> Vec<(i32, Time)>,
+    ) {
         for diagnostic in &note.0 {
-            let (line, cause): (String, _) = (diagnostic.line.chars().take(TEXT).collect(), &diagnostic.cause);
+            let (line, cause): (String, _) =
+                (diagnostic.line.chars().take(MAX_LINE_CHARS).collect(), &diagnostic.cause);
             // A log line can be the same for different exceptions, which follow on the next line.
-            if self.count(pid, &format!("{line}{cause:?}")) <= OF_A_KIND {
-                self.remember(LoggedDiagnostic { at, pid, line, cause: cause.clone(), unheard: unheard() });
+            if self.count(pid, &format!("{line}{cause:?}")) <= MAX_LINES_PER_KIND {
+                self.store(LoggedDiagnostic {
+                    at,
+                    pid,
+                    line,
+                    cause: cause.clone(),
+                    unresponsive_nodes: unresponsive_nodes(),
+                });
             }
         }
     }
@@ -61,11 +74,12 @@ impl DiagnosticLog {
     /// Adds the printed lines that read like errors, for the predicate `tool_complained` of older lesson files.
     pub(super) fn printed(&mut self, at: Time, pid: Pid, data: &Bytes) {
         let text = String::from_utf8_lossy(data);
-        let complains = |line: &&str| ["Exception", "ERROR", "Error", "WARN"].iter().any(|word| line.contains(word));
-        for line in text.lines().filter(complains) {
-            let line: String = line.chars().take(TEXT).collect();
-            if self.count(pid, &line) <= OF_A_KIND {
-                self.remember(LoggedDiagnostic { at, pid, line, cause: Cause::default(), unheard: Vec::new() });
+        let looks_like_error =
+            |line: &&str| ["Exception", "ERROR", "Error", "WARN"].iter().any(|word| line.contains(word));
+        for line in text.lines().filter(looks_like_error) {
+            let line: String = line.chars().take(MAX_LINE_CHARS).collect();
+            if self.count(pid, &line) <= MAX_LINES_PER_KIND {
+                self.store(LoggedDiagnostic { at, pid, line, cause: Cause::default(), unresponsive_nodes: Vec::new() });
             }
         }
     }
@@ -74,22 +88,22 @@ impl DiagnosticLog {
     fn count(&mut self, pid: Pid, line: &str) -> u64 {
         let kinds = Arc::make_mut(&mut self.kinds).entry(pid).or_default();
         let mut kind: String = line.chars().filter(|c| !c.is_ascii_digit()).collect();
-        if kinds.len() >= KINDS && !kinds.contains_key(&kind) {
+        if kinds.len() >= MAX_KINDS && !kinds.contains_key(&kind) {
             kind.clear();
         }
-        let times = kinds.entry(kind).or_default();
-        *times += 1;
-        *times
+        let count = kinds.entry(kind).or_default();
+        *count += 1;
+        *count
     }
 
-    fn remember(&mut self, complaint: LoggedDiagnostic) {
+    fn store(&mut self, diagnostic: LoggedDiagnostic) {
         let lines = Arc::make_mut(&mut self.lines);
-        if lines.len() >= REMEMBERED {
+        if lines.len() >= MAX_LINES {
             let first = lines.iter().map(|line| line.pid).min();
-            lines.retain(|line| Some(line.pid) != first || line.pid == complaint.pid);
-            lines.truncate(REMEMBERED - 1);
+            lines.retain(|line| Some(line.pid) != first || line.pid == diagnostic.pid);
+            lines.truncate(MAX_LINES - 1);
         }
-        lines.push(complaint);
+        lines.push(diagnostic);
     }
 }
 
@@ -98,9 +112,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_flood_hides_nothing() {
-        let mut said = DiagnosticLog::default();
-        let mut print = |pid: u32, line: &str| said.printed(Time::ZERO, Pid(pid), &Bytes::from(line.to_owned()));
+    fn a_repeated_warning_does_not_displace_other_lines() {
+        let mut log = DiagnosticLog::default();
+        let mut print = |pid: u32, line: &str| log.printed(Time::ZERO, Pid(pid), &Bytes::from(line.to_owned()));
         for number in 0..20_000 {
             print(1, &format!("[12:00:{number}] WARN Expiring {number} record(s) for t-0\nno complaint"));
         }
@@ -110,22 +124,22 @@ mod tests {
             print(3, &format!("WARN {}", char::from_u32(0x4e00 + number).unwrap()));
         }
         print(4, "ERROR the last one");
-        let of = |pid| said.lines().iter().filter(move |complaint| complaint.pid == Pid(pid));
-        assert_eq!((of(1).count(), of(2).count(), of(4).count()), (21, 1, 1));
-        assert!(of(1).any(|complaint| complaint.line.contains("Failed to allocate")));
-        assert!(of(3).count() < 200 && said.kinds[&Pid(1)].values().any(|times| *times == 20_000));
+        let lines_of = |pid| log.lines().iter().filter(move |diagnostic| diagnostic.pid == Pid(pid));
+        assert_eq!((lines_of(1).count(), lines_of(2).count(), lines_of(4).count()), (21, 1, 1));
+        assert!(lines_of(1).any(|diagnostic| diagnostic.line.contains("Failed to allocate")));
+        assert!(lines_of(3).count() < 200 && log.kinds[&Pid(1)].values().any(|count| *count == 20_000));
     }
 
     #[test]
-    fn there_is_room_for_the_newest() {
-        let mut said = DiagnosticLog::default();
+    fn a_full_log_evicts_the_oldest_program() {
+        let mut log = DiagnosticLog::default();
         for pid in 1..=300 {
             for kind in 0..50 {
                 let word = char::from_u32(0x4e00 + kind).unwrap();
-                said.printed(Time::ZERO, Pid(pid), &Bytes::from(format!("ERROR {word}")));
+                log.printed(Time::ZERO, Pid(pid), &Bytes::from(format!("ERROR {word}")));
             }
         }
-        assert!(said.lines().len() <= REMEMBERED);
-        assert_eq!(said.lines().iter().filter(|complaint| complaint.pid == Pid(300)).count(), 50);
+        assert!(log.lines().len() <= MAX_LINES);
+        assert_eq!(log.lines().iter().filter(|diagnostic| diagnostic.pid == Pid(300)).count(), 50);
     }
 }

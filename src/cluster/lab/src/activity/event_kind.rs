@@ -2,24 +2,24 @@
 //! text. An event stays small however many partitions change at once.
 
 use crate::protocol::{
-    Change, EventKind, Fault as Done, FaultKind, LAPTOP, MissedDeadline, PartitionChange, QuorumRole, Reason,
+    Change, EventKind, Fault as FaultEvent, FaultKind, LAPTOP, MissedDeadline, PartitionChange, QuorumRole, Reason,
 };
 use ottla_fact::{self as fact, BrokerFact, ControllerFact, Decision, Fact, LogFact, MemberFact, QuorumFact, RoleName};
 use ottla_world::{Fault, HostId, Signal};
 
 /// The maximum number of changes reported for one controller decision.
-const CHANGES: usize = 100;
+const MAX_CHANGES: usize = 100;
 
 /// Converts a fact that a broker or controller reported.
 pub(super) fn from_fact(fact: &Fact) -> EventKind {
     match fact {
-        Fact::Log(name, what) => from_log_fact(name.topic.clone(), name.partition, what),
+        Fact::Log(name, log_fact) => from_log_fact(name.topic.clone(), name.partition, log_fact),
         Fact::Broker(BrokerFact::Registered { .. }) => EventKind::Registered,
         Fact::Broker(BrokerFact::Fenced) => EventKind::Fenced,
         Fact::Broker(BrokerFact::Unfenced) => EventKind::Unfenced,
         Fact::Broker(BrokerFact::NoDirLeft { .. }) | Fact::Fatal(_) => EventKind::Failed,
         Fact::Broker(_) => EventKind::Other,
-        Fact::Member(late) => from_member_fact(late),
+        Fact::Member(timeout) => from_member_fact(timeout),
         Fact::Controller(_, ControllerFact::Active { epoch }) => EventKind::ControllerActive { epoch: *epoch },
         Fact::Controller(_, ControllerFact::NoLongerActive) => EventKind::ControllerInactive,
         Fact::Quorum(_, QuorumFact::Role { role, epoch, leader }) => {
@@ -31,8 +31,8 @@ pub(super) fn from_fact(fact: &Fact) -> EventKind {
     }
 }
 
-fn from_log_fact(topic: String, partition: i32, what: &LogFact) -> EventKind {
-    match what {
+fn from_log_fact(topic: String, partition: i32, log_fact: &LogFact) -> EventKind {
+    match log_fact {
         LogFact::Leads { epoch } => EventKind::Leads { topic, partition, epoch: *epoch },
         LogFact::InSync { isr } => EventKind::InSync { topic, partition, isr: isr.clone() },
         &LogFact::FollowerLate { follower, behind_ms, allowed_ms } => {
@@ -54,14 +54,14 @@ fn from_log_fact(topic: String, partition: i32, what: &LogFact) -> EventKind {
     }
 }
 
-fn from_member_fact(late: &MemberFact) -> EventKind {
-    let missed = match late.missed {
+fn from_member_fact(timeout: &MemberFact) -> EventKind {
+    let missed = match timeout.missed {
         fact::MissedDeadline::Heartbeat => MissedDeadline::Heartbeat,
         fact::MissedDeadline::Poll => MissedDeadline::Poll,
         fact::MissedDeadline::Rebalance => MissedDeadline::Rebalance,
     };
-    let (group, member) = (late.group.clone(), late.member.clone());
-    EventKind::MemberLate { group, member, missed, allowed_ms: late.allowed_ms }
+    let (group, member) = (timeout.group.clone(), timeout.member.clone());
+    EventKind::MemberLate { group, member, missed, allowed_ms: timeout.allowed_ms }
 }
 
 fn from_role(role: RoleName) -> QuorumRole {
@@ -84,7 +84,7 @@ fn from_decision(decision: &Decision) -> EventKind {
         fact::Reason::Balance => Reason::Balance,
         fact::Reason::Unclean => Reason::Unclean,
     };
-    EventKind::Decided { reason, changes: decision.changes.iter().take(CHANGES).filter_map(from_change).collect() }
+    EventKind::Decided { reason, changes: decision.changes.iter().take(MAX_CHANGES).filter_map(from_change).collect() }
 }
 
 fn from_change(change: &fact::Change) -> Option<Change> {
@@ -110,35 +110,41 @@ fn from_change(change: &fact::Change) -> Option<Change> {
     })
 }
 
-/// Converts a fault. `node` maps a host to its node; `hit` is the node that a signal was sent to, if any.
-pub(super) fn from_fault(fault: &Fault, hit: Option<i32>, node: impl Fn(HostId) -> i32) -> Done {
-    let on = |host: &HostId, what| Done { node: node(*host), pid: None, what };
+/// Converts a fault. `node` maps a host to its node; `signalled_node` is the node that a signal was sent to, if any.
+pub(super) fn from_fault(fault: &Fault, signalled_node: Option<i32>, node: impl Fn(HostId) -> i32) -> FaultEvent {
+    let host_fault = |host: &HostId, kind| FaultEvent { node: node(*host), pid: None, what: kind };
     match fault {
         Fault::Signal { pid, signal } => {
-            let what = match signal {
+            let kind = match signal {
                 Signal::Kill => FaultKind::Killed,
                 Signal::Terminate => FaultKind::ToldToStop,
                 Signal::Stop => FaultKind::Paused,
                 Signal::Continue => FaultKind::Resumed,
                 other => FaultKind::Signalled(other.number()),
             };
-            Done { node: hit.unwrap_or(LAPTOP), pid: hit.is_none().then_some(pid.0), what }
+            FaultEvent {
+                node: signalled_node.unwrap_or(LAPTOP),
+                pid: signalled_node.is_none().then_some(pid.0),
+                what: kind,
+            }
         }
-        Fault::PowerCut { host } => on(host, FaultKind::PowerLost),
-        Fault::PowerOn { host } => on(host, FaultKind::PowerBack),
-        Fault::CutLink { from, to } => on(from, FaultKind::LinkCut { to: node(*to) }),
-        Fault::HealLink { from, to } => on(from, FaultKind::LinkHealed { to: node(*to) }),
+        Fault::PowerCut { host } => host_fault(host, FaultKind::PowerLost),
+        Fault::PowerOn { host } => host_fault(host, FaultKind::PowerBack),
+        Fault::CutLink { from, to } => host_fault(from, FaultKind::LinkCut { to: node(*to) }),
+        Fault::HealLink { from, to } => host_fault(from, FaultKind::LinkHealed { to: node(*to) }),
         Fault::SlowLink { from, to, extra_us } => {
-            on(from, FaultKind::LinkSlowed { to: node(*to), ms: extra_us / 1000 })
+            host_fault(from, FaultKind::LinkSlowed { to: node(*to), ms: extra_us / 1000 })
         }
-        Fault::LossyLink { from, to, percent } => on(from, FaultKind::LinkLoses { to: node(*to), percent: *percent }),
+        Fault::LossyLink { from, to, percent } => {
+            host_fault(from, FaultKind::LinkLoses { to: node(*to), percent: *percent })
+        }
         Fault::LoseNext { from, to, segments } => {
-            on(from, FaultKind::LinkLosesNext { to: node(*to), segments: *segments })
+            host_fault(from, FaultKind::LinkLosesNext { to: node(*to), segments: *segments })
         }
-        Fault::FullDisk { host } => on(host, FaultKind::DiskFull),
-        Fault::FailDisk { host } => on(host, FaultKind::DiskFails),
-        Fault::HealDisk { host } => on(host, FaultKind::DiskWell),
-        Fault::SlowDisk { host, extra_us } => on(host, FaultKind::DiskSlowed { ms: extra_us / 1000 }),
-        Fault::SkewClock { host, skew_ms } => on(host, FaultKind::ClockOff { ms: *skew_ms }),
+        Fault::FullDisk { host } => host_fault(host, FaultKind::DiskFull),
+        Fault::FailDisk { host } => host_fault(host, FaultKind::DiskFails),
+        Fault::HealDisk { host } => host_fault(host, FaultKind::DiskWell),
+        Fault::SlowDisk { host, extra_us } => host_fault(host, FaultKind::DiskSlowed { ms: extra_us / 1000 }),
+        Fault::SkewClock { host, skew_ms } => host_fault(host, FaultKind::ClockOff { ms: *skew_ms }),
     }
 }

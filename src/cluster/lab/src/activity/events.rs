@@ -12,51 +12,51 @@ use ottla_world::{Fault, HostId, Pid, Signal, Time, TraceEvent, World};
 use std::sync::Arc;
 
 /// The minimum interval between identical client events, in milliseconds.
-const AGAIN_MS: u64 = 1000;
+const THROTTLE_INTERVAL_MS: u64 = 1000;
 /// The maximum number of distinct client events that the rate limit tracks.
-const APART: usize = 1000;
+const MAX_THROTTLED_MESSAGES: usize = 1000;
 
 /// The maximum number of events to store for explanations.
-const REMEMBERED: usize = 3000;
+const MAX_RECENT_EVENTS: usize = 3000;
 
 /// The event log.
 #[derive(Clone, Debug)]
 pub(super) struct Events {
     /// The id of the next line.
-    next: u64,
-    new: Vec<EventLine>,
+    next_id: u64,
+    new_lines: Vec<EventLine>,
     causes: Causes,
     /// When each rate-limited message was last logged.
     last_logged: OrderedMap<String, Time>,
     /// The most recent events that can be part of an explanation.
-    past: BoundedLog<Arc<EventLine>>,
+    recent: BoundedLog<Arc<EventLine>>,
 }
 
 impl Default for Events {
     fn default() -> Events {
         Events {
-            next: 0,
-            new: Vec::new(),
+            next_id: 0,
+            new_lines: Vec::new(),
             causes: Causes::default(),
             last_logged: OrderedMap::new(),
-            past: BoundedLog::newest(REMEMBERED),
+            recent: BoundedLog::evicting(MAX_RECENT_EVENTS),
         }
     }
 }
 
 impl Events {
     /// The most recent events that can be part of an explanation, in order.
-    pub(super) fn past(&self) -> impl Iterator<Item = &EventLine> {
-        self.past.iter().map(Arc::as_ref)
+    pub(super) fn recent_events(&self) -> impl Iterator<Item = &EventLine> {
+        self.recent.iter().map(Arc::as_ref)
     }
 
     /// Logs an event.
-    pub(super) fn add_event(&mut self, at: Time, node: Option<i32>, what: EventKind, text: String) {
-        let interesting = what.is_interesting();
-        let (id, at_us) = (self.next, at.as_micros());
-        let mut line = EventLine { id, at_us, node, text, what, because: None, interesting };
+    pub(super) fn add_event(&mut self, at: Time, node: Option<i32>, kind: EventKind, text: String) {
+        let interesting = kind.is_interesting();
+        let (id, at_us) = (self.next_id, at.as_micros());
+        let mut line = EventLine { id, at_us, node, text, what: kind, because: None, interesting };
         line.because = self.causes.cause_of(&line);
-        self.causes.remember(&line);
+        self.causes.add_candidate(&line);
         let is_explained = matches!(
             line.what,
             EventKind::Service(ServiceEvent::TaskFailed | ServiceEvent::SchemaRejected)
@@ -74,36 +74,43 @@ impl Events {
                     | EventKind::Security(_)
             )
         {
-            self.past.push(Arc::new(line.clone()));
+            self.recent.push(Arc::new(line.clone()));
         }
-        self.new.push(line);
-        self.next += 1;
+        self.new_lines.push(line);
+        self.next_id += 1;
     }
 
     /// Logs an event whose text is a sentence for the page, and whose cause the caller knows. Returns its id.
-    pub(super) fn add_sentence(&mut self, at: Time, what: EventKind, text: String, because: Option<u64>) -> u64 {
-        let line =
-            EventLine { id: self.next, at_us: at.as_micros(), node: None, text, what, because, interesting: true };
-        self.past.push(Arc::new(line.clone()));
-        self.new.push(line);
-        self.next += 1;
-        self.next - 1
+    pub(super) fn add_sentence(&mut self, at: Time, kind: EventKind, text: String, cause_id: Option<u64>) -> u64 {
+        let line = EventLine {
+            id: self.next_id,
+            at_us: at.as_micros(),
+            node: None,
+            text,
+            what: kind,
+            because: cause_id,
+            interesting: true,
+        };
+        self.recent.push(Arc::new(line.clone()));
+        self.new_lines.push(line);
+        self.next_id += 1;
+        self.next_id - 1
     }
 
     /// Logs an event that clients may cause many times a second. Identical messages are logged at most once a second.
-    pub(super) fn add_event_throttled(&mut self, at: Time, node: Option<i32>, what: EventKind, text: String) {
-        if self.last_logged.get(&text).is_some_and(|last| at < last.plus_millis(AGAIN_MS)) {
+    pub(super) fn add_event_throttled(&mut self, at: Time, node: Option<i32>, kind: EventKind, text: String) {
+        if self.last_logged.get(&text).is_some_and(|last| at < last.plus_millis(THROTTLE_INTERVAL_MS)) {
             return;
         }
-        if self.last_logged.len() >= APART {
+        if self.last_logged.len() >= MAX_THROTTLED_MESSAGES {
             self.last_logged.clear();
         }
         self.last_logged.insert(text.clone(), at);
-        self.add_event(at, node, what, text);
+        self.add_event(at, node, kind, text);
     }
 
     /// Logs a trace event if it belongs in the event log.
-    pub(super) fn watch(&mut self, world: &World, cluster: &Cluster, event: &TraceEvent) {
+    pub(super) fn observe(&mut self, world: &World, cluster: &Cluster, event: &TraceEvent) {
         match event {
             // `Activity::observe` and the security history log these.
             TraceEvent::Note { note, .. }
@@ -114,17 +121,17 @@ impl Events {
                     || note.fact::<ottla_broker::DuplicateBatch>().is_some()
                     || super::secured::is_security_fact(note) => {}
             TraceEvent::Note { at, pid, note } if !crate::severity::describes_output(note) => {
-                let what = note.fact::<Fact>().map(event_kind::from_fact).unwrap_or_default();
+                let kind = note.fact::<Fact>().map(event_kind::from_fact).unwrap_or_default();
                 let node = world.process_info(*pid).map(|info| cluster.node_of(info));
-                self.add_event(*at, node, what, note.to_string());
+                self.add_event(*at, node, kind, note.to_string());
             }
             TraceEvent::Fault { at, fault } => {
-                let hit = match fault {
+                let signalled_node = match fault {
                     Fault::Signal { pid, .. } => node_running(cluster, *pid),
                     _ => None,
                 };
-                let what = event_kind::from_fault(fault, hit, |host| cluster.node_on(host));
-                self.add_event(*at, None, EventKind::Fault(what), describe(world, cluster, fault));
+                let kind = event_kind::from_fault(fault, signalled_node, |host| cluster.node_on(host));
+                self.add_event(*at, None, EventKind::Fault(kind), describe(world, cluster, fault));
             }
             TraceEvent::Started { at, pid, host, command, .. }
                 if *host != cluster.laptop() && node_running(cluster, *pid).is_some() =>
@@ -143,7 +150,7 @@ impl Events {
 
     /// Takes the lines logged since the last call.
     pub(super) fn take(&mut self) -> Vec<EventLine> {
-        std::mem::take(&mut self.new)
+        std::mem::take(&mut self.new_lines)
     }
 }
 

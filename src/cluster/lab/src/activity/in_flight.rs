@@ -32,7 +32,7 @@ impl FramesInFlight {
         self.0.push_back(FrameInFlight { sent, arrives, from, to, api_key, is_response });
     }
 
-    pub(crate) fn under_way(&self, now: Time) -> impl Iterator<Item = &FrameInFlight> {
+    pub(crate) fn in_flight_at(&self, now: Time) -> impl Iterator<Item = &FrameInFlight> {
         self.0.iter().filter(move |f| f.arrives > now)
     }
 }

@@ -1,4 +1,4 @@
-//! Logs the faults that brokers carry out, and remembers their hits as causes for Why.
+//! Logs the request faults that brokers apply, and stores the affected requests (hits) for use in explanations.
 
 use super::Activity;
 use crate::{
@@ -25,37 +25,37 @@ pub(crate) struct LoggedHit {
     pub(crate) api: ApiKey,
     pub(crate) effect: RequestEffect,
     /// The id of its event.
-    pub(crate) line: u64,
+    pub(crate) event_id: u64,
     logged_at: Time,
     fault: u32,
 }
 
 impl Activity {
     /// Logs a fault, and returns the id of its event. `group` is the group that it makes rebalance.
-    pub(crate) fn injected(&mut self, at: Time, text: String, group: Option<&str>) -> u64 {
-        let line = self.events.add_sentence(at, EventKind::Other, text, None);
+    pub(crate) fn log_injected_fault(&mut self, at: Time, text: String, group: Option<&str>) -> u64 {
+        let event_id = self.events.add_sentence(at, EventKind::Other, text, None);
         if let Some(outside) = &mut self.outside {
-            outside.feed.mark(line, Tone::Fault);
-            group.into_iter().for_each(|group| outside.expect_rebalance(group, at.plus_millis(REJOIN_MS), line));
+            outside.feed.mark(event_id, Tone::Fault);
+            group.into_iter().for_each(|group| outside.expect_rebalance(group, at.plus_millis(REJOIN_MS), event_id));
         }
-        line
+        event_id
     }
 
     pub(super) fn fault_hit(&mut self, at: Time, node: i32, hit: &FaultHit) {
         let last = self.fault_hits().find(|earlier| earlier.fault == hit.fault.id).copied();
-        let (line, logged_at) = match last {
+        let (event_id, logged_at) = match last {
             Some(last) if hit.fault.hits > LOGGED_HITS && at < last.logged_at.plus_millis(1000) => {
-                (last.line, last.logged_at)
+                (last.event_id, last.logged_at)
             }
-            _ => (self.injected(at, hit_event(hit, node), None), at),
+            _ => (self.log_injected_fault(at, hit_event(hit, node), None), at),
         };
         if self.fault_hits.len() == MAX_HITS {
             self.fault_hits.remove(0);
         }
         let (api, effect, fault) = (hit.fault.api, hit.fault.effect, hit.fault.id);
-        let real = self.outside.as_ref().and_then(|outside| outside.producer_on(hit.connection));
-        let client = real.or_else(|| self.talks.get(&hit.connection).map(|talk| talk.client));
-        self.fault_hits.push(LoggedHit { at, node, client, api, effect, line, logged_at, fault });
+        let outside_producer = self.outside.as_ref().and_then(|outside| outside.producer_on(hit.connection));
+        let client = outside_producer.or_else(|| self.connections.get(&hit.connection).map(|observed| observed.client));
+        self.fault_hits.push(LoggedHit { at, node, client, api, effect, event_id, logged_at, fault });
     }
 
     /// The hit that gave a client an error, which arrived at this time.

@@ -8,7 +8,7 @@ use super::{
 use crate::{
     Cluster, NodeKind,
     protocol::{OffsetHistory, OffsetsAt},
-    views::readable_end,
+    views::leader_high_watermark,
 };
 use ottla_broker::BrokerNode;
 use ottla_collections::OrderedMap;
@@ -16,7 +16,7 @@ use ottla_world::{Pid, Time, World};
 use std::sync::Arc;
 
 /// The sampling interval, in milliseconds.
-const LOOK_MS: u64 = 200;
+const SAMPLE_INTERVAL_MS: u64 = 200;
 /// The maximum number of (group, partition) pairs to track.
 const MAX_PARTITIONS: usize = 100;
 
@@ -35,58 +35,58 @@ pub(super) struct GroupPositions<'a> {
 /// The offsets of all groups over time. Checkpoints share them, copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lags {
-    look_at: Time,
-    past: Arc<OrderedMap<GroupPartition, Samples<OffsetsAt>>>,
+    next_sample_at: Time,
+    history: Arc<OrderedMap<GroupPartition, Samples<OffsetsAt>>>,
 }
 
 impl Lags {
     /// Makes the next poll take a sample, to capture the final position of a consumer that has exited.
     pub(super) fn force_sample(&mut self) {
-        self.look_at = Time::ZERO;
+        self.next_sample_at = Time::ZERO;
     }
 
     /// Samples the groups if the interval has elapsed.
-    pub(super) fn poll(&mut self, world: &World, cluster: &Cluster, readers: &GroupPositions<'_>) {
+    pub(super) fn poll(&mut self, world: &World, cluster: &Cluster, consumers: &GroupPositions<'_>) {
         let now = world.now();
-        if now < self.look_at {
+        if now < self.next_sample_at {
             return;
         }
-        self.look_at = now.plus_millis(LOOK_MS);
+        self.next_sample_at = now.plus_millis(SAMPLE_INTERVAL_MS);
         let brokers = || cluster.ids(NodeKind::Broker).filter_map(|id| cluster.broker(world, id));
         // Position and committed offset.
         let mut found: OrderedMap<GroupPartition, (Option<i64>, Option<i64>)> = OrderedMap::new();
         for (group, (topic, partition), offset) in brokers().flat_map(BrokerNode::committed_offsets) {
             found.entry((group.to_owned(), topic.clone(), *partition)).or_default().1 = Some(offset);
         }
-        for (pid, group) in readers.groups {
-            for ((topic, partition), position) in readers.positions.get(pid).into_iter().flatten() {
+        for (pid, group) in consumers.groups {
+            for ((topic, partition), position) in consumers.positions.get(pid).into_iter().flatten() {
                 found.entry((group.clone(), topic.clone(), *partition)).or_default().0 = Some(*position);
             }
         }
-        for (place, (position, committed)) in found {
-            let Some(end) = readable_end(world, cluster, &place.1, place.2) else { continue };
+        for (key, (position, committed)) in found {
+            let Some(end) = leader_high_watermark(world, cluster, &key.1, key.2) else { continue };
             let offsets = OffsetsAt { end, position, committed };
-            let known = self.past.get(&place);
-            let is_old = known.is_some_and(|past| past.last() == Some(&offsets));
-            if !is_old && (known.is_some() || self.past.len() < MAX_PARTITIONS) {
-                Arc::make_mut(&mut self.past).entry(place).or_default().push(now, offsets);
+            let known = self.history.get(&key);
+            let is_unchanged = known.is_some_and(|history| history.last() == Some(&offsets));
+            if !is_unchanged && (known.is_some() || self.history.len() < MAX_PARTITIONS) {
+                Arc::make_mut(&mut self.history).entry(key).or_default().push(now, offsets);
             }
         }
     }
 
     /// A group's committed offset for a partition, as of the last sample.
-    pub(super) fn committed(&self, group: &str, place: &(String, i32)) -> Option<i64> {
-        self.past.get(&(group.to_owned(), place.0.clone(), place.1))?.last()?.committed
+    pub(super) fn committed(&self, group: &str, topic_partition: &(String, i32)) -> Option<i64> {
+        self.history.get(&(group.to_owned(), topic_partition.0.clone(), topic_partition.1))?.last()?.committed
     }
 
     /// A group's offsets over time, by partition.
     pub(super) fn for_group(&self, group: &str) -> Vec<OffsetHistory> {
-        let mine = self.past.iter().filter(|((id, ..), _)| id == group);
+        let of_group = self.history.iter().filter(|((id, ..), _)| id == group);
         let row = |((_, topic, partition), samples): (&GroupPartition, &Samples<OffsetsAt>)| OffsetHistory {
             topic: topic.clone(),
             partition: *partition,
             points: samples.iter().map(|(at, offsets)| (at.as_micros(), *offsets)).collect(),
         };
-        mine.map(row).collect()
+        of_group.map(row).collect()
     }
 }

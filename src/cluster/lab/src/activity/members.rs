@@ -17,7 +17,7 @@ use std::{
 };
 
 /// A topic and partition, in the form that the lab's public functions use.
-pub(crate) type Place = (String, i32);
+pub(crate) type PartitionKey = (String, i32);
 
 /// A timestamped event of a group member.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -111,7 +111,7 @@ pub struct Member {
     /// When its last heartbeat reached the coordinator.
     pub heartbeat: Option<Time>,
     /// The partitions that it owns.
-    pub held: BTreeSet<Place>,
+    pub held: BTreeSet<PartitionKey>,
 }
 
 /// Statistics of a consumer's fetch requests.
@@ -126,33 +126,33 @@ pub struct FetchStats {
 }
 
 /// The maximum number of member events to store.
-const STEPS: usize = 20_000;
+const MAX_EVENTS: usize = 20_000;
 /// The maximum number of ownership periods and of generations to store. The oldest are dropped.
-const HOLDS: usize = 2000;
+const MAX_HISTORY: usize = 2000;
 /// The number of heartbeats to store, of all members together.
-const HEARTBEATS: usize = 256;
+const MAX_HEARTBEATS: usize = 256;
 
 /// The membership history of all groups. Checkpoints share it, copy-on-write.
 #[derive(Clone, Debug)]
 pub struct Members {
     steps: BoundedLog<MemberStep>,
     heartbeats: BoundedLog<(Time, Pid)>,
-    holds: Arc<Vec<AssignmentSpan>>,
+    spans: Arc<Vec<AssignmentSpan>>,
     generations: Arc<Vec<Generation>>,
     members: Arc<OrderedMap<Pid, Member>>,
-    fetching: Arc<BTreeMap<Pid, FetchStats>>,
+    fetch_stats: Arc<BTreeMap<Pid, FetchStats>>,
     threads: threads::StreamThreads,
 }
 
 impl Default for Members {
     fn default() -> Members {
         Members {
-            steps: BoundedLog::up_to(STEPS),
-            heartbeats: BoundedLog::newest(HEARTBEATS),
-            holds: Arc::default(),
+            steps: BoundedLog::bounded(MAX_EVENTS),
+            heartbeats: BoundedLog::evicting(MAX_HEARTBEATS),
+            spans: Arc::default(),
             generations: Arc::default(),
             members: Arc::default(),
-            fetching: Arc::default(),
+            fetch_stats: Arc::default(),
             threads: Arc::default(),
         }
     }
@@ -171,7 +171,7 @@ impl Members {
 
     /// The ownership periods, ordered by start time.
     pub fn holds(&self) -> &[AssignmentSpan] {
-        &self.holds
+        &self.spans
     }
 
     /// The groups' generations, in order.
@@ -186,7 +186,7 @@ impl Members {
 
     /// The fetch statistics of each consumer, whether or not it is in a group.
     pub fn fetching(&self) -> &BTreeMap<Pid, FetchStats> {
-        &self.fetching
+        &self.fetch_stats
     }
 
     fn member(&mut self, pid: Pid, group: &str) -> &mut Member {
@@ -197,29 +197,29 @@ impl Members {
         member
     }
 
-    fn step(&mut self, at: Time, pid: Pid, what: MemberEvent) {
+    fn push_event(&mut self, at: Time, pid: Pid, event: MemberEvent) {
         if let Some(member) = self.members.get(&pid) {
             let group = member.group.clone();
-            self.steps.push(MemberStep { at, pid, group, what });
+            self.steps.push(MemberStep { at, pid, group, what: event });
         }
     }
 
     /// Records a join request. `owned` are the partitions that the member still owns meanwhile: none in an eager
     /// rebalance, its current ones in a cooperative rebalance.
-    pub(super) fn joins(
+    pub(super) fn record_join_request(
         &mut self,
         (at, pid): (Time, Pid),
         group: &str,
         (instance, session_timeout_ms): (Option<String>, u64),
-        owned: BTreeSet<Place>,
+        owned: BTreeSet<PartitionKey>,
     ) {
         let member = self.member(pid, group);
         (member.instance, member.session_timeout_ms) = (instance, session_timeout_ms);
-        self.has(at, pid, owned);
+        self.set_process_assignment(at, pid, owned);
     }
 
     /// Records the member id that the coordinator assigned.
-    pub(super) fn is_called(&mut self, key @ (pid, _): MemberKey, id: &str) {
+    pub(super) fn set_member_id(&mut self, key @ (pid, _): MemberKey, id: &str) {
         if let Some(thread) = self.thread_mut(key) {
             id.clone_into(&mut thread.member_id);
         }
@@ -231,7 +231,7 @@ impl Members {
     }
 
     /// Looks up a member's process by member id.
-    pub(crate) fn called(&self, id: &str) -> Option<Pid> {
+    pub(crate) fn pid_of_member(&self, id: &str) -> Option<Pid> {
         let of_thread = || self.threads.iter().find(|(_, thread)| thread.member_id == id).map(|((pid, _), _)| *pid);
         self.members.iter().find(|(_, member)| member.id == id).map(|(pid, _)| *pid).or_else(of_thread)
     }
@@ -251,38 +251,39 @@ impl Members {
             let assignor = assignor.to_owned();
             let generations = Arc::make_mut(&mut self.generations);
             generations.push(Generation { at, group: group.clone(), number, assignor });
-            let surplus = generations.len().saturating_sub(HOLDS);
+            let surplus = generations.len().saturating_sub(MAX_HISTORY);
             generations.drain(..surplus);
         }
-        self.step(at, pid, MemberEvent::Joined { generation: number, instance });
+        self.push_event(at, pid, MemberEvent::Joined { generation: number, instance });
         is_new.then_some(group)
     }
 
     /// Sets the partitions that a member owns from now on.
-    pub(super) fn owns(&mut self, at: Time, key: MemberKey, places: BTreeSet<Place>) {
-        let places = self.combine_owned(key, places);
-        self.has(at, key.0, places);
+    pub(super) fn set_assignment(&mut self, at: Time, key: MemberKey, partitions: BTreeSet<PartitionKey>) {
+        let partitions = self.combine_owned(key, partitions);
+        self.set_process_assignment(at, key.0, partitions);
     }
 
     /// Sets the partitions that a process owns from now on.
-    fn has(&mut self, at: Time, pid: Pid, places: BTreeSet<Place>) {
+    fn set_process_assignment(&mut self, at: Time, pid: Pid, partitions: BTreeSet<PartitionKey>) {
         let Some(member) = self.members.get(&pid) else { return };
-        if member.held == places {
+        if member.held == partitions {
             return;
         }
         let group = member.group.clone();
-        let new: Vec<Place> = places.difference(&member.held).cloned().collect();
-        let holds = Arc::make_mut(&mut self.holds);
-        let mut robbed: OrderedSet<Pid> = OrderedSet::new();
-        for hold in holds.iter_mut().filter(|hold| hold.to.is_none() && hold.group == group) {
-            let place = (hold.topic.clone(), hold.partition);
-            let is_lost = if hold.pid == pid { !places.contains(&place) } else { new.contains(&place) };
+        let new: Vec<PartitionKey> = partitions.difference(&member.held).cloned().collect();
+        let spans = Arc::make_mut(&mut self.spans);
+        let mut previous_owners: OrderedSet<Pid> = OrderedSet::new();
+        for span in spans.iter_mut().filter(|span| span.to.is_none() && span.group == group) {
+            let topic_partition = (span.topic.clone(), span.partition);
+            let is_lost =
+                if span.pid == pid { !partitions.contains(&topic_partition) } else { new.contains(&topic_partition) };
             if is_lost {
-                hold.to = Some(at);
-                robbed.insert(hold.pid);
+                span.to = Some(at);
+                previous_owners.insert(span.pid);
             }
         }
-        let begun = new.iter().map(|(topic, partition)| AssignmentSpan {
+        let new_spans = new.iter().map(|(topic, partition)| AssignmentSpan {
             group: group.clone(),
             topic: topic.clone(),
             partition: *partition,
@@ -291,19 +292,19 @@ impl Members {
             to: None,
             began: None,
         });
-        holds.extend(begun);
-        let surplus = holds.len().saturating_sub(HOLDS);
-        holds.drain(..surplus);
+        spans.extend(new_spans);
+        let surplus = spans.len().saturating_sub(MAX_HISTORY);
+        spans.drain(..surplus);
         let members = Arc::make_mut(&mut self.members);
         // An expired member does not know yet that it lost the partition, but the new owner has it regardless.
-        for other in robbed.into_iter().filter(|other| *other != pid) {
-            members.entry(other).or_default().held.retain(|place| !new.contains(place));
+        for other in previous_owners.into_iter().filter(|other| *other != pid) {
+            members.entry(other).or_default().held.retain(|topic_partition| !new.contains(topic_partition));
         }
-        members.entry(pid).or_default().held = places;
+        members.entry(pid).or_default().held = partitions;
     }
 
     /// Records that a heartbeat reached the coordinator.
-    pub(super) fn beat(&mut self, at: Time, pid: Pid) {
+    pub(super) fn record_heartbeat(&mut self, at: Time, pid: Pid) {
         if let Some(member) = Arc::make_mut(&mut self.members).get_mut(&pid) {
             member.heartbeat = Some(at);
             self.heartbeats.push((at, pid));
@@ -311,71 +312,87 @@ impl Members {
     }
 
     /// Records an error response. An error that ends the membership also clears the member's partitions.
-    pub(super) fn refused(&mut self, at: Time, key @ (pid, _): MemberKey, error: &str) {
-        self.step(at, pid, MemberEvent::Refused(error.to_owned()));
+    pub(super) fn record_error(&mut self, at: Time, key @ (pid, _): MemberKey, error: &str) {
+        self.push_event(at, pid, MemberEvent::Refused(error.to_owned()));
         if matches!(error, "UNKNOWN_MEMBER_ID" | "FENCED_INSTANCE_ID" | "ILLEGAL_GENERATION" | "FENCED_MEMBER_EPOCH") {
-            self.owns(at, key, BTreeSet::new());
+            self.set_assignment(at, key, BTreeSet::new());
         }
     }
 
     /// Records that a member left its group.
-    pub(super) fn leaves(&mut self, at: Time, key @ (pid, _): MemberKey) {
-        self.step(at, pid, MemberEvent::Left);
-        self.owns(at, key, BTreeSet::new());
+    pub(super) fn record_leave(&mut self, at: Time, key @ (pid, _): MemberKey) {
+        self.push_event(at, pid, MemberEvent::Left);
+        self.set_assignment(at, key, BTreeSet::new());
     }
 
     /// Records that a member's process exited.
-    pub(super) fn ended(&mut self, at: Time, pid: Pid, code: u8) {
-        self.step(at, pid, MemberEvent::Ended(code));
-        self.has(at, pid, BTreeSet::new());
+    pub(super) fn record_exit(&mut self, at: Time, pid: Pid, code: u8) {
+        self.push_event(at, pid, MemberEvent::Ended(code));
+        self.set_process_assignment(at, pid, BTreeSet::new());
     }
 
     /// Records an offset reset.
-    pub(super) fn resets(&mut self, (at, pid): (Time, Pid), place: &Place, timestamp_ms: i64) {
-        self.step(at, pid, MemberEvent::Reset { topic: place.0.clone(), partition: place.1, timestamp_ms });
+    pub(super) fn record_offset_reset(
+        &mut self,
+        (at, pid): (Time, Pid),
+        topic_partition: &PartitionKey,
+        timestamp_ms: i64,
+    ) {
+        self.push_event(
+            at,
+            pid,
+            MemberEvent::Reset { topic: topic_partition.0.clone(), partition: topic_partition.1, timestamp_ms },
+        );
     }
 
     /// Records an `OFFSET_OUT_OF_RANGE` error.
-    pub(super) fn out_of_range(&mut self, (at, pid): (Time, Pid), place: &Place) {
-        self.step(at, pid, MemberEvent::OutOfRange(place.0.clone(), place.1));
+    pub(super) fn out_of_range(&mut self, (at, pid): (Time, Pid), topic_partition: &PartitionKey) {
+        self.push_event(at, pid, MemberEvent::OutOfRange(topic_partition.0.clone(), topic_partition.1));
     }
 
     /// Records that a fetch request reached a broker.
-    pub(super) fn fetches(&mut self, at: Time, pid: Pid) {
-        let fetching =
-            Arc::make_mut(&mut self.fetching).entry(pid).or_insert(FetchStats { first: at, last: at, requests: 0 });
-        (fetching.last, fetching.requests) = (at, fetching.requests + 1);
+    pub(super) fn record_fetch_request(&mut self, at: Time, pid: Pid) {
+        let stats =
+            Arc::make_mut(&mut self.fetch_stats).entry(pid).or_insert(FetchStats { first: at, last: at, requests: 0 });
+        (stats.last, stats.requests) = (at, stats.requests + 1);
     }
 
     /// Records the offset of a member's first fetch from a partition that it owns.
-    pub(super) fn reads_from(&mut self, pid: Pid, place: (&str, i32), offset: i64) {
-        let is_it = |hold: &AssignmentSpan| {
-            hold.pid == pid && hold.to.is_none() && (hold.topic.as_str(), hold.partition) == place
+    pub(super) fn record_fetch_offset(&mut self, pid: Pid, topic_partition: (&str, i32), offset: i64) {
+        let is_current = |span: &AssignmentSpan| {
+            span.pid == pid && span.to.is_none() && (span.topic.as_str(), span.partition) == topic_partition
         };
-        if let Some(at) = self.holds.iter().rposition(is_it).filter(|at| self.holds[*at].began.is_none()) {
-            Arc::make_mut(&mut self.holds)[at].began = Some(offset);
+        if let Some(index) = self.spans.iter().rposition(is_current).filter(|index| self.spans[*index].began.is_none())
+        {
+            Arc::make_mut(&mut self.spans)[index].began = Some(offset);
         }
     }
 
     /// Records an offset commit.
-    pub(super) fn committed(&mut self, (at, pid): (Time, Pid), group: &str, place: Place, offset: i64) {
+    pub(super) fn committed(
+        &mut self,
+        (at, pid): (Time, Pid),
+        group: &str,
+        topic_partition: PartitionKey,
+        offset: i64,
+    ) {
         self.steps.push(MemberStep {
             at,
             pid,
             group: group.to_owned(),
-            what: MemberEvent::Committed(place.0, place.1, offset),
+            what: MemberEvent::Committed(topic_partition.0, topic_partition.1, offset),
         });
     }
 }
 
 /// The partitions in a member's assignment.
-pub(super) fn assigned(assignment: &Bytes) -> BTreeSet<Place> {
+pub(super) fn assigned(assignment: &Bytes) -> BTreeSet<PartitionKey> {
     let partitions = ottla_client::assigned_partitions(assignment).unwrap_or_default();
     partitions.into_iter().map(|p| (p.topic, p.partition)).collect()
 }
 
 /// The owned partitions in a member's subscription.
-pub(super) fn owned_partitions(subscription: &Bytes) -> BTreeSet<Place> {
+pub(super) fn owned_partitions(subscription: &Bytes) -> BTreeSet<PartitionKey> {
     let partitions = ottla_client::owned_partitions(subscription).unwrap_or_default();
     partitions.into_iter().map(|p| (p.topic, p.partition)).collect()
 }
@@ -384,26 +401,26 @@ pub(super) fn owned_partitions(subscription: &Bytes) -> BTreeSet<Place> {
 mod tests {
     use super::*;
 
-    fn places(partitions: &[i32]) -> BTreeSet<Place> {
-        partitions.iter().map(|n| ("t".to_owned(), *n)).collect()
+    fn partitions(indexes: &[i32]) -> BTreeSet<PartitionKey> {
+        indexes.iter().map(|n| ("t".to_owned(), *n)).collect()
     }
 
     #[test]
-    fn who_had_what_when() {
+    fn a_cooperative_rebalance_ends_only_the_revoked_assignment() {
         let mut members = Members::default();
         let at = |ms: u64| Time::from_micros(ms * 1000);
         let (a, b) = (Pid(1), Pid(2));
-        members.joins((at(0), a), "g", (None, 45_000), BTreeSet::new());
+        members.record_join_request((at(0), a), "g", (None, 45_000), BTreeSet::new());
         members.joined((at(1), a), 1, "range");
-        members.has(at(2), a, places(&[0, 1]));
+        members.set_process_assignment(at(2), a, partitions(&[0, 1]));
         // A cooperative rebalance: the first member keeps its partitions while rejoining, then loses one to the
         // second.
-        members.joins((at(3), b), "g", (None, 45_000), BTreeSet::new());
-        members.joins((at(4), a), "g", (None, 45_000), places(&[0, 1]));
+        members.record_join_request((at(3), b), "g", (None, 45_000), BTreeSet::new());
+        members.record_join_request((at(4), a), "g", (None, 45_000), partitions(&[0, 1]));
         members.joined((at(5), a), 2, "cooperative-sticky");
-        members.has(at(6), a, places(&[0]));
-        members.has(at(9), b, places(&[1]));
-        members.ended(at(12), b, 137);
+        members.set_process_assignment(at(6), a, partitions(&[0]));
+        members.set_process_assignment(at(9), b, partitions(&[1]));
+        members.record_exit(at(12), b, 137);
         let found: Vec<_> = members.holds().iter().map(|h| (h.pid, h.partition, h.from, h.to)).collect();
         let expected = [(a, 0, at(2), None), (a, 1, at(2), Some(at(6))), (b, 1, at(9), Some(at(12)))];
         assert_eq!(found, expected);
@@ -416,8 +433,8 @@ mod tests {
     fn a_partition_has_one_member_at_a_time() {
         let mut members = Members::default();
         for pid in [Pid(1), Pid(2)] {
-            members.joins((Time::ZERO, pid), "g", (None, 0), BTreeSet::new());
-            members.has(Time::from_micros(u64::from(pid.0)), pid, places(&[0]));
+            members.record_join_request((Time::ZERO, pid), "g", (None, 0), BTreeSet::new());
+            members.set_process_assignment(Time::from_micros(u64::from(pid.0)), pid, partitions(&[0]));
         }
         assert_eq!(members.holds()[0].to, Some(Time::from_micros(2)));
         assert!(members.get(Pid(1)).unwrap().held.is_empty() && !members.get(Pid(2)).unwrap().held.is_empty());

@@ -47,11 +47,11 @@ pub struct PartitionStep {
 }
 
 /// How long to poll the metadata after a controller decision, so that the quorum can commit it, in milliseconds.
-const WATCH_MS: u64 = 3000;
+const POLL_DURATION_MS: u64 = 3000;
 /// The polling interval, in milliseconds.
-const LOOK_MS: u64 = 5;
+const POLL_INTERVAL_MS: u64 = 5;
 /// The maximum number of changes to store.
-const REMEMBERED: usize = 20_000;
+const MAX_CHANGES: usize = 20_000;
 
 /// The history of all partitions. Checkpoints share it, copy-on-write.
 #[derive(Clone, Debug, Default)]
@@ -59,8 +59,8 @@ pub(super) struct Partitions {
     steps: Arc<Vec<PartitionStep>>,
     last: Arc<OrderedMap<(String, i32), (TopicId, PartitionState)>>,
     offset: i64,
-    look_at: Option<Time>,
-    until: Time,
+    next_poll_at: Option<Time>,
+    poll_until: Time,
 }
 
 type TopicId = [u8; 16];
@@ -71,36 +71,36 @@ impl Partitions {
     }
 
     /// Starts polling after a controller decision.
-    pub(super) fn expect(&mut self, at: Time) {
-        self.look_at = Some(at.plus_millis(LOOK_MS));
-        self.until = at.plus_millis(WATCH_MS);
+    pub(super) fn start_polling(&mut self, at: Time) {
+        self.next_poll_at = Some(at.plus_millis(POLL_INTERVAL_MS));
+        self.poll_until = at.plus_millis(POLL_DURATION_MS);
     }
 
     /// Reads the metadata if a poll is due.
     pub(super) fn poll(&mut self, world: &World, cluster: &Cluster) {
         let now = world.now();
-        if self.look_at.is_none_or(|at| now < at) {
+        if self.next_poll_at.is_none_or(|at| now < at) {
             return;
         }
-        self.look_at = (now < self.until).then(|| now.plus_millis(LOOK_MS));
+        self.next_poll_at = (now < self.poll_until).then(|| now.plus_millis(POLL_INTERVAL_MS));
         let image = views::metadata_of(world, cluster).filter(|image| image.offset() != self.offset);
         if let Some(image) = image {
             self.offset = image.offset();
-            self.take(now, &image);
+            self.record_changes(now, &image);
         }
     }
 
-    fn take(&mut self, now: Time, image: &MetadataImage) {
+    fn record_changes(&mut self, now: Time, image: &MetadataImage) {
         let fenced: Vec<i32> = image.brokers().values().filter(|b| b.fenced).map(|b| b.id).collect();
         for topic in image.topics().filter(|topic| !topic.name.starts_with("__")) {
             for (partition, state) in &topic.partitions {
-                let place = (topic.name.clone(), *partition);
+                let topic_partition = (topic.name.clone(), *partition);
                 let id = *topic.id.as_bytes();
-                let before = self.last.get(&place).filter(|(known, _)| *known == id).map(|(_, state)| state);
+                let before = self.last.get(&topic_partition).filter(|(known, _)| *known == id).map(|(_, state)| state);
                 if before.is_some_and(|before| before.partition_epoch == state.partition_epoch) {
                     continue;
                 }
-                if self.steps.len() < REMEMBERED {
+                if self.steps.len() < MAX_CHANGES {
                     let (before, after) = (before.map(PartitionAt::from_state), PartitionAt::from_state(state));
                     let (topic, fenced) = (topic.name.clone(), fenced.clone());
                     Arc::make_mut(&mut self.steps).push(PartitionStep {
@@ -112,7 +112,7 @@ impl Partitions {
                         fenced,
                     });
                 }
-                Arc::make_mut(&mut self.last).insert(place, (id, state.clone()));
+                Arc::make_mut(&mut self.last).insert(topic_partition, (id, state.clone()));
             }
         }
     }

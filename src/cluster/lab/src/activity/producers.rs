@@ -9,7 +9,7 @@ use ottla_world::{Pid, Time, World};
 use std::sync::Arc;
 
 /// The sampling interval, in milliseconds.
-const LOOK_MS: u64 = 1000;
+const SAMPLE_INTERVAL_MS: u64 = 1000;
 /// The maximum number of producers to track.
 const MAX_PRODUCERS: usize = 8;
 
@@ -17,7 +17,7 @@ const MAX_PRODUCERS: usize = 8;
 #[derive(Clone, Debug, Default)]
 struct ProducerSamples {
     name: String,
-    counted: ProducerMetrics,
+    counters: ProducerMetrics,
     requests: Samples<Option<i64>>,
     bytes: Samples<Option<i64>>,
     latency_ms: Samples<Option<i64>>,
@@ -26,8 +26,8 @@ struct ProducerSamples {
 /// The metrics of all producers, by process. Checkpoints share them, copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ProducerHistories {
-    look_at: Time,
-    looked_at: Time,
+    next_sample_at: Time,
+    last_sample_at: Time,
     all: Arc<OrderedMap<Pid, ProducerSamples>>,
 }
 
@@ -35,20 +35,20 @@ impl ProducerHistories {
     /// Samples these producers if the interval has elapsed.
     pub(super) fn poll(&mut self, world: &World, producers: impl Iterator<Item = Pid>) {
         let now = world.now();
-        if now < self.look_at {
+        if now < self.next_sample_at {
             return;
         }
-        let passed_ms = now.millis_since(self.looked_at).max(1);
-        (self.look_at, self.looked_at) = (now.plus_millis(LOOK_MS), now);
+        let elapsed_ms = now.millis_since(self.last_sample_at).max(1);
+        (self.next_sample_at, self.last_sample_at) = (now.plus_millis(SAMPLE_INTERVAL_MS), now);
         for pid in producers {
             let clients = ottla_shell::all_clients_of(world, pid);
             let metrics = clients.iter().filter_map(|clients| Some(clients.producer?.metrics()));
             let Some(metrics) = metrics.reduce(add_charted) else { continue };
             let all = Arc::make_mut(&mut self.all);
-            let writer = all
+            let samples = all
                 .entry(pid)
                 .or_insert_with(|| ProducerSamples { name: name(world, pid), ..ProducerSamples::default() });
-            writer.look(now, passed_ms, metrics);
+            samples.sample(now, elapsed_ms, metrics);
             while all.len() > MAX_PRODUCERS {
                 all.pop_first();
             }
@@ -58,38 +58,39 @@ impl ProducerHistories {
     /// Ends the series of a process that has exited.
     pub(super) fn ended(&mut self, at: Time, pid: Pid) {
         if self.all.contains_key(&pid)
-            && let Some(writer) = Arc::make_mut(&mut self.all).get_mut(&pid)
+            && let Some(samples) = Arc::make_mut(&mut self.all).get_mut(&pid)
         {
-            let lines = [&mut writer.requests, &mut writer.bytes, &mut writer.latency_ms];
-            lines.into_iter().for_each(|line| line.push(at, None));
+            let all_series = [&mut samples.requests, &mut samples.bytes, &mut samples.latency_ms];
+            all_series.into_iter().for_each(|series| series.push(at, None));
         }
     }
 
     /// All producers, in start order.
     pub(super) fn rows(&self) -> Vec<ProducerHistory> {
-        let points = |line: &Samples<Option<i64>>| line.iter().map(|(at, value)| (at.as_micros(), *value)).collect();
-        let row = |(pid, writer): (&Pid, &ProducerSamples)| ProducerHistory {
+        let points =
+            |series: &Samples<Option<i64>>| series.iter().map(|(at, value)| (at.as_micros(), *value)).collect();
+        let row = |(pid, samples): (&Pid, &ProducerSamples)| ProducerHistory {
             pid: pid.0,
-            name: writer.name.clone(),
-            requests: points(&writer.requests),
-            bytes: points(&writer.bytes),
-            latency_ms: points(&writer.latency_ms),
+            name: samples.name.clone(),
+            requests: points(&samples.requests),
+            bytes: points(&samples.bytes),
+            latency_ms: points(&samples.latency_ms),
         };
         self.all.iter().map(row).collect()
     }
 }
 
 impl ProducerSamples {
-    fn look(&mut self, now: Time, passed_ms: u64, counted: ProducerMetrics) {
-        let before = std::mem::replace(&mut self.counted, counted);
-        let a_second = |more: u64| i64::try_from(more.saturating_mul(1000) / passed_ms).ok();
+    fn sample(&mut self, now: Time, elapsed_ms: u64, counters: ProducerMetrics) {
+        let before = std::mem::replace(&mut self.counters, counters);
+        let per_second = |delta: u64| i64::try_from(delta.saturating_mul(1000) / elapsed_ms).ok();
         // The counters start again when a Python program closes its producer and opens another.
-        let growth = |read: fn(&ProducerMetrics) -> u64| read(&counted).saturating_sub(read(&before));
-        self.requests.push(now, a_second(growth(|metrics| metrics.produce_requests)));
-        self.bytes.push(now, a_second(growth(|metrics| metrics.batch_bytes)));
-        let waited = growth(|metrics| metrics.queue_ms).checked_div(growth(|metrics| metrics.batches));
-        let answered = growth(|metrics| metrics.latency_ms).checked_div(growth(|metrics| metrics.responses));
-        let latency = answered.map(|answered| answered + waited.unwrap_or(0));
+        let growth = |read: fn(&ProducerMetrics) -> u64| read(&counters).saturating_sub(read(&before));
+        self.requests.push(now, per_second(growth(|metrics| metrics.produce_requests)));
+        self.bytes.push(now, per_second(growth(|metrics| metrics.batch_bytes)));
+        let queue_ms = growth(|metrics| metrics.queue_ms).checked_div(growth(|metrics| metrics.batches));
+        let request_ms = growth(|metrics| metrics.latency_ms).checked_div(growth(|metrics| metrics.responses));
+        let latency = request_ms.map(|request_ms| request_ms + queue_ms.unwrap_or(0));
         self.latency_ms.push(now, latency.and_then(|ms| i64::try_from(ms).ok()));
     }
 }

@@ -87,34 +87,34 @@ pub struct SegmentDeletion {
 }
 
 /// The maximum number of entries in each list.
-const REMEMBERED: usize = 20_000;
+const MAX_ENTRIES: usize = 20_000;
 /// The maximum number of (consumer, partition) pairs whose first fetch offset is stored.
-const BEGINNINGS: usize = 2000;
+const MAX_START_OFFSETS: usize = 2000;
 /// The size of the largest produced batch whose records are stored, in bytes. Typed records make small batches.
 const SMALL_BATCH_BYTES: u64 = 16_384;
 /// The maximum length of a stored key or value, in characters.
-const TEXT: usize = 40;
+const MAX_TEXT_CHARS: usize = 40;
 
 /// The history of individual records.
 #[derive(Clone, Debug)]
 pub struct RecordHistory {
-    written: BoundedLog<ObservedRecord>,
-    handed: BoundedLog<ObservedRecord>,
-    began: BTreeMap<(Pid, String, i32), i64>,
-    times: BoundedLog<TimestampLookup>,
+    produced: BoundedLog<ObservedRecord>,
+    delivered: BoundedLog<ObservedRecord>,
+    start_offsets: BTreeMap<(Pid, String, i32), i64>,
+    timestamp_lookups: BoundedLog<TimestampLookup>,
     deletions: BoundedLog<Deletion>,
-    retired: BoundedLog<SegmentDeletion>,
+    deleted_segments: BoundedLog<SegmentDeletion>,
 }
 
 impl Default for RecordHistory {
     fn default() -> Self {
         RecordHistory {
-            written: BoundedLog::up_to(REMEMBERED),
-            handed: BoundedLog::up_to(REMEMBERED),
-            began: BTreeMap::new(),
-            times: BoundedLog::up_to(REMEMBERED),
-            deletions: BoundedLog::up_to(REMEMBERED),
-            retired: BoundedLog::up_to(REMEMBERED),
+            produced: BoundedLog::bounded(MAX_ENTRIES),
+            delivered: BoundedLog::bounded(MAX_ENTRIES),
+            start_offsets: BTreeMap::new(),
+            timestamp_lookups: BoundedLog::bounded(MAX_ENTRIES),
+            deletions: BoundedLog::bounded(MAX_ENTRIES),
+            deleted_segments: BoundedLog::bounded(MAX_ENTRIES),
         }
     }
 }
@@ -122,22 +122,22 @@ impl Default for RecordHistory {
 impl RecordHistory {
     /// The acknowledged records of small batches, in acknowledgement order.
     pub fn written(&self) -> &BoundedLog<ObservedRecord> {
-        &self.written
+        &self.produced
     }
 
     /// The records delivered to consumers, once per consumer, in order.
     pub fn handed(&self) -> &BoundedLog<ObservedRecord> {
-        &self.handed
+        &self.delivered
     }
 
     /// Each consumer's first fetch offset in each partition that it received records from.
     pub fn began(&self) -> &BTreeMap<(Pid, String, i32), i64> {
-        &self.began
+        &self.start_offsets
     }
 
     /// The lookups by timestamp, in order.
     pub fn times(&self) -> &BoundedLog<TimestampLookup> {
-        &self.times
+        &self.timestamp_lookups
     }
 
     /// The successful `DeleteRecords` requests, in order.
@@ -147,65 +147,90 @@ impl RecordHistory {
 
     /// The deleted segments. Each replica deletes its own, so a segment appears once per replica.
     pub fn retired(&self) -> &BoundedLog<SegmentDeletion> {
-        &self.retired
+        &self.deleted_segments
     }
 
-    pub(super) fn wrote(&mut self, (at, pid): (Time, Pid), (topic, partition): (&str, i32), base: i64, batch: &Batch) {
-        if self.written.is_full() || batch.header.size_in_bytes() > SMALL_BATCH_BYTES {
+    pub(super) fn record_produced(
+        &mut self,
+        (at, pid): (Time, Pid),
+        (topic, partition): (&str, i32),
+        base: i64,
+        batch: &Batch,
+    ) {
+        if self.produced.is_full() || batch.header.size_in_bytes() > SMALL_BATCH_BYTES {
             return;
         }
         let Ok(records) = batch.records(&Limits::default()) else { return };
-        let seen = records.iter().map(|record| {
-            let mut seen = seen((at, pid), (topic, partition), batch, record);
+        let observed = records.iter().map(|record| {
+            let mut observed = observed((at, pid), (topic, partition), batch, record);
             // The producer's offsets start at 0; the broker assigns the real base offset.
-            seen.offset = base + (record.offset - batch.header.base_offset);
-            seen
+            observed.offset = base + (record.offset - batch.header.base_offset);
+            observed
         });
-        seen.for_each(|seen| self.written.push(seen));
+        observed.for_each(|observed| self.produced.push(observed));
     }
 
-    pub(super) fn was_handed(&mut self, who: (Time, Pid), place: &(String, i32), batch: &Batch, record: &Record) {
-        if !self.handed.is_full() {
-            self.handed.push(seen(who, (&place.0, place.1), batch, record));
+    pub(super) fn record_delivered(
+        &mut self,
+        caller: (Time, Pid),
+        topic_partition: &(String, i32),
+        batch: &Batch,
+        record: &Record,
+    ) {
+        if !self.delivered.is_full() {
+            self.delivered.push(observed(caller, (&topic_partition.0, topic_partition.1), batch, record));
         }
     }
 
-    pub(super) fn begin(&mut self, pid: Pid, place: &(String, i32), offset: i64) {
-        if self.began.len() < BEGINNINGS {
-            self.began.entry((pid, place.0.clone(), place.1)).or_insert(offset);
+    pub(super) fn record_start_offset(&mut self, pid: Pid, topic_partition: &(String, i32), offset: i64) {
+        if self.start_offsets.len() < MAX_START_OFFSETS {
+            self.start_offsets.entry((pid, topic_partition.0.clone(), topic_partition.1)).or_insert(offset);
         }
     }
 
     /// Records a `ListOffsets` response. Negative timestamps mean earliest, latest and so on, and are ignored.
-    pub(super) fn time(&mut self, at: Time, place: (&str, i32), timestamp_ms: i64, offset: i64) {
+    pub(super) fn record_timestamp_lookup(
+        &mut self,
+        at: Time,
+        topic_partition: (&str, i32),
+        timestamp_ms: i64,
+        offset: i64,
+    ) {
         if timestamp_ms >= 0 {
-            let (topic, partition) = (place.0.to_owned(), place.1);
+            let (topic, partition) = (topic_partition.0.to_owned(), topic_partition.1);
             let offset = (offset >= 0).then_some(offset);
-            self.times.push(TimestampLookup { at, topic, partition, timestamp_ms, offset });
+            self.timestamp_lookups.push(TimestampLookup { at, topic, partition, timestamp_ms, offset });
         }
     }
 
-    pub(super) fn delete(&mut self, at: Time, place: (&str, i32), low_watermark: i64) {
-        let (topic, partition) = (place.0.to_owned(), place.1);
+    pub(super) fn record_deletion(&mut self, at: Time, topic_partition: (&str, i32), low_watermark: i64) {
+        let (topic, partition) = (topic_partition.0.to_owned(), topic_partition.1);
         self.deletions.push(Deletion { at, topic, partition, low_watermark });
     }
 
     /// Records that a broker deleted segments.
-    pub(super) fn retire(&mut self, at: Time, name: &PartitionName, segments: &[DeletedSegment]) {
+    pub(super) fn record_deleted_segments(&mut self, at: Time, name: &PartitionName, segments: &[DeletedSegment]) {
         for segment in segments {
-            let by = match segment.because {
+            let reason = match segment.because {
                 DeletionCause::Time(_) => SegmentDeletionReason::Time,
                 DeletionCause::Size(_) => SegmentDeletionReason::Size,
                 DeletionCause::LogStart => SegmentDeletionReason::LogStart,
             };
             let (topic, partition) = (name.topic.clone(), name.partition);
-            self.retired.push(SegmentDeletion { at, topic, partition, base_offset: segment.base_offset, by });
+            self.deleted_segments.push(SegmentDeletion {
+                at,
+                topic,
+                partition,
+                base_offset: segment.base_offset,
+                by: reason,
+            });
         }
     }
 }
 
-fn seen((at, pid): (Time, Pid), (topic, partition): (&str, i32), batch: &Batch, record: &Record) -> ObservedRecord {
-    let text = |bytes: &bytes::Bytes| -> String { String::from_utf8_lossy(bytes).chars().take(TEXT).collect() };
+fn observed((at, pid): (Time, Pid), (topic, partition): (&str, i32), batch: &Batch, record: &Record) -> ObservedRecord {
+    let text =
+        |bytes: &bytes::Bytes| -> String { String::from_utf8_lossy(bytes).chars().take(MAX_TEXT_CHARS).collect() };
     ObservedRecord {
         at,
         pid,

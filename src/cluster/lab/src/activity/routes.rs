@@ -17,7 +17,7 @@ impl Routes {
         &self.0
     }
 
-    /// A client tried to connect to an address.
+    /// Records a client's attempt to connect to an address.
     pub(super) fn connecting(&mut self, world: &World, pid: Pid, address: &str, error: Option<ConnectError>) {
         let status = match error {
             None => AddressStatus::Listening,
@@ -32,7 +32,7 @@ impl Routes {
         route.advertised.iter_mut().filter(|row| row.address == address).for_each(|row| row.status = status);
     }
 
-    /// A client received metadata.
+    /// Records the broker addresses in a metadata response.
     pub(super) fn metadata(&mut self, pid: Pid, brokers: &[MetadataResponseBroker]) {
         let Some(route) = self.get_mut(pid) else { return };
         let row = |broker: &MetadataResponseBroker| {

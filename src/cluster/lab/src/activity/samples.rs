@@ -8,7 +8,7 @@ use std::sync::Arc;
 /// The maximum number of samples. Above it, the two that are closest relative to their age are merged.
 const MAX_SAMPLES: usize = 160;
 /// The finest resolution, in milliseconds. Faster changes overwrite the last sample.
-const FINEST_MS: u64 = 50;
+const RESOLUTION_MS: u64 = 50;
 
 /// A value that can be stored in a time series.
 pub trait Sampled: Clone + PartialEq {
@@ -46,11 +46,11 @@ impl<T: Sampled> Samples<T> {
         }
         let all = Arc::make_mut(&mut self.0);
         match all.last_mut() {
-            Some((since, last)) if at < since.plus_millis(FINEST_MS) => *last = value,
+            Some((since, last)) if at < since.plus_millis(RESOLUTION_MS) => *last = value,
             _ => all.push((at, value)),
         }
         if all.len() > MAX_SAMPLES {
-            thin_out(all, at);
+            merge_closest(all, at);
         }
     }
 
@@ -74,13 +74,13 @@ impl Samples<i64> {
 
 /// Merges the two adjacent samples that are closest relative to their age, so that data twice as old has half the
 /// resolution.
-fn thin_out<T: Sampled>(all: &mut Vec<(Time, T)>, now: Time) {
-    let closeness = |n: &usize| {
+fn merge_closest<T: Sampled>(all: &mut Vec<(Time, T)>, now: Time) {
+    let relative_gap = |n: &usize| {
         let (from, to) = (all[*n].0.as_micros(), all[*n + 2].0.as_micros());
         let age = u128::from(now.as_micros() - from) + 1;
         u128::from(to - from) * 1_000_000 / age
     };
-    let Some(n) = (0..all.len().saturating_sub(2)).min_by_key(closeness) else { return };
+    let Some(n) = (0..all.len().saturating_sub(2)).min_by_key(relative_gap) else { return };
     let (_, next) = all.remove(n + 1);
     if next.height() > all[n].1.height() {
         all[n].1 = next;
@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_change_takes_no_room() {
+    fn an_unchanged_value_adds_no_sample() {
         let samples = filled([(0, 1), (100, 1), (200, 2), (210, 3), (300, 3)].into_iter());
         assert_eq!(samples.series("x").points, [(0, Some(1)), (200_000, Some(3))]);
     }

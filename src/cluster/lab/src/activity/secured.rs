@@ -39,7 +39,7 @@ impl OpenConnection {
 
 impl Activity {
     pub(crate) fn open_connections(&self) -> impl Iterator<Item = OpenConnection> {
-        self.talks.values().map(|talk| talk.open)
+        self.connections.values().map(|observed| observed.open)
     }
 
     /// Whether an event shows that a server or a client is secured.
@@ -49,7 +49,7 @@ impl Activity {
             TraceEvent::Sent { connection, from, frame, .. } => {
                 let is_sasl = frame.starts_with(&(ApiKey::SaslHandshake as i16).to_be_bytes());
                 (is_sasl || tls_record_size(frame).is_some())
-                    && self.talks.get(connection).is_some_and(|talk| talk.client == *from)
+                    && self.connections.get(connection).is_some_and(|observed| observed.client == *from)
             }
             TraceEvent::Note { note, .. } => is_security_fact(note),
             _ => false,

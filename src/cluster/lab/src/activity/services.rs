@@ -32,7 +32,7 @@ pub(super) struct Services {
     /// The latest generation of each group that a worker has joined.
     generations: OrderedMap<String, i32>,
     uses: Vec<SchemaUse>,
-    /// The place of each connector, with its configuration, and of each subject. The one that changed last is last.
+    /// The diagram elements of the connectors (with their configurations) and subjects, most recently changed last.
     changes: Vec<(String, Vec<(String, String)>)>,
 }
 
@@ -52,13 +52,13 @@ impl Activity {
         &self.services.uses
     }
 
-    /// The places of the connectors and subjects, with the one that changed last at the end.
-    pub(crate) fn changed_places(&self) -> impl Iterator<Item = &str> {
-        self.services.changes.iter().map(|(place, _)| place.as_str())
+    /// The diagram elements of the connectors and subjects, such as `connector:NAME`, most recently changed last.
+    pub(crate) fn changed_elements(&self) -> impl Iterator<Item = &str> {
+        self.services.changes.iter().map(|(element, _)| element.as_str())
     }
 
     /// Records a process that connects to a broker, if it is a service.
-    pub(super) fn meet_service(&mut self, world: &World, pid: Pid) {
+    pub(super) fn register_service(&mut self, world: &World, pid: Pid) {
         if self.is_service(pid) {
             return;
         }
@@ -87,7 +87,7 @@ impl Activity {
 
     /// Records a fact that a worker reported.
     pub(super) fn connect_fact(&mut self, world: &World, (at, pid): (Time, Pid), fact: &ConnectFact) {
-        // A new configuration restarts a connector's tasks. So does a rebalance, which is no change.
+        // A rebalance also restarts tasks, so compare the configurations to detect a change.
         if !matches!(fact.kind, ConnectFactKind::RecordSkipped { .. }) {
             for connector in connect::worker_of(world, pid).into_iter().flat_map(|worker| worker.connectors) {
                 let change = (format!("connector:{}", connector.name), connector.config);
@@ -137,7 +137,7 @@ impl Activity {
 
 impl Services {
     fn add_change(&mut self, change: (String, Vec<(String, String)>)) {
-        self.changes.retain(|(place, _)| *place != change.0);
+        self.changes.retain(|(element, _)| *element != change.0);
         self.changes.push(change);
         self.changes.drain(..self.changes.len().saturating_sub(MAX_CHANGES));
     }

@@ -69,25 +69,25 @@ pub struct LastDelivery {
 pub(super) type GroupPartition = (String, String, i32);
 
 /// The maximum number of acquired records and of acknowledged records to store.
-const REMEMBERED: usize = 20_000;
+const MAX_RECORDS: usize = 20_000;
 /// The maximum number of partitions, and of records per partition, whose last delivery is stored.
-const PLACES: usize = 200;
-const DEALT: usize = 64;
+const MAX_PARTITIONS: usize = 200;
+const MAX_LAST_DELIVERIES: usize = 64;
 
 /// The history of all share groups.
 #[derive(Clone, Debug)]
 pub struct ShareHistory {
     acquired: BoundedLog<AcquiredRecord>,
     acknowledged: BoundedLog<AcknowledgedRecord>,
-    dealt: Arc<OrderedMap<GroupPartition, OrderedMap<i64, LastDelivery>>>,
+    last_deliveries: Arc<OrderedMap<GroupPartition, OrderedMap<i64, LastDelivery>>>,
 }
 
 impl Default for ShareHistory {
     fn default() -> Self {
         ShareHistory {
-            acquired: BoundedLog::up_to(REMEMBERED),
-            acknowledged: BoundedLog::up_to(REMEMBERED),
-            dealt: Arc::default(),
+            acquired: BoundedLog::bounded(MAX_RECORDS),
+            acknowledged: BoundedLog::bounded(MAX_RECORDS),
+            last_deliveries: Arc::default(),
         }
     }
 }
@@ -115,25 +115,25 @@ impl ShareHistory {
 
     /// The last delivery of each of a partition's newest records, by offset.
     pub fn dealt(&self, group: &str, topic: &str, partition: i32) -> impl Iterator<Item = (i64, LastDelivery)> {
-        let place = (group.to_owned(), topic.to_owned(), partition);
-        self.dealt.get(&place).into_iter().flatten().map(|(offset, dealt)| (*offset, *dealt))
+        let key = (group.to_owned(), topic.to_owned(), partition);
+        self.last_deliveries.get(&key).into_iter().flatten().map(|(offset, delivery)| (*offset, *delivery))
     }
 
-    fn record_delivery(&mut self, place: GroupPartition, offset: i64, dealt: LastDelivery) {
-        let all = Arc::make_mut(&mut self.dealt);
-        if all.len() >= PLACES && !all.contains_key(&place) {
+    fn record_delivery(&mut self, key: GroupPartition, offset: i64, delivery: LastDelivery) {
+        let all = Arc::make_mut(&mut self.last_deliveries);
+        if all.len() >= MAX_PARTITIONS && !all.contains_key(&key) {
             return;
         }
-        let records = all.entry(place).or_default();
-        records.insert(offset, dealt);
-        while records.len() > DEALT {
+        let records = all.entry(key).or_default();
+        records.insert(offset, delivery);
+        while records.len() > MAX_LAST_DELIVERIES {
             records.pop_first();
         }
     }
 
     pub(super) fn acquire(&mut self, acquired: AcquiredRecord) {
-        let place = (acquired.group.clone(), acquired.topic.clone(), acquired.partition);
-        self.record_delivery(place, acquired.offset, LastDelivery { pid: acquired.pid, acknowledge_type: None });
+        let key = (acquired.group.clone(), acquired.topic.clone(), acquired.partition);
+        self.record_delivery(key, acquired.offset, LastDelivery { pid: acquired.pid, acknowledge_type: None });
         if !self.acquired.is_full() {
             self.acquired.push(acquired);
         }
@@ -148,9 +148,9 @@ impl ShareHistory {
                 Some(3) => AcknowledgeType::Rejected,
                 _ => continue,
             };
-            let place = (first.group.clone(), first.topic.clone(), first.partition);
+            let key = (first.group.clone(), first.topic.clone(), first.partition);
             self.record_delivery(
-                place,
+                key,
                 offset,
                 LastDelivery { pid: first.pid, acknowledge_type: Some(acknowledge_type) },
             );
@@ -170,7 +170,7 @@ impl Activity {
                 self.groups.insert(pid, heartbeat.group_id.to_string());
             }
             RequestKind::ShareFetch(fetch) => {
-                self.kinds.entry(pid).or_default().1 = true;
+                self.client_kinds.entry(pid).or_default().1 = true;
                 for topic in &fetch.topics {
                     for p in &topic.partitions {
                         let batches = p.acknowledgement_batches.iter();
@@ -203,7 +203,7 @@ impl Activity {
         let topic = self.topic_names.get(topic.as_bytes()).cloned().unwrap_or_default();
         for (offset, last, types) in batches {
             let (group, topic, acknowledge_type) = (group.clone(), topic.clone(), AcknowledgeType::Accepted);
-            self.sharing.acknowledge(
+            self.share_history.acknowledge(
                 AcknowledgedRecord { at, pid, group, topic, partition, offset, acknowledge_type },
                 last,
                 types,
@@ -220,12 +220,20 @@ impl Activity {
                 for acquired in p.acquired_records {
                     let count = u64::try_from(acquired.last_offset - acquired.first_offset + 1).unwrap_or(0);
                     self.read_records += count;
-                    self.ledger.handed(count);
-                    *self.records_of.entry(pid).or_default() += count;
-                    for offset in (acquired.first_offset..=acquired.last_offset).take(REMEMBERED) {
+                    self.ledger.count_delivered(count);
+                    *self.record_counts.entry(pid).or_default() += count;
+                    for offset in (acquired.first_offset..=acquired.last_offset).take(MAX_RECORDS) {
                         let (group, topic, partition) = (group.clone(), name.clone(), p.partition_index);
                         let deliveries = acquired.delivery_count;
-                        self.sharing.acquire(AcquiredRecord { at, pid, group, topic, partition, offset, deliveries });
+                        self.share_history.acquire(AcquiredRecord {
+                            at,
+                            pid,
+                            group,
+                            topic,
+                            partition,
+                            offset,
+                            deliveries,
+                        });
                     }
                 }
             }

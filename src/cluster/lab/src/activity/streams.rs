@@ -60,7 +60,7 @@ impl ClientRole {
     }
 
     /// Whether this is an internal topic, which its program looks up before the topic is created.
-    pub(super) fn creates(self, topic: &str) -> bool {
+    pub(super) fn creates_topic(self, topic: &str) -> bool {
         match self {
             ClientRole::Plain | ClientRole::ConnectTask => false,
             ClientRole::Service => true,
@@ -94,8 +94,8 @@ impl Activity {
             StreamsFactKind::LateRecordDropped { task, .. } => StreamsEvent::LateRecordDropped(task.clone()),
             StreamsFactKind::Failed { exception } => StreamsEvent::Failed(exception.clone()),
         };
-        let what = EventKind::Streams { pid: pid.0, application_id: fact.application_id.clone(), event };
-        self.events.add_event(at, Some(LAPTOP), what, fact.to_string());
+        let kind = EventKind::Streams { pid: pid.0, application_id: fact.application_id.clone(), event };
+        self.events.add_event(at, Some(LAPTOP), kind, fact.to_string());
     }
 }
 

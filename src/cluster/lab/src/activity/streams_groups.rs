@@ -2,7 +2,7 @@
 
 use super::{
     Activity,
-    members::{MemberKey, Place},
+    members::{MemberKey, PartitionKey},
 };
 use bytes::Bytes;
 use ottla_collections::OrderedMap;
@@ -30,13 +30,13 @@ pub(super) fn request(activity: &mut Activity, at: Time, key: MemberKey, frame: 
     }
     if request.member_epoch == 0 {
         let owned = members.combine_owned(key, BTreeSet::new());
-        members.joins((at, pid), &request.group_id, (request.instance_id, 0), owned);
+        members.record_join_request((at, pid), &request.group_id, (request.instance_id, 0), owned);
     }
-    members.beat(at, pid);
+    members.record_heartbeat(at, pid);
     if request.member_epoch < 0 {
-        members.leaves(at, key);
+        members.record_leave(at, key);
     } else if let Some(tasks) = &request.active_tasks {
-        members.owns(at, key, partitions(tasks, sources));
+        members.set_assignment(at, key, partitions(tasks, sources));
     }
     activity.groups.insert(pid, request.group_id);
 }
@@ -47,9 +47,9 @@ pub(super) fn response(activity: &mut Activity, at: Time, key: MemberKey, frame:
         return;
     };
     if response.error_code != 0 {
-        activity.members.refused(at, key, ErrorCode::from_code(response.error_code).name());
+        activity.members.record_error(at, key, ErrorCode::from_code(response.error_code).name());
     } else if response.member_epoch > 0 {
-        activity.members.is_called(key, &response.member_id);
+        activity.members.set_member_id(key, &response.member_id);
         activity.joined((at, key.0), response.member_epoch, "");
     }
 }
@@ -63,7 +63,7 @@ fn source_topics(subtopology: Subtopology) -> (String, Vec<String>) {
 /// The maximum number of partitions to track per member. A small request can name very many.
 const MAX_PARTITIONS: usize = 2000;
 
-fn partitions(tasks: &[TaskIds], sources: &SourceTopics) -> BTreeSet<Place> {
+fn partitions(tasks: &[TaskIds], sources: &SourceTopics) -> BTreeSet<PartitionKey> {
     let all = tasks.iter().flat_map(|tasks| {
         let topics = sources.get(&tasks.subtopology_id).map_or(&[][..], Vec::as_slice);
         tasks.partitions.iter().flat_map(move |partition| topics.iter().map(|topic| (topic.clone(), *partition)))

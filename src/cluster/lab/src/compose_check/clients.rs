@@ -1,17 +1,17 @@
 //! Where the test clients run, and which addresses they bootstrap from.
 
-use super::listeners::{Address, KafkaNode, USUAL_PORT};
+use super::listeners::{Address, DEFAULT_PORT, KafkaNode};
 use crate::docker::{has_idle_container, spec_of};
 use ottla_compose::{Project, Role, Service, Variable};
 
-/// The most addresses that are tried from one place, and the most services whose addresses are tried.
+/// The maximum number of addresses tried from one location, and of services whose addresses are tried.
 const MAX_TRIES: usize = 4;
 /// The container that stands for any application, if no service names a broker.
 pub(super) const TEST_CONTAINER: &str = "ottla-test-client";
 
 /// Where a test client runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Place {
+pub(super) enum ClientLocation {
     Host,
     /// In [`TEST_CONTAINER`].
     AnyContainer,
@@ -19,24 +19,25 @@ pub(super) enum Place {
     Service(usize, usize),
 }
 
-/// The places to test, each with the lists of bootstrap servers that it could use. The host comes first.
-pub(super) fn plan(project: &Project, brokers: &[KafkaNode<'_>]) -> Vec<(Place, Vec<Vec<Address>>)> {
-    let singly = |addresses: Vec<Address>| Vec::from_iter(addresses.into_iter().take(MAX_TRIES).map(|one| vec![one]));
-    let mut places = vec![(Place::Host, singly(host_addresses(brokers)))];
+/// The locations to test, each with the lists of bootstrap servers that it could use. The host comes first.
+pub(super) fn plan(project: &Project, brokers: &[KafkaNode<'_>]) -> Vec<(ClientLocation, Vec<Vec<Address>>)> {
+    let singly =
+        |addresses: Vec<Address>| Vec::from_iter(addresses.into_iter().take(MAX_TRIES).map(|entry| vec![entry]));
+    let mut locations = vec![(ClientLocation::Host, singly(host_addresses(brokers)))];
     let mut tested = Vec::new();
     for (index, service) in project.services.iter().enumerate() {
         let Some((variable, servers)) = bootstrap_variable(project, service) else { continue };
         if !tested.contains(&(&service.networks, servers.clone())) && tested.len() < MAX_TRIES {
             tested.push((&service.networks, servers.clone()));
-            places.push((Place::Service(index, variable), vec![servers]));
+            locations.push((ClientLocation::Service(index, variable), vec![servers]));
         }
     }
     if let Some(broker) = brokers.first().filter(|_| tested.is_empty()) {
         let addresses =
             broker.broker_listeners().map(|listener| Address::new(&broker.service.name, listener.bound.port));
-        places.push((Place::AnyContainer, singly(addresses.collect())));
+        locations.push((ClientLocation::AnyContainer, singly(addresses.collect())));
     }
-    places
+    locations
 }
 
 /// The published ports of the first broker that has any which lead to a listener. Without one, the port that a user would try.
@@ -52,7 +53,7 @@ fn host_addresses(brokers: &[KafkaNode<'_>]) -> Vec<Address> {
         let published = broker.container.ports.first().map(|(outside, _)| *outside);
         advertised.map(|address| address.port).or(published)
     };
-    let ports = brokers.iter().find_map(usable).unwrap_or_else(|| vec![guess().unwrap_or(USUAL_PORT)]);
+    let ports = brokers.iter().find_map(usable).unwrap_or_else(|| vec![guess().unwrap_or(DEFAULT_PORT)]);
     ports.into_iter().map(|port| Address::new("localhost", port)).collect()
 }
 
@@ -79,8 +80,8 @@ pub(super) fn servers_in(project: &Project, variable: &Variable) -> Option<Vec<A
         || (has(&["KAFKA"]) && has(&["BROKER"]))
         || ends.iter().any(|end| name.ends_with(end));
     let has_protocol =
-        |one: &str| one.split_once("://").is_none_or(|(it, _)| !it.to_ascii_lowercase().starts_with("http"));
-    let items = servers_text(variable).split(',').map(|one| Address::parse(one).filter(|_| has_protocol(one)));
+        |entry: &str| entry.split_once("://").is_none_or(|(it, _)| !it.to_ascii_lowercase().starts_with("http"));
+    let items = servers_text(variable).split(',').map(|entry| Address::parse(entry).filter(|_| has_protocol(entry)));
     let servers: Vec<Address> = items.collect::<Option<_>>().filter(|_| is_named && !has(&["JMX", "ADVERTISED"]))?;
     let is_other_service = |address: &Address| {
         let mut others = project.services.iter().filter(|it| !matches!(it.role, Role::Kafka(_)));

@@ -2,7 +2,7 @@
 
 use super::{
     ChangedLine, ComposeFix, ComposeNote,
-    clients::Place,
+    clients::ClientLocation,
     diagnosis::{Finding, diagnose},
     trial::Trial,
 };
@@ -10,7 +10,7 @@ use crate::messages::msg;
 use ottla_compose::{Edit, Inputs};
 use similar::{Algorithm, capture_diff_slices};
 
-/// The most problems in one file that are fixed one after the other.
+/// The maximum number of problems in one file that are fixed in turn.
 const MAX_ROUNDS: usize = 4;
 
 /// Returns the fix, and a note for each further problem that it corrects.
@@ -21,7 +21,8 @@ pub(super) fn search(
     first: &Finding,
 ) -> Option<(ComposeFix, Vec<ComposeNote>)> {
     let original = ottla_text::text_of(file).ok()?;
-    let works_inside = |trial: &Trial| trial.attempts.iter().any(|it| it.place != Place::Host && it.has_passed());
+    let works_inside =
+        |trial: &Trial| trial.attempts.iter().any(|it| it.location != ClientLocation::Host && it.has_passed());
     let (mut text, mut edits, mut services) = (original.clone(), first.edits.clone(), Vec::new());
     let mut notes = Vec::new();
     for _ in 0..MAX_ROUNDS {

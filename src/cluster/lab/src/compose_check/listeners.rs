@@ -12,7 +12,7 @@ pub(super) const PROTOCOLS: &str = "listener.security.protocol.map";
 pub(super) const INTER_BROKER: &str = "inter.broker.listener.name";
 pub(super) const VOTERS: &str = "controller.quorum.voters";
 /// Kafka's default port.
-pub(super) const USUAL_PORT: u16 = 9092;
+pub(super) const DEFAULT_PORT: u16 = 9092;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Address {

@@ -1,6 +1,6 @@
-//! What limits a result, and what else is worth knowing about a file.
+//! The notes of a report: limits of the result, and warnings about the file.
 
-use super::{ComposeNote, clients::Place, trial::Trial};
+use super::{ComposeNote, clients::ClientLocation, trial::Trial};
 use crate::{docker::version_for, messages::msg};
 use ottla_compose::{Project, Role, Server, Service};
 
@@ -58,13 +58,13 @@ pub(super) fn all(trial: &Trial, works: bool) -> Vec<ComposeNote> {
 /// A published port that leads to a listener for containers.
 fn other_port(trial: &Trial) -> Option<ComposeNote> {
     trial.other_ports.iter().find_map(|attempt| {
-        let (server, (_, address, _)) = (&attempt.seen.bootstrap.as_ref()?.0, trial.bad_advertised(attempt)?);
+        let (server, (_, address, _)) = (&attempt.observed.bootstrap.as_ref()?.0, trial.bad_advertised(attempt)?);
         Some(ComposeNote { line: None, text: msg!(check_note_other_port, server, address) })
     })
 }
 
 fn other_containers(trial: &Trial) -> Option<ComposeNote> {
-    let attempt = trial.attempts.iter().find(|it| it.place == Place::AnyContainer && !it.has_passed())?;
+    let attempt = trial.attempts.iter().find(|it| it.location == ClientLocation::AnyContainer && !it.has_passed())?;
     let text = trial.bad_advertised(attempt).map(|(_, address, _)| msg!(check_note_no_container_listener, address))?;
     Some(ComposeNote { line: trial.brokers().first().map(|broker| broker.advertised_line()), text })
 }

@@ -17,16 +17,16 @@ const CONNECT_MS: u64 = 2_000;
 /// How long each of the later steps may take, in addition to the group's initial delay.
 const STEP_MS: u64 = 8_000;
 
-/// Why a connection is of no use.
+/// The reason that a connection to a broker failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Miss {
+pub(super) enum ConnectFailure {
     UnknownHost,
     Refused,
     /// Something listens, but does not answer as a broker.
     NoBroker,
 }
 
-/// What a probe is to do.
+/// The parameters of a probe.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Task {
     /// Its topic and its group.
@@ -39,13 +39,13 @@ pub(super) struct Task {
     pub(super) group_delay_ms: u64,
 }
 
-/// What a probe has seen so far.
+/// A probe's results so far.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Seen {
-    /// The address that answered, or else the last one that it tried.
-    pub(super) bootstrap: Option<(Address, Option<Miss>)>,
+pub(super) struct ProbeResult {
+    /// The address that answered, or else the first one that failed.
+    pub(super) bootstrap: Option<(Address, Option<ConnectFailure>)>,
     /// The brokers in the metadata, up to the first that it could not connect to.
-    pub(super) advertised: Vec<(i32, Address, Option<Miss>)>,
+    pub(super) advertised: Vec<(i32, Address, Option<ConnectFailure>)>,
     /// The number of records, or the error.
     pub(super) produced: Option<Result<usize, JavaError>>,
     pub(super) consumed: Option<Result<usize, JavaError>>,
@@ -68,7 +68,7 @@ enum Stage {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Probe {
     pub(super) task: Task,
-    pub(super) seen: Seen,
+    pub(super) observed: ProbeResult,
     stage: Stage,
     deadline: Time,
     /// The records that the present step has handled.
@@ -85,7 +85,7 @@ impl Probe {
     }
 
     fn settings(&self, extra: &[(&str, &str)]) -> BTreeMap<String, String> {
-        let server = self.seen.bootstrap.as_ref().map(|(address, _)| address.to_string()).unwrap_or_default();
+        let server = self.observed.bootstrap.as_ref().map(|(address, _)| address.to_string()).unwrap_or_default();
         let extra = extra.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned()));
         extra.chain([("bootstrap.servers".to_owned(), server)]).collect()
     }
@@ -101,18 +101,22 @@ impl Probe {
     }
 
     /// Why a connection has failed, if it has.
-    fn miss(&self, cx: &Context<'_>, input: &Input, own: ConnectionId) -> Option<Miss> {
+    fn failure(&self, cx: &Context<'_>, input: &Input, own: ConnectionId) -> Option<ConnectFailure> {
         match input {
             Input::ConnectFailed { connection, error } if *connection == own => {
-                Some(if *error == ConnectError::UnknownHost { Miss::UnknownHost } else { Miss::Refused })
+                Some(if *error == ConnectError::UnknownHost {
+                    ConnectFailure::UnknownHost
+                } else {
+                    ConnectFailure::Refused
+                })
             }
-            Input::Closed { connection } if *connection == own => Some(Miss::NoBroker),
-            _ => (self.deadline <= cx.now()).then_some(Miss::NoBroker),
+            Input::Closed { connection } if *connection == own => Some(ConnectFailure::NoBroker),
+            _ => (self.deadline <= cx.now()).then_some(ConnectFailure::NoBroker),
         }
     }
 
     fn on_bootstrap(&mut self, cx: &mut Context<'_>, input: &Input, index: usize, own: ConnectionId) -> Stage {
-        let mut miss = self.miss(cx, input, own);
+        let mut failure = self.failure(cx, input, own);
         match input {
             Input::Connected { connection } if *connection == own => {
                 let request = RequestKind::Metadata(MetadataRequest::default().with_topics(Some(Vec::new())));
@@ -122,21 +126,21 @@ impl Probe {
                 if let Ok((_, ResponseKind::Metadata(body))) =
                     decode_response(ApiKey::Metadata, METADATA_VERSION, frame)
                 {
-                    self.seen.bootstrap = Some((self.task.servers[index].clone(), None));
+                    self.observed.bootstrap = Some((self.task.servers[index].clone(), None));
                     let brokers = body.brokers.iter();
                     let brokers = brokers.map(|it| (it.node_id.0, Address::new(&it.host, it.port as u16)));
                     let mut brokers: Vec<(i32, Address)> = brokers.collect();
                     brokers.stable_sort_by(|a, b| a.0.cmp(&b.0));
                     return self.visit(cx, brokers);
                 }
-                miss = Some(Miss::NoBroker);
+                failure = Some(ConnectFailure::NoBroker);
             }
             _ => {}
         }
-        if miss.is_none() {
+        if failure.is_none() {
             return Stage::Bootstrap(index, own);
         }
-        self.seen.bootstrap.get_or_insert((self.task.servers[index].clone(), miss));
+        self.observed.bootstrap.get_or_insert((self.task.servers[index].clone(), failure));
         self.bootstrap(cx, index + 1)
     }
 
@@ -145,11 +149,11 @@ impl Probe {
         if let Some((_, address)) = brokers.first().cloned() {
             return Stage::Advertised(brokers, self.connect(cx, &address));
         }
-        if self.seen.advertised.is_empty() {
+        if self.observed.advertised.is_empty() {
             return Stage::Done;
         }
         self.deadline = cx.now().plus_millis(STEP_MS);
-        let (name, partitions) = (self.task.name.clone(), Some(self.seen.advertised.len() as i32));
+        let (name, partitions) = (self.task.name.clone(), Some(self.observed.advertised.len() as i32));
         let topic =
             NewTopic { name, partitions, replication_factor: self.task.replication_factor, ..NewTopic::default() };
         match Admin::with_resolver(&self.settings(&[]), cx.resolver()) {
@@ -169,17 +173,17 @@ impl Probe {
         mut brokers: Vec<(i32, Address)>,
         own: ConnectionId,
     ) -> Stage {
-        let miss = self.miss(cx, input, own);
-        if miss.is_none() && *input != (Input::Connected { connection: own }) {
+        let failure = self.failure(cx, input, own);
+        if failure.is_none() && *input != (Input::Connected { connection: own }) {
             return Stage::Advertised(brokers, own);
         }
         let (id, address) = brokers.remove(0);
-        self.seen.advertised.push((id, address, miss));
-        if miss.is_some() { Stage::Done } else { self.visit(cx, brokers) }
+        self.observed.advertised.push((id, address, failure));
+        if failure.is_some() { Stage::Done } else { self.visit(cx, brokers) }
     }
 
     fn fail_to_produce(&mut self, error: JavaError) -> Stage {
-        self.seen.produced = Some(Err(error));
+        self.observed.produced = Some(Err(error));
         Stage::Done
     }
 
@@ -198,7 +202,7 @@ impl Probe {
         }
         self.deadline = cx.now().plus_millis(STEP_MS);
         let mut producer = Producer::with_resolver(&self.settings(&[("retries", "5")]), cx.resolver())?;
-        for partition in (0..).take(self.seen.advertised.len()) {
+        for partition in (0..).take(self.observed.advertised.len()) {
             let (topic, value) = (self.task.name.clone(), Some("test".into()));
             producer.send(cx, ProducerRecord { topic, partition: Some(partition), value, ..ProducerRecord::default() });
         }
@@ -220,10 +224,10 @@ impl Probe {
                 ProducerEvent::Failed { error, .. } => return Err(error),
             }
         }
-        if self.records < self.seen.advertised.len() {
+        if self.records < self.observed.advertised.len() {
             return self.timeout(cx).map_or(Ok(Stage::Produce(producer)), Err);
         }
-        self.seen.produced = Some(Ok(std::mem::take(&mut self.records)));
+        self.observed.produced = Some(Ok(std::mem::take(&mut self.records)));
         self.deadline = cx.now().plus_millis(STEP_MS + self.task.group_delay_ms);
         let settings = self.settings(&[("group.id", &self.task.name), ("auto.offset.reset", "earliest")]);
         let mut consumer = Consumer::with_resolver(&settings, cx.resolver())?;
@@ -240,9 +244,9 @@ impl Probe {
             ConsumerEvent::Failed { error } => Some(error),
             _ => None,
         });
-        let success = (self.records >= self.seen.advertised.len()).then_some(Ok(self.records));
-        self.seen.consumed = success.or(failure.or(self.timeout(cx)).map(Err));
-        if self.seen.consumed.is_some() { Stage::Done } else { Stage::Consume(consumer) }
+        let success = (self.records >= self.observed.advertised.len()).then_some(Ok(self.records));
+        self.observed.consumed = success.or(failure.or(self.timeout(cx)).map(Err));
+        if self.observed.consumed.is_some() { Stage::Done } else { Stage::Consume(consumer) }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::{
     clients::{servers_in, servers_text},
-    listeners::{ADVERTISED, Address, INTER_BROKER, KafkaNode, LISTENERS, Listener, PROTOCOLS, USUAL_PORT},
+    listeners::{ADVERTISED, Address, DEFAULT_PORT, INTER_BROKER, KafkaNode, LISTENERS, Listener, PROTOCOLS},
     trial::Trial,
 };
 use ottla_compose::{Edit, Role};
@@ -84,9 +84,9 @@ fn choose(broker: &KafkaNode<'_>) -> (Vec<Listener>, [usize; 2]) {
     let mut add = |name: &str, first_port: u16| {
         let name = if broker.listener_named(name).is_some() { format!("{name}2") } else { name.to_owned() };
         let port = (first_port..).find(|port| all.iter().all(|it| it.bound.port != *port)).unwrap_or(first_port);
-        let like =
+        let bind_host =
             broker.broker_listeners().next().map_or("", |it| if it.bound.host.is_empty() { "" } else { "0.0.0.0" });
-        all.push(Listener { name, bound: Address::new(like, port), advertised: None, is_controller: false });
+        all.push(Listener { name, bound: Address::new(bind_host, port), advertised: None, is_controller: false });
         all.len() - 1
     };
     let indexes =
@@ -109,9 +109,9 @@ fn host_port(broker: &KafkaNode<'_>, host: &Listener, docker: &Listener, taken: 
     candidates
         .chain(likely.map(|pair| pair.0))
         .chain(advertised)
-        .chain(USUAL_PORT..u16::MAX)
+        .chain(DEFAULT_PORT..u16::MAX)
         .find(is_free)
-        .unwrap_or(USUAL_PORT)
+        .unwrap_or(DEFAULT_PORT)
 }
 
 fn properties(broker: &KafkaNode<'_>, listeners: &[Listener], inter_broker: &str) -> Vec<Edit> {

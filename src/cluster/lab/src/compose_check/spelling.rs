@@ -23,7 +23,7 @@ const KEYS: [&str; 11] = [
     "process.roles",
     "zookeeper.connect",
 ];
-/// The most letters that a misspelled name adds or lacks. A wrong letter counts as both.
+/// The maximum number of letters that a misspelled name adds or lacks. A wrong letter counts as both.
 const MAX_DIFFERENCE: usize = 2;
 
 /// A variable, with its right name and value.

@@ -3,7 +3,7 @@
 use super::{
     AttemptStep, CheckedContainer, CheckedListener, ClientAttempt, ComposeFix, ComposeProblem, ComposeReport,
     ComposeVerdict, ListenerPlace, SkippedService,
-    clients::Place,
+    clients::ClientLocation,
     diagnosis::Finding,
     listeners::{Address, KafkaNode},
     notes,
@@ -50,7 +50,7 @@ pub(super) fn report(trial: &Trial, finding: Option<Finding>, fix: Option<Compos
     ComposeReport {
         verdict: finding.as_ref().map_or(ComposeVerdict::Works, |finding| finding.verdict),
         works_on_host: trial.attempts.first().is_some_and(Attempt::has_passed)
-            && finding.as_ref().is_none_or(|it| it.unseen_headline.is_none()),
+            && finding.as_ref().is_none_or(|it| it.static_headline.is_none()),
         headline: headline(trial, finding.as_ref()),
         version: Some(trial.lab.cluster.version().to_string()),
         containers: trial.containers().map(|it| container(trial, it)).collect(),
@@ -68,14 +68,14 @@ fn headline(trial: &Trial, finding: Option<&Finding>) -> String {
     let Some(finding) = finding else {
         return if works_inside { msg!(check_headline_works) } else { msg!(check_headline_host_only) }.to_owned();
     };
-    if let Some(headline) = finding.unseen_headline {
+    if let Some(headline) = finding.static_headline {
         return headline.to_owned();
     }
     let failed = finding.problem.attempt.and_then(|index| trial.attempts.get(index as usize));
     let service = finding.problem.service.as_deref().unwrap_or_default();
     match (finding.verdict, failed) {
         (ComposeVerdict::OutOfScope, _) => msg!(check_headline_out_of_scope).to_owned(),
-        (_, Some(Attempt { place: Place::Service(index, _), .. })) => {
+        (_, Some(Attempt { location: ClientLocation::Service(index, _), .. })) => {
             msg!(check_headline_service, service = trial.project.services[*index].name)
         }
         (ComposeVerdict::DependsOnMachine, _) => msg!(check_headline_depends).to_owned(),
@@ -83,9 +83,9 @@ fn headline(trial: &Trial, finding: Option<&Finding>) -> String {
             msg!(check_headline_not_ready, service)
         }
         (_, None) => msg!(check_headline_no_start, service),
-        (_, Some(host)) if matches!(host.seen.produced, Some(Ok(_))) => msg!(check_headline_no_groups).to_owned(),
+        (_, Some(host)) if matches!(host.observed.produced, Some(Ok(_))) => msg!(check_headline_no_groups).to_owned(),
         _ if works_inside => msg!(check_headline_containers_only).to_owned(),
-        (_, Some(host)) if host.seen.produced.is_some() && trial.bad_advertised(host).is_none() => {
+        (_, Some(host)) if host.observed.produced.is_some() && trial.bad_advertised(host).is_none() => {
             msg!(check_headline_no_produce).to_owned()
         }
         _ => msg!(check_headline_unusable).to_owned(),
@@ -98,7 +98,7 @@ fn usage(trial: &Trial) -> Option<String> {
         let broker = brokers.iter().find(|it| it.container.node == Some(*id));
         broker.map_or_else(|| address.to_string(), |broker| broker.for_clients(address).to_string())
     };
-    let servers = |attempt: &Attempt| Vec::from_iter(attempt.seen.advertised.iter().map(named)).join(",");
+    let servers = |attempt: &Attempt| Vec::from_iter(attempt.observed.advertised.iter().map(named)).join(",");
     let host = servers(trial.attempts.first()?);
     Some(match trial.attempts.iter().skip(1).find(|attempt| attempt.has_passed()) {
         Some(attempt) => msg!(check_usage, host, inside = servers(attempt)),
@@ -147,24 +147,25 @@ fn attempt(trial: &Trial, attempt: &Attempt) -> ClientAttempt {
         text: result.as_ref().map_or_else(error_name, |count| msg!(check_records, count = *count)),
         reached: None,
     };
-    let (seen, bad) = (&attempt.seen, trial.bad_advertised(attempt));
-    let bootstrap = seen.bootstrap.as_ref().map(|(address, miss)| connection(address, miss.is_none()));
-    let advertised = bad.or(seen.advertised.first()).map(|(_, address, _)| connection(address, bad.is_none()));
+    let (observed, bad) = (&attempt.observed, trial.bad_advertised(attempt));
+    let bootstrap = observed.bootstrap.as_ref().map(|(address, failure)| connection(address, failure.is_none()));
+    let advertised = bad.or(observed.advertised.first()).map(|(_, address, _)| connection(address, bad.is_none()));
     let no_brokers = AttemptStep { passed: Some(false), text: msg!(check_no_brokers).to_owned(), reached: None };
-    let advertised = advertised.or(matches!(seen.bootstrap, Some((_, None))).then_some(no_brokers));
-    let service = match attempt.place {
-        Place::Service(index, _) => Some(trial.project.services[index].name.clone()),
+    let advertised = advertised.or(matches!(observed.bootstrap, Some((_, None))).then_some(no_brokers));
+    let service = match attempt.location {
+        ClientLocation::Service(index, _) => Some(trial.project.services[index].name.clone()),
         _ => None,
     };
-    let label = match (&service, &attempt.place) {
+    let label = match (&service, &attempt.location) {
         (Some(service), _) => msg!(check_from_service, service),
-        (None, Place::Host) => msg!(check_from_host).to_owned(),
+        (None, ClientLocation::Host) => msg!(check_from_host).to_owned(),
         _ => msg!(check_from_container).to_owned(),
     };
-    let steps = [bootstrap, advertised, seen.produced.as_ref().map(records), seen.consumed.as_ref().map(records)];
+    let steps =
+        [bootstrap, advertised, observed.produced.as_ref().map(records), observed.consumed.as_ref().map(records)];
     ClientAttempt {
         label,
-        is_in_container: attempt.place != Place::Host,
+        is_in_container: attempt.location != ClientLocation::Host,
         service,
         steps: steps.map(Option::unwrap_or_default),
     }

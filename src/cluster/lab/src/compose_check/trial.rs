@@ -1,9 +1,9 @@
 //! One run of a Compose file, with its test clients.
 
 use super::{
-    clients::{self, Place, TEST_CONTAINER},
+    clients::{self, ClientLocation, TEST_CONTAINER},
     listeners::{Address, KafkaNode},
-    probe::{Miss, Probe, Seen, Task},
+    probe::{ConnectFailure, Probe, ProbeResult, Task},
 };
 use crate::{
     Lab, LabConfig,
@@ -19,7 +19,7 @@ const REGISTRY_MS: u64 = 10_000;
 /// The longest `group.initial.rebalance.delay.ms` that a client waits for.
 const MAX_GROUP_DELAY_MS: u64 = 120_000;
 const CHECK_INTERVAL_MS: u64 = 250;
-/// The most events in a run. Settings such as a heartbeat every millisecond could otherwise take minutes.
+/// The maximum number of events in a run. Settings such as a heartbeat every millisecond could otherwise take minutes.
 const MAX_EVENTS: u64 = 400_000;
 
 /// A lab in which a file has run.
@@ -27,7 +27,7 @@ const MAX_EVENTS: u64 = 400_000;
 pub(super) struct Trial {
     pub(super) lab: Lab,
     pub(super) project: Project,
-    /// The client that got furthest from each place. Empty if the brokers did not start.
+    /// The client that got furthest from each location. Empty if the brokers did not start.
     pub(super) attempts: Vec<Attempt>,
     /// The other clients on the host, which used other published ports.
     pub(super) other_ports: Vec<Attempt>,
@@ -36,9 +36,9 @@ pub(super) struct Trial {
 /// What one test client saw.
 #[derive(Clone, Debug)]
 pub(super) struct Attempt {
-    pub(super) place: Place,
+    pub(super) location: ClientLocation,
     pub(super) pid: Pid,
-    pub(super) seen: Seen,
+    pub(super) observed: ProbeResult,
 }
 
 impl Trial {
@@ -113,13 +113,13 @@ impl Trial {
     }
 
     /// The container and port at which a process's connection to an address arrives.
-    pub(super) fn destination(&self, pid: Pid, address: &Address) -> Result<(&Container, u16), Miss> {
+    pub(super) fn destination(&self, pid: Pid, address: &Address) -> Result<(&Container, u16), ConnectFailure> {
         let (host, port) =
             self.lab.world.destination(pid, &address.host, address.port).map_err(|error| match error {
-                ottla_world::ConnectError::UnknownHost => Miss::UnknownHost,
-                ottla_world::ConnectError::Refused => Miss::Refused,
+                ottla_world::ConnectError::UnknownHost => ConnectFailure::UnknownHost,
+                ottla_world::ConnectError::Refused => ConnectFailure::Refused,
             })?;
-        Ok((self.lab.containers().iter().find(|it| it.host == host).ok_or(Miss::Refused)?, port))
+        Ok((self.lab.containers().iter().find(|it| it.host == host).ok_or(ConnectFailure::Refused)?, port))
     }
 
     pub(super) fn log(&self, container: &Container) -> String {
@@ -127,13 +127,17 @@ impl Trial {
     }
 
     /// The first advertised address that failed for a client, or did not lead to a client listener of its broker.
-    pub(super) fn bad_advertised<'a>(&self, attempt: &'a Attempt) -> Option<&'a (i32, Address, Option<Miss>)> {
+    pub(super) fn bad_advertised<'a>(
+        &self,
+        attempt: &'a Attempt,
+    ) -> Option<&'a (i32, Address, Option<ConnectFailure>)> {
         let is_broker = |container: &Container, port, id| {
             let listener = KafkaNode::new(container).and_then(|node| node.listener_at(port).cloned());
             container.node == Some(id) && listener.is_some_and(|listener| !listener.is_controller)
         };
-        attempt.seen.advertised.iter().find(|(id, address, miss)| {
-            miss.is_some() || self.destination(attempt.pid, address).is_ok_and(|(it, port)| !is_broker(it, port, *id))
+        attempt.observed.advertised.iter().find(|(id, address, failure)| {
+            failure.is_some()
+                || self.destination(attempt.pid, address).is_ok_and(|(it, port)| !is_broker(it, port, *id))
         })
     }
 
@@ -149,7 +153,7 @@ impl Trial {
 
     fn run_clients(&mut self) {
         let brokers = self.brokers();
-        let places = clients::plan(&self.project, &brokers);
+        let locations = clients::plan(&self.project, &brokers);
         let number = |key| brokers.iter().filter_map(|it| it.server.value(key)?.parse::<u64>().ok()).max();
         let replication_factor = number("default.replication.factor").is_none().then(|| brokers.len().min(3) as i16);
         let group_delay_ms = number("group.initial.rebalance.delay.ms").unwrap_or(3000).min(MAX_GROUP_DELAY_MS);
@@ -157,40 +161,42 @@ impl Trial {
         any_container.networks = brokers.first().map(|broker| broker.service.networks.clone()).unwrap_or_default();
         self.lab.world.put_container(any_container, None);
         let mut started = Vec::new();
-        for (place, lists) in places {
-            let container = match place {
-                Place::Host => None,
-                Place::AnyContainer => Some(TEST_CONTAINER.to_owned()),
-                Place::Service(index, _) => Some(self.project.services[index].container_name.clone()),
+        for (location, lists) in locations {
+            let container = match location {
+                ClientLocation::Host => None,
+                ClientLocation::AnyContainer => Some(TEST_CONTAINER.to_owned()),
+                ClientLocation::Service(index, _) => Some(self.project.services[index].container_name.clone()),
             };
             for servers in lists {
                 let (name, container) = (format!("ottla-test-{}", started.len()), container.clone());
                 let task = Task { name, container, servers, replication_factor, group_delay_ms };
                 let pid = self.lab.spawn_process(Box::new(Probe::new(task)));
-                started.push(Attempt { place: place.clone(), pid, seen: Seen::default() });
+                started.push(Attempt { location: location.clone(), pid, observed: ProbeResult::default() });
             }
         }
         // Each client has its own timeouts.
         self.run_until(4 * MAX_GROUP_DELAY_MS, |trial| {
-            started.chunk_by(|a, b| a.place == b.place).all(|group| {
+            started.chunk_by(|a, b| a.location == b.location).all(|group| {
                 let probes = || group.iter().filter_map(|it| trial.lab.world.process::<Probe>(it.pid));
-                probes().all(Probe::is_done) || probes().any(|probe| matches!(probe.seen.consumed, Some(Ok(_))))
+                probes().all(Probe::is_done) || probes().any(|probe| matches!(probe.observed.consumed, Some(Ok(_))))
             })
         });
         for attempt in &mut started {
-            attempt.seen =
-                self.lab.world.process::<Probe>(attempt.pid).map(|probe| probe.seen.clone()).unwrap_or_default();
+            attempt.observed =
+                self.lab.world.process::<Probe>(attempt.pid).map(|probe| probe.observed.clone()).unwrap_or_default();
         }
-        for group in started.chunk_by(|a, b| a.place == b.place) {
+        for group in started.chunk_by(|a, b| a.location == b.location) {
             let Some(best) = group.iter().rev().max_by_key(|attempt| self.progress(attempt)) else { continue };
-            self.other_ports.extend(group.iter().filter(|it| it.place == Place::Host && it.pid != best.pid).cloned());
+            self.other_ports
+                .extend(group.iter().filter(|it| it.location == ClientLocation::Host && it.pid != best.pid).cloned());
             self.attempts.push(best.clone());
         }
     }
 
-    /// How many steps a client passed. Of two that passed as many, prefer the one whose listener is meant for its place.
+    /// Ranks a client by the number of steps that it passed, and then by whether its listener is meant for its
+    /// location.
     fn progress(&self, attempt: &Attempt) -> (usize, bool, bool) {
-        let Seen { bootstrap, advertised, produced, .. } = &attempt.seen;
+        let ProbeResult { bootstrap, advertised, produced, .. } = &attempt.observed;
         let steps = [
             matches!(bootstrap, Some((_, None))),
             !advertised.is_empty() && self.bad_advertised(attempt).is_none(),
@@ -198,20 +204,20 @@ impl Trial {
             attempt.has_passed(),
         ];
         let is_for_containers = advertised.first().map(|(_, address, _)| self.is_container_name(&address.host));
-        let is_meant = is_for_containers == Some(attempt.place != Place::Host);
+        let is_meant = is_for_containers == Some(attempt.location != ClientLocation::Host);
         let is_inter_broker = |(id, address, _): &(i32, Address, _)| {
             let broker = self.brokers().into_iter().find(|it| it.container.node == Some(*id));
             broker.is_some_and(|it| {
                 it.inter_broker().is_some_and(|listener| listener.advertised.as_ref() == Some(address))
             })
         };
-        let is_usual = advertised.first().map(is_inter_broker) == Some(attempt.place != Place::Host);
+        let is_usual = advertised.first().map(is_inter_broker) == Some(attempt.location != ClientLocation::Host);
         (steps.into_iter().filter(|has_passed| *has_passed).count(), is_meant, is_usual)
     }
 }
 
 impl Attempt {
     pub(super) fn has_passed(&self) -> bool {
-        matches!(self.seen.consumed, Some(Ok(_)))
+        matches!(self.observed.consumed, Some(Ok(_)))
     }
 }

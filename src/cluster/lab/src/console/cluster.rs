@@ -111,7 +111,7 @@ pub(super) fn describe(lab: &Lab) -> Cluster {
     cluster
 }
 
-/// Leaves what a real console could know: whether a node responds, but not why it does not.
+/// Hides why a node does not respond, which a real console could not know.
 fn conceal(cluster: &mut Cluster) {
     let observed = |state| match state {
         NodeState::Running | NodeState::Stopping => NodeState::Running,

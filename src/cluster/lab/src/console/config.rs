@@ -46,12 +46,12 @@ fn describe(lab: &Lab, node_id: i32, resource: &ConfigResource) -> Result<Vec<Pr
     let broker = lab.cluster.broker(&lab.world, node_id).ok_or(QueryError::BrokerDown(node_id))?;
     let image = broker.metadata().ok_or(QueryError::BrokerDown(node_id))?;
     let version = lab.cluster.version();
-    let asked = DescribeConfigsResource::default()
+    let requested = DescribeConfigsResource::default()
         .with_resource_type(resource.resource_type())
         .with_resource_name(str_bytes(&resource.name()))
         .with_configuration_keys(None);
     let request = DescribeConfigsRequest::default()
-        .with_resources(vec![asked])
+        .with_resources(vec![requested])
         .with_include_synonyms(true)
         .with_include_documentation(true);
     let node = NodeConfigs { node_id, given: broker.config().given(), image, loggers: &Loggers::default() };

@@ -1,4 +1,4 @@
-//! The message filters. Each selects what the command that the console shows for it selects.
+//! The message filters. Each matches the same records as the equivalent command that the console shows.
 
 use super::QueryError;
 use ottla_records::{Record, RecordHeader};

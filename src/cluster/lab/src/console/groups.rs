@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{
     Lab, NodeKind,
-    activity::Coordinated,
+    activity::CoordinatedGroup,
     protocol::{OffsetHistory, UNAVAILABLE},
 };
 use ottla_broker::{GroupKind, GroupView, SharePartitionView, ShareRecordState};
@@ -67,9 +67,9 @@ struct Offset {
 }
 
 pub(super) fn summaries(lab: &Lab) -> Vec<Summary> {
-    let groups = lab.activity.coordinated(&lab.world, &lab.cluster);
+    let groups = lab.activity.coordinated_groups(&lab.world, &lab.cluster);
     let shares = share_partitions(lab, groups.values());
-    let summary = |Coordinated { by, is_lost, group }| {
+    let summary = |CoordinatedGroup { coordinator, is_unavailable, group }| {
         let mut topics: BTreeMap<String, i64> = BTreeMap::new();
         let offsets = offsets(lab, &group, &shares);
         let is_lag_partial = offsets.iter().any(|offset| offset.committed.is_some() && offset.bounds.is_none());
@@ -78,13 +78,13 @@ pub(super) fn summaries(lab: &Lab) -> Vec<Summary> {
         }
         Summary {
             kind: group.kind.name(),
-            state: if is_lost { UNAVAILABLE.to_owned() } else { group.state },
-            coordinator: by,
+            state: if is_unavailable { UNAVAILABLE.to_owned() } else { group.state },
+            coordinator,
             members: group.members.len(),
             lag: topics.values().sum(),
             is_lag_partial,
             topics,
-            history: history(lab, &lab.activity.offsets_past(&group.group_id)),
+            history: history(lab, &lab.activity.offset_history(&group.group_id)),
             id: group.group_id,
         }
     };
@@ -92,12 +92,14 @@ pub(super) fn summaries(lab: &Lab) -> Vec<Summary> {
 }
 
 pub(super) fn describe(lab: &Lab, id: &str) -> Result<Group, QueryError> {
-    let found = lab.activity.coordinated(&lab.world, &lab.cluster).remove(id);
+    let found = lab.activity.coordinated_groups(&lab.world, &lab.cluster).remove(id);
     let found = found.ok_or_else(|| QueryError::UnknownGroup(id.to_owned()))?;
     let mut offsets = offsets(lab, &found.group, &share_partitions(lab, [&found].into_iter()));
-    for past in lab.activity.offsets_past(id) {
-        if let Some(row) = offsets.iter_mut().find(|row| row.topic == past.topic && row.partition == past.partition) {
-            row.history = history(lab, &[past]);
+    for samples in lab.activity.offset_history(id) {
+        if let Some(row) =
+            offsets.iter_mut().find(|row| row.topic == samples.topic && row.partition == samples.partition)
+        {
+            row.history = history(lab, &[samples]);
         }
     }
     let members = found.group.members.into_iter().map(|member| Member {
@@ -110,7 +112,7 @@ pub(super) fn describe(lab: &Lab, id: &str) -> Result<Group, QueryError> {
 }
 
 /// The share partitions that leaders have loaded. Copying a broker's state is slow, so it is only done for share groups.
-fn share_partitions<'a>(lab: &Lab, mut groups: impl Iterator<Item = &'a Coordinated>) -> Vec<SharePartitionView> {
+fn share_partitions<'a>(lab: &Lab, mut groups: impl Iterator<Item = &'a CoordinatedGroup>) -> Vec<SharePartitionView> {
     if !groups.any(|found| found.group.kind == GroupKind::Share) {
         return Vec::new();
     }
@@ -147,10 +149,10 @@ fn history(lab: &Lab, partitions: &[OffsetHistory]) -> History {
     let now = lab.now().as_micros();
     let first = now.saturating_sub(HISTORY_US).div_ceil(STEP_US);
     let times = (first..=now / STEP_US).map(|step| step * STEP_US).chain([now]);
-    let lag_at = |past: &OffsetHistory, time: u64| {
-        let (_, offsets) = past.points.get(past.points.partition_point(|(at, _)| *at <= time).checked_sub(1)?)?;
+    let lag_at = |samples: &OffsetHistory, time: u64| {
+        let (_, offsets) = samples.points.get(samples.points.partition_point(|(at, _)| *at <= time).checked_sub(1)?)?;
         Some((offsets.end - offsets.committed?).max(0))
     };
-    let total = |time| partitions.iter().filter_map(|past| lag_at(past, time)).reduce(|a, b| a + b);
+    let total = |time| partitions.iter().filter_map(|samples| lag_at(samples, time)).reduce(|a, b| a + b);
     times.filter_map(|time| Some((time, total(time)?))).collect()
 }

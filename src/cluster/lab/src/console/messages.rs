@@ -22,13 +22,13 @@ const JQ_FACTOR: usize = 8;
 const JQ_STEP_COST: usize = 8;
 /// How many times more work a byte of decoded Avro is than a byte that is only searched.
 const AVRO_FACTOR: usize = 8;
-/// The most rows that one slice returns.
+/// The maximum number of rows in one slice.
 const MAX_ROWS: usize = 2000;
-/// The bounds of one read from a log.
+/// The minimum and maximum size of one read from a log.
 const CHUNK_BYTES: (usize, usize) = (4 << 10, 128 << 10);
-/// How much of a key or value a row has.
+/// The maximum size of a key or value in a row.
 const PREVIEW_BYTES: usize = 240;
-/// How much of a key or value the details have.
+/// The maximum size of a key or value in a record's details.
 const MAX_FIELD_BYTES: usize = 4 << 20;
 
 #[derive(Debug, Deserialize)]

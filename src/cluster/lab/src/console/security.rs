@@ -12,7 +12,7 @@ use ottla_security::acl::{
 use ottla_wire::scram::ScramMechanism;
 use serde::{Deserialize, Serialize};
 
-/// The most ACLs, and the most principals, in one result.
+/// The maximum number of ACLs, and of principals, in one result.
 const MAX_ROWS: usize = 200;
 
 /// What an ACL must match. An empty field matches every ACL.
@@ -119,7 +119,7 @@ fn row(acl: &AclBinding) -> Acl {
     }
 }
 
-/// Kafka has no list of users, so this has every name that a credential, an ACL, a quota or `super.users` mentions.
+/// The known users. Kafka has no list of users, so these are the names in credentials, ACLs, quotas and `super.users`.
 pub(super) fn users(lab: &Lab) -> Vec<User> {
     fn user<'a>(users: &'a mut OrderedMap<String, User>, name: &str) -> &'a mut User {
         users.entry(name.to_owned()).or_insert_with(|| User { name: name.to_owned(), ..User::default() })

@@ -1,10 +1,10 @@
 //! Parses a `docker` command line, and answers it at once or starts its job.
 
 use super::{
-    Printed, exec,
+    CommandOutput, exec,
     job::{self, Job, STOP_TIMEOUT_MS, Step, progress, stop_steps},
-    listing::{self, Listed},
-    logs::Follower,
+    listing::{self, ContainerInfo},
+    logs::LogFollower,
     options, status, up,
     volumes::Wipe,
 };
@@ -32,12 +32,12 @@ pub(super) struct Call<'a> {
 pub(crate) fn answer(lab: &mut Lab, pid: Pid, request: &[&str]) -> Option<(u8, String)> {
     let ["run", program, cwd, rest @ ..] = request else {
         return Some(if request == ["poll"] {
-            job::poll(lab, pid, Printed::default())
+            job::poll(lab, pid, CommandOutput::default())
         } else {
             job::interrupt(lab, pid)
         });
     };
-    let mut out = Printed::default();
+    let mut out = CommandOutput::default();
     if lab.config().is_bare() && lab.world.resolver(pid).container().is_some() {
         out.error(&format!("bash: {program}: command not found\n{}", msg!(docker_inside)));
         return Some(out.respond(127));
@@ -94,7 +94,7 @@ impl<'a> Call<'a> {
     }
 
     /// The containers that are named, in their order of starting. Compose acts on all of them by default.
-    fn targets(&self, lab: &Lab, args: &Args) -> Result<Vec<Listed>, String> {
+    fn targets(&self, lab: &Lab, args: &Args) -> Result<Vec<ContainerInfo>, String> {
         let mut targets = match args.operands.as_slice() {
             _ if !self.is_about_loaded(lab)? => Vec::new(),
             [] if self.is_compose || self.verb == "ps" => listing::all(lab),
@@ -106,13 +106,13 @@ impl<'a> Call<'a> {
     }
 
     /// The line that says that an action on a container is done.
-    fn done(&self, container: &Listed, state: &str) -> Step {
+    fn done(&self, container: &ContainerInfo, state: &str) -> Step {
         if self.is_compose { progress(&container.name, state) } else { Step::Print(container.name.clone()) }
     }
 }
 
-fn plan(lab: &mut Lab, call: &Call<'_>, out: &mut Printed) -> Result<Job, String> {
-    let flags = options::of(&call.verb, call.is_compose).ok_or_else(|| unsupported(lab, call))?;
+fn plan(lab: &mut Lab, call: &Call<'_>, out: &mut CommandOutput) -> Result<Job, String> {
+    let flags = options::for_command(&call.verb, call.is_compose).ok_or_else(|| unsupported(lab, call))?;
     let args = Args::parse("docker", flags, &call.args)
         .map_err(|error| format!("docker: {error}\n{}", options::advice(flags)))?;
     let (mut attached, is_bare) = (Vec::new(), lab.config().is_bare());
@@ -126,7 +126,7 @@ fn plan(lab: &mut Lab, call: &Call<'_>, out: &mut Printed) -> Result<Job, String
             steps
         }
         "up" if up::file_path(lab, call).is_some() => return Err(msg!(docker_has_cluster).to_owned()),
-        "up" if listing::all(lab).iter().all(Listed::is_up) => {
+        "up" if listing::all(lab).iter().all(ContainerInfo::is_up) => {
             out.error(msg!(docker_already_up));
             Vec::new()
         }
@@ -144,7 +144,7 @@ fn plan(lab: &mut Lab, call: &Call<'_>, out: &mut Printed) -> Result<Job, String
                 (call.targets(lab, &args)?, tail.map_err(|_| msg!(docker_number, option = "--tail"))?);
             let silent = targets.iter().filter(|it| !lab.world.disk(lab.cluster.laptop()).exists(&it.log_path));
             silent.for_each(|it| out.error(&msg!(docker_no_log, name = it.name)));
-            vec![Step::Follow(Follower::new(lab, &targets, tail, call.is_compose && !args.has('P'), args.has('f')))]
+            vec![Step::Follow(LogFollower::new(lab, &targets, tail, call.is_compose && !args.has('P'), args.has('f')))]
         }
         _ => lifecycle(lab, call, &args)?,
     };
@@ -157,11 +157,11 @@ fn lifecycle(lab: &Lab, call: &Call<'_>, args: &Args) -> Result<Vec<Step>, Strin
     let seconds = seconds.map_err(|_| msg!(docker_number, option = "--timeout"))?;
     let timeout_ms = seconds.map_or(STOP_TIMEOUT_MS, |seconds| 1000 * u64::from(seconds));
     let mut targets = call.targets(lab, args)?;
-    let act = |targets: &[Listed], action, state: &str| -> Vec<Step> {
+    let act = |targets: &[ContainerInfo], action, state: &str| -> Vec<Step> {
         targets.iter().flat_map(|it| [Step::Act(it.name.clone(), action), call.done(it, state)]).collect()
     };
     let wipe = if args.has('v') && call.verb == "down" { Wipe::Volumes } else { Wipe::Container };
-    let remove = |it: &Listed| vec![Step::Remove(it.name.clone(), wipe), call.done(it, "Removed")];
+    let remove = |it: &ContainerInfo| vec![Step::Remove(it.name.clone(), wipe), call.done(it, "Removed")];
     Ok(match call.verb.as_str() {
         "stop" => stop_steps(targets, timeout_ms, |it| vec![call.done(it, "Stopped")]),
         "restart" => {
@@ -187,7 +187,7 @@ fn lifecycle(lab: &Lab, call: &Call<'_>, args: &Args) -> Result<Vec<Step>, Strin
             stop_steps(targets, timeout_ms, remove)
         }
         "rm" => match targets.iter().find(|it| it.is_up() && !args.has('f')) {
-            Some(Listed { name, .. }) => {
+            Some(ContainerInfo { name, .. }) => {
                 return Err(format!(
                     "Error response from daemon: cannot remove container \"{name}\": container is running: stop the container \
                      before removing or force remove"

@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     Lab,
-    cluster::RESTART_US,
+    cluster::STARTUP_DELAY_US,
     node_spec::{NodeSpec, host_named},
     protocol::NodeAction,
 };
@@ -46,7 +46,7 @@ pub(crate) struct Container {
     /// When it started or exited, or when it restarts.
     pub(super) changed_at: Time,
     /// Whether it was started, and has neither been stopped nor exited for good.
-    pub(super) is_wanted: bool,
+    pub(super) should_run: bool,
     restarts: u32,
 }
 
@@ -137,7 +137,8 @@ pub(crate) fn spec_of(service: &Service, default_hostname: String) -> ContainerS
     spec
 }
 
-/// Whether `docker compose up` keeps the container of one service for the other. Line numbers do not matter.
+/// Whether two service definitions give the same container, so that `docker compose up` need not recreate it. Line
+/// numbers do not matter.
 pub(super) fn is_same_container(a: &Service, b: &Service) -> bool {
     let variables = |it: &Service| Vec::from_iter(it.environment.iter().map(|it| (it.name.clone(), it.value.clone())));
     let ports = |it: &Service| Vec::from_iter(it.ports.iter().map(|port| (port.host_port, port.container_port)));
@@ -169,7 +170,7 @@ pub(super) fn create(lab: &mut Lab, origin: &Arc<(Source, Project)>, service: &S
         ports: Vec::new(),
         created_ms,
         changed_at: lab.now(),
-        is_wanted: false,
+        should_run: false,
         restarts: 0,
     };
     lab.world.put_container(container.spec(), Some(host));
@@ -190,7 +191,7 @@ pub(super) fn start(lab: &mut Lab, name: &str, delay_us: u64) -> Result<(), Dock
         lab.world.cause(&Fault::PowerOn { host });
     }
     let container = &mut lab.docker_mut().containers[index];
-    (container.ports, container.is_wanted, container.exit_code, container.changed_at) = (ports, true, None, now);
+    (container.ports, container.should_run, container.exit_code, container.changed_at) = (ports, true, None, now);
     launch::run(lab, index, delay_us);
     save(lab);
     Ok(())
@@ -218,14 +219,14 @@ fn allocate_ports(lab: &Lab, index: usize) -> Result<Vec<(u16, u16)>, DockerErro
 /// Sends a signal that is meant to stop a container, so that its restart policy does not apply.
 pub(super) fn stop(lab: &mut Lab, name: &str, signal: Signal) {
     let Some(index) = index_of(lab, name) else { return };
-    lab.docker_mut().containers[index].is_wanted = false;
+    lab.docker_mut().containers[index].should_run = false;
     if let Some(pid) = lab.containers()[index].pid {
         lab.world.cause(&Fault::Signal { pid, signal });
     }
 }
 
 /// Kills the processes that `docker exec` or the image has started in a container.
-pub(super) fn kill_guests(lab: &mut Lab, name: &str) {
+pub(super) fn kill_processes(lab: &mut Lab, name: &str) {
     let pids = lab.world.processes().map(|info| info.pid);
     for pid in pids.filter(|pid| lab.world.resolver(*pid).container() == Some(name)).collect::<Vec<_>>() {
         lab.world.signal(pid, Signal::Kill);
@@ -239,15 +240,15 @@ pub(crate) fn exited(lab: &mut Lab, pid: Pid, status: Option<ExitStatus>) {
     let container = &mut lab.docker_mut().containers[index];
     let code = status.map_or(137, ExitStatus::shell_code);
     let restarts = if now.millis_since(container.changed_at.min(now)) < STABLE_MS { container.restarts } else { 0 };
-    container.is_wanted &= container.service().restarts && code != 0;
+    container.should_run &= container.service().restarts && code != 0;
     (container.pid, container.exit_code, container.changed_at) = (None, Some(code), now);
-    let (name, host, is_wanted) = (container.name().to_owned(), container.host, container.is_wanted);
-    kill_guests(lab, &name);
-    if is_wanted {
+    let (name, host, should_run) = (container.name().to_owned(), container.host, container.should_run);
+    kill_processes(lab, &name);
+    if should_run {
         let backoff_us = (FIRST_BACKOFF_US << restarts.min(10)).min(MAX_BACKOFF_US);
         let container = &mut lab.docker_mut().containers[index];
         (container.restarts, container.changed_at) = (restarts + 1, now + backoff_us);
-        launch::run(lab, index, backoff_us + RESTART_US);
+        launch::run(lab, index, backoff_us + STARTUP_DELAY_US);
     } else {
         lab.world.set_container_running(&name, false);
         lab.world.unpublish_ports(host);
@@ -259,7 +260,7 @@ pub(crate) fn exited(lab: &mut Lab, pid: Pid, status: Option<ExitStatus>) {
 pub(super) fn remove(lab: &mut Lab, name: &str, wipe: Wipe) {
     let Some(index) = index_of(lab, name) else { return };
     let container = lab.docker_mut().containers.remove(index);
-    kill_guests(lab, name);
+    kill_processes(lab, name);
     lab.world.remove_container(name);
     lab.world.unpublish_ports(container.host);
     if let Some(id) = container.node {
@@ -271,13 +272,13 @@ pub(super) fn remove(lab: &mut Lab, name: &str, wipe: Wipe) {
     save(lab);
 }
 
-/// Lets a node's container take part in a fault. Returns whether the action is done.
+/// Updates a node's container for a fault. Returns `true` if that completes the action, as it does for a start.
 pub(crate) fn intercept(lab: &mut Lab, node: i32, action: NodeAction) -> bool {
     let index = lab.containers().iter().position(|container| container.node == Some(node));
     index.inspect(|index| act(lab, *index, action)).is_some() && action == NodeAction::Start
 }
 
-/// Lets the Schema Registry's container take part in a fault. Returns whether there is one.
+/// Updates the Schema Registry's container for a fault. Returns whether there is such a container.
 pub(crate) fn intercept_registry(lab: &mut Lab, action: NodeAction) -> bool {
     let index = lab.containers().iter().position(Container::is_registry);
     index.inspect(|index| act(lab, *index, action)).is_some()
@@ -289,9 +290,9 @@ fn act(lab: &mut Lab, index: usize, action: NodeAction) {
         NodeAction::Start => {
             let name = container.name().to_owned();
             // If another container has taken one of its ports, it stays down.
-            _ = start(lab, &name, RESTART_US);
+            _ = start(lab, &name, STARTUP_DELAY_US);
         }
-        NodeAction::Kill | NodeAction::Stop | NodeAction::PowerCut => container.is_wanted = false,
+        NodeAction::Kill | NodeAction::Stop | NodeAction::PowerCut => container.should_run = false,
         _ => {}
     }
 }

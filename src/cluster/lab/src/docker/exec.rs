@@ -31,7 +31,7 @@ pub(super) fn exec(lab: &mut Lab, call: &Call<'_>) -> Result<(), String> {
     }
     let services = lab.project().into_iter().flat_map(|project| &project.services).filter(|it| has_idle_container(it));
     let idle = services.into_iter().find(|it| *name == *if call.is_compose { &it.name } else { &it.container_name });
-    let is_up = listing::all(lab).iter().any(listing::Listed::is_up);
+    let is_up = listing::all(lab).iter().any(listing::ContainerInfo::is_up);
     let service = match idle {
         Some(_) if !is_up => return Err(format!("service \"{name}\" is not running")),
         Some(service) => service,

@@ -1,9 +1,9 @@
 //! Commands that take time, as lists of steps. The `docker` process polls its job until that has ended.
 
 use super::{
-    Printed, container,
-    listing::{self, Listed, State},
-    logs::Follower,
+    CommandOutput, container,
+    listing::{self, ContainerInfo, State},
+    logs::LogFollower,
     project,
     source::Source,
     volumes::{self, Wipe},
@@ -41,7 +41,7 @@ pub(super) enum Step {
     /// Follows the logs of these containers from now on.
     Attach(Vec<String>),
     /// Prints logs until their containers have exited.
-    Follow(Follower),
+    Follow(LogFollower),
 }
 
 /// A command in progress.
@@ -49,7 +49,7 @@ pub(super) enum Step {
 pub(super) struct Job {
     pub(super) client: Pid,
     pub(super) steps: VecDeque<Step>,
-    /// When the first step began.
+    /// When the current step began.
     pub(super) since: Time,
     /// The containers that Ctrl-C stops.
     pub(super) attached: Vec<String>,
@@ -58,9 +58,9 @@ pub(super) struct Job {
 
 /// The steps that stop containers, those that depend on others first. `done` gives the steps that follow each container's stop.
 pub(super) fn stop_steps(
-    mut containers: Vec<Listed>,
+    mut containers: Vec<ContainerInfo>,
     timeout_ms: u64,
-    done: impl Fn(&Listed) -> Vec<Step>,
+    done: impl Fn(&ContainerInfo) -> Vec<Step>,
 ) -> Vec<Step> {
     containers.stable_sort_by(|a, b| b.rank.cmp(&a.rank));
     let mut steps = Vec::new();
@@ -77,7 +77,7 @@ pub(super) fn progress(name: &str, state: &str) -> Step {
 }
 
 /// Runs a process's job as far as it can go now, and returns the response.
-pub(super) fn poll(lab: &mut Lab, client: Pid, mut out: Printed) -> (u8, String) {
+pub(super) fn poll(lab: &mut Lab, client: Pid, mut out: CommandOutput) -> (u8, String) {
     let mut jobs = std::mem::take(&mut lab.docker_mut().jobs);
     jobs.retain(|job| lab.world.is_alive(job.client));
     let job = jobs.iter().position(|job| job.client == client).map(|index| jobs.remove(index));
@@ -104,7 +104,7 @@ pub(super) fn poll(lab: &mut Lab, client: Pid, mut out: Printed) -> (u8, String)
 
 /// Ends a process's job. One that is attached to containers stops them first.
 pub(super) fn interrupt(lab: &mut Lab, client: Pid) -> (u8, String) {
-    let (all, now, mut out) = (listing::all(lab), lab.now(), Printed::default());
+    let (all, now, mut out) = (listing::all(lab), lab.now(), CommandOutput::default());
     if let Some(job) = lab.docker_mut().jobs.iter_mut().find(|job| job.client == client) {
         let attached = std::mem::take(&mut job.attached);
         if !attached.is_empty() {
@@ -118,12 +118,12 @@ pub(super) fn interrupt(lab: &mut Lab, client: Pid) -> (u8, String) {
 }
 
 /// Works on a step that began at `since`. Returns whether it is done.
-fn advance(lab: &mut Lab, step: &mut Step, since: Time, out: &mut Printed) -> Result<bool, String> {
+fn advance(lab: &mut Lab, step: &mut Step, since: Time, out: &mut CommandOutput) -> Result<bool, String> {
     let find = |lab: &Lab, name: &str| listing::all(lab).into_iter().find(|it| it.name == name);
     let waited_ms = lab.now().millis_since(since);
     match step {
         Step::Stop(names, timeout_ms) => {
-            let running: Vec<Listed> =
+            let running: Vec<ContainerInfo> =
                 names.iter().filter_map(|name| find(lab, name)).filter(|it| it.pid.is_some()).collect();
             for container in &running {
                 if waited_ms >= *timeout_ms || matches!(container.state, State::Restarting(_)) {
@@ -151,9 +151,9 @@ fn advance(lab: &mut Lab, step: &mut Step, since: Time, out: &mut Printed) -> Re
         Step::Unload => project::unload(lab),
         Step::RemoveVolumes(origin) => volumes::remove_unused(lab, origin),
         Step::Attach(names) => {
-            let containers: Vec<Listed> = names.iter().filter_map(|name| find(lab, name)).collect();
+            let containers: Vec<ContainerInfo> = names.iter().filter_map(|name| find(lab, name)).collect();
             out.line(&format!("Attaching to {}", names.join(", ")));
-            *step = Step::Follow(Follower::new(lab, &containers, Some(0), true, true));
+            *step = Step::Follow(LogFollower::new(lab, &containers, Some(0), true, true));
             return Ok(false);
         }
         Step::Print(line) => out.line(line),
@@ -162,7 +162,7 @@ fn advance(lab: &mut Lab, step: &mut Step, since: Time, out: &mut Printed) -> Re
     Ok(true)
 }
 
-fn applies(container: &Listed, action: NodeAction) -> bool {
+fn applies(container: &ContainerInfo, action: NodeAction) -> bool {
     match action {
         NodeAction::Start => !container.is_up(),
         NodeAction::Pause => container.pid.is_some() && container.state != State::Paused,

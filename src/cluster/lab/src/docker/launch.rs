@@ -48,7 +48,7 @@ pub(super) fn run(lab: &mut Lab, index: usize, delay_us: u64) {
     let container = lab.containers()[index].clone();
     let Some(server) = container.service().server() else { return };
     let mut spec = container.node_spec(lab);
-    spec.place(&mut lab.world);
+    spec.provision(&mut lab.world);
     install_files(lab, &container, server, &spec.properties);
     let prepared = match &server.refusal {
         Some(refusal) => Err((1, refusal.output.clone())),

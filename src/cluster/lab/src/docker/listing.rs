@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     FaultCommand, FaultTarget, Lab, NodeKind,
-    cluster::{Node, RESTART_US},
+    cluster::{Node, STARTUP_DELAY_US},
     installation::release,
     messages::msg,
     networks::APP_CONTAINER,
@@ -29,7 +29,7 @@ pub(super) enum State {
 
 /// A container at one moment.
 #[derive(Clone, Debug)]
-pub(super) struct Listed {
+pub(super) struct ContainerInfo {
     pub(super) name: String,
     pub(super) id: String,
     pub(super) service: String,
@@ -47,17 +47,17 @@ pub(super) struct Listed {
     pub(super) rank: usize,
 }
 
-pub(super) fn all(lab: &Lab) -> Vec<Listed> {
+pub(super) fn all(lab: &Lab) -> Vec<ContainerInfo> {
     if lab.config().is_bare() {
         return lab.containers().iter().map(|container| of_container(lab, container)).collect();
     }
     let nodes = lab.cluster.nodes.iter().filter(|(_, node)| node.is_built_in());
-    let mut all: Vec<Listed> = nodes
+    let mut all: Vec<ContainerInfo> = nodes
         .filter(|(_, node)| !lab.config().docker || node.spec.container.is_some())
         .map(|(id, node)| of_node(lab, *id, node))
         .collect();
     // The application's container has no process, so nothing stops it.
-    let app = all.first().filter(|_| lab.config().docker).map(|broker| Listed {
+    let app = all.first().filter(|_| lab.config().docker).map(|broker| ContainerInfo {
         name: APP_CONTAINER.to_owned(),
         id: id_of(APP_CONTAINER, 0),
         service: APP_CONTAINER.to_owned(),
@@ -82,11 +82,11 @@ fn state_of(lab: &Lab, pid: Option<Pid>, exit_code: Option<u8>) -> State {
     }
 }
 
-fn of_container(lab: &Lab, container: &Container) -> Listed {
+fn of_container(lab: &Lab, container: &Container) -> ContainerInfo {
     let service = container.service();
     let ranks = in_start_order(&container.origin.1);
     let restarting = container.exit_code.filter(|_| container.changed_at > lab.now() && container.pid.is_some());
-    Listed {
+    ContainerInfo {
         name: container.name().to_owned(),
         id: container.id(),
         service: service.name.clone(),
@@ -103,13 +103,13 @@ fn of_container(lab: &Lab, container: &Container) -> Listed {
     }
 }
 
-fn of_node(lab: &Lab, id: i32, node: &Node) -> Listed {
+fn of_node(lab: &Lab, id: i32, node: &Node) -> ContainerInfo {
     let name = node.spec.container.as_ref().map_or(&node.spec.host_name, |container| &container.name);
     let pid = lab.cluster.pid(&lab.world, id);
     let started = pid.and_then(|pid| lab.world.process_info(pid)).map(|info| info.started);
     let (exited_at, exit_code) = node.exit.map(|exit| exit.time_and_code()).unzip();
     let is_zookeeper = node.kind == NodeKind::ZooKeeper;
-    Listed {
+    ContainerInfo {
         name: name.clone(),
         id: id_of(name, 0),
         service: name.clone(),
@@ -131,10 +131,10 @@ fn of_node(lab: &Lab, id: i32, node: &Node) -> Listed {
 }
 
 /// Finds a container by its name or ID, or for Compose by its service.
-pub(super) fn find(lab: &Lab, name: &str, is_compose: bool) -> Result<Listed, String> {
+pub(super) fn find(lab: &Lab, name: &str, is_compose: bool) -> Result<ContainerInfo, String> {
     let all = all(lab);
-    let is_named = |it: &&Listed| name == if is_compose { &it.service } else { &it.name };
-    let has_id = |it: &&Listed| !is_compose && name.len() > 2 && it.id.starts_with(name);
+    let is_named = |it: &&ContainerInfo| name == if is_compose { &it.service } else { &it.name };
+    let has_id = |it: &&ContainerInfo| !is_compose && name.len() > 2 && it.id.starts_with(name);
     if let Some(found) =
         all.iter().find(is_named).or_else(|| all.iter().find(has_id)).or_else(|| by_usual_name(lab, &all, name))
     {
@@ -148,7 +148,7 @@ pub(super) fn find(lab: &Lab, name: &str, is_compose: bool) -> Result<Listed, St
 }
 
 /// Docker's error for an unknown name, and the names that exist.
-pub(super) fn not_found(all: &[Listed], name: &str, is_compose: bool) -> String {
+pub(super) fn not_found(all: &[ContainerInfo], name: &str, is_compose: bool) -> String {
     let names: Vec<&str> =
         all.iter().map(|it| if is_compose { it.service.as_str() } else { it.name.as_str() }).collect();
     let (count, names) = (names.len(), names.join(", "));
@@ -161,7 +161,7 @@ pub(super) fn not_found(all: &[Listed], name: &str, is_compose: bool) -> String 
 }
 
 /// In a lab without containers, finds a node by a name that tutorials use, such as `kafka2`, or `kafka` for the only broker.
-fn by_usual_name<'a>(lab: &Lab, all: &'a [Listed], name: &str) -> Option<&'a Listed> {
+fn by_usual_name<'a>(lab: &Lab, all: &'a [ContainerInfo], name: &str) -> Option<&'a ContainerInfo> {
     let stems = [("kafka", NodeKind::Broker), ("broker", NodeKind::Broker), ("zookeeper", NodeKind::ZooKeeper)];
     let (number, kind) = stems.into_iter().find_map(|(stem, kind)| Some((name.strip_prefix(stem)?, kind)))?;
     let ids: Vec<i32> = lab.cluster.ids(kind).filter(|_| !lab.config().docker && !lab.config().is_bare()).collect();
@@ -172,7 +172,7 @@ fn by_usual_name<'a>(lab: &Lab, all: &'a [Listed], name: &str) -> Option<&'a Lis
     all.iter().find(|it| it.node == Some(id))
 }
 
-impl Listed {
+impl ContainerInfo {
     pub(super) fn is_up(&self) -> bool {
         !matches!(self.state, State::Created | State::Exited(_))
     }
@@ -182,7 +182,7 @@ impl Listed {
         let is_managed = lab.config().is_bare();
         let signal = match action {
             NodeAction::Start if is_managed => {
-                container::start(lab, &self.name, RESTART_US).map_err(|error: DockerError| error.to_string())?;
+                container::start(lab, &self.name, STARTUP_DELAY_US).map_err(|error: DockerError| error.to_string())?;
                 None
             }
             NodeAction::Stop => Some(Signal::Terminate),
@@ -193,7 +193,7 @@ impl Listed {
         };
         match (self.node, signal, self.pid) {
             (Some(node), None, _) if is_managed => lab.change_node(node, action),
-            (Some(node), ..) => drop(lab.obey(&FaultCommand::Node(FaultTarget::Node(node), action))?),
+            (Some(node), ..) => drop(lab.apply_fault_command(&FaultCommand::Node(FaultTarget::Node(node), action))?),
             (None, Some(signal @ (Signal::Terminate | Signal::Kill)), _) => container::stop(lab, &self.name, signal),
             (None, Some(signal), Some(pid)) => lab.world.signal(pid, signal),
             _ => {}

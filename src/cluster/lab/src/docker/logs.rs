@@ -1,14 +1,14 @@
 //! `docker logs` and `docker compose logs`.
 
 use super::{
-    Printed,
-    listing::{self, Listed, State},
+    CommandOutput,
+    listing::{self, ContainerInfo, State},
 };
 use crate::Lab;
 
 /// Prints what containers have logged since the last time.
 #[derive(Clone, Debug)]
-pub(super) struct Follower {
+pub(super) struct LogFollower {
     readers: Vec<Reader>,
     follows: bool,
 }
@@ -24,20 +24,20 @@ struct Reader {
     is_up: bool,
 }
 
-impl Follower {
+impl LogFollower {
     /// Starts `tail` lines before the end of each log, or else at its beginning.
     pub(super) fn new(
         lab: &Lab,
-        containers: &[Listed],
+        containers: &[ContainerInfo],
         tail: Option<usize>,
         has_prefix: bool,
         follows: bool,
-    ) -> Follower {
+    ) -> LogFollower {
         let disk = lab.world.disk(lab.cluster.laptop());
         let project = lab.project().map(|project| format!("{}-", project.name)).unwrap_or_default();
-        let label = |it: &Listed| it.name.strip_prefix(&project).unwrap_or(&it.name).to_owned();
+        let label = |it: &ContainerInfo| it.name.strip_prefix(&project).unwrap_or(&it.name).to_owned();
         let width = containers.iter().map(|it| label(it).len()).max().unwrap_or(0);
-        let reader = |it: &Listed| {
+        let reader = |it: &ContainerInfo| {
             let log = disk.read_all(&it.log_path).unwrap_or_default();
             let lines = log.split_inclusive(|byte| *byte == b'\n').rev();
             let shown: usize = lines.take(tail.unwrap_or(usize::MAX)).map(<[u8]>::len).sum();
@@ -49,11 +49,11 @@ impl Follower {
                 is_up: it.is_up(),
             }
         };
-        Follower { readers: containers.iter().map(reader).collect(), follows }
+        LogFollower { readers: containers.iter().map(reader).collect(), follows }
     }
 
     /// Prints the new lines. Returns whether there will be no more.
-    pub(super) fn print(&mut self, lab: &Lab, out: &mut Printed) -> bool {
+    pub(super) fn print(&mut self, lab: &Lab, out: &mut CommandOutput) -> bool {
         let (disk, all) = (lab.world.disk(lab.cluster.laptop()), listing::all(lab));
         for reader in &mut self.readers {
             let dropped = disk.dropped_bytes(&reader.path);
@@ -62,7 +62,7 @@ impl Follower {
             reader.position = dropped + start + new.len() as u64;
             String::from_utf8_lossy(&new).lines().for_each(|line| out.line(&format!("{}{line}", reader.prefix)));
             let container = all.iter().find(|it| it.name == reader.name);
-            let was_up = std::mem::replace(&mut reader.is_up, container.is_some_and(Listed::is_up));
+            let was_up = std::mem::replace(&mut reader.is_up, container.is_some_and(ContainerInfo::is_up));
             if let Some(State::Exited(code)) =
                 container.map(|it| it.state).filter(|_| was_up && !reader.prefix.is_empty())
             {

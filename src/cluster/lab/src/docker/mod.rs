@@ -29,7 +29,7 @@ use ottla_compose::Project;
 use source::Source;
 use std::sync::Arc;
 
-/// How the name of a container's host starts.
+/// The prefix of the names of the containers' hosts.
 pub(crate) const CONTAINER_HOST_PREFIX: &str = "container-";
 /// The file on the terminals' disk from which a reopened lab restores its containers.
 pub(crate) const PROJECT_FILE: &str = "var/lib/docker/project.json";
@@ -68,12 +68,12 @@ impl Lab {
 
 /// A command's output so far.
 #[derive(Clone, Debug, Default)]
-struct Printed {
+struct CommandOutput {
     stdout: String,
     stderr: String,
 }
 
-impl Printed {
+impl CommandOutput {
     fn line(&mut self, text: &str) {
         self.stdout += text;
         self.stdout.push('\n');

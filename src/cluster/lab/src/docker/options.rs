@@ -61,7 +61,7 @@ pub(super) const RUN: &[Flag] = &[
 ];
 
 /// The options of a command, or `None` if there is no such command.
-pub(super) fn of(verb: &str, is_compose: bool) -> Option<&'static [Flag]> {
+pub(super) fn for_command(verb: &str, is_compose: bool) -> Option<&'static [Flag]> {
     Some(match verb {
         "up" if is_compose => UP,
         "down" if is_compose => DOWN,
@@ -76,7 +76,7 @@ pub(super) fn of(verb: &str, is_compose: bool) -> Option<&'static [Flag]> {
     })
 }
 
-/// Follows the error about an option, which Docker itself may have.
+/// The hint that follows an error about an option. It lists the supported options, because Docker itself has more.
 pub(super) fn advice(flags: &[Flag]) -> String {
     let names: Vec<String> = flags.iter().map(|flag| format!("--{}", flag.long)).collect();
     msg!(docker_options, count = names.len(), names = names.join(", "))

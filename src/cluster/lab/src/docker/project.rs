@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     Lab,
-    cluster::{OLD_SESSIONS_US, RESTART_US},
+    cluster::{SESSION_EXPIRY_DELAY_US, STARTUP_DELAY_US},
     messages::msg,
 };
 use ottla_collections::StableSort;
@@ -117,8 +117,8 @@ fn check_stored_data(lab: &Lab, loaded: &(Source, Project)) -> Result<(), Docker
 /// Checks that a project can run in the lab, and forgets the servers that were started by hand and have exited.
 pub(super) fn admit(lab: &mut Lab, project: &Project) -> Result<(), DockerError> {
     let laptop = lab.cluster.laptop();
-    let is_by_hand = |id: &i32| lab.cluster.nodes[id].host == laptop;
-    if !lab.config().is_bare() || lab.cluster.nodes.keys().any(|id| is_by_hand(id) && lab.node_is_alive(*id)) {
+    let was_started_by_hand = |id: &i32| lab.cluster.nodes[id].host == laptop;
+    if !lab.config().is_bare() || lab.cluster.nodes.keys().any(|id| was_started_by_hand(id) && lab.node_is_alive(*id)) {
         return Err(DockerError::HasCluster);
     }
     if let Some(other) = lab.project().filter(|other| other.name != project.name && !lab.containers().is_empty()) {
@@ -129,7 +129,7 @@ pub(super) fn admit(lab: &mut Lab, project: &Project) -> Result<(), DockerError>
     Ok(())
 }
 
-/// Makes a project the lab's own. It creates no container that runs a server.
+/// Makes a project the lab's current one. The servers' containers are created separately.
 pub(super) fn load(lab: &mut Lab, loaded: &Arc<(Source, Project)>) {
     let project = &loaded.1;
     lab.cluster.set_version(&mut lab.world, version_for(project));
@@ -161,7 +161,7 @@ pub(crate) fn has_idle_container(service: &Service) -> bool {
 fn remove_skipped(lab: &mut Lab) {
     let Some(loaded) = lab.docker_mut().loaded.clone() else { return };
     for service in loaded.1.services.iter().filter(|service| has_idle_container(service)) {
-        container::kill_guests(lab, &service.container_name);
+        container::kill_processes(lab, &service.container_name);
         lab.world.remove_container(&service.container_name);
     }
 }
@@ -182,12 +182,14 @@ pub(super) fn in_start_order(project: &Project) -> Vec<(usize, &Service)> {
     all
 }
 
-/// A ZooKeeper-mode broker that was cut off cannot register until its old session has expired.
+/// A container's startup delay. After an unclean shutdown, a ZooKeeper-mode broker cannot register until its old
+/// session has expired.
 fn recovery_delay_us(lab: &Lab, service: &Service) -> u64 {
     let Some(container) = lab.containers().iter().find(|it| it.name() == service.container_name) else { return 0 };
     let has = |file: &str| lab.world.disk(container.host).exists(&format!("{}/{file}", container.data_directory()));
     let is_broker = matches!(service.role, Role::Kafka(_)) && lab.cluster.version().has_zookeeper();
-    RESTART_US + if is_broker && has("meta.properties") && !has(CLEAN_SHUTDOWN_FILE) { OLD_SESSIONS_US } else { 0 }
+    STARTUP_DELAY_US
+        + if is_broker && has("meta.properties") && !has(CLEAN_SHUTDOWN_FILE) { SESSION_EXPIRY_DELAY_US } else { 0 }
 }
 
 /// Writes [`PROJECT_FILE`].
@@ -198,7 +200,7 @@ pub(super) fn save(lab: &mut Lab) {
     let stored = |container: &container::Container| StoredContainer {
         service: container.service().name.clone(),
         created_ms: container.created_ms,
-        is_running: container.is_wanted,
+        is_running: container.should_run,
         source: (container.origin.0 != loaded.0).then(|| container.origin.0.clone()),
     };
     let containers = docker.containers.iter().map(stored).collect();
@@ -218,8 +220,8 @@ pub(crate) fn resume(lab: &mut Lab) {
     load(lab, &latest);
     for old in stored.containers {
         let origin = old.source.and_then(parse).unwrap_or_else(|| latest.clone());
-        let is_it = |service: &&Service| service.name == old.service && service.server().is_some();
-        let Some(service) = origin.1.services.iter().find(is_it) else { continue };
+        let is_match = |service: &&Service| service.name == old.service && service.server().is_some();
+        let Some(service) = origin.1.services.iter().find(is_match) else { continue };
         container::create(lab, &origin, service, old.created_ms);
         // `ottla serve` stops its nodes before it exits.
         if old.is_running || origin.0.keeps_data {

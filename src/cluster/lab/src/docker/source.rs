@@ -4,7 +4,7 @@ use ottla_compose::{ComposeError, Inputs, Project};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// Each variable that is examined costs a parse of the file.
+/// The maximum number of variables to test for whether the servers need them. Each test parses the file again.
 const MAX_EXAMINED_VARIABLES: usize = 32;
 
 /// A Compose file and its inputs. This is a stored format.

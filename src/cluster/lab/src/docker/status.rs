@@ -1,8 +1,8 @@
 //! `docker ps` and `docker compose ps`.
 
 use super::{
-    Printed,
-    listing::{Listed, State},
+    CommandOutput,
+    listing::{ContainerInfo, State},
 };
 use crate::{Lab, messages::msg};
 use ottla_shell::getopt::Args;
@@ -13,10 +13,10 @@ const COMPOSE_COLUMNS: [&str; 6] = ["Name", "Image", "Service", "RunningFor", "S
 /// Prints the containers that the options select.
 pub(super) fn ps(
     lab: &Lab,
-    mut containers: Vec<Listed>,
+    mut containers: Vec<ContainerInfo>,
     args: &Args,
     is_compose: bool,
-    out: &mut Printed,
+    out: &mut CommandOutput,
 ) -> Result<(), String> {
     let filters = args.values('f').map(|filter| filter.split_once('=').unwrap_or((filter, "")));
     let filters: Vec<(&str, &str)> = filters.chain(args.values('U').map(|state| ("status", state))).collect();
@@ -32,12 +32,12 @@ pub(super) fn ps(
             && passes("status", &|state| state_name(it.state) == state)
     });
     let columns = if is_compose { COMPOSE_COLUMNS } else { DOCKER_COLUMNS };
-    let usual = format!("table {}", columns.map(|name| format!("{{{{.{name}}}}}")).join("\t"));
+    let default = format!("table {}", columns.map(|name| format!("{{{{.{name}}}}}")).join("\t"));
     let template = match args.value('F').filter(|format| *format != "table") {
         _ if args.has('q') => "{{.ID}}".to_owned(),
         _ if args.has('S') => "{{.Service}}".to_owned(),
         Some(format) if !format.contains("{{") => return Err(msg!(docker_format).to_owned()),
-        format => format.map_or(usual, |format| format.replace("\\t", "\t")),
+        format => format.map_or(default, |format| format.replace("\\t", "\t")),
     };
     let row = template.strip_prefix("table").map_or(template.as_str(), str::trim_start);
     let mut rows = Vec::from_iter((row.len() < template.len()).then(|| fill(row, heading)));
@@ -70,7 +70,7 @@ fn heading(name: &str) -> Option<String> {
     })
 }
 
-fn field(lab: &Lab, container: &Listed, name: &str) -> Option<String> {
+fn field(lab: &Lab, container: &ContainerInfo, name: &str) -> Option<String> {
     let port = |(outside, inside): &(u16, u16)| format!("0.0.0.0:{outside}->{inside}/tcp");
     Some(match name {
         "ID" => container.id.clone(),
@@ -95,7 +95,7 @@ fn state_name(state: State) -> &'static str {
     }
 }
 
-fn status(lab: &Lab, container: &Listed) -> String {
+fn status(lab: &Lab, container: &ContainerInfo) -> String {
     let time = duration(lab.now().millis_since(container.changed_at.min(lab.now())));
     match (container.state, container.is_healthy) {
         (State::Created, _) => "Created".to_owned(),
@@ -123,7 +123,7 @@ fn duration(ms: u64) -> String {
 }
 
 /// Aligns the tab-separated cells of rows.
-fn print_table(rows: &[String], out: &mut Printed) {
+fn print_table(rows: &[String], out: &mut CommandOutput) {
     let width =
         |column| rows.iter().filter_map(|row| row.split('\t').nth(column)).map(|cell| cell.chars().count()).max();
     for row in rows {

@@ -1,11 +1,11 @@
 //! `docker compose up` and `config`: reads the file, and works out which containers to create, replace and start.
 
 use super::{
-    DockerError, Printed,
+    CommandOutput, DockerError,
     command::Call,
     container::is_same_container,
     job::{STOP_TIMEOUT_MS, Step, progress, stop_steps},
-    listing::{self, Listed},
+    listing::{self, ContainerInfo},
     project::{self, in_start_order},
     source::Source,
     version_for,
@@ -74,8 +74,8 @@ pub(super) fn read(lab: &Lab, call: &Call<'_>) -> Result<Arc<(Source, Project)>,
 
 fn describe(path: &str, error: &ComposeError) -> String {
     let file = path.rsplit('/').next().unwrap_or(path);
-    let place = error.line().map_or_else(|| file.to_owned(), |line| msg!(docker_file_line, file, line));
-    msg!(docker_file_error, place, error = error.to_string().replace('`', ""))
+    let location = error.line().map_or_else(|| file.to_owned(), |line| msg!(docker_file_line, file, line));
+    msg!(docker_file_error, place = location, error = error.to_string().replace('`', ""))
 }
 
 /// The line that says why a service does not run, if it is skipped.
@@ -89,7 +89,7 @@ pub(super) fn up(
     lab: &mut Lab,
     call: &Call<'_>,
     args: &Args,
-    out: &mut Printed,
+    out: &mut CommandOutput,
 ) -> Result<(Vec<Step>, Vec<String>), String> {
     let loaded = read(lab, call)?;
     let project = &loaded.1;
@@ -140,7 +140,7 @@ fn remarks<'a>(project: &'a Project, wanted: &'a [String]) -> impl Iterator<Item
 }
 
 /// Fails if a container that stays has another Kafka version, or the volume of a new one.
-fn check_kept(lab: &Lab, loaded: &(Source, Project), order: &[&Service], kept: &[Listed]) -> Result<(), String> {
+fn check_kept(lab: &Lab, loaded: &(Source, Project), order: &[&Service], kept: &[ContainerInfo]) -> Result<(), String> {
     let is_kept = |name: &str| kept.iter().any(|it| it.name == name);
     for old in lab.containers().iter().filter(|old| is_kept(old.name())) {
         if matches!(old.service().role, Role::Kafka(_)) && version_for(&loaded.1) != lab.cluster.version() {

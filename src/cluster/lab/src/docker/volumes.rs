@@ -5,7 +5,7 @@ use crate::Lab;
 use ottla_compose::{Persistence, Project, Role, Service};
 use ottla_world::HostId;
 
-/// A host's name is a directory's name in `ottla serve --data`.
+/// The maximum length of a volume's name within a host name, which `ottla serve --data` uses as a directory name.
 const MAX_PART_CHARS: usize = 80;
 
 /// Which of a service's data is deleted with its container.
@@ -14,9 +14,9 @@ pub(super) enum Wipe {
     Nothing,
     /// `up` replaces the container, and passes on its anonymous volumes.
     ForRecreation,
-    /// The data that is in no volume of the file.
+    /// Deletes the data unless it is in a volume that the file declares.
     Container,
-    /// The data that is in no bind mount or external volume.
+    /// Deletes the data unless it is in a bind mount or an external volume.
     Volumes,
 }
 

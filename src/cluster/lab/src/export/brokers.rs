@@ -24,7 +24,7 @@ pub(super) struct Node {
 }
 
 /// Properties that are specific to one machine.
-const OWN: &[&str] = &[
+const NODE_SPECIFIC_SETTINGS: &[&str] = &[
     "advertised.listeners",
     "broker.id",
     "controller.listener.names",
@@ -44,18 +44,20 @@ const OWN: &[&str] = &[
 pub(super) fn nodes(lab: &Lab, differences: &mut Differences) -> Vec<Node> {
     if let Some(listener) = &lab.config().external_listener {
         let address = format!("{}:{}", listener.host, listener.base_port);
-        differences.say(msg!(export_listener_skipped, address));
+        differences.add(msg!(export_listener_skipped, address));
     }
     if lab.cluster.nodes.keys().any(|id| has_security(&lab.cluster.settings(*id))) {
-        differences.say(msg!(export_security_skipped).to_owned());
+        differences.add(msg!(export_security_skipped).to_owned());
     }
-    let a_broker = lab.cluster.ids(NodeKind::Broker).next();
+    let first_broker = lab.cluster.ids(NodeKind::Broker).next();
     let node = |(id, node): (&i32, &crate::cluster::Node)| {
         let zookeeper = node.port_as(NodeKind::ZooKeeper);
         // A ZooKeeper server's properties do not apply to a controller, so use a broker's.
-        let mut settings = lab.cluster.settings(a_broker.filter(|_| zookeeper.is_some()).unwrap_or(*id));
+        let mut settings = lab.cluster.settings(first_broker.filter(|_| zookeeper.is_some()).unwrap_or(*id));
         settings.retain(|key, _| {
-            !OWN.contains(&key.as_str()) && !key.starts_with("zookeeper.") && !is_security_setting(key)
+            !NODE_SPECIFIC_SETTINGS.contains(&key.as_str())
+                && !key.starts_with("zookeeper.")
+                && !is_security_setting(key)
         });
         Node {
             id: *id,
@@ -71,14 +73,15 @@ pub(super) fn nodes(lab: &Lab, differences: &mut Differences) -> Vec<Node> {
     nodes
 }
 
-/// The containers of a Compose file can use the same ports, but the exported servers share one network.
+/// Gives each listener a distinct port. The containers of a Compose file can use the same ports, but the exported
+/// servers share one network.
 fn separate_ports(nodes: &mut [Node]) {
     let (brokers, controllers): (Vec<_>, Vec<_>) =
-        nodes.iter_mut().map(|it| (&mut it.broker, &mut it.controller)).unzip();
-    let mut taken = Vec::new();
+        nodes.iter_mut().map(|node| (&mut node.broker, &mut node.controller)).unzip();
+    let mut used = Vec::new();
     for port in brokers.into_iter().chain(controllers).flatten() {
-        *port = (*port..u16::MAX).find(|free| !taken.contains(free)).unwrap_or(*port);
-        taken.push(*port);
+        *port = (*port..u16::MAX).find(|free| !used.contains(free)).unwrap_or(*port);
+        used.push(*port);
     }
 }
 

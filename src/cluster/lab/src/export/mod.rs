@@ -59,7 +59,7 @@ impl Lab {
         let mut differences = Differences::default();
         let version = self.cluster.version();
         if version.has_zookeeper() {
-            differences.say(msg!(export_zookeeper, version));
+            differences.add(msg!(export_zookeeper, version));
         }
         let nodes = brokers::nodes(self, &mut differences);
         let topics = topics::all(self, &image, bytes, &mut differences);

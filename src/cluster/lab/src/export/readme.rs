@@ -12,63 +12,64 @@ use std::fmt::Write as _;
 pub(super) const DIFFERENCES: &str = msg!(export_differences);
 
 /// The maximum number of partitions to list for one difference.
-const NAMED: usize = 12;
+const MAX_LISTED: usize = 12;
 
 /// The differences between the lab and the exported cluster.
 #[derive(Debug, Default)]
 pub(super) struct Differences {
     unreadable: Vec<String>,
-    left_out: Vec<String>,
-    undecided: Vec<String>,
-    other_offsets: Vec<String>,
+    omitted: Vec<String>,
+    in_open_transactions: Vec<String>,
+    changed_offsets: Vec<String>,
     others: Vec<String>,
 }
 
 impl Differences {
     /// Adds a difference as a complete sentence.
-    pub(super) fn say(&mut self, sentence: String) {
+    pub(super) fn add(&mut self, sentence: String) {
         if !self.others.contains(&sentence) {
             self.others.push(sentence);
         }
     }
 
     /// Records that no disk has the partition.
-    pub(super) fn unreadable(&mut self, topic: &str, partition: i32) {
+    pub(super) fn add_unreadable(&mut self, topic: &str, partition: i32) {
         self.unreadable.push(format!("{topic}-{partition}"));
     }
 
-    pub(super) fn partition(&mut self, topic: &str, partition: i32, taken: &ExportedPartition) {
+    pub(super) fn add_partition(&mut self, topic: &str, partition: i32, exported: &ExportedPartition) {
         let name = format!("{topic}-{partition}");
-        if !taken.has_same_offsets() {
-            self.other_offsets.push(name.clone());
+        if !exported.has_same_offsets() {
+            self.changed_offsets.push(name.clone());
         }
-        if taken.undecided > 0 {
-            self.undecided.push(format!("{name} ({})", taken.undecided));
+        if exported.in_open_transactions > 0 {
+            self.in_open_transactions.push(format!("{name} ({})", exported.in_open_transactions));
         }
-        if taken.left_out > 0 {
-            self.left_out.push(format!("{name} ({})", taken.left_out));
+        if exported.omitted > 0 {
+            self.omitted.push(format!("{name} ({})", exported.omitted));
         }
     }
 
     fn sentences(&self) -> Vec<String> {
-        let about = |names: &[String], sentence: fn(String) -> String| {
-            let listed = names.get(..NAMED).unwrap_or(names).join(", ");
-            let more = names.len().saturating_sub(NAMED);
+        let describe = |names: &[String], sentence: fn(String) -> String| {
+            let listed = names.get(..MAX_LISTED).unwrap_or(names).join(", ");
+            let more = names.len().saturating_sub(MAX_LISTED);
             let listed = if more == 0 { listed } else { msg!(export_more_partitions, partitions = listed, more) };
             (!names.is_empty()).then(|| sentence(listed))
         };
         let of_partitions = [
-            about(&self.unreadable, |partitions| msg!(export_unreadable, partitions)),
-            about(&self.left_out, |partitions| msg!(export_left_out, partitions)),
-            about(&self.undecided, |partitions| msg!(export_undecided, partitions)),
-            about(&self.other_offsets, |partitions| msg!(export_other_offsets, partitions)),
+            describe(&self.unreadable, |partitions| msg!(export_unreadable, partitions)),
+            describe(&self.omitted, |partitions| msg!(export_left_out, partitions)),
+            describe(&self.in_open_transactions, |partitions| msg!(export_undecided, partitions)),
+            describe(&self.changed_offsets, |partitions| msg!(export_other_offsets, partitions)),
         ];
         of_partitions.into_iter().flatten().chain(self.others.iter().cloned()).collect()
     }
 }
 
 pub(super) fn write(nodes: &[Node], topics: &[Topic], differences: &Differences) -> String {
-    let records: i64 = topics.iter().flat_map(|topic| &topic.partitions).map(|partition| partition.taken.count).sum();
+    let records: i64 =
+        topics.iter().flat_map(|topic| &topic.partitions).map(|partition| partition.exported.count).sum();
     let ports: Vec<String> =
         nodes.iter().filter_map(|node| node.broker).map(|port| format!("localhost:{port}")).collect();
     let mut out = msg!(
@@ -80,8 +81,8 @@ pub(super) fn write(nodes: &[Node], topics: &[Topic], differences: &Differences)
     );
     // `load.sh` prints the README from its last heading on.
     _ = write!(out, "\n\n{DIFFERENCES}\n\n");
-    let usual = msg!(export_timestamps);
-    for sentence in [usual.to_owned()].into_iter().chain(differences.sentences()) {
+    let timestamps = msg!(export_timestamps);
+    for sentence in [timestamps.to_owned()].into_iter().chain(differences.sentences()) {
         _ = writeln!(out, "- {sentence}");
     }
     out

@@ -27,24 +27,24 @@ pub(super) struct ExportedPartition {
     /// Runs of consecutive records: the first offset in the lab, the first offset in the export, and the length.
     runs: Vec<(i64, i64, i64)>,
     /// The number of records that did not fit.
-    pub(super) left_out: u64,
+    pub(super) omitted: u64,
     /// The number of records in open transactions.
-    pub(super) undecided: u64,
+    pub(super) in_open_transactions: u64,
     /// The largest timestamp, and the time at which retention would first delete a record.
-    pub(super) newest: Option<i64>,
+    pub(super) max_timestamp: Option<i64>,
     pub(super) retained_until: Option<i64>,
 }
 
 impl ExportedPartition {
     /// Maps an offset in the lab to the exported offset of that record, or of the next exported record.
-    pub(super) fn place_of(&self, offset: i64) -> i64 {
+    pub(super) fn exported_offset(&self, offset: i64) -> i64 {
         let run = self.runs.iter().rev().find(|(first, ..)| *first <= offset);
-        run.map_or(0, |(first, place, count)| place + (offset - first).min(*count))
+        run.map_or(0, |(first, exported_first, count)| exported_first + (offset - first).min(*count))
     }
 
     /// Whether every record has the same offset as in the lab.
     pub(super) fn has_same_offsets(&self) -> bool {
-        self.runs.iter().all(|(first, place, _)| first == place)
+        self.runs.iter().all(|(first, exported_first, _)| first == exported_first)
     }
 
     /// Appends the records of a batch.
@@ -76,16 +76,16 @@ pub(super) struct Replica<'w> {
 impl<'w> Replica<'w> {
     pub(super) fn find(lab: &'w Lab, topic: &str, partition: i32, state: &PartitionState) -> Option<Replica<'w>> {
         let (world, cluster) = (&lab.world, &lab.cluster);
-        let of = |marks: ReplicaMarks<'_>, disk| Replica {
+        let from_leader = |marks: ReplicaMarks<'_>, disk| Replica {
             disk: Cow::Borrowed(disk),
             log: marks.log.clone(),
             end: marks.high_watermark,
         };
-        let led = cluster.broker(world, state.leader).and_then(|broker| broker.replica_marks(topic, partition));
-        if let (Some(marks), Some(host)) = (led, cluster.host(state.leader)) {
-            return Some(of(marks, world.disk(host)));
+        let leader = cluster.broker(world, state.leader).and_then(|broker| broker.replica_marks(topic, partition));
+        if let (Some(marks), Some(host)) = (leader, cluster.host(state.leader)) {
+            return Some(from_leader(marks, world.disk(host)));
         }
-        let replicas = state.replicas.iter().filter_map(|node| at_rest(world, cluster, *node, topic, partition));
+        let replicas = state.replicas.iter().filter_map(|node| open_from_disk(world, cluster, *node, topic, partition));
         replicas.max_by_key(|replica| (replica.log.latest_epoch(), replica.end))
     }
 
@@ -94,37 +94,37 @@ impl<'w> Replica<'w> {
         self.log.size_bytes()
     }
 
-    /// Exports the newest records whose lines fit in `room` bytes.
-    pub(super) fn take(&self, topic: &str, partition: i32, room: usize, now_ms: i64) -> ExportedPartition {
+    /// Exports the newest records whose lines fit in `budget_bytes` bytes.
+    pub(super) fn export(&self, topic: &str, partition: i32, budget_bytes: usize, now_ms: i64) -> ExportedPartition {
         let aborted = self.log.aborted_transactions(self.log.log_start_offset(), self.end);
-        let mut taken = ExportedPartition::default();
+        let mut exported = ExportedPartition::default();
         let mut batches = Vec::new();
         let mut used = 0;
-        let mut headers = self.headers(room, &mut taken.left_out);
+        let mut headers = self.headers(budget_bytes, &mut exported.omitted);
         while let Some((header, read)) = headers.pop_back().map(|header| (header, self.batch_at(header.base_offset))) {
             if header.is_control() || is_aborted(&aborted, &header) {
                 continue;
             }
             if self.is_open(&header) {
-                taken.undecided += count(&header);
+                exported.in_open_transactions += count(&header);
                 continue;
             }
-            let lines = read.and_then(|batch| self.lines(topic, partition, &batch, now_ms, &mut taken));
-            let Some(lines) = lines.filter(|lines| used + lines.text.len() <= room) else {
+            let lines = read.and_then(|batch| self.lines(topic, partition, &batch, now_ms, &mut exported));
+            let Some(lines) = lines.filter(|lines| used + lines.text.len() <= budget_bytes) else {
                 let older = headers.drain(..).filter(|older| !older.is_control() && !is_aborted(&aborted, older));
-                taken.left_out += count(&header) + older.map(|older| count(&older)).sum::<u64>();
+                exported.omitted += count(&header) + older.map(|older| count(&older)).sum::<u64>();
                 break;
             };
             used += lines.text.len();
             batches.push(lines);
         }
-        batches.into_iter().rev().for_each(|lines| taken.add(lines));
-        taken
+        batches.into_iter().rev().for_each(|lines| exported.add(lines));
+        exported
     }
 
-    /// Returns the headers of the last batches that fit in `room` bytes. Adds the number of earlier records to
-    /// `left_out`.
-    fn headers(&self, room: usize, left_out: &mut u64) -> VecDeque<BatchHeader> {
+    /// Returns the headers of the last batches that fit in `budget_bytes` bytes. Adds the number of earlier records to
+    /// `omitted`.
+    fn headers(&self, budget_bytes: usize, omitted: &mut u64) -> VecDeque<BatchHeader> {
         let (mut headers, mut bytes) = (VecDeque::new(), 0);
         let mut offset = self.log.log_start_offset();
         while let Ok(chunk) = self.log.read(&self.disk, offset, CHUNK_BYTES, self.end, true) {
@@ -133,11 +133,11 @@ impl<'w> Replica<'w> {
                 offset = batch.header.next_offset();
                 bytes += batch.bytes.len();
                 headers.push_back((batch.header, batch.bytes.len()));
-                while bytes > room
+                while bytes > budget_bytes
                     && let Some((header, size)) = headers.pop_front()
                 {
                     bytes -= size;
-                    *left_out += if header.is_control() { 0 } else { count(&header) };
+                    *omitted += if header.is_control() { 0 } else { count(&header) };
                 }
             }
             if offset <= before {
@@ -156,8 +156,8 @@ impl<'w> Replica<'w> {
     /// Whether a batch belongs to a transaction that has neither been committed nor aborted.
     fn is_open(&self, header: &BatchHeader) -> bool {
         let producer = self.log.producers().get(header.producer_id).filter(|_| header.is_transactional());
-        let begun = producer.and_then(|producer| producer.current_txn_first_offset);
-        begun.is_some_and(|first| first <= header.base_offset)
+        let txn_start = producer.and_then(|producer| producer.current_txn_first_offset);
+        txn_start.is_some_and(|first| first <= header.base_offset)
     }
 
     /// Converts a batch to lines. Returns `None` if it cannot be decoded.
@@ -167,20 +167,20 @@ impl<'w> Replica<'w> {
         partition: i32,
         batch: &Batch,
         now_ms: i64,
-        taken: &mut ExportedPartition,
+        exported: &mut ExportedPartition,
     ) -> Option<Lines> {
         let mut lines = Lines { text: Vec::new(), offsets: Vec::new() };
         let config = self.log.config();
         let retention_ms = config.retention_ms;
-        let is_kept_for_a_time = config.cleanup_policy.delete && retention_ms >= 0;
+        let has_time_retention = config.cleanup_policy.delete && retention_ms >= 0;
         for record in batch.records(&LIMITS).ok()? {
             if record.offset < self.log.log_start_offset() {
                 continue;
             }
-            taken.newest = taken.newest.max(Some(record.timestamp));
+            exported.max_timestamp = exported.max_timestamp.max(Some(record.timestamp));
             let until = record.timestamp.saturating_add(retention_ms);
-            if is_kept_for_a_time && until >= now_ms {
-                taken.retained_until = Some(taken.retained_until.map_or(until, |other| other.min(until)));
+            if has_time_retention && until >= now_ms {
+                exported.retained_until = Some(exported.retained_until.map_or(until, |other| other.min(until)));
             }
             lines.text.extend_from_slice(format!("{topic}\t{partition}\t{}", record.timestamp).as_bytes());
             let headers = record.headers.iter().flat_map(|header| [Some(&header.key), header.value.as_ref()]);
@@ -200,14 +200,20 @@ fn count(header: &BatchHeader) -> u64 {
 }
 
 fn is_aborted(aborted: &[AbortedTransaction], header: &BatchHeader) -> bool {
-    let holds = |txn: &AbortedTransaction| {
+    let contains_batch = |txn: &AbortedTransaction| {
         txn.producer_id == header.producer_id && (txn.first_offset..=txn.last_offset).contains(&header.base_offset)
     };
-    header.is_transactional() && aborted.iter().any(holds)
+    header.is_transactional() && aborted.iter().any(contains_batch)
 }
 
 /// Opens a replica from its broker's disk. The whole log is included, as it would be if that broker became the leader.
-fn at_rest<'w>(world: &'w World, cluster: &Cluster, node: i32, topic: &str, partition: i32) -> Option<Replica<'w>> {
+fn open_from_disk<'w>(
+    world: &'w World,
+    cluster: &Cluster,
+    node: i32,
+    topic: &str,
+    partition: i32,
+) -> Option<Replica<'w>> {
     let log_dir = cluster.log_dir(node);
     let dir = format!("{log_dir}/{topic}-{partition}");
     let mut disk = world.disk(cluster.host(node)?).clone();

@@ -18,7 +18,7 @@ use std::fmt::Write as _;
 /// The script's function definitions.
 const HEAD: &str = include_str!("load.sh");
 /// Topic configs that could reject or delete records during loading. They are set afterwards.
-const LATE: &[&str] = &[
+const DEFERRED_CONFIGS: &[&str] = &[
     "cleanup.policy",
     "max.compaction.lag.ms",
     "message.timestamp.after.max.ms",
@@ -29,7 +29,7 @@ const LATE: &[&str] = &[
     "retention.ms",
 ];
 /// Kafka's default `max.message.bytes`. A smaller limit is set after loading.
-const USUAL_BATCH_BYTES: u64 = 1_048_588;
+const DEFAULT_MAX_MESSAGE_BYTES: u64 = 1_048_588;
 
 pub(super) fn write(
     lab: &Lab,
@@ -43,20 +43,20 @@ pub(super) fn write(
     let head = HEAD.replace("localhost:9092", &format!("localhost:{port}"));
     let mut out = format!("{head}\nmeet {}\n", ids.join(" "));
     let names: String = topics.iter().map(|topic| format!("{}\n", topic.name)).collect();
-    here(&mut out, "absent", &names);
+    write_heredoc(&mut out, "absent", &names);
     out.push('\n');
     topics.iter().for_each(|topic| create(&mut out, topic, differences));
     records(&mut out, lab, topics);
     out.push('\n');
     for topic in topics {
-        let late = topic.settings.iter().filter(|(key, value)| !is_early(key, value));
-        settings(&mut out, &format!("settings --entity-type topics --entity-name {}", quoted(&topic.name)), late);
+        let deferred = topic.settings.iter().filter(|(key, value)| !is_set_at_creation(key, value));
+        settings(&mut out, &format!("settings --entity-type topics --entity-name {}", quoted(&topic.name)), deferred);
     }
-    others(&mut out, lab, image, differences);
+    write_dynamic_configs(&mut out, lab, image, differences);
     quotas(&mut out, image, differences);
     groups(&mut out, lab, topics, differences);
     if topics.iter().any(|topic| lab.activity.record_format(&topic.name).is_some()) {
-        differences.say(msg!(export_streams_state).to_owned());
+        differences.add(msg!(export_streams_state).to_owned());
     }
     _ = writeln!(out, "\necho\nsed -n '/^{}/,$p' README.txt", super::readme::DIFFERENCES);
     out
@@ -64,51 +64,52 @@ pub(super) fn write(
 
 /// Writes a command with a here-document. No line can match the delimiter: each contains `=` or a comma, or is a topic
 /// name, which has no spaces.
-fn here(out: &mut String, command: &str, lines: &str) {
+fn write_heredoc(out: &mut String, command: &str, lines: &str) {
     if !lines.is_empty() {
         _ = write!(out, "{command} <<'THE END'\n{lines}THE END\n");
     }
 }
 
-fn is_early(key: &str, value: &str) -> bool {
-    let is_small = key == "max.message.bytes" && value.trim().parse().is_ok_and(|bytes: u64| bytes < USUAL_BATCH_BYTES);
+fn is_set_at_creation(key: &str, value: &str) -> bool {
+    let is_small =
+        key == "max.message.bytes" && value.trim().parse().is_ok_and(|bytes: u64| bytes < DEFAULT_MAX_MESSAGE_BYTES);
     // `kafka-topics` splits at `=` and trims the value.
     let is_plain = !value.is_empty() && !value.contains('=') && value.trim() == value;
-    is_plain && !is_small && !LATE.contains(&key)
+    is_plain && !is_small && !DEFERRED_CONFIGS.contains(&key)
 }
 
 fn create(out: &mut String, topic: &Topic, differences: &mut Differences) {
     let replicas = |ids: &[i32]| ids.iter().map(i32::to_string).collect::<Vec<_>>().join(":");
     let placement: Vec<String> = topic.partitions.iter().map(|partition| replicas(&partition.replicas)).collect();
-    let copies = || topic.partitions.iter().map(|partition| partition.replicas.len());
-    if copies().min() != copies().max() {
-        let fewest = copies().min().unwrap_or_default();
-        differences.say(msg!(export_replication_factor, topic = topic.name, fewest));
+    let replica_counts = || topic.partitions.iter().map(|partition| partition.replicas.len());
+    if replica_counts().min() != replica_counts().max() {
+        let fewest = replica_counts().min().unwrap_or_default();
+        differences.add(msg!(export_replication_factor, topic = topic.name, fewest));
     }
     _ = write!(out, "topic {} {}", quoted(&topic.name), placement.join(","));
-    for (key, value) in topic.settings.iter().filter(|(key, value)| is_early(key, value)) {
+    for (key, value) in topic.settings.iter().filter(|(key, value)| is_set_at_creation(key, value)) {
         _ = write!(out, " --config {}", quoted(&format!("{key}={value}")));
     }
     out.push('\n');
 }
 
 fn records(out: &mut String, lab: &Lab, topics: &[Topic]) {
-    let taken = || topics.iter().flat_map(|topic| &topic.partitions).map(|partition| &partition.taken);
-    if taken().any(|taken| taken.count > 0) {
+    let exported = || topics.iter().flat_map(|topic| &topic.partitions).map(|partition| &partition.exported);
+    if exported().any(|exported| exported.count > 0) {
         let now = lab.world.wall_ms(lab.cluster.laptop());
-        let retained_until = taken().filter_map(|taken| taken.retained_until).min().unwrap_or(i64::MAX);
-        let newest = taken().filter_map(|taken| taken.newest).max().unwrap_or(now);
+        let retained_until = exported().filter_map(|exported| exported.retained_until).min().unwrap_or(i64::MAX);
+        let newest = exported().filter_map(|exported| exported.max_timestamp).max().unwrap_or(now);
         _ = writeln!(out, "records {now} {retained_until} {newest}");
     }
 }
 
 fn settings<'a>(out: &mut String, command: &str, settings: impl Iterator<Item = (&'a String, &'a String)>) {
     let lines: String = settings.map(|(key, value)| format!("{key}={}\n", text::property(value))).collect();
-    here(out, command, &lines);
+    write_heredoc(out, command, &lines);
 }
 
 /// Writes the dynamic configs of brokers, groups and client metrics.
-fn others(out: &mut String, lab: &Lab, image: &MetadataImage, differences: &mut Differences) {
+fn write_dynamic_configs(out: &mut String, lab: &Lab, image: &MetadataImage, differences: &mut Differences) {
     for resource in image.configured_resources() {
         let command = match resource {
             ConfigResource::Topic(_) => continue,
@@ -119,25 +120,29 @@ fn others(out: &mut String, lab: &Lab, image: &MetadataImage, differences: &mut 
                 format!("settings --entity-type {kind} --entity-name {}", quoted(name))
             }
             ConfigResource::Other(_, name) => {
-                differences.say(msg!(export_configs_skipped, name = format_args!("{name:?}")));
+                differences.add(msg!(export_configs_skipped, name = format_args!("{name:?}")));
                 continue;
             }
         };
-        let own = image.configs(resource).cloned().unwrap_or_default();
-        let own = match resource {
-            ConfigResource::DefaultBroker => upgrade(lab.cluster.version(), Scope::Dynamic(None), &own, differences),
-            ConfigResource::Broker(id) => upgrade(lab.cluster.version(), Scope::Dynamic(Some(*id)), &own, differences),
-            _ => own,
+        let configs = image.configs(resource).cloned().unwrap_or_default();
+        let configs = match resource {
+            ConfigResource::DefaultBroker => {
+                upgrade(lab.cluster.version(), Scope::Dynamic(None), &configs, differences)
+            }
+            ConfigResource::Broker(id) => {
+                upgrade(lab.cluster.version(), Scope::Dynamic(Some(*id)), &configs, differences)
+            }
+            _ => configs,
         };
-        settings(out, &command, own.iter().filter(|(key, value)| !is_given(resource, key, value)));
+        settings(out, &command, configs.iter().filter(|(key, value)| !is_preset(resource, key, value)));
     }
     if !image.credentials().is_empty() {
-        differences.say(msg!(export_scram_skipped).to_owned());
+        differences.add(msg!(export_scram_skipped).to_owned());
     }
 }
 
 /// Whether a new cluster already has this config. Kafka sets it when eligible leader replicas are enabled.
-fn is_given(resource: &ConfigResource, key: &str, value: &str) -> bool {
+fn is_preset(resource: &ConfigResource, key: &str, value: &str) -> bool {
     (resource, key, value) == (&ConfigResource::DefaultBroker, "min.insync.replicas", "1")
 }
 
@@ -154,11 +159,11 @@ fn quotas(out: &mut String, image: &MetadataImage, differences: &mut Differences
             _ = write!(command, " --entity-type {kind} {}", name.unwrap_or_else(|| "--entity-default".to_owned()));
         }
         if command.contains('\0') {
-            differences.say(msg!(export_quotas_skipped, entity = format_args!("{entity:?}")));
+            differences.add(msg!(export_quotas_skipped, entity = format_args!("{entity:?}")));
             continue;
         }
         let lines: String = values.iter().map(|(key, bits)| format!("{key}={}\n", f64::from_bits(*bits))).collect();
-        here(out, &command, &lines);
+        write_heredoc(out, &command, &lines);
     }
 }
 
@@ -167,25 +172,29 @@ fn groups(out: &mut String, lab: &Lab, topics: &[Topic], differences: &mut Diffe
     let brokers = lab.cluster.ids(NodeKind::Broker).filter_map(|id| lab.cluster.broker(&lab.world, id));
     let groups: OrderedMap<String, GroupView> =
         brokers.flat_map(|broker| broker.view().groups).map(|group| (group.group_id.clone(), group)).collect();
-    let taken = |topic: &str, partition: i32| {
-        let topic = topics.iter().find(|one| one.name == topic)?;
-        Some(&topic.partitions.get(usize::try_from(partition).ok()?)?.taken)
+    let exported = |topic: &str, partition: i32| {
+        let topic = topics.iter().find(|candidate| candidate.name == topic)?;
+        Some(&topic.partitions.get(usize::try_from(partition).ok()?)?.exported)
     };
     for (name, group) in groups {
         if group.kind == GroupKind::Share {
-            differences.say(msg!(export_share_group_skipped, name = format_args!("{name:?}")));
+            differences.add(msg!(export_share_group_skipped, name = format_args!("{name:?}")));
             continue;
         }
         if name.contains('\0') {
-            differences.say(msg!(export_group_skipped, name = format_args!("{name:?}")));
+            differences.add(msg!(export_group_skipped, name = format_args!("{name:?}")));
             continue;
         }
         if group.kind == GroupKind::Streams {
-            differences.say(msg!(export_streams_group, name = format_args!("{name:?}")));
+            differences.add(msg!(export_streams_group, name = format_args!("{name:?}")));
         }
         let line = |((topic, partition), offset): (&(String, i32), &i64)| {
-            Some(format!("{topic},{partition},{}\n", taken(topic, *partition)?.place_of(*offset)))
+            Some(format!("{topic},{partition},{}\n", exported(topic, *partition)?.exported_offset(*offset)))
         };
-        here(out, &format!("committed {}", quoted(&name)), &group.offsets.iter().filter_map(line).collect::<String>());
+        write_heredoc(
+            out,
+            &format!("committed {}", quoted(&name)),
+            &group.offsets.iter().filter_map(line).collect::<String>(),
+        );
     }
 }

@@ -7,19 +7,19 @@ pub(super) use crate::installation::property_value as property;
 pub(super) fn field(out: &mut Vec<u8>, bytes: Option<&[u8]>) {
     let Some(bytes) = bytes else { return out.extend_from_slice(br"\N") };
     for chunk in bytes.utf8_chunks() {
-        for letter in chunk.valid().chars() {
-            match letter {
+        for c in chunk.valid().chars() {
+            match c {
                 '\\' => out.extend_from_slice(br"\\"),
                 '\t' => out.extend_from_slice(br"\t"),
                 '\n' => out.extend_from_slice(br"\n"),
                 '\r' => out.extend_from_slice(br"\r"),
                 _ => {
-                    let mut room = [0; 4];
-                    let letter_bytes = letter.encode_utf8(&mut room).as_bytes();
-                    if letter.is_control() {
-                        escape(out, letter_bytes);
+                    let mut buffer = [0; 4];
+                    let encoded = c.encode_utf8(&mut buffer).as_bytes();
+                    if c.is_control() {
+                        escape(out, encoded);
                     } else {
-                        out.extend_from_slice(letter_bytes);
+                        out.extend_from_slice(encoded);
                     }
                 }
             }
@@ -54,22 +54,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fields_keep_to_their_line_and_column() {
-        let of = |bytes: Option<&[u8]>| {
+    fn fields_escape_separators_and_invalid_utf8() {
+        let escaped = |bytes: Option<&[u8]>| {
             let mut out = Vec::new();
             field(&mut out, bytes);
             String::from_utf8(out).expect("a field is text")
         };
-        assert_eq!(of(None), r"\N");
-        assert_eq!(of(Some(b"")), "");
-        assert_eq!(of(Some(b"\\N")), r"\\N");
-        assert_eq!(of(Some(b"a\tb\nc\rd\\")), r"a\tb\nc\rd\\");
-        assert_eq!(of(Some("Grüße \u{1f980}\u{85}\0".as_bytes())), "Grüße \u{1f980}\\xc2\\x85\\x00");
-        assert_eq!(of(Some(b"\xff\xc3(")), r"\xff\xc3(");
+        assert_eq!(escaped(None), r"\N");
+        assert_eq!(escaped(Some(b"")), "");
+        assert_eq!(escaped(Some(b"\\N")), r"\\N");
+        assert_eq!(escaped(Some(b"a\tb\nc\rd\\")), r"a\tb\nc\rd\\");
+        assert_eq!(escaped(Some("Grüße \u{1f980}\u{85}\0".as_bytes())), "Grüße \u{1f980}\\xc2\\x85\\x00");
+        assert_eq!(escaped(Some(b"\xff\xc3(")), r"\xff\xc3(");
     }
 
     #[test]
-    fn settings_are_one_value() {
+    fn settings_are_escaped_for_properties_and_compose() {
         assert_eq!(property(" a b\nnode.id=9 \\ ü=:#!"), r"\ a b\u000anode.id=9 \\ \u00fc=:#!");
         assert_eq!(environment("a\\b \"$(x)\" ${Y}"), r#""a\\\\b \"$$(x)\" $${Y}""#);
         assert_eq!(variable("log.retention.ms"), "KAFKA_LOG_RETENTION_MS");

@@ -22,12 +22,12 @@ pub(super) struct Topic {
 
 pub(super) struct Partition {
     pub(super) replicas: Vec<i32>,
-    pub(super) taken: ExportedPartition,
+    pub(super) exported: ExportedPartition,
 }
 
-/// Collects all topics in name order, with at most `room` bytes of records.
-pub(super) fn all(lab: &Lab, image: &MetadataImage, room: usize, differences: &mut Differences) -> Vec<Topic> {
-    let mut taken = records(lab, image, room, differences);
+/// Collects all topics in name order, with at most `budget_bytes` bytes of records.
+pub(super) fn all(lab: &Lab, image: &MetadataImage, budget_bytes: usize, differences: &mut Differences) -> Vec<Topic> {
+    let mut exported = records(lab, image, budget_bytes, differences);
     let topic = |topic: &ottla_controller::image::TopicImage| Topic {
         name: topic.name.clone(),
         settings: image
@@ -39,7 +39,7 @@ pub(super) fn all(lab: &Lab, image: &MetadataImage, room: usize, differences: &m
             .iter()
             .map(|(partition, state)| Partition {
                 replicas: state.replicas.clone(),
-                taken: taken.remove(&(topic.name.clone(), *partition)).unwrap_or_default(),
+                exported: exported.remove(&(topic.name.clone(), *partition)).unwrap_or_default(),
             })
             .collect(),
     };
@@ -49,7 +49,7 @@ pub(super) fn all(lab: &Lab, image: &MetadataImage, room: usize, differences: &m
 fn records(
     lab: &Lab,
     image: &MetadataImage,
-    mut room: usize,
+    mut budget_bytes: usize,
     differences: &mut Differences,
 ) -> OrderedMap<(String, i32), ExportedPartition> {
     let mut replicas = Vec::new();
@@ -57,7 +57,7 @@ fn records(
         for (partition, state) in &topic.partitions {
             match Replica::find(lab, &topic.name, *partition, state) {
                 Some(replica) => replicas.push((replica.size_bytes(), topic.name.as_str(), *partition, replica)),
-                None => differences.unreadable(&topic.name, *partition),
+                None => differences.add_unreadable(&topic.name, *partition),
             }
         }
     }
@@ -65,11 +65,11 @@ fn records(
     replicas.stable_sort_by(|a, b| (a.0, a.1, a.2).cmp(&(b.0, b.1, b.2)));
     let (now_ms, count) = (lab.world.wall_ms(lab.cluster.laptop()), replicas.len());
     let mut all = OrderedMap::new();
-    for (at, (_, topic, partition, replica)) in replicas.into_iter().enumerate() {
-        let taken = replica.take(topic, partition, room / (count - at), now_ms);
-        room -= taken.lines.len();
-        differences.partition(topic, partition, &taken);
-        all.insert((topic.to_owned(), partition), taken);
+    for (index, (_, topic, partition, replica)) in replicas.into_iter().enumerate() {
+        let exported = replica.export(topic, partition, budget_bytes / (count - index), now_ms);
+        budget_bytes -= exported.lines.len();
+        differences.add_partition(topic, partition, &exported);
+        all.insert((topic.to_owned(), partition), exported);
     }
     all
 }
@@ -77,6 +77,6 @@ fn records(
 /// Builds `records.tsv`.
 pub(super) fn lines(topics: Vec<Topic>) -> Vec<u8> {
     let mut lines = b"# topic\tpartition\ttimestamp\tkey\tvalue\tname and value of each header; \\N is null\n".to_vec();
-    topics.into_iter().flat_map(|topic| topic.partitions).for_each(|partition| lines.extend(partition.taken.lines));
+    topics.into_iter().flat_map(|topic| topic.partitions).for_each(|partition| lines.extend(partition.exported.lines));
     lines
 }

@@ -10,11 +10,11 @@ use std::collections::BTreeMap;
 
 type Settings = BTreeMap<String, String>;
 
-/// The end of the name of a removed setting, and of the two settings that replace it (KIP-937).
+/// The name suffix of a removed setting, and those of the two settings that replace it (KIP-937).
 const TIMESTAMP_DIFFERENCE: &str = "message.timestamp.difference.max.ms";
 const TIMESTAMP_LIMITS: [&str; 2] = ["message.timestamp.before.max.ms", "message.timestamp.after.max.ms"];
 
-/// What a set of settings configures.
+/// The resource that a set of settings configures.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Scope<'a> {
     Topic(&'a str),
@@ -57,7 +57,7 @@ pub(super) fn upgrade(
         if replacements.get(name) != Some(value) {
             let old = format!("{name}={}", value.escape_debug());
             let new: Vec<String> = replacements.iter().map(|(name, value)| format!("{name}={value}")).collect();
-            differences.say(match new.is_empty() {
+            differences.add(match new.is_empty() {
                 true => msg!(export_setting_dropped, scope = scope.name(), old),
                 false => msg!(export_setting_replaced, scope = scope.name(), old, new = new.join(", ")),
             });
@@ -67,7 +67,7 @@ pub(super) fn upgrade(
     upgraded
 }
 
-/// What one setting becomes in the latest version: itself, something else, or nothing.
+/// The settings that replace one setting in the latest version. The result may be the setting itself, or empty.
 fn replacements(from: KafkaVersion, scope: Scope<'_>, name: &str, value: &str) -> Settings {
     if let Some(prefix @ ("" | "log.")) = name.strip_suffix(TIMESTAMP_DIFFERENCE) {
         return TIMESTAMP_LIMITS.map(|limit| (format!("{prefix}{limit}"), value.to_owned())).into();

@@ -43,7 +43,7 @@ impl<'a> Checker<'a> {
         self.effects.dead_letters.iter().any(|effect| effect.record == record)
     }
 
-    /// Whether a record has not reached the place where it belongs.
+    /// Whether a record has yet to reach the output or the dead-letter topic.
     pub(super) fn is_outstanding(self, record: usize) -> bool {
         self.has(record, Violation::Lost) || self.has(record, Violation::NotDeadLettered)
     }
@@ -53,7 +53,7 @@ impl<'a> Checker<'a> {
         (0..self.records.len()).filter(|record| self.is_outstanding(*record)).count()
     }
 
-    /// What differs from a record in one of its effects.
+    /// The part of one of a record's effects that differs from the record.
     pub(super) fn altered(self, record: usize) -> Option<Part> {
         let dead_letters = self.effects.dead_letters.iter().filter(|effect| effect.record == record);
         self.outputs(record).chain(dead_letters).find_map(|effect| effect.altered)
@@ -99,7 +99,7 @@ impl<'a> Checker<'a> {
 }
 
 impl Guarantee {
-    /// What a run that breaks it is reported as.
+    /// The violation that is reported for a run that breaks this guarantee.
     pub(super) fn violation(self) -> Violation {
         match self {
             Guarantee::NoLoss => Violation::Lost,

@@ -79,7 +79,7 @@ impl ClusterState {
 
     /// The partitions of a topic in which a group has not committed the end: the number, the committed offset and the end.
     pub(super) fn lag(&self, group: &str, topic: &str) -> Vec<(i32, Option<i64>, i64)> {
-        let group = self.groups.iter().find(|one| one.group_id == group);
+        let group = self.groups.iter().find(|candidate| candidate.group_id == group);
         let partitions = self.ends.iter().filter(|((name, _), _)| name == topic);
         let all = partitions.map(|(key, end)| (key.1, group.and_then(|group| group.offsets.get(key)).copied(), *end));
         all.filter(|(_, committed, end)| committed.unwrap_or(0) < *end).collect()

@@ -9,7 +9,8 @@ pub fn missing_record_verdict(offset: i64, resume_offset: Option<i64>) -> Violat
     if resume_offset.is_some_and(|next| next > offset) { Violation::Lost } else { Violation::Stuck }
 }
 
-/// A sentence about what became of a record. `id` names the record, and `output` the place where its effect belongs.
+/// A sentence about a record's outcome. `id` names the record, and `output` the ledger, index or topic that it should
+/// reach.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 #[allow(missing_docs, reason = "the fields are the sentence's placeholders")]

@@ -1,10 +1,10 @@
-//! Plays the steps of a directed scenario, one sample of the cluster at a time, and notes what it did.
+//! Executes the steps of a directed scenario, advancing at each sample of the cluster, and logs them.
 
 use super::{
     TestOutput, TestSpec,
     cluster_state::{ClusterState, metadata},
     injector::{CLIENTS, cut, signal_ledger},
-    requirements::{unassigned, unspread, unwritable},
+    requirements::{single_partition, unassigned, unwritable},
     scenario::{CONSUMERS, Condition, Step},
     setup::bootstrap,
     supervisor::{RESTART_DELAY_MS, Supervisor},
@@ -26,7 +26,7 @@ const ENDLESS_OUTAGE_MS: u64 = 125_000;
 const FAILURE_VARIABLE: &str = "LEDGER_FAIL_EVERY";
 
 /// The parts of a run on which a scenario acts.
-pub(super) struct Stage<'a> {
+pub(super) struct ScenarioContext<'a> {
     pub(super) lab: &'a mut Lab,
     pub(super) supervisor: &'a mut Supervisor,
     pub(super) cluster: &'a ClusterState,
@@ -62,34 +62,33 @@ impl Director {
     }
 
     /// Takes steps until one has to wait.
-    pub(super) fn advance(&mut self, stage: &mut Stage<'_>) {
+    pub(super) fn advance(&mut self, cx: &mut ScenarioContext<'_>) {
         while let Some(step) = self.steps.front().copied() {
-            let now = stage.lab.now();
-            let (deadline, requests) = *self
-                .wait
-                .get_or_insert_with(|| (now.plus_millis(stage.longest_wait_ms(step)), stage.produce_requests));
+            let now = cx.lab.now();
+            let (deadline, requests) =
+                *self.wait.get_or_insert_with(|| (now.plus_millis(cx.longest_wait_ms(step)), cx.produce_requests));
             let is_over = match step {
-                Step::Await(condition, _) => stage.holds(condition, requests),
-                Step::OutlastDelivery(_) => stage.holds(Condition::JobsFinished, requests),
+                Step::Await(condition, _) => cx.holds(condition, requests),
+                Step::OutlastDelivery(_) => cx.holds(Condition::JobsFinished, requests),
                 _ => false,
             };
             if !is_over && now < deadline {
                 return;
             }
-            let sentence = self.take(step, stage);
+            let sentence = self.execute(step, cx);
             self.log.extend(sentence.map(|sentence| (now, sentence)));
             self.steps.pop_front();
             self.wait = None;
         }
     }
 
-    /// Takes a step, and returns the sentence about it.
-    fn take(&mut self, step: Step, stage: &mut Stage<'_>) -> Option<String> {
-        let (now, spec) = (stage.lab.now(), stage.spec);
+    /// Executes a step, and returns the sentence that describes it.
+    fn execute(&mut self, step: Step, cx: &mut ScenarioContext<'_>) -> Option<String> {
+        let (now, spec) = (cx.lab.now(), cx.spec);
         match step {
             Step::StartJobs(ms) | Step::StartServices(ms) => {
                 let variable = (ms > 0).then_some((PROCESSING_VARIABLE, ms));
-                let command = stage.supervisor.release(spec, matches!(step, Step::StartJobs(_)), variable, now)?;
+                let command = cx.supervisor.release(spec, matches!(step, Step::StartJobs(_)), variable, now)?;
                 self.faults += usize::from(ms > 0);
                 return match ms {
                     0 => (!self.log.is_empty()).then(|| msg!(test_starts_now, command)),
@@ -97,37 +96,37 @@ impl Director {
                 };
             }
             Step::StartFailingServices(every) => {
-                let command = stage.supervisor.release(spec, false, Some((FAILURE_VARIABLE, every.into())), now)?;
+                let command = cx.supervisor.release(spec, false, Some((FAILURE_VARIABLE, every.into())), now)?;
                 self.faults += 1;
                 return Some(msg!(test_starts_failing, command, every));
             }
             Step::AddConsumers => {
                 let program = spec.programs.iter().position(|program| !program.once)?;
-                (1..CONSUMERS).for_each(|_| _ = stage.supervisor.add_instance(spec, program, now));
+                (1..CONSUMERS).for_each(|_| _ = cx.supervisor.add_instance(spec, program, now));
                 return Some(msg!(test_scales_out, command = &spec.programs[program].run));
             }
             Step::KillProcessing => {
-                for (execution, call) in stage.processing() {
-                    stage.supervisor.kill(stage.lab, execution, RESTART_DELAY_MS);
+                for (execution, call) in cx.processing() {
+                    cx.supervisor.kill(cx.lab, execution, RESTART_DELAY_MS);
                     self.kills.push((now, execution, call));
                     self.faults += 1;
                 }
             }
             Step::CheckWritable(broker) => {
-                self.finding = unwritable(stage.lab, broker).map(|why| (Violation::Unavailable, now, why));
+                self.finding = unwritable(cx.lab, broker).map(|reason| (Violation::Unavailable, now, reason));
             }
             Step::CheckShared => {
-                let why = unassigned(stage.cluster).or_else(|| unspread(stage.lab, stage.cluster, spec));
-                self.finding = why.map(|why| (Violation::NotShared, now, why));
+                let reason = unassigned(cx.cluster).or_else(|| single_partition(cx.lab, cx.cluster, spec));
+                self.finding = reason.map(|reason| (Violation::NotShared, now, reason));
             }
-            Step::Heal if stage.lab.has_faults() => {
-                stage.lab.apply(&LabInput::HealAll);
+            Step::Heal if cx.lab.has_faults() => {
+                cx.lab.apply(&LabInput::HealAll);
                 return Some(msg!(test_healed, seconds = now.millis_since(self.broken_at?) / 1000));
             }
             _ => {
-                let (inputs, sentence) = stage.cluster_inputs(step)?;
+                let (inputs, sentence) = cx.cluster_inputs(step)?;
                 for input in &inputs {
-                    stage.lab.apply(input);
+                    cx.lab.apply(input);
                 }
                 self.broken_at.get_or_insert(now);
                 self.faults += usize::from(!matches!(
@@ -144,7 +143,7 @@ impl Director {
     }
 }
 
-impl Stage<'_> {
+impl ScenarioContext<'_> {
     fn longest_wait_ms(&self, step: Step) -> u64 {
         match step {
             Step::Sleep(ms) | Step::Await(_, ms) => ms,

@@ -9,23 +9,23 @@ use super::{
     setup::Checkpoint,
 };
 
-/// The time after which nothing more is expected of a run that has done all its work.
+/// The idle time after which a run that has done all its work ends.
 const DONE_MS: u64 = 250;
 /// The same if a late duplicate would be a violation, and in the run without faults, where an idle program must keep running.
 const DONE_STRICT_MS: u64 = 1_500;
 const DONE_BASELINE_MS: u64 = 3_000;
 /// How long a program may hold on to records whose offsets it has already committed, beyond its pauses in run 1.
 const CAUGHT_UP_MS: u64 = 6_000;
-/// The same for a redelivery or a commit. `auto.commit.interval.ms` is 5 s.
+/// How long to wait for a redelivery or a commit. `auto.commit.interval.ms` is 5 s.
 const IDLE_MS: u64 = 12_000;
-/// Longer than the default of `socket.timeout.ms`, plus the longest backoff.
+/// How long to wait for retries: longer than the default of `socket.timeout.ms` plus the longest backoff.
 const RETRYING_MS: u64 = 75_000;
 /// The timeouts that can pass one after another before a client continues. A `JoinGroup` request to a broker that has lost
 /// power, for example, is given up only after `max.poll.interval.ms`.
 const TIMEOUTS: [&str; 4] =
     ["max.poll.interval.ms", "session.timeout.ms", "request.timeout.ms", "transaction.timeout.ms"];
 const MAX_TIMEOUTS_MS: u64 = 3_600_000;
-/// A run that is still active this long after its last fault, plus the timeouts, does not finish.
+/// A run that is still active this long after its last fault, plus the timeouts, is abandoned.
 const MAX_RUN_MS: u64 = 600_000;
 /// How often the programs may fail in a healthy cluster without getting any further.
 const MAX_FAILURES: usize = 5;
@@ -34,7 +34,7 @@ impl Run {
     pub(super) fn find_end(&mut self, checkpoint: &Checkpoint, spec: &TestSpec) -> Option<End> {
         let (now, supervisor) = (self.lab.now(), &self.supervisor);
         let services: u32 = spec.programs.iter().filter(|program| !program.once).map(|program| program.instances).sum();
-        // Without faults nothing may fail, except that an instance can be surprised by the start of another.
+        // Without faults nothing may fail, except for an instance that is hit by the rebalance when another starts.
         let max_failures = if self.is_fault_free { services.max(1) as usize } else { MAX_FAILURES };
         if let Some(execution) = supervisor.failed_job(spec).or(supervisor.failures.get(max_failures - 1).copied()) {
             return Some(End::Crashed(execution));
@@ -60,15 +60,15 @@ impl Run {
             spec.input.topic.as_ref().is_some_and(|topic| self.cluster.records_in(topic) < checkpoint.total);
         let is_busy = supervisor.hanging(spec, now).is_some() || !supervisor.are_jobs_finished(spec);
         let is_pending = !is_done && (is_busy || is_input_due || self.cluster.has_open_transaction);
-        let pause_ms = self.habits.map_or(0, |habits| habits.longest_pause_ms);
+        let pause_ms = self.baseline_behavior.map_or(0, |baseline_behavior| baseline_behavior.longest_pause_ms);
         let needed_ms = match (is_complete, services > 0) {
             (true, false) => DONE_MS,
             (false, false) => DONE_STRICT_MS,
             (true, _) if is_strict && !is_caught_up => IDLE_MS + pause_ms,
-            (true, _) if self.habits.is_none() => DONE_BASELINE_MS,
+            (true, _) if self.baseline_behavior.is_none() => DONE_BASELINE_MS,
             (true, _) if is_strict => DONE_STRICT_MS,
             (true, _) => DONE_MS,
-            (false, _) if self.habits.is_none() => RETRYING_MS,
+            (false, _) if self.baseline_behavior.is_none() => RETRYING_MS,
             (false, _) if is_caught_up => CAUGHT_UP_MS + pause_ms,
             (false, _) => IDLE_MS + pause_ms,
         };

@@ -8,7 +8,7 @@ use super::{
 use crate::Lab;
 use ottla_records::{Batch, Batches, Limits, Record};
 
-/// The most bytes that are read of a partition. A test's input is far smaller.
+/// The maximum number of bytes read per partition. A test's input is far smaller.
 const MAX_BYTES: u64 = 1 << 20;
 
 /// One effect of a record of the input.
@@ -174,12 +174,12 @@ fn committed_batches(lab: &Lab, leader: i32, topic: &str, partition: i32, max_by
     let end =
         log.producers().first_unstable_offset().map_or(marks.high_watermark, |first| first.min(marks.high_watermark));
     let aborted = log.aborted_transactions(offset, end);
-    let (mut batches, mut room) = (Vec::new(), max_bytes);
+    let (mut batches, mut remaining_bytes) = (Vec::new(), max_bytes);
     while offset < end
-        && room > 0
-        && let Ok(chunk) = log.read(lab.world.disk(host), offset, room, end, true)
+        && remaining_bytes > 0
+        && let Ok(chunk) = log.read(lab.world.disk(host), offset, remaining_bytes, end, true)
     {
-        room = room.saturating_sub(chunk.len() as u64);
+        remaining_bytes = remaining_bytes.saturating_sub(chunk.len() as u64);
         batches.extend(Batches::new(chunk).map_while(Result::ok));
         match batches.last().map(|batch| batch.header.next_offset()) {
             Some(next) if next > offset => offset = next,

@@ -6,7 +6,7 @@ use super::{
     effects::Part,
     run::{End, Run},
     setup::Checkpoint,
-    story::{Moment, MomentKind, Story},
+    timeline::{RunEvent, RunEventKind, Timeline},
 };
 use crate::{
     messages::msg,
@@ -16,14 +16,14 @@ use ottla_shell::python::{Outcome, Position};
 use ottla_world::Time;
 
 /// The maximum number of program events in an explanation. Faults are always included.
-const MAX_MOMENTS: usize = 7;
-/// The most characters that are quoted from an effect.
+const MAX_EVENTS: usize = 7;
+/// The maximum number of characters quoted from an effect.
 const MAX_QUOTE_CHARS: usize = 80;
 
 /// The parts of a [`FailingRun`] that depend on the violation.
 #[derive(Debug, Default)]
-struct Account {
-    moments: Vec<Moment>,
+struct Explanation {
+    events: Vec<RunEvent>,
     conclusion: Vec<String>,
     /// The line to open, and a time at which the program is there.
     focus: Option<(CodePlace, Time)>,
@@ -35,26 +35,28 @@ struct Account {
 /// Explains a finished run; `None` if it passed.
 pub(super) fn explain(run: &Run, checkpoint: &Checkpoint, spec: &TestSpec) -> Option<FailingRun> {
     let breach = run.verdict(checkpoint, spec).into_iter().next()?;
-    let story = Story { run, checkpoint, spec };
-    let mut account = match (run.end, breach.violation, breach.records.first()) {
-        (Some(End::Crashed(execution)), ..) => crash(story, execution),
-        (_, _, Some(record)) => about_record(story, breach.violation, *record),
-        (_, Violation::Stuck, _) => hang(story),
-        (_, Violation::Uncommitted, _) => Account { conclusion: uncommitted(story), ..Account::default() },
+    let timeline = Timeline { run, checkpoint, spec };
+    let mut explanation = match (run.end, breach.violation, breach.records.first()) {
+        (Some(End::Crashed(execution)), ..) => crash(timeline, execution),
+        (_, _, Some(record)) => about_record(timeline, breach.violation, *record),
+        (_, Violation::Stuck, _) => hang(timeline),
+        (_, Violation::Uncommitted, _) => Explanation { conclusion: uncommitted(timeline), ..Explanation::default() },
         (_, Violation::Unavailable | Violation::NotShared, _) => unmet_requirement(run),
-        _ => no_output(story),
+        _ => no_output(timeline),
     };
-    account.moments.extend(
-        story.faults().chain(story.scenario()).filter(|moment| account.until.is_none_or(|until| moment.at < until)),
+    explanation.events.extend(
+        timeline
+            .faults()
+            .chain(timeline.scenario())
+            .filter(|event| explanation.until.is_none_or(|until| event.at < until)),
     );
-    account.moments.sort_by_key(|moment| moment.at);
-    let last = |kind| {
-        account.moments.iter().rev().filter(|moment| moment.kind == kind).find_map(|moment| moment.place.clone())
-    };
-    let kinds = [MomentKind::Fault, MomentKind::Effect, MomentKind::Commit, MomentKind::Receipt];
-    let focus = account.focus.clone().or_else(|| kinds.into_iter().find_map(last));
+    explanation.events.sort_by_key(|event| event.at);
+    let last =
+        |kind| explanation.events.iter().rev().filter(|event| event.kind == kind).find_map(|event| event.place.clone());
+    let kinds = [RunEventKind::Fault, RunEventKind::Effect, RunEventKind::Commit, RunEventKind::Receipt];
+    let focus = explanation.focus.clone().or_else(|| kinds.into_iter().find_map(last));
     let mut notes: Vec<LineNote> = Vec::new();
-    for note in account.moments.iter().filter_map(Moment::note) {
+    for note in explanation.events.iter().filter_map(RunEvent::note) {
         match notes.iter_mut().find(|other| (&other.file, other.line) == (&note.file, note.line)) {
             Some(other) => other.text = format!("{} {}", other.text, note.text),
             None => notes.push(note),
@@ -64,11 +66,13 @@ pub(super) fn explain(run: &Run, checkpoint: &Checkpoint, spec: &TestSpec) -> Op
         seed: run.seed,
         violation: breach.violation,
         summary: summary(run, &breach),
-        explanation: account.moments.into_iter().map(|moment| moment.sentence).chain(account.conclusion).collect(),
-        output: account.output,
+        explanation: explanation.events.into_iter().map(|event| event.sentence).chain(explanation.conclusion).collect(),
+        output: explanation.output,
         at_us: focus
             .as_ref()
-            .map_or(account.until.map_or(run.lab.now().as_micros(), |at| at.as_micros() - 1), |(_, at)| at.as_micros()),
+            .map_or(explanation.until.map_or(run.lab.now().as_micros(), |at| at.as_micros() - 1), |(_, at)| {
+                at.as_micros()
+            }),
         place: focus.map(|(place, _)| place),
         notes,
         journal: run.lab.journal().to_text(),
@@ -102,27 +106,27 @@ fn output_name(spec: &TestSpec) -> String {
     }
 }
 
-fn about_record(story: Story<'_>, violation: Violation, record: usize) -> Account {
-    let (checker, records) = (story.run.checker(story.checkpoint), &story.checkpoint.records);
-    let (id, output) = (&records[record].id, output_name(story.spec));
-    let topic = story.spec.dead_letters.as_deref().unwrap_or_default();
-    let mut moments = story.record_moments(record);
+fn about_record(timeline: Timeline<'_>, violation: Violation, record: usize) -> Explanation {
+    let (checker, records) = (timeline.run.checker(timeline.checkpoint), &timeline.checkpoint.records);
+    let (id, output) = (&records[record].id, output_name(timeline.spec));
+    let topic = timeline.spec.dead_letters.as_deref().unwrap_or_default();
+    let mut events = timeline.events_for_record(record);
     let conclusion = match violation {
         Violation::Duplicated => {
             // What is committed after the last effect explains nothing.
-            let last = moments.iter().filter(|moment| moment.kind == MomentKind::Effect).map(|moment| moment.at).max();
-            moments.retain(|moment| last.is_none_or(|last| moment.at <= last));
-            if moments.is_empty() {
-                moments.extend(first_failed_delivery(story));
+            let last = events.iter().filter(|event| event.kind == RunEventKind::Effect).map(|event| event.at).max();
+            events.retain(|event| last.is_none_or(|last| event.at <= last));
+            if events.is_empty() {
+                events.extend(first_failed_delivery(timeline));
             }
-            duplicate(story, record, &moments)
+            duplicate(timeline, record, &events)
         }
         Violation::Reordered => {
             let other = checker.overtaken_by(record).unwrap_or(record);
-            moments.extend(story.record_moments(other));
-            moments.retain(|moment| moment.kind == MomentKind::Effect);
-            moments.extend(first_failed_delivery(story));
-            reordering(story, record, other)
+            events.extend(timeline.events_for_record(other));
+            events.retain(|event| event.kind == RunEventKind::Effect);
+            events.extend(first_failed_delivery(timeline));
+            reordering(timeline, record, other)
         }
         Violation::NotDeadLettered => vec![msg!(test_not_dead_lettered, id, topic)],
         Violation::Unexpected if records[record].kind == RecordKind::Valid => {
@@ -135,54 +139,54 @@ fn about_record(story: Story<'_>, violation: Violation, record: usize) -> Accoun
             Some(Part::Headers) => msg!(test_no_header, id),
             Some(Part::Value) | None => msg!(test_altered_value, id, value = &records[record].value),
         }],
-        _ => loss(story, record, &moments),
+        _ => loss(timeline, record, &events),
     };
-    moments.sort_by_key(|moment| moment.at);
-    moments.truncate(MAX_MOMENTS);
-    Account { moments, conclusion, ..Account::default() }
+    events.sort_by_key(|event| event.at);
+    events.truncate(MAX_EVENTS);
+    Explanation { events, conclusion, ..Explanation::default() }
 }
 
-fn first_failed_delivery(story: Story<'_>) -> Option<Moment> {
-    (0..story.run.supervisor.executions.len()).find_map(|execution| story.failed_delivery(execution))
+fn first_failed_delivery(timeline: Timeline<'_>) -> Option<RunEvent> {
+    (0..timeline.run.supervisor.executions.len()).find_map(|execution| timeline.failed_delivery(execution))
 }
 
-fn loss(story: Story<'_>, record: usize, moments: &[Moment]) -> Vec<String> {
-    let (id, output) = (&story.checkpoint.records[record].id, output_name(story.spec));
-    let has = |kind| moments.iter().any(|moment| moment.kind == kind);
-    let positions = story.positions(record);
-    let is_reported = story.run.effects.reported.contains(&record);
+fn loss(timeline: Timeline<'_>, record: usize, events: &[RunEvent]) -> Vec<String> {
+    let (id, output) = (&timeline.checkpoint.records[record].id, output_name(timeline.spec));
+    let has = |kind| events.iter().any(|event| event.kind == kind);
+    let positions = timeline.positions(record);
+    let is_reported = timeline.run.effects.reported.contains(&record);
     let mut all = vec![match positions.first() {
-        Some(Position { topic, partition, offset }) if !has(MomentKind::Receipt) => {
+        Some(Position { topic, partition, offset }) if !has(RunEventKind::Receipt) => {
             msg!(test_never_received, id, topic, partition, offset)
         }
-        Some(_) if has(MomentKind::Commit) => Conclusion::LostAfterCommit { id, output: &output }.to_string(),
-        None if has(MomentKind::Effect) && !matches!(story.spec.output, TestOutput::Topic(_)) => {
+        Some(_) if has(RunEventKind::Commit) => Conclusion::LostAfterCommit { id, output: &output }.to_string(),
+        None if has(RunEventKind::Effect) && !matches!(timeline.spec.output, TestOutput::Topic(_)) => {
             msg!(test_lost_before_consumer, id, output)
         }
         _ => Conclusion::Lost { id, output: &output }.to_string(),
     }];
-    all.extend(story.spec.failure_file.as_ref().map(|file| match is_reported {
+    all.extend(timeline.spec.failure_file.as_ref().map(|file| match is_reported {
         true => msg!(test_reported_without_fault, file),
         false => msg!(test_not_reported, file),
     }));
     all
 }
 
-fn duplicate(story: Story<'_>, record: usize, moments: &[Moment]) -> Vec<String> {
-    let (id, output) = (&story.checkpoint.records[record].id, output_name(story.spec));
-    let count = story.run.checker(story.checkpoint).outputs(record).count();
-    let number = |kind| moments.iter().filter(|moment| moment.kind == kind).count();
-    let is_topic = matches!(story.spec.output, TestOutput::Topic(_));
-    let cause = if story.positions(record).len() > 1 {
+fn duplicate(timeline: Timeline<'_>, record: usize, events: &[RunEvent]) -> Vec<String> {
+    let (id, output) = (&timeline.checkpoint.records[record].id, output_name(timeline.spec));
+    let count = timeline.run.checker(timeline.checkpoint).outputs(record).count();
+    let number = |kind| events.iter().filter(|event| event.kind == kind).count();
+    let is_topic = matches!(timeline.spec.output, TestOutput::Topic(_));
+    let cause = if timeline.positions(record).len() > 1 {
         Some(msg!(test_twice_in_topic, id))
-    } else if number(MomentKind::Receipt) > 1 {
+    } else if number(RunEventKind::Receipt) > 1 {
         Some(Conclusion::Redelivered.to_string())
-    } else if is_topic && number(MomentKind::Effect) != 1 && first_failed_delivery(story).is_some() {
+    } else if is_topic && number(RunEventKind::Effect) != 1 && first_failed_delivery(timeline).is_some() {
         Some(msg!(test_failed_but_written).to_owned())
     } else {
-        (is_topic && number(MomentKind::Effect) == 1).then(|| Conclusion::Retried.to_string())
+        (is_topic && number(RunEventKind::Effect) == 1).then(|| Conclusion::Retried.to_string())
     };
-    let is_unanswered = story.spec.output == TestOutput::Ledger && number(MomentKind::Effect) < count;
+    let is_unanswered = timeline.spec.output == TestOutput::Ledger && number(RunEventKind::Effect) < count;
     let unanswered = is_unanswered.then(|| msg!(test_unanswered_charge).to_owned());
     unanswered
         .into_iter()
@@ -191,117 +195,129 @@ fn duplicate(story: Story<'_>, record: usize, moments: &[Moment]) -> Vec<String>
         .collect()
 }
 
-fn reordering(story: Story<'_>, record: usize, other: usize) -> Vec<String> {
-    let (checker, records) = (story.run.checker(story.checkpoint), &story.checkpoint.records);
+fn reordering(timeline: Timeline<'_>, record: usize, other: usize) -> Vec<String> {
+    let (checker, records) = (timeline.run.checker(timeline.checkpoint), &timeline.checkpoint.records);
     let (id, later, key) =
         (&records[record].id, &records[other].id, records[record].key.as_deref().unwrap_or_default());
     let in_output = |record| checker.outputs(record).next().map(|effect| effect.partition);
-    let in_source = |record| story.positions(record).first().map(|position| position.partition);
+    let in_source = |record| timeline.positions(record).first().map(|position| position.partition);
     let is_split = in_output(record) != in_output(other);
     let mut all = Vec::new();
     all.extend((is_split || in_source(record) != in_source(other)).then(|| msg!(test_key_split, id, later, key)));
-    all.extend((!is_split).then(|| msg!(test_reordered, id, later, key, output = output_name(story.spec))));
-    let is_swapped = story
+    all.extend((!is_split).then(|| msg!(test_reordered, id, later, key, output = output_name(timeline.spec))));
+    let is_swapped = timeline
         .positions(record)
         .first()
-        .zip(story.positions(other).first())
+        .zip(timeline.positions(other).first())
         .is_some_and(|(first, second)| first.partition == second.partition && second.offset < first.offset);
     all.extend(is_swapped.then(|| msg!(test_overtaken_in_log).to_owned()));
     all
 }
 
-fn stderr(story: Story<'_>, execution: usize) -> String {
-    String::from_utf8_lossy(&story.run.supervisor.executions[execution].stderr).into_owned()
+fn stderr(timeline: Timeline<'_>, execution: usize) -> String {
+    String::from_utf8_lossy(&timeline.run.supervisor.executions[execution].stderr).into_owned()
 }
 
-fn crash(story: Story<'_>, execution: usize) -> Account {
-    let (process, who) = (&story.run.supervisor.executions[execution], story.execution_name(execution));
+fn crash(timeline: Timeline<'_>, execution: usize) -> Explanation {
+    let (process, program) = (&timeline.run.supervisor.executions[execution], timeline.execution_name(execution));
     let ending = process.status.as_ref().and_then(|status| status.ending.as_ref());
-    let (at, code) = process.exit.unwrap_or((story.run.lab.now(), 1));
+    let (at, code) = process.exit.unwrap_or((timeline.run.lab.now(), 1));
     let line = ending.and_then(|ending| ending.line);
     let sentence = match (ending.and_then(|ending| ending.error.as_ref()), line) {
-        (Some(error), Some(line)) => msg!(test_ends_with_exception, who, line, error),
-        _ => msg!(test_exits, who, code),
+        (Some(error), Some(line)) => msg!(test_ends_with_exception, who = program, line, error),
+        _ => msg!(test_exits, who = program, code),
     };
-    let remark = if story.run.supervisor.failures.len() > 1 {
+    let remark = if timeline.run.supervisor.failures.len() > 1 {
         Some(msg!(test_keeps_failing))
     } else {
         (code == 0).then_some(msg!(test_must_keep_running))
     };
-    let focus = line.map(|line| (story.place(execution, line), at));
-    Account {
-        moments: vec![Moment { kind: MomentKind::Other, at, sentence, place: focus.clone() }],
+    let focus = line.map(|line| (timeline.place(execution, line), at));
+    Explanation {
+        events: vec![RunEvent { kind: RunEventKind::Other, at, sentence, place: focus.clone() }],
         conclusion: remark.map(str::to_owned).into_iter().collect(),
         focus,
-        output: stderr(story, execution),
+        output: stderr(timeline, execution),
         until: None,
     }
 }
 
-fn hang(story: Story<'_>) -> Account {
-    let (run, now) = (story.run, story.run.lab.now());
-    let seconds = now.millis_since(story.checkpoint.lab.now()) / 1000;
-    let mut account = Account::default();
-    if let Some(execution) = run.supervisor.hanging(story.spec, now).or_else(|| run.supervisor.running().next())
+fn hang(timeline: Timeline<'_>) -> Explanation {
+    let (run, now) = (timeline.run, timeline.run.lab.now());
+    let seconds = now.millis_since(timeline.checkpoint.lab.now()) / 1000;
+    let mut explanation = Explanation::default();
+    if let Some(execution) = run.supervisor.hanging(timeline.spec, now).or_else(|| run.supervisor.running().next())
         && let Some(call) =
             run.supervisor.executions[execution].status.as_ref().and_then(|status| status.blocked.as_ref())
     {
         let sentence = msg!(
             test_still_blocked,
-            who = story.execution_name(execution),
+            who = timeline.execution_name(execution),
             seconds,
             line = call.line,
-            name = story.call_name(execution, &call.name)
+            name = timeline.call_name(execution, &call.name)
         );
-        account.focus = Some((story.place(execution, call.line), now));
-        account.moments.push(Moment { kind: MomentKind::Other, at: now, sentence, place: account.focus.clone() });
-        account.output = stderr(story, execution);
+        explanation.focus = Some((timeline.place(execution, call.line), now));
+        explanation.events.push(RunEvent {
+            kind: RunEventKind::Other,
+            at: now,
+            sentence,
+            place: explanation.focus.clone(),
+        });
+        explanation.output = stderr(timeline, execution);
     }
-    account.conclusion.push(match run.checker(story.checkpoint).outstanding() {
+    explanation.conclusion.push(match run.checker(timeline.checkpoint).outstanding() {
         0 => msg!(test_must_exit).to_owned(),
-        count => msg!(test_outstanding, count, total = story.checkpoint.records.len()),
+        count => msg!(test_outstanding, count, total = timeline.checkpoint.records.len()),
     });
-    if let Some((record, Position { topic, partition, offset })) = run.waiting(story.checkpoint, story.spec).pop_first()
+    if let Some((record, Position { topic, partition, offset })) =
+        run.waiting(timeline.checkpoint, timeline.spec).pop_first()
     {
-        let moments = story.record_moments(record);
-        let is_received = moments.iter().any(|moment| moment.kind == MomentKind::Receipt);
+        let events = timeline.events_for_record(record);
+        let is_received = events.iter().any(|event| event.kind == RunEventKind::Receipt);
         let advice = if is_received { msg!(test_not_redelivered) } else { msg!(test_check_subscription) };
-        let id = &story.checkpoint.records[record].id;
-        account.conclusion.push(Conclusion::StillWaiting { id, topic: &topic, partition, offset }.to_string());
-        account.conclusion.extend(run.supervisor.hanging(story.spec, now).is_none().then(|| advice.to_owned()));
-        account.moments.extend(moments.into_iter().take(MAX_MOMENTS));
+        let id = &timeline.checkpoint.records[record].id;
+        explanation.conclusion.push(Conclusion::StillWaiting { id, topic: &topic, partition, offset }.to_string());
+        explanation.conclusion.extend(run.supervisor.hanging(timeline.spec, now).is_none().then(|| advice.to_owned()));
+        explanation.events.extend(events.into_iter().take(MAX_EVENTS));
     }
-    account
+    explanation
 }
 
-fn unmet_requirement(run: &Run) -> Account {
-    let Some((_, at, why)) = &run.director.finding else { return Account::default() };
-    Account { conclusion: vec![why.clone()], until: Some(*at), ..Account::default() }
+fn unmet_requirement(run: &Run) -> Explanation {
+    let Some((_, at, reason)) = &run.director.finding else { return Explanation::default() };
+    Explanation { conclusion: vec![reason.clone()], until: Some(*at), ..Explanation::default() }
 }
 
-fn no_output(story: Story<'_>) -> Account {
-    let executions = 0..story.run.supervisor.executions.len();
+fn no_output(timeline: Timeline<'_>) -> Explanation {
+    let executions = 0..timeline.run.supervisor.executions.len();
     let has_received = executions
         .clone()
-        .flat_map(|execution| story.calls(execution))
+        .flat_map(|execution| timeline.calls(execution))
         .any(|call| matches!(call.outcome, Outcome::Received(_)));
-    let output = output_name(story.spec);
-    let waiting = story.run.waiting(story.checkpoint, story.spec).pop_first();
-    let mut conclusion =
-        vec![match (&story.run.effects.unknown, waiting.map(|(_, at)| at.topic).or(story.spec.input.topic.clone())) {
-            (Some(text), _) => {
-                msg!(test_unknown_effect, output, text = text.chars().take(MAX_QUOTE_CHARS).collect::<String>())
-            }
-            (None, Some(topic)) if !has_received => msg!(test_nothing_received, topic),
-            (None, _) => msg!(test_nothing_written, output),
-        }];
-    conclusion.extend(story.checkpoint.records.first().map(|record| msg!(test_first_record, value = &record.value)));
-    Account { conclusion, output: executions.map(|execution| stderr(story, execution)).collect(), ..Account::default() }
+    let output = output_name(timeline.spec);
+    let waiting = timeline.run.waiting(timeline.checkpoint, timeline.spec).pop_first();
+    let mut conclusion = vec![match (
+        &timeline.run.effects.unknown,
+        waiting.map(|(_, at)| at.topic).or(timeline.spec.input.topic.clone()),
+    ) {
+        (Some(text), _) => {
+            msg!(test_unknown_effect, output, text = text.chars().take(MAX_QUOTE_CHARS).collect::<String>())
+        }
+        (None, Some(topic)) if !has_received => msg!(test_nothing_received, topic),
+        (None, _) => msg!(test_nothing_written, output),
+    }];
+    conclusion.extend(timeline.checkpoint.records.first().map(|record| msg!(test_first_record, value = &record.value)));
+    Explanation {
+        conclusion,
+        output: executions.map(|execution| stderr(timeline, execution)).collect(),
+        ..Explanation::default()
+    }
 }
 
-fn uncommitted(story: Story<'_>) -> Vec<String> {
-    let group = story.spec.group.as_deref().unwrap_or_default();
-    let first = story.run.uncommitted(story.spec).into_iter();
+fn uncommitted(timeline: Timeline<'_>) -> Vec<String> {
+    let group = timeline.spec.group.as_deref().unwrap_or_default();
+    let first = timeline.run.uncommitted(timeline.spec).into_iter();
     let first = first.map(|(Position { topic, partition, offset: end }, committed)| match committed {
         Some(offset) => msg!(test_committed_behind, group, topic, partition, offset, end),
         None => msg!(test_never_committed, group, topic, partition, end),

@@ -69,7 +69,7 @@ impl SpecialRecords {
     }
 }
 
-/// What must become of a record.
+/// The expected outcome of a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecordKind {
     /// It reaches the output.
@@ -89,7 +89,7 @@ pub struct InputRecord {
     pub key: Option<String>,
     /// Its value.
     pub value: String,
-    /// What must become of it.
+    /// Its expected outcome.
     pub kind: RecordKind,
 }
 

@@ -4,7 +4,7 @@
 //! keeps the programs running while the random faults of the seed ([`schedule`]) are injected and healed ([`injector`]), or
 //! the [`director`] plays its [`scenario`]. Once the run has drained ([`drain`]), the [`checker`] compares the input with the
 //! [`effects`] for the [`verdict`]. The smallest failing run is shrunk by dropping faults ([`runner`]), and explained from the
-//! calls that its programs made ([`story`]).
+//! calls that its programs made ([`timeline`]).
 
 mod checker;
 mod cluster_state;
@@ -23,8 +23,8 @@ mod scenario;
 mod schedule;
 mod setup;
 mod spec;
-mod story;
 mod supervisor;
+mod timeline;
 mod verdict;
 
 pub use cluster_state::metadata;

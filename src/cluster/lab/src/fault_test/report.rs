@@ -7,7 +7,7 @@ use crate::{
 };
 use std::{cmp::Reverse, collections::BTreeMap};
 
-/// The violation that names the most runs.
+/// The violation that is the primary one in the most runs.
 pub(super) fn main_violation(results: &[RunResult]) -> Option<Violation> {
     let counts = count(results.iter().filter_map(|result| result.violations.first()));
     counts.into_iter().min_by_key(|(_, runs)| Reverse(*runs)).map(|(violation, _)| violation)
@@ -80,7 +80,7 @@ pub(super) fn setup_report(plan: &TestPlan, error: &SetupError) -> TestReport {
 }
 
 fn failed_runs(violation: Violation, failed: u32, runs: u32) -> String {
-    let what = match violation {
+    let outcome = match violation {
         Violation::SetupFailed | Violation::Crashed => msg!(test_runs_crashed),
         Violation::Stuck => msg!(test_runs_stuck),
         Violation::NoOutput => msg!(test_runs_no_output),
@@ -94,7 +94,7 @@ fn failed_runs(violation: Violation, failed: u32, runs: u32) -> String {
         Violation::Unavailable => msg!(test_runs_unavailable),
         Violation::NotShared => msg!(test_runs_not_shared),
     };
-    msg!(test_runs, failed, runs, what)
+    msg!(test_runs, failed, runs, what = outcome)
 }
 
 /// The seeds, the faults and the guarantees of a test.

@@ -9,7 +9,7 @@ use super::{
 use crate::{Lab, messages::msg};
 use std::collections::BTreeSet;
 
-/// Every partition accepts writes with `acks=all`, although `broker` is down.
+/// Checks that every partition accepts writes with `acks=all`, although `broker` is down.
 pub(super) fn unwritable(lab: &Lab, broker: i32) -> Option<String> {
     let image = metadata(lab)?;
     image.topics_by_name().filter(|topic| !topic.name.starts_with("__")).find_map(|row| {
@@ -21,7 +21,7 @@ pub(super) fn unwritable(lab: &Lab, broker: i32) -> Option<String> {
     })
 }
 
-/// The consumers are in one group, and each has a partition.
+/// Checks that the consumers are in one group, and that each has a partition.
 pub(super) fn unassigned(cluster: &ClusterState) -> Option<String> {
     let Some(group) = cluster.groups.iter().find(|group| group.members.len() >= CONSUMERS as usize) else {
         return Some(msg!(test_not_one_group).to_owned());
@@ -30,12 +30,13 @@ pub(super) fn unassigned(cluster: &ClusterState) -> Option<String> {
     (busy < CONSUMERS as usize).then(|| msg!(test_idle_consumers, group = &group.group_id, busy))
 }
 
-/// The records can reach several partitions. A few distinct keys may share one by chance, so only a single key fails.
-pub(super) fn unspread(lab: &Lab, cluster: &ClusterState, spec: &TestSpec) -> Option<String> {
+/// Checks that the records can reach several partitions. A few distinct keys may share one by chance, so only a single
+/// key fails.
+pub(super) fn single_partition(lab: &Lab, cluster: &ClusterState, spec: &TestSpec) -> Option<String> {
     let topic = cluster.sources(spec).into_iter().find(|topic| {
-        let mut places = BTreeSet::new();
-        read_committed(lab, topic, |record| _ = places.insert((record.partition, record.key.clone())));
-        places.len() == 1 && cluster.records_in(topic) >= spec.input.records.into()
+        let mut partitions_and_keys = BTreeSet::new();
+        read_committed(lab, topic, |record| _ = partitions_and_keys.insert((record.partition, record.key.clone())));
+        partitions_and_keys.len() == 1 && cluster.records_in(topic) >= spec.input.records.into()
     })?;
     (spec.input.keys.min(spec.input.records) > 1).then(|| msg!(test_one_partition, topic))
 }

@@ -3,7 +3,7 @@
 use super::{
     TestSpec,
     cluster_state::{ClusterState, Offsets},
-    director::{Director, Stage},
+    director::{Director, ScenarioContext},
     effects::{Effects, writes_outside_kafka},
     injector::Injector,
     scenario::steps_of,
@@ -21,9 +21,9 @@ const MAX_EVENTS: u64 = 300_000;
 /// Each sample without a write allows this many more, so that a program may poll quickly through a long timeout.
 const EVENTS_PER_IDLE_SAMPLE: u64 = 600;
 
-/// What run 1 showed about the programs.
+/// The programs' behavior in run 1, which has no faults.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Habits {
+pub(super) struct BaselineBehavior {
     /// The longest time before an effect or a commit, such as the wait for a batch to fill.
     pub(super) longest_pause_ms: u64,
     /// Whether they commit all their input.
@@ -49,7 +49,7 @@ pub(super) struct Run {
     pub(super) injector: Injector,
     pub(super) director: Director,
     /// `None` in run 1.
-    pub(super) habits: Option<Habits>,
+    pub(super) baseline_behavior: Option<BaselineBehavior>,
     pub(super) cluster: ClusterState,
     pub(super) effects: Effects,
     /// The committed offsets, each time that a sample found them changed.
@@ -69,19 +69,19 @@ pub(super) struct Run {
     pub(super) longest_pause_ms: u64,
     last_progress: Time,
     /// The world's count of events at which the run is given up.
-    last_event: u64,
+    event_limit: u64,
     outside_writes: u64,
     pub(super) outstanding: usize,
 }
 
 impl Run {
-    /// `faults` are ignored if the seed plays a scenario.
+    /// Starts a run from the checkpoint. `faults` are ignored if the seed plays a scenario.
     pub(super) fn new(
         checkpoint: &Checkpoint,
         spec: &TestSpec,
         seed: u32,
         mut faults: Vec<PlannedFault>,
-        habits: Option<Habits>,
+        baseline_behavior: Option<BaselineBehavior>,
     ) -> Run {
         let mut lab = checkpoint.lab.clone();
         lab.apply(&LabInput::Reseed { seed: seed.into() });
@@ -97,7 +97,7 @@ impl Run {
             supervisor,
             is_fault_free: faults.is_empty() && !director.is_active(),
             director,
-            habits: habits.filter(|_| seed > 1),
+            baseline_behavior: baseline_behavior.filter(|_| seed > 1),
             injector: Injector::new(faults),
             cluster: ClusterState::default(),
             effects: Effects::default(),
@@ -115,7 +115,7 @@ impl Run {
             has_waiting_records: None,
             longest_pause_ms: 0,
             last_progress: now,
-            last_event: lab.world.events() + MAX_EVENTS,
+            event_limit: lab.world.events() + MAX_EVENTS,
             outside_writes: 0,
             outstanding: checkpoint.records.len(),
             lab,
@@ -132,7 +132,7 @@ impl Run {
                 self.on_timer(checkpoint, spec);
             }
             self.observe(spec);
-            if self.lab.world.events() > self.last_event {
+            if self.lab.world.events() > self.event_limit {
                 self.sample(checkpoint, spec);
                 self.end.get_or_insert(End::Limit);
             }
@@ -148,7 +148,7 @@ impl Run {
         for event in self.lab.take_tapped() {
             self.supervisor.observe(&self.lab, spec, &event);
             self.injector.observe(&self.lab, &self.supervisor, &event);
-            // A scenario may be waiting to strike right after a program's last acknowledgement.
+            // A scenario may be waiting to inject a fault right after a program's last acknowledgement.
             if self.director.is_active() && matches!(event, TraceEvent::Exited { .. }) {
                 self.next_sample = self.lab.now();
             }
@@ -173,7 +173,13 @@ impl Run {
             self.sample(checkpoint, spec);
             let (lab, supervisor, produce_requests) =
                 (&mut self.lab, &mut self.supervisor, self.injector.produce_requests());
-            self.director.advance(&mut Stage { lab, supervisor, cluster: &self.cluster, spec, produce_requests });
+            self.director.advance(&mut ScenarioContext {
+                lab,
+                supervisor,
+                cluster: &self.cluster,
+                spec,
+                produce_requests,
+            });
             self.end = self.find_end(checkpoint, spec);
         }
     }
@@ -202,7 +208,7 @@ impl Run {
             self.longest_pause_ms = self.longest_pause_ms.max(now.millis_since(self.last_progress));
             (self.last_activity, self.last_progress, self.has_waiting_records) = (now, now, None);
         } else {
-            self.last_event += EVENTS_PER_IDLE_SAMPLE;
+            self.event_limit += EVENTS_PER_IDLE_SAMPLE;
         }
     }
 

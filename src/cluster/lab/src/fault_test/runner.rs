@@ -4,7 +4,7 @@ use super::{
     TestPlan,
     explain::explain,
     report::{main_violation, report, setup_report},
-    run::{Habits, Run},
+    run::{BaselineBehavior, Run},
     schedule::{PlannedFault, TriggerCounts, draw},
     setup::{Checkpoint, SetupError},
 };
@@ -36,7 +36,7 @@ struct Shrinker {
     /// The smallest failing run so far, with the faults that were planned for it.
     best: Option<(Run, Vec<PlannedFault>)>,
     /// The faults of the run in progress.
-    trying: Vec<PlannedFault>,
+    candidate: Vec<PlannedFault>,
     /// The index of the fault that is dropped next.
     next: usize,
 }
@@ -48,8 +48,8 @@ pub struct FaultTest {
     checkpoint: Option<Result<Checkpoint, SetupError>>,
     /// What the programs did in run 1, once that has ended.
     baseline: Option<TriggerCounts>,
-    habits: Option<Habits>,
-    /// The seeds that this test makes, in order.
+    baseline_behavior: Option<BaselineBehavior>,
+    /// The seeds that this test runs, in order.
     seeds: Vec<u32>,
     results: BTreeMap<u32, RunResult>,
     run: Option<Run>,
@@ -65,7 +65,7 @@ impl FaultTest {
             plan,
             checkpoint: None,
             baseline: None,
-            habits: None,
+            baseline_behavior: None,
             seeds,
             results: BTreeMap::new(),
             run: None,
@@ -73,7 +73,7 @@ impl FaultTest {
         }
     }
 
-    /// Restricts the test to the seeds whose remainder modulo `count` is `index`. Every shard also makes run 1.
+    /// Restricts the test to the seeds whose remainder modulo `count` is `index`. Every shard also executes run 1.
     #[must_use]
     pub fn shard(mut self, index: u32, count: u32) -> FaultTest {
         self.seeds.retain(|seed| *seed == 1 || seed % count.max(1) == index);
@@ -125,7 +125,7 @@ impl FaultTest {
         }
     }
 
-    /// Makes runs until one has ended, and returns its outcome; `None` if no run is left. Nothing is shrunk or explained.
+    /// Advances until a run has ended, and returns its outcome; `None` if no run is left. Nothing is shrunk or explained.
     pub fn next_result(&mut self) -> Option<RunResult> {
         let seed = self.next_seed()?;
         while self.next_seed() == Some(seed) {
@@ -135,12 +135,12 @@ impl FaultTest {
     }
 
     fn next_seed(&self) -> Option<u32> {
-        let is_hopeless = |result: &RunResult| result.violations.first().is_some_and(|first| *first < Violation::Lost);
+        let is_broken = |result: &RunResult| result.violations.first().is_some_and(|first| *first < Violation::Lost);
         match (&self.checkpoint, &self.baseline) {
             (Some(Err(_)), _) => None,
             (_, None) => Some(1),
             // More runs of a program that does not even work without faults would add nothing.
-            _ if self.results.get(&1).is_some_and(is_hopeless) => None,
+            _ if self.results.get(&1).is_some_and(is_broken) => None,
             _ => self
                 .run
                 .as_ref()
@@ -166,8 +166,10 @@ impl FaultTest {
             return true;
         };
         let spec = &self.plan.spec;
-        let mut run =
-            self.run.take().unwrap_or_else(|| Run::new(checkpoint, spec, seed, self.faults_of(seed), self.habits));
+        let mut run = self
+            .run
+            .take()
+            .unwrap_or_else(|| Run::new(checkpoint, spec, seed, self.faults_of(seed), self.baseline_behavior));
         if !run.advance(checkpoint, spec, SLICE_EVENTS) {
             self.run = Some(run);
             return true;
@@ -176,8 +178,10 @@ impl FaultTest {
         let violations = breaches.iter().map(|breach| breach.violation).collect();
         let records = breaches.first().map_or(0, |breach| breach.records.len() as u32);
         self.results.insert(seed, RunResult { seed, violations, faults: run.faults() as u32, records });
-        self.habits
-            .get_or_insert(Habits { longest_pause_ms: run.longest_pause_ms, commits: run.uncommitted(spec).is_none() });
+        self.baseline_behavior.get_or_insert(BaselineBehavior {
+            longest_pause_ms: run.longest_pause_ms,
+            commits: run.uncommitted(spec).is_none(),
+        });
         self.baseline.get_or_insert(run.injector.counts);
         true
     }
@@ -190,14 +194,13 @@ impl FaultTest {
             let Some(violation) = main_violation(&results) else { return Some(None) };
             let failing = results.iter().filter(|result| result.violations.first() == Some(&violation));
             let seed = failing.min_by_key(|result| (result.faults, result.records)).map_or(1, |result| result.seed);
-            self.shrinker = Some(Shrinker { seed, violation, best: None, trying: self.faults_of(seed), next: 0 });
+            self.shrinker = Some(Shrinker { seed, violation, best: None, candidate: self.faults_of(seed), next: 0 });
         }
         let (Some(shrinker), Some(Ok(checkpoint))) = (&mut self.shrinker, &self.checkpoint) else { return Some(None) };
         let spec = &self.plan.spec;
-        let mut run = self
-            .run
-            .take()
-            .unwrap_or_else(|| Run::new(checkpoint, spec, shrinker.seed, shrinker.trying.clone(), self.habits));
+        let mut run = self.run.take().unwrap_or_else(|| {
+            Run::new(checkpoint, spec, shrinker.seed, shrinker.candidate.clone(), self.baseline_behavior)
+        });
         if !run.advance(checkpoint, spec, SLICE_EVENTS) {
             self.run = Some(run);
             return None;
@@ -217,16 +220,16 @@ impl FaultTest {
 }
 
 impl Shrinker {
-    /// Takes in the run with the faults `trying`, and drops another fault. Returns `false` if each has been tried.
+    /// Records the result of the `candidate` faults, and drops another fault. Returns `false` if each has been tried.
     fn try_next(&mut self, run: Run, still_fails: bool) -> bool {
         if still_fails {
-            self.best = Some((run, std::mem::take(&mut self.trying)));
+            self.best = Some((run, std::mem::take(&mut self.candidate)));
         } else {
             self.next += 1;
         }
         let Some((_, faults)) = self.best.as_ref().filter(|(_, faults)| self.next < faults.len()) else { return false };
-        self.trying.clone_from(faults);
-        self.trying.remove(self.next);
+        self.candidate.clone_from(faults);
+        self.candidate.remove(self.next);
         true
     }
 }

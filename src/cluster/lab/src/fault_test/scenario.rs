@@ -10,7 +10,7 @@ const SEEDS_PER_SCENARIO: u32 = 25;
 /// The number of consumers in [`Scenario::ScaleOut`].
 pub(super) const CONSUMERS: u32 = 3;
 /// The longest wait for something that a healthy cluster or a working program does within seconds.
-const SOON_MS: u64 = 60_000;
+const WAIT_TIMEOUT_MS: u64 = 60_000;
 
 /// A directed scenario. `docs/reference/fault-tests.md` describes them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -109,29 +109,29 @@ pub(super) fn steps_of(spec: &TestSpec, brokers: &[i32], seed: u32) -> Vec<Step>
     let turn = round as usize % brokers.len();
     brokers.rotate_left(turn);
     let mut steps = spec.scenarios[(number % count) as usize].steps(round, &brokers, &spec.input);
-    steps.extend([Step::Await(Condition::Stopped, SOON_MS), Step::Heal]);
-    steps.extend(brokers.iter().map(|broker| Step::Await(Condition::InSync(*broker), SOON_MS)));
+    steps.extend([Step::Await(Condition::Stopped, WAIT_TIMEOUT_MS), Step::Heal]);
+    steps.extend(brokers.iter().map(|broker| Step::Await(Condition::InSync(*broker), WAIT_TIMEOUT_MS)));
     steps.extend([Step::StartJobs(0), Step::StartServices(0)]);
     steps
 }
 
 impl Scenario {
-    /// The steps up to the healing. The first of `brokers` is the one that it is about.
+    /// The steps before the faults are healed. The first of `brokers` is the target.
     fn steps(self, round: u32, brokers: &[i32], input: &TestInput) -> Vec<Step> {
         use {Condition::*, Step::*};
-        let soon = |condition| Await(condition, SOON_MS);
+        let wait = |condition| Await(condition, WAIT_TIMEOUT_MS);
         let (leader, follower) = (brokers[0], brokers[brokers.len() - 1]);
-        let leave_leader_alone = brokers[1..].iter().flat_map(|broker| [StopBroker(*broker), soon(Stopped)]);
+        let stop_followers = brokers[1..].iter().flat_map(|broker| [StopBroker(*broker), wait(Stopped)]);
         // Long enough for the default `auto.commit.interval.ms`, or for a few retries. One round allows for a minute.
         let commit_ms = if round == 2 { 65_000 } else { 6_000 };
         match self {
             Scenario::SlowProcessing => {
                 let start = [StartJobs(0), StartServices(commit_ms + 4_000)];
-                [start.as_slice(), &[soon(Processing), Await(Committed, commit_ms), KillProcessing]].concat()
+                [start.as_slice(), &[wait(Processing), Await(Committed, commit_ms), KillProcessing]].concat()
             }
-            // The consumers start afterwards, because they would rescue the records before the leader fails.
-            Scenario::ShrunkenIsr => leave_leader_alone
-                // The page cache is written back once a second, so each round has another offset from that.
+            // The consumers start afterwards, or they would consume the records before the leader fails.
+            Scenario::ShrunkenIsr => stop_followers
+                // The page cache is flushed once a second, so each round starts at another point of that cycle.
                 .chain([Sleep(u64::from(round % 4) * 250)])
                 .chain([StartJobs(0), Await(Written, 5_000), CutPower(leader), Sleep(1_000)])
                 .collect(),
@@ -139,55 +139,55 @@ impl Scenario {
                 const RECORD_MS: u64 = 3_000;
                 // A broker accepts any sequence number from an unknown producer, so each key's first record must succeed.
                 let each_key = Sleep(u64::from(input.keys) * RECORD_MS + RECORD_MS / 2);
-                leave_leader_alone
-                    .chain([StartBroker(follower), soon(InSync(follower)), StartJobs(RECORD_MS), each_key])
-                    .chain([StopBroker(follower), HoldResponses(leader), Await(Produced, 2 * RECORD_MS), soon(Stopped)])
+                stop_followers
+                    .chain([StartBroker(follower), wait(InSync(follower)), StartJobs(RECORD_MS), each_key])
+                    .chain([StopBroker(follower), HoldResponses(leader), Await(Produced, 2 * RECORD_MS), wait(Stopped)])
                     .chain([StartBroker(follower), each_key])
                     .collect()
             }
             // All records time out.
             Scenario::LongOutage if round.is_multiple_of(2) => {
-                vec![StopAllBrokers, soon(Stopped), StartJobs(0), Sleep(1_000), OutlastDelivery(5_000)]
+                vec![StopAllBrokers, wait(Stopped), StartJobs(0), Sleep(1_000), OutlastDelivery(5_000)]
             }
             // The second record times out, and the next one with its key does not.
             Scenario::LongOutage => {
                 const RECORD_MS: u64 = 8_000;
-                vec![StartJobs(RECORD_MS), soon(Written), StopAllBrokers, OutlastDelivery(RECORD_MS + 1_000)]
+                vec![StartJobs(RECORD_MS), wait(Written), StopAllBrokers, OutlastDelivery(RECORD_MS + 1_000)]
             }
             Scenario::LateResponse => {
                 const RECORD_MS: u64 = 300;
                 let held = brokers.iter().map(|broker| HoldResponses(*broker));
                 let all_time_out = OutlastDelivery(u64::from(input.records) * RECORD_MS);
-                [StartJobs(RECORD_MS), soon(Written)].into_iter().chain(held).chain([all_time_out]).collect()
+                [StartJobs(RECORD_MS), wait(Written)].into_iter().chain(held).chain([all_time_out]).collect()
             }
             Scenario::LedgerDown => {
                 vec![StopLedger, StartJobs(0), StartServices(0), Await(Committed, commit_ms), StartLedger, Sleep(500)]
             }
-            Scenario::Backlog => vec![StartJobs(100), soon(JobsFinished)],
+            Scenario::Backlog => vec![StartJobs(100), wait(JobsFinished)],
             Scenario::ProcessingError => vec![StartJobs(0), StartFailingServices(2 + round % 3)],
             Scenario::RejectedDeadLetter | Scenario::RejectedOutput => {
                 let reject = if self == Scenario::RejectedOutput { RejectOutput } else { RejectDeadLetters };
                 let start = [reject(true), Sleep(2_000), StartJobs(0), StartServices(0)];
-                [start.as_slice(), &[soon(Produced), Sleep(1_000), reject(false), Sleep(2_000)]].concat()
+                [start.as_slice(), &[wait(Produced), Sleep(1_000), reject(false), Sleep(2_000)]].concat()
             }
             Scenario::BrokerDown => {
-                vec![StopBroker(leader), soon(Stopped), StartJobs(0), Await(JobsFinished, 3_000), CheckWritable(leader)]
+                vec![StopBroker(leader), wait(Stopped), StartJobs(0), Await(JobsFinished, 3_000), CheckWritable(leader)]
             }
             Scenario::ScaleOut => {
                 vec![
                     StartServices(0),
                     AddConsumers,
-                    soon(Shared),
+                    wait(Shared),
                     StartJobs(0),
-                    soon(JobsFinished),
-                    soon(Shared),
+                    wait(JobsFinished),
+                    wait(Shared),
                     CheckShared,
                 ]
             }
         }
     }
 
-    /// What it needs of a test, and whether the test has that.
+    /// Whether a test meets the scenario's requirement, and the error message if it does not.
     pub(super) fn rule(self, spec: &TestSpec, brokers: u32) -> (bool, &'static str) {
         let count = |once: bool| -> u32 {
             spec.programs.iter().filter(|program| program.once == once).map(|program| program.instances).sum()

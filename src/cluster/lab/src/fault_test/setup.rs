@@ -101,7 +101,7 @@ pub(super) fn bootstrap(lab: &Lab) -> String {
     format!("--bootstrap-server {}", addresses.join(","))
 }
 
-/// Asking for a coordinator creates its topic. Doing so once spares every run the wait; the answers do not matter.
+/// Creates the coordinators' internal topics by looking up a coordinator, so that no run has to wait for them.
 fn create_internal_topics(lab: &mut Lab, plan: &TestPlan) {
     let uses = |setting: &str| plan.files.values().any(|text| text.contains(setting));
     if uses("group.id") || uses("group_id") {

@@ -1,4 +1,5 @@
-//! The definition of a test, as the `[test]` table of a lesson has it. `docs/reference/lesson-format.md` describes the keys.
+//! The definition of a test, as the `[test]` table of a lesson has it.
+//! `docs/reference/lesson-format.md` describes the keys.
 
 use super::{Scenario, input::TestInput};
 use crate::LabConfig;

@@ -41,7 +41,7 @@ struct Instance {
     start_at: Option<Time>,
     kill_at: Option<Time>,
     restart_delay_ms: u64,
-    /// Whether it runs to completion, and has.
+    /// Whether it is a run-once program that has finished.
     is_finished: bool,
     /// Whether it waits for a scenario to start it.
     is_held: bool,
@@ -100,7 +100,11 @@ impl Supervisor {
         now: Time,
     ) -> Option<&'s str> {
         let mut command = None;
-        for instance in self.instances.iter_mut().filter(|one| one.is_held && spec.programs[one.program].once == once) {
+        for instance in self
+            .instances
+            .iter_mut()
+            .filter(|instance| instance.is_held && spec.programs[instance.program].once == once)
+        {
             (instance.start_at, instance.is_held, instance.variable) = (Some(now), false, variable);
             command = Some(&*spec.programs[instance.program].run);
         }

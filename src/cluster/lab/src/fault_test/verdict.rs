@@ -21,10 +21,10 @@ impl Run {
     pub(super) fn positions(&self, checkpoint: &Checkpoint, spec: &TestSpec) -> Vec<(usize, Position)> {
         let mut all = Vec::new();
         for topic in self.cluster.sources(spec) {
-            for copy in in_topic(&self.lab, topic, &checkpoint.records) {
+            for stored in in_topic(&self.lab, topic, &checkpoint.records) {
                 all.push((
-                    copy.record,
-                    Position { topic: topic.to_owned(), partition: copy.partition, offset: copy.offset },
+                    stored.record,
+                    Position { topic: topic.to_owned(), partition: stored.partition, offset: stored.offset },
                 ));
             }
         }
@@ -37,9 +37,9 @@ impl Run {
             return BTreeMap::new();
         }
         let (checker, committed) = (self.checker(checkpoint), self.cluster.committed());
-        let is_waiting = |(record, at): &(usize, Position)| {
-            let next = committed.get(&(at.topic.clone(), at.partition)).copied();
-            checker.is_outstanding(*record) && missing_record_verdict(at.offset, next) == Violation::Stuck
+        let is_waiting = |(record, position): &(usize, Position)| {
+            let next = committed.get(&(position.topic.clone(), position.partition)).copied();
+            checker.is_outstanding(*record) && missing_record_verdict(position.offset, next) == Violation::Stuck
         };
         self.positions(checkpoint, spec).into_iter().filter(is_waiting).collect()
     }
@@ -48,7 +48,10 @@ impl Run {
     ///
     /// A fault can make a correct program's last commit fail, so this counts only if run 1 has it too.
     pub(super) fn uncommitted(&self, spec: &TestSpec) -> Option<(Position, Option<i64>)> {
-        let group = spec.group.as_ref().filter(|_| self.habits.is_none_or(|habits| !habits.commits))?;
+        let group = spec
+            .group
+            .as_ref()
+            .filter(|_| self.baseline_behavior.is_none_or(|baseline_behavior| !baseline_behavior.commits))?;
         let is_input = |topic: &&str| spec.input.topic.as_ref().is_none_or(|input| input == topic);
         self.cluster.sources(spec).into_iter().filter(is_input).find_map(|topic| {
             // A consumer cannot commit past the transaction markers and aborted records at the end of a log.
@@ -61,7 +64,7 @@ impl Run {
         })
     }
 
-    /// Everything that the run violates. The first breach names the run.
+    /// Everything that the run violates, most important first.
     pub(super) fn verdict(&self, checkpoint: &Checkpoint, spec: &TestSpec) -> Vec<Breach> {
         if let Some(End::Crashed(_)) = self.end {
             return vec![Breach::without_records(Violation::Crashed)];

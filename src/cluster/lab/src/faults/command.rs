@@ -63,10 +63,10 @@ impl FaultCommand {
         let Some((action, rest)) = words.split_first() else {
             return Err(msg!(fault_missing_action, actions = ACTIONS));
         };
-        let alone = |order| nothing_more(rest).map(|()| order);
+        let without_arguments = |command| expect_no_arguments(rest).map(|()| command);
         let node = |action| {
             let (target, rest) = parse_target(rest)?;
-            nothing_more(rest).map(|()| FaultCommand::Node(target, action))
+            expect_no_arguments(rest).map(|()| FaultCommand::Node(target, action))
         };
         match *action {
             "kill" => node(NodeAction::Kill),
@@ -78,15 +78,15 @@ impl FaultCommand {
             "link" => link(rest),
             "disk" => disk(rest),
             "clock" => clock(rest),
-            "list" => alone(FaultCommand::List),
-            "heal" => alone(FaultCommand::HealAll),
+            "list" => without_arguments(FaultCommand::List),
+            "heal" => without_arguments(FaultCommand::HealAll),
             "help" | "-h" | "--help" => Ok(FaultCommand::Help),
             other => Err(msg!(fault_unknown_action, action = other, actions = ACTIONS)),
         }
     }
 }
 
-pub(super) fn nothing_more(rest: &[&str]) -> Result<(), String> {
+pub(super) fn expect_no_arguments(rest: &[&str]) -> Result<(), String> {
     rest.first().map_or(Ok(()), |word| Err(msg!(fault_unexpected_argument, word)))
 }
 
@@ -118,20 +118,20 @@ fn link(words: &[&str]) -> Result<FaultCommand, String> {
         return Err(msg!(fault_missing_link_ends).to_owned());
     };
     let (from, to) = (link_end(a)?, link_end(b)?);
-    let order = |action, both| Ok(FaultCommand::Link { from, to, action, both });
+    let command = |action, both| Ok(FaultCommand::Link { from, to, action, both });
     match action {
-        ["cut"] => order(LinkAction::Cut, true),
-        ["one-way"] => order(LinkAction::Cut, false),
-        ["slow", duration] => order(LinkAction::Slow(millis(duration, MAX_MS)?), true),
+        ["cut"] => command(LinkAction::Cut, true),
+        ["one-way"] => command(LinkAction::Cut, false),
+        ["slow", duration] => command(LinkAction::Slow(millis(duration, MAX_MS)?), true),
         ["lossy", text] => match text.strip_suffix('%').unwrap_or(text).parse::<u8>() {
-            Ok(percent) if percent <= 100 => order(LinkAction::Lossy(percent), true),
+            Ok(percent) if percent <= 100 => command(LinkAction::Lossy(percent), true),
             _ => Err(msg!(fault_bad_percentage, text)),
         },
         ["lose", text] => match text.parse::<u32>() {
-            Ok(number) if number <= 1000 => order(LinkAction::LoseNext(number), true),
+            Ok(number) if number <= 1000 => command(LinkAction::LoseNext(number), true),
             _ => Err(msg!(fault_bad_packet_count, text)),
         },
-        ["heal"] => order(LinkAction::Heal, true),
+        ["heal"] => command(LinkAction::Heal, true),
         [] => Err(msg!(fault_missing_link_action, actions = LINK_ACTIONS)),
         words => Err(msg!(fault_unknown_link_action, action = words.join(" "), actions = LINK_ACTIONS)),
     }
@@ -188,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn orders() {
+    fn valid_commands_are_parsed() {
         let two = || FaultTarget::Node(2);
         let link = |action, both| FaultCommand::Link { from: 1, to: 2, action, both };
         let cases = [
@@ -212,8 +212,8 @@ mod tests {
             ("heal", FaultCommand::HealAll),
             ("--help", FaultCommand::Help),
         ];
-        for (text, order) in cases {
-            assert_eq!(parse(text), Ok(order), "{text}");
+        for (text, command) in cases {
+            assert_eq!(parse(text), Ok(command), "{text}");
         }
     }
 
@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn each_line_of_the_help_is_understood() {
+    fn each_usage_line_of_the_help_parses() {
         // `tests/request_faults.rs` covers the rest of the help.
         for line in HELP
             .lines()
@@ -254,8 +254,8 @@ mod tests {
             let text = line.split("  ").next().unwrap_or_default().replace("DURATION", "5s").replace("NUMBER", "2");
             let text = text.replace("PERCENT", "20%").replace("NODE", "2").replace('A', "1").replace('B', "2");
             let words: Vec<&str> = text.split_whitespace().collect();
-            let known = (1..=words.len()).any(|n| FaultCommand::parse(&words[..n]).is_ok());
-            assert!(known, "{line}");
+            let parses = (1..=words.len()).any(|n| FaultCommand::parse(&words[..n]).is_ok());
+            assert!(parses, "{line}");
         }
     }
 }

@@ -18,7 +18,7 @@ use ottla_world::Pid;
 impl Lab {
     /// Handles a process's request to the lab. Returns the exit code and output, or `None` if the process continues as
     /// a server or gets its response later.
-    pub(crate) fn answer_question(&mut self, pid: Pid, words: &[String]) -> Option<(u8, String)> {
+    pub(crate) fn handle_host_request(&mut self, pid: Pid, words: &[String]) -> Option<(u8, String)> {
         if let [request, tool, args @ ..] = words
             && request == ottla_shell::HOST_REQUEST
         {
@@ -45,12 +45,12 @@ impl Lab {
     }
 
     /// Applies a parsed `fault` command and returns its output.
-    pub(crate) fn obey(&mut self, order: &FaultCommand) -> Result<String, String> {
-        if self.is_concealed() && matches!(order, FaultCommand::List | FaultCommand::HealAll) {
+    pub(crate) fn apply_fault_command(&mut self, command: &FaultCommand) -> Result<String, String> {
+        if self.is_concealed() && matches!(command, FaultCommand::List | FaultCommand::HealAll) {
             return Err(msg!(fault_concealed).to_owned());
         }
-        let inputs = self.inputs_of(order)?;
-        let nothing = inputs.contains(&LabInput::HealAll) && self.list_faults() == NOTHING;
+        let inputs = self.inputs_of(command)?;
+        let had_no_faults = inputs.contains(&LabInput::HealAll) && self.list_faults() == NO_FAULTS;
         // A lesson's setup runs before there are terminals, and its faults stay hidden.
         if let Some(input) = inputs.first().filter(|_| !self.shells.is_empty()) {
             self.mark_fault(input);
@@ -61,24 +61,26 @@ impl Lab {
         if let [LabInput::Node { node, action: NodeAction::Start }] = inputs.as_slice()
             && let Some(log) = self.cluster.nodes.get(node).and_then(|node| node.start_error.as_ref())
         {
-            let failed = msg!(restart_failed, node = self.name(*node), path = config_path(&self.cluster, *node));
+            let failed = msg!(restart_failed, node = self.node_name(*node), path = config_path(&self.cluster, *node));
             return Err(format!("{failed}\n{}", log.trim_end()));
         }
-        Ok(match (order, inputs.first()) {
+        Ok(match (command, inputs.first()) {
             (FaultCommand::Help, _) => HELP.to_owned(),
             (FaultCommand::List, _) => self.list_faults(),
             (FaultCommand::Link { from, to, action, both }, _) => {
                 let arrow = if *both { "<->" } else { "->" };
                 msg!(
                     fault_link_changed,
-                    from = self.name(*from),
+                    from = self.node_name(*from),
                     arrow,
-                    to = self.name(*to),
-                    state = link_words(*action)
+                    to = self.node_name(*to),
+                    state = describe_link_action(*action)
                 ) + "\n"
             }
-            (_, Some(LabInput::Node { node, action })) => format!("{}: {}\n", self.name(*node), node_words(*action)),
-            _ if nothing => format!("{NOTHING}\n"),
+            (_, Some(LabInput::Node { node, action })) => {
+                format!("{}: {}\n", self.node_name(*node), describe_node_action(*action))
+            }
+            _ if had_no_faults => format!("{NO_FAULTS}\n"),
             _ => format!("{}\n", msg!(fault_all_healed)),
         })
     }
@@ -86,10 +88,10 @@ impl Lab {
     /// Adds a marker to the plots of metrics if the input is a fault.
     pub(crate) fn mark_fault(&mut self, input: &LabInput) {
         let text = match *input {
-            LabInput::Node { node, action } => format!("{}: {}", self.name(node), node_words(action)),
+            LabInput::Node { node, action } => format!("{}: {}", self.node_name(node), describe_node_action(action)),
             LabInput::Link { from, to, action } => {
-                let (from, to) = (self.name(from.min(to)), self.name(from.max(to)));
-                msg!(fault_link_marker, from, to, state = link_words(action))
+                let (from, to) = (self.node_name(from.min(to)), self.node_name(from.max(to)));
+                msg!(fault_link_marker, from, to, state = describe_link_action(action))
             }
             LabInput::HealAll => msg!(fault_all_healed).to_owned(),
             _ => return,
@@ -101,20 +103,20 @@ impl Lab {
     ///
     /// # Errors
     /// Fails if the target does not exist or the command would have no effect. The message describes the current state.
-    pub fn inputs_of(&self, order: &FaultCommand) -> Result<Vec<LabInput>, String> {
-        match order {
+    pub fn inputs_of(&self, command: &FaultCommand) -> Result<Vec<LabInput>, String> {
+        match command {
             FaultCommand::Help | FaultCommand::List => Ok(Vec::new()),
             FaultCommand::HealAll => Ok(vec![LabInput::HealAll]),
             FaultCommand::Link { from, to, .. } if from == to => Err(msg!(fault_same_node).to_owned()),
             FaultCommand::Link { from, to, action, both } => {
                 for end in [*from, *to] {
-                    self.cluster.host(end).ok_or_else(|| self.no_node(end))?;
+                    self.cluster.host(end).ok_or_else(|| self.unknown_node_error(end))?;
                 }
                 if self.cluster.host(*from) == self.cluster.host(*to) {
                     return Err(msg!(fault_same_machine).to_owned());
                 }
-                let ways = [(*from, *to), (*to, *from)].into_iter().take(if *both { 2 } else { 1 });
-                Ok(ways.map(|(from, to)| LabInput::Link { from, to, action: *action }).collect())
+                let directions = [(*from, *to), (*to, *from)].into_iter().take(if *both { 2 } else { 1 });
+                Ok(directions.map(|(from, to)| LabInput::Link { from, to, action: *action }).collect())
             }
             FaultCommand::Node(target, action) => {
                 let node = self.find(target)?;
@@ -131,7 +133,7 @@ impl Lab {
     pub fn find(&self, target: &FaultTarget) -> Result<i32, String> {
         match target {
             FaultTarget::Node(id) if self.cluster.nodes.contains_key(id) => Ok(*id),
-            FaultTarget::Node(id) => Err(self.no_node(*id)),
+            FaultTarget::Node(id) => Err(self.unknown_node_error(*id)),
             FaultTarget::Controller => {
                 let view = self.view();
                 let active = match view.znodes {
@@ -159,7 +161,7 @@ impl Lab {
         }
     }
 
-    fn no_node(&self, id: i32) -> String {
+    fn unknown_node_error(&self, id: i32) -> String {
         let ids = |kind| self.cluster.ids(kind).map(|id| id.to_string()).collect::<Vec<_>>().join(", ");
         let brokers = ids(NodeKind::Broker);
         match (ids(NodeKind::Controller), ids(NodeKind::ZooKeeper)) {
@@ -170,7 +172,7 @@ impl Lab {
         }
     }
 
-    pub(crate) fn name(&self, node: i32) -> String {
+    pub(crate) fn node_name(&self, node: i32) -> String {
         match self.cluster.nodes.get(&node).map(|node| node.kind) {
             Some(NodeKind::Broker) => msg!(fault_broker, node),
             Some(NodeKind::Controller) => msg!(fault_controller, node),
@@ -181,10 +183,10 @@ impl Lab {
 
     fn check_applicable(&self, node: i32, action: NodeAction) -> Result<(), String> {
         if action == NodeAction::PowerCut && self.cluster.host(node) == Some(self.cluster.laptop()) {
-            return Err(msg!(fault_own_machine, node = self.name(node)));
+            return Err(msg!(fault_own_machine, node = self.node_name(node)));
         }
         let state = self.cluster.state(&self.world, node);
-        let senseless = match action {
+        let has_no_effect = match action {
             NodeAction::Kill | NodeAction::Stop => matches!(state, NodeState::Down | NodeState::NoPower),
             NodeAction::Pause => state != NodeState::Running,
             NodeAction::Resume => state != NodeState::Paused,
@@ -192,10 +194,10 @@ impl Lab {
             NodeAction::PowerCut => state == NodeState::NoPower,
             _ => false,
         };
-        if senseless && self.is_concealed() {
-            Err(msg!(fault_no_effect, node = self.name(node)))
-        } else if senseless {
-            Err(msg!(fault_wrong_state, node = self.name(node), state = state_words(state)))
+        if has_no_effect && self.is_concealed() {
+            Err(msg!(fault_no_effect, node = self.node_name(node)))
+        } else if has_no_effect {
+            Err(msg!(fault_wrong_state, node = self.node_name(node), state = describe_state(state)))
         } else {
             Ok(())
         }
@@ -203,37 +205,39 @@ impl Lab {
 
     fn list_faults(&self) -> String {
         let mut text = String::new();
-        let mut line = |what: String, how: &str| text.push_str(&format!("{what:<28} {how}\n"));
+        let mut line = |target: String, description: &str| text.push_str(&format!("{target:<28} {description}\n"));
         for &node in self.cluster.nodes.keys() {
             let (state, faults) = (self.cluster.state(&self.world, node), self.host_faults(node));
             if state != NodeState::Running {
-                line(self.name(node), state_words(state));
+                line(self.node_name(node), describe_state(state));
             }
-            host_words(faults).iter().for_each(|how| line(self.name(node), how));
+            describe_host_faults(faults).iter().for_each(|description| line(self.node_name(node), description));
         }
         for link in self.link_rows() {
-            let name = msg!(fault_link, from = self.name(link.from), to = self.name(link.to));
-            let slow = (link.extra_ms > 0).then(|| link_words(LinkAction::Slow(link.extra_ms)));
-            let lossy = (link.lossy_percent > 0).then(|| link_words(LinkAction::Lossy(link.lossy_percent)));
-            let cut = link.cut.then(|| link_words(LinkAction::Cut));
-            [cut, slow, lossy].into_iter().flatten().for_each(|how| line(name.clone(), &how));
+            let name = msg!(fault_link, from = self.node_name(link.from), to = self.node_name(link.to));
+            let slow = (link.extra_ms > 0).then(|| describe_link_action(LinkAction::Slow(link.extra_ms)));
+            let lossy = (link.lossy_percent > 0).then(|| describe_link_action(LinkAction::Lossy(link.lossy_percent)));
+            let cut = link.cut.then(|| describe_link_action(LinkAction::Cut));
+            [cut, slow, lossy].into_iter().flatten().for_each(|description| line(name.clone(), &description));
         }
-        registry::fault(self).into_iter().for_each(|state| line(msg!(fault_registry).to_owned(), state_words(state)));
+        registry::fault(self)
+            .into_iter()
+            .for_each(|state| line(msg!(fault_registry).to_owned(), describe_state(state)));
         for fault in self.armed_faults() {
             text.push_str(&requests::text::status(fault));
         }
-        if text.is_empty() { format!("{NOTHING}\n") } else { text }
+        if text.is_empty() { format!("{NO_FAULTS}\n") } else { text }
     }
 }
 
-const NOTHING: &str = msg!(fault_none);
+const NO_FAULTS: &str = msg!(fault_none);
 
 /// The exit code and output of `fault`.
 pub(super) fn exit_with(result: Result<String, String>) -> (u8, String) {
     result.map_or_else(|text| (1, format!("fault: {text}\n")), |text| (0, text))
 }
 
-pub(super) fn state_words(state: NodeState) -> &'static str {
+pub(super) fn describe_state(state: NodeState) -> &'static str {
     match state {
         NodeState::Running => msg!(fault_state_running),
         NodeState::Paused => msg!(fault_state_paused),
@@ -243,16 +247,16 @@ pub(super) fn state_words(state: NodeState) -> &'static str {
     }
 }
 
-fn host_words(faults: HostFaults) -> Vec<String> {
+fn describe_host_faults(faults: HostFaults) -> Vec<String> {
     let mut all = Vec::new();
-    all.extend((faults.disk_extra_ms > 0).then(|| node_words(NodeAction::SlowDisk(faults.disk_extra_ms))));
-    all.extend(faults.disk_full.then(|| node_words(NodeAction::FullDisk)));
-    all.extend(faults.disk_failing.then(|| node_words(NodeAction::FailDisk)));
-    all.extend((faults.clock_skew_ms != 0).then(|| node_words(NodeAction::SkewClock(faults.clock_skew_ms))));
+    all.extend((faults.disk_extra_ms > 0).then(|| describe_node_action(NodeAction::SlowDisk(faults.disk_extra_ms))));
+    all.extend(faults.disk_full.then(|| describe_node_action(NodeAction::FullDisk)));
+    all.extend(faults.disk_failing.then(|| describe_node_action(NodeAction::FailDisk)));
+    all.extend((faults.clock_skew_ms != 0).then(|| describe_node_action(NodeAction::SkewClock(faults.clock_skew_ms))));
     all
 }
 
-pub(super) fn node_words(action: NodeAction) -> String {
+pub(super) fn describe_node_action(action: NodeAction) -> String {
     match action {
         NodeAction::Kill => msg!(fault_killed).to_owned(),
         NodeAction::Stop => msg!(fault_shutting_down).to_owned(),
@@ -271,7 +275,7 @@ pub(super) fn node_words(action: NodeAction) -> String {
     }
 }
 
-fn link_words(action: LinkAction) -> String {
+fn describe_link_action(action: LinkAction) -> String {
     match action {
         LinkAction::Cut => msg!(fault_link_cut).to_owned(),
         LinkAction::Heal => msg!(fault_link_healed).to_owned(),

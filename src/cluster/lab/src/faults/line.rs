@@ -1,8 +1,9 @@
-//! Runs a line of the `fault` command. [`FaultCommand`] cannot gain variants, so the other actions and names of nodes are handled here.
+//! Runs a line of the `fault` command. The actions and node names that [`FaultCommand`] cannot represent are handled
+//! here, because adding variants to it would break its users.
 
 use super::{
     FaultCommand,
-    command::{nothing_more, parse_target},
+    command::{expect_no_arguments, parse_target},
     registry, requests,
 };
 use crate::{Lab, NodeKind, messages::msg};
@@ -16,10 +17,10 @@ impl Lab {
             ["request" | "hits" | "cancel" | "disconnect" | "rebalance", ..] => return requests::run(self, words),
             ["wait", ..] => return Err(msg!(fault_cannot_wait).to_owned()),
             [action @ ("kill" | "stop" | "start" | "pause" | "resume"), "registry", rest @ ..] => {
-                return nothing_more(rest).and_then(|()| registry::act(self, action));
+                return expect_no_arguments(rest).and_then(|()| registry::act(self, action));
             }
             [action, rest @ ..] if *action == "link" || NODE_ACTIONS.contains(action) => (*action, rest),
-            _ => return self.obey(&FaultCommand::parse(words)?),
+            _ => return self.apply_fault_command(&FaultCommand::parse(words)?),
         };
         let mut nodes = Vec::new();
         while nodes.len() < 1 + usize::from(action == "link") {
@@ -36,7 +37,7 @@ impl Lab {
             nodes.push(node);
         }
         let words = [action].into_iter().chain(nodes.iter().map(String::as_str)).chain(rest.iter().copied());
-        self.obey(&FaultCommand::parse(&Vec::from_iter(words))?)
+        self.apply_fault_command(&FaultCommand::parse(&Vec::from_iter(words))?)
     }
 
     /// Resolves the node that the first words name, such as `2` or `coordinator billing`. Returns its id and the other words.
@@ -51,7 +52,8 @@ impl Lab {
         }
     }
 
-    /// Like a partition's leader, a group's coordinator keeps its role while it is down, until another one is elected.
+    /// Returns the broker that coordinates a group. Like a partition's leader, a group's coordinator keeps its role
+    /// while it is down, until another one is elected.
     pub(super) fn find_coordinator(&self, group: &str) -> Result<i32, String> {
         let image = crate::views::metadata(self).ok_or(msg!(fault_no_metadata))?;
         let state = image.topic("__consumer_offsets").and_then(|topic| {

@@ -57,9 +57,9 @@ impl Lab {
         self.request_faults().iter().filter(|fault| fault.is_armed())
     }
 
-    /// Logs a fault that is no [`LabInput`]. `group` is the group that it makes rebalance.
+    /// Logs a fault that has no corresponding [`LabInput`]. `group` is the group that it causes to rebalance.
     fn report_fault(&mut self, text: String, group: Option<&str>) {
-        self.activity.injected(self.world.now(), text, group);
+        self.activity.log_injected_fault(self.world.now(), text, group);
     }
 
     /// Whether the link from one node to another is cut, slow or lossy; 0 is the clients' machine.
@@ -99,22 +99,22 @@ impl Lab {
     fn faults_to_heal_link(&mut self, from: HostId, to: HostId) -> Vec<Fault> {
         let link = self.world.link(from, to);
         let (lossy, losing) = (link.loss_percent > 0, link.lose_next > 0);
-        let mut cures = vec![Fault::SlowLink { from, to, extra_us: 0 }];
-        cures.extend(lossy.then_some(Fault::LossyLink { from, to, percent: 0 }));
-        cures.extend(losing.then_some(Fault::LoseNext { from, to, segments: 0 }));
-        cures.push(Fault::HealLink { from, to });
-        cures
+        let mut repairs = vec![Fault::SlowLink { from, to, extra_us: 0 }];
+        repairs.extend(lossy.then_some(Fault::LossyLink { from, to, percent: 0 }));
+        repairs.extend(losing.then_some(Fault::LoseNext { from, to, segments: 0 }));
+        repairs.push(Fault::HealLink { from, to });
+        repairs
     }
 
     /// Ends the faults of a host whose container is removed, because no command can name it any more.
     pub(crate) fn heal_host(&mut self, host: HostId) {
         let links = self.world.links().map(|(from, to, _)| (from, to));
         let links: Vec<_> = links.filter(|(from, to)| [*from, *to].contains(&host)).collect();
-        let mut cures: Vec<Fault> =
+        let mut repairs: Vec<Fault> =
             links.into_iter().flat_map(|(from, to)| self.faults_to_heal_link(from, to)).collect();
-        cures.push(Fault::HealDisk { host });
-        cures.extend((self.world.clock_skew_ms(host) != 0).then_some(Fault::SkewClock { host, skew_ms: 0 }));
-        cures.iter().for_each(|cure| self.world.cause(cure));
+        repairs.push(Fault::HealDisk { host });
+        repairs.extend((self.world.clock_skew_ms(host) != 0).then_some(Fault::SkewClock { host, skew_ms: 0 }));
+        repairs.iter().for_each(|repair| self.world.cause(repair));
     }
 
     /// Heals all active faults.

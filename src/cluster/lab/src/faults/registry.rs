@@ -1,6 +1,6 @@
 //! Faults of the Schema Registry, which is a process on the clients' machine and not a node.
 
-use super::execute::{node_words, state_words};
+use super::execute::{describe_node_action, describe_state};
 use crate::{
     Lab,
     docker::Container,
@@ -10,9 +10,9 @@ use crate::{
 use ottla_shell::registry::{is_registry, port_of, properties_of};
 use ottla_world::{Fault, Pid, ProcessInfo, ProcessState, Signal};
 
-/// The registry that a fault has hit.
+/// The state needed to restart the registry after a fault.
 #[derive(Clone, Debug)]
-pub(crate) struct HitRegistry {
+pub(crate) struct FaultedRegistry {
     /// The text of its configuration file.
     properties: String,
     /// The script that has restarted it since.
@@ -30,7 +30,7 @@ impl Lab {
             Some(info) if info.state == ProcessState::Stopped => NodeState::Paused,
             Some(_) => NodeState::Running,
             None if self.containers().iter().any(|it| it.is_registry() && it.pid.is_none()) => NodeState::Down,
-            None if self.hit_registry.as_ref()?.script.is_some_and(|pid| self.world.is_alive(pid)) => {
+            None if self.faulted_registry.as_ref()?.script.is_some_and(|pid| self.world.is_alive(pid)) => {
                 NodeState::Running
             }
             None => NodeState::Down,
@@ -46,7 +46,7 @@ impl Lab {
 
 /// The state in which a fault has left the registry.
 pub(super) fn fault(lab: &Lab) -> Option<NodeState> {
-    let is_hit = lab.hit_registry.is_some() || lab.containers().iter().any(Container::is_registry);
+    let is_hit = lab.faulted_registry.is_some() || lab.containers().iter().any(Container::is_registry);
     lab.registry_state().filter(|state| is_hit && *state != NodeState::Running)
 }
 
@@ -67,21 +67,21 @@ pub(super) fn act(lab: &mut Lab, action: &str) -> Result<String, String> {
         ("pause", Running) => (NodeAction::Pause, Some(Signal::Stop)),
         ("resume", Paused) => (NodeAction::Resume, Some(Signal::Continue)),
         ("start", Down) => (NodeAction::Start, None),
-        _ => return Err(msg!(fault_wrong_state, node = name, state = state_words(state))),
+        _ => return Err(msg!(fault_wrong_state, node = name, state = describe_state(state))),
     };
     let is_in_container = lab.docker.is_some() && crate::docker::intercept_registry(lab, action);
     if let Some(signal) = signal {
         let pid = process(lab).ok_or_else(|| msg!(fault_wrong_state, node = name, state = msg!(fault_starting)))?.pid;
         let properties = properties_of(&lab.world, pid).unwrap_or_default().to_owned();
-        lab.hit_registry = Some(HitRegistry { properties, script: None });
+        lab.faulted_registry = Some(FaultedRegistry { properties, script: None });
         lab.world.cause(&Fault::Signal { pid, signal });
     } else if is_in_container {
-        lab.hit_registry = None;
-    } else if let Some(HitRegistry { properties, .. }) = lab.hit_registry.take() {
+        lab.faulted_registry = None;
+    } else if let Some(FaultedRegistry { properties, .. }) = lab.faulted_registry.take() {
         let script = lab.spawn_script("schema-registry-start <(cat) > /dev/null 2>&1", Some(&properties));
-        lab.hit_registry = Some(HitRegistry { properties, script: Some(script.pid) });
+        lab.faulted_registry = Some(FaultedRegistry { properties, script: Some(script.pid) });
     }
-    let text = format!("{name}: {}", node_words(action));
+    let text = format!("{name}: {}", describe_node_action(action));
     lab.report_fault(text.clone(), None);
     Ok(text + "\n")
 }

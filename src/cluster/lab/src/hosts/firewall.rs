@@ -22,7 +22,7 @@ fn chain_of(rule: &Rule) -> &'static str {
 /// Runs `iptables` on a machine.
 pub(super) fn iptables(lab: &mut Lab, machine: i32, args: &Args) -> Reply {
     add_implied_rules(lab);
-    run(lab, machine, args).map_or_else(|error| error, Reply::printing)
+    run(lab, machine, args).map_or_else(|error| error, Reply::success)
 }
 
 /// Gives each link that a fault has cut a rule: on the receiver, or on the sender if the receiver is the terminals' machine.
@@ -61,26 +61,27 @@ fn run(lab: &mut Lab, machine: i32, args: &Args) -> Result<String, Reply> {
         return Err(Reply::error(2, msg!(host_unsupported_rule)));
     }
     let is_selected = |rule: &Rule| rule.machine == machine && chain.is_none_or(|chain| chain == chain_of(rule));
-    let selected: Vec<usize> = (0..lab.hosts.rules.len()).filter(|at| is_selected(&lab.hosts.rules[*at])).collect();
+    let selected: Vec<usize> =
+        (0..lab.hosts.rules.len()).filter(|index| is_selected(&lab.hosts.rules[*index])).collect();
     let chains = CHAINS.into_iter().filter(|name| chain.is_none_or(|chain| chain == *name));
-    let rules = || selected.iter().map(|at| &lab.hosts.rules[*at]);
+    let rules = || selected.iter().map(|index| &lab.hosts.rules[*index]);
     match (command, number) {
         ('L', _) => return Ok(chains.map(|chain| list(lab, chain, rules(), args)).collect::<Vec<_>>().join("\n")),
         ('S', _) => {
             let policies: String = chains.clone().map(|chain| format!("-P {chain} ACCEPT\n")).collect();
-            let of = |chain| rules().filter(move |rule| chain_of(rule) == chain);
-            return Ok(policies + &chains.flat_map(of).map(specification).collect::<String>());
+            let rules_in = |chain| rules().filter(move |rule| chain_of(rule) == chain);
+            return Ok(policies + &chains.flat_map(rules_in).map(specification).collect::<String>());
         }
-        ('F', _) => selected.iter().rev().for_each(|at| delete(lab, *at)),
+        ('F', _) => selected.iter().rev().for_each(|index| delete(lab, *index)),
         ('D', Some(number)) => {
             delete(lab, *selected.get(number).ok_or_else(|| Reply::error(1, "iptables: Index of deletion too big."))?);
         }
         ('C' | 'D', _) => {
             let rule = parse_rule(lab, machine, value, args)?;
             let missing = || Reply::error(1, "iptables: Bad rule (does a matching rule exist in that chain?).");
-            let at = lab.hosts.rules.iter().position(|other| *other == rule).ok_or_else(missing)?;
+            let index = lab.hosts.rules.iter().position(|other| *other == rule).ok_or_else(missing)?;
             if command == 'D' {
-                delete(lab, at);
+                delete(lab, index);
             }
         }
         _ => {
@@ -116,18 +117,18 @@ fn parse_rule(lab: &Lab, machine: i32, chain: &str, args: &Args) -> Result<Rule,
     }
 }
 
-fn insert(lab: &mut Lab, at: usize, rule: Rule) {
+fn insert(lab: &mut Lab, index: usize, rule: Rule) {
     let (from, to) = rule.link();
     if lab.hosts.rules.iter().all(|other| other.link() != (from, to)) {
         mark(lab, LabInput::Link { from, to, action: LinkAction::Cut });
         lab.change_link(from, to, LinkAction::Cut);
     }
-    lab.hosts.rules.insert(at, rule);
+    lab.hosts.rules.insert(index, rule);
 }
 
 /// Deletes a rule. If no other rule drops the same traffic, the link is no longer cut; it stays slow or lossy if it was.
-fn delete(lab: &mut Lab, at: usize) {
-    let link = lab.hosts.rules.remove(at).link();
+fn delete(lab: &mut Lab, index: usize) {
+    let link = lab.hosts.rules.remove(index).link();
     let is_open = lab.hosts.rules.iter().all(|other| other.link() != link);
     if let (true, Some(from), Some(to)) = (is_open, lab.cluster.host(link.0), lab.cluster.host(link.1)) {
         let input = LabInput::Link { from: link.0, to: link.1, action: LinkAction::Heal };

@@ -37,9 +37,10 @@ fn start_now(lab: &mut Lab, unit: &Unit) {
     }
 }
 
-/// As with `Type=simple`, a server that fails to start is not an error of the command. Its status shows the failure.
+/// Applies an action to a node. As with `Type=simple`, a server that fails to start is not an error of the command. Its
+/// status shows the failure.
 fn act(lab: &mut Lab, id: i32, action: NodeAction) {
-    _ = lab.obey(&FaultCommand::Node(FaultTarget::Node(id), action));
+    _ = lab.apply_fault_command(&FaultCommand::Node(FaultTarget::Node(id), action));
 }
 
 /// Stops a unit, and starts it again if `then_starts` is set.

@@ -24,7 +24,7 @@ struct Reply {
 }
 
 impl Reply {
-    fn printing(stdout: String) -> Reply {
+    fn success(stdout: String) -> Reply {
         Reply { stdout, ..Reply::default() }
     }
 
@@ -69,7 +69,7 @@ fn connect(lab: &Lab, name: &str) -> Reply {
     match find_machine(lab, name).and_then(|machine| lab.cluster.host(machine)) {
         Some(host) if host == lab.cluster.laptop() => fail("Connection refused"),
         Some(host) if !lab.world.host_is_up(host) => fail("No route to host"),
-        Some(host) => Reply::printing(host.0.to_string()),
+        Some(host) => Reply::success(host.0.to_string()),
         None => {
             let names: Vec<&str> = machines(lab).skip(1).map(|machine| host_name(lab, machine)).collect();
             let advice = if names.is_empty() {

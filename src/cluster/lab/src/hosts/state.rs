@@ -1,4 +1,4 @@
-//! What a lab remembers about its machines, and the little of it that every lab needs. The other modules are loaded lazily.
+//! The state of a lab's machines, and the code for them that every lab needs. The other modules are loaded lazily.
 
 use super::{jobs, services};
 use crate::{Cluster, Lab, NodeKind, installation::config_path};

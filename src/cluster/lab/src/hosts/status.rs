@@ -4,7 +4,7 @@ use super::{
     Reply,
     services::{EXIT_CHDIR, EXIT_EXEC},
     state::{Exit, Unit},
-    systemctl::{elsewhere, named},
+    systemctl::{named, other_machine_hint},
     unit,
 };
 use crate::{Lab, messages::msg};
@@ -35,10 +35,10 @@ pub(super) fn status(lab: &Lab, unit: &Unit, args: &Args) -> Reply {
     field("Loaded", &format!("loaded (/{}; static)", unit::path(unit)));
     let mut state = if active == "failed" { active.to_owned() } else { format!("{active} ({sub})") };
     state.extend(
-        exit.and_then(|exit| exit.failure).filter(|_| process.is_none()).map(|why| format!(" (Result: {why})")),
+        exit.and_then(|exit| exit.failure).filter(|_| process.is_none()).map(|reason| format!(" (Result: {reason})")),
     );
     let since = unit::stopping_since(lab, unit).or(process.map(|info| info.started)).or(exit.map(|exit| exit.at));
-    state.extend(since.map(|at| format!(" since {}", moment(lab, unit, at))));
+    state.extend(since.map(|at| format!(" since {}", format_time(lab, unit, at))));
     field("Active", &state);
     if let Some(info) = process {
         let is_java = info.name.starts_with(|c: char| c.is_ascii_uppercase());
@@ -51,14 +51,14 @@ pub(super) fn status(lab: &Lab, unit: &Unit, args: &Args) -> Reply {
         field("Restarts", &service.restarts.to_string());
         if let Some((at, outcome)) = exit.filter(|_| process.is_some()).and_then(|exit| Some((exit.at, outcome(exit)?)))
         {
-            field("Last exit", &format!("{outcome} at {}", moment(lab, unit, at)));
+            field("Last exit", &format!("{outcome} at {}", format_time(lab, unit, at)));
         }
     }
     if let Some(info) = process {
         field("CGroup", &format!("/system.slice/{}.service\n{:13}└─{} {}", unit.name, "", info.pid.0, info.command));
     }
     text += &last_lines(lab, unit, lines);
-    Reply { code: if active == "active" { 0 } else { 3 }, ..Reply::printing(text) }
+    Reply { code: if active == "active" { 0 } else { 3 }, ..Reply::success(text) }
 }
 
 /// The end of a unit's log, after an empty line.
@@ -85,7 +85,7 @@ fn outcome(exit: Exit) -> Option<String> {
 }
 
 /// A past time on the clock of the unit's machine, and how long ago it was.
-fn moment(lab: &Lab, unit: &Unit, at: Time) -> String {
+fn format_time(lab: &Lab, unit: &Unit, at: Time) -> String {
     let (ms, host) = (lab.now().millis_since(at), lab.cluster.host(unit.machine).unwrap_or(lab.cluster.laptop()));
     let date = DateTime::from_millis(lab.world.wall_ms(host).saturating_sub_unsigned(ms)).format("%a %F %T UTC");
     let ago = match ms / 1000 {
@@ -151,8 +151,8 @@ pub(super) fn journalctl(lab: &Lab, machine: i32, args: &Args) -> (u8, String) {
     }
     let path = unit::log_path(lab, unit);
     if unit::text(lab, unit).is_none() || !lab.laptop_files().exists(&path) {
-        let stderr = elsewhere(lab, unit, "journalctl").unwrap_or_default();
-        return Reply { stderr, ..Reply::printing("-- No entries --\n".to_owned()) }.encode();
+        let stderr = other_machine_hint(lab, unit, "journalctl").unwrap_or_default();
+        return Reply { stderr, ..Reply::success("-- No entries --\n".to_owned()) }.encode();
     }
     let (follow, root) = (if args.has('f') { "-f\n" } else { "" }, if machine == 0 { "" } else { KAFKA_HOME });
     (HOST_TAIL, format!("{follow}-n\n{lines}\n/{root}/{path}"))

@@ -21,8 +21,8 @@ pub(super) fn systemctl(lab: &mut Lab, (client, machine): (Pid, i32), args: &Arg
         }
         "daemon-reload" if machine == 0 => services::reload(lab),
         "daemon-reload" => {}
-        "list-units" => return Reply::printing(status::list_units(lab, &units, args)),
-        "list-unit-files" => return Reply::printing(status::list_files(lab, &units)),
+        "list-units" => return Reply::success(status::list_units(lab, &units, args)),
+        "list-unit-files" => return Reply::success(status::list_files(lab, &units)),
         _ if names.is_empty() && !is_about_all => return Reply::error(1, "Too few arguments."),
         "is-active" | "is-failed" => {
             let states: Vec<&str> = units.iter().map(|unit| unit::state(lab, unit).0).collect();
@@ -30,7 +30,7 @@ pub(super) fn systemctl(lab: &mut Lab, (client, machine): (Pid, i32), args: &Arg
             reply.code = if states.contains(&&verb["is-".len()..]) { 0 } else { failure };
             if !args.has('q') {
                 reply.stdout = states.iter().map(|state| format!("{state}\n")).collect();
-                reply.stderr = units.iter().filter_map(|unit| elsewhere(lab, unit, verb)).collect();
+                reply.stderr = units.iter().filter_map(|unit| other_machine_hint(lab, unit, verb)).collect();
             }
         }
         _ => {
@@ -70,7 +70,7 @@ fn apply(lab: &mut Lab, (client, verb): (Pid, &str), unit: &Unit, args: &Args) -
             "stop" => Reply::error(5, &format!("Failed to stop {name}: Unit {name} not loaded.")),
             _ => Reply::error(1, &format!("Failed to {verb} unit {name}: Unit {name} not loaded.")),
         };
-        reply.stderr.extend(elsewhere(lab, unit, verb));
+        reply.stderr.extend(other_machine_hint(lab, unit, verb));
         return reply;
     };
     let (mut reply, stored) = (Reply::default(), unit::stored_text(lab, unit));
@@ -100,7 +100,7 @@ fn apply(lab: &mut Lab, (client, verb): (Pid, &str), unit: &Unit, args: &Args) -
 }
 
 /// A line that says where a unit is, if it does not exist on this machine but on another.
-pub(super) fn elsewhere(lab: &Lab, unit: &Unit, verb: &str) -> Option<String> {
+pub(super) fn other_machine_hint(lab: &Lab, unit: &Unit, verb: &str) -> Option<String> {
     let has_unit = |machine: &i32| unit::text(lab, &Unit { machine: *machine, name: unit.name.clone() }).is_some();
     if has_unit(&unit.machine) {
         return None;

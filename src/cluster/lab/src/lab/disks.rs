@@ -16,12 +16,13 @@ pub type DiskContents = BTreeMap<String, BTreeMap<Arc<str>, Content>>;
 /// for a browser tab. Identical extents count once, so a topic's replicas cost as much as one.
 pub const DISK_BUDGET_BYTES: u64 = 1_200_000_000;
 
-/// What the terminals may still write when memory is short, such as the input of `kafka-delete-records.sh`.
+/// The space that the terminals may still use when memory is short, for files such as the input of
+/// `kafka-delete-records.sh`.
 const SPARE_BYTES: u64 = 1 << 20;
 
 /// Whether a file holds anything other than clients' records. A broker must be able to write these even to start
 /// deleting a topic.
-pub(super) fn is_vital(path: &str) -> bool {
+pub(super) fn is_exempt_from_budget(path: &str) -> bool {
     !path.ends_with(".log") || path.contains("/__")
 }
 
@@ -29,7 +30,7 @@ impl Lab {
     /// Sets the disk budget of brokers and clients, in bytes. `None` removes the limit.
     pub fn set_disk_budget(&mut self, bytes: Option<u64>) {
         match bytes {
-            Some(bytes) => self.world.set_disk_budget(self.cluster.budgeted(), bytes, is_vital),
+            Some(bytes) => self.world.set_disk_budget(self.cluster.budgeted_hosts(), bytes, is_exempt_from_budget),
             None => self.world.lift_disk_budget(),
         }
     }

@@ -12,7 +12,7 @@ use ottla_shell::{
 };
 use ottla_world::JournalEntry;
 
-/// The most entries in a listing.
+/// The maximum number of entries in a listing.
 const MAX_ENTRIES: usize = 1_000;
 /// Linux's limit for a file name.
 const MAX_NAME_BYTES: usize = 255;

@@ -16,7 +16,7 @@ impl Lab {
     pub fn apply(&mut self, input: &LabInput) -> Option<Spawned> {
         self.run_until(self.world.now());
         if let LabInput::End { .. } = input {
-            self.is_astray = *input != self.journal_end();
+            self.has_diverged = *input != self.journal_end();
             // The hash is not copied into this lab's journal, where a what-if run would inherit it.
             return self.apply(&LabInput::Mark);
         }
@@ -97,11 +97,11 @@ impl Lab {
     /// Restarts the lab from its flushed disks, as [`Lab::reopen`] does, while continuing the same run.
     fn lose_power_and_start(&mut self, digest: u64) {
         let disks = self.disk_contents();
-        let is_astray = self.is_astray || replay::digest(&disks) != digest;
+        let has_diverged = self.has_diverged || replay::digest(&disks) != digest;
         let Ok(lab) = Lab::reopen(self.config().clone(), disks, self.now()) else { return };
         let before = std::mem::replace(self, lab);
         (self.origin, self.entries) = (before.origin, before.entries);
-        (self.chunks, self.events, self.is_astray) = (before.chunks, before.events, is_astray);
+        (self.chunks, self.events, self.has_diverged) = (before.chunks, before.events, has_diverged);
     }
 
     fn start_load(&mut self, load: &Load) {

@@ -55,7 +55,7 @@ impl Lab {
 
     /// Takes the edit requests since the last call. Each editor waits for [`LabInput::Edited`].
     pub fn take_editing(&mut self) -> Vec<EditRequest> {
-        std::mem::take(&mut self.editing)
+        std::mem::take(&mut self.edit_requests)
     }
 
     /// Takes the event log lines since the last call.
@@ -74,23 +74,23 @@ impl Lab {
             if !self.hit_waits.is_empty() {
                 crate::faults::requests::poll_waits(self);
             }
-            let questions = self.world.take_questions();
-            if questions.is_empty() && !self.restart_healed_node() {
+            let requests = self.world.take_questions();
+            if requests.is_empty() && !self.restart_healed_node() {
                 return;
             }
-            for (pid, words) in questions {
+            for (pid, words) in requests {
                 if words == [ottla_shell::jmx::BIND_JMX_PORT] {
                     self.bind_jmx_ports();
                     continue;
                 }
-                self.xray.asked_lab(pid);
+                self.xray.mark_host_request(pid);
                 if let [verb, file, text] = words.as_slice()
                     && verb == "edit"
                 {
-                    self.editing.push(EditRequest { pid: pid.0, file: file.clone(), text: text.clone() });
+                    self.edit_requests.push(EditRequest { pid: pid.0, file: file.clone(), text: text.clone() });
                     continue;
                 }
-                if let Some((code, text)) = self.answer_question(pid, &words) {
+                if let Some((code, text)) = self.handle_host_request(pid, &words) {
                     self.world.answer(pid, code, text);
                 }
             }
@@ -105,7 +105,7 @@ impl Lab {
             self.trace = trace;
             return;
         }
-        self.xray.look(&self.world, &self.cluster, &self.shells, &trace);
+        self.xray.detect_commands(&self.world, &self.cluster, &self.shells, &trace);
         let mut last_note = None;
         for event in trace.drain(..) {
             if let TraceEvent::Note { at, pid, note } = &event
@@ -138,7 +138,8 @@ impl Lab {
         }
     }
 
-    /// `last_note` holds the previous event if that was a note, which may describe the text printed next.
+    /// Records exit codes and printed output. `last_note` holds the previous event if that was a note, which may
+    /// describe the text printed next.
     fn handle_trace_event(&mut self, event: &TraceEvent, last_note: &mut Option<(Pid, Note)>) {
         let previous = last_note.take();
         match event {
@@ -163,7 +164,7 @@ impl Lab {
             }
             Sink::Null | Sink::Pipe(_) | Sink::File(_) => return,
         };
-        *self.printed.entry(stream).or_default() += data.len() as u64;
+        *self.printed_bytes.entry(stream).or_default() += data.len() as u64;
         if let Sink::Terminal(id) = sink
             && let Some(n) = self.terminals.iter().position(|t| t == id)
         {
@@ -174,6 +175,6 @@ impl Lab {
             }
             return;
         }
-        self.written.entry(stream).or_default().extend_from_slice(data);
+        self.script_output.entry(stream).or_default().extend_from_slice(data);
     }
 }

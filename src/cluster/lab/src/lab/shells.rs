@@ -74,7 +74,7 @@ impl Lab {
     /// Takes a script's standard output and standard error since the last call.
     pub fn take_output(&mut self, spawned: &Spawned) -> (String, String) {
         let mut take = |stream| {
-            let bytes = self.written.remove(&stream).unwrap_or_default();
+            let bytes = self.script_output.remove(&stream).unwrap_or_default();
             String::from_utf8_lossy(&bytes).into_owned()
         };
         (take(spawned.stdout_stream()), take(Stream::Capture(spawned.stderr)))
@@ -82,8 +82,8 @@ impl Lab {
 
     /// The total number of bytes that a script has printed.
     pub fn printed_bytes(&self, spawned: &Spawned) -> u64 {
-        let of = |stream| self.printed.get(&stream).copied().unwrap_or(0);
-        of(spawned.stdout_stream()) + of(Stream::Capture(spawned.stderr))
+        let printed = |stream| self.printed_bytes.get(&stream).copied().unwrap_or(0);
+        printed(spawned.stdout_stream()) + printed(Stream::Capture(spawned.stderr))
     }
 
     /// A script's exit code, once it has exited.
@@ -103,7 +103,7 @@ impl Lab {
     /// The tab completions for the text `before` in a terminal. Topic, group and server names come from `view`.
     pub fn offers(&self, terminal: u32, before: &str, view: &LabView) -> Completions {
         let shell = self.shells.get(terminal as usize).and_then(|pid| self.world.process::<Shell>(*pid));
-        let known = Candidates {
+        let candidates = Candidates {
             files: Files::seen_from(&self.world, self.cluster.laptop()),
             cwd: shell.map_or("", Shell::cwd),
             topics: view.topics.iter().map(|topic| topic.name.clone()).collect(),
@@ -112,7 +112,7 @@ impl Lab {
             faults: ACTIONS.split(", ").map(str::to_owned).collect(),
         };
         let ottla_shell::complete::Completions { from, words } =
-            complete_in(catalogue(self.cluster.version()), before, &known);
+            complete_in(catalogue(self.cluster.version()), before, &candidates);
         Completions { terminal, before: before.to_owned(), from: from as u32, words }
     }
 }

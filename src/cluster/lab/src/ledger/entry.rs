@@ -1,14 +1,14 @@
 //! Ledger entries: records that were lost, duplicated or reordered, and the cause. A loss that Kafka permits is still
 //! reported, with the condition that permits it.
 
-use super::{Place, account::Account};
+use super::{PartitionKey, partition::PartitionLedger};
 use crate::{PartitionStep, messages::msg};
 use ottla_world::{Pid, Time};
 
 /// The maximum number of events per entry.
-const MOMENTS: usize = 12;
+const MAX_EVENTS: usize = 12;
 /// The number of recent partition changes to search for the leader change.
-const STEPS: usize = 400;
+const MAX_SEARCHED_CHANGES: usize = 400;
 
 /// The kind of anomaly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,9 +40,9 @@ pub(super) enum Cause {
     /// A known cause, as text.
     Known(String),
     /// A retry without idempotence overtook or was overtaken.
-    SentAgainLater,
+    ReorderedRetry,
     /// A retry without idempotence was appended in addition to the first attempt.
-    SentAgain,
+    DuplicateRetry,
 }
 
 /// An event in the history of an entry's records.
@@ -65,9 +65,9 @@ pub(crate) struct EntryDetails {
     /// The request's `acks`.
     pub(crate) acks: i16,
     /// When the first attempt arrived.
-    pub(crate) asked: Time,
+    pub(crate) first_attempt_at: Time,
     /// The time of the acknowledgement or the retry.
-    pub(crate) then: Time,
+    pub(crate) outcome_at: Time,
     /// The leader that does not have the records, and its epoch.
     pub(crate) leader: Option<(i32, i32)>,
 }
@@ -75,7 +75,7 @@ pub(crate) struct EntryDetails {
 /// A range of records that were lost, duplicated or reordered.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Entry {
-    pub(super) known: EntryDetails,
+    pub(super) details: EntryDetails,
     pub(super) kind: Kind,
     pub(super) first_offset: i64,
     pub(super) end_offset: i64,
@@ -89,18 +89,18 @@ pub(super) struct Entry {
 impl Entry {
     pub(super) fn new(kind: Kind, first_offset: i64, records: u64, cause: Cause, events: Vec<EntryEvent>) -> Entry {
         let end_offset = first_offset.saturating_add_unsigned(records);
-        let known = EntryDetails::default();
-        Entry { known, kind, first_offset, end_offset, records, cause, found_again: false, events }
+        let details = EntryDetails::default();
+        Entry { details, kind, first_offset, end_offset, records, cause, found_again: false, events }
     }
 
     /// Attaches the details for explanations.
-    pub(super) fn with(self, known: EntryDetails) -> Entry {
-        Entry { known, ..self }
+    pub(super) fn with_details(self, details: EntryDetails) -> Entry {
+        Entry { details, ..self }
     }
 
-    pub(super) fn add(&mut self, moment: EntryEvent) {
-        if self.events.len() < MOMENTS && !self.events.contains(&moment) {
-            self.events.push(moment);
+    pub(super) fn add(&mut self, event: EntryEvent) {
+        if self.events.len() < MAX_EVENTS && !self.events.contains(&event) {
+            self.events.push(event);
         }
     }
 
@@ -109,25 +109,25 @@ impl Entry {
         match &self.cause {
             Cause::Known(text) => text,
             Cause::Unknown { .. } => msg!(event_cause_leader_change),
-            Cause::SentAgainLater => {
+            Cause::ReorderedRetry => {
                 msg!(event_cause_reordered)
             }
-            Cause::SentAgain => {
+            Cause::DuplicateRetry => {
                 msg!(event_cause_duplicated)
             }
         }
     }
 }
 
-impl Account {
+impl PartitionLedger {
     /// Looks for the causes of losses in the partition's recent changes. Returns `false` if one is still unknown.
-    pub(super) fn explain(&mut self, place: &Place, steps: &[PartitionStep]) -> bool {
-        let recent = &steps[steps.len().saturating_sub(STEPS)..];
+    pub(super) fn explain(&mut self, topic_partition: &PartitionKey, steps: &[PartitionStep]) -> bool {
+        let recent = &steps[steps.len().saturating_sub(MAX_SEARCHED_CHANGES)..];
         for entry in &mut self.entries {
             let Cause::Unknown { leader, epoch, log_end_offset, acks, acknowledged_by } = entry.cause else { continue };
             let step = recent.iter().rev().find(|step| {
-                let here = step.topic == place.0 && step.partition == place.1;
-                here && step.after.leader == Some(leader) && step.after.leader_epoch == epoch
+                let is_partition = step.topic == topic_partition.0 && step.partition == topic_partition.1;
+                is_partition && step.after.leader == Some(leader) && step.after.leader_epoch == epoch
             });
             let Some(step) = step else { return false };
             let unclean = step.before.as_ref().is_some_and(|before| {

@@ -1,7 +1,7 @@
 //! The simulator's consumer, which can spend time processing each poll. It stores every record that it receives, in
 //! order.
 
-use super::{Membership, membership, named};
+use super::{Membership, membership, with_client_id};
 use bytes::Bytes;
 use ottla_client::{Consumer, ConsumerEvent, JavaError, TopicPartition};
 use ottla_world::{Context, Input, Process, Time};
@@ -22,7 +22,7 @@ pub struct Received {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Work {
     /// The processing time per non-empty poll, in microseconds.
-    pub(super) us: u64,
+    pub(super) duration_us: u64,
     /// The time after which processing takes no time.
     pub(super) until: Time,
 }
@@ -34,12 +34,12 @@ pub struct LoadConsumer {
     consumer: Consumer,
     topic: String,
     grouped: bool,
-    committed: bool,
+    reads_committed: bool,
     was_reset: bool,
     work: Work,
     /// When it finishes processing the records of its last poll.
     busy_until: Option<Time>,
-    was_thrown_out: bool,
+    lost_partitions: bool,
     received: Vec<Received>,
     failed: Option<JavaError>,
 }
@@ -52,10 +52,10 @@ impl LoadConsumer {
         partitions: i32,
         work: Work,
     ) -> Result<LoadConsumer, JavaError> {
-        let mut settings = named(settings, name);
+        let mut settings = with_client_id(settings, name);
         settings.entry("auto.offset.reset".to_owned()).or_insert_with(|| "earliest".to_owned());
         let grouped = settings.contains_key("group.id");
-        let committed = settings.get("isolation.level").is_some_and(|level| level == "read_committed");
+        let reads_committed = settings.get("isolation.level").is_some_and(|level| level == "read_committed");
         let mut consumer = Consumer::new(&settings)?;
         if grouped {
             consumer.subscribe(&[topic.to_owned()])?;
@@ -69,11 +69,11 @@ impl LoadConsumer {
             consumer,
             topic: topic.to_owned(),
             grouped,
-            committed,
+            reads_committed,
             was_reset: false,
             work,
             busy_until: None,
-            was_thrown_out: false,
+            lost_partitions: false,
             received: Vec::new(),
             failed: None,
         })
@@ -96,7 +96,7 @@ impl LoadConsumer {
 
     /// Whether it uses `isolation.level=read_committed`.
     pub fn reads_committed(&self) -> bool {
-        self.committed
+        self.reads_committed
     }
 
     /// Whether its position was ever out of range, so that `auto.offset.reset` applied.
@@ -111,7 +111,7 @@ impl LoadConsumer {
 
     /// Whether it lost its partitions although it polls within `max.poll.interval.ms`.
     pub fn was_thrown_out(&self) -> bool {
-        self.was_thrown_out && self.work.us < self.consumer.max_poll_interval_ms() * 1000
+        self.lost_partitions && self.work.duration_us < self.consumer.max_poll_interval_ms() * 1000
     }
 
     /// Its group membership and assignment.
@@ -131,8 +131,8 @@ impl LoadConsumer {
 
     /// Its position in each assigned partition, if known.
     pub fn positions(&self) -> BTreeMap<i32, Option<i64>> {
-        let mine = self.consumer.assignment().into_iter();
-        mine.map(|partition| (partition.partition, self.consumer.position(&partition))).collect()
+        let assigned = self.consumer.assignment().into_iter();
+        assigned.map(|partition| (partition.partition, self.consumer.position(&partition))).collect()
     }
 }
 
@@ -140,8 +140,8 @@ impl LoadConsumer {
     fn read(&mut self, cx: &mut Context<'_>) {
         self.consumer.poll(cx);
         let records = self.consumer.poll_records(cx);
-        let works = self.work.us > 0 && cx.now() < self.work.until && !records.is_empty();
-        self.busy_until = works.then(|| cx.now() + self.work.us);
+        let is_working = self.work.duration_us > 0 && cx.now() < self.work.until && !records.is_empty();
+        self.busy_until = is_working.then(|| cx.now() + self.work.duration_us);
         for record in records {
             let value = record.value.unwrap_or_default();
             self.received.push(Received { partition: record.partition, offset: record.offset, value });
@@ -163,7 +163,7 @@ impl Process for LoadConsumer {
         for event in self.consumer.take_events() {
             match event {
                 ConsumerEvent::Failed { error } => _ = self.failed.get_or_insert(error),
-                ConsumerEvent::Lost { .. } => self.was_thrown_out = true,
+                ConsumerEvent::Lost { .. } => self.lost_partitions = true,
                 ConsumerEvent::OutOfRange { .. } => self.was_reset = true,
                 _ => {}
             }

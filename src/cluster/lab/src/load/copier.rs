@@ -1,7 +1,7 @@
 //! The simulator's transactional consume-process-produce loop. For each record consumed, it produces one with the value
 //! `partition@offset` and commits the offset in the same transaction.
 
-use super::{Load, Membership, membership, named, next_name};
+use super::{Load, Membership, membership, next_name, with_client_id};
 use ottla_client::{
     Consumer, ConsumerEvent, ConsumerGroupMetadata, ConsumerRecord, JavaError, OffsetAndMetadata, Producer,
     ProducerRecord, TopicPartition, TransactionCall, TransactionEvent,
@@ -14,10 +14,10 @@ use std::{
 
 /// The state of the loop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Step {
+enum State {
     Initializing,
     /// Waiting for records.
-    Reading,
+    Polling,
     Committing,
 }
 
@@ -25,39 +25,40 @@ enum Step {
 #[derive(Clone, Debug)]
 pub struct LoadCopier {
     name: String,
-    reading: BTreeMap<String, String>,
-    writing: BTreeMap<String, String>,
+    consumer_settings: BTreeMap<String, String>,
+    producer_settings: BTreeMap<String, String>,
     from: String,
     to: String,
     consumer: Consumer,
     producer: Producer,
-    step: Step,
-    thrown: Vec<JavaError>,
+    state: State,
+    errors: Vec<JavaError>,
 }
 
 impl LoadCopier {
     pub(super) fn new(
         name: &str,
-        (reading, writing): (&BTreeMap<String, String>, &BTreeMap<String, String>),
+        (consumer_settings, producer_settings): (&BTreeMap<String, String>, &BTreeMap<String, String>),
         from: &str,
         to: &str,
     ) -> Result<LoadCopier, JavaError> {
-        let (mut reading, writing) = (named(reading, name), named(writing, name));
+        let (mut consumer_settings, producer_settings) =
+            (with_client_id(consumer_settings, name), with_client_id(producer_settings, name));
         for (key, value) in
             [("auto.offset.reset", "earliest"), ("isolation.level", "read_committed"), ("enable.auto.commit", "false")]
         {
-            reading.insert(key.to_owned(), value.to_owned());
+            consumer_settings.insert(key.to_owned(), value.to_owned());
         }
         Ok(LoadCopier {
             name: name.to_owned(),
-            consumer: subscribed(&reading, from)?,
-            producer: Producer::new(&writing)?,
-            reading,
-            writing,
+            consumer: subscribed(&consumer_settings, from)?,
+            producer: Producer::new(&producer_settings)?,
+            consumer_settings,
+            producer_settings,
             from: from.to_owned(),
             to: to.to_owned(),
-            step: Step::Initializing,
-            thrown: Vec::new(),
+            state: State::Initializing,
+            errors: Vec::new(),
         })
     }
 
@@ -70,8 +71,8 @@ impl LoadCopier {
     pub fn again(&self) -> Load {
         Load::Copy {
             name: next_name(&self.name),
-            reading: self.reading.clone(),
-            writing: self.writing.clone(),
+            reading: self.consumer_settings.clone(),
+            writing: self.producer_settings.clone(),
             from: self.from.clone(),
             to: self.to.clone(),
         }
@@ -84,18 +85,18 @@ impl LoadCopier {
 
     /// The errors that the clients threw, in order.
     pub fn thrown(&self) -> &[JavaError] {
-        &self.thrown
+        &self.errors
     }
 
     /// Whether no transaction is open.
     pub fn is_idle(&self) -> bool {
-        self.step == Step::Reading
+        self.state == State::Polling
     }
 
     /// Its position in each assigned partition, if known.
     pub fn positions(&self) -> BTreeMap<i32, Option<i64>> {
-        let mine = self.consumer.assignment().into_iter();
-        mine.map(|partition| (partition.partition, self.consumer.position(&partition))).collect()
+        let assigned = self.consumer.assignment().into_iter();
+        assigned.map(|partition| (partition.partition, self.consumer.position(&partition))).collect()
     }
 
     /// Recreates both clients, like an application that restarts after an exception. It resumes from the committed
@@ -103,10 +104,12 @@ impl LoadCopier {
     fn restart_clients(&mut self, cx: &mut Context<'_>) {
         self.producer.close_now(cx);
         self.consumer.close(cx);
-        if let (Ok(consumer), Ok(producer)) = (subscribed(&self.reading, &self.from), Producer::new(&self.writing)) {
+        if let (Ok(consumer), Ok(producer)) =
+            (subscribed(&self.consumer_settings, &self.from), Producer::new(&self.producer_settings))
+        {
             (self.consumer, self.producer) = (consumer, producer);
         }
-        self.step = Step::Initializing;
+        self.state = State::Initializing;
         self.producer.init_transactions(cx);
     }
 
@@ -122,21 +125,21 @@ impl LoadCopier {
         }
         self.producer.send_offsets_to_transaction(cx, offsets, &group);
         self.producer.commit_transaction(cx);
-        self.step = Step::Committing;
+        self.state = State::Committing;
     }
 
     fn take_events(&mut self, cx: &mut Context<'_>) {
         self.producer.take_events();
         for event in self.consumer.take_events() {
             if let ConsumerEvent::Failed { error } = event {
-                self.thrown.push(error);
+                self.errors.push(error);
                 return self.restart_clients(cx);
             }
         }
         let mut events = VecDeque::from(self.producer.take_transaction_events());
         while let Some(TransactionEvent { call, result }) = events.pop_front() {
             match (call, result) {
-                (TransactionCall::Init | TransactionCall::Commit, Ok(())) => self.step = Step::Reading,
+                (TransactionCall::Init | TransactionCall::Commit, Ok(())) => self.state = State::Polling,
                 (_, Ok(())) => {}
                 (TransactionCall::Init, Err(error)) if error.is("TimeoutException") => {
                     self.producer.init_transactions(cx);
@@ -146,7 +149,7 @@ impl LoadCopier {
                 }
                 (_, Err(error)) => {
                     // The remaining events belong to the producer that is being closed.
-                    self.thrown.push(error);
+                    self.errors.push(error);
                     return self.restart_clients(cx);
                 }
             }
@@ -176,7 +179,7 @@ impl Process for LoadCopier {
         self.consumer.keep_alive(cx);
         self.take_events(cx);
         let mut has_more = true;
-        while has_more && self.step == Step::Reading {
+        while has_more && self.state == State::Polling {
             self.consumer.poll(cx);
             let records = self.consumer.poll_records(cx);
             has_more = !records.is_empty();
@@ -193,8 +196,8 @@ impl Process for LoadCopier {
     }
     fn next_wakeup(&self) -> Option<Time> {
         // While a transaction is open, fetched records wait but heartbeats continue.
-        let reads = self.step == Step::Reading;
-        let consumer = if reads { self.consumer.next_poll() } else { self.consumer.next_wakeup() };
+        let is_polling = self.state == State::Polling;
+        let consumer = if is_polling { self.consumer.next_poll() } else { self.consumer.next_wakeup() };
         consumer.into_iter().chain(self.producer.next_wakeup()).min()
     }
     fn boxed_clone(&self) -> Box<dyn Process> {

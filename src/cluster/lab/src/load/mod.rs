@@ -51,7 +51,7 @@ impl Program for Load {
                 Ok(Box::new(LoadProducer::new(name, settings, topic, *keys, pace)?))
             }
             Load::Consume { name, settings, topic, partitions, work_us, until_us } => {
-                let work = consumer::Work { us: *work_us, until: Time::from_micros(*until_us) };
+                let work = consumer::Work { duration_us: *work_us, until: Time::from_micros(*until_us) };
                 Ok(Box::new(LoadConsumer::new(name, settings, topic, *partitions, work)?))
             }
             Load::Transact { name, settings, topic, interval_us, until_us, size, abort_every } => {
@@ -71,7 +71,7 @@ fn next_name(name: &str) -> String {
 }
 
 /// Returns the configuration with `client.id` set to `name`.
-fn named(settings: &BTreeMap<String, String>, name: &str) -> BTreeMap<String, String> {
+fn with_client_id(settings: &BTreeMap<String, String>, name: &str) -> BTreeMap<String, String> {
     let mut all = settings.clone();
     all.insert("client.id".to_owned(), name.to_owned());
     all

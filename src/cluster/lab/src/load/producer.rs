@@ -1,6 +1,6 @@
 //! The simulator's producer. Its n-th record has the value `name:n`, and it stores the result of every send.
 
-use super::named;
+use super::with_client_id;
 use ottla_client::{JavaError, Producer, ProducerEvent, ProducerRecord};
 use ottla_world::{Context, Input, Process, Time};
 use std::{any::Any, collections::BTreeMap};
@@ -59,7 +59,7 @@ impl LoadProducer {
         let idempotent = acks == -1 && settings.get("enable.idempotence").is_none_or(|value| value == "true");
         Ok(LoadProducer {
             name: name.to_owned(),
-            producer: Producer::new(&named(settings, name))?,
+            producer: Producer::new(&with_client_id(settings, name))?,
             topic: topic.to_owned(),
             keys,
             pace,

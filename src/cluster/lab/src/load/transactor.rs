@@ -2,8 +2,9 @@
 //! It stores the outcome of every transaction.
 
 use super::{
-    Load, named, next_name,
+    Load, next_name,
     producer::{Acked, Pace},
+    with_client_id,
 };
 use ottla_client::{JavaError, Producer, ProducerEvent, ProducerRecord, TransactionCall, TransactionEvent};
 use ottla_world::{Context, Input, Process, Time};
@@ -36,7 +37,7 @@ pub struct Transaction {
 
 /// The state of the program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Step {
+enum State {
     Initializing,
     /// The next transaction may begin.
     Ready,
@@ -58,12 +59,12 @@ pub struct LoadTransactor {
     producer: Producer,
     /// The index of the first record sent by the current producer instance.
     base: u64,
-    step: Step,
+    state: State,
     next_at: Option<Time>,
     sent: u64,
     acked: Vec<Acked>,
     transactions: Vec<Transaction>,
-    thrown: Vec<JavaError>,
+    errors: Vec<JavaError>,
 }
 
 impl LoadTransactor {
@@ -74,7 +75,7 @@ impl LoadTransactor {
         pace: Pace,
         (size, abort_every): (u64, u64),
     ) -> Result<LoadTransactor, JavaError> {
-        let settings = named(settings, name);
+        let settings = with_client_id(settings, name);
         Ok(LoadTransactor {
             name: name.to_owned(),
             producer: Producer::new(&settings)?,
@@ -84,12 +85,12 @@ impl LoadTransactor {
             size: size.max(1),
             abort_every,
             base: 0,
-            step: Step::Initializing,
+            state: State::Initializing,
             next_at: None,
             sent: 0,
             acked: Vec::new(),
             transactions: Vec::new(),
-            thrown: Vec::new(),
+            errors: Vec::new(),
         })
     }
 
@@ -133,12 +134,12 @@ impl LoadTransactor {
 
     /// The errors that the producer threw, in order.
     pub fn thrown(&self) -> &[JavaError] {
-        &self.thrown
+        &self.errors
     }
 
     /// Whether its end time has passed and no transaction is open.
     pub fn is_drained(&self, now: Time) -> bool {
-        now >= self.pace.until && self.step == Step::Ready
+        now >= self.pace.until && self.state == State::Ready
     }
 
     fn restart_clients(&mut self, cx: &mut Context<'_>) {
@@ -148,7 +149,7 @@ impl LoadTransactor {
             self.producer = producer;
         }
         self.base = self.sent;
-        self.step = Step::Initializing;
+        self.state = State::Initializing;
         self.producer.init_transactions(cx);
     }
 
@@ -158,11 +159,11 @@ impl LoadTransactor {
             self.producer.init_transactions(cx);
         }
         let due = self.next_at.is_some_and(|at| at <= cx.now());
-        if !due || !matches!(self.step, Step::Ready | Step::Sending) {
+        if !due || !matches!(self.state, State::Ready | State::Sending) {
             return;
         }
         let is_over = cx.now() >= self.pace.until;
-        if self.step == Step::Ready {
+        if self.state == State::Ready {
             if is_over {
                 // Schedule no further wakeup.
                 self.next_at = Some(self.pace.until);
@@ -170,7 +171,7 @@ impl LoadTransactor {
             }
             self.producer.begin_transaction(cx);
             self.transactions.push(Transaction { first: self.sent, next: self.sent, outcome: Outcome::Aborted });
-            self.step = Step::Sending;
+            self.state = State::Sending;
         }
         let number = self.transactions.len() as u64;
         let Some(transaction) = self.transactions.last_mut() else { return };
@@ -181,11 +182,11 @@ impl LoadTransactor {
         self.producer.send(cx, ProducerRecord { topic: self.topic.clone(), value, ..ProducerRecord::default() });
         self.next_at = Some(cx.now() + self.pace.interval_us);
         if is_full && self.abort_every > 0 && number.is_multiple_of(self.abort_every) {
-            self.step = Step::Aborting;
+            self.state = State::Aborting;
             self.producer.abort_transaction(cx);
         } else if is_full {
             transaction.outcome = Outcome::Unknown;
-            self.step = Step::Committing;
+            self.state = State::Committing;
             self.producer.commit_transaction(cx);
         }
     }
@@ -201,9 +202,9 @@ impl LoadTransactor {
             match result {
                 Ok(()) => self.succeeded(call),
                 Err(error) => {
-                    let goes_on = self.threw(cx, call, &error);
-                    self.thrown.push(error);
-                    if !goes_on {
+                    let is_recoverable = self.handle_error(cx, call, &error);
+                    self.errors.push(error);
+                    if !is_recoverable {
                         // The remaining events belong to the producer that is being closed.
                         return self.restart_clients(cx);
                     }
@@ -224,18 +225,18 @@ impl LoadTransactor {
         if let (Some(outcome), Some(transaction)) = (outcome, self.transactions.last_mut()) {
             transaction.outcome = outcome;
         }
-        self.step = Step::Ready;
+        self.state = State::Ready;
     }
 
     /// Handles an error: retries the call after a timeout, and aborts the transaction after any other commit error.
     /// Returns `false` for all other errors, which are fatal.
-    fn threw(&mut self, cx: &mut Context<'_>, call: TransactionCall, error: &JavaError) -> bool {
+    fn handle_error(&mut self, cx: &mut Context<'_>, call: TransactionCall, error: &JavaError) -> bool {
         match call {
             TransactionCall::Init if error.is("TimeoutException") => self.producer.init_transactions(cx),
             TransactionCall::Commit if error.is("TimeoutException") => self.producer.commit_transaction(cx),
             TransactionCall::Abort if error.is("TimeoutException") => self.producer.abort_transaction(cx),
             TransactionCall::Commit => {
-                self.step = Step::Aborting;
+                self.state = State::Aborting;
                 self.producer.abort_transaction(cx);
             }
             _ => return false,
@@ -259,8 +260,9 @@ impl Process for LoadTransactor {
         }
     }
     fn next_wakeup(&self) -> Option<Time> {
-        let works = self.step == Step::Sending || (self.step == Step::Ready && self.next_at < Some(self.pace.until));
-        let next = self.next_at.filter(|_| works);
+        let is_working =
+            self.state == State::Sending || (self.state == State::Ready && self.next_at < Some(self.pace.until));
+        let next = self.next_at.filter(|_| is_working);
         next.into_iter().chain(self.producer.next_wakeup()).min()
     }
     fn boxed_clone(&self) -> Box<dyn Process> {

@@ -7,7 +7,8 @@ use ottla_collections::OrderedMap;
 /// How the values of two nodes are combined.
 type Combine = fn(i64, i64) -> i64;
 
-/// Every controller counts the same offline partitions and fenced brokers, so those values are not added.
+/// The metrics to combine. Every controller counts the same offline partitions and fenced brokers, so those values are
+/// not added.
 const COMBINED: [(&str, Combine); 5] = [
     ("UnderReplicatedPartitions", i64::saturating_add),
     ("UnderMinIsrPartitionCount", i64::saturating_add),
@@ -17,7 +18,7 @@ const COMBINED: [(&str, Combine); 5] = [
 ];
 
 impl MetricHistory {
-    /// The series of the whole cluster. One has a gap while no node reports its metric.
+    /// The cluster-wide series. A series has a gap while no node reports its metric.
     pub(crate) fn cluster_series(&self) -> Vec<Series> {
         COMBINED.into_iter().filter_map(|(name, combine)| self.combined(name, combine)).collect()
     }

@@ -68,7 +68,7 @@ impl MetricHistory {
 
     /// Takes the samples that are due before the world's next event, or before `limit` if that is earlier.
     pub(crate) fn sample_due(&mut self, world: &World, cluster: &Cluster, limit: Time) {
-        // Without any event, time may have no end.
+        // With no pending event and no limit, the loop below would never end.
         let Some(next_event) = world.next_event_at().or((limit < Time::MAX).then_some(limit)) else { return };
         while self.next_sample < limit.min(next_event) {
             let at = self.next_sample;
@@ -81,7 +81,7 @@ impl MetricHistory {
     fn add_clients(&mut self, world: &World) {
         for pid in world.processes().map(|info| info.pid) {
             let ids = ottla_shell::all_clients_of(world, pid).into_iter().flat_map(|clients| {
-                [clients.producer.map(|one| one.client_id()), clients.consumer.map(|one| one.client_id())]
+                [clients.producer.map(|client| client.client_id()), clients.consumer.map(|client| client.client_id())]
             });
             for client_id in ids.flatten() {
                 let owner = MetricOwner::Client { pid: pid.0, client_id: client_id.to_owned() };

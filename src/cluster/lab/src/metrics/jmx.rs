@@ -10,7 +10,7 @@ use ottla_shell::jmx::{self, Attribute};
 use ottla_wire::{KafkaVersion, java::double_text};
 use ottla_world::{Pid, ProcessState, Time};
 
-/// Broker 1 gets 9999, the default of `kafka-jmx.sh`.
+/// A node's JMX port is this plus its ID, so broker 1 gets 9999, the default of `kafka-jmx.sh`.
 const BASE_PORT: i32 = 9998;
 
 /// The JMX port of a broker or controller that was started without `JMX_PORT`.
@@ -19,7 +19,8 @@ pub fn jmx_port(node: i32) -> Option<u16> {
 }
 
 impl Lab {
-    /// Gives each new Java program its `JMX_PORT`, or makes it fail. A start script keeps the port when it becomes a server.
+    /// Binds the `JMX_PORT` of each new Java program, which fails if the port is in use. A start script keeps the port
+    /// when it becomes a server.
     pub(crate) fn bind_jmx_ports(&mut self) {
         let ports = &mut self.metric_history.jmx_ports;
         ports.retain(|pid, _| self.world.is_alive(*pid));

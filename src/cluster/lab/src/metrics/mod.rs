@@ -37,7 +37,7 @@ pub enum MetricOwner {
 pub struct MetricSeries {
     /// The metric.
     pub info: &'static MetricInfo,
-    /// Who reports it.
+    /// The node or client that reports it.
     pub owner: MetricOwner,
     /// The current value. `None` if the process is not running, or if Kafka would report NaN.
     pub value: Option<f64>,

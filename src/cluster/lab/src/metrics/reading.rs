@@ -41,8 +41,8 @@ impl<'w> Reading<'w> {
                 let mut producers = all.iter().filter_map(|clients| clients.producer);
                 let mut consumers = all.iter().filter_map(|clients| clients.consumer);
                 Reading {
-                    producer: producers.find(|one| one.client_id() == client_id).map(|one| one.sensors()),
-                    consumer: consumers.find(|one| one.client_id() == client_id).map(|one| one.sensors()),
+                    producer: producers.find(|client| client.client_id() == client_id).map(|client| client.sensors()),
+                    consumer: consumers.find(|client| client.client_id() == client_id).map(|client| client.sensors()),
                     ..Reading::default()
                 }
             }

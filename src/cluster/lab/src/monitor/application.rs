@@ -2,8 +2,8 @@
 
 use super::{
     SAMPLE_MS,
-    account::{Account, Delivery, Queue, RecordId},
     harm::{Harm, HarmKind, Periods},
+    input::{Delivery, InputTracker, Queue, RecordId},
 };
 use ottla_collections::StableSort;
 use ottla_shell::ServiceEvent;
@@ -11,27 +11,27 @@ use ottla_view::messages::ApplicationStatus;
 use ottla_world::{Pid, Time, World};
 use std::collections::VecDeque;
 
-/// A longer standstill is an outage.
+/// An application that makes no progress for longer than this has an outage.
 const OUTAGE_MS: u64 = 60_000;
-/// A record that waits longer is late.
+/// A record that waits longer than this is late.
 const LATE_MS: u64 = 20_000;
 const SAMPLES_PER_MINUTE: usize = (60_000 / SAMPLE_MS) as usize;
-/// The samples that count as now, for latency and for the status of a producer.
+/// The number of recent samples that determine latency and the status of a producer.
 const RECENT_SAMPLES: usize = 3;
 
-/// What is known of an application.
+/// The monitored state of an application.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Application {
     pub(super) team: String,
     pub(super) input: Option<String>,
-    pub(super) account: Account,
+    pub(super) tracker: InputTracker,
     pids: Vec<Pid>,
     is_idempotent: bool,
     is_finished: bool,
-    /// It is not expected to work between its runs.
+    /// The pause between its runs, during which it is not expected to make progress.
     interval_ms: u64,
     acknowledged_at: Time,
-    /// Its output counts as late until then.
+    /// The time until which its output counts as late.
     late_until: Time,
     harm: Periods,
     counters: Counters,
@@ -45,7 +45,7 @@ struct Counters {
     acknowledged: u64,
     failed: u64,
     mismatched: u64,
-    /// The highest since the previous sample.
+    /// The highest latency since the previous sample.
     latency_ms: u64,
 }
 
@@ -74,7 +74,7 @@ impl Application {
                 self.harm.add(HarmKind::Failed, (now, now), *records);
             }
             ServiceEvent::Processed { partition, offset, id: text, key } => {
-                // A key that is the record's ID has no order to keep, and would fill the account.
+                // A key that equals the record's ID is unique, so tracking its order would only use memory.
                 let key = key.as_deref().filter(|key| key != text);
                 id.into_iter().for_each(|id| self.process(now, (*partition, *offset), id, key));
             }
@@ -87,15 +87,15 @@ impl Application {
     }
 
     fn process(&mut self, now: Time, location: (i32, i64), id: RecordId, key: Option<&str>) {
-        let skipped = self.account.skipped;
-        let kind = match self.account.process(now, location, id, key) {
+        let skipped = self.tracker.skipped;
+        let kind = match self.tracker.process(now, location, id, key) {
             Delivery::Duplicated if !self.is_idempotent => Some(HarmKind::Duplicated),
             Delivery::Reordered if !self.is_idempotent => Some(HarmKind::Reordered),
             _ => None,
         };
         kind.into_iter().for_each(|kind| self.harm.add(kind, (now, now), 1));
         self.counters.processed += 1;
-        self.counters.mismatched += self.account.skipped - skipped + u64::from(kind == Some(HarmKind::Duplicated));
+        self.counters.mismatched += self.tracker.skipped - skipped + u64::from(kind == Some(HarmKind::Duplicated));
     }
 
     pub(super) fn sample(&mut self, world: &World) {
@@ -104,9 +104,9 @@ impl Application {
         self.samples.push_front(self.counters);
         self.samples.truncate(SAMPLES_PER_MINUTE + 1);
         self.counters.latency_ms = 0;
-        self.account.queues.values_mut().for_each(Queue::sample);
+        self.tracker.queues.values_mut().for_each(Queue::sample);
         let is_generating = self.input.is_none() && !self.is_finished;
-        let stalls = self.account.queues.values().filter_map(Queue::stalled_since);
+        let stalls = self.tracker.queues.values().filter_map(Queue::stalled_since);
         let since = stalls.chain(is_generating.then_some(self.acknowledged_at)).min();
         // An outage starts when the next work was due.
         let since = since.map(|since| since.plus_millis(self.interval_ms.max(1_000)));
@@ -122,7 +122,7 @@ impl Application {
 
     pub(super) fn status(&self, world: &World) -> ApplicationStatus {
         let is_late = |since: Time| world.now().millis_since(since) > LATE_MS + self.interval_ms;
-        let late = || self.account.queues.values().filter(|queue| queue.oldest().is_some_and(is_late));
+        let late = || self.tracker.queues.values().filter(|queue| queue.oldest().is_some_and(is_late));
         let is_blocked = self.input.is_none() && is_late(self.acknowledged_at);
         if self.is_finished {
             ApplicationStatus::Healthy
@@ -141,14 +141,14 @@ impl Application {
         }
     }
 
-    /// `docs/reference/challenge-format.md` lists the names.
-    pub(super) fn number(&self, now: Time, what: &str) -> Option<i64> {
-        let queues = || self.account.queues.values();
-        let number = match what {
+    /// The current value of a metric. `docs/reference/challenge-format.md` lists the names.
+    pub(super) fn number(&self, now: Time, metric: &str) -> Option<i64> {
+        let queues = || self.tracker.queues.values();
+        let number = match metric {
             "processed" => self.counters.processed,
             "acknowledged" => self.counters.acknowledged,
             "failed" => self.counters.failed,
-            "missing" => self.account.missing.len() as u64,
+            "missing" => self.tracker.missing.len() as u64,
             "duplicated" => self.harm.records(HarmKind::Duplicated),
             "waiting" => queues().map(Queue::len).sum::<usize>() as u64,
             "delay" => queues().filter_map(Queue::oldest).min().map_or(0, |since| now.millis_since(since) / 1000),
@@ -162,9 +162,9 @@ impl Application {
     }
 
     pub(super) fn harm(&self, name: &str) -> Vec<Harm> {
-        let (mut periods, mut losses) = (self.harm.clone(), Vec::from_iter(self.account.missing.values().copied()));
+        let (mut periods, mut losses) = (self.harm.clone(), Vec::from_iter(self.tracker.missing.values().copied()));
         losses.stable_sort();
         losses.into_iter().for_each(|at| periods.add(HarmKind::Lost, (at, at), 1));
-        periods.of(name, &self.team)
+        periods.into_harms(name, &self.team)
     }
 }

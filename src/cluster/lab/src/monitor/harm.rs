@@ -1,21 +1,21 @@
-//! The kinds of harm to an application, and the periods in which it took them.
+//! The kinds of harm to an application, such as lost records or an outage, and when they occurred.
 
 use ottla_world::Time;
 use serde::Deserialize;
 
-/// Harm of one kind with a shorter pause than this is one period.
+/// Periods of one kind that are at most this far apart are merged.
 const GAP_MS: u64 = 30_000;
-/// Further harm extends the last period of its kind.
+/// Beyond this many periods, further harm extends the last period of its kind.
 const MAX_PERIODS: usize = 100;
 
-/// What an application suffered.
+/// A kind of harm to an application.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum HarmKind {
     /// It could not produce records.
     Failed,
-    /// It passed over records of its input, and has not processed them since.
+    /// It skipped records of its input, and has not processed them since.
     Lost,
     /// It processed records again.
     Duplicated,
@@ -25,7 +25,7 @@ pub enum HarmKind {
     Outage,
 }
 
-/// A period in which an application took one kind of harm.
+/// A period in which an application suffered one kind of harm.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Harm {
@@ -62,7 +62,7 @@ impl Periods {
         self.0.iter().filter(|(other, ..)| *other == kind).map(|(.., records)| records).sum()
     }
 
-    pub(super) fn of(self, application: &str, team: &str) -> Vec<Harm> {
+    pub(super) fn into_harms(self, application: &str, team: &str) -> Vec<Harm> {
         let harm = |(kind, from, until, records)| Harm {
             application: application.to_owned(),
             team: team.to_owned(),

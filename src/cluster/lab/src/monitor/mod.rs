@@ -1,16 +1,17 @@
-//! Watches the teams' applications (`sample-service`), as their owners' dashboards would: how each is doing, and what harm it took.
+//! Monitors the status of the teams' applications (`sample-service`) and the harm done to them, as their owners'
+//! dashboards would.
 //!
 //! It reads only what the applications report and what a monitoring tool could ask the brokers. It never changes a run.
 
-mod account;
 mod application;
 mod harm;
+mod input;
 #[cfg(test)]
 mod tests;
 
 pub use harm::{Harm, HarmKind};
 
-use crate::{Cluster, Lab, NodeKind, Samples, views::readable_end};
+use crate::{Cluster, Lab, NodeKind, Samples, views::leader_high_watermark};
 use application::Application;
 use ottla_broker::BrokerNode;
 use ottla_collections::OrderedMap;
@@ -19,10 +20,10 @@ use ottla_view::messages::ApplicationRow;
 use ottla_world::{Pid, Time, World};
 
 const SAMPLE_MS: u64 = 5_000;
-/// Further applications and groups are ignored.
+/// The maximum numbers of applications and of series. Further ones are ignored.
 const MAX_APPLICATIONS: usize = 24;
 const MAX_SERIES: usize = 200;
-/// The values of an application that are sampled, as `VALUE NAME`.
+/// The metrics that are sampled for each application. Their series are named `METRIC APPLICATION`.
 const PLOTTED: [&str; 4] = ["waiting", "failures", "mismatches", "latency"];
 
 /// The applications and their history. A lab has none until the first one starts.
@@ -30,13 +31,14 @@ const PLOTTED: [&str; 4] = ["waiting", "failures", "mismatches", "latency"];
 pub(crate) struct Monitor {
     applications: OrderedMap<String, Application>,
     series: OrderedMap<String, Samples<i64>>,
-    /// The producers' runs that record IDs name.
+    /// A number for each producer run that appears in a record ID.
     runs: OrderedMap<String, u32>,
     next_sample: Time,
 }
 
 impl Monitor {
-    /// A service that first starts during an incident is the learner's own, and is ignored.
+    /// Records a fact that a service reported. A service that first starts during an incident is the learner's own, and
+    /// is ignored.
     pub(crate) fn observe(&mut self, now: Time, pid: Pid, fact: &ServiceFact, is_concealed: bool) {
         let ServiceFact { name, event, .. } = fact;
         match event {
@@ -46,7 +48,7 @@ impl Monitor {
             ServiceEvent::Written { topic, partition, offset, id } => {
                 let Some(id) = self.record_id(id) else { return };
                 let consumers = self.applications.values_mut().filter(|it| it.input.as_ref() == Some(topic));
-                return consumers.for_each(|consumer| consumer.account.expect(now, *partition, *offset, id));
+                return consumers.for_each(|consumer| consumer.tracker.add_written(now, *partition, *offset, id));
             }
             _ => {}
         }
@@ -56,8 +58,8 @@ impl Monitor {
         }
     }
 
-    /// `None` for a record that no service generated.
-    fn record_id(&mut self, id: &str) -> Option<account::RecordId> {
+    /// Parses a record ID. Returns `None` for a record that no service generated.
+    fn record_id(&mut self, id: &str) -> Option<input::RecordId> {
         let (run, number) = id.rsplit_once('-')?;
         self.applications.get(run.rsplit_once('-')?.0)?;
         let (number, next) = (number.parse().ok()?, self.runs.len() as u32);
@@ -73,13 +75,15 @@ impl Monitor {
         self.next_sample = Time::from_millis((now.as_millis() / SAMPLE_MS + 1) * SAMPLE_MS);
         self.applications.values_mut().for_each(|application| application.sample(world));
         let mut values = group_lags(world, cluster);
-        let of_all = |what| self.applications.values().filter_map(move |it| it.number(now, what));
+        let of_all = |metric| self.applications.values().filter_map(move |it| it.number(now, metric));
         values.insert("produce_rate".to_owned(), (of_all("acknowledgements").sum::<i64>() + 30) / 60);
         values.insert("failures".to_owned(), of_all("failures").sum());
         values.insert("latency".to_owned(), of_all("latency").max().unwrap_or(0));
         for (name, application) in &self.applications {
             values.extend(
-                PLOTTED.iter().filter_map(|what| Some((format!("{what} {name}"), application.number(now, what)?))),
+                PLOTTED
+                    .iter()
+                    .filter_map(|metric| Some((format!("{metric} {name}"), application.number(now, metric)?))),
             );
         }
         for (name, value) in values {
@@ -101,7 +105,7 @@ fn group_lags(world: &World, cluster: &Cluster) -> OrderedMap<String, i64> {
     }
     let mut lags = OrderedMap::new();
     for ((group, (topic, partition)), offset) in committed {
-        let end = readable_end(world, cluster, topic, *partition).unwrap_or(offset);
+        let end = leader_high_watermark(world, cluster, topic, *partition).unwrap_or(offset);
         *lags.entry(format!("lag {group}")).or_default() += (end - offset).max(0);
     }
     lags
@@ -123,9 +127,9 @@ impl Lab {
         self.monitored().map(row).collect()
     }
 
-    /// One of an application's numbers, which `docs/reference/challenge-format.md` lists.
-    pub fn application_number(&self, name: &str, what: &str) -> Option<i64> {
-        self.monitor.as_ref()?.applications.get(name)?.number(self.now(), what)
+    /// The current value of one of an application's metrics, which `docs/reference/challenge-format.md` lists.
+    pub fn application_number(&self, name: &str, metric: &str) -> Option<i64> {
+        self.monitor.as_ref()?.applications.get(name)?.number(self.now(), metric)
     }
 
     /// The history of a dashboard's panel, such as `lag shipping`. Each value holds until the next.
@@ -142,7 +146,7 @@ impl Lab {
         series.flat_map(|series| series.points).map(|(at_us, value)| (at_us, value.unwrap_or(0))).collect()
     }
 
-    /// All harm that the applications have taken, whatever caused it.
+    /// All harm to the applications, whatever caused it.
     pub fn harm(&self) -> Vec<Harm> {
         self.monitored().flat_map(|(name, application)| application.harm(name)).collect()
     }

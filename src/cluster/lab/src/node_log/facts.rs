@@ -89,7 +89,7 @@ fn broker(id: i32, fact: &BrokerFact) -> Vec<LogLine> {
     }]
 }
 
-/// `error` has the form `PATH: ERROR`.
+/// The lines for a failed log directory. `error` has the form `PATH: ERROR`.
 fn failed_directory(dir: &str, error: &str) -> Vec<LogLine> {
     let path = error.rsplit_once(": ").map_or(dir, |(path, _)| path);
     let text = match path.strip_prefix(dir).and_then(|inside| inside.trim_start_matches('/').split_once('/')) {

@@ -13,7 +13,7 @@ use ottla_world::Time;
 
 /// The maximum number of ACLs that are compared with a request in the diagram.
 const MAX_MATCHES: usize = 8;
-/// The start of the group id that the console consumer generates anew for each run.
+/// The prefix of the group ID that the console consumer generates for each run.
 const GENERATED_GROUP: &str = "console-consumer-";
 
 pub(super) fn acl_row(acl: &AclBinding) -> AclRow {
@@ -52,15 +52,15 @@ pub(super) fn access_row(at: Time, api_key: i16, access: &Access<'_>, rule: &Rul
     }
 }
 
-/// The question to the authorizer that a row answers.
+/// The authorization request that a row records the decision for.
 pub(super) fn access_of<'a>(principal: &'a KafkaPrincipal, row: &'a AccessRow) -> Access<'a> {
     let operation = AclOperation::from_pascal_name(&row.operation);
     let resource_type = ResourceType::from_pascal_name(&row.resource_type);
     Access { principal, host: CLIENT_ADDRESS, operation, resource_type, name: &row.name }
 }
 
-pub(super) fn is_same_access(one: &AccessRow, other: &AccessRow) -> bool {
-    one.name == other.name && one.operation == other.operation && one.resource_type == other.resource_type
+pub(super) fn is_same_access(a: &AccessRow, b: &AccessRow) -> bool {
+    a.name == b.name && a.operation == b.operation && a.resource_type == b.resource_type
 }
 
 /// The ACL that a client needs for an access. Describe is only the first step of a producer or consumer, so it gets the

@@ -2,7 +2,7 @@
 
 use super::{
     acls::{access_row, is_same_access},
-    history::{Client, Report, SecurityHistory, Sources, is_to, update_checks},
+    history::{Client, Report, SecurityHistory, Sources, is_for_listener, update_checks},
     listeners::Destination,
     resources,
     why::{denial_text, node_name},
@@ -51,8 +51,8 @@ impl SecurityHistory {
         let body = ottla_wire::decode_request(frame).ok()?.body;
         let mut rows: Vec<AccessRow> = resources::named(&body, image).iter().filter_map(on_resource).collect();
         rows.extend(requirement.cluster_operation().map(on_cluster));
-        // A server reports a repeated denial only now and then.
-        let attempt = client.attempts.iter().find(|attempt| is_to(attempt, &to))?;
+        // A server throttles its reports of a repeated denial.
+        let attempt = client.attempts.iter().find(|attempt| is_for_listener(attempt, &to))?;
         let was_denied = |row: &AccessRow| {
             attempt.accesses.iter().any(|old| is_same_access(old, row) && !old.is_allowed && !old.is_silent)
         };
@@ -68,7 +68,7 @@ impl SecurityHistory {
         }
         if !rows.is_empty() {
             let pid = connection.client;
-            record(self.meet(lab, pid)?, &to, rows, is_denied);
+            record(self.track_client(lab, pid)?, &to, rows, is_denied);
         }
         Some(())
     }
@@ -81,7 +81,7 @@ impl SecurityHistory {
         let (pid, to) = (connection.client, connection.to.clone());
         let mut row = access_row(at, denial.api_key, &denial.access(), &denial.rule);
         if self.clients.contains_key(&pid) {
-            let client = self.meet(lab, pid)?;
+            let client = self.track_client(lab, pid)?;
             row = write_for_idempotence(lab, at, client, &to, denial).unwrap_or(row);
             client.denied_by.insert(row.api.clone(), server);
             record(client, &to, vec![row.clone()], !is_counted);
@@ -89,7 +89,12 @@ impl SecurityHistory {
         let text = denial_text(&node_name(lab.cluster, server), denial.principal.as_str(), &row);
         // One request can name many resources of a type.
         let kind = [&server.to_string(), denial.principal.as_str(), &row.resource_type].concat();
-        self.is_news(at, pid, kind).then_some(Report { at, node: Some(server), event: SecurityEvent::Denied, text })
+        self.should_report(at, pid, kind).then_some(Report {
+            at,
+            node: Some(server),
+            event: SecurityEvent::Denied,
+            text,
+        })
     }
 
     /// The connection on which a broker received the request that a controller has denied.
@@ -102,7 +107,7 @@ impl SecurityHistory {
     }
 }
 
-/// Whether a resource in a list matters to a client: it is the one that the client is about, or it is about none.
+/// Whether a listed resource matters to a client: the client uses it, or uses no particular resource.
 fn is_wanted(client: &Client, (resource_type, name): &resources::Resource) -> bool {
     let role = &client.role;
     match resources::in_command(&client.command, *resource_type) {
@@ -152,7 +157,7 @@ fn record(client: &mut Client, to: &Destination, rows: Vec<AccessRow>, is_denied
     update_checks(attempt, to, true);
 }
 
-/// Replaces the denial of what is allowed now. A client may retry on another broker.
+/// Replaces an earlier denial of an access that is now allowed. A client may retry on another broker.
 fn lift_denial(attempt: &mut Attempt, allowed: &AccessRow) {
     if let Some(old) = attempt.accesses.iter_mut().find(|old| !old.is_allowed && is_same_access(old, allowed)) {
         old.clone_from(allowed);

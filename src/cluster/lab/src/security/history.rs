@@ -24,7 +24,7 @@ const MAX_CLIENTS: usize = 300;
 /// The number of closed connections to store, because a fact about a connection can follow its closing.
 const MAX_CLOSED: usize = 64;
 /// A failure gets another event only after it has not occurred for this long, in milliseconds.
-const QUIET_MS: u64 = 30_000;
+const REPEAT_INTERVAL_MS: u64 = 30_000;
 /// The maximum number of distinct failures that this limit tracks.
 const MAX_RECENT: usize = 1000;
 
@@ -144,7 +144,7 @@ impl SecurityHistory {
         let to = Arc::new(Destination::at(lab.world, lab.cluster, open.node, open.port));
         let principal = (to.protocol == SecurityProtocol::Plaintext).then(KafkaPrincipal::anonymous);
         if open.is_from_laptop
-            && let Some(client) = self.meet(lab, open.client)
+            && let Some(client) = self.track_client(lab, open.client)
             && client.attempt(&to).is_none()
         {
             client.attempts.push(first_attempt(at, open.client, &client.command, &to, principal.as_ref()));
@@ -155,7 +155,7 @@ impl SecurityHistory {
     }
 
     /// Adds a running program, or updates its role.
-    pub(super) fn meet(&mut self, lab: Sources<'_>, pid: Pid) -> Option<&mut Client> {
+    pub(super) fn track_client(&mut self, lab: Sources<'_>, pid: Pid) -> Option<&mut Client> {
         if !self.clients.contains_key(&pid) {
             let info = lab.world.process_info(pid)?;
             let terminal = terminal_of(lab.world, lab.shells, info);
@@ -171,23 +171,23 @@ impl SecurityHistory {
     }
 
     /// Whether a process's failure is worth an event. A client that retries gets one for the first try.
-    pub(super) fn is_news(&mut self, at: Time, pid: Pid, kind: String) -> bool {
+    pub(super) fn should_report(&mut self, at: Time, pid: Pid, kind: String) -> bool {
         let recent = Arc::make_mut(&mut self.recent);
         if recent.len() >= MAX_RECENT {
             recent.clear();
         }
-        recent.insert((pid, kind), at).is_none_or(|last| at >= last.plus_millis(QUIET_MS))
+        recent.insert((pid, kind), at).is_none_or(|last| at >= last.plus_millis(REPEAT_INTERVAL_MS))
     }
 }
 
 impl Client {
     pub(super) fn attempt(&mut self, to: &Destination) -> Option<&mut Attempt> {
-        self.attempts.iter_mut().find(|attempt| is_to(attempt, to))
+        self.attempts.iter_mut().find(|attempt| is_for_listener(attempt, to))
     }
 }
 
 /// Whether an attempt is for this listener. A broker can restart with another protocol or port under the same name.
-pub(super) fn is_to(attempt: &Attempt, to: &Destination) -> bool {
+pub(super) fn is_for_listener(attempt: &Attempt, to: &Destination) -> bool {
     let has_port = attempt.address.rsplit(':').next() == to.address.rsplit(':').next();
     attempt.node == to.node && attempt.listener == to.listener && attempt.protocol == to.protocol.name() && has_port
 }
@@ -226,23 +226,25 @@ fn first_attempt(at: Time, pid: Pid, command: &str, to: &Destination, principal:
 
 /// Derives the three checks from the rest of an attempt. `has_passed_tls` matters only while it has no result.
 pub(super) fn update_checks(attempt: &mut Attempt, to: &Destination, has_passed_tls: bool) {
-    let is_in = attempt.principal.is_some();
+    let is_authenticated = attempt.principal.is_some();
     let step = |has_layer: bool, is_reached: bool, has_passed: bool| match (has_layer, is_reached, has_passed) {
         (false, ..) => Check::Absent,
         (_, false, _) => Check::NotReached,
         (.., false) => Check::Pending,
         _ => Check::Passed,
     };
-    let is_past_tls = !to.protocol.has_tls() || has_passed_tls || is_in;
+    let is_past_tls = !to.protocol.has_tls() || has_passed_tls || is_authenticated;
     attempt.tls = step(to.protocol.has_tls(), true, is_past_tls || attempt.failure.is_some());
-    attempt.sasl = step(to.protocol.has_sasl(), is_past_tls, is_in);
-    attempt.authorizer = step(to.authorizer.is_some(), is_in, !attempt.accesses.is_empty());
-    match attempt.failure.map(super::logins::is_of_tls) {
+    attempt.sasl = step(to.protocol.has_sasl(), is_past_tls, is_authenticated);
+    attempt.authorizer = step(to.authorizer.is_some(), is_authenticated, !attempt.accesses.is_empty());
+    match attempt.failure.map(super::logins::is_tls_failure) {
         Some(true) => {
             (attempt.tls, attempt.sasl, attempt.authorizer) = (Check::Failed, Check::NotReached, Check::NotReached)
         }
         Some(false) => (attempt.sasl, attempt.authorizer) = (Check::Failed, Check::NotReached),
-        None if is_in && attempt.accesses.iter().any(|access| !access.is_allowed) => attempt.authorizer = Check::Failed,
+        None if is_authenticated && attempt.accesses.iter().any(|access| !access.is_allowed) => {
+            attempt.authorizer = Check::Failed
+        }
         None => {}
     }
 }

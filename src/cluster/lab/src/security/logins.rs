@@ -23,7 +23,7 @@ impl SecurityHistory {
     }
 
     pub(super) fn login(&mut self, lab: Sources<'_>, at: Time, login: &LoginEvent) -> Option<Report> {
-        // A client takes any closed connection for a listener without TLS, even one to a broker that has just died.
+        // Clients report this reason for any closed connection, even one to a broker that has just died.
         if login.refusal.as_ref().is_some_and(|refusal| refusal.reason == RefusalReason::ListenerWithoutTls) {
             return None;
         }
@@ -73,8 +73,8 @@ impl SecurityHistory {
         let user = login.and_then(|login| login.user.as_deref()).map(|user| msg!(security_user, user));
         let client = peer.map(|node| node_name(lab.cluster, node)).or(user);
         let text = login_text(failure, &server, client.as_deref());
-        let event = if is_of_tls(failure) { SecurityEvent::HandshakeFailed } else { SecurityEvent::LoginFailed };
-        self.is_news(at, pid, text.clone()).then_some(Report { at, node: Some(to.node), event, text })
+        let event = if is_tls_failure(failure) { SecurityEvent::HandshakeFailed } else { SecurityEvent::LoginFailed };
+        self.should_report(at, pid, text.clone()).then_some(Report { at, node: Some(to.node), event, text })
     }
 }
 
@@ -120,7 +120,7 @@ fn failure_of(reason: &RefusalReason, layer: LoginLayer) -> Failure {
 }
 
 /// Whether a failure belongs to the TLS handshake rather than to the SASL login.
-pub(super) fn is_of_tls(failure: Failure) -> bool {
+pub(super) fn is_tls_failure(failure: Failure) -> bool {
     use Failure::{MissingSasl, OtherSasl, UnexpectedSasl, UnknownUser, UnsupportedMechanism, WrongPassword};
     !matches!(failure, MissingSasl | UnexpectedSasl | UnsupportedMechanism | UnknownUser | WrongPassword | OtherSasl)
 }

@@ -1,4 +1,4 @@
-//! What the lab knows about TLS, SASL and ACLs: the checks that clients met, the ACLs and the listeners.
+//! What the lab knows about TLS, SASL and ACLs: the checks that clients underwent, the ACLs and the listeners.
 //!
 //! Outcomes come from the servers' facts. Servers report no allowed request, so those come from the frames, decided with
 //! the broker's own settings and ACLs. A lab without security never calls this module.
@@ -34,7 +34,7 @@ pub struct Security<'a> {
 }
 
 impl Lab {
-    /// The lab's listeners, users and ACLs, and the checks that its clients met.
+    /// The lab's listeners, users and ACLs, and the results of its clients' security checks.
     pub fn security(&self) -> Security<'_> {
         Security { lab: self }
     }

@@ -116,7 +116,7 @@ fn rank(access: &Access) -> (bool, bool, bool, i64) {
     (access.is_allowed, access.is_silent, is_preparation, if access.is_allowed { -at_us } else { at_us })
 }
 
-/// A client's most telling attempt, with the accesses of all of them.
+/// A client's most informative attempt, with the accesses of all its attempts.
 pub(super) fn summary(lab: &Lab, client: &Client) -> Option<Attempt> {
     let attempts = || client.attempts.iter().filter(|attempt| !is_superseded(attempt, &client.attempts));
     let mut all: Vec<(&Attempt, &Access)> =

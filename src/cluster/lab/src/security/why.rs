@@ -3,7 +3,7 @@
 use super::{
     acls::{access_of, missing},
     history::{Client, Report},
-    logins::is_of_tls,
+    logins::is_tls_failure,
     resources::in_command,
     view::{principal_of, summary},
 };
@@ -36,7 +36,7 @@ pub(crate) fn causes(lab: &Lab, pid: Pid, at: Time) -> Option<Vec<Report>> {
         reports.push(Report { at: Time::from_micros(at_us), node: Some(attempt.node), event, text });
     };
     if let Some(failure) = attempt.failure.filter(|_| attempt.at_us <= until_us) {
-        let event = if is_of_tls(failure) { SecurityEvent::HandshakeFailed } else { SecurityEvent::LoginFailed };
+        let event = if is_tls_failure(failure) { SecurityEvent::HandshakeFailed } else { SecurityEvent::LoginFailed };
         let user = attempt.user.as_ref().map(|user| msg!(security_user, user));
         add(attempt.at_us, event, login_text(failure, &server, user.as_deref()));
         if let Some(text) = failure_text(&attempt, failure) {
@@ -77,12 +77,12 @@ pub(super) fn node_name(cluster: &Cluster, node: i32) -> String {
     if is_broker { msg!(event_broker, node) } else { msg!(security_controller, node) }
 }
 
-/// `client` names a user or a server.
+/// Describes a failed login or TLS handshake. `client` names a user or a server.
 pub(super) fn login_text(failure: Failure, server: &str, client: Option<&str>) -> String {
     let client = client.unwrap_or(msg!(security_some_client));
     match failure {
         Failure::MissingSasl => msg!(security_no_login, server, client),
-        _ if is_of_tls(failure) => msg!(security_tls_failed, server, client),
+        _ if is_tls_failure(failure) => msg!(security_tls_failed, server, client),
         _ => msg!(security_login_failed, server, client),
     }
 }

@@ -16,16 +16,16 @@ use ottla_world::{ConnectionId, Context, Input, Time};
 /// The version of the `DescribeQuorum` request.
 const VERSION: i16 = 2;
 /// The initial retry backoff, in milliseconds. It doubles with each attempt, up to the maximum below.
-const PAUSE_MS: u64 = 1000;
-const LONGEST_PAUSE_MS: u64 = 8000;
+const INITIAL_BACKOFF_MS: u64 = 1000;
+const MAX_BACKOFF_MS: u64 = 8000;
 
 /// The result of handling an input.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Found {
+pub(super) enum Progress {
     /// Nothing yet.
     Nothing,
     /// The connection to this port failed or was closed.
-    NobodyAt(u16),
+    Unreachable(u16),
     /// The voters with their ports.
     Voters(Vec<(i32, u16)>),
 }
@@ -34,13 +34,13 @@ pub(super) enum Found {
 #[derive(Clone, Debug)]
 pub(super) struct Discovery {
     ports: Vec<u16>,
-    tries: usize,
+    attempts: usize,
     connection: Option<ConnectionId>,
-    next: Option<Time>,
+    next_attempt_at: Option<Time>,
     /// The login to the controllers, if the server has security.
     secure_connections: Option<Box<SecureConnections>>,
     /// The deadline (`initial.broker.registration.timeout.ms`).
-    pub(super) until: Time,
+    pub(super) deadline: Time,
 }
 
 impl Discovery {
@@ -51,52 +51,54 @@ impl Discovery {
             let destinations = Destinations { controllers, ..Destinations::default() };
             Box::new(SecureConnections::new(security, plan.id, false, destinations))
         });
-        let (ports, until) = (plan.bootstrap.clone(), now.plus_millis(timeout_ms));
-        Discovery { ports, tries: 0, connection: None, next: Some(now), secure_connections, until }
+        let (ports, deadline) = (plan.bootstrap.clone(), now.plus_millis(timeout_ms));
+        Discovery { ports, attempts: 0, connection: None, next_attempt_at: Some(now), secure_connections, deadline }
     }
 
     fn port(&self) -> u16 {
-        self.ports[self.tries % self.ports.len()]
+        self.ports[self.attempts % self.ports.len()]
     }
 
-    pub(super) fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Found {
+    pub(super) fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Progress {
         let Some(mut connections) = self.secure_connections.take() else { return self.handle_input(cx, input) };
-        let mut secured = Secured { discovery: self, found: Found::Nothing };
+        let mut secured = Secured { discovery: self, progress: Progress::Nothing };
         connections.handle(cx, input.clone(), &mut secured);
-        let found = secured.found;
+        let progress = secured.progress;
         self.secure_connections = Some(connections);
-        found
+        progress
     }
 
-    fn handle_input(&mut self, cx: &mut Context<'_>, input: &Input) -> Found {
+    fn handle_input(&mut self, cx: &mut Context<'_>, input: &Input) -> Progress {
         match input {
-            Input::Connected { connection } if self.connection == Some(*connection) => self.ask(cx, *connection),
+            Input::Connected { connection } if self.connection == Some(*connection) => {
+                self.send_describe_quorum(cx, *connection)
+            }
             Input::Frame { connection, frame } if self.connection == Some(*connection) => {
                 let voters = voters_in(frame);
                 if !voters.is_empty() {
                     cx.close(*connection);
-                    return Found::Voters(voters);
+                    return Progress::Voters(voters);
                 }
                 cx.close(*connection);
-                self.pause(cx.now());
+                self.back_off(cx.now());
             }
             Input::ConnectFailed { connection, .. } | Input::Closed { connection }
                 if self.connection == Some(*connection) =>
             {
                 let port = self.port();
-                self.pause(cx.now());
-                return Found::NobodyAt(port);
+                self.back_off(cx.now());
+                return Progress::Unreachable(port);
             }
             _ => {}
         }
-        if self.next.is_some_and(|at| at <= cx.now()) {
-            self.next = None;
+        if self.next_attempt_at.is_some_and(|at| at <= cx.now()) {
+            self.next_attempt_at = None;
             self.connection = Some(cx.connect("localhost", self.port()));
         }
-        Found::Nothing
+        Progress::Nothing
     }
 
-    fn ask(&self, cx: &mut Context<'_>, connection: ConnectionId) {
+    fn send_describe_quorum(&self, cx: &mut Context<'_>, connection: ConnectionId) {
         let partition = PartitionData::default();
         let topic =
             TopicData::default().with_topic_name(topic_name("__cluster_metadata")).with_partitions(vec![partition]);
@@ -106,32 +108,32 @@ impl Discovery {
         }
     }
 
-    fn pause(&mut self, now: Time) {
+    fn back_off(&mut self, now: Time) {
         self.connection = None;
-        let pause = (PAUSE_MS << self.tries.min(8)).min(LONGEST_PAUSE_MS);
-        self.tries += 1;
-        self.next = Some(now.plus_millis(pause));
+        let backoff_ms = (INITIAL_BACKOFF_MS << self.attempts.min(8)).min(MAX_BACKOFF_MS);
+        self.attempts += 1;
+        self.next_attempt_at = Some(now.plus_millis(backoff_ms));
     }
 
     pub(super) fn next_wakeup(&self) -> Option<Time> {
         let login = self.secure_connections.as_ref().and_then(|connections| connections.next_wakeup());
-        [self.next, login, Some(self.until)].into_iter().flatten().min()
+        [self.next_attempt_at, login, Some(self.deadline)].into_iter().flatten().min()
     }
 }
 
 /// A discovery whose connections log in first.
 struct Secured<'a> {
     discovery: &'a mut Discovery,
-    found: Found,
+    progress: Progress,
 }
 
 impl SecuredServer for Secured<'_> {
     fn deliver(&mut self, cx: &mut Context<'_>, input: Input) {
         // A port whose login failed is not reported as unreachable, since the failure has its own log line.
         match self.discovery.handle_input(cx, &input) {
-            Found::NobodyAt(_) if matches!(input, Input::Closed { .. }) => {}
-            Found::Nothing => {}
-            found => self.found = found,
+            Progress::Unreachable(_) if matches!(input, Input::Closed { .. }) => {}
+            Progress::Nothing => {}
+            progress => self.progress = progress,
         }
     }
 }

@@ -12,12 +12,12 @@ impl Listeners {
     /// # Errors
     /// Returns the message of Kafka's exception.
     pub(super) fn parse(text: &str) -> Result<Listeners, String> {
-        let unreadable = |one: &str| format!("Unable to parse {one} to a broker endpoint");
+        let unreadable = |entry: &str| format!("Unable to parse {entry} to a broker endpoint");
         let mut all = Vec::new();
-        for one in text.split(',').map(str::trim).filter(|one| !one.is_empty()) {
-            let (name, address) = one.split_once("://").ok_or_else(|| unreadable(one))?;
+        for entry in text.split(',').map(str::trim).filter(|entry| !entry.is_empty()) {
+            let (name, address) = entry.split_once("://").ok_or_else(|| unreadable(entry))?;
             let port = address.rsplit_once(':').and_then(|(_, port)| port.parse().ok());
-            all.push((name.to_uppercase(), port.ok_or_else(|| unreadable(one))?));
+            all.push((name.to_uppercase(), port.ok_or_else(|| unreadable(entry))?));
         }
         Ok(Listeners(all))
     }
@@ -44,7 +44,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_in_the_files() {
+    fn listeners_are_parsed_into_names_and_ports() {
         let listeners = Listeners::parse("PLAINTEXT://:9092,CONTROLLER://localhost:9093").unwrap();
         let controllers = ["CONTROLLER".to_owned()];
         assert_eq!(listeners.port(&controllers, false), Some(9092));

@@ -6,7 +6,7 @@
 use super::{
     ServerPlan,
     cluster_id::ClusterIdLookup,
-    discovery::{Discovery, Found},
+    discovery::{Discovery, Progress},
     server_log::{self, ServerLog},
 };
 use bytes::Bytes;
@@ -37,7 +37,7 @@ impl Role {
 #[derive(Clone, Debug)]
 pub(crate) struct ServerNode {
     plan: ServerPlan,
-    said: ServerLog,
+    log: ServerLog,
     broker: Option<Box<BrokerNode>>,
     controller: Option<Box<ControllerNode>>,
     discovery: Option<Discovery>,
@@ -45,12 +45,12 @@ pub(crate) struct ServerNode {
     /// The role that owns each external connection.
     owners: OrderedMap<ConnectionId, Role>,
     /// The connections from the broker to the controller in the same process.
-    inner: OrderedSet<ConnectionId>,
+    internal_connections: OrderedSet<ConnectionId>,
     flushes: OrderedMap<FlushId, Role>,
     /// Frames between the two roles that are waiting for a flush.
     held: Vec<(FlushId, Role, ConnectionId, Bytes)>,
     /// The deadline for the broker's connection to ZooKeeper.
-    reaches_until: Option<Time>,
+    zookeeper_deadline: Option<Time>,
     stop: Option<Signal>,
     exited: bool,
 }
@@ -59,23 +59,23 @@ const TIMED_OUT: &str = "ZooKeeperClientTimeoutException";
 /// The timeout for discovering the controllers, in milliseconds (`initial.broker.registration.timeout.ms`).
 const REGISTRATION_TIMEOUT_MS: u64 = 60_000;
 /// The default timeout for connecting to ZooKeeper, in milliseconds (`zookeeper.session.timeout.ms`).
-const ZOOKEEPER_MS: u64 = 18_000;
+const ZOOKEEPER_TIMEOUT_MS: u64 = 18_000;
 
 impl ServerNode {
     /// A server that has not started yet.
     pub(crate) fn new(plan: ServerPlan) -> ServerNode {
         ServerNode {
-            said: ServerLog::new(plan.id, plan.version),
+            log: ServerLog::new(plan.id, plan.version),
             plan,
             broker: None,
             controller: None,
             discovery: None,
             cluster_id_lookup: None,
             owners: OrderedMap::new(),
-            inner: OrderedSet::new(),
+            internal_connections: OrderedSet::new(),
             flushes: OrderedMap::new(),
             held: Vec::new(),
-            reaches_until: None,
+            zookeeper_deadline: None,
             stop: None,
             exited: false,
         }
@@ -97,22 +97,22 @@ impl ServerNode {
     }
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        self.said.hello(cx);
-        self.plan.keep(cx.disk());
+        self.log.log_startup(cx);
+        self.plan.write_marker(cx.disk());
         let ServerPlan { id, log_dir, cluster_id, voters, security, .. } = self.plan.clone();
         if let Some(port) = self.plan.controller {
-            self.said.starting_controller(cx);
+            self.log.starting_controller(cx);
             let config = ControllerConfig { node_id: id, cluster_id, voters, log_dir, settings: self.plan.settings() };
             self.controller = Some(Box::new(ControllerNode::new(config).with_security(security)));
             self.feed(cx, Role::Controller, Input::Start);
-            self.said.listening(cx, &self.plan.address(port));
+            self.log.listening(cx, &self.plan.address(port));
         }
         if self.plan.broker.is_some() {
-            self.said.starting_broker(cx);
+            self.log.starting_broker(cx);
             if self.plan.version.has_zookeeper() {
                 let timeout_ms = self.plan.properties.get("zookeeper.connection.timeout.ms");
-                let timeout_ms = timeout_ms.and_then(|text| text.trim().parse().ok()).unwrap_or(ZOOKEEPER_MS);
-                self.reaches_until = Some(cx.now().plus_millis(timeout_ms));
+                let timeout_ms = timeout_ms.and_then(|text| text.trim().parse().ok()).unwrap_or(ZOOKEEPER_TIMEOUT_MS);
+                self.zookeeper_deadline = Some(cx.now().plus_millis(timeout_ms));
                 self.cluster_id_lookup = ClusterIdLookup::start(cx, &self.plan).map(Box::new);
                 match self.cluster_id_lookup {
                     Some(_) => self.look_up_cluster_id(cx, &Input::Wake),
@@ -124,7 +124,7 @@ impl ServerNode {
                 self.start_broker(cx, self.plan.voters.clone());
             }
         } else {
-            self.said.started(cx);
+            self.log.started(cx);
         }
     }
 
@@ -136,25 +136,25 @@ impl ServerNode {
         let endpoint = |Endpoint { name, host, port, .. }: &Endpoint| format!("{name}://{host}:{port}");
         let endpoints =
             || config.advertised_listeners(cx.resolver().hostname()).iter().map(endpoint).collect::<Vec<_>>().join(",");
-        self.said.endpoints = (security.is_some() || cx.resolver().container_host().is_some()).then(endpoints);
+        self.log.endpoints = (security.is_some() || cx.resolver().container_host().is_some()).then(endpoints);
         self.broker = Some(Box::new(BrokerNode::new(config).with_security(security)));
         self.feed(cx, Role::Broker, Input::Start);
     }
 
     /// Passes an input to one role, then delivers the resulting frames between the roles.
     fn feed(&mut self, cx: &mut Context<'_>, role: Role, input: Input) {
-        let mut waiting = VecDeque::from([(role, input)]);
-        while let Some((role, input)) = waiting.pop_front() {
+        let mut queue = VecDeque::from([(role, input)]);
+        while let Some((role, input)) = queue.pop_front() {
             let outputs = cx.apart(|cx| match role {
                 Role::Broker => self.broker.iter_mut().for_each(|broker| broker.handle(cx, input.clone())),
-                Role::Controller => self.controller.iter_mut().for_each(|part| part.handle(cx, input.clone())),
+                Role::Controller => self.controller.iter_mut().for_each(|node| node.handle(cx, input.clone())),
             });
             for output in outputs {
                 if let Output::Exit { code } = output {
-                    self.part_ended(cx, role, code, &mut waiting);
+                    self.role_exited(cx, role, code, &mut queue);
                     break;
                 }
-                self.take(cx, role, output, &mut waiting);
+                self.handle_output(cx, role, output, &mut queue);
             }
         }
     }
@@ -170,7 +170,7 @@ impl ServerNode {
                 self.start_broker(cx, Vec::new());
             }
             Err(exception) => {
-                self.said.startup_failed(cx, "", &exception);
+                self.log.startup_failed(cx, "", &exception);
                 cx.note(Fact::Fatal(server_log::startup(&exception)));
                 self.exit(cx, 1);
             }
@@ -178,36 +178,39 @@ impl ServerNode {
     }
 
     /// Logs a failed connection to ZooKeeper, and exits once the deadline has passed.
-    fn misses_zookeeper(&mut self, cx: &mut Context<'_>, input: &Input) {
-        if self.reaches_until.is_some_and(|until| until <= cx.now()) {
-            let why = "Timed out waiting for connection while in state: CONNECTING";
-            self.note(cx, Note::new(Fact::Fatal(server_log::startup(&format!("kafka.zookeeper.{TIMED_OUT}: {why}")))));
+    fn check_zookeeper_connection(&mut self, cx: &mut Context<'_>, input: &Input) {
+        if self.zookeeper_deadline.is_some_and(|until| until <= cx.now()) {
+            let reason = "Timed out waiting for connection while in state: CONNECTING";
+            self.note(
+                cx,
+                Note::new(Fact::Fatal(server_log::startup(&format!("kafka.zookeeper.{TIMED_OUT}: {reason}")))),
+            );
             self.exit(cx, 1);
-        } else if self.reaches_until.is_some() && matches!(input, Input::ConnectFailed { .. }) {
-            self.said.no_zookeeper(cx, self.plan.properties.get("zookeeper.connect").map_or("", String::as_str));
+        } else if self.zookeeper_deadline.is_some() && matches!(input, Input::ConnectFailed { .. }) {
+            self.log.no_zookeeper(cx, self.plan.properties.get("zookeeper.connect").map_or("", String::as_str));
         }
     }
 
     fn note(&mut self, cx: &mut Context<'_>, note: Note) {
         if let Some(fact) = note.fact() {
             if matches!(fact, Fact::Broker(BrokerFact::Registered { .. })) {
-                self.reaches_until = None;
+                self.zookeeper_deadline = None;
             }
             if let Fact::Quorum(_, QuorumFact::ClusterIdRejected { voter, port }) = fact {
                 // Kafka numbers the addresses in `controller.quorum.bootstrap.servers` from -2 downwards.
                 let position = self.plan.bootstrap.iter().position(|other| other == port);
                 let node = position.filter(|_| self.plan.voters.is_empty()).map_or(*voter, |index| -2 - index as i32);
-                self.said.cluster_id_rejected(cx, node, *port);
+                self.log.cluster_id_rejected(cx, node, *port);
             }
-            self.said.note(cx, fact, &self.broker_addresses(cx));
+            self.log.note(cx, fact, &self.broker_addresses(cx));
         }
         if let Some(duplicate) = note.fact() {
-            self.said.duplicate_id(cx, *duplicate);
+            self.log.duplicate_id(cx, *duplicate);
         }
         cx.emit(Output::Note { note });
     }
 
-    fn take(&mut self, cx: &mut Context<'_>, role: Role, output: Output, waiting: &mut VecDeque<(Role, Input)>) {
+    fn handle_output(&mut self, cx: &mut Context<'_>, role: Role, output: Output, queue: &mut VecDeque<(Role, Input)>) {
         match output {
             // The controller knows only its port, but a container has several interfaces.
             Output::Listen { port } if cx.resolver().container_host().is_some() => {
@@ -216,23 +219,23 @@ impl ServerNode {
             Output::Connect { connection, ref host, port }
                 if role == Role::Broker && self.is_own_controller(cx, host, port) =>
             {
-                self.inner.insert(connection);
+                self.internal_connections.insert(connection);
                 self.controller.iter_mut().for_each(|controller| controller.add_own_broker(connection));
-                waiting.push_back((Role::Controller, Input::Accepted { connection, port, peer: cx.host() }));
-                waiting.push_back((Role::Broker, Input::Connected { connection }));
+                queue.push_back((Role::Controller, Input::Accepted { connection, port, peer: cx.host() }));
+                queue.push_back((Role::Broker, Input::Connected { connection }));
             }
-            Output::Send { connection, frame } if self.inner.contains(&connection) => {
-                waiting.push_back((role.other(), Input::Frame { connection, frame }));
+            Output::Send { connection, frame } if self.internal_connections.contains(&connection) => {
+                queue.push_back((role.other(), Input::Frame { connection, frame }));
             }
-            Output::SendAfter { flush, connection, frame } if self.inner.contains(&connection) => {
+            Output::SendAfter { flush, connection, frame } if self.internal_connections.contains(&connection) => {
                 if self.flushes.contains_key(&flush) {
                     self.held.push((flush, role.other(), connection, frame));
                 } else {
-                    waiting.push_back((role.other(), Input::Frame { connection, frame }));
+                    queue.push_back((role.other(), Input::Frame { connection, frame }));
                 }
             }
-            Output::Close { connection } if self.inner.remove(&connection) => {
-                waiting.push_back((role.other(), Input::Closed { connection }));
+            Output::Close { connection } if self.internal_connections.remove(&connection) => {
+                queue.push_back((role.other(), Input::Closed { connection }));
             }
             Output::Note { note } => self.note(cx, note),
             output => {
@@ -266,7 +269,7 @@ impl ServerNode {
         if let Output::Log { entry } = &output {
             let in_container = entry.fact().filter(|_| cx.resolver().container_host().is_some());
             if let Some(line) = entry.fact().map(|SecurityLogLine(line)| line).or(in_container) {
-                self.said.print(cx, line);
+                self.log.print(cx, line);
             }
         }
         cx.emit(output);
@@ -274,45 +277,46 @@ impl ServerNode {
 
     /// Handles the exit of one role. During shutdown, the next role is stopped. Otherwise the exit is fatal and ends
     /// the process.
-    fn part_ended(&mut self, cx: &mut Context<'_>, role: Role, code: u8, waiting: &mut VecDeque<(Role, Input)>) {
+    fn role_exited(&mut self, cx: &mut Context<'_>, role: Role, code: u8, queue: &mut VecDeque<(Role, Input)>) {
         match role {
             Role::Broker => self.broker = None,
             Role::Controller => self.controller = None,
         }
         let Some(signal) = self.stop else { return self.exit(cx, code) };
-        let mine: Vec<ConnectionId> = self.owners.iter().filter(|(_, of)| **of == role).map(|(id, _)| *id).collect();
-        for connection in mine {
+        let owned: Vec<ConnectionId> =
+            self.owners.iter().filter(|(_, owner)| **owner == role).map(|(id, _)| *id).collect();
+        for connection in owned {
             self.owners.remove(&connection);
             cx.emit(Output::Close { connection });
         }
         if role == Role::Broker {
-            self.said.stopped_broker(cx);
+            self.log.stopped_broker(cx);
         }
         if role == Role::Broker && self.controller.is_some() {
-            self.said.stopping_controller(cx);
-            for connection in std::mem::take(&mut self.inner) {
-                waiting.push_back((Role::Controller, Input::Closed { connection }));
+            self.log.stopping_controller(cx);
+            for connection in std::mem::take(&mut self.internal_connections) {
+                queue.push_back((Role::Controller, Input::Closed { connection }));
             }
-            return waiting.push_back((Role::Controller, Input::Signal(signal)));
+            return queue.push_back((Role::Controller, Input::Signal(signal)));
         }
-        self.said.app_info_unregistered(cx);
+        self.log.app_info_unregistered(cx);
         self.exit(cx, code);
     }
 
     fn exit(&mut self, cx: &mut Context<'_>, code: u8) {
         if !std::mem::replace(&mut self.exited, true) {
-            self.plan.forget(cx.disk());
+            self.plan.remove_marker(cx.disk());
             cx.exit(code);
         }
     }
 
     fn signal(&mut self, cx: &mut Context<'_>, signal: Signal) {
         if self.stop.replace(signal).is_none() {
-            self.said.shutdown_requested(cx, signal);
+            self.log.shutdown_requested(cx, signal);
             if self.broker.is_some() || self.cluster_id_lookup.is_some() {
-                self.said.stopping_broker(cx);
+                self.log.stopping_broker(cx);
             } else {
-                self.said.stopping_controller(cx);
+                self.log.stopping_controller(cx);
             }
         }
         match (&self.broker, &self.controller) {
@@ -324,18 +328,18 @@ impl ServerNode {
 
     fn discover(&mut self, cx: &mut Context<'_>, input: &Input) {
         let Some(discovery) = &mut self.discovery else { return };
-        if discovery.until <= cx.now() {
+        if discovery.deadline <= cx.now() {
             self.note(cx, Note::new(Fact::Fatal(server_log::NOT_REGISTERED.to_owned())));
             return self.exit(cx, 1);
         }
-        let mut found = Found::Nothing;
-        for output in cx.apart(|cx| found = discovery.handle(cx, input)) {
+        let mut progress = Progress::Nothing;
+        for output in cx.apart(|cx| progress = discovery.handle(cx, input)) {
             self.emit(cx, output);
         }
-        match found {
-            Found::Nothing => {}
-            Found::NobodyAt(port) => self.said.connection_failed(cx, port),
-            Found::Voters(voters) => {
+        match progress {
+            Progress::Nothing => {}
+            Progress::Unreachable(port) => self.log.connection_failed(cx, port),
+            Progress::Voters(voters) => {
                 self.discovery = None;
                 self.start_broker(cx, voters);
             }
@@ -345,8 +349,8 @@ impl ServerNode {
     /// Wakes each role whose timer is due.
     fn wake(&mut self, cx: &mut Context<'_>) {
         let due = |at: Option<Time>| at.is_some_and(|at| at <= cx.now());
-        let broker = due(self.broker.as_ref().and_then(|part| part.next_wakeup()));
-        let controller = due(self.controller.as_ref().and_then(|part| part.next_wakeup()));
+        let broker = due(self.broker.as_ref().and_then(|node| node.next_wakeup()));
+        let controller = due(self.controller.as_ref().and_then(|node| node.next_wakeup()));
         if controller {
             self.feed(cx, Role::Controller, Input::Wake);
         }
@@ -357,12 +361,12 @@ impl ServerNode {
 
     fn flushed(&mut self, cx: &mut Context<'_>, flush: FlushId, input: Input) {
         let Some(role) = self.flushes.remove(&flush) else { return };
-        let reached = matches!(input, Input::Flushed(_));
+        let is_flushed = matches!(input, Input::Flushed(_));
         self.feed(cx, role, input);
         let (due, rest) = std::mem::take(&mut self.held).into_iter().partition(|held| held.0 == flush);
         self.held = rest;
         let due: Vec<(FlushId, Role, ConnectionId, Bytes)> = due;
-        for (_, to, connection, frame) in due.into_iter().filter(|_| reached) {
+        for (_, to, connection, frame) in due.into_iter().filter(|_| is_flushed) {
             self.feed(cx, to, Input::Frame { connection, frame });
         }
     }
@@ -379,7 +383,7 @@ impl Process for ServerNode {
         }
         self.discover(cx, &input);
         self.look_up_cluster_id(cx, &input);
-        self.misses_zookeeper(cx, &input);
+        self.check_zookeeper_connection(cx, &input);
         if self.exited {
             return;
         }
@@ -408,11 +412,11 @@ impl Process for ServerNode {
     }
 
     fn next_wakeup(&self) -> Option<Time> {
-        let broker = self.broker.as_ref().and_then(|part| part.next_wakeup());
-        let controller = self.controller.as_ref().and_then(|part| part.next_wakeup());
+        let broker = self.broker.as_ref().and_then(|node| node.next_wakeup());
+        let controller = self.controller.as_ref().and_then(|node| node.next_wakeup());
         let discovery = self.discovery.as_ref().and_then(Discovery::next_wakeup);
         let lookup = self.cluster_id_lookup.as_ref().and_then(|lookup| lookup.next_wakeup());
-        [broker, controller, discovery, lookup, self.reaches_until].into_iter().flatten().min()
+        [broker, controller, discovery, lookup, self.zookeeper_deadline].into_iter().flatten().min()
     }
 
     fn ignores_sigpipe(&self) -> bool {

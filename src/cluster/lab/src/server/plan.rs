@@ -44,14 +44,14 @@ pub(crate) struct ServerPlan {
     pub(crate) security: Option<Arc<ServerSecurity>>,
 }
 
-/// Who formats a KRaft server's empty log directory.
+/// How a KRaft server's empty log directory gets formatted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Formatting {
-    /// The user, with `kafka-storage format`.
+    /// The user runs `kafka-storage format`.
     ByUser,
-    /// A built-in node, if it is the directory that the lab gave it.
+    /// A built-in node formats the directory that the lab gave it, but no other.
     NodeDirectory,
-    /// The start script of an image.
+    /// An image's start script formats any directory.
     AnyDirectory,
 }
 
@@ -81,7 +81,8 @@ impl ServerPlan {
         let id = node_id(&properties, &roles)?;
         let controllers = controller_names(&properties);
         let text = if get("listeners").is_empty() { "PLAINTEXT://:9092" } else { get("listeners") };
-        let listeners = Listeners::parse(text).map_err(|message| thrown("IllegalArgumentException", message))?;
+        let listeners =
+            Listeners::parse(text).map_err(|message| java_exception("IllegalArgumentException", message))?;
         let (is_broker, is_controller) = (roles.contains(&"broker"), roles.contains(&"controller"));
         let quorum = Quorum::read(&properties);
         check(&roles, id, &controllers, &listeners, &quorum)?;
@@ -89,7 +90,7 @@ impl ServerPlan {
         let directory = if directories.is_empty() { "/tmp/kafka-logs" } else { directories };
         if directory.contains(',') {
             let message = msg!(error_one_log_dir);
-            return Err(thrown("UnsupportedOperationException", message.to_owned()));
+            return Err(java_exception("UnsupportedOperationException", message.to_owned()));
         }
         let log_dir = resolve("", directory);
         let formats_itself = match formatting {
@@ -99,7 +100,7 @@ impl ServerPlan {
         };
         let cluster_id = match formats_itself && !disk.exists(&format!("{log_dir}/meta.properties")) {
             true => cluster_id.to_owned(),
-            false => meta(disk, &log_dir, directory, id)?.remove("cluster.id").unwrap_or_default(),
+            false => meta_properties(disk, &log_dir, directory, id)?.remove("cluster.id").unwrap_or_default(),
         };
         let voters = match (quorum.voters.is_empty(), is_controller) {
             (false, _) => quorum.voters,
@@ -108,7 +109,7 @@ impl ServerPlan {
         };
         if is_controller && !voters.iter().any(|(voter, _)| *voter == id) {
             let message = msg!(error_static_quorum);
-            return Err(thrown("UnsupportedOperationException", message.to_owned()));
+            return Err(java_exception("UnsupportedOperationException", message.to_owned()));
         }
         Ok(ServerPlan {
             version,
@@ -185,34 +186,34 @@ impl ServerPlan {
     }
 
     /// The path of the marker file, which is used to restart the server after a power cut.
-    fn mark(&self) -> String {
+    fn marker_path(&self) -> String {
         format!("{RUN_FILE_PREFIX}{}.properties", self.id)
     }
 
     /// Writes the marker file.
-    pub(crate) fn keep(&self, disk: &mut Disk) {
+    pub(crate) fn write_marker(&self, disk: &mut Disk) {
         // PEM text and JAAS entries may have line breaks, and mean the same with spaces.
         let pairs = self.properties.iter().map(|(key, value)| format!("{key}={}\n", value.replace('\n', " ")));
         let text = format!("# {}\n{}", self.file, pairs.collect::<String>());
         // If the disk fails, the server exits anyway.
-        let _ = disk.replace(&self.mark(), text.as_bytes());
+        let _ = disk.replace(&self.marker_path(), text.as_bytes());
     }
 
     /// Removes the marker file when the server exits or is shut down.
-    pub(crate) fn forget(&self, disk: &mut Disk) {
-        disk.remove(&self.mark());
+    pub(crate) fn remove_marker(&self, disk: &mut Disk) {
+        disk.remove(&self.marker_path());
     }
 
     /// The servers that were running at the time of the power cut.
-    pub(crate) fn previously_running(of: (KafkaVersion, &str), disk: &Disk) -> Vec<ServerPlan> {
+    pub(crate) fn previously_running(version_and_id: (KafkaVersion, &str), disk: &Disk) -> Vec<ServerPlan> {
         let read = |path: &str| {
             let text = String::from_utf8_lossy(&disk.read_all(path)?).into_owned();
             let (file, rest) = text.strip_prefix("# ")?.split_once('\n')?;
             let pairs = rest.lines().filter_map(|line| line.split_once('='));
             let properties: Properties = pairs.map(|(key, value)| (key.to_owned(), value.to_owned())).collect();
             match properties.contains_key("dataDir") {
-                true => ServerPlan::read_zookeeper(of, file, properties, disk).ok(),
-                false => ServerPlan::read(of, file, properties, disk, Formatting::ByUser).ok(),
+                true => ServerPlan::read_zookeeper(version_and_id, file, properties, disk).ok(),
+                false => ServerPlan::read(version_and_id, file, properties, disk, Formatting::ByUser).ok(),
             }
         };
         disk.list(RUN_FILE_PREFIX).filter_map(read).collect()
@@ -225,14 +226,14 @@ impl ServerPlan {
 }
 
 /// Creates a `java.lang` exception, or Kafka's `ConfigException`.
-pub(super) fn thrown(class: &str, message: String) -> JavaError {
+pub(super) fn java_exception(class: &str, message: String) -> JavaError {
     let package = if class == "ConfigException" { "org.apache.kafka.common.config" } else { "java.lang" };
     JavaError::new(format!("{package}.{class}"), message)
 }
 
 pub(super) fn required(name: &str) -> JavaError {
     let message = format!("Missing required configuration \"{name}\" which has no default value.");
-    thrown("ConfigException", message)
+    java_exception("ConfigException", message)
 }
 
 fn node_id(properties: &Properties, roles: &[&str]) -> Result<i32, JavaError> {
@@ -243,14 +244,15 @@ fn node_id(properties: &Properties, roles: &[&str]) -> Result<i32, JavaError> {
     if let Some(role) = roles.iter().find(|role| !["broker", "controller"].contains(role)) {
         let message =
             format!("Invalid value {role} for configuration process.roles: String must be one of: broker, controller");
-        return Err(thrown("ConfigException", message));
+        return Err(java_exception("ConfigException", message));
     }
     number(text, "node.id")
 }
 
 /// Parses a server's id.
 pub(super) fn number(text: &str, key: &str) -> Result<i32, JavaError> {
-    let invalid = |why| thrown("ConfigException", format!("Invalid value {text} for configuration {key}: {why}"));
+    let invalid =
+        |reason| java_exception("ConfigException", format!("Invalid value {text} for configuration {key}: {reason}"));
     let id: i32 = text.trim().parse().map_err(|_| invalid("Not a number of type INT"))?;
     if id < 0 { Err(invalid("Value must be at least 0")) } else { Ok(id) }
 }
@@ -287,52 +289,53 @@ fn check(
 ) -> Result<(), JavaError> {
     let is_controller = roles.contains(&"controller");
     let is_broker = roles.contains(&"broker");
-    let failed = |message: String| Err(thrown("IllegalArgumentException", format!("requirement failed: {message}")));
+    let failed =
+        |message: String| Err(java_exception("IllegalArgumentException", format!("requirement failed: {message}")));
     let voters: Vec<String> = quorum.voters.iter().map(|(voter, _)| voter.to_string()).collect();
-    let votes = quorum.voters.iter().any(|(voter, _)| *voter == id);
+    let is_voter = quorum.voters.iter().any(|(voter, _)| *voter == id);
     let set = format!("controller.quorum.voters=Set({})", voters.join(", "));
     if quorum.voters.is_empty() && quorum.bootstrap.is_empty() {
         let message = "If using process.roles, either controller.quorum.bootstrap.servers must contain the set of bootstrap \
                        controllers or controller.quorum.voters must contain a parseable set of controllers.";
-        return Err(thrown("ConfigException", message.to_owned()));
+        return Err(java_exception("ConfigException", message.to_owned()));
     }
     if controllers.is_empty() {
         return failed("controller.listener.names must contain at least one value".to_owned());
     }
-    let listens = listeners.names().any(|name| controllers.iter().any(|c| c == name));
-    if !is_controller && votes {
+    let has_controller_listener = listeners.names().any(|name| controllers.iter().any(|c| c == name));
+    if !is_controller && is_voter {
         return failed(format!(
             "If process.roles contains just the 'broker' role, the node id {id} must not be included in the set of voters {set}"
         ));
     }
-    if !is_controller && listens {
+    if !is_controller && has_controller_listener {
         return failed(
             "controller.listener.names must not contain a value appearing in the 'listeners' configuration when running KRaft \
              with just the broker role"
                 .to_owned(),
         );
     }
-    if is_controller && !quorum.voters.is_empty() && !votes {
+    if is_controller && !quorum.voters.is_empty() && !is_voter {
         return failed(format!(
             "If process.roles contains the 'controller' role, the node id {id} must be included in the set of voters {set}"
         ));
     }
-    if is_controller && !listens {
+    if is_controller && !has_controller_listener {
         return failed(
             "controller.listener.names must contain at least one value appearing in the 'listeners' configuration when running \
              the KRaft controller role"
                 .to_owned(),
         );
     }
-    let others = listeners.names().any(|name| !controllers.iter().any(|c| c == name));
-    if !is_broker && others {
+    let has_broker_listener = listeners.names().any(|name| !controllers.iter().any(|c| c == name));
+    if !is_broker && has_broker_listener {
         return failed(
             "The listeners config must only contain KRaft controller listeners from controller.listener.names when \
              process.roles=controller"
                 .to_owned(),
         );
     }
-    if is_broker && !others {
+    if is_broker && !has_broker_listener {
         return failed(
             "There must be at least one broker advertised listener. Perhaps all listeners appear in controller.listener.names?"
                 .to_owned(),
@@ -342,23 +345,24 @@ fn check(
 }
 
 /// Reads and verifies `meta.properties` (`MetaPropertiesEnsemble.verify`).
-fn meta(disk: &Disk, log_dir: &str, named: &str, id: i32) -> Result<Properties, JavaError> {
+fn meta_properties(disk: &Disk, log_dir: &str, configured_dir: &str, id: i32) -> Result<Properties, JavaError> {
     let text = disk
         .read_all(&format!("{log_dir}/meta.properties"))
-        .ok_or_else(|| thrown("RuntimeException", "No readable meta.properties files found.".to_owned()))?;
+        .ok_or_else(|| java_exception("RuntimeException", "No readable meta.properties files found.".to_owned()))?;
     let text = String::from_utf8_lossy(&text).into_owned();
     let pairs = text.lines().filter_map(|line| line.split_once('='));
-    let meta: Properties = pairs.map(|(key, value)| (key.trim().to_owned(), value.trim().to_owned())).collect();
-    match meta.get("node.id") {
+    let meta_properties: Properties =
+        pairs.map(|(key, value)| (key.trim().to_owned(), value.trim().to_owned())).collect();
+    match meta_properties.get("node.id") {
         Some(other) if *other != id.to_string() => {
             let message = format!(
-                "Stored node id {other} doesn't match previous node id {id} in {named}/meta.properties. If you moved your data, \
+                "Stored node id {other} doesn't match previous node id {id} in {configured_dir}/meta.properties. If you moved your data, \
                  make sure your configured node id matches. If you intend to create a new node, you should remove all data in \
                  your data directories."
             );
-            Err(thrown("RuntimeException", message))
+            Err(java_exception("RuntimeException", message))
         }
-        _ => Ok(meta),
+        _ => Ok(meta_properties),
     }
 }
 

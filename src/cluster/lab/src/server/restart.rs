@@ -83,7 +83,7 @@ pub(crate) fn failed_start(cluster: &mut Cluster, id: i32, (code, log): StartErr
     Box::new(FailedStart { code, log })
 }
 
-/// Kafka's checks, followed by a hint where the cause is specific to a lab.
+/// Runs Kafka's startup checks, and adds a hint if the cause of a failure is specific to a lab.
 fn plan(cluster: &Cluster, world: &World, id: i32, launch: Launch<'_>) -> Result<ServerPlan, StartError> {
     let node = &cluster.nodes[&id];
     let has_directory = names_directory(cluster, id, &launch);

@@ -9,7 +9,7 @@ use ottla_wire::KafkaVersion;
 use ottla_world::{Context, Fd, Signal, Time};
 use std::{cell::RefCell, collections::VecDeque};
 
-/// A container prints the same line once in this time.
+/// The interval within which a container does not repeat a line.
 const REPEAT_MS: u64 = 2_000;
 /// How many lines are checked for repeats.
 const MAX_RECENT: usize = 32;
@@ -20,16 +20,16 @@ const SERVER: &str = "kafka.server.KafkaRaftServer";
 const BROKER: &str = "kafka.server.BrokerServer";
 const ACCEPTOR: &str = "kafka.network.DataPlaneAcceptor";
 
-const SERVER_BESIDE: &str = "kafka.server.KafkaServer";
-const CLIENT: &str = "org.apache.zookeeper.ClientCnxn";
+const ZK_MODE_SERVER: &str = "kafka.server.KafkaServer";
+const ZK_CLIENT: &str = "org.apache.zookeeper.ClientCnxn";
 const PARSER: &str = "org.apache.kafka.common.utils.AppInfoParser";
 
 /// Why a KRaft broker exits when `initial.broker.registration.timeout.ms` has expired.
 pub(super) const NOT_REGISTERED: &str = "Shutting down because we were unable to register with the controller quorum.";
 
 /// The message of a ZooKeeper-mode broker that fails to start.
-pub(super) fn startup(why: &str) -> String {
-    format!("Fatal error during KafkaServer startup. Prepare to shutdown: {why}")
+pub(super) fn startup(reason: &str) -> String {
+    format!("Fatal error during KafkaServer startup. Prepare to shutdown: {reason}")
 }
 
 /// The log of one server.
@@ -72,15 +72,15 @@ impl ServerLog {
     }
 
     /// Prints these lines in ZooKeeper mode, and returns whether that mode applies.
-    fn beside(&self, cx: &mut Context<'_>, lines: &[&str]) -> bool {
+    fn log_in_zk_mode(&self, cx: &mut Context<'_>, lines: &[&str]) -> bool {
         if self.version.has_zookeeper() {
-            lines.iter().for_each(|text| self.info(cx, text, SERVER_BESIDE));
+            lines.iter().for_each(|text| self.info(cx, text, ZK_MODE_SERVER));
         }
         self.version.has_zookeeper()
     }
 
     /// Prints a log line, at level INFO if `level` is `None`.
-    fn say(&self, cx: &mut Context<'_>, level: Option<Level>, text: &str, logger: &str) {
+    fn log(&self, cx: &mut Context<'_>, level: Option<Level>, text: &str, logger: &str) {
         let text = text.replace("{id}", &self.id.to_string());
         if self.is_repeat(cx, &format!("{} {text} ({logger})", level.map_or("INFO", Level::as_str))) {
             return;
@@ -93,7 +93,7 @@ impl ServerLog {
     }
 
     fn info(&self, cx: &mut Context<'_>, text: &str, logger: &str) {
-        self.say(cx, None, text, logger);
+        self.log(cx, None, text, logger);
     }
 
     /// Prints a line that a role of the server wrote to its log.
@@ -118,7 +118,7 @@ impl ServerLog {
         is_repeat
     }
 
-    pub(super) fn hello(&self, cx: &mut Context<'_>) {
+    pub(super) fn log_startup(&self, cx: &mut Context<'_>) {
         let text = "Registered signal handlers for TERM, INT, HUP";
         self.info(cx, text, "org.apache.kafka.common.utils.LoggingSignalHandler");
     }
@@ -128,7 +128,7 @@ impl ServerLog {
     }
 
     pub(super) fn starting_broker(&self, cx: &mut Context<'_>) {
-        if self.beside(cx, &["starting"]) {
+        if self.log_in_zk_mode(cx, &["starting"]) {
             return;
         }
         self.info(cx, "[BrokerServer id={id}] Transition from SHUTDOWN to STARTING", BROKER);
@@ -144,10 +144,10 @@ impl ServerLog {
             "[RaftManager id={{id}}] Connection to node -2 (localhost/127.0.0.1:{port}) could not be established. Node may not \
              be available."
         );
-        self.say(cx, Some(Level::Warn), &text, "org.apache.kafka.clients.NetworkClient");
+        self.log(cx, Some(Level::Warn), &text, "org.apache.kafka.clients.NetworkClient");
     }
 
-    /// A controller of another cluster rejected a fetch of the metadata log.
+    /// Logs that a controller of another cluster rejected a fetch of the metadata log.
     pub(super) fn cluster_id_rejected(&mut self, cx: &mut Context<'_>, node: i32, port: u16) {
         let text = format!(
             "[RaftManager id={{id}}] Unexpected error INCONSISTENT_CLUSTER_ID in FETCH response: \
@@ -156,34 +156,34 @@ impl ServerLog {
             self.rejected_fetches
         );
         self.rejected_fetches += 1;
-        self.say(cx, Some(Level::Error), &text, "org.apache.kafka.raft.KafkaRaftClient");
+        self.log(cx, Some(Level::Error), &text, "org.apache.kafka.raft.KafkaRaftClient");
     }
 
     /// Logs the exception that stops a 2.8 or 3.9 broker. `prefix` is empty until the broker knows its ID.
     pub(super) fn startup_failed(&mut self, cx: &mut Context<'_>, prefix: &str, exception: &str) {
         self.failed = true;
         let text = format!("{prefix}Fatal error during KafkaServer startup. Prepare to shutdown");
-        self.say(cx, Some(Level::Error), &text, SERVER_BESIDE);
+        self.log(cx, Some(Level::Error), &text, ZK_MODE_SERVER);
         cx.print(Fd::Stdout, format!("{exception}\n"));
         if self.version == KafkaVersion::V2_8 {
-            self.say(cx, Some(Level::Error), "Exiting Kafka.", "kafka.Kafka$");
+            self.log(cx, Some(Level::Error), "Exiting Kafka.", "kafka.Kafka$");
         } else {
-            self.say(cx, Some(Level::Error), "Exiting Kafka due to fatal exception during startup.", "kafka.Kafka$");
+            self.log(cx, Some(Level::Error), "Exiting Kafka due to fatal exception during startup.", "kafka.Kafka$");
             cx.print(Fd::Stdout, format!("{exception}\n"));
         }
     }
 
     /// Logs a refused connection to ZooKeeper.
     pub(super) fn no_zookeeper(&self, cx: &mut Context<'_>, connect: &str) {
-        let first = connect.split([',', '/']).next().and_then(|one| one.trim().rsplit_once(':'));
+        let first = connect.split([',', '/']).next().and_then(|server| server.trim().rsplit_once(':'));
         let (host, port) = first.unwrap_or(("localhost", "2181"));
         let host = if cx.resolver().container_host().is_some() { host } else { "localhost" };
         let Some(address) = cx.resolver().address(host).or(host.parse().ok()) else {
             let text = format!("Unable to resolve address: {host}/<unresolved>:{port}");
-            return self.say(cx, Some(Level::Error), &text, "org.apache.zookeeper.client.StaticHostProvider");
+            return self.log(cx, Some(Level::Error), &text, "org.apache.zookeeper.client.StaticHostProvider");
         };
         let text = format!("Socket error occurred: {host}/{address}:{port}: Connection refused");
-        self.info(cx, &text, CLIENT);
+        self.info(cx, &text, ZK_CLIENT);
     }
 
     /// Logs the errors of a broker whose `broker.id` is in use.
@@ -195,7 +195,7 @@ impl ServerLog {
             "Error while creating ephemeral at /brokers/ids/{{id}}, node already exists and owner '{owner}' does not match \
              current session '{session}'"
         );
-        self.say(cx, Some(Level::Error), &text, "kafka.zk.KafkaZkClient$CheckedEphemeral");
+        self.log(cx, Some(Level::Error), &text, "kafka.zk.KafkaZkClient$CheckedEphemeral");
         let exception = "org.apache.zookeeper.KeeperException$NodeExistsException: KeeperErrorCode = NodeExists";
         self.startup_failed(cx, "[KafkaServer id={id}] ", exception);
     }
@@ -207,7 +207,7 @@ impl ServerLog {
         }
         let release = crate::installation::release(self.version);
         self.info(cx, &format!("Kafka version: {release}"), PARSER);
-        if !self.beside(cx, &["[KafkaServer id={id}] started"]) {
+        if !self.log_in_zk_mode(cx, &["[KafkaServer id={id}] started"]) {
             self.info(cx, "[KafkaRaftServer nodeId={id}] Kafka Server started", SERVER);
         }
     }
@@ -251,9 +251,10 @@ impl ServerLog {
     }
 
     pub(super) fn stopping_broker(&self, cx: &mut Context<'_>) {
-        if self
-            .beside(cx, &["[KafkaServer id={id}] shutting down", "[KafkaServer id={id}] Starting controlled shutdown"])
-        {
+        if self.log_in_zk_mode(
+            cx,
+            &["[KafkaServer id={id}] shutting down", "[KafkaServer id={id}] Starting controlled shutdown"],
+        ) {
             return;
         }
         self.info(cx, "[BrokerServer id={id}] Transition from STARTED to SHUTTING_DOWN", BROKER);
@@ -262,7 +263,7 @@ impl ServerLog {
     }
 
     pub(super) fn stopped_broker(&self, cx: &mut Context<'_>) {
-        if self.beside(cx, &["[KafkaServer id={id}] shut down completed"]) {
+        if self.log_in_zk_mode(cx, &["[KafkaServer id={id}] shut down completed"]) {
             return;
         }
         self.info(cx, "[BrokerServer id={id}] shut down completed", BROKER);
@@ -291,16 +292,16 @@ impl ServerLog {
             Fact::Fatal(_) if self.failed => return,
             Fact::Broker(BrokerFact::AutoCreationFailed { .. }) => {
                 let logger = "kafka.server.DefaultAutoTopicCreationManager";
-                return self.say(cx, Some(Level::Warn), &fact.to_string(), logger);
+                return self.log(cx, Some(Level::Warn), &fact.to_string(), logger);
             }
-            Fact::Fatal(why) if self.version.has_zookeeper() => {
-                return self.say(cx, Some(Level::Error), why, SERVER_BESIDE);
+            Fact::Fatal(reason) if self.version.has_zookeeper() => {
+                return self.log(cx, Some(Level::Error), reason, ZK_MODE_SERVER);
             }
-            Fact::Fatal(why) if why == NOT_REGISTERED => {
-                let text = format!("[BrokerLifecycleManager id={{id}}] {why}");
-                return self.say(cx, Some(Level::Error), &text, LIFECYCLE);
+            Fact::Fatal(reason) if reason == NOT_REGISTERED => {
+                let text = format!("[BrokerLifecycleManager id={{id}}] {reason}");
+                return self.log(cx, Some(Level::Error), &text, LIFECYCLE);
             }
-            Fact::Fatal(why) => return self.say(cx, Some(Level::Error), why, SERVER),
+            Fact::Fatal(reason) => return self.log(cx, Some(Level::Error), reason, SERVER),
             // A container prints the controller's own line.
             Fact::Controller(_, ControllerFact::Active { .. }) if cx.resolver().container_host().is_some() => return,
             Fact::Controller(_, ControllerFact::Active { epoch }) => {

@@ -22,21 +22,21 @@ use std::collections::BTreeMap;
 /// The delay between the command and the server's first log line, in microseconds.
 const STARTUP_US: u64 = 400_000;
 /// The server configuration files that ship with Kafka, with the same keys and values.
-const FILES: &[(&str, &str)] = &[
+const KRAFT_FILES: &[(&str, &str)] = &[
     ("config/server.properties", include_str!("files/server.properties")),
     ("config/broker.properties", include_str!("files/broker.properties")),
     ("config/controller.properties", include_str!("files/controller.properties")),
 ];
 
 /// The configuration files of Kafka before 4.0.
-const FILES_BESIDE: &[(&str, &str)] = &[
-    ("config/server.properties", include_str!("files/beside/server.properties")),
-    ("config/zookeeper.properties", include_str!("files/beside/zookeeper.properties")),
+const ZK_MODE_FILES: &[(&str, &str)] = &[
+    ("config/server.properties", include_str!("files/zk_mode/server.properties")),
+    ("config/zookeeper.properties", include_str!("files/zk_mode/zookeeper.properties")),
 ];
 
 /// Installs Kafka's configuration files on an empty machine.
 pub(crate) fn unpack(world: &mut World, host: HostId, version: KafkaVersion) {
-    for (path, text) in if version.has_zookeeper() { FILES_BESIDE } else { FILES } {
+    for (path, text) in if version.has_zookeeper() { ZK_MODE_FILES } else { KRAFT_FILES } {
         // Writing to a new disk cannot fail.
         let _ = world.disk_mut(host).replace(path, text.as_bytes());
     }
@@ -105,20 +105,20 @@ impl Launch<'_> {
         let Launch { file, properties, cluster_id, .. } = self;
         let wall_ms = world.wall_ms(host);
         let fatal = |when: &str, error: &JavaError| server_log::fatal(wall_ms, when, &ottla_shell::stack_trace(error));
-        let absent = server_absences_in(cluster.version(), &properties).next();
+        let unsupported = server_absences_in(cluster.version(), &properties).next();
         ottla_shell::validate_server(cluster.version(), &properties).map_err(|error| fatal("", &error))?;
-        let of = (cluster.version(), cluster_id.unwrap_or(cluster.cluster_id()));
+        let version_and_id = (cluster.version(), cluster_id.unwrap_or(cluster.cluster_id()));
         let formatting = match cluster_id {
             Some(_) => Formatting::AnyDirectory,
             None if host == cluster.laptop() => Formatting::ByUser,
             None => Formatting::NodeDirectory,
         };
-        let mut plan =
-            ServerPlan::read(of, file, properties, world.disk(host), formatting).map_err(|error| fatal("", &error))?;
-        if let Some(text) = absent {
+        let mut plan = ServerPlan::read(version_and_id, file, properties, world.disk(host), formatting)
+            .map_err(|error| fatal("", &error))?;
+        if let Some(text) = unsupported {
             return Err(fatal("", &JavaError::new("org.apache.kafka.common.config.ConfigException", text)));
         }
-        check_room(cluster, world, host, &plan).map_err(|error| fatal(" during startup.", &error))?;
+        check_not_in_use(cluster, world, host, &plan).map_err(|error| fatal(" during startup.", &error))?;
         if let Some(error) = foreign_directory(world.disk(host), &plan) {
             if cluster.version().has_zookeeper() {
                 return Err(fatal(" during startup.", &error));
@@ -133,20 +133,20 @@ impl Launch<'_> {
 
     fn plan_zookeeper(self, cluster: &Cluster, world: &World, host: HostId) -> Result<ServerPlan, StartError> {
         let Launch { file, properties, cluster_id, .. } = self;
-        let of = (cluster.version(), cluster_id.unwrap_or(cluster.cluster_id()));
+        let version_and_id = (cluster.version(), cluster_id.unwrap_or(cluster.cluster_id()));
         let fatal = |text: &str, logger: &str, trace: &str| {
             let text = format!("{text}, exiting abnormally");
             format!("{}{trace}\n", server_log::line(world.wall_ms(host), "ERROR", &text, logger))
         };
-        let plan = ServerPlan::read_zookeeper(of, file, properties, world.disk(host)).map_err(|why| {
+        let plan = ServerPlan::read_zookeeper(version_and_id, file, properties, world.disk(host)).map_err(|reason| {
             let main = "org.apache.zookeeper.server.quorum.QuorumPeer";
             let trace = format!(
-                "{main}Config$ConfigException: Error processing {file}\nCaused by: java.lang.IllegalArgumentException: {why}\nInvalid \
+                "{main}Config$ConfigException: Error processing {file}\nCaused by: java.lang.IllegalArgumentException: {reason}\nInvalid \
                  config, exiting abnormally"
             );
             (2, fatal("Invalid config", &format!("{main}Main"), &trace))
         })?;
-        if check_room(cluster, world, host, &plan).is_err() {
+        if check_not_in_use(cluster, world, host, &plan).is_err() {
             let trace = "java.net.BindException: Address already in use";
             return Err((1, fatal("Unexpected exception", "org.apache.zookeeper.server.ZooKeeperServerMain", trace)));
         }
@@ -187,16 +187,16 @@ fn foreign_directory(disk: &Disk, plan: &ServerPlan) -> Option<JavaError> {
 }
 
 /// Checks that the log directory and ports are not in use.
-fn check_room(cluster: &Cluster, world: &World, host: HostId, plan: &ServerPlan) -> Result<(), JavaError> {
-    let broken = |message: String| Err(JavaError::new("org.apache.kafka.common.KafkaException", message));
-    if cluster.user_of(world, host, &plan.log_dir).is_some() {
-        return broken(format!(
+fn check_not_in_use(cluster: &Cluster, world: &World, host: HostId, plan: &ServerPlan) -> Result<(), JavaError> {
+    let fail = |message: String| Err(JavaError::new("org.apache.kafka.common.KafkaException", message));
+    if cluster.node_using_dir(world, host, &plan.log_dir).is_some() {
+        return fail(format!(
             "Failed to acquire lock on file .lock in /{}. A Kafka instance in another process or thread is using this \
              directory.",
             plan.log_dir
         ));
     }
-    let elsewhere = |port: u16| {
+    let is_reserved = |port: u16| {
         let others = cluster.nodes.values().filter(|node| node.is_built_in() && node.host != host);
         let ports = others.flat_map(|node| [node.port_as(NodeKind::Broker), node.port_as(NodeKind::Controller)]);
         ports.flatten().any(|other| other == port)
@@ -205,9 +205,9 @@ fn check_room(cluster: &Cluster, world: &World, host: HostId, plan: &ServerPlan)
     let mut ports =
         plan.ports().chain(listeners.filter_map(|listener| listener.rsplit_once(':')?.1.trim().parse().ok()));
     // Each container has its own ports.
-    match ports.find(|port| !world.is_container(host) && (world.is_listening(*port) || elsewhere(*port))) {
+    match ports.find(|port| !world.is_container(host) && (world.is_listening(*port) || is_reserved(*port))) {
         None => Ok(()),
-        Some(port) => broken(format!(
+        Some(port) => fail(format!(
             "Socket server failed to bind to {}: Address already in use.\nCaused by: java.net.BindException: Address already \
              in use",
             plan.address(port)

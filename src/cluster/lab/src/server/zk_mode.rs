@@ -4,7 +4,7 @@
 use super::{
     ServerPlan,
     listeners::Listeners,
-    plan::{Properties, number, required, thrown},
+    plan::{Properties, java_exception, number, required},
     server_log::line,
 };
 use crate::messages::msg;
@@ -19,7 +19,7 @@ use ottla_zookeeper::{Member, Release, ServerConfig, ServerNode};
 use std::any::Any;
 
 /// The offset from ZooKeeper's server ids (1, 2, 3…) to the lab's node ids (21, 22, 23…).
-const FIRST_ZOOKEEPER: i32 = 20;
+const NODE_ID_OFFSET: i32 = 20;
 
 /// Derives the listeners from Kafka 2.8's separate host and port properties.
 fn with_listeners(version: KafkaVersion, mut properties: Properties) -> Properties {
@@ -29,8 +29,8 @@ fn with_listeners(version: KafkaVersion, mut properties: Properties) -> Properti
         let get = |key: &str| properties.get(key).filter(|_| config_key_in(version, ConfigKind::Broker, key).is_some());
         if get(listeners).is_none() && get(host).or(get(port)).is_some() {
             let port = get(port).or(get("port")).map_or("9092", |port| port.trim());
-            let one = format!("PLAINTEXT://{}:{port}", get(host).map_or("", |host| host.trim()));
-            properties.insert(listeners.to_owned(), one);
+            let listener = format!("PLAINTEXT://{}:{port}", get(host).map_or("", |host| host.trim()));
+            properties.insert(listeners.to_owned(), listener);
         }
     }
     properties
@@ -51,20 +51,20 @@ pub(super) fn broker(
     let get = |key: &str| properties.get(key).map(|value| value.trim()).filter(|value| !value.is_empty());
     get("zookeeper.connect").ok_or_else(|| required("zookeeper.connect"))?;
     let unset = msg!(error_broker_id_required);
-    let text = get("broker.id").ok_or_else(|| thrown("UnsupportedOperationException", unset.to_owned()))?;
+    let text = get("broker.id").ok_or_else(|| java_exception("UnsupportedOperationException", unset.to_owned()))?;
     let id = number(text, "broker.id")?;
     let listeners = Listeners::parse(get("listeners").unwrap_or("PLAINTEXT://:9092"));
-    let listeners = listeners.map_err(|message| thrown("IllegalArgumentException", message))?;
+    let listeners = listeners.map_err(|message| java_exception("IllegalArgumentException", message))?;
     let directory = get("log.dirs").or(get("log.dir")).unwrap_or("/tmp/kafka-logs");
     if directory.contains(',') {
         let message = msg!(error_one_log_dir);
-        return Err(thrown("UnsupportedOperationException", message.to_owned()));
+        return Err(java_exception("UnsupportedOperationException", message.to_owned()));
     }
     let log_dir = resolve("", directory);
     let meta = disk.read_all(&format!("{log_dir}/meta.properties")).unwrap_or_default();
     let meta = String::from_utf8_lossy(&meta);
-    let kept = |key: &str| meta.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
-    if let Some(other) = kept("broker.id").filter(|other| *other != id.to_string()) {
+    let stored = |key: &str| meta.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
+    if let Some(other) = stored("broker.id").filter(|other| *other != id.to_string()) {
         let message = format!(
             "Configured broker.id {id} doesn't match stored broker.id {other} in meta.properties. If you moved your data, make \
              sure your configured broker.id matches. If you intend to create a new broker, you should remove all data in your \
@@ -79,7 +79,7 @@ pub(super) fn broker(
         broker: listeners.port(&[], false),
         controller: None,
         zookeeper: Vec::new(),
-        cluster_id: kept("cluster.id").unwrap_or(cluster_id).to_owned(),
+        cluster_id: stored("cluster.id").unwrap_or(cluster_id).to_owned(),
         log_dir,
         voters: Vec::new(),
         bootstrap: Vec::new(),
@@ -121,7 +121,7 @@ pub(super) fn zookeeper(
     let plan = ServerPlan {
         version,
         file: file.to_owned(),
-        id: FIRST_ZOOKEEPER.saturating_add_unsigned(my_id),
+        id: NODE_ID_OFFSET.saturating_add_unsigned(my_id),
         broker: None,
         controller: None,
         zookeeper: [port].into_iter().chain(ports.into_iter().flatten()).collect(),
@@ -174,21 +174,21 @@ fn members(properties: &Properties) -> Vec<Member> {
 /// Builds the ZooKeeper server's configuration.
 fn config(plan: &ServerPlan) -> ServerConfig {
     let get = |key: &str| plan.properties.get(key).map(|value| value.trim());
-    let id = plan.id.saturating_sub(FIRST_ZOOKEEPER).unsigned_abs();
-    let usual = ServerConfig::new(id, plan.zookeeper.first().copied().unwrap_or_default(), plan.log_dir.clone());
-    let number = |key: &str, usual: u64| get(key).and_then(|text| text.parse().ok()).unwrap_or(usual);
+    let id = plan.id.saturating_sub(NODE_ID_OFFSET).unsigned_abs();
+    let default = ServerConfig::new(id, plan.zookeeper.first().copied().unwrap_or_default(), plan.log_dir.clone());
+    let number = |key: &str, default: u64| get(key).and_then(|text| text.parse().ok()).unwrap_or(default);
     let commands = get("4lw.commands.whitelist").map(|list| list.split(',').map(|word| word.trim().to_owned()));
     ServerConfig {
         release: if plan.version == KafkaVersion::V2_8 { Release::V3_5 } else { Release::V3_8 },
         members: members(&plan.properties),
-        tick_ms: number("tickTime", usual.tick_ms).max(1),
-        init_limit: number("initLimit", usual.init_limit),
-        sync_limit: number("syncLimit", usual.sync_limit),
+        tick_ms: number("tickTime", default.tick_ms).max(1),
+        init_limit: number("initLimit", default.init_limit),
+        sync_limit: number("syncLimit", default.sync_limit),
         min_session_timeout_ms: get("minSessionTimeout").and_then(|text| text.parse().ok()),
         max_session_timeout_ms: get("maxSessionTimeout").and_then(|text| text.parse().ok()),
-        max_request_bytes: number("-Djute.maxbuffer", usual.max_request_bytes),
-        commands: commands.map_or_else(|| usual.commands.clone(), Iterator::collect),
-        ..usual
+        max_request_bytes: number("-Djute.maxbuffer", default.max_request_bytes),
+        commands: commands.map_or_else(|| default.commands.clone(), Iterator::collect),
+        ..default
     }
 }
 
@@ -200,9 +200,9 @@ pub(crate) struct ZooKeeperServer {
     server: ServerNode,
 }
 
-const MAIN: &str = "org.apache.zookeeper.server.ZooKeeperServerMain";
-const CONFIG: &str = "org.apache.zookeeper.server.quorum.QuorumPeerConfig";
-const PORTS: &str = "org.apache.zookeeper.server.NIOServerCnxnFactory";
+const MAIN_LOGGER: &str = "org.apache.zookeeper.server.ZooKeeperServerMain";
+const CONFIG_LOGGER: &str = "org.apache.zookeeper.server.quorum.QuorumPeerConfig";
+const SOCKET_LOGGER: &str = "org.apache.zookeeper.server.NIOServerCnxnFactory";
 
 impl ZooKeeperServer {
     /// A server that has not started yet.
@@ -216,13 +216,13 @@ impl ZooKeeperServer {
     }
 
     /// Prints the few lines of ZooKeeper's startup log that show what it is doing.
-    fn hello(&self, cx: &mut Context<'_>) {
+    fn log_startup(&self, cx: &mut Context<'_>) {
         let port = self.plan.zookeeper.first().copied().unwrap_or_default();
         let lines = [
-            (format!("Reading configuration from: {}", self.plan.file), CONFIG),
-            (format!("clientPortAddress is 0.0.0.0:{port}"), CONFIG),
-            ("Starting server".to_owned(), MAIN),
-            (format!("binding to port 0.0.0.0/0.0.0.0:{port}"), PORTS),
+            (format!("Reading configuration from: {}", self.plan.file), CONFIG_LOGGER),
+            (format!("clientPortAddress is 0.0.0.0:{port}"), CONFIG_LOGGER),
+            ("Starting server".to_owned(), MAIN_LOGGER),
+            (format!("binding to port 0.0.0.0/0.0.0.0:{port}"), SOCKET_LOGGER),
         ];
         for (text, logger) in lines {
             let text = line(cx.wall_ms(), "INFO", &text, logger);
@@ -239,10 +239,10 @@ impl Process for ZooKeeperServer {
     fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
         match input {
             Input::Start => {
-                self.hello(cx);
-                self.plan.keep(cx.disk());
+                self.log_startup(cx);
+                self.plan.write_marker(cx.disk());
             }
-            Input::Signal(Signal::Terminate | Signal::Interrupt | Signal::HangUp) => self.plan.forget(cx.disk()),
+            Input::Signal(Signal::Terminate | Signal::Interrupt | Signal::HangUp) => self.plan.remove_marker(cx.disk()),
             _ => {}
         }
         self.server.handle(cx, input);

@@ -23,17 +23,17 @@ pub(super) fn cards(lab: &Lab, image: Option<&MetadataImage>) -> Vec<ClientCard>
 }
 
 /// Exit codes from this value up mean that a signal ended the program.
-const BY_SIGNAL: u8 = 128;
+const FIRST_SIGNAL_EXIT_CODE: u8 = 128;
 
 /// The programs that have exited, with their last rejection. A program that the user stopped is not shown as failed.
 pub(super) fn ended(lab: &Lab) -> Vec<EndedClient> {
     let ended = |client: &EndedClient| {
         let pid = Pid(client.pid);
-        let refused = lab.activity.refused_to(lab.now(), pid)?;
+        let rejection = lab.activity.latest_rejection(lab.now(), pid)?;
         let (exited, code) = lab.activity.commands().iter().rev().find(|command| command.pid == pid)?.ended?;
-        (code < BY_SIGNAL && !is_superseded(lab, client, exited, &refused.topics)).then(|| EndedClient {
-            refused: Some(refused.error.name().to_owned()),
-            wrote: refused.topics.iter().cloned().collect(),
+        (code < FIRST_SIGNAL_EXIT_CODE && !is_superseded(lab, client, exited, &rejection.topics)).then(|| EndedClient {
+            refused: Some(rejection.error.name().to_owned()),
+            wrote: rejection.topics.iter().cloned().collect(),
             ..client.clone()
         })
     };
@@ -60,7 +60,7 @@ fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<
     let is_service = lab.activity.is_service(pid);
     let clients = if is_service { Some(combine_tasks(&all)) } else { all.first().copied() }.filter(Clients::are_there);
     // If the program's clients cannot be inspected, classify it by the requests that it sent.
-    let seen = lab.activity.kind_of(pid);
+    let seen = lab.activity.produces_and_fetches(pid);
     let (produces, fetches) = clients.map_or(seen, |clients| (clients.writes(), clients.reads()));
     if clients.is_none() && connected_to.is_empty() && !produces && !fetches {
         return None;
@@ -93,8 +93,8 @@ fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<
         producer,
         member: member.map(|member| member_row(member, clients.consumer)),
         records: lab.activity.records_of(pid) + sent,
-        writes: names(clients.target, Some(producers().flat_map(Producer::topics).collect())),
-        reads: names(
+        writes: topic_names(clients.target, Some(producers().flat_map(Producer::topics).collect())),
+        reads: topic_names(
             clients.source,
             clients
                 .consumer
@@ -102,7 +102,7 @@ fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<
                 .or(clients.share_consumer.map(ShareConsumer::topics)),
         ),
         reads_committed: reads_committed(image, &clients),
-        refused: lab.activity.refused_to(lab.now(), pid).map(|refused| refused.error.name().to_owned()),
+        refused: lab.activity.latest_rejection(lab.now(), pid).map(|rejection| rejection.error.name().to_owned()),
     })
 }
 
@@ -127,17 +127,17 @@ fn group<'a>(clients: &Clients<'a>) -> Option<&'a str> {
 }
 
 /// The sorted topic names: the one that the program was given and those that its client knows.
-fn names(configured: Option<&str>, known: Option<BTreeSet<&str>>) -> Vec<String> {
-    let mut names = known.unwrap_or_default();
-    names.extend(configured);
-    names.into_iter().map(str::to_owned).collect()
+fn topic_names(configured: Option<&str>, known: Option<BTreeSet<&str>>) -> Vec<String> {
+    let mut topic_names = known.unwrap_or_default();
+    topic_names.extend(configured);
+    topic_names.into_iter().map(str::to_owned).collect()
 }
 
 /// The maximum number of partitions shown per producer.
-const PARTITIONS: usize = 24;
+const MAX_PARTITIONS: usize = 24;
 
 fn producer_row(view: &ProducerView) -> ProducerRow {
-    let on_the_way = |partition: &TopicPartition| {
+    let in_flight = |partition: &TopicPartition| {
         let batches = view.in_flight.iter().flat_map(|request| &request.batches);
         batches.filter(|(other, _)| other == partition).map(|(_, records)| records).sum()
     };
@@ -146,7 +146,7 @@ fn producer_row(view: &ProducerView) -> ProducerRow {
         partition: queue.partition.to_string(),
         filled_percent: queue.batches.iter().map(filled).collect(),
         waiting: queue.waiting,
-        in_flight: on_the_way(&queue.partition),
+        in_flight: in_flight(&queue.partition),
         attempts: queue.batches.first().map_or(0, |batch| batch.attempts),
     };
     ProducerRow {
@@ -158,7 +158,7 @@ fn producer_row(view: &ProducerView) -> ProducerRow {
         buffer_bytes: view.buffer_bytes,
         free_bytes: view.free_bytes,
         blocked: view.blocked,
-        partitions: view.queues.iter().take(PARTITIONS).map(row).collect(),
+        partitions: view.queues.iter().take(MAX_PARTITIONS).map(row).collect(),
     }
 }
 
@@ -178,14 +178,15 @@ fn combine_producers(mut first: ProducerRow, second: ProducerRow) -> ProducerRow
             None => first.partitions.push(row),
         }
     }
-    first.partitions.truncate(PARTITIONS);
+    first.partitions.truncate(MAX_PARTITIONS);
     first
 }
 
 /// A consumer's positions: in its assigned partitions if it is a group member, otherwise in those that it has fetched.
 fn positions(lab: &Lab, pid: Pid, member: Option<&Member>, consumers: &[&Consumer]) -> Vec<PositionRow> {
-    let fetched: OrderedMap<&(String, i32), i64> = lab.activity.positions_of(pid).map(|(p, at)| (p, *at)).collect();
-    let places: OrderedSet<&(String, i32)> = match member {
+    let fetched: OrderedMap<&(String, i32), i64> =
+        lab.activity.positions_of(pid).map(|(p, offset)| (p, *offset)).collect();
+    let partitions: OrderedSet<&(String, i32)> = match member {
         Some(member) => member.held.iter().collect(),
         None => fetched.keys().copied().collect(),
     };
@@ -193,24 +194,24 @@ fn positions(lab: &Lab, pid: Pid, member: Option<&Member>, consumers: &[&Consume
     let end = |(topic, partition): &(String, i32)| {
         let marks = leader_marks(&lab.world, &lab.cluster, topic, *partition)?;
         // A `read_committed` consumer can only read up to the last stable offset.
-        let committed = consumers.iter().any(|consumer| consumer.reads_committed());
-        Some(if committed { marks.log.last_stable_offset() } else { marks.high_watermark })
+        let reads_committed = consumers.iter().any(|consumer| consumer.reads_committed());
+        Some(if reads_committed { marks.log.last_stable_offset() } else { marks.high_watermark })
     };
-    let row = |place: &(String, i32)| {
-        let partition = TopicPartition::new(place.0.as_str(), place.1);
+    let row = |topic_partition: &(String, i32)| {
+        let partition = TopicPartition::new(topic_partition.0.as_str(), topic_partition.1);
         let consumer = consumers.iter().find(|consumer| consumer.position(&partition).is_some()).or(consumers.first());
         // Prefer the consumer's own position, which excludes records that are fetched but not yet returned.
         let own = consumer.map(|consumer| consumer.position(&partition));
         PositionRow {
-            topic: place.0.clone(),
-            partition: place.1,
-            position: own.unwrap_or_else(|| fetched.get(place).copied()),
-            committed: group.and_then(|group| lab.activity.committed(group, place)),
-            end: end(place),
+            topic: topic_partition.0.clone(),
+            partition: topic_partition.1,
+            position: own.unwrap_or_else(|| fetched.get(topic_partition).copied()),
+            committed: group.and_then(|group| lab.activity.committed(group, topic_partition)),
+            end: end(topic_partition),
             fetches_from: consumer.and_then(|consumer| consumer.fetches_from(&partition, lab.now())),
         }
     };
-    places.into_iter().map(row).collect()
+    partitions.into_iter().map(row).collect()
 }
 
 fn member_row(member: &Member, consumer: Option<&Consumer>) -> MemberRow {

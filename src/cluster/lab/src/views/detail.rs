@@ -7,32 +7,32 @@ use std::collections::BTreeSet;
 /// How many records to include per replica.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Detail<'a> {
-    max: usize,
+    max_records: usize,
     /// The partitions that get full detail, such as `orders-7`.
-    looked_at: Option<&'a BTreeSet<String>>,
+    focused: Option<&'a BTreeSet<String>>,
 }
 
 impl Detail<'_> {
     /// Full detail for every replica.
     pub(super) fn full() -> Self {
-        Detail { max: MAX_CELLS, looked_at: None }
+        Detail { max_records: MAX_CELLS, focused: None }
     }
 
     /// The detail for the diagram, which is reduced if there are many replicas.
-    pub(super) fn for_topics<'a>(topics: &[TopicRow], looked_at: &'a BTreeSet<String>) -> Detail<'a> {
+    pub(super) fn for_topics<'a>(topics: &[TopicRow], focused: &'a BTreeSet<String>) -> Detail<'a> {
         let many = replicas(topics) > MAX_STRIPS;
-        if many { Detail::only(looked_at) } else { Detail::full() }
+        if many { Detail::only(focused) } else { Detail::full() }
     }
 
     /// Full detail for these partitions, and one record for the others.
-    pub(super) fn only(looked_at: &BTreeSet<String>) -> Detail<'_> {
-        Detail { max: 1, looked_at: Some(looked_at) }
+    pub(super) fn only(focused: &BTreeSet<String>) -> Detail<'_> {
+        Detail { max_records: 1, focused: Some(focused) }
     }
 
     /// The maximum number of records per replica of this partition.
     pub(super) fn cells(self, topic: &str, partition: i32) -> usize {
-        let is_looked_at =
+        let is_focused =
             |names: &BTreeSet<String>| !names.is_empty() && names.contains(&format!("{topic}-{partition}"));
-        if self.looked_at.is_some_and(is_looked_at) { MAX_CELLS } else { self.max }
+        if self.focused.is_some_and(is_focused) { MAX_CELLS } else { self.max_records }
     }
 }

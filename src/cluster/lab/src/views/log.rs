@@ -35,7 +35,7 @@ pub struct LogRecord {
 }
 
 /// The maximum number of bytes read per segment.
-const LOOKED_AT: u64 = 1 << 20;
+const MAX_READ_BYTES: u64 = 1 << 20;
 
 impl Lab {
     /// The value of a topic-level config override, if it is set.
@@ -67,7 +67,7 @@ impl Lab {
         let mut all = Vec::new();
         for (segment, _) in &view.segments {
             let path = format!("{log_dir}/{topic}-{partition}/{segment:020}.log");
-            let bytes = self.world.disk(host).read(&path, 0, LOOKED_AT).unwrap_or_default();
+            let bytes = self.world.disk(host).read(&path, 0, MAX_READ_BYTES).unwrap_or_default();
             for batch in Batches::new(bytes).map_while(Result::ok).filter(|batch| !batch.header.is_control()) {
                 let Ok(records) = batch.records(&Limits::default()) else { continue };
                 all.extend(records.into_iter().map(|record| LogRecord {
@@ -86,7 +86,8 @@ impl Lab {
     fn leader_view(&self, topic: &str, partition: i32) -> Option<(i32, PartitionView)> {
         let leader = topics::metadata(self)?.partition(topic, partition).filter(|state| state.has_leader())?.leader;
         let view = self.cluster.broker(&self.world, leader)?.view();
-        let of = |p: &PartitionView| p.topic == topic && p.partition == partition && p.role == ReplicaRole::Leader;
-        view.partitions.into_iter().find(of).map(|found| (leader, found))
+        let is_leader =
+            |p: &PartitionView| p.topic == topic && p.partition == partition && p.role == ReplicaRole::Leader;
+        view.partitions.into_iter().find(is_leader).map(|found| (leader, found))
     }
 }

@@ -19,7 +19,7 @@ mod topics;
 mod zookeeper;
 
 pub use log::{LogRecord, LogSegment};
-pub(crate) use topics::{led_by, metadata, metadata_of, readable_end};
+pub(crate) use topics::{leader_high_watermark, led_by, metadata, metadata_of};
 
 use crate::{
     Lab, NodeKind,
@@ -40,19 +40,19 @@ impl Lab {
     }
 
     /// A view for the diagram. With more than [`crate::protocol::MAX_STRIPS`] replicas, each has only its last record
-    /// and divergence is not computed. The partitions in `looked_at`, such as `orders-7`, always have full detail.
-    pub fn picture(&self, looked_at: &BTreeSet<String>) -> LabView {
-        self.view_with(|topics| Detail::for_topics(topics, looked_at))
+    /// and divergence is not computed. The partitions in `focused`, such as `orders-7`, always have full detail.
+    pub fn picture(&self, focused: &BTreeSet<String>) -> LabView {
+        self.view_with(|topics| Detail::for_topics(topics, focused))
     }
 
-    /// What the page receives: [`Lab::picture`], and the parts of the diagram that a [`LabView`] does not have.
-    pub fn diagram(&self, looked_at: &BTreeSet<String>) -> DiagramView {
-        self.diagram_of(self.picture(looked_at))
+    /// The view that the page receives: a [`LabView`] with reduced detail, and the remaining parts of the diagram.
+    pub fn diagram(&self, focused: &BTreeSet<String>) -> DiagramView {
+        self.diagram_of(self.picture(focused))
     }
 
     /// Like [`Lab::diagram`], but without what the live page does not draw.
-    pub(crate) fn brief_diagram(&self, looked_at: &BTreeSet<String>) -> DiagramView {
-        let mut view = self.view_with(|_| Detail::only(looked_at));
+    pub(crate) fn brief_diagram(&self, focused: &BTreeSet<String>) -> DiagramView {
+        let mut view = self.view_with(|_| Detail::only(focused));
         view.topics.retain(|topic| !topic.internal);
         view.brokers.iter_mut().for_each(|broker| broker.replicas.retain(|strip| !strip.topic.starts_with("__")));
         view.clients.retain(|client| client.terminal.is_some());
@@ -64,7 +64,7 @@ impl Lab {
         let mut view = DiagramView::from(view);
         view.version = self.cluster.version().to_string();
         view.exited = self.programs.exited().to_vec();
-        view.changed = self.activity.changed_places().map(str::to_owned).collect();
+        view.changed = self.activity.changed_elements().map(str::to_owned).collect();
         if let Some(image) = topics::metadata(self) {
             let sizes = view.lab.topics.iter().map(|topic| (topic.name.clone(), image.effective_min_isr(&topic.name)));
             view.min_isr = sizes.filter(|(_, size)| *size > 1).collect();
@@ -126,8 +126,8 @@ impl Lab {
         self.ledger().row(|topic, partition| {
             let image = image?;
             let leader = image.partition(topic, partition).filter(|state| state.has_leader())?.leader;
-            let here = |p: &&PartitionView| (p.topic.as_str(), p.partition) == (topic, partition);
-            let view = brokers.get(&leader)?.partitions.iter().find(here)?;
+            let is_partition = |p: &&PartitionView| (p.topic.as_str(), p.partition) == (topic, partition);
+            let view = brokers.get(&leader)?.partitions.iter().find(is_partition)?;
             (view.role == ReplicaRole::Leader).then(|| (view, image.effective_min_isr(topic)))
         })
     }
@@ -191,22 +191,22 @@ impl Lab {
     }
 
     fn flight_rows(&self) -> Vec<InFlightFrame> {
-        let row = |f: &crate::activity::FrameInFlight| {
-            let api = match f.api_key {
+        let row = |frame: &crate::activity::FrameInFlight| {
+            let api = match frame.api_key {
                 crate::activity::TLS_FRAME => "TLS",
                 ..0 => "?",
                 key => ottla_wire::api::api_name(key),
             };
             Some(InFlightFrame {
-                from: self.node_of(f.from)?,
-                to: self.node_of(f.to)?,
+                from: self.node_of(frame.from)?,
+                to: self.node_of(frame.to)?,
                 api: api.to_owned(),
-                is_response: f.is_response,
-                sent_us: f.sent.as_micros(),
-                arrives_us: f.arrives.as_micros(),
+                is_response: frame.is_response,
+                sent_us: frame.sent.as_micros(),
+                arrives_us: frame.arrives.as_micros(),
             })
         };
-        self.activity.flights().under_way(self.now()).filter_map(row).collect()
+        self.activity.frames_in_flight().in_flight_at(self.now()).filter_map(row).collect()
     }
 }
 
@@ -215,9 +215,13 @@ fn quorum_rows(view: &ControllerView) -> Vec<QuorumRow> {
     if view.active.is_none() {
         return Vec::new();
     }
-    let row = |votes| {
-        move |copy: &ReplicaProgress| QuorumRow { id: copy.node_id, votes, log_end_offset: copy.log_end_offset }
+    let row = |is_voter| {
+        move |replica: &ReplicaProgress| QuorumRow {
+            id: replica.node_id,
+            votes: is_voter,
+            log_end_offset: replica.log_end_offset,
+        }
     };
-    let voters = view.voters.iter().filter(|copy| copy.node_id != view.node_id);
+    let voters = view.voters.iter().filter(|replica| replica.node_id != view.node_id);
     voters.map(row(true)).chain(view.observers.iter().map(row(false))).collect()
 }

@@ -3,7 +3,7 @@
 
 use super::{
     detail::Detail,
-    replica::{bars, last, thrown_away},
+    replica::{bars, last_records, truncated_cells},
     stored::StoredLog,
 };
 use crate::{Lab, protocol::ReplicaStrip};
@@ -34,19 +34,22 @@ pub(super) fn strips(
     let mut strips = Vec::new();
     for topic in image.topics_by_name() {
         for (partition, state) in topic.partitions.iter().filter(|(n, state)| is_missing(&topic.name, **n, state)) {
-            let place = (topic.name.clone(), *partition);
+            let topic_partition = (topic.name.clone(), *partition);
             let segments = segments(disk, &format!("{log_dir}/{}-{partition}/", topic.name));
             let Some((first, _)) = segments.first() else { continue };
-            let (start, high_watermark) = (starts.get(&place), high_watermarks.get(&place));
+            let (start, high_watermark) = (starts.get(&topic_partition), high_watermarks.get(&topic_partition));
             let log = StoredLog { host, dir: format!("{log_dir}/{}-{partition}", topic.name), segments: &segments };
             let (end, leader_epoch) = log.end(&lab.world);
             let log_start_offset = start.map_or(*first, |start| *start.max(first)).min(end);
             let size_bytes = segments.iter().map(|(_, size)| size).sum();
             let (segments, older_segments) = bars(&segments);
             let is_internal = topic.name.starts_with("__");
-            let here = (topic.name.as_str(), *partition);
-            let ((cells, markers), earlier_records) =
-                if is_internal { Default::default() } else { last(lab, here, &log, log_start_offset, detail) };
+            let partition_ref = (topic.name.as_str(), *partition);
+            let ((cells, markers), earlier_records) = if is_internal {
+                Default::default()
+            } else {
+                last_records(lab, partition_ref, &log, log_start_offset, detail)
+            };
             strips.push(ReplicaStrip {
                 partition: *partition,
                 is_leader: false,
@@ -64,9 +67,9 @@ pub(super) fn strips(
                 older_segments,
                 at_rest: true,
                 last_stable_offset: None,
-                thrown_away: thrown_away(lab, node, here),
+                thrown_away: truncated_cells(lab, node, partition_ref),
                 size_bytes,
-                topic: place.0,
+                topic: topic_partition.0,
             });
         }
     }

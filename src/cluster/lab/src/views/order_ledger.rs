@@ -10,7 +10,7 @@ use ottla_shell::{LedgerServer, OrderLedger};
 use ottla_world::Pid;
 
 /// The number of most recent entries to show.
-const SHOWN: usize = 30;
+const MAX_SHOWN: usize = 30;
 
 impl Lab {
     /// The contents of the ledger service, if it is running.
@@ -26,32 +26,32 @@ impl Lab {
 
 pub(super) fn card(lab: &Lab) -> Option<OrderLedgerCard> {
     let (pid, server) = lab.ledger_server()?;
-    let book = server.resource();
-    let mut times: OrderedMap<&str, u32> = OrderedMap::new();
-    let row = |(number, entry): (u64, &ottla_shell::Entry), time| OrderLedgerRow {
+    let ledger = server.resource();
+    let mut occurrences: OrderedMap<&str, u32> = OrderedMap::new();
+    let row = |(number, entry): (u64, &ottla_shell::Entry), occurrence| OrderLedgerRow {
         number,
         order: entry.order.clone(),
         customer: entry.customer.clone(),
         amount: entry.amount,
         record: entry.record.clone(),
-        time,
+        time: occurrence,
     };
-    let older = book.entries().len().saturating_sub(SHOWN);
+    let older = ledger.entries().len().saturating_sub(MAX_SHOWN);
     let mut entries = Vec::new();
-    for (number, entry) in (1..).zip(book.entries()) {
-        let time = times.entry(&entry.order).or_default();
-        *time += 1;
+    for (number, entry) in (1..).zip(ledger.entries()) {
+        let occurrence = occurrences.entry(&entry.order).or_default();
+        *occurrence += 1;
         if number > older as u64 {
-            entries.push(row((number, entry), *time));
+            entries.push(row((number, entry), *occurrence));
         }
     }
     Some(OrderLedgerCard {
         pid: pid.0,
         port: server.port(),
         entries,
-        entry_count: book.entries().len() as u64,
-        orders: book.orders(),
-        repeated: book.repeated().count() as u64,
-        ignored: book.ignored().values().map(|times| u64::from(*times)).sum(),
+        entry_count: ledger.entries().len() as u64,
+        orders: ledger.orders(),
+        repeated: ledger.repeated().count() as u64,
+        ignored: ledger.ignored().values().map(|occurrences| u64::from(*occurrences)).sum(),
     })
 }

@@ -14,9 +14,9 @@ use ottla_controller::MetadataImage;
 use ottla_records::{Batch, EndTransactionMarker, Record};
 
 /// The maximum number of segments per strip.
-const SEGMENTS: usize = 12;
+const MAX_SEGMENTS: usize = 12;
 /// The maximum length of a displayed key or value, in characters.
-const TEXT: usize = 40;
+const MAX_TEXT_CHARS: usize = 40;
 
 /// The strips of a broker's replicas; `image` is the freshest metadata, derived once for a view.
 pub(super) fn strips(
@@ -34,9 +34,9 @@ pub(super) fn strips(
             let dir = format!("{}/{}-{}", lab.cluster.log_dir(node), p.topic, p.partition);
             StoredLog { host, dir, segments: &p.segments }
         });
-        let place = (p.topic.as_str(), p.partition);
+        let topic_partition = (p.topic.as_str(), p.partition);
         let ((cells, markers), earlier_records) =
-            log.map(|log| last(lab, place, &log, p.log_start_offset, detail)).unwrap_or_default();
+            log.map(|log| last_records(lab, topic_partition, &log, p.log_start_offset, detail)).unwrap_or_default();
         ReplicaStrip {
             topic: p.topic.clone(),
             partition: p.partition,
@@ -55,7 +55,7 @@ pub(super) fn strips(
             cells,
             earlier_records,
             markers,
-            thrown_away: thrown_away(lab, node, place),
+            thrown_away: truncated_cells(lab, node, topic_partition),
             size_bytes: p.segments.iter().map(|(_, size)| size).sum(),
         }
     };
@@ -64,28 +64,29 @@ pub(super) fn strips(
 
 /// The last segments of a log as bars, and the number of earlier segments.
 pub(super) fn bars(segments: &[(i64, u64)]) -> (Vec<SegmentBar>, u64) {
-    let older = segments.len().saturating_sub(SEGMENTS);
+    let older = segments.len().saturating_sub(MAX_SEGMENTS);
     let bar =
         |(base_offset, size_bytes): &(i64, u64)| SegmentBar { base_offset: *base_offset, size_bytes: *size_bytes };
     (segments[older..].iter().map(bar).collect(), older as u64)
 }
 
 /// The records that a broker recently truncated from a partition.
-pub(super) fn thrown_away(lab: &Lab, node: i32, place: (&str, i32)) -> Vec<RecordCell> {
-    let batches = lab.activity.thrown_away(lab.now(), node, &format!("{}-{}", place.0, place.1));
-    if batches.is_empty() { Vec::new() } else { cells_of(lab, place, &batches, MAX_CELLS).0 }
+pub(super) fn truncated_cells(lab: &Lab, node: i32, topic_partition: (&str, i32)) -> Vec<RecordCell> {
+    let batches =
+        lab.activity.truncated_batches(lab.now(), node, &format!("{}-{}", topic_partition.0, topic_partition.1));
+    if batches.is_empty() { Vec::new() } else { cells_of(lab, topic_partition, &batches, MAX_CELLS).0 }
 }
 
 /// Marks where each replica diverges from its leader's log, comparing only the records shown for both.
 pub(super) fn mark_divergence(brokers: &mut [BrokerCard], image: &MetadataImage, detail: Detail<'_>) {
-    for at in 0..brokers.len() {
-        let (id, replicas) = (brokers[at].id, std::mem::take(&mut brokers[at].replicas));
+    for index in 0..brokers.len() {
+        let (id, replicas) = (brokers[index].id, std::mem::take(&mut brokers[index].replicas));
         let marked = replicas.into_iter().map(|replica| {
             let is_shown = detail.cells(&replica.topic, replica.partition) > 1;
             let diverges_at = is_shown.then(|| divergence(brokers, image, id, &replica)).flatten();
             ReplicaStrip { diverges_at, ..replica }
         });
-        brokers[at].replicas = marked.collect();
+        brokers[index].replicas = marked.collect();
     }
 }
 
@@ -95,25 +96,31 @@ fn divergence(brokers: &[BrokerCard], image: &MetadataImage, id: i32, replica: &
     let same = |other: &&ReplicaStrip| (&other.topic, other.partition) == (&replica.topic, replica.partition);
     let leader = broker.replicas.iter().find(same).filter(|other| other.is_leader)?;
     let epoch_at = |offset| {
-        let place = leader.cells.binary_search_by_key(&offset, |cell| cell.offset).ok()?;
-        Some(leader.cells[place].leader_epoch)
+        let index = leader.cells.binary_search_by_key(&offset, |cell| cell.offset).ok()?;
+        Some(leader.cells[index].leader_epoch)
     };
-    let leaves = |cell: &&RecordCell| {
+    let diverges = |cell: &&RecordCell| {
         cell.offset >= leader.log_end_offset || epoch_at(cell.offset).is_some_and(|epoch| epoch != cell.leader_epoch)
     };
     // A log that has diverged stays diverged to its end, so check the last record first.
-    replica.cells.last().filter(leaves)?;
-    replica.cells.iter().find(leaves).map(|cell| cell.offset)
+    replica.cells.last().filter(diverges)?;
+    replica.cells.iter().find(diverges).map(|cell| cell.offset)
 }
 
 /// Records, and the transaction markers between them.
 pub(super) type Cells = (Vec<RecordCell>, Vec<(i64, bool)>);
 
 /// The last records of a partition that can be read, the markers among them, and how many records precede them.
-pub(super) fn last(lab: &Lab, place: (&str, i32), log: &StoredLog<'_>, start: i64, detail: Detail<'_>) -> (Cells, u64) {
-    let max = detail.cells(place.0, place.1);
+pub(super) fn last_records(
+    lab: &Lab,
+    topic_partition: (&str, i32),
+    log: &StoredLog<'_>,
+    start: i64,
+    detail: Detail<'_>,
+) -> (Cells, u64) {
+    let max = detail.cells(topic_partition.0, topic_partition.1);
     let (batches, is_whole_log) = log.tail(&lab.world, max);
-    let (mut cells, mut markers) = cells_of(lab, place, &batches, max);
+    let (mut cells, mut markers) = cells_of(lab, topic_partition, &batches, max);
     cells.retain(|cell| cell.offset >= start);
     markers.retain(|(offset, _)| *offset >= start);
     let offsets = cells.first().and_then(|first| u64::try_from(first.offset - start).ok()).unwrap_or(0);
@@ -129,7 +136,7 @@ fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], max: 
     let producer_of = lab.ledger().producers_of(topic, partition);
     let (mut cells, mut markers): Cells = Default::default();
     // The outcome in each producer's next marker.
-    let mut fates: OrderedMap<i64, TransactionOutcome> = OrderedMap::new();
+    let mut outcomes: OrderedMap<i64, TransactionOutcome> = OrderedMap::new();
     for batch in batches.iter().rev() {
         if cells.len() >= max {
             break;
@@ -140,13 +147,13 @@ fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], max: 
             let marker = records.first().and_then(|(record, _)| EndTransactionMarker::parse(record).ok());
             let Some(marker) = marker else { continue };
             markers.push((header.base_offset, marker.committed));
-            fates.insert(
+            outcomes.insert(
                 header.producer_id,
                 if marker.committed { TransactionOutcome::Committed } else { TransactionOutcome::Aborted },
             );
             continue;
         }
-        let fate = fates.get(&header.producer_id).copied().unwrap_or(TransactionOutcome::Open);
+        let outcome = outcomes.get(&header.producer_id).copied().unwrap_or(TransactionOutcome::Open);
         let (producer, is_acknowledged) = producer_of(header);
         cells.extend(records.iter().rev().take(max - cells.len()).map(|(record, value_bytes)| {
             let (key, value) = key_and_value(lab, topic, record);
@@ -155,7 +162,7 @@ fn cells_of(lab: &Lab, (topic, partition): (&str, i32), batches: &[Batch], max: 
                 leader_epoch: header.partition_leader_epoch,
                 key,
                 value,
-                fate: header.is_transactional().then_some(fate),
+                fate: header.is_transactional().then_some(outcome),
                 timestamp_ms: record.timestamp,
                 writer: producer.map(|pid| pid.0),
                 confirmed: is_acknowledged,
@@ -178,5 +185,5 @@ fn key_and_value(lab: &Lab, topic: &str, record: &Record) -> (Option<String>, Op
 
 fn text(bytes: &[u8]) -> String {
     // A character has at most four bytes.
-    String::from_utf8_lossy(&bytes[..bytes.len().min(4 * TEXT)]).chars().take(TEXT).collect()
+    String::from_utf8_lossy(&bytes[..bytes.len().min(4 * MAX_TEXT_CHARS)]).chars().take(MAX_TEXT_CHARS).collect()
 }

@@ -20,18 +20,18 @@ const MAX_PARTITIONS: usize = 12;
 /// A larger value is not split into fields, because a view is built many times a second.
 const MAX_DECODED_BYTES: usize = 4000;
 
-/// The sources of a view's records.
+/// The metadata and broker views that locate the leaders' logs.
 pub(super) struct Logs<'a> {
     pub(super) image: Option<&'a MetadataImage>,
     pub(super) brokers: &'a OrderedMap<i32, BrokerView>,
 }
 
-/// `registry` is the oldest registry process.
+/// Builds the view. `registry` is the oldest registry process.
 pub(super) fn view(lab: &Lab, registry: Option<Pid>, logs: &Logs<'_>) -> SchemasView {
     let (uses, view) = (lab.activity.schema_uses(), registry.and_then(|pid| registry_of(&lab.world, pid)));
     let subjects = view.iter().flat_map(|view| &view.subjects).filter_map(|row| row.name.strip_suffix("-value"));
     let mut topics = Vec::new();
-    for topic in uses.iter().rev().map(|one| one.topic.as_str()).chain(subjects) {
+    for topic in uses.iter().rev().map(|usage| usage.topic.as_str()).chain(subjects) {
         let exists = logs.image.is_some_and(|image| image.partition(topic, 0).is_some());
         if exists && topics.len() < MAX_TOPICS && !topics.contains(&topic) {
             topics.push(topic);
@@ -57,9 +57,9 @@ fn latest_records(lab: &Lab, registry: Option<Pid>, logs: &Logs<'_>, topic: &str
     let earlier = latest.len().saturating_sub(MAX_RECORDS);
     let latest = latest.into_iter().skip(earlier).map(|((_, partition, offset), (value, length))| {
         let start = value.as_deref().map(|value| &value[..value.len().min(MAX_DECODED_BYTES)]);
-        let is_cut = start.is_some_and(|start| (start.len() as u64) < length);
+        let is_truncated = start.is_some_and(|start| (start.len() as u64) < length);
         let layout = match layout(start, &|id| schema_of(&lab.world, registry?, id)) {
-            WireLayout::Malformed(id) | WireLayout::Avro { id, .. } if is_cut => {
+            WireLayout::Malformed(id) | WireLayout::Avro { id, .. } if is_truncated => {
                 WireLayout::Avro { id, fields: Vec::new() }
             }
             layout => layout,

@@ -9,9 +9,9 @@ use ottla_shell::{Document, Documents, SearchServer, SharedIndex};
 use ottla_world::Pid;
 
 /// The number of most recent documents to show per index.
-const SHOWN: usize = 12;
+const MAX_SHOWN: usize = 12;
 /// The maximum length of a displayed document, in characters.
-const TEXT: usize = 160;
+const MAX_TEXT_CHARS: usize = 160;
 
 impl Lab {
     /// The contents of the search service, if it is running.
@@ -34,7 +34,7 @@ pub(super) fn card(lab: &Lab) -> Option<SearchCard> {
 fn row(documents: &Documents, name: &str, index: &SharedIndex) -> IndexRow {
     let document = |(id, document, times): (&str, &Document, u32)| DocumentRow {
         id: id.to_owned(),
-        text: document.text.chars().take(TEXT).collect(),
+        text: document.text.chars().take(MAX_TEXT_CHARS).collect(),
         version: document.version,
         times,
     };
@@ -42,6 +42,6 @@ fn row(documents: &Documents, name: &str, index: &SharedIndex) -> IndexRow {
         name: name.to_owned(),
         documents: index.len() as u64,
         repeated: documents.repeated(name) as u64,
-        newest: documents.newest(name).take(SHOWN).map(document).collect(),
+        newest: documents.newest(name).take(MAX_SHOWN).map(document).collect(),
     }
 }

@@ -27,19 +27,19 @@ pub(super) fn by_group(lab: &Lab) -> OrderedMap<String, Vec<SharePartitionRow>> 
             deliveries: run.deliveries,
             member: run.member.map(|id| names.get(&id).cloned().unwrap_or(id)),
         };
-        let dealt = lab.activity.sharing().dealt(&partition.group, &partition.topic, partition.partition);
-        let dealt = dealt.map(|(offset, dealt)| ShareDeliveryRow {
+        let deliveries = lab.activity.sharing().dealt(&partition.group, &partition.topic, partition.partition);
+        let deliveries = deliveries.map(|(offset, delivery)| ShareDeliveryRow {
             offset,
-            pid: dealt.pid.0,
-            verdict: dealt.acknowledge_type.map(|how| match how {
+            pid: delivery.pid.0,
+            verdict: delivery.acknowledge_type.map(|acknowledge_type| match acknowledge_type {
                 AcknowledgeType::Accepted => ShareAcknowledgement::Accepted,
                 AcknowledgeType::Released => ShareAcknowledgement::Released,
                 AcknowledgeType::Rejected => ShareAcknowledgement::Rejected,
             }),
         });
-        let dealt = dealt.collect();
+        let deliveries = deliveries.collect();
         all.entry(partition.group).or_default().push(SharePartitionRow {
-            dealt,
+            dealt: deliveries,
             topic: partition.topic,
             partition: partition.partition,
             start_offset: partition.start_offset,

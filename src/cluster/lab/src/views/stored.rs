@@ -8,7 +8,7 @@ use ottla_records::{
 use ottla_world::{Disk, HostId, World};
 
 /// The number of bytes after which no more batches of a segment are read.
-const LOOKED_AT: u64 = 1 << 20;
+const MAX_READ_BYTES: u64 = 1 << 20;
 /// The number of bytes read of a large record.
 const PREVIEW_BYTES: u64 = 4096;
 /// The maximum number of batch headers read per segment. Only a very sparse index leaves more after its last entries.
@@ -63,10 +63,10 @@ impl StoredLog<'_> {
         };
         // Use the second-to-last entry, so that a new index entry does not leave the strip empty.
         let from = entries.checked_sub(2).and_then(position).unwrap_or(0);
-        if size_bytes - from > LOOKED_AT {
+        if size_bytes - from > MAX_READ_BYTES {
             return large_tail(disk, &log, from, size_bytes);
         }
-        let bytes = disk.read(&log, from, LOOKED_AT).unwrap_or_default();
+        let bytes = disk.read(&log, from, MAX_READ_BYTES).unwrap_or_default();
         (Batches::new(bytes).map_while(Result::ok).collect(), from == 0)
     }
 }
@@ -81,7 +81,7 @@ fn large_tail(disk: &Disk, log: &str, from: u64, size_bytes: u64) -> (Vec<Batch>
     let headers = std::iter::successors(header_at(from), |(at, header)| header_at(at + header.size_in_bytes()));
     let mut headers: Vec<_> = headers.take(MAX_HEADERS).collect();
     let (mut batches, mut read_bytes) = (Vec::new(), 0);
-    while read_bytes < LOOKED_AT
+    while read_bytes < MAX_READ_BYTES
         && let Some((position, header)) = headers.pop()
     {
         let (size, read) = (header.size_in_bytes(), |len| disk.read(log, position, len).unwrap_or_default());

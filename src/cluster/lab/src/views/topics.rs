@@ -59,7 +59,7 @@ pub(super) fn leader_marks<'w>(
 }
 
 /// The high watermark of a partition's leader.
-pub(crate) fn readable_end(world: &World, cluster: &Cluster, topic: &str, partition: i32) -> Option<i64> {
+pub(crate) fn leader_high_watermark(world: &World, cluster: &Cluster, topic: &str, partition: i32) -> Option<i64> {
     leader_marks(world, cluster, topic, partition).map(|marks| marks.high_watermark)
 }
 
@@ -67,8 +67,8 @@ pub(crate) fn readable_end(world: &World, cluster: &Cluster, topic: &str, partit
 pub(crate) fn led_by(world: &World, cluster: &Cluster, node: i32) -> Vec<(String, i32)> {
     let Some(image) = metadata_of(world, cluster) else { return Vec::new() };
     let led = image.topics_by_name().flat_map(|topic| {
-        let mine = topic.partitions.iter().filter(move |(_, state)| state.leader == node);
-        mine.map(|(partition, _)| (topic.name.clone(), *partition))
+        let led_partitions = topic.partitions.iter().filter(move |(_, state)| state.leader == node);
+        led_partitions.map(|(partition, _)| (topic.name.clone(), *partition))
     });
     led.collect()
 }

@@ -44,10 +44,10 @@ pub(super) fn znodes(lab: &Lab) -> Option<Vec<ZnodeRow>> {
         return Some(Vec::new());
     };
     let views: Vec<ServerView> = servers.iter().filter_map(|server| server.view(lab.now())).collect();
-    let ends = silent(tree, &views);
+    let expiries = silent_sessions(tree, &views);
     let row = |path: String, value: i32| {
-        let ends_s = tree.node(&path).and_then(|node| ends.get(&node.stat().ephemeral_owner)).copied();
-        ZnodeRow { path, value, ends_s }
+        let expires_in_s = tree.node(&path).and_then(|node| expiries.get(&node.stat().ephemeral_owner)).copied();
+        ZnodeRow { path, value, ends_s: expires_in_s }
     };
     let data = |path: &str| tree.node(path)?.data.as_deref();
     let controller = data(CONTROLLER).and_then(broker_of_controller).map(|id| row(CONTROLLER.to_owned(), id));
@@ -61,11 +61,11 @@ pub(super) fn znodes(lab: &Lab) -> Option<Vec<ZnodeRow>> {
 }
 
 /// The silent sessions, with the seconds until they expire.
-fn silent(tree: &Tree, views: &[ServerView]) -> OrderedMap<i64, u32> {
+fn silent_sessions(tree: &Tree, views: &[ServerView]) -> OrderedMap<i64, u32> {
     let known = views.iter().flat_map(|view| &view.known_sessions);
     let left = known.filter_map(|(id, left_ms)| {
-        let (left_ms, whole_ms) = ((*left_ms)?, u64::try_from(*tree.sessions().get(id)?).ok()?);
-        let is_silent = left_ms * 100 < whole_ms * SILENT_PERCENT;
+        let (left_ms, timeout_ms) = ((*left_ms)?, u64::try_from(*tree.sessions().get(id)?).ok()?);
+        let is_silent = left_ms * 100 < timeout_ms * SILENT_PERCENT;
         is_silent.then(|| (*id, u32::try_from(left_ms.div_ceil(1000)).unwrap_or(u32::MAX)))
     });
     left.collect()

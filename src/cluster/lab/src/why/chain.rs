@@ -4,7 +4,7 @@
 use super::event_log::EventLog;
 use crate::{
     Lab, NodeKind,
-    activity::Place,
+    activity::PartitionKey,
     messages::msg,
     programs::terminal_of,
     protocol::{
@@ -21,17 +21,23 @@ const MAX_CAUSES: usize = 10;
 /// A chain of causes under construction.
 pub(super) struct Chain<'a> {
     pub(super) lab: &'a Lab,
-    pub(super) past: EventLog<'a>,
+    pub(super) log: EventLog<'a>,
     /// The partition in question.
-    pub(super) about: Option<Place>,
+    pub(super) partition: Option<PartitionKey>,
     /// A setting that would have prevented the problem.
-    pub(super) instead: Option<&'static str>,
+    pub(super) suggestion: Option<&'static str>,
     events: Vec<EventLine>,
 }
 
 impl<'a> Chain<'a> {
     pub(super) fn new(lab: &'a Lab) -> Chain<'a> {
-        Chain { lab, past: EventLog(lab.activity.past().collect()), about: None, instead: None, events: Vec::new() }
+        Chain {
+            lab,
+            log: EventLog(lab.activity.recent_events().collect()),
+            partition: None,
+            suggestion: None,
+            events: Vec::new(),
+        }
     }
 
     pub(super) fn now_us(&self) -> u64 {
@@ -42,13 +48,13 @@ impl<'a> Chain<'a> {
     pub(super) fn add_event(&mut self, line: &EventLine) {
         let mut next = Some(line);
         while let Some(line) = next {
-            next = line.because.and_then(|id| self.past.line(id));
+            next = line.because.and_then(|id| self.log.line(id));
             if !repeats_cause(line, next)
                 && self.events.iter().all(|event| event.text.is_empty() || event.id != line.id)
             {
                 let mut line = line.clone();
-                if let (EventKind::Decided { changes, .. }, Some(about)) = (&mut line.what, &self.about) {
-                    narrow(changes, about);
+                if let (EventKind::Decided { changes, .. }, Some(subject)) = (&mut line.what, &self.partition) {
+                    narrow_to_partition(changes, subject);
                 }
                 self.events.push(line);
             }
@@ -57,39 +63,39 @@ impl<'a> Chain<'a> {
 
     /// Adds a client event that is not in the event log: an action, a response or a missing response. `node` is the
     /// broker involved.
-    pub(super) fn note(
+    pub(super) fn add_client_event(
         &mut self,
         at: Time,
         node: Option<i32>,
         pid: Pid,
         action: ClientEvent,
-        (about, number): (&str, i64),
+        (subject, number): (&str, i64),
     ) {
-        let what = EventKind::Program(pid.0, action, about.to_owned(), number);
+        let kind = EventKind::Program(pid.0, action, subject.to_owned(), number);
         let (at_us, interesting) = (at.as_micros(), true);
         // Use an id that no event log line has.
         let id = u64::MAX - self.events.len() as u64;
-        let text = said(pid, action, about, number);
-        self.events.push(EventLine { id, at_us, node, text, what, because: None, interesting });
+        let text = describe_client_event(pid, action, subject, number);
+        self.events.push(EventLine { id, at_us, node, text, what: kind, because: None, interesting });
     }
 
     /// Adds a cause that is a state and not an event. Its kind tells the page which advice to give.
-    pub(super) fn state(&mut self, at_us: u64, kind: ServiceEvent, text: String) {
-        let (id, what) = (u64::MAX - self.events.len() as u64, EventKind::Service(kind));
-        self.events.push(EventLine { id, at_us, node: None, text, what, because: None, interesting: true });
+    pub(super) fn add_state(&mut self, at_us: u64, kind: ServiceEvent, text: String) {
+        let (id, event_kind) = (u64::MAX - self.events.len() as u64, EventKind::Service(kind));
+        self.events.push(EventLine { id, at_us, node: None, text, what: event_kind, because: None, interesting: true });
     }
 
     /// Adds the failed security checks that explain a program's error at this time, if there are any.
-    pub(super) fn failed_checks(&mut self, pid: Pid, at: Time) -> Option<()> {
+    pub(super) fn add_failed_checks(&mut self, pid: Pid, at: Time) -> Option<()> {
         self.lab.security.as_ref()?;
         for Report { at, node, event, text } in security::why::causes(self.lab, pid, at)? {
-            let (id, what) = (u64::MAX - self.events.len() as u64, EventKind::Security(event));
+            let (id, kind) = (u64::MAX - self.events.len() as u64, EventKind::Security(event));
             self.events.push(EventLine {
                 id,
                 at_us: at.as_micros(),
                 node,
                 text,
-                what,
+                what: kind,
                 because: None,
                 interesting: true,
             });
@@ -107,52 +113,57 @@ impl<'a> Chain<'a> {
             self.events.extend(last);
         }
         let events = std::mem::take(&mut self.events);
-        let chain: Vec<Cause> = events.into_iter().map(|event| Cause { place: self.place(&event), event }).collect();
-        let instead = self.instead.map(str::to_owned);
-        (!chain.is_empty()).then_some(Explanation { chain, instead })
+        let chain: Vec<Cause> =
+            events.into_iter().map(|event| Cause { place: self.diagram_element(&event), event }).collect();
+        let suggestion = self.suggestion.map(str::to_owned);
+        (!chain.is_empty()).then_some(Explanation { chain, instead: suggestion })
     }
 
     /// The diagram element that an event refers to.
-    fn place(&self, event: &EventLine) -> Option<String> {
+    fn diagram_element(&self, event: &EventLine) -> Option<String> {
         match &event.what {
-            EventKind::Fault(Fault { pid: Some(pid), .. }) | EventKind::WriteRefused { pid, .. } => self.program(*pid),
-            EventKind::Fault(Fault { node: 0, what: FaultKind::LinkCut { to }, .. }) => self.node(*to),
-            EventKind::Fault(fault) => self.node(fault.node),
-            EventKind::Program(_, ClientEvent::Unheard, _, number) => self.node(i32::try_from(*number).ok()?),
-            EventKind::Program(_, ClientEvent::Told, ..) => self.node(event.node?),
-            EventKind::Program(_, ClientEvent::Written, about, _) => Some(format!("topic:{about}")),
-            EventKind::Program(pid, ..) => self.program(*pid),
-            EventKind::SessionOver { broker: id, .. } | EventKind::FollowerLate { follower: id, .. } => self.node(*id),
+            EventKind::Fault(Fault { pid: Some(pid), .. }) | EventKind::WriteRefused { pid, .. } => {
+                self.program_element(*pid)
+            }
+            EventKind::Fault(Fault { node: 0, what: FaultKind::LinkCut { to }, .. }) => self.node_element(*to),
+            EventKind::Fault(fault) => self.node_element(fault.node),
+            EventKind::Program(_, ClientEvent::Unheard, _, number) => self.node_element(i32::try_from(*number).ok()?),
+            EventKind::Program(_, ClientEvent::Told, ..) => self.node_element(event.node?),
+            EventKind::Program(_, ClientEvent::Written, subject, _) => Some(format!("topic:{subject}")),
+            EventKind::Program(pid, ..) => self.program_element(*pid),
+            EventKind::SessionOver { broker: id, .. } | EventKind::FollowerLate { follower: id, .. } => {
+                self.node_element(*id)
+            }
             EventKind::Decided { changes, .. } => changes.iter().find_map(|change| match change {
-                Change::Partition(change) => match moved(change) {
-                    Some(id) => self.node(id),
+                Change::Partition(change) => match affected_broker(change) {
+                    Some(id) => self.node_element(id),
                     None => Some(format!("lane:{}-{}", change.topic, change.partition)),
                 },
                 Change::TopicCreated(name) => Some(format!("topic:{name}")),
-                Change::BrokerFenced(id) | Change::BrokerStopping(id) => self.node(*id),
+                Change::BrokerFenced(id) | Change::BrokerStopping(id) => self.node_element(*id),
                 _ => None,
             }),
             EventKind::MemberLate { group, .. } | EventKind::Rebalanced { group, .. } => Some(format!("group:{group}")),
             EventKind::TooFewInSync { topic, partition, .. } => Some(format!("lane:{topic}-{partition}")),
-            _ => self.node(event.node?),
+            _ => self.node_element(event.node?),
         }
     }
 
-    fn node(&self, id: i32) -> Option<String> {
+    fn node_element(&self, id: i32) -> Option<String> {
         let node = self.lab.cluster.nodes.get(&id)?;
         Some(format!("{}:{id}", if node.kind == NodeKind::Broker { "broker" } else { "controller" }))
     }
 
-    fn program(&self, pid: u32) -> Option<String> {
+    fn program_element(&self, pid: u32) -> Option<String> {
         let world = &self.lab.world;
         let terminal = terminal_of(world, &self.lab.shells, world.process_info(Pid(pid))?)?;
-        let reads = ottla_shell::clients_of(world, Pid(pid)).is_some_and(|clients| clients.reads());
-        Some(format!("{}:{}", if reads { "reader" } else { "writer" }, terminal + 1))
+        let is_consumer = ottla_shell::clients_of(world, Pid(pid)).is_some_and(|clients| clients.reads());
+        Some(format!("{}:{}", if is_consumer { "reader" } else { "writer" }, terminal + 1))
     }
 }
 
 /// The new leader if it changed, otherwise a replica that left the ISR.
-fn moved(change: &PartitionChange) -> Option<i32> {
+fn affected_broker(change: &PartitionChange) -> Option<i32> {
     match change.leader {
         leader if leader != change.leader_before => leader,
         _ => change.isr_before.iter().copied().find(|id| !change.isr.contains(id)),
@@ -161,7 +172,7 @@ fn moved(change: &PartitionChange) -> Option<i32> {
 
 /// Reduces a decision to the changes that concern a partition: the topic's creation, otherwise the partition's own
 /// change, otherwise the changes that are not about partitions.
-fn narrow(changes: &mut Vec<Change>, (topic, partition): &Place) {
+fn narrow_to_partition(changes: &mut Vec<Change>, (topic, partition): &PartitionKey) {
     let is_own = |change: &Change| matches!(change, Change::Partition(own) if &own.topic == topic && own.partition == *partition);
     let is_topic = |change: &Change| matches!(change, Change::TopicCreated(name) if name == topic);
     if changes.iter().any(is_topic) {
@@ -187,21 +198,21 @@ fn repeats_cause(line: &EventLine, cause: Option<&EventLine>) -> bool {
 }
 
 /// Describes a client event in the style of the event log.
-fn said(pid: Pid, action: ClientEvent, about: &str, number: i64) -> String {
+fn describe_client_event(pid: Pid, action: ClientEvent, subject: &str, number: i64) -> String {
     let pid = pid.0;
     match action {
         ClientEvent::Started => msg!(event_process_started, pid),
         ClientEvent::Ended => msg!(event_process_exited, pid, code = number),
         ClientEvent::Stopped => msg!(event_process_paused, pid),
-        ClientEvent::Told if number == -1 => msg!(event_acknowledged, pid, topic = about, acks = "all"),
-        ClientEvent::Told => msg!(event_acknowledged, pid, topic = about, acks = number),
-        ClientEvent::SentAgain => msg!(event_retried, pid, topic = about),
+        ClientEvent::Told if number == -1 => msg!(event_acknowledged, pid, topic = subject, acks = "all"),
+        ClientEvent::Told => msg!(event_acknowledged, pid, topic = subject, acks = number),
+        ClientEvent::SentAgain => msg!(event_retried, pid, topic = subject),
         ClientEvent::Unheard => msg!(event_no_response, pid, node = number),
         ClientEvent::Polled => msg!(event_poll_gap, pid, ms = number),
-        ClientEvent::Began => msg!(event_consuming, pid, topic = about, offset = number),
-        ClientEvent::Written => msg!(event_produce_rate, topic = about, count = number),
-        ClientEvent::Takes => msg!(event_consume_rate, group = about, count = number),
-        ClientEvent::TookOver => msg!(event_transactional_id, pid, id = about),
-        ClientEvent::NoTopic => msg!(event_unknown_topic, pid, topic = about),
+        ClientEvent::Began => msg!(event_consuming, pid, topic = subject, offset = number),
+        ClientEvent::Written => msg!(event_produce_rate, topic = subject, count = number),
+        ClientEvent::Takes => msg!(event_consume_rate, group = subject, count = number),
+        ClientEvent::TookOver => msg!(event_transactional_id, pid, id = subject),
+        ClientEvent::NoTopic => msg!(event_unknown_topic, pid, topic = subject),
     }
 }

@@ -15,7 +15,7 @@ mod suggestions;
 
 use crate::{
     Lab,
-    activity::Place,
+    activity::PartitionKey,
     protocol::{Explanation, LedgerEntryKind, Symptom},
 };
 use chain::Chain;
@@ -23,26 +23,30 @@ use ottla_collections::StableSort;
 use ottla_world::Pid;
 
 /// The maximum number of ledger entries to report as problems.
-const NEWEST: usize = 3;
+const MAX_LEDGER_SYMPTOMS: usize = 3;
 
 impl Lab {
     /// Explains a problem, if its causes are known.
     pub fn why(&self, symptom: &Symptom) -> Option<Explanation> {
         let mut chain = Chain::new(self);
         match symptom {
-            Symptom::Records(kind, lane, offset) => chain.records(*kind, &place_of(lane)?, *offset),
-            Symptom::Complaint(line) => chain.complaint(line).or_else(|| chain.service_event(line)),
-            Symptom::Idle(pid) => chain.idle(Pid(*pid)),
-            Symptom::Waits(pid) => chain.waits(Pid(*pid)),
-            Symptom::Refused(pid) => chain.refused(Pid(*pid)),
+            Symptom::Records(kind, partition_name, offset) => {
+                chain.explain_ledger_entry(*kind, &parse_partition(partition_name)?, *offset)
+            }
+            Symptom::Complaint(line) => chain.explain_diagnostic(line).or_else(|| chain.explain_service_event(line)),
+            Symptom::Idle(pid) => chain.explain_idle_member(Pid(*pid)),
+            Symptom::Waits(pid) => chain.explain_waiting_producer(Pid(*pid)),
+            Symptom::Refused(pid) => chain.explain_rejected_producer(Pid(*pid)),
             Symptom::PutOut(pid) => chain.explain_member_removal(Pid(*pid)),
-            Symptom::Behind(group) => chain.behind(group),
+            Symptom::Behind(group) => chain.explain_lag(group),
             Symptom::SharedOut(group) => chain.explain_rebalance(group),
-            Symptom::ReadAgain(group) => chain.read_again(group),
-            Symptom::OutOfSync(lane, broker) => chain.out_of_sync(&place_of(lane)?, *broker),
-            Symptom::Leaderless(lane) => chain.leaderless(&place_of(lane)?),
-            Symptom::Down(node) => chain.down(*node),
-            Symptom::Undecided => chain.undecided(),
+            Symptom::ReadAgain(group) => chain.explain_redelivery(group),
+            Symptom::OutOfSync(partition_name, broker) => {
+                chain.explain_out_of_sync(&parse_partition(partition_name)?, *broker)
+            }
+            Symptom::Leaderless(partition_name) => chain.explain_leaderless(&parse_partition(partition_name)?),
+            Symptom::Down(node) => chain.explain_node_down(*node),
+            Symptom::Undecided => chain.explain_lost_quorum(),
         }?;
         chain.finish()
     }
@@ -58,7 +62,7 @@ impl Lab {
         };
         let mut entries: Vec<_> = view.ledger.entries.iter().rev().filter(|entry| !entry.found_again).collect();
         entries.stable_sort_by_key(|entry| rank(entry.kind));
-        let records = entries.into_iter().take(NEWEST).map(|entry| {
+        let records = entries.into_iter().take(MAX_LEDGER_SYMPTOMS).map(|entry| {
             Symptom::Records(entry.kind, format!("{}-{}", entry.topic, entry.partition), entry.first_offset)
         });
         let partitions = view.topics.iter().filter(|topic| !topic.internal).flat_map(|topic| {
@@ -66,16 +70,19 @@ impl Lab {
         });
         let partitions: Vec<_> = partitions.collect();
         let leaderless = partitions.iter().filter(|(_, row)| row.leader.is_none());
-        let behind = partitions.iter().flat_map(|(lane, row)| {
-            let out = row.replicas.iter().filter(|id| row.leader.is_some() && !row.isr.contains(id));
-            out.map(|id| Symptom::OutOfSync(lane.clone(), *id))
+        let out_of_sync = partitions.iter().flat_map(|(partition_name, row)| {
+            let lagging = row.replicas.iter().filter(|id| row.leader.is_some() && !row.isr.contains(id));
+            lagging.map(|id| Symptom::OutOfSync(partition_name.clone(), *id))
         });
-        records.chain(leaderless.map(|(lane, _)| Symptom::Leaderless(lane.clone()))).chain(behind).collect()
+        records
+            .chain(leaderless.map(|(partition_name, _)| Symptom::Leaderless(partition_name.clone())))
+            .chain(out_of_sync)
+            .collect()
     }
 }
 
 /// Parses a partition name such as `orders-0`.
-fn place_of(lane: &str) -> Option<Place> {
-    let (topic, partition) = lane.rsplit_once('-')?;
+fn parse_partition(partition_name: &str) -> Option<PartitionKey> {
+    let (topic, partition) = partition_name.rsplit_once('-')?;
     Some((topic.to_owned(), partition.parse().ok()?))
 }

@@ -2,66 +2,71 @@
 //! conditions that still hold are reported.
 
 use super::chain::Chain;
-use crate::{NodeKind, activity::Place, protocol::NodeState, views};
+use crate::{NodeKind, activity::PartitionKey, protocol::NodeState, views};
 
 impl Chain<'_> {
-    pub(super) fn out_of_sync(&mut self, place: &Place, broker: i32) -> Option<()> {
-        self.about = Some(place.clone());
-        let out = self
-            .past
-            .decided(place, u64::MAX, |change| change.isr_before.contains(&broker) && !change.isr.contains(&broker))?;
-        self.add_event(out);
+    pub(super) fn explain_out_of_sync(&mut self, topic_partition: &PartitionKey, broker: i32) -> Option<()> {
+        self.partition = Some(topic_partition.clone());
+        let isr_shrink = self.log.last_decision(topic_partition, u64::MAX, |change| {
+            change.isr_before.contains(&broker) && !change.isr.contains(&broker)
+        })?;
+        self.add_event(isr_shrink);
         Some(())
     }
 
     /// Explains a leaderless partition: the last leader is gone, and the other replicas had already left the ISR.
-    pub(super) fn leaderless(&mut self, place: &Place) -> Option<()> {
-        self.about = Some(place.clone());
-        let left = self.past.decided(place, u64::MAX, |change| change.leader.is_none())?;
-        self.add_event(left);
-        self.instead = self.suggest_more_replicas(place);
-        self.missing(place);
+    pub(super) fn explain_leaderless(&mut self, topic_partition: &PartitionKey) -> Option<()> {
+        self.partition = Some(topic_partition.clone());
+        let leader_loss = self.log.last_decision(topic_partition, u64::MAX, |change| change.leader.is_none())?;
+        self.add_event(leader_loss);
+        self.suggestion = self.suggest_more_replicas(topic_partition);
+        self.explain_missing_replicas(topic_partition);
         Some(())
     }
 
     /// Explains each out-of-sync replica of a partition.
-    pub(super) fn missing(&mut self, place: &Place) {
+    pub(super) fn explain_missing_replicas(&mut self, topic_partition: &PartitionKey) {
         let image = views::metadata(self.lab);
-        let Some(state) = image.as_ref().and_then(|image| image.partition(&place.0, place.1)) else { return };
+        let Some(state) = image.as_ref().and_then(|image| image.partition(&topic_partition.0, topic_partition.1))
+        else {
+            return;
+        };
         for broker in state.replicas.iter().filter(|id| !state.isr.contains(id)) {
-            _ = self.out_of_sync(place, *broker);
+            _ = self.explain_out_of_sync(topic_partition, *broker);
         }
     }
 
     /// Explains a node that is down. For a controller of a quorum that has lost its majority, all missing controllers
     /// are explained.
-    pub(super) fn down(&mut self, node: i32) -> Option<()> {
+    pub(super) fn explain_node_down(&mut self, node: i32) -> Option<()> {
         let cluster = &self.lab.cluster;
-        if cluster.ids(NodeKind::Controller).any(|id| id == node) && !self.is_majority() {
-            return self.undecided();
+        if cluster.ids(NodeKind::Controller).any(|id| id == node) && !self.has_majority() {
+            return self.explain_lost_quorum();
         }
-        let line = self.past.silence(node, node, self.now_us(), self.now_us())?;
+        let line = self.log.unreachable_cause(node, node, self.now_us(), self.now_us())?;
         self.add_event(line);
         Some(())
     }
 
     /// Whether a majority of the controllers or ZooKeeper servers is running.
-    fn is_majority(&self) -> bool {
+    fn has_majority(&self) -> bool {
         let cluster = &self.lab.cluster;
         let ids = || cluster.ids(NodeKind::Controller).chain(cluster.ids(NodeKind::ZooKeeper));
         ids().filter(|id| cluster.state(&self.lab.world, *id) == NodeState::Running).count() > ids().count() / 2
     }
 
     /// Explains a lost quorum: too few controllers are running or can reach each other.
-    pub(super) fn undecided(&mut self) -> Option<()> {
+    pub(super) fn explain_lost_quorum(&mut self) -> Option<()> {
         let cluster = &self.lab.cluster;
         let ids: Vec<i32> = cluster.ids(NodeKind::Controller).chain(cluster.ids(NodeKind::ZooKeeper)).collect();
-        let is_majority = self.is_majority();
+        let has_majority = self.has_majority();
         let now_us = self.now_us();
         for id in &ids {
             // If a majority is running, the cause must be the links between them.
-            let others = ids.iter().filter(|other| if is_majority { *other != id } else { *other == id });
-            for line in others.filter_map(|other| self.past.silence(*id, *other, now_us, now_us)).collect::<Vec<_>>() {
+            let others = ids.iter().filter(|other| if has_majority { *other != id } else { *other == id });
+            for line in
+                others.filter_map(|other| self.log.unreachable_cause(*id, *other, now_us, now_us)).collect::<Vec<_>>()
+            {
                 self.add_event(line);
             }
         }

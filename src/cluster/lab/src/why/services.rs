@@ -17,23 +17,23 @@ use ottla_world::Pid;
 
 /// The longest time between an event and the error that a program prints about it, in microseconds.
 const REPORT_DELAY_US: u64 = 1_000_000;
-/// The words of the warning about a late record.
+/// The text that identifies the warning about a late record.
 const LATE_WARNING: &str = "Skipping record for expired window";
 /// The exceptions of the registry's Java and Python clients.
 const SCHEMA_ERRORS: [&str; 4] =
     ["SerializationException", "RestClientException", "SerializationError", "SchemaRegistryError"];
 const DAY_MS: i64 = 86_400_000;
 
-pub(super) fn is_schema_error(said: &LoggedDiagnostic) -> bool {
+pub(super) fn is_schema_error(diagnostic: &LoggedDiagnostic) -> bool {
     SCHEMA_ERRORS
         .iter()
-        .any(|error| said.line.contains(error) || said.cause.exceptions.iter().any(|class| class == error))
+        .any(|error| diagnostic.line.contains(error) || diagnostic.cause.exceptions.iter().any(|class| class == error))
 }
 
 impl<'a> Chain<'a> {
     /// Explains the newest event with this text.
-    pub(super) fn service_event(&mut self, text: &str) -> Option<()> {
-        let event = self.past.newest(self.now_us(), |line| line.text == text)?;
+    pub(super) fn explain_service_event(&mut self, text: &str) -> Option<()> {
+        let event = self.log.newest(self.now_us(), |line| line.text == text)?;
         match event.what {
             EventKind::Service(ServiceEvent::TaskFailed) => self.failed_task(event),
             EventKind::Service(ServiceEvent::SchemaRejected) => self.rejected_schema(event),
@@ -45,20 +45,20 @@ impl<'a> Chain<'a> {
     }
 
     /// Explains a line that a program printed, if it is about one of these problems.
-    pub(super) fn service_complaint(&mut self, said: &LoggedDiagnostic) -> Option<()> {
-        let at_us = said.at.as_micros();
+    pub(super) fn explain_service_diagnostic(&mut self, diagnostic: &LoggedDiagnostic) -> Option<()> {
+        let at_us = diagnostic.at.as_micros();
         let recent = |kind| {
-            let line = self.past.newest(at_us, |line| line.what == EventKind::Service(kind));
+            let line = self.log.newest(at_us, |line| line.what == EventKind::Service(kind));
             line.filter(|line| at_us - line.at_us <= REPORT_DELAY_US)
         };
-        if said.line.contains(LATE_WARNING) {
-            self.late_record(said.pid, at_us, Some(&said.line))
-        } else if self.lab.activity.is_service(said.pid) {
+        if diagnostic.line.contains(LATE_WARNING) {
+            self.late_record(diagnostic.pid, at_us, Some(&diagnostic.line))
+        } else if self.lab.activity.is_service(diagnostic.pid) {
             self.failed_task(recent(ServiceEvent::TaskFailed).filter(|line| line.at_us == at_us)?)
-        } else if is_schema_error(said) {
+        } else if is_schema_error(diagnostic) {
             match recent(ServiceEvent::SchemaRejected) {
                 Some(event) => self.rejected_schema(event),
-                None => self.unreadable_value(said.pid, at_us),
+                None => self.unreadable_value(diagnostic.pid, at_us),
             }
         } else {
             None
@@ -84,7 +84,7 @@ impl<'a> Chain<'a> {
         let message = error.cause.as_ref().unwrap_or(&error.message).lines().next().unwrap_or_default();
         self.add_event(event);
         let Some(record) = task.records.last().filter(|record| record.outcome == RecordOutcome::Failed) else {
-            self.state(event.at_us, kind, msg!(why_task_error, message));
+            self.add_state(event.at_us, kind, msg!(why_task_error, message));
             return Some(());
         };
         let stage = record.error_stage.as_deref().unwrap_or_default();
@@ -95,10 +95,10 @@ impl<'a> Chain<'a> {
             let tolerates =
                 |(key, value): &(String, String)| key == "errors.tolerance" && value.eq_ignore_ascii_case("all");
             if config.is_some_and(|config| !config.iter().any(tolerates)) {
-                self.state(event.at_us, kind, msg!(why_no_tolerance).to_owned());
+                self.add_state(event.at_us, kind, msg!(why_no_tolerance).to_owned());
             }
         }
-        self.state(event.at_us, kind, msg!(why_stage_failed, stage, message));
+        self.add_state(event.at_us, kind, msg!(why_stage_failed, stage, message));
         if let Some((partition, offset)) = record.position {
             self.produced(kind, &record.topic, partition, offset);
         }
@@ -108,10 +108,14 @@ impl<'a> Chain<'a> {
     /// Adds the moment at which a record was acknowledged, if that is known.
     fn produced(&mut self, kind: ServiceEvent, topic: &str, partition: i32, offset: i64) {
         let mut written = self.lab.activity.story().written().iter();
-        if let Some(one) =
-            written.rfind(|one| (one.topic.as_str(), one.partition, one.offset) == (topic, partition, offset))
+        if let Some(entry) =
+            written.rfind(|entry| (entry.topic.as_str(), entry.partition, entry.offset) == (topic, partition, offset))
         {
-            self.state(one.at.as_micros(), kind, msg!(why_produced, topic, partition, offset, value = one.value));
+            self.add_state(
+                entry.at.as_micros(),
+                kind,
+                msg!(why_produced, topic, partition, offset, value = entry.value),
+            );
         }
     }
 
@@ -125,11 +129,11 @@ impl<'a> Chain<'a> {
                 let window = view.windows.iter().find(|window| {
                     let is_own = arrival.key.as_ref() == Some(&window.key)
                         && (window.start_ms..=window.end_ms).contains(&timestamp_ms);
-                    let words = [
+                    let fragments = [
                         format!("timestamp=[{timestamp_ms}] window=[{},", window.start_ms),
                         format!("streamTime=[{stream_time_ms}]"),
                     ];
-                    let is_named = warning.is_none_or(|line| words.iter().all(|part| line.contains(part)));
+                    let is_named = warning.is_none_or(|line| fragments.iter().all(|part| line.contains(part)));
                     is_own && is_named && window.closed_by.is_some_and(|closing| closing <= arrival.number)
                 });
                 Some((view, arrival, window?))
@@ -138,9 +142,9 @@ impl<'a> Chain<'a> {
         let seconds = |timestamp_ms: i64| timestamp_ms.rem_euclid(DAY_MS) / 1000;
         let (start, end, grace) = (seconds(window.start_ms), seconds(window.end_ms), view.grace_ms / 1000);
         let kind = ServiceEvent::RecordSkipped;
-        self.state(at_us, kind, msg!(why_late_dropped, key = window.key, time = seconds(arrival.timestamp_ms)));
-        self.state(at_us, kind, msg!(why_window_closed, start, end, grace));
-        self.state(at_us, kind, msg!(why_stream_time, time = seconds(arrival.stream_time_ms)));
+        self.add_state(at_us, kind, msg!(why_late_dropped, key = window.key, time = seconds(arrival.timestamp_ms)));
+        self.add_state(at_us, kind, msg!(why_window_closed, start, end, grace));
+        self.add_state(at_us, kind, msg!(why_stream_time, time = seconds(arrival.stream_time_ms)));
         Some(())
     }
 
@@ -150,10 +154,10 @@ impl<'a> Chain<'a> {
         let registries = self.pids().filter_map(|pid| registry_of(&self.lab.world, pid));
         let subject = registries.flat_map(|registry| registry.subjects).find(is_reported)?;
         // Only the latest rejection of a subject is known to be its last entry.
-        self.past.newest(self.now_us(), |line| line.text == event.text).filter(|latest| latest.id == event.id)?;
+        self.log.newest(self.now_us(), |line| line.text == event.text).filter(|latest| latest.id == event.id)?;
         let (rejected, kind) = (subject.rejected.last()?, ServiceEvent::SchemaRejected);
         self.add_event(event);
-        self.state(event.at_us, kind, msg!(why_compatibility, subject = subject.name, level = rejected.level));
+        self.add_state(event.at_us, kind, msg!(why_compatibility, subject = subject.name, level = rejected.level));
         for reason in &rejected.reasons {
             let direction = if reason.is_backward { "backward" } else { "forward" };
             let (version, error) = (reason.version, &reason.error_type);
@@ -163,21 +167,21 @@ impl<'a> Chain<'a> {
                 }
                 _ => msg!(why_incompatible, direction, version, error),
             };
-            self.state(event.at_us, kind, text);
+            self.add_state(event.at_us, kind, text);
         }
         Some(())
     }
 
     fn unreadable_value(&mut self, pid: Pid, at_us: u64) -> Option<()> {
-        let used = self.lab.activity.schema_uses().iter().rfind(|one| one.pid == pid.0 && !one.is_writer)?;
+        let used = self.lab.activity.schema_uses().iter().rfind(|entry| entry.pid == pid.0 && !entry.is_writer)?;
         // Any other error already says all that is known.
         used.error.as_ref().filter(|error| error.contains("magic byte"))?;
         let mut fetched =
-            self.lab.activity.story().handed().iter().filter(|one| one.pid == pid && one.topic == used.topic);
-        let record = fetched.find(|one| !one.is_tombstone && !one.value.starts_with('\0'))?;
+            self.lab.activity.story().handed().iter().filter(|entry| entry.pid == pid && entry.topic == used.topic);
+        let record = fetched.find(|entry| !entry.is_tombstone && !entry.value.starts_with('\0'))?;
         let (topic, partition, offset, kind) =
             (&used.topic, record.partition, record.offset, ServiceEvent::SchemaRegistered);
-        self.state(at_us, kind, msg!(why_unframed, topic, partition, offset));
+        self.add_state(at_us, kind, msg!(why_unframed, topic, partition, offset));
         self.produced(kind, topic, partition, offset);
         Some(())
     }

@@ -8,7 +8,7 @@ const OPTIONS: &[&str] = &["--bootstrap-server", "--bootstrap-controller", "--br
 const SETTINGS: &[&str] =
     &["--bootstrap-server", "--bootstrap-controller", "--broker-list", "bootstrap.servers", "metadata.broker.list"];
 /// Syntax that changes the quoting rules. Commands that contain it are left unchanged.
-const UNREAD: &[&str] = &["<<", "`", "$'"];
+const UNSUPPORTED_SYNTAX: &[&str] = &["<<", "`", "$'"];
 
 /// The value of each variable, set on its first use.
 #[derive(Default)]
@@ -26,34 +26,34 @@ impl Variables {
     }
 
     /// Replaces a command's connection addresses with variables, quoted to suit their context.
-    pub(super) fn put_into(&mut self, lab: &Lab, text: &str) -> String {
-        if UNREAD.iter().any(|sign| text.contains(sign)) {
+    pub(super) fn substitute(&mut self, lab: &Lab, text: &str) -> String {
+        if UNSUPPORTED_SYNTAX.iter().any(|syntax| text.contains(syntax)) {
             return text.to_owned();
         }
-        let (mut out, mut rest, mut around) = (String::new(), text, vec![Quoting::Nothing]);
+        let (mut out, mut rest, mut contexts) = (String::new(), text, vec![Quoting::Unquoted]);
         while !rest.is_empty() {
-            let inside = around.last().copied().unwrap_or(Quoting::Nothing);
-            if matches!(inside, Quoting::Nothing | Quoting::Double)
-                && is_asked_for(&text[..text.len() - rest.len()])
+            let context = contexts.last().copied().unwrap_or(Quoting::Unquoted);
+            if matches!(context, Quoting::Unquoted | Quoting::Double)
+                && expects_address(&text[..text.len() - rest.len()])
                 && let Some((address, kind)) = addresses(lab, rest)
             {
                 rest = &rest[address.len()..];
-                let (name, known) = match kind {
+                let (name, value) = match kind {
                     NodeKind::Broker => ("BOOTSTRAP", &mut self.brokers),
                     NodeKind::Controller => ("CONTROLLERS", &mut self.controllers),
                     NodeKind::ZooKeeper => ("ZOOKEEPER", &mut self.zookeepers),
                 };
-                known.get_or_insert_with(|| address.to_owned());
-                let goes_on = rest.starts_with(|next: char| next.is_alphanumeric() || next == '_');
-                out.push_str(&match inside {
-                    Quoting::Double if goes_on => format!("${{{name}}}"),
+                value.get_or_insert_with(|| address.to_owned());
+                let needs_braces = rest.starts_with(|next: char| next.is_alphanumeric() || next == '_');
+                out.push_str(&match context {
+                    Quoting::Double if needs_braces => format!("${{{name}}}"),
                     Quoting::Double => format!("${name}"),
                     _ => format!("\"${name}\""),
                 });
                 continue;
             }
-            let taken = step(&mut around, inside, rest, out.chars().next_back());
-            let end = rest.char_indices().nth(taken).map_or(rest.len(), |(at, _)| at);
+            let consumed = advance(&mut contexts, context, rest, out.chars().next_back());
+            let end = rest.char_indices().nth(consumed).map_or(rest.len(), |(at, _)| at);
             out.push_str(&rest[..end]);
             rest = &rest[end..];
         }
@@ -64,46 +64,47 @@ impl Variables {
 /// The quoting context of a character.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Quoting {
-    Nothing,
+    Unquoted,
     Single,
     Double,
     Comment,
 }
 
 /// Updates the quoting context for the start of `rest` and returns the number of characters consumed.
-fn step(around: &mut Vec<Quoting>, inside: Quoting, rest: &str, before: Option<char>) -> usize {
-    let letter = rest.chars().next();
-    match (inside, letter) {
+fn advance(contexts: &mut Vec<Quoting>, context: Quoting, rest: &str, before: Option<char>) -> usize {
+    let first = rest.chars().next();
+    match (context, first) {
         (Quoting::Single, Some('\'')) | (Quoting::Double, Some('"')) | (Quoting::Comment, Some('\n')) => {
-            _ = around.pop()
+            _ = contexts.pop()
         }
         (Quoting::Single | Quoting::Comment, _) => {}
         (_, Some('\\')) => return 2,
         (_, Some('$')) if rest.starts_with("$(") => {
-            around.push(Quoting::Nothing);
+            contexts.push(Quoting::Unquoted);
             return 2;
         }
         (Quoting::Double, _) => {}
-        (Quoting::Nothing, Some('\'')) => around.push(Quoting::Single),
-        (Quoting::Nothing, Some('"')) => around.push(Quoting::Double),
-        (Quoting::Nothing, Some('(')) => around.push(Quoting::Nothing),
-        (Quoting::Nothing, Some(')')) if around.len() > 1 => _ = around.pop(),
-        (Quoting::Nothing, Some('#')) if before.is_none_or(|c| c.is_whitespace() || ";&|()".contains(c)) => {
-            around.push(Quoting::Comment);
+        (Quoting::Unquoted, Some('\'')) => contexts.push(Quoting::Single),
+        (Quoting::Unquoted, Some('"')) => contexts.push(Quoting::Double),
+        (Quoting::Unquoted, Some('(')) => contexts.push(Quoting::Unquoted),
+        (Quoting::Unquoted, Some(')')) if contexts.len() > 1 => _ = contexts.pop(),
+        (Quoting::Unquoted, Some('#')) if before.is_none_or(|c| c.is_whitespace() || ";&|()".contains(c)) => {
+            contexts.push(Quoting::Comment);
         }
-        (Quoting::Nothing, _) => {}
+        (Quoting::Unquoted, _) => {}
     }
     1
 }
 
 /// Whether a server address is expected after this text: it ends with an option, a property or a variable assignment.
-fn is_asked_for(before: &str) -> bool {
+fn expects_address(before: &str) -> bool {
     let before = before.trim_end_matches('"');
     if let Some(name) = before.strip_suffix('=') {
         let start =
             name.trim_end_matches(|c: char| c.is_ascii_alphanumeric() || c == '_').trim_end_matches([' ', '\t']);
-        let begins = start.is_empty() || start.ends_with(['\n', ';', '&', '|', '(', '{']) || start.ends_with("export");
-        return SETTINGS.iter().any(|setting| name.ends_with(setting)) || begins;
+        let is_assignment =
+            start.is_empty() || start.ends_with(['\n', ';', '&', '|', '(', '{']) || start.ends_with("export");
+        return SETTINGS.iter().any(|setting| name.ends_with(setting)) || is_assignment;
     }
     let word = before.trim_end_matches([' ', '\t']);
     word.len() < before.len() && word.rsplit([' ', '\t', '\n', '"']).next().is_some_and(|last| OPTIONS.contains(&last))

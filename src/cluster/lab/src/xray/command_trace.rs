@@ -26,7 +26,7 @@ pub(crate) struct CommandTrace {
     pub(super) before: Arc<ClusterSnapshot>,
     pub(super) after: Option<Arc<ClusterSnapshot>>,
     /// Whether its frames and snapshots have been discarded.
-    pub(super) forgotten: bool,
+    pub(super) is_discarded: bool,
 }
 
 impl CommandTrace {
@@ -43,15 +43,15 @@ impl CommandTrace {
             exchanges: Exchanges::default(),
             before,
             after: None,
-            forgotten: false,
+            is_discarded: false,
         }
     }
 
     /// Discards the frames and snapshots to save memory.
-    pub(super) fn forget(&mut self) {
+    pub(super) fn discard_details(&mut self) {
         self.exchanges = Exchanges::default();
         self.before = Arc::default();
         self.after = None;
-        self.forgotten = true;
+        self.is_discarded = true;
     }
 }

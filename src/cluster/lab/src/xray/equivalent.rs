@@ -8,7 +8,7 @@ type Partitions<'a> = &'a dyn Fn(&str) -> Option<usize>;
 type Options<'a> = &'a [(&'a str, Option<&'a str>)];
 
 /// Equivalent options that take a value: the Kafka tools' form and kcat's.
-const SAME: &[(&str, &str)] = &[
+const EQUIVALENT_OPTIONS: &[(&str, &str)] = &[
     ("--bootstrap-server", "-b"),
     ("--topic", "-t"),
     ("--partition", "-p"),
@@ -55,7 +55,7 @@ pub(super) fn words(text: &str) -> Option<Vec<String>> {
 
 /// Quotes a word for bash.
 pub(crate) fn quoted(word: &str) -> String {
-    let plain = |letter: char| letter.is_ascii_alphanumeric() || "-_./:=,@%+".contains(letter);
+    let plain = |c: char| c.is_ascii_alphanumeric() || "-_./:=,@%+".contains(c);
     if !word.is_empty() && word.chars().all(plain) {
         word.to_owned()
     } else {
@@ -98,8 +98,8 @@ fn command(words: &[&str]) -> Vec<String> {
 }
 
 /// Appends kcat's form of an option. Returns `None` if kcat has no equivalent.
-fn same(command: &mut Vec<String>, name: &str, value: Option<&str>) -> Option<()> {
-    let (_, short) = SAME.iter().find(|(long, _)| *long == name)?;
+fn push_kcat_option(command: &mut Vec<String>, name: &str, value: Option<&str>) -> Option<()> {
+    let (_, short) = EQUIVALENT_OPTIONS.iter().find(|(long, _)| *long == name)?;
     command.extend([(*short).to_owned(), value?.to_owned()]);
     Some(())
 }
@@ -123,7 +123,7 @@ fn consume(options: Options<'_>) -> Option<Vec<String>> {
                 ("key.separator", text) => separator = text,
                 _ => return None,
             },
-            (name, value) => same(&mut kcat, name, value)?,
+            (name, value) => push_kcat_option(&mut kcat, name, value)?,
         }
     }
     if with_key {
@@ -148,7 +148,7 @@ fn produce(options: Options<'_>) -> Option<Vec<String>> {
                 ("key.separator", text) => separator = text,
                 _ => return None,
             },
-            (name, value) => same(&mut kcat, name, value)?,
+            (name, value) => push_kcat_option(&mut kcat, name, value)?,
         }
     }
     if with_key {
@@ -159,36 +159,36 @@ fn produce(options: Options<'_>) -> Option<Vec<String>> {
 
 fn list(options: Options<'_>) -> Option<Vec<String>> {
     let mut kcat = command(&["kcat", "-L"]);
-    let mut asks = false;
+    let mut is_query = false;
     for (name, value) in options {
         match *name {
-            "--describe" | "--list" => asks = true,
-            "--bootstrap-server" | "--topic" => same(&mut kcat, name, *value)?,
+            "--describe" | "--list" => is_query = true,
+            "--bootstrap-server" | "--topic" => push_kcat_option(&mut kcat, name, *value)?,
             _ => return None,
         }
     }
-    asks.then_some(kcat)
+    is_query.then_some(kcat)
 }
 
 fn offsets(options: Options<'_>, partitions: Partitions<'_>) -> Option<Vec<String>> {
     let mut kcat = command(&["kcat", "-Q"]);
-    let (mut places, mut time) = (Vec::new(), "-1");
+    let (mut targets, mut time) = (Vec::new(), "-1");
     for (name, value) in options {
         match (*name, (*value)?) {
-            ("--topic", topic) => places.extend((0..partitions(topic)?).map(|p| format!("{topic}:{p}"))),
-            ("--topic-partitions", list) if !list.contains('-') => places.extend(list.split(',').map(str::to_owned)),
+            ("--topic", topic) => targets.extend((0..partitions(topic)?).map(|p| format!("{topic}:{p}"))),
+            ("--topic-partitions", list) if !list.contains('-') => targets.extend(list.split(',').map(str::to_owned)),
             ("--time", "latest") => time = "-1",
             ("--time", "earliest") => time = "-2",
             ("--time", text) => time = text,
-            ("--bootstrap-server", _) => same(&mut kcat, name, *value)?,
+            ("--bootstrap-server", _) => push_kcat_option(&mut kcat, name, *value)?,
             _ => return None,
         }
     }
     // Each entry must name one partition, not a whole topic or a range.
-    if places.is_empty() || places.iter().any(|place| place.split(':').count() != 2) {
+    if targets.is_empty() || targets.iter().any(|target| target.split(':').count() != 2) {
         return None;
     }
-    kcat.extend(places.into_iter().flat_map(|place| ["-t".to_owned(), format!("{place}:{time}")]));
+    kcat.extend(targets.into_iter().flat_map(|target| ["-t".to_owned(), format!("{target}:{time}")]));
     Some(kcat)
 }
 
@@ -208,8 +208,8 @@ fn from_kcat(options: Options<'_>) -> Option<Vec<String>> {
         match (*name, *value) {
             ("-L" | "-Q" | "-P" | "-C" | "-G" | "-q" | "-u", _) => {}
             ("", Some(topic)) if group.is_some() => kafka.extend(command(&["--topic", topic])),
-            ("-t", Some(place)) if has("-Q") => {
-                let (partition, time) = place.rsplit_once(':')?;
+            ("-t", Some(target)) if has("-Q") => {
+                let (partition, time) = target.rsplit_once(':')?;
                 kafka.extend(command(&["--topic-partitions", partition, "--time", time]));
             }
             ("-o", Some("beginning")) => kafka.extend(command(&["--from-beginning"])),
@@ -220,7 +220,7 @@ fn from_kcat(options: Options<'_>) -> Option<Vec<String>> {
                 kafka.extend(command(&["--reader-property", "parse.key=true", "--reader-property", &separator]));
             }
             (name, Some(value)) => {
-                let (long, _) = SAME.iter().find(|(_, short)| *short == name && name != "-X")?;
+                let (long, _) = EQUIVALENT_OPTIONS.iter().find(|(_, short)| *short == name && name != "-X")?;
                 kafka.extend(command(&[long, value]));
             }
             _ => return None,
@@ -288,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn others_have_none() {
+    fn unsupported_commands_have_no_equivalent() {
         let cases = [
             "ls -l",
             "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic orders",

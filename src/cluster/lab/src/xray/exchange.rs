@@ -12,8 +12,8 @@ use ottla_world::Time;
 use std::{collections::VecDeque, sync::Arc};
 
 /// The numbers of initial and of most recent exchanges to store.
-const FIRST: usize = 200;
-const NEWEST: usize = 100;
+const MAX_INITIAL: usize = 200;
+const MAX_NEWEST: usize = 100;
 /// The maximum size of the stored frames per command, in bytes.
 const MAX_BYTES: usize = 512 * 1024;
 
@@ -41,7 +41,7 @@ pub(super) struct Exchange {
     /// Whether its connection uses TLS.
     has_tls: bool,
     pub(super) request: Frame,
-    pub(super) answer: Option<(Time, Frame)>,
+    pub(super) response: Option<(Time, Frame)>,
 }
 
 /// The exchanges of a command. Checkpoints share the initial ones.
@@ -56,8 +56,8 @@ pub(super) struct Exchanges {
 impl Exchanges {
     /// Stores a frame if it fits. The initial exchanges may use only half of the budget.
     fn frame(&mut self, number: u32, bytes: &Bytes) -> Frame {
-        let room = if (number as usize) < FIRST { MAX_BYTES / 2 } else { MAX_BYTES };
-        let fits = self.stored_bytes + bytes.len() <= room;
+        let budget_bytes = if (number as usize) < MAX_INITIAL { MAX_BYTES / 2 } else { MAX_BYTES };
+        let fits = self.stored_bytes + bytes.len() <= budget_bytes;
         if fits {
             self.stored_bytes += bytes.len();
         }
@@ -66,20 +66,21 @@ impl Exchanges {
 
     /// Records a request sent to a node. Returns its number and correlation id, or `None` if the frame is neither a
     /// request nor part of a TLS handshake.
-    pub(super) fn ask(&mut self, at: Time, node: i32, frame: &Bytes, has_tls: bool) -> Option<(u32, i32)> {
+    pub(super) fn record_request(&mut self, at: Time, node: i32, frame: &Bytes, has_tls: bool) -> Option<(u32, i32)> {
         let (api_key, version, correlation_id) = match tls_record_size(frame) {
             Some(_) => (TLS_FRAME, ExchangeRow::NO_VERSION, i32::MIN),
             None => ottla_wire::peek_api(frame)?,
         };
-        if self.newest.len() == NEWEST
-            && let Some(gone) = self.newest.pop_front()
+        if self.newest.len() == MAX_NEWEST
+            && let Some(evicted) = self.newest.pop_front()
         {
-            self.stored_bytes -= gone.request.stored_bytes() + gone.answer.map_or(0, |(_, frame)| frame.stored_bytes());
+            self.stored_bytes -=
+                evicted.request.stored_bytes() + evicted.response.map_or(0, |(_, frame)| frame.stored_bytes());
         }
         let (number, request) = (self.count, self.frame(self.count, frame));
         self.count += 1;
-        let exchange = Exchange { number, at, node, api_key, version, has_tls, request, answer: None };
-        if self.first.len() < FIRST {
+        let exchange = Exchange { number, at, node, api_key, version, has_tls, request, response: None };
+        if self.first.len() < MAX_INITIAL {
             Arc::make_mut(&mut self.first).push(exchange);
         } else {
             self.newest.push_back(exchange);
@@ -88,24 +89,24 @@ impl Exchanges {
     }
 
     /// Records the response to exchange `number`.
-    pub(super) fn answer(&mut self, at: Time, number: u32, frame: &Bytes) {
+    pub(super) fn record_response(&mut self, at: Time, number: u32, frame: &Bytes) {
         if self.get(number).is_none() {
             return;
         }
-        let answer = Some((at, self.frame(number, frame)));
-        if let Some(one) = self.newest.iter_mut().find(|one| one.number == number) {
-            one.answer = answer;
-        } else if let Some(one) = Arc::make_mut(&mut self.first).get_mut(number as usize) {
-            one.answer = answer;
+        let response = Some((at, self.frame(number, frame)));
+        if let Some(exchange) = self.newest.iter_mut().find(|exchange| exchange.number == number) {
+            exchange.response = response;
+        } else if let Some(exchange) = Arc::make_mut(&mut self.first).get_mut(number as usize) {
+            exchange.response = response;
         }
     }
 
     pub(super) fn get(&self, number: u32) -> Option<&Exchange> {
-        self.first.iter().chain(&self.newest).find(|one| one.number == number)
+        self.first.iter().chain(&self.newest).find(|exchange| exchange.number == number)
     }
 
     /// The number of exchanges that were dropped.
-    pub(super) fn left_out(&self) -> u32 {
+    pub(super) fn dropped_count(&self) -> u32 {
         self.count - (self.first.len() + self.newest.len()) as u32
     }
 
@@ -120,8 +121,8 @@ impl Exchange {
             TLS_FRAME => frames::tls_name(self.request.bytes.as_deref().unwrap_or_default()),
             key => ottla_wire::api::api_name(key).to_owned(),
         };
-        let mut errors = self.explained_answer().map(|answer| errors(&answer.parts)).unwrap_or_default();
-        let stored = [&self.request].into_iter().chain(self.answer.as_ref().map(|(_, frame)| frame));
+        let mut errors = self.explained_response().map(|response| errors(&response.parts)).unwrap_or_default();
+        let stored = [&self.request].into_iter().chain(self.response.as_ref().map(|(_, frame)| frame));
         for bytes in stored.flat_map(|frame| &frame.bytes).filter(|bytes| tls_record_size(bytes).is_some()) {
             errors.extend(frames::tls_alert(bytes));
         }
@@ -132,7 +133,7 @@ impl Exchange {
             api,
             version: self.version,
             request_bytes: self.request.size,
-            answer: self.answer.as_ref().map(|(at, frame)| (at.as_micros(), frame.size)),
+            answer: self.response.as_ref().map(|(at, frame)| (at.as_micros(), frame.size)),
             errors,
         }
     }
@@ -141,8 +142,8 @@ impl Exchange {
         self.request.bytes.as_ref().map(|bytes| self.explain(bytes, true))
     }
 
-    pub(super) fn explained_answer(&self) -> Option<Explained> {
-        self.answer.as_ref()?.1.bytes.as_ref().map(|bytes| self.explain(bytes, false))
+    pub(super) fn explained_response(&self) -> Option<Explained> {
+        self.response.as_ref()?.1.bytes.as_ref().map(|bytes| self.explain(bytes, false))
     }
 
     fn explain(&self, bytes: &Bytes, is_request: bool) -> Explained {
@@ -164,9 +165,9 @@ impl Exchange {
 /// The distinct error names in a response.
 fn errors(parts: &[Part]) -> Vec<String> {
     let mut names = Vec::new();
-    let mut open: Vec<&Part> = parts.iter().rev().collect();
-    while let Some(part) = open.pop() {
-        open.extend(part.parts.iter().rev());
+    let mut stack: Vec<&Part> = parts.iter().rev().collect();
+    while let Some(part) = stack.pop() {
+        stack.extend(part.parts.iter().rev());
         if part.name.ends_with("ErrorCode") && part.value != "NONE" && !names.contains(&part.value) {
             names.push(part.value.clone());
         }
@@ -179,21 +180,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_first_and_the_newest_are_kept_within_bounds() {
+    fn the_first_and_newest_exchanges_are_stored_within_the_budget() {
         let mut all = Exchanges::default();
         let request = |size: usize| Bytes::from([vec![0, 3, 0, 12, 0, 0, 0, 7], vec![0; size]].concat());
         for n in 0..1000 {
-            let (number, correlation_id) = all.ask(Time::from_micros(n), 1, &request(1000), false).unwrap();
+            let (number, correlation_id) = all.record_request(Time::from_micros(n), 1, &request(1000), false).unwrap();
             assert_eq!((u64::from(number), correlation_id), (n, 7));
-            all.answer(Time::from_micros(n + 1), number, &request(2000));
+            all.record_response(Time::from_micros(n + 1), number, &request(2000));
             assert!(all.stored_bytes <= MAX_BYTES);
         }
-        assert_eq!((all.count, all.left_out(), all.rows().len()), (1000, 700, 300));
+        assert_eq!((all.count, all.dropped_count(), all.rows().len()), (1000, 700, 300));
         assert!(all.get(0).is_some() && all.get(500).is_none() && all.get(999).is_some());
-        assert_eq!(all.ask(Time::ZERO, 1, &Bytes::from_static(b"abc"), false), None);
-        all.answer(Time::ZERO, 500, &request(1));
-        let kept = all.first.iter().chain(&all.newest);
-        let kept = kept.map(|one| one.request.stored_bytes() + one.answer.as_ref().unwrap().1.stored_bytes());
-        assert_eq!(kept.sum::<usize>(), all.stored_bytes);
+        assert_eq!(all.record_request(Time::ZERO, 1, &Bytes::from_static(b"abc"), false), None);
+        all.record_response(Time::ZERO, 500, &request(1));
+        let stored = all.first.iter().chain(&all.newest);
+        let stored = stored
+            .map(|exchange| exchange.request.stored_bytes() + exchange.response.as_ref().unwrap().1.stored_bytes());
+        assert_eq!(stored.sum::<usize>(), all.stored_bytes);
     }
 }

@@ -9,20 +9,22 @@ use crate::{
 use ottla_world::Time;
 
 /// The faults that were injected through the UI, with their times.
-pub(super) fn pressed(lab: &Lab) -> impl Iterator<Item = (Time, String)> {
+pub(super) fn from_ui(lab: &Lab) -> impl Iterator<Item = (Time, String)> {
     lab.entries().iter().map(|entry| (entry.at, &entry.input)).filter_map(|(at, input)| {
-        let words = match input {
-            LabInput::Node { node, action } => node_command(&lab.name(*node), *action),
-            LabInput::Link { from, to, action } => link_command((&lab.name(*from), &lab.name(*to)), false, *action),
-            LabInput::HealAll => MEND.to_owned(),
+        let description = match input {
+            LabInput::Node { node, action } => node_command(&lab.node_name(*node), *action),
+            LabInput::Link { from, to, action } => {
+                link_command((&lab.node_name(*from), &lab.node_name(*to)), false, *action)
+            }
+            LabInput::HealAll => HEAL_ALL.to_owned(),
             LabInput::KillClient { pid } => msg!(script_kill_client, pid),
             _ => return None,
         };
-        Some((at, words))
+        Some((at, description))
     })
 }
 
-const MEND: &str = msg!(script_heal_all);
+const HEAL_ALL: &str = msg!(script_heal_all);
 
 /// Describes a typed `fault` command. Returns `None` if it is combined with other commands, is invalid or changes
 /// nothing.
@@ -31,14 +33,16 @@ pub(super) fn typed(lab: &Lab, text: &str) -> Option<String> {
     Some(match FaultCommand::parse(&words).ok()? {
         FaultCommand::Node(target, action) => {
             let target = match target {
-                FaultTarget::Node(id) => lab.name(id),
+                FaultTarget::Node(id) => lab.node_name(id),
                 FaultTarget::LeaderOf(topic, partition) => msg!(script_leader, topic, partition),
                 FaultTarget::Controller => msg!(script_controller).to_owned(),
             };
             node_command(&target, action)
         }
-        FaultCommand::Link { from, to, action, both } => link_command((&lab.name(from), &lab.name(to)), both, action),
-        FaultCommand::HealAll => MEND.to_owned(),
+        FaultCommand::Link { from, to, action, both } => {
+            link_command((&lab.node_name(from), &lab.node_name(to)), both, action)
+        }
+        FaultCommand::HealAll => HEAL_ALL.to_owned(),
         FaultCommand::List | FaultCommand::Help => return None,
     })
 }
@@ -61,12 +65,12 @@ fn node_command(target: &str, action: NodeAction) -> String {
 }
 
 fn link_command((from, to): (&str, &str), both_ways: bool, action: LinkAction) -> String {
-    let way = if both_ways { msg!(script_both_ways, from, to) } else { msg!(script_one_way, from, to) };
+    let direction = if both_ways { msg!(script_both_ways, from, to) } else { msg!(script_one_way, from, to) };
     match action {
-        LinkAction::Cut => msg!(script_cut_link, direction = way),
-        LinkAction::Heal => msg!(script_heal_link, direction = way),
-        LinkAction::Slow(ms) => msg!(script_slow_link, ms, direction = way),
-        LinkAction::Lossy(percent) => msg!(script_lossy_link, percent, direction = way),
-        LinkAction::LoseNext(count) => msg!(script_drop_packets, count, direction = way),
+        LinkAction::Cut => msg!(script_cut_link, direction),
+        LinkAction::Heal => msg!(script_heal_link, direction),
+        LinkAction::Slow(ms) => msg!(script_slow_link, ms, direction),
+        LinkAction::Lossy(percent) => msg!(script_lossy_link, percent, direction),
+        LinkAction::LoseNext(count) => msg!(script_drop_packets, count, direction),
     }
 }

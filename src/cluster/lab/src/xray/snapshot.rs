@@ -27,22 +27,22 @@ pub(super) struct ClusterSnapshot {
 
 impl ClusterSnapshot {
     pub(super) fn capture(world: &World, cluster: &Cluster) -> ClusterSnapshot {
-        let mut reading =
+        let mut snapshot =
             ClusterSnapshot { image: crate::views::metadata_of(world, cluster), ..ClusterSnapshot::default() };
         for id in cluster.ids(NodeKind::Broker) {
             let Some(view) = cluster.broker(world, id).map(|broker| broker.view()) else { continue };
             for p in view.partitions.into_iter().filter(|p| p.role == ReplicaRole::Leader) {
-                reading.logs.insert((p.topic, p.partition), (p.log_start_offset, p.log_end_offset));
+                snapshot.logs.insert((p.topic, p.partition), (p.log_start_offset, p.log_end_offset));
             }
             for group in view.groups {
                 let offsets = group.offsets.into_iter();
                 let id = &group.group_id;
-                reading.committed.extend(offsets.map(|((topic, p), offset)| (format!("{id}: {topic}-{p}"), offset)));
+                snapshot.committed.extend(offsets.map(|((topic, p), offset)| (format!("{id}: {topic}-{p}"), offset)));
                 let state = format!("{}, {}", group.state, group.members.len());
-                reading.groups.insert(group.group_id, state);
+                snapshot.groups.insert(group.group_id, state);
             }
         }
-        reading
+        snapshot
     }
 
     /// Lists the differences from a later snapshot, with internal topics last.
@@ -55,16 +55,16 @@ impl ClusterSnapshot {
         }
         differences(ChangeKind::Group, &self.groups, &later.groups, &mut rows);
         differences(ChangeKind::Committed, &self.committed, &later.committed, &mut rows);
-        let marks = |reading: &ClusterSnapshot, pick: fn(&(i64, i64)) -> i64| -> BTreeMap<String, i64> {
-            let marks = reading.logs.iter().map(|((topic, p), log)| (format!("{topic}-{p}"), pick(log)));
-            marks.filter(|(_, offset)| *offset > 0).collect()
+        let offsets = |snapshot: &ClusterSnapshot, pick: fn(&(i64, i64)) -> i64| -> BTreeMap<String, i64> {
+            let offsets = snapshot.logs.iter().map(|((topic, p), log)| (format!("{topic}-{p}"), pick(log)));
+            offsets.filter(|(_, offset)| *offset > 0).collect()
         };
         // A partition that has lost its leader is not reported as removed.
-        let known = |name: &ChangeRow| name.after.is_some();
+        let still_exists = |name: &ChangeRow| name.after.is_some();
         let mut logs = Vec::new();
-        differences(ChangeKind::LogStart, &marks(self, |log| log.0), &marks(later, |log| log.0), &mut logs);
-        differences(ChangeKind::LogEnd, &marks(self, |log| log.1), &marks(later, |log| log.1), &mut logs);
-        rows.extend(logs.into_iter().filter(known));
+        differences(ChangeKind::LogStart, &offsets(self, |log| log.0), &offsets(later, |log| log.0), &mut logs);
+        differences(ChangeKind::LogEnd, &offsets(self, |log| log.1), &offsets(later, |log| log.1), &mut logs);
+        rows.extend(logs.into_iter().filter(still_exists));
         rows.stable_sort_by_key(|row| row.name.starts_with("__"));
         rows.truncate(MAX_CHANGES);
         rows
@@ -107,12 +107,12 @@ fn partition_changes(name: &str, old: &PartitionState, new: &PartitionState, row
         (ChangeKind::Isr, Some(list(&old.isr)), Some(list(&new.isr))),
     ];
     let changed = pairs.into_iter().filter(|(_, before, after)| before != after);
-    rows.extend(changed.map(|(what, before, after)| ChangeRow { what, name: name.to_owned(), before, after }));
+    rows.extend(changed.map(|(kind, before, after)| ChangeRow { what: kind, name: name.to_owned(), before, after }));
 }
 
 /// All dynamic configs, keyed by resource name and config key.
 fn configs(image: &MetadataImage) -> BTreeMap<String, String> {
-    let of = |resource: &ConfigResource| -> Vec<(String, String)> {
+    let configs_of = |resource: &ConfigResource| -> Vec<(String, String)> {
         let owner = match resource {
             ConfigResource::Broker(id) => format!("broker {id}"),
             ConfigResource::DefaultBroker => "brokers".to_owned(),
@@ -121,20 +121,21 @@ fn configs(image: &MetadataImage) -> BTreeMap<String, String> {
         let settings = image.configs(resource).into_iter().flatten();
         settings.map(|(key, value)| (format!("{owner}: {key}"), value.clone())).collect()
     };
-    image.configured_resources().flat_map(of).collect()
+    image.configured_resources().flat_map(configs_of).collect()
 }
 
 fn differences<T: PartialEq + Display>(
-    what: ChangeKind,
+    kind: ChangeKind,
     old: &BTreeMap<String, T>,
     new: &BTreeMap<String, T>,
     rows: &mut Vec<ChangeRow>,
 ) {
     let text = |value: Option<&T>| value.map(T::to_string);
-    let gone = old.iter().filter(|(name, _)| !new.contains_key(*name));
-    let gone = gone.map(|(name, was)| (name, Some(was), None));
-    let changed = new.iter().map(|(name, is)| (name, old.get(name), Some(is))).filter(|(_, was, is)| was != is);
-    for (name, was, is) in gone.chain(changed) {
-        rows.push(ChangeRow { what, name: name.clone(), before: text(was), after: text(is) });
+    let removed = old.iter().filter(|(name, _)| !new.contains_key(*name));
+    let removed = removed.map(|(name, before)| (name, Some(before), None));
+    let changed =
+        new.iter().map(|(name, after)| (name, old.get(name), Some(after))).filter(|(_, before, after)| before != after);
+    for (name, before, after) in removed.chain(changed) {
+        rows.push(ChangeRow { what: kind, name: name.clone(), before: text(before), after: text(after) });
     }
 }

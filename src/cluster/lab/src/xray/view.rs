@@ -15,33 +15,32 @@ const MAX_HEX_BYTES: usize = 4096;
 impl Lab {
     /// The trace of the command that starts at a typed line, or `None` if there is none or it has been evicted.
     pub fn xray(&self, line: u64) -> Option<XrayView> {
-        let traced = self.xray.traces.get(&line)?;
+        let trace = self.xray.traces.get(&line)?;
         let now = || Arc::new(ClusterSnapshot::capture(&self.world, &self.cluster));
-        let (changes, later) = match &traced.after {
-            _ if traced.forgotten => Default::default(),
-            None => (traced.before.changes(&now()), Vec::new()),
+        let (changes, later) = match &trace.after {
+            _ if trace.is_discarded => Default::default(),
+            None => (trace.before.changes(&now()), Vec::new()),
             Some(after) => {
                 let mut newer =
-                    self.xray.traces.range((Bound::Excluded(line), Bound::Unbounded)).map(|(_, traced)| traced);
-                let next =
-                    newer.find(|next| Some(next.at) >= traced.ended).map_or_else(now, |next| next.before.clone());
-                (traced.before.changes(after), after.changes(&next))
+                    self.xray.traces.range((Bound::Excluded(line), Bound::Unbounded)).map(|(_, trace)| trace);
+                let next = newer.find(|next| Some(next.at) >= trace.ended).map_or_else(now, |next| next.before.clone());
+                (trace.before.changes(after), after.changes(&next))
             }
         };
         let image = crate::views::metadata_of(&self.world, &self.cluster);
         let partitions = |topic: &str| Some(image.as_ref()?.topic(topic)?.partitions.len());
         Some(XrayView {
             line,
-            terminal: traced.terminal,
-            text: traced.text.clone(),
-            at_us: traced.at.as_micros(),
-            ended_us: traced.ended.map(|at| at.as_micros()),
-            exchanges: traced.exchanges.rows(),
-            left_out: traced.exchanges.left_out(),
-            forgotten: traced.forgotten,
+            terminal: trace.terminal,
+            text: trace.text.clone(),
+            at_us: trace.at.as_micros(),
+            ended_us: trace.ended.map(|at| at.as_micros()),
+            exchanges: trace.exchanges.rows(),
+            left_out: trace.exchanges.dropped_count(),
+            forgotten: trace.is_discarded,
             changes,
             later,
-            other_tool: equivalent::for_command(&traced.text, &partitions),
+            other_tool: equivalent::for_command(&trace.text, &partitions),
         })
     }
 
@@ -49,17 +48,17 @@ impl Lab {
     pub fn xray_exchange(&self, line: u64, number: u32) -> Option<OpenedExchange> {
         let exchange = self.xray.traces.get(&line)?.exchanges.get(number)?;
         let image = crate::views::metadata_of(&self.world, &self.cluster);
-        let open = |frame, explained| opened(frame, explained, image.as_deref());
+        let view_of = |frame, explained| frame_view(frame, explained, image.as_deref());
         Some(OpenedExchange {
             line,
             number,
-            request: open(&exchange.request, exchange.explained_request()),
-            answer: exchange.answer.as_ref().map(|(_, frame)| open(frame, exchange.explained_answer())),
+            request: view_of(&exchange.request, exchange.explained_request()),
+            answer: exchange.response.as_ref().map(|(_, frame)| view_of(frame, exchange.explained_response())),
         })
     }
 }
 
-fn opened(frame: &Frame, explained: Option<Explained>, image: Option<&MetadataImage>) -> OpenedFrame {
+fn frame_view(frame: &Frame, explained: Option<Explained>, image: Option<&MetadataImage>) -> OpenedFrame {
     let Some(explained) = explained else { return OpenedFrame { size: frame.size, ..OpenedFrame::default() } };
     let mut hex = String::new();
     for byte in frame.bytes.iter().flatten().take(MAX_HEX_BYTES) {

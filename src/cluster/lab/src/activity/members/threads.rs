@@ -1,7 +1,7 @@
 //! Combines the stream threads of a process into one [`Member`](super::Member). For the coordinator, each thread is a
 //! separate member.
 
-use super::{Members, Place};
+use super::{Members, PartitionKey};
 use ottla_collections::OrderedMap;
 use ottla_world::Pid;
 use std::collections::BTreeSet;
@@ -13,7 +13,7 @@ pub(in crate::activity) type MemberKey = (Pid, Option<u32>);
 #[derive(Clone, Debug, Default)]
 pub(super) struct StreamThread {
     pub(super) member_id: String,
-    owned: BTreeSet<Place>,
+    owned: BTreeSet<PartitionKey>,
 }
 
 pub(super) type StreamThreads = Arc<OrderedMap<MemberKey, StreamThread>>;
@@ -25,7 +25,11 @@ impl Members {
     }
 
     /// Records the partitions that one member owns, and returns those that its whole process owns.
-    pub(in crate::activity) fn combine_owned(&mut self, key: MemberKey, mut owned: BTreeSet<Place>) -> BTreeSet<Place> {
+    pub(in crate::activity) fn combine_owned(
+        &mut self,
+        key: MemberKey,
+        mut owned: BTreeSet<PartitionKey>,
+    ) -> BTreeSet<PartitionKey> {
         let Some(thread) = self.thread_mut(key) else { return owned };
         thread.owned.clone_from(&owned);
         if let Some(process) = self.members.get(&key.0) {

@@ -14,7 +14,7 @@ use std::collections::VecDeque;
 /// A broker closes a connection that has more requests than this.
 const MAX_PENDING: usize = 1000;
 
-/// How a client describes itself. Two instances of an application do so alike.
+/// A client's `client.id` and software version. Two instances of an application have the same.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct ClientName {
     pub(super) client_id: String,
@@ -36,7 +36,7 @@ pub(super) struct Connection {
 #[derive(Clone, Debug)]
 pub(super) enum Pending {
     Produce(Pid, Vec<SentBatch>),
-    /// With its group.
+    /// A `JoinGroup` request, with its group ID.
     JoinGroup(String),
     Fetch,
 }
@@ -77,7 +77,7 @@ impl Outside {
                 Pending::Fetch
             }
             RequestKind::JoinGroup(r) => {
-                self.meet_member(at, connection, &r.group_id, &r.member_id);
+                self.register_member(at, connection, &r.group_id, &r.member_id);
                 Pending::JoinGroup(r.group_id.to_string())
             }
             RequestKind::Heartbeat(r) => {
@@ -113,7 +113,7 @@ impl Outside {
                 self.produced(activity, (at, pid, connection.node), &batches, &response)
             }
             Pending::JoinGroup(group) if let ResponseKind::JoinGroup(response) = decode(ApiKey::JoinGroup)? => {
-                self.meet_member(at, connection, &group, &response.member_id)?;
+                self.register_member(at, connection, &group, &response.member_id)?;
                 self.groups.get_mut(&group)?.assignor =
                     response.protocol_name.filter(|name| !name.is_empty())?.to_string();
                 Some(())

@@ -5,7 +5,7 @@ use super::{
     connection::{ClientName, Connection},
 };
 use crate::{
-    activity::{Activity, Place},
+    activity::{Activity, PartitionKey},
     messages::msg,
     protocol::{EventKind, EventLine},
 };
@@ -13,13 +13,13 @@ use ottla_broker::{GroupKind, GroupView, MemberView};
 use ottla_collections::OrderedMap;
 use ottla_world::{Pid, Time};
 
-/// T marks the consumers in the console's terminal.
+/// The letters that label consumers. T is reserved for the consumers in the console's terminal.
 const LETTERS: &[u8] = b"ABCDEFGHIJKLMNOPQRSUVWXYZ";
 /// How long a consumer is remembered after it has left its group and closed its connection.
 const GRACE_MS: u64 = 5000;
 /// If no rebalance has started this long after an event, the event causes none.
-const CAUSE_MS: u64 = 1000;
-/// A sentence counts the partitions if there are more than this, and names at most this many moves.
+const MAX_REBALANCE_DELAY_MS: u64 = 1000;
+/// The maximum number of partitions, and of moves, that an event lists by name.
 const MAX_NAMED: usize = 3;
 
 #[derive(Clone, Debug)]
@@ -35,7 +35,7 @@ pub(super) struct Consumer {
 }
 
 impl Consumer {
-    fn is(&self, group: &str, member: &str) -> bool {
+    fn is_member(&self, group: &str, member: &str) -> bool {
         self.membership.as_ref().is_some_and(|(own_group, id)| id == member && own_group == group)
     }
 }
@@ -46,18 +46,21 @@ pub(super) struct GroupHistory {
     /// The last stable generation, its start, and the letter of each partition's owner in it.
     pub(super) generation: i32,
     pub(super) rebalanced_at: Time,
-    pub(super) owners: OrderedMap<Place, char>,
+    pub(super) owners: OrderedMap<PartitionKey, char>,
     /// The first event since then that starts a rebalance.
     cause: Option<(Time, u64)>,
 }
 
-pub(super) fn assigned(member: &MemberView) -> impl Iterator<Item = Place> {
+pub(super) fn assigned(member: &MemberView) -> impl Iterator<Item = PartitionKey> {
     member.assignment.iter().flat_map(|(topic, partitions)| partitions.iter().map(|index| (topic.clone(), *index)))
 }
 
 impl Outside {
     pub(super) fn member(&self, group: &str, id: &str) -> Option<(Pid, &Consumer)> {
-        self.consumers.iter().find(|(_, consumer)| consumer.is(group, id)).map(|(pid, consumer)| (*pid, consumer))
+        self.consumers
+            .iter()
+            .find(|(_, consumer)| consumer.is_member(group, id))
+            .map(|(pid, consumer)| (*pid, consumer))
     }
 
     fn add_consumer(&mut self, at: Time, name: ClientName) -> Pid {
@@ -74,7 +77,13 @@ impl Outside {
     }
 
     /// Records a member ID on a connection. A consumer that gets a new ID there keeps its letter.
-    pub(super) fn meet_member(&mut self, at: Time, connection: &mut Connection, group: &str, id: &str) -> Option<()> {
+    pub(super) fn register_member(
+        &mut self,
+        at: Time,
+        connection: &mut Connection,
+        group: &str,
+        id: &str,
+    ) -> Option<()> {
         if id.is_empty() {
             return None;
         }
@@ -89,7 +98,8 @@ impl Outside {
         Some(())
     }
 
-    /// A member whose first request is a heartbeat joined before the server restarted, so its generation is no news.
+    /// Records a heartbeat. A member whose first request is a heartbeat joined before the server restarted, so its
+    /// generation is not reported as a rebalance.
     pub(super) fn heartbeat(
         &mut self,
         at: Time,
@@ -98,7 +108,7 @@ impl Outside {
         generation: i32,
     ) -> Option<()> {
         let is_resumed = generation > 0 && self.member(group, id).is_none();
-        self.meet_member(at, connection, group, id)?;
+        self.register_member(at, connection, group, id)?;
         if is_resumed {
             self.consumers.get_mut(&connection.member?)?.is_in_group = true;
             self.groups.get_mut(group).filter(|history| history.generation == 0)?.generation = generation;
@@ -114,23 +124,23 @@ impl Outside {
     pub(super) fn expire_member(&mut self, line: &EventLine) -> bool {
         let EventKind::MemberLate { group, member, .. } = &line.what else { return false };
         self.expect_rebalance(group, Time::from_micros(line.at_us), line.id);
-        let Some(consumer) = self.consumers.values_mut().find(|it| it.is(group, member)) else { return false };
+        let Some(consumer) = self.consumers.values_mut().find(|it| it.is_member(group, member)) else { return false };
         consumer.is_expired = true;
         consumer.is_in_group
     }
 
     /// Logs what has changed in the groups, and forgets the consumers that have gone.
     pub(super) fn sample_groups(&mut self, activity: &mut Activity, now: Time) {
-        let (groups, mut causes) = (activity.coordinated.sampled(), Vec::new());
+        let (groups, mut causes) = (activity.coordinated_groups.sampled(), Vec::new());
         for consumer in self.consumers.values_mut() {
             let (Some((group, id)), letter) = (&consumer.membership, consumer.letter) else { continue };
-            let is_in =
+            let is_member =
                 groups.get(group).is_some_and(|it| it.group.members.iter().any(|member| member.member_id == *id));
-            if std::mem::replace(&mut consumer.is_in_group, is_in) == is_in {
+            if std::mem::replace(&mut consumer.is_in_group, is_member) == is_member {
                 continue;
             }
             consumer.seen_at = now;
-            let text = match (is_in, std::mem::take(&mut consumer.is_expired)) {
+            let text = match (is_member, std::mem::take(&mut consumer.is_expired)) {
                 (true, _) => msg!(event_member_joined, letter, group),
                 (false, false) => msg!(event_member_left, letter, group),
                 (false, true) => msg!(event_member_removed, letter, group),
@@ -149,7 +159,7 @@ impl Outside {
         let (id, generation) = (&group.group_id, group.generation);
         let history = self.groups.get_mut(id)?;
         if group.members.is_empty() || (group.state == "Stable" && history.generation == generation) {
-            history.cause.take_if(|(at, _)| now > at.plus_millis(CAUSE_MS));
+            history.cause.take_if(|(at, _)| now > at.plus_millis(MAX_REBALANCE_DELAY_MS));
             return None;
         }
         // The members of a share group own no partitions.
@@ -159,18 +169,19 @@ impl Outside {
         let letter = |member: &MemberView| self.member(id, &member.member_id).map(|(_, consumer)| consumer.letter);
         let mut owners = OrderedMap::new();
         for (member, letter) in group.members.iter().filter_map(|member| Some((member, letter(member)?))) {
-            owners.extend(assigned(member).map(|place| (place, letter)));
+            owners.extend(assigned(member).map(|topic_partition| (topic_partition, letter)));
         }
         let history = self.groups.get_mut(id)?;
         let sentences = [msg!(event_group_rebalanced, group = id)].into_iter().chain(moves(&history.owners, &owners));
         let text = Vec::from_iter(sentences).join(". ");
         (history.generation, history.rebalanced_at, history.owners) = (generation, now, owners);
-        let because = history.cause.take().map(|(_, line)| line);
-        activity.events.add_sentence(now, EventKind::Rebalanced { group: id.clone(), generation }, text, because);
+        let cause_id = history.cause.take().map(|(_, line)| line);
+        activity.events.add_sentence(now, EventKind::Rebalanced { group: id.clone(), generation }, text, cause_id);
         Some(())
     }
 
-    /// Fetches that fit no group member belong to a consumer that assigns its own partitions.
+    /// Updates the list of consumers. Fetches that match no group member belong to a consumer that assigns its own
+    /// partitions.
     fn sample_consumers(&mut self, now: Time) {
         let mut fetching = Vec::from_iter(self.connections.values().filter(|it| !it.fetches.partitions.is_empty()));
         let members = self.consumers.values().filter(|consumer| consumer.membership.is_some());
@@ -190,13 +201,16 @@ impl Outside {
 }
 
 /// Describes the partitions that have a new owner.
-fn moves(before: &OrderedMap<Place, char>, after: &OrderedMap<Place, char>) -> Vec<String> {
+fn moves(before: &OrderedMap<PartitionKey, char>, after: &OrderedMap<PartitionKey, char>) -> Vec<String> {
     if before == after {
         return vec![msg!(event_no_partition_moved).to_owned()];
     }
     let mut moved: OrderedMap<(char, Option<char>), Vec<String>> = OrderedMap::new();
-    for (place, to) in after.iter().filter(|(place, to)| before.get(*place) != Some(to)) {
-        moved.entry((*to, before.get(place).copied())).or_default().push(format!("{}-{}", place.0, place.1));
+    for (topic_partition, to) in after.iter().filter(|(topic_partition, to)| before.get(*topic_partition) != Some(to)) {
+        moved
+            .entry((*to, before.get(topic_partition).copied()))
+            .or_default()
+            .push(format!("{}-{}", topic_partition.0, topic_partition.1));
     }
     let describe = |((to, from), names): (&(char, Option<char>), &Vec<String>)| {
         let partitions =

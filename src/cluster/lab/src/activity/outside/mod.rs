@@ -79,7 +79,7 @@ pub(super) fn observe(activity: &mut Activity, world: &World, cluster: &Cluster,
         // A connection that both ends close at once is not traced as closed.
         let closed = Vec::from_iter(outside.connections.keys().copied().filter(|id| !world.has_connection(*id)));
         closed.into_iter().for_each(|id| outside.close(id));
-        activity.talks.retain(|id, talk| !talk.client.is_outside() || world.has_connection(*id));
+        activity.connections.retain(|id, observed| !observed.client.is_outside() || world.has_connection(*id));
         outside.sample_producers(world.now());
         outside.sample_groups(activity, world.now());
     }
@@ -94,7 +94,7 @@ pub(super) fn observe(activity: &mut Activity, world: &World, cluster: &Cluster,
     lines
 }
 
-/// A test suite may create and delete any number of topics.
+/// Removes deleted topics from the ledger, because a test suite may create and delete any number of them.
 fn forget_deleted_topics(activity: &mut Activity, line: &EventLine) {
     let EventKind::Decided { changes, .. } = &line.what else { return };
     for change in changes {

@@ -7,7 +7,7 @@ use super::{
     Outside,
     connection::{ClientName, Connection, Pending, topic_name},
 };
-use crate::activity::Place;
+use crate::activity::PartitionKey;
 use ottla_collections::{OrderedMap, StableSort};
 use ottla_controller::MetadataImage;
 use ottla_wire::messages::FetchRequest;
@@ -18,7 +18,7 @@ use ottla_world::{ConnectionId, Time};
 pub(super) struct Fetches {
     pub(super) at: Time,
     pub(super) reads_committed: bool,
-    pub(super) partitions: OrderedMap<Place, Position>,
+    pub(super) partitions: OrderedMap<PartitionKey, Position>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -32,15 +32,15 @@ impl Fetches {
     pub(super) fn request(&mut self, at: Time, image: &MetadataImage, request: &FetchRequest) {
         let last_at = std::mem::replace(&mut self.at, at);
         self.reads_committed = request.isolation_level == 1;
-        let drop = |position: &mut Position| _ = position.dropped_at.get_or_insert(last_at);
+        let mark_dropped = |position: &mut Position| _ = position.dropped_at.get_or_insert(last_at);
         if request.session_epoch <= 0 {
             self.partitions.retain(|(topic, _), _| image.topic(topic).is_some());
-            self.partitions.values_mut().for_each(drop);
+            self.partitions.values_mut().for_each(mark_dropped);
         }
         for topic in &request.forgotten_topics_data {
             let name = topic_name(image, &topic.topic, topic.topic_id).unwrap_or_default();
             for index in &topic.partitions {
-                self.partitions.get_mut(&(name.to_owned(), *index)).into_iter().for_each(drop);
+                self.partitions.get_mut(&(name.to_owned(), *index)).into_iter().for_each(mark_dropped);
             }
         }
         for topic in &request.topics {
@@ -67,23 +67,35 @@ impl Outside {
     pub(super) fn close(&mut self, id: ConnectionId) {
         let Some(closed) = self.connections.remove(&id) else { return };
         for other in self.connections.values_mut().filter(|other| other.name == closed.name) {
-            for (place, position) in closed.fetches.partitions.iter() {
+            for (topic_partition, position) in closed.fetches.partitions.iter() {
                 let replaced = (false, closed.recency(*position).1);
-                if other.fetches.partitions.get(place).is_some_and(|earlier| other.recency(*earlier) < replaced) {
-                    other.fetches.partitions.remove(place);
+                if other
+                    .fetches
+                    .partitions
+                    .get(topic_partition)
+                    .is_some_and(|earlier| other.recency(*earlier) < replaced)
+                {
+                    other.fetches.partitions.remove(topic_partition);
                 }
             }
         }
     }
 
-    /// The fetch offset in a partition that `owners` consumers of this name have, and the connection that asked for it.
-    pub(super) fn position(&self, name: &ClientName, place: &Place, owners: usize) -> Option<(i64, &Connection)> {
+    /// Returns a consumer's fetch offset in a partition, and the connection that fetches it. `owners` is the number of
+    /// consumers with this name that are assigned the partition.
+    pub(super) fn position(
+        &self,
+        name: &ClientName,
+        topic_partition: &PartitionKey,
+        owners: usize,
+    ) -> Option<(i64, &Connection)> {
         let own = self.connections.values().filter(|connection| connection.name == *name);
-        let mut fetching = Vec::from_iter(own.filter_map(|it| Some((it, *it.fetches.partitions.get(place)?))));
+        let mut fetching =
+            Vec::from_iter(own.filter_map(|it| Some((it, *it.fetches.partitions.get(topic_partition)?))));
         fetching.stable_sort_by_key(|(connection, position)| std::cmp::Reverse(connection.recency(*position)));
         let waiting = fetching.iter().filter(|(connection, position)| connection.recency(*position).0).count();
-        let rivals = fetching.get(..owners.max(waiting))?;
-        let (connection, Position { offset, .. }) = *rivals.first()?;
-        rivals.iter().all(|(_, other)| other.offset == offset).then_some((offset, connection))
+        let candidates = fetching.get(..owners.max(waiting))?;
+        let (connection, Position { offset, .. }) = *candidates.first()?;
+        candidates.iter().all(|(_, other)| other.offset == offset).then_some((offset, connection))
     }
 }

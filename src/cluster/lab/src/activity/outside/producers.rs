@@ -1,11 +1,11 @@
-//! Tells real producers apart, and enters their batches in the delivery ledger.
+//! Identifies real producers, and records their batches in the delivery ledger.
 
 use super::{
     Outside,
     connection::{ClientName, Connection, Pending, topic_name},
 };
 use crate::{
-    activity::{Activity, Place, refused::is_refusal},
+    activity::{Activity, PartitionKey, rejections::is_rejection},
     ledger::{Ledger, ProduceExchange},
     messages::msg,
     protocol::{EventKind, live::Tone},
@@ -31,21 +31,21 @@ pub(super) struct Producer {
     pub(super) transactional_id: Option<String>,
     pub(super) acks: i16,
     pub(super) topics: BTreeSet<String>,
-    /// Those that were acknowledged, or sent with `acks=0`.
+    /// The number of records that were acknowledged, or sent with `acks=0`.
     pub(super) records: u64,
     pub(super) connected_at: Time,
 }
 
 #[derive(Clone, Debug)]
 pub(super) struct SentBatch {
-    place: Place,
+    place: PartitionKey,
     topic_id: Uuid,
     header: BatchHeader,
     /// Whether the broker took it for a retry of another producer's batch.
     is_discarded: bool,
 }
 
-/// A request has one batch for each partition.
+/// The batches of a request, one for each partition.
 fn batches(image: &MetadataImage, request: &ProduceRequest) -> Vec<SentBatch> {
     let partitions =
         request.topic_data.iter().flat_map(|topic| topic.partition_data.iter().map(move |row| (topic, row)));
@@ -59,11 +59,12 @@ fn batches(image: &MetadataImage, request: &ProduceRequest) -> Vec<SentBatch> {
 }
 
 impl Outside {
-    /// Without a producer ID, a connection is taken to be that of a similar producer that has none to this broker:
-    /// the one whose batch it repeats, or else the one that was connected last.
+    /// Finds the producer that sent a batch. Without a producer ID, the candidates have the same name and `acks` and no
+    /// other connection to this broker. The one that has sent this batch before is preferred, then the most recently
+    /// connected.
     fn find_producer(&self, ledger: &Ledger, connection: &Connection, batch: &SentBatch, acks: i16) -> Option<Pid> {
         let producer_id = Some(batch.header.producer_id).filter(|id| *id >= 0);
-        let fits = |pid: &Pid| {
+        let is_match = |pid: &Pid| {
             self.producers.get(pid).is_some_and(|known| {
                 known.id.map(|(id, _)| id) == producer_id && known.acks == acks && known.name == connection.name
             })
@@ -71,14 +72,14 @@ impl Outside {
         let is_taken =
             |pid| self.connections.values().any(|other| (other.node, other.producer) == (connection.node, Some(pid)));
         let similar =
-            self.producers.keys().copied().filter(|pid| fits(pid) && (producer_id.is_some() || !is_taken(*pid)));
-        connection.producer.filter(fits).or_else(|| {
+            self.producers.keys().copied().filter(|pid| is_match(pid) && (producer_id.is_some() || !is_taken(*pid)));
+        connection.producer.filter(is_match).or_else(|| {
             let sender = ledger.sender_of(&batch.place, batch.header.crc);
             similar.max_by_key(|pid| (Some(*pid) == sender, self.producers[pid].connected_at))
         })
     }
 
-    /// Returns `None` if no response is expected.
+    /// Records a `Produce` request. Returns `None` if no response is expected.
     pub(super) fn produce(
         &mut self,
         activity: &mut Activity,
@@ -97,21 +98,21 @@ impl Outside {
             Producer { name: connection.name.clone(), transactional_id, acks, ..Producer::default() }
         });
         (producer.id, producer.connected_at) = (id, at);
-        for SentBatch { place, header, .. } in &batches {
-            if !producer.topics.contains(&place.0) {
+        for SentBatch { place: topic_partition, header, .. } in &batches {
+            if !producer.topics.contains(&topic_partition.0) {
                 producer.topics.retain(|topic| image.topic(topic).is_some());
-                producer.topics.insert(place.0.clone());
+                producer.topics.insert(topic_partition.0.clone());
             }
             // Equal records within one millisecond make equal batches. A retry follows an error or a new connection.
-            let is_equal = |other: &SentBatch| other.header.crc == header.crc && other.place == *place;
+            let is_equal = |other: &SentBatch| other.header.crc == header.crc && other.place == *topic_partition;
             let mut pending = connection.pending.iter();
             if acks == 0 || pending.any(|(.., it)| matches!(it, Pending::Produce(_, sent) if sent.iter().any(is_equal)))
             {
-                activity.ledger.expect_identical(place, header.crc);
+                activity.ledger.expect_identical(topic_partition, header.crc);
             }
-            activity.ledger.asked(
+            activity.ledger.record_sent(
                 ProduceExchange { at, pid, node: Some(connection.node), acks },
-                (&place.0, place.1),
+                (&topic_partition.0, topic_partition.1),
                 header,
             );
             producer.records += if acks == 0 { u64::from(header.records_count.unsigned_abs()) } else { 0 };
@@ -127,30 +128,31 @@ impl Outside {
         response: &ProduceResponse,
     ) -> Option<()> {
         let producer = self.producers.get_mut(&pid)?;
-        let by = ProduceExchange { at, pid, node: Some(node), acks: producer.acks };
+        let exchange = ProduceExchange { at, pid, node: Some(node), acks: producer.acks };
         for SentBatch { place: (name, index), topic_id, header, is_discarded } in batches {
             let topics = response.responses.iter().filter(|topic| match topic_id.is_nil() {
                 true => topic.name.as_str() == name,
                 false => topic.topic_id == *topic_id,
             });
             let row = topics.flat_map(|topic| &topic.partition_responses).find(|row| row.index == *index)?;
-            activity.write_refused((at, pid), by.node, name, row.error_code);
-            activity.write_answered((at, pid), name, row.error_code);
+            activity.log_produce_error((at, pid), exchange.node, name, row.error_code);
+            activity.record_produce_result((at, pid), name, row.error_code);
             if row.error_code == 0 {
                 producer.records += u64::from(header.records_count.unsigned_abs());
                 if *is_discarded {
                     activity.ledger.discarded(&(name.clone(), *index), header);
                 } else {
-                    activity.ledger.acknowledged(by, (name, *index), row.base_offset, header);
+                    activity.ledger.acknowledged(exchange, (name, *index), row.base_offset, header);
                 }
-            } else if is_refusal(ErrorCode::from_code(row.error_code)) {
-                activity.ledger.refused((name, *index), header);
+            } else if is_rejection(ErrorCode::from_code(row.error_code)) {
+                activity.ledger.record_rejected((name, *index), header);
             }
         }
         Some(())
     }
 
-    /// Finds the batch that was no retry. Two producers can have one ID if one of them got it from an earlier cluster.
+    /// Finds a batch that the broker wrongly discarded as a retry. Two producers can have one ID if one of them got it
+    /// from an earlier cluster.
     fn mistaken_batch(&mut self, ledger: &Ledger, broker: i32, batch: &DuplicateBatch) -> Option<&mut SentBatch> {
         let producer_id = |connection: &Connection| Some(self.producers.get(&connection.producer?)?.id?.0);
         let sharing =
@@ -159,9 +161,10 @@ impl Outside {
         let sharing = Some(Vec::from_iter(sharing)).filter(|connections| connections.len() > 1)?;
         let requests = sharing.into_iter().flat_map(|connection| &mut connection.pending);
         let sent = requests.filter_map(|(.., it)| if let Pending::Produce(_, sent) = it { Some(sent) } else { None });
-        let place = (batch.topic.clone(), batch.partition);
-        sent.flatten()
-            .find(|sent| sent.place == place && ledger.is_sequence_taken(&place, batch.base_offset, &sent.header))
+        let topic_partition = (batch.topic.clone(), batch.partition);
+        sent.flatten().find(|sent| {
+            sent.place == topic_partition && ledger.is_sequence_taken(&topic_partition, batch.base_offset, &sent.header)
+        })
     }
 
     pub(super) fn deduplicate(&mut self, activity: &mut Activity, at: Time, broker: i32, batch: &DuplicateBatch) {

@@ -1,4 +1,4 @@
-//! What the live page receives.
+//! Builds the state that the live page of `ottla serve` polls for.
 
 use super::{
     Outside,
@@ -8,13 +8,13 @@ use super::{
 };
 use crate::{
     Lab,
-    activity::{Coordinated, Place},
+    activity::{CoordinatedGroup, PartitionKey},
     faults::requests::text::describe,
     protocol::{
         ClientCard, ClientKind, GenerationRow, PositionRow, ProducerRow,
         live::{ArmedFault, LiveDiagram, LivePoll, LiveState, OutsideClient},
     },
-    views::readable_end,
+    views::leader_high_watermark,
 };
 use ottla_broker::faults::{RequestEffect, RequestFault};
 use ottla_collections::OrderedMap;
@@ -22,16 +22,17 @@ use ottla_wire::ApiKey;
 use ottla_world::Pid;
 use std::collections::BTreeSet;
 
-/// The most partitions and problems that one poll may ask about.
-const MAX_ASKED: usize = 24;
+/// The maximum number of partitions, and of problems, in one poll.
+const MAX_POLL_ITEMS: usize = 24;
 /// How long a record is marked as sent twice.
-const MARK_MS: u64 = 20_000;
+const DUPLICATE_MARK_MS: u64 = 20_000;
 /// How long a producer without a connection is shown, and how many of them.
 const DISCONNECTED_MS: u64 = 60_000;
 const MAX_DISCONNECTED: usize = 2;
 
 impl Lab {
-    /// From now on, follows the real clients for [`Lab::live_state`]. The lab must not be quiet.
+    /// Starts tracking real clients for [`Lab::live_state`]. This has no effect in a quiet lab, which records no
+    /// activity.
     pub fn watch_outside_clients(&mut self) {
         self.activity.outside.get_or_insert_default();
     }
@@ -39,14 +40,14 @@ impl Lab {
     /// Answers a poll of the live page. The caller sets [`LiveState::server`].
     pub fn live_state(&self, poll: &LivePoll) -> LiveState {
         let mut state = LiveState::default();
-        state.diagram = self.brief_diagram(&poll.partitions.iter().take(MAX_ASKED).cloned().collect());
+        state.diagram = self.brief_diagram(&poll.partitions.iter().take(MAX_POLL_ITEMS).cloned().collect());
         state.faults = self.request_faults().iter().filter(|fault| fault.is_armed()).map(armed).collect();
         state.has_faults = self.has_faults();
-        state.explanations = poll.symptoms.iter().take(MAX_ASKED).map(|it| (it.clone(), self.why(it))).collect();
+        state.explanations = poll.symptoms.iter().take(MAX_POLL_ITEMS).map(|it| (it.clone(), self.why(it))).collect();
         let Some(outside) = &self.activity.outside else { return state };
         state.events = outside.feed.since(poll.next_event);
         let mut live = LiveDiagram::default();
-        let recent = outside.deduplicated.clone().filter(|(at, _)| self.now() < at.plus_millis(MARK_MS));
+        let recent = outside.deduplicated.clone().filter(|(at, _)| self.now() < at.plus_millis(DUPLICATE_MARK_MS));
         live.deduplicated = recent.map(|(_, record)| record);
         for (card, client) in outside.producer_cards(self).into_iter().chain(outside.consumer_cards(self)) {
             state.diagram.lab.clients.push(card);
@@ -109,7 +110,7 @@ impl Outside {
                 ..ProducerRow::default()
             });
             (card.records, card.writes) = (producer.records, producer.topics.iter().cloned().collect());
-            card.refused = lab.activity.refused_to(lab.now(), pid).map(|refused| refused.error.name().to_owned());
+            card.refused = lab.activity.latest_rejection(lab.now(), pid).map(|refused| refused.error.name().to_owned());
             (card, client)
         };
         let recent = self.producers.iter().filter(|(_, it)| lab.now() < it.connected_at.plus_millis(DISCONNECTED_MS));
@@ -122,7 +123,11 @@ impl Outside {
     }
 
     /// A consumer's partitions, or `None` if it is not in its group now.
-    fn partitions(&self, consumer: &Consumer, groups: &OrderedMap<String, Coordinated>) -> Option<BTreeSet<Place>> {
+    fn partitions(
+        &self,
+        consumer: &Consumer,
+        groups: &OrderedMap<String, CoordinatedGroup>,
+    ) -> Option<BTreeSet<PartitionKey>> {
         let Some((group, id)) = &consumer.membership else {
             let own = self.connections.values().filter(|connection| connection.name == consumer.name);
             return Some(own.flat_map(|connection| connection.fetches.partitions.keys().cloned()).collect());
@@ -131,32 +136,34 @@ impl Outside {
     }
 
     fn consumer_cards(&self, lab: &Lab) -> Vec<Card> {
-        let groups = lab.activity.coordinated(&lab.world, &lab.cluster);
+        let groups = lab.activity.coordinated_groups(&lab.world, &lab.cluster);
         let all = self.consumers.iter().filter_map(|(pid, it)| Some((*pid, it, self.partitions(it, &groups)?)));
         let all = Vec::from_iter(all);
-        let card = |(pid, consumer, places): &(Pid, &Consumer, BTreeSet<Place>)| {
+        let card = |(pid, consumer, partitions): &(Pid, &Consumer, BTreeSet<PartitionKey>)| {
             let (name, is_member) = (&consumer.name, consumer.membership.is_some());
             let is_own = |it: &Connection| if is_member { it.member == Some(*pid) } else { it.name == *name };
             let (mut card, mut client) = self.card(*pid, name, ClientKind::Consumer, is_own);
             (card.group, client.member_id) = consumer.membership.clone().unzip();
             client.letter = Some(consumer.letter);
             let group = card.group.as_ref().and_then(|id| groups.get(id)).map(|coordinated| &coordinated.group);
-            for place in places {
-                let owners =
-                    all.iter().filter(|(_, other, places)| other.name == *name && places.contains(place)).count();
-                let (position, connection) = self.position(name, place, owners).unzip();
+            for topic_partition in partitions {
+                let owners = all
+                    .iter()
+                    .filter(|(_, other, partitions)| other.name == *name && partitions.contains(topic_partition))
+                    .count();
+                let (position, connection) = self.position(name, topic_partition, owners).unzip();
                 card.reads_committed |= connection.is_some_and(|connection| connection.fetches.reads_committed);
                 card.positions.push(PositionRow {
-                    topic: place.0.clone(),
-                    partition: place.1,
+                    topic: topic_partition.0.clone(),
+                    partition: topic_partition.1,
                     position,
-                    committed: group.and_then(|group| group.offsets.get(place).copied()),
-                    end: readable_end(&lab.world, &lab.cluster, &place.0, place.1),
+                    committed: group.and_then(|group| group.offsets.get(topic_partition).copied()),
+                    end: leader_high_watermark(&lab.world, &lab.cluster, &topic_partition.0, topic_partition.1),
                     fetches_from: connection.map(|connection| connection.node),
                 });
             }
             // A member without partitions is drawn with the rest of its group.
-            if let Some(group) = group.filter(|_| places.is_empty()) {
+            if let Some(group) = group.filter(|_| partitions.is_empty()) {
                 let earlier = self.groups.get(&group.group_id).into_iter().flat_map(|history| history.owners.keys());
                 let topics = group.members.iter().flat_map(|member| member.assignment.keys());
                 card.reads =

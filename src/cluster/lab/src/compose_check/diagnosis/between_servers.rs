@@ -79,18 +79,18 @@ fn zookeeper(trial: &Trial, nodes: &[KafkaNode<'_>]) -> Option<Finding> {
     let servers: Vec<(&Container, u16)> = servers.filter_map(|it| Some((it, port_of(it)?))).collect();
     let (node, connect) = nodes.iter().find_map(|node| {
         let connect = node.server.value(ZOOKEEPER_CONNECT)?;
-        let parse = |one: &str| Address::parse(one).unwrap_or_else(|| Address::new(one.trim(), 2181));
+        let parse = |entry: &str| Address::parse(entry).unwrap_or_else(|| Address::new(entry.trim(), 2181));
         let mut addresses = connect.split('/').next()?.split(',').map(parse);
-        let is_right =
+        let is_correct =
             |address: Address| servers.iter().any(|(to, port)| leads_to(node.container, &address, to, *port));
-        (!addresses.any(is_right)).then_some((node, connect))
+        (!addresses.any(is_correct)).then_some((node, connect))
     })?;
-    let right = Vec::from_iter(servers.iter().map(|(it, port)| format!("{}:{port}", it.service().name))).join(",");
+    let correct = Vec::from_iter(servers.iter().map(|(it, port)| format!("{}:{port}", it.service().name))).join(",");
     let explanation = match Address::parse(connect) {
         _ if servers.is_empty() => msg!(check_zookeeper_absent_why, connect),
-        _ if right == connect => msg!(check_zookeeper_network_why, service = node.service.name),
-        Some(address) if address.is_loopback() => msg!(check_zookeeper_loopback_why, connect, right),
-        _ => msg!(check_zookeeper_why, connect, right),
+        _ if correct == connect => msg!(check_zookeeper_network_why, service = node.service.name),
+        Some(address) if address.is_loopback() => msg!(check_zookeeper_loopback_why, connect, right = correct),
+        _ => msg!(check_zookeeper_why, connect, right = correct),
     };
     let line = node.line_of(&[ZOOKEEPER_CONNECT]).unwrap_or_else(|| environment_line(node));
     let mut finding =
@@ -98,7 +98,7 @@ fn zookeeper(trial: &Trial, nodes: &[KafkaNode<'_>]) -> Option<Finding> {
     if let Some(address) = Address::parse(connect) {
         finding = finding.depending_on(trial, &address);
     }
-    let edits = nodes.iter().filter(|_| !servers.is_empty()).filter_map(|node| set(node, ZOOKEEPER_CONNECT, &right));
+    let edits = nodes.iter().filter(|_| !servers.is_empty()).filter_map(|node| set(node, ZOOKEEPER_CONNECT, &correct));
     Some(finding.log(problem_lines(&trial.log(node.container))).edits(edits))
 }
 
@@ -119,7 +119,7 @@ fn voters(trial: &Trial, node: &KafkaNode<'_>, nodes: &[KafkaNode<'_>]) -> Optio
                 is_open && leads_to(node.container, address, to.container, bound.port)
             })
         })?;
-    let (right, edits) = quorum_edits(nodes);
+    let (correct, edits) = quorum_edits(nodes);
     let bound = with_id(id).and_then(|to| Some((to, controller_address(to)?)));
     let finding = match bound
         .filter(|(to, bound)| bound.is_loopback() && leads_to(node.container, &address, to.container, bound.port))
@@ -129,7 +129,7 @@ fn voters(trial: &Trial, node: &KafkaNode<'_>, nodes: &[KafkaNode<'_>]) -> Optio
             Finding::new(to.service, to.line_of(&[LISTENERS])?, msg!(check_bound_loopback), explanation).mark(bound)
         }
         None => {
-            let explanation = msg!(check_voter_why, service = node.service.name, id, address, right);
+            let explanation = msg!(check_voter_why, service = node.service.name, id, address, right = correct);
             Finding::new(
                 node.service,
                 node.line_of(&[VOTERS]).unwrap_or(node.service.line),
@@ -148,14 +148,14 @@ pub(super) fn quorum_edits(nodes: &[KafkaNode<'_>]) -> (String, Vec<Edit>) {
     let voter = |it: &KafkaNode<'_>| {
         Some(format!("{}@{}:{}", it.configured_id()?, it.service.name, controller_address(it)?.port))
     };
-    let right = controllers().filter_map(voter).collect::<Vec<_>>().join(",");
-    let mut edits: Vec<Edit> = nodes.iter().filter_map(|it| set(it, VOTERS, &right)).collect();
+    let correct = controllers().filter_map(voter).collect::<Vec<_>>().join(",");
+    let mut edits: Vec<Edit> = nodes.iter().filter_map(|it| set(it, VOTERS, &correct)).collect();
     for controller in controllers() {
         let Some(bound) = controller_address(controller).filter(Address::is_loopback) else { continue };
         let listeners = controller.server.value(LISTENERS).unwrap_or_default();
         edits.extend(set(controller, LISTENERS, &listeners.replace(&bound.to_string(), &format!(":{}", bound.port))));
     }
-    (right, edits)
+    (correct, edits)
 }
 
 /// Nodes whose storage was formatted for different clusters.

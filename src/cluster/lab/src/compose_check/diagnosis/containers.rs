@@ -3,45 +3,47 @@
 use super::{Finding, advertiser};
 use crate::{
     compose_check::{
-        clients::Place,
+        clients::ClientLocation,
         listeners::Address,
-        probe::Miss,
+        probe::ConnectFailure,
         trial::{Attempt, Trial},
     },
     messages::msg,
 };
 
 pub(super) fn diagnose(trial: &Trial, attempt: &Attempt) -> Option<Finding> {
-    let Place::Service(index, variable) = attempt.place else { return None };
+    let ClientLocation::Service(index, variable) = attempt.location else { return None };
     let client = &trial.project.services[index];
     let (line, service) = (client.environment[variable].line, &client.name);
-    let (server, miss) = attempt.seen.bootstrap.as_ref()?;
-    let at = |summary: String, explanation: String| Finding::new(client, line, summary, explanation).mark(server);
-    if let Some(miss) = miss {
+    let (server, failure) = attempt.observed.bootstrap.as_ref()?;
+    let new_finding =
+        |summary: String, explanation: String| Finding::new(client, line, summary, explanation).mark(server);
+    if let Some(failure) = failure {
         let brokers = trial.brokers();
         let named = brokers.iter().find(|broker| broker.names.has_name(&server.host));
-        let finding = match (named, miss) {
+        let finding = match (named, failure) {
             _ if server.is_loopback() => {
-                at(msg!(check_own_container, service), msg!(check_own_container_why, service, server))
+                new_finding(msg!(check_own_container, service), msg!(check_own_container_why, service, server))
             }
-            (Some(broker), Miss::UnknownHost) => {
+            (Some(broker), ConnectFailure::UnknownHost) => {
                 let broker = &broker.service.name;
-                return Some(at(
+                return Some(new_finding(
                     msg!(check_no_network, service, broker),
                     msg!(check_no_network_why, service, broker, host = server.host),
                 ));
             }
-            (None, Miss::UnknownHost) => {
-                at(msg!(check_no_service, host = server.host), msg!(check_no_service_why, service, host = server.host))
-            }
-            _ => at(msg!(check_closed, server), msg!(check_closed_why, service, server)),
+            (None, ConnectFailure::UnknownHost) => new_finding(
+                msg!(check_no_service, host = server.host),
+                msg!(check_no_service_why, service, host = server.host),
+            ),
+            _ => new_finding(msg!(check_closed, server), msg!(check_closed_why, service, server)),
         };
         return Some(finding.of_listener(trial, None));
     }
     let (id, address, _) = trial.bad_advertised(attempt)?;
     let (broker, listener) = advertiser(trial, *id, address)?;
     let is_own = |address: &Address| broker.names.has_name(&address.host);
-    let right = broker
+    let correct = broker
         .broker_listeners()
         .filter(|it| **it != listener)
         .find_map(|it| it.advertised.as_ref().filter(|it| is_own(it)));
@@ -49,10 +51,11 @@ pub(super) fn diagnose(trial: &Trial, attempt: &Attempt) -> Option<Finding> {
     let on_broker = |summary, explanation| {
         Finding::new(broker.service, broker.advertised_line(), summary, explanation).mark(address)
     };
-    let finding = match right {
-        Some(right) => {
-            at(msg!(check_host_listener, name), msg!(check_host_listener_why, service, server, name, address, right))
-        }
+    let finding = match correct {
+        Some(correct) => new_finding(
+            msg!(check_host_listener, name),
+            msg!(check_host_listener_why, service, server, name, address, right = correct),
+        ),
         None if address.is_loopback() => {
             on_broker(msg!(check_own_container, service), msg!(check_advertised_loopback_why, service, server, address))
         }

@@ -5,20 +5,20 @@ use crate::{
     compose_check::{
         ComposeVerdict,
         listeners::{Address, KafkaNode, LISTENERS, Listener},
-        probe::Miss,
+        probe::ConnectFailure,
         trial::{Attempt, Trial},
     },
     messages::msg,
 };
 
 pub(super) fn diagnose(trial: &Trial, attempt: &Attempt) -> Option<Finding> {
-    if let Some((address, Some(_))) = &attempt.seen.bootstrap {
+    if let Some((address, Some(_))) = &attempt.observed.bootstrap {
         return bootstrap(trial, attempt, address);
     }
-    let (id, address, miss) = trial.bad_advertised(attempt)?;
+    let (id, address, failure) = trial.bad_advertised(attempt)?;
     let (broker, listener) = advertiser(trial, *id, address)?;
-    let finding = match miss {
-        Some(Miss::UnknownHost) => unknown_host(trial, &broker, &listener, address),
+    let finding = match failure {
+        Some(ConnectFailure::UnknownHost) => unknown_host(trial, &broker, &listener, address),
         _ => wrong_port(trial, attempt, &broker, &listener, address),
     };
     Some(finding.of_listener(trial, Some(&listener.name)))
@@ -63,7 +63,7 @@ fn bootstrap(trial: &Trial, attempt: &Attempt, address: &Address) -> Option<Find
 
 fn unknown_host(trial: &Trial, broker: &KafkaNode<'_>, listener: &Listener, address: &Address) -> Finding {
     let (host, name) = (&address.host, &listener.name);
-    let at = |summary: String, explanation: String| {
+    let new_finding = |summary: String, explanation: String| {
         Finding::new(broker.service, broker.advertised_line(), summary, explanation).mark(address)
     };
     if !trial.is_container_name(host) {
@@ -71,20 +71,23 @@ fn unknown_host(trial: &Trial, broker: &KafkaNode<'_>, listener: &Listener, addr
             "host.docker.internal" => msg!(check_docker_host_why, address),
             _ => msg!(check_foreign_why, address, host),
         };
-        return Finding { verdict: ComposeVerdict::DependsOnMachine, ..at(msg!(check_foreign, host), explanation) };
+        return Finding {
+            verdict: ComposeVerdict::DependsOnMachine,
+            ..new_finding(msg!(check_foreign, host), explanation)
+        };
     }
     let for_host = broker.broker_listeners().find(|it| it.advertised.as_ref().is_some_and(Address::is_loopback));
     match for_host.zip(entry(broker, listener.bound.port)) {
-        Some((right, (line, outside))) if broker.published(right.bound.port).is_none() => {
-            let (right, port) = (&right.name, right.bound.port);
-            let explanation = msg!(check_internal_published_why, outside, name, address, host, right, port);
+        Some((correct, (line, outside))) if broker.published(correct.bound.port).is_none() => {
+            let (correct, port) = (&correct.name, correct.bound.port);
+            let explanation = msg!(check_internal_published_why, outside, name, address, host, right = correct, port);
             Finding::new(broker.service, line, msg!(check_internal_published, name), explanation)
                 .mark(listener.bound.port)
         }
         _ if broker.line_of(&["advertised.listeners", "advertised.host.name"]).is_none() => {
-            at(msg!(check_unadvertised).to_owned(), msg!(check_unadvertised_why, port = address.port))
+            new_finding(msg!(check_unadvertised).to_owned(), msg!(check_unadvertised_why, port = address.port))
         }
-        _ => at(msg!(check_container_name, host), msg!(check_container_name_why, address, host)),
+        _ => new_finding(msg!(check_container_name, host), msg!(check_container_name_why, address, host)),
     }
 }
 
@@ -99,7 +102,7 @@ fn wrong_port(
     let (service, name, inside, port) = (&broker.service.name, &listener.name, listener.bound.port, address.port);
     let published = entry(broker, inside);
     let reached = trial.destination(attempt.pid, address).ok();
-    let at = |summary, explanation| {
+    let new_finding = |summary, explanation| {
         Finding::new(broker.service, broker.advertised_line(), summary, explanation).mark(address)
     };
     if let Some(finding) =
@@ -110,11 +113,12 @@ fn wrong_port(
     match (reached, published) {
         (Some((other, _)), _) if other.host != broker.container.host => {
             let other = &other.service().name;
-            at(msg!(check_other_broker, address, other), msg!(check_other_broker_why, service, address, other))
+            new_finding(msg!(check_other_broker, address, other), msg!(check_other_broker_why, service, address, other))
         }
-        (_, Some((_, outside))) => {
-            at(msg!(check_other_port, outside, port), msg!(check_other_port_why, service, address, name, outside))
-        }
+        (_, Some((_, outside))) => new_finding(
+            msg!(check_other_port, outside, port),
+            msg!(check_other_port_why, service, address, name, outside),
+        ),
         (Some((_, wrong)), None) => {
             let line = entry(broker, wrong).map_or(broker.service.line, |(line, _)| line);
             let explanation = msg!(check_forwarded_why, service, address, wrong, name, inside);

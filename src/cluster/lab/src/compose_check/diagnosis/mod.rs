@@ -4,12 +4,12 @@ mod between_servers;
 mod containers;
 mod host;
 mod startup;
+mod static_checks;
 mod topics;
-mod unseen;
 
 use super::{
     ComposeProblem, ComposeVerdict,
-    clients::Place,
+    clients::ClientLocation,
     listeners::{Address, KafkaNode},
     trial::{Attempt, Trial},
 };
@@ -25,15 +25,15 @@ pub(super) struct Finding {
     pub(super) verdict: ComposeVerdict,
     pub(super) problem: ComposeProblem,
     pub(super) edits: Vec<Edit>,
-    /// The headline of a problem that the clients could not meet, so that they may have passed.
-    pub(super) unseen_headline: Option<&'static str>,
+    /// The headline of a problem that was found in the file's text, although the test clients may have passed.
+    pub(super) static_headline: Option<&'static str>,
 }
 
 impl Finding {
     fn new(service: &Service, line: u32, summary: impl Into<String>, explanation: impl Into<String>) -> Finding {
         let (summary, explanation, service) = (summary.into(), explanation.into(), Some(service.name.clone()));
         let problem = ComposeProblem { line: Some(line), summary, explanation, service, ..ComposeProblem::default() };
-        Finding { verdict: ComposeVerdict::Fails, problem, edits: Vec::new(), unseen_headline: None }
+        Finding { verdict: ComposeVerdict::Fails, problem, edits: Vec::new(), static_headline: None }
     }
 
     fn mark(mut self, text: impl ToString) -> Finding {
@@ -56,7 +56,7 @@ impl Finding {
         self
     }
 
-    /// Makes it a problem of a listener, for which the listeners are repaired.
+    /// Attributes the problem to a listener, and proposes the edits that repair the listeners.
     fn of_listener(mut self, trial: &Trial, name: Option<&str>) -> Finding {
         self.problem.listener = name.map(str::to_owned);
         self.lesson(LISTENERS_LESSON).edits(super::repair::listeners(trial))
@@ -87,17 +87,21 @@ pub(super) fn diagnose(trial: &Trial) -> Option<Finding> {
 }
 
 fn first_problem(trial: &Trial) -> Option<Finding> {
-    if let Some(finding) = unseen::port_clash(trial).or_else(|| startup::diagnose(trial)) {
+    if let Some(finding) = static_checks::port_clash(trial).or_else(|| startup::diagnose(trial)) {
         return Some(finding);
     }
-    let is_wanted = |attempt: &&Attempt| attempt.place != Place::AnyContainer && !attempt.has_passed();
+    let is_wanted = |attempt: &&Attempt| attempt.location != ClientLocation::AnyContainer && !attempt.has_passed();
     let Some((index, attempt)) = trial.attempts.iter().enumerate().find(|(_, attempt)| is_wanted(attempt)) else {
-        return unseen::minimum_isr(trial)
-            .or_else(|| unseen::separate_zookeepers(trial))
+        return static_checks::minimum_isr(trial)
+            .or_else(|| static_checks::separate_zookeepers(trial))
             .or_else(|| startup::registry(trial));
     };
     let own = || {
-        if attempt.place == Place::Host { host::diagnose(trial, attempt) } else { containers::diagnose(trial, attempt) }
+        if attempt.location == ClientLocation::Host {
+            host::diagnose(trial, attempt)
+        } else {
+            containers::diagnose(trial, attempt)
+        }
     };
     let finding = own().or_else(|| between_servers::brokers(trial)).or_else(|| topics::diagnose(trial, attempt));
     let mut finding = finding.or_else(|| unexplained(trial, attempt))?;
@@ -106,7 +110,7 @@ fn first_problem(trial: &Trial) -> Option<Finding> {
 }
 
 fn unexplained(trial: &Trial, attempt: &Attempt) -> Option<Finding> {
-    let errors = [&attempt.seen.produced, &attempt.seen.consumed].into_iter().flatten();
+    let errors = [&attempt.observed.produced, &attempt.observed.consumed].into_iter().flatten();
     let error = errors.filter_map(|result| result.as_ref().err()).next();
     let error = error.map_or("TimeoutException".to_owned(), |error| error.simple_name().to_owned());
     let brokers = trial.brokers();

@@ -21,7 +21,7 @@ pub(super) fn diagnose(trial: &Trial, attempt: &Attempt) -> Option<Finding> {
     if let Some(finding) = brokers.iter().find_map(invalid_port) {
         return Some(finding);
     }
-    if attempt.seen.advertised.len() < count {
+    if attempt.observed.advertised.len() < count {
         return missing_listener(trial, attempt, &brokers);
     }
     let number = |node: &KafkaNode<'_>, key| node.server.value(key).and_then(|value| value.parse::<usize>().ok());
@@ -37,7 +37,7 @@ pub(super) fn diagnose(trial: &Trial, attempt: &Attempt) -> Option<Finding> {
         let finding = Finding::new(broker.service, line(broker, DEFAULT_REPLICAS), summary, explanation);
         return Some(finding.lesson("replicas").edits(lower(DEFAULT_REPLICAS, count)));
     }
-    let has_produced = matches!(attempt.seen.produced, Some(Ok(_)));
+    let has_produced = matches!(attempt.observed.produced, Some(Ok(_)));
     if let Some((broker, factor)) = above(OFFSETS_REPLICAS, 3, count).filter(|_| has_produced) {
         let variable = broker.server.variable_for(OFFSETS_REPLICAS);
         let summary = match broker.line_of(&[OFFSETS_REPLICAS]) {
@@ -85,7 +85,7 @@ fn invalid_port(broker: &KafkaNode<'_>) -> Option<Finding> {
 
 /// A broker that lacks the listener which the client used, so that it is not in the client's metadata.
 fn missing_listener(trial: &Trial, attempt: &Attempt, brokers: &[KafkaNode<'_>]) -> Option<Finding> {
-    let (container, port) = trial.destination(attempt.pid, &attempt.seen.bootstrap.as_ref()?.0).ok()?;
+    let (container, port) = trial.destination(attempt.pid, &attempt.observed.bootstrap.as_ref()?.0).ok()?;
     let name = KafkaNode::new(container)?.listener_at(port)?.name.clone();
     let broker =
         brokers.iter().find(|it| it.listener_named(&name).is_none_or(|listener| listener.advertised.is_none()))?;

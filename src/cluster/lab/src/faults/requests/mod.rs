@@ -12,7 +12,7 @@ use ottla_broker::{
 use ottla_world::Pid;
 use std::collections::BTreeSet;
 
-/// The number of faults that are remembered. The oldest one that has ended makes room for a new one.
+/// The maximum number of faults to store. A new one evicts the oldest that has ended.
 const MAX_FAULTS: usize = 100;
 const DEFAULT_WAIT_S: u64 = 60;
 const MAX_WAIT_S: u64 = 86_400;
@@ -47,14 +47,14 @@ fn arm(lab: &mut Lab, words: &[&str]) -> Result<String, String> {
     Ok(reply + "\n")
 }
 
-/// Ends one fault, or all. What they have already delayed stays delayed.
+/// Cancels one fault, or all. Requests and responses that are already delayed stay delayed.
 pub(super) fn cancel(lab: &mut Lab, id: Option<u32>) {
     for fault in &mut lab.world.process_faults_mut::<BrokerFaults>().requests {
         fault.is_cancelled |= fault.is_armed() && id.is_none_or(|id| id == fault.id);
     }
 }
 
-fn order(lab: &mut Lab, broker: i32, action: BrokerAction) {
+fn send_action(lab: &mut Lab, broker: i32, action: BrokerAction) {
     if let Some(pid) = lab.cluster.pid(&lab.world, broker) {
         lab.world.process_faults_mut::<BrokerFaults>().actions.push((pid, action));
         lab.world.wake_for_fault(pid);
@@ -76,7 +76,7 @@ fn disconnect(lab: &mut Lab, client: &str) -> Result<String, String> {
         let clients = Vec::from_iter(BTreeSet::from_iter(all()));
         return Err(msg!(fault_no_client, client, count = clients.len(), clients = clients.join(", ")));
     }
-    brokers.into_iter().for_each(|id| order(lab, id, BrokerAction::Disconnect(client.to_owned())));
+    brokers.into_iter().for_each(|id| send_action(lab, id, BrokerAction::Disconnect(client.to_owned())));
     lab.report_fault(msg!(fault_event_disconnected, client), None);
     Ok(msg!(fault_disconnected, client, count) + "\n")
 }
@@ -91,12 +91,12 @@ fn rebalance(lab: &mut Lab, group: &str) -> Result<String, String> {
     if view.members.is_empty() {
         return Err(msg!(fault_group_empty, group));
     }
-    order(lab, coordinator, BrokerAction::Rebalance(group.to_owned()));
+    send_action(lab, coordinator, BrokerAction::Rebalance(group.to_owned()));
     lab.report_fault(msg!(fault_event_rebalance, group), Some(group));
     Ok(msg!(fault_rebalancing, group, count = view.members.len()) + "\n")
 }
 
-/// Starts to wait. `words` follow `wait`.
+/// Starts a `fault wait`. `words` are the arguments after `wait`.
 pub(super) fn wait(lab: &mut Lab, pid: Pid, words: &[&str]) -> Result<(), String> {
     let (id, seconds) = match words {
         ["hit", id] => (id, Some(DEFAULT_WAIT_S)),

@@ -77,7 +77,8 @@ impl SecuredListeners<'_> {
         };
         let host = config.container_name(id).unwrap_or_else(|| "localhost".to_owned());
         let on_host = |listener: Listener| Listener { host: host.clone(), ..listener };
-        let mut advertised = self.parsed(ADVERTISED).unwrap_or_else(|| self.own().into_iter().map(on_host).collect());
+        let mut advertised =
+            self.parsed(ADVERTISED).unwrap_or_else(|| self.configured().into_iter().map(on_host).collect());
         advertised.extend(self.external());
         settings.insert("listeners".to_owned(), join(&bound, index));
         settings.insert(ADVERTISED.to_owned(), join(&advertised, index));
@@ -88,7 +89,7 @@ impl SecuredListeners<'_> {
     }
 
     /// The first broker's listeners, without the external one.
-    fn own(self) -> Vec<Listener> {
+    fn configured(self) -> Vec<Listener> {
         let default = Listener { name: "PLAINTEXT".to_owned(), host: String::new(), port: self.0.base_port };
         self.parsed("listeners").unwrap_or_else(|| vec![default])
     }
@@ -100,7 +101,7 @@ impl SecuredListeners<'_> {
 
     fn bound(self) -> Vec<Listener> {
         let external = self.external().map(|listener| Listener { host: String::new(), ..listener });
-        self.own().into_iter().chain(external).collect()
+        self.configured().into_iter().chain(external).collect()
     }
 
     /// The lab's protocol map, completed with the listeners that are named after a protocol or that the lab adds. Any other
@@ -113,9 +114,9 @@ impl SecuredListeners<'_> {
         defaults.extend(self.external().map(|_| ("EXTERNAL", "PLAINTEXT")));
         defaults.extend((!self.0.version.has_zookeeper()).then_some(("CONTROLLER", "PLAINTEXT")));
         for (name, protocol) in defaults {
-            let is_for_it =
+            let has_name =
                 |entry: &String| entry.split(':').next().is_some_and(|n| n.trim().eq_ignore_ascii_case(name));
-            if !entries.iter().any(is_for_it) {
+            if !entries.iter().any(has_name) {
                 entries.push(format!("{name}:{protocol}"));
             }
         }

@@ -4,37 +4,37 @@ use ottla_collections::OrderedMap;
 use ottla_world::Time;
 use std::collections::VecDeque;
 
-/// A producer's run, and a record's number in it.
+/// A record's ID: the producer run (one start of the producer) and the record's sequence number in it.
 pub(super) type RecordId = (u32, u64);
 
-/// A partition is catching up if its queue is shorter than both this many samples ago and twice as many.
+/// The spacing of the three samples that must show a shrinking queue for a partition to count as catching up.
 const TREND_SAMPLES: usize = 3;
 
 /// The state of one application's input.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Account {
+pub(super) struct InputTracker {
     pub(super) queues: OrderedMap<i32, Queue>,
     /// The first and last number of each range of processed records.
     processed: OrderedMap<RecordId, u64>,
     /// The highest number that was processed for each run and key.
     newest: OrderedMap<(u32, String), u64>,
-    /// The records that the application has passed over, and when. A replay can still process them.
+    /// The records that the application has skipped, and when. A replay can still process them.
     pub(super) missing: OrderedMap<RecordId, Time>,
-    /// How many records were ever passed over.
+    /// How many records were ever skipped.
     pub(super) skipped: u64,
 }
 
 /// The unprocessed records of one partition, in the order of their acknowledgements.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Queue {
-    records: VecDeque<Waiting>,
+    records: VecDeque<PendingRecord>,
     progress_at: Time,
     /// The latest samples of its length, newest first.
     lengths: VecDeque<usize>,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Waiting {
+struct PendingRecord {
     id: RecordId,
     offset: i64,
     since: Time,
@@ -54,12 +54,12 @@ impl Queue {
         self.records.len()
     }
 
-    /// Since when its first record has waited.
+    /// When its oldest record was written.
     pub(super) fn oldest(&self) -> Option<Time> {
         self.records.front().map(|record| record.since)
     }
 
-    /// Since when it has had records, none of which was processed.
+    /// The time since which it has had records and made no progress.
     pub(super) fn stalled_since(&self) -> Option<Time> {
         Some(self.oldest()?.max(self.progress_at))
     }
@@ -75,11 +75,11 @@ impl Queue {
     }
 }
 
-impl Account {
-    /// A record was written. The application may have processed it before its producer learned that.
-    pub(super) fn expect(&mut self, now: Time, partition: i32, offset: i64, id: RecordId) {
+impl InputTracker {
+    /// Queues a record that was written, unless the application processed it before its producer was acknowledged.
+    pub(super) fn add_written(&mut self, now: Time, partition: i32, offset: i64, id: RecordId) {
         if !self.is_processed(id) {
-            self.queues.entry(partition).or_default().records.push_back(Waiting { id, offset, since: now });
+            self.queues.entry(partition).or_default().records.push_back(PendingRecord { id, offset, since: now });
         }
     }
 
@@ -106,18 +106,18 @@ impl Account {
         }
     }
 
-    /// Removes a record from its queue, with those before it in the log, which the application has passed over.
+    /// Removes a record from its queue, with those before it in the log, which the application has skipped.
     fn advance_queue(&mut self, now: Time, (partition, offset): (i32, i64), id: RecordId) {
         let Some(queue) = self.queues.get_mut(&partition) else { return };
         queue.progress_at = now;
         let position = queue.records.iter().position(|record| record.id == id);
         position.into_iter().for_each(|position| _ = queue.records.remove(position));
         // After a truncation, or with `acks=0`, only the order of one producer's acknowledgements is known.
-        let is_earlier = |(index, record): &(usize, &Waiting)| {
+        let is_earlier = |(index, record): &(usize, &PendingRecord)| {
             (0..offset).contains(&record.offset) || (Some(*index) < position && record.id.0 == id.0)
         };
-        let passed = queue.records.iter().enumerate().take_while(is_earlier).count();
-        for record in Vec::from_iter(queue.records.drain(..passed)) {
+        let skipped = queue.records.iter().enumerate().take_while(is_earlier).count();
+        for record in Vec::from_iter(queue.records.drain(..skipped)) {
             if !self.is_processed(record.id) && self.missing.insert(record.id, now).is_none() {
                 self.skipped += 1;
             }

@@ -16,28 +16,28 @@ use ottla_world::{Pid, Time};
 use std::{collections::VecDeque, sync::Arc};
 
 /// The maximum number of acknowledged batches stored individually per partition.
-pub(super) const PROMISES: usize = 2000;
+pub(super) const MAX_ACKED_BATCHES: usize = 2000;
 /// The maximum number of sent batches stored by checksum.
-const SENT: usize = 2000;
+const MAX_SENT_BATCHES: usize = 2000;
 /// The number of a producer's recent acknowledgements that are checked for ordering. It exceeds the number that can be
 /// in flight.
-const IN_FLIGHT: usize = 32;
+const ORDER_WINDOW: usize = 32;
 /// The maximum number of producers to track at once.
-const PRODUCERS: usize = 256;
+const MAX_PRODUCERS: usize = 256;
 /// The maximum number of losses, duplicates and reorderings described per partition. The rest are only counted.
-pub(super) const ENTRIES: usize = 30;
+pub(super) const MAX_ENTRIES: usize = 30;
 
 /// Record counts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Counts {
     /// Acknowledged with `acks=1`.
-    pub(super) by_leader: u64,
+    pub(super) acks_1: u64,
     /// Acknowledged with `acks=all`.
-    pub(super) by_all: u64,
+    pub(super) acks_all: u64,
     /// Sent with `acks=0`.
-    pub(super) unconfirmed: u64,
+    pub(super) acks_0: u64,
     /// Rejected, and not accepted on a retry.
-    pub(super) refused: u64,
+    pub(super) rejected: u64,
     pub(super) lost: u64,
     pub(super) out_of_order: u64,
     pub(super) duplicated: u64,
@@ -57,76 +57,77 @@ pub(super) struct AcknowledgedBatch {
     pub(super) acks: i16,
     pub(super) node: Option<i32>,
     /// The broker that received the first attempt.
-    pub(super) first_asked: Option<i32>,
+    pub(super) first_node: Option<i32>,
     /// The leader epoch it was appended in, once it was seen in the leader's log.
     pub(super) epoch: Option<i32>,
     /// When the first attempt arrived, if that was observed.
-    pub(super) asked: Option<Time>,
-    pub(super) acked: Time,
+    pub(super) first_attempt_at: Option<Time>,
+    pub(super) acked_at: Time,
     pub(super) lost: bool,
 }
 
 impl AcknowledgedBatch {
     /// Whether this acknowledgement is for the batch found at its offset in a log. If no producer sent that checksum,
     /// the broker has rewritten the batch through recompression, timestamping or compaction.
-    pub(super) fn is_of(&self, header: &BatchHeader, sent: &AllSent) -> bool {
+    pub(super) fn matches(&self, header: &BatchHeader, sent: &SentBatches) -> bool {
         let is_same = || self.end == header.next_offset() && self.sequence == sequence_of(header);
-        self.crc == header.crc || (is_same() && find(sent, header.crc).is_none())
+        self.crc == header.crc || (is_same() && find_sent(sent, header.crc).is_none())
     }
 
     /// When the first attempt arrived, or the time of the acknowledgement if that is unknown.
-    pub(super) fn asked_at(&self) -> Time {
-        self.asked.unwrap_or(self.acked)
+    pub(super) fn sent_at(&self) -> Time {
+        self.first_attempt_at.unwrap_or(self.acked_at)
     }
 
     /// Describes the send and the acknowledgement. The text is built on demand because few batches ever need it.
-    pub(super) fn moments(&self, base_offset: i64) -> Vec<EntryEvent> {
+    pub(super) fn events(&self, base_offset: i64) -> Vec<EntryEvent> {
         let acks = if self.acks == 1 { "acks=1" } else { "acks=all" };
         let text = msg!(event_acknowledged_at, base_offset, acks);
-        let acked = EntryEvent { at: self.acked, node: self.node, text, line: None };
-        let asked = self.asked.map(|at| arrival((at, self.first_asked), self.pid, self.records, false));
-        vec![asked.unwrap_or_else(|| acked.clone()), acked]
+        let acked = EntryEvent { at: self.acked_at, node: self.node, text, line: None };
+        let first_attempt =
+            self.first_attempt_at.map(|at| arrival((at, self.first_node), self.pid, self.records, false));
+        vec![first_attempt.unwrap_or_else(|| acked.clone()), acked]
     }
 }
 
 /// Sent batches, keyed by arrival order and checksum. Lookups by checksum start with the newest, where the match
 /// usually is.
-pub(super) type AllSent = Blocks<(u64, u32), Arc<Sent>>;
+pub(super) type SentBatches = Blocks<(u64, u32), Arc<SentBatch>>;
 
-pub(super) fn find(sent: &AllSent, crc: u32) -> Option<((u64, u32), &Sent)> {
-    sent.iter().rev().find(|((_, sum), _)| *sum == crc).map(|(key, sent)| (key, &**sent))
+pub(super) fn find_sent(sent: &SentBatches, crc: u32) -> Option<((u64, u32), &SentBatch)> {
+    sent.iter().rev().find(|((_, checksum), _)| *checksum == crc).map(|(key, sent)| (key, &**sent))
 }
 
 /// A batch that was sent.
 #[derive(Clone, Debug)]
-pub(super) struct Sent {
+pub(super) struct SentBatch {
     /// The number of intended batches with this checksum: one, unless a producer sent an identical batch after an
     /// acknowledgement.
-    pub(super) meant: u32,
+    pub(super) intended_count: u32,
     /// The offsets at which it was seen in the log.
-    pub(super) seen_at: Vec<i64>,
+    pub(super) log_offsets: Vec<i64>,
     pub(super) pid: Pid,
     pub(super) records: u64,
     /// When the first attempt arrived.
-    pub(super) asked: Time,
+    pub(super) first_attempt_at: Time,
     /// The broker that received the first attempt.
     pub(super) first_node: Option<i32>,
     /// Whether it was retried before it was acknowledged.
-    pub(super) came_again: bool,
+    pub(super) was_retried: bool,
     /// Its position in the order of first attempts.
     pub(super) order: u64,
     pub(super) acknowledged: bool,
     /// Whether it is counted as rejected.
-    pub(super) is_refused: bool,
+    pub(super) is_rejected: bool,
     /// The arrival time and broker of each retry.
-    pub(super) again: Vec<(Time, Option<i32>)>,
+    pub(super) retries: Vec<(Time, Option<i32>)>,
 }
 
-impl Sent {
+impl SentBatch {
     /// Describes each attempt.
-    pub(super) fn moments(&self) -> Vec<EntryEvent> {
-        let mut all = vec![arrival((self.asked, self.first_node), self.pid, self.records, false)];
-        all.extend(self.again.iter().map(|again| arrival(*again, self.pid, self.records, true)));
+    pub(super) fn events(&self) -> Vec<EntryEvent> {
+        let mut all = vec![arrival((self.first_attempt_at, self.first_node), self.pid, self.records, false)];
+        all.extend(self.retries.iter().map(|retry| arrival(*retry, self.pid, self.records, true)));
         all
     }
 }
@@ -143,184 +144,191 @@ fn arrival((at, node): (Time, Option<i32>), pid: Pid, records: u64, is_retry: bo
 
 /// The batches sent to one partition and their acknowledgements. Checkpoints share the batches that have not changed.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Account {
+pub(super) struct PartitionLedger {
     pub(super) counts: Counts,
     /// Keyed by base offset and a counter, because a lost batch and its replacement have the same offset.
-    pub(super) promises: Blocks<(i64, u64), Arc<AcknowledgedBatch>>,
+    pub(super) acked_batches: Blocks<(i64, u64), Arc<AcknowledgedBatch>>,
     /// Older acknowledged batches that are only counted: the number of records and their end offset.
-    pub(super) folded: (u64, i64),
-    pub(super) sent: AllSent,
+    pub(super) evicted: (u64, i64),
+    pub(super) sent: SentBatches,
     /// The arrival order and base offset of each producer's most recently acknowledged batches, by process and producer
     /// id. The producers of one process have no order among each other.
     recent: OrderedMap<(Pid, i64), VecDeque<(u64, i64)>>,
     next_number: u64,
     /// The offset up to which the leader's log has been scanned.
-    pub(super) read_to: Option<i64>,
+    pub(super) scanned_to: Option<i64>,
     pub(super) entries: VecDeque<Entry>,
     /// The number of entries that have been evicted.
-    pub(super) forgotten_entries: u64,
+    pub(super) evicted_entries: u64,
 }
 
-impl Account {
+impl PartitionLedger {
     /// Records that a batch, or a retry of it, reached a broker.
-    pub(super) fn asked(&mut self, by: ProduceExchange, header: &BatchHeader) {
-        let records = records_of(header);
-        if by.acks == 0 {
-            self.counts.unconfirmed += records;
+    pub(super) fn record_sent(&mut self, exchange: ProduceExchange, header: &BatchHeader) {
+        let records = record_count(header);
+        if exchange.acks == 0 {
+            self.counts.acks_0 += records;
         }
         let order = self.next_number;
         self.next_number += 1;
         if let Some(sent) = self.sent_mut(header.crc) {
-            if sent.pid == by.pid && !sent.acknowledged {
-                sent.came_again = true;
-                if sent.again.len() < ENTRIES {
-                    sent.again.push((by.at, by.node));
+            if sent.pid == exchange.pid && !sent.acknowledged {
+                sent.was_retried = true;
+                if sent.retries.len() < MAX_ENTRIES {
+                    sent.retries.push((exchange.at, exchange.node));
                 }
             } else {
-                sent.meant += 1;
-                (sent.pid, sent.order, sent.acknowledged, sent.is_refused) = (by.pid, order, false, false);
-                (sent.asked, sent.first_node, sent.came_again, sent.again) = (by.at, by.node, false, Vec::new());
+                sent.intended_count += 1;
+                (sent.pid, sent.order, sent.acknowledged, sent.is_rejected) = (exchange.pid, order, false, false);
+                (sent.first_attempt_at, sent.first_node, sent.was_retried, sent.retries) =
+                    (exchange.at, exchange.node, false, Vec::new());
             }
             return;
         }
-        if self.sent.len() >= SENT {
+        if self.sent.len() >= MAX_SENT_BATCHES {
             self.sent.pop_first();
         }
-        let sent = Sent {
-            meant: 1,
-            seen_at: Vec::new(),
-            pid: by.pid,
+        let sent = SentBatch {
+            intended_count: 1,
+            log_offsets: Vec::new(),
+            pid: exchange.pid,
             records,
-            asked: by.at,
-            first_node: by.node,
-            came_again: false,
+            first_attempt_at: exchange.at,
+            first_node: exchange.node,
+            was_retried: false,
             order,
             acknowledged: false,
-            is_refused: false,
-            again: Vec::new(),
+            is_rejected: false,
+            retries: Vec::new(),
         };
         self.sent.insert((order, header.crc), Arc::new(sent));
     }
 
     /// Returns a mutable reference to the sent batch with this checksum.
-    pub(super) fn sent_mut(&mut self, crc: u32) -> Option<&mut Sent> {
-        let (key, _) = find(&self.sent, crc)?;
+    pub(super) fn sent_mut(&mut self, crc: u32) -> Option<&mut SentBatch> {
+        let (key, _) = find_sent(&self.sent, crc)?;
         self.sent.get_mut(&key).map(Arc::make_mut)
     }
 
     /// Records that a batch was rejected. It is counted once, however often it is retried.
-    pub(super) fn refused(&mut self, header: &BatchHeader) {
-        if self.sent_mut(header.crc).is_some_and(|sent| !std::mem::replace(&mut sent.is_refused, true)) {
-            self.counts.refused += records_of(header);
+    pub(super) fn record_rejected(&mut self, header: &BatchHeader) {
+        if self.sent_mut(header.crc).is_some_and(|sent| !std::mem::replace(&mut sent.is_rejected, true)) {
+            self.counts.rejected += record_count(header);
         }
     }
 
     /// Records that a batch was acknowledged at `base_offset`.
-    pub(super) fn acknowledged(&mut self, by: ProduceExchange, base_offset: i64, header: &BatchHeader) {
+    pub(super) fn acknowledged(&mut self, exchange: ProduceExchange, base_offset: i64, header: &BatchHeader) {
         if base_offset < 0 {
             return;
         }
-        let records = records_of(header);
-        match by.acks {
-            1 => self.counts.by_leader += records,
-            _ => self.counts.by_all += records,
+        let records = record_count(header);
+        match exchange.acks {
+            1 => self.counts.acks_1 += records,
+            _ => self.counts.acks_all += records,
         }
         let sent = self.sent_mut(header.crc);
-        let promise = AcknowledgedBatch {
-            pid: by.pid,
+        let batch = AcknowledgedBatch {
+            pid: exchange.pid,
             end: base_offset + i64::from(header.last_offset_delta) + 1,
             records,
             crc: header.crc,
             sequence: sequence_of(header),
-            acks: by.acks,
-            node: by.node,
-            first_asked: sent.as_ref().map_or(by.node, |sent| sent.first_node),
+            acks: exchange.acks,
+            node: exchange.node,
+            first_node: sent.as_ref().map_or(exchange.node, |sent| sent.first_node),
             epoch: None,
-            asked: sent.as_ref().map(|sent| sent.asked),
-            acked: by.at,
+            first_attempt_at: sent.as_ref().map(|sent| sent.first_attempt_at),
+            acked_at: exchange.at,
             lost: false,
         };
         if let Some(sent) = sent {
             sent.acknowledged = true;
             let order = sent.order;
-            if std::mem::take(&mut sent.is_refused) {
-                self.counts.refused = self.counts.refused.saturating_sub(records);
+            if std::mem::take(&mut sent.is_rejected) {
+                self.counts.rejected = self.counts.rejected.saturating_sub(records);
             }
-            self.check_order(order, base_offset, &promise);
+            self.check_order(order, base_offset, &batch);
         }
-        self.promises.insert((base_offset, self.next_number), Arc::new(promise));
+        self.acked_batches.insert((base_offset, self.next_number), Arc::new(batch));
         self.next_number += 1;
-        if self.promises.len() > PROMISES
-            && let Some((_, old)) = self.promises.pop_first()
+        if self.acked_batches.len() > MAX_ACKED_BATCHES
+            && let Some((_, old)) = self.acked_batches.pop_first()
             && !old.lost
         {
-            self.folded = (self.folded.0 + old.records, self.folded.1.max(old.end));
+            self.evicted = (self.evicted.0 + old.records, self.evicted.1.max(old.end));
         }
     }
 
     /// Returns the producer of a batch in a log, if known, and whether the batch was acknowledged at that offset.
     pub(super) fn producer_of(&self, header: &BatchHeader) -> (Option<Pid>, bool) {
-        let mut here = self.promises.range((header.base_offset, 0)..=(header.base_offset, u64::MAX));
-        let promise = here.find_map(|(_, promise)| Some(promise).filter(|promise| promise.is_of(header, &self.sent)));
-        let sender = || find(&self.sent, header.crc).map(|(_, sent)| sent.pid);
-        (promise.map(|promise| promise.pid).or_else(sender), promise.is_some())
+        let mut at_offset = self.acked_batches.range((header.base_offset, 0)..=(header.base_offset, u64::MAX));
+        let batch = at_offset.find_map(|(_, batch)| Some(batch).filter(|batch| batch.matches(header, &self.sent)));
+        let sender = || find_sent(&self.sent, header.crc).map(|(_, sent)| sent.pid);
+        (batch.map(|batch| batch.pid).or_else(sender), batch.is_some())
     }
 
     pub(super) fn is_sequence_taken(&self, base_offset: i64, header: &BatchHeader) -> bool {
-        let mut here = self.promises.range((base_offset, 0)..=(base_offset, u64::MAX));
-        here.any(|(_, promise)| !promise.lost && promise.sequence == sequence_of(header) && promise.crc != header.crc)
+        let mut at_offset = self.acked_batches.range((base_offset, 0)..=(base_offset, u64::MAX));
+        at_offset.any(|(_, batch)| !batch.lost && batch.sequence == sequence_of(header) && batch.crc != header.crc)
     }
 
-    fn check_order(&mut self, order: u64, base_offset: i64, promise: &AcknowledgedBatch) {
-        let (pid, records) = (promise.pid, promise.records);
-        let producer = (pid, promise.sequence.0);
-        if self.recent.len() >= PRODUCERS && !self.recent.contains_key(&producer) {
+    fn check_order(&mut self, order: u64, base_offset: i64, batch: &AcknowledgedBatch) {
+        let (pid, records) = (batch.pid, batch.records);
+        let producer = (pid, batch.sequence.0);
+        if self.recent.len() >= MAX_PRODUCERS && !self.recent.contains_key(&producer) {
             self.recent.pop_first();
         }
         let recent = self.recent.entry(producer).or_default();
-        let later_before = recent.iter().find(|(o, at)| *o > order && *at < base_offset).map(|(_, at)| *at);
-        if recent.len() >= IN_FLIGHT {
+        let overtaken_by = recent
+            .iter()
+            .find(|(other_order, offset)| *other_order > order && *offset < base_offset)
+            .map(|(_, offset)| *offset);
+        if recent.len() >= ORDER_WINDOW {
             recent.pop_front();
         }
         recent.push_back((order, base_offset));
-        let Some(other) = later_before else { return };
+        let Some(other) = overtaken_by else { return };
         self.counts.out_of_order += records;
-        let mut events = promise.moments(base_offset);
+        let mut events = batch.events(base_offset);
         let text = msg!(event_overtaken, other);
-        events.push(EntryEvent { at: promise.acked, node: promise.node, text, line: None });
-        let known = EntryDetails {
+        events.push(EntryEvent { at: batch.acked_at, node: batch.node, text, line: None });
+        let details = EntryDetails {
             pid: Some(pid),
-            node: promise.first_asked,
-            acks: promise.acks,
-            asked: promise.asked_at(),
-            then: promise.acked,
+            node: batch.first_node,
+            acks: batch.acks,
+            first_attempt_at: batch.sent_at(),
+            outcome_at: batch.acked_at,
             leader: None,
         };
-        self.describe(Entry::new(Kind::OutOfOrder, base_offset, records, Cause::SentAgainLater, events).with(known));
+        self.add_entry(
+            Entry::new(Kind::OutOfOrder, base_offset, records, Cause::ReorderedRetry, events).with_details(details),
+        );
     }
 
-    pub(super) fn describe(&mut self, entry: Entry) {
-        if self.entries.len() >= ENTRIES {
+    pub(super) fn add_entry(&mut self, entry: Entry) {
+        if self.entries.len() >= MAX_ENTRIES {
             self.entries.pop_front();
-            self.forgotten_entries += 1;
+            self.evicted_entries += 1;
         }
         self.entries.push_back(entry);
     }
 
     /// Adds a log truncation to the losses that it overlaps.
     pub(super) fn truncated(&mut self, line: &EventLine, from: i64, to: i64) {
-        let hit = |entry: &&mut Entry| entry.kind == Kind::Lost && entry.first_offset < from && entry.end_offset > to;
-        self.entries.iter_mut().filter(hit).for_each(|entry| entry.add(EntryEvent::from_event(line)));
+        let overlaps =
+            |entry: &&mut Entry| entry.kind == Kind::Lost && entry.first_offset < from && entry.end_offset > to;
+        self.entries.iter_mut().filter(overlaps).for_each(|entry| entry.add(EntryEvent::from_event(line)));
     }
 
     /// The number of acknowledged records below `offset` that are not lost.
     pub(super) fn surviving_below(&self, offset: i64) -> u64 {
-        let kept = self.counts.by_leader + self.counts.by_all - self.counts.lost;
+        let surviving = self.counts.acks_1 + self.counts.acks_all - self.counts.lost;
         // Scan from the end: the high watermark trails the log end closely, so few batches are above it.
         let newest =
-            self.promises.iter().rev().take_while(|((base, _), promise)| *base >= offset || promise.end > offset);
-        let behind: u64 = newest.filter(|(_, promise)| !promise.lost).map(|(_, promise)| promise.records).sum();
-        kept.saturating_sub(behind)
+            self.acked_batches.iter().rev().take_while(|((base, _), batch)| *base >= offset || batch.end > offset);
+        let above: u64 = newest.filter(|(_, batch)| !batch.lost).map(|(_, batch)| batch.records).sum();
+        surviving.saturating_sub(above)
     }
 }
 
@@ -329,7 +337,7 @@ fn sequence_of(header: &BatchHeader) -> (i64, i16, i32) {
 }
 
 /// The record count in a batch's header.
-pub(super) fn records_of(header: &BatchHeader) -> u64 {
+pub(super) fn record_count(header: &BatchHeader) -> u64 {
     u64::from(header.records_count.max(0).unsigned_abs())
 }
 

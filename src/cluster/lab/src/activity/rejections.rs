@@ -9,13 +9,13 @@ use std::{collections::BTreeSet, sync::Arc};
 
 /// How long a rejection stays visible despite later successful writes, in milliseconds. A producer may write to several
 /// brokers of which only one rejects.
-const SEEN_MS: u64 = 2000;
+const VISIBLE_MS: u64 = 2000;
 /// The maximum number of producers to track.
-const REMEMBERED: usize = 1000;
+const MAX_PRODUCERS: usize = 1000;
 
 /// A producer's last rejected write.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Refused {
+pub(crate) struct Rejection {
     /// The error.
     pub(crate) error: ErrorCode,
     /// The topics that it tried to write to.
@@ -23,40 +23,45 @@ pub(crate) struct Refused {
     /// When the error arrived.
     pub(crate) at: Time,
     /// Whether a write has succeeded since.
-    is_past: bool,
+    has_recovered: bool,
 }
 
 /// The last rejection of each producer. Checkpoints share them, copy-on-write.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Refusals(Arc<OrderedMap<Pid, Refused>>);
+pub(super) struct Rejections(Arc<OrderedMap<Pid, Rejection>>);
 
-impl Refusals {
-    pub(super) fn refuse(&mut self, (at, pid): (Time, Pid), error: ErrorCode, topics: impl Iterator<Item = String>) {
+impl Rejections {
+    pub(super) fn record_error(
+        &mut self,
+        (at, pid): (Time, Pid),
+        error: ErrorCode,
+        topics: impl Iterator<Item = String>,
+    ) {
         let all = Arc::make_mut(&mut self.0);
         let mut known = all.remove(&pid).map(|known| known.topics).unwrap_or_default();
         known.extend(topics);
-        all.insert(pid, Refused { error, topics: known, at, is_past: false });
-        while all.len() > REMEMBERED {
+        all.insert(pid, Rejection { error, topics: known, at, has_recovered: false });
+        while all.len() > MAX_PRODUCERS {
             all.pop_first();
         }
     }
 
-    pub(super) fn take(&mut self, pid: Pid) {
-        if self.0.get(&pid).is_some_and(|refused| !refused.is_past)
-            && let Some(refused) = Arc::make_mut(&mut self.0).get_mut(&pid)
+    pub(super) fn record_success(&mut self, pid: Pid) {
+        if self.0.get(&pid).is_some_and(|rejection| !rejection.has_recovered)
+            && let Some(rejection) = Arc::make_mut(&mut self.0).get_mut(&pid)
         {
-            refused.is_past = true;
+            rejection.has_recovered = true;
         }
     }
 
-    pub(super) fn latest(&self, now: Time, pid: Pid) -> Option<&Refused> {
-        self.0.get(&pid).filter(|refused| !refused.is_past || now < refused.at.plus_millis(SEEN_MS))
+    pub(super) fn latest(&self, now: Time, pid: Pid) -> Option<&Rejection> {
+        self.0.get(&pid).filter(|rejection| !rejection.has_recovered || now < rejection.at.plus_millis(VISIBLE_MS))
     }
 }
 
 /// Whether an error counts as a rejection. Errors that clients handle themselves, such as a leader change or an
 /// out-of-order batch, do not.
-pub(super) fn is_refusal(error: ErrorCode) -> bool {
+pub(super) fn is_rejection(error: ErrorCode) -> bool {
     use ErrorCode::{
         DuplicateSequenceNumber, NotEnoughReplicas, NotEnoughReplicasAfterAppend, OutOfOrderSequenceNumber,
         RebalanceInProgress,
@@ -70,42 +75,44 @@ pub(super) fn is_refusal(error: ErrorCode) -> bool {
 
 impl Activity {
     /// Records the result of a `Produce` request for one topic.
-    pub(super) fn write_answered(&mut self, who: (Time, Pid), topic: &str, code: i16) {
+    pub(super) fn record_produce_result(&mut self, caller: (Time, Pid), topic: &str, code: i16) {
         match ErrorCode::from_code(code) {
-            ErrorCode::None => self.refusals.take(who.1),
-            error if is_refusal(error) => self.refusals.refuse(who, error, std::iter::once(topic.to_owned())),
+            ErrorCode::None => self.rejections.record_success(caller.1),
+            error if is_rejection(error) => {
+                self.rejections.record_error(caller, error, std::iter::once(topic.to_owned()))
+            }
             _ => {}
         }
     }
 
     /// Records the response to a transaction request.
-    pub(super) fn transaction_answered(&mut self, who: (Time, Pid), body: &ResponseKind) {
+    pub(super) fn record_transaction_result(&mut self, caller: (Time, Pid), body: &ResponseKind) {
         let code = match body {
             ResponseKind::InitProducerId(r) => r.error_code,
             ResponseKind::AddOffsetsToTxn(r) => r.error_code,
             ResponseKind::EndTxn(r) => r.error_code,
             ResponseKind::TxnOffsetCommit(r) => {
-                let parts = r.topics.iter().flat_map(|topic| &topic.partitions);
-                parts.map(|partition| partition.error_code).find(|code| *code != 0).unwrap_or(0)
+                let partitions = r.topics.iter().flat_map(|topic| &topic.partitions);
+                partitions.map(|partition| partition.error_code).find(|code| *code != 0).unwrap_or(0)
             }
             _ => return,
         };
         match ErrorCode::from_code(code) {
-            ErrorCode::None => self.refusals.take(who.1),
-            error if is_refusal(error) => {
-                let wrote = |(_, batches): &(&(String, i32), &Vec<super::Acknowledged>)| {
-                    batches.iter().any(|batch| batch.pid == who.1)
+            ErrorCode::None => self.rejections.record_success(caller.1),
+            error if is_rejection(error) => {
+                let has_produced = |(_, batches): &(&(String, i32), &Vec<super::Acknowledged>)| {
+                    batches.iter().any(|batch| batch.pid == caller.1)
                 };
                 let topics: Vec<String> =
-                    self.acknowledged().iter().filter(wrote).map(|((topic, _), _)| topic.clone()).collect();
-                self.refusals.refuse(who, error, topics.into_iter());
+                    self.acknowledged().iter().filter(has_produced).map(|((topic, _), _)| topic.clone()).collect();
+                self.rejections.record_error(caller, error, topics.into_iter());
             }
             _ => {}
         }
     }
 
     /// Returns a producer's current rejection, or the one in effect when it exited.
-    pub(crate) fn refused_to(&self, now: Time, pid: Pid) -> Option<&Refused> {
-        self.refusals.latest(now, pid)
+    pub(crate) fn latest_rejection(&self, now: Time, pid: Pid) -> Option<&Rejection> {
+        self.rejections.latest(now, pid)
     }
 }

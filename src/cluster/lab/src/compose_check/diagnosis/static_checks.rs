@@ -1,4 +1,5 @@
-//! Failures that the test clients cannot meet, because Ottla skips a service, runs a newer Kafka, or picks servers in order.
+//! Finds failures from the file's text. The test clients cannot hit these, because Ottla skips a service, runs a newer
+//! Kafka, or picks servers in order.
 
 use super::{
     Finding,
@@ -12,8 +13,8 @@ use crate::{
 use ottla_compose::{PublishedPort, Role, Service};
 
 impl Finding {
-    fn unseen(self, headline: &'static str) -> Finding {
-        Finding { unseen_headline: Some(headline), ..self }
+    fn found_statically(self, headline: &'static str) -> Finding {
+        Finding { static_headline: Some(headline), ..self }
     }
 }
 
@@ -31,7 +32,7 @@ pub(super) fn port_clash(trial: &Trial) -> Option<Finding> {
         let (port, (other, earlier)) = (published.host_port?, ports[..index].iter().find(clashes)?);
         let explanation = msg!(check_port_twice_why, port, other = other.name, line = earlier.line);
         let finding = Finding::new(service, published.line, msg!(check_port_twice, port), explanation);
-        Some(finding.mark(port).unseen(msg!(check_headline_port)))
+        Some(finding.mark(port).found_statically(msg!(check_headline_port)))
     })
 }
 
@@ -46,10 +47,10 @@ pub(super) fn minimum_isr(trial: &Trial) -> Option<Finding> {
         (msg!(check_min_isr, minimum, replicas), msg!(check_min_isr_hidden_why, minimum, replicas, minor));
     let finding = Finding::new(broker.service, broker.line_of(&[MIN_ISR])?, summary, explanation).lesson("min-isr");
     let edits = Vec::from_iter(trial.nodes().iter().filter_map(|node| set(node, MIN_ISR, &replicas.to_string())));
-    Some(finding.edits(edits).unseen(msg!(check_headline_hidden)))
+    Some(finding.edits(edits).found_statically(msg!(check_headline_hidden)))
 }
 
-/// Brokers that may choose between ZooKeeper servers which are no ensemble. ZooKeeper's client chooses at random.
+/// Brokers that list several ZooKeeper servers which do not form an ensemble. ZooKeeper's client chooses one at random.
 pub(super) fn separate_zookeepers(trial: &Trial) -> Option<Finding> {
     let brokers = trial.brokers();
     let (broker, connect) = brokers.iter().find_map(|it| Some((it, it.server.value("zookeeper.connect")?)))?;
@@ -70,5 +71,5 @@ pub(super) fn separate_zookeepers(trial: &Trial) -> Option<Finding> {
         explanation,
     );
     let edits = brokers.iter().filter_map(|it| set(it, "zookeeper.connect", &format!("{first}{chroot}")));
-    Some(finding.lesson("zookeeper").edits(edits).unseen(msg!(check_headline_chance)))
+    Some(finding.lesson("zookeeper").edits(edits).found_statically(msg!(check_headline_chance)))
 }

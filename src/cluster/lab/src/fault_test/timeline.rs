@@ -1,4 +1,4 @@
-//! Finds the moments of a run that matter for one record, in the calls that the programs made and the faults that hit them.
+//! Builds the timeline of a record in a run, from the calls that the programs made and the faults that hit them.
 
 use super::{StopSignal, TestSpec, injector::Injection, run::Run, schedule::FaultAction, setup::Checkpoint};
 use crate::{
@@ -11,9 +11,9 @@ use ottla_world::Time;
 /// A call takes effect this long after it is made.
 const CALL_DELAY_US: u64 = 20;
 
-/// What kind of thing happened.
+/// The kind of a [`RunEvent`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum MomentKind {
+pub(super) enum RunEventKind {
     Receipt,
     Commit,
     Effect,
@@ -21,17 +21,17 @@ pub(super) enum MomentKind {
     Other,
 }
 
-/// Something that happened in a run.
+/// An event in a run, with the sentence that describes it.
 #[derive(Clone, Debug)]
-pub(super) struct Moment {
-    pub(super) kind: MomentKind,
+pub(super) struct RunEvent {
+    pub(super) kind: RunEventKind,
     pub(super) at: Time,
     pub(super) sentence: String,
     /// The line that a program was on, and a time at which it was blocked there.
     pub(super) place: Option<(CodePlace, Time)>,
 }
 
-impl Moment {
+impl RunEvent {
     /// The annotation of its line.
     pub(super) fn note(&self) -> Option<LineNote> {
         let (place, _) = self.place.as_ref()?;
@@ -41,13 +41,13 @@ impl Moment {
 
 /// A finished run to explain.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Story<'a> {
+pub(super) struct Timeline<'a> {
     pub(super) run: &'a Run,
     pub(super) checkpoint: &'a Checkpoint,
     pub(super) spec: &'a TestSpec,
 }
 
-impl<'a> Story<'a> {
+impl<'a> Timeline<'a> {
     /// A call as the program wrote it: `poll()` for `consumer.poll`. Both client libraries make the same calls.
     pub(super) fn call_name(self, execution: usize, name: &str) -> String {
         let status = self.run.supervisor.executions[execution].status.as_ref();
@@ -98,84 +98,84 @@ impl<'a> Story<'a> {
     }
 
     /// What the programs did with a record, in no particular order.
-    pub(super) fn record_moments(self, record: usize) -> Vec<Moment> {
+    pub(super) fn events_for_record(self, record: usize) -> Vec<RunEvent> {
         let positions = self.positions(record);
         let executions = 0..self.run.supervisor.executions.len();
-        let mut moments: Vec<Moment> =
-            executions.flat_map(|execution| self.execution_moments(execution, record, &positions)).collect();
-        if moments.iter().all(|moment| moment.kind != MomentKind::Commit) {
-            moments.extend(self.background_commit(&positions));
+        let mut events: Vec<RunEvent> =
+            executions.flat_map(|execution| self.events_in_execution(execution, record, &positions)).collect();
+        if events.iter().all(|event| event.kind != RunEventKind::Commit) {
+            events.extend(self.background_commit(&positions));
         }
-        moments
+        events
     }
 
-    fn execution_moments(self, execution: usize, record: usize, positions: &[Position]) -> Vec<Moment> {
-        let (who, id) = (self.execution_name(execution), &self.checkpoint.records[record].id);
+    fn events_in_execution(self, execution: usize, record: usize, positions: &[Position]) -> Vec<RunEvent> {
+        let (program, id) = (self.execution_name(execution), &self.checkpoint.records[record].id);
         let is_output =
             |name: &str| self.run.effects.output.iter().any(|effect| effect.record == record && effect.name == name);
-        let mut moments = Vec::new();
+        let mut events = Vec::new();
         // The record's position once it was received, whether it was the last one received, and whether it is committed.
-        let (mut held, mut is_current, mut is_committed) = (None::<&Position>, false, false);
+        let (mut received, mut is_current, mut is_committed) = (None::<&Position>, false, false);
         let mut produced = self.spec.input.generate().into_iter().filter(|_| self.reads_file(execution));
         for call in self.calls(execution) {
-            let (line, who, name) = (call.line, &who, self.call_name(execution, &call.name));
+            let (line, program, name) = (call.line, &program, self.call_name(execution, &call.name));
             let in_partition = |other: &&Position| {
-                held.is_some_and(|own| (&own.topic, own.partition) == (&other.topic, other.partition))
+                received.is_some_and(|own| (&own.topic, own.partition) == (&other.topic, other.partition))
             };
             let (kind, sentence) = match &call.outcome {
                 Outcome::Received(all) => {
                     let found = all.iter().find(|position| positions.contains(position));
                     is_current = found.is_some() && all.len() == 1;
                     let Some(Position { topic, partition, offset }) = found else { continue };
-                    (held, is_committed) = (found, false);
-                    (MomentKind::Receipt, msg!(test_receives, who, id, topic, partition, offset, line))
+                    (received, is_committed) = (found, false);
+                    (RunEventKind::Receipt, msg!(test_receives, who = program, id, topic, partition, offset, line))
                 }
                 Outcome::Committed(all) if !is_committed => {
                     let Some(commit) = all
                         .iter()
                         .find(in_partition)
-                        .filter(|commit| held.is_some_and(|own| commit.offset > own.offset))
+                        .filter(|commit| received.is_some_and(|own| commit.offset > own.offset))
                     else {
                         continue;
                     };
                     is_committed = true;
-                    (MomentKind::Commit, msg!(test_commits, who, offset = commit.offset, line))
+                    (RunEventKind::Commit, msg!(test_commits, who = program, offset = commit.offset, line))
                 }
                 Outcome::Revoked(all)
                     if !is_committed
                         && call.name != "consumer.close"
                         && all.iter().any(|position| in_partition(&position)) =>
                 {
-                    held = None;
-                    (MomentKind::Other, msg!(test_revoked, who))
+                    received = None;
+                    (RunEventKind::Other, msg!(test_revoked, who = program))
                 }
                 Outcome::Charged { order, is_new: true } if is_output(order) => {
-                    (MomentKind::Effect, msg!(test_charges, who, id, line))
+                    (RunEventKind::Effect, msg!(test_charges, who = program, id, line))
                 }
                 Outcome::Charged { is_new: false, .. } if is_current => {
-                    (MomentKind::Other, msg!(test_charge_ignored, id, line))
+                    (RunEventKind::Other, msg!(test_charge_ignored, id, line))
                 }
                 Outcome::Indexed { id: document, .. } if is_current || is_output(document) => {
-                    (MomentKind::Effect, msg!(test_indexes, who, id, document, line))
+                    (RunEventKind::Effect, msg!(test_indexes, who = program, id, document, line))
                 }
                 Outcome::Queued { topic, .. } if is_current || produced.next().is_some_and(|next| next.id == *id) => {
-                    (MomentKind::Effect, msg!(test_produces, who, id, topic, line))
+                    (RunEventKind::Effect, msg!(test_produces, who = program, id, topic, line))
                 }
-                Outcome::Raised(error) if is_current => (MomentKind::Other, msg!(test_raises, name, error, line)),
+                Outcome::Raised(error) if is_current => (RunEventKind::Other, msg!(test_raises, name, error, line)),
                 _ => continue,
             };
-            moments.push(Moment {
+            events.push(RunEvent {
                 kind,
                 at: call.ended,
                 sentence,
                 place: Some((self.place(execution, line), call.started)),
             });
         }
-        if !moments.is_empty() {
-            moments.extend(self.bad_ending(execution).or_else(|| self.acknowledgement(execution)));
-            moments.extend(self.failed_delivery(execution));
+        if !events.is_empty() {
+            events.extend(self.bad_ending(execution).or_else(|| self.acknowledgement(execution)));
+            events.extend(self.failed_delivery(execution));
         }
-        moments
+        events
     }
 
     /// Whether an execution produces the records of the input file in their order, as far as their keys tell.
@@ -197,28 +197,30 @@ impl<'a> Story<'a> {
     }
 
     /// The exit of an execution that left records unsent, or raised an exception.
-    fn bad_ending(self, execution: usize) -> Option<Moment> {
+    fn bad_ending(self, execution: usize) -> Option<RunEvent> {
         let process = &self.run.supervisor.executions[execution];
-        let (ending, (at, _), who) =
+        let (ending, (at, _), program) =
             (process.status.as_ref()?.ending.as_ref()?, process.exit?, self.execution_name(execution));
         let sentence = match (&ending.error, ending.line) {
-            (Some(error), Some(line)) if !process.was_signalled => msg!(test_ends_with_exception, who, line, error),
-            _ if ending.unsent > 0 => msg!(test_exits_unsent, who, count = ending.unsent),
+            (Some(error), Some(line)) if !process.was_signalled => {
+                msg!(test_ends_with_exception, who = program, line, error)
+            }
+            _ if ending.unsent > 0 => msg!(test_exits_unsent, who = program, count = ending.unsent),
             _ => return None,
         };
-        Some(Moment { kind: MomentKind::Other, at, sentence, place: None })
+        Some(RunEvent { kind: RunEventKind::Other, at, sentence, place: None })
     }
 
     /// The first delivery report of an execution that has an error.
-    pub(super) fn failed_delivery(self, execution: usize) -> Option<Moment> {
+    pub(super) fn failed_delivery(self, execution: usize) -> Option<RunEvent> {
         let call = self.calls(execution).find(|call| matches!(call.outcome, Outcome::Reported { failed: 1.., .. }))?;
-        let (who, line) = (self.execution_name(execution), call.line);
-        let sentence = msg!(test_delivery_fails, who, line, name = self.call_name(execution, &call.name));
-        Some(Moment { kind: MomentKind::Other, at: call.ended, sentence, place: None })
+        let (program, line) = (self.execution_name(execution), call.line);
+        let sentence = msg!(test_delivery_fails, who = program, line, name = self.call_name(execution, &call.name));
+        Some(RunEvent { kind: RunEventKind::Other, at: call.ended, sentence, place: None })
     }
 
     /// The delivery report with which a producer of the input file learned that all its records were acknowledged.
-    fn acknowledgement(self, execution: usize) -> Option<Moment> {
+    fn acknowledgement(self, execution: usize) -> Option<RunEvent> {
         let mut pending = self.calls(execution).filter(|call| matches!(call.outcome, Outcome::Queued { .. })).count();
         let last = self.calls(execution).find(|call| {
             let Outcome::Reported { delivered, .. } = &call.outcome else { return false };
@@ -226,8 +228,8 @@ impl<'a> Story<'a> {
             pending == 0
         });
         let at = last.filter(|_| self.reads_file(execution))?.ended;
-        Some(Moment {
-            kind: MomentKind::Other,
+        Some(RunEvent {
+            kind: RunEventKind::Other,
             at,
             sentence: msg!(test_all_acknowledged, who = self.execution_name(execution)),
             place: None,
@@ -235,16 +237,21 @@ impl<'a> Story<'a> {
     }
 
     /// The first commit past a record that no call accounts for: an automatic one, or that of a transaction.
-    fn background_commit(self, positions: &[Position]) -> Option<Moment> {
+    fn background_commit(self, positions: &[Position]) -> Option<RunEvent> {
         self.run.commits.iter().find_map(|(at, offsets)| {
             let offset = positions.iter().find_map(|own| {
                 offsets.get(&(own.topic.clone(), own.partition)).filter(|offset| **offset > own.offset)
             })?;
-            Some(Moment { kind: MomentKind::Commit, at: *at, sentence: msg!(test_group_commits, offset), place: None })
+            Some(RunEvent {
+                kind: RunEventKind::Commit,
+                at: *at,
+                sentence: msg!(test_group_commits, offset),
+                place: None,
+            })
         })
     }
 
-    pub(super) fn faults(self) -> impl Iterator<Item = Moment> {
+    pub(super) fn faults(self) -> impl Iterator<Item = RunEvent> {
         self.run.injector.injected.iter().map(move |fault| {
             let call = fault
                 .blocked
@@ -252,24 +259,30 @@ impl<'a> Story<'a> {
                 .filter(|_| matches!(fault.plan.action, FaultAction::KillProgram | FaultAction::StopProgram));
             let before = Time::from_micros(fault.at.as_micros() - 1);
             let place = call.map(|call| (self.place(fault.execution, call.line), before));
-            Moment { kind: MomentKind::Fault, at: fault.at, sentence: self.describe(fault), place }
+            RunEvent { kind: RunEventKind::Fault, at: fault.at, sentence: self.describe(fault), place }
         })
     }
 
     /// What the run's scenario did.
-    pub(super) fn scenario(self) -> impl Iterator<Item = Moment> {
-        let (director, kind) = (&self.run.director, MomentKind::Fault);
+    pub(super) fn scenario(self) -> impl Iterator<Item = RunEvent> {
+        let (director, kind) = (&self.run.director, RunEventKind::Fault);
         let kills = director.kills.iter().map(move |(at, execution, call)| {
-            let (who, line) = (self.execution_name(*execution), call.line);
-            let sentence = msg!(test_killed_processing, who, line, name = self.call_name(*execution, &call.name));
+            let (program, line) = (self.execution_name(*execution), call.line);
+            let sentence =
+                msg!(test_killed_processing, who = program, line, name = self.call_name(*execution, &call.name));
             let before = Time::from_micros(at.as_micros() - 1);
-            Moment { kind, at: *at, sentence, place: Some((self.place(*execution, line), before)) }
+            RunEvent { kind, at: *at, sentence, place: Some((self.place(*execution, line), before)) }
         });
-        director.log.iter().cloned().map(move |(at, sentence)| Moment { kind, at, sentence, place: None }).chain(kills)
+        director
+            .log
+            .iter()
+            .cloned()
+            .map(move |(at, sentence)| RunEvent { kind, at, sentence, place: None })
+            .chain(kills)
     }
 
     fn describe(self, fault: &Injection) -> String {
-        let (who, broker, seconds) =
+        let (program, broker, seconds) =
             (self.execution_name(fault.execution), fault.target, fault.plan.duration_ms / 1000);
         let (line, name) = fault
             .blocked
@@ -280,12 +293,12 @@ impl<'a> Story<'a> {
             FaultAction::KillProgram
                 if fault.blocked.as_ref().is_some_and(|call| fault.at.since(call.since) < CALL_DELAY_US) =>
             {
-                msg!(test_killed_before, who, line, name)
+                msg!(test_killed_before, who = program, line, name)
             }
-            FaultAction::KillProgram => msg!(test_killed_during, who, line, name),
+            FaultAction::KillProgram => msg!(test_killed_during, who = program, line, name),
             FaultAction::StopProgram => match self.spec.programs[fault.plan.trigger.program].stop {
-                StopSignal::CtrlC => msg!(test_signalled, who, line, signal = "Ctrl-C"),
-                StopSignal::Sigterm => msg!(test_signalled, who, line, signal = "SIGTERM"),
+                StopSignal::CtrlC => msg!(test_signalled, who = program, line, signal = "Ctrl-C"),
+                StopSignal::Sigterm => msg!(test_signalled, who = program, line, signal = "SIGTERM"),
             },
             FaultAction::AddInstance => {
                 msg!(test_instance_joins, file = self.file(fault.execution), terminal = fault.target + 1)
