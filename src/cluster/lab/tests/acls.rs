@@ -1,29 +1,27 @@
 //! ACLs survive restarts, snapshots, a controller failover and the loss of a ZooKeeper session.
 
+mod common;
+
+use common::{Shell, Wait, ready_lab};
 use ottla_lab::{
     KafkaVersion, Lab, LabConfig, NodeKind,
     protocol::{LabInput, NodeAction},
 };
 use ottla_security::acl::AuthorizerKind;
 
-fn start(version: KafkaVersion, controllers: u32, settings: &[(&str, &str)]) -> Lab {
+const SHELL: Shell = Shell::new(Wait::UntilExit, 60_000).without_journal();
+
+fn lab_with_authorizer(version: KafkaVersion, controllers: u32, settings: &[(&str, &str)]) -> Lab {
     let class = AuthorizerKind::for_version(version).class_name();
     let authorizer = [("authorizer.class.name", class), ("super.users", "User:ANONYMOUS")];
     let mut config = LabConfig { brokers: 2, controllers, ..LabConfig::for_version(version) };
     config.settings.extend(authorizer.iter().chain(settings).map(|(key, value)| ((*key).into(), (*value).into())));
-    let mut lab = Lab::new(config).unwrap();
-    assert!(lab.settle());
-    lab
+    ready_lab(config)
 }
 
 /// Runs `kafka-acls.sh`, which must succeed, and returns its output.
 fn kafka_acls(lab: &mut Lab, args: &str) -> String {
-    let spawned = lab.spawn_script(&format!("kafka-acls.sh {args}"), None);
-    let end = lab.now().plus_millis(60_000);
-    while lab.exit_code(&spawned).is_none() && lab.step(end) {}
-    let (code, (stdout, stderr)) = (lab.exit_code(&spawned), lab.take_output(&spawned));
-    assert_eq!(code, Some(0), "{args}\n{stdout}{stderr}");
-    stdout
+    SHELL.ok_stdout(lab, &format!("kafka-acls.sh {args}"))
 }
 
 fn add(lab: &mut Lab, connection: &str, resources: &str) {
@@ -52,7 +50,8 @@ const ZOOKEEPER: &str = "--authorizer-properties zookeeper.connect=localhost:218
 
 #[test]
 fn acls_survive_a_failover_and_a_restart_from_snapshots() {
-    let mut lab = start(KafkaVersion::V4_3, 3, &[("metadata.log.max.record.bytes.between.snapshots", "1000")]);
+    let mut lab =
+        lab_with_authorizer(KafkaVersion::V4_3, 3, &[("metadata.log.max.record.bytes.between.snapshots", "1000")]);
     let controllers: Vec<i32> = lab.cluster().ids(NodeKind::Controller).collect();
     add(&mut lab, BROKER, "--topic a --topic b");
     // One of the three is the active controller.
@@ -75,7 +74,7 @@ fn acls_survive_a_failover_and_a_restart_from_snapshots() {
 
 #[test]
 fn brokers_follow_zookeeper_across_restarts_and_expired_sessions() {
-    let mut lab = start(KafkaVersion::V3_9, 1, &[]);
+    let mut lab = lab_with_authorizer(KafkaVersion::V3_9, 1, &[]);
     add(&mut lab, BROKER, "--topic a --topic b");
     add(&mut lab, ZOOKEEPER, "--topic c --resource-pattern-type prefixed");
     assert_listed(&mut lab, &["a", "b", "c"]);

@@ -1,5 +1,6 @@
 //! All test suites in this folder as one binary, so that they are linked once. Each can also run alone by name, such as
 //! `--test applications`.
+#![allow(clippy::duplicate_mod, reason = "each suite declares the common module")]
 
 #[path = "acls.rs"]
 mod acls;

@@ -1,26 +1,21 @@
 //! Tests of the sample applications on a full cluster: how a crash between processing and committing affects the
 //! systems outside Kafka. They back the lessons on delivery guarantees and use only commands that a user could type.
 
-use ottla_lab::{Lab, LabConfig, protocol::LabInput};
+mod common;
+
+use common::{Shell, Wait, single_broker_lab};
+use ottla_lab::{Lab, protocol::LabInput};
 use ottla_shell::LedgerServer;
 
-/// A lab of one broker with a ledger and six orders.
-fn lab() -> Lab {
-    let mut lab = Lab::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::default() }).unwrap();
-    assert!(lab.settle());
-    run(&mut lab, "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic orders --partitions 1");
-    run(&mut lab, "ledger serve &");
-    run(&mut lab, "order-producer --count 6 --rate 0");
-    lab
-}
+const SHELL: Shell = Shell::new(Wait::UntilExit, 120_000);
 
-/// Runs a script to completion and returns its exit code and output.
-fn run(lab: &mut Lab, script: &str) -> (u8, String) {
-    let spawned = lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap();
-    let limit = lab.now().plus_millis(120_000);
-    while lab.exit_code(&spawned).is_none() && lab.step(limit) {}
-    let (stdout, stderr) = lab.take_output(&spawned);
-    (lab.exit_code(&spawned).expect(script), stdout + &stderr)
+/// A lab of one broker with a ledger and six orders.
+fn lab_with_orders() -> Lab {
+    let mut lab = single_broker_lab();
+    SHELL.run(&mut lab, "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic orders --partitions 1");
+    SHELL.run(&mut lab, "ledger serve &");
+    SHELL.run(&mut lab, "order-producer --count 6 --rate 0");
+    lab
 }
 
 /// How often each order is in the ledger.
@@ -46,51 +41,52 @@ fn a_crash_repeats_or_loses_what_was_not_committed_or_not_done() {
         ("--idempotent --crash-at before-commit", "111111", "111111"),
         ("--commit never --count 2", "110000", "221111"),
     ];
-    let fresh = lab();
+    let fresh = lab_with_orders();
     for (how, crashed, again) in cases {
         let mut lab = fresh.clone();
-        let (code, said) = run(&mut lab, &format!("order-processor {how}"));
-        assert_eq!(code, if how.contains("crash") { 137 } else { 0 }, "{how}: {said}");
+        let (code, said) = SHELL.run_with_code(&mut lab, &format!("order-processor {how}"));
+        assert_eq!(code, Some(if how.contains("crash") { 137 } else { 0 }), "{how}: {said}");
         assert_eq!(booked(&lab), crashed, "{how}: {said}");
         let rest = how.split(" --crash-at").next().unwrap_or_default().replace(" --count 2", "");
-        let (_, said) = run(&mut lab, &format!("timeout -s INT 15 order-processor {rest}"));
+        let said = SHELL.run(&mut lab, &format!("timeout -s INT 15 order-processor {rest}"));
         assert_eq!(booked(&lab), again, "{how}, again: {said}");
     }
 }
 
 #[test]
 fn a_ledger_that_was_away_is_asked_again_and_knows_its_book() {
-    let mut lab = lab();
-    run(&mut lab, "order-processor --count 2");
+    let mut lab = lab_with_orders();
+    SHELL.run(&mut lab, "order-processor --count 2");
     let ledger = lab.world().processes().find(|info| info.name == "Ledger").expect("a ledger").pid;
-    run(&mut lab, &format!("kill -9 {}", ledger.0));
-    let (code, said) = run(&mut lab, "order-processor --count 4 & sleep 5; ledger serve & wait %1");
-    assert!(code == 0 && said.contains("(retrying)"), "{said}");
+    SHELL.run(&mut lab, &format!("kill -9 {}", ledger.0));
+    let (code, said) = SHELL.run_with_code(&mut lab, "order-processor --count 4 & sleep 5; ledger serve & wait %1");
+    assert!(code == Some(0) && said.contains("(retrying)"), "{said}");
     assert_eq!(booked(&lab), "111111");
 }
 
 #[test]
 fn a_signal_ends_the_retries_and_commits_no_unprocessed_order() {
-    let mut lab = lab();
-    run(&mut lab, "order-processor --commit after --count 2; pkill -9 -f 'ledger serve'");
-    let (code, said) = run(&mut lab, "timeout --preserve-status -s INT 10 order-processor --commit after");
-    assert!(code == 130 && said.contains("(retrying)"), "{code} {said}");
-    run(&mut lab, "ledger serve & order-processor --count 4");
+    let mut lab = lab_with_orders();
+    SHELL.run(&mut lab, "order-processor --commit after --count 2; pkill -9 -f 'ledger serve'");
+    let (code, said) =
+        SHELL.run_with_code(&mut lab, "timeout --preserve-status -s INT 10 order-processor --commit after");
+    assert!(code == Some(130) && said.contains("(retrying)"), "{code:?} {said}");
+    SHELL.run(&mut lab, "ledger serve & order-processor --count 4");
     assert_eq!(booked(&lab), "111111");
 }
 
 #[test]
 fn what_is_no_order_stops_the_processor_or_is_kept_elsewhere() {
-    let mut lab = lab();
-    run(&mut lab, "order-producer --first 7 --malformed 1 --count 1 --rate 0");
-    run(&mut lab, "order-producer --first 8 --count 1 --rate 0");
+    let mut lab = lab_with_orders();
+    SHELL.run(&mut lab, "order-producer --first 7 --malformed 1 --count 1 --rate 0");
+    SHELL.run(&mut lab, "order-producer --first 8 --count 1 --rate 0");
     for _ in 0..2 {
-        let (code, said) = run(&mut lab, "order-processor --commit each");
-        assert!(code == 1 && said.contains("orders-0@6 cannot be parsed"), "{said}");
+        let (code, said) = SHELL.run_with_code(&mut lab, "order-processor --commit each");
+        assert!(code == Some(1) && said.contains("orders-0@6 cannot be parsed"), "{said}");
     }
-    let (code, said) = run(&mut lab, "order-processor --on-error dead-letter --count 2");
+    let (code, said) = SHELL.run_with_code(&mut lab, "order-processor --on-error dead-letter --count 2");
     assert!(
-        code == 0
+        code == Some(0)
             && said.contains("sent to the dead-letter topic as orders-dead-letters-0@0")
             && said.contains("orders-0@7  booked"),
         "{said}"
@@ -101,13 +97,13 @@ fn what_is_no_order_stops_the_processor_or_is_kept_elsewhere() {
 /// orders in the output.
 fn piped(lab: &mut Lab, how: &str) -> String {
     let pipe = "stream-processor --from orders --to copies";
-    let (code, said) = run(lab, &format!("{pipe} {how}"));
-    assert_eq!(code, 137, "{how}: {said}");
+    let (code, said) = SHELL.run_with_code(lab, &format!("{pipe} {how}"));
+    assert_eq!(code, Some(137), "{how}: {said}");
     let rest = how.split(" --crash-at").next().unwrap_or_default();
-    let (_, again) = run(lab, &format!("timeout -s INT 20 {pipe} {rest}"));
+    let again = SHELL.run(lab, &format!("timeout -s INT 20 {pipe} {rest}"));
     let read = "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic copies --from-beginning \
                 --isolation-level read_committed --timeout-ms 3000";
-    let (_, copies) = run(lab, read);
+    let copies = SHELL.run(lab, read);
     let times = |order: u32| copies.matches(&format!("order={order} ")).count().to_string();
     let all = (1..=6).map(times).collect::<String>();
     assert!(!all.contains('0'), "{how}: {all}\n{said}\n{again}\n{copies}");
@@ -116,8 +112,8 @@ fn piped(lab: &mut Lab, how: &str) -> String {
 
 #[test]
 fn a_transaction_with_offsets_makes_the_output_equal_the_input_wherever_it_crashes() {
-    let mut fresh = lab();
-    run(&mut fresh, "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic copies --partitions 2");
+    let mut fresh = lab_with_orders();
+    SHELL.run(&mut fresh, "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic copies --partitions 2");
     let points = ["before-processing", "after-processing", "before-commit", "after-commit"];
     let mut repeated = Vec::new();
     for point in points {
@@ -146,11 +142,12 @@ fn a_transaction_with_offsets_makes_the_output_equal_the_input_wherever_it_crash
 
 #[test]
 fn counts_come_back_from_their_changelog() {
-    let mut lab = lab();
+    let mut lab = lab_with_orders();
     let count = "stream-processor --from orders --to counts --count-by-key --guarantee exactly-once";
-    let (code, said) = run(&mut lab, &format!("{count} --property max.poll.records=2 --crash-at before-commit:4"));
-    assert_eq!(code, 137, "{said}");
-    let (_, said) = run(&mut lab, &format!("timeout -s INT 20 {count}"));
+    let (code, said) =
+        SHELL.run_with_code(&mut lab, &format!("{count} --property max.poll.records=2 --crash-at before-commit:4"));
+    assert_eq!(code, Some(137), "{said}");
+    let said = SHELL.run(&mut lab, &format!("timeout -s INT 20 {count}"));
     assert!(said.contains("counts restored from streams-counts-changelog: 2 changes"), "{said}");
     let last: Vec<&str> = said.lines().filter(|line| line.contains(" -> counts-0@")).collect();
     // Six orders rotate through three customers, and the second instance counts each customer's second order.
@@ -159,7 +156,7 @@ fn counts_come_back_from_their_changelog() {
 
 #[test]
 fn who_works_for_longer_than_a_session_stays_in_its_group() {
-    let mut lab = lab();
+    let mut lab = lab_with_orders();
     let applications = [
         ("classic", "order-processor --group classic"),
         ("consumer", "order-processor --group consumer --property group.protocol=consumer"),
@@ -201,17 +198,17 @@ fn curl_writes_headers_files_and_errors_as_the_real_tool_does() {
         ("curl -s -o no/such localhost:9200", 23, ""),
         ("curl -sS --retry 1 --retry-connrefused -w '%{http_code}' localhost:1", 7, &retried),
     ];
-    let mut lab = lab();
-    run(&mut lab, "search-index > /dev/null & sleep 1");
+    let mut lab = lab_with_orders();
+    SHELL.run(&mut lab, "search-index > /dev/null & sleep 1");
     for (script, code, output) in cases {
-        assert_eq!(run(&mut lab, script), (code, output.to_owned()), "{script}");
+        assert_eq!(SHELL.run_with_code(&mut lab, script), (Some(code), output.to_owned()), "{script}");
     }
 }
 
 #[test]
 fn a_poll_returns_no_buffered_records_of_a_lost_partition() {
     let slow = "--work-ms 1500 --property max.poll.interval.ms=5000 --property max.poll.records=4";
-    let (_, said) = run(&mut lab(), &format!("timeout -s INT 20 order-processor {slow} 2>&1"));
+    let said = SHELL.run(&mut lab_with_orders(), &format!("timeout -s INT 20 order-processor {slow} 2>&1"));
     let after_loss: Vec<&str> = said.lines().skip_while(|line| !line.starts_with("NOT committed")).skip(1).collect();
     assert_eq!(after_loss[..2], ["lost orders-0", "assigned orders-0"], "{said}");
 }

@@ -1,6 +1,11 @@
 //! `kafka-avro-console-producer` and `kafka-avro-console-consumer`, with a registry.
 
-use ottla_lab::{KafkaVersion, Lab, LabConfig, manual, protocol::LabInput};
+mod common;
+
+use common::{Shell, Wait, ready_lab};
+use ottla_lab::{KafkaVersion, Lab, LabConfig, manual};
+
+const SHELL: Shell = Shell::new(Wait::PollMs(500), 120_000).with_prelude(PRELUDE);
 
 /// Variables that shorten the commands.
 const PRELUDE: &str = r#"
@@ -12,42 +17,27 @@ R=--reader-property F=--formatter-property
 const START: &str = "schema-registry-start -daemon config/schema-registry.properties; sleep 5";
 const ORDER: &str = r#"{"id":7,"note":{"string":"hi"}}"#;
 
-fn lab(version: KafkaVersion) -> Lab {
-    let mut lab = Lab::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::for_version(version) }).unwrap();
-    assert!(lab.settle());
-    run(&mut lab, START);
+fn lab_with_registry(version: KafkaVersion) -> Lab {
+    let mut lab = ready_lab(LabConfig { brokers: 1, controllers: 1, ..LabConfig::for_version(version) });
+    SHELL.run(&mut lab, START);
     lab
-}
-
-/// Returns the exit status, the standard output and the standard error.
-fn run(lab: &mut Lab, script: &str) -> (u8, String, String) {
-    let spawned = lab.apply(&LabInput::Run { script: format!("{PRELUDE}{script}"), stdin: None }).unwrap();
-    let limit = lab.now().plus_millis(120_000);
-    loop {
-        if let Some(status) = lab.exit_code(&spawned) {
-            let (stdout, stderr) = lab.take_output(&spawned);
-            return (status, stdout, stderr);
-        }
-        assert!(lab.now() < limit, "timed out: {script}");
-        lab.run_for_ms(500);
-    }
 }
 
 #[track_caller]
 fn prints(lab: &mut Lab, script: &str, expected: &str) {
-    let (status, stdout, stderr) = run(lab, script);
-    assert_eq!((status, &*stdout), (0, expected), "{script}: {stderr}");
+    let (status, stdout, stderr) = SHELL.capture(lab, script);
+    assert_eq!((status, &*stdout), (Some(0), expected), "{script}: {stderr}");
 }
 
 #[track_caller]
 fn fails(lab: &mut Lab, script: &str, expected: &str) {
-    let (status, _, stderr) = run(lab, script);
-    assert!(status == 1 && stderr.contains(expected), "{script}: {status} {stderr}");
+    let (status, _, stderr) = SHELL.capture(lab, script);
+    assert!(status == Some(1) && stderr.contains(expected), "{script}: {status:?} {stderr}");
 }
 
 #[test]
 fn records_make_the_round_trip_in_the_wire_format() {
-    let lab = &mut lab(KafkaVersion::V4_3);
+    let lab = &mut lab_with_registry(KafkaVersion::V4_3);
     prints(lab, &format!("echo '{ORDER}' | $PRODUCE a $R value.schema=$SCHEMA"), "");
     prints(lab, "kcat -C -b localhost:9092 -t a -e -q -f %s | base64", "AAAAAAEOAgRoaQ==\n");
     prints(lab, r#"echo '{"id":8,"note":null,"extra":1}' | $PRODUCE a $R value.schema.id=1"#, "");
@@ -76,7 +66,7 @@ fn records_make_the_round_trip_in_the_wire_format() {
 
 #[test]
 fn the_producer_stops_at_the_first_line_that_it_cannot_serialize() {
-    let lab = &mut lab(KafkaVersion::V4_3);
+    let lab = &mut lab_with_registry(KafkaVersion::V4_3);
     let lines = format!(r#"printf '%s\n' '{ORDER}' '{{"id":8,"note":"hi"}}' '{ORDER}'"#);
     fails(lab, &format!("{lines} | $PRODUCE a $R value.schema=$SCHEMA"), "Expected start-union. Got VALUE_STRING");
     prints(lab, "kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic a", "a:0:1\n");
@@ -99,8 +89,8 @@ fn the_producer_stops_at_the_first_line_that_it_cannot_serialize() {
 
 #[test]
 fn the_consumer_fails_on_other_formats_and_waits_for_the_registry() {
-    let lab = &mut lab(KafkaVersion::V4_3);
-    run(
+    let lab = &mut lab_with_registry(KafkaVersion::V4_3);
+    SHELL.run(
         lab,
         &format!(
             "echo '{ORDER}' | kcat -P -b localhost:9092 -t a; echo '{ORDER}' | $PRODUCE a $R value.schema=$SCHEMA"
@@ -123,10 +113,10 @@ fn the_consumer_fails_on_other_formats_and_waits_for_the_registry() {
 
 #[test]
 fn the_manual_pages_examples_run_and_older_versions_take_their_own_options() {
-    let latest = &mut lab(KafkaVersion::V4_3);
+    let latest = &mut lab_with_registry(KafkaVersion::V4_3);
     for (tool, expected) in [("producer", ""), ("consumer", "{\"id\":7}\t1\n")] {
         prints(latest, manual::page(&format!("kafka-avro-console-{tool}")).unwrap().examples[0].line, expected);
     }
     let script = format!("echo '{ORDER}' | $PRODUCE a --property value.schema=$SCHEMA; $CONSUME a --max-messages 1");
-    prints(&mut lab(KafkaVersion::V2_8), &script, &format!("{ORDER}\n"));
+    prints(&mut lab_with_registry(KafkaVersion::V2_8), &script, &format!("{ORDER}\n"));
 }

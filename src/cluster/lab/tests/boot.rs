@@ -1,13 +1,15 @@
 //! Tests of cluster startup: the controllers elect a leader, and the brokers register and are unfenced.
 
+mod common;
+
+use common::ready_lab;
 use ottla_lab::{Lab, LabConfig};
 use ottla_wire::KafkaVersion;
 
 #[test]
 fn a_cluster_comes_up_with_one_controller_and_with_three() {
     for controllers in [1, 3] {
-        let mut lab = Lab::new(LabConfig { controllers, ..LabConfig::default() }).unwrap();
-        assert!(lab.settle());
+        let lab = ready_lab(LabConfig { controllers, ..LabConfig::default() });
         let leaders = lab.view().controllers.iter().filter(|c| c.role == "Leader").count();
         assert_eq!(leaders, 1);
     }
@@ -15,8 +17,7 @@ fn a_cluster_comes_up_with_one_controller_and_with_three() {
 
 #[test]
 fn followers_have_the_records_and_the_high_watermark() {
-    let mut lab = Lab::new(LabConfig::default()).unwrap();
-    lab.settle();
+    let mut lab = ready_lab(LabConfig::default());
     let server = "--bootstrap-server localhost:9092";
     let create = format!("kafka-topics.sh {server} --create --topic t --replica-assignment 2:3:1");
     for script in [create, format!("seq 3 | kafka-console-producer.sh {server} --topic t")] {

@@ -1,25 +1,18 @@
 //! Tests of servers that the user starts from configuration files on an empty machine.
 
+mod common;
+
+use common::{Shell, Wait, ready_lab, take_terminal_text};
 use ottla_lab::{
     Lab, LabConfig,
     protocol::{EventKind, EventLine, Fault, FaultKind, LabInput, NodeAction},
 };
 use ottla_wire::KafkaVersion;
 
+const SHELL: Shell = Shell::new(Wait::UntilEndOfInstant, 60_000).allow_timeout();
+
 fn bare() -> Lab {
     Lab::new(LabConfig { brokers: 0, controllers: 0, ..LabConfig::default() }).unwrap()
-}
-
-/// Runs a script to completion and returns its exit code, standard output and standard error.
-fn run(lab: &mut Lab, script: &str) -> (Option<u8>, String, String) {
-    let input = LabInput::Run { script: script.to_owned(), stdin: None };
-    let spawned = lab.apply(&input).unwrap();
-    let limit = lab.now().plus_millis(60_000);
-    while lab.exit_code(&spawned).is_none() && lab.step(limit) {}
-    // Run the other events of this instant first, as a replay does.
-    lab.run_until(lab.now());
-    let (out, err) = lab.take_output(&spawned);
-    (lab.exit_code(&spawned), out, err)
 }
 
 const FORMAT: &str = "kafka-storage.sh format --standalone -t MkU3OEVBNTcwNTJENDM2Qk -c config/server.properties";
@@ -27,7 +20,7 @@ const BROKER_2: &str = "sed 's/:9092/:9094/; s/broker-logs/broker-2/' config/bro
                         kafka-storage.sh format -t MkU3OEVBNTcwNTJENDM2Qk -c two.properties";
 
 fn start(lab: &mut Lab, file: &str) {
-    assert_eq!(run(lab, &format!("kafka-server-start.sh -daemon {file}")).0, Some(0));
+    SHELL.ok(lab, &format!("kafka-server-start.sh -daemon {file}"));
     lab.run_for_ms(5000);
 }
 
@@ -39,8 +32,8 @@ fn up(lab: &Lab) -> Vec<i32> {
 fn a_server_of_both_roles_and_a_broker_are_a_cluster() {
     let mut lab = bare();
     assert!(lab.view().brokers.is_empty() && lab.view().controllers.is_empty());
-    assert_eq!(run(&mut lab, FORMAT).0, Some(0));
-    assert_eq!(run(&mut lab, BROKER_2).0, Some(0));
+    SHELL.ok(&mut lab, FORMAT);
+    SHELL.ok(&mut lab, BROKER_2);
     start(&mut lab, "config/server.properties");
     assert_eq!(up(&lab), [1]);
     assert_eq!(lab.view().controllers[0].role, "Leader");
@@ -48,13 +41,13 @@ fn a_server_of_both_roles_and_a_broker_are_a_cluster() {
     assert_eq!(up(&lab), [1, 2]);
     let server = "--bootstrap-server localhost:9094";
     let create = format!("kafka-topics.sh {server} --create --topic t --partitions 2 --replication-factor 2");
-    assert_eq!(run(&mut lab, &create).0, Some(0));
-    run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {server} --topic t"));
+    SHELL.ok(&mut lab, &create);
+    SHELL.run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {server} --topic t"));
     let read = format!("kafka-console-consumer.sh {server} --topic t --from-beginning --max-messages 3 | sort");
-    assert_eq!(run(&mut lab, &read).1, "1\n2\n3\n");
-    let log = run(&mut lab, "cat logs/kafkaServer.out").1;
+    assert_eq!(SHELL.capture(&mut lab, &read).1, "1\n2\n3\n");
+    let log = SHELL.capture(&mut lab, "cat logs/kafkaServer.out").1;
     assert!(log.contains("[KafkaRaftServer nodeId=2] Kafka Server started"), "{log}");
-    assert!(run(&mut lab, "ls /tmp/kraft-broker-2").1.contains("meta.properties"));
+    assert!(SHELL.capture(&mut lab, "ls /tmp/kraft-broker-2").1.contains("meta.properties"));
     let replayed = Lab::replay(&lab.journal()).unwrap();
     assert_eq!(replayed.state_hash(), lab.state_hash());
 }
@@ -62,7 +55,7 @@ fn a_server_of_both_roles_and_a_broker_are_a_cluster() {
 #[test]
 fn servers_stop_in_good_order() {
     let mut lab = bare();
-    run(&mut lab, FORMAT);
+    SHELL.run(&mut lab, FORMAT);
     let typed = |lab: &mut Lab, text: &str| lab.apply(&LabInput::Type { terminal: 0, text: text.to_owned() });
     lab.apply(&LabInput::OpenTerminal);
     typed(&mut lab, "kafka-server-start.sh config/server.properties; echo ended with $?");
@@ -70,24 +63,27 @@ fn servers_stop_in_good_order() {
     assert_eq!(up(&lab), [1]);
     lab.apply(&LabInput::Interrupt { terminal: 0 });
     lab.run_for_ms(4000);
-    let text: String = lab.take_chunks().into_iter().map(|chunk| chunk.text).collect();
+    let text = take_terminal_text(&mut lab);
     for line in ["Kafka Server started", "Beginning controlled shutdown.", "App info kafka.server for 1 unregistered"] {
         assert!(text.contains(line), "{line:?} is missing in {text}");
     }
     assert!(up(&lab).is_empty());
     start(&mut lab, "config/server.properties");
     assert_eq!(up(&lab), [1]);
-    assert_eq!(run(&mut lab, "kafka-server-stop.sh").0, Some(0));
+    SHELL.ok(&mut lab, "kafka-server-stop.sh");
     lab.run_for_ms(4000);
     assert!(up(&lab).is_empty());
-    assert_eq!(run(&mut lab, "kafka-server-stop.sh"), (Some(1), "No kafka server to stop\n".to_owned(), String::new()));
+    assert_eq!(
+        SHELL.capture(&mut lab, "kafka-server-stop.sh"),
+        (Some(1), "No kafka server to stop\n".to_owned(), String::new())
+    );
 }
 
 #[test]
 fn what_can_not_start_says_why() {
     let mut lab = bare();
     let refused = |lab: &mut Lab, command: &str, why: &str| {
-        let (code, out, _) = run(lab, command);
+        let (code, out, _) = SHELL.capture(lab, command);
         assert_eq!(code, Some(1), "{command}: {out}");
         assert!(out.contains(why), "{command}: {out}");
     };
@@ -95,8 +91,8 @@ fn what_can_not_start_says_why() {
     refused(&mut lab, "kafka-server-start.sh none", "java.nio.file.NoSuchFileException: none");
     let first = "kafka-server-start.sh config/server.properties";
     refused(&mut lab, first, "java.lang.RuntimeException: No readable meta.properties files found.");
-    run(&mut lab, FORMAT);
-    run(&mut lab, BROKER_2);
+    SHELL.run(&mut lab, FORMAT);
+    SHELL.run(&mut lab, BROKER_2);
     start(&mut lab, "config/server.properties");
     refused(&mut lab, first, "Failed to acquire lock on file .lock in /tmp/kraft-combined-logs.");
     let taken = "kafka-server-start.sh two.properties --override listeners=PLAINTEXT://:9092";
@@ -109,10 +105,10 @@ fn what_can_not_start_says_why() {
 fn a_machine_that_lost_power_starts_its_servers_again() {
     let mut lab = bare();
     lab.track_disks();
-    run(&mut lab, FORMAT);
+    SHELL.run(&mut lab, FORMAT);
     start(&mut lab, "config/server.properties");
     let create = "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic kept";
-    assert_eq!(run(&mut lab, create).0, Some(0));
+    SHELL.ok(&mut lab, create);
     lab.run_for_ms(40_000);
     let disk = lab.world().disk(lab.cluster().laptop());
     let files = disk.list("").map(|path| (path.to_owned(), disk.read_all(path).unwrap_or_default().to_vec())).collect();
@@ -120,7 +116,7 @@ fn a_machine_that_lost_power_starts_its_servers_again() {
     let mut again = Lab::restore(lab.config().clone(), &disks, lab.now()).unwrap();
     assert!(again.settle());
     assert_eq!(up(&again), [1]);
-    assert_eq!(run(&mut again, "kafka-topics.sh --bootstrap-server localhost:9092 --list").1, "kept\n");
+    assert_eq!(SHELL.capture(&mut again, "kafka-topics.sh --bootstrap-server localhost:9092 --list").1, "kept\n");
 }
 
 fn bare_beside_zookeeper() -> Lab {
@@ -133,24 +129,24 @@ const ONE: &str = "sed 's/broker.id=0/broker.id=1/; s/#listeners/listeners/; s/:
 #[test]
 fn an_old_cluster_begins_with_zookeeper() {
     let mut lab = bare_beside_zookeeper();
-    let alone = run(&mut lab, "kafka-server-start.sh config/server.properties");
+    let alone = SHELL.capture(&mut lab, "kafka-server-start.sh config/server.properties");
     assert!(alone.0 == Some(1) && alone.1.contains("Timed out waiting for connection"), "{}", alone.1);
-    assert_eq!(run(&mut lab, "zookeeper-server-start.sh -daemon config/zookeeper.properties").0, Some(0));
+    SHELL.ok(&mut lab, "zookeeper-server-start.sh -daemon config/zookeeper.properties");
     lab.run_for_ms(2000);
-    assert!(run(&mut lab, "echo srvr | nc localhost 2181").1.contains("\nMode: standalone\n"));
+    assert!(SHELL.capture(&mut lab, "echo srvr | nc localhost 2181").1.contains("\nMode: standalone\n"));
     start(&mut lab, "config/server.properties");
-    assert_eq!(run(&mut lab, ONE).0, Some(0));
+    SHELL.ok(&mut lab, ONE);
     start(&mut lab, "one.properties");
     assert_eq!(up(&lab), [0, 1]);
     let create = "kafka-topics.sh --zookeeper localhost:2181 --create --topic t --partitions 2 --replication-factor 2";
-    assert_eq!(run(&mut lab, create).0, Some(0));
-    run(&mut lab, "seq 3 | kafka-console-producer.sh --broker-list localhost:9092 --topic t");
+    SHELL.ok(&mut lab, create);
+    SHELL.run(&mut lab, "seq 3 | kafka-console-producer.sh --broker-list localhost:9092 --topic t");
     let read = "kafka-console-consumer.sh --bootstrap-server localhost:9093 --topic t --from-beginning --max-messages 3 | sort";
-    assert_eq!(run(&mut lab, read).1, "1\n2\n3\n");
+    assert_eq!(SHELL.capture(&mut lab, read).1, "1\n2\n3\n");
     let replayed = Lab::replay(&lab.journal()).unwrap();
     assert_eq!(replayed.state_hash(), lab.state_hash());
     assert_eq!(
-        run(&mut lab, "kafka-server-stop.sh; sleep 20; zookeeper-server-stop.sh; sleep 1; jps | wc -l").1,
+        SHELL.capture(&mut lab, "kafka-server-stop.sh; sleep 20; zookeeper-server-stop.sh; sleep 1; jps | wc -l").1,
         "1\n"
     );
 }
@@ -159,9 +155,9 @@ fn an_old_cluster_begins_with_zookeeper() {
 #[test]
 fn a_broker_may_have_the_number_0() {
     let mut lab = bare_beside_zookeeper();
-    assert_eq!(run(&mut lab, "zookeeper-server-start.sh -daemon config/zookeeper.properties").0, Some(0));
+    SHELL.ok(&mut lab, "zookeeper-server-start.sh -daemon config/zookeeper.properties");
     start(&mut lab, "config/server.properties");
-    run(&mut lab, "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t");
+    SHELL.run(&mut lab, "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t");
     lab.take_events();
     let kill = LabInput::Node { node: 0, action: NodeAction::Kill };
     lab.apply(&kill);
@@ -173,15 +169,18 @@ fn a_broker_may_have_the_number_0() {
     assert_eq!(events.iter().find(ended).map(|event| event.node), Some(Some(0)));
     let programs = lab.view().ended;
     assert!(programs.iter().all(|program| !program.command.contains("kafka.Kafka")), "{programs:?}");
-    run(&mut lab, "timeout 2 kafka-topics.sh --bootstrap-server localhost:9092 --list");
+    SHELL.run(&mut lab, "timeout 2 kafka-topics.sh --bootstrap-server localhost:9092 --list");
     assert!(lab.take_events().iter().all(|event| event.node != Some(0)), "nothing of broker 0 runs");
 }
 
 #[test]
 fn what_an_old_server_can_not_be_it_says() {
     let mut lab = bare_beside_zookeeper();
-    run(&mut lab, "zookeeper-server-start.sh -daemon config/zookeeper.properties; sleep 1; mkdir quorum");
-    run(&mut lab, "printf 'dataDir=quorum\\nclientPort=2182\\nserver.1=localhost:2888:3888\\n' > quorum.properties");
+    SHELL.run(&mut lab, "zookeeper-server-start.sh -daemon config/zookeeper.properties; sleep 1; mkdir quorum");
+    SHELL.run(
+        &mut lab,
+        "printf 'dataDir=quorum\\nclientPort=2182\\nserver.1=localhost:2888:3888\\n' > quorum.properties",
+    );
     start(&mut lab, "config/server.properties");
     for (command, code, why) in [
         ("zookeeper-server-start.sh none", 2, "none file is missing"),
@@ -194,7 +193,7 @@ fn what_an_old_server_can_not_be_it_says() {
         ("nc localhost 2182", 1, ""),
         ("nc -v localhost 2182 2>&1", 1, "Connection refused"),
     ] {
-        let (found, out, _) = run(&mut lab, command);
+        let (found, out, _) = SHELL.capture(&mut lab, command);
         assert!(found == Some(code) && out.contains(why), "{command}: {found:?} {out}");
     }
 }
@@ -208,20 +207,25 @@ fn zookeeper_applies_its_limits_and_refuses_unsupported_settings() {
         ("maxSessionTimeout=1m", "For input string: \"1m\""),
         ("secureClientPort=2281", "[ottla] secureClientPort: "),
     ] {
-        let (code, out, _) = run(&mut lab, &format!("{}; zookeeper-server-start.sh zk.properties", with(settings)));
+        let (code, out, _) =
+            SHELL.capture(&mut lab, &format!("{}; zookeeper-server-start.sh zk.properties", with(settings)));
         assert!(code == Some(2) && out.contains(why), "{settings}: {code:?} {out}");
     }
-    run(&mut lab, &with("minSessionTimeout=7000 maxSessionTimeout=8000 4lw.commands.whitelist=cons,conf"));
-    run(&mut lab, "KAFKA_OPTS=-Djute.maxbuffer=2000 zookeeper-server-start.sh -daemon zk.properties; sleep 1");
+    SHELL.capture(&mut lab, &with("minSessionTimeout=7000 maxSessionTimeout=8000 4lw.commands.whitelist=cons,conf"));
+    SHELL.run(&mut lab, "KAFKA_OPTS=-Djute.maxbuffer=2000 zookeeper-server-start.sh -daemon zk.properties; sleep 1");
     start(&mut lab, "config/server.properties");
     start(&mut lab, &format!("{SECOND} --override port=9093 --override zookeeper.session.timeout.ms=1000"));
-    let sessions = run(&mut lab, "echo cons | nc localhost 2181").1;
+    let sessions = SHELL.capture(&mut lab, "echo cons | nc localhost 2181").1;
     assert!(sessions.contains(",to=8000,") && sessions.contains(",to=7000,"), "{sessions}");
     assert!(
-        run(&mut lab, "echo conf | nc localhost 2181").1.contains("minSessionTimeout=7000\nmaxSessionTimeout=8000\n")
+        SHELL
+            .capture(&mut lab, "echo conf | nc localhost 2181")
+            .1
+            .contains("minSessionTimeout=7000\nmaxSessionTimeout=8000\n")
     );
-    let mut create =
-        |bytes| run(&mut lab, &format!("zookeeper-shell.sh localhost:2181 create /n{bytes} {}", "x".repeat(bytes))).2;
+    let mut create = |bytes| {
+        SHELL.capture(&mut lab, &format!("zookeeper-shell.sh localhost:2181 create /n{bytes} {}", "x".repeat(bytes))).2
+    };
     assert!(create(1900).contains("Created /n1900"));
     assert!(create(2000).contains("ConnectionLoss for /n2000"));
 }
@@ -229,7 +233,7 @@ fn zookeeper_applies_its_limits_and_refuses_unsupported_settings() {
 /// A Kafka 2.8 lab with ZooKeeper and broker 0.
 fn with_one_broker() -> Lab {
     let mut lab = bare_beside_zookeeper();
-    assert_eq!(run(&mut lab, "zookeeper-server-start.sh -daemon config/zookeeper.properties").0, Some(0));
+    SHELL.ok(&mut lab, "zookeeper-server-start.sh -daemon config/zookeeper.properties");
     start(&mut lab, "config/server.properties");
     lab
 }
@@ -247,7 +251,7 @@ fn hosts_and_ports_of_old_files_make_listeners() {
     ] {
         let mut lab = with_one_broker();
         start(&mut lab, &format!("{SECOND} --override {settings}"));
-        let (_, node, _) = run(&mut lab, "zookeeper-shell.sh localhost:2181 get /brokers/ids/1");
+        let (_, node, _) = SHELL.capture(&mut lab, "zookeeper-shell.sh localhost:2181 get /brokers/ids/1");
         assert!(node.contains(&format!("PLAINTEXT://{printed}")), "{settings}: {node}");
     }
 }
@@ -256,7 +260,7 @@ fn hosts_and_ports_of_old_files_make_listeners() {
 fn an_old_broker_waits_as_long_as_its_file_says() {
     let seconds = |lab: &mut Lab, script: &str| {
         let before = lab.now();
-        run(lab, script);
+        SHELL.run(lab, script);
         (lab.now().as_micros() - before.as_micros()) / 1_000_000
     };
     let alone = "kafka-server-start.sh config/server.properties --override zookeeper.connection.timeout.ms=3000";
@@ -285,22 +289,21 @@ fn an_old_broker_waits_as_long_as_its_file_says() {
 fn old_brokers_refuse_records_of_another_time_only_if_told_to() {
     let mut lab = with_one_broker();
     let servers = "--bootstrap-server localhost:9092";
-    run(&mut lab, &format!("kafka-topics.sh {servers} --create --topic t"));
+    SHELL.run(&mut lab, &format!("kafka-topics.sh {servers} --create --topic t"));
     let write = format!(
         "kafka-verifiable-producer.sh {servers} --topic t --max-messages 1 --message-create-time 4000000000000"
     );
-    assert!(run(&mut lab, &write).1.contains("producer_send_success"));
+    assert!(SHELL.capture(&mut lab, &write).1.contains("producer_send_success"));
     let change = "--alter --broker 0 --add-config log.message.timestamp.difference.max.ms=1000";
-    assert_eq!(run(&mut lab, &format!("kafka-configs.sh {servers} {change}; sleep 1")).0, Some(0));
-    assert!(run(&mut lab, &write).1.contains("InvalidTimestampException"));
+    SHELL.ok(&mut lab, &format!("kafka-configs.sh {servers} {change}; sleep 1"));
+    assert!(SHELL.capture(&mut lab, &write).1.contains("InvalidTimestampException"));
 }
 
 #[test]
 fn one_old_broker_is_enough_for_the_tools() {
-    let mut lab = Lab::new(LabConfig { brokers: 1, ..LabConfig::for_version(KafkaVersion::V2_8) }).unwrap();
-    lab.settle();
+    let mut lab = ready_lab(LabConfig { brokers: 1, ..LabConfig::for_version(KafkaVersion::V2_8) });
     let create = "kafka-topics.sh --zookeeper localhost:2181 --create --topic t --partitions 1 --replication-factor 1";
-    let (code, out, _) = run(&mut lab, &format!("{create} --config message.format.version=0.10.0"));
+    let (code, out, _) = SHELL.capture(&mut lab, &format!("{create} --config message.format.version=0.10.0"));
     assert!(code == Some(1) && out.contains("[ottla] message.format.version: Message formats older than"), "{out}");
     for line in [
         create,
@@ -308,7 +311,7 @@ fn one_old_broker_is_enough_for_the_tools() {
          --producer-props bootstrap.servers=localhost:9092",
         "kafka-verifiable-consumer.sh --broker-list localhost:9092 --topic t --group-id g --max-messages 1",
     ] {
-        let (code, _, err) = run(&mut lab, line);
+        let (code, _, err) = SHELL.capture(&mut lab, line);
         assert_eq!((code, err.as_str()), (Some(0), ""), "{line}");
     }
 }
@@ -319,25 +322,25 @@ fn a_broker_does_not_start_after_zookeeper_has_lost_its_data() {
     let zookeeper = "zookeeper-server-start.sh -daemon config/zookeeper.properties; sleep 2";
     let stop = "kafka-server-stop.sh; sleep 5; zookeeper-server-stop.sh; sleep 2";
     for _ in 0..2 {
-        run(&mut lab, zookeeper);
+        SHELL.run(&mut lab, zookeeper);
         start(&mut lab, "config/server.properties");
         assert_eq!(up(&lab), [0]);
-        run(&mut lab, stop);
+        SHELL.run(&mut lab, stop);
     }
-    run(&mut lab, &format!("rm -r /tmp/zookeeper; {zookeeper}"));
-    let (code, log, _) = run(&mut lab, "kafka-server-start.sh config/server.properties");
+    SHELL.capture(&mut lab, &format!("rm -r /tmp/zookeeper; {zookeeper}"));
+    let (code, log, _) = SHELL.capture(&mut lab, "kafka-server-start.sh config/server.properties");
     assert!(code == Some(1) && log.contains("InconsistentClusterIdException: The Cluster ID"), "{log}");
     // Without `meta.properties`, the broker adopts the new ID and has it at the next start.
-    run(&mut lab, "rm /tmp/kafka-logs/meta.properties");
+    SHELL.capture(&mut lab, "rm /tmp/kafka-logs/meta.properties");
     for _ in 0..2 {
         start(&mut lab, "config/server.properties");
         assert_eq!(up(&lab), [0]);
-        run(&mut lab, "kafka-server-stop.sh; sleep 5");
+        SHELL.run(&mut lab, "kafka-server-stop.sh; sleep 5");
     }
 }
 
 #[test]
 fn random_uuid_never_prints_an_id_that_looks_like_an_option() {
-    let (_, ids, _) = run(&mut bare(), "for i in $(seq 400); do kafka-storage.sh random-uuid & done; wait");
+    let (_, ids, _) = SHELL.capture(&mut bare(), "for i in $(seq 400); do kafka-storage.sh random-uuid & done; wait");
     assert_eq!(ids.lines().filter(|id| id.len() == 22 && !id.starts_with('-')).count(), 400);
 }

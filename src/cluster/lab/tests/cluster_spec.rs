@@ -1,21 +1,15 @@
 //! The broker settings and racks of the New cluster form.
 
-use ottla_lab::{
-    Lab, LabConfig, check_spec, config_from_spec,
-    protocol::{LabInput, messages::ClusterSpec},
-};
+mod common;
+
+use common::{Shell, Wait, ready_lab};
+use ottla_lab::{LabConfig, check_spec, config_from_spec, protocol::messages::ClusterSpec};
+
+const SHELL: Shell = Shell::new(Wait::UntilExit, 30_000).allow_timeout();
 
 fn spec(version: &str, settings: &str, racks: &str) -> ClusterSpec {
     let (version, settings, racks) = (version.into(), settings.into(), racks.into());
     ClusterSpec { brokers: 3, controllers: 1, version, seed: 1, settings, racks }
-}
-
-fn run(lab: &mut Lab, script: &str) -> String {
-    let spawned = lab.apply(&LabInput::Run { script: script.into(), stdin: None }).unwrap();
-    let limit = lab.now().plus_millis(30_000);
-    while lab.exit_code(&spawned).is_none() && lab.step(limit) {}
-    let (stdout, stderr) = lab.take_output(&spawned);
-    stdout + &stderr
 }
 
 #[test]
@@ -63,13 +57,12 @@ fn settings_and_racks_reach_the_brokers() {
     for version in ["4.3", "2.8"] {
         let spec = spec(version, "num.partitions=4", "east, west");
         assert_eq!(check_spec(&spec), Ok(()));
-        let mut lab = Lab::new(config_from_spec(&spec).unwrap()).unwrap();
-        assert!(lab.settle());
-        let brokers = run(&mut lab, "kafka-broker-api-versions.sh --bootstrap-server localhost:9092 | grep rack");
+        let mut lab = ready_lab(config_from_spec(&spec).unwrap());
+        let brokers = SHELL.run(&mut lab, "kafka-broker-api-versions.sh --bootstrap-server localhost:9092 | grep rack");
         for expected in ["id: 1 rack: east", "id: 2 rack: west", "id: 3 rack: east"] {
             assert!(brokers.contains(expected), "{version}: {brokers}");
         }
-        let file = run(&mut lab, "cat config/server-2.properties");
+        let file = SHELL.run(&mut lab, "cat config/server-2.properties");
         assert!(file.contains("\nbroker.rack=west\n") && file.contains("\nnum.partitions=4\n"), "{file}");
     }
 }
@@ -82,14 +75,13 @@ fn a_cluster_that_cannot_start_is_refused() {
 
 #[test]
 fn the_diagram_has_each_topics_effective_min_isr() {
-    let mut lab = Lab::new(config_from_spec(&spec("", "min.insync.replicas=2", "")).unwrap()).unwrap();
-    assert!(lab.settle());
+    let mut lab = ready_lab(config_from_spec(&spec("", "min.insync.replicas=2", "")).unwrap());
     for options in [
         "--topic inherits --replication-factor 3",
         "--topic overrides --replication-factor 3 --config min.insync.replicas=3",
         "--topic single --replication-factor 1",
     ] {
-        run(&mut lab, &format!("kafka-topics.sh --bootstrap-server localhost:9092 --create {options}"));
+        SHELL.run(&mut lab, &format!("kafka-topics.sh --bootstrap-server localhost:9092 --create {options}"));
     }
     assert_eq!(lab.diagram(&Default::default()).min_isr, [("inherits".to_owned(), 2), ("overrides".to_owned(), 3)]);
 }

@@ -1,6 +1,11 @@
 //! Distributed Connect workers under faults, and their REST API's limits. `tests/transcripts/connect` compares them with Kafka.
 
-use ottla_lab::{Lab, LabConfig, protocol::LabInput};
+mod common;
+
+use common::{Shell, Wait, single_broker_lab};
+use ottla_lab::Lab;
+
+const SHELL: Shell = Shell::new(Wait::UntilExit, 120_000).with_prelude(FUNCTIONS);
 
 /// `start PORT [SETTING…]` starts a worker, `rest METHOD PATH [BODY]` prints a response's body and status, and `where` prints the
 /// state and port of each connector and its tasks.
@@ -30,8 +35,7 @@ struct Cluster(Lab);
 impl Cluster {
     /// One worker, which copies `in.txt` to `out.txt`.
     fn new(settings: &str) -> Cluster {
-        let mut lab = Cluster(Lab::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::default() }).unwrap());
-        assert!(lab.0.settle());
+        let mut lab = Cluster(single_broker_lab());
         lab.until(&format!("start 8083 {settings}"), "rest GET /health", " 200");
         lab.run(
             r#"rest PUT /connectors/in/config '{"connector.class":"FileStreamSource","file":"in.txt","topic":"lines"}'
@@ -49,19 +53,12 @@ impl Cluster {
     }
 
     fn run(&mut self, script: &str) -> String {
-        let spawned = self.0.apply(&LabInput::Run { script: format!("{FUNCTIONS}{script}"), stdin: None }).unwrap();
-        let limit = self.0.now().plus_millis(120_000);
-        while self.0.exit_code(&spawned).is_none() {
-            assert!(self.0.step(limit), "timed out: {script}");
-        }
-        let (stdout, stderr) = self.0.take_output(&spawned);
-        stdout + &stderr
+        SHELL.run(&mut self.0, script)
     }
 
     #[track_caller]
     fn expect(&mut self, script: &str, expected: &str) {
-        let output = self.run(script);
-        assert!(output.contains(expected), "{script}: {output}");
+        SHELL.expect(&mut self.0, script, expected);
     }
 
     /// Runs `action`, and then `probe` until it prints `expected`. Returns the seconds that this took.

@@ -1,7 +1,12 @@
 //! Connect's tasks with the lab's own connectors, the Schema Registry, failures and unusual files. The recordings in
 //! `tests/transcripts/connect` cover what Kafka itself has.
 
-use ottla_lab::{KafkaVersion, Lab, LabConfig, protocol::LabInput};
+mod common;
+
+use common::{Shell, Wait, ready_lab};
+use ottla_lab::{KafkaVersion, Lab, LabConfig};
+
+const SHELL: Shell = Shell::new(Wait::PollMs(100), 600_000).with_prelude(PRELUDE);
 
 /// Shell functions that shorten the scripts.
 const PRELUDE: &str = r#"
@@ -26,47 +31,27 @@ const WORKER: &str = "printf '%s\\n' bootstrap.servers=localhost:9092 key.conver
     value.converter=JsonConverter value.converter.schemas.enable=false offset.storage.file.filename=offsets \
     offset.flush.interval.ms=1000 plugin.path=/opt/kafka/libs > worker.properties";
 
-fn lab_of(version: KafkaVersion) -> Lab {
-    let mut lab = Lab::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::for_version(version) }).unwrap();
-    assert!(lab.settle());
-    run(&mut lab, WORKER);
+fn connect_lab(version: KafkaVersion) -> Lab {
+    let mut lab = ready_lab(LabConfig { brokers: 1, controllers: 1, ..LabConfig::for_version(version) });
+    SHELL.run(&mut lab, WORKER);
     lab
-}
-
-fn lab() -> Lab {
-    lab_of(KafkaVersion::V4_3)
-}
-
-/// Returns the script's standard output and standard error.
-fn run(lab: &mut Lab, script: &str) -> String {
-    let spawned = lab.apply(&LabInput::Run { script: format!("{PRELUDE}{script}"), stdin: None }).unwrap();
-    let limit = lab.now().plus_millis(600_000);
-    while lab.exit_code(&spawned).is_none() {
-        assert!(lab.now() < limit, "timed out: {script}");
-        lab.run_for_ms(100);
-    }
-    let (stdout, stderr) = lab.take_output(&spawned);
-    stdout + &stderr
 }
 
 /// Compares the output's words.
 #[track_caller]
 fn prints(lab: &mut Lab, script: &str, expected: &str) {
-    let words = run(lab, script).split_whitespace().collect::<Vec<_>>().join(" ");
-    assert_eq!(words, expected, "{script}\n{}", run(lab, "tail -20 worker.log"));
-}
-
-#[track_caller]
-fn mentions(lab: &mut Lab, script: &str, expected: &str) {
-    let output = run(lab, script);
-    assert!(output.contains(expected), "{script}\n{output}");
+    let words = SHELL.run(lab, script).split_whitespace().collect::<Vec<_>>().join(" ");
+    assert_eq!(words, expected, "{script}\n{}", SHELL.run(lab, "tail -20 worker.log"));
 }
 
 #[test]
 fn tweets_reach_the_index_with_every_kafka_version() {
     for version in [KafkaVersion::V2_8, KafkaVersion::V3_9, KafkaVersion::V4_3] {
-        let lab = &mut lab_of(version);
-        run(lab, r#"index; worker; put in "$TWEETS"',"count":"20"'; put out "$INDEX"',"key.ignore":"true"'; sleep 10"#);
+        let lab = &mut connect_lab(version);
+        SHELL.run(
+            lab,
+            r#"index; worker; put in "$TWEETS"',"count":"20"'; put out "$INDEX"',"key.ignore":"true"'; sleep 10"#,
+        );
         prints(lab, "count tweets; offset in; offset out", r#"20 {"id":20} {"kafka_offset":20}"#);
         prints(
             lab,
@@ -78,13 +63,13 @@ fn tweets_reach_the_index_with_every_kafka_version() {
 
 #[test]
 fn a_killed_worker_repeats_the_same_tweets_and_the_index_has_each_once() {
-    let lab = &mut lab();
+    let lab = &mut connect_lab(KafkaVersion::V4_3);
     let connectors = r#"put in "$TWEETS"',"count":"60"'; put out "$INDEX"',"transforms":"key,id",
         "transforms.key.type":"ValueToKey","transforms.key.fields":"id",
         "transforms.id.type":"org.apache.kafka.connect.transforms.ExtractField$Key","transforms.id.field":"id",
         "consumer.override.session.timeout.ms":"6000"'"#;
-    run(lab, &format!("index; worker; {connectors}; sleep 4.6; kill -9 $(cat worker.pid)"));
-    run(lab, &format!("worker; {connectors}; sleep 15"));
+    SHELL.run(lab, &format!("index; worker; {connectors}; sleep 4.6; kill -9 $(cat worker.pid)"));
+    SHELL.run(lab, &format!("worker; {connectors}; sleep 15"));
     prints(
         lab,
         "consume tweets | sort -u | wc -l; count tweets; [ $(consume tweets | wc -l) -gt 60 ] && echo repeated",
@@ -94,17 +79,17 @@ fn a_killed_worker_repeats_the_same_tweets_and_the_index_has_each_once() {
 
 #[test]
 fn a_worker_that_shuts_down_repeats_nothing() {
-    let lab = &mut lab();
+    let lab = &mut connect_lab(KafkaVersion::V4_3);
     let connectors = r#"put in "$TWEETS"',"count":"60"'; put out "$FILE""#;
-    run(lab, &format!("worker; {connectors}; sleep 4.6; kill $(cat worker.pid); sleep 1"));
-    run(lab, &format!("worker; {connectors}; sleep 8"));
+    SHELL.run(lab, &format!("worker; {connectors}; sleep 4.6; kill $(cat worker.pid); sleep 1"));
+    SHELL.run(lab, &format!("worker; {connectors}; sleep 8"));
     prints(lab, "consume tweets | wc -l; cat out.txt | wc -l; grep -c ERROR worker.log", "60 60 0");
 }
 
 #[test]
 fn the_sink_commits_nothing_while_the_index_is_down() {
-    let lab = &mut lab();
-    run(
+    let lab = &mut connect_lab(KafkaVersion::V4_3);
+    SHELL.run(
         lab,
         r#"worker; put out "$INDEX"',"consumer.override.max.poll.interval.ms":"10000"'; echo 'a:{}' | produce tweets; sleep 40"#,
     );
@@ -114,7 +99,7 @@ fn the_sink_commits_nothing_while_the_index_is_down() {
         "RUNNING 1 0",
     );
     prints(lab, "index; sleep 7; count tweets; offset out", r#"1 {"kafka_offset":1}"#);
-    run(lab, "kill -9 $(cat index.pid); echo 'b:{}' | produce tweets; sleep 3");
+    SHELL.run(lab, "kill -9 $(cat index.pid); echo 'b:{}' | produce tweets; sleep 3");
     prints(
         lab,
         "curl -s -X POST localhost:8083/connectors/out/tasks/0/restart; sleep 5; offset out",
@@ -125,15 +110,15 @@ fn the_sink_commits_nothing_while_the_index_is_down() {
 
 #[test]
 fn a_rebalance_during_retries_loses_no_record() {
-    let lab = &mut lab();
-    run(lab, "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic tweets --partitions 4");
-    run(lab, "seq 40 | sed 's/$/:{}/' | produce tweets; worker");
+    let lab = &mut connect_lab(KafkaVersion::V4_3);
+    SHELL.run(lab, "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic tweets --partitions 4");
+    SHELL.run(lab, "seq 40 | sed 's/$/:{}/' | produce tweets; worker");
     let cooperative = "org.apache.kafka.clients.consumer.CooperativeStickyAssignor";
-    run(
+    SHELL.run(
         lab,
         &format!(r#"put out "$INDEX"',"consumer.override.partition.assignment.strategy":"{cooperative}"'; sleep 6"#),
     );
-    run(
+    SHELL.run(
         lab,
         &format!(
             "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic tweets --group connect-out --timeout-ms 12000 \
@@ -145,16 +130,16 @@ fn a_rebalance_during_retries_loses_no_record() {
 
 #[test]
 fn the_sink_fails_when_its_retries_are_used_up() {
-    let lab = &mut lab();
-    run(lab, r#"worker; echo 'a:{}' | produce tweets; put out "$INDEX"',"max.retries":"2"'; sleep 6"#);
-    mentions(lab, "trace out", "max.retries=2 is used up");
+    let lab = &mut connect_lab(KafkaVersion::V4_3);
+    SHELL.run(lab, r#"worker; echo 'a:{}' | produce tweets; put out "$INDEX"',"max.retries":"2"'; sleep 6"#);
+    SHELL.expect(lab, "trace out", "max.retries=2 is used up");
     prints(lab, "state out; offset out", "FAILED");
 }
 
 #[test]
 fn keys_replace_and_delete_documents() {
-    let lab = &mut lab();
-    run(
+    let lab = &mut connect_lab(KafkaVersion::V4_3);
+    SHELL.run(
         lab,
         r#"index; worker; printf '%s\n' 'a:{"n":1}' 'b:{"n":2}' 'a:{"n":3}' b: c: | produce tweets; put out "$INDEX"; sleep 6"#,
     );
@@ -167,14 +152,14 @@ fn keys_replace_and_delete_documents() {
 
 #[test]
 fn a_record_that_is_no_document_fails_the_task_or_becomes_a_dead_letter() {
-    let lab = &mut lab();
-    run(
+    let lab = &mut connect_lab(KafkaVersion::V4_3);
+    SHELL.run(
         lab,
         r#"index; worker; printf '%s\n' 'a:{}' 'b:7' '{}' 'c:oops' 'd:{}' | produce tweets; put out "$INDEX,$DLQ"; sleep 6"#,
     );
-    mentions(lab, "trace out", "The value of record tweets+0+1 is a java.lang.Long");
+    SHELL.expect(lab, "trace out", "The value of record tweets+0+1 is a java.lang.Long");
     prints(lab, "state out; offset out", "FAILED");
-    run(lab, r#"put out "$INDEX,$DLQ"',"drop.invalid.message":"true"'; sleep 6"#);
+    SHELL.run(lab, r#"put out "$INDEX,$DLQ"',"drop.invalid.message":"true"'; sleep 6"#);
     prints(lab, "state out; count tweets; offset out", r#"RUNNING 2 {"kafka_offset":5}"#);
     prints(
         lab,
@@ -185,40 +170,49 @@ fn a_record_that_is_no_document_fails_the_task_or_becomes_a_dead_letter() {
 
 #[test]
 fn avro_goes_through_the_registry_and_plain_json_becomes_a_dead_letter() {
-    let lab = &mut lab();
-    run(lab, r#"index; registry; worker; put in "$TWEETS,$AVRO"',"count":"5"'; sleep 3; echo 'a:{}' | produce tweets"#);
-    run(lab, r#"put out "$INDEX,$AVRO,$DLQ"',"key.ignore":"true"'; put strict "$FILE,$AVRO"; sleep 6"#);
+    let lab = &mut connect_lab(KafkaVersion::V4_3);
+    SHELL.run(
+        lab,
+        r#"index; registry; worker; put in "$TWEETS,$AVRO"',"count":"5"'; sleep 3; echo 'a:{}' | produce tweets"#,
+    );
+    SHELL.run(lab, r#"put out "$INDEX,$AVRO,$DLQ"',"key.ignore":"true"'; put strict "$FILE,$AVRO"; sleep 6"#);
     prints(lab, "count tweets; consume dlq; curl -s localhost:8081/subjects", r#"5 {} ["tweets-value"]"#);
-    mentions(lab, "trace strict", "Unknown magic byte!");
+    SHELL.expect(lab, "trace strict", "Unknown magic byte!");
 }
 
 #[test]
 fn a_task_outlasts_a_frozen_registry_only_with_errors_retry_timeout() {
-    let lab = &mut lab();
+    let lab = &mut connect_lab(KafkaVersion::V4_3);
     let avro = r#""$TWEETS,$AVRO"',"value.converter.http.read.timeout.ms":"500","value.converter.max.retries":"0"'"#;
     let retries = r#"',"count":"5","errors.retry.timeout":"-1","errors.retry.delay.max.ms":"2000"'"#;
-    run(lab, &format!("registry; kill -STOP $(cat registry.pid); worker; put hasty {avro}; put in {avro}{retries}"));
+    SHELL.run(
+        lab,
+        &format!("registry; kill -STOP $(cat registry.pid); worker; put hasty {avro}; put in {avro}{retries}"),
+    );
     prints(lab, "sleep 15; state hasty; state in; offset in", "FAILED RUNNING");
-    run(lab, "kill -CONT $(cat registry.pid); sleep 6");
+    SHELL.run(lab, "kill -CONT $(cat registry.pid); sleep 6");
     prints(lab, "offset in; consume tweets -f '%o '", r#"{"id":5} 0 1 2 3 4"#);
 }
 
 #[test]
 fn tasks_stop_in_time_without_a_broker() {
-    let lab = &mut lab();
-    run(lab, r#"worker; put in "$TWEETS"; put out "$FILE"; sleep 5.5; kafka-server-stop.sh > /dev/null; sleep 20"#);
+    let lab = &mut connect_lab(KafkaVersion::V4_3);
+    SHELL.run(
+        lab,
+        r#"worker; put in "$TWEETS"; put out "$FILE"; sleep 5.5; kafka-server-stop.sh > /dev/null; sleep 20"#,
+    );
     prints(lab, "state in; state out; kill $(cat worker.pid); sleep 6; jps | grep -c Connect", "RUNNING RUNNING 0");
 }
 
 #[test]
 fn configuration_files_may_have_a_byte_order_mark_crlf_or_utf16() {
-    let lab = &mut lab();
+    let lab = &mut connect_lab(KafkaVersion::V4_3);
     let encodings: [fn(&str) -> Vec<u8>; 3] = [
         |text| format!("\u{feff}{text}").into_bytes(),
         |text| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
         |text| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_be_bytes).collect(),
     ];
-    let worker = run(lab, "cat worker.properties").replace('\n', "\r\n");
+    let worker = SHELL.run(lab, "cat worker.properties").replace('\n', "\r\n");
     let files = [
         ("worker.properties", &*worker),
         ("a.properties", "name=a\r\n\r\nconnector.class=TweetSource\r\ntopic=a\r\n"),
@@ -227,7 +221,7 @@ fn configuration_files_may_have_a_byte_order_mark_crlf_or_utf16() {
     for encode in encodings {
         for (name, text) in files {
             let escaped: String = encode(text).iter().map(|byte| format!("\\x{byte:02x}")).collect();
-            run(lab, &format!("printf '{escaped}' > {name}"));
+            SHELL.run(lab, &format!("printf '{escaped}' > {name}"));
         }
         prints(lab, "worker a.properties b.json; state a; state b; kill $(cat worker.pid); sleep 1", "RUNNING RUNNING");
     }
@@ -235,26 +229,27 @@ fn configuration_files_may_have_a_byte_order_mark_crlf_or_utf16() {
 
 #[test]
 fn the_file_source_names_utf16_as_the_cause_of_garbled_lines() {
-    let lab = &mut lab();
-    run(
+    let lab = &mut connect_lab(KafkaVersion::V4_3);
+    SHELL.run(
         lab,
         r#"printf '\xff\xfea\x00\n\x00' > in.txt; worker; put in '"connector.class":"FileStreamSource","file":"in.txt","topic":"t"'; sleep 2"#,
     );
-    mentions(lab, "cat worker.log", "in.txt is encoded in UTF-16");
+    SHELL.expect(lab, "cat worker.log", "in.txt is encoded in UTF-16");
 }
 
 #[test]
 fn the_console_connectors_use_the_workers_standard_streams() {
     let script = "printf 'one\\ntwo\\n' | timeout 8 connect-standalone.sh worker.properties \
                   config/connect-console-source.properties config/connect-console-sink.properties 2> worker.log";
-    prints(&mut lab(), script, "one two");
+    prints(&mut connect_lab(KafkaVersion::V4_3), script, "one two");
 }
 
 #[test]
 fn ten_thousand_lines_reach_the_index_within_six_virtual_seconds() {
-    let lab = &mut lab();
-    run(lab, r#"seq 10000 | sed 's/.*/{"n":&}/' > in.txt; index; worker; put out "$INDEX"',"key.ignore":"true"'"#);
-    run(
+    let lab = &mut connect_lab(KafkaVersion::V4_3);
+    SHELL
+        .run(lab, r#"seq 10000 | sed 's/.*/{"n":&}/' > in.txt; index; worker; put out "$INDEX"',"key.ignore":"true"'"#);
+    SHELL.run(
         lab,
         r#"put in '"connector.class":"FileStreamSource","file":"in.txt","topic":"tweets","value.converter":"StringConverter"'; sleep 6"#,
     );

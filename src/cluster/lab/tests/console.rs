@@ -1,31 +1,23 @@
 //! The console's queries: their results, and that they change nothing.
 
+mod common;
+
+use common::{SERVER, Shell, Wait, ready_lab};
 use ottla_lab::{
     KafkaVersion, Lab, LabConfig,
     protocol::{LabInput, NodeAction},
 };
 use serde_json::{Value, json};
 
-const SERVER: &str = "--bootstrap-server localhost:9092";
+const SHELL: Shell = Shell::new(Wait::PollMs(100), 60_000);
 
-fn start(version: KafkaVersion, brokers: u32) -> Lab {
-    let mut lab = Lab::new(LabConfig { brokers, controllers: 1, ..LabConfig::for_version(version) }).unwrap();
-    assert!(lab.settle());
-    run(
+fn lab_with_topic(version: KafkaVersion, brokers: u32) -> Lab {
+    let mut lab = ready_lab(LabConfig { brokers, controllers: 1, ..LabConfig::for_version(version) });
+    SHELL.ok(
         &mut lab,
         &format!("kafka-topics.sh {SERVER} --create --topic t --partitions 3 --replication-factor {brokers}"),
     );
     lab
-}
-
-fn run(lab: &mut Lab, script: &str) {
-    let spawned = lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap();
-    for _ in 0..600 {
-        if lab.exit_code(&spawned).is_none() {
-            lab.run_for_ms(100);
-        }
-    }
-    assert_eq!(lab.exit_code(&spawned), Some(0), "{script}: {:?}", lab.take_output(&spawned));
 }
 
 fn response(lab: &Lab, request: &Value) -> Value {
@@ -60,15 +52,18 @@ fn offsets(rows: &[Value], partition: i64) -> Vec<i64> {
 #[test]
 fn every_version_answers_and_nothing_changes() {
     for version in KafkaVersion::ALL {
-        let mut lab = start(version, 2);
-        run(&mut lab, "seq 20 | sed 's/.*/k&:&/' | kcat -P -b localhost:9092 -t t -K : -X partitioner=murmur2_random");
-        run(
+        let mut lab = lab_with_topic(version, 2);
+        SHELL.ok(
+            &mut lab,
+            "seq 20 | sed 's/.*/k&:&/' | kcat -P -b localhost:9092 -t t -K : -X partitioner=murmur2_random",
+        );
+        SHELL.ok(
             &mut lab,
             &format!("kafka-consumer-groups.sh {SERVER} --group g --topic t --reset-offsets --to-earliest --execute"),
         );
-        run(&mut lab, &format!("kafka-configs.sh {SERVER} --alter --topic t --add-config retention.ms=5000000"));
+        SHELL.ok(&mut lab, &format!("kafka-configs.sh {SERVER} --alter --topic t --add-config retention.ms=5000000"));
         let quota = "--entity-type clients --entity-name app --add-config producer_byte_rate=1024";
-        run(&mut lab, &format!("kafka-configs.sh {SERVER} --alter {quota}"));
+        SHELL.ok(&mut lab, &format!("kafka-configs.sh {SERVER} --alter {quota}"));
         lab.run_for_ms(1000);
         let mut untouched = lab.clone();
 
@@ -102,16 +97,16 @@ fn every_version_answers_and_nothing_changes() {
 
 #[test]
 fn a_scan_returns_each_record_once_in_both_directions() {
-    let mut lab = start(KafkaVersion::default(), 1);
+    let mut lab = lab_with_topic(KafkaVersion::default(), 1);
     let produce = "kcat -P -b localhost:9092 -t t -K :";
-    run(&mut lab, &format!("seq 700 | sed 's/.*/k&:&/' | {produce} -z gzip -X batch.num.messages=50"));
-    run(
+    SHELL.ok(&mut lab, &format!("seq 700 | sed 's/.*/k&:&/' | {produce} -z gzip -X batch.num.messages=50"));
+    SHELL.ok(
         &mut lab,
         &format!(
             "for n in $(seq 12); do printf 'big:%0999d' 1 | sed 's/0/&&&&&&&&&&/g;s/0/&&&&&&/g'; echo; done | {produce}"
         ),
     );
-    run(&mut lab, &format!("seq 300 | sed 's/.*/k&:&/' | {produce} -X batch.num.messages=7"));
+    SHELL.ok(&mut lab, &format!("seq 300 | sed 's/.*/k&:&/' | {produce} -X batch.num.messages=7"));
     let partitions = query(&lab, &json!({ "topic": { "name": "t" } }));
     for (newest_first, limit) in [(false, 2000), (true, 2000), (false, 97), (true, 97)] {
         let (rows, slices) = scan(&lab, "t", newest_first, &json!({}), limit);
@@ -129,10 +124,13 @@ fn a_scan_returns_each_record_once_in_both_directions() {
 
 #[test]
 fn filters_select_by_key_value_header_and_jq() {
-    let mut lab = start(KafkaVersion::default(), 1);
+    let mut lab = lab_with_topic(KafkaVersion::default(), 1);
     let produce = "kcat -P -b localhost:9092 -t t -K '|'";
-    run(&mut lab, &format!(r#"printf '%s\n' 'ada|{{"amount":70}}' 'adam|{{"amount":5}}' 'bo|not json' | {produce}"#));
-    run(&mut lab, &format!("echo 'cy|' | {produce} -Z -H source=web"));
+    SHELL.ok(
+        &mut lab,
+        &format!(r#"printf '%s\n' 'ada|{{"amount":70}}' 'adam|{{"amount":5}}' 'bo|not json' | {produce}"#),
+    );
+    SHELL.ok(&mut lab, &format!("echo 'cy|' | {produce} -Z -H source=web"));
     for (filter, expected) in [
         (json!({ "key": "ada" }), &["ada"][..]),
         (json!({ "value": "amount" }), &["ada", "adam"]),
@@ -154,7 +152,7 @@ fn filters_select_by_key_value_header_and_jq() {
 
 #[test]
 fn faults_and_bad_requests_are_reported() {
-    let mut lab = start(KafkaVersion::default(), 2);
+    let mut lab = lab_with_topic(KafkaVersion::default(), 2);
     lab.apply(&LabInput::Node { node: 2, action: NodeAction::Kill });
     lab.run_for_ms(12_000);
     let cluster = query(&lab, &json!({ "cluster": {} }));
@@ -179,11 +177,11 @@ fn faults_and_bad_requests_are_reported() {
 
 #[test]
 fn a_dead_leader_makes_counts_partial() {
-    let mut lab = start(KafkaVersion::default(), 2);
-    run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic single --replica-assignment 2"));
-    run(&mut lab, "seq 5 | kcat -P -b localhost:9092 -t single");
+    let mut lab = lab_with_topic(KafkaVersion::default(), 2);
+    SHELL.ok(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic single --replica-assignment 2"));
+    SHELL.ok(&mut lab, "seq 5 | kcat -P -b localhost:9092 -t single");
     let reset = "--group g --topic single --reset-offsets --to-earliest --execute";
-    run(&mut lab, &format!("kafka-consumer-groups.sh {SERVER} {reset}"));
+    SHELL.ok(&mut lab, &format!("kafka-consumer-groups.sh {SERVER} {reset}"));
     // Broker 2 is also the coordinator, and the lab samples a group's last known state periodically.
     lab.run_for_ms(2000);
     let state = |lab: &Lab| {
@@ -202,8 +200,8 @@ fn a_dead_leader_makes_counts_partial() {
 
 #[test]
 fn a_costly_jq_filter_gets_short_slices() {
-    let mut lab = start(KafkaVersion::default(), 1);
-    run(&mut lab, "seq 6 | kcat -P -b localhost:9092 -t t");
+    let mut lab = lab_with_topic(KafkaVersion::default(), 1);
+    SHELL.ok(&mut lab, "seq 6 | kcat -P -b localhost:9092 -t t");
     for (jq, expected) in
         [(". > 0", 1), ("[range(200000)] | length > 0", 6), ("([range(200000)] | length > 0), inputs", 6)]
     {
@@ -214,8 +212,8 @@ fn a_costly_jq_filter_gets_short_slices() {
 
 #[test]
 fn a_jq_filter_that_is_too_costly_for_one_record_is_stopped() {
-    let mut lab = start(KafkaVersion::default(), 1);
-    run(&mut lab, "echo 1 | kcat -P -b localhost:9092 -t t -p 0");
+    let mut lab = lab_with_topic(KafkaVersion::default(), 1);
+    SHELL.ok(&mut lab, "echo 1 | kcat -P -b localhost:9092 -t t -p 0");
     for jq in [
         "[range(9000)] | . - .",
         r#""a" * 40 | test("(a+)+\\1b")"#,
@@ -233,7 +231,7 @@ fn a_jq_filter_that_is_too_costly_for_one_record_is_stopped() {
 
 #[test]
 fn avro_is_decoded_and_filtered_while_a_registry_runs() {
-    let lab = &mut start(KafkaVersion::default(), 1);
+    let lab = &mut lab_with_topic(KafkaVersion::default(), 1);
     assert_eq!(query(lab, &json!({ "subjects": {} })), Value::Null);
     let script = r#"schema-registry-start -daemon config/schema-registry.properties; sleep 5
         kafka-topics.sh --bootstrap-server localhost:9092 --create --topic a
@@ -242,7 +240,7 @@ fn avro_is_decoded_and_filtered_while_a_registry_runs() {
             --reader-property value.schema='{"type":"record","name":"A","fields":[{"name":"n","type":"int"}]}'
         printf '\0\0\0\0\2\n\0\0\0\0\7x\nplain\n' | kcat -P -b localhost:9092 -t a
         curl -s -X PUT --json '{"compatibility":"NONE"}' localhost:8081/config/a-key"#;
-    run(lab, script);
+    SHELL.ok(lab, script);
     let before = lab.state_hash();
     let (rows, _) = scan(lab, "a", false, &json!({}), 10);
     assert_eq!(rows.iter().map(|row| row["is_avro"] == true).collect::<Vec<_>>(), [true, true, false, false, false]);
@@ -264,13 +262,13 @@ fn avro_is_decoded_and_filtered_while_a_registry_runs() {
     assert_eq!(query(lab, &json!({ "cluster": {} }))["registry_port"], 8081);
     assert_eq!(lab.state_hash(), before);
 
-    run(lab, "schema-registry-stop");
+    SHELL.ok(lab, "schema-registry-stop");
     assert_eq!(avro(lab, 0)["json"], Value::Null);
 }
 
 #[test]
 fn the_workers_of_a_group_list_their_connectors_once() {
-    let lab = &mut start(KafkaVersion::default(), 1);
+    let lab = &mut lab_with_topic(KafkaVersion::default(), 1);
     let script = r#"echo junk | kcat -P -b localhost:9092 -t t
         for port in 8083 8084; do
             { cat config/connect-distributed.properties; echo listeners=http://localhost:$port; } > $port.properties
@@ -278,7 +276,7 @@ fn the_workers_of_a_group_list_their_connectors_once() {
         done; sleep 15
         curl -sf -X PUT --json '{"connector.class":"SearchIndexSink","topics":"t"}' localhost:8083/connectors/out/config
         sleep 15"#;
-    run(lab, script);
+    SHELL.ok(lab, script);
     let clusters = query(lab, &json!({ "cluster": {} }))["connect"].take();
     assert_eq!(clusters.as_array().unwrap().len(), 1, "{clusters}");
     assert_eq!([&clusters[0]["name"], &clusters[0]["address"]], ["connect-cluster", "localhost:8083"]);

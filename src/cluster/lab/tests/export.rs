@@ -1,30 +1,19 @@
 //! Tests of exports: `records.tsv` contains exactly what a `read_committed` consumer reads, whatever the log's history,
 //! and committed offsets point to the same records.
 
+mod common;
+
+use common::{SERVER, Shell, Wait, ready_lab};
 use ottla_lab::{
     KafkaVersion, Lab, LabConfig,
     load::Load,
     protocol::{LabInput, NodeAction},
 };
 
-const B: &str = "--bootstrap-server localhost:9092";
+const SHELL: Shell = Shell::new(Wait::PollMs(200), 120_000).without_journal();
 
-fn lab() -> Lab {
-    let mut lab = Lab::new(LabConfig { brokers: 2, controllers: 1, ..LabConfig::default() }).unwrap();
-    assert!(lab.settle());
-    lab
-}
-
-/// Runs a script to completion and returns its output.
-fn run(lab: &mut Lab, script: &str, stdin: Option<&str>) -> String {
-    let spawned = lab.spawn_script(script, stdin);
-    for _ in 0..600 {
-        if lab.exit_code(&spawned).is_some() {
-            return lab.take_output(&spawned).0;
-        }
-        lab.run_for_ms(200);
-    }
-    panic!("{script} does not end");
+fn two_broker_lab() -> Lab {
+    ready_lab(LabConfig { brokers: 2, controllers: 1, ..LabConfig::default() })
 }
 
 fn file(lab: &Lab, name: &str) -> String {
@@ -41,15 +30,15 @@ fn exported(lab: &Lab, topic: &str) -> Vec<String> {
 
 fn consumed(lab: &mut Lab, topic: &str) -> Vec<String> {
     let read =
-        format!("kafka-console-consumer.sh {B} --topic {topic} --partition 0 --offset earliest --timeout-ms 3000");
-    let printed = run(lab, &format!("{read} --isolation-level read_committed"), None);
+        format!("kafka-console-consumer.sh {SERVER} --topic {topic} --partition 0 --offset earliest --timeout-ms 3000");
+    let (_, printed, _) = SHELL.capture(lab, &format!("{read} --isolation-level read_committed"));
     printed.lines().map(str::to_owned).collect()
 }
 
 #[test]
 fn what_was_aborted_is_not_taken_along() {
-    let mut lab = lab();
-    run(&mut lab, &format!("kafka-topics.sh {B} --create --topic t --partitions 1 --replication-factor 2"), None);
+    let mut lab = two_broker_lab();
+    SHELL.run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic t --partitions 1 --replication-factor 2"));
     let until_us = lab.now().as_micros() + 3_000_000;
     let settings = [("transactional.id", "x"), ("bootstrap.servers", "localhost:9092")];
     let settings = settings.map(|(key, value)| (key.to_owned(), value.to_owned())).into();
@@ -65,37 +54,35 @@ fn what_was_aborted_is_not_taken_along() {
 
 #[test]
 fn committed_offsets_stay_at_their_records() {
-    let mut lab = lab();
-    run(&mut lab, &format!("kafka-topics.sh {B} --create --topic t --partitions 1 --replication-factor 1"), None);
+    let mut lab = two_broker_lab();
+    SHELL.run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic t --partitions 1 --replication-factor 1"));
     let ten: String = (0..10).map(|n| format!("{n}\n")).collect();
-    run(&mut lab, &format!("kafka-console-producer.sh {B} --topic t"), Some(&ten));
-    run(
+    SHELL.with_stdin(&ten).run(&mut lab, &format!("kafka-console-producer.sh {SERVER} --topic t"));
+    SHELL.run(
         &mut lab,
-        &format!("kafka-console-consumer.sh {B} --topic t --group g --from-beginning --max-messages 7"),
-        None,
+        &format!("kafka-console-consumer.sh {SERVER} --topic t --group g --from-beginning --max-messages 7"),
     );
     assert!(file(&lab, "load.sh").contains("committed g <<'THE END'\nt,0,7\n"));
     let delete = r#"{"partitions":[{"topic":"t","partition":0,"offset":4}],"version":1}"#;
-    let script = format!("cat > d.json; kafka-delete-records.sh {B} --offset-json-file d.json");
-    run(&mut lab, &script, Some(delete));
+    let script = format!("cat > d.json; kafka-delete-records.sh {SERVER} --offset-json-file d.json");
+    SHELL.with_stdin(delete).run(&mut lab, &script);
     assert_eq!(exported(&lab, "t"), ["4", "5", "6", "7", "8", "9"]);
     assert!(file(&lab, "load.sh").contains("committed g <<'THE END'\nt,0,3\n"));
 }
 
 #[test]
 fn the_newest_records_are_taken_where_there_is_no_room_for_all() {
-    let mut lab = lab();
+    let mut lab = two_broker_lab();
     for topic in ["large", "small"] {
-        run(
+        SHELL.run(
             &mut lab,
-            &format!("kafka-topics.sh {B} --create --topic {topic} --partitions 1 --replication-factor 1"),
-            None,
+            &format!("kafka-topics.sh {SERVER} --create --topic {topic} --partitions 1 --replication-factor 1"),
         );
     }
-    run(&mut lab, &format!("kafka-console-producer.sh {B} --topic small"), Some("one\ntwo\n"));
+    SHELL.with_stdin("one\ntwo\n").run(&mut lab, &format!("kafka-console-producer.sh {SERVER} --topic small"));
     for batch in 0..8 {
         let lines: String = (0..10).map(|n| format!("{batch}{n}\n")).collect();
-        run(&mut lab, &format!("kafka-console-producer.sh {B} --topic large"), Some(&lines));
+        SHELL.with_stdin(&lines).run(&mut lab, &format!("kafka-console-producer.sh {SERVER} --topic large"));
     }
     let files = lab.export_within(1_200).unwrap();
     let text = |name| {
@@ -111,9 +98,9 @@ fn the_newest_records_are_taken_where_there_is_no_room_for_all() {
 
 #[test]
 fn disks_of_brokers_that_do_not_run_are_read() {
-    let mut lab = lab();
-    run(&mut lab, &format!("kafka-topics.sh {B} --create --topic t --partitions 1 --replication-factor 2"), None);
-    run(&mut lab, &format!("kafka-console-producer.sh {B} --topic t"), Some("a\nb\n"));
+    let mut lab = two_broker_lab();
+    SHELL.run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic t --partitions 1 --replication-factor 2"));
+    SHELL.with_stdin("a\nb\n").run(&mut lab, &format!("kafka-console-producer.sh {SERVER} --topic t"));
     for node in [1, 2] {
         lab.apply(&LabInput::Node { node, action: NodeAction::Kill });
     }
@@ -129,16 +116,15 @@ fn settings_that_kafka_4_refuses_are_adapted_and_listed() {
     for (version, format) in [(KafkaVersion::V2_8, "2.8-IV1"), (KafkaVersion::V3_9, "3.0-IV1")] {
         let settings = [("log.segment.bytes", "2000"), ("reserved.broker.max.id", "2000"), ("num.partitions", "2")];
         let settings = settings.map(|(key, value)| (key.to_owned(), value.to_owned())).into();
-        let mut lab = Lab::new(LabConfig { brokers: 2, settings, ..LabConfig::for_version(version) }).unwrap();
-        assert!(lab.settle());
+        let mut lab = ready_lab(LabConfig { brokers: 2, settings, ..LabConfig::for_version(version) });
         let script = format!(
-            "kafka-topics.sh {B} --create --topic t --config segment.bytes=1000 --config message.format.version={format} \
+            "kafka-topics.sh {SERVER} --create --topic t --config segment.bytes=1000 --config message.format.version={format} \
              --config message.timestamp.difference.max.ms=5000 --config retention.ms=60000
-             brokers='kafka-configs.sh {B} --alter --entity-type brokers'
+             brokers='kafka-configs.sh {SERVER} --alter --entity-type brokers'
              $brokers --entity-default --add-config log.message.timestamp.difference.max.ms=9000,min.insync.replicas=2
              $brokers --entity-name 1 --add-config min.insync.replicas=2,log.segment.bytes=3000; sleep 2"
         );
-        run(&mut lab, &script, None);
+        SHELL.run(&mut lab, &script);
         let (load, compose, readme) =
             (file(&lab, "load.sh"), file(&lab, "docker-compose.yml"), file(&lab, "README.txt"));
         for kept in ["--config segment.bytes=1048576", "\nlog.segment.bytes=1048576\n", "\nretention.ms=60000\n"] {
@@ -165,19 +151,15 @@ fn settings_that_kafka_4_refuses_are_adapted_and_listed() {
 
 #[test]
 fn the_script_connects_to_the_labs_first_port() {
-    let mut lab =
-        Lab::new(LabConfig { brokers: 1, controllers: 1, base_port: 19_092, ..LabConfig::default() }).unwrap();
-    assert!(lab.settle());
+    let lab = ready_lab(LabConfig { brokers: 1, controllers: 1, base_port: 19_092, ..LabConfig::default() });
     let script = file(&lab, "load.sh");
     assert!(script.contains("${1:-localhost:19092}") && !script.contains("localhost:9092"));
 }
 
 #[test]
 fn the_readme_lists_an_external_listener_as_a_difference() {
-    assert!(!file(&lab(), "README.txt").contains("--external-listener"));
+    assert!(!file(&two_broker_lab(), "README.txt").contains("--external-listener"));
     let external_listener = Some("host.docker.internal:29092".parse().unwrap());
-    let mut lab =
-        Lab::new(LabConfig { brokers: 1, controllers: 1, external_listener, ..LabConfig::default() }).unwrap();
-    assert!(lab.settle());
+    let lab = ready_lab(LabConfig { brokers: 1, controllers: 1, external_listener, ..LabConfig::default() });
     assert!(file(&lab, "README.txt").contains("--external-listener host.docker.internal:29092"));
 }

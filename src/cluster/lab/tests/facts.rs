@@ -1,35 +1,17 @@
 //! Tests of typed events: user-chosen names never change an event's meaning, and timeouts are reported as events too.
 
+mod common;
+
+use common::{SERVER, Shell, Wait, ready_lab, spawn};
 use ottla_lab::{
     Lab, LabConfig,
-    protocol::{Change, EventKind, EventLine, LabInput, MissedDeadline, Reason},
+    protocol::{Change, EventKind, EventLine, MissedDeadline, Reason},
 };
 
-const SERVER: &str = "--bootstrap-server localhost:9092";
-
-fn lab() -> Lab {
-    let mut lab = Lab::new(LabConfig::default()).unwrap();
-    lab.settle();
-    lab
-}
-
-fn start(lab: &mut Lab, script: &str) -> ottla_lab::Spawned {
-    lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap()
-}
-
-fn run(lab: &mut Lab, script: &str) {
-    let spawned = start(lab, script);
-    for _ in 0..600 {
-        if lab.exit_code(&spawned).is_some() {
-            return;
-        }
-        lab.run_for_ms(100);
-    }
-    panic!("{script} goes on");
-}
+const SHELL: Shell = Shell::new(Wait::PollMs(100), 60_000);
 
 fn create(lab: &mut Lab, topic: &str, options: &str) {
-    run(lab, &format!("kafka-topics.sh {SERVER} --create --topic {topic} {options}"));
+    SHELL.run(lab, &format!("kafka-topics.sh {SERVER} --create --topic {topic} {options}"));
 }
 
 /// An event's time, node, `interesting` flag and content.
@@ -37,19 +19,19 @@ type Line = (u64, Option<i32>, bool, EventKind);
 
 /// Runs a scenario that loses records on a topic with this name. Returns the events with the name removed.
 fn life(name: &str) -> (Vec<Line>, [u64; 3]) {
-    let mut lab = lab();
+    let mut lab = ready_lab(LabConfig::default());
     create(&mut lab, name, "--replica-assignment 2:3:1");
     let consume = format!("kafka-console-consumer.sh {SERVER} --topic {name} --group g --from-beginning");
-    start(&mut lab, &consume);
-    run(&mut lab, &format!("seq 5 | kafka-console-producer.sh {SERVER} --topic {name}"));
+    spawn(&mut lab, &consume);
+    SHELL.run(&mut lab, &format!("seq 5 | kafka-console-producer.sh {SERVER} --topic {name}"));
     for follower in [1, 3] {
-        run(&mut lab, &format!("fault link 2 {follower} cut"));
+        SHELL.run(&mut lab, &format!("fault link 2 {follower} cut"));
     }
     let alone = "--request-required-acks 1";
-    run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic {name} {alone}"));
-    run(&mut lab, &format!("fault kill leader {name} 0"));
+    SHELL.run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic {name} {alone}"));
+    SHELL.run(&mut lab, &format!("fault kill leader {name} 0"));
     lab.run_for_ms(15_000);
-    run(&mut lab, "fault heal && fault start 2");
+    SHELL.run(&mut lab, "fault heal && fault start 2");
     lab.run_for_ms(15_000);
     let unnamed = |event: EventLine| {
         let what = serde_json::to_string(&event.what).unwrap().replace(name, "it");
@@ -74,7 +56,7 @@ fn names_change_nothing() {
 
 #[test]
 fn a_topic_called_leaderboard_is_a_topic() {
-    let mut lab = lab();
+    let mut lab = ready_lab(LabConfig::default());
     lab.take_events();
     create(&mut lab, "leaderboard", "--replica-assignment 1");
     let created = Change::TopicCreated("leaderboard".into());
@@ -89,10 +71,10 @@ fn a_topic_called_leaderboard_is_a_topic() {
 
 #[test]
 fn a_follower_that_is_late_is_told_before_it_is_out_of_sync() {
-    let mut lab = lab();
+    let mut lab = ready_lab(LabConfig::default());
     create(&mut lab, "t", "--replica-assignment 2:3:1");
-    run(&mut lab, "fault link 3 2 cut");
-    run(&mut lab, &format!("seq 5 | kafka-console-producer.sh {SERVER} --topic t --request-required-acks 1"));
+    SHELL.run(&mut lab, "fault link 3 2 cut");
+    SHELL.run(&mut lab, &format!("seq 5 | kafka-console-producer.sh {SERVER} --topic t --request-required-acks 1"));
     lab.take_events();
     lab.run_for_ms(60_000);
     let events = lab.take_events();
@@ -115,15 +97,15 @@ fn a_follower_that_is_late_is_told_before_it_is_out_of_sync() {
 
 #[test]
 fn one_thing_leads_to_another() {
-    let mut lab = lab();
+    let mut lab = ready_lab(LabConfig::default());
     create(&mut lab, "t", "--replica-assignment 2:3:1");
     for follower in [1, 3] {
-        run(&mut lab, &format!("fault link 2 {follower} cut"));
+        SHELL.run(&mut lab, &format!("fault link 2 {follower} cut"));
     }
-    run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic t --request-required-acks 1"));
-    run(&mut lab, "fault kill leader t 0");
+    SHELL.run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic t --request-required-acks 1"));
+    SHELL.run(&mut lab, "fault kill leader t 0");
     lab.run_for_ms(15_000);
-    run(&mut lab, "fault heal && fault start 2");
+    SHELL.run(&mut lab, "fault heal && fault start 2");
     lab.run_for_ms(15_000);
     let events = lab.take_events();
     let cut = events.iter().find(|event| matches!(event.what, EventKind::Truncated { .. })).unwrap();
@@ -142,15 +124,15 @@ fn one_thing_leads_to_another() {
 
 #[test]
 fn members_that_are_late_are_told_with_what_they_missed() {
-    let mut lab = lab();
+    let mut lab = ready_lab(LabConfig::default());
     create(&mut lab, "orders", "--replica-assignment 1");
-    run(&mut lab, &format!("seq 9 | kafka-console-producer.sh {SERVER} --topic orders"));
+    SHELL.run(&mut lab, &format!("seq 9 | kafka-console-producer.sh {SERVER} --topic orders"));
     let read = |group: &str| format!("kafka-console-consumer.sh {SERVER} --topic orders --group {group}");
-    start(&mut lab, &read("classic"));
-    start(&mut lab, &format!("{} --consumer-property group.protocol=consumer", read("new")));
-    start(&mut lab, "order-processor --group slow --work-ms 20000 --property max.poll.interval.ms=9000");
+    spawn(&mut lab, &read("classic"));
+    spawn(&mut lab, &format!("{} --consumer-property group.protocol=consumer", read("new")));
+    spawn(&mut lab, "order-processor --group slow --work-ms 20000 --property max.poll.interval.ms=9000");
     lab.run_for_ms(15_000);
-    run(&mut lab, "pkill -9 -f ConsoleConsumer");
+    SHELL.run(&mut lab, "pkill -9 -f ConsoleConsumer");
     lab.run_for_ms(60_000);
     let events = lab.take_events();
     let missed = |wanted: &str| {

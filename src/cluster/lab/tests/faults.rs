@@ -1,34 +1,20 @@
 //! Tests that faults have the same consequences as in Kafka: a full or failing disk stops its node, clock skew shows in
 //! timestamps, a lossy link is slow but loses no data, and every fault can be healed.
 
+mod common;
+
+use common::{SERVER, Shell, Wait, change_node, ready_lab};
 use ottla_lab::{
     Lab, LabConfig,
     protocol::{HostFaults, LabInput, LinkAction, NodeAction, NodeState},
 };
 
-const SERVER: &str = "--bootstrap-server localhost:9092";
+const SHELL: Shell = Shell::new(Wait::DelayedPollMs(100), 60_000).allow_timeout();
 
-fn lab() -> Lab {
-    let mut lab = Lab::new(LabConfig::default()).unwrap();
-    lab.settle();
-    run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic t --replica-assignment 2:3:1"));
+fn lab_with_topic() -> Lab {
+    let mut lab = ready_lab(LabConfig::default());
+    SHELL.run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic t --replica-assignment 2:3:1"));
     lab
-}
-
-fn run(lab: &mut Lab, script: &str) -> String {
-    let spawned = lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap();
-    for _ in 0..600 {
-        lab.run_for_ms(100);
-        if lab.exit_code(&spawned).is_some() {
-            break;
-        }
-    }
-    let (out, err) = lab.take_output(&spawned);
-    out + &err
-}
-
-fn node(lab: &mut Lab, node: i32, action: NodeAction) {
-    lab.apply(&LabInput::Node { node, action });
 }
 
 fn state(lab: &Lab, node: i32) -> NodeState {
@@ -44,9 +30,9 @@ fn leader(lab: &Lab) -> Option<i32> {
 #[test]
 fn a_broker_whose_disk_is_full_or_fails_stops_and_another_leads() {
     for action in [NodeAction::FullDisk, NodeAction::FailDisk] {
-        let mut lab = lab();
-        node(&mut lab, 2, action);
-        run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic t"));
+        let mut lab = lab_with_topic();
+        change_node(&mut lab, 2, action);
+        SHELL.run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic t"));
         lab.run_for_ms(12_000);
         assert_eq!(state(&lab, 2), NodeState::Down, "{action:?}");
         assert!(leader(&lab).is_some_and(|id| id != 2), "{action:?}");
@@ -55,11 +41,11 @@ fn a_broker_whose_disk_is_full_or_fails_stops_and_another_leads() {
         let reasons = ["Shutdown broker because all log dirs in node-2 have failed", "ERROR Encountered fatal fault"];
         assert!(said.iter().any(|text| reasons.iter().any(|reason| text.starts_with(reason))), "{said:?}");
         // It cannot restart until the disk is healed.
-        node(&mut lab, 2, NodeAction::Start);
+        change_node(&mut lab, 2, NodeAction::Start);
         lab.run_for_ms(15_000);
         assert_eq!(state(&lab, 2), NodeState::Down, "{action:?}");
-        node(&mut lab, 2, NodeAction::HealDisk);
-        node(&mut lab, 2, NodeAction::Start);
+        change_node(&mut lab, 2, NodeAction::HealDisk);
+        change_node(&mut lab, 2, NodeAction::Start);
         lab.run_for_ms(15_000);
         assert_eq!(state(&lab, 2), NodeState::Running, "{action:?}");
         let strips = lab.view().brokers.into_iter().flat_map(|b| b.replicas).filter(|r| r.topic == "t");
@@ -69,11 +55,10 @@ fn a_broker_whose_disk_is_full_or_fails_stops_and_another_leads() {
 
 #[test]
 fn a_controller_whose_disk_fails_stops_and_another_is_active() {
-    let mut lab = Lab::new(LabConfig { controllers: 3, ..LabConfig::default() }).unwrap();
-    lab.settle();
+    let mut lab = ready_lab(LabConfig { controllers: 3, ..LabConfig::default() });
     let active = |lab: &Lab| lab.view().controllers.iter().find(|c| c.role == "Leader").map(|c| c.id);
     let first = active(&lab).unwrap();
-    node(&mut lab, first, NodeAction::FailDisk);
+    change_node(&mut lab, first, NodeAction::FailDisk);
     lab.run_for_ms(10_000);
     assert_eq!(state(&lab, first), NodeState::Down);
     assert!(active(&lab).is_some_and(|id| id != first));
@@ -81,18 +66,18 @@ fn a_controller_whose_disk_fails_stops_and_another_is_active() {
 
 #[test]
 fn a_clock_that_is_off_shows_in_append_timestamps() {
-    let mut lab = lab();
-    run(
+    let mut lab = lab_with_topic();
+    SHELL.run(
         &mut lab,
         &format!("kafka-configs.sh {SERVER} --alter --topic t --add-config message.timestamp.type=LogAppendTime"),
     );
-    node(&mut lab, 2, NodeAction::SkewClock(3_600_000));
+    change_node(&mut lab, 2, NodeAction::SkewClock(3_600_000));
     let wall_ms = lab.view().wall_ms;
-    run(&mut lab, &format!("echo a | kafka-console-producer.sh {SERVER} --topic t"));
+    SHELL.run(&mut lab, &format!("echo a | kafka-console-producer.sh {SERVER} --topic t"));
     let read = format!(
         "kafka-console-consumer.sh {SERVER} --topic t --from-beginning --max-messages 1 --property print.timestamp=true"
     );
-    let out = run(&mut lab, &read);
+    let out = SHELL.run(&mut lab, &read);
     let stamp = out.split_once("LogAppendTime:").map(|(_, rest)| rest.split_whitespace().next().unwrap_or_default());
     let stamp: i64 = stamp.unwrap_or_else(|| panic!("{out}")).parse().unwrap();
     assert!((3_600_000..3_660_000).contains(&(stamp - wall_ms)), "{stamp} {wall_ms}");
@@ -102,12 +87,12 @@ fn a_clock_that_is_off_shows_in_append_timestamps() {
 #[test]
 fn after_a_sleep_records_are_taken_and_nobody_has_waited() {
     const SLEPT_MS: i64 = 7_200_000;
-    let mut lab = lab();
+    let mut lab = lab_with_topic();
     let write = format!("echo a | kafka-console-producer.sh {SERVER} --topic t");
     // If only the clients' clocks advance, the brokers see timestamps in the future.
-    (1..=3).for_each(|id| node(&mut lab, id, NodeAction::SkewClock(-SLEPT_MS)));
-    assert!(run(&mut lab, &write).contains("InvalidTimestampException"));
-    (1..=3).for_each(|id| node(&mut lab, id, NodeAction::SkewClock(0)));
+    (1..=3).for_each(|id| change_node(&mut lab, id, NodeAction::SkewClock(-SLEPT_MS)));
+    assert!(SHELL.run(&mut lab, &write).contains("InvalidTimestampException"));
+    (1..=3).for_each(|id| change_node(&mut lab, id, NodeAction::SkewClock(0)));
     let seen = |lab: &Lab| {
         let view = lab.view();
         let epochs: Vec<_> = view.controllers.iter().map(|card| card.epoch).collect();
@@ -117,17 +102,17 @@ fn after_a_sleep_records_are_taken_and_nobody_has_waited() {
     lab.apply(&LabInput::Slept { ms: SLEPT_MS });
     lab.run_for_ms(20_000);
     assert_eq!(seen(&lab), (before.0, before.1, before.2, before.3 + SLEPT_MS + 20_000));
-    assert_eq!(run(&mut lab, &write), "");
+    assert_eq!(SHELL.run(&mut lab, &write), "");
     assert_eq!(Lab::replay(&lab.journal()).unwrap().state_hash(), lab.state_hash());
 }
 
 #[test]
 fn lossy_links_lose_no_record() {
-    let mut lab = lab();
+    let mut lab = lab_with_topic();
     for (from, to) in [(0, 2), (2, 0), (2, 3), (3, 2), (1, 2), (2, 1)] {
         lab.apply(&LabInput::Link { from, to, action: LinkAction::Lossy(20) });
     }
-    run(&mut lab, &format!("seq 200 | kafka-console-producer.sh {SERVER} --topic t"));
+    SHELL.run(&mut lab, &format!("seq 200 | kafka-console-producer.sh {SERVER} --topic t"));
     let view = lab.view();
     assert_eq!((view.ledger.acknowledged, view.ledger.lost), (200, 0));
     assert_eq!(view.links.iter().filter(|link| link.lossy_percent == 20).count(), 6);
@@ -135,14 +120,14 @@ fn lossy_links_lose_no_record() {
 
 #[test]
 fn everything_can_be_mended_at_once_and_replayed() {
-    let mut lab = lab();
+    let mut lab = lab_with_topic();
     lab.apply(&LabInput::Link { from: 1, to: 2, action: LinkAction::Cut });
     lab.apply(&LabInput::Link { from: 2, to: 1, action: LinkAction::Lossy(10) });
     lab.apply(&LabInput::Link { from: 1, to: 3, action: LinkAction::LoseNext(2) });
-    node(&mut lab, 1, NodeAction::SlowDisk(200));
-    node(&mut lab, 1, NodeAction::SkewClock(-5000));
-    node(&mut lab, 2, NodeAction::PowerCut);
-    node(&mut lab, 3, NodeAction::Pause);
+    change_node(&mut lab, 1, NodeAction::SlowDisk(200));
+    change_node(&mut lab, 1, NodeAction::SkewClock(-5000));
+    change_node(&mut lab, 2, NodeAction::PowerCut);
+    change_node(&mut lab, 3, NodeAction::Pause);
     lab.run_for_ms(3000);
     let card = lab.view().brokers[0].clone();
     let wrong = HostFaults { disk_extra_ms: 200, clock_skew_ms: -5000, ..HostFaults::default() };
@@ -188,15 +173,15 @@ fn stored_forms_of_faults_stay_readable() {
 
 #[test]
 fn faults_as_a_command() {
-    let mut lab = lab();
-    assert_eq!(run(&mut lab, "fault list"), "no active faults\n");
-    assert_eq!(run(&mut lab, "fault kill leader t 0"), "broker 2: killed\n");
+    let mut lab = lab_with_topic();
+    assert_eq!(SHELL.run(&mut lab, "fault list"), "no active faults\n");
+    assert_eq!(SHELL.run(&mut lab, "fault kill leader t 0"), "broker 2: killed\n");
     assert_eq!(state(&lab, 2), NodeState::Down);
-    assert_eq!(run(&mut lab, "fault kill 2; echo $?"), "1\nfault: broker 2 is down\n");
+    assert_eq!(SHELL.run(&mut lab, "fault kill 2; echo $?"), "1\nfault: broker 2 is down\n");
     let unknown = "fault: node 9 does not exist. Brokers: 1, 2, 3; controllers: 11, 12, 13\n";
-    assert_eq!(run(&mut lab, "fault pause 9"), unknown);
-    assert_eq!(run(&mut lab, "fault kill leader u 0"), "fault: topic u does not exist. Topics: t\n");
-    run(
+    assert_eq!(SHELL.run(&mut lab, "fault pause 9"), unknown);
+    assert_eq!(SHELL.run(&mut lab, "fault kill leader u 0"), "fault: topic u does not exist. Topics: t\n");
+    SHELL.run(
         &mut lab,
         "fault link 1 3 one-way && fault link clients 3 lossy 20% && fault disk 1 slow 200ms && fault clock 3 -5s",
     );
@@ -208,25 +193,25 @@ link clients -> broker 3     20% packet loss
 link broker 1 -> broker 3    cut
 link broker 3 -> clients     20% packet loss
 ";
-    assert_eq!(run(&mut lab, "fault list"), wanted);
-    assert!(run(&mut lab, "fault --help").starts_with("Usage: fault ACTION"));
-    assert_eq!(run(&mut lab, "fault heal | cat"), "all faults healed\n");
+    assert_eq!(SHELL.run(&mut lab, "fault list"), wanted);
+    assert!(SHELL.run(&mut lab, "fault --help").starts_with("Usage: fault ACTION"));
+    assert_eq!(SHELL.run(&mut lab, "fault heal | cat"), "all faults healed\n");
     lab.run_for_ms(15_000);
-    assert_eq!(run(&mut lab, "fault list"), "no active faults\n");
+    assert_eq!(SHELL.run(&mut lab, "fault list"), "no active faults\n");
     assert_eq!(Lab::replay(&lab.journal()).unwrap().state_hash(), lab.state_hash());
 }
 
 #[test]
 fn a_dead_brokers_logs_are_shown_as_they_lie_on_its_disk() {
-    let mut lab = lab();
-    run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic t"));
+    let mut lab = lab_with_topic();
+    SHELL.run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic t"));
     lab.run_for_ms(6_000);
     let strip = |lab: &Lab| {
         let card = lab.view().brokers.into_iter().find(|card| card.id == 2).unwrap();
         card.replicas.into_iter().find(|strip| strip.topic == "t").unwrap()
     };
     let before = strip(&lab);
-    node(&mut lab, 2, NodeAction::Kill);
+    change_node(&mut lab, 2, NodeAction::Kill);
     let after = strip(&lab);
     assert!(after.at_rest && !after.is_leader);
     assert_eq!((&after.cells, after.cells.len(), &after.segments), (&before.cells, 3, &before.segments));
@@ -236,10 +221,9 @@ fn a_dead_brokers_logs_are_shown_as_they_lie_on_its_disk() {
 
 #[test]
 fn with_zookeeper_the_controller_is_a_broker() {
-    let mut lab = Lab::new(LabConfig { version: "2.8".parse().unwrap(), ..LabConfig::default() }).unwrap();
-    lab.settle();
+    let mut lab = ready_lab(LabConfig { version: "2.8".parse().unwrap(), ..LabConfig::default() });
     let controller = lab.view().znodes.unwrap().into_iter().find(|znode| znode.path == "/controller").unwrap().value;
-    run(&mut lab, "fault kill controller");
+    SHELL.run(&mut lab, "fault kill controller");
     assert_eq!(state(&lab, controller), NodeState::Down);
 }
 
@@ -247,29 +231,32 @@ fn with_zookeeper_the_controller_is_a_broker() {
 fn kcat_finds_the_new_leader_if_it_starts_just_after_the_old_one_died() {
     let script =
         "echo a | kcat -b localhost:9092 -P -t t; fault kill 2; timeout 20 kcat -b localhost:9092 -C -t t -e -q";
-    let output = run(&mut lab(), script);
+    let output = SHELL.run(&mut lab_with_topic(), script);
     assert!(output.lines().any(|line| line == "a"), "{output}");
 }
 
 #[test]
 fn unusual_commands_neither_crash_nor_hang_the_lab() {
-    let mut lab = lab();
+    let mut lab = lab_with_topic();
     for (script, expected) in [
         ("mapfile -é; echo status $?", "status 2"),
         ("echo > a; join a a | wc -l", "1"),
         ("echo a | sed 'G;D'", "a loop without end"),
         (&format!("kafka-topics.sh {SERVER} --alter --topic t --partitions 2000000000"), "Excessively large"),
     ] {
-        let output = run(&mut lab, script);
+        let output = SHELL.run(&mut lab, script);
         assert!(output.contains(expected), "{script}: {output}");
     }
 }
 
 #[test]
 fn a_default_consumer_quota_does_not_throttle_followers() {
-    let mut lab = lab();
-    run(&mut lab, &format!("kafka-configs.sh {SERVER} --alter --client-defaults --add-config consumer_byte_rate=1000"));
+    let mut lab = lab_with_topic();
+    SHELL.run(
+        &mut lab,
+        &format!("kafka-configs.sh {SERVER} --alter --client-defaults --add-config consumer_byte_rate=1000"),
+    );
     assert_eq!(lab.client_quota(None, "consumer_byte_rate"), Some(1000.0));
-    let output = run(&mut lab, "timeout -s KILL 10 order-producer --topic t --size 100000 --count 3 --quiet");
+    let output = SHELL.run(&mut lab, "timeout -s KILL 10 order-producer --topic t --size 100000 --count 3 --quiet");
     assert!(output.contains("3 acknowledged"), "{output}");
 }

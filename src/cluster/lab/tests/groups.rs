@@ -1,13 +1,17 @@
 //! Tests of consumer groups under faults, with both group protocols. In the end every partition must have exactly one
 //! owner and every record must be consumed. The tests use only commands and faults that a user could cause.
 
+mod common;
+
+use common::{ALL_SERVERS, Shell, Wait, ready_lab};
 use ottla_lab::{
     Lab, LabConfig, Spawned,
     protocol::{GroupRow, LabInput, NodeAction},
 };
 use std::collections::BTreeSet;
 
-const SERVER: &str = "--bootstrap-server localhost:9092,localhost:9093,localhost:9094";
+const SHELL: Shell = Shell::new(Wait::UntilExit, 120_000);
+
 /// A consumer setting for each rebalance protocol: eager, cooperative and KIP-848.
 const WAYS: [&str; 3] = [
     "session.timeout.ms=10000",
@@ -27,7 +31,7 @@ struct Scene {
 impl Scene {
     fn join(&mut self) {
         let script = format!(
-            "kafka-console-consumer.sh {SERVER} --topic t --group g --from-beginning --command-property client.id=c{} \
+            "kafka-console-consumer.sh {ALL_SERVERS} --topic t --group g --from-beginning --command-property client.id=c{} \
              --command-property metadata.max.age.ms=5000 --command-property {}",
             self.members.len(),
             self.way
@@ -36,10 +40,7 @@ impl Scene {
     }
 
     fn run(&mut self, script: &str) {
-        let spawned = self.lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap();
-        let limit = self.lab.now().plus_millis(120_000);
-        while self.lab.exit_code(&spawned).is_none() && self.lab.step(limit) {}
-        assert_eq!(self.lab.exit_code(&spawned), Some(0), "{script}: {:?}", self.lab.take_output(&spawned));
+        SHELL.ok(&mut self.lab, script);
     }
 
     /// Produces sixty more records, spread over all partitions.
@@ -47,7 +48,7 @@ impl Scene {
         let first = self.written + 1;
         self.written += 60;
         let keyed = "kafka-console-producer.sh --reader-property parse.key=true --reader-property key.separator=:";
-        self.run(&format!("seq {first} {} | sed 's/.*/&:&/' | {keyed} {SERVER} --topic t", self.written));
+        self.run(&format!("seq {first} {} | sed 's/.*/&:&/' | {keyed} {ALL_SERVERS} --topic t", self.written));
     }
 
     /// Sends a signal to a member's process.
@@ -85,11 +86,10 @@ impl Scene {
 
 /// Runs a scenario with each rebalance protocol, once the group is stable.
 fn with_each_way(members: usize, play: impl Fn(&mut Scene)) {
-    let mut fresh = Lab::new(LabConfig::default()).unwrap();
-    assert!(fresh.settle());
+    let fresh = ready_lab(LabConfig::default());
     for way in WAYS {
         let mut scene = Scene { lab: fresh.clone(), members: Vec::new(), way, written: 0, read: BTreeSet::new() };
-        scene.run(&format!("kafka-topics.sh {SERVER} --create --topic t --partitions 6 --replication-factor 3"));
+        scene.run(&format!("kafka-topics.sh {ALL_SERVERS} --create --topic t --partitions 6 --replication-factor 3"));
         (0..members).for_each(|_| scene.join());
         scene.write();
         scene.settles(members, 6);
@@ -129,7 +129,7 @@ fn a_member_sleeps_beyond_its_session_and_comes_back() {
 #[test]
 fn a_topic_gains_partitions_while_members_come_and_go() {
     with_each_way(2, |scene| {
-        scene.run(&format!("kafka-topics.sh {SERVER} --alter --topic t --partitions 9"));
+        scene.run(&format!("kafka-topics.sh {ALL_SERVERS} --alter --topic t --partitions 9"));
         scene.join();
         scene.join();
         scene.write();

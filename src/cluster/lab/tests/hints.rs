@@ -1,16 +1,13 @@
 //! The lab names the cause of a mistake for which Kafka's own message misleads, and says what to use in place of a missing program.
 
-use ottla_lab::{
-    Lab, LabConfig,
-    protocol::{LabInput, TerminalStream},
-};
+mod common;
 
-const SERVER: &str = "--bootstrap-server localhost:9092";
+use common::{SERVER, single_broker_lab};
+use ottla_lab::protocol::{LabInput, TerminalStream};
 
 /// Types each line in one terminal, and checks a part of what it prints.
 fn assert_prints(cases: &[(&str, &str)]) {
-    let mut lab = Lab::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::default() }).unwrap();
-    assert!(lab.settle());
+    let mut lab = single_broker_lab();
     lab.apply(&LabInput::OpenTerminal);
     for (script, expected) in cases {
         lab.apply(&LabInput::Type { terminal: 0, text: script.replace("SERVER", SERVER) });

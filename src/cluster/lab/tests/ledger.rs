@@ -1,46 +1,28 @@
 //! Tests of the delivery ledger in runs that lose, duplicate and reorder records where Kafka permits it. Each case must
 //! be counted with its cause.
 
+mod common;
+
+use common::{SERVER, Shell, Wait, ready_lab, spawn};
 use ottla_lab::{
     Lab, LabConfig,
     protocol::{LabInput, LedgerEntryKind, LedgerEntryRow, LedgerPartitionRow, LinkAction, NodeAction},
 };
 
-const SERVER: &str = "--bootstrap-server localhost:9092";
+const SHELL: Shell = Shell::new(Wait::PollMs(100), 120_000).allow_timeout();
 
-fn lab(create: &str) -> Lab {
-    let mut lab = Lab::new(LabConfig::default()).unwrap();
-    lab.settle();
-    run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic t {create}"));
+fn lab_with_topic(create: &str) -> Lab {
+    let mut lab = ready_lab(LabConfig::default());
+    SHELL.run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic t {create}"));
     lab
 }
 
-fn start(lab: &mut Lab, script: &str) -> ottla_lab::Spawned {
-    lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap()
-}
-
-fn finish(lab: &mut Lab, spawned: &ottla_lab::Spawned) -> String {
-    for _ in 0..1200 {
-        if lab.exit_code(spawned).is_some() {
-            break;
-        }
-        lab.run_for_ms(100);
-    }
-    let (out, err) = lab.take_output(spawned);
-    out + &err
-}
-
-fn run(lab: &mut Lab, script: &str) -> String {
-    let spawned = start(lab, script);
-    finish(lab, &spawned)
-}
-
 fn produce(lab: &mut Lab, lines: &str, options: &str) {
-    run(lab, &format!("{lines} | kafka-console-producer.sh {SERVER} --topic t {options}"));
+    SHELL.run(lab, &format!("{lines} | kafka-console-producer.sh {SERVER} --topic t {options}"));
 }
 
 fn fault(lab: &mut Lab, words: &str) {
-    let said = run(lab, &format!("fault {words}"));
+    let said = SHELL.run(lab, &format!("fault {words}"));
     assert!(!said.starts_with("fault:"), "{said}");
 }
 
@@ -54,7 +36,7 @@ fn entries(lab: &Lab, kind: LedgerEntryKind) -> Vec<LedgerEntryRow> {
 
 #[test]
 fn acknowledged_durable_and_readable_go_up_one_after_the_other() {
-    let mut lab = lab("--replica-assignment 2:3:1 --config min.insync.replicas=2");
+    let mut lab = lab_with_topic("--replica-assignment 2:3:1 --config min.insync.replicas=2");
     produce(&mut lab, "seq 5", "");
     let all = row(&lab);
     assert_eq!((all.by_all, all.by_leader, all.durable, all.readable, all.lost), (5, 0, 5, 5, 0));
@@ -74,7 +56,7 @@ fn acknowledged_durable_and_readable_go_up_one_after_the_other() {
 
 #[test]
 fn a_killed_leader_takes_with_it_what_it_alone_acknowledged() {
-    let mut lab = lab("--replica-assignment 2:3:1");
+    let mut lab = lab_with_topic("--replica-assignment 2:3:1");
     produce(&mut lab, "seq 5", "");
     for follower in [1, 3] {
         fault(&mut lab, &format!("link 2 {follower} cut"));
@@ -107,7 +89,7 @@ fn a_killed_leader_takes_with_it_what_it_alone_acknowledged() {
 
 #[test]
 fn an_unclean_election_is_named_and_a_clean_one_loses_nothing() {
-    let mut lab = lab("--replica-assignment 2:3 --config unclean.leader.election.enable=true");
+    let mut lab = lab_with_topic("--replica-assignment 2:3 --config unclean.leader.election.enable=true");
     produce(&mut lab, "seq 5", "");
     fault(&mut lab, "kill leader t 0");
     lab.run_for_ms(15_000);
@@ -129,19 +111,19 @@ fn an_unclean_election_is_named_and_a_clean_one_loses_nothing() {
 #[test]
 fn a_retry_without_idempotence_duplicates() {
     for (idempotence, duplicated) in [(false, 1), (true, 0)] {
-        let mut lab = lab("--replica-assignment 2:3:1");
+        let mut lab = lab_with_topic("--replica-assignment 2:3:1");
         let options = format!(
             "--command-property enable.idempotence={idempotence} --command-property request.timeout.ms=2000 \
              --command-property delivery.timeout.ms=60000"
         );
         let script =
             format!("(echo a; sleep 5; echo b; sleep 20) | kafka-console-producer.sh {SERVER} --topic t {options}");
-        let producer = start(&mut lab, &script);
+        let producer = spawn(&mut lab, &script);
         lab.run_for_ms(5000);
         lab.apply(&LabInput::Link { from: 2, to: 0, action: LinkAction::Cut });
         lab.run_for_ms(4000);
         lab.apply(&LabInput::HealAll);
-        finish(&mut lab, &producer);
+        SHELL.wait_for(&mut lab, &producer);
         let now = row(&lab);
         assert_eq!((now.by_all, now.duplicated, now.lost), (2, duplicated, 0), "idempotence {idempotence}");
         assert_eq!(entries(&lab, LedgerEntryKind::Duplicated).len() as u64, duplicated);
@@ -152,18 +134,18 @@ fn a_retry_without_idempotence_duplicates() {
 
 #[test]
 fn retries_with_several_requests_in_flight_change_the_order() {
-    let mut lab = lab("--replica-assignment 2:3 --config min.insync.replicas=2");
+    let mut lab = lab_with_topic("--replica-assignment 2:3 --config min.insync.replicas=2");
     let options = "--command-property enable.idempotence=false --message-send-max-retries 100";
     let script = format!(
         "for i in $(seq 60); do echo $i; sleep 0.2; done | kafka-console-producer.sh {SERVER} --topic t {options}"
     );
     lab.apply(&LabInput::Node { node: 3, action: NodeAction::Kill });
     lab.run_for_ms(12_000);
-    let producer = start(&mut lab, &script);
+    let producer = spawn(&mut lab, &script);
     lab.apply(&LabInput::Link { from: 0, to: 2, action: LinkAction::Slow(1000) });
     lab.run_for_ms(9000);
     lab.apply(&LabInput::Node { node: 3, action: NodeAction::Start });
-    finish(&mut lab, &producer);
+    SHELL.wait_for(&mut lab, &producer);
     let now = row(&lab);
     assert_eq!((now.by_all, now.lost, now.duplicated), (60, 0, 0));
     assert!(now.out_of_order > 0, "{now:?}");
@@ -173,19 +155,19 @@ fn retries_with_several_requests_in_flight_change_the_order() {
 
 #[test]
 fn records_of_a_topic_that_was_made_anew_are_not_fetched_again() {
-    let mut lab = lab("--partitions 1");
+    let mut lab = lab_with_topic("--partitions 1");
     let read = format!("kafka-console-consumer.sh {SERVER} --topic t --group g --from-beginning --max-messages 3");
     let topics = format!("kafka-topics.sh {SERVER} --topic t");
     produce(&mut lab, "seq 3", "");
-    run(&mut lab, &read);
-    run(&mut lab, &format!("{topics} --delete; sleep 2; {topics} --create --partitions 1"));
+    SHELL.run(&mut lab, &read);
+    SHELL.run(&mut lab, &format!("{topics} --delete; sleep 2; {topics} --create --partitions 1"));
     produce(&mut lab, "seq 4 6", "");
-    assert!(run(&mut lab, &read).starts_with("4\n5\n6\n"));
+    assert!(SHELL.run(&mut lab, &read).starts_with("4\n5\n6\n"));
     assert_eq!(lab.activity().fetched_again(), 0);
-    run(
+    SHELL.run(
         &mut lab,
         &format!("kafka-consumer-groups.sh {SERVER} --group g --topic t --reset-offsets --shift-by -3 --execute"),
     );
-    run(&mut lab, &read);
+    SHELL.run(&mut lab, &read);
     assert_eq!(lab.activity().fetched_again(), 3);
 }

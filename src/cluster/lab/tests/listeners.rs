@@ -1,20 +1,12 @@
 //! Brokers with several listeners, and the two networks of a Docker lab.
 
-use ottla_lab::{
-    Lab, LabConfig,
-    protocol::{AddressStatus, LabInput},
-};
+mod common;
+
+use common::{Shell, Wait};
+use ottla_lab::{Lab, LabConfig, protocol::AddressStatus};
 use ottla_wire::KafkaVersion;
 
-/// Runs a script for at most 20 seconds and returns its standard output and standard error together.
-fn run(lab: &mut Lab, script: &str) -> String {
-    let spawned = lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap();
-    let limit = lab.now().plus_millis(20_000);
-    while lab.exit_code(&spawned).is_none() && lab.step(limit) {}
-    lab.run_until(lab.now());
-    let (out, err) = lab.take_output(&spawned);
-    out + &err
-}
+const SHELL: Shell = Shell::new(Wait::UntilEndOfInstant, 20_000).allow_timeout();
 
 fn started(config: LabConfig) -> Lab {
     let mut lab = Lab::new(LabConfig { controllers: 1, ..config }).unwrap();
@@ -34,11 +26,14 @@ fn clients_stay_on_the_listener_that_they_bootstrapped_from() {
         let external_listener = Some("127.0.0.1:29092".parse().unwrap());
         let mut lab = started(LabConfig { brokers: 2, external_listener, ..LabConfig::for_version(version) });
         let server = "--bootstrap-server localhost:29092";
-        run(&mut lab, &format!("kafka-topics.sh {server} --create --topic t --partitions 1 --replication-factor 2"));
-        run(&mut lab, &format!("seq 2 | kafka-console-producer.sh {server} --topic t"));
+        SHELL.run(
+            &mut lab,
+            &format!("kafka-topics.sh {server} --create --topic t --partitions 1 --replication-factor 2"),
+        );
+        SHELL.run(&mut lab, &format!("seq 2 | kafka-console-producer.sh {server} --topic t"));
         let consume =
             format!("kafka-console-consumer.sh {server} --topic t --group g --from-beginning --max-messages 2");
-        assert!(run(&mut lab, &consume).starts_with("1\n2\n"), "{version}");
+        assert!(SHELL.run(&mut lab, &consume).starts_with("1\n2\n"), "{version}");
         for (port, wanted, other) in
             [(29_092, "127.0.0.1:2909", "localhost:909"), (9092, "localhost:909", "127.0.0.1:2909")]
         {
@@ -52,7 +47,7 @@ fn clients_stay_on_the_listener_that_they_bootstrapped_from() {
                     .push(format!("kafka-cluster.sh list-endpoints --bootstrap-server localhost:{port} | {columns}"));
             }
             for command in commands {
-                let output = run(&mut lab, &command);
+                let output = SHELL.run(&mut lab, &command);
                 assert!(output.contains(wanted) && !output.contains(other), "{version}: {command}\n{output}");
             }
         }
@@ -62,8 +57,8 @@ fn clients_stay_on_the_listener_that_they_bootstrapped_from() {
 #[test]
 fn the_host_reaches_a_published_port_and_no_container_name() {
     let mut lab = docker(1, &[]);
-    assert!(run(&mut lab, "kcat -b localhost:9092 -L").contains("broker 1 at kafka:9092"));
-    let output = run(&mut lab, "timeout 3 kafka-topics.sh --bootstrap-server localhost:9092 --list");
+    assert!(SHELL.run(&mut lab, "kcat -b localhost:9092 -L").contains("broker 1 at kafka:9092"));
+    let output = SHELL.run(&mut lab, "timeout 3 kafka-topics.sh --bootstrap-server localhost:9092 --list");
     assert!(output.contains("java.net.UnknownHostException: kafka"), "{output}");
     let route = &lab.view().network.unwrap().clients[0];
     assert_eq!(
@@ -73,7 +68,7 @@ fn the_host_reaches_a_published_port_and_no_container_name() {
     let advertised = &route.advertised[0];
     assert_eq!((advertised.address.as_str(), advertised.status), ("kafka:9092", AddressStatus::UnknownHost));
     for name in ["kafka", "broker-1"] {
-        let output = run(&mut lab, &format!("kafka-topics.sh --bootstrap-server {name}:9092 --list"));
+        let output = SHELL.run(&mut lab, &format!("kafka-topics.sh --bootstrap-server {name}:9092 --list"));
         assert!(output.contains("No resolvable bootstrap urls"), "{output}");
     }
     assert_eq!(Lab::replay(&lab.journal()).unwrap().state_hash(), lab.state_hash());
@@ -83,7 +78,8 @@ fn the_host_reaches_a_published_port_and_no_container_name() {
 fn the_host_reaches_neither_an_unpublished_port_nor_a_loopback_listener() {
     for (listeners, port) in [("PLAINTEXT://:19092", 19_092), ("PLAINTEXT://localhost:9092", 9092)] {
         let mut lab = docker(1, &[("listeners", listeners)]);
-        let output = run(&mut lab, &format!("timeout 3 kafka-topics.sh --bootstrap-server localhost:{port} --list"));
+        let output =
+            SHELL.run(&mut lab, &format!("timeout 3 kafka-topics.sh --bootstrap-server localhost:{port} --list"));
         assert!(output.contains("Connection to node -1"), "{listeners}: {output}");
     }
 }
@@ -92,7 +88,7 @@ fn the_host_reaches_neither_an_unpublished_port_nor_a_loopback_listener() {
 fn reconfigure(lab: &mut Lab, id: i32, lines: &str) -> String {
     let file = if id == 1 { "server".to_owned() } else { format!("server-{id}") };
     let restart = format!("fault stop {id}; sleep 17; fault start {id}");
-    let output = run(lab, &format!("printf '%s\\n' {lines} >> config/{file}.properties; {restart}"));
+    let output = SHELL.run(lab, &format!("printf '%s\\n' {lines} >> config/{file}.properties; {restart}"));
     lab.run_for_ms(8000);
     output
 }
@@ -109,7 +105,7 @@ fn localhost_in_a_container_is_that_container() {
         ("app", "kafka:9999", "Connection to node -1 (kafka/172.18.0.2:9999)"),
         ("broker", "localhost:9092", "No such container: broker"),
     ] {
-        let output = run(&mut lab, &format!("docker exec {container} {}", list(server)));
+        let output = SHELL.run(&mut lab, &format!("docker exec {container} {}", list(server)));
         assert!(
             output.contains(wanted) && output.trim().is_empty() == wanted.is_empty(),
             "{container} {server}: {output}"
@@ -131,11 +127,11 @@ fn brokers_in_containers_replicate_over_the_inter_broker_listener() {
             assert!(lab.view().brokers.iter().all(|broker| broker.unfenced), "{version}: {output}");
         }
         let host = "--bootstrap-server localhost:9093 --topic t";
-        run(&mut lab, &format!("kafka-topics.sh {host} --create --replica-assignment 1:2"));
-        run(&mut lab, &format!("seq 2 | kafka-console-producer.sh {host} --request-required-acks all"));
-        run(&mut lab, "fault stop 1; sleep 5");
+        SHELL.run(&mut lab, &format!("kafka-topics.sh {host} --create --replica-assignment 1:2"));
+        SHELL.run(&mut lab, &format!("seq 2 | kafka-console-producer.sh {host} --request-required-acks all"));
+        SHELL.run(&mut lab, "fault stop 1; sleep 5");
         let inside = "--bootstrap-server kafka-2:19092 --topic t --partition 0 --offset 0 --max-messages 2";
-        let output = run(&mut lab, &format!("docker exec app kafka-console-consumer.sh {inside}"));
+        let output = SHELL.run(&mut lab, &format!("docker exec app kafka-console-consumer.sh {inside}"));
         assert!(output.starts_with("1\n2\n"), "{version}: {output}");
     }
 }
@@ -151,9 +147,9 @@ fn a_second_listener_needs_a_free_port() {
 #[test]
 fn docker_restarts_stops_and_starts_a_broker() {
     let mut lab = docker(1, &[]);
-    run(&mut lab, "sed -i 's/kafka:9092/localhost:9092/' config/server.properties");
-    assert_eq!(run(&mut lab, "docker restart kafka"), "kafka\n");
-    assert!(run(&mut lab, "sleep 12; kcat -b localhost:9092 -L").contains("broker 1 at localhost:9092"));
+    SHELL.run(&mut lab, "sed -i 's/kafka:9092/localhost:9092/' config/server.properties");
+    assert_eq!(SHELL.run(&mut lab, "docker restart kafka"), "kafka\n");
+    assert!(SHELL.run(&mut lab, "sleep 12; kcat -b localhost:9092 -L").contains("broker 1 at localhost:9092"));
     for (command, output, is_alive) in [
         ("docker stop app", "app", true),
         ("docker stop kafak", "No such container: kafak", true),
@@ -166,7 +162,7 @@ fn docker_restarts_stops_and_starts_a_broker() {
         ("docker-compose restart kafka", "kafka", true),
         ("docker kill kafka", "kafka", false),
     ] {
-        assert!(run(&mut lab, command).contains(output), "{command}");
+        assert!(SHELL.run(&mut lab, command).contains(output), "{command}");
         assert_eq!(lab.node_is_alive(1), is_alive, "{command}");
     }
     assert_eq!(Lab::replay(&lab.journal()).unwrap().state_hash(), lab.state_hash());

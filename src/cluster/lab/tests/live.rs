@@ -1,5 +1,8 @@
 //! Tests what the live page receives about clients that connect from outside the lab.
 
+mod common;
+
+use common::ready_lab;
 use ottla_lab::{
     Lab, LabConfig,
     protocol::live::{LivePoll, LiveState},
@@ -16,9 +19,8 @@ use ottla_wire::{
 };
 use ottla_world::ConnectionId;
 
-fn lab() -> Lab {
-    let mut lab = Lab::new(LabConfig { controllers: 1, ..LabConfig::default() }).unwrap();
-    lab.settle();
+fn lab_with_topic() -> Lab {
+    let mut lab = ready_lab(LabConfig { controllers: 1, ..LabConfig::default() });
     lab.spawn_script(
         "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --replica-assignment 1:2",
         None,
@@ -68,7 +70,7 @@ fn records(lab: &Lab) -> Vec<u64> {
 
 #[test]
 fn two_instances_are_two_producers_and_a_new_connection_is_not_a_third() {
-    let mut lab = lab();
+    let mut lab = lab_with_topic();
     send(&mut lab, &[produce("a", 1)]);
     send(&mut lab, &[produce("b", 1), produce("c", 1)]);
     assert_eq!(records(&lab), [1, 2]);
@@ -83,7 +85,7 @@ fn two_instances_are_two_producers_and_a_new_connection_is_not_a_third() {
 
 #[test]
 fn only_a_retry_is_a_duplicate() {
-    let mut lab = lab();
+    let mut lab = lab_with_topic();
     for (value, acks) in [("a", 0), ("b", -1)] {
         send(&mut lab, &[produce(value, acks), produce(value, acks)]);
     }
@@ -101,7 +103,7 @@ fn only_a_retry_is_a_duplicate() {
 #[test]
 fn a_batch_that_is_taken_for_another_producers_retry_is_lost() {
     for (second, lost, event) in [("a", 0, "Producer 7 retried"), ("b", 1, "Two producers use producer ID 7")] {
-        let mut lab = lab();
+        let mut lab = lab_with_topic();
         for value in ["a", second] {
             send(&mut lab, &[produce_as(Some(7), value, -1)]);
         }
@@ -113,7 +115,7 @@ fn a_batch_that_is_taken_for_another_producers_retry_is_lost() {
 
 #[test]
 fn a_duplicate_is_explained_by_the_fault_that_hit_its_own_producer() {
-    let mut lab = lab();
+    let mut lab = lab_with_topic();
     lab.fault(&["request", "Produce", "lose-response", "--count=2"]).unwrap();
     for (value, acks) in [("a", 1), ("b", -1), ("a", 1)] {
         send(&mut lab, &[produce(value, acks)]);
@@ -124,7 +126,7 @@ fn a_duplicate_is_explained_by_the_fault_that_hit_its_own_producer() {
 
 #[test]
 fn an_acknowledged_record_that_the_next_leader_lacks_is_lost_and_explained() {
-    let mut lab = lab();
+    let mut lab = lab_with_topic();
     lab.fault(&["link", "1", "2", "cut"]).unwrap();
     send(&mut lab, &[produce("a", 1)]);
     lab.fault(&["kill", "1"]).unwrap();
@@ -138,7 +140,7 @@ fn an_acknowledged_record_that_the_next_leader_lacks_is_lost_and_explained() {
 
 #[test]
 fn a_position_is_unknown_while_fetches_of_one_client_id_disagree() {
-    let mut lab = lab();
+    let mut lab = lab_with_topic();
     let positions = |lab: &Lab| {
         Vec::from_iter(state(lab).diagram.clients.iter().flat_map(|it| &it.positions).map(|it| it.position))
     };
@@ -154,7 +156,7 @@ fn a_position_is_unknown_while_fetches_of_one_client_id_disagree() {
 
 #[test]
 fn the_position_of_an_earlier_owner_does_not_return_when_the_next_one_dies() {
-    let mut lab = lab();
+    let mut lab = lab_with_topic();
     let position =
         |lab: &Lab| state(lab).diagram.clients.iter().flat_map(|it| &it.positions).find_map(|it| it.position);
     send(&mut lab, &[produce("a", -1)]);
@@ -169,7 +171,7 @@ fn the_position_of_an_earlier_owner_does_not_return_when_the_next_one_dies() {
 
 #[test]
 fn events_are_bounded_when_no_page_asks_for_them() {
-    let mut lab = lab();
+    let mut lab = lab_with_topic();
     (0..400).for_each(|_| drop(lab.fault(&["disk", "1", "heal"])));
     let (events, mut poll) = (state(&lab).events, LivePoll::default());
     poll.next_event = events.last().unwrap().line.id;
@@ -178,7 +180,7 @@ fn events_are_bounded_when_no_page_asks_for_them() {
 
 #[test]
 fn a_retry_belongs_to_its_sender_although_a_similar_producer_has_exited() {
-    let mut lab = lab();
+    let mut lab = lab_with_topic();
     let other = send(&mut lab, &[produce("a", 1)]);
     lab.fault(&["request", "Produce", "lose-response"]).unwrap();
     send(&mut lab, &[produce("b", 1)]);

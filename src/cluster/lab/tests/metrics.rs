@@ -1,35 +1,20 @@
 //! Metrics: their values under faults, their history, and the Prometheus text. `tests/transcripts/metrics` compares them with Kafka.
 
+mod common;
+
+use common::{SERVER, Shell, Wait, change_node_and_wait, ready_lab};
 use ottla_lab::{
     KafkaVersion, Lab, LabConfig,
     metrics::{MetricOwner, MetricSeries, catalog},
     protocol::{LabInput, LinkAction, NodeAction},
 };
 
-const SERVER: &str = "--bootstrap-server localhost:9092";
+const SHELL: Shell = Shell::new(Wait::DelayedPollMs(100), 60_000).allow_timeout();
 
-fn lab(version: KafkaVersion, topic_options: &str) -> Lab {
-    let mut lab = Lab::new(LabConfig::for_version(version)).unwrap();
-    assert!(lab.settle());
-    run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic t {topic_options}"));
+fn lab_with_topic(version: KafkaVersion, topic_options: &str) -> Lab {
+    let mut lab = ready_lab(LabConfig::for_version(version));
+    SHELL.run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic t {topic_options}"));
     lab
-}
-
-fn run(lab: &mut Lab, script: &str) -> String {
-    let spawned = lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap();
-    for _ in 0..600 {
-        lab.run_for_ms(100);
-        if lab.exit_code(&spawned).is_some() {
-            break;
-        }
-    }
-    let (out, err) = lab.take_output(&spawned);
-    out + &err
-}
-
-fn fault(lab: &mut Lab, node: i32, action: NodeAction, wait_ms: u64) {
-    lab.apply(&LabInput::Node { node, action });
-    lab.run_for_ms(wait_ms);
 }
 
 fn values(lab: &Lab, name: &str) -> Vec<f64> {
@@ -48,14 +33,15 @@ fn steps(series: &MetricSeries) -> Vec<Option<f64>> {
 #[test]
 fn only_isr_changes_by_the_leader_are_counted() {
     for version in [KafkaVersion::V4_3, KafkaVersion::V3_9, KafkaVersion::V2_8] {
-        let mut lab = lab(version, "--replica-assignment 1:2:3");
-        fault(&mut lab, 3, NodeAction::Stop, 5_000);
+        let mut lab = lab_with_topic(version, "--replica-assignment 1:2:3");
+        change_node_and_wait(&mut lab, 3, NodeAction::Stop, 5_000);
         assert_eq!(values(&lab, "UnderReplicatedPartitions"), [1.0, 0.0], "{version:?}");
-        fault(&mut lab, 3, NodeAction::Start, 10_000);
+        change_node_and_wait(&mut lab, 3, NodeAction::Start, 10_000);
         assert_eq!(values(&lab, "IsrShrinksPerSec"), [0.0; 3], "{version:?}");
         assert_eq!(values(&lab, "IsrExpandsPerSec"), [1.0, 0.0, 0.0], "{version:?}");
         lab.apply(&LabInput::Link { from: 3, to: 1, action: LinkAction::Cut });
-        run(&mut lab, &format!("echo a | kafka-console-producer.sh {SERVER} --topic t --request-required-acks 1"));
+        SHELL
+            .run(&mut lab, &format!("echo a | kafka-console-producer.sh {SERVER} --topic t --request-required-acks 1"));
         lab.run_for_ms(50_000);
         assert_eq!(values(&lab, "IsrShrinksPerSec"), [1.0, 0.0, 0.0], "{version:?}");
     }
@@ -64,13 +50,13 @@ fn only_isr_changes_by_the_leader_are_counted() {
 #[test]
 fn unclean_elections_and_offline_partitions_are_counted_by_controllers() {
     for version in [KafkaVersion::V4_3, KafkaVersion::V2_8] {
-        let mut lab = lab(version, "--replica-assignment 2:3 --config unclean.leader.election.enable=true");
+        let mut lab = lab_with_topic(version, "--replica-assignment 2:3 --config unclean.leader.election.enable=true");
         let highest = |lab: &Lab, name| values(lab, name).into_iter().fold(0.0, f64::max);
-        fault(&mut lab, 3, NodeAction::Stop, 5_000);
-        fault(&mut lab, 2, NodeAction::Kill, 30_000);
+        change_node_and_wait(&mut lab, 3, NodeAction::Stop, 5_000);
+        change_node_and_wait(&mut lab, 2, NodeAction::Kill, 30_000);
         assert_eq!(highest(&lab, "OfflinePartitionsCount"), 1.0, "{version:?}");
         assert_eq!(highest(&lab, "UncleanLeaderElectionsPerSec"), 0.0, "{version:?}");
-        fault(&mut lab, 3, NodeAction::Start, 10_000);
+        change_node_and_wait(&mut lab, 3, NodeAction::Start, 10_000);
         assert_eq!(highest(&lab, "OfflinePartitionsCount"), 0.0, "{version:?}");
         assert_eq!(highest(&lab, "UncleanLeaderElectionsPerSec"), 1.0, "{version:?}");
         assert_eq!(values(&lab, "ActiveControllerCount").iter().sum::<f64>(), 1.0, "{version:?}");
@@ -80,15 +66,15 @@ fn unclean_elections_and_offline_partitions_are_counted_by_controllers() {
 
 #[test]
 fn the_history_shows_a_fault_and_is_the_same_in_a_replay_and_when_quiet() {
-    let mut lab = lab(KafkaVersion::V4_3, "--replica-assignment 1:2:3");
+    let mut lab = lab_with_topic(KafkaVersion::V4_3, "--replica-assignment 1:2:3");
     // Long enough for the sampling to slow down.
     lab.run_for_ms(100_000);
     let (checkpoint, stopped_us) = (lab.clone(), lab.now().as_micros());
     let mut quiet = lab.clone();
     quiet.be_quiet();
     for lab in [&mut lab, &mut quiet] {
-        fault(lab, 3, NodeAction::Stop, 5_000);
-        fault(lab, 3, NodeAction::Start, 10_000);
+        change_node_and_wait(lab, 3, NodeAction::Stop, 5_000);
+        change_node_and_wait(lab, 3, NodeAction::Start, 10_000);
     }
     let under_replicated = series(&lab, "UnderReplicatedPartitions", 1);
     assert_eq!(steps(&under_replicated), [Some(0.0), Some(1.0), Some(0.0)]);
@@ -106,8 +92,8 @@ fn the_history_shows_a_fault_and_is_the_same_in_a_replay_and_when_quiet() {
 
 #[test]
 fn rates_follow_the_load_and_the_history_is_bounded() {
-    let mut lab = lab(KafkaVersion::V4_3, "--replica-assignment 1");
-    run(&mut lab, "order-producer --topic t --rate 2 --quiet &");
+    let mut lab = lab_with_topic(KafkaVersion::V4_3, "--replica-assignment 1");
+    SHELL.run(&mut lab, "order-producer --topic t --rate 2 --quiet &");
     lab.run_for_ms(300_000);
     let rate = series(&lab, "MessagesInPerSec", 1).value.unwrap();
     assert!((1.95..=2.05).contains(&rate), "{rate}");
@@ -118,9 +104,9 @@ fn rates_follow_the_load_and_the_history_is_bounded() {
 #[test]
 fn clients_are_sampled_while_they_run_and_every_command_reads_its_metric() {
     for version in [KafkaVersion::V4_3, KafkaVersion::V2_8] {
-        let mut lab = lab(version, "--replica-assignment 1");
-        run(&mut lab, "JMX_PORT=9990 order-producer --topic t --rate 2 --quiet &");
-        run(&mut lab, &format!("JMX_PORT=9991 kafka-console-consumer.sh {SERVER} --topic t > /dev/null &"));
+        let mut lab = lab_with_topic(version, "--replica-assignment 1");
+        SHELL.run(&mut lab, "JMX_PORT=9990 order-producer --topic t --rate 2 --quiet &");
+        SHELL.run(&mut lab, &format!("JMX_PORT=9991 kafka-console-consumer.sh {SERVER} --topic t > /dev/null &"));
         lab.run_for_ms(45_000);
         let rate = values(&lab, "record-send-rate")[0];
         assert!((1.9..=2.1).contains(&rate), "{rate}");
@@ -129,10 +115,10 @@ fn clients_are_sampled_while_they_run_and_every_command_reads_its_metric() {
         all.dedup_by_key(|series| series.info.name);
         // The tool of 2.8 has no wildcards, which `Size` needs.
         for series in all.iter().filter(|series| series.info.name != "Size" || version != KafkaVersion::V2_8) {
-            let output = run(&mut lab, series.command.as_ref().unwrap());
+            let output = SHELL.run(&mut lab, series.command.as_ref().unwrap());
             assert!(output.contains(&format!(":{}=", series.info.attribute)), "{}: {output}", series.info.name);
         }
-        run(&mut lab, "pkill -f order-producer; sleep 3");
+        SHELL.run(&mut lab, "pkill -f order-producer; sleep 3");
         let ended = lab.metrics().into_iter().find(|series| series.info.name == "batch-size-avg").unwrap();
         assert!(ended.value.is_none() && ended.points[0].1.is_some());
     }
@@ -140,8 +126,8 @@ fn clients_are_sampled_while_they_run_and_every_command_reads_its_metric() {
 
 #[test]
 fn prometheus_text_has_one_family_per_metric() {
-    let mut lab = lab(KafkaVersion::V4_3, "--replica-assignment 1:2");
-    run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic t"));
+    let mut lab = lab_with_topic(KafkaVersion::V4_3, "--replica-assignment 1:2");
+    SHELL.run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic t"));
     let text = lab.prometheus_metrics();
     for line in [
         "# TYPE kafka_server_brokertopicmetrics_messagesin_total counter",
@@ -152,7 +138,7 @@ fn prometheus_text_has_one_family_per_metric() {
     ] {
         assert_eq!(text.lines().filter(|other| *other == line).count(), 1, "{line}\n{text}");
     }
-    run(&mut lab, &format!("kafka-topics.sh {SERVER} --delete --topic t; sleep 1"));
+    SHELL.run(&mut lab, &format!("kafka-topics.sh {SERVER} --delete --topic t; sleep 1"));
     assert!(!lab.prometheus_metrics().contains("topic=\"t\""));
 }
 
@@ -183,8 +169,8 @@ fn the_search_data_and_the_manual_list_the_catalog() {
 
 #[test]
 fn a_jmx_port_belongs_to_one_java_program_at_a_time() {
-    let mut lab = lab(KafkaVersion::V4_3, "--replica-assignment 1");
-    run(&mut lab, "JMX_PORT=9990 order-producer --topic t --quiet &");
+    let mut lab = lab_with_topic(KafkaVersion::V4_3, "--replica-assignment 1");
+    SHELL.run(&mut lab, "JMX_PORT=9990 order-producer --topic t --quiet &");
     for (script, expected) in [
         ("JMX_PORT=9990 kafka-topics.sh --version", "Port already in use: 9990"),
         ("env JMX_PORT=10009 kafka-configs.sh --version", "Port already in use: 10009"),
@@ -194,20 +180,20 @@ fn a_jmx_port_belongs_to_one_java_program_at_a_time() {
         ("JMX_PORT=9999 kcat -b localhost:9092 -L", "3 brokers"),
         ("export JMX_PORT=9999; kafka-server-stop.sh --node-id=1; sleep 10; kafka-topics.sh --version", "4.3"),
     ] {
-        let output = run(&mut lab, script);
+        let output = SHELL.run(&mut lab, script);
         assert!(output.contains(expected), "{script}: {output}");
     }
 }
 
 #[test]
 fn request_timers_measure_the_wait_for_a_paused_follower() {
-    let mut lab = lab(KafkaVersion::V4_3, "--replica-assignment 1:2");
-    fault(&mut lab, 2, NodeAction::Pause, 0);
-    run(&mut lab, "echo slow | kcat -b localhost:9092 -P -t t");
+    let mut lab = lab_with_topic(KafkaVersion::V4_3, "--replica-assignment 1:2");
+    change_node_and_wait(&mut lab, 2, NodeAction::Pause, 0);
+    SHELL.run(&mut lab, "echo slow | kcat -b localhost:9092 -P -t t");
     let mut max = |name: &str, request: &str| -> f64 {
         let object = format!("kafka.network:type=RequestMetrics,name={name},request={request}");
         let command = format!("kafka-jmx.sh --one-time --report-format properties --object-name {object}");
-        run(&mut lab, &format!("{command} 2> /dev/null | sed -n 's/.*:Max=//p'")).trim().parse().unwrap()
+        SHELL.run(&mut lab, &format!("{command} 2> /dev/null | sed -n 's/.*:Max=//p'")).trim().parse().unwrap()
     };
     assert!(max("TotalTimeMs", "Produce") > 3000.0 && max("RemoteTimeMs", "Produce") > 3000.0);
     assert!(max("LocalTimeMs", "Produce") < 1.0 && max("TotalTimeMs", "FetchConsumer") < 1.0);

@@ -1,31 +1,21 @@
 //! Tests of how views show programs, records, brokers and groups as they change. Everything in a view must come from
 //! the wire, a disk or a program's own state.
 
+mod common;
+
+use common::{ALL_SERVERS, Shell, Wait, ready_lab, spawn};
 use ottla_lab::{
     Lab, LabConfig,
     protocol::{ClientCard, ClientKind, GroupRow, LabInput, NodeAction, RecordCell, ReplicaStrip, UNAVAILABLE},
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-const SERVER: &str = "--bootstrap-server localhost:9092,localhost:9093,localhost:9094";
+const SHELL: Shell = Shell::new(Wait::UntilExit, 180_000);
 
-fn lab(create: &str) -> Lab {
-    let mut lab = Lab::new(LabConfig { controllers: 1, ..LabConfig::default() }).unwrap();
-    assert!(lab.settle());
-    run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic t {create}"));
+fn lab_with_topic(create: &str) -> Lab {
+    let mut lab = ready_lab(LabConfig { controllers: 1, ..LabConfig::default() });
+    SHELL.ok(&mut lab, &format!("kafka-topics.sh {ALL_SERVERS} --create --topic t {create}"));
     lab
-}
-
-fn start(lab: &mut Lab, script: &str) -> ottla_lab::Spawned {
-    lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap()
-}
-
-/// Runs a script to completion.
-fn run(lab: &mut Lab, script: &str) {
-    let spawned = start(lab, script);
-    let limit = lab.now().plus_millis(180_000);
-    while lab.exit_code(&spawned).is_none() && lab.step(limit) {}
-    assert_eq!(lab.exit_code(&spawned), Some(0), "{script}: {:?}", lab.take_output(&spawned));
 }
 
 fn replica(lab: &Lab, broker: i32, partition: i32) -> Option<ReplicaStrip> {
@@ -44,12 +34,12 @@ fn client(lab: &Lab, tool: &str) -> ClientCard {
 
 #[test]
 fn a_program_is_one_thing_from_its_first_picture_on() {
-    let mut lab = lab("--partitions 1");
-    run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic copies --partitions 1"));
+    let mut lab = lab_with_topic("--partitions 1");
+    SHELL.ok(&mut lab, &format!("kafka-topics.sh {ALL_SERVERS} --create --topic copies --partitions 1"));
     let cases = [
-        (format!("sleep 9 | kafka-console-producer.sh {SERVER} --topic t"), ClientKind::Producer, "", "t"),
-        (format!("kafka-console-consumer.sh {SERVER} --topic t"), ClientKind::Consumer, "t", ""),
-        (format!("kafka-console-share-consumer.sh {SERVER} --topic t"), ClientKind::Consumer, "t", ""),
+        (format!("sleep 9 | kafka-console-producer.sh {ALL_SERVERS} --topic t"), ClientKind::Producer, "", "t"),
+        (format!("kafka-console-consumer.sh {ALL_SERVERS} --topic t"), ClientKind::Consumer, "t", ""),
+        (format!("kafka-console-share-consumer.sh {ALL_SERVERS} --topic t"), ClientKind::Consumer, "t", ""),
         ("stream-processor --from t --to copies --count-by-key".to_owned(), ClientKind::Processor, "t", "copies"),
         ("order-processor --topic t".to_owned(), ClientKind::Consumer, "t", ""),
         ("order-processor --topic t --on-error dead-letter".to_owned(), ClientKind::Processor, "t", "t-dead-letters"),
@@ -59,10 +49,10 @@ fn a_program_is_one_thing_from_its_first_picture_on() {
         ("sleep 9 | kcat -b localhost:9092 -P -t t".to_owned(), ClientKind::Producer, "", "t"),
     ];
     let mut seen: BTreeMap<String, BTreeSet<(ClientKind, String, String)>> = BTreeMap::new();
-    cases.iter().for_each(|(script, ..)| _ = start(&mut lab, script));
+    cases.iter().for_each(|(script, ..)| _ = spawn(&mut lab, script));
     for ms in 0..400 {
         if ms == 300 {
-            run(&mut lab, &format!("echo no order | kafka-console-producer.sh {SERVER} --topic t"));
+            SHELL.ok(&mut lab, &format!("echo no order | kafka-console-producer.sh {ALL_SERVERS} --topic t"));
         }
         lab.run_for_ms(20);
         for card in lab.view().clients {
@@ -80,14 +70,14 @@ fn a_program_is_one_thing_from_its_first_picture_on() {
 #[test]
 fn records_tell_who_wrote_them_and_who_was_told() {
     // Each record gets a segment of its own.
-    let mut lab = lab("--replica-assignment 2:3:1 --config segment.ms=200");
+    let mut lab = lab_with_topic("--replica-assignment 2:3:1 --config segment.ms=200");
     let write = |text: &str, acks: &str| {
-        format!("echo {text} | kafka-console-producer.sh {SERVER} --topic t --request-required-acks {acks}")
+        format!("echo {text} | kafka-console-producer.sh {ALL_SERVERS} --topic t --request-required-acks {acks}")
     };
-    run(&mut lab, &write("kept", "all"));
-    run(&mut lab, "fault link 2 3 cut; fault link 2 1 cut");
-    run(&mut lab, &write("lost", "1"));
-    let waits = start(&mut lab, &write("waits", "all"));
+    SHELL.ok(&mut lab, &write("kept", "all"));
+    SHELL.ok(&mut lab, "fault link 2 3 cut; fault link 2 1 cut");
+    SHELL.ok(&mut lab, &write("lost", "1"));
+    let waits = spawn(&mut lab, &write("waits", "all"));
     lab.run_for_ms(2000);
     let cells = replica(&lab, 2, 0).unwrap().cells;
     assert_eq!(acknowledgements(&cells), [("kept", true), ("lost", true), ("waits", false)]);
@@ -96,7 +86,7 @@ fn records_tell_who_wrote_them_and_who_was_told() {
     lab.kill(&waits);
     lab.apply(&LabInput::Node { node: 2, action: NodeAction::Kill });
     lab.run_for_ms(15_000);
-    run(&mut lab, &write("new", "all"));
+    SHELL.ok(&mut lab, &write("new", "all"));
     // The earlier acknowledgement was for another record at the same offset.
     assert_eq!(acknowledgements(&replica(&lab, 3, 0).unwrap().cells), [("kept", true), ("new", true)]);
     assert_eq!(
@@ -104,7 +94,7 @@ fn records_tell_who_wrote_them_and_who_was_told() {
         [("kept", true), ("lost", true), ("waits", false)]
     );
 
-    run(&mut lab, "fault heal");
+    SHELL.ok(&mut lab, "fault heal");
     let mut thrown = Vec::new();
     for _ in 0..80 {
         lab.run_for_ms(1000);
@@ -119,8 +109,8 @@ fn records_tell_who_wrote_them_and_who_was_told() {
 #[test]
 fn an_answer_is_for_what_the_broker_made_of_the_batch() {
     let config = "--config message.timestamp.type=LogAppendTime --config compression.type=gzip";
-    let mut lab = lab(&format!("--replica-assignment 2:3:1 {config}"));
-    run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic t --request-required-acks 1"));
+    let mut lab = lab_with_topic(&format!("--replica-assignment 2:3:1 {config}"));
+    SHELL.ok(&mut lab, &format!("seq 3 | kafka-console-producer.sh {ALL_SERVERS} --topic t --request-required-acks 1"));
     let cells = replica(&lab, 2, 0).unwrap().cells;
     assert_eq!(acknowledgements(&cells), [("1", true), ("2", true), ("3", true)]);
     assert!(cells.iter().all(|cell| cell.writer.is_some()));
@@ -134,7 +124,7 @@ fn an_answer_is_for_what_the_broker_made_of_the_batch() {
 
 #[test]
 fn programs_are_named_after_their_end() {
-    let mut lab = lab("--partitions 1");
+    let mut lab = lab_with_topic("--partitions 1");
     lab.apply(&LabInput::OpenTerminal);
     let text = "echo a | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t".to_owned();
     lab.apply(&LabInput::Type { terminal: 0, text });
@@ -147,15 +137,15 @@ fn programs_are_named_after_their_end() {
     let ended: Vec<_> = view.ended.iter().map(|one| (one.command.split(' ').next().unwrap(), one.terminal)).collect();
     let tools = ["kafka-topics.sh", "kafka-console-producer.sh", "kafka-console-consumer.sh"];
     assert_eq!(ended, [(tools[0], None), (tools[1], Some(0)), (tools[2], Some(0))]);
-    run(&mut lab, "for n in $(seq 41); do kcat -b localhost:9092 -L -t t; done");
+    SHELL.ok(&mut lab, "for n in $(seq 41); do kcat -b localhost:9092 -L -t t; done");
     let view = lab.view();
     assert!(view.ended.len() == 40 && view.ended.iter().all(|one| one.command.starts_with("kcat")));
 }
 
 #[test]
 fn what_lies_on_disks_is_there_while_nodes_are_not() {
-    let mut lab = lab("--partitions 1 --replication-factor 3");
-    run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic t"));
+    let mut lab = lab_with_topic("--partitions 1 --replication-factor 3");
+    SHELL.ok(&mut lab, &format!("seq 3 | kafka-console-producer.sh {ALL_SERVERS} --topic t"));
     let end = |lab: &Lab| lab.view().controllers[0].log_end_offset;
     let before = end(&lab);
     lab.apply(&LabInput::Node { node: 11, action: NodeAction::Kill });
@@ -174,9 +164,9 @@ fn what_lies_on_disks_is_there_while_nodes_are_not() {
 
 #[test]
 fn a_group_outlives_its_coordinator() {
-    let mut lab = lab("--partitions 2 --replication-factor 3");
-    start(&mut lab, &format!("kafka-console-consumer.sh {SERVER} --topic t --group g --from-beginning"));
-    run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic t"));
+    let mut lab = lab_with_topic("--partitions 2 --replication-factor 3");
+    spawn(&mut lab, &format!("kafka-console-consumer.sh {ALL_SERVERS} --topic t --group g --from-beginning"));
+    SHELL.ok(&mut lab, &format!("seq 3 | kafka-console-producer.sh {ALL_SERVERS} --topic t"));
     lab.run_for_ms(10_000);
     let group = |lab: &Lab| lab.view().groups.into_iter().find(|group| group.id == "g").expect("a group");
     let about = |group: &GroupRow| (group.kind.clone(), group.members.clone(), group.committed.clone());
@@ -194,24 +184,24 @@ fn a_group_outlives_its_coordinator() {
     assert_eq!(states, [UNAVAILABLE, "Stable"]);
     assert_ne!(group(&lab).coordinator, before.coordinator);
     // A deleted group disappears from the view.
-    run(&mut lab, "kill -9 $(jps | grep ConsoleConsumer | cut -d ' ' -f 1)");
+    SHELL.ok(&mut lab, "kill -9 $(jps | grep ConsoleConsumer | cut -d ' ' -f 1)");
     lab.run_for_ms(60_000);
-    run(&mut lab, &format!("kafka-consumer-groups.sh {SERVER} --delete --group g"));
+    SHELL.ok(&mut lab, &format!("kafka-consumer-groups.sh {ALL_SERVERS} --delete --group g"));
     assert_eq!(lab.view().groups, []);
 }
 
 #[test]
 fn readers_of_committed_records_end_before_an_open_transaction() {
-    let mut lab = lab("--partitions 1");
-    run(&mut lab, &format!("echo 1 | kafka-console-producer.sh {SERVER} --topic t"));
-    let read = format!("kafka-console-consumer.sh {SERVER} --topic t --from-beginning --isolation-level");
-    start(&mut lab, &format!("{read} read_committed"));
-    start(&mut lab, &format!("{read} read_uncommitted"));
+    let mut lab = lab_with_topic("--partitions 1");
+    SHELL.ok(&mut lab, &format!("echo 1 | kafka-console-producer.sh {ALL_SERVERS} --topic t"));
+    let read = format!("kafka-console-consumer.sh {ALL_SERVERS} --topic t --from-beginning --isolation-level");
+    spawn(&mut lab, &format!("{read} read_committed"));
+    spawn(&mut lab, &format!("{read} read_uncommitted"));
     let setting = "--entity-type groups --entity-name g --add-config share.isolation.level=read_committed";
-    run(&mut lab, &format!("kafka-configs.sh {SERVER} --alter {setting}"));
-    start(&mut lab, &format!("kafka-console-share-consumer.sh {SERVER} --topic t --group g"));
+    SHELL.ok(&mut lab, &format!("kafka-configs.sh {ALL_SERVERS} --alter {setting}"));
+    spawn(&mut lab, &format!("kafka-console-share-consumer.sh {ALL_SERVERS} --topic t --group g"));
     // kcat reads 1024 bytes at a time, so the first line pads the input to that size.
-    start(
+    spawn(
         &mut lab,
         "(seq -s ' ' 1000 | cut -c 1-1021; echo 3; sleep 30) | kcat -b localhost:9092 -P -t t -X transactional.id=x",
     );
@@ -226,11 +216,11 @@ fn readers_of_committed_records_end_before_an_open_transaction() {
 
 #[test]
 fn of_many_replicas_those_that_are_looked_at_have_their_records() {
-    let mut lab = lab("--partitions 20 --replication-factor 3");
-    run(
+    let mut lab = lab_with_topic("--partitions 20 --replication-factor 3");
+    SHELL.ok(
         &mut lab,
         &format!(
-            "seq 100 | sed 's/.*/&:&/' | kafka-console-producer.sh {SERVER} --topic t \
+            "seq 100 | sed 's/.*/&:&/' | kafka-console-producer.sh {ALL_SERVERS} --topic t \
                             --reader-property parse.key=true --reader-property key.separator=:"
         ),
     );
@@ -247,7 +237,7 @@ fn of_many_replicas_those_that_are_looked_at_have_their_records() {
 
 #[test]
 fn a_writer_that_is_fenced_says_so_also_after_its_end() {
-    let mut lab = lab("--partitions 1 --replication-factor 3 --config min.insync.replicas=2");
+    let mut lab = lab_with_topic("--partitions 1 --replication-factor 3 --config min.insync.replicas=2");
     lab.apply(&LabInput::OpenTerminal);
     lab.apply(&LabInput::OpenTerminal);
     lab.run_for_ms(1000);
@@ -278,8 +268,8 @@ fn a_writer_that_is_fenced_says_so_also_after_its_end() {
 fn earlier_records_are_counted_however_few_are_shown() {
     // With an index entry for each batch, a view reads only the last two batches.
     for config in ["index.interval.bytes=1", "index.interval.bytes=4096"] {
-        let mut lab = lab(&format!("--replica-assignment 1 --config {config}"));
-        run(&mut lab, &format!("seq 100 | kafka-console-producer.sh {SERVER} --topic t --sync"));
+        let mut lab = lab_with_topic(&format!("--replica-assignment 1 --config {config}"));
+        SHELL.ok(&mut lab, &format!("seq 100 | kafka-console-producer.sh {ALL_SERVERS} --topic t --sync"));
         let strip = replica(&lab, 1, 0).unwrap();
         assert!(strip.cells.len() < 100, "{config}");
         assert_eq!(strip.earlier_records + strip.cells.len() as u64, 100, "{config}");
@@ -288,11 +278,11 @@ fn earlier_records_are_counted_however_few_are_shown() {
 
 #[test]
 fn large_records_are_shown_with_their_size_also_on_a_stopped_broker() {
-    let mut lab = lab("--replica-assignment 1:2 --config max.message.bytes=3000000");
+    let mut lab = lab_with_topic("--replica-assignment 1:2 --config max.message.bytes=3000000");
     let options = "--command-property max.request.size=3000000 --reader-property parse.key=true";
-    let produce = format!("kafka-console-producer.sh {SERVER} --topic t {options}");
-    run(&mut lab, &format!("(printf 'a\\t'; head -c 2000000 /dev/zero | tr '\\0' x) | {produce}"));
-    run(&mut lab, &format!("printf 'b\\tsmall' | {produce}; fault stop 2; sleep 5"));
+    let produce = format!("kafka-console-producer.sh {ALL_SERVERS} --topic t {options}");
+    SHELL.ok(&mut lab, &format!("(printf 'a\\t'; head -c 2000000 /dev/zero | tr '\\0' x) | {produce}"));
+    SHELL.ok(&mut lab, &format!("printf 'b\\tsmall' | {produce}; fault stop 2; sleep 5"));
     for broker in [1, 2] {
         let log = replica(&lab, broker, 0).unwrap();
         let cells: Vec<_> = log.cells.iter().map(|cell| (cell.offset, cell.key.as_deref(), cell.value_bytes)).collect();
@@ -306,9 +296,9 @@ fn large_records_are_shown_with_their_size_also_on_a_stopped_broker() {
 
 #[test]
 fn a_rejection_is_shown_until_a_later_producer_succeeds() {
-    let mut lab = lab("--partitions 1 --config max.message.bytes=100");
+    let mut lab = lab_with_topic("--partitions 1 --config max.message.bytes=100");
     let mut rejections_after = |bytes: u32| {
-        start(&mut lab, &format!("head -c {bytes} /dev/zero | kafka-console-producer.sh {SERVER} --topic t"));
+        spawn(&mut lab, &format!("head -c {bytes} /dev/zero | kafka-console-producer.sh {ALL_SERVERS} --topic t"));
         lab.run_for_ms(10_000);
         lab.view().ended.into_iter().filter_map(|ended| ended.refused).collect::<Vec<_>>()
     };
@@ -318,12 +308,14 @@ fn a_rejection_is_shown_until_a_later_producer_succeeds() {
 
 #[test]
 fn cluster_metrics_add_up_brokers_but_not_controllers() {
-    let mut lab = Lab::new(LabConfig { controllers: 3, ..LabConfig::default() }).unwrap();
-    assert!(lab.settle());
+    let mut lab = ready_lab(LabConfig { controllers: 3, ..LabConfig::default() });
     for (topic, replicas) in [("t", "1:3,2:3"), ("single", "3")] {
-        run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic {topic} --replica-assignment {replicas}"));
+        SHELL.ok(
+            &mut lab,
+            &format!("kafka-topics.sh {ALL_SERVERS} --create --topic {topic} --replica-assignment {replicas}"),
+        );
     }
-    run(&mut lab, "sleep 2; fault stop 3; sleep 15");
+    SHELL.ok(&mut lab, "sleep 2; fault stop 3; sleep 15");
     let metrics = lab.view().metrics;
     let now = |name: &str| metrics.iter().find(|series| series.name == name)?.points.last()?.1;
     let names = ["UnderReplicatedPartitions", "OfflinePartitionsCount", "FencedBrokerCount", "ActiveControllerCount"];

@@ -1,10 +1,12 @@
 //! Tests that request faults leave the state that their responses claim, and the other faults for clients.
 
+mod common;
+
+use common::{Shell, Wait, ready_lab};
 use ottla_broker::faults::{CLIENT_APIS, injectable_errors};
-use ottla_lab::{
-    KafkaVersion, Lab, LabConfig,
-    protocol::{GroupRow, LabInput},
-};
+use ottla_lab::{KafkaVersion, Lab, LabConfig, protocol::GroupRow};
+
+const SHELL: Shell = Shell::new(Wait::PollMs(10), 120_000).allow_timeout().with_prelude(FUNCTIONS);
 
 /// `send TOPIC SETTING...` produces standard input, and `values TOPIC` prints a topic on one line.
 const FUNCTIONS: &str = r#"S="--bootstrap-server localhost:9092,localhost:9093"
@@ -13,31 +15,16 @@ values() { echo values: $(kcat -b localhost:9092 -C -t $1 -e -q); }
 member() { kafka-console-consumer.sh $S --topic t --group g --from-beginning --command-property group.protocol=$1 >> got 2> /dev/null & }
 "#;
 
-fn lab_of(version: KafkaVersion) -> Lab {
-    let mut lab = Lab::new(LabConfig { version, controllers: 1, ..LabConfig::default() }).unwrap();
-    lab.settle();
-    run(&mut lab, "kafka-topics.sh $S --create --topic t --replica-assignment 2:3:1");
-    run(&mut lab, "kafka-topics.sh $S --create --topic other --replica-assignment 3:1:2");
+fn lab_with_topics(version: KafkaVersion) -> Lab {
+    let mut lab = ready_lab(LabConfig { version, controllers: 1, ..LabConfig::default() });
+    SHELL.run(&mut lab, "kafka-topics.sh $S --create --topic t --replica-assignment 2:3:1");
+    SHELL.run(&mut lab, "kafka-topics.sh $S --create --topic other --replica-assignment 3:1:2");
     lab
-}
-
-fn lab() -> Lab {
-    lab_of(KafkaVersion::V4_3)
-}
-
-fn run(lab: &mut Lab, script: &str) -> String {
-    let spawned = lab.apply(&LabInput::Run { script: format!("{FUNCTIONS}{script}"), stdin: None }).unwrap();
-    let limit = lab.now().plus_millis(120_000);
-    while lab.exit_code(&spawned).is_none() && lab.now() < limit {
-        lab.run_for_ms(10);
-    }
-    let (out, err) = lab.take_output(&spawned);
-    out + &err
 }
 
 #[track_caller]
 fn prints(lab: &mut Lab, script: &str, parts: &[&str]) {
-    let output = run(lab, script);
+    let output = SHELL.run(lab, script);
     parts.iter().for_each(|part| assert!(output.contains(part), "{script}\nlacks {part:?}:\n{output}"));
 }
 
@@ -47,7 +34,7 @@ fn group(lab: &Lab) -> GroupRow {
 
 #[test]
 fn a_retry_after_a_lost_response_is_stored_again_only_without_idempotence() {
-    for lab in [KafkaVersion::V4_3, KafkaVersion::V2_8].map(lab_of) {
+    for lab in [KafkaVersion::V4_3, KafkaVersion::V2_8].map(lab_with_topics) {
         for (is_idempotent, values) in [(true, "values: a\n"), (false, "values: a a\n")] {
             let mut lab = lab.clone();
             let send = format!("echo a | send t acks=all enable.idempotence={is_idempotent}");
@@ -64,7 +51,7 @@ fn a_retry_after_a_lost_response_is_stored_again_only_without_idempotence() {
 
 #[test]
 fn a_failed_batch_is_stored_only_if_its_error_follows_the_append() {
-    let lab = lab();
+    let lab = lab_with_topics(KafkaVersion::V4_3);
     for error in injectable_errors(ottla_wire::ApiKey::Produce) {
         let name = error.name();
         let is_stored = ["NOT_ENOUGH_REPLICAS_AFTER_APPEND", "REQUEST_TIMED_OUT"].contains(&name);
@@ -76,9 +63,9 @@ fn a_failed_batch_is_stored_only_if_its_error_follows_the_append() {
 
 #[test]
 fn a_fault_skips_the_requests_that_it_does_not_fit() {
-    let mut lab = lab();
-    run(&mut lab, "fault request Produce error NOT_ENOUGH_REPLICAS --topic t --client-id shop --count 2");
-    run(&mut lab, "fault request Fetch lose-response; fault request Fetch delay 1s");
+    let mut lab = lab_with_topics(KafkaVersion::V4_3);
+    SHELL.run(&mut lab, "fault request Produce error NOT_ENOUGH_REPLICAS --topic t --client-id shop --count 2");
+    SHELL.run(&mut lab, "fault request Fetch lose-response; fault request Fetch delay 1s");
     let others =
         "echo a | send other client.id=shop; echo b | send t; echo c | send t client.id=shop acks=1; fault hits";
     prints(&mut lab, others, &["1 (armed, 0 hits)", "2 (armed, 0 hits)", "3 (armed, 0 hits)"]);
@@ -92,8 +79,8 @@ fn a_fault_skips_the_requests_that_it_does_not_fit() {
 
 #[test]
 fn all_brokers_share_one_count_which_outlasts_a_restart() {
-    let mut lab = lab();
-    run(&mut lab, "fault request Produce error INVALID_RECORD --count 2; fault kill 2; fault start 2; sleep 20");
+    let mut lab = lab_with_topics(KafkaVersion::V4_3);
+    SHELL.run(&mut lab, "fault request Produce error INVALID_RECORD --count 2; fault kill 2; fault start 2; sleep 20");
     let script =
         "for value in a b; do echo $value | send t; echo $value | send other; done; echo $(values t; values other)";
     prints(&mut lab, script, &["values: b values: b\n"]);
@@ -102,7 +89,7 @@ fn all_brokers_share_one_count_which_outlasts_a_restart() {
 
 #[test]
 fn a_delayed_request_is_stored_late_and_a_delayed_response_at_once() {
-    let lab = lab();
+    let lab = lab_with_topics(KafkaVersion::V4_3);
     for (effect, meanwhile) in [("delay", "values:\n"), ("delay-response", "values: a\n")] {
         let mut lab = lab.clone();
         let script = format!(
@@ -117,8 +104,8 @@ fn a_delayed_request_is_stored_late_and_a_delayed_response_at_once() {
 
 #[test]
 fn a_consumer_survives_each_retriable_error_and_lost_response() {
-    let mut lab = lab();
-    run(&mut lab, "echo a | send t");
+    let mut lab = lab_with_topics(KafkaVersion::V4_3);
+    SHELL.run(&mut lab, "echo a | send t");
     let used = [
         "Fetch",
         "ListOffsets",
@@ -135,16 +122,16 @@ fn a_consumer_survives_each_retriable_error_and_lost_response() {
         let errors =
             injectable_errors(*api).filter(|error| error.is_retriable()).map(|error| format!("error {}", error.name()));
         for effect in errors.chain(["lose-response".to_owned()]) {
-            run(&mut lab, &format!("fault request {api:?} {effect}"));
+            SHELL.run(&mut lab, &format!("fault request {api:?} {effect}"));
         }
-        assert_eq!(run(&mut lab, "member classic; sleep 60; cat got"), "a\n", "{api:?}");
+        assert_eq!(SHELL.run(&mut lab, "member classic; sleep 60; cat got"), "a\n", "{api:?}");
         assert_eq!((lab.has_faults(), group(&lab).committed), (false, vec![("t".to_owned(), 0, 1)]), "{api:?}");
     }
 }
 
 #[test]
 fn a_member_that_is_told_to_rejoin_has_to() {
-    let lab = lab();
+    let lab = lab_with_topics(KafkaVersion::V4_3);
     for (protocol, faults) in [
         (
             "classic",
@@ -164,10 +151,10 @@ fn a_member_that_is_told_to_rejoin_has_to() {
         ),
     ] {
         let mut lab = lab.clone();
-        run(&mut lab, &format!("echo a | send t; member {protocol}; member {protocol}; sleep 20"));
+        SHELL.run(&mut lab, &format!("echo a | send t; member {protocol}; member {protocol}; sleep 20"));
         for fault in faults {
             let before = group(&lab).generation;
-            run(&mut lab, &format!("fault {fault}; sleep 20"));
+            SHELL.run(&mut lab, &format!("fault {fault}; sleep 20"));
             let after = group(&lab);
             assert!(after.generation > before && !lab.has_faults(), "{protocol}: {fault}");
             assert_eq!((after.state.as_str(), after.members.len()), ("Stable", 2), "{protocol}: {fault}");
@@ -177,7 +164,7 @@ fn a_member_that_is_told_to_rejoin_has_to() {
 
 #[test]
 fn a_refused_commit_is_not_stored_until_the_fault_is_healed() {
-    let mut lab = lab();
+    let mut lab = lab_with_topics(KafkaVersion::V4_3);
     let script = "fault request OffsetCommit error COORDINATOR_LOAD_IN_PROGRESS --count all; echo a | send t; member classic; sleep 20";
     prints(&mut lab, &format!("{script}; fault list"), &["request fault 1 (armed"]);
     assert_eq!(group(&lab).committed, []);
@@ -187,7 +174,7 @@ fn a_refused_commit_is_not_stored_until_the_fault_is_healed() {
 
 #[test]
 fn a_wait_ends_with_its_timeout_or_with_the_fault() {
-    let mut lab = lab();
+    let mut lab = lab_with_topics(KafkaVersion::V4_3);
     prints(
         &mut lab,
         "fault request EndTxn lose-response; fault wait hit 1 2; echo status $?",
@@ -199,7 +186,7 @@ fn a_wait_ends_with_its_timeout_or_with_the_fault() {
 
 #[test]
 fn a_role_names_a_node_in_any_position() {
-    let mut lab = lab();
+    let mut lab = lab_with_topics(KafkaVersion::V4_3);
     prints(&mut lab, "fault kill coordinator g", &["The cluster has no groups"]);
     prints(
         &mut lab,
@@ -218,7 +205,7 @@ fn a_role_names_a_node_in_any_position() {
 
 #[test]
 fn a_delayed_write_outlasts_its_client_and_is_not_blocked_by_a_fault_that_cannot_hit() {
-    let mut lab = lab();
-    run(&mut lab, "fault request Produce lose-response; fault request Produce delay 8s");
+    let mut lab = lab_with_topics(KafkaVersion::V4_3);
+    SHELL.run(&mut lab, "fault request Produce lose-response; fault request Produce delay 8s");
     prints(&mut lab, "echo a | send t acks=0; echo $(values t; sleep 8; values t)", &["values: values: a\n"]);
 }

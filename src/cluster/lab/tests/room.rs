@@ -1,14 +1,15 @@
 //! Tests of exceeding the disk budget: how brokers behave, and how the user recovers.
 
+mod common;
+
+use common::{ALL_SERVERS, single_broker_lab};
 use ottla_lab::{
     Lab, LabConfig,
     protocol::{LabInput, NodeAction},
 };
 
-const SERVERS: &str = "--bootstrap-server localhost:9092,localhost:9093,localhost:9094";
-
-fn run(lab: &mut Lab, script: &str, ms: u64) -> String {
-    let spawned = lab.spawn_script(&script.replace("SERVERS", SERVERS), None);
+fn run_for(lab: &mut Lab, script: &str, ms: u64) -> String {
+    let spawned = lab.spawn_script(&script.replace("SERVERS", ALL_SERVERS), None);
     lab.run_for_ms(ms);
     let (output, errors) = lab.take_output(&spawned);
     output + &errors
@@ -19,14 +20,14 @@ fn brokers_fill_up_controllers_do_not_and_a_deleted_topic_makes_room() {
     let mut lab = Lab::new(LabConfig::default()).unwrap();
     lab.set_disk_budget(Some(8 << 20));
     lab.settle();
-    run(&mut lab, "kafka-topics.sh SERVERS --create --topic big --replication-factor 3", 3000);
+    run_for(&mut lab, "kafka-topics.sh SERVERS --create --topic big --replication-factor 3", 3000);
     let perf = "kafka-producer-perf-test.sh SERVERS --topic big --record-size 1000 --throughput -1 --num-records";
     // Three replicas of six megabytes fit, because identical data is stored once.
-    let text = run(&mut lab, &format!("{perf} 6000"), 10_000);
+    let text = run_for(&mut lab, &format!("{perf} 6000"), 10_000);
     assert!(text.contains("6000 records sent"), "{text}");
     assert!((1..=3).all(|node| lab.node_is_alive(node)));
 
-    run(&mut lab, &format!("{perf} 6000"), 20_000);
+    run_for(&mut lab, &format!("{perf} 6000"), 20_000);
     let alive = |lab: &Lab, nodes: std::ops::RangeInclusive<i32>| nodes.filter(|node| lab.node_is_alive(*node)).count();
     assert!(alive(&lab, 1..=3) < 3, "a broker whose disk is full ends, as Kafka's does");
     assert_eq!(alive(&lab, 11..=13), 3);
@@ -39,22 +40,21 @@ fn brokers_fill_up_controllers_do_not_and_a_deleted_topic_makes_room() {
     }
     lab.run_for_ms(15_000);
     assert_eq!(alive(&lab, 1..=3), 3, "started again they live, to be cleared up");
-    run(&mut lab, "kafka-topics.sh SERVERS --delete --topic big", 90_000);
-    let text = run(&mut lab, &format!("{} 6000", perf.replace("big", "next")), 20_000);
+    run_for(&mut lab, "kafka-topics.sh SERVERS --delete --topic big", 90_000);
+    let text = run_for(&mut lab, &format!("{} 6000", perf.replace("big", "next")), 20_000);
     assert!(text.contains("6000 records sent"), "{text}");
     assert_eq!(alive(&lab, 1..=3), 3);
 }
 
 #[test]
 fn a_recreated_topic_does_not_inherit_the_old_log_start_offset() {
-    let mut lab = Lab::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::default() }).unwrap();
-    lab.settle();
+    let mut lab = single_broker_lab();
     let offsets = r#"{"partitions": [{"topic": "t", "partition": 0, "offset": 60}]}"#;
     let purge = format!("echo '{offsets}' > o.json; kafka-delete-records.sh SERVERS --offset-json-file o.json");
     let restart = "fault stop 1; sleep 5; fault start 1";
-    let text = run(&mut lab, &format!("seq 100 | kcat -P -b localhost -t t; {purge}; {restart}"), 20_000);
+    let text = run_for(&mut lab, &format!("seq 100 | kcat -P -b localhost -t t; {purge}; {restart}"), 20_000);
     assert!(text.contains("low_watermark: 60"), "{text}");
     let recreate = "kafka-topics.sh SERVERS --delete --topic t; seq 3 | kcat -P -b localhost -t t";
-    run(&mut lab, &format!("{recreate}; fault kill 1; fault start 1"), 30_000);
-    assert_eq!(run(&mut lab, "kcat -C -b localhost -t t -e -q", 5000), "1\n2\n3\n");
+    run_for(&mut lab, &format!("{recreate}; fault kill 1; fault start 1"), 30_000);
+    assert_eq!(run_for(&mut lab, "kcat -C -b localhost -t t -e -q", 5000), "1\n2\n3\n");
 }

@@ -1,5 +1,8 @@
 //! What the lab shows about TLS, SASL and ACLs: the scene's view, events, Why and the X-ray.
 
+mod common;
+
+use common::{SERVER, ready_lab};
 use ottla_lab::{
     Lab, LabConfig,
     protocol::{
@@ -12,16 +15,14 @@ use ottla_security::{
     acl::{AclOperation, ResourceType},
 };
 
-const SERVER: &str = "--bootstrap-server localhost:9092";
 const SASL_PORT: u16 = 19092;
 const PLAINTEXT_PORT: u16 = 9292;
 const USERS: &str = r#"org.apache.kafka.common.security.plain.PlainLoginModule required user_admin="admin-secret" user_billing="billing-secret";"#;
 const TRUST: &str = "ssl.truststore.type=PEM ssl.truststore.location=/etc/kafka/tls/ca.crt";
 
-fn start(settings: &[(&str, &str)]) -> Lab {
+fn lab_with_terminal(settings: &[(&str, &str)]) -> Lab {
     let settings = settings.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect();
-    let mut lab = Lab::new(LabConfig { brokers: 1, controllers: 1, settings, ..LabConfig::default() }).unwrap();
-    assert!(lab.settle());
+    let mut lab = ready_lab(LabConfig { brokers: 1, controllers: 1, settings, ..LabConfig::default() });
     lab.apply(&LabInput::OpenTerminal);
     lab.run_for_ms(100);
     lab
@@ -29,7 +30,7 @@ fn start(settings: &[(&str, &str)]) -> Lab {
 
 /// A broker with an authorizer and three listeners, a topic, and a file of client settings for each user.
 fn secured() -> Lab {
-    let mut lab = start(&[
+    let mut lab = lab_with_terminal(&[
         ("listeners", "SASL_SSL://:9092,SASL_PLAINTEXT://:19092,PLAINTEXT://:9292"),
         ("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-512"),
         ("listener.name.sasl_ssl.sasl.enabled.mechanisms", "PLAIN"),
@@ -50,18 +51,18 @@ fn secured() -> Lab {
         let module = "org.apache.kafka.common.security.plain.PlainLoginModule";
         let jaas = format!("'sasl.jaas.config={module} required username=\"{user}\" password=\"{user}-secret\";'");
         let limits = "request.timeout.ms=2000 default.api.timeout.ms=3000";
-        run(
+        type_command(
             &mut lab,
             &format!("printf '%s\\n' security.protocol=SASL_SSL sasl.mechanism=PLAIN {TRUST} {limits} {jaas} > {user}"),
         );
     }
-    run(&mut lab, &format!("kafka-topics.sh {SERVER} --command-config admin --create --topic orders"));
+    type_command(&mut lab, &format!("kafka-topics.sh {SERVER} --command-config admin --create --topic orders"));
     lab
 }
 
 /// Types a command and waits for it to end. Returns the number of its line.
 #[track_caller]
-fn run(lab: &mut Lab, command: &str) -> u64 {
+fn type_command(lab: &mut Lab, command: &str) -> u64 {
     lab.take_chunks();
     lab.apply(&LabInput::Type { terminal: 0, text: command.to_owned() });
     let line = lab.take_chunks().iter().find_map(|chunk| chunk.line).unwrap();
@@ -77,7 +78,7 @@ fn run(lab: &mut Lab, command: &str) -> u64 {
 
 /// Lists the topics with billing's settings, changed by a script for `sed`.
 fn list(lab: &mut Lab, port: u16, script: &str) -> u64 {
-    run(
+    type_command(
         lab,
         &format!(
             "sed '{script}' billing > c; kafka-topics.sh --bootstrap-server localhost:{port} --command-config c --list"
@@ -86,12 +87,12 @@ fn list(lab: &mut Lab, port: u16, script: &str) -> u64 {
 }
 
 fn acls(lab: &mut Lab, options: &str) -> u64 {
-    run(lab, &format!("kafka-acls.sh {SERVER} --command-config admin --add {options}"))
+    type_command(lab, &format!("kafka-acls.sh {SERVER} --command-config admin --add {options}"))
 }
 
 fn consume(lab: &mut Lab) -> ClientChecks {
     let options = "--command-config billing --topic orders --group invoices --timeout-ms 3000";
-    run(lab, &format!("kafka-console-consumer.sh {SERVER} {options}"));
+    type_command(lab, &format!("kafka-console-consumer.sh {SERVER} {options}"));
     latest(lab)
 }
 
@@ -170,25 +171,28 @@ fn a_denied_consumer_gets_the_acl_to_add_and_then_those_that_allow_it() {
 #[test]
 fn silent_forwarded_and_repeated_denials_belong_to_their_client() {
     let lab = &mut secured();
-    run(lab, &format!("kafka-topics.sh {SERVER} --command-config billing --describe --topic orders"));
+    type_command(lab, &format!("kafka-topics.sh {SERVER} --command-config billing --describe --topic orders"));
     assert_eq!(latest(lab).attempt.denied_requests, 0);
     assert_eq!(why(lab)[0], "broker 1 left Topic orders out of a list, because User:billing may not describe it");
-    run(lab, &format!("kafka-topics.sh {SERVER} --command-config billing --describe --topic absent"));
+    type_command(lab, &format!("kafka-topics.sh {SERVER} --command-config billing --describe --topic absent"));
     assert_eq!(latest(lab).attempt.authorizer, Pending);
 
-    run(lab, &format!("kafka-topics.sh {SERVER} --command-config billing --create --topic drafts"));
+    type_command(lab, &format!("kafka-topics.sh {SERVER} --command-config billing --create --topic drafts"));
     assert_eq!(latest(lab).missing.unwrap().operation, "Create");
     assert_eq!(events(lab), ["controller 11 denied User:billing Create on Topic drafts"]);
     assert!(why(lab)[0].starts_with("controller 11 denied"));
 
-    run(lab, &format!("seq 20 | kafka-console-producer.sh {SERVER} --command-config billing --topic orders"));
+    type_command(lab, &format!("seq 20 | kafka-console-producer.sh {SERVER} --command-config billing --topic orders"));
     let missing = latest(lab).missing.unwrap();
     assert_eq!([missing.operation, missing.name], ["Write", "orders"]);
     assert_eq!(events(lab).len(), 1);
     assert_eq!((lab.activity().acknowledged_records(), lab.view().ledger.lost), (0, 0));
 
     acls(lab, "--allow-principal User:billing --operation Describe --topic orders");
-    run(lab, &format!("echo tea | kafka-console-producer.sh {SERVER} --command-config billing --topic orders"));
+    type_command(
+        lab,
+        &format!("echo tea | kafka-console-producer.sh {SERVER} --command-config billing --topic orders"),
+    );
     let causes = why(lab);
     assert!(causes[0].contains("idempotent") && causes[2].ends_with("Write on Topic orders"), "{causes:?}");
 }
@@ -237,7 +241,7 @@ fn the_xray_shows_the_handshakes_and_what_a_network_would_see() {
     assert!(has(&request_fields(lab, line, "SaslAuthenticate"), "TLS=A real network would show only ciphertext"));
 
     let credential = "--entity-type users --entity-name billing --add-config 'SCRAM-SHA-512=[password=billing-secret]'";
-    let line = run(lab, &format!("kafka-configs.sh {SERVER} --command-config admin --alter {credential}"));
+    let line = type_command(lab, &format!("kafka-configs.sh {SERVER} --command-config admin --alter {credential}"));
     assert!(lab.xray(line).unwrap().changes.iter().any(|row| row.what == ChangeKind::Credential));
     let line = list(lab, SASL_PORT, "s/SASL_SSL/SASL_PLAINTEXT/; s/=PLAIN/=SCRAM-SHA-512/; s/plain.Plain/scram.Scram/");
     let fields = request_fields(lab, line, "SaslAuthenticate");
@@ -248,7 +252,7 @@ fn the_xray_shows_the_handshakes_and_what_a_network_would_see() {
 #[test]
 fn listeners_list_their_clients() {
     let lab = &mut secured();
-    run(
+    type_command(
         lab,
         &format!("kafka-console-consumer.sh --bootstrap-server localhost:{PLAINTEXT_PORT} --topic orders & sleep 2"),
     );
@@ -274,10 +278,13 @@ fn listeners_list_their_clients() {
 
 #[test]
 fn a_plaintext_cluster_has_no_view_until_a_client_tries_tls() {
-    let lab = &mut start(&[]);
-    run(lab, &format!("kafka-topics.sh {SERVER} --list"));
+    let lab = &mut lab_with_terminal(&[]);
+    type_command(lab, &format!("kafka-topics.sh {SERVER} --list"));
     assert!(lab.view().security.is_absent());
-    run(lab, "printf '%s\\n' security.protocol=SSL request.timeout.ms=2000 default.api.timeout.ms=3000 > billing");
+    type_command(
+        lab,
+        "printf '%s\\n' security.protocol=SSL request.timeout.ms=2000 default.api.timeout.ms=3000 > billing",
+    );
     list(lab, 9092, "");
     assert_eq!(latest(lab).attempt.failure, Some(Failure::UnexpectedTls));
 }
@@ -290,8 +297,8 @@ fn an_attempt_names_the_check_that_the_client_turned_off() {
         assert_eq!((latest(lab).attempt.tls, latest(lab).attempt.skipped_check), (Passed, skipped), "{script}");
     }
     let login = "security.protocol=SASL_SSL sasl.mechanism=PLAIN sasl.username=admin sasl.password=admin-secret";
-    run(lab, &format!("printf '%s\\n' {login} enable.ssl.certificate.verification=false > k"));
-    run(lab, "kcat -F k -b localhost:9092 -L");
+    type_command(lab, &format!("printf '%s\\n' {login} enable.ssl.certificate.verification=false > k"));
+    type_command(lab, "kcat -F k -b localhost:9092 -L");
     assert_eq!((latest(lab).attempt.tls, latest(lab).attempt.skipped_check), (Passed, Some(SkippedCheck::Certificate)));
     assert_eq!(events(lab), [""; 0]);
 }
@@ -303,7 +310,7 @@ fn a_client_that_never_connects_is_shown_until_the_next_one_does() {
     // The first has no semicolon after its JAAS entry. The second has a port on which nothing listens.
     for (port, script) in [(9092, "s/;$//"), (9, "")] {
         list(lab, port, script);
-        run(lab, "cat nothing");
+        type_command(lab, "cat nothing");
         assert_eq!(unconnected(lab), Some(false), "{port}");
         list(lab, 9092, "");
         assert_eq!(unconnected(lab), None, "{port}");

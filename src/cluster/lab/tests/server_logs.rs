@@ -1,7 +1,12 @@
 //! The nodes' `server.log` files, `df`, and what the console shows while an incident is concealed.
 
+mod common;
+
+use common::{Shell, Wait, ready_lab, spawn};
 use ottla_lab::{Lab, LabConfig, protocol::LabInput};
 use serde_json::{Value, json};
+
+const SHELL: Shell = Shell::new(Wait::PollMs(100), 300_000);
 
 /// Lines that Apache Kafka 4.3.1 logged on the rig, with the rig's folder removed from paths.
 const RECORDED: &str = include_str!("data/server-4.3.1.txt");
@@ -17,7 +22,7 @@ fault disk 2 full; echo c | produce -X acks=1; sleep 11; fault disk 2 heal; faul
 fault pause 11; sleep 12; fault resume 11; sleep 5
 fault stop 1; sleep 5; fault stop 11; sleep 1";
 
-fn start() -> Lab {
+fn lab_with_topic() -> Lab {
     let settings = [
         ("replica.lag.time.max.ms", "3000"),
         ("log.retention.check.interval.ms", "3000"),
@@ -26,30 +31,13 @@ fn start() -> Lab {
     ];
     let mut config = LabConfig { brokers: 2, controllers: 1, ..LabConfig::default() };
     config.settings.extend(settings.map(|(key, value)| (key.to_owned(), value.to_owned())));
-    let mut lab = Lab::new(config).unwrap();
-    assert!(lab.settle());
-    run(
+    let mut lab = ready_lab(config);
+    SHELL.run(
         &mut lab,
         "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic orders --replica-assignment 1:2 \
          --config min.insync.replicas=2 --config segment.bytes=1048576 --config retention.bytes=1000000; sleep 1",
     );
     lab
-}
-
-fn script(text: &str) -> LabInput {
-    LabInput::Run { script: text.to_owned(), stdin: None }
-}
-
-/// Runs a script, and returns its standard output followed by its standard error.
-fn run(lab: &mut Lab, text: &str) -> String {
-    let spawned = lab.apply(&script(text)).unwrap();
-    let limit = lab.now().plus_millis(300_000);
-    while lab.exit_code(&spawned).is_none() {
-        assert!(lab.now() < limit, "{text} does not end");
-        lab.run_for_ms(100);
-    }
-    let (stdout, stderr) = lab.take_output(&spawned);
-    stdout + &stderr
 }
 
 fn query(lab: &Lab, request: &Value) -> Value {
@@ -80,26 +68,25 @@ fn abbreviates(ours: &str, recorded: &str) -> bool {
 
 #[test]
 fn the_same_incidents_give_the_lines_that_kafka_logged() {
-    let mut lab = start();
-    let output = run(&mut lab, INCIDENTS);
-    let mut quorum = Lab::new(LabConfig { brokers: 1, controllers: 3, ..LabConfig::default() }).unwrap();
-    assert!(quorum.settle());
-    run(&mut quorum, "fault kill controller; sleep 10");
-    let log = [&mut lab, &mut quorum].map(|lab| run(lab, "cat /opt/kafka/logs/*/server.log")).concat();
+    let mut lab = lab_with_topic();
+    let output = SHELL.run(&mut lab, INCIDENTS);
+    let mut quorum = ready_lab(LabConfig { brokers: 1, controllers: 3, ..LabConfig::default() });
+    SHELL.run(&mut quorum, "fault kill controller; sleep 10");
+    let log = [&mut lab, &mut quorum].map(|lab| SHELL.run(lab, "cat /opt/kafka/logs/*/server.log")).concat();
     let ours: Vec<String> = log.lines().map(shape).collect();
     let missing: Vec<String> =
         RECORDED.lines().map(shape).filter(|recorded| !ours.iter().any(|line| abbreviates(line, recorded))).collect();
     assert!(missing.is_empty(), "{output}\n{log}\nmissing: {missing:#?}");
     for (text, node) in [("Shrinking ISR from 1,2 to 1", 1), ("No space left", 2), ("Fencing broker 2", 11)] {
-        assert_eq!(run(&mut lab, &format!("grep -rl '{text}' logs")), format!("logs/{node}/server.log\n"));
+        assert_eq!(SHELL.run(&mut lab, &format!("grep -rl '{text}' logs")), format!("logs/{node}/server.log\n"));
     }
     assert_eq!(log.matches("NotEnoughReplicasException").count(), 1, "retries are logged once");
 }
 
 #[test]
 fn an_unclean_election_is_logged_with_the_truncation_that_follows() {
-    let found = run(
-        &mut start(),
+    let found = SHELL.run(
+        &mut lab_with_topic(),
         "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --replica-assignment 1:2 \
          --config unclean.leader.election.enable=true --config min.insync.replicas=1
          echo a | kcat -b localhost:9092 -P -t t; fault stop 2; sleep 5; echo b | kcat -b localhost:9092 -P -t t
@@ -112,74 +99,76 @@ fn an_unclean_election_is_logged_with_the_truncation_that_follows() {
 
 #[test]
 fn a_killed_broker_logs_nothing_and_a_failed_start_logs_why() {
-    let mut lab = start();
-    let before = run(&mut lab, "cat logs/1/server.log");
-    assert_eq!(run(&mut lab, "fault kill 1 > /dev/null; sleep 3; cat logs/1/server.log"), before);
-    assert!(run(&mut lab, "grep WARN logs/2/server.log").contains("Connection to node 1 (localhost:9092) could not"));
-    run(&mut lab, "echo num.partitions=many >> config/server.properties; fault start 1; sleep 1");
-    assert!(run(&mut lab, "tail -1 logs/1/server.log").contains("ConfigException: Invalid value many"));
+    let mut lab = lab_with_topic();
+    let before = SHELL.run(&mut lab, "cat logs/1/server.log");
+    assert_eq!(SHELL.run(&mut lab, "fault kill 1 > /dev/null; sleep 3; cat logs/1/server.log"), before);
+    assert!(
+        SHELL.run(&mut lab, "grep WARN logs/2/server.log").contains("Connection to node 1 (localhost:9092) could not")
+    );
+    SHELL.run(&mut lab, "echo num.partitions=many >> config/server.properties; fault start 1; sleep 1");
+    assert!(SHELL.run(&mut lab, "tail -1 logs/1/server.log").contains("ConfigException: Invalid value many"));
 }
 
 #[test]
 fn a_full_disk_that_the_metadata_log_finds_first_is_a_fault_of_the_raft_thread() {
-    let mut lab = start();
-    let log = run(&mut lab, "fault disk 2 full; sleep 5; tail -2 logs/2/server.log");
+    let mut lab = lab_with_topic();
+    let log = SHELL.run(&mut lab, "fault disk 2 full; sleep 5; tail -2 logs/2/server.log");
     assert!(log.contains("ERROR Encountered fatal fault: Unexpected error in raft IO thread"), "{log}");
     assert!(log.ends_with("java.io.IOException: No space left on device\n"), "{log}");
 }
 
 #[test]
 fn logs_are_not_stored_and_do_not_depend_on_tracing() {
-    let mut labs = [start(), start()];
+    let mut labs = [lab_with_topic(), lab_with_topic()];
     assert!(!labs[0].disk_contents().contains_key("laptop"));
     labs[1].be_quiet();
     for lab in &mut labs {
-        lab.apply(&script("fault stop 2; sleep 3; cat logs/*/server.log > copy"));
+        spawn(lab, "fault stop 2; sleep 3; cat logs/*/server.log > copy");
         lab.run_for_ms(5000);
     }
     assert_eq!(labs[0].state_hash(), labs[1].state_hash());
-    assert_eq!(run(&mut labs[0], "grep -c 'shut down completed' copy; ls"), "1\ncopy\n");
+    assert_eq!(SHELL.run(&mut labs[0], "grep -c 'shut down completed' copy; ls"), "1\ncopy\n");
 }
 
 #[test]
 fn a_log_continues_after_it_is_emptied_but_never_changes_a_file_of_the_user() {
-    let mut lab = start();
-    run(&mut lab, "echo mine > logs/1/server.log; : > logs/2/server.log; fault stop 1; fault stop 2; sleep 1");
-    assert_eq!(run(&mut lab, "cat logs/1/server.log; head -1 logs/2/server.log | grep -c SIGTERM"), "mine\n1\n");
+    let mut lab = lab_with_topic();
+    SHELL.run(&mut lab, "echo mine > logs/1/server.log; : > logs/2/server.log; fault stop 1; fault stop 2; sleep 1");
+    assert_eq!(SHELL.run(&mut lab, "cat logs/1/server.log; head -1 logs/2/server.log | grep -c SIGTERM"), "mine\n1\n");
 }
 
 #[test]
 fn tail_follows_a_log_beyond_its_bound() {
-    let mut lab = start();
-    let output = run(
+    let mut lab = lab_with_topic();
+    let output = SHELL.run(
         &mut lab,
         "tail -n 0 -f logs/11/server.log > followed & replicas=$(seq -s, -f '%g:1' 3000)
          for n in $(seq 30); do kafka-configs.sh --bootstrap-server localhost:9092 --alter --topic orders \
          --add-config leader.replication.throttled.replicas=\"[$replicas,$n:2]\" > /dev/null; done; sleep 1; kill $!",
     );
     assert!(!output.contains("truncated"), "{output}");
-    assert_eq!(run(&mut lab, r"grep -c '^\[' followed; wc -l < followed"), "30\n30\n");
-    let (log, followed) = (run(&mut lab, "cat logs/11/server.log"), run(&mut lab, "cat followed"));
+    assert_eq!(SHELL.run(&mut lab, r"grep -c '^\[' followed; wc -l < followed"), "30\n30\n");
+    let (log, followed) = (SHELL.run(&mut lab, "cat logs/11/server.log"), SHELL.run(&mut lab, "cat followed"));
     assert!(followed.len() > 512 << 10 && log.len() <= 512 << 10);
     assert!(log.starts_with("[20") && followed.ends_with(&log));
 }
 
 #[test]
 fn df_shows_which_disk_is_full() {
-    let mut lab = start();
-    run(&mut lab, "fault disk 2 full");
-    let usage = run(&mut lab, "df -k | awk '{print $5, $6}'");
+    let mut lab = lab_with_topic();
+    SHELL.run(&mut lab, "fault disk 2 full");
+    let usage = SHELL.run(&mut lab, "df -k | awk '{print $5, $6}'");
     assert_eq!(usage, "Use% Mounted\n0% /\n1% /node-1\n100% /node-2\n1% /node-11\n");
     let root = "Filesystem      Size  Used Avail Use% Mounted on\n/dev/root       4.0G     0  4.0G   0% /\n";
-    assert_eq!(run(&mut lab, "df -h ."), root);
-    assert!(run(&mut lab, "df /node-2/orders-0").ends_with(" 0 100% /node-2\n"));
-    assert_eq!(run(&mut lab, "df nothing; echo $?"), "1\ndf: nothing: No such file or directory\n");
+    assert_eq!(SHELL.run(&mut lab, "df -h ."), root);
+    assert!(SHELL.run(&mut lab, "df /node-2/orders-0").ends_with(" 0 100% /node-2\n"));
+    assert_eq!(SHELL.run(&mut lab, "df nothing; echo $?"), "1\ndf: nothing: No such file or directory\n");
 }
 
 #[test]
 fn the_console_filters_by_node_level_and_text() {
-    let mut lab = start();
-    run(&mut lab, "fault disk 2 failing; sleep 3");
+    let mut lab = lab_with_topic();
+    SHELL.run(&mut lab, "fault disk 2 failing; sleep 3");
     let search = |node: Option<i32>, level: &str| {
         query(&lab, &json!({ "logs": { "node": node, "text": "INPUT/output", "levels": [level] } }))
     };
@@ -190,15 +179,15 @@ fn the_console_filters_by_node_level_and_text() {
 
 #[test]
 fn concealed_faults_look_alike() {
-    let healthy = start();
+    let healthy = lab_with_topic();
     let seen = ["fault kill 2", "fault pause 2", "fault power-cut 2; fault disk 2 full"].map(|fault| {
         let mut lab = healthy.clone();
         lab.apply(&LabInput::OpenTerminal);
-        run(&mut lab, fault);
+        SHELL.run(&mut lab, fault);
         lab.apply(&LabInput::Conceal(true));
         assert_eq!(query(&lab, &json!({ "metrics": {} }))["faults"], json!([]));
         assert_eq!(query(&lab, &json!({ "broker_config": { "id": 2 } })), Value::Null);
-        (query(&lab, &json!({ "cluster": {} }))["brokers"].take(), run(&mut lab, "fault pause 2"))
+        (query(&lab, &json!({ "cluster": {} }))["brokers"].take(), SHELL.run(&mut lab, "fault pause 2"))
     });
     assert_eq!(seen[0].0[1]["state"], "down");
     assert_eq!([&seen[1], &seen[2]], [&seen[0]; 2]);

@@ -1,26 +1,14 @@
 //! What the lab shows about Connect workers and the Schema Registry: views, events and internal topics.
 
+mod common;
+
+use common::{Shell, Wait, single_broker_lab};
 use ottla_lab::{
-    Lab, LabConfig,
-    protocol::{EventKind, LabInput, ServiceEvent, schemas::WireLayout},
+    Lab,
+    protocol::{EventKind, ServiceEvent, schemas::WireLayout},
 };
 
-fn lab() -> Lab {
-    let mut lab = Lab::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::default() }).unwrap();
-    assert!(lab.settle());
-    lab
-}
-
-#[track_caller]
-fn run(lab: &mut Lab, script: &str) {
-    let spawned = lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap();
-    let limit = lab.now().plus_millis(120_000);
-    while lab.exit_code(&spawned).is_none() {
-        assert!(lab.now() < limit, "timed out: {script}");
-        lab.run_for_ms(500);
-    }
-    assert_eq!(lab.exit_code(&spawned), Some(0), "{script}: {:?}", lab.take_output(&spawned));
-}
+const SHELL: Shell = Shell::new(Wait::PollMs(500), 120_000);
 
 fn visible_topics(lab: &Lab) -> Vec<String> {
     lab.view().topics.into_iter().filter(|topic| !topic.internal).map(|topic| topic.name).collect()
@@ -33,10 +21,10 @@ fn service_events(lab: &mut Lab) -> Vec<ServiceEvent> {
 
 #[test]
 fn the_view_has_versions_rejections_and_the_layout_of_each_record() {
-    let lab = &mut lab();
+    let lab = &mut single_broker_lab();
     assert!(lab.view().schemas.is_absent());
-    run(lab, "schema-registry-start -daemon config/schema-registry.properties; sleep 5");
-    run(
+    SHELL.ok(lab, "schema-registry-start -daemon config/schema-registry.properties; sleep 5");
+    SHELL.ok(
         lab,
         r#"for type in string long; do curl -s -H 'Content-Type: application/json' \
              localhost:8081/subjects/orders-value/versions -d '{"schema":"\"'$type'\""}'; done
@@ -53,15 +41,15 @@ fn the_view_has_versions_rejections_and_the_layout_of_each_record() {
     assert_eq!(layouts[1..], [&WireLayout::Unframed, &WireLayout::UnknownId(7), &too_large_to_split]);
     assert_eq!(lab.activity().read_records(), 0, "the registry's reads of its topic are not deliveries");
 
-    run(lab, "schema-registry-stop; sleep 2");
+    SHELL.ok(lab, "schema-registry-stop; sleep 2");
     assert!(lab.view().schemas.is_absent());
     assert_eq!(visible_topics(lab), ["orders"]);
 }
 
 #[test]
 fn the_view_follows_a_task_to_another_worker() {
-    let lab = &mut lab();
-    run(
+    let lab = &mut single_broker_lab();
+    SHELL.ok(
         lab,
         r#"echo one > in.txt
            for port in 8083 8084; do
@@ -79,13 +67,13 @@ fn the_view_follows_a_task_to_another_worker() {
     let owner = view.workers().iter().find(|worker| !worker.tasks.is_empty()).unwrap();
     assert_eq!(view.clients.iter().find(|card| card.pid == owner.pid).unwrap().writes, ["lines"]);
 
-    run(lab, &format!("kill -STOP {}", owner.pid));
+    SHELL.ok(lab, &format!("kill -STOP {}", owner.pid));
     assert!(lab.view().workers().iter().all(|worker| worker.is_paused == (worker.pid == owner.pid)));
-    run(lab, &format!("kill -9 {}; sleep 20", owner.pid));
+    SHELL.ok(lab, &format!("kill -9 {}; sleep 20", owner.pid));
     assert_eq!(lab.view().workers()[0].tasks.len(), 1);
     assert_eq!(service_events(lab), [ServiceEvent::TaskMoved]);
 
-    run(lab, "for n in $(seq 45); do kcat -L -b localhost:9092; done");
+    SHELL.ok(lab, "for n in $(seq 45); do kcat -L -b localhost:9092; done");
     let diagram = lab.diagram(&Default::default());
     let killed = diagram.exited.iter().find(|program| program.is_killed).unwrap();
     assert_eq!((killed.pid, killed.worker.as_ref()), (owner.pid, Some(&owner.id)));
@@ -105,8 +93,8 @@ fn event_text(lab: &mut Lab, event: ServiceEvent) -> String {
 
 #[test]
 fn why_traces_a_failed_task_to_its_record_until_the_task_runs_again() {
-    let lab = &mut lab();
-    run(
+    let lab = &mut single_broker_lab();
+    SHELL.ok(
         lab,
         r#"printf '{"id":1}\noops\n' | kcat -P -b localhost:9092 -t posts
            (cat config/connect-distributed.properties; echo; echo plugin.path=/opt/kafka/libs) > worker.properties
@@ -121,7 +109,7 @@ fn why_traces_a_failed_task_to_its_record_until_the_task_runs_again() {
     assert!(chain[2].starts_with("the value converter failed on a record: Unrecognized token 'oops'"), "{chain:?}");
     assert_eq!(chain[3..], ["that record was produced to posts-0 at offset 1, with the value oops"]);
 
-    run(
+    SHELL.ok(
         lab,
         r#"curl -sf -X PATCH localhost:8083/connectors/archive/config --json '{"errors.tolerance":"all"}'; sleep 10"#,
     );
@@ -130,8 +118,8 @@ fn why_traces_a_failed_task_to_its_record_until_the_task_runs_again() {
 
 #[test]
 fn why_explains_a_rejected_schema_and_a_value_without_a_schema_id() {
-    let lab = &mut lab();
-    run(
+    let lab = &mut single_broker_lab();
+    SHELL.ok(
         lab,
         r#"schema-registry-start -daemon config/schema-registry.properties; sleep 5
            produce() { kafka-avro-console-producer --bootstrap-server localhost:9092 --topic orders \
@@ -147,7 +135,7 @@ fn why_explains_a_rejected_schema_and_a_value_without_a_schema_id() {
     ];
     assert_eq!(causes(lab, &rejection), expected);
 
-    run(
+    SHELL.ok(
         lab,
         "echo plain | kcat -P -b localhost:9092 -t orders; sleep 2
          kafka-avro-console-consumer --bootstrap-server localhost:9092 --topic orders --from-beginning \

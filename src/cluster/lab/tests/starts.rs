@@ -1,5 +1,8 @@
 //! The sandbox's starting points: their commands succeed, their clients keep running, and their things to try are true.
 
+mod common;
+
+use common::ready_lab;
 use ottla_lab::{
     Lab, config_from_spec,
     protocol::{LabInput, PartitionRow, TerminalStream, messages::ClusterSpec},
@@ -22,8 +25,7 @@ impl Sandbox {
         let settings =
             entries.iter().filter(|entry| entry.0 == "set").fold(String::new(), |all, entry| all + entry.1 + "\n");
         let spec = ClusterSpec { brokers: 3, controllers: 3, seed: 1, settings, ..ClusterSpec::default() };
-        let mut lab = Lab::new(config_from_spec(&spec).unwrap()).unwrap();
-        assert!(lab.settle());
+        let mut lab = ready_lab(config_from_spec(&spec).unwrap());
         for _ in 0..5 {
             lab.apply(&LabInput::OpenTerminal);
         }

@@ -1,5 +1,8 @@
 //! What the lab shows about Streams applications: views, events, the ledger, metrics, Why, X-ray and export.
 
+mod common;
+
+use common::{SERVER, Shell, Wait, ready_lab};
 use ottla_lab::{
     Lab, LabConfig,
     protocol::{ClientCard, EventKind, LabInput, StreamsEvent, Symptom, streams::InstanceState},
@@ -7,21 +10,20 @@ use ottla_lab::{
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-const SERVER: &str = "--bootstrap-server localhost:9092";
+const SHELL: Shell = Shell::new(Wait::PollMs(500), 90_000);
 const CHANGELOG: &str = "wordcount-counts-changelog";
 const REPARTITION: &str = "wordcount-counts-repartition";
 
-fn lab(brokers: u32, topics: &str) -> Lab {
-    let mut lab = Lab::new(LabConfig { brokers, controllers: 1, ..LabConfig::default() }).unwrap();
-    assert!(lab.settle());
+fn lab_with_topics(brokers: u32, topics: &str) -> Lab {
+    let mut lab = ready_lab(LabConfig { brokers, controllers: 1, ..LabConfig::default() });
     let create = format!("kafka-topics.sh {SERVER} --create --partitions 2 --replication-factor {brokers}");
-    run(&mut lab, &format!("for topic in {topics}; do {create} --topic $topic; done"));
+    SHELL.ok(&mut lab, &format!("for topic in {topics}; do {create} --topic $topic; done"));
     lab
 }
 
 fn word_count_lab(brokers: u32) -> Lab {
-    let mut lab = lab(brokers, "lines word-counts");
-    run(&mut lab, "echo to be or not to be | kcat -P -b localhost:9092 -t lines -p 0");
+    let mut lab = lab_with_topics(brokers, "lines word-counts");
+    SHELL.ok(&mut lab, "echo to be or not to be | kcat -P -b localhost:9092 -t lines -p 0");
     lab
 }
 
@@ -34,17 +36,9 @@ fn wait_until(lab: &mut Lab, is_done: impl Fn(&Lab) -> bool) {
     }
 }
 
-fn run(lab: &mut Lab, script: &str) -> String {
-    let spawned = lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap();
-    wait_until(lab, |lab| lab.exit_code(&spawned).is_some());
-    let (stdout, stderr) = lab.take_output(&spawned);
-    assert_eq!(lab.exit_code(&spawned), Some(0), "{script}: {stdout}{stderr}");
-    stdout
-}
-
 /// Starts the only instance, waits until it has committed, and returns its process id.
 fn start(lab: &mut Lab, sample: &str) -> u32 {
-    run(lab, &format!("JMX_PORT=9990 kafka-run-class.sh samples.{sample} &"));
+    SHELL.ok(lab, &format!("JMX_PORT=9990 kafka-run-class.sh samples.{sample} &"));
     wait_until(lab, |lab| {
         lab.view().streams.iter().any(|one| one.state == InstanceState::Running && !one.tasks.is_empty())
     });
@@ -70,9 +64,9 @@ fn a_killed_instance_leaves_decoded_cells_and_its_successor_reports_the_restorat
     let pid = start(&mut lab, "WordCount");
     assert_eq!(events(&mut lab), [StreamsEvent::TasksAssigned(["0_0", "0_1", "1_0", "1_1"].map(Into::into).into())]);
     assert!(!lab.view().streams[0].is_paused);
-    run(&mut lab, &format!("kill -STOP {pid}"));
+    SHELL.ok(&mut lab, &format!("kill -STOP {pid}"));
     assert!(lab.view().streams[0].is_paused);
-    run(&mut lab, &format!("kill -9 {pid}"));
+    SHELL.ok(&mut lab, &format!("kill -9 {pid}"));
 
     let before = lab.view();
     assert_eq!(before.streams, []);
@@ -109,12 +103,12 @@ fn the_views_combine_the_threads_of_an_instance_under_both_protocols() {
         assert_eq!(json!([summary["kind"], summary["members"], summary["lag"]]), json!([protocol, 2, 0]));
         assert_eq!(lab.metric_values("record-send-rate").len(), 2, "{protocol}");
         let url = "service:jmx:rmi:///jndi/rmi://localhost:9990/jmxrmi";
-        let beans = run(&mut lab, &format!("kafka-jmx.sh --one-time --jmx-url {url}"));
+        let beans = SHELL.ok_stdout(&mut lab, &format!("kafka-jmx.sh --one-time --jmx-url {url}"));
         for client in ["1-producer", "2-producer", "1-consumer", "2-consumer"] {
             assert!(beans.contains(&format!("client-id=c-StreamThread-{client}")), "{protocol}: {client}");
         }
 
-        run(&mut lab, &format!("kill -9 {pid}"));
+        SHELL.ok(&mut lab, &format!("kill -9 {pid}"));
         wait_until(&mut lab, |lab| lab.view().groups[0].members.is_empty());
         let chain = lab.why(&Symptom::PutOut(pid)).unwrap().chain;
         assert!(chain.last().unwrap().event.text.starts_with(&format!("process {pid} ")), "{chain:?}");
@@ -132,7 +126,7 @@ fn purged_repartition_records_are_not_lost_in_an_election() {
     };
     wait_until(&mut lab, |lab| strips(lab).next().is_some());
     let (leader, _) = strips(&lab).next().unwrap();
-    run(&mut lab, &format!("fault kill {leader}"));
+    SHELL.ok(&mut lab, &format!("fault kill {leader}"));
     wait_until(&mut lab, |lab| strips(lab).any(|(_, strip)| strip.leader_epoch > 0));
     let ledger = lab.view().ledger;
     assert_eq!((ledger.acknowledged, ledger.lost, ledger.duplicated, ledger.out_of_order), (19, 0, 0, 0));
@@ -141,11 +135,11 @@ fn purged_repartition_records_are_not_lost_in_an_election() {
 #[test]
 fn a_late_record_is_an_event_and_why_names_its_window() {
     // The broker creates the output topic automatically, after reporting it as unknown.
-    let mut lab = lab(1, "ride-requests");
-    run(&mut lab, "echo a:14 | kcat -P -b localhost:9092 -t ride-requests -p 0 -K:");
+    let mut lab = lab_with_topics(1, "ride-requests");
+    SHELL.ok(&mut lab, "echo a:14 | kcat -P -b localhost:9092 -t ride-requests -p 0 -K:");
     start(&mut lab, "SurgePricing");
     lab.take_events();
-    run(&mut lab, "printf 'a:2\\na:3\\n' | kcat -P -b localhost:9092 -t ride-requests -p 0 -K:; sleep 1");
+    SHELL.ok(&mut lab, "printf 'a:2\\na:3\\n' | kcat -P -b localhost:9092 -t ride-requests -p 0 -K:; sleep 1");
     assert_eq!(events(&mut lab), [StreamsEvent::LateRecordDropped("0_0".into())]);
     let warnings = lab.activity().diagnostics().iter().filter(|said| said.line.contains("expired window"));
     let explain = |line: &str| {
@@ -164,8 +158,8 @@ fn a_late_record_is_an_event_and_why_names_its_window() {
 
 #[test]
 fn a_missing_source_topic_fails_the_instance_and_why_names_it() {
-    let mut lab = lab(1, "word-counts");
-    run(&mut lab, "! kafka-run-class.sh samples.WordCount");
+    let mut lab = lab_with_topics(1, "word-counts");
+    SHELL.ok(&mut lab, "! kafka-run-class.sh samples.WordCount");
     let events = events(&mut lab);
     let exception = "MissingSourceTopicException";
     assert!(matches!(events.last(), Some(StreamsEvent::Failed(class)) if class.ends_with(exception)), "{events:?}");
@@ -198,15 +192,15 @@ fn the_consoles_commands_reset_and_delete_a_streams_group() {
     let mut lab = word_count_lab(1);
     let pid = start(&mut lab, "WordCount group.protocol=streams");
     let tool = format!("kafka-streams-groups.sh {SERVER} --group wordcount");
-    assert!(run(&mut lab, &format!("{tool} --describe --members --verbose")).contains("StreamThread-1"));
-    run(&mut lab, &format!("kill {pid}"));
+    assert!(SHELL.ok_stdout(&mut lab, &format!("{tool} --describe --members --verbose")).contains("StreamThread-1"));
+    SHELL.ok(&mut lab, &format!("kill {pid}"));
     wait_until(&mut lab, |lab| lab.view().groups[0].members.is_empty());
     let lines_read = |lab: &Lab| -> i64 {
         lab.view().groups[0].committed.iter().filter(|(topic, ..)| topic == "lines").map(|(.., offset)| offset).sum()
     };
     assert_eq!(lines_read(&lab), 1);
-    run(&mut lab, &format!("{tool} --input-topic lines:0 --reset-offsets --to-earliest --execute"));
+    SHELL.ok(&mut lab, &format!("{tool} --input-topic lines:0 --reset-offsets --to-earliest --execute"));
     assert_eq!(lines_read(&lab), 0);
-    run(&mut lab, &format!("{tool} --delete"));
+    SHELL.ok(&mut lab, &format!("{tool} --delete"));
     assert_eq!(lab.view().groups, []);
 }

@@ -3,6 +3,9 @@
 //!
 //! Measurements from real machines are used without the process startup time.
 
+mod common;
+
+use common::ready_lab;
 use ottla_lab::{
     Lab, LabConfig,
     protocol::{LabInput, LabView, NodeAction},
@@ -50,10 +53,9 @@ struct Row {
     takes_ms: (u64, u64),
 }
 
-fn lab(settings: &[(&str, &str)]) -> Lab {
+fn lab_with_producer(settings: &[(&str, &str)]) -> Lab {
     let settings = settings.iter().map(|(k, v)| ((*k).to_owned(), (*v).to_owned())).collect();
-    let mut lab = Lab::new(LabConfig { controllers: 1, settings, ..LabConfig::default() }).unwrap();
-    assert!(lab.settle());
+    let mut lab = ready_lab(LabConfig { controllers: 1, settings, ..LabConfig::default() });
     let create = format!(
         "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --replica-assignment {}",
         PARTITIONS.join(",")
@@ -72,7 +74,7 @@ fn lab(settings: &[(&str, &str)]) -> Lab {
 /// The milliseconds until the row's action takes effect. `phase_ms` delays the action, to vary its timing relative to
 /// periodic events.
 fn takes(row: &Row, phase_ms: u64) -> u64 {
-    let mut lab = lab(row.settings);
+    let mut lab = lab_with_producer(row.settings);
     for action in row.before {
         lab.apply(&LabInput::Node { node: 2, action: *action });
         lab.run_for_ms(20_000);

@@ -1,5 +1,8 @@
 //! Commands as tutorials write them, typed into a terminal: prompts, paths, `docker exec`, and things that Ottla lacks.
 
+mod common;
+
+use common::ready_lab;
 use ottla_lab::{
     KafkaVersion, Lab, LabConfig,
     protocol::{LabInput, TerminalStream},
@@ -11,8 +14,7 @@ struct Terminal(Lab);
 
 impl Terminal {
     fn new(config: LabConfig) -> Terminal {
-        let mut lab = Lab::new(config).unwrap();
-        assert!(lab.settle());
+        let mut lab = ready_lab(config);
         lab.apply(&LabInput::OpenTerminal);
         let mut terminal = Terminal(lab);
         terminal.output();

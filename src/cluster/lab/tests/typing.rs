@@ -1,5 +1,8 @@
 //! Terminals: text that is typed ahead runs line by line, and output carries its severity.
 
+mod common;
+
+use common::{ready_lab, single_broker_lab, take_terminal_text, type_line};
 use ottla_lab::{
     Lab, LabConfig,
     protocol::{LabInput, Severity},
@@ -8,42 +11,36 @@ use ottla_lab::{
 /// Lines that take no time all run at one instant, and must not grow the call stack.
 #[test]
 fn thousands_of_lines_are_typed_ahead() {
-    let mut lab = Lab::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::default() }).unwrap();
-    lab.settle();
+    let mut lab = single_broker_lab();
     lab.apply(&LabInput::OpenTerminal);
     lab.run_for_ms(1_000);
     let terminal = 0;
-    let mut type_line = |text: &str| {
+    let mut type_ahead = |text: &str| {
         lab.apply(&LabInput::Type { terminal, text: text.to_owned() });
     };
-    type_line("n=0; sleep 1");
+    type_ahead("n=0; sleep 1");
     for _ in 0..5_000 {
-        type_line("((++n))");
+        type_ahead("((++n))");
     }
     // A terminal's shell restarts after it exits, an incomplete line waits for the next, and an invalid line is
     // rejected.
     for line in ["exit", "echo \\", "# nothing", ")"] {
-        (0..2_000).for_each(|_| type_line(line));
+        (0..2_000).for_each(|_| type_ahead(line));
     }
-    type_line("echo still here");
+    type_ahead("echo still here");
     drop(lab.take_chunks());
     lab.run_for_ms(60_000);
-    let said: String = lab.take_chunks().into_iter().map(|chunk| chunk.text).collect();
+    let said = take_terminal_text(&mut lab);
     assert!(said.contains("still here\n"), "{}", &said[said.len().saturating_sub(300)..]);
 }
 
 /// A column is as wide as its typed content, but `format!` supports widths only up to 65,535.
 #[test]
 fn tools_print_very_wide_columns() {
-    let mut lab = Lab::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::default() }).unwrap();
-    lab.settle();
+    let mut lab = single_broker_lab();
     lab.apply(&LabInput::OpenTerminal);
-    let mut said = |text: &str| {
-        lab.apply(&LabInput::Type { terminal: 0, text: text.to_owned() });
-        lab.run_for_ms(15_000);
-        lab.take_chunks().into_iter().map(|chunk| chunk.text).collect::<String>()
-    };
-    said(
+    let mut enter = |text: &str| type_line(&mut lab, text, 15_000);
+    enter(
         "b='--bootstrap-server localhost:9092'; w=$(printf %70000s | tr ' ' y); echo a | kafka-console-producer.sh $b --topic t",
     );
     for line in [
@@ -51,7 +48,7 @@ fn tools_print_very_wide_columns() {
         "kafka-consumer-groups.sh $b --group g --delete-offsets --topic $w",
         "kafka-consumer-perf-test.sh $b --topic t --num-records 1 --date-format $w",
     ] {
-        let said = said(&format!("{line} | wc -c"));
+        let said = enter(&format!("{line} | wc -c"));
         assert!(said.lines().any(|count| count.parse().is_ok_and(|bytes: u32| bytes > 70_000)), "{said}");
     }
 }
@@ -68,8 +65,7 @@ fn output_of(lab: &mut Lab, command: &str) -> (String, Vec<(Severity, String)>) 
 
 #[test]
 fn only_what_a_program_reports_is_a_warning_or_an_error() {
-    let mut lab = Lab::new(LabConfig::default()).unwrap();
-    lab.settle();
+    let mut lab = ready_lab(LabConfig::default());
     lab.apply(&LabInput::OpenTerminal);
     lab.run_for_ms(1000);
     let topic = "--bootstrap-server localhost:9092 --topic errors";

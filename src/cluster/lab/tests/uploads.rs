@@ -1,13 +1,15 @@
 //! Uploads, downloads and directory listings.
 
+mod common;
+
+use common::{single_broker_lab, type_line};
 use ottla_lab::{
-    Lab, LabConfig, LabJournal, Link, LinkError,
+    Lab, LabJournal, Link, LinkError,
     protocol::{FileError, LabInput, MAX_UPLOAD_BYTES, UploadTarget},
 };
 
-fn lab() -> Lab {
-    let mut lab = Lab::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::default() }).unwrap();
-    lab.settle();
+fn lab_with_terminal() -> Lab {
+    let mut lab = single_broker_lab();
     lab.apply(&LabInput::OpenTerminal);
     lab
 }
@@ -16,15 +18,9 @@ fn upload(lab: &mut Lab, path: &str, bytes: &[u8]) {
     lab.apply(&LabInput::Upload { path: path.into(), content: bytes.into() });
 }
 
-fn run(lab: &mut Lab, text: &str) -> String {
-    lab.apply(&LabInput::Type { terminal: 0, text: text.into() });
-    lab.run_for_ms(500);
-    lab.take_chunks().into_iter().map(|chunk| chunk.text).collect()
-}
-
 #[test]
 fn uploads_are_exact_in_journals_and_links() {
-    let mut lab = lab();
+    let mut lab = lab_with_terminal();
     let binary: Vec<u8> = (0..=255).collect();
     let files: [(&str, &[u8]); 5] = [
         ("all.bin", &binary),
@@ -36,7 +32,7 @@ fn uploads_are_exact_in_journals_and_links() {
     for (path, bytes) in files {
         upload(&mut lab, path, bytes);
     }
-    assert!(run(&mut lab, "wc -c all.bin").contains("256 all.bin"));
+    assert!(type_line(&mut lab, "wc -c all.bin", 500).contains("256 all.bin"));
     let journal = LabJournal::parse(&lab.journal().to_text()).unwrap();
     let link = Link::parse(&lab.link(lab.now(), None, "").unwrap()).unwrap();
     for copy in [Lab::replay(&journal).unwrap(), Lab::replay(&link.journal).unwrap()] {
@@ -51,7 +47,7 @@ fn uploads_are_exact_in_journals_and_links() {
 
 #[test]
 fn a_large_upload_makes_the_link_too_long() {
-    let mut lab = lab();
+    let mut lab = lab_with_terminal();
     let mut state = 1_u32;
     let mut next = || {
         state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
@@ -63,8 +59,8 @@ fn a_large_upload_makes_the_link_too_long() {
 
 #[test]
 fn destinations_are_checked() {
-    let mut lab = lab();
-    run(&mut lab, "mkdir data; echo hi > data/a; cd data");
+    let mut lab = lab_with_terminal();
+    type_line(&mut lab, "mkdir data; echo hi > data/a; cd data", 500);
     assert_eq!(lab.working_directory(0), "data");
     let listing = lab.list_directory("data");
     assert_eq!(listing.entries.iter().map(|entry| (&*entry.name, entry.size)).collect::<Vec<_>>(), [("a", Some(3))]);
@@ -85,7 +81,7 @@ fn destinations_are_checked() {
 
 #[test]
 fn limits_are_exact() {
-    let mut lab = lab();
+    let mut lab = lab_with_terminal();
     let (largest, over) = (vec![7; MAX_UPLOAD_BYTES as usize], MAX_UPLOAD_BYTES + 1);
     assert_eq!(lab.check_upload("", "a", over), Err(FileError::TooLargeToUpload(over)));
     for _ in 0..4 {

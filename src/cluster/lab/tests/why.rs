@@ -1,12 +1,15 @@
 //! Tests of *Why?* for each kind of problem that lessons cause, using real commands and faults. The chain of causes
 //! must lead back to the injected fault.
 
+mod common;
+
+use common::{SERVER, Shell, Wait, ready_lab, spawn};
 use ottla_lab::{
     Lab, LabConfig,
-    protocol::{Explanation, LabInput, LedgerEntryKind, Symptom},
+    protocol::{Explanation, LedgerEntryKind, Symptom},
 };
 
-const SERVER: &str = "--bootstrap-server localhost:9092";
+const SHELL: Shell = Shell::new(Wait::PollMs(100), 60_000);
 
 /// A problem and the steps that cause it.
 struct Case {
@@ -317,14 +320,11 @@ fn play(lab: &mut Lab, story: &str) {
         }
         let script: Vec<String> = what.split(' ').map(|word| tool(word, what)).collect();
         let script = script.join(" ");
-        let spawned = lab.apply(&LabInput::Run { script: script.clone(), stdin: None }).unwrap();
-        for _ in 0..600 {
-            if how == "&" || lab.exit_code(&spawned).is_some() {
-                break;
-            }
-            lab.run_for_ms(100);
+        if how == "&" {
+            spawn(lab, &script);
+        } else {
+            SHELL.run(lab, &script);
         }
-        assert!(how == "&" || lab.exit_code(&spawned).is_some(), "{line} goes on");
     }
 }
 
@@ -399,8 +399,7 @@ fn texts(why: &Explanation) -> Vec<&str> {
 fn each_symptom_is_traced_to_an_input() {
     let mut wrong = Vec::new();
     for case in CASES {
-        let mut lab = Lab::new(LabConfig::default()).unwrap();
-        lab.settle();
+        let mut lab = ready_lab(LabConfig::default());
         play(&mut lab, case.story);
         let why = lab.why(&(case.asks)(&lab));
         let found = why.as_ref().map(texts).unwrap_or_default();
@@ -420,8 +419,7 @@ fn each_symptom_is_traced_to_an_input() {
 
 #[test]
 fn what_is_well_has_no_cause() {
-    let mut lab = Lab::new(LabConfig::default()).unwrap();
-    lab.settle();
+    let mut lab = ready_lab(LabConfig::default());
     play(
         &mut lab,
         "$ kafka-topics --create --topic orders --replica-assignment 1:2:3

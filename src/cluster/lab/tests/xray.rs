@@ -1,15 +1,15 @@
 //! Tests of command traces: their frames, their changes to the cluster, and the session script.
 
+mod common;
+
+use common::{SERVER, ready_lab};
 use ottla_lab::{
     Lab, LabConfig,
     protocol::{ChangeKind, ChangeRow, FieldRow, LabInput, NodeAction, XrayView},
 };
 
-const B: &str = "--bootstrap-server localhost:9092";
-
-fn lab() -> Lab {
-    let mut lab = Lab::new(LabConfig::default()).unwrap();
-    assert!(lab.settle());
+fn lab_with_terminals() -> Lab {
+    let mut lab = ready_lab(LabConfig::default());
     (0..2).for_each(|_| _ = lab.apply(&LabInput::OpenTerminal));
     lab.run_for_ms(100);
     lab
@@ -38,8 +38,8 @@ fn find<'f>(fields: &'f [FieldRow], name: &str) -> Option<&'f FieldRow> {
 
 #[test]
 fn a_created_topic_was_asked_for_and_is_there() {
-    let mut lab = lab();
-    let create = format!("kafka-topics.sh {B} --create --topic orders --partitions 3 --replication-factor 2");
+    let mut lab = lab_with_terminals();
+    let create = format!("kafka-topics.sh {SERVER} --create --topic orders --partitions 3 --replication-factor 2");
     let line = say(&mut lab, 0, &create, 5_000);
     assert!(lab.take_marks().iter().any(|mark| (mark.terminal, mark.line) == (0, line)));
     let xray = lab.xray(line).unwrap();
@@ -67,8 +67,8 @@ fn a_created_topic_was_asked_for_and_is_there() {
 
 #[test]
 fn lines_typed_ahead_find_their_commands() {
-    let mut lab = lab();
-    let list = format!("kafka-topics.sh {B} --list");
+    let mut lab = lab_with_terminals();
+    let list = format!("kafka-topics.sh {SERVER} --list");
     let lines: Vec<u64> = [list.as_str(), "x=1", list.as_str()].map(|text| say(&mut lab, 0, text, 0)).to_vec();
     lab.run_for_ms(10_000);
     let texts: Vec<String> = lines.iter().map(|line| lab.xray(*line).unwrap().text).collect();
@@ -81,8 +81,13 @@ fn lines_typed_ahead_find_their_commands() {
 
 #[test]
 fn what_a_fault_changes_comes_later() {
-    let mut lab = lab();
-    say(&mut lab, 0, &format!("kafka-topics.sh {B} --create --topic t --partitions 1 --replication-factor 3"), 5_000);
+    let mut lab = lab_with_terminals();
+    say(
+        &mut lab,
+        0,
+        &format!("kafka-topics.sh {SERVER} --create --topic t --partitions 1 --replication-factor 3"),
+        5_000,
+    );
     let line = say(&mut lab, 0, "fault kill leader t 0", 30_000);
     let xray = lab.xray(line).unwrap();
     assert!(lab.take_marks().iter().any(|mark| mark.line == line));
@@ -98,7 +103,7 @@ fn what_a_fault_changes_comes_later() {
 /// Every response to every tool can be decoded completely.
 #[test]
 fn every_frame_of_many_tools_is_understood() {
-    let mut lab = lab();
+    let mut lab = lab_with_terminals();
     let script = [
         "kafka-topics.sh B --create --topic t --partitions 2 --replication-factor 3",
         "echo 'a:1' | kafka-console-producer.sh B --topic t --property parse.key=true --property key.separator=:",
@@ -124,7 +129,7 @@ fn every_frame_of_many_tools_is_understood() {
     ];
     let (mut apis, mut changed) = (std::collections::BTreeSet::new(), std::collections::BTreeSet::new());
     for text in script {
-        let line = say(&mut lab, 0, &text.replace(" B", &format!(" {B}")), 12_000);
+        let line = say(&mut lab, 0, &text.replace(" B", &format!(" {SERVER}")), 12_000);
         let xray = lab.xray(line).unwrap_or_else(|| panic!("{text}"));
         assert!(!xray.exchanges.is_empty() && xray.ended_us.is_some(), "{text}");
         changed.extend(xray.changes.iter().map(|row| row.what));
@@ -145,10 +150,10 @@ fn every_frame_of_many_tools_is_understood() {
 
 #[test]
 fn a_session_becomes_a_script() {
-    let mut lab = lab();
-    say(&mut lab, 0, &format!("kafka-topics.sh {B} --create --topic orders"), 5_000);
-    say(&mut lab, 1, &format!("kafka-console-consumer.sh {B} --topic orders"), 5_000);
-    say(&mut lab, 0, &format!("kafka-console-producer.sh {B} --topic orders"), 5_000);
+    let mut lab = lab_with_terminals();
+    say(&mut lab, 0, &format!("kafka-topics.sh {SERVER} --create --topic orders"), 5_000);
+    say(&mut lab, 1, &format!("kafka-console-consumer.sh {SERVER} --topic orders"), 5_000);
+    say(&mut lab, 0, &format!("kafka-console-producer.sh {SERVER} --topic orders"), 5_000);
     say(&mut lab, 0, "it's one", 500);
     say(&mut lab, 0, "two", 500);
     lab.apply(&LabInput::Interrupt { terminal: 0 });
@@ -161,7 +166,7 @@ fn a_session_becomes_a_script() {
     say(&mut lab, 0, "fault start 2", 1_000);
     say(&mut lab, 0, "echo \"localhost:9092,localhost:9093\" 'localhost:9092' | cat", 1_000);
     say(&mut lab, 0, "echo )", 1_000);
-    say(&mut lab, 1, &format!("kafka-console-consumer.sh {B} --topic orders | cat"), 1_000);
+    say(&mut lab, 1, &format!("kafka-console-consumer.sh {SERVER} --topic orders | cat"), 1_000);
     let expected = r#"#!/usr/bin/env bash
 # Commands from an Ottla lab, for a real cluster. Kafka's tools must be on the PATH.
 set -a

@@ -1,6 +1,6 @@
 //! `docker` and `docker compose` on an empty machine.
 
-use super::{APACHE, BITNAMI, CONFLUENT, WURSTMEISTER, changed, machine, run, sees};
+use super::{APACHE, BITNAMI, CONFLUENT, SHELL, WURSTMEISTER, changed, common::take_terminal_text, machine};
 use ottla_lab::{KafkaVersion, Lab, NodeKind, protocol::LabInput};
 
 const PRODUCE: &str = "echo one | kcat -b localhost:9092 -P -t t";
@@ -9,14 +9,14 @@ const TOPICS: &str = "kafka-topics.sh --bootstrap-server localhost:9092";
 
 fn up(file: &str) -> Lab {
     let mut lab = machine(file);
-    sees(&mut lab, "docker compose up -d --wait; echo code $?", "code 0");
+    SHELL.expect(&mut lab, "docker compose up -d --wait; echo code $?", "code 0");
     lab
 }
 
 #[test]
 fn a_tutorial_works_from_the_host_and_in_the_container() {
     let mut lab = machine(APACHE);
-    let output = run(&mut lab, "docker compose up -d");
+    let output = SHELL.run(&mut lab, "docker compose up -d");
     assert!(output.contains(" Container lab-kafka-1  Started") && output.contains("Skipped postgres"), "{output}");
     let inside = "docker compose exec -T kafka /opt/kafka/bin";
     for (script, wanted) in [
@@ -43,7 +43,7 @@ fn a_tutorial_works_from_the_host_and_in_the_container() {
         (format!("docker compose start; sleep 5; {CONSUME}"), "one"),
         ("docker compose up -d".to_owned(), "lab-kafka-1  Running"),
     ] {
-        sees(&mut lab, &script, wanted);
+        SHELL.expect(&mut lab, &script, wanted);
     }
     assert_eq!(Lab::replay(&lab.journal()).unwrap().state_hash(), lab.state_hash());
 }
@@ -53,24 +53,28 @@ fn nodes_have_kafkas_defaults() {
     let mut lab = up(&changed(APACHE, &[("      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1\n", "")]));
     let consume =
         "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --from-beginning --timeout-ms 8000";
-    sees(&mut lab, &format!("{PRODUCE}; {consume}"), "Processed a total of 0 messages");
-    sees(&mut lab, "docker logs lab-kafka-1", "INVALID_REPLICATION_FACTOR");
+    SHELL.expect(&mut lab, &format!("{PRODUCE}; {consume}"), "Processed a total of 0 messages");
+    SHELL.expect(&mut lab, "docker logs lab-kafka-1", "INVALID_REPLICATION_FACTOR");
 }
 
 #[test]
 fn three_nodes_with_the_same_ports_survive_the_loss_of_node_0() {
     let mut lab = up(BITNAMI);
-    run(&mut lab, &format!("{TOPICS} --create --topic t --replica-assignment 0:1:2; {PRODUCE}"));
+    SHELL.run(&mut lab, &format!("{TOPICS} --create --topic t --replica-assignment 0:1:2; {PRODUCE}"));
     assert_eq!(
         lab.view().brokers.iter().map(|it| (it.id, it.port)).collect::<Vec<_>>(),
         [(0, 9092), (1, 9093), (2, 9094)]
     );
-    sees(&mut lab, "kafka-metadata-quorum.sh --bootstrap-server localhost:9093 describe --status", "kafka-2:9193");
-    sees(&mut lab, "fault link clients 0 cut; fault heal", "clients <-> broker 0");
-    sees(&mut lab, "docker compose kill kafka-0; sleep 15; kcat -b localhost:9093 -L -t t", "isrs: 1,2\n");
-    sees(&mut lab, "docker compose exec kafka-1 kcat -b kafka-0:19092 -L -m 2", "resolve");
-    sees(&mut lab, "fault start 0; sleep 10; docker ps -q | wc -l", "3");
-    sees(&mut lab, CONSUME, "one");
+    SHELL.expect(
+        &mut lab,
+        "kafka-metadata-quorum.sh --bootstrap-server localhost:9093 describe --status",
+        "kafka-2:9193",
+    );
+    SHELL.expect(&mut lab, "fault link clients 0 cut; fault heal", "clients <-> broker 0");
+    SHELL.expect(&mut lab, "docker compose kill kafka-0; sleep 15; kcat -b localhost:9093 -L -t t", "isrs: 1,2\n");
+    SHELL.expect(&mut lab, "docker compose exec kafka-1 kcat -b kafka-0:19092 -L -m 2", "resolve");
+    SHELL.expect(&mut lab, "fault start 0; sleep 10; docker ps -q | wc -l", "3");
+    SHELL.expect(&mut lab, CONSUME, "one");
 }
 
 #[test]
@@ -79,10 +83,10 @@ fn down_keeps_only_the_data_in_volumes() {
         [(APACHE, "down", false), (BITNAMI, "down", true), (BITNAMI, "down; docker compose down -v", false)]
     {
         let mut lab = up(file);
-        run(&mut lab, &format!("{PRODUCE}; docker compose {down}"));
+        SHELL.run(&mut lab, &format!("{PRODUCE}; docker compose {down}"));
         assert_eq!(lab.cluster().ids(NodeKind::Broker).count(), 0);
-        sees(&mut lab, "docker ps -aq | wc -l", "0");
-        let topics = run(&mut lab, &format!("docker compose up -d --wait > /dev/null 2>&1; {TOPICS} --list"));
+        SHELL.expect(&mut lab, "docker ps -aq | wc -l", "0");
+        let topics = SHELL.run(&mut lab, &format!("docker compose up -d --wait > /dev/null 2>&1; {TOPICS} --list"));
         assert_eq!(topics.trim(), if is_kept { "t" } else { "" }, "{down}");
         lab.view();
     }
@@ -92,39 +96,43 @@ fn down_keeps_only_the_data_in_volumes() {
 fn a_broker_refuses_a_zookeeper_that_has_lost_its_data() {
     let volume = "    container_name: broker\n    volumes: [./data:/var/lib/kafka/data]\n";
     let mut lab = up(&changed(CONFLUENT, &[("    container_name: broker\n", volume)]));
-    sees(&mut lab, "docker compose down; docker compose up -d; sleep 5; docker logs broker", "Invalid cluster.id");
-    assert!(!run(&mut lab, "ls").contains("data"));
+    SHELL.expect(
+        &mut lab,
+        "docker compose down; docker compose up -d; sleep 5; docker logs broker",
+        "Invalid cluster.id",
+    );
+    assert!(!SHELL.run(&mut lab, "ls").contains("data"));
 }
 
 #[test]
 fn up_recreates_only_what_has_changed() {
     let mut lab = up(CONFLUENT);
-    run(&mut lab, PRODUCE);
-    let output = run(
+    SHELL.run(&mut lab, PRODUCE);
+    let output = SHELL.run(
         &mut lab,
         "sed -i '1i # shop' compose.yaml; sed -i 's/9092:9092/9092:9092\", \"9999:9999/' compose.yaml; docker compose up -d",
     );
     assert!(output.contains("broker  Recreated") && output.contains("zookeeper-1  Running"), "{output}");
-    sees(&mut lab, &format!("sleep 5; {CONSUME}"), "one");
+    SHELL.expect(&mut lab, &format!("sleep 5; {CONSUME}"), "one");
 }
 
 #[test]
 fn the_registry_is_on_its_published_port() {
     let mut lab = up(CONFLUENT);
     assert_eq!(lab.cluster().version(), KafkaVersion::V3_9);
-    sees(&mut lab, "curl -s localhost:8085/subjects", "[]");
-    sees(&mut lab, "curl -s localhost:8081/subjects; echo code $?", "code 7");
-    sees(&mut lab, "docker exec broker curl -s registry:8081/subjects", "[]");
-    sees(&mut lab, "fault kill registry; docker compose ps -a registry", "Exited (137)");
-    sees(&mut lab, "fault start registry; sleep 5; curl -s localhost:8085/subjects", "[]");
+    SHELL.expect(&mut lab, "curl -s localhost:8085/subjects", "[]");
+    SHELL.expect(&mut lab, "curl -s localhost:8081/subjects; echo code $?", "code 7");
+    SHELL.expect(&mut lab, "docker exec broker curl -s registry:8081/subjects", "[]");
+    SHELL.expect(&mut lab, "fault kill registry; docker compose ps -a registry", "Exited (137)");
+    SHELL.expect(&mut lab, "fault start registry; sleep 5; curl -s localhost:8085/subjects", "[]");
 }
 
 #[test]
 fn an_old_image_has_its_own_tools_a_generated_id_and_its_topics() {
     let mut lab = up(WURSTMEISTER);
     let describe = "docker compose exec kafka kafka-topics.sh --zookeeper zookeeper:2181 --describe";
-    sees(&mut lab, describe, "cleanup.policy=compact");
-    sees(
+    SHELL.expect(&mut lab, describe, "cleanup.policy=compact");
+    SHELL.expect(
         &mut lab,
         &format!("docker compose restart kafka; sleep 5; {describe} --topic orders"),
         "Partition: 2\tLeader: 1001",
@@ -135,14 +143,22 @@ fn an_old_image_has_its_own_tools_a_generated_id_and_its_topics() {
 fn a_container_exits_as_its_server_does_and_follows_its_restart_policy() {
     let broken = changed(CONFLUENT, &[("zookeeper:2181", "localhost:2181")]);
     let mut lab = machine(&broken);
-    sees(&mut lab, "docker compose up -d broker; sleep 25; docker ps -a", "Exited (1)");
-    sees(&mut lab, "docker logs broker", "localhost/127.0.0.1:2181: Connection refused");
+    SHELL.expect(&mut lab, "docker compose up -d broker; sleep 25; docker ps -a", "Exited (1)");
+    SHELL.expect(&mut lab, "docker logs broker", "localhost/127.0.0.1:2181: Connection refused");
     let mut lab = machine(&changed(
         &broken,
         &[("    container_name: broker\n", "    container_name: broker\n    restart: always\n")],
     ));
-    sees(&mut lab, "docker compose up -d broker; sleep 45; docker logs broker | grep -c 'Timed out waiting'", "2");
-    sees(&mut lab, "docker stop broker; sleep 30; docker ps --format '{{.Names}}'", "broker\nlab-zookeeper-1\n");
+    SHELL.expect(
+        &mut lab,
+        "docker compose up -d broker; sleep 45; docker logs broker | grep -c 'Timed out waiting'",
+        "2",
+    );
+    SHELL.expect(
+        &mut lab,
+        "docker stop broker; sleep 30; docker ps --format '{{.Names}}'",
+        "broker\nlab-zookeeper-1\n",
+    );
 }
 
 #[test]
@@ -153,7 +169,7 @@ fn ctrl_c_stops_what_up_has_attached_to() {
     lab.run_for_ms(8000);
     lab.apply(&LabInput::Interrupt { terminal: 0 });
     lab.run_for_ms(5000);
-    let screen: String = lab.take_chunks().into_iter().map(|chunk| chunk.text).collect();
+    let screen = take_terminal_text(&mut lab);
     assert!(screen.contains("Kafka Server started") && screen.contains("lab-kafka-1  Stopped"), "{screen}");
     assert!(!lab.node_is_alive(1));
 }
@@ -163,11 +179,11 @@ fn a_reopened_lab_has_its_containers() {
     for file in [CONFLUENT, BITNAMI] {
         let mut lab = up(file);
         let stopped = if file == CONFLUENT { "registry" } else { "kafka-2" };
-        run(&mut lab, &format!("{PRODUCE}; sleep 1; docker compose stop {stopped}; rm compose.yaml"));
+        SHELL.run(&mut lab, &format!("{PRODUCE}; sleep 1; docker compose stop {stopped}; rm compose.yaml"));
         lab.apply(&LabInput::Sync);
         let mut lab = Lab::reopen(lab.config().clone(), lab.disk_contents(), lab.now()).unwrap();
-        sees(&mut lab, "docker ps -q | wc -l; docker ps -aq | wc -l", "2\n3\n");
-        sees(&mut lab, &format!("docker compose -p lab start && sleep 40 && {CONSUME}"), "one");
+        SHELL.expect(&mut lab, "docker ps -q | wc -l; docker ps -aq | wc -l", "2\n3\n");
+        SHELL.expect(&mut lab, &format!("docker compose -p lab start && sleep 40 && {CONSUME}"), "one");
         let volume = if file == BITNAMI { "container-lab_data-0_data" } else { "container-lab-broker" };
         assert!(lab.disk_contents().contains_key(volume), "the names of the disks are a stored format");
     }
@@ -186,17 +202,17 @@ fn mistakes_start_nothing_and_say_why() {
         ("docker compose ps; docker compose down; docker compose stop kafka", "No service has a container"),
         ("docker run apache/kafka", "compose.yaml"),
     ] {
-        sees(&mut lab, script, wanted);
+        SHELL.expect(&mut lab, script, wanted);
     }
     let mut lab = machine(&changed(BITNAMI, &[("9093:29092", "9092:29092")]));
-    sees(&mut lab, "docker compose up -d", "Bind for 0.0.0.0:9092 failed: port is already allocated");
-    sees(&mut lab, "docker compose -p other up -d", "one project at a time");
+    SHELL.expect(&mut lab, "docker compose up -d", "Bind for 0.0.0.0:9092 failed: port is already allocated");
+    SHELL.expect(&mut lab, "docker compose -p other up -d", "one project at a time");
 }
 
 #[test]
 fn an_export_keeps_the_published_ports_and_separates_the_others() {
     let mut lab = machine(BITNAMI);
-    run(&mut lab, "docker compose up -d; sleep 10");
+    SHELL.run(&mut lab, "docker compose up -d; sleep 10");
     let file = lab.export().unwrap().into_iter().find(|file| file.name == "docker-compose.yml").unwrap();
     let text = String::from_utf8(file.data).unwrap();
     for listeners in ["9092,CONTROLLER://:9193", "9093,CONTROLLER://:9194", "9094,CONTROLLER://:9195"] {
@@ -214,7 +230,7 @@ fn a_command_gets_input_only_where_docker_passes_it() {
         ("docker run --network lab_default alpine", "0\n"),
         ("docker run -i --network lab_default alpine", "1\n"),
     ] {
-        assert_eq!(run(&mut lab, &format!("echo line | {start} wc -l")), wanted, "{start}");
+        assert_eq!(SHELL.run(&mut lab, &format!("echo line | {start} wc -l")), wanted, "{start}");
     }
-    sees(&mut lab, "docker exec lab-kafka-1 bash", "Add -it to type");
+    SHELL.expect(&mut lab, "docker exec lab-kafka-1 bash", "Add -it to type");
 }

@@ -1,6 +1,6 @@
 //! Which commands keep data, and which delete it.
 
-use super::{APACHE, BITNAMI, CONFLUENT, changed, machine, run, run_with, sees};
+use super::{APACHE, BITNAMI, CONFLUENT, SHELL, changed, machine};
 use ottla_lab::{ComposeInputs, Lab, check_compose};
 
 const CREATE: &str = "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic kept";
@@ -19,14 +19,14 @@ fn mounting(source: &str) -> String {
 
 fn with_topic(file: &str) -> Lab {
     let mut lab = machine(file);
-    sees(&mut lab, &format!("docker compose up -d && {CREATE}"), "Created topic kept");
+    SHELL.expect(&mut lab, &format!("docker compose up -d && {CREATE}"), "Created topic kept");
     lab
 }
 
 /// Replaces the file, runs a script and `up`, and returns whether the topic exists.
 fn has_topic_after(lab: &mut Lab, file: &str, script: &str) -> bool {
-    run_with(lab, "cat > compose.yaml", Some(file));
-    let output = run(lab, &format!("{script}; docker compose up -d && {CREATE}"));
+    SHELL.with_stdin(file).run(lab, "cat > compose.yaml");
+    let output = SHELL.run(lab, &format!("{script}; docker compose up -d && {CREATE}"));
     assert!(output.contains("Created topic") || output.contains("already exists"), "{script}: {output}");
     output.contains("already exists")
 }
@@ -40,8 +40,8 @@ fn data_belongs_to_the_volume() {
 
     let renamed =
         one.replace("  kafka:\n", "  broker:\n").replace("//kafka:", "//broker:").replace("[kafka,", "[broker,");
-    run_with(&mut lab, "cat > compose.yaml", Some(&renamed));
-    sees(&mut lab, "docker compose up -d", "still uses the volume of broker");
+    SHELL.with_stdin(&renamed).run(&mut lab, "cat > compose.yaml");
+    SHELL.expect(&mut lab, "docker compose up -d", "still uses the volume of broker");
     assert!(has_topic_after(&mut lab, &renamed, "docker compose up -d --remove-orphans"));
     assert!(!has_topic_after(&mut lab, &renamed, "docker compose down; docker compose down -v"));
 }
@@ -71,8 +71,8 @@ fn a_command_for_another_project_leaves_this_one_alone() {
     ] {
         assert!(has_topic_after(&mut lab, APACHE, script), "{script}");
     }
-    sees(&mut lab, "docker compose exec kafka bash -c 'docker ps'", "Type exit");
-    sees(&mut lab, "docker compose -p other exec kafka true", "is not running");
+    SHELL.expect(&mut lab, "docker compose exec kafka bash -c 'docker ps'", "Type exit");
+    SHELL.expect(&mut lab, "docker compose -p other exec kafka true", "is not running");
 }
 
 #[test]
@@ -86,15 +86,15 @@ fn two_brokers_cannot_share_a_directory() {
 #[test]
 fn down_leaves_no_fault_and_no_other_version_behind() {
     let mut lab = machine(BITNAMI);
-    run(&mut lab, "docker compose up -d; sleep 10; fault link 1 2 cut; fault clock 1 +1h");
-    sees(&mut lab, "fault list", "cut");
-    sees(&mut lab, "docker compose down -v; docker compose up -d; fault list", "no active faults");
+    SHELL.run(&mut lab, "docker compose up -d; sleep 10; fault link 1 2 cut; fault clock 1 +1h");
+    SHELL.expect(&mut lab, "fault list", "cut");
+    SHELL.expect(&mut lab, "docker compose down -v; docker compose up -d; fault list", "no active faults");
 
     let mut lab = machine(CONFLUENT);
-    sees(&mut lab, "docker compose up -d; ls /opt/kafka/libs", "kafka-clients-3.9");
-    sees(&mut lab, "sleep 10; docker compose stop registry; fault list", "Schema Registry");
-    run(&mut lab, "docker compose down");
-    let output = run(&mut lab, "kafka-topics.sh --version; ls /opt/kafka/libs");
+    SHELL.expect(&mut lab, "docker compose up -d; ls /opt/kafka/libs", "kafka-clients-3.9");
+    SHELL.expect(&mut lab, "sleep 10; docker compose stop registry; fault list", "Schema Registry");
+    SHELL.run(&mut lab, "docker compose down");
+    let output = SHELL.run(&mut lab, "kafka-topics.sh --version; ls /opt/kafka/libs");
     assert!(output.contains("4.3") && !output.contains("3.9"), "{output}");
 }
 
@@ -103,19 +103,19 @@ fn a_served_file_cannot_abandon_stored_data() {
     let mut lab = machine("");
     let start = |lab: &mut Lab, file: &str| lab.start_compose(file.as_bytes(), &ComposeInputs::default());
     start(&mut lab, CONFLUENT).unwrap();
-    sees(&mut lab, CREATE, "Created topic");
+    SHELL.expect(&mut lab, CREATE, "Created topic");
     let error = start(
         &mut lab,
         &CONFLUENT.replace("zookeeper:\n", "zk:\n").replace("zookeeper:2", "zk:2").replace("[zookeeper]", "[zk]"),
     );
     assert!(error.unwrap_err().to_string().contains("data of the service zookeeper"));
     assert!(start(&mut lab, &CONFLUENT.replace("7.6.1", "6.2.0")).unwrap_err().to_string().contains("2.8"));
-    sees(&mut lab, CREATE, "already exists");
+    SHELL.expect(&mut lab, CREATE, "already exists");
 }
 
 #[test]
 fn only_a_published_port_is_taken_on_the_host() {
     let script = "docker compose up -d; sleep 10; timeout 10 schema-registry-start /etc/schema-registry/schema-registry.properties";
-    assert!(!run(&mut machine(CONFLUENT), script).contains("Address already in use"));
-    sees(&mut machine(&CONFLUENT.replace("8085", "8081")), script, "Address already in use");
+    assert!(!SHELL.run(&mut machine(CONFLUENT), script).contains("Address already in use"));
+    SHELL.expect(&mut machine(&CONFLUENT.replace("8085", "8081")), script, "Address already in use");
 }

@@ -1,6 +1,6 @@
 //! The consequences of deleting a node's files.
 
-use super::{TOPICS, expect, run, start, start_with};
+use super::{SHELL, TOPICS, common::ready_lab, expect, three_broker_lab};
 use ottla_lab::{KafkaVersion, Lab, LabConfig};
 use ottla_world::Rng;
 
@@ -8,8 +8,8 @@ const PRODUCE: &str = "kcat -b localhost:9092 -P -t t -X message.timeout.ms=3000
 const CONSUME: &str = "kcat -b localhost:9092 -C -t t -e -q";
 
 fn with_topic(options: &str) -> Lab {
-    let mut lab = start();
-    run(&mut lab, &format!("{TOPICS} --create --topic t {options}; seq 10000 | {PRODUCE}; sleep 6"));
+    let mut lab = three_broker_lab();
+    SHELL.run(&mut lab, &format!("{TOPICS} --create --topic t {options}; seq 10000 | {PRODUCE}; sleep 6"));
     lab
 }
 
@@ -21,29 +21,32 @@ fn used_bytes(lab: &Lab, node: i32) -> u64 {
 fn a_deleted_segment_is_served_until_the_restart_loses_it() {
     let lab = &mut with_topic("--replica-assignment 3");
     let before = used_bytes(lab, 3);
-    assert_eq!(run(lab, "ssh 3 'rm /node-3/t-0/*.log; ls /node-3/t-0 | grep -c log'"), "0\n");
+    assert_eq!(SHELL.run(lab, "ssh 3 'rm /node-3/t-0/*.log; ls /node-3/t-0 | grep -c log'"), "0\n");
     assert!(used_bytes(lab, 3) >= before);
     assert_eq!(
-        run(lab, &format!("echo more | {PRODUCE}; {CONSUME} | wc -l; ls /node-3/t-0 | grep -c log")),
+        SHELL.run(lab, &format!("echo more | {PRODUCE}; {CONSUME} | wc -l; ls /node-3/t-0 | grep -c log")),
         "10001\n0\n"
     );
-    assert_eq!(run(lab, &format!("ssh 3 systemctl restart kafka; sleep 10; {CONSUME} | wc -l")), "0\n");
+    assert_eq!(SHELL.run(lab, &format!("ssh 3 systemctl restart kafka; sleep 10; {CONSUME} | wc -l")), "0\n");
     assert!(used_bytes(lab, 3) < before / 2);
 }
 
 #[test]
 fn a_follower_fetches_a_deleted_log_again() {
     let lab = &mut with_topic("--replica-assignment 3:1");
-    run(lab, "ssh 3 'rm -r /node-3/t-0; systemctl restart kafka'; sleep 15");
-    assert_eq!(run(lab, "cmp /node-[13]/t-0/*.log && echo same"), "same\n");
+    SHELL.run(lab, "ssh 3 'rm -r /node-3/t-0; systemctl restart kafka'; sleep 15");
+    assert_eq!(SHELL.run(lab, "cmp /node-[13]/t-0/*.log && echo same"), "same\n");
 }
 
 #[test]
 fn a_wiped_broker_starts_again_with_or_without_an_edited_file() {
     for edit in ["", "echo num.io.threads=4 >> config/server-3.properties;"] {
         let lab = &mut with_topic("--replica-assignment 3:1");
-        run(lab, &format!("{edit} ssh 3 'systemctl stop kafka; rm -rf /node-3/*; systemctl start kafka'; sleep 20"));
-        assert_eq!(run(lab, "ssh 3 systemctl is-active kafka; cmp /node-[13]/t-0/*.log"), "active\n", "{edit}");
+        SHELL.run(
+            lab,
+            &format!("{edit} ssh 3 'systemctl stop kafka; rm -rf /node-3/*; systemctl start kafka'; sleep 20"),
+        );
+        assert_eq!(SHELL.run(lab, "ssh 3 systemctl is-active kafka; cmp /node-[13]/t-0/*.log"), "active\n", "{edit}");
     }
 }
 
@@ -51,7 +54,7 @@ fn a_wiped_broker_starts_again_with_or_without_an_edited_file() {
 fn a_roll_in_a_deleted_directory_fails_the_broker() {
     let lab = &mut with_topic("--replica-assignment 3:1 --config segment.ms=60000");
     assert_eq!(
-        run(lab, &format!("ssh 3 rm -r /node-3/t-0; echo a | {PRODUCE}; ssh 3 systemctl is-active kafka")),
+        SHELL.run(lab, &format!("ssh 3 rm -r /node-3/t-0; echo a | {PRODUCE}; ssh 3 systemctl is-active kafka")),
         "active\n"
     );
     let roll = format!("sleep 60; echo b | {PRODUCE}; ssh 3 systemctl status kafka");
@@ -116,7 +119,7 @@ fn survives_damage(seed: u64) {
     if seed % 2 == 1 && !version.has_zookeeper() {
         config.settings.extend(FREQUENT_SNAPSHOTS.map(|(key, value)| (key.to_owned(), value.to_owned())));
     }
-    let lab = &mut start_with(config);
+    let lab = &mut ready_lab(config);
     let first = if version.has_zookeeper() { 21 } else { 11 };
     let nodes: Vec<i32> = (1..=3).chain((first..).take(controllers as usize)).collect();
     let policy = ["delete --config retention.ms=20000", "compact", "delete"][seed as usize / 3 % 3];
@@ -125,15 +128,15 @@ fn survives_damage(seed: u64) {
     );
     let traffic =
         "kcat -b localhost:9092 -G g t & while sleep 1; do echo k:v; done | kcat -b localhost:9092 -P -t t -K:";
-    run(lab, &format!("{TOPICS} --create {topic}; ({traffic}) &> /dev/null & sleep 10"));
+    SHELL.run(lab, &format!("{TOPICS} --create {topic}; ({traffic}) &> /dev/null & sleep 10"));
     let mut rng = Rng::stream(seed, "damage", 0);
     for _ in 0..4 {
         let script = damage(&mut rng, &nodes);
         println!("seed {seed}: {script}");
-        run(lab, &format!("{script}; sleep {}", rng.below(12)));
+        SHELL.run(lab, &format!("{script}; sleep {}", rng.below(12)));
         lab.view();
     }
-    run(lab, &format!("fault heal; sleep 20; timeout 20 {TOPICS} --delete --topic t; sleep 3"));
+    SHELL.run(lab, &format!("fault heal; sleep 20; timeout 20 {TOPICS} --delete --topic t; sleep 3"));
     lab.view();
 }
 

@@ -1,27 +1,25 @@
 //! `ssh`, and `systemctl` on a node.
 
-use super::{expect, run, start, start_with};
+use super::{
+    SHELL,
+    common::{ready_lab, type_line},
+    expect, three_broker_lab,
+};
 use ottla_lab::{
-    Action, ActionId, KafkaVersion, Lab, LabConfig,
+    Action, ActionId, KafkaVersion, LabConfig,
     protocol::{LabInput, NodeAction},
 };
 
-fn type_line(lab: &mut Lab, text: &str, ms: u64) -> String {
-    lab.apply(&LabInput::Type { terminal: 0, text: text.to_owned() });
-    lab.run_for_ms(ms);
-    lab.take_chunks().into_iter().map(|chunk| chunk.text).collect()
-}
-
 #[test]
 fn ssh_runs_a_shell_on_the_node() {
-    let lab = &mut start();
+    let lab = &mut three_broker_lab();
     let names = "for n in broker-2 2 kafka-2 me@broker-2 10.20.0.2 controller-11; do ssh -t $n -n sudo hostname; done";
-    assert_eq!(run(lab, names), "broker-2\n".repeat(5) + "controller-11\n");
+    assert_eq!(SHELL.run(lab, names), "broker-2\n".repeat(5) + "controller-11\n");
     assert_eq!(
-        run(lab, "ssh 1 'echo $HOSTNAME > a; cat a | tr a-z A-Z && exit 7' > b; echo $?; ls; cat b"),
+        SHELL.run(lab, "ssh 1 'echo $HOSTNAME > a; cat a | tr a-z A-Z && exit 7' > b; echo $?; ls; cat b"),
         "7\nb\nBROKER-1\n"
     );
-    assert_eq!(run(lab, "echo x | ssh 1 cat; ssh 1 'ls -d /node-*'; ssh 1 pgrep -c java"), "x\n/node-1\n1\n");
+    assert_eq!(SHELL.run(lab, "echo x | ssh 1 cat; ssh 1 'ls -d /node-*'; ssh 1 pgrep -c java"), "x\n/node-1\n1\n");
     expect(lab, "ssh 1 grep -c Starting /opt/kafka/logs/1/server.log", &["1\n"]);
     expect(lab, "ssh 1 sed -i 1d /opt/kafka/config/server.properties", &["Read-only file system", "without ssh"]);
     expect(lab, "ssh 1 kafka-topics.sh; echo $?", &["127", "command not found", "A node has systemctl"]);
@@ -32,7 +30,7 @@ fn ssh_runs_a_shell_on_the_node() {
 
 #[test]
 fn ssh_needs_power_but_no_link() {
-    let lab = &mut start();
+    let lab = &mut three_broker_lab();
     expect(lab, "fault link 0 2 cut; ssh 2 hostname", &["broker-2"]);
     expect(lab, "ssh 2 sleep 100 & sleep 1; fault power-cut 2; wait $!; echo $?", &["255", "Broken pipe"]);
     expect(lab, "ssh 2 df; echo $?", &["255", "connect to host 2 port 22: No route to host"]);
@@ -40,17 +38,17 @@ fn ssh_needs_power_but_no_link() {
 
 #[test]
 fn an_interrupt_ends_the_remote_processes() {
-    let lab = &mut start();
+    let lab = &mut three_broker_lab();
     lab.apply(&LabInput::OpenTerminal);
     assert!(type_line(lab, "ssh 1 'journalctl -fu kafka | grep .'", 3000).contains("Kafka Server started"));
     lab.apply(&LabInput::Interrupt { terminal: 0 });
     lab.run_for_ms(100);
-    assert_eq!(run(lab, "ssh 1 ps | grep -e tail -e grep"), "");
+    assert_eq!(SHELL.run(lab, "ssh 1 ps | grep -e tail -e grep"), "");
 }
 
 #[test]
 fn systemctl_is_a_fault_in_the_history_even_while_concealed() {
-    let lab = &mut start();
+    let lab = &mut three_broker_lab();
     lab.apply(&LabInput::OpenTerminal);
     lab.apply(&LabInput::Conceal(true));
     type_line(lab, "ssh broker-2 sudo systemctl restart kafka.service", 10_000);
@@ -69,12 +67,12 @@ fn systemctl_is_a_fault_in_the_history_even_while_concealed() {
 
 #[test]
 fn status_shows_how_a_node_ended() {
-    let lab = &mut start();
+    let lab = &mut three_broker_lab();
     let stop = "ssh 2 'systemctl stop kafka; systemctl status kafka'; echo $?";
     expect(lab, stop, &["inactive (dead)", "status=143", "shut down completed", "\n3\n"]);
     let broken =
         "echo num.io.threads=many >> config/server-2.properties; ssh 2 systemctl start kafka; echo $?; sleep 5";
-    assert_eq!(run(lab, broken), "0\n");
+    assert_eq!(SHELL.run(lab, broken), "0\n");
     expect(
         lab,
         "ssh 2 systemctl status kafka",
@@ -82,7 +80,7 @@ fn status_shows_how_a_node_ended() {
     );
     expect(lab, "ssh 2 systemctl --failed", &["● kafka.service loaded failed", "1 loaded units"]);
     let repaired = "sed -i '$d' config/server-2.properties; ssh 2 systemctl restart kafka; sleep 5; ssh 2 systemctl is-active kafka";
-    assert_eq!(run(lab, repaired), "active\n");
+    assert_eq!(SHELL.run(lab, repaired), "active\n");
     expect(
         lab,
         "ssh 2 systemctl kill -s KILL kafka; sleep 20; ssh 2 systemctl status kafka",
@@ -95,7 +93,7 @@ fn status_shows_how_a_node_ended() {
 #[test]
 fn a_zookeeper_server_has_its_own_unit() {
     let lab =
-        &mut start_with(LabConfig { version: KafkaVersion::V2_8, brokers: 1, controllers: 1, ..LabConfig::default() });
+        &mut ready_lab(LabConfig { version: KafkaVersion::V2_8, brokers: 1, controllers: 1, ..LabConfig::default() });
     let script = "ssh zookeeper-21 systemctl restart zookeeper; sleep 3; echo ruok | ssh 1 nc zookeeper-21 2181";
     expect(lab, script, &["imok"]);
     expect(lab, "ssh 21 systemctl status kafka", &["could not be found", "ssh broker-1"]);

@@ -1,20 +1,20 @@
 //! `systemctl` on the terminals' machine.
 
-use super::{TOPICS, expect, run, start};
+use super::{SHELL, TOPICS, expect, three_broker_lab};
 use ottla_lab::Lab;
 
 fn install(lab: &mut Lab, name: &str, settings: &str) {
     let path = format!("/etc/systemd/system/{name}.service");
     assert_eq!(
-        run(lab, &format!("mkdir -p /etc/systemd/system; cat > {path} <<'END'\n[Service]\n{settings}\nEND")),
+        SHELL.run(lab, &format!("mkdir -p /etc/systemd/system; cat > {path} <<'END'\n[Service]\n{settings}\nEND")),
         ""
     );
 }
 
 #[test]
 fn a_service_runs_and_restarts_as_its_unit_file_says() {
-    let lab = &mut start();
-    run(lab, &format!("{TOPICS} --create --topic t; echo first | kcat -b localhost:9092 -P -t t"));
+    let lab = &mut three_broker_lab();
+    SHELL.run(lab, &format!("{TOPICS} --create --topic t; echo first | kcat -b localhost:9092 -P -t t"));
     let command = "ExecStart=/usr/bin/kcat -b localhost:9092 -C -t t -u -f 'got %s\\\\n'";
     install(
         lab,
@@ -29,7 +29,7 @@ fn a_service_runs_and_restarts_as_its_unit_file_says() {
         "sudo systemctl start app.service; sleep 3; systemctl status app",
         &["active (running)", "Restarts: 0", "got first"],
     );
-    assert_eq!(run(lab, "ls; journalctl -u app | grep -c first"), "1\n");
+    assert_eq!(SHELL.run(lab, "ls; journalctl -u app | grep -c first"), "1\n");
     assert_eq!(lab.restart_commands(), [(0, "systemctl start app".to_owned())]);
     expect(lab, "pkill -9 kcat; sleep 4; systemctl status app", &["activating (auto-restart) (Result: signal)"]);
     // A clone restarts it at the same moment, whether or not it is traced.
@@ -38,13 +38,13 @@ fn a_service_runs_and_restarts_as_its_unit_file_says() {
     [&mut *lab, &mut quiet].into_iter().for_each(|lab| lab.run_for_ms(3000));
     assert_eq!(lab.state_hash(), quiet.state_hash());
     expect(lab, "systemctl status app", &["active (running)", "Restarts: 1", "Last exit: code=killed, signal=KILL"]);
-    assert_eq!(run(lab, "systemctl kill app; sleep 10; systemctl is-active app; echo $?"), "inactive\n3\n");
+    assert_eq!(SHELL.run(lab, "systemctl kill app; sleep 10; systemctl is-active app; echo $?"), "inactive\n3\n");
     assert_eq!(Lab::replay(&lab.journal()).unwrap().state_hash(), lab.state_hash());
 }
 
 #[test]
 fn stop_waits_and_then_kills() {
-    let lab = &mut start();
+    let lab = &mut three_broker_lab();
     install(
         lab,
         "a",
@@ -52,23 +52,23 @@ fn stop_waits_and_then_kills() {
     );
     install(lab, "b", "ExecStart=sleep 1000\nRestart=always");
     let script = "systemctl start a b; sleep 1; systemctl kill -s STOP b; systemctl stop a b; echo $SECONDS; systemctl is-active a b";
-    assert_eq!(run(lab, script), "8\nfailed\ninactive\n");
+    assert_eq!(SHELL.run(lab, script), "8\nfailed\ninactive\n");
     expect(lab, "systemctl status a; pgrep -c sleep", &["Result: timeout", "\n0\n"]);
-    assert_eq!(run(lab, "systemctl reset-failed; systemctl is-failed a"), "inactive\n");
+    assert_eq!(SHELL.run(lab, "systemctl reset-failed; systemctl is-failed a"), "inactive\n");
 }
 
 #[test]
 fn a_running_service_needs_daemon_reload() {
-    let lab = &mut start();
+    let lab = &mut three_broker_lab();
     install(lab, "a", "ExecStart=sleep 1000");
-    run(lab, "systemctl start a; sed -i s/1000/2000/ /etc/systemd/system/a.service");
+    SHELL.run(lab, "systemctl start a; sed -i s/1000/2000/ /etc/systemd/system/a.service");
     expect(lab, "systemctl restart a; pgrep -a sleep", &["sleep 1000", "changed on disk"]);
     expect(lab, "systemctl daemon-reload; systemctl restart a; pgrep -a sleep", &["sleep 2000"]);
 }
 
 #[test]
 fn broken_units_fail() {
-    let lab = &mut start();
+    let lab = &mut three_broker_lab();
     install(lab, "loop", "ExecStart=false\nRestart=always");
     install(lab, "missing", "ExecStart=/bin/nothing");
     install(lab, "lost", "ExecStart=true\nWorkingDirectory=/nowhere");

@@ -107,7 +107,7 @@ fn a_request_behind_a_failed_login_is_dropped() {
             assert_eq!((responses.len(), is_closed), expected, "{port} {password}");
         }
     }
-    let log = ok(&mut lab, "cat logs/1/server.log logs/11/server.log");
+    let log = SHELL.ok(&mut lab, "cat logs/1/server.log logs/11/server.log");
     for role in ["BROKER, nodeId=1]", "CONTROLLER, nodeId=11]"] {
         assert_contains(
             &log,
@@ -142,5 +142,5 @@ fn a_malformed_handshake_closes_only_its_connection() {
         let (responses, is_closed) = exchange(&mut lab, logged_in, &[api_versions()]);
         assert_eq!((responses.len(), is_closed), (1, false));
     }
-    assert_contains(&ok(&mut lab, "cat logs/1/server.log"), "(SSL handshake failed)");
+    assert_contains(&SHELL.ok(&mut lab, "cat logs/1/server.log"), "(SSL handshake failed)");
 }

@@ -4,16 +4,16 @@ use super::*;
 
 /// Replicates a transaction, whose markers and verification also pass between brokers.
 fn replicate(lab: &mut Lab) {
-    ok(lab, &format!("kafka-topics.sh {CLIENT} --create --topic t --partitions 3 --replication-factor 3"));
+    SHELL.ok(lab, &format!("kafka-topics.sh {CLIENT} --create --topic t --partitions 3 --replication-factor 3"));
     let produce = "kafka-producer-perf-test.sh --topic t --num-records 30 --record-size 9000 --throughput -1";
     let options = "--producer.config client.properties --producer-props bootstrap.servers=localhost:9092 acks=all";
-    ok(lab, &format!("{produce} --transactional-id x --transaction-duration-ms 9000 {options}"));
+    SHELL.ok(lab, &format!("{produce} --transactional-id x --transaction-duration-ms 9000 {options}"));
     let consume =
         "kafka-console-consumer.sh --bootstrap-server localhost:9092 --consumer.config client.properties --topic t";
     let options = "--from-beginning --isolation-level read_committed --max-messages 30 --timeout-ms 20000";
-    assert_contains(&ok(lab, &format!("{consume} {options} > /dev/null")), "total of 30 messages");
+    assert_contains(&SHELL.ok(lab, &format!("{consume} {options} > /dev/null")), "total of 30 messages");
     assert_eq!(lab.check_health(), Ok(()));
-    assert_eq!(run(lab, "grep -E 'ERROR|Failed auth' logs/*/server.log").1, "");
+    assert_eq!(SHELL.run(lab, "grep -E 'ERROR|Failed auth' logs/*/server.log"), "");
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn brokers_replicate_over_every_protocol() {
         let image = lab.cluster().broker(lab.world(), 2).unwrap().metadata().unwrap();
         assert!(image.brokers().values().all(|broker| broker.endpoints[0].security_protocol == id), "{version}");
         if version.has_zookeeper() {
-            let znode = ok(&mut lab, "zookeeper-shell.sh localhost:2181 get /brokers/ids/2");
+            let znode = SHELL.ok(&mut lab, "zookeeper-shell.sh localhost:2181 get /brokers/ids/2");
             assert_contains(&znode, &format!("{{\"{protocol}\":\"{protocol}\"}}"));
             assert_contains(&znode, "\"host\":null");
         }
@@ -46,12 +46,12 @@ fn controllers_form_a_quorum_and_fail_over_with_sasl_ssl() {
     let mut lab = start(LabConfig { controllers: 3, ..config(KafkaVersion::V4_3, 1, &settings) });
     write_client(&mut lab, "SASL_PLAINTEXT", "PLAIN", "admin");
     for id in 11..=13 {
-        ok(
+        SHELL.ok(
             &mut lab,
             &format!("fault kill {id}; kafka-topics.sh {CLIENT} --create --topic t{id}; fault start {id}; sleep 4"),
         );
     }
-    assert_eq!(ok(&mut lab, &format!("kafka-topics.sh {CLIENT} --list")), "t11\nt12\nt13\n");
+    assert_eq!(SHELL.ok(&mut lab, &format!("kafka-topics.sh {CLIENT} --list")), "t11\nt12\nt13\n");
     let image = lab.cluster().broker(lab.world(), 1).unwrap().metadata().unwrap();
     let protocols: Vec<i16> = image.controllers().values().map(|node| node.endpoints[0].security_protocol).collect();
     assert_eq!(protocols, [3; 3]);
@@ -65,14 +65,14 @@ fn controllers_form_a_quorum_and_fail_over_with_sasl_ssl() {
 fn a_follower_with_a_wrong_password_leaves_the_isr_and_says_why() {
     let mut lab = start(config(KafkaVersion::V4_3, 2, &one_listener("SASL_PLAINTEXT", "PLAIN")));
     write_client(&mut lab, "SASL_PLAINTEXT", "PLAIN", "admin");
-    ok(&mut lab, &format!("kafka-topics.sh {CLIENT} --create --topic t --replica-assignment 1:2"));
-    ok(&mut lab, "sed -i 's/password=\"admin-secret/password=\"typo/' config/server-2.properties");
-    ok(&mut lab, "fault stop 2; sleep 4; fault start 2; sleep 8");
-    assert_contains(&ok(&mut lab, &format!("kafka-topics.sh {CLIENT} --describe --topic t")), "Isr: 1\t");
+    SHELL.ok(&mut lab, &format!("kafka-topics.sh {CLIENT} --create --topic t --replica-assignment 1:2"));
+    SHELL.ok(&mut lab, "sed -i 's/password=\"admin-secret/password=\"typo/' config/server-2.properties");
+    SHELL.ok(&mut lab, "fault stop 2; sleep 4; fault start 2; sleep 8");
+    assert_contains(&SHELL.ok(&mut lab, &format!("kafka-topics.sh {CLIENT} --describe --topic t")), "Isr: 1\t");
     let line =
         "ERROR Connection to node 1 (localhost/127.0.0.1:9092) failed authentication due to: Authentication failed";
-    assert_contains(&ok(&mut lab, "cat logs/2/server.log"), line);
-    ok(
+    assert_contains(&SHELL.ok(&mut lab, "cat logs/2/server.log"), line);
+    SHELL.ok(
         &mut lab,
         "sed -i 's/typo/admin-secret/' config/server-2.properties; fault stop 2; sleep 4; fault start 2; sleep 8",
     );
@@ -96,17 +96,20 @@ fn a_combined_server_and_a_broker_that_discovers_it_log_in() {
         let own = format!("node.id={id}\nprocess.roles={roles}\nlisteners={listeners}\nlog.dirs=/data-{id}\n");
         write(&mut lab, &format!("{id}.properties"), &format!("{own}{common}{TRUST_STORE}{KEY_STORE}"));
         let user = "--add-scram 'SCRAM-SHA-256=[name=admin,password=admin-secret]'";
-        ok(&mut lab, &format!("kafka-storage.sh format -t b3R0bGEtc2VjdXJpdHktMQ -c {id}.properties {voters} {user}"));
+        SHELL.ok(
+            &mut lab,
+            &format!("kafka-storage.sh format -t b3R0bGEtc2VjdXJpdHktMQ -c {id}.properties {voters} {user}"),
+        );
         let options = "KAFKA_OPTS=-Djava.security.auth.login.config=jaas.conf";
-        ok(&mut lab, &format!("cd etc; {options} kafka-server-start.sh -daemon ../{id}.properties; sleep 8"));
+        SHELL.ok(&mut lab, &format!("cd etc; {options} kafka-server-start.sh -daemon ../{id}.properties; sleep 8"));
     }
     write_client(&mut lab, "SASL_PLAINTEXT", "SCRAM-SHA-256", "admin");
-    ok(&mut lab, &format!("kafka-topics.sh {CLIENT} --create --topic t --replication-factor 2"));
+    SHELL.ok(&mut lab, &format!("kafka-topics.sh {CLIENT} --create --topic t --replication-factor 2"));
     lab.apply(&LabInput::Sync);
     let mut lab = Lab::reopen(lab.config().clone(), lab.disk_contents(), lab.now()).unwrap();
     lab.run_for_ms(25_000);
     assert_eq!(lab.check_health(), Ok(()));
-    let settings = ok(&mut lab, &format!("kafka-configs.sh {CLIENT} --describe --all --broker 1"));
+    let settings = SHELL.ok(&mut lab, &format!("kafka-configs.sh {CLIENT} --describe --all --broker 1"));
     assert!(!settings.contains("-D"), "{settings}");
 }
 
@@ -126,30 +129,30 @@ authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer\ns
 fn a_controller_that_restarts_behind_slow_links_catches_up_and_applies_no_revoked_acl() {
     let mut lab = quorum_with_logins();
     let acl = "--cluster --allow-principal User:ada --operation All --force";
-    ok(
+    SHELL.ok(
         &mut lab,
         &format!("kafka-acls.sh {CLIENT} --add {acl}; sed s/admin/ada/g client.properties > ada.properties; sleep 3"),
     );
     let standby = lab.view().controllers.into_iter().find(|card| card.role != "leader").unwrap();
     let (id, port) = (standby.id, standby.port);
     let list = format!("kafka-acls.sh --bootstrap-controller localhost:{port} --command-config ada.properties --list");
-    assert_contains(&ok(&mut lab, &list), "User:ada");
+    assert_contains(&SHELL.ok(&mut lab, &list), "User:ada");
     // The backlog takes several fetches, and the revocation is at its end.
     let large =
         format!("kafka-acls.sh {CLIENT} --add --allow-principal User:$(printf %030000d $n) $(seq -f '--topic t%g' 20)");
-    ok(
+    SHELL.ok(
         &mut lab,
         &format!(
             "fault kill {id}; for n in $(seq 20); do {large} > /dev/null; done; kafka-acls.sh {CLIENT} --remove {acl}"
         ),
     );
     let others = (11..=13).filter(|other| *other != id);
-    others.for_each(|other| drop(ok(&mut lab, &format!("fault link {id} {other} slow 200ms"))));
-    ok(&mut lab, &format!("fault start {id}"));
+    others.for_each(|other| drop(SHELL.ok(&mut lab, &format!("fault link {id} {other} slow 200ms"))));
+    SHELL.ok(&mut lab, &format!("fault start {id}"));
     let revoked_at = lab.view().controllers.iter().map(|card| card.high_watermark).max().unwrap();
     let cluster =
         format!("kafka-cluster.sh cluster-id --bootstrap-controller localhost:{port} --config ada.properties");
-    let output = run(&mut lab, &format!("for n in $(seq 60); do timeout 2 {cluster} & sleep 0.2; done; wait")).1;
+    let output = SHELL.run(&mut lab, &format!("for n in $(seq 60); do timeout 2 {cluster} & sleep 0.2; done; wait"));
     assert!(!output.contains("Cluster ID"), "{output}");
     lab.run_for_ms(30_000);
     let card = lab.view().controllers.into_iter().find(|card| card.id == id).unwrap();

@@ -1,8 +1,6 @@
 //! Kafka's Java clients on a secured cluster, in the tools, the sample applications and the Schema Registry.
 
-use super::*;
-
-const SERVER: &str = "--bootstrap-server localhost:9092";
+use super::{common::SERVER, *};
 
 /// A cluster with an authorizer and the SCRAM users `admin`, who is a super user, and `shop`. The servers use PLAINTEXT.
 fn cluster(version: KafkaVersion) -> Lab {
@@ -18,7 +16,7 @@ fn cluster(version: KafkaVersion) -> Lab {
     let mut lab = start(config(version, 1, &settings));
     for user in ["nobody", "shop", "admin"] {
         write_client(&mut lab, "SASL_SSL", "SCRAM-SHA-256", user);
-        ok(&mut lab, &format!("cp client.properties {user}"));
+        SHELL.ok(&mut lab, &format!("cp client.properties {user}"));
     }
     lab
 }
@@ -28,17 +26,21 @@ fn each_version_reads_a_jaas_file_and_a_relative_trust_store() {
     for version in VERSIONS {
         let lab = &mut cluster(version);
         write(lab, "jaas.conf", &format!("KafkaClient {{\n  {};\n}};\n", login("SCRAM-SHA-256", "admin")));
-        ok(lab, "mkdir app; cp /etc/kafka/tls/ca.crt app; grep -v jaas admin | sed 's,/etc/kafka/tls/,,' > app/client");
+        SHELL.ok(
+            lab,
+            "mkdir app; cp /etc/kafka/tls/ca.crt app; grep -v jaas admin | sed 's,/etc/kafka/tls/,,' > app/client",
+        );
         let option = "KAFKA_OPTS='-Xmx1g -Djava.security.auth.login.config=../jaas.conf'";
         let create = format!("kafka-topics.sh {SERVER} --command-config client --create --topic t");
-        assert_contains(&run(lab, &format!("cd app; {create}")).1, "Could not find a 'KafkaClient' entry");
-        assert_contains(&ok(lab, &format!("cd app; {option} {create}")), "Created topic t.");
+        assert_contains(&SHELL.run(lab, &format!("cd app; {create}")), "Could not find a 'KafkaClient' entry");
+        assert_contains(&SHELL.ok(lab, &format!("cd app; {option} {create}")), "Created topic t.");
         let script = format!(
             "cd app; export {option}; echo tea | kafka-console-producer.sh {SERVER} --producer.config client --topic t
              kafka-console-consumer.sh {SERVER} --consumer.config client --topic t --from-beginning --max-messages 1"
         );
-        assert_contains(&ok(lab, &script), "tea\n");
-        let (code, output) = run(lab, &format!("kafka-topics.sh {SERVER} --command-config nobody --list"));
+        assert_contains(&SHELL.ok(lab, &script), "tea\n");
+        let (code, output) =
+            SHELL.run_with_code(lab, &format!("kafka-topics.sh {SERVER} --command-config nobody --list"));
         assert_eq!(code, Some(1));
         assert_contains(&output, "failed authentication due to: Authentication failed during authentication");
     }
@@ -67,7 +69,8 @@ fn each_setting_has_its_effect() {
         ("ssl.protocol=TLSv1.2\nssl.enabled.protocols=TLSv1.3", "SSL handshake failed"),
     ] {
         write(lab, "more", settings);
-        let (code, output) = run(lab, &format!("cat admin more > client.properties; kafka-topics.sh {CLIENT} --list"));
+        let (code, output) =
+            SHELL.run_with_code(lab, &format!("cat admin more > client.properties; kafka-topics.sh {CLIENT} --list"));
         assert_eq!(code, Some(1), "{settings}");
         assert_contains(&output, expected);
         assert!(!output.contains("admin-secret"), "{output}");
@@ -80,15 +83,15 @@ fn host_names_are_checked_unless_the_algorithm_is_empty() {
     let lab = &mut start(config(KafkaVersion::V4_3, 1, &settings));
     write(lab, "client.properties", &format!("security.protocol=SSL\n{TRUST_STORE}"));
     let list = format!("kafka-topics.sh {CLIENT} --list");
-    assert_contains(&run(lab, &list).1, "No subject alternative DNS name matching localhost found.");
-    ok(lab, &format!("echo ssl.endpoint.identification.algorithm= >> client.properties; {list}"));
+    assert_contains(&SHELL.run(lab, &list), "No subject alternative DNS name matching localhost found.");
+    SHELL.ok(lab, &format!("echo ssl.endpoint.identification.algorithm= >> client.properties; {list}"));
 }
 
 #[test]
 fn a_running_client_fails_once_its_acl_is_removed() {
     let lab = &mut cluster(KafkaVersion::V4_3);
     let acls = format!("kafka-acls.sh {SERVER} --command-config admin --allow-principal User:shop --force");
-    ok(
+    SHELL.ok(
         lab,
         &format!("kafka-topics.sh {CLIENT} --create --topic t; {acls} --add --consumer --producer --topic t --group g"),
     );
@@ -98,13 +101,13 @@ fn a_running_client_fails_once_its_acl_is_removed() {
              kafka-console-consumer.sh {SERVER} --command-config shop --topic t --group g --command-property group.protocol={protocol} &
              sleep 8; {acls} --remove --operation Read --topic t; wait"
         );
-        assert_contains(&ok(lab, &script), "TopicAuthorizationException: Not authorized to access topics: [t]");
+        assert_contains(&SHELL.ok(lab, &script), "TopicAuthorizationException: Not authorized to access topics: [t]");
     }
     let script = format!(
         "(echo one; sleep 3; {acls} --remove --operation Write --topic t > /dev/null; sleep 1; echo two) |
          kafka-console-producer.sh {SERVER} --command-config shop --topic t; kafka-get-offsets.sh {CLIENT} --topic t"
     );
-    let output = ok(lab, &script);
+    let output = SHELL.ok(lab, &script);
     assert_contains(&output, "TopicAuthorizationException: Not authorized to access topics: [t]");
     assert_contains(&output, "t:0:1\n");
 }
@@ -118,7 +121,7 @@ fn the_share_consumer_reports_a_refusal_at_its_timeout() {
         let command =
             format!("kafka-console-share-consumer.sh {SERVER} --command-config {user} --topic t --timeout-ms 3000");
         let started = lab.now();
-        assert_contains(&ok(lab, &command), error);
+        assert_contains(&SHELL.ok(lab, &command), error);
         assert!(lab.now() >= started.plus_millis(3000));
     }
 }
@@ -132,7 +135,7 @@ fn the_registry_and_the_avro_tools_log_in() {
         )
     };
     for (user, error) in [("nobody", "SaslAuthenticationException"), ("shop", "TopicAuthorizationException")] {
-        let (code, output) = run(lab, &format!("{}; schema-registry-start registry", configure(user)));
+        let (code, output) = SHELL.run_with_code(lab, &format!("{}; schema-registry-start registry", configure(user)));
         assert_eq!(code, Some(1), "{output}");
         assert_contains(&output, &format!("Caused by: org.apache.kafka.common.errors.{error}"));
     }
@@ -143,5 +146,5 @@ fn the_registry_and_the_avro_tools_log_in() {
            kafka-avro-console-consumer {options} --from-beginning --max-messages 1"#,
         configure("admin")
     );
-    assert_contains(&ok(lab, &script), "42\n");
+    assert_contains(&SHELL.ok(lab, &script), "42\n");
 }

@@ -2,14 +2,18 @@
 
 mod before_login;
 mod between_servers;
+#[path = "../common/mod.rs"]
+mod common;
 mod credentials;
 mod java_clients;
 mod migration;
 mod settings;
 mod startup;
 
+use common::{Shell, Wait};
 use ottla_lab::{KafkaVersion, Lab, LabConfig, parse_properties, protocol::LabInput};
 
+const SHELL: Shell = Shell::new(Wait::UntilEndOfInstant, 90_000).allow_timeout();
 const VERSIONS: [KafkaVersion; 3] = [KafkaVersion::V4_3, KafkaVersion::V3_9, KafkaVersion::V2_8];
 /// The options with which a Java tool connects to the first broker, using the file that `write_client` writes.
 const CLIENT: &str = "--bootstrap-server localhost:9092 --command-config client.properties";
@@ -50,7 +54,7 @@ fn config(version: KafkaVersion, brokers: u32, settings: &str) -> LabConfig {
 fn start(config: LabConfig) -> Lab {
     let mut lab = Lab::new(config).unwrap();
     assert_eq!(lab.start_errors().next(), None);
-    assert!(lab.settle(), "{}", run(&mut lab, "grep -A 1 -E 'WARN|ERROR|Failed' logs/*/server.log | head -30").1);
+    assert!(lab.settle(), "{}", SHELL.run(&mut lab, "grep -A 1 -E 'WARN|ERROR|Failed' logs/*/server.log | head -30"));
     lab
 }
 
@@ -61,23 +65,6 @@ fn write(lab: &mut Lab, path: &str, text: &str) {
 fn write_client(lab: &mut Lab, protocol: &str, mechanism: &str, user: &str) {
     let sasl = format!("sasl.mechanism={mechanism}\nsasl.jaas.config={};\n", login(mechanism, user));
     write(lab, "client.properties", &format!("security.protocol={protocol}\n{sasl}{TRUST_STORE}"));
-}
-
-/// Runs a script and returns its exit code and its output, including standard error.
-fn run(lab: &mut Lab, script: &str) -> (Option<u8>, String) {
-    let spawned = lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap();
-    let limit = lab.now().plus_millis(90_000);
-    while lab.exit_code(&spawned).is_none() && lab.step(limit) {}
-    lab.run_until(lab.now());
-    let (out, err) = lab.take_output(&spawned);
-    (lab.exit_code(&spawned), out + &err)
-}
-
-#[track_caller]
-fn ok(lab: &mut Lab, script: &str) -> String {
-    let (code, output) = run(lab, script);
-    assert_eq!(code, Some(0), "{script}: {output}");
-    output
 }
 
 #[track_caller]

@@ -13,7 +13,7 @@ fn outcome(server: &str, client: &str) -> String {
     assert!(lab.settle());
     let timeouts = "request.timeout.ms=1000\ndefault.api.timeout.ms=2000\n";
     write(&mut lab, "client.properties", &format!("security.protocol=SSL\n{timeouts}{TRUST_STORE}{client}"));
-    run(&mut lab, &format!("kafka-topics.sh {CLIENT} --create --topic t; cat logs/1/server.log")).1
+    SHELL.run(&mut lab, &format!("kafka-topics.sh {CLIENT} --create --topic t; cat logs/1/server.log"))
 }
 
 #[test]
@@ -63,6 +63,6 @@ fn servers_check_each_others_host_names() {
     lab.run_for_ms(3000);
     assert!(!lab.is_ready());
     let line = "[RaftManager id=1] Connection to node 11 (localhost/127.0.0.1:9192) failed authentication due to: SSL handshake";
-    assert_contains(&ok(&mut lab, "cat logs/1/server.log"), line);
+    assert_contains(&SHELL.ok(&mut lab, "cat logs/1/server.log"), line);
     start(config(KafkaVersion::V4_3, 1, &(settings + "ssl.endpoint.identification.algorithm=\nssl.protocol=TLSv1.2")));
 }

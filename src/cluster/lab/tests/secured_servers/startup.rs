@@ -42,8 +42,9 @@ fn the_form_accepts_a_secured_cluster_and_explains_mistakes() {
 #[test]
 fn a_secured_listener_ends_the_default_of_the_controller_listener() {
     let mut lab = start(config(KafkaVersion::V4_3, 1, ""));
-    ok(&mut lab, "sed -i '/^listeners=/s|$|,SSL://:9292|' config/server.properties");
-    let (code, output) = run(&mut lab, "fault stop 1; sleep 3; kafka-server-start.sh config/server.properties");
+    SHELL.ok(&mut lab, "sed -i '/^listeners=/s|$|,SSL://:9292|' config/server.properties");
+    let (code, output) =
+        SHELL.run_with_code(&mut lab, "fault stop 1; sleep 3; kafka-server-start.sh config/server.properties");
     assert_eq!(code, Some(1));
     assert_contains(&output, "Controller listener with name CONTROLLER defined in controller.listener.names not found");
 }
@@ -53,13 +54,13 @@ fn secrets_are_not_described_or_exported() {
     for version in VERSIONS {
         let mut lab = start(config(version, 1, &one_listener("SASL_SSL", "SCRAM-SHA-256")));
         write_client(&mut lab, "SASL_SSL", "SCRAM-SHA-256", "admin");
-        let all = ok(&mut lab, &format!("kafka-configs.sh {CLIENT} --describe --all --broker 1"));
+        let all = SHELL.ok(&mut lab, &format!("kafka-configs.sh {CLIENT} --describe --all --broker 1"));
         assert_contains(&all, "listener.name.sasl_ssl.scram-sha-256.sasl.jaas.config=null sensitive=true");
         assert_contains(&all, "listener.name.sasl_ssl.sasl.enabled.mechanisms=SCRAM-SHA-256 sensitive=false");
         let files = lab.export().unwrap();
         let exported: String = files.iter().map(|file| String::from_utf8_lossy(&file.data)).collect();
         assert_contains(&exported, "TLS, SASL and the authorizer were not exported");
-        let stored = ok(&mut lab, "cat config/server.properties");
+        let stored = SHELL.ok(&mut lab, "cat config/server.properties");
         assert!(!(all + &exported).contains("admin-secret") && !stored.contains("ottla.scram"));
     }
 }
@@ -76,8 +77,10 @@ fn dynamic_updates_of_security_are_refused() {
             "listeners=PLAINTEXT://:9092",
         ];
         for change in changes {
-            let (code, output) =
-                run(&mut lab, &format!("kafka-configs.sh {CLIENT} --alter --broker 1 --add-config {change}"));
+            let (code, output) = SHELL.run_with_code(
+                &mut lab,
+                &format!("kafka-configs.sh {CLIENT} --alter --broker 1 --add-config {change}"),
+            );
             assert_eq!(code, Some(1), "{change}");
             assert_contains(&output, "Change server.properties and restart the server.");
         }

@@ -1,15 +1,19 @@
 //! Tests of the Kafka Streams runtime on a full cluster, with commands that a user could type.
 
+#[path = "../common/mod.rs"]
+mod common;
 mod failover;
 mod launcher;
 mod processing;
 mod recovery;
 mod windows;
 
-use ottla_lab::{Lab, LabConfig, protocol::LabInput};
+use common::{Shell, Wait, single_broker_lab};
+use ottla_lab::Lab;
 use ottla_view::streams::{InstanceState, StreamsInstance, TaskRow};
 use ottla_world::Pid;
 
+const SHELL: Shell = Shell::new(Wait::UntilExit, 120_000);
 const EXACTLY_ONCE: &str = "processing.guarantee=exactly_once_v2";
 
 #[derive(Clone)]
@@ -18,8 +22,7 @@ struct Fixture(Lab);
 impl Fixture {
     /// Starts one broker and creates `topics`.
     fn new(topics: &str, partitions: u32) -> Fixture {
-        let mut lab = Fixture(Lab::new(LabConfig { brokers: 1, controllers: 1, ..LabConfig::default() }).unwrap());
-        assert!(lab.0.settle());
+        let mut lab = Fixture(single_broker_lab());
         let create = format!("kafka-topics.sh --bootstrap-server localhost:9092 --create --partitions {partitions}");
         lab.run(&format!("for topic in {topics}; do {create} --topic $topic; done"));
         lab
@@ -27,10 +30,7 @@ impl Fixture {
 
     /// Runs a script to completion and returns its output.
     fn run(&mut self, script: &str) -> String {
-        let spawned = self.0.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).unwrap();
-        self.until(|lab| lab.0.exit_code(&spawned).is_some());
-        let (stdout, stderr) = self.0.take_output(&spawned);
-        stdout + &stderr
+        SHELL.run(&mut self.0, script)
     }
 
     #[track_caller]

@@ -1,8 +1,6 @@
 //! Failed sends, failed joins, deleted topics and copied state.
 
-use super::Fixture;
-
-const SERVER: &str = "--bootstrap-server localhost:9092";
+use super::{Fixture, common::SERVER};
 
 #[test]
 fn a_metadata_timeout_is_retried_without_processing_twice() {
