@@ -1,4 +1,5 @@
-//! All suites of this folder as one program, which is linked once; each runs alone by its own name: `--test last_run`.
+//! All test suites in this folder as one binary, so that they are linked once. Each can also run alone by name, such as
+//! `--test last_run`.
 
 #[path = "deprecated_names.rs"]
 mod deprecated_names;

@@ -1,4 +1,4 @@
-//! The run that an engine died of is in the window's hands, whole.
+//! After an engine crash, the window has the complete journal for the crash report.
 #![cfg(not(target_arch = "wasm32"))]
 
 use ottla::{engine::Engine, last_run::LastRun};
@@ -6,7 +6,7 @@ use ottla_lab::{Lab, LabJournal, protocol::LabInput};
 use ottla_view::messages::{InputRequest, Request};
 
 #[test]
-fn the_input_that_an_engine_died_of_is_in_the_file() {
+fn the_crash_report_includes_the_input_that_crashed_the_engine() {
     let mut engine = Engine::open(None, None).unwrap();
     let mut run = LastRun::default();
     assert_eq!(run.file("nothing was opened"), None);
@@ -18,7 +18,7 @@ fn the_input_that_an_engine_died_of_is_in_the_file() {
     engine.handle_request(&first).iter().for_each(|message| run.record(message));
     (0..30).for_each(|_| engine.advance(100_000).iter().for_each(|message| run.record(message)));
     let (before, hash) = (engine.lab().now(), engine.lab().state_hash());
-    // The second one is told, and never done.
+    // The second input is announced to the window but never applied.
     engine.before_request(&typed("fault kill 2")).iter().for_each(|message| run.record(message));
 
     let text = run.file("index out of bounds").unwrap();
@@ -26,9 +26,9 @@ fn the_input_that_an_engine_died_of_is_in_the_file() {
     let end = journal.entries.pop().unwrap();
     assert_eq!(end.input, LabInput::Died { words: "index out of bounds".into() });
     assert!(end.at > before);
-    let died_of = journal.entries.pop().unwrap();
-    assert_eq!((died_of.at, InputRequest::Apply(died_of.input).into()), (before, typed("fault kill 2")));
-    let mut again = Lab::replay(&journal).unwrap();
-    again.run_until(before);
-    assert_eq!(again.state_hash(), hash, "what led to it is whole");
+    let fatal = journal.entries.pop().unwrap();
+    assert_eq!((fatal.at, InputRequest::Apply(fatal.input).into()), (before, typed("fault kill 2")));
+    let mut replayed = Lab::replay(&journal).unwrap();
+    replayed.run_until(before);
+    assert_eq!(replayed.state_hash(), hash, "the inputs before the crash are complete");
 }

@@ -1,8 +1,8 @@
-//! A run is data: a journal replays to the same state, here and in the browser.
+//! A journal replays to the same state, natively and in the browser.
 //!
 //! `tests/journals/first-lab.journal` is a run and `first-lab.hash` its state hash; `tests/browser` replays the same file in
-//! Chromium. `UPDATE=1 cargo test --test replay` writes both anew after the engine changed. `tests/stored/journal-1` is what was kept
-//! by an earlier version and is never written again.
+//! Chromium. `UPDATE=1 cargo test --test replay` regenerates both after an intended change of the engine.
+//! `tests/stored/journal-1` was saved by an earlier version and is never regenerated.
 #![cfg(not(target_arch = "wasm32"))]
 
 use ottla_lab::{
@@ -16,7 +16,7 @@ fn file(name: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/journals").join(name)
 }
 
-/// Topic, records, a dead leader, more records, a power cut, a return.
+/// A run that produces and consumes while one broker is killed, another loses power, and both restart.
 fn run() -> Lab {
     let mut lab = Lab::new(LabConfig { seed: 7, ..LabConfig::default() }).unwrap();
     lab.settle();
@@ -50,12 +50,12 @@ fn run() -> Lab {
 fn a_replay_ends_in_the_same_state() {
     let lab = run();
     let text = lab.journal().to_text();
-    let again = Lab::replay(&LabJournal::parse(&text).unwrap()).unwrap();
-    assert_eq!(again.state_hash(), lab.state_hash());
+    let replayed = Lab::replay(&LabJournal::parse(&text).unwrap()).unwrap();
+    assert_eq!(replayed.state_hash(), lab.state_hash());
 }
 
 #[test]
-fn the_kept_journal_ends_in_the_kept_state() {
+fn the_pinned_journal_replays_to_the_pinned_hash() {
     if std::env::var_os("UPDATE").is_some() {
         fs::create_dir_all(file("")).unwrap();
         let lab = run();
@@ -64,17 +64,17 @@ fn the_kept_journal_ends_in_the_kept_state() {
     }
     let journal = LabJournal::parse(&fs::read_to_string(file("first-lab.journal")).unwrap()).unwrap();
     let hash = Lab::replay(&journal).unwrap().state_hash();
-    let kept = fs::read_to_string(file("first-lab.hash")).unwrap();
-    assert_eq!(format!("{hash:016x}"), kept.trim(), "UPDATE=1 rewrites it after an intended change of the engine");
+    let stored = fs::read_to_string(file("first-lab.hash")).unwrap();
+    assert_eq!(format!("{hash:016x}"), stored.trim(), "UPDATE=1 rewrites it after an intended change of the engine");
 }
 
-/// What a person has on disk: made by any version, saved by any editor.
+/// A user's file may come from any version, and an editor may have changed its encoding and line endings.
 #[test]
 fn journals_of_other_versions_open() {
-    let kept = fs::read_to_string(file("../stored/journal-1/first-lab.journal")).unwrap();
+    let stored = fs::read_to_string(file("../stored/journal-1/first-lab.journal")).unwrap();
     let (engine, other) = (r#""engine":"0.1.0""#, r#""engine":"0.0.9""#);
-    assert!(kept.contains(engine));
-    let saved = kept.replacen(engine, other, 1).replace('\n', "\r\n") + "\r\n\r\n";
+    assert!(stored.contains(engine));
+    let saved = stored.replacen(engine, other, 1).replace('\n', "\r\n") + "\r\n\r\n";
     let bytes: Vec<u8> = format!("\u{feff}{saved}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let journal = LabJournal::parse(&text_of(&bytes).unwrap()).unwrap();
     assert_eq!(journal.header.other_version(), Some("0.0.9"));

@@ -1,4 +1,4 @@
-//! What earlier releases stored opens whole: `tests/stored` holds it, by format.
+//! The data of earlier releases opens without loss. The samples are in `tests/stored`.
 #![cfg(not(target_arch = "wasm32"))]
 
 use base64::{Engine as _, engine::general_purpose::STANDARD};
@@ -18,19 +18,19 @@ use std::{
     path::{Path, PathBuf},
 };
 
-fn stored(name: &str) -> PathBuf {
+fn sample_path(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/stored").join(name)
 }
 
 /// A lab of format 1, from a copy of the page's database.
-fn first_lab(lab: &str) -> StoredLab {
-    let page: Value = serde_json::from_str(&fs::read_to_string(stored("page-1.json")).unwrap()).unwrap();
+fn format_1_lab(lab: &str) -> StoredLab {
+    let page: Value = serde_json::from_str(&fs::read_to_string(sample_path("page-1.json")).unwrap()).unwrap();
     let rows = |store: &str| page["stores"][store].as_array().unwrap().clone();
-    let of = |row: &Value| row[0][0] == lab;
+    let is_in_lab = |row: &Value| row[0][0] == lab;
     let name = |row: &Value, at: usize| row[0][at].as_str().unwrap().to_owned();
     let files: Vec<Format1File> = rows("files")
         .iter()
-        .filter(|row| of(row))
+        .filter(|row| is_in_lab(row))
         .map(|file| {
             let extents = rows("extents").into_iter().filter(|row| (0..3).all(|part| row[0][part] == file[0][part]));
             let extent = |row: Value| {
@@ -49,8 +49,8 @@ fn first_lab(lab: &str) -> StoredLab {
     format_1::read(meta[1].as_str().unwrap(), &files).unwrap()
 }
 
-/// Types a line and gives what the terminal shows within so many seconds.
-fn typed(engine: &mut Engine, line: &str, seconds: u32) -> String {
+/// Types a line and returns the terminal output of the next `seconds`.
+fn type_line(engine: &mut Engine, line: &str, seconds: u32) -> String {
     let mut messages =
         engine.handle_request(&InputRequest::Apply(LabInput::Type { terminal: 0, text: line.to_owned() }).into());
     (0..seconds * 10).for_each(|_| messages.extend(engine.advance(100_000)));
@@ -62,32 +62,33 @@ fn typed(engine: &mut Engine, line: &str, seconds: u32) -> String {
 const CONSUME: &str = "kafka-console-consumer.sh --bootstrap-server localhost:9092 --from-beginning --timeout-ms 4000";
 
 #[test]
-fn labs_of_the_page_in_format_1() {
-    let mut sandbox = Engine::open(None, Some(&first_lab("sandbox"))).unwrap();
-    let text = typed(&mut sandbox, &format!("{CONSUME} --topic orders | sort -n -k 2 | tail -n 1"), 15);
+fn format_1_labs_have_their_records_offsets_and_goals() {
+    let mut sandbox = Engine::open(None, Some(&format_1_lab("sandbox"))).unwrap();
+    let text = type_line(&mut sandbox, &format!("{CONSUME} --topic orders | sort -n -k 2 | tail -n 1"), 15);
     assert!(text.contains("order 600 x") && text.contains("Processed a total of 600 messages"), "{text}");
     let group = "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --offsets --group billing";
-    let text = typed(&mut sandbox, &format!("{group} | awk '{{ sum += $4 }} END {{ print \"committed\", sum }}'"), 8);
+    let text =
+        type_line(&mut sandbox, &format!("{group} | awk '{{ sum += $4 }} END {{ print \"committed\", sum }}'"), 8);
     assert!(text.contains("committed 600"), "{text}");
 
-    let unchanged = ottla_lesson::LessonDefinition::load(&stored("b91c27ce/lessons/first-records.md")).unwrap();
+    let unchanged = ottla_lesson::LessonDefinition::load(&sample_path("b91c27ce/lessons/first-records.md")).unwrap();
     let mut lesson =
-        Engine::open_lesson(Some(unchanged), Some(&first_lab("first-records")), Default::default()).unwrap();
+        Engine::open_lesson(Some(unchanged), Some(&format_1_lab("first-records")), Default::default()).unwrap();
     let goals = lesson
         .initial_updates()
         .into_iter()
         .find_map(|m| if let Update::Lesson(LessonUpdate::Goals(all)) = m { Some(all) } else { None });
     assert!(goals.unwrap().iter().any(|goal| goal.done));
-    let text = typed(&mut lesson, &format!("{CONSUME} --topic greetings"), 15);
+    let text = type_line(&mut lesson, &format!("{CONSUME} --topic greetings"), 15);
     assert!(text.contains("hello\nworld\n"), "{text}");
 }
 
-fn read_below(dir: &Path, prefix: &str, files: &mut BTreeMap<String, Vec<u8>>) {
+fn read_recursively(dir: &Path, prefix: &str, files: &mut BTreeMap<String, Vec<u8>>) {
     for entry in fs::read_dir(dir).unwrap() {
         let path = entry.unwrap().path();
         let name = format!("{prefix}{}", path.file_name().unwrap().to_str().unwrap());
         if path.is_dir() {
-            read_below(&path, &format!("{name}/"), files);
+            read_recursively(&path, &format!("{name}/"), files);
         } else {
             files.insert(name, fs::read(&path).unwrap());
         }
@@ -96,35 +97,35 @@ fn read_below(dir: &Path, prefix: &str, files: &mut BTreeMap<String, Vec<u8>>) {
 
 /// `ottla serve --data`, format 1.
 #[test]
-fn the_disks_of_a_server_in_format_1() {
-    let mut lab = server("serve-1");
+fn a_format_1_data_directory_has_its_records() {
+    let mut lab = restore_server("serve-1");
     let consume = CONSUME.replace("9092", "19092");
-    let reader = lab.spawn_script(&format!("{consume} --topic orders | wc -l"), None);
+    let consumer = lab.spawn_script(&format!("{consume} --topic orders | wc -l"), None);
     lab.run_for_ms(15_000);
-    let (lines, errors) = lab.take_output(&reader);
+    let (lines, errors) = lab.take_output(&consumer);
     assert_eq!(lines.trim(), "500", "{errors}");
 }
 
 /// `ottla serve --data` of the release that introduced format 2 for the page.
 #[test]
-fn the_disks_of_a_server_beside_format_2() {
-    let mut lab = server("serve-2");
+fn a_later_data_directory_has_its_records_and_offsets() {
+    let mut lab = restore_server("serve-2");
     let consume = CONSUME.replace("9092", "29392");
     let describe = "kafka-consumer-groups.sh --bootstrap-server localhost:29392 --describe --group billing";
     let script = format!("{consume} --topic orders | wc -l; {describe} | awk '/orders/ {{ print $4 }}'");
-    let reader = lab.spawn_script(&script, None);
+    let consumer = lab.spawn_script(&script, None);
     lab.run_for_ms(25_000);
-    let (lines, errors) = lab.take_output(&reader);
+    let (lines, errors) = lab.take_output(&consumer);
     assert_eq!(lines, "200\n100\n100\n", "{errors}");
 }
 
-fn server(name: &str) -> Lab {
-    let dir = stored(name);
-    let described: Value = serde_json::from_str(&fs::read_to_string(dir.join("ottla-cluster.json")).unwrap()).unwrap();
-    let config = serde_json::from_value(described["cluster"].clone()).unwrap();
+fn restore_server(name: &str) -> Lab {
+    let dir = sample_path(name);
+    let metadata: Value = serde_json::from_str(&fs::read_to_string(dir.join("ottla-cluster.json")).unwrap()).unwrap();
+    let config = serde_json::from_value(metadata["cluster"].clone()).unwrap();
     let mut disks = DiskFiles::new();
     for host in ["broker-1", "broker-2", "broker-3", "controller-11", "controller-12", "controller-13"] {
-        read_below(&dir.join(host), "", disks.entry(host.to_owned()).or_default());
+        read_recursively(&dir.join(host), "", disks.entry(host.to_owned()).or_default());
     }
     let mut lab = Lab::restore(config, &disks, ottla_world::Time::from_millis(60_000)).unwrap();
     assert!(lab.settle());
@@ -132,11 +133,11 @@ fn server(name: &str) -> Lab {
 }
 
 #[test]
-fn a_run_as_a_link_in_form_1() {
-    let link = fs::read_to_string(stored("link-1.txt")).unwrap();
-    let (mut engine, arrival) = Engine::open_link(link.split_once("#/run/").unwrap().1).unwrap();
+fn a_format_1_link_opens_with_its_caption_and_inputs() {
+    let link = fs::read_to_string(sample_path("link-1.txt")).unwrap();
+    let (mut engine, target) = Engine::open_link(link.split_once("#/run/").unwrap().1).unwrap();
     engine.initial_updates();
-    let shown = engine.link_updates(arrival);
+    let shown = engine.link_updates(target);
     assert_eq!(shown[0], HistoryUpdate::Linked { says: "A tip is lost.".into(), lesson: Some("acks".into()) }.into());
     let view = engine.lab().view();
     assert!(view.now_us > 10_000_000 && view.topics.iter().any(|topic| topic.name == "tips"), "{}", view.now_us);

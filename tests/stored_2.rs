@@ -1,4 +1,4 @@
-//! The samples of format 2 in `tests/stored` open whole, and the lesson files of that release still play.
+//! The samples of format 2 in `tests/stored` open without loss, and the lesson files of that release still play.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "stored_2/b91c27ce.rs"]
@@ -48,18 +48,18 @@ fn stored_lesson(id: &str) -> LessonDefinition {
     if path.exists() { LessonDefinition::load(&path) } else { LessonDefinition::played(id) }.unwrap()
 }
 
-/// Reopens a lab, by replay or from its disks, and returns the engine with its greeting.
+/// Reopens a lab, by replay or from its disks, and returns the engine with its initial updates.
 fn reopen(page: &str, lesson: Option<&str>, replays: bool) -> (Engine, Vec<Update>) {
     reopen_from(&database(page), lesson.map(stored_lesson), replays)
 }
 
 fn reopen_from(store: &MemoryStore, lesson: Option<LessonDefinition>, replays: bool) -> (Engine, Vec<Update>) {
     let lab = lesson.as_ref().map_or("sandbox", |lesson| &lesson.id);
-    let (place, kept) = store.open(lab).unwrap();
+    let (slot, stored) = store.open(lab).unwrap();
     let values = RunValues::read(lab, |key| store.values.get(&key).cloned());
-    let mut engine = Engine::reopen_lesson(lesson, &kept, place, &values, Replay::Until(&mut || !replays)).unwrap();
-    let greeting = engine.initial_updates();
-    (engine, greeting)
+    let mut engine = Engine::reopen_lesson(lesson, &stored, slot, &values, Replay::Until(&mut || !replays)).unwrap();
+    let updates = engine.initial_updates();
+    (engine, updates)
 }
 
 /// The standard output of a script in a copy of the lab.
@@ -77,13 +77,13 @@ fn records(lab: &Lab, topic: &str) -> String {
 #[test]
 fn the_sandbox_has_its_records_offsets_and_branch() {
     for replays in [true, false] {
-        let (mut engine, greeting) = reopen("page-2.json", None, replays);
+        let (mut engine, updates) = reopen("page-2.json", None, replays);
         let orders = records(engine.lab(), "orders");
         assert!(orders.lines().count() == 600 && orders.contains("order 600 x"), "{orders}");
         let describe = format!("kafka-consumer-groups.sh {SERVER} --describe --group billing");
         assert_eq!(output(engine.lab(), &format!("{describe} | awk '/orders/ {{ print $4 }}'")), "600\n");
 
-        let branches = greeting
+        let branches = updates
             .iter()
             .find_map(|m| if let Update::History(HistoryUpdate::OtherRuns(runs)) = m { Some(runs) } else { None });
         engine.handle_request(&HistoryRequest::GoOnWith { run: branches.unwrap()[0].id }.into());
@@ -94,20 +94,20 @@ fn the_sandbox_has_its_records_offsets_and_branch() {
 #[test]
 fn the_lesson_has_its_records_goals_and_terminals() {
     for replays in [true, false] {
-        let (engine, greeting) = reopen("page-2.json", Some("acks"), replays);
+        let (engine, updates) = reopen("page-2.json", Some("acks"), replays);
         assert_eq!(records(engine.lab(), "payments"), "table four\ntable five\n");
-        let goals = greeting
+        let goals = updates
             .iter()
             .find_map(|m| if let Update::Lesson(LessonUpdate::Goals(goals)) = m { Some(goals) } else { None });
         assert!(goals.unwrap().iter().any(|goal| goal.id == "lost" && goal.done));
-        let text = greeting.iter().find_map(|message| match message {
+        let text = updates.iter().find_map(|message| match message {
             Update::History(HistoryUpdate::Resumed { terminals, .. })
             | Update::Terminal(TerminalUpdate::Past { terminals, .. }) => Some(terminals),
             _ => None,
         });
         assert!(text.unwrap().iter().any(|chunk| chunk.text.contains("fault kill 1")));
-        // An engine that has changed since may recover from the disks. If it does not say so, the run must be whole.
-        if !greeting.iter().any(|m| matches!(m, Update::Session(SessionUpdate::Notice(Notice::Recovered { .. })))) {
+        // An engine that has changed since may recover from the disks. Without that notice, the run must have been replayed.
+        if !updates.iter().any(|m| matches!(m, Update::Session(SessionUpdate::Notice(Notice::Recovered { .. })))) {
             let lab = engine.lab();
             assert!(replays && !lab.node_is_alive(1));
             assert_eq!((lab.view().ledger.lost, lab.running().iter().flatten().count()), (1, 2));
@@ -118,9 +118,9 @@ fn the_lesson_has_its_records_goals_and_terminals() {
 #[test]
 fn the_journal_and_the_link_lose_the_same_record() {
     let journal = Lab::replay(&LabJournal::parse(&sample("journal-2/acks.journal")).unwrap()).unwrap();
-    let (mut engine, arrival) = Engine::open_link(sample("link-2.txt").split_once("#/run/").unwrap().1).unwrap();
+    let (mut engine, target) = Engine::open_link(sample("link-2.txt").split_once("#/run/").unwrap().1).unwrap();
     engine.initial_updates();
-    let shown = engine.link_updates(arrival);
+    let shown = engine.link_updates(target);
     assert!(
         matches!(&shown[0], Update::History(HistoryUpdate::Linked { lesson: Some(lesson), .. }) if lesson == "acks")
     );
@@ -177,7 +177,7 @@ fn a_link_without_a_history_hash_has_its_recorded_outcome() {
 }
 
 #[test]
-fn the_lesson_files_parse_and_their_solutions_win() {
+fn the_lesson_files_parse_and_their_solutions_reach_all_goals() {
     let format_2 = ["first-records", "offsets", "acks", "groups", "on-call-2"].map(|id| format!("lessons-2/{id}.md"));
     let b91c27ce = ["first-records", "log-between", "acks"].map(|id| format!("b91c27ce/lessons/{id}.md"));
     for id in format_2.iter().chain(&b91c27ce) {

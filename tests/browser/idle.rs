@@ -1,5 +1,5 @@
-//! A cluster that nobody uses, in the browser: it stays as it is, and how fast its time can run is printed (`cargo xtask
-//! bench-wasm` for the page's own optimization). Included by the tests of the worker.
+//! Checks that an idle cluster is stable in the browser, and prints its simulation speed.
+//! `cargo xtask bench-wasm` measures an optimized build. `worker.rs` includes this module.
 
 use ottla_lab::{Lab, LabConfig};
 use wasm_bindgen::JsCast;
@@ -11,14 +11,14 @@ fn now_ms() -> f64 {
 }
 
 #[wasm_bindgen_test]
-fn an_idle_cluster_stays_as_it_is() {
+fn an_idle_cluster_has_no_elections_and_no_fenced_brokers() {
     let mut lab = Lab::new(LabConfig::default()).expect("a lab");
     assert!(lab.settle());
     lab.run_for_ms(5_000);
     let epochs = |lab: &Lab| lab.view().controllers.iter().map(|card| card.epoch).collect::<Vec<_>>();
     let before = epochs(&lab);
     let seconds = if cfg!(debug_assertions) { 30 } else { 3_600 };
-    // The browser compiles what runs often a second time, and better, while it runs: the first figure is of a page just opened.
+    // The browser optimizes hot code while it runs, so the second measurement is faster.
     for when in ["just loaded", "warm"] {
         let started = now_ms();
         lab.run_for_ms(seconds * 1000);

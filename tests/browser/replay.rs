@@ -1,4 +1,4 @@
-//! A kept journal ends in the same state in the browser as natively. Included by the tests of the worker.
+//! The pinned journal ends in the same state in the browser as natively. `worker.rs` includes this module.
 
 use ottla_lab::{Lab, LabJournal};
 use wasm_bindgen_test::wasm_bindgen_test;

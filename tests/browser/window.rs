@@ -1,4 +1,4 @@
-//! What the page's machinery does in a window. Natively there is nothing to test here.
+//! The browser tests that run in a window. Natively there is nothing to test here.
 #![cfg(target_arch = "wasm32")]
 
 mod common;

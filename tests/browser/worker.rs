@@ -1,4 +1,4 @@
-//! What the page's machinery does in a dedicated worker. Natively there is nothing to test here.
+//! The browser tests that run in a dedicated worker. Natively there is nothing to test here.
 #![cfg(target_arch = "wasm32")]
 
 mod common;

@@ -1,4 +1,4 @@
-//! The lock that keeps a second tab off the lab.
+//! The lock that gives one tab at a time the storage.
 
 use std::{cell::Cell, rc::Rc};
 
@@ -7,7 +7,7 @@ use ottla::tab_lock::{Claim, claim};
 use wasm_bindgen_test::wasm_bindgen_test;
 
 #[wasm_bindgen_test]
-async fn one_holds_it_until_it_is_dropped() {
+async fn a_lock_is_exclusive_until_it_is_dropped() {
     let first = claim("drop", false, || panic!("not taken over")).await;
     assert!(matches!(first, Claim::Granted(_)));
     assert!(matches!(claim("drop", false, || ()).await, Claim::Taken));
@@ -18,10 +18,10 @@ async fn one_holds_it_until_it_is_dropped() {
 }
 
 #[wasm_bindgen_test]
-async fn who_loses_it_is_told() {
+async fn the_holder_is_notified_when_its_lock_is_stolen() {
     let lost = Rc::new(Cell::new(false));
-    let told = lost.clone();
-    let first = claim("steal", false, move || told.set(true)).await;
+    let flag = lost.clone();
+    let first = claim("steal", false, move || flag.set(true)).await;
     assert!(matches!(first, Claim::Granted(_)));
     let second = claim("steal", true, || ()).await;
     assert!(matches!(second, Claim::Granted(_)));

@@ -1,4 +1,4 @@
-//! What holds in a window and in a worker alike.
+//! Tests that run both in a window and in a worker.
 
 mod locks;
 mod store;

@@ -4,7 +4,7 @@ use gloo_timers::future::TimeoutFuture;
 use ottla::store::{LabKey, Store, StoreError, StoreOp};
 use wasm_bindgen_test::wasm_bindgen_test;
 
-async fn fresh(name: &str) -> (Store, u64) {
+async fn empty_store(name: &str) -> (Store, u64) {
     Store::delete_named(name).await.unwrap();
     let store = Store::open_named(name).await.unwrap();
     let writer = store.claim().await.unwrap();
@@ -24,9 +24,9 @@ fn record(text: &str) -> StoreOp {
 }
 
 async fn chunks(store: &Store, lab: u32) -> Vec<u8> {
-    let mut firsts = Vec::new();
-    store.chunks(lab, |chunk| firsts.push(chunk.get_index(0))).await.unwrap();
-    firsts
+    let mut first_bytes = Vec::new();
+    store.chunks(lab, |chunk| first_bytes.push(chunk.get_index(0))).await.unwrap();
+    first_bytes
 }
 
 async fn blocks(store: &Store, lab: u32) -> Vec<u8> {
@@ -34,8 +34,8 @@ async fn blocks(store: &Store, lab: u32) -> Vec<u8> {
 }
 
 #[wasm_bindgen_test]
-async fn labs_survive_a_reopening_apart_from_each_other() {
-    let (store, writer) = fresh("reopen").await;
+async fn labs_are_stored_separately_and_survive_reopening() {
+    let (store, writer) = empty_store("reopen").await;
     // More chunks than are read at once.
     store.commit(writer, 1, &(0..300).map(|n| chunk(n % 250 + 1)).collect::<Vec<_>>()).await.unwrap();
     store.commit(writer, 1, &[block(1), block(2), block(3), record("one")]).await.unwrap();
@@ -59,8 +59,8 @@ async fn labs_survive_a_reopening_apart_from_each_other() {
 }
 
 #[wasm_bindgen_test]
-async fn who_claimed_last_writes_and_nobody_else() {
-    let (one, first) = fresh("writer").await;
+async fn only_the_latest_claim_can_write() {
+    let (one, first) = empty_store("writer").await;
     one.commit(first, 1, &[record("a")]).await.unwrap();
     let other = Store::open_named("writer").await.unwrap();
     let second = other.claim().await.unwrap();
@@ -73,8 +73,8 @@ async fn who_claimed_last_writes_and_nobody_else() {
 }
 
 #[wasm_bindgen_test]
-async fn values_are_kept_by_name() {
-    let (store, writer) = fresh("values").await;
+async fn named_values_are_stored_replaced_and_deleted() {
+    let (store, writer) = empty_store("values").await;
     let put = |value: &str| StoreOp::Put { key: "theme".into(), value: value.into() };
     assert_eq!(store.value("theme").await.unwrap(), None);
     store.commit(writer, 0, &[put("dark"), put("light")]).await.unwrap();
@@ -84,8 +84,8 @@ async fn values_are_kept_by_name() {
 }
 
 #[wasm_bindgen_test]
-async fn a_connection_gives_way_and_says_so() {
-    let (old, writer) = fresh("giveway").await;
+async fn deleting_the_database_closes_its_connections() {
+    let (old, writer) = empty_store("giveway").await;
     old.commit(writer, 1, &[record("x")]).await.unwrap();
     // Deleting needs every connection closed: `old` closes itself.
     Store::delete_named("giveway").await.unwrap();

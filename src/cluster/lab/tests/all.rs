@@ -10,8 +10,6 @@ mod applications;
 mod avro_tools;
 #[path = "boot.rs"]
 mod boot;
-#[path = "by_hand.rs"]
-mod by_hand;
 #[path = "clients.rs"]
 mod clients;
 #[path = "cluster_spec.rs"]
@@ -24,6 +22,8 @@ mod connect_cluster;
 mod connect_tasks;
 #[path = "console.rs"]
 mod console;
+#[path = "disk_budget.rs"]
+mod disk_budget;
 #[path = "export.rs"]
 mod export;
 #[path = "facts.rs"]
@@ -44,14 +44,12 @@ mod ledger;
 mod listeners;
 #[path = "live.rs"]
 mod live;
+#[path = "manual_start.rs"]
+mod manual_start;
 #[path = "metrics.rs"]
 mod metrics;
-#[path = "pictures.rs"]
-mod pictures;
 #[path = "request_faults.rs"]
 mod request_faults;
-#[path = "room.rs"]
-mod room;
 #[path = "schema_registry.rs"]
 mod schema_registry;
 #[path = "secured_servers/main.rs"]
@@ -72,14 +70,16 @@ mod starts;
 mod streams;
 #[path = "streams_runtime/main.rs"]
 mod streams_runtime;
-#[path = "times.rs"]
-mod times;
+#[path = "timing.rs"]
+mod timing;
 #[path = "tutorials.rs"]
 mod tutorials;
 #[path = "typing.rs"]
 mod typing;
 #[path = "uploads.rs"]
 mod uploads;
+#[path = "views.rs"]
+mod views;
 #[path = "why.rs"]
 mod why;
 #[path = "xray.rs"]

@@ -19,16 +19,16 @@ fn lab_with_orders() -> Lab {
 }
 
 /// How often each order is in the ledger.
-fn booked(lab: &Lab) -> String {
+fn ledger_counts(lab: &Lab) -> String {
     let pids = lab.world().processes().map(|info| info.pid);
     let ledger = pids.filter_map(|pid| lab.world().process::<LedgerServer>(pid)).next().expect("a ledger");
     let entries = ledger.resource().entries();
-    let times = |order: u32| entries.iter().filter(|entry| entry.order == order.to_string()).count().to_string();
-    (1..=6).map(times).collect()
+    let count = |order: u32| entries.iter().filter(|entry| entry.order == order.to_string()).count().to_string();
+    (1..=6).map(count).collect()
 }
 
 #[test]
-fn a_crash_repeats_or_loses_what_was_not_committed_or_not_done() {
+fn a_crash_duplicates_uncommitted_orders_and_loses_committed_unprocessed_ones() {
     // The arguments, each order's count in the ledger after the crash, and the counts after a second, complete run.
     let cases = [
         ("--commit after --crash-at before-commit", "111111", "222222"),
@@ -42,71 +42,71 @@ fn a_crash_repeats_or_loses_what_was_not_committed_or_not_done() {
         ("--commit never --count 2", "110000", "221111"),
     ];
     let fresh = lab_with_orders();
-    for (how, crashed, again) in cases {
+    for (options, after_crash, after_restart) in cases {
         let mut lab = fresh.clone();
-        let (code, said) = SHELL.run_with_code(&mut lab, &format!("order-processor {how}"));
-        assert_eq!(code, Some(if how.contains("crash") { 137 } else { 0 }), "{how}: {said}");
-        assert_eq!(booked(&lab), crashed, "{how}: {said}");
-        let rest = how.split(" --crash-at").next().unwrap_or_default().replace(" --count 2", "");
-        let said = SHELL.run(&mut lab, &format!("timeout -s INT 15 order-processor {rest}"));
-        assert_eq!(booked(&lab), again, "{how}, again: {said}");
+        let (code, output) = SHELL.run_with_code(&mut lab, &format!("order-processor {options}"));
+        assert_eq!(code, Some(if options.contains("crash") { 137 } else { 0 }), "{options}: {output}");
+        assert_eq!(ledger_counts(&lab), after_crash, "{options}: {output}");
+        let restart_options = options.split(" --crash-at").next().unwrap_or_default().replace(" --count 2", "");
+        let output = SHELL.run(&mut lab, &format!("timeout -s INT 15 order-processor {restart_options}"));
+        assert_eq!(ledger_counts(&lab), after_restart, "{options}, after the restart: {output}");
     }
 }
 
 #[test]
-fn a_ledger_that_was_away_is_asked_again_and_knows_its_book() {
+fn the_processor_retries_until_the_ledger_restarts_with_its_entries() {
     let mut lab = lab_with_orders();
     SHELL.run(&mut lab, "order-processor --count 2");
     let ledger = lab.world().processes().find(|info| info.name == "Ledger").expect("a ledger").pid;
     SHELL.run(&mut lab, &format!("kill -9 {}", ledger.0));
-    let (code, said) = SHELL.run_with_code(&mut lab, "order-processor --count 4 & sleep 5; ledger serve & wait %1");
-    assert!(code == Some(0) && said.contains("(retrying)"), "{said}");
-    assert_eq!(booked(&lab), "111111");
+    let (code, output) = SHELL.run_with_code(&mut lab, "order-processor --count 4 & sleep 5; ledger serve & wait %1");
+    assert!(code == Some(0) && output.contains("(retrying)"), "{output}");
+    assert_eq!(ledger_counts(&lab), "111111");
 }
 
 #[test]
 fn a_signal_ends_the_retries_and_commits_no_unprocessed_order() {
     let mut lab = lab_with_orders();
     SHELL.run(&mut lab, "order-processor --commit after --count 2; pkill -9 -f 'ledger serve'");
-    let (code, said) =
+    let (code, output) =
         SHELL.run_with_code(&mut lab, "timeout --preserve-status -s INT 10 order-processor --commit after");
-    assert!(code == Some(130) && said.contains("(retrying)"), "{code:?} {said}");
+    assert!(code == Some(130) && output.contains("(retrying)"), "{code:?} {output}");
     SHELL.run(&mut lab, "ledger serve & order-processor --count 4");
-    assert_eq!(booked(&lab), "111111");
+    assert_eq!(ledger_counts(&lab), "111111");
 }
 
 #[test]
-fn what_is_no_order_stops_the_processor_or_is_kept_elsewhere() {
+fn a_malformed_order_stops_the_processor_or_goes_to_the_dead_letter_topic() {
     let mut lab = lab_with_orders();
     SHELL.run(&mut lab, "order-producer --first 7 --malformed 1 --count 1 --rate 0");
     SHELL.run(&mut lab, "order-producer --first 8 --count 1 --rate 0");
     for _ in 0..2 {
-        let (code, said) = SHELL.run_with_code(&mut lab, "order-processor --commit each");
-        assert!(code == Some(1) && said.contains("orders-0@6 cannot be parsed"), "{said}");
+        let (code, output) = SHELL.run_with_code(&mut lab, "order-processor --commit each");
+        assert!(code == Some(1) && output.contains("orders-0@6 cannot be parsed"), "{output}");
     }
-    let (code, said) = SHELL.run_with_code(&mut lab, "order-processor --on-error dead-letter --count 2");
+    let (code, output) = SHELL.run_with_code(&mut lab, "order-processor --on-error dead-letter --count 2");
     assert!(
         code == Some(0)
-            && said.contains("sent to the dead-letter topic as orders-dead-letters-0@0")
-            && said.contains("orders-0@7  booked"),
-        "{said}"
+            && output.contains("sent to the dead-letter topic as orders-dead-letters-0@0")
+            && output.contains("orders-0@7  booked"),
+        "{output}"
     );
 }
 
 /// Crashes the processor before it commits, and returns how often a `read_committed` consumer finds each of the six
 /// orders in the output.
-fn piped(lab: &mut Lab, how: &str) -> String {
-    let pipe = "stream-processor --from orders --to copies";
-    let (code, said) = SHELL.run_with_code(lab, &format!("{pipe} {how}"));
-    assert_eq!(code, Some(137), "{how}: {said}");
-    let rest = how.split(" --crash-at").next().unwrap_or_default();
-    let again = SHELL.run(lab, &format!("timeout -s INT 20 {pipe} {rest}"));
+fn output_counts_after_crash(lab: &mut Lab, options: &str) -> String {
+    let processor = "stream-processor --from orders --to copies";
+    let (code, output) = SHELL.run_with_code(lab, &format!("{processor} {options}"));
+    assert_eq!(code, Some(137), "{options}: {output}");
+    let restart_options = options.split(" --crash-at").next().unwrap_or_default();
+    let after_restart = SHELL.run(lab, &format!("timeout -s INT 20 {processor} {restart_options}"));
     let read = "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic copies --from-beginning \
                 --isolation-level read_committed --timeout-ms 3000";
     let copies = SHELL.run(lab, read);
-    let times = |order: u32| copies.matches(&format!("order={order} ")).count().to_string();
-    let all = (1..=6).map(times).collect::<String>();
-    assert!(!all.contains('0'), "{how}: {all}\n{said}\n{again}\n{copies}");
+    let count = |order: u32| copies.matches(&format!("order={order} ")).count().to_string();
+    let all = (1..=6).map(count).collect::<String>();
+    assert!(!all.contains('0'), "{options}: {all}\n{output}\n{after_restart}\n{copies}");
     all
 }
 
@@ -121,9 +121,13 @@ fn a_transaction_with_offsets_makes_the_output_equal_the_input_wherever_it_crash
             // With two records per poll, some transactions are complete at the crash and some have not started.
             let polls = "--property max.poll.records=2";
             let with = |guarantee| format!("{polls} --guarantee {guarantee} --crash-at {point}:{record}");
-            assert_eq!(piped(&mut fresh.clone(), &with("exactly-once")), "111111", "{point}:{record}");
+            assert_eq!(
+                output_counts_after_crash(&mut fresh.clone(), &with("exactly-once")),
+                "111111",
+                "{point}:{record}"
+            );
             for guarantee in ["transactions", "at-least-once"] {
-                if piped(&mut fresh.clone(), &with(guarantee)) != "111111" {
+                if output_counts_after_crash(&mut fresh.clone(), &with(guarantee)) != "111111" {
                     repeated.push(format!("{guarantee} {point}:{record}"));
                 }
             }
@@ -141,21 +145,21 @@ fn a_transaction_with_offsets_makes_the_output_equal_the_input_wherever_it_crash
 }
 
 #[test]
-fn counts_come_back_from_their_changelog() {
+fn counts_are_restored_from_their_changelog() {
     let mut lab = lab_with_orders();
     let count = "stream-processor --from orders --to counts --count-by-key --guarantee exactly-once";
-    let (code, said) =
+    let (code, output) =
         SHELL.run_with_code(&mut lab, &format!("{count} --property max.poll.records=2 --crash-at before-commit:4"));
-    assert_eq!(code, Some(137), "{said}");
-    let said = SHELL.run(&mut lab, &format!("timeout -s INT 20 {count}"));
-    assert!(said.contains("counts restored from streams-counts-changelog: 2 changes"), "{said}");
-    let last: Vec<&str> = said.lines().filter(|line| line.contains(" -> counts-0@")).collect();
+    assert_eq!(code, Some(137), "{output}");
+    let output = SHELL.run(&mut lab, &format!("timeout -s INT 20 {count}"));
+    assert!(output.contains("counts restored from streams-counts-changelog: 2 changes"), "{output}");
+    let last: Vec<&str> = output.lines().filter(|line| line.contains(" -> counts-0@")).collect();
     // Six orders rotate through three customers, and the second instance counts each customer's second order.
-    assert!(last.len() == 4 && last[3].ends_with("cleo 2") && last[0].ends_with("cleo 1"), "{said}");
+    assert!(last.len() == 4 && last[3].ends_with("cleo 2") && last[0].ends_with("cleo 1"), "{output}");
 }
 
 #[test]
-fn who_works_for_longer_than_a_session_stays_in_its_group() {
+fn a_consumer_that_processes_for_longer_than_its_session_timeout_stays_in_its_group() {
     let mut lab = lab_with_orders();
     let applications = [
         ("classic", "order-processor --group classic"),
@@ -172,8 +176,8 @@ fn who_works_for_longer_than_a_session_stays_in_its_group() {
     let groups = lab.view().groups;
     for (id, application) in applications {
         let group = groups.iter().find(|group| group.id == id).unwrap_or_else(|| panic!("{application}"));
-        let holds: Vec<Option<u64>> = group.holds.iter().map(|hold| hold.to_us).collect();
-        assert_eq!((group.members.len(), holds), (1, vec![None]), "{application}: {:?}", group.generations);
+        let revoked_us: Vec<Option<u64>> = group.holds.iter().map(|hold| hold.to_us).collect();
+        assert_eq!((group.members.len(), revoked_us), (1, vec![None]), "{application}: {:?}", group.generations);
         assert_eq!(group.committed[0].2, 6, "{application}");
     }
 }
@@ -208,7 +212,7 @@ fn curl_writes_headers_files_and_errors_as_the_real_tool_does() {
 #[test]
 fn a_poll_returns_no_buffered_records_of_a_lost_partition() {
     let slow = "--work-ms 1500 --property max.poll.interval.ms=5000 --property max.poll.records=4";
-    let said = SHELL.run(&mut lab_with_orders(), &format!("timeout -s INT 20 order-processor {slow} 2>&1"));
-    let after_loss: Vec<&str> = said.lines().skip_while(|line| !line.starts_with("NOT committed")).skip(1).collect();
-    assert_eq!(after_loss[..2], ["lost orders-0", "assigned orders-0"], "{said}");
+    let output = SHELL.run(&mut lab_with_orders(), &format!("timeout -s INT 20 order-processor {slow} 2>&1"));
+    let after_loss: Vec<&str> = output.lines().skip_while(|line| !line.starts_with("NOT committed")).skip(1).collect();
+    assert_eq!(after_loss[..2], ["lost orders-0", "assigned orders-0"], "{output}");
 }

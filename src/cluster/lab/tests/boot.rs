@@ -33,11 +33,11 @@ fn followers_have_the_records_and_the_high_watermark() {
 
 /// After an unclean shutdown, a broker cannot register again until its old ZooKeeper session has expired.
 #[test]
-fn a_kept_cluster_with_zookeeper_comes_up_again() {
+fn a_saved_zookeeper_cluster_restarts() {
     let mut lab = Lab::new(LabConfig { brokers: 2, ..LabConfig::for_version(KafkaVersion::V2_8) }).unwrap();
     lab.run_for_ms(5000);
-    let kept = (lab.config().clone(), lab.disk_contents(), lab.now());
-    let mut lab = Lab::reopen(kept.0, kept.1, kept.2).unwrap();
+    let saved = (lab.config().clone(), lab.disk_contents(), lab.now());
+    let mut lab = Lab::reopen(saved.0, saved.1, saved.2).unwrap();
     lab.run_for_ms(30_000);
     assert!(lab.node_is_alive(1) && lab.node_is_alive(2));
     let create =

@@ -20,12 +20,12 @@ struct Tool {
     admin: Option<Admin>,
     /// The records to send, each with its send time in milliseconds.
     script: Vec<(u64, ProducerRecord)>,
-    questions: Vec<AdminRequest>,
+    admin_requests: Vec<AdminRequest>,
     close_at_ms: Option<u64>,
     delivered: Vec<ProducerEvent>,
     records: Vec<ConsumerRecord>,
     events: Vec<ConsumerEvent>,
-    answers: Vec<AdminEvent>,
+    admin_events: Vec<AdminEvent>,
     log: Vec<LogLine>,
 }
 
@@ -57,11 +57,11 @@ impl Process for Tool {
         }
         if let Some(admin) = &mut self.admin {
             admin.handle(cx, &input);
-            self.questions.drain(..).for_each(|question| {
-                admin.call(cx, question);
+            self.admin_requests.drain(..).for_each(|request| {
+                admin.call(cx, request);
             });
             admin.poll(cx);
-            self.answers.extend(admin.take_events());
+            self.admin_events.extend(admin.take_events());
             self.log.extend(admin.take_log());
         }
     }
@@ -147,11 +147,11 @@ impl Cluster {
         }
         let laptop = world.add_host("laptop");
         let mut cluster = Cluster { world, brokers, laptop };
-        cluster.until_s(10);
+        cluster.run_until_s(10);
         cluster
     }
 
-    fn until_s(&mut self, seconds: u64) {
+    fn run_until_s(&mut self, seconds: u64) {
         self.world.run_until(Time::from_millis(seconds * 1000));
     }
 
@@ -168,15 +168,15 @@ impl Cluster {
     }
 
     /// Sends an admin request and waits for the response.
-    fn ask(&mut self, question: AdminRequest, seconds: u64) -> Result<AdminResponse, JavaError> {
+    fn admin_call(&mut self, request: AdminRequest, seconds: u64) -> Result<AdminResponse, JavaError> {
         let admin = Some(Admin::new(&settings(&[])).unwrap());
-        let pid = self.run(Tool { admin, questions: vec![question], ..Tool::default() });
+        let pid = self.run(Tool { admin, admin_requests: vec![request], ..Tool::default() });
         let until = self.world.now().plus_millis(seconds * 1000);
         self.world.run_until(until);
         let tool = self.tool(pid);
-        let answer = tool.answers.first().unwrap_or_else(|| panic!("no answer; {:?}", tool.log)).result.clone();
+        let response = tool.admin_events.first().unwrap_or_else(|| panic!("no answer; {:?}", tool.log)).result.clone();
         self.world.signal(pid, Signal::Kill);
-        answer
+        response
     }
 
     fn create(&mut self, name: &str, partitions: i32) {
@@ -186,9 +186,9 @@ impl Cluster {
             replication_factor: Some(3),
             ..NewTopic::default()
         };
-        let answer = self.ask(AdminRequest::CreateTopics { topics: vec![topic], validate_only: false }, 2);
-        let Ok(AdminResponse::TopicsCreated(each)) = answer else { panic!("{answer:?}") };
-        assert!(each[name].is_ok(), "{each:?}");
+        let response = self.admin_call(AdminRequest::CreateTopics { topics: vec![topic], validate_only: false }, 2);
+        let Ok(AdminResponse::TopicsCreated(results)) = response else { panic!("{response:?}") };
+        assert!(results[name].is_ok(), "{results:?}");
     }
 }
 
@@ -216,33 +216,33 @@ fn consuming(topic: &str, group: &str) -> Tool {
 }
 
 #[test]
-fn a_record_goes_through_and_its_offset_is_committed() {
+fn records_are_produced_and_consumed_and_their_offsets_committed() {
     let mut cluster = Cluster::start();
     cluster.create("orders", 3);
     let producer = cluster.run(producing("orders", &[(0, "a"), (0, "b"), (0, "c"), (15_000, "d")]));
     let mut tool = consuming("orders", "billing");
     tool.close_at_ms = Some(25_000);
     let consumer = cluster.run(tool);
-    cluster.until_s(20);
+    cluster.run_until_s(20);
     assert_eq!(cluster.tool(producer).delivered.len(), 4, "{:?}", cluster.tool(producer));
     assert!(cluster.tool(producer).failures().is_empty());
     let mut values = cluster.tool(consumer).values();
     values.sort();
     assert_eq!(values, ["a", "b", "c", "d"], "{:?}", cluster.tool(consumer).log);
-    cluster.until_s(26);
+    cluster.run_until_s(26);
     assert!(cluster.tool(consumer).consumer.as_ref().unwrap().is_closed());
-    let question =
+    let request =
         AdminRequest::ListConsumerGroupOffsets { group: "billing".into(), partitions: None, require_stable: false };
-    let Ok(AdminResponse::GroupOffsets(offsets)) = cluster.ask(question, 2) else { panic!() };
+    let Ok(AdminResponse::GroupOffsets(offsets)) = cluster.admin_call(request, 2) else { panic!() };
     let total: i64 = offsets.values().flatten().map(|o| o.offset).sum();
     assert_eq!((offsets.len(), total), (3, 4));
 }
 
 #[test]
-fn a_missing_topic_is_made_by_the_first_record() {
+fn the_first_record_auto_creates_a_missing_topic() {
     let mut cluster = Cluster::start();
     let producer = cluster.run(producing("new_topic", &[(0, "hello")]));
-    cluster.until_s(15);
+    cluster.run_until_s(15);
     let tool = cluster.tool(producer);
     assert!(matches!(tool.delivered[..], [ProducerEvent::Delivered { offset: 0, .. }]), "{:?}", tool.delivered);
     assert!((1..=2).contains(&tool.log.len()), "{:?}", tool.log);
@@ -250,26 +250,26 @@ fn a_missing_topic_is_made_by_the_first_record() {
 }
 
 #[test]
-fn two_members_share_and_the_one_that_stays_takes_all() {
+fn two_members_split_the_partitions_until_one_leaves() {
     let mut cluster = Cluster::start();
     cluster.create("orders", 3);
     let first = cluster.run(consuming("orders", "billing"));
-    cluster.until_s(20);
+    cluster.run_until_s(20);
     let mut tool = consuming("orders", "billing");
     tool.close_at_ms = Some(40_000);
     let second = cluster.run(tool);
-    cluster.until_s(35);
+    cluster.run_until_s(35);
     let sizes =
         |cluster: &Cluster| [first, second].map(|pid| cluster.tool(pid).consumer.as_ref().unwrap().assignment().len());
-    let mut shares = sizes(&cluster);
-    shares.sort();
-    assert_eq!(shares, [1, 2]);
-    let question = AdminRequest::DescribeConsumerGroups { groups: vec!["billing".into()] };
-    let Ok(AdminResponse::GroupDescriptions(each)) = cluster.ask(question, 2) else { panic!() };
-    let group = each["billing"].as_ref().unwrap();
+    let mut counts = sizes(&cluster);
+    counts.sort();
+    assert_eq!(counts, [1, 2]);
+    let request = AdminRequest::DescribeConsumerGroups { groups: vec!["billing".into()] };
+    let Ok(AdminResponse::GroupDescriptions(results)) = cluster.admin_call(request, 2) else { panic!() };
+    let group = results["billing"].as_ref().unwrap();
     assert_eq!((group.state.as_str(), group.assignor.as_str(), group.members.len()), ("Stable", "range", 2));
     assert!(group.members.iter().all(|m| m.host == "/127.0.0.1" && m.client_id == "console-consumer"));
-    cluster.until_s(50);
+    cluster.run_until_s(50);
     assert_eq!(sizes(&cluster), [3, 0]);
 }
 
@@ -281,9 +281,9 @@ fn clients_survive_the_death_of_a_leader() {
     let script: Vec<(u64, &str)> = script.iter().map(|(at, value)| (*at, value.as_str())).collect();
     let producer = cluster.run(producing("orders", &script));
     let consumer = cluster.run(consuming("orders", "billing"));
-    cluster.until_s(20);
+    cluster.run_until_s(20);
     cluster.kill(2);
-    cluster.until_s(80);
+    cluster.run_until_s(80);
     let tool = cluster.tool(producer);
     assert!(tool.failures().is_empty(), "{:?}", tool.failures());
     assert_eq!(tool.delivered.len(), 40);
@@ -305,45 +305,46 @@ fn clients_survive_the_death_of_a_leader() {
 }
 
 #[test]
-fn admin_questions_are_answered() {
+fn the_admin_client_lists_describes_and_deletes() {
     let mut cluster = Cluster::start();
     cluster.create("orders", 3);
     cluster.run(producing("orders", &[(0, "a"), (0, "b")]));
-    cluster.until_s(15);
+    cluster.run_until_s(15);
     let partitions: BTreeMap<TopicPartition, OffsetSpec> =
         (0..3).map(|p| (TopicPartition::new("orders", p), OffsetSpec::Latest)).collect();
-    let answer = cluster.ask(AdminRequest::ListOffsets { partitions, read_committed: false }, 2);
-    let Ok(AdminResponse::Offsets(each)) = answer else { panic!() };
-    assert_eq!(each.values().map(|o| o.as_ref().unwrap().offset).sum::<i64>(), 2);
-    let answer = cluster.ask(AdminRequest::DescribeTopics { topics: vec!["orders".into(), "nope".into()] }, 2);
-    let Ok(AdminResponse::TopicDescriptions(each)) = answer else { panic!() };
-    let orders = each["orders"].as_ref().unwrap();
+    let response = cluster.admin_call(AdminRequest::ListOffsets { partitions, read_committed: false }, 2);
+    let Ok(AdminResponse::Offsets(results)) = response else { panic!() };
+    assert_eq!(results.values().map(|o| o.as_ref().unwrap().offset).sum::<i64>(), 2);
+    let response = cluster.admin_call(AdminRequest::DescribeTopics { topics: vec!["orders".into(), "nope".into()] }, 2);
+    let Ok(AdminResponse::TopicDescriptions(results)) = response else { panic!() };
+    let orders = results["orders"].as_ref().unwrap();
     assert!(orders.partitions.iter().all(|p| p.replicas.len() == 3 && p.isr.len() == 3 && p.elr.is_some()));
-    assert!(each["nope"].as_ref().unwrap_err().is("UnknownTopicOrPartitionException"));
-    let answer = cluster.ask(AdminRequest::DescribeCluster { include_fenced_brokers: false }, 2);
-    let Ok(AdminResponse::Cluster(description)) = answer else { panic!() };
+    assert!(results["nope"].as_ref().unwrap_err().is("UnknownTopicOrPartitionException"));
+    let response = cluster.admin_call(AdminRequest::DescribeCluster { include_fenced_brokers: false }, 2);
+    let Ok(AdminResponse::Cluster(description)) = response else { panic!() };
     assert_eq!(description.nodes.len(), 3);
-    let answer = cluster.ask(AdminRequest::DeleteTopics { topics: vec!["orders".into()] }, 2);
-    let Ok(AdminResponse::TopicsDeleted(each)) = answer else { panic!() };
-    assert!(each["orders"].is_ok());
-    let Ok(AdminResponse::Topics(topics)) = cluster.ask(AdminRequest::ListTopics { list_internal: false }, 2) else {
+    let response = cluster.admin_call(AdminRequest::DeleteTopics { topics: vec!["orders".into()] }, 2);
+    let Ok(AdminResponse::TopicsDeleted(results)) = response else { panic!() };
+    assert!(results["orders"].is_ok());
+    let Ok(AdminResponse::Topics(topics)) = cluster.admin_call(AdminRequest::ListTopics { list_internal: false }, 2)
+    else {
         panic!()
     };
     assert!(topics.is_empty(), "{topics:?}");
 }
 
 #[test]
-fn a_coordinators_death_costs_no_rebalance() {
+fn a_coordinator_failover_causes_no_rebalance() {
     let mut cluster = Cluster::start();
     cluster.create("orders", 3);
     let consumer = cluster.run(consuming("orders", "billing"));
     cluster.run(producing("orders", &[(0, "a"), (45_000, "b")]));
-    cluster.until_s(20);
-    let question = AdminRequest::DescribeConsumerGroups { groups: vec!["billing".into()] };
-    let Ok(AdminResponse::GroupDescriptions(each)) = cluster.ask(question, 2) else { panic!() };
-    let coordinator = each["billing"].as_ref().unwrap().coordinator.id;
+    cluster.run_until_s(20);
+    let request = AdminRequest::DescribeConsumerGroups { groups: vec!["billing".into()] };
+    let Ok(AdminResponse::GroupDescriptions(results)) = cluster.admin_call(request, 2) else { panic!() };
+    let coordinator = results["billing"].as_ref().unwrap().coordinator.id;
     cluster.kill(coordinator);
-    cluster.until_s(50);
+    cluster.run_until_s(50);
     let tool = cluster.tool(consumer);
     assert_eq!((tool.values(), tool.events.len()), (vec!["a".to_owned(), "b".to_owned()], 1), "{:?}", tool.events);
     let node = format!("Connection to node {} (localhost/", i32::MAX - coordinator);
@@ -352,7 +353,7 @@ fn a_coordinators_death_costs_no_rebalance() {
 }
 
 #[test]
-fn a_fenced_static_member_ends_and_says_why() {
+fn a_fenced_static_member_fails_and_logs_the_cause() {
     let member = |client_id: &str| {
         let pairs = [("group.id", "billing"), ("client.id", client_id), ("group.instance.id", "till-2")];
         let mut consumer = Consumer::new(&settings(&pairs)).unwrap();
@@ -362,9 +363,9 @@ fn a_fenced_static_member_ends_and_says_why() {
     let mut cluster = Cluster::start();
     cluster.create("orders", 1);
     let first = cluster.run(Tool { close_at_ms: Some(24_000), ..member("c1") });
-    cluster.until_s(20);
+    cluster.run_until_s(20);
     let second = cluster.run(member("c2"));
-    cluster.until_s(25);
+    cluster.run_until_s(25);
     let tool = cluster.tool(first);
     let failed =
         |e: &ConsumerEvent| matches!(e, ConsumerEvent::Failed { error } if error.is("FencedInstanceIdException"));
@@ -384,7 +385,7 @@ fn a_fenced_static_member_ends_and_says_why() {
 }
 
 #[test]
-fn cooperative_members_keep_what_they_keep() {
+fn a_cooperative_rebalance_revokes_only_the_partitions_that_move() {
     let member = || {
         let class = "org.apache.kafka.clients.consumer.CooperativeStickyAssignor";
         let pairs = [("group.id", "billing"), ("partition.assignment.strategy", class)];
@@ -395,14 +396,14 @@ fn cooperative_members_keep_what_they_keep() {
     let mut cluster = Cluster::start();
     cluster.create("orders", 6);
     let first = cluster.run(member());
-    cluster.until_s(20);
+    cluster.run_until_s(20);
     let second = cluster.run(member());
-    cluster.until_s(35);
+    cluster.run_until_s(35);
     let revoked = |e: &ConsumerEvent| match e {
         ConsumerEvent::Revoked { partitions } => partitions.len(),
         _ => 0,
     };
-    assert_eq!(cluster.tool(first).events.iter().map(revoked).sum::<usize>(), 3, "only what the other one gets");
+    assert_eq!(cluster.tool(first).events.iter().map(revoked).sum::<usize>(), 3, "only the partitions that move");
     for pid in [first, second] {
         assert_eq!(cluster.tool(pid).consumer.as_ref().unwrap().assignment().len(), 3);
     }

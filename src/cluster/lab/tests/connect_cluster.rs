@@ -41,7 +41,7 @@ impl Cluster {
             r#"rest PUT /connectors/in/config '{"connector.class":"FileStreamSource","file":"in.txt","topic":"lines"}'
                rest PUT /connectors/out/config '{"connector.class":"FileStreamSink","file":"out.txt","topics":"lines"}'"#,
         );
-        lab.copies("first");
+        lab.assert_copies("first");
         lab
     }
 
@@ -77,7 +77,7 @@ impl Cluster {
     }
 
     #[track_caller]
-    fn copies(&mut self, line: &str) {
+    fn assert_copies(&mut self, line: &str) {
         self.until(&format!("echo {line} >> in.txt"), "cat out.txt", line);
     }
 }
@@ -94,7 +94,7 @@ fn a_followers_jobs_wait_for_the_delay_and_a_leaders_do_not() {
         let mut lab = cluster.clone();
         let elapsed = lab.until(action, probe, expected);
         assert!(seconds.contains(&elapsed), "{action}: {elapsed} s");
-        lab.copies("second");
+        lab.assert_copies("second");
         // A worker that is killed has not stored its offsets.
         let copies = lab.run("grep -c first out.txt");
         assert!(action.contains("KILL") || copies == "1\n", "{action}: {copies}");
@@ -106,7 +106,7 @@ fn a_follower_that_restarts_gets_its_jobs_back_after_the_delay() {
     let mut lab = Cluster::balanced();
     lab.expect("signal TERM 8084; sleep 4; where", "U4,R4 R3,R3");
     assert!(lab.until("start 8084", "where", BALANCED) >= 15);
-    lab.copies("second");
+    lab.assert_copies("second");
 }
 
 #[test]
@@ -115,9 +115,9 @@ fn a_paused_worker_loses_its_jobs_and_rejoins() {
     for (paused, other, alone) in [(8083, 8084, ALL_ON_SECOND), (8084, 8083, ALL_ON_FIRST)] {
         let mut lab = cluster.clone();
         lab.until(&format!("signal STOP {paused}"), &format!("PORT={other} where"), alone);
-        lab.copies("second");
+        lab.assert_copies("second");
         lab.expect(&format!("signal CONT {paused}; sleep 30; where | tr ' ,' '\\n' | sort | xargs"), "R3 R3 R4 R4");
-        lab.copies("third");
+        lab.assert_copies("third");
     }
 }
 
@@ -145,9 +145,9 @@ fn a_restart_of_all_workers_keeps_connectors_states_and_offsets() {
 fn one_eager_worker_makes_the_group_eager() {
     let mut lab = Cluster::new("");
     lab.until("start 8084 connect.protocol=eager", "where | tr ' ,' '\\n' | sort | xargs", "R3 R3 R4 R4");
-    lab.copies("second");
+    lab.assert_copies("second");
     lab.until("signal TERM 8084", "where", ALL_ON_FIRST);
-    lab.copies("third");
+    lab.assert_copies("third");
 }
 
 #[test]
@@ -156,7 +156,7 @@ fn a_follower_signs_its_task_configurations_with_the_current_key() {
     lab.until("start 8084", "where", BALANCED);
     lab.until(r#"rest PATCH /connectors/in/config '{"batch.size":7}'"#, "rest GET /connectors/in/tasks", r#""7""#);
     lab.expect("kcat -b localhost:9092 -C -t connect-configs -e -q -f '%k '", "session-key session-key");
-    lab.copies("second");
+    lab.assert_copies("second");
 }
 
 #[test]
@@ -181,5 +181,5 @@ fn oversized_and_deeply_nested_requests_change_nothing() {
     }
     lab.expect(&format!("rest PUT /connectors/{}/config '{{{sink}}}'", "n".repeat(1001)), "at most 1000 bytes");
     assert_eq!(lab.run("rest GET '/connectors?expand=info&expand=status'"), before);
-    lab.copies("second");
+    lab.assert_copies("second");
 }

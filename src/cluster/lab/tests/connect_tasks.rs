@@ -151,7 +151,7 @@ fn keys_replace_and_delete_documents() {
 }
 
 #[test]
-fn a_record_that_is_no_document_fails_the_task_or_becomes_a_dead_letter() {
+fn an_invalid_document_fails_the_task_or_becomes_a_dead_letter() {
     let lab = &mut connect_lab(KafkaVersion::V4_3);
     SHELL.run(
         lab,

@@ -50,7 +50,7 @@ fn offsets(rows: &[Value], partition: i64) -> Vec<i64> {
 }
 
 #[test]
-fn every_version_answers_and_nothing_changes() {
+fn queries_work_in_every_version_and_do_not_change_the_lab() {
     for version in KafkaVersion::ALL {
         let mut lab = lab_with_topic(version, 2);
         SHELL.ok(

@@ -18,7 +18,7 @@ fn two_broker_lab() -> Lab {
 
 fn file(lab: &Lab, name: &str) -> String {
     let files = lab.export().unwrap();
-    String::from_utf8(files.into_iter().find(|file| file.name == name).expect("it is there").data).unwrap()
+    String::from_utf8(files.into_iter().find(|file| file.name == name).expect("the export has this file").data).unwrap()
 }
 
 /// The exported values of a topic.
@@ -36,7 +36,7 @@ fn consumed(lab: &mut Lab, topic: &str) -> Vec<String> {
 }
 
 #[test]
-fn what_was_aborted_is_not_taken_along() {
+fn aborted_records_are_not_exported() {
     let mut lab = two_broker_lab();
     SHELL.run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic t --partitions 1 --replication-factor 2"));
     let until_us = lab.now().as_micros() + 3_000_000;
@@ -53,7 +53,7 @@ fn what_was_aborted_is_not_taken_along() {
 }
 
 #[test]
-fn committed_offsets_stay_at_their_records() {
+fn committed_offsets_point_to_the_same_records_after_a_deletion() {
     let mut lab = two_broker_lab();
     SHELL.run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic t --partitions 1 --replication-factor 1"));
     let ten: String = (0..10).map(|n| format!("{n}\n")).collect();
@@ -71,7 +71,7 @@ fn committed_offsets_stay_at_their_records() {
 }
 
 #[test]
-fn the_newest_records_are_taken_where_there_is_no_room_for_all() {
+fn the_size_limit_drops_the_oldest_records() {
     let mut lab = two_broker_lab();
     for topic in ["large", "small"] {
         SHELL.run(
@@ -97,7 +97,7 @@ fn the_newest_records_are_taken_where_there_is_no_room_for_all() {
 }
 
 #[test]
-fn disks_of_brokers_that_do_not_run_are_read() {
+fn records_are_exported_from_the_disks_of_dead_brokers() {
     let mut lab = two_broker_lab();
     SHELL.run(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic t --partitions 1 --replication-factor 2"));
     SHELL.with_stdin("a\nb\n").run(&mut lab, &format!("kafka-console-producer.sh {SERVER} --topic t"));

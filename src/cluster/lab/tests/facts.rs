@@ -15,10 +15,11 @@ fn create(lab: &mut Lab, topic: &str, options: &str) {
 }
 
 /// An event's time, node, `interesting` flag and content.
-type Line = (u64, Option<i32>, bool, EventKind);
+type EventSummary = (u64, Option<i32>, bool, EventKind);
 
-/// Runs a scenario that loses records on a topic with this name. Returns the events with the name removed.
-fn life(name: &str) -> (Vec<Line>, [u64; 3]) {
+/// Runs a scenario that loses records on a topic with this name. Returns the events with the name removed, and
+/// the numbers of lost records, truncations and partition changes.
+fn run_loss_scenario(name: &str) -> (Vec<EventSummary>, [u64; 3]) {
     let mut lab = ready_lab(LabConfig::default());
     create(&mut lab, name, "--replica-assignment 2:3:1");
     let consume = format!("kafka-console-consumer.sh {SERVER} --topic {name} --group g --from-beginning");
@@ -27,8 +28,8 @@ fn life(name: &str) -> (Vec<Line>, [u64; 3]) {
     for follower in [1, 3] {
         SHELL.run(&mut lab, &format!("fault link 2 {follower} cut"));
     }
-    let alone = "--request-required-acks 1";
-    SHELL.run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic {name} {alone}"));
+    let acks_1 = "--request-required-acks 1";
+    SHELL.run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic {name} {acks_1}"));
     SHELL.run(&mut lab, &format!("fault kill leader {name} 0"));
     lab.run_for_ms(15_000);
     SHELL.run(&mut lab, "fault heal && fault start 2");
@@ -38,14 +39,14 @@ fn life(name: &str) -> (Vec<Line>, [u64; 3]) {
         (event.at_us, event.node, event.interesting, serde_json::from_str(&what).unwrap())
     };
     let events = lab.take_events().into_iter().map(unnamed).collect();
-    let truncated = lab.activity().truncations().iter().filter(|cut| cut.topic == name).count() as u64;
+    let truncated = lab.activity().truncations().iter().filter(|truncation| truncation.topic == name).count() as u64;
     (events, [lab.view().ledger.lost, truncated, lab.activity().partition_steps().len() as u64])
 }
 
 #[test]
-fn names_change_nothing() {
+fn a_topics_name_does_not_affect_its_events() {
     // The names have equal length, so that frames take equally long.
-    let [plain, tricky] = ["plain-name-of-a-topic.", "leader.truncated-0-epo"].map(life);
+    let [plain, tricky] = ["plain-name-of-a-topic.", "leader.truncated-0-epo"].map(run_loss_scenario);
     assert_eq!(plain.1[..2], [3, 1]);
     assert_eq!(plain.1, tricky.1);
     for (one, other) in plain.0.iter().zip(&tricky.0) {
@@ -55,7 +56,7 @@ fn names_change_nothing() {
 }
 
 #[test]
-fn a_topic_called_leaderboard_is_a_topic() {
+fn a_topic_named_leaderboard_is_not_mistaken_for_a_leader_change() {
     let mut lab = ready_lab(LabConfig::default());
     lab.take_events();
     create(&mut lab, "leaderboard", "--replica-assignment 1");
@@ -70,7 +71,7 @@ fn a_topic_called_leaderboard_is_a_topic() {
 }
 
 #[test]
-fn a_follower_that_is_late_is_told_before_it_is_out_of_sync() {
+fn a_lagging_follower_is_reported_before_the_isr_shrinks() {
     let mut lab = ready_lab(LabConfig::default());
     create(&mut lab, "t", "--replica-assignment 2:3:1");
     SHELL.run(&mut lab, "fault link 3 2 cut");
@@ -84,19 +85,19 @@ fn a_follower_that_is_late_is_told_before_it_is_out_of_sync() {
         }
         _ => false,
     });
-    let out = events.iter().position(|event| match &event.what {
+    let isr_shrink = events.iter().position(|event| match &event.what {
         EventKind::Decided { reason: Reason::Leader, changes } => changes.iter().any(|change| match change {
             Change::Partition(change) => change.isr_before.contains(&3) && !change.isr.contains(&3),
             _ => false,
         }),
         _ => false,
     });
-    assert!(late.is_some() && late < out, "{late:?} {out:?}");
-    assert_eq!(events[out.unwrap()].because, Some(events[late.unwrap()].id));
+    assert!(late.is_some() && late < isr_shrink, "{late:?} {isr_shrink:?}");
+    assert_eq!(events[isr_shrink.unwrap()].because, Some(events[late.unwrap()].id));
 }
 
 #[test]
-fn one_thing_leads_to_another() {
+fn a_truncation_is_linked_through_its_causes_to_the_killed_leader() {
     let mut lab = ready_lab(LabConfig::default());
     create(&mut lab, "t", "--replica-assignment 2:3:1");
     for follower in [1, 3] {
@@ -108,9 +109,9 @@ fn one_thing_leads_to_another() {
     SHELL.run(&mut lab, "fault heal && fault start 2");
     lab.run_for_ms(15_000);
     let events = lab.take_events();
-    let cut = events.iter().find(|event| matches!(event.what, EventKind::Truncated { .. })).unwrap();
-    let why = |event: &&EventLine| event.because.map(|id| &events[id as usize]);
-    let chain: Vec<&str> = std::iter::successors(Some(cut), why).map(|event| event.text.as_str()).collect();
+    let truncation = events.iter().find(|event| matches!(event.what, EventKind::Truncated { .. })).unwrap();
+    let cause = |event: &&EventLine| event.because.map(|id| &events[id as usize]);
+    let chain: Vec<&str> = std::iter::successors(Some(truncation), cause).map(|event| event.text.as_str()).collect();
     let expected = [
         "t-0: log truncated from offset 3 to 0, epoch 0",
         "t-0: became leader, epoch 1",
@@ -123,7 +124,7 @@ fn one_thing_leads_to_another() {
 }
 
 #[test]
-fn members_that_are_late_are_told_with_what_they_missed() {
+fn late_members_are_reported_with_the_timeout_that_they_exceeded() {
     let mut lab = ready_lab(LabConfig::default());
     create(&mut lab, "orders", "--replica-assignment 1");
     SHELL.run(&mut lab, &format!("seq 9 | kafka-console-producer.sh {SERVER} --topic orders"));
@@ -140,13 +141,14 @@ fn members_that_are_late_are_told_with_what_they_missed() {
             EventKind::MemberLate { group, missed, allowed_ms, .. } if group == wanted => Some((*missed, *allowed_ms)),
             _ => None,
         });
-        late.unwrap_or_else(|| panic!("nobody of {wanted} was late"))
+        late.unwrap_or_else(|| panic!("no member of {wanted} was late"))
     };
     assert_eq!(missed("classic"), (MissedDeadline::Heartbeat, 45_000));
     assert_eq!(missed("new"), (MissedDeadline::Heartbeat, 45_000));
     assert_eq!(missed("slow"), (MissedDeadline::Poll, 9000));
     for group in ["classic", "new", "slow"] {
-        let is_new = |event: &EventLine| matches!(&event.what, EventKind::Rebalanced { group: of, .. } if of == group);
-        assert!(events.iter().any(is_new), "{group}");
+        let is_rebalance =
+            |event: &EventLine| matches!(&event.what, EventKind::Rebalanced { group: id, .. } if id == group);
+        assert!(events.iter().any(is_rebalance), "{group}");
     }
 }

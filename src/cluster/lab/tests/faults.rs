@@ -28,7 +28,7 @@ fn leader(lab: &Lab) -> Option<i32> {
 }
 
 #[test]
-fn a_broker_whose_disk_is_full_or_fails_stops_and_another_leads() {
+fn a_full_or_failing_disk_stops_the_broker_and_moves_its_leadership() {
     for action in [NodeAction::FullDisk, NodeAction::FailDisk] {
         let mut lab = lab_with_topic();
         change_node(&mut lab, 2, action);
@@ -36,10 +36,10 @@ fn a_broker_whose_disk_is_full_or_fails_stops_and_another_leads() {
         lab.run_for_ms(12_000);
         assert_eq!(state(&lab, 2), NodeState::Down, "{action:?}");
         assert!(leader(&lab).is_some_and(|id| id != 2), "{action:?}");
-        let said: Vec<String> = lab.take_events().into_iter().map(|event| event.text).collect();
+        let events: Vec<String> = lab.take_events().into_iter().map(|event| event.text).collect();
         // Its replica of the metadata log is on the same disk, so whichever write comes first stops the broker.
         let reasons = ["Shutdown broker because all log dirs in node-2 have failed", "ERROR Encountered fatal fault"];
-        assert!(said.iter().any(|text| reasons.iter().any(|reason| text.starts_with(reason))), "{said:?}");
+        assert!(events.iter().any(|text| reasons.iter().any(|reason| text.starts_with(reason))), "{events:?}");
         // It cannot restart until the disk is healed.
         change_node(&mut lab, 2, NodeAction::Start);
         lab.run_for_ms(15_000);
@@ -48,8 +48,8 @@ fn a_broker_whose_disk_is_full_or_fails_stops_and_another_leads() {
         change_node(&mut lab, 2, NodeAction::Start);
         lab.run_for_ms(15_000);
         assert_eq!(state(&lab, 2), NodeState::Running, "{action:?}");
-        let strips = lab.view().brokers.into_iter().flat_map(|b| b.replicas).filter(|r| r.topic == "t");
-        assert_eq!(strips.map(|r| r.log_end_offset).collect::<Vec<_>>(), [3; 3]);
+        let replicas = lab.view().brokers.into_iter().flat_map(|b| b.replicas).filter(|r| r.topic == "t");
+        assert_eq!(replicas.map(|r| r.log_end_offset).collect::<Vec<_>>(), [3; 3]);
     }
 }
 
@@ -65,7 +65,7 @@ fn a_controller_whose_disk_fails_stops_and_another_is_active() {
 }
 
 #[test]
-fn a_clock_that_is_off_shows_in_append_timestamps() {
+fn clock_skew_shows_in_log_append_timestamps() {
     let mut lab = lab_with_topic();
     SHELL.run(
         &mut lab,
@@ -78,14 +78,15 @@ fn a_clock_that_is_off_shows_in_append_timestamps() {
         "kafka-console-consumer.sh {SERVER} --topic t --from-beginning --max-messages 1 --property print.timestamp=true"
     );
     let out = SHELL.run(&mut lab, &read);
-    let stamp = out.split_once("LogAppendTime:").map(|(_, rest)| rest.split_whitespace().next().unwrap_or_default());
-    let stamp: i64 = stamp.unwrap_or_else(|| panic!("{out}")).parse().unwrap();
-    assert!((3_600_000..3_660_000).contains(&(stamp - wall_ms)), "{stamp} {wall_ms}");
+    let timestamp =
+        out.split_once("LogAppendTime:").map(|(_, rest)| rest.split_whitespace().next().unwrap_or_default());
+    let timestamp: i64 = timestamp.unwrap_or_else(|| panic!("{out}")).parse().unwrap();
+    assert!((3_600_000..3_660_000).contains(&(timestamp - wall_ms)), "{timestamp} {wall_ms}");
 }
 
 /// While a laptop sleeps, the timers of all its programs are suspended and only the wall clock advances.
 #[test]
-fn after_a_sleep_records_are_taken_and_nobody_has_waited() {
+fn after_a_laptop_sleeps_records_are_accepted_and_no_timeout_expires() {
     const SLEPT_MS: i64 = 7_200_000;
     let mut lab = lab_with_topic();
     let write = format!("echo a | kafka-console-producer.sh {SERVER} --topic t");
@@ -93,15 +94,15 @@ fn after_a_sleep_records_are_taken_and_nobody_has_waited() {
     (1..=3).for_each(|id| change_node(&mut lab, id, NodeAction::SkewClock(-SLEPT_MS)));
     assert!(SHELL.run(&mut lab, &write).contains("InvalidTimestampException"));
     (1..=3).for_each(|id| change_node(&mut lab, id, NodeAction::SkewClock(0)));
-    let seen = |lab: &Lab| {
+    let snapshot = |lab: &Lab| {
         let view = lab.view();
         let epochs: Vec<_> = view.controllers.iter().map(|card| card.epoch).collect();
         (epochs, view.topics[0].partitions[0].leader, view.topics[0].partitions[0].isr.clone(), view.wall_ms)
     };
-    let before = seen(&lab);
+    let before = snapshot(&lab);
     lab.apply(&LabInput::Slept { ms: SLEPT_MS });
     lab.run_for_ms(20_000);
-    assert_eq!(seen(&lab), (before.0, before.1, before.2, before.3 + SLEPT_MS + 20_000));
+    assert_eq!(snapshot(&lab), (before.0, before.1, before.2, before.3 + SLEPT_MS + 20_000));
     assert_eq!(SHELL.run(&mut lab, &write), "");
     assert_eq!(Lab::replay(&lab.journal()).unwrap().state_hash(), lab.state_hash());
 }
@@ -119,7 +120,7 @@ fn lossy_links_lose_no_record() {
 }
 
 #[test]
-fn everything_can_be_mended_at_once_and_replayed() {
+fn heal_all_clears_every_fault_and_replays() {
     let mut lab = lab_with_topic();
     lab.apply(&LabInput::Link { from: 1, to: 2, action: LinkAction::Cut });
     lab.apply(&LabInput::Link { from: 2, to: 1, action: LinkAction::Lossy(10) });
@@ -130,8 +131,8 @@ fn everything_can_be_mended_at_once_and_replayed() {
     change_node(&mut lab, 3, NodeAction::Pause);
     lab.run_for_ms(3000);
     let card = lab.view().brokers[0].clone();
-    let wrong = HostFaults { disk_extra_ms: 200, clock_skew_ms: -5000, ..HostFaults::default() };
-    assert_eq!(card.faults, wrong);
+    let expected = HostFaults { disk_extra_ms: 200, clock_skew_ms: -5000, ..HostFaults::default() };
+    assert_eq!(card.faults, expected);
     lab.apply(&LabInput::HealAll);
     lab.run_for_ms(20_000);
     let view = lab.view();
@@ -172,7 +173,7 @@ fn stored_forms_of_faults_stay_readable() {
 }
 
 #[test]
-fn faults_as_a_command() {
+fn the_fault_command_injects_lists_and_heals_faults() {
     let mut lab = lab_with_topic();
     assert_eq!(SHELL.run(&mut lab, "fault list"), "no active faults\n");
     assert_eq!(SHELL.run(&mut lab, "fault kill leader t 0"), "broker 2: killed\n");
@@ -202,21 +203,21 @@ link broker 3 -> clients     20% packet loss
 }
 
 #[test]
-fn a_dead_brokers_logs_are_shown_as_they_lie_on_its_disk() {
+fn a_dead_brokers_logs_are_read_from_its_disk() {
     let mut lab = lab_with_topic();
     SHELL.run(&mut lab, &format!("seq 3 | kafka-console-producer.sh {SERVER} --topic t"));
     lab.run_for_ms(6_000);
-    let strip = |lab: &Lab| {
+    let replica = |lab: &Lab| {
         let card = lab.view().brokers.into_iter().find(|card| card.id == 2).unwrap();
-        card.replicas.into_iter().find(|strip| strip.topic == "t").unwrap()
+        card.replicas.into_iter().find(|replica| replica.topic == "t").unwrap()
     };
-    let before = strip(&lab);
+    let before = replica(&lab);
     change_node(&mut lab, 2, NodeAction::Kill);
-    let after = strip(&lab);
+    let after = replica(&lab);
     assert!(after.at_rest && !after.is_leader);
     assert_eq!((&after.cells, after.cells.len(), &after.segments), (&before.cells, 3, &before.segments));
-    let marks = |s: &ottla_lab::protocol::ReplicaStrip| (s.log_start_offset, s.high_watermark, s.log_end_offset);
-    assert_eq!(marks(&after), marks(&before), "the checkpoint is as new as the records");
+    let offsets = |s: &ottla_lab::protocol::ReplicaStrip| (s.log_start_offset, s.high_watermark, s.log_end_offset);
+    assert_eq!(offsets(&after), offsets(&before), "the checkpoint is as new as the records");
 }
 
 #[test]

@@ -13,28 +13,28 @@ use std::collections::BTreeSet;
 const SHELL: Shell = Shell::new(Wait::UntilExit, 120_000);
 
 /// A consumer setting for each rebalance protocol: eager, cooperative and KIP-848.
-const WAYS: [&str; 3] = [
+const PROTOCOLS: [&str; 3] = [
     "session.timeout.ms=10000",
     "partition.assignment.strategy=org.apache.kafka.clients.consumer.CooperativeStickyAssignor",
     "group.protocol=consumer",
 ];
 
 /// Consumers `c0`, `c1`, … of a topic with six partitions.
-struct Scene {
+struct Fixture {
     lab: Lab,
     members: Vec<Spawned>,
-    way: &'static str,
-    written: u32,
-    read: BTreeSet<u32>,
+    protocol: &'static str,
+    produced: u32,
+    consumed: BTreeSet<u32>,
 }
 
-impl Scene {
+impl Fixture {
     fn join(&mut self) {
         let script = format!(
             "kafka-console-consumer.sh {ALL_SERVERS} --topic t --group g --from-beginning --command-property client.id=c{} \
              --command-property metadata.max.age.ms=5000 --command-property {}",
             self.members.len(),
-            self.way
+            self.protocol
         );
         self.members.extend(self.lab.apply(&LabInput::Run { script, stdin: None }));
     }
@@ -44,11 +44,11 @@ impl Scene {
     }
 
     /// Produces sixty more records, spread over all partitions.
-    fn write(&mut self) {
-        let first = self.written + 1;
-        self.written += 60;
+    fn produce(&mut self) {
+        let first = self.produced + 1;
+        self.produced += 60;
         let keyed = "kafka-console-producer.sh --reader-property parse.key=true --reader-property key.separator=:";
-        self.run(&format!("seq {first} {} | sed 's/.*/&:&/' | {keyed} {ALL_SERVERS} --topic t", self.written));
+        self.run(&format!("seq {first} {} | sed 's/.*/&:&/' | {keyed} {ALL_SERVERS} --topic t", self.produced));
     }
 
     /// Sends a signal to a member's process.
@@ -65,78 +65,81 @@ impl Scene {
     }
 
     /// Waits up to two minutes until this many members own all partitions and all records are consumed.
-    fn settles(&mut self, members: usize, partitions: usize) {
+    fn wait_until_stable(&mut self, members: usize, partitions: usize) {
         for _ in 0..120 {
             self.lab.run_for_ms(1000);
             for member in &self.members {
-                self.read.extend(self.lab.take_output(member).0.lines().filter_map(|line| line.parse::<u32>().ok()));
+                self.consumed
+                    .extend(self.lab.take_output(member).0.lines().filter_map(|line| line.parse::<u32>().ok()));
             }
             let group = self.group();
-            let places: Vec<&String> = group.members.iter().flat_map(|member| &member.assigned).collect();
-            let is_shared = places.len() == partitions && places.iter().collect::<BTreeSet<_>>().len() == partitions;
+            let assigned: Vec<&String> = group.members.iter().flat_map(|member| &member.assigned).collect();
+            let is_assigned =
+                assigned.len() == partitions && assigned.iter().collect::<BTreeSet<_>>().len() == partitions;
             let committed: i64 = group.committed.iter().map(|(_, _, offset)| offset).sum();
-            let is_done = committed == i64::from(self.written) && self.read.len() == self.written as usize;
-            if group.state == "Stable" && group.members.len() == members && is_shared && is_done {
+            let is_done = committed == i64::from(self.produced) && self.consumed.len() == self.produced as usize;
+            if group.state == "Stable" && group.members.len() == members && is_assigned && is_done {
                 return;
             }
         }
-        panic!("{}: {} of {} are read, {:?}", self.way, self.read.len(), self.written, self.group());
+        panic!("{}: {} of {} are consumed, {:?}", self.protocol, self.consumed.len(), self.produced, self.group());
     }
 }
 
 /// Runs a scenario with each rebalance protocol, once the group is stable.
-fn with_each_way(members: usize, play: impl Fn(&mut Scene)) {
+fn with_each_protocol(members: usize, scenario: impl Fn(&mut Fixture)) {
     let fresh = ready_lab(LabConfig::default());
-    for way in WAYS {
-        let mut scene = Scene { lab: fresh.clone(), members: Vec::new(), way, written: 0, read: BTreeSet::new() };
-        scene.run(&format!("kafka-topics.sh {ALL_SERVERS} --create --topic t --partitions 6 --replication-factor 3"));
-        (0..members).for_each(|_| scene.join());
-        scene.write();
-        scene.settles(members, 6);
-        play(&mut scene);
+    for protocol in PROTOCOLS {
+        let mut fixture =
+            Fixture { lab: fresh.clone(), members: Vec::new(), protocol, produced: 0, consumed: BTreeSet::new() };
+        fixture.run(&format!("kafka-topics.sh {ALL_SERVERS} --create --topic t --partitions 6 --replication-factor 3"));
+        (0..members).for_each(|_| fixture.join());
+        fixture.produce();
+        fixture.wait_until_stable(members, 6);
+        scenario(&mut fixture);
     }
 }
 
 #[test]
 fn the_coordinator_dies_during_a_rebalance() {
-    with_each_way(2, |scene| {
-        scene.join();
-        scene.lab.run_for_ms(700);
-        let node = scene.group().coordinator;
-        scene.lab.apply(&LabInput::Node { node, action: NodeAction::Kill });
-        scene.write();
-        scene.settles(3, 6);
-        scene.lab.apply(&LabInput::Node { node, action: NodeAction::Start });
-        scene.lab.run_for_ms(15_000);
-        scene.write();
-        scene.settles(3, 6);
+    with_each_protocol(2, |fixture| {
+        fixture.join();
+        fixture.lab.run_for_ms(700);
+        let node = fixture.group().coordinator;
+        fixture.lab.apply(&LabInput::Node { node, action: NodeAction::Kill });
+        fixture.produce();
+        fixture.wait_until_stable(3, 6);
+        fixture.lab.apply(&LabInput::Node { node, action: NodeAction::Start });
+        fixture.lab.run_for_ms(15_000);
+        fixture.produce();
+        fixture.wait_until_stable(3, 6);
     });
 }
 
 #[test]
-fn a_member_sleeps_beyond_its_session_and_comes_back() {
-    with_each_way(3, |scene| {
-        scene.signal(1, "STOP");
-        scene.write();
-        scene.settles(2, 6);
-        scene.signal(1, "CONT");
-        scene.settles(3, 6);
-        scene.write();
-        scene.settles(3, 6);
+fn a_member_that_is_paused_beyond_its_session_timeout_rejoins() {
+    with_each_protocol(3, |fixture| {
+        fixture.signal(1, "STOP");
+        fixture.produce();
+        fixture.wait_until_stable(2, 6);
+        fixture.signal(1, "CONT");
+        fixture.wait_until_stable(3, 6);
+        fixture.produce();
+        fixture.wait_until_stable(3, 6);
     });
 }
 
 #[test]
-fn a_topic_gains_partitions_while_members_come_and_go() {
-    with_each_way(2, |scene| {
-        scene.run(&format!("kafka-topics.sh {ALL_SERVERS} --alter --topic t --partitions 9"));
-        scene.join();
-        scene.join();
-        scene.write();
-        scene.settles(4, 9);
-        scene.signal(0, "KILL");
-        scene.signal(2, "INT");
-        scene.write();
-        scene.settles(2, 9);
+fn a_topic_gains_partitions_while_members_join_and_leave() {
+    with_each_protocol(2, |fixture| {
+        fixture.run(&format!("kafka-topics.sh {ALL_SERVERS} --alter --topic t --partitions 9"));
+        fixture.join();
+        fixture.join();
+        fixture.produce();
+        fixture.wait_until_stable(4, 9);
+        fixture.signal(0, "KILL");
+        fixture.signal(2, "INT");
+        fixture.produce();
+        fixture.wait_until_stable(2, 9);
     });
 }

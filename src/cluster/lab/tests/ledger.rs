@@ -21,9 +21,9 @@ fn produce(lab: &mut Lab, lines: &str, options: &str) {
     SHELL.run(lab, &format!("{lines} | kafka-console-producer.sh {SERVER} --topic t {options}"));
 }
 
-fn fault(lab: &mut Lab, words: &str) {
-    let said = SHELL.run(lab, &format!("fault {words}"));
-    assert!(!said.starts_with("fault:"), "{said}");
+fn fault(lab: &mut Lab, arguments: &str) {
+    let output = SHELL.run(lab, &format!("fault {arguments}"));
+    assert!(!output.starts_with("fault:"), "{output}");
 }
 
 fn row(lab: &Lab) -> LedgerPartitionRow {
@@ -35,7 +35,7 @@ fn entries(lab: &Lab, kind: LedgerEntryKind) -> Vec<LedgerEntryRow> {
 }
 
 #[test]
-fn acknowledged_durable_and_readable_go_up_one_after_the_other() {
+fn records_count_as_durable_and_readable_only_once_replicated() {
     let mut lab = lab_with_topic("--replica-assignment 2:3:1 --config min.insync.replicas=2");
     produce(&mut lab, "seq 5", "");
     let all = row(&lab);
@@ -46,16 +46,16 @@ fn acknowledged_durable_and_readable_go_up_one_after_the_other() {
     }
     produce(&mut lab, "seq 3", "--request-required-acks 1");
     produce(&mut lab, "seq 4", "--request-required-acks 0");
-    let alone = row(&lab);
-    assert_eq!((alone.by_leader, alone.by_all, alone.unconfirmed), (3, 5, 4));
-    assert_eq!((alone.durable, alone.readable), (5, 5));
+    let isolated = row(&lab);
+    assert_eq!((isolated.by_leader, isolated.by_all, isolated.unconfirmed), (3, 5, 4));
+    assert_eq!((isolated.durable, isolated.readable), (5, 5));
     fault(&mut lab, "heal");
     lab.run_for_ms(10_000);
     assert_eq!((row(&lab).durable, row(&lab).readable), (8, 8));
 }
 
 #[test]
-fn a_killed_leader_takes_with_it_what_it_alone_acknowledged() {
+fn acks_1_records_that_only_the_killed_leader_had_are_lost() {
     let mut lab = lab_with_topic("--replica-assignment 2:3:1");
     produce(&mut lab, "seq 5", "");
     for follower in [1, 3] {
@@ -64,8 +64,8 @@ fn a_killed_leader_takes_with_it_what_it_alone_acknowledged() {
     produce(&mut lab, "seq 3", "--request-required-acks 1");
     fault(&mut lab, "kill leader t 0");
     lab.run_for_ms(15_000);
-    let now = row(&lab);
-    assert_eq!((now.lost, now.readable), (3, 5));
+    let counts = row(&lab);
+    assert_eq!((counts.lost, counts.readable), (3, 5));
     assert_eq!(lab.ledger().lost_in("t"), 3);
     let [entry] = &entries(&lab, LedgerEntryKind::Lost)[..] else { panic!("one entry") };
     assert_eq!((entry.first_offset, entry.records, entry.found_again), (5, 3, false));
@@ -102,8 +102,8 @@ fn an_unclean_election_is_named_and_a_clean_one_loses_nothing() {
     lab.run_for_ms(15_000);
     fault(&mut lab, "start 2");
     lab.run_for_ms(30_000);
-    let now = row(&lab);
-    assert_eq!((now.lost, now.readable, now.has_leader), (4, 5, true));
+    let counts = row(&lab);
+    assert_eq!((counts.lost, counts.readable, counts.has_leader), (4, 5, true));
     let [entry] = &entries(&lab, LedgerEntryKind::Lost)[..] else { panic!("one entry") };
     assert!(entry.reason.starts_with("unclean leader election: broker 2"), "{}", entry.reason);
 }
@@ -124,8 +124,8 @@ fn a_retry_without_idempotence_duplicates() {
         lab.run_for_ms(4000);
         lab.apply(&LabInput::HealAll);
         SHELL.wait_for(&mut lab, &producer);
-        let now = row(&lab);
-        assert_eq!((now.by_all, now.duplicated, now.lost), (2, duplicated, 0), "idempotence {idempotence}");
+        let counts = row(&lab);
+        assert_eq!((counts.by_all, counts.duplicated, counts.lost), (2, duplicated, 0), "idempotence {idempotence}");
         assert_eq!(entries(&lab, LedgerEntryKind::Duplicated).len() as u64, duplicated);
         let end = lab.view().brokers[1].replicas.iter().find(|r| r.topic == "t").unwrap().log_end_offset;
         assert_eq!(end as u64, 2 + duplicated);
@@ -146,15 +146,15 @@ fn retries_with_several_requests_in_flight_change_the_order() {
     lab.run_for_ms(9000);
     lab.apply(&LabInput::Node { node: 3, action: NodeAction::Start });
     SHELL.wait_for(&mut lab, &producer);
-    let now = row(&lab);
-    assert_eq!((now.by_all, now.lost, now.duplicated), (60, 0, 0));
-    assert!(now.out_of_order > 0, "{now:?}");
+    let counts = row(&lab);
+    assert_eq!((counts.by_all, counts.lost, counts.duplicated), (60, 0, 0));
+    assert!(counts.out_of_order > 0, "{counts:?}");
     let entry = &entries(&lab, LedgerEntryKind::OutOfOrder)[0];
     assert!(entry.events.last().unwrap().text.contains("was written first"), "{entry:?}");
 }
 
 #[test]
-fn records_of_a_topic_that_was_made_anew_are_not_fetched_again() {
+fn records_of_a_recreated_topic_do_not_count_as_refetched() {
     let mut lab = lab_with_topic("--partitions 1");
     let read = format!("kafka-console-consumer.sh {SERVER} --topic t --group g --from-beginning --max-messages 3");
     let topics = format!("kafka-topics.sh {SERVER} --topic t");

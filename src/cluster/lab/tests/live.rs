@@ -43,7 +43,7 @@ fn produce_as(producer_id: Option<i64>, value: &str, acks: i16) -> RequestKind {
     ProduceRequest::default().with_acks(acks).with_timeout_ms(30_000).with_topic_data(vec![topic]).into()
 }
 
-/// It waits for more bytes than the topic has.
+/// A Fetch request that waits for more bytes than the topic has.
 fn fetch(offset: i64) -> RequestKind {
     let partition = FetchPartition::default().with_fetch_offset(offset).with_partition_max_bytes(1 << 20);
     let topic = FetchTopic::default().with_topic(topic_name("t")).with_partitions(vec![partition]);

@@ -22,8 +22,8 @@ fn values(lab: &Lab, name: &str) -> Vec<f64> {
 }
 
 fn series(lab: &Lab, name: &str, node: i32) -> MetricSeries {
-    let is_it = |series: &MetricSeries| series.info.name == name && series.owner == MetricOwner::Node(node);
-    lab.metrics().into_iter().find(is_it).unwrap()
+    let matches = |series: &MetricSeries| series.info.name == name && series.owner == MetricOwner::Node(node);
+    lab.metrics().into_iter().find(matches).unwrap()
 }
 
 fn steps(series: &MetricSeries) -> Vec<Option<f64>> {
@@ -149,10 +149,10 @@ fn the_search_data_and_the_manual_list_the_catalog() {
         .to_owned();
     let mut table = "| Metric | MBean | Meaning |\n|---|---|---|\n".to_owned();
     for info in catalog() {
-        let (name, bean, says) = (info.name, info.bean, info.meaning());
-        data += &format!("\n[[metric]]\nname = {name:?}\nalso = [{:?}]\nsays = {says:?}\n", info.object_name());
+        let (name, bean, meaning) = (info.name, info.bean, info.meaning());
+        data += &format!("\n[[metric]]\nname = {name:?}\nalso = [{:?}]\nsays = {meaning:?}\n", info.object_name());
         let since = if info.since > KafkaVersion::V2_8 { " Not in 2.8." } else { "" };
-        table += &format!("| `{name}` | `{bean}` | {says}{since} |\n");
+        table += &format!("| `{name}` | `{bean}` | {meaning}{since} |\n");
     }
     let path = |file: &str| format!("{}/../../../{file}", env!("CARGO_MANIFEST_DIR"));
     let read = |file| std::fs::read_to_string(path(file)).unwrap();

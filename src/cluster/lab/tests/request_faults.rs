@@ -62,7 +62,7 @@ fn a_failed_batch_is_stored_only_if_its_error_follows_the_append() {
 }
 
 #[test]
-fn a_fault_skips_the_requests_that_it_does_not_fit() {
+fn a_fault_skips_requests_that_do_not_match() {
     let mut lab = lab_with_topics(KafkaVersion::V4_3);
     SHELL.run(&mut lab, "fault request Produce error NOT_ENOUGH_REPLICAS --topic t --client-id shop --count 2");
     SHELL.run(&mut lab, "fault request Fetch lose-response; fault request Fetch delay 1s");
@@ -130,7 +130,7 @@ fn a_consumer_survives_each_retriable_error_and_lost_response() {
 }
 
 #[test]
-fn a_member_that_is_told_to_rejoin_has_to() {
+fn a_forced_rebalance_or_a_membership_error_starts_a_new_generation() {
     let lab = lab_with_topics(KafkaVersion::V4_3);
     for (protocol, faults) in [
         (

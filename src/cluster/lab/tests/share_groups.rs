@@ -8,13 +8,13 @@ use ottla_lab::{Lab, LabConfig};
 
 const SHELL: Shell = Shell::new(Wait::UntilExit, 180_000);
 
-fn consume(lab: &mut Lab, how: &str) -> String {
+fn consume(lab: &mut Lab, options: &str) -> String {
     let tool = "kafka-console-share-consumer.sh --topic jobs --group printers --formatter-property print.delivery=true";
-    SHELL.capture(lab, &format!("{tool} {ALL_SERVERS} {how}")).1.replace('\t', " ").replace('\n', ", ")
+    SHELL.capture(lab, &format!("{tool} {ALL_SERVERS} {options}")).1.replace('\t', " ").replace('\n', ", ")
 }
 
 #[test]
-fn what_became_of_records_outlives_the_brokers_that_knew_it() {
+fn delivery_state_survives_broker_restarts() {
     let mut lab = ready_lab(LabConfig { controllers: 1, ..LabConfig::default() });
     SHELL.run(
         &mut lab,

@@ -1,4 +1,4 @@
-//! The sandbox's starting points: their commands succeed, their clients keep running, and their things to try are true.
+//! The sandbox's starting points: their commands succeed, their clients keep running, and their suggestions work.
 
 mod common;
 
@@ -44,7 +44,7 @@ impl Sandbox {
         }
         sandbox.lab.run_for_ms(10_000);
         let running = Vec::from_iter(sandbox.lab.running().iter().map(Option::is_some));
-        assert_eq!(running, is_busy, "{:#?}", sandbox.after(0));
+        assert_eq!(running, is_busy, "{:#?}", sandbox.run_for_ms(0));
         sandbox
     }
 
@@ -58,18 +58,18 @@ impl Sandbox {
         let limit = self.lab.now().plus_millis(10_000);
         while self.lab.running()[0].is_some() && self.lab.step(limit) {}
         self.type_line(1, "echo status=$?");
-        let [output, ..] = self.after(1);
+        let [output, ..] = self.run_for_ms(1);
         assert!(output.contains("status=0"), "{line}: {output}");
     }
 
-    /// Types the command of a thing to try.
-    fn try_idea(&mut self, terminal: u32, key: &str) {
+    /// Types the command of a suggestion.
+    fn try_suggestion(&mut self, terminal: u32, key: &str) {
         let line = self.entries.iter().find(|entry| entry.0 == key).unwrap().1.clone();
         self.type_line(terminal, &line);
     }
 
     /// Lets time pass, and returns each terminal's new output.
-    fn after(&mut self, ms: u64) -> [String; 5] {
+    fn run_for_ms(&mut self, ms: u64) -> [String; 5] {
         self.lab.run_for_ms(ms);
         let mut outputs = <[String; 5]>::default();
         for chunk in self.lab.take_chunks().iter().filter(|chunk| chunk.stream != TerminalStream::Typed) {
@@ -81,7 +81,7 @@ impl Sandbox {
     /// Checks what some terminals have printed after `ms`.
     #[track_caller]
     fn expect(&mut self, ms: u64, expected: &[(usize, &str)]) -> [String; 5] {
-        let outputs = self.after(ms);
+        let outputs = self.run_for_ms(ms);
         for (terminal, text) in expected {
             assert!(outputs[terminal - 1].contains(text), "no {text:?} in Terminal {terminal}: {outputs:#?}");
         }
@@ -106,12 +106,12 @@ fn two_consumers_share_the_partitions_and_a_fourth_is_idle() {
     sandbox.expect_healthy(&[(2, "order="), (3, "order=")]);
     let mut four = Sandbox { lab: sandbox.lab.clone(), entries: sandbox.entries.clone() };
     sandbox.lab.apply(&LabInput::Interrupt { terminal: 1 });
-    sandbox.after(5_000);
+    sandbox.run_for_ms(5_000);
     sandbox.expect(4_000, &[(3, "ada"), (3, "bob"), (3, "june")]);
-    four.try_idea(1, "try2");
-    four.try_idea(5, "try2");
-    four.after(5_000);
-    let outputs = four.after(4_000);
+    four.try_suggestion(1, "try2");
+    four.try_suggestion(5, "try2");
+    four.run_for_ms(5_000);
+    let outputs = four.run_for_ms(4_000);
     assert_eq!([0, 1, 2, 4].iter().filter(|index| outputs[**index].contains("order=")).count(), 3, "{outputs:#?}");
 }
 
@@ -121,11 +121,11 @@ fn replication_survives_a_killed_leader_and_a_paused_follower() {
     sandbox.expect_healthy(&[(3, "order=5 ")]);
     let row = sandbox.partition("payments");
     assert_eq!((row.leader, row.isr), (Some(1), vec![1, 2, 3]));
-    sandbox.try_idea(1, "try1");
-    sandbox.after(15_000);
+    sandbox.try_suggestion(1, "try1");
+    sandbox.run_for_ms(15_000);
     assert_eq!(sandbox.partition("payments").leader, Some(2));
-    sandbox.try_idea(1, "try2");
-    sandbox.after(15_000);
+    sandbox.try_suggestion(1, "try2");
+    sandbox.run_for_ms(15_000);
     assert_eq!(sandbox.partition("payments").isr, [2]);
     sandbox.expect(5_000, &[(3, "order=")]);
 }
@@ -134,13 +134,13 @@ fn replication_survives_a_killed_leader_and_a_paused_follower() {
 fn a_second_instance_continues_the_word_count() {
     let mut sandbox = Sandbox::start("streams");
     sandbox.expect_healthy(&[(4, "kafka\t2")]);
-    sandbox.try_idea(1, "try1");
+    sandbox.try_suggestion(1, "try1");
     sandbox.expect(3_000, &[(4, "be\t2")]);
-    sandbox.try_idea(5, "try2");
-    sandbox.after(5_000);
+    sandbox.try_suggestion(5, "try2");
+    sandbox.run_for_ms(5_000);
     sandbox.run("pkill -9 -o -f samples.WordCount");
-    sandbox.after(15_000);
-    sandbox.try_idea(1, "try1");
+    sandbox.run_for_ms(15_000);
+    sandbox.try_suggestion(1, "try1");
     sandbox.expect(3_000, &[(4, "be\t4")]);
 }
 
@@ -148,10 +148,10 @@ fn a_second_instance_continues_the_word_count() {
 fn connectors_copy_the_file_until_the_sink_is_paused() {
     let mut sandbox = Sandbox::start("connect");
     sandbox.expect_healthy(&[(4, "order 1\norder 2\n")]);
-    sandbox.try_idea(1, "try1");
+    sandbox.try_suggestion(1, "try1");
     sandbox.expect(3_000, &[(4, "coffee")]);
-    sandbox.try_idea(1, "try2");
-    sandbox.after(3_000);
+    sandbox.try_suggestion(1, "try2");
+    sandbox.run_for_ms(3_000);
     assert_eq!(sandbox.expect(5_000, &[(3, "order")])[3], "");
 }
 
@@ -160,7 +160,7 @@ fn the_registry_accepts_the_new_field_only_at_the_other_level() {
     let mut sandbox = Sandbox::start("schemas");
     sandbox.expect_healthy(&[(4, r#"{"id":2,"price":"#)]);
     for (key, answer) in [("try1", "409"), ("try2", "FORWARD"), ("try1", r#""id": 2"#)] {
-        sandbox.try_idea(1, key);
+        sandbox.try_suggestion(1, key);
         sandbox.expect(2_000, &[(1, answer)]);
     }
 }
@@ -170,9 +170,9 @@ fn one_user_is_denied_until_the_acl_is_added() {
     let mut sandbox = Sandbox::start("security");
     let is_denied = |output: &String| output.contains("Authoriz");
     assert_eq!(sandbox.expect(0, &[(2, "orders-0")]).each_ref().map(is_denied), [false, false, true, false, false]);
-    sandbox.try_idea(1, "try1");
-    sandbox.after(3_000);
+    sandbox.try_suggestion(1, "try1");
+    sandbox.run_for_ms(3_000);
     assert!(!sandbox.expect(3_000, &[(3, "orders-0")]).iter().any(is_denied));
-    sandbox.try_idea(1, "try2");
+    sandbox.try_suggestion(1, "try2");
     sandbox.expect(5_000, &[(1, "Authentication failed")]);
 }

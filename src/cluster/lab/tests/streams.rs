@@ -40,7 +40,7 @@ fn wait_until(lab: &mut Lab, is_done: impl Fn(&Lab) -> bool) {
 fn start(lab: &mut Lab, sample: &str) -> u32 {
     SHELL.ok(lab, &format!("JMX_PORT=9990 kafka-run-class.sh samples.{sample} &"));
     wait_until(lab, |lab| {
-        lab.view().streams.iter().any(|one| one.state == InstanceState::Running && !one.tasks.is_empty())
+        lab.view().streams.iter().any(|instance| instance.state == InstanceState::Running && !instance.tasks.is_empty())
     });
     lab.run_for_ms(3000);
     lab.view().streams[0].pid
@@ -70,8 +70,8 @@ fn a_killed_instance_leaves_decoded_cells_and_its_successor_reports_the_restorat
 
     let before = lab.view();
     assert_eq!(before.streams, []);
-    let strips = before.brokers[0].replicas.iter().filter(|strip| strip.topic == CHANGELOG);
-    let cells = strips.flat_map(|strip| &strip.cells).filter(|cell| cell.key.as_deref() == Some("be"));
+    let replicas = before.brokers[0].replicas.iter().filter(|replica| replica.topic == CHANGELOG);
+    let cells = replicas.flat_map(|replica| &replica.cells).filter(|cell| cell.key.as_deref() == Some("be"));
     assert_eq!(cells.map(|cell| cell.value.as_deref()).collect::<Vec<_>>(), [Some("1"), Some("2")]);
 
     start(&mut lab, "WordCount state.dir=/tmp/other");
@@ -119,15 +119,15 @@ fn the_views_combine_the_threads_of_an_instance_under_both_protocols() {
 fn purged_repartition_records_are_not_lost_in_an_election() {
     let mut lab = word_count_lab(3);
     start(&mut lab, "WordCount replication.factor=3 repartition.purge.interval.ms=1000");
-    let strips = |lab: &Lab| {
+    let replicas = |lab: &Lab| {
         let brokers = lab.view().brokers.into_iter();
-        let all = brokers.flat_map(|broker| broker.replicas.into_iter().map(move |strip| (broker.id, strip)));
-        all.filter(|(_, strip)| strip.topic == REPARTITION && strip.is_leader && strip.log_start_offset > 0)
+        let all = brokers.flat_map(|broker| broker.replicas.into_iter().map(move |replica| (broker.id, replica)));
+        all.filter(|(_, replica)| replica.topic == REPARTITION && replica.is_leader && replica.log_start_offset > 0)
     };
-    wait_until(&mut lab, |lab| strips(lab).next().is_some());
-    let (leader, _) = strips(&lab).next().unwrap();
+    wait_until(&mut lab, |lab| replicas(lab).next().is_some());
+    let (leader, _) = replicas(&lab).next().unwrap();
     SHELL.ok(&mut lab, &format!("fault kill {leader}"));
-    wait_until(&mut lab, |lab| strips(lab).any(|(_, strip)| strip.leader_epoch > 0));
+    wait_until(&mut lab, |lab| replicas(lab).any(|(_, replica)| replica.leader_epoch > 0));
     let ledger = lab.view().ledger;
     assert_eq!((ledger.acknowledged, ledger.lost, ledger.duplicated, ledger.out_of_order), (19, 0, 0, 0));
 }
@@ -141,7 +141,7 @@ fn a_late_record_is_an_event_and_why_names_its_window() {
     lab.take_events();
     SHELL.ok(&mut lab, "printf 'a:2\\na:3\\n' | kcat -P -b localhost:9092 -t ride-requests -p 0 -K:; sleep 1");
     assert_eq!(events(&mut lab), [StreamsEvent::LateRecordDropped("0_0".into())]);
-    let warnings = lab.activity().diagnostics().iter().filter(|said| said.line.contains("expired window"));
+    let warnings = lab.activity().diagnostics().iter().filter(|diagnostic| diagnostic.line.contains("expired window"));
     let explain = |line: &str| {
         let chain = lab.why(&Symptom::Complaint(line.to_owned())).unwrap().chain;
         Vec::from_iter(chain.into_iter().map(|cause| cause.event.text))
@@ -153,7 +153,7 @@ fn a_late_record_is_an_event_and_why_names_its_window() {
             "a record that arrived earlier had already moved stream time to 14 s".to_owned(),
         ]
     };
-    assert_eq!(Vec::from_iter(warnings.map(|said| explain(&said.line))), [causes(2), causes(3)]);
+    assert_eq!(Vec::from_iter(warnings.map(|diagnostic| explain(&diagnostic.line))), [causes(2), causes(3)]);
 }
 
 #[test]

@@ -30,8 +30,8 @@ fn thousands_of_lines_are_typed_ahead() {
     type_ahead("echo still here");
     drop(lab.take_chunks());
     lab.run_for_ms(60_000);
-    let said = take_terminal_text(&mut lab);
-    assert!(said.contains("still here\n"), "{}", &said[said.len().saturating_sub(300)..]);
+    let output = take_terminal_text(&mut lab);
+    assert!(output.contains("still here\n"), "{}", &output[output.len().saturating_sub(300)..]);
 }
 
 /// A column is as wide as its typed content, but `format!` supports widths only up to 65,535.
@@ -48,8 +48,8 @@ fn tools_print_very_wide_columns() {
         "kafka-consumer-groups.sh $b --group g --delete-offsets --topic $w",
         "kafka-consumer-perf-test.sh $b --topic t --num-records 1 --date-format $w",
     ] {
-        let said = enter(&format!("{line} | wc -c"));
-        assert!(said.lines().any(|count| count.parse().is_ok_and(|bytes: u32| bytes > 70_000)), "{said}");
+        let output = enter(&format!("{line} | wc -c"));
+        assert!(output.lines().any(|count| count.parse().is_ok_and(|bytes: u32| bytes > 70_000)), "{output}");
     }
 }
 

@@ -16,8 +16,8 @@ struct Case {
     name: &'static str,
     /// `$` runs a command to completion, `&` starts one, and `~` waits for some seconds. `kafka-…` tools get
     /// `--bootstrap-server` added.
-    story: &'static str,
-    asks: fn(&Lab) -> Symptom,
+    steps: &'static str,
+    symptom: fn(&Lab) -> Symptom,
     /// The expected causes as event log text, newest first. `*` matches any number of other causes, and `N` a process
     /// id.
     chain: &'static [&'static str],
@@ -25,20 +25,20 @@ struct Case {
 
 const CASES: &[Case] = &[
     Case {
-        name: "a record that only a leader of its own had",
-        story: "
+        name: "a record that only an isolated leader had",
+        steps: "
             $ kafka-topics --create --topic tips --replica-assignment 1:2:3
             $ fault link 1 2 cut
             $ fault link 1 3 cut
             $ echo two | kafka-console-producer --topic tips --request-required-acks 1
             $ fault kill 1
             ~ 15",
-        asks: |_| Symptom::Records(LedgerEntryKind::Lost, "tips-0".into(), 0),
+        symptom: |_| Symptom::Records(LedgerEntryKind::Lost, "tips-0".into(), 0),
         chain: &["controller: tips-0 leader=1->2 *", "*", "node 1 killed", "process N received an acknowledgement for records in tips-0 (acks=1)", "link from broker-1 to broker-2 cut"],
     },
     Case {
-        name: "a record that an old copy never got",
-        story: "
+        name: "a record lost in a manual unclean election",
+        steps: "
             $ kafka-topics --create --topic payments --replica-assignment 1:3
             $ fault kill 3
             ~ 15
@@ -48,12 +48,12 @@ const CASES: &[Case] = &[
             $ fault start 3
             ~ 8
             $ kafka-leader-election --bootstrap-server localhost:9093 --election-type unclean --topic payments --partition 0",
-        asks: |_| Symptom::Records(LedgerEntryKind::Lost, "payments-0".into(), 0),
+        symptom: |_| Symptom::Records(LedgerEntryKind::Lost, "payments-0".into(), 0),
         chain: &["controller: payments-0 leader=-1->3 *", "node 1 killed", "process N received an acknowledgement for records in payments-0 (acks=all)", "node 3 killed"],
     },
     Case {
-        name: "a record that an old copy was let lead without",
-        story: "
+        name: "a record lost in an automatic unclean election",
+        steps: "
             $ kafka-topics --create --topic payments --replica-assignment 1:3 --config unclean.leader.election.enable=true
             $ fault kill 3
             ~ 15
@@ -62,24 +62,24 @@ const CASES: &[Case] = &[
             ~ 15
             $ fault start 3
             ~ 20",
-        asks: |_| Symptom::Records(LedgerEntryKind::Lost, "payments-0".into(), 0),
+        symptom: |_| Symptom::Records(LedgerEntryKind::Lost, "payments-0".into(), 0),
         chain: &["*", "process N received an acknowledgement for records in payments-0 (acks=all)", "node 3 killed"],
     },
     Case {
-        name: "a record that was on no disk yet",
-        story: "
+        name: "a record that was not flushed",
+        steps: "
             $ kafka-topics --create --topic notes --replica-assignment 2
             $ echo one | kafka-console-producer --topic notes
             $ fault power-cut 2
             ~ 15
             $ fault start 2
             ~ 15",
-        asks: |_| Symptom::Records(LedgerEntryKind::Lost, "notes-0".into(), 0),
+        symptom: |_| Symptom::Records(LedgerEntryKind::Lost, "notes-0".into(), 0),
         chain: &["*", "broker-2 lost power"],
     },
     Case {
-        name: "a record that stands there twice",
-        story: "
+        name: "a record duplicated by a retry",
+        steps: "
             $ kafka-topics --create --topic visitors --replica-assignment 1:2:3
             & (echo anna; sleep 6; echo ben; sleep 40) | kafka-console-producer --topic visitors --request-timeout-ms 12000 --command-property enable.idempotence=false --command-property linger.ms=0
             ~ 5
@@ -87,95 +87,95 @@ const CASES: &[Case] = &[
             ~ 16
             $ fault link 1 clients heal
             ~ 12",
-        asks: |lab| entry(lab, LedgerEntryKind::Duplicated),
+        symptom: |lab| entry(lab, LedgerEntryKind::Duplicated),
         chain: &["process N retried records for visitors-0", "link from broker-1 to laptop cut"],
     },
     Case {
         name: "a warning in a terminal",
-        story: "
+        steps: "
             $ kafka-topics --create --topic tips --replica-assignment 1:2:3
             & (echo one; sleep 5; echo two; sleep 60) | kafka-console-producer --topic tips
             ~ 4
             $ fault kill 1
             ~ 3",
-        asks: |lab| complaint(lab, "could not be established"),
+        symptom: |lab| diagnostic(lab, "could not be established"),
         chain: &["process N got no response from node 1", "node 1 killed"],
     },
     Case {
-        name: "an error after a silence",
-        story: "
+        name: "a request timeout",
+        steps: "
             $ kafka-topics --create --topic meter --replica-assignment 1
             & kafka-producer-perf-test --topic meter --num-records 20000 --record-size 100 --throughput 100 --command-property linger.ms=0 buffer.memory=65536 max.block.ms=60000 request.timeout.ms=5000 delivery.timeout.ms=20000
             ~ 5
             $ fault pause 1
             ~ 10",
-        asks: |lab| complaint(lab, "REQUEST_TIMED_OUT"),
+        symptom: |lab| diagnostic(lab, "REQUEST_TIMED_OUT"),
         chain: &["process N got no response from node 1", "node 1 paused"],
     },
     Case {
-        name: "a writer that waits for a frozen leader",
-        story: "
+        name: "a producer that waits for a paused leader",
+        steps: "
             $ kafka-topics --create --topic meter --replica-assignment 1
             & kafka-producer-perf-test --topic meter --num-records 20000 --record-size 100 --throughput 100
             ~ 5
             $ fault pause 1
             ~ 3",
-        asks: |lab| Symptom::Waits(program(lab, "perf-test")),
+        symptom: |lab| Symptom::Waits(program(lab, "perf-test")),
         chain: &["process N got no response from node 1", "node 1 paused"],
     },
     Case {
-        name: "a writer that waits for a copy",
-        story: "
+        name: "a producer that waits for a follower",
+        steps: "
             $ kafka-topics --create --topic payments --replica-assignment 1:2:3
             & (echo one; sleep 5; echo two; sleep 60) | kafka-console-producer --topic payments --request-timeout-ms 60000
             ~ 4
             $ fault pause 3
             ~ 4",
-        asks: |lab| Symptom::Waits(program(lab, "producer")),
+        symptom: |lab| Symptom::Waits(program(lab, "producer")),
         chain: &["node 3 paused"],
     },
     Case {
-        name: "a copy that the controller gave up",
-        story: "
+        name: "a replica on a fenced broker",
+        steps: "
             $ kafka-topics --create --topic payments --replica-assignment 1:2:3
             $ fault pause 3
             ~ 15",
-        asks: |_| Symptom::OutOfSync("payments-0".into(), 3),
+        symptom: |_| Symptom::OutOfSync("payments-0".into(), 3),
         chain: &["controller: payments-0 *", "Fencing broker 3 because its session has timed out.", "node 3 paused"],
     },
     Case {
-        name: "a copy that only its leader misses",
-        story: "
+        name: "a follower that cannot reach its leader",
+        steps: "
             $ kafka-topics --create --topic payments --replica-assignment 1:2:3
             $ fault link 1 3 cut
             $ echo rent | kafka-console-producer --topic payments --request-required-acks 1
             ~ 60",
-        asks: |_| Symptom::OutOfSync("payments-0".into(), 3),
+        symptom: |_| Symptom::OutOfSync("payments-0".into(), 3),
         chain: &["controller: payments-0 *", "payments-0: replica 3 has not caught up *", "link * cut"],
     },
     Case {
         name: "a partition without a leader",
-        story: "
+        steps: "
             $ kafka-topics --create --topic payments --replica-assignment 1:3
             $ fault kill 3
             ~ 15
             $ fault kill 1
             ~ 15",
-        asks: |_| Symptom::Leaderless("payments-0".into()),
+        symptom: |_| Symptom::Leaderless("payments-0".into()),
         chain: &["controller: payments-0 leader=1->none *", "*", "node 1 killed", "*", "node 3 killed"],
     },
     Case {
-        name: "a partition with a single copy",
-        story: "
+        name: "a partition with a single replica",
+        steps: "
             $ kafka-topics --create --topic payments --replica-assignment 2
             $ fault kill 2
             ~ 15",
-        asks: |_| Symptom::Leaderless("payments-0".into()),
+        symptom: |_| Symptom::Leaderless("payments-0".into()),
         chain: &["controller: payments-0 leader=2->none *", "*", "node 2 killed"],
     },
     Case {
-        name: "a write with too few copies in sync",
-        story: "
+        name: "a write with too few in-sync replicas",
+        steps: "
             $ kafka-topics --create --topic payments --replica-assignment 1:2:3 --config min.insync.replicas=2
             $ fault stop 2
             ~ 5
@@ -183,57 +183,57 @@ const CASES: &[Case] = &[
             ~ 5
             & (echo coffee; sleep 60) | kafka-console-producer --topic payments
             ~ 5",
-        asks: |lab| Symptom::Refused(program(lab, "producer")),
+        symptom: |lab| Symptom::Refused(program(lab, "producer")),
         chain: &["The size of the current ISR : 1 is insufficient *", "*", "node 3 received SIGTERM", "*", "node 2 received SIGTERM"],
     },
     Case {
-        name: "a writer whose name another one has",
-        story: "
+        name: "a fenced transactional producer",
+        steps: "
             $ kafka-topics --create --topic orders --replica-assignment 1:2:3
             & kafka-producer-perf-test --topic orders --num-records 600 --throughput 1 --payload-monotonic --transactional-id shop --transaction-duration-ms 60000
             ~ 5
             & kafka-producer-perf-test --topic orders --num-records 60 --throughput 1 --payload-monotonic --transactional-id shop --transaction-duration-ms 60000
             ~ 5",
-        asks: |lab| Symptom::Refused(program(lab, "--num-records 600")),
+        symptom: |lab| Symptom::Refused(program(lab, "--num-records 600")),
         chain: &["*", "process N started with transactional.id shop"],
     },
     Case {
-        name: "a reader too many",
-        story: "
+        name: "more consumers than partitions",
+        steps: "
             $ kafka-topics --create --topic orders --partitions 1 --replication-factor 3
             & kafka-console-consumer --topic orders --group packing --consumer-property client.id=first
             ~ 8
             & kafka-console-consumer --topic orders --group packing --consumer-property client.id=second
             ~ 8",
-        asks: |lab| Symptom::Idle(idle(lab)),
+        symptom: |lab| Symptom::Idle(idle_consumer(lab)),
         chain: &["group packing: rebalanced, generation 2", "process N started", "controller: topic orders created*"],
     },
     Case {
-        name: "a group whose only reader is dead",
-        story: "
+        name: "a group whose only consumer is dead",
+        steps: "
             $ kafka-topics --create --topic orders --replica-assignment 1:2:3
             & order-producer --topic orders --rate 5 --quiet
             & kafka-console-consumer --topic orders --group billing
             ~ 12
             $ pkill -9 -f ConsoleConsumer
             ~ 10",
-        asks: |_| Symptom::Behind("billing".into()),
+        symptom: |_| Symptom::Behind("billing".into()),
         chain: &["process N exited with code 137"],
     },
     Case {
         name: "a group that is too slow",
-        story: "
+        steps: "
             $ kafka-topics --create --topic orders --partitions 3 --replication-factor 3
             & order-processor --group billing --work-ms 250 --commit each --property max.poll.records=5
             ~ 10
             & order-producer --topic orders --rate 8 --keys random:200 --quiet
             ~ 20",
-        asks: |_| Symptom::Behind("billing".into()),
+        symptom: |_| Symptom::Behind("billing".into()),
         chain: &["orders receives * records per second", "group billing consumes * records per second"],
     },
     Case {
-        name: "a reader that was killed",
-        story: "
+        name: "a consumer that was killed",
+        steps: "
             $ kafka-topics --create --topic alarms --partitions 2 --replication-factor 3
             & kafka-console-consumer --topic alarms --group south --consumer-property session.timeout.ms=10000
             ~ 6
@@ -241,22 +241,22 @@ const CASES: &[Case] = &[
             ~ 6
             $ pkill -9 -f max-messages
             ~ 15",
-        asks: |_| Symptom::SharedOut("south".into()),
+        symptom: |_| Symptom::SharedOut("south".into()),
         chain: &["group south: rebalanced, generation *", "group south: member * removed after * ms without a heartbeat *", "process N exited with code 137"],
     },
     Case {
-        name: "a reader that asks too seldom",
-        story: "
+        name: "a consumer that exceeds max.poll.interval.ms",
+        steps: "
             $ kafka-topics --create --topic orders --replica-assignment 1:2:3
             $ order-producer --topic orders --count 12 --rate 0 --quiet
             & order-processor --group billing --work-ms 1500 --property max.poll.interval.ms=10000
             ~ 16",
-        asks: |lab| Symptom::PutOut(program(lab, "order-processor")),
+        symptom: |lab| Symptom::PutOut(program(lab, "order-processor")),
         chain: &["group billing: member * left after * ms without a poll *", "process N did not call poll() again for 10000 ms"],
     },
     Case {
-        name: "orders that are booked again",
-        story: "
+        name: "orders that are processed twice",
+        steps: "
             & ledger serve
             $ kafka-topics --create --topic orders --replica-assignment 1:2:3
             $ order-producer --topic orders --count 12 --rate 0 --quiet
@@ -265,62 +265,62 @@ const CASES: &[Case] = &[
             $ pkill -9 -f order-processor
             & order-processor --group billing --work-ms 500
             ~ 60",
-        asks: |_| Symptom::ReadAgain("billing".into()),
+        symptom: |_| Symptom::ReadAgain("billing".into()),
         chain: &["process N started consuming orders-0 at offset 0", "*", "process N exited with code 137"],
     },
     Case {
         name: "controllers without a majority",
-        story: "
+        steps: "
             $ fault kill 11
             ~ 8
             $ fault kill 12
             ~ 8",
-        asks: |_| Symptom::Undecided,
+        symptom: |_| Symptom::Undecided,
         chain: &["node 12 killed", "node 11 killed"],
     },
     Case {
-        name: "a controller that is not missed alone",
-        story: "
+        name: "a dead controller in a quorum that then loses its majority",
+        steps: "
             $ fault kill 12
             ~ 2
             $ fault pause 13
             ~ 8",
-        asks: |_| Symptom::Down(12),
+        symptom: |_| Symptom::Down(12),
         chain: &["node 13 paused", "node 12 killed"],
     },
     Case {
         name: "a broker whose disk is full",
-        story: "
+        steps: "
             $ kafka-topics --create --topic orders --replica-assignment 2
             $ fault disk 2 full
             & seq 2000 | kafka-console-producer --topic orders --request-required-acks 1
             ~ 10",
-        asks: |_| Symptom::Down(2),
+        symptom: |_| Symptom::Down(2),
         chain: &["exited with code 1", "disk of broker-2 is full"],
     },
 ];
 
 /// The expected setting suggestion for each case that has one. The other cases must have none.
-const INSTEAD: &[(&str, &str)] = &[
-    ("a record that only a leader of its own had", "acks=all"),
-    ("a record that an old copy never got", "min.insync.replicas=2"),
-    ("a record that an old copy was let lead without", "unclean.leader.election.enable=false"),
-    ("a record that was on no disk yet", "replication-factor=3"),
-    ("a record that stands there twice", "enable.idempotence=true"),
-    ("a partition with a single copy", "replication-factor=3"),
-    ("a reader too many", "partitions=3"),
+const SUGGESTIONS: &[(&str, &str)] = &[
+    ("a record that only an isolated leader had", "acks=all"),
+    ("a record lost in a manual unclean election", "min.insync.replicas=2"),
+    ("a record lost in an automatic unclean election", "unclean.leader.election.enable=false"),
+    ("a record that was not flushed", "replication-factor=3"),
+    ("a record duplicated by a retry", "enable.idempotence=true"),
+    ("a partition with a single replica", "replication-factor=3"),
+    ("more consumers than partitions", "partitions=3"),
 ];
 
-fn play(lab: &mut Lab, story: &str) {
-    for line in story.lines().map(str::trim).filter(|line| !line.is_empty()) {
-        let (how, what) = line.split_once(' ').unwrap();
-        if how == "~" {
-            lab.run_for_ms(what.parse::<u64>().unwrap() * 1000);
+fn run_steps(lab: &mut Lab, steps: &str) {
+    for line in steps.lines().map(str::trim).filter(|line| !line.is_empty()) {
+        let (prefix, argument) = line.split_once(' ').unwrap();
+        if prefix == "~" {
+            lab.run_for_ms(argument.parse::<u64>().unwrap() * 1000);
             continue;
         }
-        let script: Vec<String> = what.split(' ').map(|word| tool(word, what)).collect();
+        let script: Vec<String> = argument.split(' ').map(|word| tool(word, argument)).collect();
         let script = script.join(" ");
-        if how == "&" {
+        if prefix == "&" {
             spawn(lab, &script);
         } else {
             SHELL.run(lab, &script);
@@ -344,27 +344,32 @@ fn entry(lab: &Lab, kind: LedgerEntryKind) -> Symptom {
     Symptom::Records(kind, format!("{}-{}", entry.topic, entry.partition), entry.first_offset)
 }
 
-fn complaint(lab: &Lab, of: &str) -> Symptom {
-    let said = lab.activity().diagnostics();
+fn diagnostic(lab: &Lab, text: &str) -> Symptom {
+    let diagnostics = lab.activity().diagnostics();
     Symptom::Complaint(
-        said.iter().find(|said| said.line.contains(of)).unwrap_or_else(|| panic!("{said:?}")).line.clone(),
+        diagnostics
+            .iter()
+            .find(|entry| entry.line.contains(text))
+            .unwrap_or_else(|| panic!("{diagnostics:?}"))
+            .line
+            .clone(),
     )
 }
 
 /// The process id of the program whose command line contains these words.
 fn program(lab: &Lab, words: &str) -> u32 {
     let commands = lab.activity().commands();
-    let is_it = |line: &str| line.contains(words) && !line.starts_with("bash") && !line.starts_with('(');
-    commands.iter().find(|command| is_it(&command.line)).unwrap_or_else(|| panic!("{commands:?}")).pid.0
+    let matches = |line: &str| line.contains(words) && !line.starts_with("bash") && !line.starts_with('(');
+    commands.iter().find(|command| matches(&command.line)).unwrap_or_else(|| panic!("{commands:?}")).pid.0
 }
 
-fn idle(lab: &Lab) -> u32 {
+fn idle_consumer(lab: &Lab) -> u32 {
     let view = lab.view();
     view.clients.iter().find(|client| client.group.is_some() && client.positions.is_empty()).unwrap().pid
 }
 
 /// Whether a text matches a pattern in which `*` is anything and `N` is a number.
-fn is_like(text: &str, pattern: &str) -> bool {
+fn matches_pattern(text: &str, pattern: &str) -> bool {
     let text: Vec<&str> = text.split(' ').map(|word| if word.parse::<u32>().is_ok() { "N" } else { word }).collect();
     let pattern: Vec<&str> =
         pattern.split(' ').map(|word| if word.parse::<u32>().is_ok() { "N" } else { word }).collect();
@@ -382,11 +387,11 @@ fn is_like(text: &str, pattern: &str) -> bool {
     rest.is_empty() || last == Some("")
 }
 
-fn is_chain(texts: &[&str], wanted: &[&str]) -> bool {
+fn matches_chain(texts: &[&str], wanted: &[&str]) -> bool {
     match (texts, wanted) {
         ([], []) => true,
-        (_, ["*", rest @ ..]) => (0..=texts.len()).any(|skipped| is_chain(&texts[skipped..], rest)),
-        ([text, texts @ ..], [pattern, wanted @ ..]) => is_like(text, pattern) && is_chain(texts, wanted),
+        (_, ["*", rest @ ..]) => (0..=texts.len()).any(|skipped| matches_chain(&texts[skipped..], rest)),
+        ([text, texts @ ..], [pattern, wanted @ ..]) => matches_pattern(text, pattern) && matches_chain(texts, wanted),
         _ => false,
     }
 }
@@ -397,30 +402,30 @@ fn texts(why: &Explanation) -> Vec<&str> {
 
 #[test]
 fn each_symptom_is_traced_to_an_input() {
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for case in CASES {
         let mut lab = ready_lab(LabConfig::default());
-        play(&mut lab, case.story);
-        let why = lab.why(&(case.asks)(&lab));
+        run_steps(&mut lab, case.steps);
+        let why = lab.why(&(case.symptom)(&lab));
         let found = why.as_ref().map(texts).unwrap_or_default();
-        if !is_chain(&found, case.chain) {
-            wrong.push(format!("{}: {found:#?}", case.name));
+        if !matches_chain(&found, case.chain) {
+            failures.push(format!("{}: {found:#?}", case.name));
         }
-        let helps = why.as_ref().and_then(|why| why.instead.as_deref());
-        let expected = INSTEAD.iter().find(|(name, _)| *name == case.name).map(|(_, words)| *words);
-        if helps != expected {
-            wrong.push(format!("{}: {helps:?} in the place of {expected:?}", case.name));
+        let suggestion = why.as_ref().and_then(|why| why.instead.as_deref());
+        let expected = SUGGESTIONS.iter().find(|(name, _)| *name == case.name).map(|(_, words)| *words);
+        if suggestion != expected {
+            failures.push(format!("{}: {suggestion:?} instead of {expected:?}", case.name));
         }
-        let moments: Vec<u64> = why.iter().flat_map(|why| &why.chain).map(|cause| cause.event.at_us).collect();
-        assert!(moments.is_sorted_by(|a, b| a >= b), "{}", case.name);
+        let times_us: Vec<u64> = why.iter().flat_map(|why| &why.chain).map(|cause| cause.event.at_us).collect();
+        assert!(times_us.is_sorted_by(|a, b| a >= b), "{}", case.name);
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
-fn what_is_well_has_no_cause() {
+fn a_healthy_cluster_has_no_symptoms_or_causes() {
     let mut lab = ready_lab(LabConfig::default());
-    play(
+    run_steps(
         &mut lab,
         "$ kafka-topics --create --topic orders --replica-assignment 1:2:3
         & kafka-console-consumer --topic orders --group packing
@@ -428,16 +433,16 @@ fn what_is_well_has_no_cause() {
         ~ 8",
     );
     assert_eq!(lab.symptoms(), []);
-    let reader = lab.view().clients.iter().find(|client| client.group.is_some()).unwrap().pid;
+    let consumer = lab.view().clients.iter().find(|client| client.group.is_some()).unwrap().pid;
     for symptom in [
         Symptom::Records(LedgerEntryKind::Lost, "orders-0".into(), 0),
         Symptom::Records(LedgerEntryKind::Lost, "no name".into(), 0),
         Symptom::Complaint("ERROR nobody said that".into()),
-        Symptom::Idle(reader),
+        Symptom::Idle(consumer),
         Symptom::Idle(u32::MAX),
         Symptom::Waits(program(&lab, "producer")),
         Symptom::Refused(program(&lab, "producer")),
-        Symptom::PutOut(reader),
+        Symptom::PutOut(consumer),
         Symptom::Behind("packing".into()),
         Symptom::ReadAgain("packing".into()),
         Symptom::OutOfSync("orders-0".into(), 2),

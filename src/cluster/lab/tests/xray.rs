@@ -16,7 +16,7 @@ fn lab_with_terminals() -> Lab {
 }
 
 /// Types a line, runs for `ms` milliseconds, and returns the line's number.
-fn say(lab: &mut Lab, terminal: u32, text: &str, ms: u64) -> u64 {
+fn enter(lab: &mut Lab, terminal: u32, text: &str, ms: u64) -> u64 {
     lab.take_chunks();
     lab.apply(&LabInput::Type { terminal, text: text.into() });
     let line = lab.take_chunks().iter().find_map(|chunk| chunk.line).unwrap();
@@ -28,8 +28,8 @@ fn apis(xray: &XrayView) -> Vec<&str> {
     xray.exchanges.iter().map(|exchange| exchange.api.as_str()).collect()
 }
 
-fn change(what: ChangeKind, name: &str, before: Option<&str>, after: Option<&str>) -> ChangeRow {
-    ChangeRow { what, name: name.into(), before: before.map(Into::into), after: after.map(Into::into) }
+fn change(kind: ChangeKind, name: &str, before: Option<&str>, after: Option<&str>) -> ChangeRow {
+    ChangeRow { what: kind, name: name.into(), before: before.map(Into::into), after: after.map(Into::into) }
 }
 
 fn find<'f>(fields: &'f [FieldRow], name: &str) -> Option<&'f FieldRow> {
@@ -37,10 +37,10 @@ fn find<'f>(fields: &'f [FieldRow], name: &str) -> Option<&'f FieldRow> {
 }
 
 #[test]
-fn a_created_topic_was_asked_for_and_is_there() {
+fn creating_a_topic_shows_its_request_and_the_new_topic() {
     let mut lab = lab_with_terminals();
     let create = format!("kafka-topics.sh {SERVER} --create --topic orders --partitions 3 --replication-factor 2");
-    let line = say(&mut lab, 0, &create, 5_000);
+    let line = enter(&mut lab, 0, &create, 5_000);
     assert!(lab.take_marks().iter().any(|mark| (mark.terminal, mark.line) == (0, line)));
     let xray = lab.xray(line).unwrap();
     assert_eq!(xray.text, create);
@@ -50,26 +50,26 @@ fn a_created_topic_was_asked_for_and_is_there() {
     assert!(create.errors.is_empty() && create.answer.unwrap().0 > create.at_us);
     assert_eq!(xray.changes, [change(ChangeKind::Topic, "orders", None, Some("3"))]);
 
-    let opened = lab.xray_exchange(line, create.number).unwrap();
-    assert_eq!(find(&opened.request.fields, "NumPartitions").unwrap().value, "3");
-    let answer = opened.answer.unwrap();
-    let name = find(&answer.fields, "Name").unwrap();
+    let detail = lab.xray_exchange(line, create.number).unwrap();
+    assert_eq!(find(&detail.request.fields, "NumPartitions").unwrap().value, "3");
+    let response = detail.answer.unwrap();
+    let name = find(&response.fields, "Name").unwrap();
     assert_eq!(name.value, "\"orders\"");
     // The field's bytes are a length followed by the characters.
-    assert_eq!(&answer.hex[name.start as usize * 2 + 2..name.end as usize * 2], "6f7264657273");
-    assert!(find(&answer.fields, "TopicId").unwrap().value.ends_with(" (orders)"));
+    assert_eq!(&response.hex[name.start as usize * 2 + 2..name.end as usize * 2], "6f7264657273");
+    assert!(find(&response.fields, "TopicId").unwrap().value.ends_with(" (orders)"));
 
-    let again = say(&mut lab, 0, &xray.text, 5_000);
+    let again = enter(&mut lab, 0, &xray.text, 5_000);
     let xray = lab.xray(again).unwrap();
     assert!(xray.exchanges.iter().any(|exchange| exchange.errors == ["TOPIC_ALREADY_EXISTS"]));
     assert_eq!((xray.changes, lab.xray(999)), (vec![], None));
 }
 
 #[test]
-fn lines_typed_ahead_find_their_commands() {
+fn lines_typed_ahead_get_their_own_traces() {
     let mut lab = lab_with_terminals();
     let list = format!("kafka-topics.sh {SERVER} --list");
-    let lines: Vec<u64> = [list.as_str(), "x=1", list.as_str()].map(|text| say(&mut lab, 0, text, 0)).to_vec();
+    let lines: Vec<u64> = [list.as_str(), "x=1", list.as_str()].map(|text| enter(&mut lab, 0, text, 0)).to_vec();
     lab.run_for_ms(10_000);
     let texts: Vec<String> = lines.iter().map(|line| lab.xray(*line).unwrap().text).collect();
     assert_eq!(texts, [list.as_str(), "x=1", list.as_str()]);
@@ -80,21 +80,21 @@ fn lines_typed_ahead_find_their_commands() {
 }
 
 #[test]
-fn what_a_fault_changes_comes_later() {
+fn the_effects_of_a_fault_are_listed_as_later_changes() {
     let mut lab = lab_with_terminals();
-    say(
+    enter(
         &mut lab,
         0,
         &format!("kafka-topics.sh {SERVER} --create --topic t --partitions 1 --replication-factor 3"),
         5_000,
     );
-    let line = say(&mut lab, 0, "fault kill leader t 0", 30_000);
+    let line = enter(&mut lab, 0, "fault kill leader t 0", 30_000);
     let xray = lab.xray(line).unwrap();
     assert!(lab.take_marks().iter().any(|mark| mark.line == line));
-    let of = |rows: &[ChangeRow]| rows.iter().map(|row| row.what).collect::<Vec<_>>();
-    assert!(of(&xray.changes).is_empty(), "{:?}", xray.changes);
+    let kinds = |rows: &[ChangeRow]| rows.iter().map(|row| row.what).collect::<Vec<_>>();
+    assert!(kinds(&xray.changes).is_empty(), "{:?}", xray.changes);
     assert!(
-        [ChangeKind::Broker, ChangeKind::Leader, ChangeKind::Isr].iter().all(|what| of(&xray.later).contains(what)),
+        [ChangeKind::Broker, ChangeKind::Leader, ChangeKind::Isr].iter().all(|kind| kinds(&xray.later).contains(kind)),
         "{:?}",
         xray.later
     );
@@ -102,7 +102,7 @@ fn what_a_fault_changes_comes_later() {
 
 /// Every response to every tool can be decoded completely.
 #[test]
-fn every_frame_of_many_tools_is_understood() {
+fn every_frame_of_the_tools_is_decoded() {
     let mut lab = lab_with_terminals();
     let script = [
         "kafka-topics.sh B --create --topic t --partitions 2 --replication-factor 3",
@@ -129,44 +129,44 @@ fn every_frame_of_many_tools_is_understood() {
     ];
     let (mut apis, mut changed) = (std::collections::BTreeSet::new(), std::collections::BTreeSet::new());
     for text in script {
-        let line = say(&mut lab, 0, &text.replace(" B", &format!(" {SERVER}")), 12_000);
+        let line = enter(&mut lab, 0, &text.replace(" B", &format!(" {SERVER}")), 12_000);
         let xray = lab.xray(line).unwrap_or_else(|| panic!("{text}"));
         assert!(!xray.exchanges.is_empty() && xray.ended_us.is_some(), "{text}");
         changed.extend(xray.changes.iter().map(|row| row.what));
         for exchange in &xray.exchanges {
             apis.insert(exchange.api.clone());
-            let opened = lab.xray_exchange(line, exchange.number).unwrap();
-            let frames = [Some(&opened.request), opened.answer.as_ref()];
+            let detail = lab.xray_exchange(line, exchange.number).unwrap();
+            let frames = [Some(&detail.request), detail.answer.as_ref()];
             for frame in frames.into_iter().flatten() {
                 assert!(frame.problem.is_none() && !frame.fields.is_empty(), "{text}: {} {frame:?}", exchange.api);
             }
         }
     }
     assert!(apis.len() >= 25, "{apis:?}");
-    for what in [ChangeKind::Topic, ChangeKind::Config, ChangeKind::Group, ChangeKind::Committed, ChangeKind::LogEnd] {
-        assert!(changed.contains(&what), "{what:?} is not in {changed:?}");
+    for kind in [ChangeKind::Topic, ChangeKind::Config, ChangeKind::Group, ChangeKind::Committed, ChangeKind::LogEnd] {
+        assert!(changed.contains(&kind), "{kind:?} is not in {changed:?}");
     }
 }
 
 #[test]
 fn a_session_becomes_a_script() {
     let mut lab = lab_with_terminals();
-    say(&mut lab, 0, &format!("kafka-topics.sh {SERVER} --create --topic orders"), 5_000);
-    say(&mut lab, 1, &format!("kafka-console-consumer.sh {SERVER} --topic orders"), 5_000);
-    say(&mut lab, 0, &format!("kafka-console-producer.sh {SERVER} --topic orders"), 5_000);
-    say(&mut lab, 0, "it's one", 500);
-    say(&mut lab, 0, "two", 500);
+    enter(&mut lab, 0, &format!("kafka-topics.sh {SERVER} --create --topic orders"), 5_000);
+    enter(&mut lab, 1, &format!("kafka-console-consumer.sh {SERVER} --topic orders"), 5_000);
+    enter(&mut lab, 0, &format!("kafka-console-producer.sh {SERVER} --topic orders"), 5_000);
+    enter(&mut lab, 0, "it's one", 500);
+    enter(&mut lab, 0, "two", 500);
     lab.apply(&LabInput::Interrupt { terminal: 0 });
     lab.run_for_ms(1_000);
-    say(&mut lab, 0, "", 500);
+    enter(&mut lab, 0, "", 500);
     lab.apply(&LabInput::Interrupt { terminal: 1 });
     lab.run_for_ms(3_000);
     lab.apply(&LabInput::Node { node: 2, action: NodeAction::Kill });
     lab.run_for_ms(1_000);
-    say(&mut lab, 0, "fault start 2", 1_000);
-    say(&mut lab, 0, "echo \"localhost:9092,localhost:9093\" 'localhost:9092' | cat", 1_000);
-    say(&mut lab, 0, "echo )", 1_000);
-    say(&mut lab, 1, &format!("kafka-console-consumer.sh {SERVER} --topic orders | cat"), 1_000);
+    enter(&mut lab, 0, "fault start 2", 1_000);
+    enter(&mut lab, 0, "echo \"localhost:9092,localhost:9093\" 'localhost:9092' | cat", 1_000);
+    enter(&mut lab, 0, "echo )", 1_000);
+    enter(&mut lab, 1, &format!("kafka-console-consumer.sh {SERVER} --topic orders | cat"), 1_000);
     let expected = r#"#!/usr/bin/env bash
 # Commands from an Ottla lab, for a real cluster. Kafka's tools must be on the PATH.
 set -a

@@ -11,22 +11,32 @@ fn check(file: &str) -> ComposeReport {
     check_compose(file.as_bytes(), &ComposeInputs::default())
 }
 
-/// Checks that a changed file has this verdict, at the line that has `at`, for a reason that has `why`.
+/// Checks that a changed file has this verdict, at a line that contains `line_part`, for a reason that
+/// contains `reason_part`.
 #[track_caller]
-fn traces(base: &str, changes: &[(&str, &str)], verdict: ComposeVerdict, at: &str, why: &str) -> ComposeReport {
+fn assert_diagnosis(
+    base: &str,
+    changes: &[(&str, &str)],
+    verdict: ComposeVerdict,
+    line_part: &str,
+    reason_part: &str,
+) -> ComposeReport {
     let file = changed(base, changes);
     let report = check(&file);
     let problem = report.problem.as_ref().unwrap_or_else(|| panic!("{changes:?} passed"));
     let line = file.lines().nth(problem.line.unwrap_or_else(|| panic!("{report:#?}")) as usize - 1).unwrap();
     let reason = format!("{} {}", problem.explanation, problem.log.as_deref().unwrap_or_default());
-    assert!(report.verdict == verdict && line.contains(at) && reason.contains(why), "{changes:?}\n{line}\n{report:#?}");
+    assert!(
+        report.verdict == verdict && line.contains(line_part) && reason.contains(reason_part),
+        "{changes:?}\n{line}\n{report:#?}"
+    );
     report
 }
 
-/// Like [`traces`] for a failure that has a fix. Returns the fix's new lines.
+/// Like [`assert_diagnosis`] for a failure that has a fix. Returns the fix's new lines.
 #[track_caller]
-fn fixes(base: &str, changes: &[(&str, &str)], at: &str, why: &str) -> Vec<String> {
-    let report = traces(base, changes, Fails, at, why);
+fn assert_fixable(base: &str, changes: &[(&str, &str)], line_part: &str, reason_part: &str) -> Vec<String> {
+    let report = assert_diagnosis(base, changes, Fails, line_part, reason_part);
     let fix = report.fix.as_ref().unwrap_or_else(|| panic!("no fix for {changes:?}: {report:#?}"));
     assert_eq!(check(&fix.text).verdict, Works);
     fix.changes.iter().filter_map(|change| Some(change.after.as_ref()?.trim().to_owned())).collect()
@@ -45,24 +55,29 @@ fn each_image_family_works() {
         assert!(report.verdict == Works && report.works_on_host && report.fix.is_none(), "{report:#?}");
         assert_eq!(report.version.as_deref(), Some(version));
         assert!(report.attempts[0].steps[3].text.starts_with(&brokers.to_string()));
-        let says_version = report.notes.iter().any(|note| note.text.contains(&format!("runs it as {version}")));
-        assert_eq!(says_version, ![APACHE, WURSTMEISTER].contains(&file), "{:?}", report.notes);
+        let mentions_version = report.notes.iter().any(|note| note.text.contains(&format!("runs it as {version}")));
+        assert_eq!(mentions_version, ![APACHE, WURSTMEISTER].contains(&file), "{:?}", report.notes);
     }
 }
 
 #[test]
 fn the_published_listener_advertises_the_containers_name() {
     let changes = [("HOST://localhost", "HOST://kafka")];
-    let report = traces(APACHE, &changes, Fails, "ADVERTISED", "UnknownHostException: kafka");
+    let report = assert_diagnosis(APACHE, &changes, Fails, "ADVERTISED", "UnknownHostException: kafka");
     let steps = |index: usize| report.attempts[index].steps.clone().map(|step| step.passed);
     assert_eq!((steps(0), steps(1)), ([Some(true), Some(false), None, None], [Some(true); 4]));
     assert_eq!(report.skipped.iter().map(|it| it.service.as_str()).collect::<Vec<_>>(), ["postgres", "app"]);
     assert_eq!(
-        fixes(APACHE, &changes, "ADVERTISED", ""),
+        assert_fixable(APACHE, &changes, "ADVERTISED", ""),
         ["KAFKA_ADVERTISED_LISTENERS: DOCKER://kafka:19092,HOST://localhost:9092"]
     );
     // With one listener, containers keep their address and the host gets a listener of its own.
-    let lines = fixes(WURSTMEISTER, &[("HOST_NAME=localhost", "HOST_NAME=kafka")], "HOST_NAME", "UnknownHostException");
+    let lines = assert_fixable(
+        WURSTMEISTER,
+        &[("HOST_NAME=localhost", "HOST_NAME=kafka")],
+        "HOST_NAME",
+        "UnknownHostException",
+    );
     assert!(lines.iter().any(|line| line.contains("PLAINTEXT://kafka:9092,HOST://localhost:9092")), "{lines:?}");
 }
 
@@ -70,102 +85,120 @@ fn the_published_listener_advertises_the_containers_name() {
 fn a_container_is_sent_to_localhost() {
     let ui = "  ui:\n    image: provectuslabs/kafka-ui\n    environment:\n      KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: kafka:9092\n";
     let file = WURSTMEISTER.to_owned() + ui;
-    let report = traces(&file, &[], Fails, "HOST_NAME", "that container itself");
+    let report = assert_diagnosis(&file, &[], Fails, "HOST_NAME", "that container itself");
     assert!(report.works_on_host && report.headline.ends_with("ui cannot") && report.fix.is_some());
-    for (address, why) in [
+    for (address, reason_part) in [
         ("kafka:9092", "kafka:19092"),
         ("localhost:9092", "itself"),
         ("broker:19092", "not the service name"),
         ("kafka:9000", "no listener"),
     ] {
         let changes = [("SERVERS: kafka:19092", &*format!("SERVERS: {address}"))];
-        assert_eq!(fixes(APACHE, &changes, "SPRING", why), ["SPRING_KAFKA_BOOTSTRAP_SERVERS: kafka:19092"]);
+        assert_eq!(
+            assert_fixable(APACHE, &changes, "SPRING", reason_part),
+            ["SPRING_KAFKA_BOOTSTRAP_SERVERS: kafka:19092"]
+        );
     }
-    fixes(CONFLUENT, &[("SERVERS: broker:29092", "SERVERS: broker:9092")], "KAFKASTORE", "broker:29092");
-    let apart = APACHE.to_owned() + "    networks: [front]\nnetworks:\n  front:\n";
-    assert!(traces(&apart, &[], Fails, "SPRING", "same `networks`").fix.is_none());
+    assert_fixable(CONFLUENT, &[("SERVERS: broker:29092", "SERVERS: broker:9092")], "KAFKASTORE", "broker:29092");
+    let other_network = APACHE.to_owned() + "    networks: [front]\nnetworks:\n  front:\n";
+    assert!(assert_diagnosis(&other_network, &[], Fails, "SPRING", "same `networks`").fix.is_none());
 }
 
 #[test]
 fn internal_topics_need_more_brokers_than_there_are() {
     let missing = [("      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1\n", "")];
-    assert_eq!(fixes(APACHE, &missing, "environment:", "INVALID_REPLICATION_FACTOR").len(), 1);
-    fixes(CONFLUENT, &[("FACTOR: 1", "FACTOR: 2")], "OFFSETS", "2 replicas");
-    fixes(CONFLUENT, &[("FACTOR: 1", "FACTOR: 1\n      KAFKA_DEFAULT_REPLICATION_FACTOR: 3")], "DEFAULT", "3 replicas");
+    assert_eq!(assert_fixable(APACHE, &missing, "environment:", "INVALID_REPLICATION_FACTOR").len(), 1);
+    assert_fixable(CONFLUENT, &[("FACTOR: 1", "FACTOR: 2")], "OFFSETS", "2 replicas");
+    assert_fixable(
+        CONFLUENT,
+        &[("FACTOR: 1", "FACTOR: 1\n      KAFKA_DEFAULT_REPLICATION_FACTOR: 3")],
+        "DEFAULT",
+        "3 replicas",
+    );
 }
 
 #[test]
 fn the_minimum_isr_is_capped_only_since_kafka_3_7() {
     let file = changed(CONFLUENT, &[("FACTOR: 1", "FACTOR: 1\n      KAFKA_MIN_INSYNC_REPLICAS: 2")]);
-    fixes(&file, &[("cp-kafka:7.6.1", "cp-kafka:6.2.0")], "INSYNC", "NOT_ENOUGH_REPLICAS");
-    assert!(!traces(&file, &[], Fails, "INSYNC", "passed only because").works_on_host);
+    assert_fixable(&file, &[("cp-kafka:7.6.1", "cp-kafka:6.2.0")], "INSYNC", "NOT_ENOUGH_REPLICAS");
+    assert!(!assert_diagnosis(&file, &[], Fails, "INSYNC", "passed only because").works_on_host);
     assert_eq!(check(&changed(&file, &[("cp-kafka:7.6.1", "cp-kafka:7.7.0")])).verdict, Works);
 }
 
 #[test]
 fn latest_has_no_zookeeper_mode() {
-    let lines = fixes(CONFLUENT, &[("cp-kafka:7.6.1", "cp-kafka:latest")], "cp-kafka", "KAFKA_PROCESS_ROLES");
+    let lines = assert_fixable(CONFLUENT, &[("cp-kafka:7.6.1", "cp-kafka:latest")], "cp-kafka", "KAFKA_PROCESS_ROLES");
     assert!(matches!(&lines[..], [line] if line.contains("cp-kafka:7.9")), "{lines:?}");
 }
 
 #[test]
-fn no_listener_is_chosen_for_brokers() {
+fn a_missing_inter_broker_listener_is_diagnosed() {
     let missing = [("      KAFKA_INTER_BROKER_LISTENER_NAME: INSIDE\n", "")];
-    let lines = fixes(CONFLUENT, &missing, "ADVERTISED", "inter.broker.listener.name must be");
+    let lines = assert_fixable(CONFLUENT, &missing, "ADVERTISED", "inter.broker.listener.name must be");
     assert_eq!(lines, ["KAFKA_INTER_BROKER_LISTENER_NAME: INSIDE"]);
-    fixes(APACHE, &[("NAME: DOCKER", "NAME: INTERNAL")], "INTER_BROKER", "`INTERNAL` is not");
+    assert_fixable(APACHE, &[("NAME: DOCKER", "NAME: INTERNAL")], "INTER_BROKER", "`INTERNAL` is not");
 }
 
 #[test]
-fn the_port_leads_to_the_wrong_place() {
+fn wrong_port_mappings_are_diagnosed() {
     let ports = |new: &'static str| [("9092:9092", new)];
-    fixes(CONFLUENT, &ports("9095:29092"), "ports", "UnknownHostException: broker");
+    assert_fixable(CONFLUENT, &ports("9095:29092"), "ports", "UnknownHostException: broker");
     assert!(
-        fixes(CONFLUENT, &ports("9095:9092"), "ADVERTISED", "published on port 9095")
+        assert_fixable(CONFLUENT, &ports("9095:9092"), "ADVERTISED", "published on port 9095")
             .concat()
             .contains("localhost:9095")
     );
-    fixes(APACHE, &ports("9092:9094"), "9094", "accepts clients on 19092, 9092");
-    fixes(BITNAMI, &[("9092:29092", "9092:9193")], "9092:9193", "port 9193");
-    fixes(APACHE, &ports("9092:9093"), "9093", "port 9093");
-    fixes(APACHE, &[("    ports:\n      - \"9092:9092\"\n", "")], "kafka:", "refused");
-    fixes(APACHE, &[("HOST://:9092", "HOST://localhost:9092")], "KAFKA_LISTENERS", "Bind `0.0.0.0`");
-    fixes(BITNAMI, &[("localhost:9094", "localhost:9093")], "kafka-2:19092", "leads to `kafka-1`");
-    fixes(BITNAMI, &[("9094:29092", "9094:9094")], "9094:9094", "is on port 29092");
-    traces(BITNAMI, &[("9094:29092", "9093:29092")], Fails, "9093:29092", "already allocated");
+    assert_fixable(APACHE, &ports("9092:9094"), "9094", "accepts clients on 19092, 9092");
+    assert_fixable(BITNAMI, &[("9092:29092", "9092:9193")], "9092:9193", "port 9193");
+    assert_fixable(APACHE, &ports("9092:9093"), "9093", "port 9093");
+    assert_fixable(APACHE, &[("    ports:\n      - \"9092:9092\"\n", "")], "kafka:", "refused");
+    assert_fixable(APACHE, &[("HOST://:9092", "HOST://localhost:9092")], "KAFKA_LISTENERS", "Bind `0.0.0.0`");
+    assert_fixable(BITNAMI, &[("localhost:9094", "localhost:9093")], "kafka-2:19092", "leads to `kafka-1`");
+    assert_fixable(BITNAMI, &[("9094:29092", "9094:9094")], "9094:9094", "is on port 29092");
+    assert_diagnosis(BITNAMI, &[("9094:29092", "9093:29092")], Fails, "9093:29092", "already allocated");
 }
 
 #[test]
-fn servers_miss_each_other() {
-    fixes(CONFLUENT, &[("CONNECT: zookeeper", "CONNECT: localhost")], "ZOOKEEPER_CONNECT", "`zookeeper:2181`");
-    fixes(CONFLUENT, &[("CLIENT_PORT: 2181", "CLIENT_PORT: 2182")], "ZOOKEEPER_CONNECT", "`zookeeper:2182`");
-    fixes(APACHE, &[("1@localhost:9093", "1@broker:9093")], "VOTERS", "`1@kafka:9093`");
-    fixes(BITNAMI, &[("CONTROLLER://:", "CONTROLLER://localhost:")], "CFG_LISTENERS", "only from inside");
-    fixes(
+fn wrong_addresses_between_servers_are_diagnosed() {
+    assert_fixable(CONFLUENT, &[("CONNECT: zookeeper", "CONNECT: localhost")], "ZOOKEEPER_CONNECT", "`zookeeper:2181`");
+    assert_fixable(CONFLUENT, &[("CLIENT_PORT: 2181", "CLIENT_PORT: 2182")], "ZOOKEEPER_CONNECT", "`zookeeper:2182`");
+    assert_fixable(APACHE, &[("1@localhost:9093", "1@broker:9093")], "VOTERS", "`1@kafka:9093`");
+    assert_fixable(BITNAMI, &[("CONTROLLER://:", "CONTROLLER://localhost:")], "CFG_LISTENERS", "only from inside");
+    assert_fixable(
         BITNAMI,
         &[("  KAFKA_KRAFT_CLUSTER_ID: T3R0bGFUZXN0Q2x1c3Rlcg\n", "")],
         "environment:",
         "INCONSISTENT_CLUSTER_ID",
     );
-    fixes(BITNAMI, &[("PLAINTEXT://kafka-1:", "PLAINTEXT://kafka1:")], "kafka1:", "");
+    assert_fixable(BITNAMI, &[("PLAINTEXT://kafka-1:", "PLAINTEXT://kafka1:")], "kafka1:", "");
     // With ZooKeeper, a broker has to reach itself.
     let own = [("9092:9092", "29092:9092"), ("NAME=localhost", "NAME=localhost\n      - KAFKA_ADVERTISED_PORT=29092")];
-    fixes(WURSTMEISTER, &own, "HOST_NAME", "connects to itself");
+    assert_fixable(WURSTMEISTER, &own, "HOST_NAME", "connects to itself");
 }
 
 #[test]
 fn kafka_rejects_a_property() {
-    fixes(APACHE, &[(",HOST:PLAINTEXT", "")], "PROTOCOL_MAP", "No security protocol defined for listener HOST");
-    fixes(APACHE, &[("HOST://localhost", "HOST://0.0.0.0")], "ADVERTISED", "nonroutable");
-    fixes(APACHE, &[("DOCKER://:19092", "DOCKER://broker:19092")], "KAFKA_LISTENERS", "Unresolved address");
-    traces(APACHE, &[("FACTOR: 1", "FACTOR: one")], Fails, "OFFSETS", "Not a number");
+    assert_fixable(
+        APACHE,
+        &[(",HOST:PLAINTEXT", "")],
+        "PROTOCOL_MAP",
+        "No security protocol defined for listener HOST",
+    );
+    assert_fixable(APACHE, &[("HOST://localhost", "HOST://0.0.0.0")], "ADVERTISED", "nonroutable");
+    assert_fixable(APACHE, &[("DOCKER://:19092", "DOCKER://broker:19092")], "KAFKA_LISTENERS", "Unresolved address");
+    assert_diagnosis(APACHE, &[("FACTOR: 1", "FACTOR: one")], Fails, "OFFSETS", "Not a number");
 }
 
 #[test]
 fn an_address_outside_the_file_depends_on_the_machine() {
     for host in ["192.0.2.7", "host.docker.internal", "kafka.example.com"] {
-        let report =
-            traces(APACHE, &[("HOST://localhost", &format!("HOST://{host}"))], DependsOnMachine, "ADVERTISED", host);
+        let report = assert_diagnosis(
+            APACHE,
+            &[("HOST://localhost", &format!("HOST://{host}"))],
+            DependsOnMachine,
+            "ADVERTISED",
+            host,
+        );
         assert!(!report.works_on_host && report.fix.is_some());
     }
 }
@@ -183,34 +216,41 @@ fn a_container_has_its_static_address() {
 #[test]
 fn a_generated_host_name_is_never_advised() {
     let unnamed = ("DOCKER://kafka:", "DOCKER://:");
-    let lines = fixes(APACHE, &[unnamed, ("HOST://localhost", "HOST://kafka")], "ADVERTISED", "");
+    let lines = assert_fixable(APACHE, &[unnamed, ("HOST://localhost", "HOST://kafka")], "ADVERTISED", "");
     assert_eq!(lines, ["KAFKA_ADVERTISED_LISTENERS: DOCKER://:19092,HOST://localhost:9092"]);
     assert!(check(&changed(APACHE, &[unnamed])).usage.unwrap().contains("`kafka:19092`"));
 }
 
 #[test]
-fn a_variable_is_almost_right() {
-    let lines = fixes(APACHE, &[("OFFSETS_TOPIC", "OFFSET_TOPIC")], "OFFSET_TOPIC", "from `KAFKA_OFFSETS_TOPIC");
+fn misspelled_variables_are_diagnosed() {
+    let lines =
+        assert_fixable(APACHE, &[("OFFSETS_TOPIC", "OFFSET_TOPIC")], "OFFSET_TOPIC", "from `KAFKA_OFFSETS_TOPIC");
     assert_eq!(lines, ["KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1"]);
-    fixes(APACHE, &[("  KAFKA_", "  KAFKA_CFG_")], "CFG_NODE_ID", "8 more variables");
-    fixes(WURSTMEISTER, &[("=zookeeper:2181", "=\"zookeeper:2181\"")], "ZOOKEEPER_CONNECT", "quotes");
+    assert_fixable(APACHE, &[("  KAFKA_", "  KAFKA_CFG_")], "CFG_NODE_ID", "8 more variables");
+    assert_fixable(WURSTMEISTER, &[("=zookeeper:2181", "=\"zookeeper:2181\"")], "ZOOKEEPER_CONNECT", "quotes");
     // A typo that is not the cause is not blamed.
     let harmless =
         [("KAFKA_NODE_ID: 1", "KAFKA_NODE_ID: 1\n      KAFKA_BROKERID: 1"), ("HOST://localhost", "HOST://kafka")];
-    fixes(APACHE, &harmless, "ADVERTISED", "UnknownHostException");
+    assert_fixable(APACHE, &harmless, "ADVERTISED", "UnknownHostException");
 }
 
 #[test]
-fn failures_that_the_test_clients_cannot_meet() {
+fn failures_that_the_test_clients_would_miss_are_found_in_the_file() {
     let ui = "  ui:\n    image: provectuslabs/kafka-ui\n    ports: [\"8085:8080\"]\n";
     assert!(
-        !traces(&(CONFLUENT.to_owned() + ui), &[], Fails, "8085:8080", "`registry` publishes port 8085 on line 21")
-            .works_on_host
+        !assert_diagnosis(
+            &(CONFLUENT.to_owned() + ui),
+            &[],
+            Fails,
+            "8085:8080",
+            "`registry` publishes port 8085 on line 21"
+        )
+        .works_on_host
     );
     let second = WURSTMEISTER.to_owned() + "  other:\n    image: wurstmeister/zookeeper\n";
-    fixes(&second, &[("zookeeper:2181", "zookeeper:2181,other:2181")], "ZOOKEEPER_CONNECT", "at random");
+    assert_fixable(&second, &[("zookeeper:2181", "zookeeper:2181,other:2181")], "ZOOKEEPER_CONNECT", "at random");
     let volume = APACHE.to_owned() + "volumes:\n  data:\n";
-    traces(
+    assert_diagnosis(
         &volume,
         &[("    ports:", "    volumes: [data:/tmp/kafka-logs]\n    ports:")],
         Fails,
@@ -220,27 +260,27 @@ fn failures_that_the_test_clients_cannot_meet() {
     let as_root =
         changed(&volume, &[("    ports:", "    user: root\n    volumes: [data:/tmp/kafka-logs]\n    ports:")]);
     assert_eq!(check(&as_root).verdict, Works);
-    traces(APACHE, &[("kafka:4.3.1", "kafka:3.5.0")], Invalid, "image", "starts at 3.7.0");
+    assert_diagnosis(APACHE, &[("kafka:4.3.1", "kafka:3.5.0")], Invalid, "image", "starts at 3.7.0");
 }
 
 #[test]
 fn mistakes_in_names_and_ids_have_a_fix() {
-    fixes(APACHE, &[("1@localhost", "2@localhost")], "VOTERS", "node 1");
-    fixes(
+    assert_fixable(APACHE, &[("1@localhost", "2@localhost")], "VOTERS", "node 1");
+    assert_fixable(
         APACHE,
         &[("      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER\n", "")],
         "environment:",
         "controller.listener.names",
     );
-    fixes(
+    assert_fixable(
         APACHE,
         &[("CONTROLLER://:", "CONTROLLER://broker:"), ("1@localhost", "1@broker")],
         "KAFKA_LISTENERS",
         "broker:9093",
     );
     let servers = "image: zookeeper:3.8\n    environment:\n      ZOO_SERVERS: server.1=zookeeper:2888:3888";
-    fixes(WURSTMEISTER, &[("image: wurstmeister/zookeeper", servers)], "ZOO_SERVERS", "ZooKeeper runs");
-    traces(
+    assert_fixable(WURSTMEISTER, &[("image: wurstmeister/zookeeper", servers)], "ZOO_SERVERS", "ZooKeeper runs");
+    assert_diagnosis(
         APACHE,
         &[("HOST://localhost", "HOST://${ADDRESS}")],
         DependsOnMachine,
@@ -256,15 +296,21 @@ fn several_mistakes_are_fixed_together() {
         ("OUTSIDE://localhost", "OUTSIDE://broker"),
         ("FACTOR: 1", "FACTOR: 3"),
     ];
-    assert_eq!(fixes(CONFLUENT, &changes, "cp-kafka", "").len(), 3);
+    assert_eq!(assert_fixable(CONFLUENT, &changes, "cp-kafka", "").len(), 3);
 }
 
 #[test]
 fn files_that_are_not_run_name_their_line() {
-    traces(APACHE, &[("      KAFKA_NODE_ID", "\tKAFKA_NODE_ID")], Invalid, "NODE_ID", "tab");
-    traces(APACHE, &[("      KAFKA_LISTENERS", "     KAFKA_LISTENERS")], Invalid, "KAFKA_LISTENERS", "indent");
-    traces(APACHE, &[("HOST:PLAINTEXT", "HOST:SASL_PLAINTEXT")], OutOfScope, "PROTOCOL_MAP", "SASL");
-    traces(APACHE, &[("    ports:", "    command: touch started\n    ports:")], OutOfScope, "command", "");
+    assert_diagnosis(APACHE, &[("      KAFKA_NODE_ID", "\tKAFKA_NODE_ID")], Invalid, "NODE_ID", "tab");
+    assert_diagnosis(
+        APACHE,
+        &[("      KAFKA_LISTENERS", "     KAFKA_LISTENERS")],
+        Invalid,
+        "KAFKA_LISTENERS",
+        "indent",
+    );
+    assert_diagnosis(APACHE, &[("HOST:PLAINTEXT", "HOST:SASL_PLAINTEXT")], OutOfScope, "PROTOCOL_MAP", "SASL");
+    assert_diagnosis(APACHE, &[("    ports:", "    command: touch started\n    ports:")], OutOfScope, "command", "");
 }
 
 #[test]
@@ -283,26 +329,26 @@ fn the_way_a_file_is_saved_changes_nothing() {
 }
 
 #[test]
-fn the_labs_own_names_and_ids_decide_nothing() {
+fn the_labs_internal_names_and_ids_cause_no_false_verdict() {
     let host = |name| [("HOST://localhost", name)];
-    traces(APACHE, &host("HOST://laptop"), DependsOnMachine, "ADVERTISED", "laptop");
-    traces(APACHE, &host("HOST://[::1]"), DependsOnMachine, "ADVERTISED", "[::1]:9092");
+    assert_diagnosis(APACHE, &host("HOST://laptop"), DependsOnMachine, "ADVERTISED", "laptop");
+    assert_diagnosis(APACHE, &host("HOST://[::1]"), DependsOnMachine, "ADVERTISED", "[::1]:9092");
     assert_eq!(check(&changed(APACHE, &host("HOST://LOCALHOST"))).verdict, Works);
-    traces(APACHE, &[("DOCKER://:19092", "DOCKER://:119092")], Fails, "KAFKA_LISTENERS", "65535");
-    traces(CONFLUENT, &[("BROKER_ID: 1", "BROKER_ID: 21")], OutOfScope, "BROKER_ID", "another ID");
+    assert_diagnosis(APACHE, &[("DOCKER://:19092", "DOCKER://:119092")], Fails, "KAFKA_LISTENERS", "65535");
+    assert_diagnosis(CONFLUENT, &[("BROKER_ID: 1", "BROKER_ID: 21")], OutOfScope, "BROKER_ID", "another ID");
 }
 
 #[test]
 fn a_missing_variable_makes_the_result_depend_on_the_machine() {
-    traces(APACHE, &[("kafka:4.3.1", "kafka:${TAG}")], DependsOnMachine, "image", "TAG");
-    traces(APACHE, &[("NODE_ID: 1", "NODE_ID: ${ID:?}")], DependsOnMachine, "NODE_ID", "ID");
+    assert_diagnosis(APACHE, &[("kafka:4.3.1", "kafka:${TAG}")], DependsOnMachine, "image", "TAG");
+    assert_diagnosis(APACHE, &[("NODE_ID: 1", "NODE_ID: ${ID:?}")], DependsOnMachine, "NODE_ID", "ID");
     let port = [("\"9092:9092\"", "${PORT}:9092"), ("localhost:9092", "localhost:${PORT}")];
-    traces(APACHE, &port, DependsOnMachine, "ADVERTISED", "PORT is not set");
+    assert_diagnosis(APACHE, &port, DependsOnMachine, "ADVERTISED", "PORT is not set");
 }
 
 #[test]
 fn a_fix_leaves_the_listeners_of_a_file_without_ports_to_its_containers() {
     let changes = [("HOST://localhost", "HOST://kafka"), ("    ports:\n      - \"9092:9092\"\n", "")];
-    let lines = fixes(APACHE, &changes, "kafka:", "ports").join("\n");
+    let lines = assert_fixable(APACHE, &changes, "kafka:", "ports").join("\n");
     assert!(lines.contains("HOST://kafka:9092,HOST2://localhost:9092"), "{lines}");
 }

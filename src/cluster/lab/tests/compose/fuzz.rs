@@ -22,11 +22,11 @@ fn mutate(rng: &mut Rng, file: &str) -> Option<String> {
         return Some(file.replacen(&format!("{line}\n"), "", 1));
     }
     let group = pick(rng, &GROUPS)?;
-    let places = group
+    let occurrences = group
         .iter()
         .flat_map(|word| file.match_indices(word))
         .filter(|(at, _)| !file[..*at].ends_with(['_', '/']) || file[..*at].ends_with("//"));
-    let (at, old) = pick(rng, &places.collect::<Vec<_>>())?;
+    let (at, old) = pick(rng, &occurrences.collect::<Vec<_>>())?;
     Some(format!("{}{}{}", &file[..at], pick(rng, group)?, &file[at + old.len()..]))
 }
 

@@ -47,7 +47,7 @@ fn data_belongs_to_the_volume() {
 }
 
 #[test]
-fn each_kind_of_storage_outlives_what_it_does_under_docker() {
+fn each_kind_of_volume_has_dockers_lifetime() {
     const RECREATE: &str = "docker compose up -d --force-recreate";
     for (file, script, is_kept) in [
         (mounting("outside"), "docker compose down -v", true),

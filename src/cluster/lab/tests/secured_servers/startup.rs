@@ -40,7 +40,7 @@ fn the_form_accepts_a_secured_cluster_and_explains_mistakes() {
 }
 
 #[test]
-fn a_secured_listener_ends_the_default_of_the_controller_listener() {
+fn with_a_secured_listener_the_controller_listener_needs_an_explicit_protocol() {
     let mut lab = start(config(KafkaVersion::V4_3, 1, ""));
     SHELL.ok(&mut lab, "sed -i '/^listeners=/s|$|,SSL://:9292|' config/server.properties");
     let (code, output) =

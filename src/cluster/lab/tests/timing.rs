@@ -21,22 +21,22 @@ const JVM_MS: u64 = 1000;
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Until {
     /// It leads nothing and is in no ISR.
-    Out,
+    OutOfIsr,
     /// It is in all ISRs.
-    Back,
+    InIsr,
     /// Its process has ended.
-    Ended,
+    Exited,
     /// It has left the ISR of every partition that another broker leads.
     Lagging,
 }
 
 impl Until {
-    fn holds(self, lab: &Lab, view: &LabView) -> bool {
+    fn is_reached(self, lab: &Lab, view: &LabView) -> bool {
         let mut partitions = view.topics.iter().filter(|t| t.name == "t").flat_map(|t| &t.partitions);
         match self {
-            Until::Out => partitions.all(|p| p.leader.is_some_and(|id| id != 2) && !p.isr.contains(&2)),
-            Until::Back => partitions.all(|p| p.isr.contains(&2)),
-            Until::Ended => !lab.node_is_alive(2),
+            Until::OutOfIsr => partitions.all(|p| p.leader.is_some_and(|id| id != 2) && !p.isr.contains(&2)),
+            Until::InIsr => partitions.all(|p| p.isr.contains(&2)),
+            Until::Exited => !lab.node_is_alive(2),
             Until::Lagging => partitions.all(|p| p.leader == Some(2) || !p.isr.contains(&2)),
         }
     }
@@ -44,13 +44,13 @@ impl Until {
 
 /// One case: config overrides, preparatory actions on broker 2, the measured action, the state to wait for, and the
 /// minimum and maximum duration in milliseconds.
-struct Row {
-    what: &'static str,
+struct Case {
+    name: &'static str,
     settings: &'static [(&'static str, &'static str)],
     before: &'static [NodeAction],
-    then: NodeAction,
+    action: NodeAction,
     until: Until,
-    takes_ms: (u64, u64),
+    expected_ms: (u64, u64),
 }
 
 fn lab_with_producer(settings: &[(&str, &str)]) -> Lab {
@@ -71,61 +71,75 @@ fn lab_with_producer(settings: &[(&str, &str)]) -> Lab {
     lab
 }
 
-/// The milliseconds until the row's action takes effect. `phase_ms` delays the action, to vary its timing relative to
+/// The milliseconds until the case's action takes effect. `phase_ms` delays the action, to vary its timing relative to
 /// periodic events.
-fn takes(row: &Row, phase_ms: u64) -> u64 {
-    let mut lab = lab_with_producer(row.settings);
-    for action in row.before {
+fn measure_ms(case: &Case, phase_ms: u64) -> u64 {
+    let mut lab = lab_with_producer(case.settings);
+    for action in case.before {
         lab.apply(&LabInput::Node { node: 2, action: *action });
         lab.run_for_ms(20_000);
     }
     lab.run_for_ms(phase_ms);
-    lab.apply(&LabInput::Node { node: 2, action: row.then });
+    lab.apply(&LabInput::Node { node: 2, action: case.action });
     let from = lab.now();
-    let limit_ms = row.takes_ms.1 * 3 + 5000;
-    while !row.until.holds(&lab, &lab.view()) {
+    let limit_ms = case.expected_ms.1 * 3 + 5000;
+    while !case.until.is_reached(&lab, &lab.view()) {
         let passed_ms = lab.now().millis_since(from);
-        assert!(passed_ms < limit_ms, "{}: not within {limit_ms} ms", row.what);
+        assert!(passed_ms < limit_ms, "{}: not within {limit_ms} ms", case.name);
         lab.run_for_ms(STEP_MS);
     }
     lab.now().millis_since(from)
 }
 
 #[test]
-fn what_happens_takes_its_time() {
-    let patient = &[("broker.session.timeout.ms", "600000")];
-    let quick = &[("broker.session.timeout.ms", "600000"), ("replica.lag.time.max.ms", "6000")];
+fn broker_state_changes_take_the_configured_time() {
+    let no_fencing = &[("broker.session.timeout.ms", "600000")];
+    let short_lag = &[("broker.session.timeout.ms", "600000"), ("replica.lag.time.max.ms", "6000")];
     let slow_session = &[("broker.session.timeout.ms", "18000"), ("broker.heartbeat.interval.ms", "3000")];
-    let row = |what, settings, before, then, until, takes_ms| Row { what, settings, before, then, until, takes_ms };
+    let case = |name, settings, before, action, until, expected_ms| Case {
+        name,
+        settings,
+        before,
+        action,
+        until,
+        expected_ms,
+    };
     use NodeAction::{Kill, Pause, Resume, Start, Stop};
-    let rows = [
-        row("kill -9, session 9 s, heartbeats each 2 s", &[], &[], Kill, Until::Out, (7000, 9000)),
-        row("kill -9, session 18 s, heartbeats each 3 s", slow_session, &[], Kill, Until::Out, (15_000, 18_000)),
-        row("pause, session 9 s", &[], &[], Pause, Until::Out, (7000, 9000)),
-        row("stop: its leaderships are gone", &[], &[], Stop, Until::Out, (0, 250)),
-        row("stop: it has ended", &[], &[], Stop, Until::Ended, (0, 2700)),
-        row(
-            "pause: ISRs shrink by a lag of 30 s, looked at each 15 s",
-            patient,
+    let cases = [
+        case("kill -9, session 9 s, heartbeats every 2 s", &[], &[], Kill, Until::OutOfIsr, (7000, 9000)),
+        case("kill -9, session 18 s, heartbeats every 3 s", slow_session, &[], Kill, Until::OutOfIsr, (15_000, 18_000)),
+        case("pause, session 9 s", &[], &[], Pause, Until::OutOfIsr, (7000, 9000)),
+        case("stop: its leaderships are gone", &[], &[], Stop, Until::OutOfIsr, (0, 250)),
+        case("stop: it has ended", &[], &[], Stop, Until::Exited, (0, 2700)),
+        case(
+            "pause: ISRs shrink after a lag of 30 s, checked every 15 s",
+            no_fencing,
             &[],
             Pause,
             Until::Lagging,
             (30_000, 45_000),
         ),
-        row("pause: ISRs shrink by a lag of 6 s, looked at each 3 s", quick, &[], Pause, Until::Lagging, (6000, 9000)),
-        row("resume after being fenced", &[], &[Pause], Resume, Until::Back, (0, 600)),
-        row("resume after falling behind", quick, &[Pause], Resume, Until::Back, (0, 600)),
-        row("start after kill -9", &[], &[Kill], Start, Until::Back, (0, 1100)),
-        row("start after a stop", &[], &[Stop], Start, Until::Back, (0, 600)),
+        case(
+            "pause: ISRs shrink after a lag of 6 s, checked every 3 s",
+            short_lag,
+            &[],
+            Pause,
+            Until::Lagging,
+            (6000, 9000),
+        ),
+        case("resume after being fenced", &[], &[Pause], Resume, Until::InIsr, (0, 600)),
+        case("resume after falling behind", short_lag, &[Pause], Resume, Until::InIsr, (0, 600)),
+        case("start after kill -9", &[], &[Kill], Start, Until::InIsr, (0, 1100)),
+        case("start after a stop", &[], &[Stop], Start, Until::InIsr, (0, 600)),
     ];
-    for row in rows {
-        let (min, max) = row.takes_ms;
-        let start_ms = if row.then == Start { JVM_MS } else { 0 };
+    for case in cases {
+        let (min, max) = case.expected_ms;
+        let start_ms = if case.action == Start { JVM_MS } else { 0 };
         for phase_ms in [0, 1300] {
-            let found = takes(&row, phase_ms);
-            let of_it = found.checked_sub(start_ms);
-            let fits = of_it.is_some_and(|ms| (min - min / 10..=max + max / 10).contains(&ms));
-            assert!(fits, "{}: {found} ms, {start_ms} of them the start; should be {min} to {max}", row.what);
+            let found = measure_ms(&case, phase_ms);
+            let without_startup = found.checked_sub(start_ms);
+            let fits = without_startup.is_some_and(|ms| (min - min / 10..=max + max / 10).contains(&ms));
+            assert!(fits, "{}: {found} ms, including {start_ms} for startup; should be {min} to {max}", case.name);
         }
     }
 }

@@ -16,7 +16,7 @@ fn run_for(lab: &mut Lab, script: &str, ms: u64) -> String {
 }
 
 #[test]
-fn brokers_fill_up_controllers_do_not_and_a_deleted_topic_makes_room() {
+fn a_full_disk_stops_only_brokers_and_deleting_a_topic_frees_space() {
     let mut lab = Lab::new(LabConfig::default()).unwrap();
     lab.set_disk_budget(Some(8 << 20));
     lab.settle();
@@ -29,17 +29,18 @@ fn brokers_fill_up_controllers_do_not_and_a_deleted_topic_makes_room() {
 
     run_for(&mut lab, &format!("{perf} 6000"), 20_000);
     let alive = |lab: &Lab, nodes: std::ops::RangeInclusive<i32>| nodes.filter(|node| lab.node_is_alive(*node)).count();
-    assert!(alive(&lab, 1..=3) < 3, "a broker whose disk is full ends, as Kafka's does");
+    assert!(alive(&lab, 1..=3) < 3, "a broker whose disk is full exits, as Kafka's does");
     assert_eq!(alive(&lab, 11..=13), 3);
-    let why = lab.take_events().into_iter().filter(|event| event.text.contains("no space left on device")).count();
-    assert!(why > 0);
+    let disk_errors =
+        lab.take_events().into_iter().filter(|event| event.text.contains("no space left on device")).count();
+    assert!(disk_errors > 0);
 
     for node in 1..=3 {
         lab.apply(&LabInput::Node { node, action: NodeAction::HealDisk });
         lab.apply(&LabInput::Node { node, action: NodeAction::Start });
     }
     lab.run_for_ms(15_000);
-    assert_eq!(alive(&lab, 1..=3), 3, "started again they live, to be cleared up");
+    assert_eq!(alive(&lab, 1..=3), 3, "restarted brokers stay up, so that topics can be deleted");
     run_for(&mut lab, "kafka-topics.sh SERVERS --delete --topic big", 90_000);
     let text = run_for(&mut lab, &format!("{} 6000", perf.replace("big", "next")), 20_000);
     assert!(text.contains("6000 records sent"), "{text}");

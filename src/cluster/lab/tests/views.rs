@@ -33,7 +33,7 @@ fn client(lab: &Lab, tool: &str) -> ClientCard {
 }
 
 #[test]
-fn a_program_is_one_thing_from_its_first_picture_on() {
+fn a_clients_kind_and_topics_are_stable_from_its_first_view() {
     let mut lab = lab_with_topic("--partitions 1");
     SHELL.ok(&mut lab, &format!("kafka-topics.sh {ALL_SERVERS} --create --topic copies --partitions 1"));
     let cases = [
@@ -68,25 +68,25 @@ fn a_program_is_one_thing_from_its_first_picture_on() {
 }
 
 #[test]
-fn records_tell_who_wrote_them_and_who_was_told() {
+fn records_show_their_producer_and_whether_they_were_acknowledged() {
     // Each record gets a segment of its own.
     let mut lab = lab_with_topic("--replica-assignment 2:3:1 --config segment.ms=200");
-    let write = |text: &str, acks: &str| {
+    let produce = |text: &str, acks: &str| {
         format!("echo {text} | kafka-console-producer.sh {ALL_SERVERS} --topic t --request-required-acks {acks}")
     };
-    SHELL.ok(&mut lab, &write("kept", "all"));
+    SHELL.ok(&mut lab, &produce("kept", "all"));
     SHELL.ok(&mut lab, "fault link 2 3 cut; fault link 2 1 cut");
-    SHELL.ok(&mut lab, &write("lost", "1"));
-    let waits = spawn(&mut lab, &write("waits", "all"));
+    SHELL.ok(&mut lab, &produce("lost", "1"));
+    let pending = spawn(&mut lab, &produce("waits", "all"));
     lab.run_for_ms(2000);
     let cells = replica(&lab, 2, 0).unwrap().cells;
     assert_eq!(acknowledgements(&cells), [("kept", true), ("lost", true), ("waits", false)]);
     assert_eq!(cells[2].writer, Some(client(&lab, "acks all").pid), "{cells:?}");
     assert!(cells[0].writer.is_some() && cells[0].writer != cells[1].writer);
-    lab.kill(&waits);
+    lab.kill(&pending);
     lab.apply(&LabInput::Node { node: 2, action: NodeAction::Kill });
     lab.run_for_ms(15_000);
-    SHELL.ok(&mut lab, &write("new", "all"));
+    SHELL.ok(&mut lab, &produce("new", "all"));
     // The earlier acknowledgement was for another record at the same offset.
     assert_eq!(acknowledgements(&replica(&lab, 3, 0).unwrap().cells), [("kept", true), ("new", true)]);
     assert_eq!(
@@ -95,19 +95,19 @@ fn records_tell_who_wrote_them_and_who_was_told() {
     );
 
     SHELL.ok(&mut lab, "fault heal");
-    let mut thrown = Vec::new();
+    let mut truncated = Vec::new();
     for _ in 0..80 {
         lab.run_for_ms(1000);
-        thrown.push(replica(&lab, 2, 0).map(|replica| replica.thrown_away).unwrap_or_default());
+        truncated.push(replica(&lab, 2, 0).map(|replica| replica.thrown_away).unwrap_or_default());
     }
-    let shown: Vec<_> = thrown.iter().filter(|cells| !cells.is_empty()).collect();
+    let shown: Vec<_> = truncated.iter().filter(|cells| !cells.is_empty()).collect();
     assert!(shown.len().abs_diff(60) <= 1, "for a minute: {}", shown.len());
     assert!(shown.iter().all(|cells| acknowledgements(cells) == [("lost", true), ("waits", false)]), "{shown:?}");
     assert_eq!(acknowledgements(&replica(&lab, 2, 0).unwrap().cells), [("kept", true), ("new", true)]);
 }
 
 #[test]
-fn an_answer_is_for_what_the_broker_made_of_the_batch() {
+fn a_batch_that_the_broker_rewrites_is_still_shown_as_acknowledged() {
     let config = "--config message.timestamp.type=LogAppendTime --config compression.type=gzip";
     let mut lab = lab_with_topic(&format!("--replica-assignment 2:3:1 {config}"));
     SHELL.ok(&mut lab, &format!("seq 3 | kafka-console-producer.sh {ALL_SERVERS} --topic t --request-required-acks 1"));
@@ -123,7 +123,7 @@ fn an_answer_is_for_what_the_broker_made_of_the_batch() {
 }
 
 #[test]
-fn programs_are_named_after_their_end() {
+fn the_latest_exited_programs_are_listed() {
     let mut lab = lab_with_topic("--partitions 1");
     lab.apply(&LabInput::OpenTerminal);
     let text = "echo a | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t".to_owned();
@@ -134,16 +134,17 @@ fn programs_are_named_after_their_end() {
     lab.run_for_ms(10_000);
     let view = lab.view();
     assert_eq!(view.clients, []);
-    let ended: Vec<_> = view.ended.iter().map(|one| (one.command.split(' ').next().unwrap(), one.terminal)).collect();
+    let ended: Vec<_> =
+        view.ended.iter().map(|program| (program.command.split(' ').next().unwrap(), program.terminal)).collect();
     let tools = ["kafka-topics.sh", "kafka-console-producer.sh", "kafka-console-consumer.sh"];
     assert_eq!(ended, [(tools[0], None), (tools[1], Some(0)), (tools[2], Some(0))]);
     SHELL.ok(&mut lab, "for n in $(seq 41); do kcat -b localhost:9092 -L -t t; done");
     let view = lab.view();
-    assert!(view.ended.len() == 40 && view.ended.iter().all(|one| one.command.starts_with("kcat")));
+    assert!(view.ended.len() == 40 && view.ended.iter().all(|program| program.command.starts_with("kcat")));
 }
 
 #[test]
-fn what_lies_on_disks_is_there_while_nodes_are_not() {
+fn logs_stay_visible_while_their_nodes_are_down_or_restarting() {
     let mut lab = lab_with_topic("--partitions 1 --replication-factor 3");
     SHELL.ok(&mut lab, &format!("seq 3 | kafka-console-producer.sh {ALL_SERVERS} --topic t"));
     let end = |lab: &Lab| lab.view().controllers[0].log_end_offset;
@@ -169,14 +170,14 @@ fn a_group_outlives_its_coordinator() {
     SHELL.ok(&mut lab, &format!("seq 3 | kafka-console-producer.sh {ALL_SERVERS} --topic t"));
     lab.run_for_ms(10_000);
     let group = |lab: &Lab| lab.view().groups.into_iter().find(|group| group.id == "g").expect("a group");
-    let about = |group: &GroupRow| (group.kind.clone(), group.members.clone(), group.committed.clone());
+    let summary = |group: &GroupRow| (group.kind.clone(), group.members.clone(), group.committed.clone());
     let before = group(&lab);
     assert_eq!((before.state.as_str(), before.members.len(), before.committed.len()), ("Stable", 1, 2));
     lab.apply(&LabInput::Node { node: before.coordinator, action: NodeAction::Kill });
     let mut states = Vec::new();
     for _ in 0..200 {
         let now = group(&lab);
-        assert_eq!(about(&now), about(&before), "{}", now.state);
+        assert_eq!(summary(&now), summary(&before), "{}", now.state);
         states.push(now.state);
         lab.run_for_ms(100);
     }
@@ -191,7 +192,7 @@ fn a_group_outlives_its_coordinator() {
 }
 
 #[test]
-fn readers_of_committed_records_end_before_an_open_transaction() {
+fn the_end_offset_of_a_read_committed_consumer_is_the_last_stable_offset() {
     let mut lab = lab_with_topic("--partitions 1");
     SHELL.ok(&mut lab, &format!("echo 1 | kafka-console-producer.sh {ALL_SERVERS} --topic t"));
     let read = format!("kafka-console-consumer.sh {ALL_SERVERS} --topic t --from-beginning --isolation-level");
@@ -215,7 +216,7 @@ fn readers_of_committed_records_end_before_an_open_transaction() {
 }
 
 #[test]
-fn of_many_replicas_those_that_are_looked_at_have_their_records() {
+fn with_many_replicas_only_watched_partitions_show_all_records() {
     let mut lab = lab_with_topic("--partitions 20 --replication-factor 3");
     SHELL.ok(
         &mut lab,
@@ -224,11 +225,11 @@ fn of_many_replicas_those_that_are_looked_at_have_their_records() {
                             --reader-property parse.key=true --reader-property key.separator=:"
         ),
     );
-    let records = |looked_at: &[&str], partition| {
-        let picture = lab.picture(&looked_at.iter().map(|name| (*name).to_owned()).collect());
-        let replicas = picture.brokers.into_iter().flat_map(|broker| broker.replicas);
-        let of = replicas.filter(|replica| replica.topic == "t" && replica.partition == partition);
-        of.map(|replica| replica.cells.len()).collect::<Vec<_>>()
+    let records = |watched: &[&str], partition| {
+        let view = lab.picture(&watched.iter().map(|name| (*name).to_owned()).collect());
+        let replicas = view.brokers.into_iter().flat_map(|broker| broker.replicas);
+        let matching = replicas.filter(|replica| replica.topic == "t" && replica.partition == partition);
+        matching.map(|replica| replica.cells.len()).collect::<Vec<_>>()
     };
     let all = replica(&lab, 1, 7).unwrap().cells.len();
     assert!(all > 1);
@@ -236,12 +237,12 @@ fn of_many_replicas_those_that_are_looked_at_have_their_records() {
 }
 
 #[test]
-fn a_writer_that_is_fenced_says_so_also_after_its_end() {
+fn a_fenced_producer_shows_its_error_even_after_it_exits() {
     let mut lab = lab_with_topic("--partitions 1 --replication-factor 3 --config min.insync.replicas=2");
     lab.apply(&LabInput::OpenTerminal);
     lab.apply(&LabInput::OpenTerminal);
     lab.run_for_ms(1000);
-    let write = |number: u32| {
+    let produce = |number: u32| {
         let transaction = "--transactional-id shop --transaction-duration-ms 60000";
         let text = format!(
             "kafka-producer-perf-test.sh --bootstrap-server localhost:9092 --topic t --num-records {number} --throughput 2 \
@@ -249,19 +250,19 @@ fn a_writer_that_is_fenced_says_so_also_after_its_end() {
         );
         LabInput::Type { terminal: number % 2, text }
     };
-    lab.apply(&write(300));
+    lab.apply(&produce(300));
     lab.run_for_ms(5000);
     assert_eq!(client(&lab, "--num-records 300").refused, None);
-    lab.apply(&write(301));
-    let mut said = BTreeSet::new();
+    lab.apply(&produce(301));
+    let mut errors = BTreeSet::new();
     for _ in 0..100 {
         lab.run_for_ms(200);
         let view = lab.view();
-        said.extend(view.clients.iter().filter_map(|card| Some((card.terminal, card.refused.clone()?))));
+        errors.extend(view.clients.iter().filter_map(|card| Some((card.terminal, card.refused.clone()?))));
         let ended = view.ended.iter().filter(|ended| ended.wrote == ["t"]);
-        said.extend(ended.filter_map(|ended| Some((ended.terminal, ended.refused.clone()?))));
+        errors.extend(ended.filter_map(|ended| Some((ended.terminal, ended.refused.clone()?))));
     }
-    assert_eq!(said, BTreeSet::from([(Some(0), "INVALID_PRODUCER_EPOCH".to_owned())]), "the first one, and only it");
+    assert_eq!(errors, BTreeSet::from([(Some(0), "INVALID_PRODUCER_EPOCH".to_owned())]), "the first one, and only it");
 }
 
 #[test]
@@ -270,9 +271,9 @@ fn earlier_records_are_counted_however_few_are_shown() {
     for config in ["index.interval.bytes=1", "index.interval.bytes=4096"] {
         let mut lab = lab_with_topic(&format!("--replica-assignment 1 --config {config}"));
         SHELL.ok(&mut lab, &format!("seq 100 | kafka-console-producer.sh {ALL_SERVERS} --topic t --sync"));
-        let strip = replica(&lab, 1, 0).unwrap();
-        assert!(strip.cells.len() < 100, "{config}");
-        assert_eq!(strip.earlier_records + strip.cells.len() as u64, 100, "{config}");
+        let log = replica(&lab, 1, 0).unwrap();
+        assert!(log.cells.len() < 100, "{config}");
+        assert_eq!(log.earlier_records + log.cells.len() as u64, 100, "{config}");
     }
 }
 
