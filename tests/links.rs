@@ -1,6 +1,7 @@
 //! Shares ten runs as links. Each must open at the shared time and replay to the same final state.
 //!
-//! `tests/links/ten.json` has the same links with their expected views. `tests/e2e/links.test.mjs` opens them in a browser.
+//! `tests/links/ten.json` has the same links with their expected views.
+//! `tests/e2e/links.test.mjs` opens them in a browser.
 //! `UPDATE=1 cargo test --test links` regenerates that file.
 #![cfg(not(target_arch = "wasm32"))]
 

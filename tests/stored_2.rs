@@ -106,7 +106,7 @@ fn the_lesson_has_its_records_goals_and_terminals() {
             _ => None,
         });
         assert!(text.unwrap().iter().any(|chunk| chunk.text.contains("fault kill 1")));
-        // An engine that has changed since may recover from the disks. Without that notice, the run must have been replayed.
+        // An engine that has changed since may recover from the disks. Otherwise the whole run must be restored.
         if !updates.iter().any(|m| matches!(m, Update::Session(SessionUpdate::Notice(Notice::Recovered { .. })))) {
             let lab = engine.lab();
             assert!(replays && !lab.node_is_alive(1));

@@ -54,7 +54,7 @@ fn a_lab_of_a_lesson_with_merged_steps_runs_unjudged_and_loses_nothing() {
             updates.extend(requests.iter().flat_map(|request| engine.handle_request(request)));
             assert!(!has_verdict(&updates), "{id}");
 
-            store.take(engine.take_batch(0));
+            store.apply_batch(engine.take_batch(0));
             assert!(reopen_from(&store, Some(merged(id)), replays).0.is_outdated(), "{id}");
             let (engine, after) = reopen_from(&store, Some(stored_lesson(id)), replays);
             assert!(!engine.is_outdated());
@@ -89,9 +89,9 @@ fn the_values_of_a_sentence_never_go_to_another_one() {
 fn a_new_lab_has_its_revision_even_as_an_archive_or_a_file() {
     let (mut store, mut engine) =
         (MemoryStore::default(), Engine::open_lesson(Some(merged("acks")), None, Default::default()).unwrap());
-    engine.keep_at(store.fresh("acks"));
+    engine.start_saving(store.fresh("acks"));
     engine.handle_request(&LessonRequest::Begin { step: 1 }.into());
-    store.take(engine.take_batch(0));
+    store.apply_batch(engine.take_batch(0));
     assert_eq!(status(&reopen_from(&store, Some(merged("acks")), true).1).step, 1);
     // Those have only the record and the disks.
     store.values.clear();

@@ -219,7 +219,7 @@ fn zookeeper_applies_its_limits_and_refuses_unsupported_settings() {
             SHELL.capture(&mut lab, &format!("{}; zookeeper-server-start.sh zk.properties", with(settings)));
         assert!(code == Some(2) && out.contains(message), "{settings}: {code:?} {out}");
     }
-    SHELL.capture(&mut lab, &with("minSessionTimeout=7000 maxSessionTimeout=8000 4lw.commands.whitelist=cons,conf"));
+    SHELL.run(&mut lab, &with("minSessionTimeout=7000 maxSessionTimeout=8000 4lw.commands.whitelist=cons,conf"));
     SHELL.run(&mut lab, "KAFKA_OPTS=-Djute.maxbuffer=2000 zookeeper-server-start.sh -daemon zk.properties; sleep 1");
     start_server(&mut lab, "config/server.properties");
     start_server(
@@ -339,11 +339,11 @@ fn a_broker_does_not_start_after_zookeeper_has_lost_its_data() {
         assert_eq!(unfenced_brokers(&lab), [0]);
         SHELL.run(&mut lab, stop);
     }
-    SHELL.capture(&mut lab, &format!("rm -r /tmp/zookeeper; {zookeeper}"));
+    SHELL.run(&mut lab, &format!("rm -r /tmp/zookeeper; {zookeeper}"));
     let (code, log, _) = SHELL.capture(&mut lab, "kafka-server-start.sh config/server.properties");
     assert!(code == Some(1) && log.contains("InconsistentClusterIdException: The Cluster ID"), "{log}");
     // Without `meta.properties`, the broker adopts the new ID and has it at the next start.
-    SHELL.capture(&mut lab, "rm /tmp/kafka-logs/meta.properties");
+    SHELL.run(&mut lab, "rm /tmp/kafka-logs/meta.properties");
     for _ in 0..2 {
         start_server(&mut lab, "config/server.properties");
         assert_eq!(unfenced_brokers(&lab), [0]);

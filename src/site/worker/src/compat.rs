@@ -1,7 +1,17 @@
 //! Deprecated names, for code that was written against earlier releases.
 #![allow(deprecated)]
 
-use crate::engine::{Engine, LinkTarget};
+#[cfg(target_arch = "wasm32")]
+use crate::store::{Store, StoreError};
+use crate::{
+    engine::{Clock, Engine, LinkTarget, branches_key},
+    store::{
+        Batch, LabWriter, StorageSlot, StoreOp,
+        file::{Piece, from_format_1},
+        format_1::Format1File,
+        memory::MemoryStore,
+    },
+};
 use ottla_view::messages::{FromEngine, ToEngine, Update};
 
 impl Engine {
@@ -46,7 +56,7 @@ fn ungrouped(updates: &[Update]) -> Vec<FromEngine> {
     updates.iter().filter_map(FromEngine::from_grouped).collect()
 }
 
-/// The former name of [`Format1File`](crate::store::format_1::Format1File).
+/// The former name of [`Format1File`].
 #[deprecated(note = "renamed to `Format1File`")]
 pub type FirstFile = crate::store::format_1::Format1File;
 
@@ -54,7 +64,7 @@ pub type FirstFile = crate::store::format_1::Format1File;
 #[deprecated(note = "renamed to `LabAssembler`")]
 pub type Assembly = crate::store::LabAssembler;
 
-/// The former name of [`LabWriter`](crate::store::LabWriter).
+/// The former name of [`LabWriter`].
 #[deprecated(note = "renamed to `LabWriter`")]
 pub type Keeper = crate::store::LabWriter;
 
@@ -66,7 +76,7 @@ pub type Arrival = crate::engine::LinkTarget;
 #[deprecated(note = "renamed to `SavePoint`")]
 pub type Moment = crate::store::SavePoint;
 
-/// The former name of [`StorageSlot`](crate::store::StorageSlot).
+/// The former name of [`StorageSlot`].
 #[deprecated(note = "renamed to `StorageSlot`")]
 pub type Place = crate::store::StorageSlot;
 
@@ -86,6 +96,107 @@ impl crate::store::Summary {
     pub fn of(text: &str) -> crate::store::Summary {
         Self::parse(text)
     }
+}
+
+impl Engine {
+    /// The former name of [`Engine::start_saving`].
+    #[deprecated(note = "renamed to `Engine::start_saving`")]
+    pub fn keep_at(&mut self, slot: StorageSlot) {
+        self.start_saving(slot);
+    }
+
+    /// The former name of [`Engine::stop_saving`].
+    #[deprecated(note = "renamed to `Engine::stop_saving`")]
+    pub fn keep_no_more(&mut self) {
+        self.stop_saving();
+    }
+
+    /// The former name of [`Engine::lab_writer`].
+    #[deprecated(note = "renamed to `Engine::lab_writer`")]
+    pub fn keeper(&mut self) -> Option<&mut LabWriter> {
+        self.lab_writer()
+    }
+
+    /// The former name of [`Engine::report_memory`].
+    #[deprecated(note = "renamed to `Engine::report_memory`")]
+    pub fn takes(&mut self, memory_bytes: usize) {
+        self.report_memory(memory_bytes);
+    }
+
+    /// The former name of [`Engine::set_startup_delay`].
+    #[deprecated(note = "renamed to `Engine::set_startup_delay`")]
+    pub fn make_up_for(&mut self, waited_us: u64) {
+        self.set_startup_delay(waited_us);
+    }
+
+    /// The former name of [`Engine::restore_screen_and_journal`].
+    #[deprecated(note = "renamed to `Engine::restore_screen_and_journal`")]
+    pub fn recall(&mut self, screen: Option<&str>, run: Option<&str>) {
+        self.restore_screen_and_journal(screen, run);
+    }
+
+    /// The former name of [`Engine::restore_branches`].
+    #[deprecated(note = "renamed to `Engine::restore_branches`")]
+    pub fn recall_left(&mut self, text: &str) {
+        self.restore_branches(text);
+    }
+}
+
+impl Clock {
+    /// The former name of [`Clock::is_hidden`].
+    #[deprecated(note = "renamed to `Clock::is_hidden`")]
+    pub fn is_resting(&self) -> bool {
+        self.is_hidden()
+    }
+
+    /// The former name of [`Clock::set_hidden`].
+    #[deprecated(note = "renamed to `Clock::set_hidden`")]
+    pub fn rest(&mut self, is_hidden: bool) {
+        self.set_hidden(is_hidden);
+    }
+}
+
+impl LabWriter {
+    /// The former name of [`LabWriter::slot`].
+    #[deprecated(note = "renamed to `LabWriter::slot`")]
+    pub fn place(&self) -> &StorageSlot {
+        self.slot()
+    }
+}
+
+impl MemoryStore {
+    /// The former name of [`MemoryStore::apply_batch`].
+    #[deprecated(note = "renamed to `MemoryStore::apply_batch`")]
+    pub fn take(&mut self, batch: Option<Batch>) {
+        self.apply_batch(batch);
+    }
+
+    /// The former name of [`MemoryStore::apply_op`].
+    #[deprecated(note = "renamed to `MemoryStore::apply_op`")]
+    pub fn carry_out(&mut self, lab: u32, op: &StoreOp) {
+        self.apply_op(lab, op);
+    }
+}
+
+#[cfg(target_arch = "wasm32")]
+impl Store {
+    /// The former name of [`Store::format_1_files`].
+    #[deprecated(note = "renamed to `Store::format_1_files`")]
+    pub async fn first_files(&self, lab: &str) -> Result<Vec<Format1File>, StoreError> {
+        self.format_1_files(lab).await
+    }
+}
+
+/// The former name of [`branches_key`].
+#[deprecated(note = "renamed to `branches_key`")]
+pub fn left_key(lab: &str) -> String {
+    branches_key(lab)
+}
+
+/// The former name of [`from_format_1`].
+#[deprecated(note = "renamed to `from_format_1`")]
+pub fn of_first(lab: &str, meta: &str, files: &[Format1File]) -> Vec<(Piece, Vec<u8>)> {
+    from_format_1(lab, meta, files)
 }
 
 #[cfg(test)]

@@ -19,8 +19,8 @@ struct Counting;
 
 static LIVE_BYTES: AtomicIsize = AtomicIsize::new(0);
 
-fn count(more: usize, less: usize) {
-    LIVE_BYTES.fetch_add(more.cast_signed() - less.cast_signed(), Ordering::Relaxed);
+fn count(allocated: usize, freed: usize) {
+    LIVE_BYTES.fetch_add(allocated.cast_signed() - freed.cast_signed(), Ordering::Relaxed);
 }
 
 unsafe impl GlobalAlloc for Counting {
@@ -46,27 +46,27 @@ static ALLOCATOR: Counting = Counting;
 /// A run with steady traffic, sampled at intervals.
 struct Run {
     /// Records per second.
-    records: u32,
+    records_per_second: u32,
     /// The speed, in thousandths of real time.
     speed: u32,
     /// The seconds between samples, and the number of samples.
     every_s: u64,
-    looks: usize,
+    samples: usize,
 }
 
 impl Run {
-    /// The live bytes at each sample.
-    fn live(&self, has_past: bool) -> Vec<f64> {
+    /// The allocated megabytes at each sample.
+    fn heap_mb(&self, has_history: bool) -> Vec<f64> {
         const SERVER: &str = "--bootstrap-server localhost:9092";
         let mut engine = Engine::open(None, None).unwrap();
-        if has_past {
+        if has_history {
             engine.initial_updates();
         }
         let create = format!("kafka-topics.sh {SERVER} --create --topic t --partitions 6 --replication-factor 3");
         let write = format!(
             "kafka-producer-perf-test.sh --topic t --num-records 100000000 --record-size 100 --throughput {} \
              --command-property bootstrap.servers=localhost:9092",
-            self.records
+            self.records_per_second
         );
         let read = format!("kafka-console-consumer.sh {SERVER} --topic t --group g");
         for (terminal, text) in [(0, create), (1, read), (0, write)] {
@@ -74,24 +74,24 @@ impl Run {
             (0..50).for_each(|_| drop(engine.advance(100_000)));
         }
         engine.handle_request(&ClockRequest::Speed(self.speed).into());
-        let looks = (1..=self.looks as u64).map(|look| {
-            while engine.lab().now().as_millis() < look * self.every_s * 1_000 {
+        let samples = (1..=self.samples as u64).map(|sample| {
+            while engine.lab().now().as_millis() < sample * self.every_s * 1_000 {
                 engine.advance(100_000);
             }
             LIVE_BYTES.load(Ordering::Relaxed) as f64 / 1e6
         });
-        looks.collect()
+        samples.collect()
     }
 
-    /// The live bytes with and without a history, at each sample.
-    fn both(&self) -> Vec<(f64, f64)> {
-        let without = self.live(false);
-        let both: Vec<(f64, f64)> = self.live(true).into_iter().zip(without).collect();
-        for (look, (with, without)) in (1..).zip(&both) {
-            let (at, ratio) = (look * self.every_s / 60, with / without);
-            println!("after {at} minutes: {without:.1} MB, with its past {with:.1} MB, {ratio:.2} times as much");
+    /// The allocated megabytes with and without a history, at each sample.
+    fn with_and_without_history(&self) -> Vec<(f64, f64)> {
+        let without = self.heap_mb(false);
+        let pairs: Vec<(f64, f64)> = self.heap_mb(true).into_iter().zip(without).collect();
+        for (sample, (with, without)) in (1..).zip(&pairs) {
+            let (at, ratio) = (sample * self.every_s / 60, with / without);
+            println!("after {at} minutes: {without:.1} MB, with history {with:.1} MB, {ratio:.2} times as much");
         }
-        both
+        pairs
     }
 }
 
@@ -99,7 +99,7 @@ impl Run {
 const BUDGET_MB: f64 = 24.0;
 
 #[test]
-fn the_first_minutes_of_a_past_take_what_is_meant_for_them() {
-    let both = Run { records: 20, speed: 10_000, every_s: 60, looks: 2 }.both();
-    assert!(both.iter().all(|(with, without)| with - without <= BUDGET_MB), "{both:?}");
+fn the_first_two_minutes_of_history_fit_the_memory_budget() {
+    let pairs = Run { records_per_second: 20, speed: 10_000, every_s: 60, samples: 2 }.with_and_without_history();
+    assert!(pairs.iter().all(|(with, without)| with - without <= BUDGET_MB), "{pairs:?}");
 }

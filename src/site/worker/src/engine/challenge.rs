@@ -1,6 +1,6 @@
 //! Checks the solution of a challenge, opens its failed runs, and ends the concealment of an incident.
 
-use super::{AT_ONCE, Engine, history::Player, playback::Playback, snapshot::Snapshot};
+use super::{Engine, FORCE_UPDATE_US, history::Player, playback::Playback, snapshot::Snapshot};
 use ottla_lab::protocol::LabInput;
 use ottla_lesson::{AutoPause, Challenge, Session, SolutionCheck};
 use ottla_view::messages::{
@@ -9,7 +9,7 @@ use ottla_view::messages::{
 };
 use serde::{Deserialize, Serialize};
 
-/// The latest check, and the moment that it copies.
+/// The latest check, and the snapshot that its runs start from.
 #[derive(Debug)]
 pub(super) struct Check {
     runs: SolutionCheck,
@@ -38,8 +38,8 @@ impl Engine {
     pub(super) fn restore_check(&mut self, check: Option<SavedCheck>) {
         self.saved_check = check.filter(|_| !self.is_outdated());
         let Some(SavedCheck { report, is_stale, debrief }) = self.saved_check.clone() else { return };
-        self.opening.push(ResumeUpdate::SavedCheck { report, is_stale }.into());
-        self.opening.extend(debrief.map(|debrief| IncidentUpdate::Debrief(debrief).into()));
+        self.reopen_updates.push(ResumeUpdate::SavedCheck { report, is_stale }.into());
+        self.reopen_updates.extend(debrief.map(|debrief| IncidentUpdate::Debrief(debrief).into()));
     }
 
     /// Marks the checks as out of date if a request changes the learner's run.
@@ -98,15 +98,15 @@ impl Engine {
             return Vec::new();
         };
         self.saved_check.iter_mut().for_each(|check| check.debrief = Some(Box::new(debrief.clone())));
-        let mut all = self.record_solved();
-        all.push(IncidentUpdate::Debrief(Box::new(debrief)).into());
-        all
+        let mut updates = self.record_solved();
+        updates.push(IncidentUpdate::Debrief(Box::new(debrief)).into());
+        updates
     }
 
     fn record_solved(&mut self) -> Vec<WorkerUpdate> {
         self.update_sessions(Session::record_solved);
         self.reveal_if_due();
-        self.news(AT_ONCE)
+        self.collect_updates(FORCE_UPDATE_US)
     }
 
     /// Whether a request would show or heal a concealed fault, or change how a challenge started.
@@ -124,7 +124,7 @@ impl Engine {
     /// Ends the concealment once the lesson allows it. An input would make a recorded run diverge, so that is left alone.
     pub(super) fn reveal_if_due(&mut self) {
         if let Some(session) =
-            self.session.as_ref().filter(|_| !self.times.is_away() && self.playback.next_at().is_none())
+            self.session.as_ref().filter(|_| !self.history.is_rewound() && self.playback.next_at().is_none())
         {
             session.reveal_if_due(&mut self.lab);
         }
@@ -157,15 +157,15 @@ impl Engine {
         else {
             return self.variant_update().into_iter().chain([ChallengeUpdate::Check(None).into()]).collect();
         };
-        let mut all = self.return_to_own_run();
+        let mut updates = self.return_to_own_run();
         self.write_drafts();
         let (auto_pause, playback) = (AutoPause::default(), Playback::default());
         let mut start = Snapshot { session: None, auto_pause, playback, ..self.snapshot() };
         start.lab.stop_tracking_disks();
         let runs = SolutionCheck::new(challenge, &start.lab);
-        all.push(ChallengeUpdate::Check(Some(runs.report().clone())).into());
+        updates.push(ChallengeUpdate::Check(Some(runs.report().clone())).into());
         self.check = Some(Box::new(Check { runs, start, is_stale: false }));
-        all
+        updates
     }
 
     pub(super) fn is_checking(&self) -> bool {
@@ -184,20 +184,20 @@ impl Engine {
             self.saved_check = Some(SavedCheck { report: report.clone(), is_stale: check.is_stale, debrief });
         }
         let needs_statement = self.statements_update().is_some();
-        let mut all = if report.is_passed() && !needs_statement { self.record_solved() } else { Vec::new() };
-        all.push(ChallengeUpdate::Check(Some(report)).into());
-        all
+        let mut updates = if report.is_passed() && !needs_statement { self.record_solved() } else { Vec::new() };
+        updates.push(ChallengeUpdate::Check(Some(report)).into());
+        updates
     }
 
     fn open_check_run(&mut self, requirement: u32, run: u32) -> Option<Vec<WorkerUpdate>> {
         let Check { runs, start, .. } = &**self.check.as_ref()?;
         let inputs = runs.failed_run(requirement as usize, run as usize)?;
         let (first_terminal, mut player) = (start.terminals, Player::new(start.clone()));
-        player.follow(inputs, inputs.last()?.at);
-        let engine = Engine::playing(start.lab.clone(), Playback::default(), first_terminal);
-        let mut all = self.show_test_run(run + 1, Engine { is_check_run: true, ..engine }, player);
-        all.push(ChallengeUpdate::CheckRunOpened { first_terminal }.into());
-        Some(all)
+        player.replay(inputs, inputs.last()?.at);
+        let engine = Engine::with_playback(start.lab.clone(), Playback::default(), first_terminal);
+        let mut updates = self.show_test_run(run + 1, Engine { is_check_run: true, ..engine }, player);
+        updates.push(ChallengeUpdate::CheckRunOpened { first_terminal }.into());
+        Some(updates)
     }
 }
 

@@ -75,7 +75,7 @@ fn a_cancelled_check_does_no_more_work() {
 #[test]
 fn a_reload_keeps_the_variant_and_its_passed_check() {
     let (mut store, mut engine) = (MemoryStore::default(), open(2));
-    engine.keep_at(store.fresh(ID));
+    engine.start_saving(store.fresh(ID));
     let variant = variant_in(engine.initial_updates());
     assert_eq!((variant.number, variant.is_solved, engine.has_unfinished_work()), (2, false, false));
     for text in variant.solution.clone() {
@@ -85,10 +85,10 @@ fn a_reload_keeps_the_variant_and_its_passed_check() {
     assert!(engine.has_unfinished_work());
     assert!(check(&mut engine).is_passed() && !engine.has_unfinished_work());
 
-    store.take(engine.take_batch(1_000));
-    let (place, stored) = store.open(ID).unwrap();
+    store.apply_batch(engine.take_batch(1_000));
+    let (slot, stored) = store.open(ID).unwrap();
     let values = RunValues::read(ID, |key| store.values.get(&key).cloned());
-    let mut engine = Engine::reopen(Some(ID), &stored, place, &values, Replay::Until(&mut || false)).unwrap();
+    let mut engine = Engine::reopen(Some(ID), &stored, slot, &values, Replay::Until(&mut || false)).unwrap();
     assert_eq!(variant_in(engine.initial_updates()), ChallengeVariant { is_solved: true, ..variant });
 }
 
@@ -138,12 +138,12 @@ fn an_incident_ends_only_when_it_is_repaired_and_resolved() {
     let resolve = |engine: &mut Engine| debrief_in(engine.respond(&IncidentRequest::ResolveIncident.into()));
     let mut store = MemoryStore::default();
     let mut engine = Engine::open(Some(INCIDENT), None).unwrap();
-    engine.keep_at(store.fresh(INCIDENT));
+    engine.start_saving(store.fresh(INCIDENT));
     let mut reload = |mut engine: Engine| {
-        store.take(engine.take_batch(1_000));
-        let (place, stored) = store.open(INCIDENT).unwrap();
+        store.apply_batch(engine.take_batch(1_000));
+        let (slot, stored) = store.open(INCIDENT).unwrap();
         let values = RunValues::read(INCIDENT, |key| store.values.get(&key).cloned());
-        Engine::reopen(Some(INCIDENT), &stored, place, &values, Replay::Until(&mut || false)).unwrap()
+        Engine::reopen(Some(INCIDENT), &stored, slot, &values, Replay::Until(&mut || false)).unwrap()
     };
     let solution = variant_in(engine.initial_updates()).solution;
     assert!(!check(&mut engine).is_passed() && resolve(&mut engine).is_none());

@@ -6,9 +6,9 @@ use ottla_lab::{Lab, protocol::LabInput};
 use ottla_world::Time;
 
 /// The maximum real time that one tick catches up on, in microseconds.
-const LONGEST_TICK_US: u64 = 250_000;
+const MAX_TICK_US: u64 = 250_000;
 /// The maximum number of events per tick.
-const BUDGET: u32 = 30_000;
+const MAX_EVENTS_PER_TICK: u32 = 30_000;
 /// The allowed speeds, in thousandths of real time: 0.1x to 10,000x, which is about as fast as a browser runs an idle
 /// cluster.
 const SPEEDS: std::ops::RangeInclusive<u32> = 100..=10_000_000;
@@ -22,14 +22,14 @@ pub struct Clock {
     playing: bool,
     speed: u32,
     /// Whether the page is hidden. Time is then paused, even while playing.
-    resting: bool,
+    is_hidden: bool,
     /// The virtual nanoseconds carried over to the next tick, less than one microsecond.
-    rest: u64,
+    carry_ns: u64,
 }
 
 impl Default for Clock {
     fn default() -> Self {
-        Clock { playing: true, speed: REAL_TIME, resting: false, rest: 0 }
+        Clock { playing: true, speed: REAL_TIME, is_hidden: false, carry_ns: 0 }
     }
 }
 
@@ -56,31 +56,36 @@ impl Clock {
     }
 
     /// Whether time is paused because the page is hidden.
-    pub fn is_resting(&self) -> bool {
-        self.resting
+    pub fn is_hidden(&self) -> bool {
+        self.is_hidden
     }
 
     /// Pauses or resumes time when the page is hidden or shown.
-    pub fn rest(&mut self, resting: bool) {
-        self.resting = resting;
+    pub fn set_hidden(&mut self, is_hidden: bool) {
+        self.is_hidden = is_hidden;
     }
 
     /// The virtual time to advance to after `elapsed_us` of real time, or `None` while paused.
     pub(super) fn target(&mut self, now: Time, elapsed_us: u64) -> Option<Time> {
-        if !self.playing || self.resting {
+        if !self.playing || self.is_hidden {
             return None;
         }
-        let owed = elapsed_us.min(LONGEST_TICK_US) * u64::from(self.speed) + self.rest;
-        self.rest = owed % 1000;
-        Some(now + owed / 1000)
+        let due_ns = elapsed_us.min(MAX_TICK_US) * u64::from(self.speed) + self.carry_ns;
+        self.carry_ns = due_ns % 1000;
+        Some(now + due_ns / 1000)
     }
 }
 
 /// Runs the lab up to `until`, until the tick's event budget is used, or until a Python program waits for the
 /// interpreter's download. Recorded inputs are applied at their times,
 /// and `on_input` is called before each.
-pub(super) fn pass(lab: &mut Lab, playback: &mut Playback, until: Time, mut on_input: impl FnMut(&Lab, &LabInput)) {
-    for _ in 0..BUDGET {
+pub(super) fn advance_to(
+    lab: &mut Lab,
+    playback: &mut Playback,
+    until: Time,
+    mut on_input: impl FnMut(&Lab, &LabInput),
+) {
+    for _ in 0..MAX_EVENTS_PER_TICK {
         if ottla_interpreter::is_announced() {
             break;
         }

@@ -20,7 +20,7 @@ impl Idle {
         self.real_us = self.real_us.saturating_add(real_us);
     }
 
-    pub(super) fn holds_time(&self) -> bool {
+    pub(super) fn should_pause(&self) -> bool {
         self.virtual_us >= VIRTUAL_LIMIT_US && self.real_us >= REAL_LIMIT_US
     }
 

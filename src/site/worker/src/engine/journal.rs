@@ -5,11 +5,11 @@ use ottla_view::messages::{InputRequest, SessionUpdate, WorkerRequest, WorkerUpd
 use ottla_world::JournalEntry;
 
 impl Engine {
-    /// The journal so far. It is sent after the greeting, because for a reopened lab it contains the disks and would
+    /// The journal so far. It is sent after the initial updates, because for a reopened lab it contains the disks and would
     /// delay the first view.
     pub(crate) fn journal_message(&mut self) -> SessionUpdate {
         let header = serde_json::to_string(&self.lab.header()).expect("a header has string keys only");
-        self.reported = Some(0);
+        self.sent_entries = Some(0);
         SessionUpdate::Run([vec![header], self.unsent_journal_lines()].concat())
     }
 
@@ -23,22 +23,22 @@ impl Engine {
         if self.is_forbidden(message) {
             return Vec::new();
         }
-        let mut all = self.prepare_input(input);
+        let mut updates = self.prepare_input(input);
         let mut lines = self.unsent_journal_lines();
         let entry = JournalEntry { at: self.lab.now(), input };
         lines.push(serde_json::to_string(&entry).expect("inputs have string keys only"));
-        if let Some(reported) = &mut self.reported {
-            *reported += 1;
-            all.push(SessionUpdate::Run(lines).into());
+        if let Some(sent_entries) = &mut self.sent_entries {
+            *sent_entries += 1;
+            updates.push(SessionUpdate::Run(lines).into());
         }
-        all
+        updates
     }
 
     /// Takes the journal lines that have not been sent to the window yet.
     pub(super) fn unsent_journal_lines(&mut self) -> Vec<String> {
-        let Some(reported) = &mut self.reported else { return Vec::new() };
-        let lines = self.lab.journal_lines(*reported);
-        *reported += lines.len();
+        let Some(sent_entries) = &mut self.sent_entries else { return Vec::new() };
+        let lines = self.lab.journal_lines(*sent_entries);
+        *sent_entries += lines.len();
         lines
     }
 }

@@ -16,6 +16,7 @@ use ottla_world::Time;
 pub struct LinkTarget {
     /// The virtual time to show, in microseconds.
     at_us: u64,
+    /// The sender's caption.
     says: String,
     lesson: Option<String>,
     /// The right-hand run of a comparison.
@@ -35,29 +36,29 @@ impl Engine {
     /// Fails if the text is not a link that this version can open.
     pub fn open_link(text: &str) -> Result<(Engine, LinkTarget), String> {
         let (link, compared) = Link::parse_comparison(text).map_err(|error| error.to_string())?;
-        let arrival = LinkTarget { at_us: link.at_us, says: link.says, lesson: link.lesson, compared };
+        let target = LinkTarget { at_us: link.at_us, says: link.says, lesson: link.lesson, compared };
         let end = link.journal.entries.last().map_or(Time::ZERO, |last| last.at);
-        let (mut engine, player) = play(link.journal, end)?;
-        engine.was_played(player);
-        Ok((engine, arrival))
+        let (mut engine, player) = replay_from_start(link.journal, end)?;
+        engine.adopt_replay(player);
+        Ok((engine, target))
     }
 
     /// Rewinds to the link's time and returns the messages that follow the first ones. `loaded` is the link's lesson.
-    pub(crate) fn show_link(&mut self, arrival: LinkTarget, loaded: Option<LessonDefinition>) -> Vec<WorkerUpdate> {
-        let LinkTarget { at_us, says, lesson, compared } = arrival;
+    pub(crate) fn show_link(&mut self, target: LinkTarget, loaded: Option<LessonDefinition>) -> Vec<WorkerUpdate> {
+        let LinkTarget { at_us, says, lesson, compared } = target;
         if let Ok(Some(lesson)) = in_variant(loaded, Some(self.lab.config().seed)) {
             self.attach_lesson(lesson);
         }
-        let mut all = vec![HistoryUpdate::Linked { says, lesson }.into()];
-        all.extend(self.variant_update());
-        all.extend(self.screen.messages());
+        let mut updates = vec![HistoryUpdate::Linked { says, lesson }.into()];
+        updates.extend(self.variant_update());
+        updates.extend(self.screen.messages());
         if self.newest().is_astray() {
-            all.push(SessionUpdate::Notice(Notice::Astray).into());
+            updates.push(SessionUpdate::Notice(Notice::Astray).into());
         }
-        all.extend(compared.map(|journal| self.compare_with(&journal)).unwrap_or_default());
-        all.extend(self.visit(at_us));
-        all.extend(self.progress());
-        all
+        updates.extend(compared.map(|journal| self.compare_with(&journal)).unwrap_or_default());
+        updates.extend(self.visit(at_us));
+        updates.extend(self.progress());
+        updates
     }
 
     /// A link to the open run, or to both runs of a comparison, at the moment that is shown.
@@ -76,21 +77,21 @@ impl Engine {
 ///
 /// # Errors
 /// Fails if the lab's configuration is invalid.
-pub(super) fn play(journal: LabJournal, end: Time) -> Result<(Engine, Player), String> {
+pub(super) fn replay_from_start(journal: LabJournal, end: Time) -> Result<(Engine, Player), String> {
     let entries = journal.entries.clone();
     let has_hash = recorded_hash(&journal).is_some();
     let (lab, mut playback, terminals) = Playback::from_journal(journal)?;
     // The hash shows whether the replay differs, so there is no need to warn that it may.
     playback.other_version.take_if(|_| has_hash);
     // The inputs before the first terminal opens are the lab's setup.
-    let before = entries.iter().position(|entry| entry.input == LabInput::OpenTerminal).unwrap_or(0);
-    let come = entries.get(before).map_or(Time::ZERO, |entry| entry.at);
-    let engine = Engine::playing(lab, playback, terminals);
-    let mut moment = engine.snapshot();
-    moment.follow(&entries[..before], come);
-    let mut player = Player::new(moment);
-    player.follow(&entries[before..], end);
-    let done = player.moment.lab.entries().len();
-    player.moment.playback.go_on_with(&entries[done..]);
+    let setup_inputs = entries.iter().position(|entry| entry.input == LabInput::OpenTerminal).unwrap_or(0);
+    let setup_end = entries.get(setup_inputs).map_or(Time::ZERO, |entry| entry.at);
+    let engine = Engine::with_playback(lab, playback, terminals);
+    let mut snapshot = engine.snapshot();
+    snapshot.replay(&entries[..setup_inputs], setup_end);
+    let mut player = Player::new(snapshot);
+    player.replay(&entries[setup_inputs..], end);
+    let applied = player.snapshot.lab.entries().len();
+    player.snapshot.playback.set_remaining(&entries[applied..]);
     Ok((engine, player))
 }

@@ -31,7 +31,7 @@ mod updates;
 
 pub use clock::Clock;
 pub use code::code_key;
-pub use history::left_key;
+pub use history::branches_key;
 pub use link::LinkTarget;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use open::in_variant;
@@ -58,7 +58,7 @@ use screen::Screen;
 use std::collections::BTreeSet;
 
 #[allow(deprecated)]
-pub use crate::compat::Arrival;
+pub use crate::compat::{Arrival, left_key};
 
 /// The number of terminals in a new lab.
 const TERMINALS: u32 = 2;
@@ -72,7 +72,7 @@ const SLOWEST_VIEW_EVERY_US: u64 = 1_000_000;
 /// The maximum number of partitions that the page can inspect in detail, which is as many as it can display.
 const MAX_WATCHED_PARTITIONS: usize = 12;
 /// An elapsed time that makes all periodic updates due immediately.
-const AT_ONCE: u64 = SLOWEST_VIEW_EVERY_US;
+const FORCE_UPDATE_US: u64 = SLOWEST_VIEW_EVERY_US;
 
 /// A running lab and the state that its page needs.
 #[derive(Debug)]
@@ -84,9 +84,9 @@ pub struct Engine {
     auto_pause: AutoPause,
     idle: idle::Idle,
     /// The auto-pause reason last sent to the page.
-    waits: Option<PauseReason>,
+    pause_reason: Option<PauseReason>,
     /// `None` if the lab is not saved. Disk changes are then not tracked.
-    keeper: Option<LabWriter>,
+    lab_writer: Option<LabWriter>,
     run_writer: RunWriter,
     /// Stores the disks that the run recovered from, or deletes those of an earlier lab.
     recovery_op: Option<StoreOp>,
@@ -96,28 +96,28 @@ pub struct Engine {
     /// The revision that the lab was saved with, if its lesson has another one.
     outdated_revision: Option<u32>,
     /// The real time that input typed during startup has waited for the lab, in microseconds.
-    late_us: u64,
+    startup_delay_us: u64,
     /// The number of journal entries sent to the window, or `None` before the header is sent.
-    reported: Option<usize>,
+    sent_entries: Option<usize>,
     since_view_us: u64,
     since_goals_us: u64,
     last_view: DiagramView,
     /// The partitions that the page shows in detail, such as `orders-7`.
-    looked_at: BTreeSet<String>,
+    watched_partitions: BTreeSet<String>,
     last_running: Vec<Option<Running>>,
     last_goals: Vec<GoalState>,
     last_missed: Vec<(u32, String)>,
     last_status: Option<LessonStatus>,
     /// The run's history and the other branches.
-    times: History,
+    history: History,
     /// The worker's memory size at the last check.
     memory_bytes: usize,
     /// The current terminal text and leaders, for saving.
     screen: Screen,
     /// The screen from before a reload, until it is sent to the page.
-    past: Option<Screen>,
-    /// Extra greeting messages for a reopened lab.
-    opening: Vec<WorkerUpdate>,
+    saved_screen: Option<Screen>,
+    /// Further initial updates for a reopened lab.
+    reopen_updates: Vec<WorkerUpdate>,
     /// The learner's source files and their test.
     code: CodeState,
     /// The latest check of a challenge's solution.
@@ -130,10 +130,10 @@ pub struct Engine {
 
 impl Engine {
     /// Reports the worker's memory size. If it grows too large, checkpoints are dropped.
-    pub fn takes(&mut self, memory_bytes: usize) {
+    pub fn report_memory(&mut self, memory_bytes: usize) {
         let before = std::mem::replace(&mut self.memory_bytes, memory_bytes);
         if (1..memory_bytes).contains(&before) {
-            self.times.grew(memory_bytes);
+            self.history.on_memory_growth(memory_bytes);
         }
     }
 
@@ -146,8 +146,8 @@ impl Engine {
 #[cfg(test)]
 mod advance_tests;
 #[cfg(test)]
-mod divergence_tests;
+mod auto_pause_tests;
 #[cfg(test)]
-mod reader_tests;
+mod divergence_tests;
 #[cfg(test)]
 mod tests;

@@ -1,7 +1,7 @@
 //! Creates an engine for a lesson, the sandbox or a recorded run, and builds the first updates for the page.
 
 use super::{
-    AT_ONCE, Clock, Engine, GOALS_EVERY_US, TERMINALS, VIEW_EVERY_US, code::CodeState, history::History,
+    Clock, Engine, FORCE_UPDATE_US, GOALS_EVERY_US, TERMINALS, VIEW_EVERY_US, code::CodeState, history::History,
     playback::Playback, revision::stored_goals, run::RunWriter, screen::Screen,
 };
 use crate::{messages::msg, store::StoredLab};
@@ -60,7 +60,8 @@ impl Engine {
         }
         let auto_pause = lesson.as_ref().map(|lesson| AutoPause::new(lesson, lab.now())).unwrap_or_default();
         let session = lesson.map(|lesson| Session::from_definition(lesson, done));
-        let mut engine = Engine { restored: stored.is_some(), ..Engine::over(lab, session, auto_pause, terminals) };
+        let mut engine =
+            Engine { restored: stored.is_some(), ..Engine::from_parts(lab, session, auto_pause, terminals) };
         if let Some(stored) = stored {
             engine.check_revision(&stored.meta);
         }
@@ -72,43 +73,43 @@ impl Engine {
     /// # Errors
     /// Fails if the text is not a journal or the lab's configuration is invalid.
     pub fn open_run(text: &str) -> Result<Engine, String> {
-        Playback::open(text).map(|(lab, playback, terminals)| Engine::playing(lab, playback, terminals))
+        Playback::open(text).map(|(lab, playback, terminals)| Engine::with_playback(lab, playback, terminals))
     }
 
-    pub(super) fn playing(lab: Lab, playback: Playback, terminals: u32) -> Engine {
+    pub(super) fn with_playback(lab: Lab, playback: Playback, terminals: u32) -> Engine {
         let mut clock = Clock::default();
         clock.set(false, clock.speed());
-        Engine { playback, clock, ..Engine::over(lab, None, AutoPause::default(), terminals) }
+        Engine { playback, clock, ..Engine::from_parts(lab, None, AutoPause::default(), terminals) }
     }
 
-    pub(super) fn over(lab: Lab, session: Option<Session>, auto_pause: AutoPause, terminals: u32) -> Engine {
+    pub(super) fn from_parts(lab: Lab, session: Option<Session>, auto_pause: AutoPause, terminals: u32) -> Engine {
         Engine {
-            keeper: None,
+            lab_writer: None,
             run_writer: RunWriter::default(),
             recovery_op: None,
             playback: Playback::default(),
             session,
             clock: Clock::default(),
             auto_pause,
-            waits: None,
+            pause_reason: None,
             terminals,
             restored: false,
             outdated_revision: None,
-            late_us: 0,
-            reported: None,
+            startup_delay_us: 0,
+            sent_entries: None,
             since_view_us: VIEW_EVERY_US,
             since_goals_us: GOALS_EVERY_US,
             last_view: DiagramView::default(),
-            looked_at: BTreeSet::new(),
+            watched_partitions: BTreeSet::new(),
             last_running: Vec::new(),
             last_goals: Vec::new(),
             last_missed: Vec::new(),
             last_status: None,
-            times: History::default(),
+            history: History::default(),
             memory_bytes: 0,
             screen: Screen::default(),
-            past: None,
-            opening: Vec::new(),
+            saved_screen: None,
+            reopen_updates: Vec::new(),
             code: CodeState::default(),
             check: None,
             saved_check: None,
@@ -124,24 +125,24 @@ impl Engine {
         self.start_history();
         let lesson = self.session.as_ref().map(|s| s.lesson().id.clone());
         let (restored, terminals) = (self.restored, self.terminals);
-        let mut all = vec![SessionUpdate::Opened { lesson, restored, terminals }.into(), self.clock_message()];
-        all.extend(self.variant_update());
-        all.extend(self.statements_update());
+        let mut updates = vec![SessionUpdate::Opened { lesson, restored, terminals }.into(), self.clock_message()];
+        updates.extend(self.variant_update());
+        updates.extend(self.statements_update());
         (self.last_dashboard, self.code.last_tabs) = (None, None);
         if self.lab.is_concealed() {
             // The page must know of the concealment before any event arrives.
-            all.push(DiagramUpdate::Shown(Box::new(self.diagram(&self.lab, self.session.as_ref()))).into());
+            updates.push(DiagramUpdate::Shown(Box::new(self.diagram(&self.lab, self.session.as_ref()))).into());
         }
-        all.extend(self.is_outdated().then(|| RevisionUpdate::OutdatedLab.into()));
-        all.extend(self.past());
-        all.append(&mut self.opening);
-        all.extend(self.news(AT_ONCE));
-        all.extend(self.left_runs());
+        updates.extend(self.is_outdated().then(|| RevisionUpdate::OutdatedLab.into()));
+        updates.extend(self.take_saved_screen_update());
+        updates.append(&mut self.reopen_updates);
+        updates.extend(self.collect_updates(FORCE_UPDATE_US));
+        updates.extend(self.initial_branch_list());
         let other_version = self.playback.other_version.take();
-        all.extend(
+        updates.extend(
             other_version.map(|version| WorkerUpdate::Session(SessionUpdate::Notice(Notice::OtherVersion(version)))),
         );
-        all
+        updates
     }
 }
 

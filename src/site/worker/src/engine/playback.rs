@@ -66,12 +66,12 @@ impl Playback {
     }
 
     /// Replaces the remaining inputs.
-    pub(super) fn go_on_with(&mut self, entries: &[JournalEntry<LabInput>]) {
+    pub(super) fn set_remaining(&mut self, entries: &[JournalEntry<LabInput>]) {
         self.entries = entries.to_vec().into();
     }
 
     /// Discards the remaining inputs, because the user has taken over.
-    pub(super) fn leave(&mut self) {
+    pub(super) fn stop(&mut self) {
         self.entries.clear();
     }
 }

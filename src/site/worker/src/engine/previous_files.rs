@@ -16,7 +16,7 @@ impl Engine {
         files
     }
 
-    /// Stores the files that this new lab does not have as they are.
+    /// Copies files into [`FOLDER`], except those that the new lab already has with the same content.
     pub(crate) fn add_previous_files(&mut self, files: &[(String, Bytes)]) {
         for (path, content) in files {
             let target = format!("{FOLDER}{}", path.strip_prefix(FOLDER).unwrap_or(path));

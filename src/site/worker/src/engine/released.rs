@@ -35,9 +35,9 @@ impl Engine {
     }
 
     /// The messages that show a link's moment. They follow [`Engine::initial_updates`].
-    pub fn link_updates(&mut self, arrival: LinkTarget) -> Vec<Update> {
-        let lesson = arrival.embedded_lesson();
-        updates(self.show_link(arrival, lesson))
+    pub fn link_updates(&mut self, target: LinkTarget) -> Vec<Update> {
+        let lesson = target.embedded_lesson();
+        updates(self.show_link(target, lesson))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Dispatches the window's requests, with one handler per group.
 
-use super::{AT_ONCE, Engine, MAX_WATCHED_PARTITIONS};
+use super::{Engine, FORCE_UPDATE_US, MAX_WATCHED_PARTITIONS};
 use ottla_view::{
     Explanation, LabInput, Symptom,
     messages::{
@@ -24,7 +24,7 @@ impl Engine {
         if reads_files(message) {
             self.write_drafts();
         } else {
-            self.follow_disk();
+            self.sync_workspace();
         }
         match message {
             WorkerRequest::Input(request) => self.handle_input(request),
@@ -66,12 +66,12 @@ impl Engine {
             ClockRequest::Speed(speed) => self.set_clock(self.clock.is_playing(), *speed),
             ClockRequest::Step { interesting } => {
                 self.step(*interesting);
-                self.arrive().unwrap_or_else(|| self.news(AT_ONCE))
+                self.finish_history_playback().unwrap_or_else(|| self.collect_updates(FORCE_UPDATE_US))
             }
             ClockRequest::Advance { ms } => self.advance_by(u64::from(*ms)),
             ClockRequest::Hidden(hidden) => {
-                self.clock.rest(*hidden);
-                if *hidden { Vec::new() } else { self.news(AT_ONCE) }
+                self.clock.set_hidden(*hidden);
+                if *hidden { Vec::new() } else { self.collect_updates(FORCE_UPDATE_US) }
             }
         }
     }
@@ -80,7 +80,7 @@ impl Engine {
         match request {
             LessonRequest::Predict { question, .. } => {
                 self.auto_pause.answered(*question);
-                self.news(0)
+                self.collect_updates(0)
             }
             LessonRequest::Begin { step } => self.begin_step(*step),
             LessonRequest::TryAgain => self.restart_step(None),
@@ -98,8 +98,8 @@ impl Engine {
     fn handle_inspect(&mut self, request: &InspectRequest) -> Vec<WorkerUpdate> {
         match request {
             InspectRequest::Look(partitions) => {
-                self.looked_at = partitions.iter().take(MAX_WATCHED_PARTITIONS).cloned().collect();
-                self.news(AT_ONCE)
+                self.watched_partitions = partitions.iter().take(MAX_WATCHED_PARTITIONS).cloned().collect();
+                self.collect_updates(FORCE_UPDATE_US)
             }
             &InspectRequest::Xray { line } => {
                 vec![InspectUpdate::Xray { line, view: self.lab.xray(line).map(Box::new) }.into()]
@@ -131,9 +131,9 @@ impl Engine {
 
     /// Branches if the history is shown, and lets a typed line find the editor's text on the disk.
     pub(super) fn prepare_input(&mut self, input: &LabInput) -> Vec<WorkerUpdate> {
-        self.follow_disk();
-        let updates = self.begin_run();
-        self.playback.leave();
+        self.sync_workspace();
+        let updates = self.branch_if_rewound();
+        self.playback.stop();
         self.reveal_without_lesson();
         if matches!(input, LabInput::Type { .. }) {
             self.write_drafts();
@@ -143,20 +143,21 @@ impl Engine {
 
     /// Applies a user's input to the lab.
     fn input(&mut self, input: &LabInput) -> Vec<WorkerUpdate> {
-        let mut all = self.prepare_input(input);
+        let mut updates = self.prepare_input(input);
         if *input == LabInput::OpenTerminal {
             self.terminals += 1;
         }
         self.auto_pause.stepped(input, self.lab.now());
-        self.times.does(&self.lab, input);
+        self.history.record_input(&self.lab, input);
         self.lab.apply(input);
-        all.extend(self.upload_outcome(input).map(WorkerUpdate::from));
-        if let (Some(until), late_us @ 1..) = (self.clock.target(self.lab.now(), 0), std::mem::take(&mut self.late_us))
+        updates.extend(self.upload_outcome(input).map(WorkerUpdate::from));
+        if let (Some(until), startup_delay_us @ 1..) =
+            (self.clock.target(self.lab.now(), 0), std::mem::take(&mut self.startup_delay_us))
         {
-            self.pass(until + late_us);
+            self.advance_to(until + startup_delay_us);
         }
-        all.extend(self.news(AT_ONCE));
-        all
+        updates.extend(self.collect_updates(FORCE_UPDATE_US));
+        updates
     }
 }
 

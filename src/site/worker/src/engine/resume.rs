@@ -52,18 +52,18 @@ struct Recovery {
 }
 
 impl Engine {
-    /// Reopens a stored lab of a lesson or the sandbox, and continues to store it at `place`.
+    /// Reopens a stored lab of a lesson or the sandbox, and continues to store it at `slot`.
     ///
     /// # Errors
     /// As [`Engine::open`].
     pub fn reopen(
         lesson: Option<&str>,
         saved: &StoredLab,
-        place: StorageSlot,
+        slot: StorageSlot,
         values: &RunValues,
         replay: Replay<'_>,
     ) -> Result<Engine, String> {
-        Engine::reopen_lesson(embedded_lesson(lesson)?, saved, place, values, replay)
+        Engine::reopen_lesson(embedded_lesson(lesson)?, saved, slot, values, replay)
     }
 
     /// Like [`Engine::reopen`], with a lesson that the caller has loaded.
@@ -73,25 +73,25 @@ impl Engine {
     pub fn reopen_lesson(
         lesson: Option<LessonDefinition>,
         saved: &StoredLab,
-        place: StorageSlot,
+        slot: StorageSlot,
         values: &RunValues,
         replay: Replay<'_>,
     ) -> Result<Engine, String> {
-        let mut reopening = Reopening::new(lesson, saved, place, values, matches!(replay, Replay::AfterCrash))?;
-        if let Replay::Until(is_late) = replay {
-            reopening.run(is_late);
+        let mut reopening = Reopening::new(lesson, saved, slot, values, matches!(replay, Replay::AfterCrash))?;
+        if let Replay::Until(is_overdue) = replay {
+            reopening.run(is_overdue);
         }
         reopening.finish()
     }
 
     fn recovery_updates(&self, reason: RecoveryReason, programs: &[(u32, String)]) -> Vec<WorkerUpdate> {
         let can_restart_step = self.session.is_some() && !self.is_outdated() && !self.is_step_start_lost(None);
-        let mut all = vec![SessionUpdate::Notice(Notice::Recovered { reason, can_restart_step }).into()];
+        let mut updates = vec![SessionUpdate::Notice(Notice::Recovered { reason, can_restart_step }).into()];
         // An incident's programs would give its cause away, and only a restart brings its faults back.
         if !programs.is_empty() && !self.is_interrupted_incident() {
-            all.push(ResumeUpdate::StoppedPrograms(programs.to_vec()).into());
+            updates.push(ResumeUpdate::StoppedPrograms(programs.to_vec()).into());
         }
-        all
+        updates
     }
 }
 
@@ -116,24 +116,24 @@ impl<'a> Reopening<'a> {
     pub(crate) fn new(
         lesson: Option<LessonDefinition>,
         saved: &'a StoredLab,
-        place: StorageSlot,
+        slot: StorageSlot,
         values: &'a RunValues,
         is_after_crash: bool,
     ) -> Result<Self, String> {
         let lesson = in_variant(lesson, Some(saved.meta.config.seed))?;
-        let mut point = values.resume_point.as_deref().and_then(|text| ResumePoint::read(text, &place));
+        let mut point = values.resume_point.as_deref().and_then(|text| ResumePoint::read(text, &slot));
         let progress = point.as_ref().map(|point| point.progress.clone()).unwrap_or_default();
         // An older release updates the record but not the resume point.
         point.take_if(|point| point.now_us.checked_sub(saved.meta.now_us).is_none_or(|idle_us| idle_us > MAX_IDLE_US));
-        let stored = StoredRun { saved, place, values, point, progress };
+        let stored = StoredRun { saved, slot, values, point, progress };
         let replay = if is_after_crash { Err(RecoveryReason::Crash) } else { stored.begin_replay(lesson.clone()) };
         Ok(Reopening { stored, lesson, replay })
     }
 
-    /// Replays until `is_late` returns true. Returns whether nothing is left to replay.
-    pub(crate) fn run(&mut self, is_late: &mut dyn FnMut() -> bool) -> bool {
+    /// Replays until `is_overdue` returns true. Returns whether nothing is left to replay.
+    pub(crate) fn run(&mut self, is_overdue: &mut dyn FnMut() -> bool) -> bool {
         let Ok(resumption) = &mut self.replay else { return true };
-        resumption.has_ended = resumption.replay.run(is_late);
+        resumption.has_ended = resumption.replay.run(is_overdue);
         resumption.has_ended
     }
 
@@ -148,7 +148,7 @@ impl<'a> Reopening<'a> {
         let Reopening { stored, lesson, replay } = self;
         let resumed = replay.and_then(|resumption| stored.resume(resumption));
         let mut engine = resumed.or_else(|reason| stored.recover(lesson, reason))?;
-        engine.recall_left(stored.values.branches.as_deref().unwrap_or_default());
+        engine.restore_branches(stored.values.branches.as_deref().unwrap_or_default());
         Ok(engine)
     }
 }
@@ -156,7 +156,7 @@ impl<'a> Reopening<'a> {
 /// All stored data of a run.
 struct StoredRun<'a> {
     saved: &'a StoredLab,
-    place: StorageSlot,
+    slot: StorageSlot,
     values: &'a RunValues,
     /// `None` in labs that were stored before runs could resume.
     point: Option<ResumePoint>,
@@ -165,7 +165,7 @@ struct StoredRun<'a> {
 
 impl StoredRun<'_> {
     fn begin_replay(&self, lesson: Option<LessonDefinition>) -> Result<Resumption, RecoveryReason> {
-        let text = self.values.journal.as_deref().and_then(|text| run::read(text, &self.place));
+        let text = self.values.journal.as_deref().and_then(|text| run::read(text, &self.slot));
         let journal = text.and_then(|text| LabJournal::parse(text).ok()).ok_or(RecoveryReason::NoJournal)?;
         if journal.header.other_version().is_some() {
             return Err(RecoveryReason::EngineChanged);
@@ -174,7 +174,7 @@ impl StoredRun<'_> {
         let is_untouched = !journal.entries.iter().skip(lab.entries().len()).any(|entry| is_user_input(&entry.input));
         let auto_pause = lesson.as_ref().map(|lesson| AutoPause::new(lesson, lab.now())).unwrap_or_default();
         let session = lesson.map(|lesson| Session::from_definition(lesson, Default::default()));
-        let mut engine = Engine::over(lab, session, auto_pause, 0);
+        let mut engine = Engine::from_parts(lab, session, auto_pause, 0);
         engine.check_revision(&self.saved.meta);
         let screen = recovery.as_ref().map(|recovery| recovery.screen.clone()).unwrap_or_default();
 
@@ -190,24 +190,24 @@ impl StoredRun<'_> {
             return Err(RecoveryReason::TooSlow);
         };
         let mut player = replay.finish();
-        if !self.matches(&player.moment.lab) {
+        if !self.matches(&player.snapshot.lab) {
             return Err(RecoveryReason::EngineChanged);
         }
-        if let (None, Some(session)) = (&self.progress.session, &mut player.moment.session) {
+        if let (None, Some(session)) = (&self.progress.session, &mut player.snapshot.session) {
             *session = Session::from_definition(session.definition().clone(), stored_goals(&self.saved.meta));
         }
 
-        engine.opening = player.take_resume_messages();
-        engine.was_played(player);
+        engine.reopen_updates = player.take_resume_messages();
+        engine.adopt_replay(player);
         engine.restored = true;
         engine.clock.set(!self.point.as_ref().is_some_and(|point| point.paused), engine.clock.speed());
         engine.expect_step_start();
         if let Some(recovery) = unseen_recovery {
             let updates = engine.recovery_updates(recovery.reason, &recovery.programs);
-            engine.opening.extend(updates);
+            engine.reopen_updates.extend(updates);
         }
         engine.restore_check(self.check());
-        engine.keep_at(self.place.clone());
+        engine.start_saving(self.slot.clone());
         Ok(engine)
     }
 
@@ -224,8 +224,7 @@ impl StoredRun<'_> {
         let index = journal.entries.iter().rposition(is_reopened);
         let recovery = self.values.recovery.as_deref().and_then(|text| serde_json::from_str::<Recovery>(text).ok());
         let entry = index.map(|index| &journal.entries[index]);
-        let recovery =
-            recovery.filter(|recovery| recovery.lab == self.place.number && recovery.entry.as_ref() == entry);
+        let recovery = recovery.filter(|recovery| recovery.lab == self.slot.number && recovery.entry.as_ref() == entry);
         // Without an entry, the recovery belongs to the journal that it started, which cannot be replayed without its
         // disks.
         let recovery = recovery.filter(|_| entry.is_some() || journal.header.lab.get("without_disks").is_some());
@@ -258,18 +257,18 @@ impl StoredRun<'_> {
         let mut engine = Engine::open_lesson(lesson, Some(&saved), LabConfig::default())?;
         let disk_bytes: u64 = files(&saved.disks).map(|(_, _, content)| content.len()).sum();
         let origin = (disk_bytes <= MAX_RECOVERY_DISK_BYTES).then(|| engine.lab.header());
-        engine.keep_at(self.place.clone());
-        engine.recall(self.values.screen.as_deref(), self.values.journal.as_deref());
+        engine.start_saving(self.slot.clone());
+        engine.restore_screen_and_journal(self.values.screen.as_deref(), self.values.journal.as_deref());
         engine.restore_after_recovery(self.progress.clone());
         let programs = self.point.as_ref().map(|point| point.programs.clone()).unwrap_or_default();
         let updates = engine.recovery_updates(reason, &programs);
-        engine.opening.extend(updates);
+        engine.reopen_updates.extend(updates);
         engine.restore_check(self.check().map(|check| SavedCheck { is_stale: true, ..check }));
 
         let entry = engine.lab.entries().iter().rfind(|entry| is_reopened(entry)).cloned();
         let screen = engine.screen.clone();
-        let recovery = Recovery { lab: self.place.number, reason, entry, origin, screen, programs };
-        let key = recovery_key(&self.place.lab);
+        let recovery = Recovery { lab: self.slot.number, reason, entry, origin, screen, programs };
+        let key = recovery_key(&self.slot.lab);
         engine.recovery_op = serde_json::to_string(&recovery).ok().map(|value| StoreOp::Put { key, value });
         Ok(engine)
     }

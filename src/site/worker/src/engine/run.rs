@@ -5,7 +5,7 @@
 use super::{
     challenge::SavedCheck,
     files::upload_allowance,
-    history::{LessonProgress, left_key},
+    history::{LessonProgress, branches_key},
     screen::screen_key,
 };
 use crate::store::{StorageSlot, StoreOp};
@@ -42,7 +42,7 @@ pub struct RunValues {
 impl RunValues {
     /// The keys of the values of a lesson's lab or of the sandbox.
     pub fn keys(lab: &str) -> [String; 5] {
-        [run_key(lab), resume_key(lab), recovery_key(lab), screen_key(lab), left_key(lab)]
+        [run_key(lab), resume_key(lab), recovery_key(lab), screen_key(lab), branches_key(lab)]
     }
 
     /// Collects the values of a lab; `get` looks one up by its key.
@@ -75,8 +75,8 @@ pub(super) struct ResumePoint {
 }
 
 impl ResumePoint {
-    pub(super) fn read(text: &str, place: &StorageSlot) -> Option<ResumePoint> {
-        serde_json::from_str(text).ok().filter(|point: &ResumePoint| point.lab == place.number)
+    pub(super) fn read(text: &str, slot: &StorageSlot) -> Option<ResumePoint> {
+        serde_json::from_str(text).ok().filter(|point: &ResumePoint| point.lab == slot.number)
     }
 }
 
@@ -99,7 +99,7 @@ impl RunWriter {
     pub(super) fn take_ops(
         &mut self,
         lab: &Lab,
-        place: &StorageSlot,
+        slot: &StorageSlot,
         paused: bool,
         progress: LessonProgress,
         check: Option<SavedCheck>,
@@ -107,16 +107,16 @@ impl RunWriter {
         let mut ops = Vec::new();
         let has_new_entries = self.entries.replace(lab.entries().len()) != Some(lab.entries().len());
         if has_new_entries {
-            ops.push(StoreOp::Put { key: run_key(&place.lab), value: journal_value(lab, place) });
+            ops.push(StoreOp::Put { key: run_key(&slot.lab), value: journal_value(lab, slot) });
         }
         let hash = lab.world().history_hash();
         let is_unchanged = self.unsettled_hash.replace(hash) == Some(hash) && !has_new_entries;
         let known = self.point.as_ref().filter(|_| is_unchanged).map(|point| point.history_hash);
         let history_hash = known.unwrap_or_else(|| lab.history_hash());
         let (now_us, programs) = (lab.now().as_micros(), lab.restart_commands());
-        let point = ResumePoint { lab: place.number, now_us, history_hash, paused, progress, programs, check };
+        let point = ResumePoint { lab: slot.number, now_us, history_hash, paused, progress, programs, check };
         if self.point.as_ref() != Some(&point) {
-            ops.extend(serde_json::to_string(&point).map(|value| StoreOp::Put { key: resume_key(&place.lab), value }));
+            ops.extend(serde_json::to_string(&point).map(|value| StoreOp::Put { key: resume_key(&slot.lab), value }));
             self.point = Some(point);
         }
         ops
@@ -124,7 +124,7 @@ impl RunWriter {
 }
 
 /// The lab's number and its journal, or nothing if the journal is too long.
-fn journal_value(lab: &Lab, place: &StorageSlot) -> String {
+fn journal_value(lab: &Lab, slot: &StorageSlot) -> String {
     // The disks that a recovered run starts from are stored once, under `recovery_key`, not with every input.
     let header = if lab.starts_from_disks() {
         let config = lab.config();
@@ -135,11 +135,11 @@ fn journal_value(lab: &Lab, place: &StorageSlot) -> String {
     };
     let text = Journal { header, entries: lab.entries().to_vec() }.to_text();
     let limit = MAX_JOURNAL_BYTES + upload_allowance([lab.entries()]);
-    if text.len() <= limit { format!("{}\n{text}", place.number) } else { String::new() }
+    if text.len() <= limit { format!("{}\n{text}", slot.number) } else { String::new() }
 }
 
 /// The journal in a stored value, if it belongs to this lab.
-pub(super) fn read<'t>(text: &'t str, place: &StorageSlot) -> Option<&'t str> {
+pub(super) fn read<'t>(text: &'t str, slot: &StorageSlot) -> Option<&'t str> {
     let (number, run) = text.split_once('\n')?;
-    (number.parse() == Ok(place.number)).then_some(run)
+    (number.parse() == Ok(slot.number)).then_some(run)
 }

@@ -23,7 +23,7 @@ pub(super) struct Screen {
     version: u32,
     /// The lab's number in the store. Its lesson may have another lab by now.
     lab: u32,
-    terminals: Vec<Vec<Piece>>,
+    terminals: Vec<Vec<Span>>,
     /// The partitions whose leader was not the preferred one.
     pub(super) moved: Vec<PartitionLeader>,
     #[serde(skip)]
@@ -44,7 +44,7 @@ pub(super) struct PartitionLeader {
 /// A span of text from one stream.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-struct Piece {
+struct Span {
     stream: Stream,
     text: String,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -73,10 +73,9 @@ pub fn screen_key(lab: &str) -> String {
 
 impl Screen {
     /// Parses a stored screen, if it belongs to this lab.
-    pub(super) fn read(text: &str, place: &StorageSlot) -> Option<Screen> {
-        let mut screen: Screen =
-            serde_json::from_str(text).ok().filter(|screen: &Screen| screen.lab == place.number)?;
-        screen.terminals.iter_mut().for_each(end_line);
+    pub(super) fn read(text: &str, slot: &StorageSlot) -> Option<Screen> {
+        let mut screen: Screen = serde_json::from_str(text).ok().filter(|screen: &Screen| screen.lab == slot.number)?;
+        screen.terminals.iter_mut().for_each(drop_unfinished_line);
         Some(screen)
     }
 
@@ -93,34 +92,32 @@ impl Screen {
                 TerminalStream::Typed => Stream::Typed,
             };
             if chunk.line == Some(0) {
-                self.terminals.iter_mut().flatten().for_each(|piece| (piece.line, piece.has_xray) = (None, false));
+                self.terminals.iter_mut().flatten().for_each(|span| (span.line, span.has_xray) = (None, false));
             }
-            let (pieces, severity) = (&mut self.terminals[index], chunk.severity);
-            match pieces.last_mut() {
+            let (spans, severity) = (&mut self.terminals[index], chunk.severity);
+            match spans.last_mut() {
                 Some(last) if last.stream == stream && last.severity == severity && chunk.line.is_none() => {
                     last.text.push_str(&chunk.text)
                 }
-                _ => {
-                    pieces.push(Piece { stream, text: chunk.text.clone(), severity, line: chunk.line, has_xray: false })
-                }
+                _ => spans.push(Span { stream, text: chunk.text.clone(), severity, line: chunk.line, has_xray: false }),
             }
             self.changed = true;
         }
-        self.terminals.iter_mut().for_each(cut);
+        self.terminals.iter_mut().for_each(trim_to_limits);
     }
 
     /// Records which typed lines have an X-ray button.
     pub(super) fn mark(&mut self, marks: &[CommandMark]) {
         for mark in marks {
-            let pieces = self.terminals.get_mut(mark.terminal as usize).into_iter().flatten();
-            pieces.filter(|piece| piece.line == Some(mark.line)).for_each(|piece| piece.has_xray = true);
+            let spans = self.terminals.get_mut(mark.terminal as usize).into_iter().flatten();
+            spans.filter(|span| span.line == Some(mark.line)).for_each(|span| span.has_xray = true);
         }
     }
 
     /// The typed lines that have an X-ray button.
     pub(super) fn marks(&self) -> Vec<CommandMark> {
-        let marked = self.pieces().filter(|(_, piece)| piece.has_xray);
-        marked.filter_map(|(terminal, piece)| Some(CommandMark { terminal, line: piece.line? })).collect()
+        let marked = self.spans().filter(|(_, span)| span.has_xray);
+        marked.filter_map(|(terminal, span)| Some(CommandMark { terminal, line: span.line? })).collect()
     }
 
     /// The messages that fill empty terminals with this text and its X-ray buttons.
@@ -131,12 +128,12 @@ impl Screen {
         ]
     }
 
-    fn pieces(&self) -> impl Iterator<Item = (u32, &Piece)> {
-        (0..).zip(&self.terminals).flat_map(|(terminal, pieces)| pieces.iter().map(move |piece| (terminal, piece)))
+    fn spans(&self) -> impl Iterator<Item = (u32, &Span)> {
+        (0..).zip(&self.terminals).flat_map(|(terminal, spans)| spans.iter().map(move |span| (terminal, span)))
     }
 
     /// Records the partitions whose leader is not the preferred one.
-    pub(super) fn see(&mut self, view: &LabView) {
+    pub(super) fn record_leaders(&mut self, view: &LabView) {
         let partitions = view.topics.iter().flat_map(|topic| topic.partitions.iter().map(move |row| (topic, row)));
         let moved = partitions.filter_map(|(topic, row)| {
             let leader = row.leader.filter(|leader| row.replicas.first() != Some(leader))?;
@@ -153,54 +150,54 @@ impl Screen {
     }
 
     /// Returns a write for the store if the screen has changed and the write interval has elapsed.
-    pub(super) fn take_op(&mut self, place: &StorageSlot, now_ms: i64) -> Option<StoreOp> {
+    pub(super) fn take_op(&mut self, slot: &StorageSlot, now_ms: i64) -> Option<StoreOp> {
         if !self.changed || now_ms.saturating_sub(self.written_ms) < WRITE_EVERY_MS {
             return None;
         }
         (self.changed, self.written_ms) = (false, now_ms);
-        (self.version, self.lab) = (VERSION, place.number);
+        (self.version, self.lab) = (VERSION, slot.number);
         let value = serde_json::to_string(self).ok()?;
-        Some(StoreOp::Put { key: screen_key(&place.lab), value })
+        Some(StoreOp::Put { key: screen_key(&slot.lab), value })
     }
 
     /// The text as terminal chunks.
     pub(super) fn chunks(&self) -> Vec<TerminalChunk> {
-        let chunk = |(terminal, piece): (u32, &Piece)| {
-            let stream = match piece.stream {
+        let chunk = |(terminal, span): (u32, &Span)| {
+            let stream = match span.stream {
                 Stream::Out => TerminalStream::Stdout,
                 Stream::Error => TerminalStream::Stderr,
                 Stream::Typed => TerminalStream::Typed,
             };
-            TerminalChunk { terminal, stream, text: piece.text.clone(), line: piece.line, severity: piece.severity }
+            TerminalChunk { terminal, stream, text: span.text.clone(), line: span.line, severity: span.severity }
         };
-        self.pieces().map(chunk).collect()
+        self.spans().map(chunk).collect()
     }
 }
 
 /// Removes an unfinished last line. It is usually a prompt, which the new shell prints again.
-fn end_line(pieces: &mut Vec<Piece>) {
-    while let Some(last) = pieces.last_mut() {
+fn drop_unfinished_line(spans: &mut Vec<Span>) {
+    while let Some(last) = spans.last_mut() {
         if let Some(end) = last.text.rfind('\n') {
             last.text.truncate(end + 1);
             return;
         }
-        pieces.pop();
+        spans.pop();
     }
 }
 
 /// Trims a terminal's text to the size limits, retaining the end.
-fn cut(pieces: &mut Vec<Piece>) {
+fn trim_to_limits(spans: &mut Vec<Span>) {
     let (mut lines, mut bytes) = (0, 0);
-    for at in (0..pieces.len()).rev() {
-        let text = &pieces[at].text;
-        let from = text.char_indices().rev().find(|(_, letter)| {
-            lines += usize::from(*letter == '\n');
-            bytes += letter.len_utf8();
+    for at in (0..spans.len()).rev() {
+        let text = &spans[at].text;
+        let from = text.char_indices().rev().find(|(_, c)| {
+            lines += usize::from(*c == '\n');
+            bytes += c.len_utf8();
             lines > MAX_LINES || bytes > MAX_BYTES
         });
-        if let Some((from, letter)) = from {
-            pieces[at].text.drain(..from + letter.len_utf8());
-            pieces.drain(..at);
+        if let Some((from, c)) = from {
+            spans[at].text.drain(..from + c.len_utf8());
+            spans.drain(..at);
             return;
         }
     }
@@ -216,43 +213,43 @@ mod tests {
 
     #[test]
     fn severity_is_stored_with_the_text() {
-        let place = StorageSlot::fresh(3, "acks");
+        let slot = StorageSlot::fresh(3, "acks");
         let warning = TerminalChunk { severity: Some(Severity::LogWarn), ..chunk("b\n") };
         let chunks = [chunk("a\n"), warning, chunk("c\n")];
         let mut screen = Screen::default();
         screen.record_output(&chunks);
-        let Some(StoreOp::Put { value, .. }) = screen.take_op(&place, 5000) else { panic!("nothing to store") };
-        assert_eq!(Screen::read(&value, &place).unwrap().chunks(), chunks);
+        let Some(StoreOp::Put { value, .. }) = screen.take_op(&slot, 5000) else { panic!("nothing to store") };
+        assert_eq!(Screen::read(&value, &slot).unwrap().chunks(), chunks);
         let format_2 = r#"{"version":1,"lab":3,"terminals":[[],[{"stream":"out","text":"a\n"}]],"moved":[]}"#;
-        assert_eq!(Screen::read(format_2, &place).unwrap().chunks(), [chunk("a\n")]);
+        assert_eq!(Screen::read(format_2, &slot).unwrap().chunks(), [chunk("a\n")]);
     }
 
     #[test]
     fn the_write_interval_can_be_skipped() {
-        let place = StorageSlot::fresh(3, "acks");
+        let slot = StorageSlot::fresh(3, "acks");
         let mut screen = Screen::default();
         screen.record_output(&[chunk("a\n")]);
-        assert!(screen.take_op(&place, 5000).is_some());
+        assert!(screen.take_op(&slot, 5000).is_some());
         screen.record_output(&[chunk("b\n")]);
-        assert_eq!(screen.take_op(&place, 5001), None);
+        assert_eq!(screen.take_op(&slot, 5001), None);
         screen.skip_write_interval();
-        assert!(screen.take_op(&place, 5001).is_some());
+        assert!(screen.take_op(&slot, 5001).is_some());
     }
 
     #[test]
     fn the_last_lines_are_kept_for_the_same_lab() {
-        let place = StorageSlot::fresh(3, "acks");
+        let slot = StorageSlot::fresh(3, "acks");
         let mut screen = Screen::default();
-        assert_eq!(screen.take_op(&place, 5000), None);
+        assert_eq!(screen.take_op(&slot, 5000), None);
         (0..1000).for_each(|line| screen.record_output(&[chunk(&format!("{line}\n"))]));
-        let Some(StoreOp::Put { key, value }) = screen.take_op(&place, 5000) else { panic!("nothing to store") };
-        assert_eq!((key.as_str(), screen.take_op(&place, 9000)), ("screen:acks", None));
-        let chunks = Screen::read(&value, &place).unwrap().chunks();
+        let Some(StoreOp::Put { key, value }) = screen.take_op(&slot, 5000) else { panic!("nothing to store") };
+        assert_eq!((key.as_str(), screen.take_op(&slot, 9000)), ("screen:acks", None));
+        let chunks = Screen::read(&value, &slot).unwrap().chunks();
         assert!(chunks[0].text.starts_with("800\n") && chunks[0].text.ends_with("999\n"), "{}", chunks[0].text);
         assert_eq!(Screen::read(&value, &StorageSlot::fresh(4, "acks")), None);
         screen.record_output(&[chunk("done\n"), chunk("$ ")]);
-        let Some(StoreOp::Put { value, .. }) = screen.take_op(&place, 9000) else { panic!("nothing to store") };
-        assert!(Screen::read(&value, &place).unwrap().chunks()[0].text.ends_with("done\n"), "without the prompt");
+        let Some(StoreOp::Put { value, .. }) = screen.take_op(&slot, 9000) else { panic!("nothing to store") };
+        assert!(Screen::read(&value, &slot).unwrap().chunks()[0].text.ends_with("done\n"), "without the prompt");
         assert_eq!(Screen::read("{}", &StorageSlot::fresh(0, "acks")), Some(Screen::default()));
         screen.record_output(&[chunk(&"é".repeat(100_000))]);
         assert!(screen.chunks()[0].text.len() <= MAX_BYTES);

@@ -20,7 +20,7 @@ pub(super) struct Snapshot {
 
 impl Snapshot {
     /// Replays these inputs and runs up to `until`.
-    pub(super) fn follow(&mut self, inputs: &[JournalEntry<LabInput>], until: Time) {
+    pub(super) fn replay(&mut self, inputs: &[JournalEntry<LabInput>], until: Time) {
         for entry in inputs {
             self.lab.run_until(entry.at);
             self.lab.apply(&entry.input);
@@ -35,7 +35,7 @@ impl Snapshot {
     }
 
     /// Plays the recorded inputs up to `until`.
-    pub(super) fn pass(&mut self, until: Time) {
+    pub(super) fn advance_to(&mut self, until: Time) {
         while let Some(at) = self.playback.next_at().filter(|at| *at <= until) {
             self.lab.run_until(at);
             self.playback.apply_due(&mut self.lab, |_, _| {});
@@ -84,17 +84,17 @@ impl Engine {
     /// Makes the next updates describe everything again, because the page has shown another run or moment.
     pub(super) fn forget_sent_updates(&mut self) {
         (self.last_running, self.last_goals, self.last_missed) = (Vec::new(), Vec::new(), Vec::new());
-        (self.waits, self.last_view, self.last_status) = (None, DiagramView::default(), None);
+        (self.pause_reason, self.last_view, self.last_status) = (None, DiagramView::default(), None);
     }
 
     /// Makes the next batch store everything, because the stored data belongs to another run.
     pub(super) fn force_full_save(&mut self) {
         self.switch_workspace();
         self.run_writer.start_over();
-        match &mut self.keeper {
-            Some(keeper) => {
+        match &mut self.lab_writer {
+            Some(lab_writer) => {
                 self.lab.track_disks();
-                keeper.start_over(std::iter::empty(), false);
+                lab_writer.start_over(std::iter::empty(), false);
             }
             None => self.lab.stop_tracking_disks(),
         }

@@ -1,6 +1,6 @@
 //! The steps and tasks of the open lesson. The engine alone decides on them, and sends the page each new verdict.
 
-use super::{AT_ONCE, Engine};
+use super::{Engine, FORCE_UPDATE_US};
 use ottla_lesson::{LessonDefinition, Session};
 use ottla_view::messages::{AttemptUpdate, Leftovers, LessonUpdate, PauseReason, WorkerUpdate};
 use std::collections::BTreeSet;
@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 impl Engine {
     /// The learner opens a step. Paging through the steps while looking at the history changes nothing.
     pub(super) fn begin_step(&mut self, step: u32) -> Vec<WorkerUpdate> {
-        if self.times.is_away() {
+        if self.history.is_rewound() {
             return Vec::new();
         }
         if let Some(session) = &mut self.session {
@@ -45,29 +45,29 @@ impl Engine {
         if !is_undone {
             return vec![AttemptUpdate::AttemptsKept.into()];
         }
-        let mut all = self.restarted();
-        all.push(AttemptUpdate::AttemptsUndone.into());
-        all
+        let mut updates = self.restarted();
+        updates.push(AttemptUpdate::AttemptsUndone.into());
+        updates
     }
 
-    /// What refused attempts have left. They cannot be undone from the history, or once their journal is lost.
+    /// The side effects of refused attempts. They cannot be undone from the history, or once their journal is lost.
     fn leftovers(&self) -> Leftovers {
         let Some(session) = &self.session else { return Leftovers::None };
         let is_lost = || session.task_start().map_or(self.is_step_start_lost(None), |(at, _)| !self.has_history_at(at));
         match session.leftovers() {
-            Leftovers::Undoable if self.times.is_away() || is_lost() => Leftovers::Remaining,
+            Leftovers::Undoable if self.history.is_rewound() || is_lost() => Leftovers::Remaining,
             other => other,
         }
     }
 
     /// The messages with which the page shows an earlier moment as the present.
     fn restarted(&mut self) -> Vec<WorkerUpdate> {
-        let mut all = vec![LessonUpdate::Again { terminals: self.terminals }.into()];
-        all.extend(self.screen.messages());
-        all.push(self.journal_message().into());
-        all.extend(self.run_updates());
-        all.extend(self.news(AT_ONCE));
-        all
+        let mut updates = vec![LessonUpdate::Again { terminals: self.terminals }.into()];
+        updates.extend(self.screen.messages());
+        updates.push(self.journal_message().into());
+        updates.extend(self.run_updates());
+        updates.extend(self.collect_updates(FORCE_UPDATE_US));
+        updates
     }
 
     /// Shows a lesson beside a shared run. A link has no record of the steps, so they are inferred from what was done.
@@ -78,23 +78,23 @@ impl Engine {
     /// The verdict on the moment that is shown, if it has changed.
     pub(super) fn progress(&mut self) -> Vec<WorkerUpdate> {
         let before = self.last_status.is_some().then(|| self.leftovers());
-        let mut all = Vec::from_iter(self.new_status());
-        if !all.is_empty() || before.is_some_and(|before| before != self.leftovers()) {
-            all.push(AttemptUpdate::Leftovers(self.leftovers()).into());
+        let mut updates = Vec::from_iter(self.new_status());
+        if !updates.is_empty() || before.is_some_and(|before| before != self.leftovers()) {
+            updates.push(AttemptUpdate::Leftovers(self.leftovers()).into());
         }
-        all
+        updates
     }
 
     fn new_status(&mut self) -> Option<WorkerUpdate> {
         if self.is_outdated() {
             return None;
         }
-        let is_past = self.times.is_away();
-        if let Some(newest) = self.times.newest().and_then(|newest| newest.session.as_ref()) {
+        let is_past = self.history.is_rewound();
+        if let Some(newest) = self.history.newest().and_then(|newest| newest.session.as_ref()) {
             self.session.get_or_insert_with(|| newest.clone()).rewind(newest, &self.lab);
         }
         self.share_drafts();
-        let is_held = !is_past && self.waits == Some(PauseReason::Step);
+        let is_held = !is_past && self.pause_reason == Some(PauseReason::Step);
         // Until the page passes on what an earlier release stored, a verdict would overwrite it.
         let session = self.session.as_mut().filter(|session| session.has_progress() || !self.restored || is_past)?;
         let status = session.status(&self.lab, is_held);
@@ -163,7 +163,7 @@ mod tests {
         assert_eq!(run(&mut engine, CREATE), Some((0, vec![0])), "the topic is gone too");
     }
 
-    /// What the page was last told about refused attempts, after a line in terminal 1.
+    /// Types a line, and returns the last update about the side effects of refused attempts.
     fn attempt(engine: &mut Engine, text: &str) -> Option<Leftovers> {
         let input = InputRequest::Apply(LabInput::Type { terminal: 0, text: text.to_owned() });
         let mut messages = engine.respond(&input.into());
@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn a_producer_leaves_something_only_once_it_has_sent_a_line() {
+    fn a_refused_producer_has_side_effects_only_once_it_has_sent_a_record() {
         let mut engine = first_step("broker-returns");
         let producer = "kafka-console-producer.sh --bootstrap-server localhost:9092 --topic payments";
         assert_eq!(attempt(&mut engine, producer), Some(Leftovers::None));

@@ -9,11 +9,11 @@ use ottla_view::messages::{
 };
 
 fn texts(messages: &[Update]) -> String {
-    let of = |m: &Update| match m {
+    let text_of = |m: &Update| match m {
         Update::Terminal(TerminalUpdate::Output(chunks)) => chunks.iter().map(|c| c.text.clone()).collect(),
         _ => String::new(),
     };
-    messages.iter().map(of).collect()
+    messages.iter().map(text_of).collect()
 }
 
 fn run(engine: &mut Engine, line: &str, ms: u64) -> String {
@@ -29,7 +29,7 @@ fn run(engine: &mut Engine, line: &str, ms: u64) -> String {
 fn records_survive_a_reload_of_the_page() {
     let mut store = MemoryStore::default();
     let mut engine = Engine::open(None, None).unwrap();
-    engine.keep_at(store.fresh("sandbox"));
+    engine.start_saving(store.fresh("sandbox"));
     run(
         &mut engine,
         "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --partitions 3 --replication-factor 3",
@@ -37,20 +37,20 @@ fn records_survive_a_reload_of_the_page() {
     );
     // A reopened lab has the same leaders, although all nodes restart at once.
     let leaders = |engine: &Engine| engine.lab().view().topics.iter().map(|t| t.partitions.clone()).collect::<Vec<_>>();
-    let led = leaders(&engine).concat().iter().map(|row| row.leader).collect::<Vec<_>>();
-    store.take(engine.take_batch(1));
+    let leaders_before = leaders(&engine).concat().iter().map(|row| row.leader).collect::<Vec<_>>();
+    store.apply_batch(engine.take_batch(1));
     run(&mut engine, "seq 3 | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t", 2000);
     engine.sync();
-    store.take(engine.take_batch(2000));
-    let (place, stored) = store.open("sandbox").unwrap();
+    store.apply_batch(engine.take_batch(2000));
+    let (slot, stored) = store.open("sandbox").unwrap();
     let mut engine = Engine::open(None, Some(&stored)).unwrap();
-    engine.keep_at(place);
+    engine.start_saving(slot);
     let value = |key: &str| store.values.get(key).map(String::as_str);
-    engine.recall(value("screen:sandbox"), value("run:sandbox"));
+    engine.restore_screen_and_journal(value("screen:sandbox"), value("run:sandbox"));
     let now = leaders(&engine).concat();
-    assert_eq!(now.iter().map(|row| row.leader).collect::<Vec<_>>(), led);
-    let greeting = engine.initial_updates();
-    let past = greeting.iter().find_map(|m| {
+    assert_eq!(now.iter().map(|row| row.leader).collect::<Vec<_>>(), leaders_before);
+    let initial = engine.initial_updates();
+    let past = initial.iter().find_map(|m| {
         if let Update::Terminal(TerminalUpdate::Past { terminals, others }) = m {
             Some((terminals, others))
         } else {
@@ -63,34 +63,34 @@ fn records_survive_a_reload_of_the_page() {
         "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --from-beginning --max-messages 3";
     let text = run(&mut engine, read, 15_000);
     assert!(text.contains("1\n2\n3\n") && text.contains("Processed a total of 3 messages"), "{text}");
-    store.take(engine.take_batch(3));
+    store.apply_batch(engine.take_batch(3));
     assert_eq!(store.open("sandbox").unwrap().1.disks, engine.lab().disk_contents());
     // The reload is part of the run, so a replay from the beginning reaches the same state.
     let journal = engine.lab().journal();
     assert!(journal.header.lab.get("disks").is_none(), "{}", journal.header.lab);
-    let again = Lab::replay(&journal).unwrap();
-    assert!(!again.is_astray() && again.state_hash() == engine.lab().state_hash());
-    let answer = engine.handle_request(&HistoryRequest::Share { says: String::new(), with_lesson: false }.into());
-    assert!(matches!(answer.as_slice(), [Update::History(HistoryUpdate::Link(Ok(_)))]), "{answer:?}");
+    let reopened = Lab::replay(&journal).unwrap();
+    assert!(!reopened.is_astray() && reopened.state_hash() == engine.lab().state_hash());
+    let updates = engine.handle_request(&HistoryRequest::Share { says: String::new(), with_lesson: false }.into());
+    assert!(matches!(updates.as_slice(), [Update::History(HistoryUpdate::Link(Ok(_)))]), "{updates:?}");
 }
 
 #[test]
-fn a_lab_goes_on_with_the_cluster_it_was_kept_with() {
+fn a_reopened_lab_uses_its_saved_configuration() {
     let mut store = MemoryStore::default();
     let mut engine = Engine::open(Some("acks"), None).unwrap();
-    engine.keep_at(store.fresh("acks"));
-    store.take(engine.take_batch(1));
+    engine.start_saving(store.fresh("acks"));
+    store.apply_batch(engine.take_batch(1));
     let (_, mut stored) = store.open("acks").unwrap();
     // Simulate a lesson whose cluster configuration has changed since the lab was saved.
     stored.meta.config.settings.insert("num.partitions".to_owned(), "7".to_owned());
-    let mut again = Engine::open(Some("acks"), Some(&stored)).unwrap();
+    let mut reopened = Engine::open(Some("acks"), Some(&stored)).unwrap();
     assert!(
-        again
+        reopened
             .initial_updates()
             .iter()
             .any(|m| matches!(m, Update::Session(SessionUpdate::Opened { restored: true, .. })))
     );
-    assert_eq!(again.lab().config(), &stored.meta.config);
+    assert_eq!(reopened.lab().config(), &stored.meta.config);
 }
 
 /// Limits how much an idle cluster writes to the browser's storage.
@@ -98,19 +98,19 @@ fn a_lab_goes_on_with_the_cluster_it_was_kept_with() {
 fn an_idle_cluster_stores_little() {
     let mut store = MemoryStore::default();
     let mut engine = Engine::open(None, None).unwrap();
-    engine.keep_at(store.fresh("sandbox"));
-    store.take(engine.take_batch(0));
+    engine.start_saving(store.fresh("sandbox"));
+    store.apply_batch(engine.take_batch(0));
     let before = store.written_bytes;
     for _ in 0..600 {
         (0..10).for_each(|_| drop(engine.advance(100_000)));
-        store.take(engine.take_batch(0));
+        store.apply_batch(engine.take_batch(0));
     }
-    let a_second = (store.written_bytes - before) / 600;
-    assert!(a_second < 10_000, "{a_second} bytes a second");
+    let bytes_per_second = (store.written_bytes - before) / 600;
+    assert!(bytes_per_second < 10_000, "{bytes_per_second} bytes a second");
 }
 
 #[test]
-fn paused_time_stands_and_a_step_is_one_event() {
+fn a_paused_clock_advances_only_by_single_steps() {
     let mut engine = Engine::open(None, None).unwrap();
     engine.handle_request(&ClockRequest::Pause.into());
     let before = engine.lab().now();
@@ -121,11 +121,11 @@ fn paused_time_stands_and_a_step_is_one_event() {
 }
 
 #[test]
-fn a_line_that_waited_for_the_lab_is_answered_as_if_it_had_not() {
+fn virtual_time_catches_up_for_a_line_typed_during_startup() {
     let list = |waits: bool, typed_after_ms: u64| {
         let mut engine = Engine::open(None, None).unwrap();
         engine.initial_updates();
-        engine.make_up_for(if waits { 900_000 } else { 0 });
+        engine.set_startup_delay(if waits { 900_000 } else { 0 });
         (0..typed_after_ms / 10).for_each(|_| drop(engine.advance(10_000)));
         let create = "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t";
         let input = LabInput::Type { terminal: 0, text: create.to_owned() };
@@ -135,7 +135,7 @@ fn a_line_that_waited_for_the_lab_is_answered_as_if_it_had_not() {
 }
 
 #[test]
-fn a_hidden_page_rests_and_goes_on_where_it_stood() {
+fn a_hidden_page_pauses_and_resumes_without_a_jump() {
     let mut engine = Engine::open(None, None).unwrap();
     engine.handle_request(&ClockRequest::Speed(100_000).into());
     engine.advance(30_000);
@@ -146,31 +146,31 @@ fn a_hidden_page_rests_and_goes_on_where_it_stood() {
     engine.handle_request(&ClockRequest::Hidden(false).into());
     assert_eq!(engine.lab().now(), before, "no jump");
     engine.advance(30_000);
-    assert_eq!(engine.lab().now().since(before), 3_000_000, "as fast as it was");
+    assert_eq!(engine.lab().now().since(before), 3_000_000, "the speed is unchanged");
 }
 
 #[test]
-fn a_recorded_run_plays_at_its_own_times_until_the_person_does_something() {
+fn a_recorded_run_plays_until_the_users_first_input() {
     let mut engine = Engine::open(None, None).unwrap();
     run(&mut engine, "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t", 3000);
     run(&mut engine, "fault kill 2", 2000);
     let text = engine.lab().journal().to_text();
-    let mut again = Engine::open_run(&text).unwrap();
-    let greeting = again.initial_updates();
-    assert!(greeting.iter().any(|m| matches!(m, Update::Session(SessionUpdate::Opened { terminals: 2, .. }))));
-    let of_other_version =
+    let mut reopened = Engine::open_run(&text).unwrap();
+    let initial = reopened.initial_updates();
+    assert!(initial.iter().any(|m| matches!(m, Update::Session(SessionUpdate::Opened { terminals: 2, .. }))));
+    let is_version_notice =
         |m: &Update| matches!(m, Update::Session(SessionUpdate::Notice(Notice::OtherVersion(v))) if v == "99.0.0");
-    assert!(!greeting.iter().any(|m| matches!(m, Update::Session(SessionUpdate::Notice(_)))));
+    assert!(!initial.iter().any(|m| matches!(m, Update::Session(SessionUpdate::Notice(_)))));
     let newer = text.replacen(ottla_lab::ENGINE_VERSION, "99.0.0", 1);
-    assert!(Engine::open_run(&newer).unwrap().initial_updates().iter().any(of_other_version));
-    again.handle_request(&ClockRequest::Play.into());
+    assert!(Engine::open_run(&newer).unwrap().initial_updates().iter().any(is_version_notice));
+    reopened.handle_request(&ClockRequest::Play.into());
     let until = engine.lab().now();
-    while again.lab().now() < until {
-        let left = until.since(again.lab().now());
-        again.advance(left.min(100_000));
+    while reopened.lab().now() < until {
+        let left = until.since(reopened.lab().now());
+        reopened.advance(left.min(100_000));
     }
-    assert_eq!(again.lab().state_hash(), engine.lab().state_hash());
-    assert!(again.take_batch(0).is_none(), "a recorded run is not kept");
+    assert_eq!(reopened.lab().state_hash(), engine.lab().state_hash());
+    assert!(reopened.take_batch(0).is_none(), "a recorded run is not saved");
 
     let mut other = Engine::open_run(&text).unwrap();
     other.handle_request(&ClockRequest::Step { interesting: true }.into());
@@ -181,7 +181,7 @@ fn a_recorded_run_plays_at_its_own_times_until_the_person_does_something() {
 }
 
 #[test]
-fn a_file_that_is_no_run_is_refused_with_a_reason() {
+fn an_invalid_journal_is_refused_with_a_reason() {
     let header = r#"{"engine":"0.0.0","seed":1,"start_ms":0,"lab":{}}"#;
     for (text, reason) in
         [("", "empty"), ("{}", "line 1"), ("no json", "line 1"), (header, "line 1: version 0.0.0 of Ottla")]
@@ -192,7 +192,7 @@ fn a_file_that_is_no_run_is_refused_with_a_reason() {
 }
 
 #[test]
-fn what_a_command_did_is_told_when_it_is_asked_for() {
+fn a_commands_xray_and_script_are_sent_on_request() {
     let mut engine = Engine::open(None, None).unwrap();
     let text = "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t".to_owned();
     let mut messages = engine.handle_request(&InputRequest::Apply(LabInput::Type { terminal: 1, text }).into());
@@ -201,53 +201,53 @@ fn what_a_command_did_is_told_when_it_is_asked_for() {
         .iter()
         .find_map(|m| if let Update::Terminal(TerminalUpdate::Marks(marks)) = m { Some(marks) } else { None });
     let line = marks.unwrap()[0].line;
-    let answer = engine.handle_request(&InspectRequest::Xray { line }.into());
-    let [Update::Inspect(InspectUpdate::Xray { view: Some(view), .. })] = answer.as_slice() else {
-        panic!("{answer:?}")
+    let updates = engine.handle_request(&InspectRequest::Xray { line }.into());
+    let [Update::Inspect(InspectUpdate::Xray { view: Some(view), .. })] = updates.as_slice() else {
+        panic!("{updates:?}")
     };
     assert!(view.exchanges.iter().any(|exchange| exchange.api == "CreateTopics"));
-    let answer = engine.handle_request(&InspectRequest::XrayExchange { line, number: 0 }.into());
+    let updates = engine.handle_request(&InspectRequest::XrayExchange { line, number: 0 }.into());
     assert!(
-        matches!(answer.as_slice(), [Update::Inspect(InspectUpdate::XrayExchange(exchange))] if exchange.answer.is_some())
+        matches!(updates.as_slice(), [Update::Inspect(InspectUpdate::XrayExchange(exchange))] if exchange.answer.is_some())
     );
-    let answer = engine.handle_request(&InspectRequest::Script { terminal: Some(1) }.into());
+    let updates = engine.handle_request(&InspectRequest::Script { terminal: Some(1) }.into());
     assert!(
-        matches!(answer.as_slice(), [Update::Inspect(InspectUpdate::Script { text, .. })] if text.contains("--create --topic t"))
+        matches!(updates.as_slice(), [Update::Inspect(InspectUpdate::Script { text, .. })] if text.contains("--create --topic t"))
     );
 }
 
 #[test]
-fn pictures_of_many_replicas_come_less_often_and_hold_their_last_records_only() {
+fn views_of_many_replicas_are_less_frequent_and_have_only_the_last_records() {
     let mut engine = Engine::open(None, None).unwrap();
     let create = "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --partitions";
     run(&mut engine, &format!("{create} 100 --replication-factor 3"), 3000);
     run(&mut engine, "seq 100 | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t", 5000);
     let messages = (0..18).flat_map(|_| engine.advance(100_000)).collect::<Vec<_>>();
-    let pictures = messages
+    let views = messages
         .iter()
         .filter_map(|m| if let Update::Cluster(ClusterUpdate::View(view)) = m { Some(view) } else { None });
-    let pictures = pictures.collect::<Vec<_>>();
-    assert_eq!(pictures.len(), 2, "one in 900 ms");
+    let views = views.collect::<Vec<_>>();
+    assert_eq!(views.len(), 2, "one in 900 ms");
     let all = engine.lab().view();
     let last = |view: &ottla_view::LabView| {
         let replicas = view.brokers.iter().flat_map(|broker| &broker.replicas);
         replicas.map(|replica| replica.cells.last().cloned()).collect::<Vec<_>>()
     };
-    assert_eq!(last(pictures[1]), last(&all));
+    assert_eq!(last(views[1]), last(&all));
     let max = |view: &ottla_view::LabView| view.brokers.iter().flat_map(|b| &b.replicas).map(|r| r.cells.len()).max();
-    assert!(max(pictures[1]) == Some(1) && max(&all) > Some(1));
+    assert!(max(views[1]) == Some(1) && max(&all) > Some(1));
     // An inspected partition is sent immediately, in full detail.
     let fullest = all.brokers[0].replicas.iter().max_by_key(|replica| replica.cells.len()).unwrap();
-    let looked_at = vec![format!("t-{}", fullest.partition)];
-    let messages = engine.handle_request(&InspectRequest::Look(looked_at).into());
-    let picture = messages
+    let watched_partitions = vec![format!("t-{}", fullest.partition)];
+    let messages = engine.handle_request(&InspectRequest::Look(watched_partitions).into());
+    let view = messages
         .iter()
         .find_map(|m| if let Update::Cluster(ClusterUpdate::View(view)) = m { Some(view) } else { None });
-    assert_eq!(max(picture.unwrap()), max(&all));
+    assert_eq!(max(view.unwrap()), max(&all));
 }
 
 #[test]
-fn what_runs_in_a_terminal_is_told() {
+fn a_terminals_foreground_command_is_reported() {
     let mut engine = Engine::open(None, None).unwrap();
     let server = "--bootstrap-server localhost:9092";
     let steps = [

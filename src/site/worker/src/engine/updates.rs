@@ -10,39 +10,39 @@ use ottla_view::messages::{
 
 impl Engine {
     /// Collects the updates for the page: terminal text immediately, views and goals at intervals.
-    pub(super) fn news(&mut self, elapsed_us: u64) -> Vec<WorkerUpdate> {
-        let is_past = self.times.is_away();
+    pub(super) fn collect_updates(&mut self, elapsed_us: u64) -> Vec<WorkerUpdate> {
+        let is_past = self.history.is_rewound();
         let lines = if is_past { Vec::new() } else { self.unsent_journal_lines() };
         let mut has_acted = !lines.is_empty();
-        let mut all = if lines.is_empty() { Vec::new() } else { vec![SessionUpdate::Run(lines).into()] };
+        let mut updates = if lines.is_empty() { Vec::new() } else { vec![SessionUpdate::Run(lines).into()] };
         if std::mem::take(&mut self.playback.has_diverged) {
-            all.push(SessionUpdate::Notice(Notice::Astray).into());
+            updates.push(SessionUpdate::Notice(Notice::Astray).into());
         }
         // Send this before the text, so that the page knows a typed line's effect when it sees the echo.
         let running = self.lab.running();
         if running != self.last_running {
             has_acted = true;
             self.last_running.clone_from(&running);
-            all.push(TerminalUpdate::Running(running).into());
+            updates.push(TerminalUpdate::Running(running).into());
         }
         let chunks = self.lab.take_chunks();
         if !chunks.is_empty() {
             self.screen.record_output(&chunks);
-            self.times.printed(self.lab.now(), &chunks);
-            all.push(TerminalUpdate::Output(chunks).into());
+            self.history.record_warnings(self.lab.now(), &chunks);
+            updates.push(TerminalUpdate::Output(chunks).into());
         }
         let (marks, editing, events) = (self.lab.take_marks(), self.lab.take_editing(), self.lab.take_events());
         if !marks.is_empty() {
             self.screen.mark(&marks);
-            all.push(TerminalUpdate::Marks(marks).into());
+            updates.push(TerminalUpdate::Marks(marks).into());
         }
         // In the history, these were already sent when they happened.
         if !is_past {
-            all.extend(self.editor_updates(&editing.iter().map(|request| request.pid).collect::<Vec<_>>()));
-            all.extend(editing.into_iter().map(TerminalUpdate::Edit).map(WorkerUpdate::from));
+            updates.extend(self.editor_updates(&editing.iter().map(|request| request.pid).collect::<Vec<_>>()));
+            updates.extend(editing.into_iter().map(TerminalUpdate::Edit).map(WorkerUpdate::from));
             if !events.is_empty() {
-                self.times.happened(&events);
-                all.push(ClusterUpdate::Events(events).into());
+                self.history.record_events(&events);
+                updates.push(ClusterUpdate::Events(events).into());
             }
         }
         self.since_view_us = self.since_view_us.saturating_add(elapsed_us);
@@ -50,40 +50,40 @@ impl Engine {
             self.since_view_us = 0;
             let view = self.diagram(&self.lab, self.session.as_ref());
             if view != self.last_view {
-                self.screen.see(&view);
-                self.times.booked(&view);
+                self.screen.record_leaders(&view);
+                self.history.record_losses(&view);
                 self.last_view = view.clone();
-                all.push(DiagramUpdate::Shown(Box::new(view)).into());
-                all.extend(self.beside());
+                updates.push(DiagramUpdate::Shown(Box::new(view)).into());
+                updates.extend(self.compared_view());
             }
-            all.extend(self.dashboard_update());
+            updates.extend(self.dashboard_update());
         }
-        all.extend(self.times.news());
+        updates.extend(self.history.take_timeline_update());
         self.since_goals_us = self.since_goals_us.saturating_add(elapsed_us);
         if self.since_goals_us >= GOALS_EVERY_US {
             self.since_goals_us = 0;
-            all.extend(self.goals());
+            updates.extend(self.goals());
             self.reveal_if_due();
             self.auto_pause.look(&self.lab);
         }
         // Judging needs a view of the whole lab, which costs too much for every frame.
         if self.since_goals_us == 0 || elapsed_us == 0 || has_acted {
-            all.extend(self.progress());
+            updates.extend(self.progress());
         }
-        if self.waits != self.waits_for() {
-            self.waits = self.waits_for();
-            if self.waits.is_some() {
+        if self.pause_reason != self.current_pause_reason() {
+            self.pause_reason = self.current_pause_reason();
+            if self.pause_reason.is_some() {
                 // The pause may be long, so flush the disks first, as for a manual pause.
                 self.sync();
             }
-            all.push(self.clock_message());
+            updates.push(self.clock_message());
         }
-        all
+        updates
     }
 
     /// The diagram of a lab, with the actors of its lesson.
     pub(super) fn diagram(&self, lab: &Lab, session: Option<&Session>) -> DiagramView {
-        let mut view = lab.diagram(&self.looked_at);
+        let mut view = lab.diagram(&self.watched_partitions);
         view.actors = session.filter(|_| !self.is_outdated()).map(|session| session.actors(lab)).unwrap_or_default();
         view
     }
@@ -96,19 +96,19 @@ impl Engine {
     pub(super) fn goals(&mut self) -> Vec<WorkerUpdate> {
         self.share_drafts();
         let (Some(session), None) = (&mut self.session, self.outdated_revision) else { return Vec::new() };
-        let (goals, said) = session.look(&self.lab);
-        let is_past = self.times.is_away();
-        let mut all: Vec<WorkerUpdate> =
-            said.into_iter().filter(|_| !is_past).map(LessonUpdate::Say).map(WorkerUpdate::from).collect();
+        let (goals, remarks) = session.look(&self.lab);
+        let is_past = self.history.is_rewound();
+        let mut updates: Vec<WorkerUpdate> =
+            remarks.into_iter().filter(|_| !is_past).map(LessonUpdate::Say).map(WorkerUpdate::from).collect();
         if goals != self.last_goals {
             self.last_goals = goals.clone();
-            all.push(LessonUpdate::Goals(goals.into_iter().map(row).collect()).into());
+            updates.push(LessonUpdate::Goals(goals.into_iter().map(row).collect()).into());
         }
         if !is_past && session.missed() != self.last_missed {
             self.last_missed = session.missed().to_vec();
-            all.push(LessonUpdate::Missed(self.last_missed.clone()).into());
+            updates.push(LessonUpdate::Missed(self.last_missed.clone()).into());
         }
-        all
+        updates
     }
 }
 

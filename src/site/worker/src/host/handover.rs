@@ -60,7 +60,7 @@ pub(super) struct Handover {
 /// How a new lab began.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Opened {
-    /// Whether it has a place in the storage. If not, the lab that is stored there is another one.
+    /// Whether it has a slot in the storage. If not, the lab that is stored there is another one.
     pub is_saved: bool,
     /// The stored source files that it began with.
     pub code: Option<String>,
@@ -171,7 +171,7 @@ pub(super) fn storage_released() {
 impl Handover {
     /// Brings a new host to where the previous one stopped, and finishes what that one had begun.
     pub(super) async fn resume(self, shared: &Shared) {
-        shared.borrow_mut().keeping.adopt_writer(self.writer);
+        shared.borrow_mut().save_queue.adopt_writer(self.writer);
         let mut engine = match (self.lab, self.opened) {
             (Some(lab), Some(opened)) => opening::repeat(shared, lab, opened).await,
             (lab, _) => {
@@ -198,7 +198,7 @@ impl Handover {
         }
         let [applied, saved] = self.awaited;
         shared.borrow_mut().awaited_id = applied;
-        saved.into_iter().for_each(|id| shared.borrow_mut().keeping.await_save(id));
+        saved.into_iter().for_each(|id| shared.borrow_mut().save_queue.await_save(id));
         self.wanted_run.into_iter().for_each(|run| recorded::open(shared, run));
         if let Some(json) = self.current {
             super::dispatch(shared, parse(&json), self.is_current_announced);

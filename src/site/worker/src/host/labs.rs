@@ -3,7 +3,7 @@
 
 use super::{
     Shared,
-    opening::{self, OpenRequest, exchange},
+    opening::{self, OpenRequest, make_current},
     saving::{flush, store, writer},
 };
 use crate::{
@@ -24,7 +24,7 @@ use web_sys::{Blob, File};
 const SLICE_BYTES: f64 = 4_194_304.0;
 
 /// Handles a request from the window, then sends the list of saved labs.
-pub(super) fn answer(host: &Shared, request: LabsRequest) {
+pub(super) fn handle(host: &Shared, request: LabsRequest) {
     flush(host);
     let shared = host.clone();
     spawn_local(async move {
@@ -32,7 +32,7 @@ pub(super) fn answer(host: &Shared, request: LabsRequest) {
             LabsRequest::List => Ok(()),
             LabsRequest::Download { key } => download(&shared, key).await,
             LabsRequest::Delete { key } => delete(&shared, key).await,
-            LabsRequest::TryAgain { key } => try_again(&shared, key).await,
+            LabsRequest::TryAgain { key } => reopen_archived(&shared, key).await,
         };
         let listed = match done {
             Ok(()) => list(&shared).await,
@@ -50,7 +50,7 @@ async fn list(shared: &Shared) -> Result<Vec<SavedLab>, StoreError> {
     let labs = store(shared).await?.labs().await?;
     let running = {
         let mut host = shared.borrow_mut();
-        host.engine.as_mut().and_then(|engine| engine.keeper()).map(|keeper| keeper.place().number)
+        host.engine.as_mut().and_then(|engine| engine.lab_writer()).map(|lab_writer| lab_writer.slot().number)
     };
     let stored = |(key, text): &(LabKey, String)| {
         let summary = Summary::parse(text);
@@ -68,13 +68,13 @@ async fn list(shared: &Shared) -> Result<Vec<SavedLab>, StoreError> {
     Ok(labs.iter().map(stored).collect())
 }
 
-fn known(key: &str) -> Result<LabKey, StoreError> {
+fn parse_key(key: &str) -> Result<LabKey, StoreError> {
     LabKey::parse(key).ok_or_else(|| StoreError::Other(msg!(error_no_lab, key)))
 }
 
 async fn delete(shared: &Shared, key: &str) -> Result<(), StoreError> {
     let (store, writer) = writer(shared).await?;
-    let (key, labs) = (known(key)?, store.labs().await?);
+    let (key, labs) = (parse_key(key)?, store.labs().await?);
     // The journal and the other values are stored by lesson, and belong to the lab that the lesson opens.
     let lab = labs.iter().find(|(other, _)| *other == key).map(|(_, text)| Summary::parse(text).lab);
     let lab = lab.filter(|lab| current(&labs, lab).is_some_and(|(newest, _)| *newest == key));
@@ -84,8 +84,8 @@ async fn delete(shared: &Shared, key: &str) -> Result<(), StoreError> {
     store.commit(writer, 0, &ops).await
 }
 
-async fn try_again(shared: &Shared, key: &str) -> Result<(), StoreError> {
-    if let Some(open_request) = exchange(shared, &known(key)?).await? {
+async fn reopen_archived(shared: &Shared, key: &str) -> Result<(), StoreError> {
+    if let Some(open_request) = make_current(shared, &parse_key(key)?).await? {
         navigate_and_open(shared, open_request);
     }
     Ok(())
@@ -99,7 +99,7 @@ fn navigate_and_open(shared: &Shared, open_request: OpenRequest) {
 
 /// Builds a lab file from the stored pieces as they are, even if they are damaged.
 async fn download(shared: &Shared, key: &str) -> Result<(), StoreError> {
-    let (store, key) = (store(shared).await?, known(key)?);
+    let (store, key) = (store(shared).await?, parse_key(key)?);
     let labs = store.labs().await?;
     let Some((_, text)) = labs.iter().find(|(other, _)| *other == key) else { return Ok(()) };
     let parts = Array::new();
@@ -113,15 +113,15 @@ async fn download(shared: &Shared, key: &str) -> Result<(), StoreError> {
         LabKey::Number(number) => {
             add(Piece::Record, &bytes(text.as_bytes()), text.len());
             store.chunks(*number, |chunk| add(Piece::Chunk, &chunk, chunk.length() as usize)).await?;
-            let wanted = LabAssembler::new(text).map_or((0, u64::MAX >> 12), |assembly| assembly.blocks());
+            let wanted = LabAssembler::new(text).map_or((0, u64::MAX >> 12), |assembler| assembler.blocks());
             for block in store.blocks(*number, wanted).await? {
                 add(Piece::Block, &block, block.length() as usize);
             }
             Summary::parse(text).lab
         }
         LabKey::First(lab) => {
-            let files = store.first_files(lab).await?;
-            for (piece, data) in file::of_first(lab, text, &files) {
+            let files = store.format_1_files(lab).await?;
+            for (piece, data) in file::from_format_1(lab, text, &files) {
                 add(piece, &bytes(&data), data.len());
             }
             lab.clone()
@@ -145,7 +145,7 @@ pub(super) fn open_file(host: &Shared, file: File) {
                 let lesson = (lab != "sandbox").then_some(lab);
                 navigate_and_open(
                     &shared,
-                    OpenRequest { given: Some(stored), ..OpenRequest::new(lesson, owns_storage) },
+                    OpenRequest { imported: Some(stored), ..OpenRequest::new(lesson, owns_storage) },
                 );
             }
             Err(reason) => shared.borrow().notice(Notice::DamagedFile(reason)),

@@ -37,7 +37,7 @@ const PAGE_BYTES: usize = 64 << 10;
 struct Host {
     port: Port<WorkerUpdate>,
     engine: Option<Engine>,
-    keeping: SaveQueue,
+    save_queue: SaveQueue,
     opening: bool,
     /// The request for the lab that is open or being opened.
     open_request: Option<OpenRequest>,
@@ -45,7 +45,7 @@ struct Host {
     next: Option<OpenRequest>,
     last_tick_ms: f64,
     /// When the lab was requested. For the first lab, this is when the worker started.
-    asked_ms: f64,
+    requested_ms: f64,
     /// Whether the previous engine crashed and no lab has been opened since.
     after_crash: bool,
     /// Whether the user has asked to skip the replay that is in progress.
@@ -84,12 +84,12 @@ pub fn start() {
     let host = Rc::new(RefCell::new(Host {
         port: Port::new(),
         engine: None,
-        keeping: SaveQueue::default(),
+        save_queue: SaveQueue::default(),
         opening: false,
         open_request: None,
         next: None,
         last_tick_ms: 0.0,
-        asked_ms: 0.0,
+        requested_ms: 0.0,
         after_crash: false,
         skips_replay: false,
         default_variant: None,
@@ -109,10 +109,10 @@ pub fn start() {
 
 fn serve(host: Shared) {
     host.borrow_mut().last_tick_ms = now_ms();
-    let ticking = host.clone();
-    Interval::new(TICK_MS, move || tick(&ticking)).forget();
-    let taking = host.clone();
-    port::on_file(move |file| labs::open_file(&taking, file));
+    let for_ticks = host.clone();
+    Interval::new(TICK_MS, move || tick(&for_ticks)).forget();
+    let for_files = host.clone();
+    port::on_file(move |file| labs::open_file(&for_files, file));
     port::serve(|_: Port<WorkerUpdate>| {
         move |request| {
             handover::request_started(&request);
@@ -146,37 +146,37 @@ fn dispatch(host: &Shared, message: WorkerRequest, is_announced: bool) {
         // The console polls, so its queries must not trigger a save as other requests do.
         WorkerRequest::Inspect(InspectRequest::Console { id, .. }) => {
             let mut host = host.borrow_mut();
-            let answer = host.engine.as_mut().map(|engine| engine.respond(&message));
+            let updates = host.engine.as_mut().map(|engine| engine.respond(&message));
             handover::request_applied();
-            host.post_all(&answer.unwrap_or_else(|| vec![InspectUpdate::Console { id, response: None }.into()]));
+            host.post_all(&updates.unwrap_or_else(|| vec![InspectUpdate::Console { id, response: None }.into()]));
         }
         // The page repeats this query while it shows a problem, so it must not trigger a save either.
         WorkerRequest::Why(_) => {
             let mut host = host.borrow_mut();
-            let answer = host.engine.as_mut().map(|engine| engine.respond(&message)).unwrap_or_default();
+            let updates = host.engine.as_mut().map(|engine| engine.respond(&message)).unwrap_or_default();
             handover::request_applied();
-            host.post_all(&answer);
+            host.post_all(&updates);
         }
         other => {
             if matches!(other, WorkerRequest::History(_)) {
                 python::check_again();
             }
-            let mut host_now = host.borrow_mut();
-            let rests = matches!(
+            let mut borrowed = host.borrow_mut();
+            let is_pausing = matches!(
                 other,
                 WorkerRequest::Clock(ClockRequest::Pause) | WorkerRequest::Clock(ClockRequest::Hidden(true))
             );
-            let foretold = host_now.engine.as_mut().map(|engine| engine.announce(&other)).unwrap_or_default();
+            let journal_updates = borrowed.engine.as_mut().map(|engine| engine.announce(&other)).unwrap_or_default();
             if !is_announced {
-                host_now.post_all(&foretold);
+                borrowed.post_all(&journal_updates);
             }
             handover::request_announced();
-            let messages = host_now.engine.as_mut().map(|engine| engine.respond(&other)).unwrap_or_default();
+            let messages = borrowed.engine.as_mut().map(|engine| engine.respond(&other)).unwrap_or_default();
             handover::request_applied();
-            host_now.post_all(&messages);
-            host_now.keeping.hurry();
-            drop(host_now);
-            if rests {
+            borrowed.post_all(&messages);
+            borrowed.save_queue.save_soon();
+            drop(borrowed);
+            if is_pausing {
                 saving::flush(host);
             }
         }
@@ -215,7 +215,7 @@ fn handle_session(host: &Shared, request: SessionRequest) {
         SessionRequest::DownloadFile(path) => download(&host.borrow(), path),
         SessionRequest::AfterCrash => host.borrow_mut().after_crash = true,
         SessionRequest::Release => saving::release(host),
-        SessionRequest::Labs(request) => labs::answer(host, request),
+        SessionRequest::Labs(request) => labs::handle(host, request),
         SessionRequest::Manual(name) => {
             host.borrow().port.post(&SessionUpdate::Manual(reference::page(&name).map(Box::new)).into());
         }
@@ -227,7 +227,7 @@ fn handle_session(host: &Shared, request: SessionRequest) {
             host.awaited_id = Some(id);
             host.acknowledge_applied();
         }
-        SessionRequest::AwaitSaved { id } => host.borrow_mut().keeping.await_save(id),
+        SessionRequest::AwaitSaved { id } => host.borrow_mut().save_queue.await_save(id),
     }
 }
 
@@ -237,7 +237,7 @@ fn restart(shared: &Shared, variant: Option<u64>) {
     shared.borrow_mut().engine.iter_mut().filter(|engine| engine.is_outdated()).for_each(Engine::write_drafts);
     // The page means the lab that it asked for last, even if another one is still opening.
     let latest = shared.borrow().next.clone().or_else(|| shared.borrow().open_request.clone()).unwrap_or_default();
-    let mut request = OpenRequest { afresh: true, given: None, keeps_previous: variant.is_some(), ..latest };
+    let mut request = OpenRequest { afresh: true, imported: None, keeps_previous: variant.is_some(), ..latest };
     if let Some(engine) = &mut shared.borrow_mut().engine {
         request.sandbox = engine.lab().config().clone();
         request.variant = engine.variant();
@@ -296,14 +296,14 @@ fn tick(shared: &Shared) {
     let now = now_ms();
     let elapsed_us = ((now - host.last_tick_ms).max(0.0) * 1000.0) as u64;
     host.last_tick_ms = now;
-    let elapsed_us = if host.keeping.is_behind() { 0 } else { elapsed_us };
+    let elapsed_us = if host.save_queue.is_behind() { 0 } else { elapsed_us };
     let Some(engine) = &mut host.engine else { return };
     let messages = advance(engine, elapsed_us);
-    engine.takes(core::arch::wasm32::memory_size::<0>() * PAGE_BYTES);
+    engine.report_memory(core::arch::wasm32::memory_size::<0>() * PAGE_BYTES);
     handover::called(Call::Advance(elapsed_us));
     host.post_all(&messages);
     drop(host);
-    saving::keep(shared, now);
+    saving::save_if_due(shared, now);
 }
 
 fn advance(engine: &mut Engine, elapsed_us: u64) -> Vec<WorkerUpdate> {

@@ -26,8 +26,8 @@ use wasm_bindgen_futures::spawn_local;
 /// The name of the lab without a lesson.
 const SANDBOX: &str = "sandbox";
 /// The number of attempts for a read, and the backoff before the first retry in milliseconds.
-const TRIES: u32 = 5;
-const FIRST_WAIT_MS: u32 = 60;
+const MAX_ATTEMPTS: u32 = 5;
+const INITIAL_BACKOFF_MS: u32 = 60;
 
 /// A request to open a lab.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -42,7 +42,7 @@ pub(super) struct OpenRequest {
     pub variant: Option<u64>,
     /// A lab imported from a file.
     #[serde(skip)]
-    pub given: Option<StoredLab>,
+    pub imported: Option<StoredLab>,
     /// The sandbox's configuration.
     pub sandbox: LabConfig,
     /// The source files of the lab that this one restarts.
@@ -61,8 +61,8 @@ impl OpenRequest {
         self.lesson.as_deref().unwrap_or(SANDBOX)
     }
 
-    /// The request without what applies only once, which describes the lab while it is open.
-    fn lasting(&self) -> OpenRequest {
+    /// The part of the request that describes the lab while it is open.
+    fn without_one_time_options(&self) -> OpenRequest {
         let (lesson, sandbox) = (self.lesson.clone(), self.sandbox.clone());
         OpenRequest { variant: self.variant, sandbox, ..OpenRequest::new(lesson, self.owns_storage) }
     }
@@ -70,9 +70,9 @@ impl OpenRequest {
 
 /// The result of looking up a lab in the store.
 #[derive(Default)]
-struct Found {
+struct Lookup {
     /// Where to save the lab, or `None` if nothing may be written.
-    place: Option<StorageSlot>,
+    slot: Option<StorageSlot>,
     stored: Option<StoredLab>,
     values: RunValues,
     /// The stored source files. They outlive a restart of the lab.
@@ -82,7 +82,7 @@ struct Found {
 
 /// Opens a lab from the storage if that is allowed and possible, and creates a new one otherwise.
 pub(super) fn open(host: &Shared, mut open_request: OpenRequest) {
-    // A tab that does not own the storage could not read them back.
+    // A tab that does not own the storage could not read the source files back.
     if let Some(engine) = host.borrow_mut().engine.as_mut().filter(|_| open_request.afresh) {
         open_request.code = engine.stored_code(open_request.lab());
     }
@@ -98,9 +98,9 @@ pub(super) fn open(host: &Shared, mut open_request: OpenRequest) {
         }
         host.opening = true;
         if host.engine.take().is_some() {
-            host.asked_ms = now_ms();
+            host.requested_ms = now_ms();
         }
-        host.open_request = Some(open_request.lasting());
+        host.open_request = Some(open_request.without_one_time_options());
     }
     let shared = host.clone();
     spawn_local(async move {
@@ -133,24 +133,24 @@ fn owns_storage(host: &Host) -> bool {
 }
 
 async fn open_now(shared: &Shared, open_request: OpenRequest, lesson: Option<&LessonDefinition>) {
-    let mut found = if open_request.owns_storage {
-        settle(shared).await;
+    let mut lookup = if open_request.owns_storage {
+        wait_for_writes(shared).await;
         find(shared, &open_request, lesson).await
     } else {
-        Found { notice: Some(Notice::SecondTab), ..Found::default() }
+        Lookup { notice: Some(Notice::SecondTab), ..Lookup::default() }
     };
-    if let Some(given) = &open_request.given {
-        found.stored = Some(given.clone());
+    if let Some(imported) = &open_request.imported {
+        lookup.stored = Some(imported.clone());
     }
-    if found.stored.is_some() && !handover::has_chunk() {
+    if lookup.stored.is_some() && !handover::has_chunk() {
         handover::wait_for_chunk(|| shared.borrow().next.is_some()).await;
         return retry(shared, open_request);
     }
-    let code = open_request.code.clone().or(found.code.take());
+    let code = open_request.code.clone().or(lookup.code.take());
     let after_crash = std::mem::take(&mut shared.borrow_mut().after_crash);
-    let opened = match &found.stored {
-        Some(stored) => reopen(shared, &open_request, lesson.cloned(), (&found, stored), after_crash).await,
-        None => python::without_download(|| open_new(&open_request, lesson.cloned(), &found)),
+    let opened = match &lookup.stored {
+        Some(stored) => reopen(shared, &open_request, lesson.cloned(), (&lookup, stored), after_crash).await,
+        None => python::without_download(|| open_new(&open_request, lesson.cloned(), &lookup)),
     };
     let Some(mut opened) = opened else {
         if shared.borrow().next.is_none() {
@@ -159,19 +159,19 @@ async fn open_now(shared: &Shared, open_request: OpenRequest, lesson: Option<&Le
         return retry(shared, open_request);
     };
     // Saved branches are replayed later, in a request that cannot wait.
-    if found.values.may_have_python_branch() {
+    if lookup.values.may_have_python_branch() {
         python::preload();
     }
-    if let (Err(reason), true) = (&opened, found.stored.is_some() && open_request.given.is_none()) {
-        found = set_aside_and_begin(shared, &open_request, reason.clone()).await;
-        opened = open_new(&open_request, lesson.cloned(), &found);
+    if let (Err(reason), true) = (&opened, lookup.stored.is_some() && open_request.imported.is_none()) {
+        lookup = archive_and_allocate(shared, &open_request, reason.clone()).await;
+        opened = open_new(&open_request, lesson.cloned(), &lookup);
     }
     let mut host = shared.borrow_mut();
     host.opening = false;
     match opened {
         Ok(mut engine) => {
             engine.restore_code(open_request.lab(), code.as_deref());
-            begin(&mut host, engine, found, code);
+            install_engine(&mut host, engine, lookup, code);
         }
         Err(reason) => {
             web_sys::console::error_1(&reason.as_str().into());
@@ -182,20 +182,20 @@ async fn open_now(shared: &Shared, open_request: OpenRequest, lesson: Option<&Le
 
 /// Creates the lab that the previous worker had open, without telling the page. It replaces what that worker has saved.
 pub(super) async fn repeat(shared: &Shared, open_request: OpenRequest, opened: Opened) -> Option<Engine> {
-    shared.borrow_mut().open_request = Some(open_request.lasting());
-    let open_request = OpenRequest { afresh: true, ..open_request.lasting() };
+    shared.borrow_mut().open_request = Some(open_request.without_one_time_options());
+    let open_request = OpenRequest { afresh: true, ..open_request.without_one_time_options() };
     let lesson = match &open_request.lesson {
         Some(id) => lessons::download_with_retries(id, || false).await,
         None => None,
     };
     let is_saved = opened.is_saved && open_request.owns_storage;
-    let found = if is_saved { find(shared, &open_request, lesson.as_ref()).await } else { Found::default() };
-    let mut engine = open_new(&open_request, lesson, &found).ok()?;
+    let lookup = if is_saved { find(shared, &open_request, lesson.as_ref()).await } else { Lookup::default() };
+    let mut engine = open_new(&open_request, lesson, &lookup).ok()?;
     engine.restore_code(open_request.lab(), opened.code.as_deref());
     engine.first_messages();
     engine.journal_message();
-    engine.make_up_for(opened.waited_us);
-    found.notice.into_iter().for_each(|notice| shared.borrow().notice(notice));
+    engine.set_startup_delay(opened.waited_us);
+    lookup.notice.into_iter().for_each(|notice| shared.borrow().notice(notice));
     Some(engine)
 }
 
@@ -207,12 +207,12 @@ fn retry(shared: &Shared, mut open_request: OpenRequest) {
     host.opening = false;
 }
 
-fn open_new(open_request: &OpenRequest, lesson: Option<LessonDefinition>, found: &Found) -> Result<Engine, String> {
+fn open_new(open_request: &OpenRequest, lesson: Option<LessonDefinition>, lookup: &Lookup) -> Result<Engine, String> {
     let lesson = in_variant(lesson, open_request.variant)?;
     let mut engine = Engine::open_lesson(lesson, None, open_request.sandbox.clone())?;
     engine.add_previous_files(&open_request.previous_files);
-    if let Some(place) = &found.place {
-        engine.keep_at(place.clone());
+    if let Some(slot) = &lookup.slot {
+        engine.start_saving(slot.clone());
     }
     Ok(engine)
 }
@@ -222,38 +222,38 @@ async fn reopen(
     shared: &Shared,
     open_request: &OpenRequest,
     lesson: Option<LessonDefinition>,
-    (found, stored): (&Found, &StoredLab),
+    (lookup, stored): (&Lookup, &StoredLab),
     after_crash: bool,
 ) -> Option<Result<Engine, String>> {
-    let place = found.place.clone().unwrap_or_else(|| StorageSlot::fresh(0, open_request.lab()));
-    let mut opened = match Reopening::new(lesson, stored, place, &found.values, after_crash) {
+    let slot = lookup.slot.clone().unwrap_or_else(|| StorageSlot::fresh(0, open_request.lab()));
+    let mut opened = match Reopening::new(lesson, stored, slot, &lookup.values, after_crash) {
         Ok(reopening) => replay::run(shared, reopening).await?,
         Err(reason) => Err(reason),
     };
     // A lab file can be opened in a tab that does not own the storage, and another tab may take it during the replay.
-    if found.place.is_none() || !owns_storage(&shared.borrow()) {
-        opened.iter_mut().for_each(Engine::keep_no_more);
+    if lookup.slot.is_none() || !owns_storage(&shared.borrow()) {
+        opened.iter_mut().for_each(Engine::stop_saving);
     }
     Some(opened)
 }
 
-fn begin(host: &mut Host, mut engine: Engine, found: Found, code: Option<String>) {
+fn install_engine(host: &mut Host, mut engine: Engine, lookup: Lookup, code: Option<String>) {
     host.post_all(&engine.first_messages());
     host.port.post(&engine.journal_message().into());
-    found.notice.into_iter().for_each(|notice| host.notice(notice));
+    lookup.notice.into_iter().for_each(|notice| host.notice(notice));
     host.last_tick_ms = now_ms();
-    let waited_us = ((host.last_tick_ms - host.asked_ms) * 1000.0) as u64;
-    engine.make_up_for(waited_us);
+    let waited_us = ((host.last_tick_ms - host.requested_ms) * 1000.0) as u64;
+    engine.set_startup_delay(waited_us);
     if host.next.is_none() {
-        handover::lab_opened(Opened { is_saved: found.place.is_some(), code, waited_us });
+        handover::lab_opened(Opened { is_saved: lookup.slot.is_some(), code, waited_us });
     }
     host.engine = Some(engine);
 }
 
 /// Waits for pending writes to finish, because the next lab may be the same one.
-async fn settle(shared: &Shared) {
+async fn wait_for_writes(shared: &Shared) {
     for _ in 0..200 {
-        if !shared.borrow().keeping.is_writing() {
+        if !shared.borrow().save_queue.is_writing() {
             return;
         }
         TimeoutFuture::new(10).await;
@@ -261,36 +261,36 @@ async fn settle(shared: &Shared) {
 }
 
 /// Looks up the lab, retrying on errors because browsers' storage fails transiently.
-async fn find(shared: &Shared, open_request: &OpenRequest, lesson: Option<&LessonDefinition>) -> Found {
+async fn find(shared: &Shared, open_request: &OpenRequest, lesson: Option<&LessonDefinition>) -> Lookup {
     let revision = lesson.map_or(0, |lesson| lesson.revision.steps);
-    let mut wait_ms = FIRST_WAIT_MS;
-    for tries in 1.. {
+    let mut wait_ms = INITIAL_BACKOFF_MS;
+    for attempt in 1.. {
         match try_find(shared, open_request, revision).await {
-            Ok(found) => return found,
-            Err(error) if tries == TRIES || error == StoreError::Newer => {
-                return Found { notice: Some(Notice::MemoryOnly(error.to_string())), ..Found::default() };
+            Ok(lookup) => return lookup,
+            Err(error) if attempt == MAX_ATTEMPTS || error == StoreError::Newer => {
+                return Lookup { notice: Some(Notice::MemoryOnly(error.to_string())), ..Lookup::default() };
             }
             Err(_) => disconnect(shared),
         }
         TimeoutFuture::new(wait_ms).await;
         wait_ms *= 3;
     }
-    Found::default()
+    Lookup::default()
 }
 
-async fn try_find(shared: &Shared, open_request: &OpenRequest, revision: u32) -> Result<Found, StoreError> {
+async fn try_find(shared: &Shared, open_request: &OpenRequest, revision: u32) -> Result<Lookup, StoreError> {
     let (store, writer) = writer(shared).await?;
     let labs = store.labs().await?;
-    let place = StorageSlot::fresh(next_number(&labs), open_request.lab());
-    let code = store.value(&code_key(open_request.lab())).await?.filter(|_| open_request.given.is_none());
+    let slot = StorageSlot::fresh(next_number(&labs), open_request.lab());
+    let code = store.value(&code_key(open_request.lab())).await?.filter(|_| open_request.imported.is_none());
     let Some((key, text)) = current(&labs, open_request.lab()).cloned() else {
-        return Ok(Found { place: Some(place), code, ..Found::default() });
+        return Ok(Lookup { slot: Some(slot), code, ..Lookup::default() });
     };
-    if open_request.given.is_some() {
+    if open_request.imported.is_some() {
         // Set aside the lab that the file replaces, so that it is not lost.
-        put_aside(&store, writer, &key, &text, open_request.lab(), msg!(error_replaced_by_file)).await?;
+        archive(&store, writer, &key, &text, open_request.lab(), msg!(error_replaced_by_file)).await?;
         store.commit(writer, 0, &[StoreOp::Delete { key: code_key(open_request.lab()) }]).await?;
-        return Ok(Found { place: Some(place), ..Found::default() });
+        return Ok(Lookup { slot: Some(slot), ..Lookup::default() });
     }
     // A restart could not create a lab of another revision again, so that is archived too.
     let is_outdated = LabRecord::present(&text).map_or(0, |point| stored_revision(&point.meta)) != revision;
@@ -300,18 +300,18 @@ async fn try_find(shared: &Shared, open_request: &OpenRequest, revision: u32) ->
             (false, true) => msg!(error_replaced_by_variant),
             (false, false) => msg!(error_replaced_by_restart),
         };
-        put_aside(&store, writer, &key, &text, open_request.lab(), reason).await?;
-        return Ok(Found { place: Some(place), code, ..Found::default() });
+        archive(&store, writer, &key, &text, open_request.lab(), reason).await?;
+        return Ok(Lookup { slot: Some(slot), code, ..Lookup::default() });
     }
     if open_request.afresh {
-        return Ok(Found { place: Some(StorageSlot { replaces: Some(key), ..place }), code, ..Found::default() });
+        return Ok(Lookup { slot: Some(StorageSlot { replaces: Some(key), ..slot }), code, ..Lookup::default() });
     }
     match read(&store, &key, &text).await? {
         Ok((stored, known)) => {
-            let place = match (&key, known) {
+            let slot = match (&key, known) {
                 (LabKey::Number(number), Some(known)) => StorageSlot { number: *number, ..known },
                 // The lab is written completely in the current format before the old copy is deleted.
-                _ => StorageSlot { replaces: Some(key), ..place },
+                _ => StorageSlot { replaces: Some(key), ..slot },
             };
             // A failed read is retried, because continuing without the journal would overwrite it.
             let mut values = BTreeMap::new();
@@ -320,12 +320,12 @@ async fn try_find(shared: &Shared, open_request: &OpenRequest, revision: u32) ->
                 values.extend(value.map(|value| (key, value)));
             }
             let values = RunValues::read(open_request.lab(), |key| values.remove(&key));
-            Ok(Found { place: Some(place), stored: Some(stored), values, code, notice: None })
+            Ok(Lookup { slot: Some(slot), stored: Some(stored), values, code, notice: None })
         }
         Err(reason) => {
-            put_aside(&store, writer, &key, &text, open_request.lab(), &reason.to_string()).await?;
+            archive(&store, writer, &key, &text, open_request.lab(), &reason.to_string()).await?;
             let notice = Some(Notice::DamagedLab(reason.to_string()));
-            Ok(Found { place: Some(place), code, notice, ..Found::default() })
+            Ok(Lookup { slot: Some(slot), code, notice, ..Lookup::default() })
         }
     }
 }
@@ -336,8 +336,9 @@ fn next_number(labs: &[(LabKey, String)]) -> u32 {
     numbers.max().map_or(1, |last| last + 1)
 }
 
-/// Marks a lab as set aside. A format 1 lab needs no mark, because any newer lab takes precedence.
-async fn put_aside(
+/// Sets a lab aside, so that its lesson no longer opens it. A format 1 lab needs no mark, because
+/// any newer lab takes precedence.
+async fn archive(
     store: &Store,
     writer: u64,
     key: &LabKey,
@@ -354,17 +355,17 @@ async fn put_aside(
 }
 
 /// Sets aside a saved lab that is readable but fails to open, and prepares a new one.
-async fn set_aside_and_begin(shared: &Shared, open_request: &OpenRequest, reason: String) -> Found {
+async fn archive_and_allocate(shared: &Shared, open_request: &OpenRequest, reason: String) -> Lookup {
     let aside = async {
         let (store, writer) = writer(shared).await?;
         let labs = store.labs().await?;
         if let Some((key, text)) = current(&labs, open_request.lab()) {
-            put_aside(&store, writer, key, text, open_request.lab(), &reason).await?;
+            archive(&store, writer, key, text, open_request.lab(), &reason).await?;
         }
         Ok::<_, StoreError>(StorageSlot::fresh(next_number(&labs), open_request.lab()))
     };
-    let place = aside.await.ok();
-    Found { place, notice: Some(Notice::DamagedLab(reason)), ..Found::default() }
+    let slot = aside.await.ok();
+    Lookup { slot, notice: Some(Notice::DamagedLab(reason)), ..Lookup::default() }
 }
 
 /// Reads a lab and its location from the store. The outer error may be transient; the inner one is permanent.
@@ -376,34 +377,34 @@ pub(super) async fn read(
     let number = match key {
         LabKey::Number(number) => *number,
         LabKey::First(lab) => {
-            let files = store.first_files(lab).await?;
+            let files = store.format_1_files(lab).await?;
             return Ok(format_1::read(text, &files).map(|stored| (stored, None)));
         }
     };
-    let mut assembly = match LabAssembler::new(text) {
-        Ok(assembly) => assembly,
+    let mut assembler = match LabAssembler::new(text) {
+        Ok(assembler) => assembler,
         Err(reason) => return Ok(Err(reason)),
     };
-    store.chunks(number, |chunk| assembly.chunk(chunk.to_vec())).await?;
-    let blocks = store.blocks(number, assembly.blocks()).await?;
-    if let Err(reason) = blocks.iter().try_for_each(|block| assembly.block(&block.to_vec())) {
+    store.chunks(number, |chunk| assembler.chunk(chunk.to_vec())).await?;
+    let blocks = store.blocks(number, assembler.blocks()).await?;
+    if let Err(reason) = blocks.iter().try_for_each(|block| assembler.block(&block.to_vec())) {
         return Ok(Err(reason));
     }
-    let (chunks, next_block, lab) = (assembly.chunks(), assembly.blocks().1, assembly.lab().to_owned());
-    let place = StorageSlot { number, lab, chunks, next_block, replaces: None };
-    Ok(assembly.finish().map(|stored| (stored, Some(place))))
+    let (chunks, next_block, lab) = (assembler.chunks(), assembler.blocks().1, assembler.lab().to_owned());
+    let slot = StorageSlot { number, lab, chunks, next_block, replaces: None };
+    Ok(assembler.finish().map(|stored| (stored, Some(slot))))
 }
 
 /// Makes the lab with this key the one that its lesson opens, and returns the request to open it.
-pub(super) async fn exchange(shared: &Shared, key: &LabKey) -> Result<Option<OpenRequest>, StoreError> {
+pub(super) async fn make_current(shared: &Shared, key: &LabKey) -> Result<Option<OpenRequest>, StoreError> {
     let (store, writer) = (store(shared).await?, writer(shared).await?.1);
     if store.labs().await?.iter().all(|(other, _)| other != key) {
         return Ok(None);
     }
     // The open lab is saved for the last time now, because a later save would remove the mark that sets it aside.
     flush(shared);
-    shared.borrow_mut().engine.iter_mut().for_each(Engine::keep_no_more);
-    settle(shared).await;
+    shared.borrow_mut().engine.iter_mut().for_each(Engine::stop_saving);
+    wait_for_writes(shared).await;
     let labs = store.labs().await?;
     let Some((_, text)) = labs.iter().find(|(other, _)| other == key) else { return Ok(None) };
     let lab = match key {
@@ -414,7 +415,7 @@ pub(super) async fn exchange(shared: &Shared, key: &LabKey) -> Result<Option<Ope
     for (other, text) in labs.iter().filter(|(other, _)| other != key) {
         let summary = Summary::parse(text);
         if summary.lab == lab && summary.aside.is_none() {
-            put_aside(&store, writer, other, text, &lab, msg!(error_replaced)).await?;
+            archive(&store, writer, other, text, &lab, msg!(error_replaced)).await?;
         }
     }
     if let LabKey::Number(number) = key {

@@ -1,6 +1,6 @@
 //! Runs Python programs in instances of the interpreter's wasm module, which `www/interpreter/python.js` downloads on first use.
 //!
-//! A run must not depend on when the module arrives, so no lab that is kept ever sees it missing. Virtual time stops before a program
+//! A run must not depend on when the module arrives, so only a discarded lab may find it missing. Virtual time stops before a program
 //! starts ([`hold_time`]), and a replay is discarded and repeated ([`without_download`]). In all other cases the worker blocks.
 
 use gloo_timers::future::TimeoutFuture;
@@ -98,7 +98,7 @@ pub(super) fn without_download<T>(run: impl FnOnce() -> T) -> Option<T> {
     (WAS_MISSED.take() == Some(false)).then_some(result)
 }
 
-/// Starts the download if a program has been announced. The engine advances no time while the announcement stands, so it is
+/// Starts the download if a program has been announced. The engine advances no time during an announcement, so it is
 /// withdrawn if the program will not start after all, as after Ctrl-C.
 pub(super) fn hold_time(lab: &Lab) {
     let position = (lab.now(), lab.entries().len());

@@ -15,7 +15,7 @@ use std::{collections::VecDeque, rc::Rc};
 use wasm_bindgen_futures::spawn_local;
 
 /// The real time between two batches, in milliseconds.
-const KEEP_EVERY_MS: f64 = 300.0;
+const SAVE_INTERVAL_MS: f64 = 300.0;
 /// The size of the write backlog, in bytes, above which virtual time pauses.
 const MAX_WAITING_BYTES: usize = 48 << 20;
 /// How long a storage failure may last before it is reported, in milliseconds.
@@ -34,7 +34,7 @@ pub(super) struct SaveQueue {
     writer: Option<u64>,
     waiting: VecDeque<(u32, Vec<StoreOp>)>,
     writing: bool,
-    last_keep_ms: f64,
+    last_save_ms: f64,
     failure: Option<StorageFailure>,
     awaited: Option<AwaitedSave>,
 }
@@ -64,9 +64,9 @@ impl SaveQueue {
     }
 
     /// Takes the next batch at the next tick, so that a reload right after an input still finds it.
-    pub(super) fn hurry(&mut self) {
+    pub(super) fn save_soon(&mut self) {
         if self.failure.is_none() {
-            self.last_keep_ms = f64::MIN;
+            self.last_save_ms = f64::MIN;
         }
     }
 
@@ -92,49 +92,49 @@ impl SaveQueue {
 
 /// Returns the store, opening it if necessary.
 pub(super) async fn store(host: &Shared) -> Result<Rc<Store>, StoreError> {
-    if let Some(store) = host.borrow().keeping.store.clone() {
+    if let Some(store) = host.borrow().save_queue.store.clone() {
         return Ok(store);
     }
     let store = Rc::new(Store::open().await?);
-    host.borrow_mut().keeping.store = Some(store.clone());
+    host.borrow_mut().save_queue.store = Some(store.clone());
     Ok(store)
 }
 
 /// Returns the store and the writer token, claiming the storage if necessary.
 pub(super) async fn writer(host: &Shared) -> Result<(Rc<Store>, u64), StoreError> {
     let store = store(host).await?;
-    let known = host.borrow().keeping.writer;
+    let known = host.borrow().save_queue.writer;
     let writer = match known {
         Some(writer) => writer,
         None => store.claim().await?,
     };
-    host.borrow_mut().keeping.writer = Some(writer);
+    host.borrow_mut().save_queue.writer = Some(writer);
     handover::storage_claimed(writer);
     Ok((store, writer))
 }
 
 /// Drops a failed connection, so that the next use opens a new one.
 pub(super) fn disconnect(host: &Shared) {
-    host.borrow_mut().keeping.store = None;
+    host.borrow_mut().save_queue.store = None;
 }
 
 /// Gives up the storage to another tab. This tab's lab continues in memory.
 pub(super) fn release(shared: &Shared) {
     handover::storage_released();
     let mut host = shared.borrow_mut();
-    host.keeping = SaveQueue { writing: host.keeping.writing, ..SaveQueue::default() };
+    host.save_queue = SaveQueue { writing: host.save_queue.writing, ..SaveQueue::default() };
     if let Some(open_request) = &mut host.open_request {
         open_request.owns_storage = false;
     }
     if let Some(engine) = &mut host.engine {
-        engine.keep_no_more();
+        engine.stop_saving();
     }
 }
 
 /// Flushes the page caches to the simulated disks and saves the disks, because the user may close the page.
 pub(super) fn flush(shared: &Shared) {
     if let Some(engine) = &mut shared.borrow_mut().engine
-        && engine.keeper().is_some()
+        && engine.lab_writer().is_some()
     {
         engine.sync();
         handover::called(Call::Sync);
@@ -144,12 +144,12 @@ pub(super) fn flush(shared: &Shared) {
 }
 
 /// Collects and writes a batch if the interval has elapsed.
-pub(super) fn keep(shared: &Shared, now: f64) {
+pub(super) fn save_if_due(shared: &Shared, now: f64) {
     let mut host = shared.borrow_mut();
-    if now - host.keeping.last_keep_ms < KEEP_EVERY_MS || host.keeping.writer.is_none() {
+    if now - host.save_queue.last_save_ms < SAVE_INTERVAL_MS || host.save_queue.writer.is_none() {
         return;
     }
-    host.keeping.last_keep_ms = now;
+    host.save_queue.last_save_ms = now;
     collect(&mut host);
     // An unchanged lab needs no write.
     acknowledge_saved(&mut host);
@@ -159,30 +159,30 @@ pub(super) fn keep(shared: &Shared, now: f64) {
 
 fn collect(host: &mut Host) {
     // Do not queue more while the storage is failing. A later batch includes the changes.
-    if host.keeping.writer.is_none() || host.keeping.failure.is_some() && !host.keeping.waiting.is_empty() {
+    if host.save_queue.writer.is_none() || host.save_queue.failure.is_some() && !host.save_queue.waiting.is_empty() {
         return;
     }
-    if host.keeping.waiting_bytes() > MAX_WAITING_BYTES {
+    if host.save_queue.waiting_bytes() > MAX_WAITING_BYTES {
         return;
     }
-    if let (Some(awaited), Some(engine)) = (&mut host.keeping.awaited, &mut host.engine) {
+    if let (Some(awaited), Some(engine)) = (&mut host.save_queue.awaited, &mut host.engine) {
         engine.include_screen_in_next_batch();
-        awaited.is_queued = engine.keeper().is_some();
+        awaited.is_queued = engine.lab_writer().is_some();
     }
     let batch = host.engine.as_mut().and_then(|engine| engine.take_batch(js_sys::Date::now() as i64));
     if let Some(Batch { number, lists }) = batch {
         let lists = lists.into_iter().filter(|list| !list.is_empty());
-        host.keeping.waiting.extend(lists.map(|list| (number, list)));
+        host.save_queue.waiting.extend(lists.map(|list| (number, list)));
     }
 }
 
 /// Writes the queued transactions in order.
 fn write(shared: &Shared) {
     let mut host = shared.borrow_mut();
-    if host.keeping.writing || host.keeping.waiting.is_empty() || host.keeping.writer.is_none() {
+    if host.save_queue.writing || host.save_queue.waiting.is_empty() || host.save_queue.writer.is_none() {
         return;
     }
-    host.keeping.writing = true;
+    host.save_queue.writing = true;
     drop(host);
     let shared = shared.clone();
     spawn_local(async move {
@@ -192,42 +192,42 @@ fn write(shared: &Shared) {
                 Err(error) => Err(error),
             };
             match written {
-                Ok(()) => fine(&shared),
-                Err(error) => failed(&shared, error, number, list).await,
+                Ok(()) => on_write_succeeded(&shared),
+                Err(error) => on_write_failed(&shared, error, number, list).await,
             }
         }
         let mut host = shared.borrow_mut();
-        host.keeping.writing = false;
+        host.save_queue.writing = false;
         acknowledge_saved(&mut host);
     });
 }
 
 /// Acknowledges the awaited save if all its transactions have been committed.
 fn acknowledge_saved(host: &mut Host) {
-    let is_drained = !host.keeping.writing && host.keeping.waiting.is_empty();
-    if let Some(AwaitedSave { id, .. }) = host.keeping.awaited.take_if(|awaited| awaited.is_queued && is_drained) {
+    let is_drained = !host.save_queue.writing && host.save_queue.waiting.is_empty();
+    if let Some(AwaitedSave { id, .. }) = host.save_queue.awaited.take_if(|awaited| awaited.is_queued && is_drained) {
         host.port.post(&SessionUpdate::Saved { id }.into());
     }
 }
 
 fn next(shared: &Shared) -> Option<(u32, Vec<StoreOp>)> {
     let mut host = shared.borrow_mut();
-    let keeping = &mut host.keeping;
-    keeping.writer.and_then(|_| keeping.waiting.pop_front())
+    let save_queue = &mut host.save_queue;
+    save_queue.writer.and_then(|_| save_queue.waiting.pop_front())
 }
 
-fn fine(shared: &Shared) {
+fn on_write_succeeded(shared: &Shared) {
     let mut host = shared.borrow_mut();
-    if host.keeping.failure.take().is_some_and(|failure| failure.reported) {
+    if host.save_queue.failure.take().is_some_and(|failure| failure.reported) {
         host.notice(Notice::KeepsAgain);
     }
 }
 
 /// Handles a failed transaction, then waits before the next attempt.
-async fn failed(shared: &Shared, error: StoreError, number: u32, list: Vec<StoreOp>) {
+async fn on_write_failed(shared: &Shared, error: StoreError, number: u32, list: Vec<StoreOp>) {
     let wait_ms = {
         let mut host = shared.borrow_mut();
-        if host.keeping.writer.is_none() {
+        if host.save_queue.writer.is_none() {
             return; // the storage was released during the write
         }
         match error {
@@ -240,36 +240,36 @@ async fn failed(shared: &Shared, error: StoreError, number: u32, list: Vec<Store
             StoreError::Quota => {
                 discard_queue(&mut host, list, false);
                 record_failure(&mut host, Notice::StorageFull, 0.0);
-                host.keeping.last_keep_ms = now_ms() + RETRY_FULL_MS;
+                host.save_queue.last_save_ms = now_ms() + RETRY_FULL_MS;
                 return;
             }
             StoreError::Emptied => {
-                host.keeping.writer = None;
+                host.save_queue.writer = None;
                 discard_queue(&mut host, list, true);
                 0
             }
             error => {
-                host.keeping.store = None;
-                host.keeping.waiting.push_front((number, list));
+                host.save_queue.store = None;
+                host.save_queue.waiting.push_front((number, list));
                 record_failure(&mut host, Notice::MemoryOnly(error.to_string()), GRACE_PERIOD_MS)
             }
         }
     };
     TimeoutFuture::new(wait_ms).await;
-    if shared.borrow().keeping.writer.is_none() {
+    if shared.borrow().save_queue.writer.is_none() {
         // The storage was cleared, so its previous owner may claim it again.
         drop(writer(shared).await);
     }
 }
 
-/// Discards the queue, so that the next batch stores the full state. `all` means that the stored chunks are lost too.
-fn discard_queue(host: &mut Host, list: Vec<StoreOp>, all: bool) {
-    if let Some(awaited) = &mut host.keeping.awaited {
+/// Discards the queue, so that the next batch stores the full state. `is_cleared` means that the stored chunks are lost too.
+fn discard_queue(host: &mut Host, list: Vec<StoreOp>, is_cleared: bool) {
+    if let Some(awaited) = &mut host.save_queue.awaited {
         awaited.is_queued = false;
     }
-    let lists: Vec<_> = std::mem::take(&mut host.keeping.waiting).into_iter().map(|(_, list)| list).collect();
+    let lists: Vec<_> = std::mem::take(&mut host.save_queue.waiting).into_iter().map(|(_, list)| list).collect();
     if let Some(engine) = &mut host.engine {
-        engine.writes_failed(std::iter::once(&list).chain(&lists).flatten(), all);
+        engine.writes_failed(std::iter::once(&list).chain(&lists).flatten(), is_cleared);
     }
 }
 
@@ -277,13 +277,16 @@ fn discard_queue(host: &mut Host, list: Vec<StoreOp>, all: bool) {
 /// milliseconds.
 fn record_failure(host: &mut Host, notice: Notice, grace_ms: f64) -> u32 {
     let now = now_ms();
-    let failure =
-        host.keeping.failure.get_or_insert(StorageFailure { since_ms: now, reported: false, next_wait_ms: RETRY_MS.0 });
+    let failure = host.save_queue.failure.get_or_insert(StorageFailure {
+        since_ms: now,
+        reported: false,
+        next_wait_ms: RETRY_MS.0,
+    });
     let wait_ms = failure.next_wait_ms;
     failure.next_wait_ms = (wait_ms * 2).min(RETRY_MS.1);
-    let tell = !failure.reported && now - failure.since_ms >= grace_ms;
-    failure.reported |= tell;
-    if tell {
+    let should_report = !failure.reported && now - failure.since_ms >= grace_ms;
+    failure.reported |= should_report;
+    if should_report {
         host.notice(notice);
     }
     wait_ms

@@ -15,7 +15,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use super::{
     LabKey, StoreError, StoreOp,
     format_1::{self, Format1File},
-    transaction::{end, typed},
+    transaction::{finish, store_error},
 };
 
 const VERSION: u32 = 2;
@@ -28,20 +28,20 @@ const CHUNKS: &str = "chunks";
 const BLOCKS: &str = "blocks";
 /// Key and value are strings.
 const VALUES: &str = "kv";
-const ALL: &[&str] = &[LABS, CHUNKS, BLOCKS, VALUES];
+const STORES: &[&str] = &[LABS, CHUNKS, BLOCKS, VALUES];
 
 /// Format 1. Key `[lab, host, path, index]`: a `Uint8Array`.
-const FIRST_EXTENTS: &str = "extents";
+const FORMAT_1_EXTENTS: &str = "extents";
 /// Format 1. Key `[lab, host, path]`: the file's length in bytes.
-const FIRST_FILES: &str = "files";
+const FORMAT_1_FILES: &str = "files";
 /// Format 1. Key `[lab, index]`: an input's text.
-const FIRST_JOURNAL: &str = "journal";
-const FIRST: &[&str] = &[FIRST_EXTENTS, FIRST_FILES, FIRST_JOURNAL];
+const FORMAT_1_JOURNAL: &str = "journal";
+const FORMAT_1_STORES: &[&str] = &[FORMAT_1_EXTENTS, FORMAT_1_FILES, FORMAT_1_JOURNAL];
 
 /// The key of the value that counts how often the storage was claimed.
 const OWNER: &str = "owner";
 /// The number of chunks per read.
-const PAGE: usize = 128;
+const CHUNKS_PER_READ: usize = 128;
 
 type Result<T> = std::result::Result<T, StoreError>;
 
@@ -50,7 +50,7 @@ type Result<T> = std::result::Result<T, StoreError>;
 pub struct Store {
     database: Database,
     /// Whether the database has the object stores of format 1.
-    has_first: bool,
+    has_format_1: bool,
 }
 
 impl Store {
@@ -70,7 +70,7 @@ impl Store {
     /// Fails like [`Store::open`].
     pub async fn open_named(name: &str) -> Result<Self> {
         let factory = Factory::new().map_err(|_| StoreError::Unavailable)?;
-        let mut request = factory.open(name, Some(VERSION)).map_err(typed)?;
+        let mut request = factory.open(name, Some(VERSION)).map_err(store_error)?;
         request.on_upgrade_needed(|event| {
             if let Ok(database) = event.database()
                 && create(&database).is_err()
@@ -88,7 +88,7 @@ impl Store {
         let slot = outcome.clone();
         // If the request were dropped while blocked, a later success would call a closure that no longer exists.
         spawn_local(async move {
-            let opened = request.await.map_err(typed).map(Self::from_database);
+            let opened = request.await.map_err(store_error).map(Self::from_database);
             if let Some(waiting) = slot.borrow_mut().as_mut() {
                 *waiting = opened;
             }
@@ -104,8 +104,8 @@ impl Store {
                 database.close(); // let another tab upgrade or delete it
             }
         });
-        let has_first = database.store_names().iter().any(|name| name == FIRST_FILES);
-        Self { database, has_first }
+        let has_format_1 = database.store_names().iter().any(|name| name == FORMAT_1_FILES);
+        Self { database, has_format_1 }
     }
 
     /// Deletes a database and all its contents.
@@ -114,7 +114,7 @@ impl Store {
     /// Returns the browser's error.
     pub async fn delete_named(name: &str) -> Result<()> {
         let factory = Factory::new().map_err(|_| StoreError::Unavailable)?;
-        factory.delete(name).map_err(typed)?.await.map_err(typed)
+        factory.delete(name).map_err(store_error)?.await.map_err(store_error)
     }
 
     /// Claims the storage as its only writer and returns the token for [`Store::commit`]. All earlier tokens become
@@ -123,11 +123,11 @@ impl Store {
     /// # Errors
     /// Returns the browser's error.
     pub async fn claim(&self) -> Result<u64> {
-        let transaction = self.database.transaction(&[VALUES], TransactionMode::ReadWrite).map_err(typed)?;
-        let owner = owner(&transaction).await.map_err(typed)?.unwrap_or(0) + 1;
+        let transaction = self.database.transaction(&[VALUES], TransactionMode::ReadWrite).map_err(store_error)?;
+        let owner = owner(&transaction).await.map_err(store_error)?.unwrap_or(0) + 1;
         let put = || transaction.object_store(VALUES)?.put(&owner.to_string().into(), Some(&OWNER.into())).map(drop);
-        let asked = put();
-        end(transaction, asked).await?;
+        let issued = put();
+        finish(transaction, issued).await?;
         Ok(owner)
     }
 
@@ -140,19 +140,19 @@ impl Store {
         if ops.is_empty() {
             return Ok(());
         }
-        let drops_first = ops.iter().any(|op| matches!(op, StoreOp::DropLab(LabKey::First(_))));
-        let first = if drops_first && self.has_first { FIRST } else { &[] };
-        let stores = [ALL, first].concat();
-        let transaction = self.database.transaction(&stores, TransactionMode::ReadWrite).map_err(typed)?;
-        match owner(&transaction).await.map_err(typed)? {
+        let drops_format_1 = ops.iter().any(|op| matches!(op, StoreOp::DropLab(LabKey::First(_))));
+        let old_stores = if drops_format_1 && self.has_format_1 { FORMAT_1_STORES } else { &[] };
+        let stores = [STORES, old_stores].concat();
+        let transaction = self.database.transaction(&stores, TransactionMode::ReadWrite).map_err(store_error)?;
+        match owner(&transaction).await.map_err(store_error)? {
             Some(owner) if owner == writer => {}
             other => {
                 drop(transaction.abort());
                 return Err(if other.is_some() { StoreError::Lost } else { StoreError::Emptied });
             }
         }
-        let asked = ops.iter().try_for_each(|op| ask(&transaction, lab, op, !first.is_empty()));
-        end(transaction, asked).await
+        let issued = ops.iter().try_for_each(|op| issue_requests(&transaction, lab, op, !old_stores.is_empty()));
+        finish(transaction, issued).await
     }
 
     /// The key and record text of every saved lab. For format 1, the text is the lab's metadata.
@@ -160,23 +160,23 @@ impl Store {
     /// # Errors
     /// Returns the browser's error.
     pub async fn labs(&self) -> Result<Vec<(LabKey, String)>> {
-        let transaction = self.database.transaction(&[LABS, VALUES], TransactionMode::ReadOnly).map_err(typed)?;
-        let rows = async |name: &str, query: Option<Query>, again: Option<Query>| {
+        let transaction = self.database.transaction(&[LABS, VALUES], TransactionMode::ReadOnly).map_err(store_error)?;
+        let rows = async |name: &str, key_query: Option<Query>, value_query: Option<Query>| {
             let store = transaction.object_store(name)?;
-            let (keys, values) = (store.get_all_keys(query, None)?, store.get_all(again, None)?);
+            let (keys, values) = (store.get_all_keys(key_query, None)?, store.get_all(value_query, None)?);
             Ok::<_, idb::Error>((keys.await?, values.await?))
         };
         let text = |value: &JsValue| value.as_string().unwrap_or_default();
-        let (keys, values) = rows(LABS, None, None).await.map_err(typed)?;
+        let (keys, values) = rows(LABS, None, None).await.map_err(store_error)?;
         let numbered = keys.iter().zip(&values).filter_map(|(key, value)| {
             let number = key.as_f64()? as u32;
             Some((LabKey::Number(number), text(value)))
         });
         let mut labs: Vec<_> = numbered.collect();
-        let of_first =
+        let format_1_range =
             || KeyRange::bound(&format_1::META.into(), &"lab;".into(), None, Some(true)).map(Query::KeyRange);
-        let (from, again) = (of_first().map_err(typed)?, of_first().map_err(typed)?);
-        let (keys, values) = rows(VALUES, Some(from), Some(again)).await.map_err(typed)?;
+        let (key_query, value_query) = (format_1_range().map_err(store_error)?, format_1_range().map_err(store_error)?);
+        let (keys, values) = rows(VALUES, Some(key_query), Some(value_query)).await.map_err(store_error)?;
         labs.extend(keys.iter().zip(&values).filter_map(|(key, value)| {
             let lab = key.as_string()?.strip_prefix(format_1::META)?.to_owned();
             Some((LabKey::First(lab), text(value)))
@@ -189,18 +189,20 @@ impl Store {
     /// # Errors
     /// Returns the browser's error.
     pub async fn chunks(&self, lab: u32, mut each: impl FnMut(Uint8Array)) -> Result<()> {
-        let transaction = self.database.transaction(&[CHUNKS], TransactionMode::ReadOnly).map_err(typed)?;
-        let store = transaction.object_store(CHUNKS).map_err(typed)?;
-        let keys = store.get_all_keys(Some(within(&[lab.into()]).map_err(typed)?), None).map_err(typed)?;
-        for page in keys.await.map_err(typed)?.chunks(PAGE) {
+        let transaction = self.database.transaction(&[CHUNKS], TransactionMode::ReadOnly).map_err(store_error)?;
+        let store = transaction.object_store(CHUNKS).map_err(store_error)?;
+        let keys =
+            store.get_all_keys(Some(prefix_range(&[lab.into()]).map_err(store_error)?), None).map_err(store_error)?;
+        for page in keys.await.map_err(store_error)?.chunks(CHUNKS_PER_READ) {
             let [first, .., last] = page else {
                 let [only] = page else { continue };
-                let found = store.get(Query::Key(only.clone())).map_err(typed)?.await.map_err(typed)?;
+                let found = store.get(Query::Key(only.clone())).map_err(store_error)?.await.map_err(store_error)?;
                 found.and_then(|value| value.dyn_into().ok()).into_iter().for_each(&mut each);
                 continue;
             };
-            let range = KeyRange::bound(first, last, None, None).map_err(typed)?;
-            let values = store.get_all(Some(Query::KeyRange(range)), None).map_err(typed)?.await.map_err(typed)?;
+            let range = KeyRange::bound(first, last, None, None).map_err(store_error)?;
+            let values =
+                store.get_all(Some(Query::KeyRange(range)), None).map_err(store_error)?.await.map_err(store_error)?;
             values.into_iter().filter_map(|value| value.dyn_into().ok()).for_each(&mut each);
         }
         Ok(())
@@ -211,11 +213,12 @@ impl Store {
     /// # Errors
     /// Returns the browser's error.
     pub async fn blocks(&self, lab: u32, (from, to): (u64, u64)) -> Result<Vec<Uint8Array>> {
-        let transaction = self.database.transaction(&[BLOCKS], TransactionMode::ReadOnly).map_err(typed)?;
-        let store = transaction.object_store(BLOCKS).map_err(typed)?;
+        let transaction = self.database.transaction(&[BLOCKS], TransactionMode::ReadOnly).map_err(store_error)?;
+        let store = transaction.object_store(BLOCKS).map_err(store_error)?;
         let key = |number: u64| key(&[lab.into(), (number as f64).into()]);
-        let range = KeyRange::bound(&key(from), &key(to), None, Some(true)).map_err(typed)?;
-        let values = store.get_all(Some(Query::KeyRange(range)), None).map_err(typed)?.await.map_err(typed)?;
+        let range = KeyRange::bound(&key(from), &key(to), None, Some(true)).map_err(store_error)?;
+        let values =
+            store.get_all(Some(Query::KeyRange(range)), None).map_err(store_error)?.await.map_err(store_error)?;
         Ok(values.into_iter().filter_map(|value| value.dyn_into().ok()).collect())
     }
 
@@ -223,21 +226,21 @@ impl Store {
     ///
     /// # Errors
     /// Returns the browser's error, or `Other` for data that no release wrote.
-    pub async fn first_files(&self, lab: &str) -> Result<Vec<Format1File>> {
-        if !self.has_first {
+    pub async fn format_1_files(&self, lab: &str) -> Result<Vec<Format1File>> {
+        if !self.has_format_1 {
             return Ok(Vec::new());
         }
-        let stores = &[FIRST_EXTENTS, FIRST_FILES];
-        let transaction = self.database.transaction(stores, TransactionMode::ReadOnly).map_err(typed)?;
+        let stores = &[FORMAT_1_EXTENTS, FORMAT_1_FILES];
+        let transaction = self.database.transaction(stores, TransactionMode::ReadOnly).map_err(store_error)?;
         let rows = async |name: &str| {
             let store = transaction.object_store(name)?;
-            let keys = store.get_all_keys(Some(within(&[lab.into()])?), None)?;
-            let values = store.get_all(Some(within(&[lab.into()])?), None)?;
+            let keys = store.get_all_keys(Some(prefix_range(&[lab.into()])?), None)?;
+            let values = store.get_all(Some(prefix_range(&[lab.into()])?), None)?;
             Ok::<_, idb::Error>(keys.await?.into_iter().zip(values.await?).collect::<Vec<_>>())
         };
-        let extents = rows(FIRST_EXTENTS).await.map_err(typed)?;
-        let files = rows(FIRST_FILES).await.map_err(typed)?;
-        first_files(files, extents)
+        let extents = rows(FORMAT_1_EXTENTS).await.map_err(store_error)?;
+        let files = rows(FORMAT_1_FILES).await.map_err(store_error)?;
+        join_extents(files, extents)
     }
 
     /// Reads a named value.
@@ -245,9 +248,9 @@ impl Store {
     /// # Errors
     /// Returns the browser's error.
     pub async fn value(&self, key: &str) -> Result<Option<String>> {
-        let transaction = self.database.transaction(&[VALUES], TransactionMode::ReadOnly).map_err(typed)?;
-        let store = transaction.object_store(VALUES).map_err(typed)?;
-        let found = store.get(Query::Key(key.into())).map_err(typed)?.await.map_err(typed)?;
+        let transaction = self.database.transaction(&[VALUES], TransactionMode::ReadOnly).map_err(store_error)?;
+        let store = transaction.object_store(VALUES).map_err(store_error)?;
+        let found = store.get(Query::Key(key.into())).map_err(store_error)?.await.map_err(store_error)?;
         Ok(found.and_then(|value| value.as_string()))
     }
 }
@@ -261,8 +264,8 @@ impl Drop for Store {
 
 /// Creates the missing object stores.
 fn create(database: &Database) -> std::result::Result<(), idb::Error> {
-    let there = database.store_names();
-    let missing = ALL.iter().filter(|name| !there.iter().any(|old| old == *name));
+    let existing = database.store_names();
+    let missing = STORES.iter().filter(|name| !existing.iter().any(|old| old == *name));
     missing.into_iter().try_for_each(|name| database.create_object_store(name, ObjectStoreParams::new()).map(drop))
 }
 
@@ -272,7 +275,12 @@ async fn owner(transaction: &Transaction) -> std::result::Result<Option<u64>, id
 }
 
 /// Issues the requests for one operation without awaiting them. The transaction's completion reports the result.
-fn ask(transaction: &Transaction, lab: u32, op: &StoreOp, first: bool) -> std::result::Result<(), idb::Error> {
+fn issue_requests(
+    transaction: &Transaction,
+    lab: u32,
+    op: &StoreOp,
+    has_format_1: bool,
+) -> std::result::Result<(), idb::Error> {
     let store = |name| transaction.object_store(name);
     let number = |number: u64| key(&[lab.into(), (number as f64).into()]);
     match op {
@@ -295,13 +303,15 @@ fn ask(transaction: &Transaction, lab: u32, op: &StoreOp, first: bool) -> std::r
         StoreOp::Record(text) => drop(store(LABS)?.put(&text.into(), Some(&lab.into()))?),
         StoreOp::DropLab(LabKey::Number(other)) => {
             store(LABS)?.delete(Query::Key((*other).into()))?;
-            store(CHUNKS)?.delete(within(&[(*other).into()])?)?;
-            store(BLOCKS)?.delete(within(&[(*other).into()])?)?;
+            store(CHUNKS)?.delete(prefix_range(&[(*other).into()])?)?;
+            store(BLOCKS)?.delete(prefix_range(&[(*other).into()])?)?;
         }
         StoreOp::DropLab(LabKey::First(name)) => {
             store(VALUES)?.delete(Query::Key(format_1::meta_key(name).into()))?;
-            if first {
-                FIRST.iter().try_for_each(|of| store(of)?.delete(within(&[name.into()])?).map(drop))?;
+            if has_format_1 {
+                FORMAT_1_STORES
+                    .iter()
+                    .try_for_each(|store_name| store(store_name)?.delete(prefix_range(&[name.into()])?).map(drop))?;
             }
         }
         StoreOp::Put { key, value } => drop(store(VALUES)?.put(&value.into(), Some(&key.into()))?),
@@ -319,7 +329,7 @@ fn key(parts: &[JsValue]) -> JsValue {
 }
 
 /// The range of all keys that start with `parts`. In IndexedDB, arrays sort after numbers and strings.
-fn within(parts: &[JsValue]) -> std::result::Result<Query, idb::Error> {
+fn prefix_range(parts: &[JsValue]) -> std::result::Result<Query, idb::Error> {
     let last = parts.iter().cloned().chain([Array::new().into()]).collect::<Array>();
     KeyRange::bound(&key(parts), &last, None, None).map(Query::KeyRange)
 }
@@ -327,12 +337,12 @@ fn within(parts: &[JsValue]) -> std::result::Result<Query, idb::Error> {
 type Row = (JsValue, JsValue);
 
 /// Joins files with their extents. Both lists are in key order, so a file's extents are adjacent.
-fn first_files(files: Vec<Row>, extents: Vec<Row>) -> Result<Vec<Format1File>> {
+fn join_extents(files: Vec<Row>, extents: Vec<Row>) -> Result<Vec<Format1File>> {
     let mut extents = extents.into_iter().peekable();
-    let mut whole = Vec::with_capacity(files.len());
+    let mut joined = Vec::with_capacity(files.len());
     for (file, len) in files {
         let (host, path) = names(&file)?;
-        let len = len.as_f64().ok_or_else(foreign)? as u64;
+        let len = len.as_f64().ok_or_else(foreign_data_error)? as u64;
         let mut parts = Vec::new();
         // Skip orphaned extents, whose file has no length entry.
         while let Some((extent, _)) = extents.peek()
@@ -340,24 +350,24 @@ fn first_files(files: Vec<Row>, extents: Vec<Row>) -> Result<Vec<Format1File>> {
         {
             let Some((extent, bytes)) = extents.next() else { break };
             if names(&extent)? == (host.clone(), path.clone()) {
-                let index = Array::from(&extent).get(3).as_f64().ok_or_else(foreign)?;
-                let bytes = bytes.dyn_into::<Uint8Array>().map_err(|_| foreign())?;
+                let index = Array::from(&extent).get(3).as_f64().ok_or_else(foreign_data_error)?;
+                let bytes = bytes.dyn_into::<Uint8Array>().map_err(|_| foreign_data_error())?;
                 parts.push((index as u64, bytes.to_vec()));
             }
         }
-        whole.push(Format1File { host, path, len, extents: parts });
+        joined.push(Format1File { host, path, len, extents: parts });
     }
-    Ok(whole)
+    Ok(joined)
 }
 
 /// Host and path in the key of a file or an extent.
 fn names(key: &JsValue) -> Result<(String, String)> {
     let parts = Array::from(key);
-    let text = |at| parts.get(at).as_string().ok_or_else(foreign);
+    let text = |at| parts.get(at).as_string().ok_or_else(foreign_data_error);
     Ok((text(1)?, text(2)?))
 }
 
 /// The error for a stored value that no release wrote.
-fn foreign() -> StoreError {
+fn foreign_data_error() -> StoreError {
     StoreError::Other(msg!(error_storage_foreign).into())
 }

@@ -38,7 +38,7 @@ pub fn encode(changes: &[HostChange]) -> Vec<Vec<u8>> {
         if blocks.last().is_none_or(|block| !block.is_empty() && block.len() + bytes.len() > BLOCK_BYTES) {
             blocks.push(Vec::new());
         }
-        blocks.last_mut().expect("there is one").extend(bytes);
+        blocks.last_mut().expect("the list starts with one block").extend(bytes);
     };
     for (host, change) in changes {
         match change {
@@ -98,7 +98,7 @@ mod tests {
     use ottla_world::{Disk, EXTENT_BYTES};
 
     #[test]
-    fn disks_come_back_from_their_entries() {
+    fn disks_round_trip_through_their_entries() {
         let mut disk = Disk::default();
         disk.track_changes();
         let data: Vec<u8> = (0..1003 * EXTENT_BYTES + 9).map(|i| (i / EXTENT_BYTES % 251) as u8).collect();

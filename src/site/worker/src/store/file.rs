@@ -14,6 +14,9 @@ use super::{
     stored_lab::{LabAssembler, StoredLab},
 };
 
+#[allow(deprecated)]
+pub use crate::compat::of_first;
+
 /// The file's magic bytes.
 const MAGIC: &[u8] = b"ottla-lab/2\n";
 /// The maximum size of a piece, in bytes. A chunk is 32 KiB, a block slightly more, and a record much less.
@@ -60,7 +63,7 @@ pub fn head(piece: Piece, len: usize) -> Vec<u8> {
 }
 
 /// Converts a format 1 lab to pieces, without the end marker. Unreadable metadata is included verbatim.
-pub fn of_first(lab: &str, meta: &str, files: &[Format1File]) -> Vec<(Piece, Vec<u8>)> {
+pub fn from_format_1(lab: &str, meta: &str, files: &[Format1File]) -> Vec<(Piece, Vec<u8>)> {
     let disks = format_1::contents(files);
     let contents = || disks.iter().flat_map(|(host, files)| files.iter().map(move |file| (host, file)));
     let changes: Vec<_> = contents()
@@ -89,8 +92,8 @@ pub fn of_first(lab: &str, meta: &str, files: &[Format1File]) -> Vec<(Piece, Vec
 /// An incremental reader of lab files.
 #[derive(Debug, Default)]
 pub struct Reader {
-    waiting: Vec<u8>,
-    begun: bool,
+    buffer: Vec<u8>,
+    has_magic: bool,
     lab: Option<LabAssembler>,
     ended: bool,
 }
@@ -101,24 +104,24 @@ impl Reader {
     /// # Errors
     /// See [`FileError`].
     pub fn feed(&mut self, bytes: &[u8]) -> Result<(), FileError> {
-        self.waiting.extend_from_slice(bytes);
+        self.buffer.extend_from_slice(bytes);
         let mut at = 0;
-        if !self.begun {
-            let seen = self.waiting.len().min(MAGIC.len());
-            if self.waiting[..seen] != MAGIC[..seen] {
+        if !self.has_magic {
+            let seen = self.buffer.len().min(MAGIC.len());
+            if self.buffer[..seen] != MAGIC[..seen] {
                 return Err(FileError::Foreign);
             }
             if seen < MAGIC.len() {
                 return Ok(());
             }
-            (self.begun, at) = (true, MAGIC.len());
+            (self.has_magic, at) = (true, MAGIC.len());
         }
-        while let Some(head) = self.waiting.get(at..at + HEAD_BYTES) {
+        while let Some(head) = self.buffer.get(at..at + HEAD_BYTES) {
             let (kind, len) = (head[0], u32::from_le_bytes([head[1], head[2], head[3], head[4]]) as usize);
             if len > MAX_PIECE_BYTES || self.ended {
                 return Err(FileError::Foreign);
             }
-            let Some(piece) = self.waiting.get(at + HEAD_BYTES..at + HEAD_BYTES + len) else { break };
+            let Some(piece) = self.buffer.get(at + HEAD_BYTES..at + HEAD_BYTES + len) else { break };
             match (kind, &mut self.lab) {
                 (1, None) => self.lab = Some(LabAssembler::new(&String::from_utf8_lossy(piece))?),
                 (2, Some(lab)) => lab.chunk(piece.to_vec()),
@@ -128,7 +131,7 @@ impl Reader {
             }
             at += HEAD_BYTES + len;
         }
-        self.waiting.drain(..at);
+        self.buffer.drain(..at);
         Ok(())
     }
 
@@ -152,27 +155,27 @@ mod tests {
     use super::*;
     use crate::store::format_1::Format1File;
 
-    fn text(pieces: &[(Piece, Vec<u8>)]) -> Vec<u8> {
+    fn encode(pieces: &[(Piece, Vec<u8>)]) -> Vec<u8> {
         let all = pieces.iter().flat_map(|(piece, data)| [head(*piece, data.len()), data.clone()].concat());
         begin().into_iter().chain(all).collect()
     }
 
-    fn read(bytes: &[u8], at_once: usize) -> Result<StoredLab, FileError> {
+    fn read(bytes: &[u8], read_bytes: usize) -> Result<StoredLab, FileError> {
         let mut reader = Reader::default();
-        bytes.chunks(at_once).try_for_each(|part| reader.feed(part))?;
+        bytes.chunks(read_bytes).try_for_each(|part| reader.feed(part))?;
         reader.finish()
     }
 
     #[test]
-    fn a_lab_comes_back_whole_or_not_at_all() {
+    fn a_lab_file_round_trips_and_damage_is_reported() {
         let meta = r#"{"config":{"brokers":3},"now_us":5,"terminals":2,"goals":[]}"#;
         let data = (0..65_536_u32).map(|n| (n / 256) as u8).collect();
         let file = Format1File { host: "h".into(), path: "p".into(), len: 65_536, extents: vec![(0, data)] };
-        let mut pieces = of_first("acks", meta, std::slice::from_ref(&file));
+        let mut pieces = from_format_1("acks", meta, std::slice::from_ref(&file));
         pieces.push((Piece::End, Vec::new()));
-        let whole = text(&pieces);
-        for at_once in [7, 100_000] {
-            assert_eq!(read(&whole, at_once).unwrap(), format_1::read(meta, std::slice::from_ref(&file)).unwrap());
+        let whole = encode(&pieces);
+        for read_bytes in [7, 100_000] {
+            assert_eq!(read(&whole, read_bytes).unwrap(), format_1::read(meta, std::slice::from_ref(&file)).unwrap());
         }
         let errors = [
             (whole[..whole.len() - 5].to_vec(), FileError::Short),
@@ -184,7 +187,7 @@ mod tests {
         for (bytes, error) in errors {
             assert_eq!(read(&bytes, 1000), Err(error));
         }
-        let damaged = text(&of_first("acks", "{", &[file]));
+        let damaged = encode(&from_format_1("acks", "{", &[file]));
         assert!(matches!(read(&damaged, 1000), Err(FileError::Lab(_))));
     }
 }

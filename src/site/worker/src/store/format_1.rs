@@ -15,7 +15,7 @@ use super::{
 pub use crate::compat::FirstFile;
 
 /// The size of an extent in format 1, in bytes.
-const FIRST_EXTENT_BYTES: u64 = 65_536;
+const EXTENT_BYTES: u64 = 65_536;
 
 /// The key of a lab's metadata.
 pub fn meta_key(lab: &str) -> String {
@@ -43,12 +43,12 @@ impl Format1File {
     /// after a power cut.
     fn content(&self) -> Content {
         let mut content = Content::default();
-        let held =
-            self.extents.iter().map(|(index, _)| index.saturating_add(1).saturating_mul(FIRST_EXTENT_BYTES)).max();
+        let stored_end =
+            self.extents.iter().map(|(index, _)| index.saturating_add(1).saturating_mul(EXTENT_BYTES)).max();
         // A corrupt length must not allocate beyond the last stored extent.
-        let len = self.len.min(held.unwrap_or(0));
+        let len = self.len.min(stored_end.unwrap_or(0));
         for (index, bytes) in &self.extents {
-            let start = index.saturating_mul(FIRST_EXTENT_BYTES).min(len);
+            let start = index.saturating_mul(EXTENT_BYTES).min(len);
             fill(&mut content, start);
             content.truncate(start);
             content.append(&bytes[..bytes.len().min((len - start) as usize)]);
@@ -60,7 +60,7 @@ impl Format1File {
 
 fn fill(content: &mut Content, len: u64) {
     while content.len() < len {
-        content.append(&vec![0; (len - content.len()).min(FIRST_EXTENT_BYTES) as usize]);
+        content.append(&vec![0; (len - content.len()).min(EXTENT_BYTES) as usize]);
     }
 }
 
@@ -95,14 +95,14 @@ mod tests {
 
     #[test]
     fn a_file_has_its_length_and_its_extents() {
-        let full = vec![1; FIRST_EXTENT_BYTES as usize];
+        let full = vec![1; EXTENT_BYTES as usize];
         assert!(file(0, &[]).is_empty());
         assert_eq!(file(2, &[(0, vec![7, 8])]), [7, 8]);
         assert_eq!(file(1, &[(0, vec![7, 8])]), [7]);
-        let two = file(FIRST_EXTENT_BYTES + 1, &[(0, full.clone()), (1, vec![9])]);
-        assert_eq!((two.len() as u64, two.last()), (FIRST_EXTENT_BYTES + 1, Some(&9)));
-        let hole = file(FIRST_EXTENT_BYTES + 2, &[(1, vec![9])]);
-        assert_eq!((hole[0], hole[FIRST_EXTENT_BYTES as usize], hole.last()), (0, 9, Some(&0)));
-        assert_eq!(file(u64::MAX, &[(0, vec![7])]).len() as u64, FIRST_EXTENT_BYTES);
+        let two = file(EXTENT_BYTES + 1, &[(0, full.clone()), (1, vec![9])]);
+        assert_eq!((two.len() as u64, two.last()), (EXTENT_BYTES + 1, Some(&9)));
+        let hole = file(EXTENT_BYTES + 2, &[(1, vec![9])]);
+        assert_eq!((hole[0], hole[EXTENT_BYTES as usize], hole.last()), (0, 9, Some(&0)));
+        assert_eq!(file(u64::MAX, &[(0, vec![7])]).len() as u64, EXTENT_BYTES);
     }
 }

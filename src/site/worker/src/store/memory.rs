@@ -26,13 +26,13 @@ impl MemoryStore {
     }
 
     /// Applies a batch, if there is one.
-    pub fn take(&mut self, batch: Option<Batch>) {
+    pub fn apply_batch(&mut self, batch: Option<Batch>) {
         let Some(batch) = batch else { return };
-        batch.lists.iter().flatten().for_each(|op| self.carry_out(batch.number, op));
+        batch.lists.iter().flatten().for_each(|op| self.apply_op(batch.number, op));
     }
 
     /// Applies one operation.
-    pub fn carry_out(&mut self, lab: u32, op: &StoreOp) {
+    pub fn apply_op(&mut self, lab: u32, op: &StoreOp) {
         match op {
             StoreOp::Chunk { hash, data } => {
                 self.written_bytes += data.len() as u64;
@@ -43,15 +43,17 @@ impl MemoryStore {
                 self.written_bytes += data.len() as u64;
                 self.blocks.insert((lab, *number), data.clone());
             }
-            StoreOp::DropBlocks { before } => self.blocks.retain(|(of, number), _| *of != lab || number >= before),
+            StoreOp::DropBlocks { before } => {
+                self.blocks.retain(|(owner, number), _| *owner != lab || number >= before)
+            }
             StoreOp::Record(text) => {
                 self.written_bytes += text.len() as u64;
                 self.labs.insert(lab, text.clone());
             }
             StoreOp::DropLab(LabKey::Number(other)) => {
                 self.labs.remove(other);
-                self.chunks.retain(|(of, _), _| of != other);
-                self.blocks.retain(|(of, _), _| of != other);
+                self.chunks.retain(|(owner, _), _| owner != other);
+                self.blocks.retain(|(owner, _), _| owner != other);
             }
             StoreOp::DropLab(LabKey::First(_)) => {}
             StoreOp::Put { key, value } => drop(self.values.insert(key.clone(), value.clone())),
@@ -69,15 +71,15 @@ impl MemoryStore {
         else {
             return Err(Unreadable::Record("of format 1".to_owned()));
         };
-        let mut assembly = LabAssembler::new(&text)?;
-        let of = |key: u32| key == number;
-        self.chunks.iter().filter(|((key, _), _)| of(*key)).for_each(|(_, data)| assembly.chunk(data.clone()));
-        let (from, to) = assembly.blocks();
+        let mut assembler = LabAssembler::new(&text)?;
+        let is_own = |key: u32| key == number;
+        self.chunks.iter().filter(|((key, _), _)| is_own(*key)).for_each(|(_, data)| assembler.chunk(data.clone()));
+        let (from, to) = assembler.blocks();
         for at in from..to {
-            assembly.block(self.blocks.get(&(number, at)).ok_or(Unreadable::Entry)?)?;
+            assembler.block(self.blocks.get(&(number, at)).ok_or(Unreadable::Entry)?)?;
         }
-        let chunks: BTreeSet<u128> = assembly.chunks();
-        let place = StorageSlot { chunks, next_block: to, ..StorageSlot::fresh(number, lab) };
-        Ok((place, assembly.finish()?))
+        let chunks: BTreeSet<u128> = assembler.chunks();
+        let slot = StorageSlot { chunks, next_block: to, ..StorageSlot::fresh(number, lab) };
+        Ok((slot, assembler.finish()?))
     }
 }

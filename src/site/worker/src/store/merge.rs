@@ -41,22 +41,24 @@ pub fn merge(changes: Vec<HostChange>) -> Vec<HostChange> {
     merged.into_iter().flatten().collect()
 }
 
-/// Merges `then` into the preceding write `before`. Returns `false` if they cannot be combined.
-fn join(before: &mut DiskChange, then: &DiskChange) -> bool {
+/// Merges `next` into the preceding write `before`. Returns `false` if they cannot be combined.
+fn join(before: &mut DiskChange, next: &DiskChange) -> bool {
     let DiskChange::Written { start, extents, tail, .. } = before else { return false };
-    let DiskChange::Written { start: later, extents: more, tail: rest, .. } = then else { return false };
-    if later <= start {
-        (*start, *extents, *tail) = (*later, more.clone(), rest.clone());
+    let DiskChange::Written { start: next_start, extents: next_extents, tail: next_tail, .. } = next else {
+        return false;
+    };
+    if next_start <= start {
+        (*start, *extents, *tail) = (*next_start, next_extents.clone(), next_tail.clone());
         return true;
     }
-    let full = *start + extents.len() as u64 * EXTENT_BYTES;
-    let Some(stays) = later.checked_sub(full) else { return false };
-    let stays = tail.slice(..tail.len().min(stays as usize));
-    if more.is_empty() {
-        *tail = joined(&stays, rest);
-    } else if stays.is_empty() {
-        extents.extend::<Vec<Extent>>(more.clone());
-        *tail = rest.clone();
+    let tail_start = *start + extents.len() as u64 * EXTENT_BYTES;
+    let Some(retained) = next_start.checked_sub(tail_start) else { return false };
+    let retained = tail.slice(..tail.len().min(retained as usize));
+    if next_extents.is_empty() {
+        *tail = joined(&retained, next_tail);
+    } else if retained.is_empty() {
+        extents.extend::<Vec<Extent>>(next_extents.clone());
+        *tail = next_tail.clone();
     } else {
         return false;
     }
@@ -82,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_there_afterwards_stays_the_same() {
+    fn merged_changes_give_the_same_files() {
         for seed in 0..60 {
             let mut rng = Rng::new(seed);
             let mut disk = Disk::default();
@@ -107,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn a_log_that_grew_often_is_written_once() {
+    fn many_appends_to_a_log_merge_into_one_write() {
         let mut disk = Disk::default();
         disk.track_changes();
         for _ in 0..100 {

@@ -86,9 +86,9 @@ pub struct LabRecord {
 
 impl LabRecord {
     /// Creates a record with a single state.
-    pub fn new(lab: &str, saved_ms: i64, bytes: u64, moment: SavePoint) -> LabRecord {
+    pub fn new(lab: &str, saved_ms: i64, bytes: u64, save_point: SavePoint) -> LabRecord {
         let (lab, release) = (lab.to_owned(), ENGINE_VERSION.to_owned());
-        LabRecord { format: FORMAT, release, lab, aside: None, saved_ms, bytes, moments: vec![moment] }
+        LabRecord { format: FORMAT, release, lab, aside: None, saved_ms, bytes, moments: vec![save_point] }
     }
 
     /// Serializes the record.
@@ -106,7 +106,8 @@ impl LabRecord {
         if let Some(format) = value["format"].as_u64().filter(|format| *format > u64::from(FORMAT)) {
             return Err(Unreadable::Newer(format));
         }
-        let config = value["moments"].as_array().and_then(|all| all.last()).map(|moment| moment["config"].clone());
+        let config =
+            value["moments"].as_array().and_then(|all| all.last()).map(|save_point| save_point["config"].clone());
         let config = config.ok_or_else(|| Unreadable::Record(msg!(error_lab_no_state).to_owned()))?;
         let config: LabConfig = serde_json::from_value(config).map_err(|e| Unreadable::Cluster(e.to_string()))?;
         config.check().map_err(|e| Unreadable::Cluster(e.to_string()))?;
@@ -173,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn a_record_comes_back() {
+    fn a_record_round_trips() {
         assert_eq!(LabRecord::present(&record().to_text()).unwrap(), record().moments[0]);
     }
 
@@ -199,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn what_this_release_cant_open_is_told_and_loses_nothing() {
+    fn an_unreadable_record_gives_a_reason_and_is_set_aside_without_loss() {
         let text = record().to_text();
         let cases = [
             ("{", "metadata is damaged"),

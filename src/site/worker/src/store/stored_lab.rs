@@ -25,7 +25,7 @@ pub struct StoredLab {
 #[derive(Debug)]
 pub struct LabAssembler {
     lab: String,
-    moment: SavePoint,
+    save_point: SavePoint,
     chunks: Chunks,
     disks: DiskContents,
     next_block: u64,
@@ -37,9 +37,15 @@ impl LabAssembler {
     /// # Errors
     /// Fails if this release cannot open the record.
     pub fn new(record: &str) -> Result<LabAssembler, Unreadable> {
-        let moment = LabRecord::present(record)?;
+        let save_point = LabRecord::present(record)?;
         let lab = Summary::parse(record).lab;
-        Ok(LabAssembler { lab, next_block: moment.from, moment, chunks: Chunks::new(), disks: DiskContents::new() })
+        Ok(LabAssembler {
+            lab,
+            next_block: save_point.from,
+            save_point,
+            chunks: Chunks::new(),
+            disks: DiskContents::new(),
+        })
     }
 
     /// The id of its lesson, or `sandbox`.
@@ -49,7 +55,7 @@ impl LabAssembler {
 
     /// The half-open range of block numbers that it needs.
     pub fn blocks(&self) -> (u64, u64) {
-        (self.moment.from, self.moment.to)
+        (self.save_point.from, self.save_point.to)
     }
 
     /// Adds a chunk. Its bytes are shared with identical extents in other files and labs.
@@ -79,9 +85,9 @@ impl LabAssembler {
     /// # Errors
     /// Fails if a block is missing.
     pub fn finish(self) -> Result<StoredLab, Unreadable> {
-        if self.next_block != self.moment.to {
+        if self.next_block != self.save_point.to {
             return Err(Unreadable::Entry);
         }
-        Ok(StoredLab { meta: self.moment.meta, disks: self.disks })
+        Ok(StoredLab { meta: self.save_point.meta, disks: self.disks })
     }
 }

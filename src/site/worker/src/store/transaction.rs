@@ -13,9 +13,9 @@ use web_sys::{DomException, IdbTransaction};
 
 use super::StoreError;
 
-/// Waits for a transaction to commit or roll back. `asked` is the result of issuing its requests; an error there aborts
+/// Waits for a transaction to commit or roll back. `issued` is the result of issuing its requests; an error there aborts
 /// it.
-pub async fn end(transaction: Transaction, asked: Result<(), idb::Error>) -> Result<(), StoreError> {
+pub async fn finish(transaction: Transaction, issued: Result<(), idb::Error>) -> Result<(), StoreError> {
     let inner = IdbTransaction::from(transaction);
     // Install the handlers before the transaction can end. `abort` also fires for failed requests and for a quota
     // error at commit.
@@ -23,11 +23,11 @@ pub async fn end(transaction: Transaction, asked: Result<(), idb::Error>) -> Res
         inner.set_oncomplete(Some(&resolve));
         inner.set_onabort(Some(&reject));
     });
-    let sent = match asked {
+    let sent = match issued {
         // A dropped transaction would commit partially. If the abort fails, the transaction has already ended.
         Err(error) => {
             drop(inner.abort());
-            Err(typed(error))
+            Err(store_error(error))
         }
         Ok(()) => Ok(()),
     };
@@ -41,7 +41,7 @@ pub async fn end(transaction: Transaction, asked: Result<(), idb::Error>) -> Res
 }
 
 /// Converts an `idb` error, using the browser's exception inside it if there is one.
-pub fn typed(error: idb::Error) -> StoreError {
+pub fn store_error(error: idb::Error) -> StoreError {
     use idb::Error as E;
     let exception = match &error {
         E::DomException(exception) => Some(exception.clone()),

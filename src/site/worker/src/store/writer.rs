@@ -19,9 +19,9 @@ use super::{
 /// The maximum size of the chunks in one transaction, in bytes.
 const MAX_CHUNK_BYTES: u64 = 4 << 20;
 /// The blocks are compacted once they exceed twice the size of the last compacted set by this many bytes.
-const SPARE_BYTES: u64 = 256 << 10;
+const COMPACTION_SLACK_BYTES: u64 = 256 << 10;
 /// The number of chunks below which unused ones are not worth searching for.
-const FEW_CHUNKS: usize = 128;
+const MIN_CHUNKS_TO_COLLECT: usize = 128;
 
 /// The location of a lab in the store, and the lab that it replaces.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,7 +57,7 @@ pub struct Batch {
 /// Tracks what the store has of a lab and produces the batches that update it.
 #[derive(Clone, Debug)]
 pub struct LabWriter {
-    place: StorageSlot,
+    slot: StorageSlot,
     /// The first block of the current state, or `None` if the next batch must store everything.
     base: Option<u64>,
     base_bytes: u64,
@@ -66,13 +66,13 @@ pub struct LabWriter {
 
 impl LabWriter {
     /// Creates a tracker whose first batch stores the full state.
-    pub fn new(place: StorageSlot) -> LabWriter {
-        LabWriter { place, base: None, base_bytes: 0, block_bytes: 0 }
+    pub fn new(slot: StorageSlot) -> LabWriter {
+        LabWriter { slot, base: None, base_bytes: 0, block_bytes: 0 }
     }
 
     /// The lab's location in the store.
-    pub fn place(&self) -> &StorageSlot {
-        &self.place
+    pub fn slot(&self) -> &StorageSlot {
+        &self.slot
     }
 
     /// Reports operations that will never be applied, so that the next batch stores the full state. `emptied` means
@@ -81,13 +81,13 @@ impl LabWriter {
         self.base = None;
         for op in lost {
             match op {
-                StoreOp::Chunk { hash, .. } => drop(self.place.chunks.remove(hash)),
-                StoreOp::DropLab(other) => self.place.replaces = Some(other.clone()),
+                StoreOp::Chunk { hash, .. } => drop(self.slot.chunks.remove(hash)),
+                StoreOp::DropLab(other) => self.slot.replaces = Some(other.clone()),
                 _ => {}
             }
         }
         if emptied {
-            self.place.chunks.clear();
+            self.slot.chunks.clear();
         }
     }
 
@@ -106,22 +106,22 @@ impl LabWriter {
             None => self.write_all(&lab.disk_contents(), &mut lists),
         };
         self.base = Some(base);
-        let moment = SavePoint { from: base, to: self.place.next_block, meta };
+        let save_point = SavePoint { from: base, to: self.slot.next_block, meta };
         let bytes = lab.disk_bytes();
-        let record = LabRecord::new(&self.place.lab, saved_ms, bytes, moment).to_text();
+        let record = LabRecord::new(&self.slot.lab, saved_ms, bytes, save_point).to_text();
         lists.last_mut()?.push(StoreOp::Record(record));
-        Some(Batch { number: self.place.number, lists })
+        Some(Batch { number: self.slot.number, lists })
     }
 
     /// Whether the blocks should be compacted and unused chunks deleted.
     fn needs_compaction(&self, lab: &Lab, changes: &[HostChange]) -> bool {
-        if self.block_bytes > SPARE_BYTES + 2 * self.base_bytes {
+        if self.block_bytes > COMPACTION_SLACK_BYTES + 2 * self.base_bytes {
             return true;
         }
         let removed = changes.iter().any(|(_, change)| matches!(change, DiskChange::Removed { .. }));
         removed
-            && self.place.chunks.len() > FEW_CHUNKS
-            && hashes(&lab.disk_contents()).len() < self.place.chunks.len() / 2
+            && self.slot.chunks.len() > MIN_CHUNKS_TO_COLLECT
+            && hashes(&lab.disk_contents()).len() < self.slot.chunks.len() / 2
     }
 
     fn append(&mut self, changes: &[HostChange], lists: &mut Vec<Vec<StoreOp>>) {
@@ -135,7 +135,7 @@ impl LabWriter {
 
     /// Writes the full state as a new set of blocks and returns the first block's number.
     fn write_all(&mut self, disks: &DiskContents, lists: &mut Vec<Vec<StoreOp>>) -> u64 {
-        let base = self.place.next_block;
+        let base = self.slot.next_block;
         let files = || disks.iter().flat_map(|(host, files)| files.iter().map(move |(path, file)| (host, path, file)));
         self.store_chunks(files().flat_map(|(_, _, file)| file.extents()), lists);
         let written = |(host, path, file): (&String, &std::sync::Arc<str>, &Content)| {
@@ -146,14 +146,14 @@ impl LabWriter {
         self.store_blocks(&files().map(written).collect::<Vec<_>>(), lists);
         self.base_bytes = self.block_bytes;
         let needed = hashes(disks);
-        let unneeded: Vec<u128> = self.place.chunks.difference(&needed).copied().collect();
-        self.place.chunks = needed;
+        let unneeded: Vec<u128> = self.slot.chunks.difference(&needed).copied().collect();
+        self.slot.chunks = needed;
         if let Some(last) = lists.last_mut() {
             last.push(StoreOp::DropBlocks { before: base });
             if !unneeded.is_empty() {
                 last.push(StoreOp::DropChunks(unneeded));
             }
-            last.extend(self.place.replaces.take().map(StoreOp::DropLab));
+            last.extend(self.slot.replaces.take().map(StoreOp::DropLab));
         }
         base
     }
@@ -162,7 +162,7 @@ impl LabWriter {
     fn store_chunks<'a>(&mut self, extents: impl Iterator<Item = &'a Extent>, lists: &mut Vec<Vec<StoreOp>>) {
         let mut list = Vec::new();
         for extent in extents {
-            if self.place.chunks.insert(extent.hash()) {
+            if self.slot.chunks.insert(extent.hash()) {
                 list.push(StoreOp::Chunk { hash: extent.hash(), data: extent.bytes().clone() });
             }
             if list.len() as u64 * EXTENT_BYTES >= MAX_CHUNK_BYTES {
@@ -176,8 +176,8 @@ impl LabWriter {
         let Some(list) = lists.last_mut() else { return };
         for data in entry::encode(changes) {
             self.block_bytes += data.len() as u64;
-            list.push(StoreOp::Block { number: self.place.next_block, data });
-            self.place.next_block += 1;
+            list.push(StoreOp::Block { number: self.slot.next_block, data });
+            self.slot.next_block += 1;
         }
     }
 }

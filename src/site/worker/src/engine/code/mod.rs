@@ -32,9 +32,9 @@ pub(super) struct CodeState {
     workspace: Workspace,
     /// The name and first text of each of the lesson's files.
     starters: Vec<(String, String)>,
-    /// The next state of the Code view takes it.
+    /// The file to select, until it is sent with the Code view's next state.
     selection: Option<Selection>,
-    /// The step in which the restored editor was open, until the window has been told.
+    /// The step in which the restored editor was open, until the window has been notified.
     restored_step: Option<u32>,
     /// The tabs of a challenge, as the window has them.
     pub(super) last_tabs: Option<ottla_view::messages::FileTabs>,
@@ -76,19 +76,19 @@ impl Engine {
 
     /// The stored form of the source files, if they are those of `lab`.
     pub fn stored_code(&mut self, lab: &str) -> Option<String> {
-        self.follow_disk();
+        self.sync_workspace();
         (self.code.lab.as_deref() == Some(lab)).then(|| self.code.workspace.to_stored())
     }
 
     /// Whether the source files have changed since they were stored.
     pub fn has_unstored_code(&self) -> bool {
-        self.keeper.is_some() && self.code.workspace.is_changed
+        self.lab_writer.is_some() && self.code.workspace.is_changed
     }
 
     /// The write that brings the stored source files up to date.
     pub(super) fn take_code_op(&mut self) -> Option<StoreOp> {
-        self.follow_disk();
-        let key = code_key(&self.keeper.as_ref()?.place().lab);
+        self.sync_workspace();
+        let key = code_key(&self.lab_writer.as_ref()?.slot().lab);
         let workspace = &mut self.code.workspace;
         std::mem::take(&mut workspace.is_changed).then(|| StoreOp::Put { key, value: workspace.to_stored() })
     }
@@ -96,9 +96,9 @@ impl Engine {
     pub(super) fn handle_code(&mut self, request: &CodeRequest) -> Vec<WorkerUpdate> {
         match request {
             CodeRequest::CodeQuery { id, query } => {
-                let (response, mut all) = query::answer(self, query);
-                all.push(CodeUpdate::CodeResponse { id: *id, response: Some(response) }.into());
-                all
+                let (response, mut updates) = query::answer(self, query);
+                updates.push(CodeUpdate::CodeResponse { id: *id, response: Some(response) }.into());
+                updates
             }
             CodeRequest::Starters(starters) => {
                 let names = self.lesson_files();
@@ -124,9 +124,9 @@ impl Engine {
     }
 
     /// Lets the workspace adopt what terminals have changed at the newest moment of the open run.
-    pub(super) fn follow_disk(&mut self) {
+    pub(super) fn sync_workspace(&mut self) {
         let names = self.lesson_files();
-        let lab = self.times.newest().map_or(&self.lab, |newest| &newest.lab);
+        let lab = self.history.newest().map_or(&self.lab, |newest| &newest.lab);
         self.code.workspace.follow(lab, &names);
     }
 
@@ -139,22 +139,22 @@ impl Engine {
     /// Gives the lesson the learner's latest text, which may not be on the disk yet.
     pub(super) fn share_drafts(&mut self) {
         if self.session.as_ref().is_some_and(|session| !session.lesson().files.is_empty()) {
-            self.follow_disk();
+            self.sync_workspace();
             self.session.iter_mut().for_each(|session| session.set_drafts(self.code.workspace.texts()));
         }
     }
 
     /// The lesson's verdict after the code or a test result has changed.
     fn code_verdict(&mut self) -> Vec<WorkerUpdate> {
-        let mut all = self.goals();
-        all.extend(self.progress());
-        all
+        let mut updates = self.goals();
+        updates.extend(self.progress());
+        updates
     }
 
     /// Like [`Engine::write_drafts`], but does nothing while all files are as the lesson gave them.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(crate) fn write_edits(&mut self) {
-        self.follow_disk();
+        self.sync_workspace();
         let is_starter = |draft| self.code.starters.iter().any(|(name, text)| (name.as_str(), text.as_str()) == draft);
         if !self.code.workspace.drafts().all(is_starter) {
             self.write_drafts();
@@ -164,10 +164,10 @@ impl Engine {
     /// Writes what was typed in the editor to the disk, at the newest moment of the open run. Each file is one input.
     pub fn write_drafts(&mut self) {
         // An input would make a recorded run diverge from its journal.
-        if !self.times.is_away() && self.playback.next_at().is_some() {
+        if !self.history.is_rewound() && self.playback.next_at().is_some() {
             return;
         }
-        self.follow_disk();
+        self.sync_workspace();
         let drafts: Vec<(String, String)> =
             self.code.workspace.drafts().map(|(path, text)| (path.to_owned(), text.to_owned())).collect();
         for (path, text) in drafts {
@@ -175,7 +175,7 @@ impl Engine {
                 self.apply_at_newest(&input);
             }
         }
-        self.follow_disk();
+        self.sync_workspace();
     }
 }
 

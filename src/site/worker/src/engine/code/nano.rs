@@ -21,7 +21,7 @@ pub(super) enum Exit {
     /// The learner saved the file.
     Saved,
     /// The learner closed its tab, or entered another command.
-    Left,
+    Closed,
 }
 
 /// The waiting processes, oldest first. A suspended one cannot take an answer.
@@ -59,7 +59,7 @@ impl Nano<'_> {
             _ if is_changed => LabInput::Edited { pid: self.pid, text },
             (Exit::Saved, _) if is_new => LabInput::Edited { pid: self.pid, text: Some(String::new()) },
             // The commands that follow expect an edited file, so they are cancelled.
-            (Exit::Left, Some(terminal)) if self.has_followers(lab) => LabInput::Interrupt { terminal },
+            (Exit::Closed, Some(terminal)) if self.has_followers(lab) => LabInput::Interrupt { terminal },
             _ => LabInput::Edited { pid: self.pid, text: None },
         }
     }

@@ -68,7 +68,7 @@ pub(super) fn answer(engine: &mut Engine, query: &str) -> (String, Vec<WorkerUpd
             if discards {
                 engine.remove_tab(&path);
             }
-            updates = engine.save(&path, Exit::Left);
+            updates = engine.save(&path, Exit::Closed);
             check_saved(engine, &path).inspect(|_| engine.remove_tab(&path))
         }
         Ok(Query::CloseEditor) => {

@@ -118,7 +118,7 @@ pub(super) fn to_json(engine: &mut Engine, known_digest: &str) -> String {
     let state = State {
         lab: code.lab.as_deref(),
         lesson: session.map(|session| session.lesson().id.as_str()),
-        is_stored: engine.keeper.is_some(),
+        is_stored: engine.lab_writer.is_some(),
         max_bytes: MAX_EDITED_BYTES,
         max_tab_bytes: text_file::MAX_TAB_BYTES,
         tabs: workspace.tabs.open.iter().map(|tab| tab.path.as_str()).collect(),
@@ -129,7 +129,7 @@ pub(super) fn to_json(engine: &mut Engine, known_digest: &str) -> String {
         files,
         unwritable: unwritable.map(|(path, _)| path).collect(),
         is_at_home: (0..engine.terminals).all(|terminal| engine.lab.working_directory(terminal).is_empty()),
-        is_paused: !shown.clock.is_playing() || shown.waits.is_some(),
+        is_paused: !shown.clock.is_playing() || shown.pause_reason.is_some(),
         now_us: shown.lab.now().as_micros(),
         programs: programs(&shown.lab, workspace),
         exits: exits(&shown.lab, workspace),

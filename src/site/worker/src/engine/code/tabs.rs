@@ -8,7 +8,7 @@ use super::{
     nano::{self, Exit, Nano},
     text_file,
 };
-use crate::engine::AT_ONCE;
+use crate::engine::FORCE_UPDATE_US;
 use ottla_lab::{Lab, MAX_EDITED_FILES};
 use ottla_view::{
     LabInput,
@@ -78,21 +78,21 @@ impl Engine {
                 self.file_tabs_update().into_iter().collect()
             }
             EditorRequest::CloseTab { path } => {
-                let mut all = self.save(path, Exit::Left);
+                let mut updates = self.save(path, Exit::Closed);
                 if self.code.workspace.draft(path).is_none() {
                     self.remove_tab(path);
                 }
-                all.extend(self.file_tabs_update());
-                all
+                updates.extend(self.file_tabs_update());
+                updates
             }
             &EditorRequest::LeaveEditor { terminal } => {
-                let is_there = |nano: &Nano<'_>| nano.terminal == Some(terminal);
-                if !nano::waiting(&self.lab).any(|nano| is_there(&nano)) {
+                let is_in_terminal = |nano: &Nano<'_>| nano.terminal == Some(terminal);
+                if !nano::waiting(&self.lab).any(|nano| is_in_terminal(&nano)) {
                     return Vec::new();
                 }
-                let mut all = self.begin_run();
-                all.extend(self.end_nano(is_there, Exit::Left));
-                all
+                let mut updates = self.branch_if_rewound();
+                updates.extend(self.end_nano(is_in_terminal, Exit::Closed));
+                updates
             }
             _ => Vec::new(),
         }
@@ -101,15 +101,15 @@ impl Engine {
     /// Opens a tab for each of these `nano` processes, and reports the editor of a lab that was restored.
     pub(in crate::engine) fn editor_updates(&mut self, started: &[u32]) -> Vec<WorkerUpdate> {
         let restored = self.code.restored_step.take().map(|step| EditorUpdate::EditorRestored { step });
-        let mut all: Vec<WorkerUpdate> = restored.into_iter().map(WorkerUpdate::from).collect();
+        let mut updates: Vec<WorkerUpdate> = restored.into_iter().map(WorkerUpdate::from).collect();
         for pid in started {
             let path = nano::waiting(&self.lab).find(|nano| nano.pid == *pid).map(|nano| nano.path.to_owned());
             let Some(path) = path else { continue };
             self.open_tab(&path, self.open_step(), true);
-            all.push(EditorUpdate::EditorStarted(path).into());
+            updates.push(EditorUpdate::EditorStarted(path).into());
         }
-        all.extend(self.file_tabs_update());
-        all
+        updates.extend(self.file_tabs_update());
+        updates
     }
 
     /// Continues with the stored tabs. A new lab has other files, so it starts without any.
@@ -135,7 +135,7 @@ impl Engine {
 
     /// Shows a file. A source file already has a tab.
     pub(super) fn open_tab(&mut self, path: &str, step: u32, takes_focus: bool) {
-        self.follow_disk();
+        self.sync_workspace();
         let is_new_source = self.is_source(path) && text_file::is_missing(self.newest(), path);
         let is_writable = check_write(self.newest(), path, "").is_ok();
         let workspace = &mut self.code.workspace;
@@ -169,18 +169,18 @@ impl Engine {
             tab.draft = Some(text);
             (workspace.tabs.shown, workspace.is_changed) = (Some(Shown { path: path.to_owned(), step }), true);
         }
-        self.follow_disk();
+        self.sync_workspace();
     }
 
     /// Writes a file to the disk, through the `nano` that waits for it if there is one.
     pub(super) fn save(&mut self, path: &str, exit: Exit) -> Vec<WorkerUpdate> {
-        let mut all = self.end_nano(|nano| nano.path == path, exit);
+        let mut updates = self.end_nano(|nano| nano.path == path, exit);
         let is_new = exit == Exit::Saved && text_file::is_missing(self.newest(), path);
         let text = self.code.workspace.draft(path).or(is_new.then_some(""));
         if let Some(upload) = text.and_then(|text| super::upload(self.newest(), path, text)) {
-            all.extend(self.apply_for_editor(&upload));
+            updates.extend(self.apply_for_editor(&upload));
         }
-        all
+        updates
     }
 
     /// Removes a tab, with any text that is not saved.
@@ -195,14 +195,14 @@ impl Engine {
 
     /// Saves every tab and ends every `nano`, because the editor closes.
     pub(super) fn save_all(&mut self) -> Vec<WorkerUpdate> {
-        let mut all = self.end_nano(|_| true, Exit::Left);
+        let mut updates = self.end_nano(|_| true, Exit::Closed);
         let paths: Vec<String> = self.code.workspace.tabs.open.iter().map(|tab| tab.path.clone()).collect();
-        paths.iter().for_each(|path| all.extend(self.save(path, Exit::Left)));
-        all
+        paths.iter().for_each(|path| updates.extend(self.save(path, Exit::Closed)));
+        updates
     }
 
     fn end_nano(&mut self, is_wanted: impl Fn(&Nano<'_>) -> bool, exit: Exit) -> Vec<WorkerUpdate> {
-        self.follow_disk();
+        self.sync_workspace();
         let (lab, workspace) = (self.newest(), &self.code.workspace);
         let answer = |nano: Nano<'_>| nano.answer(lab, workspace.draft(nano.path), exit);
         let inputs: Vec<LabInput> = nano::waiting(lab).filter(is_wanted).map(answer).collect();
@@ -211,14 +211,14 @@ impl Engine {
 
     /// Applies an input at the newest moment of the open run, and lets it take effect even while time is paused.
     fn apply_for_editor(&mut self, input: &LabInput) -> Vec<WorkerUpdate> {
-        let is_shown = !self.times.is_away() && self.code.test_run.is_none();
-        if !self.times.is_away() {
-            self.playback.leave();
+        let is_shown = !self.history.is_rewound() && self.code.test_run.is_none();
+        if !self.history.is_rewound() {
+            self.playback.stop();
             self.auto_pause.stepped(input, self.lab.now());
         }
         self.apply_at_newest(input);
         self.settle_newest();
-        self.follow_disk();
-        if is_shown { self.news(AT_ONCE) } else { Vec::new() }
+        self.sync_workspace();
+        if is_shown { self.collect_updates(FORCE_UPDATE_US) } else { Vec::new() }
     }
 }

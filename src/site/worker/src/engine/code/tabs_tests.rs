@@ -1,7 +1,7 @@
 //! Tests of the tabs that `nano` and a lesson's step open.
 
 use super::{
-    tests::{ask, edit, files, open, run, state, uploads},
+    tests::{edit, files, open, run, send_query, state, uploads},
     text_file::MAX_TAB_BYTES,
     *,
 };
@@ -9,11 +9,11 @@ use ottla_view::messages::{EditorRequest, EditorUpdate, HistoryRequest, LessonRe
 use serde_json::{Value, json};
 
 fn save(engine: &mut Engine, path: &str) -> Value {
-    ask(engine, &json!({ "save": { "path": path } }))["error"].take()
+    send_query(engine, &json!({ "save": { "path": path } }))["error"].take()
 }
 
 fn close(engine: &mut Engine, path: &str, discards: bool) -> Value {
-    ask(engine, &json!({ "close_tab": { "path": path, "discards": discards } }))["error"].take()
+    send_query(engine, &json!({ "close_tab": { "path": path, "discards": discards } }))["error"].take()
 }
 
 fn open_tab(engine: &mut Engine, path: &str) {
@@ -97,7 +97,7 @@ fn files_that_cannot_be_edited_or_saved_lose_nothing() {
     assert_eq!(edit(&mut engine, "d", &"x".repeat(MAX_TAB_BYTES + 1)), "too_large");
     edit(&mut engine, "d", "typed");
     assert_eq!(close(&mut engine, "d", false), "unwritable");
-    assert_eq!(ask(&mut engine, &json!("close_editor"))["error"], "unwritable");
+    assert_eq!(send_query(&mut engine, &json!("close_editor"))["error"], "unwritable");
     assert_eq!(files(&mut engine), ["d=typed"]);
     assert_eq!(close(&mut engine, "d", true), Value::Null);
 }
@@ -167,7 +167,7 @@ fn saving_in_the_history_does_not_branch_and_the_run_replays() {
     engine.handle_request(&HistoryRequest::Visit { at_us: start_us }.into());
     edit(&mut engine, "a", "typed");
     assert_eq!(save(&mut engine, "a"), Value::Null);
-    assert!(engine.times.is_away());
+    assert!(engine.history.is_rewound());
     let replayed = Lab::replay(&engine.newest().journal()).unwrap();
     assert_eq!(text_file::raw(&replayed, "a").as_deref(), Some("typed"));
 }

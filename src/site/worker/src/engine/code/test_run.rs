@@ -2,7 +2,7 @@
 //! learner's run waits unchanged.
 
 use super::Engine;
-use crate::engine::{AT_ONCE, history::Player, link::play};
+use crate::engine::{FORCE_UPDATE_US, history::Player, link::replay_from_start};
 use ottla_lab::LabJournal;
 use ottla_view::messages::{
     ClockRequest, CodeUpdate, EditorRequest, HistoryUpdate, LessonRequest, LessonUpdate, WorkerRequest, WorkerUpdate,
@@ -21,14 +21,14 @@ pub(super) fn open(own: &mut Engine) -> Option<Vec<WorkerUpdate>> {
     let failure = report.failure.as_ref()?;
     let journal = LabJournal::parse(&failure.journal).ok()?;
     let end = journal.entries.last().map_or(Time::ZERO, |last| last.at);
-    let (engine, player) = play(journal, end).ok()?;
-    let mut all = own.show_test_run(failure.seed, engine, player);
+    let (engine, player) = replay_from_start(journal, end).ok()?;
+    let mut updates = own.show_test_run(failure.seed, engine, player);
     own.update_sessions(|session| session.record_run_opened(&report));
     // The page saves a verdict only if it arrives before the rewind.
     own.last_status = None;
-    all.extend(own.code_verdict());
-    all.extend(own.test_engine()?.visit(failure.at_us));
-    Some(all)
+    updates.extend(own.code_verdict());
+    updates.extend(own.test_engine()?.visit(failure.at_us));
+    Some(updates)
 }
 
 impl Engine {
@@ -41,21 +41,21 @@ impl Engine {
     ) -> Vec<WorkerUpdate> {
         let events =
             player.take_resume_messages().into_iter().filter(|update| matches!(update, WorkerUpdate::Cluster(_)));
-        engine.was_played(player);
-        let mut all = self.return_to_own_run();
-        all.push(CodeUpdate::TestRun(Some(number)).into());
-        all.extend(engine.all_updates());
-        all.extend(events);
+        engine.adopt_replay(player);
+        let mut updates = self.return_to_own_run();
+        updates.push(CodeUpdate::TestRun(Some(number)).into());
+        updates.extend(engine.all_updates());
+        updates.extend(events);
         self.code.test_run = Some(TestRun { engine: Box::new(engine) });
-        all
+        updates
     }
 
     /// Shows the newest moment of the learner's own run.
     pub(in crate::engine) fn return_to_own_run(&mut self) -> Vec<WorkerUpdate> {
-        let mut all = self.close_test_run();
-        all.extend(self.leave_what_if());
-        all.extend(self.return_to_present());
-        all
+        let mut updates = self.close_test_run();
+        updates.extend(self.leave_what_if());
+        updates.extend(self.return_to_present());
+        updates
     }
 
     /// The engine of the test run, while that is shown.
@@ -89,14 +89,14 @@ impl Engine {
                 Some(self.progress())
             }
             WorkerRequest::Lesson(_) | WorkerRequest::Attempt(_) => {
-                let mut all = self.close_test_run();
-                all.retain(|update| !matches!(update, WorkerUpdate::Lesson(LessonUpdate::Progress(_))));
-                all.extend(self.respond(request));
-                Some(all)
+                let mut updates = self.close_test_run();
+                updates.retain(|update| !matches!(update, WorkerUpdate::Lesson(LessonUpdate::Progress(_))));
+                updates.extend(self.respond(request));
+                Some(updates)
             }
             _ => {
                 if let WorkerRequest::Clock(ClockRequest::Hidden(hidden)) = request {
-                    self.clock.rest(*hidden);
+                    self.clock.set_hidden(*hidden);
                 }
                 Some(engine.respond(request))
             }
@@ -106,21 +106,21 @@ impl Engine {
     /// Returns to the learner's own run.
     pub(super) fn close_test_run(&mut self) -> Vec<WorkerUpdate> {
         let Some(mut run) = self.code.test_run.take() else { return Vec::new() };
-        let mut all: Vec<WorkerUpdate> = run.engine.leave_what_if().into_iter().collect();
-        all.push(CodeUpdate::TestRun(None).into());
-        all.extend(self.all_updates());
-        all
+        let mut updates: Vec<WorkerUpdate> = run.engine.leave_what_if().into_iter().collect();
+        updates.push(CodeUpdate::TestRun(None).into());
+        updates.extend(self.all_updates());
+        updates
     }
 
     /// The updates that make a page show this run in place of another.
     fn all_updates(&mut self) -> Vec<WorkerUpdate> {
         self.forget_sent_updates();
-        let mut all = vec![HistoryUpdate::GoesOnWith { terminals: self.terminals }.into()];
-        all.extend(self.screen.messages());
-        all.push(self.journal_message().into());
-        all.extend(self.run_updates());
-        all.push(self.clock_message());
-        all.extend(self.news(AT_ONCE));
-        all
+        let mut updates = vec![HistoryUpdate::GoesOnWith { terminals: self.terminals }.into()];
+        updates.extend(self.screen.messages());
+        updates.push(self.journal_message().into());
+        updates.extend(self.run_updates());
+        updates.push(self.clock_message());
+        updates.extend(self.collect_updates(FORCE_UPDATE_US));
+        updates
     }
 }

@@ -17,7 +17,7 @@ pub(super) fn open(lesson: Option<&str>) -> Engine {
     engine
 }
 
-pub(super) fn ask(engine: &mut Engine, query: &Value) -> Value {
+pub(super) fn send_query(engine: &mut Engine, query: &Value) -> Value {
     match engine.handle_request(&CodeRequest::CodeQuery { id: 1, query: query.to_string() }.into()).pop() {
         Some(Update::Code(CodeUpdate::CodeResponse { response: Some(json), .. })) => json.parse().unwrap(),
         other => panic!("not a response: {other:?}"),
@@ -26,11 +26,11 @@ pub(super) fn ask(engine: &mut Engine, query: &Value) -> Value {
 
 /// Returns why the edit was refused.
 pub(super) fn edit(engine: &mut Engine, path: &str, text: &str) -> Value {
-    ask(engine, &json!({ "edit": { "lab": "lab", "path": path, "text": text } }))["error"].take()
+    send_query(engine, &json!({ "edit": { "lab": "lab", "path": path, "text": text } }))["error"].take()
 }
 
 pub(super) fn state(engine: &mut Engine) -> Value {
-    ask(engine, &json!({ "state": { "digest": "" } }))
+    send_query(engine, &json!({ "state": { "digest": "" } }))
 }
 
 /// Each file as `path=text` or `path=error`.
@@ -95,7 +95,7 @@ fn typing_in_the_past_does_not_branch_and_is_shared() {
     let Some(Update::History(HistoryUpdate::Link(Ok(link)))) = engine.handle_request(&share.into()).pop() else {
         panic!("no link");
     };
-    assert!(engine.times.is_away());
+    assert!(engine.history.is_rewound());
     assert_eq!(files(&mut Engine::open_link(&link).unwrap().0), ["a.py=new\n"]);
     assert!(run(&mut engine, "sleep 0.1; cat a.py").contains("cat a.py"));
     assert_eq!(files(&mut engine), ["a.py=new\n"]);
@@ -104,7 +104,7 @@ fn typing_in_the_past_does_not_branch_and_is_shared() {
 #[test]
 fn restarting_a_step_or_the_lab_keeps_the_code() {
     let (mut engine, mut store) = (open(Some(LESSON)), MemoryStore::default());
-    engine.keep_at(store.fresh(LESSON));
+    engine.start_saving(store.fresh(LESSON));
     let starters = CodeRequest::Starters(vec![("consumer.py".into(), "starter\n".into())]).into();
     engine.handle_request(&starters);
     run(&mut engine, "echo mine >> consumer.py");
@@ -113,7 +113,7 @@ fn restarting_a_step_or_the_lab_keeps_the_code() {
     assert!(run(&mut engine, "cat consumer.py b.py").contains("starter\nmine\ntyped"));
 
     edit(&mut engine, "b.py", "last");
-    store.take(engine.take_batch(0));
+    store.apply_batch(engine.take_batch(0));
     let mut restarted = Engine::open(Some(LESSON), None).unwrap();
     restarted.restore_code("lab", store.values.get(&code_key(LESSON)).map(String::as_str));
     restarted.handle_request(&starters);
@@ -129,7 +129,7 @@ fn invalid_edits_are_refused_and_change_nothing() {
         assert_eq!(edit(&mut engine, path, "x"), "invalid_name", "{path}");
     }
     assert_eq!(
-        ask(&mut engine, &json!({ "edit": { "lab": "other", "path": "a.py", "text": "" } }))["error"],
+        send_query(&mut engine, &json!({ "edit": { "lab": "other", "path": "a.py", "text": "" } }))["error"],
         "other_lab"
     );
     assert_eq!(files(&mut engine), ["a.py=kept\n"]);
@@ -140,16 +140,16 @@ fn a_test_and_its_failing_run_leave_the_own_run_untouched() {
     let mut engine = open(Some(LESSON));
     edit(&mut engine, "consumer.py", "print(1)\n");
     let (hash, entries) = (engine.lab().state_hash(), engine.lab().entries().len());
-    ask(&mut engine, &json!("start_test"));
+    send_query(&mut engine, &json!("start_test"));
     engine.advance_test();
-    ask(&mut engine, &json!("cancel_test"));
+    send_query(&mut engine, &json!("cancel_test"));
     assert!(!engine.is_testing() && state(&mut engine)["report"].is_null());
 
-    ask(&mut engine, &json!("start_test"));
+    send_query(&mut engine, &json!("start_test"));
     while engine.is_testing() {
         engine.advance_test();
     }
-    assert_eq!(ask(&mut engine, &json!("open_test_run"))["error"], Value::Null);
+    assert_eq!(send_query(&mut engine, &json!("open_test_run"))["error"], Value::Null);
     let shown = state(&mut engine);
     assert_eq!((&shown["is_test_run"], &shown["now_us"]), (&json!(true), &shown["report"]["failure"]["at_us"]));
     run(&mut engine, "rm consumer.py");

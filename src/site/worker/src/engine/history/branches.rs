@@ -21,9 +21,9 @@ const MAX_BRANCHES: usize = 6;
 #[derive(Debug, Default)]
 pub(super) struct Branches {
     /// Branches from an earlier page load that have not been replayed yet.
-    asleep: Vec<UnloadedBranch>,
-    all: Vec<LoadedBranch>,
-    next: u32,
+    unloaded: Vec<UnloadedBranch>,
+    loaded: Vec<LoadedBranch>,
+    last_id: u32,
     /// Whether the branches have changed since they were stored.
     changed: bool,
 }
@@ -44,35 +44,35 @@ pub(super) struct LoadedBranch {
     id: u32,
     pub(super) newest: Snapshot,
     pub(super) checkpoints: Checkpoints,
-    pub(super) line: Timeline,
+    pub(super) timeline: Timeline,
 }
 
 impl Branches {
     /// Adds a branch and returns its id.
-    pub(super) fn add(&mut self, mut newest: Snapshot, mut checkpoints: Checkpoints, line: Timeline) -> u32 {
+    pub(super) fn add(&mut self, mut newest: Snapshot, mut checkpoints: Checkpoints, timeline: Timeline) -> u32 {
         newest.lab.stop_tracking_disks();
-        checkpoints.leave();
-        self.next += 1;
+        checkpoints.thin_for_inactive_branch();
+        self.last_id += 1;
         self.changed = true;
-        self.all.push(LoadedBranch { id: self.next, newest, checkpoints, line });
-        if self.asleep.len() + self.all.len() > MAX_BRANCHES {
-            if self.asleep.is_empty() {
-                self.all.remove(0);
+        self.loaded.push(LoadedBranch { id: self.last_id, newest, checkpoints, timeline });
+        if self.unloaded.len() + self.loaded.len() > MAX_BRANCHES {
+            if self.unloaded.is_empty() {
+                self.loaded.remove(0);
             } else {
-                self.asleep.remove(0);
+                self.unloaded.remove(0);
             }
         }
-        self.next
+        self.last_id
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        self.asleep.is_empty() && self.all.is_empty()
+        self.unloaded.is_empty() && self.loaded.is_empty()
     }
 
     /// Loads saved branches, oldest first.
-    pub(super) fn recall(&mut self, runs: Vec<UnloadedBranch>) {
-        self.next = runs.last().map_or(0, |run| run.id);
-        self.asleep = runs;
+    pub(super) fn restore(&mut self, runs: Vec<UnloadedBranch>) {
+        self.last_id = runs.last().map_or(0, |run| run.id);
+        self.unloaded = runs;
     }
 
     /// Makes the next batch write the branches even if they are unchanged.
@@ -82,43 +82,43 @@ impl Branches {
 
     /// The journal of a run, up to its end.
     pub(super) fn journal(&self, id: u32) -> Option<LabJournal> {
-        self.all.iter().find(|other| other.id == id).map(|other| other.newest.lab.journal())
+        self.loaded.iter().find(|branch| branch.id == id).map(|branch| branch.newest.lab.journal())
     }
 
     /// All replayable branches, if they have changed since they were stored.
-    pub(super) fn news(&mut self) -> Option<Vec<UnloadedBranch>> {
+    pub(super) fn take_changed(&mut self) -> Option<Vec<UnloadedBranch>> {
         if !std::mem::take(&mut self.changed) {
             return None;
         }
-        let awake = self.all.iter().filter(|other| !other.newest.lab.starts_from_disks()).map(|other| {
-            let ledger = other.newest.lab.view().ledger;
-            let journal = other.newest.lab.journal();
+        let loaded = self.loaded.iter().filter(|branch| !branch.newest.lab.starts_from_disks()).map(|branch| {
+            let ledger = branch.newest.lab.view().ledger;
+            let journal = branch.newest.lab.journal();
             let (acknowledged, lost) = (ledger.acknowledged, ledger.lost);
-            UnloadedBranch { id: other.id, journal, acknowledged, lost, progress: other.progress() }
+            UnloadedBranch { id: branch.id, journal, acknowledged, lost, progress: branch.progress() }
         });
-        Some(self.asleep.iter().cloned().chain(awake).collect())
+        Some(self.unloaded.iter().cloned().chain(loaded).collect())
     }
 
     /// The journal, end time and progress of a branch that must be replayed before it can be shown from `from` on.
-    pub(super) fn unknown(&self, id: u32, from: Time) -> Option<(LabJournal, Time, LessonProgress)> {
-        if let Some(run) = self.asleep.iter().find(|run| run.id == id) {
+    pub(super) fn needed_replay(&self, id: u32, from: Time) -> Option<(LabJournal, Time, LessonProgress)> {
+        if let Some(run) = self.unloaded.iter().find(|run| run.id == id) {
             return Some((run.journal.clone(), end(&run.journal), run.progress.clone()));
         }
-        let other @ LoadedBranch { newest, checkpoints, .. } = self.all.iter().find(|other| other.id == id)?;
-        let is_known = newest.lab.starts_from_disks() || checkpoints.begin().is_none_or(|begin| begin <= from);
+        let branch @ LoadedBranch { newest, checkpoints, .. } = self.loaded.iter().find(|branch| branch.id == id)?;
+        let is_known = newest.lab.starts_from_disks() || checkpoints.start_time().is_none_or(|begin| begin <= from);
         let entries = newest.lab.entries().to_vec();
-        (!is_known).then(|| (LabJournal { header: newest.lab.header(), entries }, newest.lab.now(), other.progress()))
+        (!is_known).then(|| (LabJournal { header: newest.lab.header(), entries }, newest.lab.now(), branch.progress()))
     }
 
     /// Stores the result of replaying a branch.
-    pub(super) fn wakes(&mut self, id: u32, player: Player) {
-        let Player { moment: newest, mut checkpoints, line, .. } = player;
-        checkpoints.leave();
-        match self.all.iter_mut().find(|other| other.id == id) {
-            Some(other) => (other.checkpoints, other.line) = (checkpoints, line),
+    pub(super) fn set_replayed(&mut self, id: u32, player: Player) {
+        let Player { snapshot: newest, mut checkpoints, timeline, .. } = player;
+        checkpoints.thin_for_inactive_branch();
+        match self.loaded.iter_mut().find(|branch| branch.id == id) {
+            Some(branch) => (branch.checkpoints, branch.timeline) = (checkpoints, timeline),
             None => {
-                self.asleep.retain(|run| run.id != id);
-                self.all.insert(0, LoadedBranch { id, newest, checkpoints, line });
+                self.unloaded.retain(|run| run.id != id);
+                self.loaded.insert(0, LoadedBranch { id, newest, checkpoints, timeline });
             }
         }
     }
@@ -126,23 +126,23 @@ impl Branches {
     /// Removes a branch and returns it if it is in memory.
     pub(super) fn take(&mut self, id: u32) -> Option<LoadedBranch> {
         self.changed = true;
-        self.asleep.retain(|run| run.id != id);
-        let place = self.all.iter().position(|other| other.id == id)?;
-        Some(self.all.remove(place))
+        self.unloaded.retain(|run| run.id != id);
+        let index = self.loaded.iter().position(|branch| branch.id == id)?;
+        Some(self.loaded.remove(index))
     }
 
     /// Reconstructs a branch at time `at`, including the inputs at that time. A time after its end gives its final
     /// state.
-    pub(super) fn moment(&mut self, id: u32, at: Time) -> Option<Snapshot> {
-        let other = self.all.iter_mut().find(|other| other.id == id)?;
-        let at = at.min(other.newest.lab.now());
-        other.moment(at, other.newest.lab.entries().partition_point(|entry| entry.at <= at))
+    pub(super) fn snapshot_at(&mut self, id: u32, at: Time) -> Option<Snapshot> {
+        let branch = self.loaded.iter_mut().find(|branch| branch.id == id)?;
+        let at = at.min(branch.newest.lab.now());
+        branch.snapshot_at(at, branch.newest.lab.entries().partition_point(|entry| entry.at <= at))
     }
 
     /// Reconstructs a branch at time `at`, before any user action at that time.
-    pub(super) fn moment_before(&mut self, id: u32, at: Time) -> Option<Snapshot> {
-        let other = self.all.iter_mut().find(|other| other.id == id)?;
-        other.moment(at, inputs_before(&other.newest.lab, at))
+    pub(super) fn snapshot_before(&mut self, id: u32, at: Time) -> Option<Snapshot> {
+        let branch = self.loaded.iter_mut().find(|branch| branch.id == id)?;
+        branch.snapshot_at(at, inputs_before(&branch.newest.lab, at))
     }
 
     /// The view of one branch.
@@ -152,8 +152,8 @@ impl Branches {
 
     /// The views of all branches, described relative to the open run.
     pub(super) fn rows(&self, newest: &Lab) -> Vec<Branch> {
-        let asleep = self.asleep.iter().map(|run| run.row(newest));
-        asleep.chain(self.all.iter().map(|other| other.row(newest))).collect()
+        let unloaded = self.unloaded.iter().map(|run| run.row(newest));
+        unloaded.chain(self.loaded.iter().map(|branch| branch.row(newest))).collect()
     }
 }
 
@@ -162,14 +162,24 @@ impl UnloadedBranch {
         let entries = &self.journal.entries;
         let config = self.journal.header.lab.get("config").and_then(|json| serde_json::from_value(json.clone()).ok());
         let config = config.as_ref().unwrap_or(newest.config());
-        let Divergence { from_us, did, unlike } = Divergence::between(config, entries, end(&self.journal), newest);
+        let Divergence { from_us, input, difference } =
+            Divergence::between(config, entries, end(&self.journal), newest);
         let since = entries.iter().filter(|entry| is_user_input(&entry.input) && entry.at.as_micros() >= from_us);
         let moments = since.map(|entry| TimelineEntry {
             at_us: entry.at.as_micros(),
             what: TimelineEvent::Did { input: for_timeline(&entry.input), reads: false },
         });
         let (to_us, moments) = (end(&self.journal).as_micros(), moments.collect());
-        Branch { id: self.id, from_us, to_us, did, unlike, acknowledged: self.acknowledged, lost: self.lost, moments }
+        Branch {
+            id: self.id,
+            from_us,
+            to_us,
+            did: input,
+            unlike: difference,
+            acknowledged: self.acknowledged,
+            lost: self.lost,
+            moments,
+        }
     }
 }
 
@@ -180,23 +190,24 @@ impl LoadedBranch {
 
     fn row(&self, newest: &Lab) -> Branch {
         let lab = &self.newest.lab;
-        let Divergence { from_us, did, unlike } = Divergence::between(lab.config(), lab.entries(), lab.now(), newest);
+        let Divergence { from_us, input, difference } =
+            Divergence::between(lab.config(), lab.entries(), lab.now(), newest);
         let ledger = lab.view().ledger;
-        let (to_us, moments) = (lab.now().as_micros(), self.line.since(from_us));
+        let (to_us, moments) = (lab.now().as_micros(), self.timeline.since(from_us));
         Branch {
             id: self.id,
             from_us,
             to_us,
-            did,
-            unlike,
+            did: input,
+            unlike: difference,
             acknowledged: ledger.acknowledged,
             lost: ledger.lost,
             moments,
         }
     }
 
-    fn moment(&mut self, at: Time, inputs: usize) -> Option<Snapshot> {
-        self.checkpoints.moment(&self.newest.lab, at, inputs)
+    fn snapshot_at(&mut self, at: Time, inputs: usize) -> Option<Snapshot> {
+        self.checkpoints.snapshot_at(&self.newest.lab, at, inputs)
     }
 }
 

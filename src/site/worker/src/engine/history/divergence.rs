@@ -13,8 +13,9 @@ type UserInput<'a> = &'a JournalEntry<LabInput>;
 #[derive(Debug)]
 pub(super) struct Divergence {
     pub(super) from_us: u64,
-    pub(super) did: Option<LabInput>,
-    pub(super) unlike: BranchDifference,
+    /// The input that was omitted or moved, or else the branch's first input after the fork.
+    pub(super) input: Option<LabInput>,
+    pub(super) difference: BranchDifference,
 }
 
 impl Divergence {
@@ -25,45 +26,49 @@ impl Divergence {
         end: Time,
         newest: &Lab,
     ) -> Divergence {
-        let [mine, theirs] = [entries, newest.entries()].map(|all| user_inputs(all).collect::<Vec<_>>());
-        let (same, (did, unlike)) = match configured(config, newest.config()) {
-            Some(unlike) => (0, (None, unlike)),
+        let [branch, open] = [entries, newest.entries()].map(|all| user_inputs(all).collect::<Vec<_>>());
+        let (same, (input, difference)) = match config_difference(config, newest.config()) {
+            Some(difference) => (0, (None, difference)),
             None => {
-                let same = mine.iter().zip(&theirs).take_while(|(mine, theirs)| mine == theirs).count();
-                (same, done(&mine[same..], &theirs[same..], end))
+                let same = branch.iter().zip(&open).take_while(|(branch, open)| branch == open).count();
+                (same, input_difference(&branch[same..], &open[same..], end))
             }
         };
-        let parted = mine.get(same).into_iter().chain(theirs.get(same)).map(|entry| entry.at).min();
-        let from_us = parted.unwrap_or_else(|| end.min(newest.now())).as_micros();
-        Divergence { from_us, did: did.map(|entry| for_timeline(&entry.input)), unlike }
+        let fork_time = branch.get(same).into_iter().chain(open.get(same)).map(|entry| entry.at).min();
+        let from_us = fork_time.unwrap_or_else(|| end.min(newest.now())).as_micros();
+        Divergence { from_us, input: input.map(|entry| for_timeline(&entry.input)), difference }
     }
 }
 
-fn configured(mine: &LabConfig, theirs: &LabConfig) -> Option<BranchDifference> {
-    let set = mine.settings.iter().find(|(key, value)| theirs.settings.get(*key) != Some(value));
-    let unset = theirs.settings.keys().find(|key| !mine.settings.contains_key(*key));
+fn config_difference(branch: &LabConfig, open: &LabConfig) -> Option<BranchDifference> {
+    let set = branch.settings.iter().find(|(key, value)| open.settings.get(*key) != Some(value));
+    let unset = open.settings.keys().find(|key| !branch.settings.contains_key(*key));
     set.map(|(key, value)| BranchDifference::Setting(format!("{key}={value}")))
         .or_else(|| unset.cloned().map(BranchDifference::Default))
-        .or_else(|| (mine.seed != theirs.seed).then_some(BranchDifference::Chance))
+        .or_else(|| (branch.seed != open.seed).then_some(BranchDifference::Chance))
 }
 
 /// Classifies the difference, given the user actions from the first that differs. An action counts as moved or omitted
 /// only if the run has all the other actions up to its end.
-fn done<'a>(mine: &[UserInput<'a>], theirs: &[UserInput<'a>], end: Time) -> (Option<UserInput<'a>>, BranchDifference) {
-    let only = |these: &[UserInput<'a>], those: &[UserInput<'a>]| -> Vec<UserInput<'a>> {
-        let is_there = |entry: UserInput<'_>| {
+fn input_difference<'a>(
+    branch: &[UserInput<'a>],
+    open: &[UserInput<'a>],
+    end: Time,
+) -> (Option<UserInput<'a>>, BranchDifference) {
+    let only_in_first = |these: &[UserInput<'a>], those: &[UserInput<'a>]| -> Vec<UserInput<'a>> {
+        let is_shared = |entry: UserInput<'_>| {
             let then = &those[those.partition_point(|other| other.at < entry.at)..];
             then.iter().take_while(|other| other.at == entry.at).any(|other| other.input == entry.input)
         };
-        these.iter().copied().filter(|entry| !is_there(entry)).take(2).collect()
+        these.iter().copied().filter(|entry| !is_shared(entry)).take(2).collect()
     };
-    let meanwhile = &theirs[..theirs.partition_point(|entry| entry.at < end)];
-    match (only(mine, theirs).as_slice(), only(meanwhile, mine).as_slice()) {
+    let meanwhile = &open[..open.partition_point(|entry| entry.at < end)];
+    match (only_in_first(branch, open).as_slice(), only_in_first(meanwhile, branch).as_slice()) {
         ([], [left_out]) => (Some(left_out), BranchDifference::Without),
-        ([here], [there]) if here.input == there.input => (
-            Some(here),
-            BranchDifference::Moved(here.at.as_millis().cast_signed() - there.at.as_millis().cast_signed()),
+        ([moved], [original]) if moved.input == original.input => (
+            Some(moved),
+            BranchDifference::Moved(moved.at.as_millis().cast_signed() - original.at.as_millis().cast_signed()),
         ),
-        _ => (mine.first().copied(), BranchDifference::Did),
+        _ => (branch.first().copied(), BranchDifference::Did),
     }
 }

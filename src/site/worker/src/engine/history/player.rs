@@ -15,7 +15,7 @@ use ottla_world::{JournalEntry, Time};
 use std::{collections::VecDeque, rc::Rc};
 
 /// The virtual time between two polls of the lab's output, in milliseconds.
-const LOOK_MS: u64 = 1_000;
+const POLL_MS: u64 = 1_000;
 /// Checkpoints are as close together as at this speed, in thousandths of real time.
 const CHECKPOINT_SPEED: u32 = 1_000;
 /// A replay that is not sliced gives up after this many events, so that the page keeps responding.
@@ -27,7 +27,7 @@ const MAX_EVENT_LINES: usize = 500;
 
 type Entry = JournalEntry<LabInput>;
 /// Whether a replay is to stop here.
-type Stops<'a> = &'a mut dyn FnMut(&Lab) -> bool;
+type ShouldStop<'a> = &'a mut dyn FnMut(&Lab) -> bool;
 
 /// The replay of a stored run, in as many slices as the caller needs. It restores the lesson's progress along the way.
 #[derive(Debug)]
@@ -50,9 +50,9 @@ impl RunReplay {
         RunReplay { start: start.lab.now(), player: Player::new(start), entries, end, setup_end, progress }
     }
 
-    /// Continues until `is_late` returns true. Returns whether the end is reached.
-    pub(in crate::engine) fn run(&mut self, is_late: &mut dyn FnMut() -> bool) -> bool {
-        self.run_until(&mut |_| is_late())
+    /// Continues until `is_overdue` returns true. Returns whether the end is reached.
+    pub(in crate::engine) fn run(&mut self, is_overdue: &mut dyn FnMut() -> bool) -> bool {
+        self.run_until(&mut |_| is_overdue())
     }
 
     /// Returns `None` if the run has too many events.
@@ -60,41 +60,41 @@ impl RunReplay {
         self.run_until(&mut has_too_many_events).then(|| self.finish())
     }
 
-    fn run_until(&mut self, stops: Stops<'_>) -> bool {
+    fn run_until(&mut self, should_stop: ShouldStop<'_>) -> bool {
         let RunReplay { player, entries, end, .. } = self;
         if let Some(position) = self.setup_end {
-            if !player.advance(entries, position, stops) {
+            if !player.advance(entries, position, should_stop) {
                 return false;
             }
-            *player = Player { events: std::mem::take(&mut player.events), ..Player::new(player.moment.clone()) };
+            *player = Player { events: std::mem::take(&mut player.events), ..Player::new(player.snapshot.clone()) };
             self.setup_end = None;
         }
         for start in self.progress.step_starts.iter().skip(player.checkpoints.step_starts.len()) {
             let position = start.position.filter(|position| position.is_in(entries, *end));
-            let lab = &player.moment.lab;
+            let lab = &player.snapshot.lab;
             let snapshot = match position.filter(|to| to.entries >= lab.entries().len() && to.at >= lab.now()) {
-                Some(position) if !player.advance(entries, position, stops) => return false,
+                Some(position) if !player.advance(entries, position, should_stop) => return false,
                 Some(_) => Some(player.open_step(start)),
                 None => None,
             };
             player.checkpoints.step_starts.push((StepStart { position, ..start.clone() }, snapshot));
         }
-        player.advance(entries, Position { entries: entries.len(), at: *end }, stops)
+        player.advance(entries, Position { entries: entries.len(), at: *end }, should_stop)
     }
 
     /// The share of the virtual time that has been replayed, in thousandths.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(in crate::engine) fn thousandths(&self) -> u32 {
         let since_start = |at: Time| at.as_micros().saturating_sub(self.start.as_micros());
-        (since_start(self.player.moment.lab.now()) * 1000 / since_start(self.end).max(1)).min(1000) as u32
+        (since_start(self.player.snapshot.lab.now()) * 1000 / since_start(self.end).max(1)).min(1000) as u32
     }
 
     /// The player, once [`RunReplay::run`] has reached the end.
     pub(in crate::engine) fn finish(self) -> Player {
         let mut player = self.player;
-        player.moment.lab.run_until(self.end.max(self.start));
-        player.look(true);
-        if let (Some(session), Some(saved)) = (&mut player.moment.session, self.progress.session) {
+        player.snapshot.lab.run_until(self.end.max(self.start));
+        player.collect_output(true);
+        if let (Some(session), Some(saved)) = (&mut player.snapshot.session, self.progress.session) {
             session.restore(saved);
         }
         player
@@ -104,9 +104,9 @@ impl RunReplay {
 /// A run that is being replayed.
 #[derive(Clone, Debug)]
 pub(in crate::engine) struct Player {
-    pub(in crate::engine) moment: Snapshot,
+    pub(in crate::engine) snapshot: Snapshot,
     pub(super) checkpoints: Checkpoints,
-    pub(super) line: Timeline,
+    pub(super) timeline: Timeline,
     /// The last lines of the event log.
     events: VecDeque<EventLine>,
     /// Editors that are still open.
@@ -114,107 +114,107 @@ pub(in crate::engine) struct Player {
 }
 
 impl Player {
-    /// Starts at the moment at which the learner arrives.
-    pub(in crate::engine) fn new(moment: Snapshot) -> Player {
-        let (mut checkpoints, line) = (Checkpoints::default(), Timeline::new(moment.lab.now()));
-        checkpoints.add(moment.clone());
-        Player { moment, checkpoints, line, events: VecDeque::new(), editing: Vec::new() }
+    /// Starts a replay whose history begins at `snapshot`.
+    pub(in crate::engine) fn new(snapshot: Snapshot) -> Player {
+        let (mut checkpoints, timeline) = (Checkpoints::default(), Timeline::new(snapshot.lab.now()));
+        checkpoints.add(snapshot.clone());
+        Player { snapshot, checkpoints, timeline, events: VecDeque::new(), editing: Vec::new() }
     }
 
-    /// Applies the entries up to a position. Returns false if `stops` ended that early; another call continues.
-    fn advance(&mut self, entries: &[Entry], to: Position, stops: Stops<'_>) -> bool {
-        let inputs = entries.get(self.moment.lab.entries().len()..to.entries).unwrap_or_default();
-        self.follow_until(inputs, to.at, stops)
+    /// Applies the entries up to a position. Returns false if `should_stop` ended that early; another call continues.
+    fn advance(&mut self, entries: &[Entry], to: Position, should_stop: ShouldStop<'_>) -> bool {
+        let inputs = entries.get(self.snapshot.lab.entries().len()..to.entries).unwrap_or_default();
+        self.replay_until(inputs, to.at, should_stop)
     }
 
     fn open_step(&mut self, start: &StepStart) -> Rc<Snapshot> {
-        if let Some(session) = &mut self.moment.session {
+        if let Some(session) = &mut self.snapshot.session {
             session.restore(start.session.clone());
         }
         if let Some(step) = start.step {
-            self.moment.auto_pause.opened(step, self.moment.lab.now());
+            self.snapshot.auto_pause.opened(step, self.snapshot.lab.now());
         }
-        Rc::new(self.moment.clone())
+        Rc::new(self.snapshot.clone())
     }
 
     /// Applies these inputs and runs up to `until`. Returns false if it stopped early because the run has too many events.
-    pub(in crate::engine) fn follow(&mut self, inputs: &[Entry], until: Time) -> bool {
-        self.follow_until(inputs, until, &mut has_too_many_events)
+    pub(in crate::engine) fn replay(&mut self, inputs: &[Entry], until: Time) -> bool {
+        self.replay_until(inputs, until, &mut has_too_many_events)
     }
 
-    fn follow_until(&mut self, inputs: &[Entry], until: Time, stops: Stops<'_>) -> bool {
+    fn replay_until(&mut self, inputs: &[Entry], until: Time, should_stop: ShouldStop<'_>) -> bool {
         for entry in inputs {
-            if !self.pass(entry.at, stops) {
+            if !self.advance_to(entry.at, should_stop) {
                 return false;
             }
-            self.line.does(&self.moment.lab, &entry.input);
+            self.timeline.record_input(&self.snapshot.lab, &entry.input);
             if is_user_input(&entry.input) {
-                self.moment.auto_pause.stepped(&entry.input, entry.at);
+                self.snapshot.auto_pause.stepped(&entry.input, entry.at);
             }
-            self.moment.lab.apply(&entry.input);
-            self.moment.terminals = self.moment.terminals.max(self.moment.lab.running().len() as u32);
-            self.look(false);
-            if stops(&self.moment.lab) {
+            self.snapshot.lab.apply(&entry.input);
+            self.snapshot.terminals = self.snapshot.terminals.max(self.snapshot.lab.running().len() as u32);
+            self.collect_output(false);
+            if should_stop(&self.snapshot.lab) {
                 return false;
             }
         }
-        let has_arrived = self.pass(until, stops);
-        self.look(true);
-        has_arrived
+        let is_complete = self.advance_to(until, should_stop);
+        self.collect_output(true);
+        is_complete
     }
 
-    fn pass(&mut self, until: Time, stops: Stops<'_>) -> bool {
-        while self.moment.lab.now() < until {
-            let lab = &mut self.moment.lab;
-            let limit = until.min(lab.now().plus_millis(LOOK_MS));
+    fn advance_to(&mut self, until: Time, should_stop: ShouldStop<'_>) -> bool {
+        while self.snapshot.lab.now() < until {
+            let lab = &mut self.snapshot.lab;
+            let limit = until.min(lab.now().plus_millis(POLL_MS));
             while lab.step(limit) {
-                if lab.world().events().is_multiple_of(EVENTS_PER_DEADLINE_CHECK) && stops(lab) {
+                if lab.world().events().is_multiple_of(EVENTS_PER_DEADLINE_CHECK) && should_stop(lab) {
                     return false;
                 }
             }
             lab.run_until(limit);
-            self.look(false);
-            if stops(&self.moment.lab) {
+            self.collect_output(false);
+            if should_stop(&self.snapshot.lab) {
                 return false;
             }
         }
         true
     }
 
-    fn look(&mut self, is_end: bool) {
-        let lab = &mut self.moment.lab;
+    fn collect_output(&mut self, is_end: bool) {
+        let lab = &mut self.snapshot.lab;
         let (chunks, events) = (lab.take_chunks(), lab.take_events());
-        self.moment.screen.record_output(&chunks);
-        self.moment.screen.mark(&lab.take_marks());
-        self.line.printed(lab.now(), &chunks);
-        self.line.happened(&events);
+        self.snapshot.screen.record_output(&chunks);
+        self.snapshot.screen.mark(&lab.take_marks());
+        self.timeline.record_warnings(lab.now(), &chunks);
+        self.timeline.record_events(&events);
         // A view costs more than a second of an idle cluster, and no record is lost without an event.
         if is_end || !events.is_empty() {
             let view = lab.view();
-            self.line.booked(view.now_us, &view.ledger);
+            self.timeline.record_losses(view.now_us, &view.ledger);
         }
         self.events.extend(events);
         self.events.drain(..self.events.len().saturating_sub(MAX_EVENT_LINES));
         self.editing.extend(lab.take_editing());
         self.editing.retain(|editing| lab.world().processes().any(|process| process.pid.0 == editing.pid));
-        if self.checkpoints.is_due(&self.moment.lab, CHECKPOINT_SPEED) {
-            self.checkpoints.add(self.moment.clone());
+        if self.checkpoints.is_due(&self.snapshot.lab, CHECKPOINT_SPEED) {
+            self.checkpoints.add(self.snapshot.clone());
         }
     }
 
-    /// What a page needs to look as it did at the end of the run.
+    /// The updates that restore the page's terminals, event log and editors as they were at the end of the run.
     pub(in crate::engine) fn take_resume_messages(&mut self) -> Vec<WorkerUpdate> {
-        let began = self.checkpoints.begin().unwrap_or(Time::ZERO);
-        let last_input = self.moment.lab.entries().iter().rfind(|entry| is_user_input(&entry.input));
+        let start = self.checkpoints.start_time().unwrap_or(Time::ZERO);
+        let last_input = self.snapshot.lab.entries().iter().rfind(|entry| is_user_input(&entry.input));
         let resumed = HistoryUpdate::Resumed {
-            terminals: self.moment.screen.chunks(),
-            began_us: began.as_micros(),
-            last_input_us: last_input.map_or(began, |entry| entry.at.max(began)).as_micros(),
+            terminals: self.snapshot.screen.chunks(),
+            began_us: start.as_micros(),
+            last_input_us: last_input.map_or(start, |entry| entry.at.max(start)).as_micros(),
         }
         .into();
         let events = ClusterUpdate::Events(std::mem::take(&mut self.events).into()).into();
         let editors = std::mem::take(&mut self.editing).into_iter().map(TerminalUpdate::Edit).map(WorkerUpdate::from);
-        [resumed, WorkerUpdate::Terminal(TerminalUpdate::Marks(self.moment.screen.marks())), events]
+        [resumed, WorkerUpdate::Terminal(TerminalUpdate::Marks(self.snapshot.screen.marks())), events]
             .into_iter()
             .chain(editors)
             .collect()

@@ -61,7 +61,7 @@ pub(super) type KnownStepStart = (StepStart, Option<Rc<Snapshot>>);
 impl Engine {
     /// Records that `step` starts now. Returns false if that step is already open, as it is after a reload.
     pub(in crate::engine) fn mark_step_start(&mut self, step: u32) -> bool {
-        if let Some((open, _)) = self.times.checkpoints.step_starts.last_mut()
+        if let Some((open, _)) = self.history.checkpoints.step_starts.last_mut()
             && *open.step.get_or_insert(step) == step
         {
             return false;
@@ -71,7 +71,7 @@ impl Engine {
         let session = self.session.as_ref().map(Session::save).unwrap_or_default();
         let mut snapshot = self.snapshot();
         snapshot.lab.stop_tracking_disks();
-        let starts = &mut self.times.checkpoints.step_starts;
+        let starts = &mut self.history.checkpoints.step_starts;
         starts.push((StepStart { step: Some(step), position, session }, Some(Rc::new(snapshot))));
         starts.drain(..starts.len().saturating_sub(MAX_STEP_STARTS));
         true
@@ -79,7 +79,7 @@ impl Engine {
 
     /// Whether the journal up to the start of `step`, or of the open step, is lost. Then only the whole lesson can be restarted.
     pub fn is_step_start_lost(&self, step: Option<u32>) -> bool {
-        let starts = &self.times.checkpoints.step_starts;
+        let starts = &self.history.checkpoints.step_starts;
         // A step that is not listed started before the first one that is.
         let start = starts.iter().rfind(|(start, _)| step.is_none() || start.step == step).or(starts.first());
         start.is_some_and(|(start, _)| start.position.is_none())
@@ -87,44 +87,44 @@ impl Engine {
 
     /// Goes back to the latest start of `step`, or of the open step, in a new branch. Returns false if that start is unknown.
     pub(in crate::engine) fn rewind_to_step_start(&mut self, step: Option<u32>) -> bool {
-        let starts = &self.times.checkpoints.step_starts;
+        let starts = &self.history.checkpoints.step_starts;
         let Some(index) = starts.iter().rposition(|(start, _)| step.is_none() || start.step == step) else {
             return false;
         };
         let (snapshot, history) = match &starts[index].1 {
             Some(snapshot) => (Snapshot::clone(snapshot), None),
             None => match self.replay_to_step_start(index) {
-                Some(Player { moment, checkpoints, line, .. }) => (moment, Some((checkpoints, line))),
+                Some(Player { snapshot, checkpoints, timeline, .. }) => (snapshot, Some((checkpoints, timeline))),
                 None => return false,
             },
         };
         drop(self.return_to_present());
-        let left = self.show(snapshot);
-        self.leave_run(left);
-        self.times.checkpoints.step_starts.truncate(index + 1);
+        let previous = self.show(snapshot);
+        self.branch_off_from(previous);
+        self.history.checkpoints.step_starts.truncate(index + 1);
         if let Some(history) = history {
-            (self.times.checkpoints, self.times.line) = history;
+            (self.history.checkpoints, self.history.timeline) = history;
         }
         true
     }
 
     /// Replays the run from its beginning to a step start without a snapshot, such as one before a recovery from disks.
     fn replay_to_step_start(&self, index: usize) -> Option<Player> {
-        let mut progress = LessonProgress::capture(None, &self.times.checkpoints);
+        let mut progress = LessonProgress::capture(None, &self.history.checkpoints);
         progress.step_starts.truncate(index + 1);
         let Position { entries, at } = progress.step_starts.last()?.position?;
         let lab = self.newest();
         let journal = LabJournal { header: lab.header(), entries: lab.entries().get(..entries)?.to_vec() };
-        self.played(&journal, at, &progress)
+        self.replay_journal(&journal, at, &progress)
     }
 
     /// Gives a what-if run the progress of the open run. Its steps start at the same times.
     pub(super) fn copy_progress_to(&self, player: &mut Player) {
         let LessonProgress { session, step_starts } = self.newest_progress();
-        if let (Some(session), Some(saved)) = (&mut player.moment.session, session) {
+        if let (Some(session), Some(saved)) = (&mut player.snapshot.session, session) {
             session.restore(saved);
         }
-        let lab = &player.moment.lab;
+        let lab = &player.snapshot.lab;
         let in_copy = |Position { at, .. }| Position {
             entries: inputs_before(lab, at).min(lab.entries().partition_point(|entry| entry.at <= at)),
             at,
@@ -142,8 +142,8 @@ impl Engine {
         let lab: &Lab = &self.lab;
         let is_known = |position: &Position| !lab.starts_from_disks() && position.is_in(lab.entries(), lab.now());
         let known = |start: StepStart| (StepStart { position: start.position.filter(is_known), ..start }, None);
-        self.times.checkpoints.step_starts = progress.step_starts.into_iter().map(known).collect();
-        if let Some(step) = self.times.checkpoints.step_starts.last().and_then(|(start, _)| start.step) {
+        self.history.checkpoints.step_starts = progress.step_starts.into_iter().map(known).collect();
+        if let Some(step) = self.history.checkpoints.step_starts.last().and_then(|(start, _)| start.step) {
             self.auto_pause.opened(step, self.lab.now());
         }
         self.expect_step_start();
@@ -151,7 +151,7 @@ impl Engine {
 
     /// A reopened lesson is in the middle of some step. If its start was not stored, the moment of the reload is no substitute.
     pub(in crate::engine) fn expect_step_start(&mut self) {
-        let starts = &mut self.times.checkpoints.step_starts;
+        let starts = &mut self.history.checkpoints.step_starts;
         if self.session.is_some() && starts.is_empty() {
             starts.push((StepStart::default(), None));
         }

@@ -14,16 +14,16 @@ use ottla_view::{
 
 pub(super) const SERVER: &str = "--bootstrap-server localhost:9092";
 
-pub(super) fn typed(terminal: u32, text: &str) -> Request {
+pub(super) fn type_request(terminal: u32, text: &str) -> Request {
     InputRequest::Apply(LabInput::Type { terminal, text: text.to_owned() }).into()
 }
 
-pub(super) fn pass(engine: &mut Engine, ms: u64) -> Vec<Update> {
+pub(super) fn run_for_ms(engine: &mut Engine, ms: u64) -> Vec<Update> {
     (0..ms / 100).flat_map(|_| engine.advance(100_000)).collect()
 }
 
 /// Runs a few commands. Returns the engine and the time and state hash at several points.
-fn played(seed: u64) -> (Engine, Vec<(u64, u64)>) {
+fn play(seed: u64) -> (Engine, Vec<(u64, u64)>) {
     let mut engine = Engine::open(None, None).unwrap();
     engine.initial_updates();
     let lines = [
@@ -33,28 +33,28 @@ fn played(seed: u64) -> (Engine, Vec<(u64, u64)>) {
         format!("kafka-console-consumer.sh {SERVER} --topic t --from-beginning --timeout-ms 3000"),
         "fault start 2".to_owned(),
     ];
-    let (mut moments, mut chance) = (Vec::new(), seed);
+    let (mut samples, mut random) = (Vec::new(), seed);
     for (nth, line) in lines.iter().enumerate() {
-        engine.handle_request(&typed(nth as u32 % 2, line));
+        engine.handle_request(&type_request(nth as u32 % 2, line));
         for _ in 0..4 {
-            chance = chance.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-            engine.advance(50_000 + (chance >> 33) % 200_000);
-            pass(&mut engine, 800);
-            moments.push((engine.lab().now().as_micros(), engine.lab().state_hash()));
+            random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+            engine.advance(50_000 + (random >> 33) % 200_000);
+            run_for_ms(&mut engine, 800);
+            samples.push((engine.lab().now().as_micros(), engine.lab().state_hash()));
         }
     }
-    (engine, moments)
+    (engine, samples)
 }
 
 #[test]
-fn going_back_and_forward_again_gives_the_same_lab() {
+fn rewinding_and_playing_forward_reproduce_each_state() {
     for seed in [3, 4] {
-        let (mut engine, moments) = played(seed);
-        let newest = moments.last().unwrap().1;
+        let (mut engine, samples) = play(seed);
+        let newest = samples.last().unwrap().1;
         // Sample one of each four points, avoiding the one at which the next line is typed.
-        for (_, (at_us, hash)) in moments.iter().enumerate().filter(|(nth, _)| nth % 4 == 2).rev() {
-            let answer = engine.handle_request(&HistoryRequest::Visit { at_us: *at_us }.into());
-            assert!(matches!(answer[0], Update::History(HistoryUpdate::Visiting { at_us: at, .. }) if at == *at_us));
+        for (_, (at_us, hash)) in samples.iter().enumerate().filter(|(nth, _)| nth % 4 == 2).rev() {
+            let updates = engine.handle_request(&HistoryRequest::Visit { at_us: *at_us }.into());
+            assert!(matches!(updates[0], Update::History(HistoryUpdate::Visiting { at_us: at, .. }) if at == *at_us));
             assert_eq!(engine.lab().state_hash(), *hash, "seed {seed}, {at_us}");
         }
         // Playback from the beginning ends at the newest state.
@@ -65,30 +65,30 @@ fn going_back_and_forward_again_gives_the_same_lab() {
         let all: Vec<Update> = ticks.take_while(|message| *message != HistoryUpdate::BackNow.into()).collect();
         assert!(
             all.iter().any(|message| matches!(message, Update::Terminal(TerminalUpdate::Output(_)))),
-            "what was typed is seen again"
+            "playback repeats the terminal output"
         );
-        assert!(!engine.times.is_away());
-        assert_eq!(engine.lab().state_hash(), newest, "a look at the past changes nothing");
-        engine.handle_request(&HistoryRequest::Visit { at_us: moments[2].0 }.into());
+        assert!(!engine.history.is_rewound());
+        assert_eq!(engine.lab().state_hash(), newest, "rewinding does not change the run");
+        engine.handle_request(&HistoryRequest::Visit { at_us: samples[2].0 }.into());
         assert_eq!(engine.handle_request(&HistoryRequest::Now.into())[0], HistoryUpdate::BackNow.into());
         assert_eq!(engine.lab().state_hash(), newest);
     }
 }
 
 #[test]
-fn what_is_done_in_the_past_begins_a_run_and_leaves_the_other_as_it_was() {
-    let (mut engine, moments) = played(5);
+fn an_input_in_the_past_starts_a_branch_and_preserves_the_original_run() {
+    let (mut engine, samples) = play(5);
     let mut store = MemoryStore::default();
-    engine.keep_at(store.fresh("sandbox"));
-    store.take(engine.take_batch(1));
-    engine.handle_request(&HistoryRequest::Visit { at_us: moments[6].0 }.into());
-    assert!(engine.lab().now() < Time::from_micros(moments[7].0));
-    store.take(engine.take_batch(2));
+    engine.start_saving(store.fresh("sandbox"));
+    store.apply_batch(engine.take_batch(1));
+    engine.handle_request(&HistoryRequest::Visit { at_us: samples[6].0 }.into());
+    assert!(engine.lab().now() < Time::from_micros(samples[7].0));
+    store.apply_batch(engine.take_batch(2));
     let stored = store.open("sandbox").unwrap().1;
-    assert_eq!(stored.meta.now_us, moments.last().unwrap().0, "a look at the past is not kept");
-    let begun = engine.handle_request(&typed(0, "echo otherwise"));
+    assert_eq!(stored.meta.now_us, samples.last().unwrap().0, "the newest state is saved, not the rewound one");
+    let begun = engine.handle_request(&type_request(0, "echo otherwise"));
     assert_eq!(begun[0], HistoryUpdate::Begun.into());
-    pass(&mut engine, 2_000);
+    run_for_ms(&mut engine, 2_000);
     let others = |messages: &[Update]| {
         let rows = messages.iter().rev().find_map(|m| {
             if let Update::History(HistoryUpdate::OtherRuns(rows)) = m { Some(rows.clone()) } else { None }
@@ -97,14 +97,14 @@ fn what_is_done_in_the_past_begins_a_run_and_leaves_the_other_as_it_was() {
     };
     let [other] = others(&begun).try_into().unwrap();
     assert_eq!(other.did, Some(LabInput::Type { terminal: 0, text: "fault kill 2".into() }));
-    assert!(other.from_us >= moments[6].0 && other.to_us == moments.last().unwrap().0 && !other.moments.is_empty());
+    assert!(other.from_us >= samples[6].0 && other.to_us == samples.last().unwrap().0 && !other.moments.is_empty());
     engine.sync();
-    store.take(engine.take_batch(3_000));
-    assert_eq!(store.open("sandbox").unwrap().1.disks, engine.lab().disk_contents(), "the run that goes on is kept");
+    store.apply_batch(engine.take_batch(3_000));
+    assert_eq!(store.open("sandbox").unwrap().1.disks, engine.lab().disk_contents(), "the new branch is saved");
     let begun_hash = engine.lab().state_hash();
     let back = engine.handle_request(&HistoryRequest::GoOnWith { run: other.id }.into());
     assert!(matches!(back[0], Update::History(HistoryUpdate::GoesOnWith { terminals: 2 })));
-    assert_eq!(engine.lab().state_hash(), moments.last().unwrap().1);
+    assert_eq!(engine.lab().state_hash(), samples.last().unwrap().1);
     let [left] = others(&back).try_into().unwrap();
     assert_eq!(left.did, Some(LabInput::Type { terminal: 0, text: "echo otherwise".into() }));
     engine.handle_request(&HistoryRequest::GoOnWith { run: left.id }.into());
@@ -117,11 +117,11 @@ fn what_is_done_in_the_past_begins_a_run_and_leaves_the_other_as_it_was() {
 }
 
 #[test]
-fn what_is_shown_gets_a_run_of_its_own() {
+fn forking_at_the_present_preserves_the_original_run() {
     let mut engine = Engine::open(None, None).unwrap();
     engine.initial_updates();
-    engine.handle_request(&typed(0, "touch mine"));
-    pass(&mut engine, 500);
+    engine.handle_request(&type_request(0, "touch mine"));
+    run_for_ms(&mut engine, 500);
     let (now, hash) = (engine.lab().now(), engine.lab().state_hash());
     let parts = engine.handle_request(&HistoryRequest::Part.into());
     let Some(Update::History(HistoryUpdate::OtherRuns(runs))) =
@@ -129,21 +129,21 @@ fn what_is_shown_gets_a_run_of_its_own() {
     else {
         panic!("{parts:?}")
     };
-    assert_eq!((engine.lab().now(), engine.lab().state_hash()), (now, hash), "it goes on where it was");
-    engine.handle_request(&typed(0, "touch theirs"));
-    pass(&mut engine, 500);
+    assert_eq!((engine.lab().now(), engine.lab().state_hash()), (now, hash), "the fork has the same state");
+    engine.handle_request(&type_request(0, "touch theirs"));
+    run_for_ms(&mut engine, 500);
     engine.handle_request(&HistoryRequest::GoOnWith { run: runs[0].id }.into());
     assert_eq!((engine.lab().now(), engine.lab().state_hash()), (now, hash));
 }
 
 #[test]
-fn other_runs_are_there_again_after_a_reload() {
-    let (mut engine, moments) = played(6);
+fn branches_survive_a_reload() {
+    let (mut engine, samples) = play(6);
     let mut store = MemoryStore::default();
-    engine.keep_at(store.fresh("sandbox"));
-    engine.handle_request(&HistoryRequest::Visit { at_us: moments[6].0 }.into());
-    engine.handle_request(&typed(0, "echo otherwise"));
-    pass(&mut engine, 2_000);
+    engine.start_saving(store.fresh("sandbox"));
+    engine.handle_request(&HistoryRequest::Visit { at_us: samples[6].0 }.into());
+    engine.handle_request(&type_request(0, "echo otherwise"));
+    run_for_ms(&mut engine, 2_000);
     let runs = |messages: &[Update]| {
         messages.iter().find_map(|m| {
             if let Update::History(HistoryUpdate::OtherRuns(rows)) = m { Some(rows.clone()) } else { None }
@@ -151,16 +151,16 @@ fn other_runs_are_there_again_after_a_reload() {
     };
     let [before] = runs(&crate::engine::released::updates(engine.run_updates())).unwrap().try_into().unwrap();
     engine.sync();
-    store.take(engine.take_batch(3_000));
+    store.apply_batch(engine.take_batch(3_000));
 
     let open = |store: &MemoryStore| {
-        let (place, stored) = store.open("sandbox").unwrap();
+        let (slot, stored) = store.open("sandbox").unwrap();
         let mut engine = Engine::open(None, Some(&stored)).unwrap();
-        engine.keep_at(place);
-        engine.recall(None, store.values.get("run:sandbox").map(String::as_str));
-        engine.recall_left(&store.values["left:sandbox"]);
-        let greeting = engine.initial_updates();
-        (engine, runs(&greeting).unwrap())
+        engine.start_saving(slot);
+        engine.restore_screen_and_journal(None, store.values.get("run:sandbox").map(String::as_str));
+        engine.restore_branches(&store.values["left:sandbox"]);
+        let initial = engine.initial_updates();
+        (engine, runs(&initial).unwrap())
     };
     let (mut engine, rows) = open(&store);
     let [after] = rows.try_into().unwrap();
@@ -169,7 +169,7 @@ fn other_runs_are_there_again_after_a_reload() {
         (&before.did, before.from_us, before.to_us, before.acknowledged)
     );
     engine.handle_request(&HistoryRequest::GoOnWith { run: after.id }.into());
-    assert_eq!(engine.lab().state_hash(), moments.last().unwrap().1, "it goes on as it was left");
+    assert_eq!(engine.lab().state_hash(), samples.last().unwrap().1, "the branch resumes at its last state");
 
     // A branch that replays differently is reported, whether it is continued or compared.
     let saved = store.values["left:sandbox"].clone();
@@ -191,13 +191,13 @@ fn other_runs_are_there_again_after_a_reload() {
 
     // The branches can be compared from where they diverged, which was before the reload.
     let (mut engine, rows) = open(&store);
-    let answer = engine.handle_request(&HistoryRequest::Compare { run: Some(rows[0].id) }.into());
-    assert!(matches!(answer[0], Update::History(HistoryUpdate::Compared(Some(_)))), "{:?}", answer[0]);
+    let updates = engine.handle_request(&HistoryRequest::Compare { run: Some(rows[0].id) }.into());
+    assert!(matches!(updates[0], Update::History(HistoryUpdate::Compared(Some(_)))), "{:?}", updates[0]);
     let mut engine = Engine::open(None, None).unwrap();
-    engine.keep_at(store.fresh("sandbox"));
-    engine.recall_left(&store.values["left:sandbox"]);
-    engine.recall_left("no list");
-    assert_eq!(runs(&engine.initial_updates()), None, "they were another lab's");
+    engine.start_saving(store.fresh("sandbox"));
+    engine.restore_branches(&store.values["left:sandbox"]);
+    engine.restore_branches("no list");
+    assert_eq!(runs(&engine.initial_updates()), None, "the branches belong to another lab");
 }
 
 #[test]
@@ -205,11 +205,11 @@ fn undo_removes_all_lines_of_a_command_but_one_line_of_a_programs_input() {
     let mut engine = Engine::open(None, None).unwrap();
     engine.initial_updates();
     for line in ["echo '{", "", "}'", "cat \\", "-", "it's", "^C", "echo 'a", "b"] {
-        pass(&mut engine, 200);
+        run_for_ms(&mut engine, 200);
         let interrupt = InputRequest::Apply(LabInput::Interrupt { terminal: 0 });
-        engine.handle_request(&if line == "^C" { interrupt.into() } else { typed(0, line) });
+        engine.handle_request(&if line == "^C" { interrupt.into() } else { type_request(0, line) });
     }
-    pass(&mut engine, 200);
+    run_for_ms(&mut engine, 200);
     for left in [7, 6, 5, 3, 0] {
         engine.handle_request(&HistoryRequest::Undo.into());
         assert_eq!(engine.lab().entries().iter().filter(|entry| is_user_input(&entry.input)).count(), left);
@@ -221,11 +221,11 @@ fn undo_removes_all_lines_of_a_command_but_one_line_of_a_programs_input() {
 fn undo_removes_the_last_input_and_then_the_one_before() {
     let mut engine = Engine::open(None, None).unwrap();
     engine.initial_updates();
-    pass(&mut engine, 300);
-    engine.handle_request(&typed(0, "touch a"));
-    pass(&mut engine, 300);
+    run_for_ms(&mut engine, 300);
+    engine.handle_request(&type_request(0, "touch a"));
+    run_for_ms(&mut engine, 300);
     engine.handle_request(&InputRequest::Apply(LabInput::Node { node: 2, action: NodeAction::Kill }).into());
-    pass(&mut engine, 300);
+    run_for_ms(&mut engine, 300);
     let undone = engine.handle_request(&HistoryRequest::Undo.into());
     assert!(matches!(
         undone[0],
@@ -235,28 +235,28 @@ fn undo_removes_the_last_input_and_then_the_one_before() {
     engine.handle_request(&HistoryRequest::Undo.into());
     assert!(!engine.lab().entries().iter().any(|entry| is_user_input(&entry.input)));
     assert!(engine.handle_request(&HistoryRequest::Undo.into()).is_empty(), "nothing was done before");
-    engine.handle_request(&typed(0, "ls"));
+    engine.handle_request(&type_request(0, "ls"));
     assert!(
-        pass(&mut engine, 300)
+        run_for_ms(&mut engine, 300)
             .iter()
             .all(|m| !matches!(m, Update::Terminal(TerminalUpdate::Output(text)) if text[0].text.contains('a')))
     );
 }
 
 #[test]
-fn the_line_tells_what_was_done_and_what_was_lost() {
-    let (mut engine, moments) = played(7);
+fn the_timeline_lists_inputs_and_events_and_rewinding_adds_none() {
+    let (mut engine, samples) = play(7);
     let all = engine.run_updates();
-    let Some(WorkerUpdate::History(HistoryUpdate::Line { anew: true, moments: line })) = all.first() else {
+    let Some(WorkerUpdate::History(HistoryUpdate::Line { anew: true, moments: entries })) = all.first() else {
         panic!("{all:?}")
     };
-    assert!(line.is_sorted_by_key(|moment| moment.at_us));
-    let did = line.iter().filter(|moment| matches!(moment.what, TimelineEvent::Did { reads: false, .. })).count();
+    assert!(entries.is_sorted_by_key(|entry| entry.at_us));
+    let did = entries.iter().filter(|entry| matches!(entry.what, TimelineEvent::Did { reads: false, .. })).count();
     assert_eq!(did, 5);
-    let down = |moment: &ottla_view::TimelineEntry| matches!(&moment.what, TimelineEvent::Happened(event) if event.node == Some(2));
-    assert!(line.iter().any(down), "broker 2 died");
-    engine.handle_request(&HistoryRequest::Visit { at_us: moments[3].0 }.into());
-    let quiet = pass(&mut engine, 500);
+    let down = |entry: &ottla_view::TimelineEntry| matches!(&entry.what, TimelineEvent::Happened(event) if event.node == Some(2));
+    assert!(entries.iter().any(down), "broker 2 died");
+    engine.handle_request(&HistoryRequest::Visit { at_us: samples[3].0 }.into());
+    let quiet = run_for_ms(&mut engine, 500);
     assert!(
         !quiet.iter().any(|m| matches!(
             m,
@@ -268,23 +268,23 @@ fn the_line_tells_what_was_done_and_what_was_lost() {
 
 #[test]
 fn a_link_opens_at_its_moment_with_the_whole_run() {
-    let (mut engine, moments) = played(8);
-    engine.handle_request(&HistoryRequest::Visit { at_us: moments[9].0 }.into());
-    let answer = engine.handle_request(&HistoryRequest::Share { says: "Look".into(), with_lesson: true }.into());
-    let [Update::History(HistoryUpdate::Link(Ok(link)))] = answer.as_slice() else { panic!("{answer:?}") };
-    let (mut other, arrival) = Engine::open_link(link).unwrap();
+    let (mut engine, samples) = play(8);
+    engine.handle_request(&HistoryRequest::Visit { at_us: samples[9].0 }.into());
+    let updates = engine.handle_request(&HistoryRequest::Share { says: "Look".into(), with_lesson: true }.into());
+    let [Update::History(HistoryUpdate::Link(Ok(link)))] = updates.as_slice() else { panic!("{updates:?}") };
+    let (mut other, target) = Engine::open_link(link).unwrap();
     assert!(matches!(other.initial_updates()[0], Update::Session(SessionUpdate::Opened { terminals: 2, .. })));
-    let shown = other.link_updates(arrival);
+    let shown = other.link_updates(target);
     assert_eq!(shown[0], HistoryUpdate::Linked { says: "Look".into(), lesson: None }.into());
-    assert_eq!(other.lab().state_hash(), moments[9].1);
+    assert_eq!(other.lab().state_hash(), samples[9].1);
     other.handle_request(&HistoryRequest::Now.into());
     assert_eq!(other.lab().now(), engine.newest().now());
     assert_eq!(other.newest().world().events(), engine.newest().world().events());
-    assert!(link.len() < 2_000, "{} letters", link.len());
+    assert!(link.len() < 2_000, "{} characters", link.len());
 }
 
 #[test]
-fn the_same_run_with_one_thing_changed_stands_beside_it() {
+fn a_what_if_run_is_compared_side_by_side_with_the_original() {
     let mut engine = Engine::open(Some("acks"), None).unwrap();
     engine.initial_updates();
     let write = format!("kafka-console-producer.sh {SERVER},localhost:9093 --topic tips --request-required-acks 1");
@@ -295,56 +295,56 @@ fn the_same_run_with_one_thing_changed_stands_beside_it() {
         ("two euros", 600),
         ("fault kill 1", 20_000),
     ] {
-        engine.handle_request(&typed(u32::from(line.starts_with("fault")), line));
+        engine.handle_request(&type_request(u32::from(line.starts_with("fault")), line));
         engine.handle_request(&ClockRequest::Speed(2_000).into());
-        pass(&mut engine, ms);
+        run_for_ms(&mut engine, ms);
     }
     let hash = engine.lab().state_hash();
     let runs = |messages: Vec<Update>| match messages.into_iter().next() {
         Some(Update::History(HistoryUpdate::OtherRuns(rows))) => rows,
         other => panic!("{other:?}"),
     };
-    let wrote = engine.lab().entries().iter().find(|entry| is_user_input(&entry.input)).unwrap().clone();
+    let first_input = engine.lab().entries().iter().find(|entry| is_user_input(&entry.input)).unwrap().clone();
     let instead = LabInput::Type { terminal: 0, text: write.replace("acks 1", "acks all") };
-    let (at_us, did) = (wrote.at.as_micros(), wrote.input);
+    let (at_us, did) = (first_input.at.as_micros(), first_input.input);
     let [other] = runs(engine.handle_request(
         &HistoryRequest::Differently(Box::new(Variation::Deed { at_us, did, instead: Some(instead) })).into(),
     ))
     .try_into()
     .unwrap();
     assert_eq!((other.from_us, other.lost), (at_us, 0));
-    let answer = engine.handle_request(&HistoryRequest::Compare { run: Some(other.id) }.into());
-    let Update::History(HistoryUpdate::Compared(Some(comparison))) = &answer[0] else { panic!("{answer:?}") };
+    let updates = engine.handle_request(&HistoryRequest::Compare { run: Some(other.id) }.into());
+    let Update::History(HistoryUpdate::Compared(Some(comparison))) = &updates[0] else { panic!("{updates:?}") };
     assert_eq!((comparison.this.lost, comparison.other.lost), (1, 0), "{comparison:?}");
     assert!(comparison.other.waited_ms > comparison.this.waited_ms, "{comparison:?}");
     let differs_us = comparison.differs_us.unwrap();
     assert!(
-        answer.iter().any(
+        updates.iter().any(
             |message| matches!(message, Update::History(HistoryUpdate::Beside(view)) if view.now_us == engine.lab().now().as_micros())
         )
     );
     // Both runs play in lockstep from the visited time and pause at the end.
     engine.handle_request(&HistoryRequest::Visit { at_us: differs_us }.into());
     engine.handle_request(&ClockRequest::Play.into());
-    let seen = pass(&mut engine, 60_000);
+    let seen = run_for_ms(&mut engine, 60_000);
     assert!(
         seen.iter().any(|message| matches!(message, Update::History(HistoryUpdate::Beside(_))))
             && !seen.contains(&Update::History(HistoryUpdate::BackNow))
     );
     let back = engine.handle_request(&HistoryRequest::Compare { run: None }.into());
     assert_eq!(back[..2], [Update::History(HistoryUpdate::Compared(None)), Update::History(HistoryUpdate::BackNow)]);
-    assert_eq!(engine.lab().state_hash(), hash, "neither look has changed the run");
+    assert_eq!(engine.lab().state_hash(), hash, "comparing does not change the run");
     // Switching branches, or asking for a deleted one, ends the comparison.
     engine.handle_request(&HistoryRequest::Compare { run: Some(other.id) }.into());
-    let gone = engine.handle_request(&HistoryRequest::GoOnWith { run: other.id }.into());
-    assert!(gone.contains(&HistoryUpdate::Compared(None).into()) && !engine.times.is_compared());
+    let switched = engine.handle_request(&HistoryRequest::GoOnWith { run: other.id }.into());
+    assert!(switched.contains(&HistoryUpdate::Compared(None).into()) && !engine.history.is_compared());
     assert_eq!(
         engine.handle_request(&HistoryRequest::Compare { run: Some(99) }.into()),
         [Update::History(HistoryUpdate::Compared(None))]
     );
     let change = Variation::Setting { key: "min.insync.replicas".into(), value: "2".into() };
-    let made = runs(engine.handle_request(&HistoryRequest::Differently(Box::new(change)).into()));
-    assert_eq!(made.len(), 2);
+    let branches = runs(engine.handle_request(&HistoryRequest::Differently(Box::new(change)).into()));
+    assert_eq!(branches.len(), 2);
     assert_eq!(
         runs(engine.handle_request(&HistoryRequest::Differently(Box::new(Variation::Chance { seed: 99 })).into()))
             .len(),
@@ -353,24 +353,24 @@ fn the_same_run_with_one_thing_changed_stands_beside_it() {
 }
 
 /// Types these lines, requests a prediction, and checks its answer against what then happens.
-fn guessed(typed_lines: &[(u32, &str, u64)]) -> Question {
+fn checked_prediction(typed_lines: &[(u32, &str, u64)]) -> Question {
     let mut engine = Engine::open(Some("acks"), None).unwrap();
     engine.initial_updates();
-    pass(&mut engine, 1_000);
+    run_for_ms(&mut engine, 1_000);
     assert_eq!(
         engine.handle_request(&HistoryRequest::Guess.into()),
         [Update::History(HistoryUpdate::Question(None))],
-        "all is well"
+        "a healthy cluster has no prediction"
     );
     for (terminal, line, ms) in typed_lines {
-        engine.handle_request(&typed(*terminal, line));
+        engine.handle_request(&type_request(*terminal, line));
         engine.handle_request(&ClockRequest::Speed(2_000).into());
-        pass(&mut engine, *ms);
+        run_for_ms(&mut engine, *ms);
     }
     let (now, hash) = (engine.lab().now(), engine.lab().state_hash());
-    let answer = engine.handle_request(&HistoryRequest::Guess.into());
-    let [Update::History(HistoryUpdate::Question(Some(question)))] = answer.as_slice() else { panic!("{answer:?}") };
-    assert_eq!((engine.lab().now(), engine.lab().state_hash()), (now, hash), "it only looks ahead");
+    let updates = engine.handle_request(&HistoryRequest::Guess.into());
+    let [Update::History(HistoryUpdate::Question(Some(question)))] = updates.as_slice() else { panic!("{updates:?}") };
+    assert_eq!((engine.lab().now(), engine.lab().state_hash()), (now, hash), "a prediction does not change the lab");
     while engine.lab().now().as_micros() < question.then_us {
         engine.advance(50_000);
     }
@@ -379,13 +379,16 @@ fn guessed(typed_lines: &[(u32, &str, u64)]) -> Question {
         let row = view.topics.iter().find(|row| row.name == question.topic).unwrap();
         row.partitions[question.partition as usize].leader
     };
-    let strip = || {
+    let replica = || {
         let broker = view.brokers.iter().find(|card| Some(card.id) == leader()).unwrap();
-        broker.replicas.iter().find(|strip| strip.topic == question.topic && strip.partition == question.partition)
+        broker
+            .replicas
+            .iter()
+            .find(|replica| replica.topic == question.topic && replica.partition == question.partition)
     };
-    let came = match question.asks {
+    let actual = match question.asks {
         PredictionKind::Leader => leader().map(i64::from),
-        PredictionKind::Readable => strip().map(|strip| strip.high_watermark),
+        PredictionKind::Readable => replica().map(|replica| replica.high_watermark),
         PredictionKind::Controller => {
             view.controllers.iter().find(|card| card.role == "Leader").map(|card| card.id.into())
         }
@@ -395,31 +398,31 @@ fn guessed(typed_lines: &[(u32, &str, u64)]) -> Question {
             began.rfind(|((_, topic, _), _)| *topic == question.topic).map(|(_, offset)| *offset)
         }
     };
-    assert_eq!(came, question.answers[question.right as usize], "{question:?}");
+    assert_eq!(actual, question.answers[question.right as usize], "{question:?}");
     (**question).clone()
 }
 
 #[test]
-fn what_will_happen_is_asked_before_it_does() {
-    let question = guessed(&[(0, "fault kill 1", 500)]);
+fn predictions_cover_the_next_leader_and_the_high_watermark() {
+    let question = checked_prediction(&[(0, "fault kill 1", 500)]);
     assert!(question.asks == PredictionKind::Leader && question.old == Some(1), "{question:?}");
     assert!(question.answers.len() >= 3 && question.answers.last() == Some(&None), "{question:?}");
     let write = format!("echo rent | kafka-console-producer.sh {SERVER} --topic payments");
-    let question = guessed(&[(1, "fault pause 3", 200), (0, &write, 1_500)]);
+    let question = checked_prediction(&[(1, "fault pause 3", 200), (0, &write, 1_500)]);
     assert!(question.asks == PredictionKind::Readable && question.answers.len() == 2, "{question:?}");
 }
 
 #[test]
-fn who_decides_next_is_asked_while_nobody_does() {
+fn a_prediction_asks_for_the_next_active_controller() {
     let engine = Engine::open(None, None).unwrap();
     let view = engine.lab().view();
-    let leads = view.controllers.iter().find(|card| card.role == "Leader").unwrap().id;
-    let question = guessed(&[(0, &format!("fault kill {leads}"), 100)]);
+    let active = view.controllers.iter().find(|card| card.role == "Leader").unwrap().id;
+    let question = checked_prediction(&[(0, &format!("fault kill {active}"), 100)]);
     assert!(question.asks == PredictionKind::Controller && question.answers.len() == 3, "{question:?}");
 }
 
 #[test]
-fn what_comes_twice_is_asked_before_somebody_reads_it_again() {
+fn a_prediction_asks_where_a_group_resumes_after_a_consumer_crash() {
     let read = |auto: &str| {
         format!(
             "kafka-console-consumer.sh {SERVER} --topic payments --group g --from-beginning \
@@ -438,7 +441,8 @@ fn what_comes_twice_is_asked_before_somebody_reads_it_again() {
             (0, "kill -9 %1".to_owned(), 200),
             (0, read(auto), 1_500),
         ];
-        let question = guessed(&lines.each_ref().map(|(terminal, line, ms)| (*terminal, line.as_str(), *ms)));
+        let question =
+            checked_prediction(&lines.each_ref().map(|(terminal, line, ms)| (*terminal, line.as_str(), *ms)));
         let reader = question.reader.as_ref().unwrap();
         assert_eq!((reader.group.as_str(), reader.read_to, reader.committed), ("g", 5, committed), "{question:?}");
         assert_eq!((question.asks, &question.answers), (PredictionKind::Again, &answers), "{question:?}");
@@ -447,7 +451,7 @@ fn what_comes_twice_is_asked_before_somebody_reads_it_again() {
 }
 
 #[test]
-fn who_looks_at_what_was_long_ago_can_look_around_there() {
+fn a_long_rewind_adds_checkpoints_near_its_target() {
     let mut engine = Engine::open(None, None).unwrap();
     engine.initial_updates();
     engine.handle_request(&ClockRequest::Speed(1_000_000).into());
@@ -455,8 +459,9 @@ fn who_looks_at_what_was_long_ago_can_look_around_there() {
         engine.advance(100_000);
     }
     // Find the time that is furthest from a checkpoint.
-    let nearest =
-        |engine: &Engine, at: Time| at.millis_since(engine.times.checkpoints.before(at, usize::MAX).unwrap().lab.now());
+    let nearest = |engine: &Engine, at: Time| {
+        at.millis_since(engine.history.checkpoints.before(at, usize::MAX).unwrap().lab.now())
+    };
     let times = (1..60).map(|half| Time::from_millis(half * 30_000));
     let far = times.max_by_key(|at| nearest(&engine, *at)).unwrap();
     assert!(nearest(&engine, far) > 60_000, "{} ms", nearest(&engine, far));

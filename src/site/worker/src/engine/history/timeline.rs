@@ -13,21 +13,21 @@ use std::collections::BTreeMap;
 /// The maximum number of entries.
 const MAX_ENTRIES: usize = 2_000;
 /// The number of entries that remain after thinning.
-const LEFT: usize = 1_500;
+const ENTRIES_AFTER_THINNING: usize = 1_500;
 /// The minimum interval between warnings from one terminal, in microseconds.
-const COMPLAINT_US: u64 = 5_000_000;
+const WARNING_INTERVAL_US: u64 = 5_000_000;
 
 /// The timeline of a run, oldest entry first.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Timeline {
     /// The end of the lesson's setup. Earlier entries are not recorded.
     from_us: u64,
-    moments: Vec<TimelineEntry>,
+    entries: Vec<TimelineEntry>,
     /// The entries that have not been sent to the page yet.
     unsent: Vec<TimelineEntry>,
     /// Whether the page needs the whole list, because its copy is from another run or has removed entries.
-    anew: bool,
-    complained_us: BTreeMap<u32, u64>,
+    needs_full_update: bool,
+    last_warning_us: BTreeMap<u32, u64>,
     /// The time of each recorded loss, by topic, partition and first offset.
     lost_us: BTreeMap<(String, i32, i64), u64>,
 }
@@ -68,11 +68,11 @@ fn continues_quote(lab: &Lab, input: &LabInput) -> bool {
 impl Timeline {
     /// Creates a timeline that starts at `from`.
     pub(super) fn new(from: Time) -> Timeline {
-        Timeline { from_us: from.as_micros(), anew: true, ..Timeline::default() }
+        Timeline { from_us: from.as_micros(), needs_full_update: true, ..Timeline::default() }
     }
 
     /// Records an input that is about to be applied.
-    pub(super) fn does(&mut self, lab: &Lab, input: &LabInput) {
+    pub(super) fn record_input(&mut self, lab: &Lab, input: &LabInput) {
         if !is_user_input(input) || continues_quote(lab, input) {
             return;
         }
@@ -86,34 +86,35 @@ impl Timeline {
     }
 
     /// Records the interesting events among these event log lines.
-    pub(super) fn happened(&mut self, events: &[EventLine]) {
+    pub(super) fn record_events(&mut self, events: &[EventLine]) {
         for event in events.iter().filter(|event| event.interesting) {
             self.add(event.at_us, TimelineEvent::Happened(Box::new(event.clone())));
         }
     }
 
     /// Records the warnings and errors in terminal output.
-    pub(super) fn printed(&mut self, now: Time, chunks: &[TerminalChunk]) {
+    pub(super) fn record_warnings(&mut self, now: Time, chunks: &[TerminalChunk]) {
         let now_us = now.as_micros();
         for chunk in chunks.iter().filter(|chunk| chunk.severity.is_some_and(Severity::is_log_line)) {
-            let is_quiet = self.complained_us.get(&chunk.terminal).is_none_or(|last| now_us - last >= COMPLAINT_US);
+            let is_quiet =
+                self.last_warning_us.get(&chunk.terminal).is_none_or(|last| now_us - last >= WARNING_INTERVAL_US);
             if !is_quiet {
                 continue;
             }
             if let Some(text) = chunk.text.lines().next() {
-                self.complained_us.insert(chunk.terminal, now_us);
+                self.last_warning_us.insert(chunk.terminal, now_us);
                 self.add(now_us, TimelineEvent::Complained { terminal: chunk.terminal, text: text.to_owned() });
             }
         }
     }
 
     /// Records new losses from the ledger.
-    pub(super) fn booked(&mut self, now_us: u64, ledger: &LedgerRow) {
+    pub(super) fn record_losses(&mut self, now_us: u64, ledger: &LedgerRow) {
         for entry in ledger.entries.iter().filter(|entry| entry.kind == LedgerEntryKind::Lost) {
             let (topic, partition) = (&entry.topic, entry.partition);
-            let place = (topic.clone(), partition, entry.first_offset);
+            let key = (topic.clone(), partition, entry.first_offset);
             let at_us = entry.events.iter().map(|event| event.at_us).max().unwrap_or(now_us);
-            if self.lost_us.insert(place, at_us).is_none() {
+            if self.lost_us.insert(key, at_us).is_none() {
                 self.add(at_us, TimelineEvent::Lost { topic: topic.clone(), partition, records: entry.records });
             }
         }
@@ -123,61 +124,60 @@ impl Timeline {
         if at_us < self.from_us {
             return;
         }
-        let moment = TimelineEntry { at_us, what };
-        let place = self.moments.partition_point(|other| other.at_us <= at_us);
-        self.moments.insert(place, moment.clone());
-        self.unsent.push(moment);
-        if self.moments.len() > MAX_ENTRIES {
+        let entry = TimelineEntry { at_us, what };
+        let index = self.entries.partition_point(|other| other.at_us <= at_us);
+        self.entries.insert(index, entry.clone());
+        self.unsent.push(entry);
+        if self.entries.len() > MAX_ENTRIES {
             self.thin();
         }
     }
 
     /// Removes the oldest entries, evicting events and warnings before user inputs and losses.
     fn thin(&mut self) {
-        let mut spare = self.moments.len() - LEFT;
-        let is_spare = |moment: &TimelineEntry| {
-            matches!(moment.what, TimelineEvent::Happened(_) | TimelineEvent::Complained { .. })
-        };
-        self.moments.retain(|moment| {
-            let goes = spare > 0 && is_spare(moment);
-            spare -= usize::from(goes);
-            !goes
+        let mut excess = self.entries.len() - ENTRIES_AFTER_THINNING;
+        let is_minor =
+            |entry: &TimelineEntry| matches!(entry.what, TimelineEvent::Happened(_) | TimelineEvent::Complained { .. });
+        self.entries.retain(|entry| {
+            let is_removed = excess > 0 && is_minor(entry);
+            excess -= usize::from(is_removed);
+            !is_removed
         });
-        self.moments.drain(..spare);
-        self.anew = true;
+        self.entries.drain(..excess);
+        self.needs_full_update = true;
     }
 
     /// Truncates the timeline to a run that ends at `now` and has these inputs.
-    pub(super) fn cut(&mut self, now: Time, entries: &[JournalEntry<LabInput>]) {
+    pub(super) fn truncate(&mut self, now: Time, entries: &[JournalEntry<LabInput>]) {
         let now_us = now.as_micros();
-        let done = |at_us: u64, input: &LabInput| {
+        let is_applied = |at_us: u64, input: &LabInput| {
             let same = entries.iter().rev().take_while(|entry| entry.at.as_micros() >= at_us);
             same.into_iter().any(|entry| entry.at.as_micros() == at_us && for_timeline(&entry.input) == *input)
         };
-        self.moments.retain(|moment| match &moment.what {
-            TimelineEvent::Did { input, .. } => moment.at_us < now_us || done(moment.at_us, input),
-            _ => moment.at_us <= now_us,
+        self.entries.retain(|entry| match &entry.what {
+            TimelineEvent::Did { input, .. } => entry.at_us < now_us || is_applied(entry.at_us, input),
+            _ => entry.at_us <= now_us,
         });
-        self.complained_us.retain(|_, at_us| *at_us <= now_us);
+        self.last_warning_us.retain(|_, at_us| *at_us <= now_us);
         self.lost_us.retain(|_, at_us| *at_us <= now_us);
-        self.anew = true;
+        self.needs_full_update = true;
     }
 
     /// Makes the next update send the whole timeline.
     pub(super) fn resend_all(&mut self) {
-        self.anew = true;
+        self.needs_full_update = true;
     }
 
     /// The entries from `at_us` on.
     pub(super) fn since(&self, at_us: u64) -> Vec<TimelineEntry> {
-        self.moments.iter().filter(|moment| moment.at_us >= at_us).cloned().collect()
+        self.entries.iter().filter(|entry| entry.at_us >= at_us).cloned().collect()
     }
 
     /// Takes the timeline update for the page, if there is one.
-    pub(super) fn news(&mut self) -> Option<WorkerUpdate> {
+    pub(super) fn take_update(&mut self) -> Option<WorkerUpdate> {
         let unsent = std::mem::take(&mut self.unsent);
-        if std::mem::take(&mut self.anew) {
-            return Some(HistoryUpdate::Line { anew: true, moments: self.moments.clone() }.into());
+        if std::mem::take(&mut self.needs_full_update) {
+            return Some(HistoryUpdate::Line { anew: true, moments: self.entries.clone() }.into());
         }
         (!unsent.is_empty()).then_some(HistoryUpdate::Line { anew: false, moments: unsent }.into())
     }

@@ -12,8 +12,8 @@ use ottla_world::{JournalEntry, Time};
 
 /// The maximum number of samples in a comparison, and the minimum interval between them in microseconds. Each run is
 /// sampled up to its own end.
-const MAX_COMPARISONS: u64 = 300;
-const LOOK_US: u64 = 200_000;
+const MAX_SAMPLES: u64 = 300;
+const MIN_SAMPLE_INTERVAL_US: u64 = 200_000;
 
 /// The run that is shown beside the open one in a comparison.
 #[derive(Debug)]
@@ -25,53 +25,53 @@ pub(in crate::engine) struct WhatIf {
 
 impl Engine {
     /// Replays the open run with one change and adds the result as a branch.
-    pub(in crate::engine) fn differently(&mut self, change: &Variation) -> Vec<WorkerUpdate> {
-        if let Some(mut player) = self.changed(change) {
+    pub(in crate::engine) fn add_what_if_branch(&mut self, change: &Variation) -> Vec<WorkerUpdate> {
+        if let Some(mut player) = self.replay_with(change) {
             self.copy_progress_to(&mut player);
-            let Player { moment, checkpoints, line, .. } = player;
-            self.times.others.add(moment, checkpoints, line);
+            let Player { snapshot, checkpoints, timeline, .. } = player;
+            self.history.branches.add(snapshot, checkpoints, timeline);
         }
-        vec![self.other_runs()]
+        vec![self.branch_list_update()]
     }
 
-    fn changed(&self, change: &Variation) -> Option<Player> {
+    fn replay_with(&self, change: &Variation) -> Option<Player> {
         let newest = self.newest();
         let mut entries = newest.entries().to_vec();
-        let place = |at_us: u64, did: &LabInput| {
+        let index_of = |at_us: u64, did: &LabInput| {
             newest.entries().iter().position(|entry| entry.at.as_micros() == at_us && entry.input == *did)
         };
         let from = match change {
             Variation::Deed { at_us, did, instead } => {
-                let place = place(*at_us, did)?;
+                let index = index_of(*at_us, did)?;
                 match instead {
-                    Some(input) => entries[place].input = input.clone(),
-                    None => drop(entries.remove(place)),
+                    Some(input) => entries[index].input = input.clone(),
+                    None => drop(entries.remove(index)),
                 }
-                place
+                index
             }
             Variation::Deeds(all) => {
                 let mut first = entries.len();
                 for (at_us, did, instead) in all {
-                    let place = place(*at_us, did)?;
-                    entries[place].input = instead.clone();
-                    first = first.min(place);
+                    let index = index_of(*at_us, did)?;
+                    entries[index].input = instead.clone();
+                    first = first.min(index);
                 }
                 first
             }
             Variation::Moved { at_us, did, by_ms } => {
-                let place = place(*at_us, did)?;
-                let mut entry = entries.remove(place);
+                let index = index_of(*at_us, did)?;
+                let mut entry = entries.remove(index);
                 let at_us = entry.at.as_micros().saturating_add_signed(by_ms.saturating_mul(1000));
                 // Clamp to the time between the end of the setup and the end of the run.
-                let begin = self.times.checkpoints.begin()?;
+                let begin = self.history.checkpoints.start_time()?;
                 entry.at = Time::from_micros(at_us).clamp(begin, newest.now());
-                let now = entries.partition_point(|other| other.at <= entry.at);
-                entries.insert(now, entry);
-                place.min(now)
+                let new_index = entries.partition_point(|other| other.at <= entry.at);
+                entries.insert(new_index, entry);
+                index.min(new_index)
             }
             Variation::Setting { key, value } => {
                 let lab = newest.again(|config| drop(config.settings.insert(key.clone(), value.clone())));
-                entries.iter_mut().for_each(|entry| set_in(&mut entry.input, key, value));
+                entries.iter_mut().for_each(|entry| replace_config_value(&mut entry.input, key, value));
                 return self.replay_on(lab.ok()?, &entries);
             }
             Variation::Chance { seed } => {
@@ -79,40 +79,40 @@ impl Engine {
             }
         };
         let at = entries.get(from).map_or(newest.now(), |entry| entry.at);
-        let mut player = Player::new(self.times.checkpoints.before(at, from)?.clone());
-        let done = player.moment.lab.entries().len();
-        player.checkpoints = self.times.checkpoints.clone();
-        player.checkpoints.retain_history_of(&player.moment.lab);
-        player.line = self.times.line.clone();
-        player.line.cut(player.moment.lab.now(), player.moment.lab.entries());
-        player.follow(&entries[done..], newest.now());
+        let mut player = Player::new(self.history.checkpoints.before(at, from)?.clone());
+        let applied = player.snapshot.lab.entries().len();
+        player.checkpoints = self.history.checkpoints.clone();
+        player.checkpoints.retain_history_of(&player.snapshot.lab);
+        player.timeline = self.history.timeline.clone();
+        player.timeline.truncate(player.snapshot.lab.now(), player.snapshot.lab.entries());
+        player.replay(&entries[applied..], newest.now());
         Some(player)
     }
 
     /// Replays the run on a lab with a different initial state, starting with the same setup.
     fn replay_on(&self, lab: Lab, entries: &[JournalEntry<LabInput>]) -> Option<Player> {
-        let begin = self.times.checkpoints.begin()?;
+        let begin = self.history.checkpoints.start_time()?;
         let before = entries.partition_point(|entry| entry.at <= begin && !is_user_input(&entry.input));
-        let first = self.times.checkpoints.before(begin, before)?;
-        let mut moment = Snapshot { lab, ..first.clone() };
-        moment.follow(&entries[..before], begin);
-        let mut player = Player::new(moment);
-        player.follow(&entries[before..], self.newest().now());
+        let first = self.history.checkpoints.before(begin, before)?;
+        let mut snapshot = Snapshot { lab, ..first.clone() };
+        snapshot.replay(&entries[..before], begin);
+        let mut player = Player::new(snapshot);
+        player.replay(&entries[before..], self.newest().now());
         Some(player)
     }
 
     /// Shows another branch beside the open run, or ends the comparison.
     pub(in crate::engine) fn compare(&mut self, run: Option<u32>) -> Vec<WorkerUpdate> {
         drop(self.leave_what_if());
-        let parted = run.and_then(|id| Some((id, self.times.others.row(id, self.newest())?.from_us)));
+        let fork = run.and_then(|id| Some((id, self.history.branches.row(id, self.newest())?.from_us)));
         let mut notice = None;
-        if let Some((id, from_us)) = parted {
-            notice = self.wake(id, Time::from_micros(from_us));
-            self.remember(Time::from_micros(from_us));
+        if let Some((id, from_us)) = fork {
+            notice = self.load_branch(id, Time::from_micros(from_us));
+            self.ensure_history_from(Time::from_micros(from_us));
         }
         let end = self.newest().now();
         let both = run.and_then(|id| {
-            let shown = self.times.others.moment(id, end)?;
+            let shown = self.history.branches.snapshot_at(id, end)?;
             Some((WhatIf { id, shown }, self.comparison(id)?))
         });
         let Some((what_if, comparison)) = both else {
@@ -121,7 +121,7 @@ impl Engine {
             all.extend(self.return_to_present());
             return all;
         };
-        self.times.what_if = Some(what_if);
+        self.history.what_if = Some(what_if);
         let mut all = vec![HistoryUpdate::Compared(Some(comparison)).into()];
         all.extend(self.visit(end.as_micros()));
         all.extend(notice);
@@ -130,36 +130,36 @@ impl Engine {
 
     /// Moves the compared run to the same time as the open one.
     pub(super) fn follow_what_if(&mut self, at: Time) {
-        let Some(what_if) = &self.times.what_if else { return };
+        let Some(what_if) = &self.history.what_if else { return };
         // At the end of the open run, show the other run at its own end.
         let at = if at >= self.newest().now() { Time::MAX } else { at };
-        let (id, moment) = (what_if.id, self.times.others.moment(what_if.id, at));
-        self.times.what_if = moment.map(|shown| WhatIf { id, shown });
+        let (id, snapshot) = (what_if.id, self.history.branches.snapshot_at(what_if.id, at));
+        self.history.what_if = snapshot.map(|shown| WhatIf { id, shown });
     }
 
     /// The view of the compared run.
-    pub(in crate::engine) fn beside(&self) -> Option<WorkerUpdate> {
-        let what_if = self.times.what_if.as_ref()?;
+    pub(in crate::engine) fn compared_view(&self) -> Option<WorkerUpdate> {
+        let what_if = self.history.what_if.as_ref()?;
         Some(DiagramUpdate::Compared(Box::new(self.diagram(&what_if.shown.lab, self.session.as_ref()))).into())
     }
 
     fn comparison(&mut self, run: u32) -> Option<Comparison> {
-        let from_us = self.times.others.row(run, self.newest())?.from_us;
-        let ends_us = [self.newest().now().as_micros(), self.times.others.row(run, self.newest())?.to_us];
+        let from_us = self.history.branches.row(run, self.newest())?.from_us;
+        let ends_us = [self.newest().now().as_micros(), self.history.branches.row(run, self.newest())?.to_us];
         let end_us = ends_us[0].max(ends_us[1]);
-        let every_us = (end_us.saturating_sub(from_us) / MAX_COMPARISONS).max(LOOK_US);
+        let every_us = (end_us.saturating_sub(from_us) / MAX_SAMPLES).max(MIN_SAMPLE_INTERVAL_US);
         let from = Time::from_micros(from_us);
         let inputs = inputs_before(self.newest(), from);
-        let mut both = [self.moment(from, inputs)?, self.times.others.moment_before(run, from)?];
-        let (mut accounts, mut differs_us) = ([OutcomeTracker::default(); 2], None);
+        let mut both = [self.snapshot_at(from, inputs)?, self.history.branches.snapshot_before(run, from)?];
+        let (mut trackers, mut differs_us) = ([OutcomeTracker::default(); 2], None);
         let mut at_us = from_us;
         loop {
-            for ((moment, account), end_us) in both.iter_mut().zip(&mut accounts).zip(ends_us) {
-                moment.pass(Time::from_micros(at_us.min(end_us)));
-                account.look(&moment.lab);
+            for ((snapshot, tracker), end_us) in both.iter_mut().zip(&mut trackers).zip(ends_us) {
+                snapshot.advance_to(Time::from_micros(at_us.min(end_us)));
+                tracker.sample(&snapshot.lab);
             }
-            let are_both = at_us <= ends_us[0].min(ends_us[1]);
-            if differs_us.is_none() && are_both && accounts[0].counts() != accounts[1].counts() {
+            let are_both_running = at_us <= ends_us[0].min(ends_us[1]);
+            if differs_us.is_none() && are_both_running && trackers[0].counts() != trackers[1].counts() {
                 differs_us = Some(at_us);
             }
             if at_us >= end_us {
@@ -167,13 +167,13 @@ impl Engine {
             }
             at_us = (at_us + every_us).min(end_us);
         }
-        let [this, other] = accounts.map(|account| account.outcome);
+        let [this, other] = trackers.map(|tracker| tracker.outcome);
         Some(Comparison { run, differs_us, this, other })
     }
 }
 
 /// Replaces a config's value in commands that set it, because a topic-level override would hide the brokers' value.
-fn set_in(input: &mut LabInput, key: &str, value: &str) {
+fn replace_config_value(input: &mut LabInput, key: &str, value: &str) {
     let (LabInput::Type { text, .. } | LabInput::Run { script: text, .. }) = input else { return };
     if !["kafka-topics", "kafka-configs"].iter().any(|tool| text.contains(tool)) {
         return;
@@ -182,7 +182,7 @@ fn set_in(input: &mut LabInput, key: &str, value: &str) {
     let mut parts = text.split(&before);
     let mut changed = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        let rest = part.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric() || "-_$".contains(letter));
+        let rest = part.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || "-_$".contains(c));
         changed.extend([&before, value, rest]);
     }
     *text = changed;
@@ -196,7 +196,7 @@ struct OutcomeTracker {
 }
 
 impl OutcomeTracker {
-    fn look(&mut self, lab: &Lab) {
+    fn sample(&mut self, lab: &Lab) {
         let (view, activity) = (lab.view(), lab.activity());
         self.outcome = RunOutcome {
             acknowledged: view.ledger.acknowledged,
@@ -208,10 +208,10 @@ impl OutcomeTracker {
             revoked: activity.members().holds().iter().filter(|hold| hold.to.is_some()).count() as u64,
             waited_ms: self.outcome.waited_ms,
         };
-        let mut writing =
+        let mut partitions =
             view.clients.iter().filter_map(|client| client.producer.as_ref()).flat_map(|row| &row.partitions);
-        let waits = writing.any(|row| row.in_flight + row.waiting > 0);
-        self.waits_since_us = waits.then(|| self.waits_since_us.unwrap_or(view.now_us));
+        let is_waiting = partitions.any(|row| row.in_flight + row.waiting > 0);
+        self.waits_since_us = is_waiting.then(|| self.waits_since_us.unwrap_or(view.now_us));
         let waited_us = view.now_us - self.waits_since_us.unwrap_or(view.now_us);
         self.outcome.waited_ms = self.outcome.waited_ms.max(waited_us / 1000);
     }

@@ -1,7 +1,7 @@
 //! Tests that each kind of what-if change appears in the branch's description and in its outcome.
 
 use super::{
-    tests::{SERVER, pass, typed},
+    tests::{SERVER, run_for_ms, type_request},
     *,
 };
 use ottla_view::{
@@ -10,13 +10,13 @@ use ottla_view::{
 };
 
 /// Plays lines, each given as its terminal, its text and the milliseconds to run afterwards.
-fn played(lesson: Option<&str>, lines: &[(u32, &str, u64)]) -> Engine {
+fn play(lesson: Option<&str>, lines: &[(u32, &str, u64)]) -> Engine {
     let mut engine = Engine::open(lesson, None).unwrap();
     engine.initial_updates();
     engine.handle_request(&InputRequest::Apply(LabInput::OpenTerminal).into());
     for (terminal, line, ms) in lines {
-        engine.handle_request(&typed(*terminal, &line.replace("SERVER", SERVER)));
-        pass(&mut engine, *ms);
+        engine.handle_request(&type_request(*terminal, &line.replace("SERVER", SERVER)));
+        run_for_ms(&mut engine, *ms);
     }
     engine
 }
@@ -28,53 +28,61 @@ fn lines_with(engine: &Engine, words: &str) -> Vec<(u64, LabInput)> {
     found.map(|entry| (entry.at.as_micros(), entry.input.clone())).collect()
 }
 
-fn beside(engine: &mut Engine, change: Variation) -> (Branch, Comparison) {
-    let WorkerUpdate::History(HistoryUpdate::OtherRuns(mut runs)) = engine.differently(&change).remove(0) else {
+fn compare_variation(engine: &mut Engine, change: Variation) -> (Branch, Comparison) {
+    let WorkerUpdate::History(HistoryUpdate::OtherRuns(mut runs)) = engine.add_what_if_branch(&change).remove(0) else {
         panic!("no runs")
     };
     let run = runs.pop().unwrap();
-    let WorkerUpdate::History(HistoryUpdate::Compared(Some(both))) = engine.compare(Some(run.id)).remove(0) else {
+    let WorkerUpdate::History(HistoryUpdate::Compared(Some(comparison))) = engine.compare(Some(run.id)).remove(0)
+    else {
         panic!("not compared")
     };
     engine.compare(None);
-    (run, both)
+    (run, comparison)
 }
 
-const PAYS: (u32, &str, u64) = (0, "kafka-console-producer.sh SERVER --topic payments", 2_000);
-const STOPS: (u32, &str, u64) = (1, "fault stop 2; fault stop 3", 6_000);
+const PRODUCE: (u32, &str, u64) = (0, "kafka-console-producer.sh SERVER --topic payments", 2_000);
+const STOP_FOLLOWERS: (u32, &str, u64) = (1, "fault stop 2; fault stop 3", 6_000);
 
 #[test]
-fn a_setting_holds_for_a_topic_with_its_own_and_refusals_are_on_the_bill() {
-    let mut engine = played(Some("min-isr"), &[PAYS, (0, "rent", 2_000), STOPS, (0, "coffee", 6_000)]);
-    let (run, both) = beside(&mut engine, Variation::Setting { key: "min.insync.replicas".into(), value: "1".into() });
+fn a_changed_setting_overrides_the_topic_config_and_rejections_are_counted() {
+    let mut engine = play(Some("min-isr"), &[PRODUCE, (0, "rent", 2_000), STOP_FOLLOWERS, (0, "coffee", 6_000)]);
+    let (run, comparison) =
+        compare_variation(&mut engine, Variation::Setting { key: "min.insync.replicas".into(), value: "1".into() });
     assert_eq!(run.unlike, BranchDifference::Setting("min.insync.replicas=1".into()));
-    assert_eq!([both.this, both.other].map(|outcome| (outcome.acknowledged, outcome.refused)), [(1, 1), (2, 0)]);
+    assert_eq!(
+        [comparison.this, comparison.other].map(|outcome| (outcome.acknowledged, outcome.refused)),
+        [(1, 1), (2, 0)]
+    );
     let typed_us = lines_with(&engine, "coffee")[0].0;
-    assert!((typed_us..typed_us + 2_000_000).contains(&both.differs_us.unwrap()), "{both:?}");
-    assert_eq!(beside(&mut engine, Variation::Chance { seed: 99 }).0.unlike, BranchDifference::Chance);
+    assert!((typed_us..typed_us + 2_000_000).contains(&comparison.differs_us.unwrap()), "{comparison:?}");
+    assert_eq!(compare_variation(&mut engine, Variation::Chance { seed: 99 }).0.unlike, BranchDifference::Chance);
 
-    engine.go_on_with(run.id);
-    let first = engine.times.others.rows(engine.lab()).pop().unwrap();
+    engine.switch_branch(run.id);
+    let first = engine.history.branches.rows(engine.lab()).pop().unwrap();
     assert_eq!(first.unlike, BranchDifference::Default("min.insync.replicas".into()));
 }
 
 #[test]
-fn what_is_taken_at_a_later_attempt_is_not_refused() {
-    let insists = format!("{} --message-send-max-retries 1000", PAYS.1);
-    let lines = [(0, insists.as_str(), 2_000), STOPS, (0, "coffee", 3_000), (1, "fault start 2", 10_000)];
-    let mut engine = played(Some("min-isr"), &lines);
+fn a_record_that_succeeds_on_a_retry_does_not_count_as_rejected() {
+    let retrying = format!("{} --message-send-max-retries 1000", PRODUCE.1);
+    let lines = [(0, retrying.as_str(), 2_000), STOP_FOLLOWERS, (0, "coffee", 3_000), (1, "fault start 2", 10_000)];
+    let mut engine = play(Some("min-isr"), &lines);
     let (at_us, did) = lines_with(&engine, "fault start").remove(0);
-    let (run, both) = beside(&mut engine, Variation::Deed { at_us, did: did.clone(), instead: None });
+    let (run, comparison) = compare_variation(&mut engine, Variation::Deed { at_us, did: did.clone(), instead: None });
     assert_eq!((run.did, run.unlike), (Some(did), BranchDifference::Without));
-    assert_eq!([both.this, both.other].map(|outcome| (outcome.acknowledged, outcome.refused)), [(1, 0), (0, 1)]);
+    assert_eq!(
+        [comparison.this, comparison.other].map(|outcome| (outcome.acknowledged, outcome.refused)),
+        [(1, 0), (0, 1)]
+    );
 }
 
-const MAKES: (u32, &str, u64) = (0, "kafka-topics.sh SERVER --create --topic t --partitions 6", 2_000);
-const READS: &str = "kafka-console-consumer.sh SERVER --topic t --group g --from-beginning";
+const CREATE_TOPIC: (u32, &str, u64) = (0, "kafka-topics.sh SERVER --create --topic t --partitions 6", 2_000);
+const CONSUME: &str = "kafka-console-consumer.sh SERVER --topic t --group g --from-beginning";
 
 #[test]
-fn an_assignor_changes_for_all_members_and_shows_in_what_they_give_up() {
-    let mut engine = played(None, &[MAKES, (0, READS, 6_000), (1, READS, 12_000)]);
+fn a_cooperative_assignor_revokes_fewer_partitions() {
+    let mut engine = play(None, &[CREATE_TOPIC, (0, CONSUME, 6_000), (1, CONSUME, 12_000)]);
     let cooperative = |(at_us, did): (u64, LabInput)| {
         let LabInput::Type { terminal, text } = did.clone() else { panic!("{did:?}") };
         let class = "org.apache.kafka.clients.consumer.CooperativeStickyAssignor";
@@ -82,19 +90,19 @@ fn an_assignor_changes_for_all_members_and_shows_in_what_they_give_up() {
         (at_us, did, LabInput::Type { terminal, text })
     };
     let change = Variation::Deeds(lines_with(&engine, "--group").into_iter().map(cooperative).collect());
-    let (_, both) = beside(&mut engine, change);
-    assert_eq!((both.this.revoked, both.other.revoked), (6, 3));
-    assert!(both.differs_us.is_some());
+    let (_, comparison) = compare_variation(&mut engine, change);
+    assert_eq!((comparison.this.revoked, comparison.other.revoked), (6, 3));
+    assert!(comparison.differs_us.is_some());
 }
 
 #[test]
-fn a_reader_that_dies_after_its_commit_leaves_nothing_to_fetch_again() {
-    let reads = format!("{READS} --command-property session.timeout.ms=6000 &");
-    let writes = (1, "seq 3 | kafka-console-producer.sh SERVER --topic t", 1_500);
-    let lines = [MAKES, (0, &reads, 6_000), writes, (0, "kill -9 %1", 6_000), (1, READS, 15_000)];
-    let mut engine = played(None, &lines);
+fn killing_a_consumer_after_its_commit_causes_no_redelivery() {
+    let consume = format!("{CONSUME} --command-property session.timeout.ms=6000 &");
+    let produce = (1, "seq 3 | kafka-console-producer.sh SERVER --topic t", 1_500);
+    let lines = [CREATE_TOPIC, (0, &consume, 6_000), produce, (0, "kill -9 %1", 6_000), (1, CONSUME, 15_000)];
+    let mut engine = play(None, &lines);
     let (at_us, did) = lines_with(&engine, "kill").remove(0);
-    let (run, both) = beside(&mut engine, Variation::Moved { at_us, did: did.clone(), by_ms: 5_000 });
+    let (run, comparison) = compare_variation(&mut engine, Variation::Moved { at_us, did: did.clone(), by_ms: 5_000 });
     assert_eq!((run.did, run.unlike), (Some(did), BranchDifference::Moved(5_000)));
-    assert_eq!((both.this.fetched_again, both.other.fetched_again), (3, 0));
+    assert_eq!((comparison.this.fetched_again, comparison.other.fetched_again), (3, 0));
 }

@@ -23,7 +23,7 @@ struct Tab {
 impl Tab {
     fn open(lesson: Option<&'static str>) -> Tab {
         let (store, mut engine) = (MemoryStore::default(), Engine::open(lesson, None).unwrap());
-        engine.keep_at(store.fresh(lesson.unwrap_or("sandbox")));
+        engine.start_saving(store.fresh(lesson.unwrap_or("sandbox")));
         engine.initial_updates();
         Tab { lesson, engine, store, wall_ms: 0 }
     }
@@ -34,7 +34,7 @@ impl Tab {
 
     fn save(&mut self) {
         self.wall_ms += 1_000;
-        self.store.take(self.engine.take_batch(self.wall_ms));
+        self.store.apply_batch(self.engine.take_batch(self.wall_ms));
     }
 
     /// Sends a message and lets time pass, faster than real time so that no lesson pauses it.
@@ -54,12 +54,12 @@ impl Tab {
     }
 
     fn reload_with(&mut self, replay: Replay<'_>) -> Vec<Update> {
-        let (place, stored) = self.store.open(self.lab()).unwrap();
+        let (slot, stored) = self.store.open(self.lab()).unwrap();
         let values = RunValues::read(self.lab(), |key| self.store.values.get(&key).cloned());
-        self.engine = Engine::reopen(self.lesson, &stored, place, &values, replay).unwrap();
-        let greeting = self.engine.initial_updates();
+        self.engine = Engine::reopen(self.lesson, &stored, slot, &values, replay).unwrap();
+        let initial = self.engine.initial_updates();
         self.save();
-        greeting
+        initial
     }
 
     fn reload(&mut self) -> Vec<Update> {
@@ -95,8 +95,8 @@ impl Tab {
     }
 }
 
-fn recovered(greeting: &[Update]) -> Option<(RecoveryReason, bool)> {
-    greeting.iter().find_map(|message| match message {
+fn recovered(initial: &[Update]) -> Option<(RecoveryReason, bool)> {
+    initial.iter().find_map(|message| match message {
         Update::Session(SessionUpdate::Notice(Notice::Recovered { reason, can_restart_step })) => {
             Some((*reason, *can_restart_step))
         }
@@ -146,17 +146,17 @@ fn programs_faults_counts_and_progress_survive_a_reload() {
     let before = (tab.hash(), tab.engine.newest_progress(), tab.engine.lab().view());
     assert!(tab.goals() > 0);
     for _ in 0..2 {
-        let greeting = tab.reload();
-        assert_eq!(recovered(&greeting), None);
+        let initial = tab.reload();
+        assert_eq!(recovered(&initial), None);
         assert_eq!((tab.hash(), tab.engine.newest_progress(), tab.engine.lab().view()), before);
-        assert!(matches!(greeting[0], Update::Session(SessionUpdate::Opened { restored: true, terminals: 3, .. })));
-        let has = |wanted: &dyn Fn(&Update) -> bool| greeting.iter().any(wanted);
+        assert!(matches!(initial[0], Update::Session(SessionUpdate::Opened { restored: true, terminals: 3, .. })));
+        let has = |wanted: &dyn Fn(&Update) -> bool| initial.iter().any(wanted);
         assert!(has(&|m| matches!(m, Update::History(HistoryUpdate::Resumed { terminals, .. })
             if terminals.iter().any(|chunk| chunk.text == "fault kill 1\n"))));
         assert!(has(&|m| matches!(m, Update::Terminal(TerminalUpdate::Marks(marks)) if marks.len() >= 2)));
         assert!(has(&|m| matches!(m, Update::Cluster(ClusterUpdate::Events(lines)) if !lines.is_empty())));
         assert!(has(&|m| matches!(m, Update::History(HistoryUpdate::Line { moments, .. })
-            if moments.iter().any(|moment| matches!(moment.what, TimelineEvent::Lost { .. })))));
+            if moments.iter().any(|entry| matches!(entry.what, TimelineEvent::Lost { .. })))));
     }
 }
 
@@ -188,8 +188,8 @@ fn a_reload_while_the_history_is_shown_resumes_at_the_newest_moment() {
 fn an_open_editor_opens_again_and_a_closed_one_does_not() {
     let mut tab = Tab::open(None);
     tab.type_line(0, "nano notes.txt", 400);
-    let editor = |greeting: Vec<Update>| {
-        greeting.into_iter().find_map(|m| {
+    let editor = |initial: Vec<Update>| {
+        initial.into_iter().find_map(|m| {
             if let Update::Terminal(TerminalUpdate::Edit(editing)) = m { Some(editing.pid) } else { None }
         })
     };
@@ -280,13 +280,13 @@ fn a_recovered_run_resumes_without_replaying_what_came_before() {
             })))
         };
         let mut needed = 0;
-        let (place, stored) = tab.store.open("sandbox").unwrap();
+        let (slot, stored) = tab.store.open("sandbox").unwrap();
         let values = RunValues::read("sandbox", |key| tab.store.values.get(&key).cloned());
         let mut count = || {
             needed += 1;
             false
         };
-        Engine::reopen(None, &stored, place, &values, Replay::Until(&mut count)).unwrap();
+        Engine::reopen(None, &stored, slot, &values, Replay::Until(&mut count)).unwrap();
         let checks = if has_journal { needed / 2 } else { u32::MAX };
         assert!(reload(&mut tab, checks).is_some());
         tab.type_line(0, &format!("kafka-console-consumer.sh {SERVER} --topic t --from-beginning"), 3_000);
@@ -357,9 +357,9 @@ fn a_link_to_a_comparison_opens_both_runs() {
     assert_eq!(outcomes(tab.engine.handle_request(&HistoryRequest::Compare { run: Some(1) }.into())), Some((0, 1)));
     let answer = tab.engine.handle_request(&HistoryRequest::Share { says: String::new(), with_lesson: false }.into());
     let [Update::History(HistoryUpdate::Link(Ok(link)))] = answer.as_slice() else { panic!("{answer:?}") };
-    let (mut engine, arrival) = Engine::open_link(link).unwrap();
+    let (mut engine, target) = Engine::open_link(link).unwrap();
     engine.initial_updates();
-    assert_eq!(outcomes(engine.link_updates(arrival)), Some((0, 1)));
+    assert_eq!(outcomes(engine.link_updates(target)), Some((0, 1)));
 }
 
 #[test]
@@ -399,7 +399,7 @@ fn uploads_survive_a_reload_and_can_be_undone() {
     tab.reload();
     assert!(tab.engine.lab().download("large.bin").is_err());
     tab.engine.handle_request(&HistoryRequest::GoOnWith { run: 1 }.into());
-    assert_eq!(tab.engine.lab().download("large.bin").unwrap(), bytes, "the run that was left is stored too");
+    assert_eq!(tab.engine.lab().download("large.bin").unwrap(), bytes, "the inactive branch is stored too");
 
     tab.save();
     tab.reload_with(Replay::AfterCrash);
@@ -409,25 +409,25 @@ fn uploads_survive_a_reload_and_can_be_undone() {
 impl Tab {
     /// Reloads in slices of this many deadline checks, and skips what is left after `max_slices`.
     fn reload_in_slices(&mut self, checks: u32, max_slices: usize) -> (Vec<u32>, Vec<WorkerUpdate>) {
-        let (place, stored) = self.store.open(self.lab()).unwrap();
+        let (slot, stored) = self.store.open(self.lab()).unwrap();
         let values = RunValues::read(self.lab(), |key| self.store.values.get(&key).cloned());
         let lesson = embedded_lesson(self.lesson).unwrap();
-        let mut reopening = Reopening::new(lesson, &stored, place, &values, false).unwrap();
+        let mut reopening = Reopening::new(lesson, &stored, slot, &values, false).unwrap();
         let (mut progress, mut count) = (Vec::new(), 0);
-        let mut is_late = || {
+        let mut is_overdue = || {
             count += 1;
             count % checks == 0
         };
-        while progress.len() < max_slices && !reopening.run(&mut is_late) {
+        while progress.len() < max_slices && !reopening.run(&mut is_overdue) {
             progress.push(reopening.thousandths());
         }
         self.engine = reopening.finish().unwrap();
-        let greeting = self.engine.first_messages();
+        let initial = self.engine.first_messages();
         self.save();
-        (progress, greeting)
+        (progress, initial)
     }
 
-    /// Returns the commands that the page is offered.
+    /// Reloads without finishing the replay. Returns the restart commands that the page is offered.
     fn skip_replay(&mut self) -> Vec<(u32, String)> {
         let offered = self.reload_in_slices(1, 1).1.into_iter().find_map(|update| match update {
             WorkerUpdate::Resume(ResumeUpdate::StoppedPrograms(commands)) => Some(commands),
@@ -527,6 +527,6 @@ fn a_lab_that_nobody_uses_pauses_until_the_next_input() {
         (0..4 * 3_600).for_each(|_| drop(tab.engine.advance(250_000)));
         (tab.engine.lab().now().as_micros() - start.as_micros()) / 60_000_000
     };
-    assert_eq!((minutes_after_an_hour(&mut tab), tab.engine.waits.is_some()), (15, true));
-    assert!(tab.type_line(0, "echo $((6 * 7))", 400).contains("42") && tab.engine.waits.is_none());
+    assert_eq!((minutes_after_an_hour(&mut tab), tab.engine.pause_reason.is_some()), (15, true));
+    assert!(tab.type_line(0, "echo $((6 * 7))", 400).contains("42") && tab.engine.pause_reason.is_none());
 }

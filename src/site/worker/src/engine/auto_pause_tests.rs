@@ -6,14 +6,14 @@ use ottla_lesson::{Lesson, Step};
 use ottla_view::messages::{ClockRequest, ClusterUpdate, InputRequest, LessonRequest, LessonUpdate, Update};
 
 /// The reading time per step, in ticks of a quarter of a second.
-const READING: u32 = 240;
+const READING_TICKS: u32 = 240;
 const TICK_US: u64 = 250_000;
 
 fn type_line(engine: &mut Engine, line: &str) -> Vec<Update> {
     engine.handle_request(&InputRequest::Apply(LabInput::Type { terminal: 0, text: line.to_owned() }).into())
 }
 
-fn waits(messages: &[Update]) -> Option<Option<PauseReason>> {
+fn last_pause_state(messages: &[Update]) -> Option<Option<PauseReason>> {
     let mut clocks = messages.iter().filter_map(|message| match message {
         Update::Cluster(ClusterUpdate::Clock { waits, .. }) => Some(*waits),
         _ => None,
@@ -22,14 +22,14 @@ fn waits(messages: &[Update]) -> Option<Option<PauseReason>> {
 }
 
 /// Ticks until time auto-pauses. Returns the reason and the virtual seconds that passed.
-fn until_it_waits(engine: &mut Engine) -> (PauseReason, u64) {
+fn run_until_paused(engine: &mut Engine) -> (PauseReason, u64) {
     let before = engine.lab().now();
     for _ in 0..1000 {
-        if let Some(Some(found)) = waits(&engine.advance(TICK_US)) {
+        if let Some(Some(found)) = last_pause_state(&engine.advance(TICK_US)) {
             return (found, engine.lab().now().millis_since(before) / 1000);
         }
     }
-    panic!("time never waits");
+    panic!("time never paused");
 }
 
 /// Opens a lesson at its second step, which starts with a prediction.
@@ -40,23 +40,29 @@ fn at_a_question() -> Engine {
 }
 
 #[test]
-fn time_waits_for_an_answer_and_goes_on_with_each_step() {
+fn time_pauses_at_a_prediction_until_it_is_answered() {
     let mut engine = at_a_question();
-    assert_eq!(until_it_waits(&mut engine), (PauseReason::Answer(0), 1), "what came before the question is done");
-    let stands = engine.lab().now();
+    assert_eq!(run_until_paused(&mut engine), (PauseReason::Answer(0), 1), "the prediction is open");
+    let paused_at = engine.lab().now();
     (0..100).for_each(|_| drop(engine.advance(TICK_US)));
-    assert_eq!(engine.lab().now(), stands);
-    assert_eq!(waits(&type_line(&mut engine, "help")), Some(None), "what was typed answers");
-    assert_eq!(until_it_waits(&mut engine), (PauseReason::Answer(0), 1));
+    assert_eq!(engine.lab().now(), paused_at);
+    assert_eq!(last_pause_state(&type_line(&mut engine, "help")), Some(None), "a typed command resumes time");
+    assert_eq!(run_until_paused(&mut engine), (PauseReason::Answer(0), 1));
     assert_eq!(
-        waits(&engine.handle_request(&ClockRequest::Speed(10_000).into())),
+        last_pause_state(&engine.handle_request(&ClockRequest::Speed(10_000).into())),
         Some(None),
-        "whoever turns time up wants it to pass"
+        "a higher speed disables auto-pause"
     );
-    assert_eq!(waits(&engine.handle_request(&ClockRequest::Speed(1000).into())), Some(Some(PauseReason::Answer(0))));
+    assert_eq!(
+        last_pause_state(&engine.handle_request(&ClockRequest::Speed(1000).into())),
+        Some(Some(PauseReason::Answer(0)))
+    );
     let answer = LessonRequest::Predict { question: 0, answer: "Write another record".to_owned() }.into();
-    assert_eq!(waits(&engine.handle_request(&answer)), Some(None));
-    assert!((0..200).all(|_| waits(&engine.advance(TICK_US)).is_none()), "it waits once a question");
+    assert_eq!(last_pause_state(&engine.handle_request(&answer)), Some(None));
+    assert!(
+        (0..200).all(|_| last_pause_state(&engine.advance(TICK_US)).is_none()),
+        "an answered question does not pause again"
+    );
 }
 
 #[test]
@@ -65,33 +71,33 @@ fn a_question_of_the_next_step_lets_a_command_finish() {
     engine.handle_request(&LessonRequest::Begin { step: 0 }.into());
     let describe = "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group eager --state";
     type_line(&mut engine, &format!("for n in 1 2 3; do {describe}; sleep 10; done"));
-    let (reason, seconds) = until_it_waits(&mut engine);
+    let (reason, seconds) = run_until_paused(&mut engine);
     assert_eq!(reason, PauseReason::Answer(0));
     assert!((30..40).contains(&seconds), "paused after {seconds} s");
 
     type_line(&mut engine, "sleep 30");
     engine.handle_request(&LessonRequest::Begin { step: 1 }.into());
-    assert_eq!(until_it_waits(&mut engine), (PauseReason::Answer(0), 1), "the question is on screen now");
+    assert_eq!(run_until_paused(&mut engine), (PauseReason::Answer(0), 1), "the question is on screen now");
 }
 
 #[test]
-fn whoever_lets_time_run_is_not_held_again() {
+fn pressing_play_overrides_the_pause() {
     let mut engine = at_a_question();
-    until_it_waits(&mut engine);
-    assert_eq!(waits(&engine.handle_request(&ClockRequest::Play.into())), Some(None));
+    run_until_paused(&mut engine);
+    assert_eq!(last_pause_state(&engine.handle_request(&ClockRequest::Play.into())), Some(None));
     type_line(&mut engine, "help");
-    assert!((0..200).all(|_| waits(&engine.advance(TICK_US)).is_none()));
+    assert!((0..200).all(|_| last_pause_state(&engine.advance(TICK_US)).is_none()));
 }
 
 /// Plays a lesson's solution with a minute of reading before each step. Returns the goals that are not reached at the
 /// end.
-fn read(id: &str) -> Vec<String> {
+fn unmet_goals_with_slow_reading(id: &str) -> Vec<String> {
     let mut engine = Engine::open(Some(id), None).unwrap();
     let mut goals = Vec::new();
-    let mut pass = |engine: &mut Engine, ticks: u64| {
+    let mut run_ticks = |engine: &mut Engine, ticks: u64| {
         for _ in 0..ticks {
             let messages = engine.advance(TICK_US);
-            if let Some(Some(PauseReason::Answer(question))) = waits(&messages) {
+            if let Some(Some(PauseReason::Answer(question))) = last_pause_state(&messages) {
                 engine.handle_request(&LessonRequest::Predict { question, answer: String::new() }.into());
             }
             goals.extend(
@@ -102,20 +108,20 @@ fn read(id: &str) -> Vec<String> {
         }
     };
     for step in Lesson::by_id(id).unwrap().solution {
-        let ticks = if let Step::Sleep(seconds) = step { seconds * 4 } else { u64::from(READING) };
-        pass(&mut engine, ticks);
+        let ticks = if let Step::Sleep(seconds) = step { seconds * 4 } else { u64::from(READING_TICKS) };
+        run_ticks(&mut engine, ticks);
         for input in step.inputs(engine.lab()) {
             engine.handle_request(&InputRequest::Apply(input).into());
         }
     }
-    pass(&mut engine, 120);
+    run_ticks(&mut engine, 120);
     let last = goals.pop().unwrap_or_default();
     last.into_iter().filter(|goal| !goal.done).map(|goal| format!("{}: {}", goal.id, goal.missing)).collect()
 }
 
 #[test]
-fn a_payment_and_a_poll_wait_for_who_reads() {
+fn no_timeout_expires_while_the_learner_reads() {
     for id in ["acks", "slow-poll"] {
-        assert_eq!(read(id), [] as [String; 0], "{id}");
+        assert_eq!(unmet_goals_with_slow_reading(id), [] as [String; 0], "{id}");
     }
 }
