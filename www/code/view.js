@@ -91,7 +91,7 @@ export class CodeView {
   }
 
   /**
-   * Performs a lesson's task; see `src/site/ui/src/view/lesson/code_task.rs`.
+   * Performs a lesson's task; see `src/site/ui/src/view/lesson/dock/task.rs`.
    * @param {string} task
    * @param {string} path
    * @param {string} version

@@ -14,17 +14,17 @@ use std::{
 
 fn main() {
     ottla_catalog::generate("ui");
-    let folder = |name: &str| PathBuf::from(env::var_os(name).expect("cargo says where"));
+    let folder = |name: &str| PathBuf::from(env::var_os(name).expect("cargo sets this variable"));
     let (lessons, out) = (folder("CARGO_MANIFEST_DIR").join("../../../lessons"), folder("OUT_DIR"));
-    exercises(&lessons.with_file_name("exercises").join("chapter.json"), &out);
+    compile_exercises(&lessons.with_file_name("exercises").join("chapter.json"), &out);
     let site = env::var_os("OTTLA_TEXTS").map_or_else(|| out.join("site"), PathBuf::from);
     println!("cargo::rerun-if-changed=build.rs");
     println!("cargo::rerun-if-env-changed=OTTLA_TEXTS");
     println!("cargo::rustc-env=OTTLA_TEXTS={}", site.display());
     // Remove stale files, such as those of deleted lessons.
     drop(fs::remove_dir_all(&site));
-    fs::create_dir_all(site.join("lessons")).expect("the site's folder can be written to");
-    let (mut table, mut list) = (String::from("&[\n"), String::from("export const LESSONS = {\n"));
+    fs::create_dir_all(site.join("lessons")).expect("the site directory is writable");
+    let (mut rust_table, mut js_index) = (String::from("&[\n"), String::from("export const LESSONS = {\n"));
     let mut revisions = String::from("export const REVISIONS = {\n");
     let glossary = lessons.join("glossary.toml");
     println!("cargo::rerun-if-changed={}", glossary.display());
@@ -40,35 +40,36 @@ fn main() {
         let mut prose = Prose::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
         definitions.attach(&mut prose.blocks);
         let staging = Staging::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
-        let staging = serde_json::to_string(&staging).expect("the staging is plain data");
-        let blocks = serde_json::to_string(&prose.blocks).expect("blocks are plain data");
+        let staging = serde_json::to_string(&staging).expect("the staging is serializable");
+        let blocks = serde_json::to_string(&prose.blocks).expect("blocks are serializable");
         let blocks = blocks.replacen('[', &format!("[{{\"Staging\":{staging}}},"), 1);
         let lab = lab_part(&text).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
-        let both = serde_json::to_string(&[blocks, lab]).expect("strings are plain data");
-        fs::write(site.join(format!("lessons/{id}.json")), both).expect("the site's folder can be written to");
+        let json = serde_json::to_string(&[blocks, lab]).expect("strings are serializable");
+        fs::write(site.join(format!("lessons/{id}.json")), json).expect("the site directory is writable");
         let Prose { title, minutes, .. } = prose;
-        writeln!(table, "Stored {{ id: {id:?}, title: {title:?}, minutes: {minutes} }},")
-            .expect("a text takes any text");
+        writeln!(rust_table, "LessonInfo {{ id: {id:?}, title: {title:?}, minutes: {minutes} }},")
+            .expect("writing to a String cannot fail");
         let ottla_prose::Revision { steps, questions, .. } =
             ottla_prose::Revision::parse(&text).expect("its lab was parsed");
         writeln!(revisions, "  '{id}': {{ steps: {steps}, questions: {questions:?} }},")
-            .expect("a text takes any text");
-        writeln!(list, "  '{id}': './lessons/{id}.json',").expect("a text takes any text");
+            .expect("writing to a String cannot fail");
+        writeln!(js_index, "  '{id}': './lessons/{id}.json',").expect("writing to a String cannot fail");
     }
-    fs::write(out.join("lessons.rs"), table + "]").expect("cargo's folder can be written to");
-    fs::write(site.join("lessons.js"), format!("{list}}};\n{revisions}}};\n"))
-        .expect("the site's folder can be written to");
+    fs::write(out.join("lessons.rs"), rust_table + "]").expect("OUT_DIR is writable");
+    fs::write(site.join("lessons.js"), format!("{js_index}}};\n{revisions}}};\n"))
+        .expect("the site directory is writable");
 }
 
 /// Compiles the titles of the chapter whose pages are static.
-fn exercises(file: &Path, out: &Path) {
+fn compile_exercises(file: &Path, out: &Path) {
     println!("cargo::rerun-if-changed={}", file.display());
     let text = fs::read_to_string(file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
     let chapter: serde_json::Value = text.parse().unwrap_or_else(|error| panic!("{}: {error}", file.display()));
     let title = format!("{} {}", course().len() + 1, chapter["title"].as_str().expect("the chapter has a title"));
     let pages = chapter["pages"].as_array().expect("the chapter has pages").iter();
-    let pages = pages
-        .map(|page| format!("Stored {{ id: {}, title: {}, minutes: {} }}", page["id"], page["title"], page["minutes"]));
+    let pages = pages.map(|page| {
+        format!("LessonInfo {{ id: {}, title: {}, minutes: {} }}", page["id"], page["title"], page["minutes"])
+    });
     let code = format!("({title:?}, &[{}])", Vec::from_iter(pages).join(", "));
-    fs::write(out.join("exercises.rs"), code).expect("cargo's folder can be written to");
+    fs::write(out.join("exercises.rs"), code).expect("OUT_DIR is writable");
 }

@@ -5,7 +5,7 @@ use ottla_prose::course;
 
 /// A lesson of the course.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stored {
+pub struct LessonInfo {
     /// Its id.
     pub id: &'static str,
     /// Its title.
@@ -17,10 +17,10 @@ pub struct Stored {
 /// The name of the lab without a lesson.
 pub const SANDBOX: &str = "sandbox";
 
-const LESSONS: &[Stored] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
+const LESSONS: &[LessonInfo] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
 /// The title and the static pages of the chapter whose exercises run on the learner's machine.
-pub(crate) const EXERCISES: (&str, &[Stored]) = include!(concat!(env!("OUT_DIR"), "/exercises.rs"));
+pub(crate) const EXERCISES: (&str, &[LessonInfo]) = include!(concat!(env!("OUT_DIR"), "/exercises.rs"));
 
 /// A chapter in the picker.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,12 +28,12 @@ pub struct Chapter {
     /// Its number and title.
     pub title: &'static str,
     /// Its lessons.
-    pub lessons: Vec<&'static Stored>,
+    pub lessons: Vec<&'static LessonInfo>,
 }
 
-impl Stored {
+impl LessonInfo {
     /// Looks up a lesson by id.
-    pub fn by_id(id: &str) -> Option<&'static Stored> {
+    pub fn by_id(id: &str) -> Option<&'static LessonInfo> {
         LESSONS.iter().find(|lesson| lesson.id == id)
     }
 
@@ -47,7 +47,7 @@ impl Stored {
 
 /// The chapters in order.
 pub fn chapters() -> Vec<Chapter> {
-    let lessons = |chapter: &ottla_prose::Chapter| chapter.ids().filter_map(Stored::by_id).collect();
+    let lessons = |chapter: &ottla_prose::Chapter| chapter.ids().filter_map(LessonInfo::by_id).collect();
     course().iter().map(|chapter| Chapter { title: chapter.title, lessons: lessons(chapter) }).collect()
 }
 
@@ -58,7 +58,7 @@ pub fn ids() -> Vec<&'static str> {
 
 /// The title of a lesson or of the sandbox. An unknown id is returned unchanged.
 pub fn title(id: &str) -> String {
-    let found = Stored::by_id(id).map(|lesson| lesson.title);
+    let found = LessonInfo::by_id(id).map(|lesson| lesson.title);
     if let Some(title) = found.filter(|_| ottla_prose::is_challenge(id)) {
         return msg!(challenge_title, title);
     }
@@ -72,7 +72,7 @@ pub fn chapter_name(id: &str) -> Option<&'static str> {
 
 /// Resolves a route to the lesson to open (`None` for the sandbox). Also returns the requested id if no such lesson
 /// exists.
-pub fn lesson_of(route: &Route, last: Option<&str>) -> (Option<String>, Option<String>) {
+pub fn resolve_route(route: &Route, last: Option<&str>) -> (Option<String>, Option<String>) {
     let ids = ids();
     let first = || ids.first().map(|id| (*id).to_owned());
     match route {
@@ -91,7 +91,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_course_has_an_order() {
+    fn every_lesson_belongs_to_a_chapter() {
         let ids = ids();
         assert_eq!(ids[0], "first-records");
         assert_eq!((chapter_name("acks"), chapter_name("nope")), (Some("Producers"), None));
@@ -99,11 +99,11 @@ mod tests {
     }
 
     #[test]
-    fn addresses_find_lessons() {
+    fn a_route_resolves_to_a_lesson_or_the_sandbox() {
         let first = Some("first-records".to_owned());
-        assert_eq!(lesson_of(&Route::Start, None), (first.clone(), None));
-        assert_eq!(lesson_of(&Route::Start, Some("gone")), (first.clone(), None));
-        assert_eq!(lesson_of(&Route::Sandbox, None), (None, None));
-        assert_eq!(lesson_of(&Route::Lesson("nope".into()), None), (first, Some("nope".into())));
+        assert_eq!(resolve_route(&Route::Start, None), (first.clone(), None));
+        assert_eq!(resolve_route(&Route::Start, Some("gone")), (first.clone(), None));
+        assert_eq!(resolve_route(&Route::Sandbox, None), (None, None));
+        assert_eq!(resolve_route(&Route::Lesson("nope".into()), None), (first, Some("nope".into())));
     }
 }

@@ -24,7 +24,7 @@ impl<T: Clone> Shared<T> {
 
 impl<T: PartialEq> Shared<T> {
     /// Replaces the value. The handle is unchanged if the new value is equal.
-    pub fn renew(&mut self, value: T) {
+    pub fn update(&mut self, value: T) {
         if *self.0 != value {
             self.0 = Rc::new(value);
         }
@@ -32,12 +32,12 @@ impl<T: PartialEq> Shared<T> {
 }
 
 /// Replaces a list of values, reusing each handle whose value at the same index is unchanged.
-pub fn renew_all<T: PartialEq>(old: &mut Vec<Shared<T>>, new: Vec<T>) {
-    let renewed = new.into_iter().enumerate().map(|(index, value)| match old.get(index) {
-        Some(kept) if **kept == value => kept.clone(),
+pub fn update_all<T: PartialEq>(old: &mut Vec<Shared<T>>, new: Vec<T>) {
+    let updated = new.into_iter().enumerate().map(|(index, value)| match old.get(index) {
+        Some(existing) if **existing == value => existing.clone(),
         _ => Shared::new(value),
     });
-    *old = renewed.collect();
+    *old = updated.collect();
 }
 
 impl<T> Clone for Shared<T> {
@@ -68,12 +68,12 @@ mod tests {
     fn a_handle_changes_with_its_value_only() {
         let mut shared = Shared::new(1);
         let before = shared.clone();
-        shared.renew(1);
+        shared.update(1);
         assert!(shared == before);
-        shared.renew(2);
+        shared.update(2);
         assert!(shared != before && *before == 1);
         let mut all = vec![before.clone(), shared.clone()];
-        renew_all(&mut all, vec![1, 3, 4]);
+        update_all(&mut all, vec![1, 3, 4]);
         assert!(all[0] == before && all[1] != shared && all.len() == 3);
     }
 }

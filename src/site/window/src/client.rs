@@ -20,7 +20,7 @@ use crate::messages::msg;
 pub use crate::compat::Death;
 
 /// How long the `error` event waits for the panic message, which arrives separately, in milliseconds.
-const WORDS_MS: u32 = 100;
+const PANIC_MESSAGE_WAIT_MS: u32 = 100;
 
 #[wasm_bindgen]
 extern "C" {
@@ -30,7 +30,7 @@ extern "C" {
 }
 
 /// Messages queued until the worker is ready; `None` once it is.
-type Waiting = Rc<RefCell<Option<Vec<String>>>>;
+type PendingMessages = Rc<RefCell<Option<Vec<String>>>>;
 
 /// Why a worker can no longer be used.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,16 +45,16 @@ type OnFailure = Box<dyn FnOnce(WorkerFailure)>;
 
 /// Reports a worker's crash at most once.
 struct CrashReporter {
-    on_death: RefCell<Option<OnFailure>>,
+    on_failure: RefCell<Option<OnFailure>>,
     /// The first panic message. Later panics are usually consequences of the first.
-    words: RefCell<Option<String>>,
+    panic_message: RefCell<Option<String>>,
 }
 
 impl CrashReporter {
-    fn tell(&self, death: WorkerFailure) {
-        let on_death = self.on_death.borrow_mut().take();
-        if let Some(on_death) = on_death {
-            on_death(death);
+    fn report(&self, failure: WorkerFailure) {
+        let on_failure = self.on_failure.borrow_mut().take();
+        if let Some(on_failure) = on_failure {
+            on_failure(failure);
         }
     }
 }
@@ -62,7 +62,7 @@ impl CrashReporter {
 /// A running worker. Dropping it terminates the worker.
 pub struct Client<In> {
     worker: Worker,
-    waiting: Waiting,
+    pending: PendingMessages,
     crash_reporter: Rc<CrashReporter>,
     messages: PhantomData<fn(In)>,
     _on_message: Closure<dyn FnMut(MessageEvent)>,
@@ -70,7 +70,7 @@ pub struct Client<In> {
 }
 
 impl<In: Serialize> Client<In> {
-    /// Starts a named worker from `url`, which is relative to the page. `on_message` receives its messages. `on_death`
+    /// Starts a named worker from `url`, which is relative to the page. `on_message` receives its messages. `on_failure`
     /// is called when it becomes unusable; the caller should then drop it and start another.
     ///
     /// # Errors
@@ -79,39 +79,41 @@ impl<In: Serialize> Client<In> {
         url: &str,
         name: &str,
         on_message: impl Fn(Out) + 'static,
-        on_death: impl FnOnce(WorkerFailure) + 'static,
+        on_failure: impl FnOnce(WorkerFailure) + 'static,
     ) -> Result<Self, JsValue> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
         options.set_name(name);
-        Ok(Self::connect(Worker::new_with_options(url, &options)?, on_message, on_death))
+        Ok(Self::connect(Worker::new_with_options(url, &options)?, on_message, on_failure))
     }
 
     /// Like [`Client::spawn`], for a worker that has just been started.
     pub(crate) fn connect<Out: DeserializeOwned + 'static>(
         worker: Worker,
         on_message: impl Fn(Out) + 'static,
-        on_death: impl FnOnce(WorkerFailure) + 'static,
+        on_failure: impl FnOnce(WorkerFailure) + 'static,
     ) -> Self {
-        let waiting: Waiting = Rc::new(RefCell::new(Some(Vec::new())));
-        let crash_reporter =
-            Rc::new(CrashReporter { on_death: RefCell::new(Some(Box::new(on_death))), words: RefCell::default() });
-        let on_message = message_handler(worker.clone(), waiting.clone(), on_message, crash_reporter.clone());
+        let pending: PendingMessages = Rc::new(RefCell::new(Some(Vec::new())));
+        let crash_reporter = Rc::new(CrashReporter {
+            on_failure: RefCell::new(Some(Box::new(on_failure))),
+            panic_message: RefCell::default(),
+        });
+        let on_message = message_handler(worker.clone(), pending.clone(), on_message, crash_reporter.clone());
         worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
         let on_error = error_handler(crash_reporter.clone());
         worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
-        Self { worker, waiting, crash_reporter, messages: PhantomData, _on_message: on_message, _on_error: on_error }
+        Self { worker, pending, crash_reporter, messages: PhantomData, _on_message: on_message, _on_error: on_error }
     }
 
     /// Posts the promise's value, which the worker needs to start, once it resolves. A rejection is reported as a
     /// crash.
-    pub fn hand(&self, start: Promise) {
+    pub fn send_when_resolved(&self, start: Promise) {
         let (worker, crash_reporter) = (self.worker.clone(), self.crash_reporter.clone());
         spawn_local(async move {
-            let handed = JsFuture::from(start).await.and_then(|start| worker.post_message(&start));
-            let Err(error) = handed else { return };
+            let posted = JsFuture::from(start).await.and_then(|start| worker.post_message(&start));
+            let Err(error) = posted else { return };
             let name = js_sys::Reflect::get(&error, &"name".into()).ok().and_then(|name| name.as_string());
-            crash_reporter.tell(match name.as_deref() {
+            crash_reporter.report(match name.as_deref() {
                 Some("OtherBuild") => WorkerFailure::OtherBuild,
                 _ => {
                     WorkerFailure::Failed(Some(msg!(crash_load_error, error = js_sys::Object::from(error).to_string())))
@@ -130,8 +132,8 @@ impl<In: Serialize> Client<In> {
     /// Sends a message, or queues it until the worker is ready.
     pub fn send(&self, message: &In) {
         let text = encode(message);
-        match self.waiting.borrow_mut().as_mut() {
-            Some(waiting) => waiting.push(text),
+        match self.pending.borrow_mut().as_mut() {
+            Some(pending) => pending.push(text),
             None => post(&self.worker, &text),
         }
     }
@@ -139,7 +141,7 @@ impl<In: Serialize> Client<In> {
 
 impl<In> Drop for Client<In> {
     fn drop(&mut self) {
-        self.crash_reporter.on_death.borrow_mut().take();
+        self.crash_reporter.on_failure.borrow_mut().take();
         self.worker.set_onmessage(None);
         self.worker.set_onerror(None);
         self.worker.terminate();
@@ -148,7 +150,7 @@ impl<In> Drop for Client<In> {
 
 fn message_handler<Out: DeserializeOwned + 'static>(
     worker: Worker,
-    waiting: Waiting,
+    pending: PendingMessages,
     on_message: impl Fn(Out) + 'static,
     crash_reporter: Rc<CrashReporter>,
 ) -> Closure<dyn FnMut(MessageEvent)> {
@@ -162,15 +164,15 @@ fn message_handler<Out: DeserializeOwned + 'static>(
         }
         match decode::<FromWorker<Out>>(&event.data().as_string().unwrap_or_default()) {
             Ok(FromWorker::Ready) => {
-                let waited = waiting.borrow_mut().take();
-                waited.into_iter().flatten().for_each(|text| post(&worker, &text));
+                let queued = pending.borrow_mut().take();
+                queued.into_iter().flatten().for_each(|text| post(&worker, &text));
             }
             Ok(FromWorker::Message(message)) => on_message(message),
-            Ok(FromWorker::Panicked(words)) => {
-                crash_reporter.words.borrow_mut().get_or_insert(words);
+            Ok(FromWorker::Panicked(panic_message)) => {
+                crash_reporter.panic_message.borrow_mut().get_or_insert(panic_message);
             }
-            Ok(FromWorker::OtherBuild) => crash_reporter.tell(WorkerFailure::OtherBuild),
-            Err(error) => crash_reporter.tell(WorkerFailure::Failed(Some(msg!(crash_invalid_message, error)))),
+            Ok(FromWorker::OtherBuild) => crash_reporter.report(WorkerFailure::OtherBuild),
+            Err(error) => crash_reporter.report(WorkerFailure::Failed(Some(msg!(crash_invalid_message, error)))),
         }
     })
 }
@@ -178,10 +180,10 @@ fn message_handler<Out: DeserializeOwned + 'static>(
 fn error_handler(crash_reporter: Rc<CrashReporter>) -> Closure<dyn FnMut(ErrorEvent)> {
     Closure::new(move |event: ErrorEvent| {
         event.prevent_default(); // avoid reporting the error twice
-        let (crash_reporter, said) = (crash_reporter.clone(), words_of(&event));
-        Timeout::new(WORDS_MS, move || {
-            let words = crash_reporter.words.borrow_mut().take();
-            crash_reporter.tell(WorkerFailure::Failed(words.or(said)));
+        let (crash_reporter, event_message) = (crash_reporter.clone(), error_message(&event));
+        Timeout::new(PANIC_MESSAGE_WAIT_MS, move || {
+            let panic_message = crash_reporter.panic_message.borrow_mut().take();
+            crash_reporter.report(WorkerFailure::Failed(panic_message.or(event_message)));
         })
         .forget();
     })
@@ -202,7 +204,7 @@ fn post(worker: &Worker, text: &str) {
 
 /// The message for an `error` event. A script that fails to load has no message of its own. Running out of memory or
 /// aborting without a panic only reports `unreachable`, which gives `None`.
-fn words_of(event: &ErrorEvent) -> Option<String> {
+fn error_message(event: &ErrorEvent) -> Option<String> {
     let message = js_sys::Reflect::get(event, &"message".into()).ok().and_then(|message| message.as_string());
     let Some(message) = message.filter(|text| !text.is_empty()) else { return Some(msg!(crash_not_loaded).into()) };
     (!message.contains("unreachable")).then_some(message)

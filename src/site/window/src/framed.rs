@@ -3,6 +3,9 @@
 //! Any site can receive them, so they contain only the goals and the results of challenges. They never contain
 //! input or output.
 
+#[cfg(target_arch = "wasm32")]
+#[allow(deprecated)]
+pub use crate::compat::tell;
 use ottla_view::messages::GoalRow;
 use serde_json::{Value, json};
 
@@ -16,20 +19,20 @@ pub fn goals(lesson: Option<&str>, goals: &[GoalRow]) -> Value {
 /// The message that reports an attempt at a challenge.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn challenge(outcome: &ottla_ui::host::ChallengeOutcome) -> Value {
-    let ottla_ui::host::ChallengeOutcome { lesson, variant, result, met, of } = outcome;
-    json!({ "ottla": "challenge", "lesson": lesson, "variant": variant, "result": result, "met": met, "of": of })
+    let ottla_ui::host::ChallengeOutcome { lesson, variant, result, met, of: total } = outcome;
+    json!({ "ottla": "challenge", "lesson": lesson, "variant": variant, "result": result, "met": met, "of": total })
 }
 
 /// Posts a message to the embedding page, if there is one.
 #[cfg(target_arch = "wasm32")]
-pub fn tell(message: &Value) {
+pub fn post_to_parent(message: &Value) {
     let Some(window) = web_sys::window() else { return };
-    let around = window.parent().ok().flatten().filter(|parent| !js_sys::Object::is(parent, &window));
+    let parent = window.parent().ok().flatten().filter(|parent| !js_sys::Object::is(parent, &window));
     // The default serializer would produce `Map`s, and `undefined` for `null`.
     let message = serde::Serialize::serialize(message, &serde_wasm_bindgen::Serializer::json_compatible());
-    if let (Some(around), Ok(message)) = (around, message) {
+    if let (Some(parent), Ok(message)) = (parent, message) {
         // The message is not sensitive, so any origin may receive it.
-        drop(around.post_message(&message, "*"));
+        drop(parent.post_message(&message, "*"));
     }
 }
 
@@ -38,7 +41,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn goals_are_told_and_nothing_else_of_them() {
+    fn the_goals_message_omits_hints_and_feedback() {
         let goal = |id: &str, done| GoalRow {
             id: id.into(),
             text: format!("The goal {id}"),
@@ -48,10 +51,10 @@ mod tests {
             more_hints: 1,
         };
         let message = goals(Some("acks"), &[goal("tip", true), goal("payment", false)]).to_string();
-        let wanted = json!({ "ottla": "goals", "lesson": "acks", "done": 1, "goals": [
+        let expected = json!({ "ottla": "goals", "lesson": "acks", "done": 1, "goals": [
             { "id": "tip", "text": "The goal tip", "done": true },
             { "id": "payment", "text": "The goal payment", "done": false },
         ] });
-        assert_eq!(message, wanted.to_string());
+        assert_eq!(message, expected.to_string());
     }
 }

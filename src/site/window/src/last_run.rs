@@ -12,9 +12,9 @@ use serde::de::IgnoredAny;
 
 /// The minimum time by which the journal extends past the last view, in microseconds. A single step can advance this
 /// far.
-const BEYOND_US: u64 = 600_000_000;
+const MIN_MARGIN_US: u64 = 600_000_000;
 /// The maximum real time between two views, in milliseconds, with a margin for a busy machine.
-const UNSEEN_MS: u64 = 5_000;
+const MAX_VIEW_INTERVAL_MS: u64 = 5_000;
 
 /// A run's configuration and inputs.
 #[derive(Debug, Default)]
@@ -30,10 +30,10 @@ pub struct LastRun {
 impl LastRun {
     /// Updates the copy from an engine message.
     pub fn record(&mut self, message: &Update) {
-        self.follow(&message.clone().into());
+        self.record_update(&message.clone().into());
     }
 
-    pub(crate) fn follow(&mut self, message: &WorkerUpdate) {
+    pub(crate) fn record_update(&mut self, message: &WorkerUpdate) {
         match message {
             WorkerUpdate::Session(SessionUpdate::Opened { .. })
             | WorkerUpdate::Lesson(LessonUpdate::Again { .. })
@@ -47,12 +47,12 @@ impl LastRun {
     }
 
     /// The run as a journal that ends with the given crash message, or `None` if the engine reported no run.
-    pub fn file(&self, last_words: &str) -> Option<String> {
+    pub fn file(&self, crash_message: &str) -> Option<String> {
         let last = self.lines.last()?;
         let last_us = decode::<JournalEntry<IgnoredAny>>(last).map_or(0, |entry| entry.at.as_micros());
-        let beyond = BEYOND_US.max(u64::from(self.speed) * UNSEEN_MS);
-        let end = Time::from_micros(self.now_us.max(last_us).saturating_add(beyond));
-        let end = JournalEntry { at: end, input: LabInput::Died { words: last_words.to_owned() } };
+        let margin_us = MIN_MARGIN_US.max(u64::from(self.speed) * MAX_VIEW_INTERVAL_MS);
+        let end = Time::from_micros(self.now_us.max(last_us).saturating_add(margin_us));
+        let end = JournalEntry { at: end, input: LabInput::Died { words: crash_message.to_owned() } };
         let end = serde_json::to_string(&end).ok()?;
         Some(format!("{}\n{end}\n", self.lines.join("\n")))
     }

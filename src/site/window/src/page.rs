@@ -68,7 +68,7 @@ struct Window {
     failures: RefCell<Failures>,
     run: RefCell<LastRun>,
     /// The engine crashed repeatedly, so no lab is opened until the user asks for one.
-    given_up: Cell<bool>,
+    restarts_stopped: Cell<bool>,
     /// The current worker has sent at least one message.
     has_responded: Cell<bool>,
     /// The site has been updated, so the page must reload before it can start an engine.
@@ -89,7 +89,7 @@ pub fn start() {
     }
     spawn_engine();
     page_cache::watch(stop_if_owner);
-    let page = Page::start_with_engine(root, asked, forward);
+    let page = Page::start_with_engine(root, handle_request, forward);
     WINDOW.with(|window| *window.page.borrow_mut() = Some(page));
     visibility::watch(|hidden| send(&ClockRequest::Hidden(hidden).into()));
     queries::relay(|query| send(&query.into()));
@@ -100,19 +100,19 @@ pub fn start() {
             }
         });
     });
-    update::watch(|| tell(WindowEvent::Newer));
+    update::watch(|| notify_ui(WindowEvent::Newer));
 }
 
 /// Handles a request from the UI.
-fn asked(request: WindowRequest) {
+fn handle_request(request: WindowRequest) {
     match request {
         WindowRequest::Open { lesson } => {
             WINDOW.with(|window| *window.lesson.borrow_mut() = lesson);
-            spawn_local(claim(false));
+            spawn_local(claim_storage(false));
         }
         WindowRequest::Text { lesson } => spawn_local(async move {
             let text = JsFuture::from(lesson_text(&lesson)).await.ok().and_then(|text| text.as_string());
-            tell(WindowEvent::Text { lesson, text });
+            notify_ui(WindowEvent::Text { lesson, text });
         }),
         WindowRequest::Engine(request) => forward(request.into()),
         WindowRequest::OpenFile(file) => WINDOW.with(|window| {
@@ -120,10 +120,10 @@ fn asked(request: WindowRequest) {
                 engine.send_file(&file);
             }
         }),
-        WindowRequest::ReportChallenge(outcome) => framed::tell(&framed::challenge(&outcome)),
-        WindowRequest::TakeOver => spawn_local(claim(true)),
+        WindowRequest::ReportChallenge(outcome) => framed::post_to_parent(&framed::challenge(&outcome)),
+        WindowRequest::TakeOver => spawn_local(claim_storage(true)),
         WindowRequest::Restart if WINDOW.with(|window| window.outdated.get()) => reload(),
-        WindowRequest::Restart => renew(),
+        WindowRequest::Restart => restart_engine(),
         WindowRequest::Renew => {
             send(&ClockRequest::Hidden(true).into()); // makes the engine save everything
             spawn_local(update::switch());
@@ -142,43 +142,47 @@ fn forward(message: WorkerRequest) {
     }
     match message {
         // A worker that only lists labs does not yet know whether it owns the storage.
-        WorkerRequest::Session(SessionRequest::OpenLesson { .. }) if WINDOW.with(|window| window.given_up.get()) => {
-            open(false)
+        WorkerRequest::Session(SessionRequest::OpenLesson { .. })
+            if WINDOW.with(|window| window.restarts_stopped.get()) =>
+        {
+            open_lab(false)
         }
-        WorkerRequest::Session(SessionRequest::Reset) if WINDOW.with(|window| window.given_up.get()) => open(true),
+        WorkerRequest::Session(SessionRequest::Reset) if WINDOW.with(|window| window.restarts_stopped.get()) => {
+            open_lab(true)
+        }
         message => send(&message),
     }
 }
 
 /// Requests the storage lock, then opens the saved lab, or an in-memory lab if the lock is taken. A takeover starts a
 /// new worker, because the current one runs a different lab.
-async fn claim(take_over: bool) {
-    let lock = match tab_lock::claim(&ottla_ui::storage_name(LOCK), take_over, lost).await {
+async fn claim_storage(take_over: bool) {
+    let lock = match tab_lock::claim(&ottla_ui::storage_name(LOCK), take_over, handle_lock_lost).await {
         Claim::Granted(lock) => Some(lock),
         Claim::Taken => None,
     };
     let owned = lock.is_some();
     WINDOW.with(|window| *window.lock.borrow_mut() = lock);
-    tell(WindowEvent::Storage { owned });
-    if take_over { renew() } else { open(false) }
+    notify_ui(WindowEvent::Storage { owned });
+    if take_over { restart_engine() } else { open_lab(false) }
 }
 
 /// Requests persistent storage at the learner's first input to a stored lab. Before that there is nothing to lose.
 fn protect_storage() {
     if WINDOW.with(|window| window.lock.borrow().is_some() && !window.persistence_requested.replace(true)) {
         spawn_local(async {
-            if persistence::ask().await {
-                tell(WindowEvent::ForgetsSoon);
+            if persistence::request().await {
+                notify_ui(WindowEvent::ForgetsSoon);
             }
         });
     }
 }
 
 /// Handles another tab taking the lock. This tab stops saving, and its lab continues in memory.
-fn lost() {
+fn handle_lock_lost() {
     if WINDOW.with(|window| window.lock.borrow_mut().take()).is_some() {
         send(&SessionRequest::Release.into());
-        tell(WindowEvent::Storage { owned: false });
+        notify_ui(WindowEvent::Storage { owned: false });
     }
 }
 
@@ -193,18 +197,18 @@ fn stop_if_owner() -> bool {
 }
 
 /// Starts a new worker and opens the lesson in it.
-fn renew() {
+fn restart_engine() {
     spawn_engine();
-    open(false);
+    open_lab(false);
 }
 
-/// Tells the worker to open the saved lab, or a new one if `afresh` is set.
-fn open(afresh: bool) {
+/// Tells the worker to open the saved lab, or a new one if `reset` is set.
+fn open_lab(reset: bool) {
     let (lesson, owns_storage) = WINDOW.with(|window| {
-        window.given_up.set(false);
+        window.restarts_stopped.set(false);
         (window.lesson.borrow().clone(), window.lock.borrow().is_some())
     });
-    send(&SessionRequest::Open { lesson, owns_storage, afresh }.into());
+    send(&SessionRequest::Open { lesson, owns_storage, afresh: reset }.into());
 }
 
 /// Starts a worker, terminating the previous one.
@@ -217,14 +221,15 @@ fn spawn_engine() {
     // Handle a crash in a separate task: the worker's handlers must not be dropped while one of them is running.
     match start_worker() {
         Ok(worker) => {
-            let client = Client::connect(worker, handle_update, |death| spawn_local(async move { died(death) }));
-            client.hand(engine_module());
-            client.hand(engine_chunk());
+            let client =
+                Client::connect(worker, handle_update, |failure| spawn_local(async move { handle_crash(failure) }));
+            client.send_when_resolved(engine_module());
+            client.send_when_resolved(engine_chunk());
             WINDOW.with(|window| *window.engine.borrow_mut() = Some(client));
         }
         Err(error) => {
-            mark("stopped");
-            tell(WindowEvent::Died { words: format!("{error:?}"), restarting: false, run: None });
+            set_engine_status("stopped");
+            notify_ui(WindowEvent::Died { words: format!("{error:?}"), restarting: false, run: None });
         }
     }
 }
@@ -232,18 +237,18 @@ fn spawn_engine() {
 fn handle_update(message: WorkerUpdate) {
     WINDOW.with(|window| {
         window.has_responded.set(true);
-        window.run.borrow_mut().follow(&message);
+        window.run.borrow_mut().record_update(&message);
     });
     match &message {
         WorkerUpdate::Inspect(InspectUpdate::Console { id, response })
         | WorkerUpdate::Code(CodeUpdate::CodeResponse { id, response }) => {
             return queries::answer(*id, response.as_deref());
         }
-        WorkerUpdate::Session(SessionUpdate::Ready) if WINDOW.with(|window| window.given_up.get()) => {}
-        WorkerUpdate::Session(SessionUpdate::Ready) => mark("running"),
-        WorkerUpdate::Session(SessionUpdate::StorageLost) => lost(),
+        WorkerUpdate::Session(SessionUpdate::Ready) if WINDOW.with(|window| window.restarts_stopped.get()) => {}
+        WorkerUpdate::Session(SessionUpdate::Ready) => set_engine_status("running"),
+        WorkerUpdate::Session(SessionUpdate::StorageLost) => handle_lock_lost(),
         WorkerUpdate::Lesson(LessonUpdate::Goals(rows)) => {
-            framed::tell(&WINDOW.with(|window| framed::goals(window.lesson.borrow().as_deref(), rows)));
+            framed::post_to_parent(&WINDOW.with(|window| framed::goals(window.lesson.borrow().as_deref(), rows)));
         }
         WorkerUpdate::Session(SessionUpdate::GoesTo { lesson }) => {
             WINDOW.with(|window| window.lesson.borrow_mut().clone_from(lesson))
@@ -251,9 +256,9 @@ fn handle_update(message: WorkerUpdate) {
         WorkerUpdate::Session(SessionUpdate::Opened { .. }) => {
             WINDOW.with(|window| {
                 window.failures.borrow_mut().opened();
-                window.given_up.set(false);
+                window.restarts_stopped.set(false);
             });
-            mark("running");
+            set_engine_status("running");
             if visibility::is_hidden() {
                 send(&ClockRequest::Hidden(true).into()); // a new lab does not know that the tab is hidden
             }
@@ -268,34 +273,34 @@ fn handle_update(message: WorkerUpdate) {
 }
 
 /// Replaces a crashed worker. After repeated crashes, the replacement only lists, downloads and deletes labs.
-fn died(death: WorkerFailure) {
-    mark("stopped");
-    let words = match death {
-        WorkerFailure::Failed(words) => words.unwrap_or_else(|| msg!(crash_no_message).to_owned()),
+fn handle_crash(failure: WorkerFailure) {
+    set_engine_status("stopped");
+    let message = match failure {
+        WorkerFailure::Failed(message) => message.unwrap_or_else(|| msg!(crash_no_message).to_owned()),
         WorkerFailure::OtherBuild => {
             WINDOW.with(|window| window.outdated.set(true));
             msg!(crash_outdated).to_owned()
         }
     };
-    let (run, restarting, of_use) = WINDOW.with(|window| {
-        let run = window.run.take().file(&words);
-        let is_hopeless = window.given_up.get() || window.outdated.get();
-        let restarting = !is_hopeless && window.failures.borrow_mut().died(now_ms());
-        window.given_up.set(!restarting);
+    let (run, restarting, has_responded) = WINDOW.with(|window| {
+        let run = window.run.take().file(&message);
+        let cannot_restart = window.restarts_stopped.get() || window.outdated.get();
+        let restarting = !cannot_restart && window.failures.borrow_mut().died(now_ms());
+        window.restarts_stopped.set(!restarting);
         (run, restarting, window.has_responded.get())
     });
     if restarting {
         spawn_engine();
         send(&SessionRequest::AfterCrash.into());
-        open(false);
-    } else if of_use {
+        open_lab(false);
+    } else if has_responded {
         spawn_engine();
     } else {
         WINDOW.with(|window| window.engine.borrow_mut().take());
-        show_start_failure(&words);
+        show_start_failure(&message);
     }
     // Notify the UI last, so that the new worker receives any requests it makes in response.
-    tell(WindowEvent::Died { words, restarting, run });
+    notify_ui(WindowEvent::Died { words: message, restarting, run });
 }
 
 fn now_ms() -> f64 {
@@ -310,7 +315,7 @@ fn send(message: &WorkerRequest) {
     });
 }
 
-fn tell(event: WindowEvent) {
+fn notify_ui(event: WindowEvent) {
     WINDOW.with(|window| {
         if let Some(page) = &*window.page.borrow() {
             page.notify(event);
@@ -323,7 +328,7 @@ fn root() -> Option<web_sys::Element> {
 }
 
 /// Sets `data-engine` on the root element, for styles and tests.
-fn mark(state: &str) {
+fn set_engine_status(state: &str) {
     if let Some(root) = root() {
         // The attribute name is valid, so this cannot fail.
         drop(root.set_attribute("data-engine", state));

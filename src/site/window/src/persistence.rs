@@ -5,19 +5,19 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
 /// Requests persistent storage. Returns true if it was refused by WebKit, which deletes a site's data after seven days without a visit.
-pub async fn ask() -> bool {
+pub async fn request() -> bool {
     let Some(window) = web_sys::window() else { return false };
     let navigator: JsValue = window.navigator().into();
-    let promised = match call(&navigator, "storage", "persist") {
-        Some(answer) => JsFuture::from(answer).await.is_ok_and(|granted| granted.is_truthy()),
+    let is_granted = match call(&navigator, "storage", "persist") {
+        Some(promise) => JsFuture::from(promise).await.is_ok_and(|granted| granted.is_truthy()),
         None => false, // the API is unavailable over plain HTTP
     };
     let vendor = Reflect::get(&navigator, &"vendor".into()).ok().and_then(|vendor| vendor.as_string());
-    !promised && vendor.is_some_and(|vendor| vendor.starts_with("Apple"))
+    !is_granted && vendor.is_some_and(|vendor| vendor.starts_with("Apple"))
 }
 
-fn call(of: &JsValue, name: &str, method: &str) -> Option<Promise> {
-    let target = Reflect::get(of, &name.into()).ok().filter(JsValue::is_object)?;
+fn call(object: &JsValue, name: &str, method: &str) -> Option<Promise> {
+    let target = Reflect::get(object, &name.into()).ok().filter(JsValue::is_object)?;
     let method: Function = Reflect::get(&target, &method.into()).ok()?.dyn_into().ok()?;
     method.call0(&target).ok()?.dyn_into().ok()
 }

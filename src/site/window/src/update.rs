@@ -7,26 +7,26 @@ use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::Event;
 
 /// The event that the script dispatches when an update is ready.
-const NEWER: &str = "ottla-newer";
+const READY_EVENT: &str = "ottla-newer";
 /// The event that tells the script to activate the update.
-const SWITCH: &str = "ottla-switch";
+const ACTIVATE_EVENT: &str = "ottla-switch";
 /// How long to wait for the simulated page caches to be saved, in milliseconds. This is almost always enough.
-const KEEP_MS: u32 = 1_000;
+const SAVE_WAIT_MS: u32 = 1_000;
 
-/// Calls `tell` when an update is ready, for the lifetime of the document.
-pub fn watch(tell: impl Fn() + 'static) {
-    let listener = Closure::<dyn Fn()>::new(tell);
+/// Calls `on_ready` when an update is ready, for the lifetime of the document.
+pub fn watch(on_ready: impl Fn() + 'static) {
+    let listener = Closure::<dyn Fn()>::new(on_ready);
     if let Some(window) = web_sys::window() {
         // Adding a listener cannot fail.
-        drop(window.add_event_listener_with_callback(NEWER, listener.as_ref().unchecked_ref()));
+        drop(window.add_event_listener_with_callback(READY_EVENT, listener.as_ref().unchecked_ref()));
     }
     listener.forget();
 }
 
 /// Reloads the page with the newer build. The caller has already told the engine to save.
 pub async fn switch() {
-    TimeoutFuture::new(KEEP_MS).await;
-    if let (Some(window), Ok(event)) = (web_sys::window(), Event::new(SWITCH)) {
+    TimeoutFuture::new(SAVE_WAIT_MS).await;
+    if let (Some(window), Ok(event)) = (web_sys::window(), Event::new(ACTIVATE_EVENT)) {
         // It does not matter whether the event is cancelled.
         drop(window.dispatch_event(&event));
     }

@@ -10,16 +10,16 @@ pub fn is_hidden() -> bool {
     web_sys::window().and_then(|window| window.document()).is_some_and(|document| document.hidden())
 }
 
-/// Calls `tell` with `true` when the tab is hidden or navigated away from, and with `false` when it is visible again,
+/// Calls `on_change` with `true` when the tab is hidden or navigated away from, and with `false` when it is visible again,
 /// for the lifetime of the document.
-pub fn watch(tell: impl Fn(bool) + 'static) {
+pub fn watch(on_change: impl Fn(bool) + 'static) {
     let Some(window) = web_sys::window() else { return };
     let was_hidden = Rc::new(Cell::new(is_hidden()));
     let changed = Closure::<dyn Fn(Event)>::new(move |event: Event| {
         // After `pagehide`, the page may be restored from the back/forward cache with its state intact.
         let hidden = event.type_() == "pagehide" || is_hidden();
         if was_hidden.replace(hidden) != hidden {
-            tell(hidden);
+            on_change(hidden);
         }
     });
     let listen = |target: &EventTarget, name: &str| {

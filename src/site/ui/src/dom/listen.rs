@@ -12,9 +12,9 @@ pub struct Listener<E: 'static> {
 }
 
 impl<E: FromWasmAbi + 'static> Listener<E> {
-    /// Calls `heard` for each `name` event on the target.
-    pub fn new(target: EventTarget, name: &'static str, heard: impl FnMut(E) + 'static) -> Self {
-        let closure = Closure::<dyn FnMut(E)>::new(heard);
+    /// Calls `handler` for each `name` event on the target.
+    pub fn new(target: EventTarget, name: &'static str, handler: impl FnMut(E) + 'static) -> Self {
+        let closure = Closure::<dyn FnMut(E)>::new(handler);
         // Adding a listener cannot fail.
         drop(target.add_event_listener_with_callback(name, closure.as_ref().unchecked_ref()));
         Self { target, name, closure }

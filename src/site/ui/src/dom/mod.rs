@@ -17,7 +17,7 @@ use web_sys::{
 };
 
 /// How long a download's object URL stays valid, in milliseconds.
-const ADDRESS_MS: u32 = 600_000;
+const OBJECT_URL_LIFETIME_MS: u32 = 600_000;
 
 /// The window.
 pub fn window() -> Option<Window> {
@@ -35,17 +35,17 @@ pub fn element(id: &str) -> Option<HtmlElement> {
 }
 
 /// The descendants of an element that match a selector.
-pub fn all(within: &Element, selector: &str) -> Vec<Element> {
+pub fn query_all(within: &Element, selector: &str) -> Vec<Element> {
     let Ok(found) = within.query_selector_all(selector) else { return Vec::new() };
     (0..found.length()).filter_map(|at| found.get(at)?.dyn_into().ok()).collect()
 }
 
 /// Clicks the first visible button that matches a selector.
-pub fn press(selector: &str) {
-    let whole = document().and_then(|document| document.document_element());
-    let buttons = whole.map(|whole| all(&whole, selector)).unwrap_or_default();
-    let mut seen = buttons.into_iter().filter_map(|button| button.dyn_into().ok()).filter(is_seen);
-    if let Some(button) = seen.next() {
+pub fn click_first_visible(selector: &str) {
+    let root = document().and_then(|document| document.document_element());
+    let buttons = root.map(|root| query_all(&root, selector)).unwrap_or_default();
+    let mut visible = buttons.into_iter().filter_map(|button| button.dyn_into().ok()).filter(is_visible);
+    if let Some(button) = visible.next() {
         button.click();
     }
 }
@@ -59,13 +59,13 @@ pub fn focus(id: &str) {
 
 /// Focuses the first descendant of an element that matches a selector.
 pub fn focus_within(within: &Element, selector: &str) {
-    if let Some(element) = all(within, selector).first().and_then(|element| element.dyn_ref::<HtmlElement>()) {
+    if let Some(element) = query_all(within, selector).first().and_then(|element| element.dyn_ref::<HtmlElement>()) {
         drop(element.focus());
     }
 }
 
 /// Scrolls an element into view by the smallest distance.
-pub fn show(element: &Element) {
+pub fn scroll_into_view(element: &Element) {
     let nearest = ScrollIntoViewOptions::new();
     nearest.set_block(ScrollLogicalPosition::Nearest);
     element.scroll_into_view_with_scroll_into_view_options(&nearest);
@@ -77,41 +77,41 @@ pub fn hash() -> String {
 }
 
 /// This page's URL with the given fragment.
-pub fn address(hash: &str) -> String {
+pub fn url_with_hash(hash: &str) -> String {
     let page = window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     format!("{}{hash}", page.split('#').next().unwrap_or_default())
 }
 
 /// The value of a query parameter, as in `?theme=dark`.
-pub fn asked(name: &str) -> Option<String> {
+pub fn query_parameter(name: &str) -> Option<String> {
     let query = window()?.location().search().ok()?;
     let pair = |part: &str| part.split_once('=').filter(|(key, _)| *key == name).map(|(_, value)| value.to_owned());
     query.trim_start_matches('?').split('&').find_map(pair)
 }
 
 /// Whether the page is embedded in an iframe.
-pub fn is_framed() -> bool {
+pub fn is_embedded() -> bool {
     window().is_some_and(|window| matches!(window.parent(), Ok(Some(parent)) if !js_sys::Object::is(&parent, &window)))
 }
 
 /// Navigates to a fragment. In an iframe this replaces the history entry, to avoid adding to the embedding page's
 /// history.
-pub fn go(hash: &str) {
+pub fn navigate(hash: &str) {
     if let Some(window) = window() {
         let location = window.location();
-        drop(if is_framed() { location.replace(hash) } else { location.set_hash(hash) });
+        drop(if is_embedded() { location.replace(hash) } else { location.set_hash(hash) });
     }
 }
 
 /// Changes the fragment without a navigation or a new history entry.
 pub fn replace_hash(hash: &str) {
     if let Some(history) = window().and_then(|window| window.history().ok()) {
-        drop(history.replace_state_with_url(&JsValue::NULL, "", Some(&address(hash))));
+        drop(history.replace_state_with_url(&JsValue::NULL, "", Some(&url_with_hash(hash))));
     }
 }
 
 /// Reloads the page.
-pub fn load_again() {
+pub fn reload() {
     drop(window().map(|window| window.location().reload()));
 }
 
@@ -163,8 +163,8 @@ fn copy_by_selection(text: &str) -> Option<bool> {
     input.set_value(text);
     input.set_class_name("sr");
     // Nothing outside a modal dialog can be selected.
-    let place = focused.as_ref().and_then(|element| element.closest("dialog").ok()?);
-    place.or_else(|| document.body().map(Into::into))?.append_child(&input).ok()?;
+    let dialog = focused.as_ref().and_then(|element| element.closest("dialog").ok()?);
+    dialog.or_else(|| document.body().map(Into::into))?.append_child(&input).ok()?;
     input.select();
     let copied = document.exec_command("copy").unwrap_or(false);
     input.remove();
@@ -175,7 +175,7 @@ fn copy_by_selection(text: &str) -> Option<bool> {
 }
 
 /// Sets or removes an attribute on the root element.
-pub fn mark_root(name: &str, value: Option<&str>) {
+pub fn set_root_attribute(name: &str, value: Option<&str>) {
     if let Some(root) = document().and_then(|document| document.document_element()) {
         let set = match value {
             Some(value) => root.set_attribute(name, value),
@@ -206,12 +206,12 @@ pub fn offer_file(name: &str, blob: &Blob) {
     let (name, blob) = (name.to_owned(), blob.clone());
     spawn_local(async move {
         if passwords::confirm_download(&name, &blob).await {
-            drop(try_offer(&name, &blob));
+            drop(start_download(&name, &blob));
         }
     });
 }
 
-fn try_offer(name: &str, blob: &Blob) -> Result<(), JsValue> {
+fn start_download(name: &str, blob: &Blob) -> Result<(), JsValue> {
     let document = document().ok_or(JsValue::NULL)?;
     let url = Url::create_object_url_with_blob(blob)?;
     let anchor: HtmlAnchorElement = document.create_element("a")?.unchecked_into();
@@ -219,19 +219,19 @@ fn try_offer(name: &str, blob: &Blob) -> Result<(), JsValue> {
     anchor.set_download(name);
     anchor.click();
     // The browser may show a save dialog before it reads the blob, which can take a long time.
-    Timeout::new(ADDRESS_MS, move || drop(Url::revoke_object_url(&url))).forget();
+    Timeout::new(OBJECT_URL_LIFETIME_MS, move || drop(Url::revoke_object_url(&url))).forget();
     Ok(())
 }
 
 /// Whether the focused element accepts text input.
 pub fn is_typing() -> bool {
     let Some(document) = document() else { return false };
-    let takes_letters = |element: web_sys::Element| match element.tag_name().as_str() {
+    let accepts_text = |element: web_sys::Element| match element.tag_name().as_str() {
         "INPUT" => !matches!(element.get_attribute("type").as_deref(), Some("radio" | "checkbox" | "file")),
         "TEXTAREA" | "SELECT" => true,
         _ => false,
     };
-    document.active_element().is_some_and(takes_letters)
+    document.active_element().is_some_and(accepts_text)
 }
 
 /// Whether a dialog is open.
@@ -240,14 +240,14 @@ pub fn has_dialog() -> bool {
 }
 
 /// Whether an element is rendered.
-pub fn is_seen(element: &HtmlElement) -> bool {
+pub fn is_visible(element: &HtmlElement) -> bool {
     element.is_connected() && element.offset_parent().is_some()
 }
 
 /// The zero-based index of the terminal that the focused part of the lesson refers to.
-pub fn terminal_meant() -> Option<usize> {
-    let about = document()?.active_element()?.closest("[data-terminal]").ok()??;
-    about.get_attribute("data-terminal")?.parse().ok()
+pub fn referenced_terminal() -> Option<usize> {
+    let element = document()?.active_element()?.closest("[data-terminal]").ok()??;
+    element.get_attribute("data-terminal")?.parse().ok()
 }
 
 /// The focused element, if it is inside the lesson.
@@ -258,7 +258,7 @@ pub fn focused_in_lesson() -> Option<HtmlElement> {
 }
 
 /// Whether the primary pointer is touch. Focusing a text field then opens a keyboard that covers half the screen.
-pub fn is_touched() -> bool {
+pub fn is_touch_screen() -> bool {
     let query = window().and_then(|window| window.match_media("(pointer: coarse)").ok()?);
     query.is_some_and(|query| query.matches())
 }

@@ -15,16 +15,16 @@ extern "C" {
 
 /// Whether an encoded run may be shown as a link.
 pub async fn confirm_link(link: &str) -> bool {
-    answer(check_link(link).await)
+    allow_or_ask(check_link(link).await)
 }
 
 /// Whether a file may be downloaded.
 pub async fn confirm_download(name: &str, blob: &Blob) -> bool {
-    answer(check_download(name, blob).await)
+    allow_or_ask(check_download(name, blob).await)
 }
 
 /// The result of a check. If it failed, for example because its module could not be downloaded, the user decides.
-fn answer(checked: Result<JsValue, JsValue>) -> bool {
+fn allow_or_ask(checked: Result<JsValue, JsValue>) -> bool {
     let ask = |_| super::window().is_some_and(|window| window.confirm_with_message(msg!(share_unchecked)) == Ok(true));
     checked.map_or_else(ask, |is_allowed| is_allowed.is_truthy())
 }

@@ -19,8 +19,8 @@ pub fn load_saved() -> SavedState {
     let progress = super::progress::load();
     let mut saved = SavedState { layout: read(LAYOUT), settings: read(SETTINGS), progress, history: read(HISTORY) };
     // An embedding page can choose the theme in the URL. `www/theme.js` follows the same rule.
-    let theme =
-        super::asked("theme").or_else(|| storage().and_then(|storage| storage.get_item(&storage_name(THEME)).ok()?));
+    let theme = super::query_parameter("theme")
+        .or_else(|| storage().and_then(|storage| storage.get_item(&storage_name(THEME)).ok()?));
     saved.settings.theme = Theme::from_name(theme.as_deref());
     saved
 }
@@ -36,8 +36,8 @@ pub fn write(name: &str, value: &impl Serialize) {
 /// Saves the theme.
 pub fn write_theme(theme: Theme) {
     if let Some(storage) = storage() {
-        let saved = match theme.word() {
-            Some(word) => storage.set_item(&storage_name(THEME), word),
+        let saved = match theme.name() {
+            Some(theme_name) => storage.set_item(&storage_name(THEME), theme_name),
             None => storage.remove_item(&storage_name(THEME)),
         };
         drop(saved);
@@ -45,7 +45,7 @@ pub fn write_theme(theme: Theme) {
 }
 
 /// Records whether this tab has a lesson's experiment open.
-pub fn mark_experiment(lesson: &str, is_open: bool) {
+pub fn set_experiment_open(lesson: &str, is_open: bool) {
     if let Some(storage) = tab_storage() {
         let key = experiment_key(lesson);
         drop(if is_open { storage.set_item(&key, "") } else { storage.remove_item(&key) });

@@ -1,7 +1,7 @@
 //! Reads the files that the user picks or drops on the page.
 
-use super::{listen::Listener, mark_root, window};
-use crate::{messages::msg, state::files::ChosenFile, text::files as words};
+use super::{listen::Listener, set_root_attribute, window};
+use crate::{messages::msg, state::files::ChosenFile, text::files as strings};
 use ottla_view::{FileError, MAX_UPLOAD_BYTES};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DataTransfer, DragEvent, File, FileList};
@@ -23,16 +23,16 @@ pub fn listen_for_drops(done: Callback<Vec<ChosenFile>>) -> Vec<Listener<DragEve
     let over = |event: DragEvent| {
         if dragged_files(&event).is_some() {
             event.prevent_default();
-            mark_root(DROP_HINT, Some(&msg!(files_drop, limit = words::size(MAX_UPLOAD_BYTES))));
+            set_root_attribute(DROP_HINT, Some(&msg!(files_drop, limit = strings::size(MAX_UPLOAD_BYTES))));
         }
     };
     let leave = |event: DragEvent| {
         if event.related_target().is_none() {
-            mark_root(DROP_HINT, None);
+            set_root_attribute(DROP_HINT, None);
         }
     };
     let dropped = move |event: DragEvent| {
-        mark_root(DROP_HINT, None);
+        set_root_attribute(DROP_HINT, None);
         let Some(items) = dragged_files(&event).map(|transfer| transfer.items()) else { return };
         // Otherwise the browser would leave the page to show the file.
         event.prevent_default();
@@ -77,7 +77,7 @@ async fn read(file: &File, is_folder: bool) -> ChosenFile {
         return Err(refused(msg!(files_error_folder)));
     }
     if size > MAX_UPLOAD_BYTES {
-        return Err(words::not_uploaded(&name, FileError::TooLargeToUpload(size)));
+        return Err(strings::not_uploaded(&name, FileError::TooLargeToUpload(size)));
     }
     let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| refused(msg!(files_error_unreadable)))?;
     Ok((name, js_sys::Uint8Array::new(&buffer).to_vec().as_slice().into()))

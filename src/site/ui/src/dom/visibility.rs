@@ -12,13 +12,13 @@ pub struct VisibilityObserver {
 }
 
 impl VisibilityObserver {
-    /// Calls `tell` soon, and then whenever the element enters (`true`) or leaves (`false`) the viewport. Returns
+    /// Calls `on_change` soon, and then whenever the element enters (`true`) or leaves (`false`) the viewport. Returns
     /// `None` if the browser has no `IntersectionObserver`.
-    pub fn new(element: &Element, mut tell: impl FnMut(bool) + 'static) -> Option<Self> {
+    pub fn new(element: &Element, mut on_change: impl FnMut(bool) + 'static) -> Option<Self> {
         let closure = Closure::<dyn FnMut(Array)>::new(move |entries: Array| {
             // The last entry is the newest.
             if let Ok(entry) = entries.pop().dyn_into::<IntersectionObserverEntry>() {
-                tell(entry.is_intersecting());
+                on_change(entry.is_intersecting());
             }
         });
         let observer = IntersectionObserver::new(closure.as_ref().unchecked_ref()).ok()?;

@@ -1,8 +1,8 @@
 //! Lays out a group's assignment history as bars over virtual time. A gap between bars is a period in which no member
 //! owned the partition.
 
-use super::plot::Frame;
-use crate::model::order::in_order;
+use super::plot::Viewport;
+use crate::model::order::sorted_by;
 use ottla_view::{AssignmentSpanRow, GroupRow};
 
 /// A period of ownership, in percent of the visible time range.
@@ -39,45 +39,45 @@ pub struct Lanes {
 }
 
 impl Lanes {
-    /// Lays out the bars within a plot frame.
-    pub fn for_group(group: &GroupRow, frame: &Frame) -> Self {
+    /// Lays out the bars within a viewport.
+    pub fn for_group(group: &GroupRow, viewport: &Viewport) -> Self {
         // Include members outside the visible range, so that their letters stay stable over time.
         let mut members: Vec<u32> = Vec::new();
-        for hold in &group.holds {
-            if !members.contains(&hold.pid) {
-                members.push(hold.pid);
+        for span in &group.holds {
+            if !members.contains(&span.pid) {
+                members.push(span.pid);
             }
         }
-        let holds =
-            in_order(&group.holds, |a, b| (&a.topic, a.partition, a.from_us) > (&b.topic, b.partition, b.from_us));
+        let spans =
+            sorted_by(&group.holds, |a, b| (&a.topic, a.partition, a.from_us) > (&b.topic, b.partition, b.from_us));
         let mut lanes: Vec<Lane> = Vec::new();
-        for hold in holds {
-            let name = partition(hold);
+        for span in spans {
+            let name = partition(span);
             if lanes.last().is_none_or(|lane| lane.name != name) {
                 lanes.push(Lane { name, bars: Vec::new() });
             }
-            let (left, right) = (frame.x(hold.from_us), hold.to_us.map_or(100.0, |to| frame.x(to)));
-            let member = members.iter().position(|pid| *pid == hold.pid).unwrap_or(0);
+            let (left, right) = (viewport.x(span.from_us), span.to_us.map_or(100.0, |to| viewport.x(to)));
+            let member = members.iter().position(|pid| *pid == span.pid).unwrap_or(0);
             if let Some(lane) = lanes.last_mut().filter(|_| right > 0.0) {
-                lane.bars.push(Bar { left, width: right - left, member, is_open: hold.to_us.is_none() });
+                lane.bars.push(Bar { left, width: right - left, member, is_open: span.to_us.is_none() });
             }
         }
-        let begun = group.generations.iter().map(|one| (frame.x(one.at_us), one.number));
-        Self { lanes, members, generations: begun.filter(|(x, _)| *x > 0.0).collect() }
+        let starts = group.generations.iter().map(|generation| (viewport.x(generation.at_us), generation.number));
+        Self { lanes, members, generations: starts.filter(|(x, _)| *x > 0.0).collect() }
     }
 }
 
 /// A partition's name.
-pub fn partition(hold: &AssignmentSpanRow) -> String {
-    format!("{}-{}", hold.topic, hold.partition)
+pub fn partition(span: &AssignmentSpanRow) -> String {
+    format!("{}-{}", span.topic, span.partition)
 }
 
 /// How long the partition was unassigned before this period, in microseconds; `None` for its first period.
-pub fn pause_before(holds: &[AssignmentSpanRow], at: usize) -> Option<u64> {
-    let hold = holds.get(at)?;
-    let same = |other: &&AssignmentSpanRow| (&other.topic, other.partition) == (&hold.topic, hold.partition);
-    let before = holds[..at].iter().rev().find(same)?;
-    Some(hold.from_us.saturating_sub(before.to_us?))
+pub fn unassigned_before_us(spans: &[AssignmentSpanRow], at: usize) -> Option<u64> {
+    let span = spans.get(at)?;
+    let same = |other: &&AssignmentSpanRow| (&other.topic, other.partition) == (&span.topic, span.partition);
+    let before = spans[..at].iter().rev().find(same)?;
+    Some(span.from_us.saturating_sub(before.to_us?))
 }
 
 #[cfg(test)]
@@ -85,26 +85,26 @@ mod tests {
     use super::*;
     use ottla_view::GenerationRow;
 
-    fn hold(partition: i32, pid: u32, from_us: u64, to_us: Option<u64>) -> AssignmentSpanRow {
+    fn span(partition: i32, pid: u32, from_us: u64, to_us: Option<u64>) -> AssignmentSpanRow {
         AssignmentSpanRow { topic: "t".into(), partition, pid, from_us, to_us, began: None }
     }
 
     #[test]
-    fn bars_and_gaps() {
+    fn a_reassigned_partition_has_two_bars_with_a_gap() {
         let group = GroupRow {
-            holds: vec![hold(0, 7, 0, Some(40)), hold(1, 7, 0, None), hold(0, 9, 60, None)],
+            holds: vec![span(0, 7, 0, Some(40)), span(1, 7, 0, None), span(0, 9, 60, None)],
             generations: vec![
                 GenerationRow { at_us: 0, number: 1, assignor: String::new() },
                 GenerationRow { at_us: 50, number: 2, assignor: String::new() },
             ],
             ..crate::state::sample::view().groups.remove(0)
         };
-        let lanes = Lanes::for_group(&group, &Frame::of_time(0, 100, Some(100)));
+        let lanes = Lanes::for_group(&group, &Viewport::for_time_range(0, 100, Some(100)));
         let bar = |left, width, member, is_open| Bar { left, width, member, is_open };
         assert_eq!(lanes.lanes[0].bars, [bar(0.0, 40.0, 0, false), bar(60.0, 40.0, 1, true)]);
         assert_eq!(lanes.lanes[1], Lane { name: "t-1".into(), bars: vec![bar(0.0, 100.0, 0, true)] });
         assert_eq!((lanes.members, lanes.generations), (vec![7, 9], vec![(50.0, 2)]));
-        let pauses: Vec<_> = (0..3).map(|at| pause_before(&group.holds, at)).collect();
+        let pauses: Vec<_> = (0..3).map(|at| unassigned_before_us(&group.holds, at)).collect();
         assert_eq!(pauses, [None, None, Some(20)]);
     }
 }

@@ -17,22 +17,26 @@ pub struct Completion {
 }
 
 /// Completes the current word. Returns `None` if there are no candidates or they are stale.
-pub fn complete(line: &str, offers: &Completions) -> Option<Completion> {
-    let after = line.strip_prefix(offers.before.as_str())?;
-    let start = line.get(..usize::try_from(offers.from).ok()?)?;
-    let whole = offers.words.len() == 1;
-    let common = common_start(&offers.words)?;
+pub fn complete(line: &str, completions: &Completions) -> Option<Completion> {
+    let after = line.strip_prefix(completions.before.as_str())?;
+    let start = line.get(..usize::try_from(completions.from).ok()?)?;
+    let is_unique = completions.words.len() == 1;
+    let common = common_prefix(&completions.words)?;
     // Add the trailing space only after a unique match, and only if the line has none there.
-    let common = if !whole || after.starts_with(' ') { common.trim_end() } else { common };
+    let common = if !is_unique || after.starts_with(' ') { common.trim_end() } else { common };
     Some(Completion {
         line: format!("{start}{common}{after}"),
-        cursor: start.len() + common.len() + usize::from(whole && after.starts_with(' ')),
-        choices: if whole { Vec::new() } else { offers.words.iter().map(|word| word.trim_end().to_owned()).collect() },
+        cursor: start.len() + common.len() + usize::from(is_unique && after.starts_with(' ')),
+        choices: if is_unique {
+            Vec::new()
+        } else {
+            completions.words.iter().map(|word| word.trim_end().to_owned()).collect()
+        },
     })
 }
 
 /// The longest common prefix of the words.
-fn common_start(words: &[String]) -> Option<&str> {
+fn common_prefix(words: &[String]) -> Option<&str> {
     let (first, rest) = words.split_first()?;
     let mut length = first.len();
     for word in rest {
@@ -48,25 +52,25 @@ fn common_start(words: &[String]) -> Option<&str> {
 mod tests {
     use super::*;
 
-    fn offers(before: &str, from: u32, words: &[&str]) -> Completions {
+    fn completions(before: &str, from: u32, words: &[&str]) -> Completions {
         let words = words.iter().map(|word| (*word).to_owned()).collect();
         Completions { terminal: 0, before: before.to_owned(), from, words }
     }
 
     #[test]
     fn words_are_completed() {
-        let done = |line: &str, offers: &Completions| {
-            complete(line, offers).map(|done| (done.line, done.cursor, done.choices.len()))
+        let completed = |line: &str, completions: &Completions| {
+            complete(line, completions).map(|completed| (completed.line, completed.cursor, completed.choices.len()))
         };
-        let one = offers("kafka-to", 0, &["kafka-topics.sh "]);
-        assert_eq!(done("kafka-to", &one), Some(("kafka-topics.sh ".into(), 16, 0)));
-        assert_eq!(done("kafka-to --list", &one), Some(("kafka-topics.sh --list".into(), 16, 0)));
-        assert_eq!(done("kafka-", &one), None, "the line has changed");
-        let two = offers("cat --topic o", 12, &["orders ", "orders-dlq "]);
-        assert_eq!(done("cat --topic o", &two), Some(("cat --topic orders".into(), 18, 2)));
-        let directory = offers("ls d", 3, &["d/"]);
-        assert_eq!(done("ls d", &directory), Some(("ls d/".into(), 5, 0)));
-        assert_eq!(done("é", &offers("é", 0, &[])), None);
-        assert_eq!(common_start(&["é".into(), "è".into()]), Some(""));
+        let one = completions("kafka-to", 0, &["kafka-topics.sh "]);
+        assert_eq!(completed("kafka-to", &one), Some(("kafka-topics.sh ".into(), 16, 0)));
+        assert_eq!(completed("kafka-to --list", &one), Some(("kafka-topics.sh --list".into(), 16, 0)));
+        assert_eq!(completed("kafka-", &one), None, "the line has changed");
+        let two = completions("cat --topic o", 12, &["orders ", "orders-dlq "]);
+        assert_eq!(completed("cat --topic o", &two), Some(("cat --topic orders".into(), 18, 2)));
+        let directory = completions("ls d", 3, &["d/"]);
+        assert_eq!(completed("ls d", &directory), Some(("ls d/".into(), 5, 0)));
+        assert_eq!(completed("é", &completions("é", 0, &[])), None);
+        assert_eq!(common_prefix(&["é".into(), "è".into()]), Some(""));
     }
 }

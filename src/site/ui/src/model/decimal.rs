@@ -10,14 +10,14 @@ pub struct Decimal(pub f64);
 
 impl fmt::Display for Decimal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let hundredths = whole(self.0 * 100.0);
+        let hundredths = round(self.0 * 100.0);
         let (sign, size) = (if hundredths < 0 { "-" } else { "" }, hundredths.unsigned_abs());
         write!(f, "{sign}{}.{:02}", size / 100, size % 100)
     }
 }
 
 /// Rounds to the nearest integer.
-pub fn whole(number: f64) -> i64 {
+pub fn round(number: f64) -> i64 {
     number.round() as i64
 }
 
@@ -26,11 +26,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn prints_as_floats_do() {
+    fn output_matches_float_formatting() {
         for number in [0.0, 0.004, 0.25, 1.0, 99.999, 100.0, -0.5, -12.34, 1234.567, 33.333] {
-            let plain = format!("{number:.2}");
-            assert_eq!(Decimal(number).to_string(), plain, "{number}");
+            let expected = format!("{number:.2}");
+            assert_eq!(Decimal(number).to_string(), expected, "{number}");
         }
-        assert_eq!(whole(-2.6), -3);
+        assert_eq!(round(-2.6), -3);
     }
 }

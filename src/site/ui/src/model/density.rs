@@ -35,7 +35,7 @@ pub fn is_internal(topic: &str) -> bool {
 }
 
 /// A broker's replicas, including those of internal topics only if `internal` is set.
-pub fn shown(broker: &BrokerCard, internal: bool) -> impl Iterator<Item = &ReplicaStrip> {
+pub fn visible_replicas(broker: &BrokerCard, internal: bool) -> impl Iterator<Item = &ReplicaStrip> {
     broker.replicas.iter().filter(move |replica| internal || !is_internal(&replica.topic))
 }
 
@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn many_replicas_are_drawn_coarser() {
+    fn more_replicas_are_drawn_with_less_detail() {
         let table = [(0, Density::Strips), (40, Density::Strips), (41, Density::Rows), (401, Density::Topics)];
         for (count, density) in table {
             assert_eq!(Density::for_replicas(count), density);

@@ -12,7 +12,7 @@ pub const LOSSY_PERCENT: u8 = 20;
 pub const SKEWS_MS: [i64; 4] = [-3_600_000, -5_000, 5_000, 3_600_000];
 
 /// The process actions for a node in menu order, each with whether it is enabled.
-pub fn faults(state: NodeState) -> Vec<(NodeAction, bool)> {
+pub fn process_actions(state: NodeState) -> Vec<(NodeAction, bool)> {
     use NodeAction as A;
     let alive = matches!(state, NodeState::Running | NodeState::Paused | NodeState::Stopping);
     let pause = if state == NodeState::Paused { (A::Resume, true) } else { (A::Pause, state == NodeState::Running) };
@@ -26,21 +26,21 @@ pub fn faults(state: NodeState) -> Vec<(NodeAction, bool)> {
 }
 
 /// The disk fault toggles: each one's action, and whether the fault is active. An active fault's action heals it.
-pub fn disk_faults(now: HostFaults) -> [(NodeAction, bool); 3] {
-    let slow = if now.disk_extra_ms > 0 { 0 } else { SLOW_DISK_MS };
-    let or_well = |action, on: bool| if on { (NodeAction::HealDisk, true) } else { (action, false) };
+pub fn disk_faults(faults: HostFaults) -> [(NodeAction, bool); 3] {
+    let slow = if faults.disk_extra_ms > 0 { 0 } else { SLOW_DISK_MS };
+    let toggle = |action, is_active: bool| if is_active { (NodeAction::HealDisk, true) } else { (action, false) };
     [
-        (NodeAction::SlowDisk(slow), now.disk_extra_ms > 0),
-        or_well(NodeAction::FullDisk, now.disk_full),
-        or_well(NodeAction::FailDisk, now.disk_failing),
+        (NodeAction::SlowDisk(slow), faults.disk_extra_ms > 0),
+        toggle(NodeAction::FullDisk, faults.disk_full),
+        toggle(NodeAction::FailDisk, faults.disk_failing),
     ]
 }
 
 /// The clock skew toggles: each one's action, and whether the skew is active. An active skew's action resets the clock.
-pub fn clock_faults(now: HostFaults) -> [(NodeAction, bool); 4] {
+pub fn clock_faults(faults: HostFaults) -> [(NodeAction, bool); 4] {
     SKEWS_MS.map(|skew| {
-        let on = now.clock_skew_ms == skew;
-        (NodeAction::SkewClock(if on { 0 } else { skew }), on)
+        let is_active = faults.clock_skew_ms == skew;
+        (NodeAction::SkewClock(if is_active { 0 } else { skew }), is_active)
     })
 }
 
@@ -73,7 +73,7 @@ impl LinkState {
     }
 
     /// Whether neither direction has a fault.
-    pub fn is_whole(self) -> bool {
+    pub fn is_healthy(self) -> bool {
         self == Self::default()
     }
 }
@@ -88,38 +88,38 @@ mod tests {
     use super::*;
 
     #[test]
-    fn senseless_faults_cannot_be_chosen() {
-        let chosen = |state| {
-            let all = faults(state).into_iter();
+    fn actions_without_an_effect_are_disabled() {
+        let enabled = |state| {
+            let all = process_actions(state).into_iter();
             all.filter_map(|(action, possible)| possible.then_some(action)).collect::<Vec<_>>()
         };
         use NodeAction::{Kill, Pause, PowerCut, Resume, Start, Stop};
-        assert_eq!(chosen(NodeState::Running), [Kill, Stop, Pause, PowerCut]);
-        assert_eq!(chosen(NodeState::Paused), [Kill, Resume, PowerCut]);
-        assert_eq!(chosen(NodeState::Stopping), [Kill, PowerCut]);
-        assert_eq!(chosen(NodeState::Down), [PowerCut, Start]);
-        assert_eq!(chosen(NodeState::NoPower), [Start]);
+        assert_eq!(enabled(NodeState::Running), [Kill, Stop, Pause, PowerCut]);
+        assert_eq!(enabled(NodeState::Paused), [Kill, Resume, PowerCut]);
+        assert_eq!(enabled(NodeState::Stopping), [Kill, PowerCut]);
+        assert_eq!(enabled(NodeState::Down), [PowerCut, Start]);
+        assert_eq!(enabled(NodeState::NoPower), [Start]);
     }
 
     #[test]
-    fn a_press_on_what_is_in_effect_ends_it() {
-        let well = HostFaults::default();
-        assert!(disk_faults(well).iter().chain(&clock_faults(well)).all(|(_, on)| !on));
-        let wrong = HostFaults { disk_extra_ms: 7, disk_full: true, clock_skew_ms: 5_000, ..well };
+    fn the_toggle_of_an_active_fault_heals_it() {
+        let healthy = HostFaults::default();
+        assert!(disk_faults(healthy).iter().chain(&clock_faults(healthy)).all(|(_, is_active)| !is_active));
+        let faulty = HostFaults { disk_extra_ms: 7, disk_full: true, clock_skew_ms: 5_000, ..healthy };
         let disk = [(NodeAction::SlowDisk(0), true), (NodeAction::HealDisk, true), (NodeAction::FailDisk, false)];
-        assert_eq!(disk_faults(wrong), disk);
-        assert_eq!(clock_faults(wrong)[2], (NodeAction::SkewClock(0), true));
+        assert_eq!(disk_faults(faulty), disk);
+        assert_eq!(clock_faults(faulty)[2], (NodeAction::SkewClock(0), true));
     }
 
     #[test]
-    fn links_of_both_directions() {
+    fn link_state_combines_both_directions() {
         let links = [
             LinkRow { from: 1, to: 2, cut: true, extra_ms: 0, lossy_percent: 0 },
             LinkRow { from: 2, to: 1, cut: false, extra_ms: 500, lossy_percent: 20 },
         ];
         let state = LinkState::between(&links, 2, 1);
         assert_eq!(state, LinkState { cut_out: false, cut_in: true, extra_ms: 500, lossy_percent: 20 });
-        assert!(LinkState::between(&links, 1, 3).is_whole() && !state.is_whole());
+        assert!(LinkState::between(&links, 1, 3).is_healthy() && !state.is_healthy());
         assert_eq!(both_ways(1, 0, LinkAction::Cut)[1], (0, 1, LinkAction::Cut));
     }
 }

@@ -9,7 +9,7 @@ pub type Point = (f64, f64);
 
 /// The endpoints of a line.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Ends {
+pub struct Endpoints {
     /// The sender's position.
     pub from: Point,
     /// The receiver's position.
@@ -20,7 +20,7 @@ pub struct Ends {
 #[derive(Clone, Debug, PartialEq)]
 pub struct FrameMark {
     /// The line it moves along.
-    pub ends: Ends,
+    pub endpoints: Endpoints,
     /// Its current position.
     pub at: Point,
     /// The API name.
@@ -32,23 +32,23 @@ pub struct FrameMark {
 /// The maximum number of markers drawn.
 const MAX_MARKS: usize = 24;
 
-/// The markers at a given time. `place` returns the centre of a node.
-pub fn marks(flights: &[InFlightFrame], now_us: u64, place: &dyn Fn(i32) -> Option<Point>) -> Vec<FrameMark> {
-    let mark = |flight: &InFlightFrame| {
-        let ends = Ends { from: place(flight.from)?, to: place(flight.to)? };
-        let share = share(flight, now_us);
-        let between = |from: f64, to: f64| (from + (to - from) * share).round();
-        let at = (between(ends.from.0, ends.to.0), between(ends.from.1, ends.to.1));
-        Some(FrameMark { ends, at, api: flight.api.clone(), is_response: flight.is_response })
+/// The markers at a given time. `node_centre` returns the centre of a node.
+pub fn marks(frames: &[InFlightFrame], now_us: u64, node_centre: &dyn Fn(i32) -> Option<Point>) -> Vec<FrameMark> {
+    let mark = |frame: &InFlightFrame| {
+        let endpoints = Endpoints { from: node_centre(frame.from)?, to: node_centre(frame.to)? };
+        let progress = progress(frame, now_us);
+        let between = |from: f64, to: f64| (from + (to - from) * progress).round();
+        let at = (between(endpoints.from.0, endpoints.to.0), between(endpoints.from.1, endpoints.to.1));
+        Some(FrameMark { endpoints, at, api: frame.api.clone(), is_response: frame.is_response })
     };
-    flights.iter().filter_map(mark).take(MAX_MARKS).collect()
+    frames.iter().filter_map(mark).take(MAX_MARKS).collect()
 }
 
 /// A frame's progress, from 0 to 1. This is only for drawing, so floating point cannot affect the simulation.
-fn share(flight: &InFlightFrame, now_us: u64) -> f64 {
-    let whole = flight.arrives_us.saturating_sub(flight.sent_us).max(1);
-    let gone = now_us.saturating_sub(flight.sent_us).min(whole);
-    gone as f64 / whole as f64
+fn progress(frame: &InFlightFrame, now_us: u64) -> f64 {
+    let total_us = frame.arrives_us.saturating_sub(frame.sent_us).max(1);
+    let elapsed_us = now_us.saturating_sub(frame.sent_us).min(total_us);
+    elapsed_us as f64 / total_us as f64
 }
 
 #[cfg(test)]
@@ -56,8 +56,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn marks_lie_on_their_lines() {
-        let flight = |from, to| InFlightFrame {
+    fn a_marker_moves_from_sender_to_receiver() {
+        let frame = |from, to| InFlightFrame {
             from,
             to,
             api: "Fetch".into(),
@@ -65,9 +65,9 @@ mod tests {
             sent_us: 100,
             arrives_us: 300,
         };
-        let place = |node: i32| (node < 3).then(|| (f64::from(node) * 100.0, 10.0));
-        let flights = [flight(0, 1), flight(2, 1), flight(1, 9)];
-        let at = |now| marks(&flights, now, &place).iter().map(|spot| spot.at).collect::<Vec<_>>();
+        let node_centre = |node: i32| (node < 3).then(|| (f64::from(node) * 100.0, 10.0));
+        let frames = [frame(0, 1), frame(2, 1), frame(1, 9)];
+        let at = |now| marks(&frames, now, &node_centre).iter().map(|marker| marker.at).collect::<Vec<_>>();
         assert_eq!(at(150), [(25.0, 10.0), (175.0, 10.0)]);
         assert_eq!(at(0), [(0.0, 10.0), (200.0, 10.0)]);
         assert_eq!(at(999), [(100.0, 10.0), (100.0, 10.0)]);

@@ -2,17 +2,17 @@
 
 /// The letter that a key represents in a shortcut, ignoring case. For a non-Latin layout such as Cyrillic or Greek,
 /// this is the letter at the key's physical position.
-pub fn letter(key: &str, code: &str) -> String {
+pub fn shortcut_key(key: &str, code: &str) -> String {
     let is_letter = |text: &str| text.len() == 1 && text.chars().all(|c| c.is_ascii_alphabetic());
-    match code.strip_prefix("Key").filter(|at_place| is_letter(at_place) && !key.is_ascii()) {
-        Some(at_place) => at_place.to_ascii_lowercase(),
+    match code.strip_prefix("Key").filter(|physical| is_letter(physical) && !key.is_ascii()) {
+        Some(physical) => physical.to_ascii_lowercase(),
         None if is_letter(key) => key.to_ascii_lowercase(),
         None => key.to_owned(),
     }
 }
 
 /// Removes the last word before the cursor, as Ctrl-W does.
-pub fn without_word(before: &str) -> &str {
+pub fn without_last_word(before: &str) -> &str {
     let words = before.trim_end();
     &words[..words.rfind(char::is_whitespace).map_or(0, |at| at + words[at..].chars().next().map_or(0, char::len_utf8))]
 }
@@ -22,7 +22,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn keys_go_by_their_place_where_they_write_no_latin_letter() {
+    fn non_latin_keys_are_matched_by_physical_position() {
         let table = [
             ("c", "KeyC", "c"),
             ("C", "KeyC", "c"),
@@ -35,16 +35,16 @@ mod tests {
             (".", "Period", "."),
             ("\u{44e}", "Period", "\u{44e}"),
         ];
-        for (key, code, meant) in table {
-            assert_eq!(letter(key, code), meant, "{key} {code}");
+        for (key, code, expected) in table {
+            assert_eq!(shortcut_key(key, code), expected, "{key} {code}");
         }
     }
 
     #[test]
-    fn a_word_goes_with_the_blanks_behind_it() {
+    fn ctrl_w_removes_the_last_word_and_trailing_whitespace() {
         for (before, left) in [("ls -l  ", "ls "), ("ls", ""), ("", ""), ("a --b=c.d/e", "a "), ("é\u{a0}ö", "é\u{a0}")]
         {
-            assert_eq!(without_word(before), left, "{before}");
+            assert_eq!(without_last_word(before), left, "{before}");
         }
     }
 }

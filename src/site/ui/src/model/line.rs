@@ -8,11 +8,11 @@ use ottla_view::{Severity, TerminalStream};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Line {
     /// The spans, from left to right.
-    pub pieces: Vec<(TerminalStream, String)>,
+    pub spans: Vec<(TerminalStream, String)>,
     /// Its number, if it is a typed line.
     pub number: Option<u64>,
     /// Whether it starts a command that has a trace.
-    pub marked: bool,
+    pub has_trace: bool,
     /// Set if the program reported the line as a warning or an error.
     pub severity: Option<Severity>,
 }
@@ -20,12 +20,12 @@ pub struct Line {
 impl Line {
     /// Whether any span is from standard error.
     pub fn has_error(&self) -> bool {
-        self.pieces.iter().any(|(stream, _)| *stream == TerminalStream::Stderr)
+        self.spans.iter().any(|(stream, _)| *stream == TerminalStream::Stderr)
     }
 
     /// The text of the WARN or ERROR log line or the Python schema error that it holds, whose cause the engine may know.
     pub fn warning(&self) -> Option<&str> {
-        let (_, text) = self.pieces.last()?;
+        let (_, text) = self.spans.last()?;
         let is_schema_error =
             || ["SchemaRegistryError: ", "SerializationError: "].iter().any(|name| text.contains(name));
         self.severity.is_some_and(|severity| severity.is_log_line() || is_schema_error()).then_some(text.as_str())
@@ -33,12 +33,12 @@ impl Line {
 
     /// Whether it was typed at the shell's prompt, and not as the input of a program.
     pub fn is_command(&self) -> bool {
-        matches!(self.pieces.as_slice(), [.., (TerminalStream::Stdout, prompt), (TerminalStream::Typed, _)] if prompt.ends_with("$ "))
+        matches!(self.spans.as_slice(), [.., (TerminalStream::Stdout, prompt), (TerminalStream::Typed, _)] if prompt.ends_with("$ "))
     }
 
     /// The text of a line that is a row of a table: output with at least four columns, separated by tabs or several spaces.
     pub fn table_row(&self) -> Option<&str> {
-        let [(TerminalStream::Stdout, text)] = self.pieces.as_slice() else { return None };
+        let [(TerminalStream::Stdout, text)] = self.spans.as_slice() else { return None };
         let columns =
             text.split('\t').flat_map(|part| part.split("  ")).filter(|column| !column.trim_ascii().is_empty());
         (columns.count() >= 4).then_some(text)
@@ -46,75 +46,81 @@ impl Line {
 
     /// The typed part of the line.
     pub fn typed(&self) -> String {
-        let typed = self.pieces.iter().filter(|(stream, _)| *stream == TerminalStream::Typed);
+        let typed = self.spans.iter().filter(|(stream, _)| *stream == TerminalStream::Typed);
         typed.map(|(_, text)| text.as_str()).collect()
     }
 
     /// Its text.
     #[cfg(test)]
     pub fn text(&self) -> String {
-        self.pieces.iter().map(|(_, text)| text.as_str()).collect()
+        self.spans.iter().map(|(_, text)| text.as_str()).collect()
     }
 
     /// Its length in bytes.
     pub fn length(&self) -> usize {
-        self.pieces.iter().map(|(_, text)| text.len()).sum()
+        self.spans.iter().map(|(_, text)| text.len()).sum()
     }
 
     /// Appends text from a stream.
     pub fn push(&mut self, stream: TerminalStream, text: &str) {
-        match self.pieces.last_mut() {
+        match self.spans.last_mut() {
             _ if text.is_empty() => {}
-            Some((last, piece)) if *last == stream => piece.push_str(text),
-            _ => self.pieces.push((stream, text.to_owned())),
+            Some((last, span)) if *last == stream => span.push_str(text),
+            _ => self.spans.push((stream, text.to_owned())),
         }
     }
 }
 
 /// An operation on a terminal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Step<'a> {
+pub enum Operation<'a> {
     /// Writes text that has no control characters except tabs.
     Text(&'a str),
     /// Ends the line.
     LineFeed,
     /// Restarts the line.
-    Return,
+    CarriageReturn,
     /// Clears the screen.
     Clear,
     /// Enters or leaves the alternate screen, which `watch` uses.
-    Other(bool),
+    AlternateScreen(bool),
 }
 
 /// The supported escape sequences.
-const SEQUENCES: &[(&str, Step<'static>)] =
-    &[("[2J", Step::Clear), ("[3J", Step::Clear), ("[?1049h", Step::Other(true)), ("[?1049l", Step::Other(false))];
+const SEQUENCES: &[(&str, Operation<'static>)] = &[
+    ("[2J", Operation::Clear),
+    ("[3J", Operation::Clear),
+    ("[?1049h", Operation::AlternateScreen(true)),
+    ("[?1049l", Operation::AlternateScreen(false)),
+];
 
 /// Splits a chunk into operations. Unsupported escape sequences, such as colours and cursor movements, are skipped.
-pub fn steps(chunk: &str) -> Vec<Step<'_>> {
-    let mut steps = Vec::new();
+pub fn operations(chunk: &str) -> Vec<Operation<'_>> {
+    let mut operations = Vec::new();
     let mut rest = chunk;
     while let Some(first) = rest.chars().next() {
         let plain = rest.find(|c: char| c.is_control() && c != '\t').unwrap_or(rest.len());
         if plain > 0 {
-            steps.push(Step::Text(&rest[..plain]));
+            operations.push(Operation::Text(&rest[..plain]));
             rest = &rest[plain..];
             continue;
         }
         rest = &rest[first.len_utf8()..];
         match first {
-            '\n' => steps.push(Step::LineFeed),
+            '\n' => operations.push(Operation::LineFeed),
             '\r' if rest.starts_with('\n') => {}
-            '\r' => steps.push(Step::Return),
-            '\x0c' => steps.push(Step::Clear),
+            '\r' => operations.push(Operation::CarriageReturn),
+            '\x0c' => operations.push(Operation::Clear),
             '\x1b' => {
-                steps.extend(SEQUENCES.iter().find(|(sequence, _)| rest.starts_with(sequence)).map(|(_, step)| *step));
+                operations.extend(
+                    SEQUENCES.iter().find(|(sequence, _)| rest.starts_with(sequence)).map(|(_, operation)| *operation),
+                );
                 rest = after_escape(rest);
             }
             _ => {}
         }
     }
-    steps
+    operations
 }
 
 /// Skips the rest of an escape sequence whose ESC character has been consumed.
@@ -128,31 +134,31 @@ fn after_escape(rest: &str) -> &str {
 
 #[cfg(test)]
 mod tests {
-    use super::{Step::*, *};
+    use super::{Operation::*, *};
 
     #[test]
-    fn chunks_become_steps() {
-        let table: [(&str, &[Step<'_>]); 9] = [
+    fn a_chunk_is_split_into_terminal_operations() {
+        let table: [(&str, &[Operation<'_>]); 9] = [
             ("\x1b[H\x1b[2Jx", &[Clear, Text("x")]),
-            ("\x1b[?1049ha\x1b[?1049l", &[Other(true), Text("a"), Other(false)]),
+            ("\x1b[?1049ha\x1b[?1049l", &[AlternateScreen(true), Text("a"), AlternateScreen(false)]),
             ("", &[]),
             ("a\tb\nc", &[Text("a\tb"), LineFeed, Text("c")]),
             ("a\r\nb", &[Text("a"), LineFeed, Text("b")]),
-            ("50%\r60%", &[Text("50%"), Return, Text("60%")]),
+            ("50%\r60%", &[Text("50%"), CarriageReturn, Text("60%")]),
             ("\x0cx", &[Clear, Text("x")]),
             ("\x1b[1;31mred\x1b[0m", &[Text("red")]),
             ("a\x07é\u{9b}z", &[Text("a"), Text("é"), Text("z")]),
         ];
         for (chunk, expected) in table {
-            assert_eq!(steps(chunk), expected, "{chunk:?}");
+            assert_eq!(operations(chunk), expected, "{chunk:?}");
         }
-        assert_eq!(steps("\x1b[1;3"), []);
+        assert_eq!(operations("\x1b[1;3"), []);
     }
 
     #[test]
     fn rows_of_kafkas_tables_are_recognized() {
         let is_row = |stream, text: &str| {
-            Line { pieces: vec![(stream, text.to_owned())], ..Line::default() }.table_row().is_some()
+            Line { spans: vec![(stream, text.to_owned())], ..Line::default() }.table_row().is_some()
         };
         assert!(is_row(TerminalStream::Stdout, "billing         orders          0          5"));
         assert!(is_row(TerminalStream::Stdout, "\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2"));
@@ -161,12 +167,12 @@ mod tests {
     }
 
     #[test]
-    fn pieces_of_one_stream_join() {
+    fn adjacent_spans_of_one_stream_are_merged() {
         let mut line = Line::default();
         line.push(TerminalStream::Stdout, "$ ");
         line.push(TerminalStream::Typed, "l");
         line.push(TerminalStream::Typed, "s");
         line.push(TerminalStream::Stderr, "");
-        assert_eq!((line.pieces.len(), line.text().as_str(), line.has_error()), (2, "$ ls", false));
+        assert_eq!((line.spans.len(), line.text().as_str(), line.has_error()), (2, "$ ls", false));
     }
 }

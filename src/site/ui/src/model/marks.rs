@@ -3,7 +3,7 @@
 //! They are assigned in order of appearance and never change, so consecutive keys or consumers always look different.
 
 use super::key_color;
-use crate::model::order::{distinct, in_order};
+use crate::model::order::{distinct, sorted_by};
 use crate::state::cluster::ClusterSnapshot;
 use ottla_view::{ClientCard, ClientKind};
 use std::collections::BTreeMap;
@@ -25,34 +25,34 @@ pub struct Marks {
 }
 
 /// Whether a client consumes records.
-pub fn is_reader(client: &ClientCard) -> bool {
+pub fn is_consumer(client: &ClientCard) -> bool {
     matches!(client.kind, ClientKind::Consumer | ClientKind::Processor)
 }
 
 impl Marks {
     /// Returns a copy that includes the view's new keys and consumers, or `None` if there are none.
-    pub fn meet(&self, picture: &ClusterSnapshot) -> Option<Marks> {
-        let strips = picture.brokers.iter().flat_map(|broker| &broker.replicas).filter(|strip| strip.is_leader);
+    pub fn extended_with(&self, snapshot: &ClusterSnapshot) -> Option<Marks> {
+        let leaders = snapshot.brokers.iter().flat_map(|broker| &broker.replicas).filter(|replica| replica.is_leader);
         let cells =
-            strips.clone().flat_map(|strip| &strip.cells).filter(|_| self.values.len() < key_color::HUES as usize);
+            leaders.clone().flat_map(|replica| &replica.cells).filter(|_| self.values.len() < key_color::HUES as usize);
         let values =
             distinct(cells.filter_map(|cell| cell.value.as_ref()).filter(|value| !self.values.contains(value)));
-        let room = MAX_KEYS.saturating_sub(self.keys.len());
-        let is_new = |key: &String| room > 0 && !self.keys.contains_key(key);
-        let keyed = strips.flat_map(|strip| &strip.cells).filter(|cell| cell.key.as_ref().is_some_and(is_new));
-        // After a reload, all keys are met at once. Their timestamps give them the colours that they had.
-        let keyed = in_order(keyed, |a, b| a.timestamp_ms > b.timestamp_ms);
+        let free_slots = MAX_KEYS.saturating_sub(self.keys.len());
+        let is_new = |key: &String| free_slots > 0 && !self.keys.contains_key(key);
+        let keyed = leaders.flat_map(|replica| &replica.cells).filter(|cell| cell.key.as_ref().is_some_and(is_new));
+        // After a reload, all keys appear at once. Their timestamps give them the colours that they had.
+        let keyed = sorted_by(keyed, |a, b| a.timestamp_ms > b.timestamp_ms);
         let keys: Vec<&String> = keyed.into_iter().filter_map(|cell| cell.key.as_ref()).collect();
-        let clients = picture.clients.iter().filter(|client| is_reader(client)).map(|client| client.pid);
-        let holds = picture.groups.iter().flat_map(|group| &group.holds).map(|hold| hold.pid);
-        let shared = picture.groups.iter().flat_map(|group| &group.shared);
-        let dealt = shared.flat_map(|partition| &partition.dealt).map(|dealt| dealt.pid);
-        let consumers = distinct(clients.chain(holds).chain(dealt).filter(|pid| !self.consumers.contains(pid)));
+        let clients = snapshot.clients.iter().filter(|client| is_consumer(client)).map(|client| client.pid);
+        let owners = snapshot.groups.iter().flat_map(|group| &group.holds).map(|span| span.pid);
+        let shared = snapshot.groups.iter().flat_map(|group| &group.shared);
+        let recipients = shared.flat_map(|partition| &partition.dealt).map(|delivery| delivery.pid);
+        let consumers = distinct(clients.chain(owners).chain(recipients).filter(|pid| !self.consumers.contains(pid)));
         if keys.is_empty() && values.is_empty() && consumers.is_empty() {
             return None;
         }
         let mut marks = self.clone();
-        marks.has_actors |= !picture.actors.is_empty();
+        marks.has_actors |= !snapshot.actors.is_empty();
         for key in keys {
             // A lesson can turn a value into a key. It is still the same thing, so it keeps its colour.
             let as_value = self.values.iter().position(|value| value == key).filter(|_| marks.has_actors);
@@ -83,8 +83,8 @@ impl Marks {
 
     /// A consumer's letter.
     pub fn letter(&self, pid: u32) -> char {
-        let place = self.consumers.iter().position(|consumer| *consumer == pid).unwrap_or(0) % LETTERS;
-        char::from(b'A' + u8::try_from(place).unwrap_or(0))
+        let index = self.consumers.iter().position(|consumer| *consumer == pid).unwrap_or(0) % LETTERS;
+        char::from(b'A' + u8::try_from(index).unwrap_or(0))
     }
 }
 
@@ -94,7 +94,7 @@ mod tests {
     use crate::state::sample;
 
     #[test]
-    fn marks_stay() {
+    fn colours_and_letters_are_stable_across_views() {
         let mut view = sample::view();
         for (at, key) in ["ada", "bob", "cleo", "dan", "eli", "ada"].iter().enumerate() {
             let mut cell = view.brokers[0].replicas[0].cells[0].clone();
@@ -102,20 +102,20 @@ mod tests {
             view.brokers[0].replicas[0].cells.push(cell);
         }
         view.brokers[0].replicas[0].is_leader = true;
-        let mut picture = ClusterSnapshot::default();
-        picture.renew(view.into());
+        let mut snapshot = ClusterSnapshot::default();
+        snapshot.update(view.into());
         let colours: Vec<String> =
-            ["ada", "bob", "cleo", "dan", "eli"].iter().map(|key| picture.marks.key(Some(key))).collect();
+            ["ada", "bob", "cleo", "dan", "eli"].iter().map(|key| snapshot.marks.key(Some(key))).collect();
         assert_eq!(colours, ["key-0", "key-1", "key-2", "key-3", "key-4"], "no two of the first seven are alike");
-        assert_eq!((picture.marks.letter(40), picture.marks.key(None).as_str()), ('A', "key-none"));
-        let before = picture.marks.clone();
-        picture.renew(sample::view().into());
-        assert!(before == picture.marks);
+        assert_eq!((snapshot.marks.letter(40), snapshot.marks.key(None).as_str()), ('A', "key-none"));
+        let before = snapshot.marks.clone();
+        snapshot.update(sample::view().into());
+        assert!(before == snapshot.marks);
     }
 
     #[test]
     fn records_avoid_the_colours_of_actors_and_a_value_keeps_its_colour_as_a_key() {
-        let mut picture = ClusterSnapshot::default();
+        let mut snapshot = ClusterSnapshot::default();
         for (key, value) in [("paid", "lamp"), ("sent", "sofa"), ("sofa", "paid")] {
             let mut view = ottla_view::DiagramView::from(sample::view());
             view.actors.push(ottla_view::ActorCard::default());
@@ -125,9 +125,9 @@ mod tests {
             log.is_leader = true;
             log.cells.truncate(1);
             (log.cells[0].key, log.cells[0].value) = (Some(key.to_owned()), Some(value.to_owned()));
-            picture.renew(view);
+            snapshot.update(view);
         }
-        assert_eq!([picture.marks.value(Some("lamp")), picture.marks.value(Some("sofa"))], ["key-6", "key-5"]);
-        assert_eq!(picture.marks.key(Some("sofa")), "key-5");
+        assert_eq!([snapshot.marks.value(Some("lamp")), snapshot.marks.value(Some("sofa"))], ["key-6", "key-5"]);
+        assert_eq!(snapshot.marks.key(Some("sofa")), "key-5");
     }
 }

@@ -4,7 +4,7 @@
 //! collecting into a set.
 
 /// Sorts items stably. `comes_after(a, b)` returns whether `a` belongs after `b`.
-pub fn in_order<T>(items: impl IntoIterator<Item = T>, comes_after: impl Fn(&T, &T) -> bool) -> Vec<T> {
+pub fn sorted_by<T>(items: impl IntoIterator<Item = T>, comes_after: impl Fn(&T, &T) -> bool) -> Vec<T> {
     let mut all: Vec<T> = Vec::new();
     for item in items {
         let at = all.partition_point(|other| !comes_after(other, &item));
@@ -29,9 +29,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn equal_items_keep_their_places() {
+    fn the_sort_is_stable() {
         let pairs = [(3, 'a'), (1, 'b'), (3, 'c'), (2, 'd'), (1, 'e')];
-        let sorted: String = in_order(pairs, |a, b| a.0 > b.0).into_iter().map(|(_, letter)| letter).collect();
+        let sorted: String = sorted_by(pairs, |a, b| a.0 > b.0).into_iter().map(|(_, letter)| letter).collect();
         assert_eq!(sorted, "bedac");
         assert_eq!(distinct([3, 1, 3, 2, 1]), [1, 2, 3]);
     }

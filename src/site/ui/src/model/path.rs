@@ -22,18 +22,18 @@ fn position_on(path: &'static LearningPath, id: &str) -> Option<Position> {
 pub fn position(id: &str, progress: &Progress) -> Option<Position> {
     // `max_by_key` returns the last of equal elements, and the first path should win.
     paths().iter().rev().filter_map(|path| position_on(path, id)).max_by_key(|at| {
-        (progress.path.as_deref() == Some(at.path.id), at.number.is_some(), progress.done_of(at.path.ids()))
+        (progress.path.as_deref() == Some(at.path.id), at.number.is_some(), progress.count_completed(at.path.ids()))
     })
 }
 
 /// Keeps the learner on their path when they move between two of its lessons, even if another path also has the second one.
-pub fn follow(from: &str, to: &str, progress: &mut Progress) {
+pub fn keep_path(from: &str, to: &str, progress: &mut Progress) {
     if let Some(at) = position(from, progress).and_then(|at| position_on(at.path, to)) {
         progress.path = Some(at.path.id.to_owned());
     }
 }
 
-/// Where to go on from a lesson that is on no path: the next lesson of the course that is on one.
+/// The successor of a lesson that is on no path: the next lesson of the course that is on one.
 pub(crate) fn successor(id: &str) -> Option<&'static str> {
     let is_listed = |id: &&str| paths().iter().any(|path| path.all_ids().any(|other| other == *id));
     course()
@@ -45,7 +45,7 @@ pub(crate) fn successor(id: &str) -> Option<&'static str> {
 }
 
 /// The paths that build on this one.
-pub fn sequels(path: &LearningPath) -> impl Iterator<Item = &'static LearningPath> {
+pub fn follow_up_paths(path: &LearningPath) -> impl Iterator<Item = &'static LearningPath> {
     paths().iter().filter(|other| other.after == Some(path.id))
 }
 
@@ -53,18 +53,21 @@ pub fn sequels(path: &LearningPath) -> impl Iterator<Item = &'static LearningPat
 mod tests {
     use super::*;
 
-    fn place(id: &str, progress: &Progress) -> (&'static str, Option<usize>) {
+    fn path_and_number(id: &str, progress: &Progress) -> (&'static str, Option<usize>) {
         position(id, progress).map(|at| (at.path.id, at.number)).unwrap()
     }
 
     #[test]
     fn number_and_neighbours_come_from_the_path() {
         let progress = Progress::default();
-        assert_eq!((place("keys", &progress), place("immutable", &progress)), (("basics", Some(6)), ("basics", None)));
+        assert_eq!(
+            (path_and_number("keys", &progress), path_and_number("immutable", &progress)),
+            (("basics", Some(6)), ("basics", None))
+        );
         let basics = position("keys", &progress).unwrap().path;
         assert_eq!((basics.previous("keys"), basics.next("keys")), (Some("order"), Some("replicas")));
         assert_eq!((basics.previous("first-records"), basics.next("kcat")), (None, None));
-        assert_eq!(sequels(basics).map(|path| path.id).collect::<Vec<_>>(), ["developer", "operator", "data"]);
+        assert_eq!(follow_up_paths(basics).map(|path| path.id).collect::<Vec<_>>(), ["developer", "operator", "data"]);
         assert_eq!(position("nope", &progress), None);
     }
 
@@ -77,12 +80,18 @@ mod tests {
     #[test]
     fn a_shared_lesson_is_on_the_path_that_led_to_it() {
         let mut progress = Progress::default();
-        assert_eq!((place("lag", &progress).0, place("fencing", &progress).0), ("developer", "data"));
+        assert_eq!(
+            (path_and_number("lag", &progress).0, path_and_number("fencing", &progress).0),
+            ("developer", "data")
+        );
         progress.lesson_mut("placement").done = true;
-        assert_eq!(place("lag", &progress).0, "operator");
-        follow("reset-policy", "lag", &mut progress);
-        assert_eq!((place("lag", &progress).0, place("fencing", &progress)), ("developer", ("developer", None)));
-        follow("lag", "keys", &mut progress);
-        assert_eq!(place("lag", &progress).0, "developer", "looking up another lesson keeps the choice");
+        assert_eq!(path_and_number("lag", &progress).0, "operator");
+        keep_path("reset-policy", "lag", &mut progress);
+        assert_eq!(
+            (path_and_number("lag", &progress).0, path_and_number("fencing", &progress)),
+            ("developer", ("developer", None))
+        );
+        keep_path("lag", "keys", &mut progress);
+        assert_eq!(path_and_number("lag", &progress).0, "developer", "looking up another lesson keeps the choice");
     }
 }

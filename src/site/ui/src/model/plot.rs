@@ -2,19 +2,19 @@
 //!
 //! A value holds until the next one, so lines are drawn as steps. The plot and its data table show the same values.
 
-use crate::model::{decimal::Decimal, order::in_order};
+use crate::model::{decimal::Decimal, order::sorted_by};
 use ottla_view::{OffsetHistory, Series};
 
 /// The maximum number of lines in a plot. Further series appear only in its table.
 pub const MAX_LINES: usize = 8;
 /// The minimum distance between the labels at the ends of lines, in percent of the height.
-const MARK_GAP: f64 = 13.0;
+const LABEL_GAP: f64 = 13.0;
 /// The number of time columns in the table.
-const TABLE_MOMENTS: u64 = 6;
+const TABLE_COLUMNS: u64 = 6;
 
 /// The visible time range and value range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Frame {
+pub struct Viewport {
     from_us: u64,
     to_us: u64,
     low: i64,
@@ -22,18 +22,18 @@ pub struct Frame {
     step: i64,
 }
 
-impl Frame {
-    /// The frame for the last `span_us`, or all time if `None`. The value axis starts at 0 unless all values are far
+impl Viewport {
+    /// The viewport for the last `span_us`, or all time if `None`. The value axis starts at 0 unless all values are far
     /// from it.
     pub fn fit(series: &[Series], now_us: u64, span_us: Option<u64>) -> Self {
         let first = series.iter().filter_map(|line| line.points.first()).map(|(at, _)| *at).min();
-        let from_us = begin(first.unwrap_or(0), now_us, span_us);
-        let mut seen: Vec<i64> = Vec::new();
+        let from_us = range_start_us(first.unwrap_or(0), now_us, span_us);
+        let mut values: Vec<i64> = Vec::new();
         for line in series {
-            seen.extend(value_at(line, from_us));
-            seen.extend(line.points.iter().filter(|(at, _)| *at > from_us).filter_map(|(_, value)| *value));
+            values.extend(value_at(line, from_us));
+            values.extend(line.points.iter().filter(|(at, _)| *at > from_us).filter_map(|(_, value)| *value));
         }
-        let (min, max) = (seen.iter().min().copied().unwrap_or(0), seen.iter().max().copied().unwrap_or(0));
+        let (min, max) = (values.iter().min().copied().unwrap_or(0), values.iter().max().copied().unwrap_or(0));
         let min = if min > 0 && min < max.saturating_sub(min).saturating_mul(2) { 0 } else { min };
         let step = step_for(max.saturating_sub(min));
         let low = min.div_euclid(step) * step;
@@ -41,15 +41,15 @@ impl Frame {
         Self { from_us, to_us: now_us.max(from_us + 1), low, high, step }
     }
 
-    /// The same frame with 0 at the bottom.
+    /// The same viewport with 0 at the bottom.
     #[must_use]
     pub(crate) fn down_to_zero(self) -> Self {
         Self { low: 0, ..self }
     }
 
-    /// A frame without a value axis, for the last `span_us`, or all time since `first_us` if `None`.
-    pub fn of_time(first_us: u64, now_us: u64, span_us: Option<u64>) -> Self {
-        let from_us = begin(first_us, now_us, span_us);
+    /// A viewport without a value axis, for the last `span_us`, or all time since `first_us` if `None`.
+    pub fn for_time_range(first_us: u64, now_us: u64, span_us: Option<u64>) -> Self {
+        let from_us = range_start_us(first_us, now_us, span_us);
         Self { from_us, to_us: now_us.max(from_us + 1), low: 0, high: 1, step: 1 }
     }
 
@@ -77,7 +77,7 @@ impl Frame {
     }
 }
 
-fn begin(first_us: u64, now_us: u64, span_us: Option<u64>) -> u64 {
+fn range_start_us(first_us: u64, now_us: u64, span_us: Option<u64>) -> u64 {
     span_us.map_or(first_us, |span| now_us.saturating_sub(span)).min(now_us)
 }
 
@@ -96,24 +96,24 @@ fn step_for(range: i64) -> i64 {
 
 /// A series' value at a time.
 pub fn value_at(series: &Series, at_us: u64) -> Option<i64> {
-    let behind = series.points.partition_point(|(at, _)| *at <= at_us);
-    series.points.get(behind.checked_sub(1)?)?.1
+    let next = series.points.partition_point(|(at, _)| *at <= at_us);
+    series.points.get(next.checked_sub(1)?)?.1
 }
 
 /// A series as an SVG path.
-pub fn path(series: &Series, frame: &Frame) -> String {
+pub fn path(series: &Series, viewport: &Viewport) -> String {
     let mut out = String::new();
-    let first = (frame.from_us, value_at(series, frame.from_us));
-    let later = series.points.iter().copied().filter(|(at, _)| *at > frame.from_us && *at <= frame.to_us);
+    let first = (viewport.from_us, value_at(series, viewport.from_us));
+    let later = series.points.iter().copied().filter(|(at, _)| *at > viewport.from_us && *at <= viewport.to_us);
     let mut drawn = None;
     for (at, value) in std::iter::once(first).chain(later) {
-        let x = Decimal(frame.x(at));
+        let x = Decimal(viewport.x(at));
         if drawn.is_some() {
             out.push_str(&format!("H{x}"));
         }
         match (drawn, value) {
-            (Some(_), Some(value)) => out.push_str(&format!("V{}", Decimal(frame.y(value)))),
-            (None, Some(value)) => out.push_str(&format!("M{x} {}", Decimal(frame.y(value)))),
+            (Some(_), Some(value)) => out.push_str(&format!("V{}", Decimal(viewport.y(value)))),
+            (None, Some(value)) => out.push_str(&format!("M{x} {}", Decimal(viewport.y(value)))),
             (_, None) => {}
         }
         drawn = value;
@@ -126,43 +126,47 @@ pub fn path(series: &Series, frame: &Frame) -> String {
 
 /// The vertical positions of the line labels: near each line's last value, without overlapping. `None` for a line that
 /// has ended.
-pub fn marks(series: &[Series], frame: &Frame) -> Vec<Option<f64>> {
+pub fn label_positions(series: &[Series], viewport: &Viewport) -> Vec<Option<f64>> {
     let mut ends: Vec<(usize, f64)> = Vec::new();
     for (index, line) in series.iter().enumerate() {
-        ends.extend(value_at(line, frame.to_us).map(|value| (index, frame.y(value))));
+        ends.extend(value_at(line, viewport.to_us).map(|value| (index, viewport.y(value))));
     }
-    let mut ends = in_order(ends, |a, b| a.1 > b.1);
+    let mut ends = sorted_by(ends, |a, b| a.1 > b.1);
     let mut min = f64::MIN;
     for end in &mut ends {
         end.1 = end.1.max(min);
-        min = end.1 + MARK_GAP;
+        min = end.1 + LABEL_GAP;
     }
     // Move labels that were pushed past the bottom back up.
     let mut max = 100.0_f64;
     for end in ends.iter_mut().rev() {
         end.1 = end.1.min(max);
-        max = end.1 - MARK_GAP;
+        max = end.1 - LABEL_GAP;
     }
-    let mut marks = vec![None; series.len()];
-    ends.into_iter().for_each(|(index, y)| marks[index] = Some(y));
-    marks
+    let mut label_positions = vec![None; series.len()];
+    ends.into_iter().for_each(|(index, y)| label_positions[index] = Some(y));
+    label_positions
 }
 
-/// The times of the table's columns, spread evenly over the frame and ending at the present.
-pub fn moments(frame: &Frame) -> Vec<u64> {
-    let span = frame.to_us - frame.from_us;
-    (1..=TABLE_MOMENTS)
-        .map(|n| frame.from_us + span / TABLE_MOMENTS * n + span % TABLE_MOMENTS * n / TABLE_MOMENTS)
+/// The times of the table's columns, spread evenly over the viewport and ending at the present.
+pub fn column_times_us(viewport: &Viewport) -> Vec<u64> {
+    let span = viewport.to_us - viewport.from_us;
+    (1..=TABLE_COLUMNS)
+        .map(|n| viewport.from_us + span / TABLE_COLUMNS * n + span % TABLE_COLUMNS * n / TABLE_COLUMNS)
         .collect()
 }
 
 /// A group's lag behind the end offset, measured from the committed offset, as one series per partition.
-pub fn lags(past: &[OffsetHistory]) -> Vec<Series> {
-    let line = |past: &OffsetHistory| Series {
-        name: format!("{}-{}", past.topic, past.partition),
-        points: past.points.iter().map(|(at, o)| (*at, o.committed.map(|from| (o.end - from).max(0)))).collect(),
+pub fn lags(history: &[OffsetHistory]) -> Vec<Series> {
+    let line = |history: &OffsetHistory| Series {
+        name: format!("{}-{}", history.topic, history.partition),
+        points: history
+            .points
+            .iter()
+            .map(|(at, offsets)| (*at, offsets.committed.map(|from| (offsets.end - from).max(0))))
+            .collect(),
     };
-    past.iter().map(line).collect()
+    history.iter().map(line).collect()
 }
 
 #[cfg(test)]
@@ -185,28 +189,28 @@ mod tests {
         ];
         for (values, ticks) in cases {
             let points: Vec<_> = (1..).zip(values).map(|(at, value)| (at, Some(*value))).collect();
-            assert_eq!(Frame::fit(&[line(&points)], 100, None).ticks(), ticks, "{values:?}");
+            assert_eq!(Viewport::fit(&[line(&points)], 100, None).ticks(), ticks, "{values:?}");
         }
     }
 
     #[test]
-    fn lines_go_in_steps_and_have_gaps() {
+    fn a_series_is_drawn_as_steps_with_gaps() {
         let series = line(&[(0, Some(4)), (50, None), (75, Some(0))]);
-        let frame = Frame::fit(std::slice::from_ref(&series), 100, Some(100));
-        assert_eq!(path(&series, &frame), "M0.00 0.00H50.00M75.00 100.00H100");
-        // A value from before the frame still applies inside it.
-        let later = Frame::fit(std::slice::from_ref(&series), 1000, Some(100));
+        let viewport = Viewport::fit(std::slice::from_ref(&series), 100, Some(100));
+        assert_eq!(path(&series, &viewport), "M0.00 0.00H50.00M75.00 100.00H100");
+        // A value from before the viewport still applies inside it.
+        let later = Viewport::fit(std::slice::from_ref(&series), 1000, Some(100));
         assert_eq!(path(&series, &later), "M0.00 100.00H100");
         assert_eq!((value_at(&series, 60), value_at(&series, 80)), (None, Some(0)));
-        assert_eq!(moments(&frame), [16, 33, 50, 66, 83, 100]);
+        assert_eq!(column_times_us(&viewport), [16, 33, 50, 66, 83, 100]);
     }
 
     #[test]
-    fn marks_do_not_cover_each_other() {
+    fn line_labels_do_not_overlap() {
         let lines = [line(&[(0, Some(0))]), line(&[(0, Some(0))]), line(&[(0, None)]), line(&[(0, Some(10))])];
-        let frame = Frame::fit(&lines, 100, None);
-        let found = marks(&lines, &frame);
+        let viewport = Viewport::fit(&lines, 100, None);
+        let found = label_positions(&lines, &viewport);
         let near = |at: Option<f64>, y: f64| at.is_some_and(|at| (at - y).abs() < 0.01);
-        assert!(near(found[0], 100.0 - MARK_GAP) && near(found[1], 100.0) && found[2].is_none(), "{found:?}");
+        assert!(near(found[0], 100.0 - LABEL_GAP) && near(found[1], 100.0) && found[2].is_none(), "{found:?}");
     }
 }

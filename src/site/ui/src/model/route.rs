@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn addresses() {
+    fn fragments_are_parsed_and_round_trip() {
         let table = [
             ("", Route::Start),
             ("#/", Route::Start),

@@ -8,19 +8,19 @@ use ottla_view::{ShareAcknowledgement, ShareDeliveryState, SharePartitionRow};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ShareRecordStatus {
     /// It has not been delivered yet.
-    Waits,
+    Available,
     /// A member has acquired it.
-    InWork,
+    Acquired,
     /// It was acknowledged.
-    Done,
+    Acknowledged,
     /// A member released it for redelivery. Holds the delivery count.
-    Back(i16),
+    Released(i16),
     /// Its acquisition lock expired, so it will be redelivered. Holds the delivery count.
-    Late(i16),
+    LockExpired(i16),
     /// A member rejected it.
     Rejected,
     /// It reached the delivery limit.
-    GivenUp,
+    DeliveryLimitReached,
 }
 
 impl ShareRecordStatus {
@@ -30,33 +30,33 @@ impl ShareRecordStatus {
         if offset >= partition.next_offset {
             return None;
         }
-        let run = partition.runs.iter().find(|run| (run.first..=run.last).contains(&offset));
-        let dealt = partition.dealt.iter().find(|dealt| dealt.offset == offset);
-        let verdict = dealt.and_then(|dealt| dealt.verdict);
-        let is_over =
+        let range = partition.runs.iter().find(|range| (range.first..=range.last).contains(&offset));
+        let delivery = partition.dealt.iter().find(|delivery| delivery.offset == offset);
+        let acknowledgement = delivery.and_then(|delivery| delivery.verdict);
+        let is_final =
             |state| matches!(state, None | Some(ShareDeliveryState::Acknowledged | ShareDeliveryState::Archived));
-        let job = match (run.map(|run| run.state), verdict) {
-            (Some(ShareDeliveryState::Acquired), _) => ShareRecordStatus::InWork,
-            (Some(ShareDeliveryState::Available), _) if run.is_none_or(|run| run.deliveries == 0) => {
-                ShareRecordStatus::Waits
+        let status = match (range.map(|range| range.state), acknowledgement) {
+            (Some(ShareDeliveryState::Acquired), _) => ShareRecordStatus::Acquired,
+            (Some(ShareDeliveryState::Available), _) if range.is_none_or(|range| range.deliveries == 0) => {
+                ShareRecordStatus::Available
             }
             (Some(ShareDeliveryState::Available), Some(ShareAcknowledgement::Released)) => {
-                ShareRecordStatus::Back(run?.deliveries)
+                ShareRecordStatus::Released(range?.deliveries)
             }
-            (Some(ShareDeliveryState::Available), _) => ShareRecordStatus::Late(run?.deliveries),
+            (Some(ShareDeliveryState::Available), _) => ShareRecordStatus::LockExpired(range?.deliveries),
             (Some(ShareDeliveryState::Acknowledged), _) | (None, Some(ShareAcknowledgement::Accepted)) => {
-                ShareRecordStatus::Done
+                ShareRecordStatus::Acknowledged
             }
-            (state, Some(ShareAcknowledgement::Rejected)) if is_over(state) => ShareRecordStatus::Rejected,
-            (Some(ShareDeliveryState::Archived), _) => ShareRecordStatus::GivenUp,
+            (state, Some(ShareAcknowledgement::Rejected)) if is_final(state) => ShareRecordStatus::Rejected,
+            (Some(ShareDeliveryState::Archived), _) => ShareRecordStatus::DeliveryLimitReached,
             // A record below the start offset that was delivered but not accepted has reached the delivery limit.
-            (None, _) if dealt.is_some() => ShareRecordStatus::GivenUp,
-            (None, _) => ShareRecordStatus::Done,
+            (None, _) if delivery.is_some() => ShareRecordStatus::DeliveryLimitReached,
+            (None, _) => ShareRecordStatus::Acknowledged,
         };
-        let by = dealt
-            .map(|dealt| dealt.pid)
-            .filter(|_| !matches!(job, ShareRecordStatus::Waits | ShareRecordStatus::GivenUp));
-        Some((job, by))
+        let recipient = delivery
+            .map(|delivery| delivery.pid)
+            .filter(|_| !matches!(status, ShareRecordStatus::Available | ShareRecordStatus::DeliveryLimitReached));
+        Some((status, recipient))
     }
 }
 
@@ -66,53 +66,53 @@ mod tests {
     use ottla_view::{ShareDeliveryRow, ShareRecordRange};
 
     #[test]
-    fn who_had_what() {
+    fn each_offset_has_its_status_and_last_recipient() {
         use ShareAcknowledgement::{Accepted, Rejected, Released};
         use ShareDeliveryState::{Acquired, Archived, Available};
-        let run = |offset, state, deliveries| ShareRecordRange {
+        let range = |offset, state, deliveries| ShareRecordRange {
             first: offset,
             last: offset,
             state,
             deliveries,
             member: None,
         };
-        let dealt = |offset, pid, verdict| ShareDeliveryRow { offset, pid, verdict };
+        let delivery = |offset, pid, acknowledgement| ShareDeliveryRow { offset, pid, verdict: acknowledgement };
         let partition = SharePartitionRow {
             topic: "jobs".into(),
             partition: 0,
             start_offset: 4,
             next_offset: 10,
             runs: vec![
-                run(4, Acquired, 1),
-                run(5, Available, 2),
-                run(6, Available, 1),
-                run(7, Archived, 1),
-                run(8, Archived, 3),
-                run(9, Available, 0),
+                range(4, Acquired, 1),
+                range(5, Available, 2),
+                range(6, Available, 1),
+                range(7, Archived, 1),
+                range(8, Archived, 3),
+                range(9, Available, 0),
             ],
             dealt: vec![
-                dealt(1, 7, Some(Accepted)),
-                dealt(2, 8, Some(Rejected)),
-                dealt(3, 8, Some(Released)),
-                dealt(4, 7, None),
-                dealt(5, 8, Some(Released)),
-                dealt(6, 8, None),
-                dealt(7, 7, Some(Rejected)),
-                dealt(8, 7, Some(Released)),
+                delivery(1, 7, Some(Accepted)),
+                delivery(2, 8, Some(Rejected)),
+                delivery(3, 8, Some(Released)),
+                delivery(4, 7, None),
+                delivery(5, 8, Some(Released)),
+                delivery(6, 8, None),
+                delivery(7, 7, Some(Rejected)),
+                delivery(8, 7, Some(Released)),
             ],
         };
         let found: Vec<_> = (0..=10).map(|offset| ShareRecordStatus::at_offset(&partition, offset)).collect();
         let expected = [
-            Some((ShareRecordStatus::Done, None)),
-            Some((ShareRecordStatus::Done, Some(7))),
+            Some((ShareRecordStatus::Acknowledged, None)),
+            Some((ShareRecordStatus::Acknowledged, Some(7))),
             Some((ShareRecordStatus::Rejected, Some(8))),
-            Some((ShareRecordStatus::GivenUp, None)),
-            Some((ShareRecordStatus::InWork, Some(7))),
-            Some((ShareRecordStatus::Back(2), Some(8))),
-            Some((ShareRecordStatus::Late(1), Some(8))),
+            Some((ShareRecordStatus::DeliveryLimitReached, None)),
+            Some((ShareRecordStatus::Acquired, Some(7))),
+            Some((ShareRecordStatus::Released(2), Some(8))),
+            Some((ShareRecordStatus::LockExpired(1), Some(8))),
             Some((ShareRecordStatus::Rejected, Some(7))),
-            Some((ShareRecordStatus::GivenUp, None)),
-            Some((ShareRecordStatus::Waits, None)),
+            Some((ShareRecordStatus::DeliveryLimitReached, None)),
+            Some((ShareRecordStatus::Available, None)),
             None,
         ];
         assert_eq!(found, expected);

@@ -20,25 +20,25 @@ pub fn order(lesson: &str, question: u32, count: usize) -> Vec<usize> {
 #[cfg(test)]
 mod tests {
     use super::order;
-    use crate::course::{self, Stored};
+    use crate::course::{self, LessonInfo};
     use ottla_prose::Block;
 
     #[test]
-    fn the_place_tells_nothing() {
-        let mut places = [0_usize; 3];
+    fn correct_answers_are_spread_over_all_positions() {
+        let mut counts = [0_usize; 3];
         for id in course::ids() {
             let mut number = 0;
-            for block in crate::model::steps::read(&Stored::by_id(id).unwrap().text()).unwrap().1 {
+            for block in crate::model::steps::parse_lesson(&LessonInfo::by_id(id).unwrap().text()).unwrap().1 {
                 let Block::Predict { answers, correct, .. } = block else { continue };
                 let order = order(id, number, answers.len());
-                let place = order.iter().position(|at| *at == correct as usize).unwrap();
+                let position = order.iter().position(|at| *at == correct as usize).unwrap();
                 number += 1;
                 if answers.len() == 3 {
-                    places[place] += 1;
+                    counts[position] += 1;
                 }
             }
         }
-        let all: usize = places.iter().sum();
-        assert!(places.iter().all(|count| (all / 5..=all / 2).contains(count)), "{places:?}");
+        let total: usize = counts.iter().sum();
+        assert!(counts.iter().all(|count| (total / 5..=total / 2).contains(count)), "{counts:?}");
     }
 }

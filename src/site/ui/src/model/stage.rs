@@ -6,9 +6,9 @@ use ottla_view::{NodeState, PartitionRow, ReplicaStrip};
 pub const MAX_LANES: usize = 12;
 
 /// The maximum length of a record's label, in characters.
-const LETTERS: usize = 16;
+const MAX_LABEL_CHARS: usize = 16;
 /// The maximum length of a displayed key, in characters.
-const KEY_LETTERS: usize = 12;
+const MAX_KEY_CHARS: usize = 12;
 
 /// A short label from a value's first field: `order=7 customer=ada` becomes "order 7".
 pub fn label(value: &str) -> String {
@@ -24,13 +24,13 @@ pub fn label(value: &str) -> String {
         let end = value.find(['"', ',', '}']).unwrap_or(value.len());
         Some(format!("{name} {}", &value[..end]))
     };
-    cut(&first(value).or_else(|| json(value)).unwrap_or_else(|| value.to_owned()), LETTERS)
+    truncate(&first(value).or_else(|| json(value)).unwrap_or_else(|| value.to_owned()), MAX_LABEL_CHARS)
 }
 
 /// The label for a record's value. If the first JSON field repeats the key, the second field is used.
-pub fn says(value: &str, key: Option<&str>) -> String {
+pub fn value_label(value: &str, key: Option<&str>) -> String {
     let first = label(value);
-    let is_key = key.is_some_and(|key| !key.is_empty() && first.split_once(' ').is_some_and(|(_, said)| said == key));
+    let is_key = key.is_some_and(|key| !key.is_empty() && first.split_once(' ').is_some_and(|(_, field)| field == key));
     let rest = is_key
         .then(|| value.strip_prefix('{')?.split_once(',').map(|(_, rest)| format!("{{{}", rest.trim_start())))
         .flatten();
@@ -38,16 +38,16 @@ pub fn says(value: &str, key: Option<&str>) -> String {
 }
 
 /// A key, truncated for display.
-pub fn key(key: &str) -> String {
-    cut(key, KEY_LETTERS)
+pub fn key_label(key: &str) -> String {
+    truncate(key, MAX_KEY_CHARS)
 }
 
-fn cut(text: &str, max: usize) -> String {
+fn truncate(text: &str, max: usize) -> String {
     if text.chars().count() <= max { text.to_owned() } else { text.chars().take(max - 1).chain(['…']).collect() }
 }
 
 /// Abbreviates a number: 12,400 becomes "12.4k". It rounds to the nearest, as the measures in a lesson's sentences do.
-pub fn short(number: u64) -> String {
+pub fn abbreviate(number: u64) -> String {
     let rounded = |unit: u64| number.saturating_add(unit / 2) / unit;
     let tenths = |unit: u64, suffix: char| format!("{}.{}{suffix}", rounded(unit / 10) / 10, rounded(unit / 10) % 10);
     match number {
@@ -59,20 +59,20 @@ pub fn short(number: u64) -> String {
 }
 
 /// Whether a consumer has no group, or only one that a console tool generated for it.
-pub fn is_alone(group: Option<&str>) -> bool {
+pub fn is_standalone(group: Option<&str>) -> bool {
     group.is_none_or(|group| group.starts_with("console-consumer-") || group.starts_with("console-share-consumer"))
 }
 
-/// Which columns are drawn in `room` CSS pixels. Each column is its width and whether it is pinned. Pinned columns are always
+/// Which columns are drawn in `available` CSS pixels. Each column is its width and whether it is pinned. Pinned columns are always
 /// drawn, and the newest ones fill the rest. At least one is drawn.
-pub fn visible(columns: &[(f64, bool)], room: f64) -> Vec<bool> {
+pub fn visible_columns(columns: &[(f64, bool)], available: f64) -> Vec<bool> {
     const GAP: f64 = 3.0;
     let pinned: f64 = columns.iter().filter(|(_, is_pinned)| *is_pinned).map(|(width, _)| width + GAP).sum();
-    let mut left = room - pinned;
+    let mut remaining = available - pinned;
     let mut shown = vec![true; columns.len()];
     for (at, (width, _)) in columns.iter().enumerate().rev().filter(|(_, (_, is_pinned))| !is_pinned) {
-        left -= width + GAP;
-        shown[at] = left >= 0.0 || (pinned == 0.0 && at + 1 == columns.len());
+        remaining -= width + GAP;
+        shown[at] = remaining >= 0.0 || (pinned == 0.0 && at + 1 == columns.len());
     }
     shown
 }
@@ -81,11 +81,11 @@ pub fn visible(columns: &[(f64, bool)], room: f64) -> Vec<bool> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplicaStatus {
     /// It is the leader.
-    Leads,
+    Leader,
     /// It is in the ISR.
     InSync,
     /// It is not in the ISR, but has caught up and will rejoin soon.
-    ComesBack,
+    Rejoining,
     /// It is not in the ISR.
     OutOfSync,
     /// Its broker is down, and it has been removed from the ISR.
@@ -93,15 +93,15 @@ pub enum ReplicaStatus {
 }
 
 /// The status of the replica on broker `id`.
-pub fn standing(row: &PartitionRow, id: i32, state: NodeState, behind: i64) -> ReplicaStatus {
+pub fn replica_status(row: &PartitionRow, id: i32, state: NodeState, lag: i64) -> ReplicaStatus {
     if row.leader == Some(id) {
-        ReplicaStatus::Leads
+        ReplicaStatus::Leader
     } else if row.isr.contains(&id) {
         ReplicaStatus::InSync
     } else if matches!(state, NodeState::Down | NodeState::NoPower) {
         ReplicaStatus::Down
-    } else if behind == 0 && row.leader.is_some() && state == NodeState::Running {
-        ReplicaStatus::ComesBack
+    } else if lag == 0 && row.leader.is_some() && state == NodeState::Running {
+        ReplicaStatus::Rejoining
     } else {
         ReplicaStatus::OutOfSync
     }
@@ -109,7 +109,7 @@ pub fn standing(row: &PartitionRow, id: i32, state: NodeState, behind: i64) -> R
 
 /// The offset before the log's end at which consumers must stop, if any, and whether it applies only to
 /// `read_committed` consumers.
-pub fn boundary(strip: &ReplicaStrip) -> Option<(i64, bool)> {
+pub fn read_limit(strip: &ReplicaStrip) -> Option<(i64, bool)> {
     match strip.last_stable_offset {
         Some(offset) => Some((offset, true)),
         None => (strip.high_watermark < strip.log_end_offset).then_some((strip.high_watermark, false)),
@@ -121,7 +121,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn records_say_their_first_thing() {
+    fn a_label_shows_the_first_field() {
         for (value, expected) in [
             ("order=7 customer=ada amount=40", "order 7"),
             ("{\"id\":12,\"text\":\"a\"}", "id 12"),
@@ -133,35 +133,35 @@ mod tests {
         ] {
             assert_eq!(label(value), expected);
         }
-        assert_eq!(says("{\"author\":\"gregor\",\"id\":7}", Some("gregor")), "id 7");
-        assert_eq!(says("{\"author\":\"gregor\"}", Some("gregor")), "author gregor");
+        assert_eq!(value_label("{\"author\":\"gregor\",\"id\":7}", Some("gregor")), "id 7");
+        assert_eq!(value_label("{\"author\":\"gregor\"}", Some("gregor")), "author gregor");
         assert_eq!(
             ["9999", "12.4k", "300k", "1.2M"],
-            [9_999, 12_400, 300_100, 1_234_567].map(short).map(|text| text.leak() as &str)
+            [9_999, 12_400, 300_100, 1_234_567].map(abbreviate).map(|text| text.leak() as &str)
         );
     }
 
     #[test]
     fn the_newest_columns_that_fit_are_visible() {
-        assert_eq!(visible(&[(50.0, false); 4], 160.0), [false, true, true, true]);
-        assert_eq!(visible(&[(500.0, false); 2], 160.0), [false, true]);
-        assert!(visible(&[], 160.0).is_empty());
+        assert_eq!(visible_columns(&[(50.0, false); 4], 160.0), [false, true, true, true]);
+        assert_eq!(visible_columns(&[(500.0, false); 2], 160.0), [false, true]);
+        assert!(visible_columns(&[], 160.0).is_empty());
     }
 
     #[test]
     fn an_abbreviated_number_is_rounded() {
-        assert_eq!([12_460, 99_950, 108_700, 999_500].map(short), ["12.5k", "100k", "109k", "1.0M"]);
+        assert_eq!([12_460, 99_950, 108_700, 999_500].map(abbreviate), ["12.5k", "100k", "109k", "1.0M"]);
     }
 
     #[test]
     fn a_pinned_column_displaces_newer_ones() {
         let columns = [(50.0, true), (50.0, false), (50.0, false), (50.0, false)];
-        assert_eq!(visible(&columns, 160.0), [true, false, true, true]);
-        assert_eq!(visible(&columns, 60.0), [true, false, false, false]);
+        assert_eq!(visible_columns(&columns, 160.0), [true, false, true, true]);
+        assert_eq!(visible_columns(&columns, 60.0), [true, false, false, false]);
     }
 
     #[test]
-    fn copies_stand_by_what_the_cluster_counts() {
+    fn replica_status_follows_the_isr_before_the_broker_state() {
         let row = PartitionRow {
             partition: 0,
             leader: Some(1),
@@ -170,12 +170,12 @@ mod tests {
             isr: vec![1, 2],
             elr: Vec::new(),
         };
-        let of = |id, state, behind| standing(&row, id, state, behind);
-        assert_eq!(of(1, NodeState::Running, 0), ReplicaStatus::Leads);
-        assert_eq!(of(2, NodeState::Down, 9), ReplicaStatus::InSync);
-        assert_eq!(of(3, NodeState::Running, 0), ReplicaStatus::ComesBack);
+        let status = |id, state, lag| replica_status(&row, id, state, lag);
+        assert_eq!(status(1, NodeState::Running, 0), ReplicaStatus::Leader);
+        assert_eq!(status(2, NodeState::Down, 9), ReplicaStatus::InSync);
+        assert_eq!(status(3, NodeState::Running, 0), ReplicaStatus::Rejoining);
         assert_eq!(
-            (of(3, NodeState::Running, 2), of(3, NodeState::Down, 2)),
+            (status(3, NodeState::Running, 2), status(3, NodeState::Down, 2)),
             (ReplicaStatus::OutOfSync, ReplicaStatus::Down)
         );
     }

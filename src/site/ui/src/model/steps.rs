@@ -9,7 +9,7 @@ use ottla_view::envelope::decode;
 use serde_json::value::RawValue;
 
 /// Reads a lesson's text as the site serves it: its staging, followed by its blocks.
-pub fn read(text: &str) -> Option<(Staging, Vec<Block>)> {
+pub fn parse_lesson(text: &str) -> Option<(Staging, Vec<Block>)> {
     let (mut staging, mut blocks) = (Staging::default(), Vec::new());
     for part in decode::<Vec<Box<RawValue>>>(text).ok()? {
         match part.get().strip_prefix("{\"Staging\":").and_then(|rest| rest.strip_suffix('}')) {
@@ -22,11 +22,11 @@ pub fn read(text: &str) -> Option<(Staging, Vec<Block>)> {
 
 /// A lesson's text, split into steps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct StepRow {
+pub struct LessonSteps {
     /// The steps; empty for a lesson that has none.
     pub steps: Vec<Step>,
     /// The closing blocks, such as the summary and the notes on production.
-    pub end: Vec<Block>,
+    pub closing_blocks: Vec<Block>,
 }
 
 /// A step.
@@ -37,7 +37,7 @@ pub struct Step {
     /// Its content blocks, each with its number in the lesson.
     pub pieces: Vec<Piece>,
     /// How many of its commands are judged by their effect on the cluster, and not by their output.
-    effects: usize,
+    effect_checks: usize,
 }
 
 /// A content block in a step.
@@ -65,7 +65,7 @@ impl Piece {
     }
 
     /// The block with the values of the run; `None` while its condition does not hold.
-    pub fn in_run(&self, results: &[(u32, Vec<String>)]) -> Option<Block> {
+    pub fn with_results(&self, results: &[(u32, Vec<String>)]) -> Option<Block> {
         let mut block = self.block.clone();
         if let (Some(number), Block::Prose(html) | Block::Look { text: html, .. }) = (self.condition, &mut block) {
             *html = ottla_prose::fill_values(html, &results.iter().find(|(result, _)| *result == number)?.1);
@@ -83,7 +83,7 @@ impl Piece {
         self.condition.is_some() || self.place().is_some()
     }
 
-    /// The place that it refers to.
+    /// The diagram element or output that it refers to.
     pub fn place(&self) -> Option<&Place> {
         if let Block::Look { place, .. } = &self.block { Some(place) } else { None }
     }
@@ -121,30 +121,30 @@ impl StepProgress<'_> {
     }
 }
 
-impl StepRow {
+impl LessonSteps {
     /// Splits a lesson's blocks into steps.
-    pub fn from_blocks(blocks: &[Block]) -> StepRow {
-        let mut row = StepRow::default();
+    pub fn from_blocks(blocks: &[Block]) -> LessonSteps {
+        let mut lesson = LessonSteps::default();
         let (mut tasks, mut questions, mut conditions) = (0, 0, 0);
         for block in blocks {
             match block {
-                Block::Step(head) => row.steps.push(Step { head: head.clone(), ..Step::default() }),
+                Block::Step(head) => lesson.steps.push(Step { head: head.clone(), ..Step::default() }),
                 Block::Remember(_) | Block::Summary(_) | Block::Reference(_) | Block::Production(_) => {
-                    row.end.push(block.clone())
+                    lesson.closing_blocks.push(block.clone())
                 }
                 Block::When(condition) => {
-                    if let Some(piece) = row.steps.last_mut().and_then(|step| step.pieces.last_mut()) {
+                    if let Some(piece) = lesson.steps.last_mut().and_then(|step| step.pieces.last_mut()) {
                         (piece.condition, piece.is_unusual) = (Some(conditions), condition.unusual);
                     }
                     conditions += 1;
                 }
                 Block::Check(check) if check.shown.is_none() && check.prints.is_empty() => {
-                    let step = row.steps.last_mut().filter(|step| step.pieces.last().is_some_and(Piece::is_command));
-                    step.into_iter().for_each(|step| step.effects += 1);
+                    let step = lesson.steps.last_mut().filter(|step| step.pieces.last().is_some_and(Piece::is_command));
+                    step.into_iter().for_each(|step| step.effect_checks += 1);
                 }
                 Block::Check(_) | Block::Code(_) | Block::Challenge(_) => {}
                 _ => {
-                    let Some(step) = row.steps.last_mut() else { continue };
+                    let Some(step) = lesson.steps.last_mut() else { continue };
                     let mut piece = Piece { number: 0, block: block.clone(), condition: None, is_unusual: false };
                     if piece.is_task() {
                         (piece.number, tasks) = (tasks, tasks + 1);
@@ -155,11 +155,11 @@ impl StepRow {
                 }
             }
         }
-        row
+        lesson
     }
 
     /// Turns the names of the actors in the steps' text into chips.
-    pub fn with_chips(mut self, staging: &Staging) -> StepRow {
+    pub fn with_chips(mut self, staging: &Staging) -> LessonSteps {
         for piece in self.steps.iter_mut().flat_map(|step| &mut step.pieces).filter(|_| !staging.actors.is_empty()) {
             if let Block::Prose(html) | Block::Look { text: html, .. } | Block::Edit { instruction: html, .. } =
                 &mut piece.block
@@ -193,21 +193,21 @@ impl StepRow {
 
     /// Whether a step offers "Heal all faults". The setting is inherited from earlier steps. It is always offered after
     /// the last step, when there is no fault left to find.
-    pub fn mends_everything(&self, step: usize) -> bool {
+    pub fn offers_heal_all(&self, step: usize) -> bool {
         step >= self.steps.len()
             || self.steps.iter().take(step + 1).rev().find_map(|step| step.head.mend_everything).unwrap_or(true)
     }
 
     /// Whether a question comes next, with no open task or description of the result before it.
-    pub fn asks_next(&self, at: usize, stand: StepProgress<'_>) -> bool {
+    pub fn is_question_next(&self, at: usize, step_progress: StepProgress<'_>) -> bool {
         let Some(open) = self.steps.get(at) else { return false };
-        if let Some(next) = open.pieces.iter().find(|piece| !stand.is_done(piece)) {
+        if let Some(next) = open.pieces.iter().find(|piece| !step_progress.is_done(piece)) {
             return next.is_question();
         }
-        let behind = open.pieces.iter().rposition(|piece| piece.is_action()).map_or(0, |last| last + 1);
+        let after_last_action = open.pieces.iter().rposition(|piece| piece.is_action()).map_or(0, |last| last + 1);
         let later = self.steps[at + 1..].iter().flat_map(|step| &step.pieces);
-        let tells = |piece: &&Piece| piece.is_action() || matches!(piece.block, Block::Look { .. });
-        open.pieces[behind..].iter().chain(later).find(tells).is_some_and(Piece::is_question)
+        let is_action_or_look = |piece: &&Piece| piece.is_action() || matches!(piece.block, Block::Look { .. });
+        open.pieces[after_last_action..].iter().chain(later).find(is_action_or_look).is_some_and(Piece::is_question)
     }
 }
 
@@ -215,11 +215,11 @@ impl Step {
     /// The visible pieces: everything up to the first open task or question. After the last task, a sentence about the
     /// diagram describes the step's result, so it and what follows wait for the step's goals. Marks such as `mark:waiting`
     /// describe a passing state and are shown while they are drawn.
-    pub fn seen(&self, stand: StepProgress<'_>) -> &[Piece] {
-        if let Some(open) = self.pieces.iter().position(|piece| !stand.is_done(piece)) {
+    pub fn visible_pieces(&self, step_progress: StepProgress<'_>) -> &[Piece] {
+        if let Some(open) = self.pieces.iter().position(|piece| !step_progress.is_done(piece)) {
             return &self.pieces[..=open];
         }
-        let has_goals = self.head.goals.iter().all(|goal| stand.is_reached(goal));
+        let has_goals = self.head.goals.iter().all(|goal| step_progress.is_reached(goal));
         let after = self.pieces.iter().rposition(|piece| piece.is_action()).map_or(0, |last| last + 1);
         let is_result =
             |piece: &Piece| matches!(&piece.block, Block::Look { place, .. } if !place.as_str().starts_with("mark:"));
@@ -228,34 +228,36 @@ impl Step {
     }
 
     /// Whether all its tasks and questions are done and its goals are met.
-    pub fn is_done(&self, stand: StepProgress<'_>) -> bool {
-        self.pieces.iter().all(|piece| stand.is_done(piece))
-            && self.head.goals.iter().all(|goal| stand.is_reached(goal))
+    pub fn is_done(&self, step_progress: StepProgress<'_>) -> bool {
+        self.pieces.iter().all(|piece| step_progress.is_done(piece))
+            && self.head.goals.iter().all(|goal| step_progress.is_reached(goal))
     }
 
     /// Whether the learner may continue because the goals are met, even if not by the tasks described.
-    pub fn can_be_left(&self, stand: StepProgress<'_>) -> bool {
+    pub fn can_be_skipped(&self, step_progress: StepProgress<'_>) -> bool {
         let goals = &self.head.goals;
-        !goals.is_empty() && goals.iter().all(|goal| stand.is_reached(goal)) && !self.asks(stand)
+        !goals.is_empty()
+            && goals.iter().all(|goal| step_progress.is_reached(goal))
+            && !self.has_open_question(step_progress)
     }
 
     /// The diagram elements that are hidden while a question they would answer is open.
-    pub fn hidden(&self, stand: StepProgress<'_>) -> &[Place] {
-        if self.asks(stand) { &self.head.hides } else { &[] }
+    pub fn hidden_places(&self, step_progress: StepProgress<'_>) -> &[Place] {
+        if self.has_open_question(step_progress) { &self.head.hides } else { &[] }
     }
 
-    /// The pane that it is about, if its author has not said so: the terminal if it quotes output, or if it runs a command for
+    /// The pane that gets more space by default: the terminal if it quotes output, or if it runs a command for
     /// its output and does not point at the diagram.
-    pub fn usual_space(&self) -> Space {
-        let has_output = self.pieces.iter().filter(|piece| piece.is_command()).count() > self.effects;
+    pub fn default_space(&self) -> Space {
+        let has_output = self.pieces.iter().filter(|piece| piece.is_command()).count() > self.effect_checks;
         let points_at_diagram = self.pieces.iter().any(|piece| piece.place().is_some() && !piece.is_quote());
         let has_quote = self.pieces.iter().any(Piece::is_quote);
         if (has_output || has_quote) && !points_at_diagram { Space::Terminal } else { Space::Diagram }
     }
 
     /// Whether it has an unanswered question.
-    fn asks(&self, stand: StepProgress<'_>) -> bool {
-        self.pieces.iter().any(|piece| piece.is_question() && !stand.is_done(piece))
+    fn has_open_question(&self, step_progress: StepProgress<'_>) -> bool {
+        self.pieces.iter().any(|piece| piece.is_question() && !step_progress.is_done(piece))
     }
 }
 
@@ -264,9 +266,9 @@ mod tests {
     use super::*;
     use std::collections::BTreeSet;
 
-    fn row() -> StepRow {
+    fn two_steps() -> LessonSteps {
         let task = |line: &str| Block::Run { terminal: 0, command: line.into() };
-        let ask = Block::Predict {
+        let question = Block::Predict {
             question: "Q".into(),
             answers: vec!["a".into()],
             correct: 0,
@@ -280,14 +282,14 @@ mod tests {
                 ..StepHead::default()
             })
         };
-        StepRow::from_blocks(&[
+        LessonSteps::from_blocks(&[
             head("one", &["made"]),
             Block::Prose("a".into()),
             task("kafka-topics.sh --create --topic a"),
             Block::Prose("b".into()),
             Block::Type { terminal: 0, line: "hello".into() },
             head("two", &[]),
-            ask,
+            question,
             Block::Prose("c".into()),
             task("fault kill 1"),
             Block::Remember("r".into()),
@@ -295,9 +297,9 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_told_ahead() {
-        let row = row();
-        assert_eq!((row.steps.len(), row.end.len()), (2, 1));
+    fn content_after_an_open_task_or_question_is_hidden() {
+        let lesson = two_steps();
+        assert_eq!((lesson.steps.len(), lesson.closing_blocks.len()), (2, 1));
         let progress = |tasks: &BTreeSet<u32>, answered: bool| LessonProgress {
             tasks: tasks.clone(),
             answers: answered.then_some((0, 0)).into_iter().collect(),
@@ -307,20 +309,29 @@ mod tests {
             let (id, text, missing) = ("made".to_owned(), String::new(), String::new());
             [GoalRow { id, text, done, missing, hints: Vec::new(), more_hints: 0 }]
         };
-        let stand = |tasks: &BTreeSet<u32>, answered: bool, reached: bool| {
+        let evaluate = |tasks: &BTreeSet<u32>, answered: bool, reached: bool| {
             let (progress, goals) = (progress(tasks, answered), goals(reached));
-            let stand = StepProgress { progress: Some(&progress), goals: &goals };
-            let seen = row.steps.iter().map(|step| step.seen(stand).len());
-            (seen.collect::<Vec<_>>(), row.steps.iter().map(|step| step.is_done(stand)).collect::<Vec<_>>())
+            let step_progress = StepProgress { progress: Some(&progress), goals: &goals };
+            let visible = lesson.steps.iter().map(|step| step.visible_pieces(step_progress).len());
+            (
+                visible.collect::<Vec<_>>(),
+                lesson.steps.iter().map(|step| step.is_done(step_progress)).collect::<Vec<_>>(),
+            )
         };
-        assert_eq!(stand(&BTreeSet::new(), false, false), (vec![2, 1], vec![false, false]));
-        assert_eq!(stand(&BTreeSet::from([0]), true, false), (vec![4, 3], vec![false, false]));
-        assert_eq!(stand(&BTreeSet::from([0, 1, 2]), true, true), (vec![4, 3], vec![true, true]));
-        assert_eq!(stand(&BTreeSet::from([0, 1, 2]), false, true).1, [true, false], "a question wants its answer");
+        assert_eq!(evaluate(&BTreeSet::new(), false, false), (vec![2, 1], vec![false, false]));
+        assert_eq!(evaluate(&BTreeSet::from([0]), true, false), (vec![4, 3], vec![false, false]));
+        assert_eq!(evaluate(&BTreeSet::from([0, 1, 2]), true, true), (vec![4, 3], vec![true, true]));
+        assert_eq!(
+            evaluate(&BTreeSet::from([0, 1, 2]), false, true).1,
+            [true, false],
+            "an unanswered question keeps its step open"
+        );
         let (progress, goals) = (progress(&BTreeSet::new(), true), goals(true));
-        let own_way = StepProgress { progress: Some(&progress), goals: &goals };
+        let goals_only = StepProgress { progress: Some(&progress), goals: &goals };
         assert!(
-            row.steps[0].can_be_left(own_way) && !row.steps[0].is_done(own_way) && !row.steps[1].can_be_left(own_way)
+            lesson.steps[0].can_be_skipped(goals_only)
+                && !lesson.steps[0].is_done(goals_only)
+                && !lesson.steps[1].can_be_skipped(goals_only)
         );
     }
 
@@ -328,8 +339,11 @@ mod tests {
     fn a_step_waits_for_an_answer_only_at_an_open_question() {
         let answered = LessonProgress { answers: [(0, 0)].into(), ..LessonProgress::default() };
         let waits = |step: usize, progress| {
-            let stand = StepProgress { progress, goals: &[] };
-            row().steps[step].seen(stand).last().is_some_and(|piece| piece.is_question() && !stand.is_done(piece))
+            let step_progress = StepProgress { progress, goals: &[] };
+            two_steps().steps[step]
+                .visible_pieces(step_progress)
+                .last()
+                .is_some_and(|piece| piece.is_question() && !step_progress.is_done(piece))
         };
         assert_eq!([waits(0, None), waits(1, None), waits(1, Some(&answered))], [false, true, false]);
     }
@@ -339,15 +353,15 @@ mod tests {
         let look = |place: &str| Block::Look { place: Place::parse(place).unwrap(), text: String::new() };
         let head = Block::Step(StepHead { goals: vec!["made".into()], ..StepHead::default() });
         let task = Block::Run { terminal: 0, command: "ls".into() };
-        let row =
-            StepRow::from_blocks(&[head, task, look("mark:waiting"), look("topic:a"), Block::Prose(String::new())]);
+        let lesson =
+            LessonSteps::from_blocks(&[head, task, look("mark:waiting"), look("topic:a"), Block::Prose(String::new())]);
         let progress = LessonProgress { tasks: BTreeSet::from([0]), ..LessonProgress::default() };
-        let seen = |done| {
+        let visible = |done| {
             let (id, text, missing) = ("made".to_owned(), String::new(), String::new());
             let goals = [GoalRow { id, text, done, missing, hints: Vec::new(), more_hints: 0 }];
-            row.steps[0].seen(StepProgress { progress: Some(&progress), goals: &goals }).len()
+            lesson.steps[0].visible_pieces(StepProgress { progress: Some(&progress), goals: &goals }).len()
         };
-        assert_eq!((seen(false), seen(true)), (2, 4));
+        assert_eq!((visible(false), visible(true)), (2, 4));
     }
 
     #[test]
@@ -355,7 +369,8 @@ mod tests {
         let task = |command: &str| Block::Run { terminal: 0, command: command.into() };
         let look = |place| Block::Look { place: Place::parse(place).unwrap(), text: String::new() };
         let space = |blocks: Vec<Block>| {
-            StepRow::from_blocks(&[vec![Block::Step(StepHead::default())], blocks].concat()).steps[0].usual_space()
+            LessonSteps::from_blocks(&[vec![Block::Step(StepHead::default())], blocks].concat()).steps[0]
+                .default_space()
         };
         assert_eq!(space(vec![task("ls")]), Space::Terminal);
         assert_eq!(space(vec![task("ls"), look("output:1")]), Space::Terminal);
@@ -372,9 +387,9 @@ mod tests {
     }
 
     #[test]
-    fn a_question_is_next_as_soon_as_nothing_else_is_told() {
+    fn a_question_is_next_if_no_task_or_result_precedes_it() {
         let task = |line: &str| Block::Run { terminal: 0, command: line.into() };
-        let ask = || Block::Predict {
+        let question = || Block::Predict {
             question: "Q".into(),
             answers: vec!["a".into()],
             correct: 0,
@@ -389,30 +404,30 @@ mod tests {
             answers: answers.iter().map(|question| (*question, 0)).collect(),
             ..LessonProgress::default()
         };
-        let silent = [step(), task("ls"), prose(), step(), ask(), task("ls"), step(), prose()];
-        let explained = [step(), task("ls"), look, step(), prose(), ask()];
+        let silent = [step(), task("ls"), prose(), step(), question(), task("ls"), step(), prose()];
+        let explained = [step(), task("ls"), look, step(), prose(), question()];
         let cases: [(&str, &[Block], usize, LessonProgress, bool); 7] = [
-            ("something is to be done", &silent, 0, done(&[], &[]), false),
-            ("it is done, and the next step asks", &silent, 0, done(&[0], &[]), true),
+            ("a task is open", &silent, 0, done(&[], &[]), false),
+            ("the task is done, and the next step starts with a question", &silent, 0, done(&[0], &[]), true),
             ("the question is open", &silent, 1, done(&[0], &[]), true),
-            ("it has its answer", &silent, 1, done(&[0], &[0]), false),
+            ("the question is answered", &silent, 1, done(&[0], &[0]), false),
             ("the lesson is over", &silent, 3, done(&[0, 1], &[0]), false),
-            ("the text tells what came of it", &explained, 0, done(&[0], &[]), false),
-            ("and asks for something else", &explained, 1, done(&[0], &[]), true),
+            ("the task's result comes first", &explained, 0, done(&[0], &[]), false),
+            ("the step after the result is open", &explained, 1, done(&[0], &[]), true),
         ];
         for (when, blocks, at, progress, expected) in cases {
-            let stand = StepProgress { progress: Some(&progress), goals: &[] };
-            assert_eq!(StepRow::from_blocks(blocks).asks_next(at, stand), expected, "{when}");
+            let step_progress = StepProgress { progress: Some(&progress), goals: &[] };
+            assert_eq!(LessonSteps::from_blocks(blocks).is_question_next(at, step_progress), expected, "{when}");
         }
     }
 
     #[test]
-    fn who_looks_for_a_fault_is_not_offered_to_mend_it() {
-        let said = [None, Some(false), None];
-        let steps = said.map(|mend_everything| Block::Step(StepHead { mend_everything, ..StepHead::default() }));
-        let row = StepRow::from_blocks(&steps);
-        let offered: Vec<bool> = (0..4).map(|step| row.mends_everything(step)).collect();
+    fn heal_all_stays_disabled_until_the_lesson_ends() {
+        let settings = [None, Some(false), None];
+        let steps = settings.map(|mend_everything| Block::Step(StepHead { mend_everything, ..StepHead::default() }));
+        let lesson = LessonSteps::from_blocks(&steps);
+        let offered: Vec<bool> = (0..4).map(|step| lesson.offers_heal_all(step)).collect();
         assert_eq!(offered, [true, false, false, true]);
-        assert!(StepRow::default().mends_everything(0));
+        assert!(LessonSteps::default().offers_heal_all(0));
     }
 }

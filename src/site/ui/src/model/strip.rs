@@ -10,11 +10,11 @@ use ottla_view::{RecordCell, ReplicaStrip, TransactionOutcome};
 /// The maximum number of records drawn.
 pub const MAX_CELLS: usize = 8;
 /// The maximum number of characters in a cell.
-const LETTERS: usize = 3;
+const MAX_LABEL_CHARS: usize = 3;
 
 /// An element of a log strip.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Piece {
+pub enum StripItem {
     /// The log start offset, shown if older records were deleted.
     Start(i64),
     /// The number of records that are not drawn.
@@ -43,7 +43,7 @@ pub struct Cell {
     /// Its offset.
     pub offset: i64,
     /// The first characters of its key, or of its value if it has no key; ∅ if it has neither.
-    pub sign: String,
+    pub label: String,
     /// The CSS class for its colour.
     pub class: &'static str,
     /// Whether it is below the high watermark.
@@ -53,82 +53,85 @@ pub struct Cell {
     /// Whether the leader has a different record at this offset, or none.
     pub divergent: bool,
     /// The outcome of its transaction.
-    pub fate: Option<TransactionOutcome>,
+    pub outcome: Option<TransactionOutcome>,
     /// A description with its offset, key and value.
-    pub words: String,
+    pub description: String,
 }
 
 /// The elements of a replica's strip, from left to right.
-pub fn pieces(replica: &ReplicaStrip) -> Vec<Piece> {
+pub fn strip_items(replica: &ReplicaStrip) -> Vec<StripItem> {
     let from = replica.cells.len().saturating_sub(MAX_CELLS);
     let drawn = &replica.cells[from..];
     let first = drawn.first().map_or(replica.log_end_offset, |cell| cell.offset);
-    let mut pieces = Vec::new();
+    let mut strip_items = Vec::new();
     if replica.log_start_offset > 0 {
-        pieces.push(Piece::Start(replica.log_start_offset));
+        strip_items.push(StripItem::Start(replica.log_start_offset));
     }
     if first > replica.log_start_offset {
-        pieces.push(Piece::More(first - replica.log_start_offset));
+        strip_items.push(StripItem::More(first - replica.log_start_offset));
     }
     let mut epoch = from.checked_sub(1).map(|before| replica.cells[before].leader_epoch);
-    let (mut marked, mut held) = (false, false);
+    let (mut has_high_watermark, mut has_last_stable) = (false, false);
     let mut next = first;
     for record in drawn {
-        between(&mut pieces, replica, next..record.offset);
+        push_markers_and_gaps(&mut strip_items, replica, next..record.offset);
         next = record.offset + 1;
-        if !held && replica.last_stable_offset.is_some_and(|stable| record.offset >= stable) {
-            pieces.push(Piece::LastStable);
-            held = true;
+        if !has_last_stable && replica.last_stable_offset.is_some_and(|stable| record.offset >= stable) {
+            strip_items.push(StripItem::LastStable);
+            has_last_stable = true;
         }
-        if !marked && record.offset >= replica.high_watermark {
-            pieces.push(Piece::HighWatermark);
-            marked = true;
+        if !has_high_watermark && record.offset >= replica.high_watermark {
+            strip_items.push(StripItem::HighWatermark);
+            has_high_watermark = true;
         }
         if replica.diverges_at == Some(record.offset) {
-            pieces.push(Piece::Diverges(record.offset));
+            strip_items.push(StripItem::Diverges(record.offset));
         }
         if epoch.is_some_and(|before| before != record.leader_epoch) {
-            pieces.push(Piece::Epoch(record.leader_epoch));
+            strip_items.push(StripItem::Epoch(record.leader_epoch));
         }
         epoch = Some(record.leader_epoch);
         let divergent = replica.diverges_at.is_some_and(|at| record.offset >= at);
-        pieces.push(Piece::Cell(cell(record, record.offset < replica.high_watermark, divergent)));
+        strip_items.push(StripItem::Cell(cell(record, record.offset < replica.high_watermark, divergent)));
     }
     if !drawn.is_empty() {
-        between(&mut pieces, replica, next..replica.log_end_offset);
+        push_markers_and_gaps(&mut strip_items, replica, next..replica.log_end_offset);
     }
-    if !marked && replica.high_watermark == replica.log_end_offset && !drawn.is_empty() {
-        pieces.push(Piece::HighWatermark);
+    if !has_high_watermark && replica.high_watermark == replica.log_end_offset && !drawn.is_empty() {
+        strip_items.push(StripItem::HighWatermark);
     }
-    pieces.push(Piece::End);
-    pieces
+    strip_items.push(StripItem::End);
+    strip_items
 }
 
 /// Appends the transaction markers and gaps between two records.
-fn between(pieces: &mut Vec<Piece>, replica: &ReplicaStrip, offsets: std::ops::Range<i64>) {
+fn push_markers_and_gaps(strip_items: &mut Vec<StripItem>, replica: &ReplicaStrip, offsets: std::ops::Range<i64>) {
     let mut next = offsets.start;
     for (offset, committed) in replica.markers.iter().filter(|(offset, _)| offsets.contains(offset)) {
         if *offset > next {
-            pieces.push(Piece::Gap(offset - next));
+            strip_items.push(StripItem::Gap(offset - next));
         }
-        pieces.push(Piece::Marker(*offset, *committed));
+        strip_items.push(StripItem::Marker(*offset, *committed));
         next = offset + 1;
     }
     if offsets.end > next {
-        pieces.push(Piece::Gap(offsets.end - next));
+        strip_items.push(StripItem::Gap(offsets.end - next));
     }
 }
 
 fn cell(record: &RecordCell, committed: bool, divergent: bool) -> Cell {
-    let letters = record.key.as_deref().or(record.value.as_deref()).unwrap_or("∅");
-    let sign = letters.chars().take(LETTERS).collect();
+    let content = record.key.as_deref().or(record.value.as_deref()).unwrap_or("∅");
+    let label = content.chars().take(MAX_LABEL_CHARS).collect();
     let tombstone = record.key.is_some() && record.value.is_none();
     let contents = text::record(record.offset, record.key.as_deref(), record.value.as_deref());
-    let notes =
-        [tombstone.then_some(text::TOMBSTONE), divergent.then_some(text::DIVERGENT), record.fate.map(text::fate)];
-    let words = list([contents.as_str()].into_iter().chain(notes.into_iter().flatten()));
+    let notes = [
+        tombstone.then_some(text::TOMBSTONE),
+        divergent.then_some(text::DIVERGENT),
+        record.fate.map(text::transaction_outcome),
+    ];
+    let description = list([contents.as_str()].into_iter().chain(notes.into_iter().flatten()));
     let class = key_color::class(record.key.as_deref());
-    Cell { offset: record.offset, sign, class, committed, tombstone, divergent, fate: record.fate, words }
+    Cell { offset: record.offset, label, class, committed, tombstone, divergent, outcome: record.fate, description }
 }
 
 #[cfg(test)]
@@ -160,23 +163,23 @@ mod tests {
 
     /// Renders a strip as one token per element. A record is shown as its offset.
     fn drawn(replica: &ReplicaStrip) -> String {
-        let piece = |piece: &Piece| match piece {
-            Piece::Start(at) => format!("[{at}"),
-            Piece::More(count) => format!("+{count}"),
-            Piece::Epoch(epoch) => format!("e{epoch}"),
-            Piece::HighWatermark => "H".to_owned(),
-            Piece::LastStable => "S".to_owned(),
-            Piece::Marker(at, committed) => format!("{}{at}", if *committed { "c" } else { "a" }),
-            Piece::Gap(count) => format!("_{count}"),
-            Piece::Diverges(at) => format!("!{at}"),
-            Piece::Cell(cell) => format!("{}{}", cell.offset, if cell.committed { "" } else { "?" }),
-            Piece::End => "]".to_owned(),
+        let item = |item: &StripItem| match item {
+            StripItem::Start(at) => format!("[{at}"),
+            StripItem::More(count) => format!("+{count}"),
+            StripItem::Epoch(epoch) => format!("e{epoch}"),
+            StripItem::HighWatermark => "H".to_owned(),
+            StripItem::LastStable => "S".to_owned(),
+            StripItem::Marker(at, committed) => format!("{}{at}", if *committed { "c" } else { "a" }),
+            StripItem::Gap(count) => format!("_{count}"),
+            StripItem::Diverges(at) => format!("!{at}"),
+            StripItem::Cell(cell) => format!("{}{}", cell.offset, if cell.committed { "" } else { "?" }),
+            StripItem::End => "]".to_owned(),
         };
-        pieces(replica).iter().map(piece).collect::<Vec<_>>().join(" ")
+        strip_items(replica).iter().map(item).collect::<Vec<_>>().join(" ")
     }
 
     #[test]
-    fn strips() {
+    fn offsets_epochs_and_the_high_watermark_are_laid_out_in_order() {
         assert_eq!(drawn(&replica(0, 0, 0, &[])), "]");
         assert_eq!(drawn(&replica(0, 3, 3, &[0, 0, 0])), "0 1 2 H ]");
         assert_eq!(drawn(&replica(0, 1, 3, &[0, 0, 1])), "0 H 1? e1 2? ]");
@@ -190,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_missing_and_what_diverges_is_marked() {
+    fn compaction_gaps_and_divergence_are_marked() {
         let mut compacted = replica(0, 9, 9, &[0, 0, 0]);
         compacted.cells.remove(1);
         assert_eq!(drawn(&compacted), "+6 6 _1 8 H ]");
@@ -198,31 +201,32 @@ mod tests {
         assert_eq!(drawn(&compacted), "+6 6 _2 H ]");
         let tail = ReplicaStrip { diverges_at: Some(1), ..replica(0, 1, 3, &[0, 0, 0]) };
         assert_eq!(drawn(&tail), "0 H !1 1? 2? ]");
-        let divergent = pieces(&tail).iter().filter(|p| matches!(p, Piece::Cell(cell) if cell.divergent)).count();
+        let divergent =
+            strip_items(&tail).iter().filter(|p| matches!(p, StripItem::Cell(cell) if cell.divergent)).count();
         assert_eq!(divergent, 2);
     }
 
     #[test]
-    fn transactions_have_markers_and_hold_careful_readers_back() {
+    fn transaction_markers_and_the_last_stable_offset_are_shown() {
         let mut strip = replica(0, 7, 7, &[0; 7]);
         strip.cells.retain(|cell| ![2, 4].contains(&cell.offset));
         strip.markers = vec![(2, true), (4, false)];
         strip.last_stable_offset = Some(5);
         strip.cells[0].fate = Some(TransactionOutcome::Committed);
         assert_eq!(drawn(&strip), "0 1 c2 3 a4 S 5 6 H ]");
-        let words = pieces(&strip).into_iter().find_map(|piece| match piece {
-            Piece::Cell(cell) => Some(cell.words),
+        let description = strip_items(&strip).into_iter().find_map(|item| match item {
+            StripItem::Cell(cell) => Some(cell.description),
             _ => None,
         });
-        assert!(words.unwrap().ends_with(", in a committed transaction"));
+        assert!(description.unwrap().ends_with(", in a committed transaction"));
         assert!(text::replica(&strip).contains("last stable offset 5"));
     }
 
     #[test]
-    fn a_cell_has_a_second_sign() {
+    fn a_cell_has_a_label_and_a_description() {
         let replica = replica(0, 2, 2, &[0, 0]);
-        let cells = pieces(&replica).into_iter().filter_map(|piece| match piece {
-            Piece::Cell(cell) => Some((cell.sign, cell.words)),
+        let cells = strip_items(&replica).into_iter().filter_map(|item| match item {
+            StripItem::Cell(cell) => Some((cell.label, cell.description)),
             _ => None,
         });
         let cells = cells.collect::<Vec<_>>();

@@ -6,8 +6,8 @@ use crate::text::cluster::assigned;
 use crate::{
     state::cluster::ClusterSnapshot,
     text::{
-        external as outside_words, host_name, ledger as ledger_words, node_name, node_state, shares as share_words,
-        table as words,
+        external as external_strings, host_name, ledger as ledger_strings, node_name, node_state,
+        shares as share_strings, table as strings,
     },
 };
 use ottla_view::{HostFaults, PartitionRow, TopicRow};
@@ -18,41 +18,42 @@ pub struct Table {
     /// Its caption.
     pub caption: &'static str,
     /// Its column headers.
-    pub head: &'static [&'static str],
+    pub headers: &'static [&'static str],
     /// Its rows. The first cell is the row header.
     pub rows: Vec<Vec<String>>,
 }
 
 /// All tables for a view.
-pub fn tables(picture: &ClusterSnapshot, internal: bool) -> Vec<Table> {
+pub fn tables(snapshot: &ClusterSnapshot, internal: bool) -> Vec<Table> {
     vec![
-        partitions(picture, internal),
-        brokers(picture),
-        replicas(picture, internal),
-        controllers(picture),
-        clients(picture),
-        groups(picture),
-        book(picture),
-        shares(picture),
-        documents(picture),
-        links(picture),
-        ledger(picture),
-        ledger_entries(picture),
-        flights(picture),
+        partitions(snapshot, internal),
+        brokers(snapshot),
+        replicas(snapshot, internal),
+        controllers(snapshot),
+        clients(snapshot),
+        groups(snapshot),
+        order_ledger(snapshot),
+        share_partitions(snapshot),
+        documents(snapshot),
+        links(snapshot),
+        ledger(snapshot),
+        ledger_entries(snapshot),
+        in_flight_frames(snapshot),
     ]
 }
 
-fn partitions(picture: &ClusterSnapshot, internal: bool) -> Table {
-    let shown = picture.topics.iter().filter(|topic| internal || !topic.internal);
+fn partitions(snapshot: &ClusterSnapshot, internal: bool) -> Table {
+    let shown = snapshot.topics.iter().filter(|topic| internal || !topic.internal);
     let row = |topic: &TopicRow, row: &PartitionRow| {
         let leader_log = row.leader.and_then(|leader| {
-            let broker = picture.brokers.iter().find(|broker| broker.id == leader)?;
+            let broker = snapshot.brokers.iter().find(|broker| broker.id == leader)?;
             broker.replicas.iter().find(|replica| replica.topic == topic.name && replica.partition == row.partition)
         });
-        let offset = |of: Option<i64>| of.map_or_else(|| words::UNKNOWN.to_owned(), |offset| offset.to_string());
+        let offset =
+            |value: Option<i64>| value.map_or_else(|| strings::UNKNOWN.to_owned(), |offset| offset.to_string());
         vec![
             format!("{}-{}", topic.name, row.partition),
-            row.leader.map_or_else(|| words::NONE.to_owned(), |leader| leader.to_string()),
+            row.leader.map_or_else(|| strings::NONE.to_owned(), |leader| leader.to_string()),
             row.leader_epoch.to_string(),
             ids(&row.replicas),
             ids(&row.isr),
@@ -63,27 +64,27 @@ fn partitions(picture: &ClusterSnapshot, internal: bool) -> Table {
         ]
     };
     let rows = shown.flat_map(|topic| topic.partitions.iter().map(move |partition| row(topic, partition)));
-    Table { caption: words::PARTITIONS, head: words::PARTITION_HEAD, rows: rows.collect() }
+    Table { caption: strings::PARTITIONS, headers: strings::PARTITION_HEADERS, rows: rows.collect() }
 }
 
-fn brokers(picture: &ClusterSnapshot) -> Table {
-    let rows = picture.brokers.iter().map(|broker| {
+fn brokers(snapshot: &ClusterSnapshot) -> Table {
+    let rows = snapshot.brokers.iter().map(|broker| {
         vec![
             node_name(broker.id),
             format!("localhost:{}", broker.port),
-            broker.pid.map_or_else(|| words::NONE.to_owned(), |pid| pid.to_string()),
+            broker.pid.map_or_else(|| strings::NONE.to_owned(), |pid| pid.to_string()),
             node_state(broker.state).to_owned(),
-            host(broker.faults),
-            if broker.unfenced { words::YES } else { words::NO }.to_owned(),
+            host_faults(broker.faults),
+            if broker.unfenced { strings::YES } else { strings::NO }.to_owned(),
             broker.replicas.iter().filter(|replica| replica.is_leader).count().to_string(),
             broker.replicas.len().to_string(),
         ]
     });
-    Table { caption: words::BROKERS, head: words::BROKER_HEAD, rows: rows.collect() }
+    Table { caption: strings::BROKERS, headers: strings::BROKER_HEADERS, rows: rows.collect() }
 }
 
-fn replicas(picture: &ClusterSnapshot, internal: bool) -> Table {
-    let of = |broker: &ottla_view::BrokerCard| {
+fn replicas(snapshot: &ClusterSnapshot, internal: bool) -> Table {
+    let broker_rows = |broker: &ottla_view::BrokerCard| {
         let name = node_name(broker.id);
         let row = |replica: &ottla_view::ReplicaStrip| {
             let last = replica.cells.last().map_or_else(String::new, |cell| {
@@ -96,40 +97,40 @@ fn replicas(picture: &ClusterSnapshot, internal: bool) -> Table {
                 last,
             ]
         };
-        density::shown(broker, internal).map(row).collect::<Vec<_>>()
+        density::visible_replicas(broker, internal).map(row).collect::<Vec<_>>()
     };
-    let rows = picture.brokers.iter().flat_map(|broker| of(broker));
-    Table { caption: words::REPLICAS, head: words::REPLICA_HEAD, rows: rows.collect() }
+    let rows = snapshot.brokers.iter().flat_map(|broker| broker_rows(broker));
+    Table { caption: strings::REPLICAS, headers: strings::REPLICA_HEADERS, rows: rows.collect() }
 }
 
-fn host(faults: HostFaults) -> String {
+fn host_faults(faults: HostFaults) -> String {
     let notes = crate::text::faults::host_notes(faults);
-    if notes.is_empty() { words::WELL.to_owned() } else { notes.join(", ") }
+    if notes.is_empty() { strings::HEALTHY.to_owned() } else { notes.join(", ") }
 }
 
-fn controllers(picture: &ClusterSnapshot) -> Table {
-    let rows = picture.controllers.iter().map(|controller| {
+fn controllers(snapshot: &ClusterSnapshot) -> Table {
+    let rows = snapshot.controllers.iter().map(|controller| {
         vec![
             node_name(controller.id),
             node_state(controller.state).to_owned(),
-            host(controller.faults),
+            host_faults(controller.faults),
             controller.role.clone(),
             controller.epoch.to_string(),
             controller.log_end_offset.to_string(),
             controller.high_watermark.to_string(),
         ]
     });
-    Table { caption: words::CONTROLLERS, head: words::CONTROLLER_HEAD, rows: rows.collect() }
+    Table { caption: strings::CONTROLLERS, headers: strings::CONTROLLER_HEADERS, rows: rows.collect() }
 }
 
-fn clients(picture: &ClusterSnapshot) -> Table {
-    let rows = picture.clients.iter().map(|client| {
+fn clients(snapshot: &ClusterSnapshot) -> Table {
+    let rows = snapshot.clients.iter().map(|client| {
         let offset =
-            |offset: Option<i64>| offset.map_or_else(|| words::UNKNOWN.to_owned(), |offset| offset.to_string());
+            |offset: Option<i64>| offset.map_or_else(|| strings::UNKNOWN.to_owned(), |offset| offset.to_string());
         let position = client
             .positions
             .iter()
-            .map(|at| words::position(&at.topic, at.partition, &offset(at.position), &offset(at.end)));
+            .map(|at| strings::position(&at.topic, at.partition, &offset(at.position), &offset(at.end)));
         vec![
             client.pid.to_string(),
             client.command.clone(),
@@ -139,11 +140,11 @@ fn clients(picture: &ClusterSnapshot) -> Table {
             client.records.to_string(),
         ]
     });
-    Table { caption: words::CLIENTS, head: words::CLIENT_HEAD, rows: rows.collect() }
+    Table { caption: strings::CLIENTS, headers: strings::CLIENT_HEADERS, rows: rows.collect() }
 }
 
-fn groups(picture: &ClusterSnapshot) -> Table {
-    let rows = picture.groups.iter().map(|group| {
+fn groups(snapshot: &ClusterSnapshot) -> Table {
+    let rows = snapshot.groups.iter().map(|group| {
         let members = group.members.iter().map(|member| format!("{} ({})", member.client, assigned(member)));
         let committed =
             group.committed.iter().map(|(topic, partition, offset)| format!("{topic}-{partition} @ {offset}"));
@@ -156,80 +157,83 @@ fn groups(picture: &ClusterSnapshot) -> Table {
             committed.collect::<Vec<_>>().join(", "),
         ]
     });
-    Table { caption: words::GROUPS, head: words::GROUP_HEAD, rows: rows.collect() }
+    Table { caption: strings::GROUPS, headers: strings::GROUP_HEADERS, rows: rows.collect() }
 }
 
-fn book(picture: &ClusterSnapshot) -> Table {
-    let entries = picture.book.iter().flat_map(|book| &book.entries);
-    let rows = entries.map(|row| outside_words::cells(row).into_iter().chain([outside_words::note(row)]).collect());
-    Table { caption: outside_words::CAPTION, head: outside_words::HEAD, rows: rows.collect() }
+fn order_ledger(snapshot: &ClusterSnapshot) -> Table {
+    let entries = snapshot.order_ledger.iter().flat_map(|card| &card.entries);
+    let rows =
+        entries.map(|row| external_strings::cells(row).into_iter().chain([external_strings::note(row)]).collect());
+    Table { caption: external_strings::CAPTION, headers: external_strings::HEADERS, rows: rows.collect() }
 }
 
-fn documents(picture: &ClusterSnapshot) -> Table {
-    let indices = picture.search.iter().flat_map(|search| &search.indices);
+fn documents(snapshot: &ClusterSnapshot) -> Table {
+    let indices = snapshot.search.iter().flat_map(|search| &search.indices);
     let rows = indices.flat_map(|index| {
         index.newest.iter().map(|row| {
-            vec![row.id.clone(), outside_words::index(index), row.text.clone(), outside_words::document_note(row)]
+            vec![row.id.clone(), external_strings::index(index), row.text.clone(), external_strings::document_note(row)]
         })
     });
-    Table { caption: outside_words::SEARCH_CAPTION, head: outside_words::SEARCH_HEAD, rows: rows.collect() }
+    Table { caption: external_strings::SEARCH_CAPTION, headers: external_strings::SEARCH_HEADERS, rows: rows.collect() }
 }
 
-fn shares(picture: &ClusterSnapshot) -> Table {
+fn share_partitions(snapshot: &ClusterSnapshot) -> Table {
     let mut rows = Vec::new();
-    for group in picture.groups.iter() {
+    for group in snapshot.groups.iter() {
         for partition in &group.shared {
-            let place = [
+            let partition_cells = [
                 group.id.clone(),
                 format!("{}-{}", partition.topic, partition.partition),
                 partition.start_offset.to_string(),
             ];
-            rows.extend(partition.runs.iter().map(|run| {
-                let state = share_words::state(run.state).to_owned();
-                let member = run.member.clone().unwrap_or_else(|| words::NONE.to_owned());
-                let fate = [share_words::offsets(run), state, run.deliveries.to_string(), member];
-                place.iter().cloned().chain(fate).collect()
+            rows.extend(partition.runs.iter().map(|range| {
+                let state = share_strings::state(range.state).to_owned();
+                let member = range.member.clone().unwrap_or_else(|| strings::NONE.to_owned());
+                let range_cells = [share_strings::offsets(range), state, range.deliveries.to_string(), member];
+                partition_cells.iter().cloned().chain(range_cells).collect()
             }));
         }
     }
-    Table { caption: share_words::CAPTION, head: share_words::HEAD, rows }
+    Table { caption: share_strings::CAPTION, headers: share_strings::HEADERS, rows }
 }
 
-fn links(picture: &ClusterSnapshot) -> Table {
-    let rows =
-        picture.links.iter().map(|link| vec![host_name(link.from), host_name(link.to), crate::text::link_words(link)]);
-    Table { caption: words::LINKS, head: words::LINK_HEAD, rows: rows.collect() }
+fn links(snapshot: &ClusterSnapshot) -> Table {
+    let rows = snapshot
+        .links
+        .iter()
+        .map(|link| vec![host_name(link.from), host_name(link.to), crate::text::link_faults(link)]);
+    Table { caption: strings::LINKS, headers: strings::LINK_HEADERS, rows: rows.collect() }
 }
 
-fn ledger(picture: &ClusterSnapshot) -> Table {
-    let rows = picture.ledger.partitions.iter().map(|row| {
-        let mut cells = vec![ledger_words::partition(row)];
-        cells.extend(ledger_words::cells(row));
+fn ledger(snapshot: &ClusterSnapshot) -> Table {
+    let rows = snapshot.ledger.partitions.iter().map(|row| {
+        let mut cells = vec![ledger_strings::partition(row)];
+        cells.extend(ledger_strings::cells(row));
         cells
     });
-    Table { caption: ledger_words::LEDGER, head: ledger_words::HEAD, rows: rows.collect() }
+    Table { caption: ledger_strings::LEDGER, headers: ledger_strings::HEADERS, rows: rows.collect() }
 }
 
-fn ledger_entries(picture: &ClusterSnapshot) -> Table {
-    let rows = picture.ledger.entries.iter().map(|entry| {
-        let events: Vec<String> = entry.events.iter().map(ledger_words::event).collect();
-        let what = ledger_words::kind(entry).to_owned();
-        vec![ledger_words::records(entry), what, entry.reason.clone(), events.join("; ")]
+fn ledger_entries(snapshot: &ClusterSnapshot) -> Table {
+    let rows = snapshot.ledger.entries.iter().map(|entry| {
+        let events: Vec<String> = entry.events.iter().map(ledger_strings::event).collect();
+        let what = ledger_strings::kind(entry).to_owned();
+        vec![ledger_strings::records(entry), what, entry.reason.clone(), events.join("; ")]
     });
-    Table { caption: ledger_words::ENTRIES, head: ledger_words::ENTRY_HEAD, rows: rows.collect() }
+    Table { caption: ledger_strings::ENTRIES, headers: ledger_strings::ENTRY_HEADERS, rows: rows.collect() }
 }
 
-fn flights(picture: &ClusterSnapshot) -> Table {
-    let rows = picture.flights.iter().map(|flight| {
+fn in_flight_frames(snapshot: &ClusterSnapshot) -> Table {
+    let rows = snapshot.in_flight.iter().map(|frame| {
         vec![
-            crate::text::frame_name(flight),
-            node_name(flight.from),
-            node_name(flight.to),
-            time::elapsed(flight.sent_us),
-            time::elapsed(flight.arrives_us),
+            crate::text::frame_name(frame),
+            node_name(frame.from),
+            node_name(frame.to),
+            time::elapsed(frame.sent_us),
+            time::elapsed(frame.arrives_us),
         ]
     });
-    Table { caption: words::FLIGHTS, head: words::FLIGHT_HEAD, rows: rows.collect() }
+    Table { caption: strings::IN_FLIGHT, headers: strings::IN_FLIGHT_HEADERS, rows: rows.collect() }
 }
 
 fn ids(ids: &[i32]) -> String {
@@ -242,14 +246,14 @@ mod tests {
     use crate::state::sample;
 
     #[test]
-    fn tables_say_what_the_picture_says() {
-        let picture = sample::picture();
-        for table in tables(&picture, true) {
-            assert!(table.rows.iter().all(|row| row.len() == table.head.len()), "{}", table.caption);
+    fn rows_match_their_headers_and_internal_topics_are_optional() {
+        let snapshot = sample::snapshot();
+        for table in tables(&snapshot, true) {
+            assert!(table.rows.iter().all(|row| row.len() == table.headers.len()), "{}", table.caption);
         }
-        let topics = &tables(&picture, false)[0];
+        let topics = &tables(&snapshot, false)[0];
         assert_eq!(topics.rows[0][..5], ["orders-0", "1", "0", "1, 2, 3", "1, 2, 3"]);
         assert_eq!(topics.rows.len(), 1);
-        assert_eq!(tables(&picture, true)[0].rows.len(), 2);
+        assert_eq!(tables(&snapshot, true)[0].rows.len(), 2);
     }
 }

@@ -1,10 +1,10 @@
-//! What a record's tile says, and how wide it is.
+//! The text and width of a record's tile.
 
-use super::stage::{key, label, says};
+use super::stage::{key_label, label, value_label};
 use ottla_view::RecordCell;
 
-/// The width of a character of the word below a record, in CSS pixels.
-const WORD_LETTER: f64 = 6.6;
+/// The width of a character of the status label below a record, in CSS pixels.
+const STATUS_CHAR_WIDTH: f64 = 6.6;
 
 /// The text of a tile. The heading is beside the text, or above it where space is short.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -29,8 +29,8 @@ fn field<'v>(value: &'v str, name: &str) -> Option<&'v str> {
 impl Tile {
     /// The tile of a record. `shown` is a step's `tiles`; a record without that field shows its key and value.
     pub fn new(record: &RecordCell, shown: &str) -> Tile {
-        let (heading, value) = (record.key.as_deref().map(key), record.value.as_deref());
-        let text = value.map_or_else(|| "\u{2205}".to_owned(), |value| says(value, record.key.as_deref()));
+        let (heading, value) = (record.key.as_deref().map(key_label), record.value.as_deref());
+        let text = value.map_or_else(|| "\u{2205}".to_owned(), |value| value_label(value, record.key.as_deref()));
         match (shown, value.filter(|_| !shown.is_empty()).and_then(|value| field(value, shown))) {
             ("key", _) if heading.is_some() => Tile { text: heading.unwrap_or_default(), ..Tile::default() },
             ("value", _) => Tile { text, ..Tile::default() },
@@ -40,7 +40,7 @@ impl Tile {
     }
 
     /// The same with a letter as its heading. A field keeps its name only if `has_room`.
-    pub fn signed(self, letter: char, has_room: bool) -> Tile {
+    pub fn with_letter(self, letter: char, has_room: bool) -> Tile {
         let text = match self.heading {
             Some(name) if self.is_field && has_room => format!("{name} {}", self.text),
             _ => self.text,
@@ -48,17 +48,18 @@ impl Tile {
         Tile { heading: Some(letter.to_string()), text, is_field: false }
     }
 
-    /// Its width in CSS pixels, with `word` below it. `letter` is the width of a character.
-    pub fn width(&self, word: &str, letter: f64, padding: f64, is_stacked: bool) -> f64 {
+    /// Its width in CSS pixels, with `status` below it. `char_width` is the width of a character.
+    pub fn width(&self, status: &str, char_width: f64, padding: f64, is_stacked: bool) -> f64 {
         let text = self.text.chars().count();
-        let letters = match self.heading.as_ref().map(|heading| heading.chars().count()) {
+        let chars = match self.heading.as_ref().map(|heading| heading.chars().count()) {
             Some(heading) if is_stacked => heading.max(text),
             Some(heading) => heading + 2 + text,
             None => text,
         };
         // A record with a status may have a border too.
-        let below = if word.is_empty() { 0.0 } else { word.chars().count() as f64 * WORD_LETTER + padding + 4.0 };
-        (letters as f64 * letter + padding).max(below)
+        let below =
+            if status.is_empty() { 0.0 } else { status.chars().count() as f64 * STATUS_CHAR_WIDTH + padding + 4.0 };
+        (chars as f64 * char_width + padding).max(below)
     }
 }
 

@@ -32,12 +32,12 @@ pub fn clock(wall_ms: i64, now_us: u64, at_us: u64) -> String {
 pub fn ago(now_us: u64, at_us: u64) -> String {
     match now_us.saturating_sub(at_us) {
         0..1_000 => units::NOW.to_owned(),
-        us => units::ago(&length(us)),
+        us => units::ago(&format_duration(us)),
     }
 }
 
 /// Formats a duration: `3 ms`, `2.5 s`, `4 min`, `3 h`, `7 d`.
-pub fn length(us: u64) -> String {
+pub fn format_duration(us: u64) -> String {
     match us {
         0..1_000_000 => units::millis(us / 1_000),
         1_000_000..60_000_000 => units::decimal_seconds(us / 1_000),
@@ -48,7 +48,7 @@ pub fn length(us: u64) -> String {
 }
 
 /// Formats an integer with thousands separators: `12,345`.
-pub fn grouped(number: i64) -> String {
+pub fn with_separators(number: i64) -> String {
     let digits = number.unsigned_abs().to_string();
     let mut out = String::new();
     for (index, digit) in digits.chars().enumerate() {
@@ -65,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn elapsed_time() {
+    fn elapsed_time_has_milliseconds_and_days() {
         let table = [
             (0, "0:00:00.000"),
             (1_234_567, "0:00:01.234"),
@@ -78,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn dates() {
+    fn dates_are_formatted_in_utc() {
         let table = [
             (0, "1970-01-01 00:00:00"),
             (-1, "1969-12-31 23:59:59"),
@@ -92,7 +92,7 @@ mod tests {
     }
 
     #[test]
-    fn clocks() {
+    fn the_clock_includes_the_date_after_the_first_day() {
         let (wall_ms, now_us) = (1_772_355_612_345, 90_000_000_000);
         assert_eq!(clock(wall_ms, now_us, now_us), "03-01 09:00:12");
         assert_eq!(clock(wall_ms, now_us, now_us - 86_400_000_000), "09:00:12");
@@ -100,15 +100,15 @@ mod tests {
     }
 
     #[test]
-    fn lengths_and_groups() {
+    fn durations_have_units_and_numbers_have_separators() {
         let table = [(0, "0 ms"), (2_500, "2 ms"), (2_540_000, "2.5 s"), (240_000_000, "4 min")];
         for (us, text) in table {
-            assert_eq!(length(us), text);
+            assert_eq!(format_duration(us), text);
         }
-        assert_eq!(length(8 * 86_400_000_000), "8 d");
+        assert_eq!(format_duration(8 * 86_400_000_000), "8 d");
         assert_eq!((ago(0, 5).as_str(), ago(2_540_000, 0).as_str()), ("now", "2.5 s ago"));
         assert_eq!(
-            (grouped(0), grouped(-1_234), grouped(1_234_567)),
+            (with_separators(0), with_separators(-1_234), with_separators(1_234_567)),
             ("0".into(), "-1,234".into(), "1,234,567".into())
         );
     }

@@ -12,25 +12,25 @@ pub enum Kind {
     /// A controller is requesting votes.
     Vote,
     /// A group rebalanced.
-    Shares,
+    Rebalance,
     /// Replicas are in sync, or a broker was unfenced.
-    In,
+    InSync,
     /// A broker removed records.
-    CutOff,
+    RecordsRemoved,
     /// Links were healed.
-    Joined,
+    LinkHealed,
     /// A node was healed.
-    Mended,
+    NodeHealed,
     /// A leader was elected.
-    Leads,
+    LeaderElected,
     /// A replica fell out of sync, or a broker was fenced.
-    Out,
+    OutOfSync,
     /// A request was rejected, or a program logged an error.
     Error,
     /// A node is degraded or paused.
     Paused,
     /// Links are cut, slow or lossy.
-    Cut,
+    LinkFault,
     /// A process is down.
     Down,
     /// Acknowledged records were lost.
@@ -56,9 +56,9 @@ pub struct Mark {
     /// Its kind.
     pub kind: Kind,
     /// The short label drawn on the marker.
-    pub on: String,
+    pub label: String,
     /// Its description.
-    pub words: String,
+    pub description: String,
     /// Its row.
     pub row: Row,
     /// A description of the user input behind it, if any. Such a marker can be undone.
@@ -66,30 +66,30 @@ pub struct Mark {
 }
 
 /// The maximum delay between a command and the fault that it causes, in microseconds.
-const CAUSED_US: u64 = 700_000;
+const MAX_FAULT_DELAY_US: u64 = 700_000;
 /// Markers in the same row are merged if they are closer than this, in microseconds.
-const TOGETHER_US: u64 = 150_000;
+const MERGE_WINDOW_US: u64 = 150_000;
 /// On the collapsed timeline, markers closer than this count as simultaneous.
-const AT_ONCE_US: u64 = 60_000;
+const SIMULTANEOUS_US: u64 = 60_000;
 /// Identical messages within this period, such as from several brokers, are shown once.
-const SAID_US: u64 = 5_000_000;
+const DUPLICATE_WINDOW_US: u64 = 5_000_000;
 
-/// Appends a marker, merging it with a related one. `several` gives the description for several markers of one kind.
-pub fn add(marks: &mut Vec<Mark>, mut mark: Mark, several: fn(Kind) -> Option<&'static str>) {
+/// Appends a marker, merging it with a related one. `plural_description` gives the description for several markers of one kind.
+pub fn add_mark(marks: &mut Vec<Mark>, mut mark: Mark, plural_description: fn(Kind) -> Option<&'static str>) {
     let within = |other: &Mark, us: u64| mark.at_us.saturating_sub(other.at_us) < us;
     if mark.user_input.is_none() {
-        let is_said = |other: &Mark| other.words == mark.words;
-        if marks.iter().rev().take_while(|other| within(other, SAID_US)).any(is_said) {
+        let is_duplicate = |other: &Mark| other.description == mark.description;
+        if marks.iter().rev().take_while(|other| within(other, DUPLICATE_WINDOW_US)).any(is_duplicate) {
             return;
         }
-        let together = if mark.row == Row::Faults { CAUSED_US } else { TOGETHER_US };
-        let near = marks.iter().rposition(|other| other.row == mark.row).filter(|at| within(&marks[*at], together));
+        let window_us = if mark.row == Row::Faults { MAX_FAULT_DELAY_US } else { MERGE_WINDOW_US };
+        let near = marks.iter().rposition(|other| other.row == mark.row).filter(|at| within(&marks[*at], window_us));
         // A typed line is merged only with a fault that it caused.
         if let Some(at) = near.filter(|at| mark.row == Row::Faults || marks[*at].user_input.is_none()) {
             let other = &mut marks[at];
             if mark.kind <= other.kind {
-                if let Some(words) = several(mark.kind).filter(|_| mark.kind == other.kind) {
-                    words.clone_into(&mut other.words);
+                if let Some(description) = plural_description(mark.kind).filter(|_| mark.kind == other.kind) {
+                    description.clone_into(&mut other.description);
                 }
                 return;
             }
@@ -101,11 +101,11 @@ pub fn add(marks: &mut Vec<Mark>, mut mark: Mark, several: fn(Kind) -> Option<&'
 }
 
 /// The latest marker up to a time. Of simultaneous markers, the one with the highest priority wins.
-pub fn last(marks: &[Mark], until_us: u64) -> Option<&Mark> {
+pub fn latest_mark(marks: &[Mark], until_us: u64) -> Option<&Mark> {
     let past = &marks[..marks.partition_point(|mark| mark.at_us <= until_us)];
     let newest = past.last()?;
     let mut found = newest;
-    for mark in past.iter().rev().take_while(|mark| newest.at_us - mark.at_us < AT_ONCE_US) {
+    for mark in past.iter().rev().take_while(|mark| newest.at_us - mark.at_us < SIMULTANEOUS_US) {
         if mark.kind > found.kind {
             found = mark;
         }
@@ -114,22 +114,22 @@ pub fn last(marks: &[Mark], until_us: u64) -> Option<&Mark> {
 }
 
 /// Idle periods longer than this are drawn collapsed, in microseconds.
-const QUIET_US: u64 = 4_000_000;
+const IDLE_US: u64 = 4_000_000;
 /// The space reserved for the latest label before the present, in units of the smallest gap.
-const LAST: f64 = 4.0;
+const MIN_LAST_GAP: f64 = 4.0;
 
 /// The width of the gap between two markers. It is logarithmic, so that a network hop and seven idle days fit on one
 /// timeline.
-fn room(us: u64) -> f64 {
+fn gap_width(us: u64) -> f64 {
     /// Gaps up to this length have roughly the same width.
     const SHORT_US: u64 = 100_000;
     /// The binary logarithm of `SHORT_US`, and the factor that converts binary to decimal logarithms.
-    const SHORT: f64 = 16.61;
-    const PLACES: f64 = 0.301;
+    const LOG2_SHORT_US: f64 = 16.61;
+    const LOG2_TO_LOG10: f64 = 0.301;
     // Interpolate linearly between powers of two. The standard logarithm is not worth its code size here.
     let us = us.saturating_add(SHORT_US);
     let power = us.ilog2();
-    1.0 + (f64::from(power) + us as f64 / (1_u64 << power) as f64 - 1.0 - SHORT) * PLACES
+    1.0 + (f64::from(power) + us as f64 / (1_u64 << power) as f64 - 1.0 - LOG2_SHORT_US) * LOG2_TO_LOG10
 }
 
 /// Maps times to positions on the timeline, from 0 to 1, and back.
@@ -138,67 +138,71 @@ pub struct Scale {
     /// The times whose positions are known, in ascending order.
     times: Vec<u64>,
     /// Their positions, in units of the smallest gap.
-    ends: Vec<f64>,
+    positions: Vec<f64>,
 }
 
 impl Scale {
     /// Builds the scale for a run, from its start to its latest time.
     pub fn new(marks: &[Mark], from_us: u64, to_us: u64) -> Self {
-        let mut scale = Self { times: vec![from_us], ends: vec![0.0] };
+        let mut scale = Self { times: vec![from_us], positions: vec![0.0] };
         let mut end = 0.0;
         let mut last_us = from_us;
         for at_us in marks.iter().map(|mark| mark.at_us).chain([to_us]) {
             if at_us > last_us && at_us <= to_us {
-                end += if at_us == to_us { room(at_us - last_us).max(LAST) } else { room(at_us - last_us) };
+                end += if at_us == to_us {
+                    gap_width(at_us - last_us).max(MIN_LAST_GAP)
+                } else {
+                    gap_width(at_us - last_us)
+                };
                 last_us = at_us;
                 scale.times.push(at_us);
-                scale.ends.push(end);
+                scale.positions.push(end);
             }
         }
         scale
     }
 
     /// The position of a time.
-    pub fn place(&self, at_us: u64) -> f64 {
+    pub fn position(&self, at_us: u64) -> f64 {
         let next = self.times.partition_point(|time| *time <= at_us);
-        let (Some(to), Some(end)) = (self.times.get(next), self.ends.last()) else { return 1.0 };
+        let (Some(to), Some(end)) = (self.times.get(next), self.positions.last()) else { return 1.0 };
         let Some(before) = next.checked_sub(1) else { return 0.0 };
-        let (from, left) = (self.times[before], self.ends[before]);
-        (left + (at_us - from) as f64 / (to - from) as f64 * (self.ends[next] - left)) / end
+        let (from, left) = (self.times[before], self.positions[before]);
+        (left + (at_us - from) as f64 / (to - from) as f64 * (self.positions[next] - left)) / end
     }
 
     /// The time at a position.
-    pub fn when(&self, place: f64) -> u64 {
-        let (Some(to), Some(end)) = (self.times.last(), self.ends.last()) else { return 0 };
-        let place = place * end;
-        let next = self.ends.partition_point(|end| *end <= place);
-        let Some(before) = next.checked_sub(1).filter(|_| next < self.ends.len()) else {
+    pub fn time_at(&self, position: f64) -> u64 {
+        let (Some(to), Some(end)) = (self.times.last(), self.positions.last()) else { return 0 };
+        let position = position * end;
+        let next = self.positions.partition_point(|end| *end <= position);
+        let Some(before) = next.checked_sub(1).filter(|_| next < self.positions.len()) else {
             return if next == 0 { self.times[0] } else { *to };
         };
-        let (from, left) = (self.times[before], self.ends[before]);
-        from + ((place - left) / (self.ends[next] - left) * (self.times[next] - from) as f64) as u64
+        let (from, left) = (self.times[before], self.positions[before]);
+        from + ((position - left) / (self.positions[next] - left) * (self.times[next] - from) as f64) as u64
     }
 
     /// The start and end of each idle period.
-    pub fn folds(&self) -> impl Iterator<Item = (u64, u64)> {
-        self.times.windows(2).map(|pair| (pair[0], pair[1])).filter(|(from, to)| to - from > QUIET_US)
+    pub fn idle_periods(&self) -> impl Iterator<Item = (u64, u64)> {
+        self.times.windows(2).map(|pair| (pair[0], pair[1])).filter(|(from, to)| to - from > IDLE_US)
     }
 
-    /// The markers to draw and their positions, for one row or all rows. Of two markers closer than `apart`, only the
+    /// The markers to draw and their positions, for one row or all rows. Of two markers closer than `min_distance`, only the
     /// one with the higher priority is drawn.
-    pub fn thin<'m>(&self, marks: &'m [Mark], row: Option<Row>, apart: f64) -> Vec<(f64, &'m Mark)> {
-        let mut kept: Vec<(f64, &Mark)> = Vec::new();
+    pub fn visible_marks<'m>(&self, marks: &'m [Mark], row: Option<Row>, min_distance: f64) -> Vec<(f64, &'m Mark)> {
+        let mut visible: Vec<(f64, &Mark)> = Vec::new();
         'marks: for mark in marks.iter().filter(|mark| row.is_none_or(|row| mark.row == row)) {
-            let place = self.place(mark.at_us);
-            while let Some((_, near)) = kept.last().filter(|(other, _)| place - other < apart) {
+            let position = self.position(mark.at_us);
+            while let Some((_, near)) = visible.last().filter(|(other, _)| position - other < min_distance) {
                 if mark.kind <= near.kind {
                     continue 'marks;
                 }
-                kept.pop();
+                visible.pop();
             }
-            kept.push((place, mark));
+            visible.push((position, mark));
         }
-        kept
+        visible
     }
 }
 
@@ -207,62 +211,65 @@ mod tests {
     use super::*;
 
     fn mark(at_us: u64, kind: Kind, row: Row) -> Mark {
-        Mark { at_us, kind, on: String::new(), words: format!("{kind:?}"), row, user_input: None }
+        Mark { at_us, kind, label: String::new(), description: format!("{kind:?}"), row, user_input: None }
     }
 
-    fn all(marks: impl IntoIterator<Item = Mark>) -> Vec<Mark> {
-        let mut kept = Vec::new();
+    fn merged(marks: impl IntoIterator<Item = Mark>) -> Vec<Mark> {
+        let mut result = Vec::new();
         for mark in marks {
-            add(&mut kept, mark, |kind| (kind == Kind::Cut).then_some("links are cut"));
+            add_mark(&mut result, mark, |kind| (kind == Kind::LinkFault).then_some("links are cut"));
         }
-        kept
+        result
     }
 
     #[test]
-    fn a_fault_and_its_command_are_one() {
+    fn a_fault_is_merged_with_its_command() {
         let typed = Mark { user_input: Some("fault link 1 2 cut".into()), ..mark(1_000_000, Kind::Typed, Row::Faults) };
         let line = Mark { user_input: Some("ls".into()), ..mark(1_000_100, Kind::Typed, Row::Terminal(0)) };
-        let cut = |at_us, words: &str| Mark { words: words.into(), ..mark(at_us, Kind::Cut, Row::Faults) };
-        let marks = all([typed, line, cut(1_200_000, "1 and 2 are cut off"), cut(1_400_000, "1 and 3 are cut off")]);
+        let cut = |at_us, description: &str| Mark {
+            description: description.into(),
+            ..mark(at_us, Kind::LinkFault, Row::Faults)
+        };
+        let marks = merged([typed, line, cut(1_200_000, "1 and 2 are cut off"), cut(1_400_000, "1 and 3 are cut off")]);
         let found: Vec<_> =
-            marks.iter().map(|mark| (mark.at_us, mark.words.as_str(), mark.user_input.as_deref())).collect();
+            marks.iter().map(|mark| (mark.at_us, mark.description.as_str(), mark.user_input.as_deref())).collect();
         assert_eq!(found, [(1_000_100, "Typed", Some("ls")), (1_200_000, "links are cut", Some("fault link 1 2 cut"))]);
     }
 
     #[test]
-    fn what_happens_at_once_is_told_once_by_its_weight() {
-        let marks = all([
-            mark(10, Kind::In, Row::Cluster),
-            mark(20, Kind::Leads, Row::Cluster),
-            mark(30, Kind::In, Row::Cluster),
+    fn simultaneous_markers_merge_into_the_highest_priority() {
+        let marks = merged([
+            mark(10, Kind::InSync, Row::Cluster),
+            mark(20, Kind::LeaderElected, Row::Cluster),
+            mark(30, Kind::InSync, Row::Cluster),
             // The same message shortly afterwards comes from the other brokers.
-            mark(3_000_000, Kind::Leads, Row::Cluster),
-            mark(9_000_000, Kind::Leads, Row::Cluster),
+            mark(3_000_000, Kind::LeaderElected, Row::Cluster),
+            mark(9_000_000, Kind::LeaderElected, Row::Cluster),
         ]);
         assert_eq!(marks.iter().map(|mark| mark.at_us).collect::<Vec<_>>(), [20, 9_000_000]);
-        assert_eq!(last(&marks, 8_000_000).map(|mark| mark.at_us), Some(20));
-        assert_eq!(last(&marks, 5), None);
+        assert_eq!(latest_mark(&marks, 8_000_000).map(|mark| mark.at_us), Some(20));
+        assert_eq!(latest_mark(&marks, 5), None);
     }
 
     #[test]
-    fn a_hop_and_seven_days_stand_on_one_line() {
+    fn the_scale_separates_both_milliseconds_and_days() {
         let day = 86_400_000_000;
         let marks = [1_000, 2_000, 1_000_000, 7 * day].map(|at_us| mark(at_us, Kind::Other, Row::Cluster));
         let scale = Scale::new(&marks, 0, 7 * day + 1_000_000);
-        let places: Vec<f64> = marks.iter().map(|mark| scale.place(mark.at_us)).collect();
-        assert!(places.is_sorted_by(|one, next| next - one > 0.05), "{places:?}");
-        assert!(places[3] - places[2] < 0.5, "{places:?}");
-        assert_eq!((scale.place(0), scale.place(8 * day)), (0.0, 1.0));
-        assert_eq!(scale.folds().collect::<Vec<_>>(), [(1_000_000, 7 * day)]);
+        let positions: Vec<f64> = marks.iter().map(|mark| scale.position(mark.at_us)).collect();
+        assert!(positions.is_sorted_by(|one, next| next - one > 0.05), "{positions:?}");
+        assert!(positions[3] - positions[2] < 0.5, "{positions:?}");
+        assert_eq!((scale.position(0), scale.position(8 * day)), (0.0, 1.0));
+        assert_eq!(scale.idle_periods().collect::<Vec<_>>(), [(1_000_000, 7 * day)]);
         for at_us in [0, 500, 1_000, 700_000, 3 * day, 7 * day] {
-            assert!(scale.when(scale.place(at_us)).abs_diff(at_us) <= at_us / 1000 + 1, "{at_us}");
+            assert!(scale.time_at(scale.position(at_us)).abs_diff(at_us) <= at_us / 1000 + 1, "{at_us}");
         }
-        assert_eq!((scale.when(0.0), scale.when(1.0)), (0, 7 * day + 1_000_000));
-        assert_eq!((Scale::new(&[], 5, 5).place(5), Scale::new(&[], 5, 5).when(0.5)), (1.0, 5));
+        assert_eq!((scale.time_at(0.0), scale.time_at(1.0)), (0, 7 * day + 1_000_000));
+        assert_eq!((Scale::new(&[], 5, 5).position(5), Scale::new(&[], 5, 5).time_at(0.5)), (1.0, 5));
     }
 
     #[test]
-    fn where_two_do_not_fit_the_heavier_one_stays() {
+    fn of_two_overlapping_markers_the_higher_priority_is_drawn() {
         let marks = [
             mark(1_000_000, Kind::Typed, Row::Cluster),
             mark(1_000_001, Kind::Lost, Row::Faults),
@@ -270,7 +277,7 @@ mod tests {
             mark(9_000_000, Kind::Typed, Row::Cluster),
         ];
         let scale = Scale::new(&marks, 0, 10_000_000);
-        let at = |row| scale.thin(&marks, row, 0.2).iter().map(|(_, mark)| mark.at_us).collect::<Vec<_>>();
+        let at = |row| scale.visible_marks(&marks, row, 0.2).iter().map(|(_, mark)| mark.at_us).collect::<Vec<_>>();
         assert_eq!((at(None), at(Some(Row::Cluster))), (vec![1_000_001, 9_000_000], vec![1_000_000, 9_000_000]));
     }
 }

@@ -74,15 +74,15 @@ impl Vocabulary {
         let typed = |name: &str| if is_script(name) { format!("{name}.sh") } else { name.to_owned() };
         let mut names: Vec<String> = commands.iter().map(|command| typed(&command.name)).collect();
         names.sort();
-        self.commands.renew(names);
+        self.commands.update(names);
     }
 
     /// The candidates for the word that follows `before`, in display order.
     pub fn candidates(&self, before: &str) -> Vec<&str> {
         let mut words = before.split_whitespace().rev();
-        let command_place = before.trim_end().is_empty() || before.trim_end().ends_with(['|', ';', '&']);
+        let expects_command = before.trim_end().is_empty() || before.trim_end().ends_with(['|', ';', '&']);
         match words.next() {
-            _ if command_place => names(&self.commands),
+            _ if expects_command => names(&self.commands),
             Some("--topic" | "-t") => names(&self.topics),
             Some("--group" | "-G") => names(&self.groups),
             Some("--bootstrap-server" | "-b") => names(&self.servers),
@@ -94,13 +94,13 @@ impl Vocabulary {
     }
 
     /// Words to tap on a small screen, given the line so far.
-    pub fn to_tap(&self, line: &str) -> Vec<&str> {
+    pub fn suggestions(&self, line: &str) -> Vec<&str> {
         let start = line.rfind(char::is_whitespace).map_or(0, |at| at + 1);
         let (before, word) = line.split_at(start.min(line.len()));
         let mut found: Vec<_> = self.candidates(before);
         found.retain(|candidate| candidate.starts_with(word) && *candidate != word);
         if line.is_empty() {
-            found.retain(|candidate| FIRST_TAPS.contains(candidate));
+            found.retain(|candidate| INITIAL_SUGGESTIONS.contains(candidate));
         }
         found.truncate(12);
         found
@@ -108,7 +108,7 @@ impl Vocabulary {
 }
 
 /// The suggestions for an empty line.
-const FIRST_TAPS: &[&str] = &[
+const INITIAL_SUGGESTIONS: &[&str] = &[
     "help",
     "kafka-console-consumer.sh",
     "kafka-console-producer.sh",
@@ -125,21 +125,21 @@ fn names(words: &[String]) -> Vec<&str> {
 mod tests {
     use super::*;
 
-    fn words() -> Vocabulary {
+    fn vocabulary() -> Vocabulary {
         let mut words = Vocabulary {
             topics: vec!["__consumer_offsets".into(), "orders".into()],
             groups: vec!["billing".into()],
             servers: vec!["localhost:9092".into()],
             ..Vocabulary::default()
         };
-        let names = FIRST_TAPS.iter().map(|name| name.trim_end_matches(".sh")).chain(["wc", "kcat"]);
+        let names = INITIAL_SUGGESTIONS.iter().map(|name| name.trim_end_matches(".sh")).chain(["wc", "kcat"]);
         words.set_commands(&names.map(|name| CommandName { name: name.into(), has_manual: false }).collect::<Vec<_>>());
         words
     }
 
     #[test]
-    fn the_place_decides() {
-        let words = words();
+    fn candidates_depend_on_the_previous_word() {
+        let words = vocabulary();
         assert!(words.candidates("").contains(&"kafka-topics.sh") && words.candidates("ls | ").contains(&"wc"));
         assert_eq!(words.candidates("kafka-topics.sh --topic "), ["__consumer_offsets", "orders"]);
         assert_eq!(words.candidates("x --group "), ["billing"]);
@@ -151,10 +151,10 @@ mod tests {
     }
 
     #[test]
-    fn words_to_tap() {
-        let words = words();
-        assert_eq!(words.to_tap("").len(), FIRST_TAPS.len());
-        assert_eq!(words.to_tap("kafka-topics.sh --li"), ["--list"]);
-        assert!(words.to_tap("kafka-topics.sh --list").is_empty());
+    fn suggestions_complete_the_current_word() {
+        let words = vocabulary();
+        assert_eq!(words.suggestions("").len(), INITIAL_SUGGESTIONS.len());
+        assert_eq!(words.suggestions("kafka-topics.sh --li"), ["--list"]);
+        assert!(words.suggestions("kafka-topics.sh --list").is_empty());
     }
 }

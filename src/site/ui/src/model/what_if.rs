@@ -7,7 +7,7 @@ use ottla_view::{LabInput, Variation};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WhatIfOption {
     /// Its label, such as `acks=all`.
-    pub words: String,
+    pub label: String,
     /// The change as sent to the engine.
     pub variation: Variation,
 }
@@ -31,83 +31,94 @@ const STRATEGY: &str = "partition.assignment.strategy=";
 /// The assignor classes in `org.apache.kafka.clients.consumer`, with the default first.
 const ASSIGNORS: [&str; 4] = ["RangeAssignor", "RoundRobinAssignor", "StickyAssignor", "CooperativeStickyAssignor"];
 /// How far an input can be moved earlier or later, in milliseconds.
-const MOVED_MS: i64 = 5_000;
+const SHIFT_MS: i64 = 5_000;
 
 /// The suggested changes to one input.
-pub fn options_for(at_us: u64, did: &LabInput) -> Vec<WhatIfOption> {
-    let LabInput::Type { terminal, text } = did else { return fault(at_us, did) };
+pub fn options_for(at_us: u64, input: &LabInput) -> Vec<WhatIfOption> {
+    let LabInput::Type { terminal, text } = input else { return fault_options(at_us, input) };
     if ["fault ", "kill ", "pkill "].iter().any(|word| text.starts_with(word)) {
-        return fault(at_us, did);
+        return fault_options(at_us, input);
     }
-    let mut offers = Vec::new();
-    let mut offer = |words: String, text: String| {
-        let instead = Some(LabInput::Type { terminal: *terminal, text });
-        offers.push(WhatIfOption { words, variation: Variation::Deed { at_us, did: did.clone(), instead } });
+    let mut options = Vec::new();
+    let mut add_option = |label: String, text: String| {
+        let replacement = Some(LabInput::Type { terminal: *terminal, text });
+        options.push(WhatIfOption {
+            label,
+            variation: Variation::Deed { at_us, did: input.clone(), instead: replacement },
+        });
     };
     for (before, name, values) in SETTINGS {
-        let Some((from, to)) = value(text, before) else { continue };
-        let is_now = |other: &str| other == &text[from..to] || (other == "all" && &text[from..to] == "-1");
-        for other in values.iter().filter(|other| !is_now(other)) {
-            offer([name, "=", other].concat(), [&text[..from], other, &text[to..]].concat());
+        let Some((from, to)) = value_range(text, before) else { continue };
+        let is_current = |other: &str| other == &text[from..to] || (other == "all" && &text[from..to] == "-1");
+        for other in values.iter().filter(|other| !is_current(other)) {
+            add_option([name, "=", other].concat(), [&text[..from], other, &text[to..]].concat());
         }
     }
-    offers
+    options
 }
 
 /// The suggested changes to one input, including settings it left at their defaults and changes to its whole group.
-/// `is_old` is set in ZooKeeper mode.
-pub fn among(done: &[(u64, &LabInput)], at_us: u64, did: &LabInput, is_old: bool) -> Vec<WhatIfOption> {
-    let mut offers = options_for(at_us, did);
-    let LabInput::Type { terminal, text } = did else { return offers };
-    if ACKS.iter().all(|before| value(text, before).is_none()) {
+/// `is_zookeeper` is set in ZooKeeper mode.
+pub fn options_in_run(
+    inputs: &[(u64, &LabInput)],
+    at_us: u64,
+    input: &LabInput,
+    is_zookeeper: bool,
+) -> Vec<WhatIfOption> {
+    let mut options = options_for(at_us, input);
+    let LabInput::Type { terminal, text } = input else { return options };
+    if ACKS.iter().all(|before| value_range(text, before).is_none()) {
         // Before Kafka 3.0 the default was 1.
-        for acks in ["0", "1", "all"].into_iter().filter(|acks| is_old || *acks != "all") {
-            let Some(text) = added(text, "kafka-console-producer", &[ACKS[0], acks].concat()) else { break };
-            let instead = Some(LabInput::Type { terminal: *terminal, text });
-            let variation = Variation::Deed { at_us, did: did.clone(), instead };
-            offers.push(WhatIfOption { words: ["acks=", acks].concat(), variation });
+        for acks in ["0", "1", "all"].into_iter().filter(|acks| is_zookeeper || *acks != "all") {
+            let Some(text) = with_arguments(text, "kafka-console-producer", &[ACKS[0], acks].concat()) else { break };
+            let replacement = Some(LabInput::Type { terminal: *terminal, text });
+            let variation = Variation::Deed { at_us, did: input.clone(), instead: replacement };
+            options.push(WhatIfOption { label: ["acks=", acks].concat(), variation });
         }
     }
-    for assignor in ASSIGNORS.into_iter().filter(|assignor| assigned(text, assignor, is_old).is_some()) {
+    for assignor in ASSIGNORS.into_iter().filter(|assignor| with_assignor(text, assignor, is_zookeeper).is_some()) {
         let member = |(at_us, other): &(u64, &LabInput)| {
             let LabInput::Type { terminal, text: line } = other else { return None };
-            let text = assigned(line, assignor, is_old).filter(|_| group(line) == group(text))?;
+            let text = with_assignor(line, assignor, is_zookeeper).filter(|_| group(line) == group(text))?;
             Some((*at_us, (*other).clone(), LabInput::Type { terminal: *terminal, text }))
         };
-        let variation = Variation::Deeds(done.iter().filter_map(member).collect());
-        offers.push(WhatIfOption { words: assignor.to_owned(), variation });
+        let variation = Variation::Deeds(inputs.iter().filter_map(member).collect());
+        options.push(WhatIfOption { label: assignor.to_owned(), variation });
     }
-    offers
+    options
 }
 
 /// Rewrites a consumer command to use this assignor. Returns `None` if it already does, or cannot have one.
-fn assigned(text: &str, assignor: &str, is_old: bool) -> Option<String> {
+fn with_assignor(text: &str, assignor: &str, is_zookeeper: bool) -> Option<String> {
     let class = ["org.apache.kafka.clients.consumer.", assignor].concat();
-    if let Some((from, to)) = value(text, STRATEGY) {
+    if let Some((from, to)) = value_range(text, STRATEGY) {
         return (text[from..to] != class).then(|| [&text[..from], &class, &text[to..]].concat());
     }
     if assignor == ASSIGNORS[0] || group(text).is_none() || text.contains("group.protocol=") {
         return None;
     }
     // The tool rejects a command that mixes both option names.
-    let option =
-        if is_old || text.contains("--consumer-property") { "--consumer-property " } else { "--command-property " };
-    added(text, "kafka-console-consumer", &[option, STRATEGY, &class].concat())
+    let option = if is_zookeeper || text.contains("--consumer-property") {
+        "--consumer-property "
+    } else {
+        "--command-property "
+    };
+    with_arguments(text, "kafka-console-consumer", &[option, STRATEGY, &class].concat())
 }
 
 fn group(text: &str) -> Option<&str> {
-    value(text, "--group ").map(|(from, to)| &text[from..to])
+    value_range(text, "--group ").map(|(from, to)| &text[from..to])
 }
 
 /// Inserts arguments directly after a tool's name, because pipes or other commands may follow on the line.
-fn added(text: &str, tool: &str, words: &str) -> Option<String> {
+fn with_arguments(text: &str, tool: &str, arguments: &str) -> Option<String> {
     let name = text.find(tool)?;
     let end = name + text[name..].find(" --")?;
-    Some([&text[..end], " ", words, &text[end..]].concat())
+    Some([&text[..end], " ", arguments, &text[end..]].concat())
 }
 
 /// The byte range of the value that follows `before`.
-fn value(text: &str, before: &str) -> Option<(usize, usize)> {
+fn value_range(text: &str, before: &str) -> Option<(usize, usize)> {
     let is_word = |at: usize| at == 0 || matches!(text.as_bytes()[at - 1], b' ' | b',' | b'"' | b'\'');
     let at = text.match_indices(before).map(|(at, _)| at).find(|at| is_word(*at))? + before.len();
     let length = text[at..].find([' ', ',', '"', '\'', ';']).unwrap_or(text.len() - at);
@@ -115,9 +126,9 @@ fn value(text: &str, before: &str) -> Option<(usize, usize)> {
 }
 
 /// The suggested changes to a fault: omit it, or move it earlier or later.
-fn fault(at_us: u64, did: &LabInput) -> Vec<WhatIfOption> {
+fn fault_options(at_us: u64, input: &LabInput) -> Vec<WhatIfOption> {
     let is_fault = matches!(
-        did,
+        input,
         LabInput::Type { .. }
             | LabInput::Node { .. }
             | LabInput::Link { .. }
@@ -127,44 +138,44 @@ fn fault(at_us: u64, did: &LabInput) -> Vec<WhatIfOption> {
     if !is_fault {
         return Vec::new();
     }
-    let moved = |by_ms: i64| Variation::Moved { at_us, did: did.clone(), by_ms };
+    let moved = |by_ms: i64| Variation::Moved { at_us, did: input.clone(), by_ms };
     [
-        (text::OMIT.to_owned(), Variation::Deed { at_us, did: did.clone(), instead: None }),
-        (text::moved(-MOVED_MS), moved(-MOVED_MS)),
-        (text::moved(MOVED_MS), moved(MOVED_MS)),
+        (text::OMIT.to_owned(), Variation::Deed { at_us, did: input.clone(), instead: None }),
+        (text::moved(-SHIFT_MS), moved(-SHIFT_MS)),
+        (text::moved(SHIFT_MS), moved(SHIFT_MS)),
     ]
     .into_iter()
-    .map(|(words, variation)| WhatIfOption { words, variation })
+    .map(|(label, variation)| WhatIfOption { label, variation })
     .collect()
 }
 
 /// The suggested cluster-wide changes: a setting on all nodes, or another seed.
-pub fn of_all(seed: u64) -> Vec<WhatIfOption> {
+pub fn cluster_options(seed: u64) -> Vec<WhatIfOption> {
     let setting = |value: &str| WhatIfOption {
-        words: ["min.insync.replicas=", value].concat(),
+        label: ["min.insync.replicas=", value].concat(),
         variation: Variation::Setting { key: "min.insync.replicas".to_owned(), value: value.to_owned() },
     };
     vec![
         setting("1"),
         setting("2"),
-        WhatIfOption { words: text::OTHER_SEED.to_owned(), variation: Variation::Chance { seed } },
+        WhatIfOption { label: text::OTHER_SEED.to_owned(), variation: Variation::Chance { seed } },
     ]
 }
 
-/// Finds the change that applies a setting such as `acks=all`. Prefers the latest command that contains `about`, and
+/// Finds the change that applies a setting such as `acks=all`. Prefers the latest command that contains `topic`, and
 /// falls back to a cluster-wide change.
-pub fn with<'d>(
-    done: impl DoubleEndedIterator<Item = (u64, &'d LabInput)>,
-    about: &str,
+pub fn option_for_setting<'d>(
+    inputs: impl DoubleEndedIterator<Item = (u64, &'d LabInput)>,
+    topic: &str,
     setting: &str,
-    is_old: bool,
+    is_zookeeper: bool,
 ) -> Option<WhatIfOption> {
-    let is_about = |input: &LabInput| matches!(input, LabInput::Type { text, .. } if text.contains(about));
-    let typed = done
+    let mentions_topic = |input: &LabInput| matches!(input, LabInput::Type { text, .. } if text.contains(topic));
+    let typed = inputs
         .rev()
-        .filter(|(_, input)| is_about(input))
-        .flat_map(|(at_us, input)| among(&[(at_us, input)], at_us, input, is_old));
-    typed.chain(of_all(0)).find(|offer| offer.words == setting)
+        .filter(|(_, input)| mentions_topic(input))
+        .flat_map(|(at_us, input)| options_in_run(&[(at_us, input)], at_us, input, is_zookeeper));
+    typed.chain(cluster_options(0)).find(|option| option.label == setting)
 }
 
 #[cfg(test)]
@@ -173,7 +184,7 @@ mod tests {
     use ottla_view::NodeAction;
 
     #[test]
-    fn a_command_keeps_all_but_one_of_its_words() {
+    fn an_option_changes_one_value_in_the_command() {
         let table: [(&str, &[(&str, &str)]); 6] = [
             (
                 "kafka-console-producer.sh --topic tips --request-required-acks 1 --sync",
@@ -201,12 +212,12 @@ mod tests {
             ("a record", &[]),
         ];
         for (line, expected) in table {
-            let offers = options_for(7, &LabInput::Type { terminal: 1, text: line.to_owned() });
-            let found: Vec<_> = offers
+            let options = options_for(7, &LabInput::Type { terminal: 1, text: line.to_owned() });
+            let found: Vec<_> = options
                 .iter()
-                .map(|offer| match &offer.variation {
+                .map(|option| match &option.variation {
                     Variation::Deed { at_us: 7, instead: Some(LabInput::Type { terminal: 1, text }), .. } => {
-                        (offer.words.as_str(), text.as_str())
+                        (option.label.as_str(), text.as_str())
                     }
                     other => panic!("{other:?}"),
                 })
@@ -216,14 +227,15 @@ mod tests {
     }
 
     #[test]
-    fn the_setting_that_would_have_helped_belongs_to_the_last_command_about_it() {
+    fn a_suggested_setting_changes_the_last_command_for_its_topic() {
         let typed = |text: &str| LabInput::Type { terminal: 0, text: text.to_owned() };
-        let done = ["w --topic tips acks=1", "w --topic tips acks=0", "w --topic other acks=0", "ls"].map(typed);
+        let inputs = ["w --topic tips acks=1", "w --topic tips acks=0", "w --topic other acks=0", "ls"].map(typed);
         let find = |setting: &str| {
-            with([1, 2, 3, 4].into_iter().zip(&done), "tips", setting, false).map(|offer| offer.variation)
+            option_for_setting([1, 2, 3, 4].into_iter().zip(&inputs), "tips", setting, false)
+                .map(|option| option.variation)
         };
-        let instead = Some(typed("w --topic tips acks=all"));
-        assert_eq!(find("acks=all"), Some(Variation::Deed { at_us: 2, did: done[1].clone(), instead }));
+        let replacement = Some(typed("w --topic tips acks=all"));
+        assert_eq!(find("acks=all"), Some(Variation::Deed { at_us: 2, did: inputs[1].clone(), instead: replacement }));
         assert!(matches!(find("min.insync.replicas=2"), Some(Variation::Setting { .. })));
         assert_eq!(find("replication-factor=3"), None);
     }
@@ -241,35 +253,45 @@ mod tests {
         ];
         let typed = |text: String| LabInput::Type { terminal: 0, text };
         let lines = lines.map(typed);
-        let done: Vec<_> = (0..).zip(&lines).collect();
-        let offers = |at: usize, is_old| among(&done, done[at].0, done[at].1, is_old);
-        let words = |at, is_old| offers(at, is_old).into_iter().map(|offer| offer.words).collect::<Vec<_>>().join(" ");
-        assert_eq!([words(0, false), words(0, true)], ["acks=0 acks=1", "acks=0 acks=1 acks=all"]);
-        assert_eq!(words(2, false), "RangeAssignor RoundRobinAssignor CooperativeStickyAssignor");
-        assert_eq!([words(4, false), words(5, false)], ["", ""]);
-        let instead = Some(typed("seq 3 | kafka-console-producer.sh --request-required-acks 1 --topic t; ls".into()));
-        assert_eq!(offers(0, false)[1].variation, Variation::Deed { at_us: 0, did: lines[0].clone(), instead });
-        let by_turns = strategy("RoundRobin");
+        let inputs: Vec<_> = (0..).zip(&lines).collect();
+        let options = |at: usize, is_zookeeper| options_in_run(&inputs, inputs[at].0, inputs[at].1, is_zookeeper);
+        let label = |at, is_zookeeper| {
+            options(at, is_zookeeper).into_iter().map(|option| option.label).collect::<Vec<_>>().join(" ")
+        };
+        assert_eq!([label(0, false), label(0, true)], ["acks=0 acks=1", "acks=0 acks=1 acks=all"]);
+        assert_eq!(label(2, false), "RangeAssignor RoundRobinAssignor CooperativeStickyAssignor");
+        assert_eq!([label(4, false), label(5, false)], ["", ""]);
+        let replacement =
+            Some(typed("seq 3 | kafka-console-producer.sh --request-required-acks 1 --topic t; ls".into()));
+        assert_eq!(
+            options(0, false)[1].variation,
+            Variation::Deed { at_us: 0, did: lines[0].clone(), instead: replacement }
+        );
+        let round_robin = strategy("RoundRobin");
         let both = vec![
             (
                 1,
                 lines[1].clone(),
-                typed(format!("kafka-console-consumer.sh --command-property {by_turns} --group a &")),
+                typed(format!("kafka-console-consumer.sh --command-property {round_robin} --group a &")),
             ),
-            (2, lines[2].clone(), typed(format!("kafka-console-consumer.sh --group a --command-property {by_turns}"))),
+            (
+                2,
+                lines[2].clone(),
+                typed(format!("kafka-console-consumer.sh --group a --command-property {round_robin}")),
+            ),
         ];
-        assert_eq!(offers(1, false)[0].variation, Variation::Deeds(both));
+        assert_eq!(options(1, false)[0].variation, Variation::Deeds(both));
     }
 
     #[test]
-    fn a_fault_may_come_later_or_never() {
-        for did in [
+    fn a_fault_can_be_moved_or_omitted() {
+        for input in [
             LabInput::Node { node: 1, action: NodeAction::Kill },
             LabInput::Type { terminal: 0, text: "fault kill 1".into() },
         ] {
-            let offers = options_for(7, &did);
-            assert_eq!(offers.len(), 3);
-            assert_eq!(offers[0].variation, Variation::Deed { at_us: 7, did, instead: None });
+            let options = options_for(7, &input);
+            assert_eq!(options.len(), 3);
+            assert_eq!(options[0].variation, Variation::Deed { at_us: 7, did: input, instead: None });
         }
         assert!(options_for(7, &LabInput::Interrupt { terminal: 0 }).is_empty());
     }

@@ -37,7 +37,7 @@ pub enum Action {
         /// The line.
         text: String,
     },
-    /// Starts the programs again that a recovery from disks has ended.
+    /// Restarts the programs that ended when the lab was recovered from its disks.
     RestartPrograms,
     /// Types a lesson's command, which may have several lines.
     Run {
@@ -58,7 +58,7 @@ pub enum Action {
     /// Ctrl-D in a terminal.
     EndOfInput(usize),
     /// The typing animation has finished the first queued line.
-    Typed {
+    TypingFinished {
         /// The zero-based terminal index.
         terminal: usize,
     },
@@ -80,45 +80,45 @@ pub enum Action {
     /// Sets the playback speed, in thousandths of real time.
     Speed(u32),
     /// Selects a pane in the single-pane layout.
-    Show(Pane),
+    ShowPane(Pane),
     /// Selects a pane and focuses it.
-    Go(Pane),
+    FocusPane(Pane),
     /// Returns the focus to where it was in the lesson.
-    Back,
+    FocusLesson,
     /// Maximizes a pane, or restores the layout.
-    Full(Option<Pane>),
+    Maximize(Option<Pane>),
     /// Resizes a pane, in percent.
     Resize(Separator, u32),
     /// Resizing has finished, so the layout is saved.
     Resized,
     /// Toggles between the tables and the diagram.
-    Tables,
+    ToggleTables,
     /// Toggles between the detailed cluster view and the diagram.
-    Everything,
+    ToggleDetailedView,
     /// Opens or closes the details panel.
     Inspect(Option<Inspected>),
     /// Reports a problem that could get a "Why?" button.
-    Offer(super::why_offers::OfferAction),
+    WhyOffer(super::why_offers::OfferAction),
     /// Expands or collapses one partition in a large topic.
     OpenLane(Option<String>),
     /// Shows or hides internal topics.
-    Internal,
+    ToggleInternalTopics,
     /// Opens or closes the event log.
-    Events,
+    ToggleEventLog,
     /// Creates a link to the run: the user's message (`None` for a generated one), and whether to include the lesson.
     Share(Option<String>, bool),
     /// Replays the events leading up to the displayed time.
     Replay,
     /// Leaves a shared run and returns to the learner's own lab.
-    Home,
+    LeaveSharedRun,
     /// Expands or collapses the timeline.
-    Runs,
+    ToggleExpandedTimeline,
     /// Navigates the timeline.
-    Travel(TimelineAction),
+    Timeline(TimelineAction),
     /// Acts on a what-if run or comparison.
-    Differ(WhatIfAction),
+    WhatIf(WhatIfAction),
     /// Acts on a prediction about what happens next.
-    Guess(PredictionAction),
+    Prediction(PredictionAction),
     /// Opens or closes a dialog.
     Dialog(Option<Dialog>),
     /// Opens the trace of the command that starts at this typed line.
@@ -130,17 +130,17 @@ pub enum Action {
     /// Sets the theme.
     Theme(Theme),
     /// Enables or disables single-key shortcuts.
-    Keys(bool),
+    EnableShortcuts(bool),
     /// Dismisses a notice.
     Dismiss(PageNotice),
     /// Takes over the saved lab from another tab.
     TakeOver,
     /// Restarts the engine.
-    Restart,
+    RestartEngine,
     /// Switches to the site's newer build.
-    Renew,
+    UpdateSite,
     /// Replaces the sandbox with a new cluster: its version, broker count, controller count and seed.
-    Make(ClusterSpec),
+    CreateCluster(ClusterSpec),
     /// Confirms that a Compose file replaces the saved sandbox.
     ReplaceForCompose,
     /// Uses the Files dialog.
@@ -148,7 +148,7 @@ pub enum Action {
     /// Resets the lab.
     Reset,
     /// Resets the lab, asking for confirmation if work would be lost.
-    Again,
+    ConfirmReset,
     /// Downloads the crashed engine's journal.
     SaveCrash,
     /// Replays a run from the contents of a journal file.
@@ -164,20 +164,20 @@ pub enum Action {
         /// The zero-based answer index.
         answer: u32,
         /// The answer's text.
-        words: String,
+        text: String,
     },
     /// Opens the step with this zero-based index. One past the last step finishes the lesson.
     Step(usize),
     /// Shows all steps for reading, or only the open one.
     AllSteps(bool),
     /// Restarts the open step.
-    TryAgain,
+    RestartStep,
     /// Undoes the refused attempts at the open task, and then does this.
     UndoAttempts(Option<super::attempts::Retry>),
     /// Goes back to the start of an earlier step.
     GoBackTo(u32),
     /// Types a lesson's line of input into a terminal's running program.
-    Feed {
+    SendInput {
         /// The zero-based terminal index.
         terminal: usize,
         /// The line.
@@ -190,7 +190,7 @@ pub enum Action {
     /// The statement of an incident's cause.
     Incident(super::incident::IncidentAction),
     /// Acts on the open step.
-    Turn(super::turn::TurnAction),
+    InStep(super::open_step::StepAction),
     /// Shows or hides an optional part of the screen.
     Toggle(super::layout::Part),
     /// Selects or starts one of the sandbox's starting points.
@@ -198,7 +198,7 @@ pub enum Action {
     /// Requests a hint for a goal.
     Hint(String),
     /// Sets whether letter keys act as page shortcuts instead of going to the terminal.
-    PageKeys(bool),
+    ShortcutMode(bool),
     /// A key press that no component handled.
     Shortcut(String),
     /// Downloads the course progress as a file.

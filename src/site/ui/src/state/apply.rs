@@ -3,9 +3,9 @@
 use super::{
     Clock, Crash, Dialog, Effect, Engine, MAX_EVENTS, State,
     action::Action,
+    is_shell_command,
     layout::Pane,
     notices::PageNotice,
-    runs,
     typing::lab,
     variant::PendingLab,
     xray::{OpenXray, Script},
@@ -19,12 +19,12 @@ use crate::{
         LessonUpdate, Notice, SessionRequest, SessionUpdate, TerminalUpdate, WorkerRequest, WorkerUpdate,
     },
     shared::Shared,
-    text::pause::past,
+    text::pause::restart_note,
 };
 use ottla_view::DiagramView;
 
 /// The id of the diagram's element.
-pub const STAGE: &str = "stage";
+pub const DIAGRAM_ID: &str = "stage";
 
 impl State {
     /// Applies an action and returns the side effects to perform.
@@ -34,23 +34,23 @@ impl State {
         }
         let mut effects: Vec<Effect> = self.leave_editor(&action).into_iter().collect();
         effects.extend(self.submit_before(&action));
-        effects.extend(self.change(action));
+        effects.extend(self.reduce(action));
         effects.extend(self.continue_start(&effects));
         effects.extend(self.branch_on_input(&effects));
-        self.watch_report(&effects);
-        self.watch_fork();
+        self.mark_report_stale(&effects);
+        self.expire_fork_notice();
         effects.extend(self.recheck_offers());
-        self.renew_marks();
-        effects.extend(self.follow_turn());
+        self.update_marks();
+        effects.extend(self.update_step_state());
         effects
     }
 
-    fn change(&mut self, action: Action) -> Vec<Effect> {
-        self.touch(&action);
+    fn reduce(&mut self, action: Action) -> Vec<Effect> {
+        self.mark_modified(&action);
         match action {
-            Action::Host(event) => self.host(event),
-            Action::Update(update) => self.heard(*update),
-            Action::Route(route) => self.route(&route),
+            Action::Host(event) => self.host_event(event),
+            Action::Update(update) => self.worker_update(*update),
+            Action::Route(route) => self.navigate(&route),
             Action::Engine(message) => vec![engine(message)],
             Action::Lab(input) => vec![lab(input)],
             Action::UndoAttempts(next) => self.undo_attempts(next),
@@ -59,100 +59,100 @@ impl State {
             Action::Console(action) => self.console_action(action),
             Action::Challenge(action) => self.challenge_action(action),
             Action::Incident(action) => self.incident_action(action),
-            Action::Turn(action) => self.turn_action(action),
+            Action::InStep(action) => self.step_action(action),
             Action::Line { .. }
             | Action::Paste { .. }
             | Action::EndOfInput(_)
             | Action::Interrupt(_)
             | Action::Run { .. }
-            | Action::Feed { .. }
-            | Action::Typed { .. }
+            | Action::SendInput { .. }
+            | Action::TypingFinished { .. }
             | Action::Withdraw { .. }
             | Action::Clear(_)
             | Action::Terminal(_)
-            | Action::PageKeys(_)
-            | Action::OpenTerminal => self.terminal(action),
+            | Action::ShortcutMode(_)
+            | Action::OpenTerminal => self.terminal_action(action),
             Action::Play(playing) => vec![engine(self.play(playing))],
-            Action::Share(..) | Action::Replay | Action::Home => self.handle_history_action(action),
-            Action::Travel(_) | Action::Differ(_) | Action::Guess(_) => self.handle_history_action(action),
-            Action::Speed(speed) => vec![engine(self.run_at(speed))],
-            Action::Show(_)
-            | Action::Go(_)
-            | Action::Back
-            | Action::Full(_)
+            Action::Share(..) | Action::Replay | Action::LeaveSharedRun => self.handle_history_action(action),
+            Action::Timeline(_) | Action::WhatIf(_) | Action::Prediction(_) => self.handle_history_action(action),
+            Action::Speed(speed) => vec![engine(self.set_speed(speed))],
+            Action::ShowPane(_)
+            | Action::FocusPane(_)
+            | Action::FocusLesson
+            | Action::Maximize(_)
             | Action::Resize(..)
             | Action::Resized
-            | Action::Tables
-            | Action::Everything
-            | Action::Internal
-            | Action::Runs
+            | Action::ToggleTables
+            | Action::ToggleDetailedView
+            | Action::ToggleInternalTopics
+            | Action::ToggleExpandedTimeline
             | Action::Toggle(_)
-            | Action::Events => self.panes(action),
-            Action::Offer(action) => self.offer_action(action),
-            Action::Make(spec) => self.submit_cluster(spec),
+            | Action::ToggleEventLog => self.layout_action(action),
+            Action::WhyOffer(action) => self.offer_action(action),
+            Action::CreateCluster(spec) => self.submit_cluster(spec),
             Action::ReplaceForCompose => self.replace_for_compose(),
             Action::Start(action) => self.start_action(action),
             Action::Files(action) => self.file_action(action),
-            Action::Dialog(dialog) => self.turn_to(dialog),
+            Action::Dialog(dialog) => self.set_dialog(dialog),
             Action::Inspect(_) | Action::OpenLane(_) => self.toggle_details(action),
-            Action::Xray(_) | Action::OpenExchange(_) | Action::Script(_) => self.look_back(&action),
-            Action::Theme(_) | Action::Keys(_) | Action::Dismiss(_) => self.choose(&action),
+            Action::Xray(_) | Action::OpenExchange(_) | Action::Script(_) => self.inspect_action(&action),
+            Action::Theme(_) | Action::EnableShortcuts(_) | Action::Dismiss(_) => self.settings_action(&action),
             Action::TakeOver
-            | Action::Restart
-            | Action::Renew
+            | Action::RestartEngine
+            | Action::UpdateSite
             | Action::SaveCrash
-            | Action::Again
+            | Action::ConfirmReset
             | Action::Reset
             | Action::OpenRun(_)
             | Action::Labs(_)
-            | Action::OpenFile(_) => self.other_lab(action),
+            | Action::OpenFile(_) => self.lab_action(action),
             Action::Predict { .. }
             | Action::Hint(_)
             | Action::ExportProgress
             | Action::ImportProgress(_)
-            | Action::SavedElsewhere => self.course(action),
-            Action::Step(_) | Action::AllSteps(_) | Action::TryAgain | Action::GoBackTo(_) => self.go_step(&action),
+            | Action::SavedElsewhere => self.course_action(action),
+            Action::Step(_) | Action::AllSteps(_) | Action::RestartStep | Action::GoBackTo(_) => self.set_step(&action),
         }
     }
 
     /// Opens or closes a dialog.
-    pub(super) fn turn_to(&mut self, dialog: Option<Dialog>) -> Vec<Effect> {
+    pub(super) fn set_dialog(&mut self, dialog: Option<Dialog>) -> Vec<Effect> {
         // Restore the URL when a manual page closes, so that the same link can open it again.
-        let left = self.dialog == Some(Dialog::Tool);
+        let was_manual = self.dialog == Some(Dialog::Tool);
         self.dialog = dialog;
-        if left { vec![Effect::Address(Route::hash(self.lesson.as_deref()))] } else { Vec::new() }
+        if was_manual { vec![Effect::SetFragment(Route::hash(self.lesson.as_deref()))] } else { Vec::new() }
     }
 
     /// Handles the actions that replace or manage the lab.
-    fn other_lab(&mut self, action: Action) -> Vec<Effect> {
+    fn lab_action(&mut self, action: Action) -> Vec<Effect> {
         match action {
             Action::TakeOver => {
                 self.terminals.close();
                 vec![Effect::Host(WindowRequest::TakeOver)]
             }
-            Action::Restart => {
+            Action::RestartEngine => {
                 self.engine = Engine::Starting;
                 vec![Effect::Host(WindowRequest::Restart)]
             }
-            Action::Renew => vec![Effect::Host(WindowRequest::Renew)],
+            Action::UpdateSite => vec![Effect::Host(WindowRequest::Renew)],
             Action::SaveCrash => {
                 let name = format!("ottla-{}-failed.json", self.lesson.as_deref().unwrap_or("sandbox"));
-                let text = self.crash.run.clone();
+                let text = self.crash.journal.clone();
                 text.map(|text| Effect::Download { name, text }).into_iter().collect()
             }
-            Action::Again if self.touched => {
-                self.dialog = Some(Dialog::Again);
+            Action::ConfirmReset if self.is_modified => {
+                self.dialog = Some(Dialog::ConfirmReset);
                 Vec::new()
             }
-            Action::Reset | Action::Again => {
-                self.wake();
+            Action::Reset | Action::ConfirmReset => {
+                self.leave_stopped_state();
                 self.dialog = None;
                 self.terminals.close();
                 [engine(self.reset_request())].into_iter().chain(self.clear_answers()).collect()
             }
             Action::OpenRun(text) => {
                 self.dialog = None;
-                self.linked.is_coming = true;
+                self.shared_run.is_requested = true;
                 vec![engine(SessionRequest::OpenRun(text))]
             }
             Action::Labs(request) => {
@@ -169,75 +169,75 @@ impl State {
         }
     }
 
-    fn choose(&mut self, action: &Action) -> Vec<Effect> {
+    fn settings_action(&mut self, action: &Action) -> Vec<Effect> {
         match action {
             Action::Theme(theme) => self.settings.theme = *theme,
-            Action::Keys(keys) => self.settings.keys = *keys,
+            Action::EnableShortcuts(keys) => self.settings.shortcuts = *keys,
             Action::Dismiss(page_notice) => {
                 self.notices.dismiss(page_notice);
                 return Vec::new();
             }
             _ => return Vec::new(),
         }
-        vec![Effect::KeepSettings]
+        vec![Effect::SaveSettings]
     }
 
-    fn host(&mut self, event: WindowEvent) -> Vec<Effect> {
+    fn host_event(&mut self, event: WindowEvent) -> Vec<Effect> {
         match event {
-            WindowEvent::Engine(message) => return self.heard((*message).into()),
-            WindowEvent::Died { words, restarting, run } => self.died(words, restarting, run),
-            WindowEvent::Text { lesson, text } => return self.text(&lesson, text.as_deref()),
+            WindowEvent::Engine(message) => return self.worker_update((*message).into()),
+            WindowEvent::Died { words: error, restarting, run } => self.handle_crash(error, restarting, run),
+            WindowEvent::Text { lesson, text } => return self.handle_lesson_text(&lesson, text.as_deref()),
             WindowEvent::ForgetsSoon if !self.settings.warned_of_eviction => {
                 self.settings.warned_of_eviction = true;
-                self.notices.tell(PageNotice::ForgetsSoon);
-                return vec![Effect::KeepSettings];
+                self.notices.show(PageNotice::StorageExpires);
+                return vec![Effect::SaveSettings];
             }
             WindowEvent::ForgetsSoon => {}
-            WindowEvent::Newer => self.notices.tell(PageNotice::Newer),
-            WindowEvent::Storage { owned: true } => self.notices.owned_now(),
+            WindowEvent::Newer => self.notices.show(PageNotice::UpdateReady),
+            WindowEvent::Storage { owned: true } => self.notices.dismiss_ownership_notices(),
             WindowEvent::Storage { owned: false } => {
                 let page_notice = if self.engine == Engine::Starting {
                     PageNotice::Engine(Notice::SecondTab)
                 } else {
-                    PageNotice::TakenAway
+                    PageNotice::TakenOver
                 };
-                self.notices.tell(page_notice);
+                self.notices.show(page_notice);
             }
         }
         Vec::new()
     }
 
-    fn died(&mut self, words: String, restarting: bool, run: Option<String>) {
+    fn handle_crash(&mut self, message: String, restarting: bool, run: Option<String>) {
         // Input queued for the crashed lab is dropped. Input queued for a lab that had not opened yet stays queued.
         if self.terminals.is_open() {
             self.terminals.close();
         }
         self.close_files();
-        (self.new_cluster.checking, self.challenge.report, self.replayed) = (None, None, None);
-        let run = run.or_else(|| self.crash.run.clone());
-        let page_notice = PageNotice::Died { words: words.clone(), has_run: run.is_some() };
-        self.crash = Shared::new(Crash { words, run });
+        (self.new_cluster.checking, self.challenge.report, self.replay_progress) = (None, None, None);
+        let run = run.or_else(|| self.crash.journal.clone());
+        let page_notice = PageNotice::Crashed { message: message.clone(), has_journal: run.is_some() };
+        self.crash = Shared::new(Crash { message, journal: run });
         if restarting {
             self.engine = Engine::Starting;
-            self.notices.tell(page_notice);
+            self.notices.show(page_notice);
         } else {
             // The cluster pane explains the crash, so no notice is needed.
             self.engine = Engine::Stopped;
-            self.linked.abandon_shared_run();
-            self.notices.dismiss_like(&page_notice);
+            self.shared_run.abandon_shared_run();
+            self.notices.dismiss_kind(&page_notice);
             self.layout.current = Pane::Cluster;
-            self.layout.full = None;
+            self.layout.maximized = None;
         }
     }
 
     /// Leaves the stopped state, because a lab has been requested.
-    pub(super) fn wake(&mut self) {
+    pub(super) fn leave_stopped_state(&mut self) {
         if self.engine == Engine::Stopped {
             self.engine = Engine::Starting;
         }
     }
 
-    fn heard(&mut self, message: WorkerUpdate) -> Vec<Effect> {
+    fn worker_update(&mut self, message: WorkerUpdate) -> Vec<Effect> {
         match message {
             WorkerUpdate::Session(update) => self.session_update(update),
             WorkerUpdate::Terminal(update) => self.terminal_update(update),
@@ -257,7 +257,7 @@ impl State {
                 self.handle_test_run(seed);
                 if seed.is_none() { self.show_report() } else { Vec::new() }
             }
-            WorkerUpdate::Diagram(DiagramUpdate::Shown(view)) => self.see(*view),
+            WorkerUpdate::Diagram(DiagramUpdate::Shown(view)) => self.handle_view(*view),
             WorkerUpdate::Diagram(DiagramUpdate::Compared(view)) => {
                 self.set_compared_view(*view);
                 Vec::new()
@@ -268,16 +268,18 @@ impl State {
 
     fn session_update(&mut self, update: SessionUpdate) -> Vec<Effect> {
         match update {
-            SessionUpdate::Opened { lesson, restored, terminals } => return self.opened(&lesson, restored, terminals),
+            SessionUpdate::Opened { lesson, restored, terminals } => {
+                return self.handle_opened(&lesson, restored, terminals);
+            }
             SessionUpdate::Ready | SessionUpdate::Run(_) => {}
-            SessionUpdate::GoesTo { lesson } => return self.goes_to(lesson),
+            SessionUpdate::GoesTo { lesson } => return self.switch_lesson(lesson),
             SessionUpdate::Labs(labs) => self.labs = Shared::new(labs),
             SessionUpdate::Commands(commands) => {
                 self.terminals.all.iter_mut().for_each(|terminal| {
-                    terminal.make_mut().queue.sort(|line| runs(&commands, line));
+                    terminal.make_mut().queue.reclassify(|line| is_shell_command(&commands, line));
                 });
                 self.vocabulary.make_mut().set_commands(&commands);
-                self.commands.renew(commands);
+                self.commands.update(commands);
             }
             SessionUpdate::Manual(page) => {
                 if let (Some(page), true) = (page, std::mem::take(&mut self.awaits_manual)) {
@@ -296,14 +298,14 @@ impl State {
 
     fn terminal_update(&mut self, update: TerminalUpdate) -> Vec<Effect> {
         match update {
-            TerminalUpdate::Running(running) => self.terminals.run(running),
+            TerminalUpdate::Running(running) => self.terminals.set_running(running),
             TerminalUpdate::Past { terminals, others } => {
                 self.starts.record_output(&terminals);
-                self.terminals.recall(terminals, &past(&others));
+                self.terminals.restore_before_restart(terminals, &restart_note(&others));
             }
             TerminalUpdate::Output(chunks) => self.terminals.print(chunks),
-            TerminalUpdate::Marks(marks) => self.terminals.mark(&marks),
-            TerminalUpdate::Offers(offers) => self.terminals.offer(offers),
+            TerminalUpdate::Marks(marks) => self.terminals.mark_traced(&marks),
+            TerminalUpdate::Offers(completions) => self.terminals.set_completions(completions),
             // `EditorUpdate::EditorStarted` accompanies it.
             TerminalUpdate::Edit(_) => {}
         }
@@ -312,18 +314,18 @@ impl State {
 
     fn cluster_update(&mut self, update: ClusterUpdate) -> Vec<Effect> {
         match update {
-            ClusterUpdate::View(view) => return self.see((*view).into()),
-            ClusterUpdate::Clock { playing, speed, waits } => {
-                self.time(Clock { playing, speed, waits, watches: false });
+            ClusterUpdate::View(view) => return self.handle_view((*view).into()),
+            ClusterUpdate::Clock { playing, speed, waits: pause_reason } => {
+                self.set_clock(Clock { playing, speed, pause_reason, is_slowed: false });
             }
             // Events replayed from history are already in the log.
-            ClusterUpdate::Events(_) if self.line.visit.is_some() => {}
+            ClusterUpdate::Events(_) if self.timeline.rewind.is_some() => {}
             ClusterUpdate::Events(lines) => {
-                let watch = self.watch(&lines);
+                let effects = self.slow_down_for(&lines);
                 let events = self.events.make_mut();
                 events.extend(lines);
                 events.drain(..events.len().saturating_sub(MAX_EVENTS));
-                return watch;
+                return effects;
             }
         }
         Vec::new()
@@ -332,12 +334,12 @@ impl State {
     fn lesson_update(&mut self, update: LessonUpdate) -> Vec<Effect> {
         match update {
             LessonUpdate::Progress(status) => return self.handle_progress(*status),
-            LessonUpdate::Goals(goals) => return self.goals(goals),
+            LessonUpdate::Goals(goals) => return self.handle_goals(goals),
             LessonUpdate::Again { terminals } => return self.step_restarted(terminals),
-            LessonUpdate::Missed(missed) => self.missed = missed,
-            LessonUpdate::Say(words) => {
-                self.said.retain(|said| *said != words);
-                self.said.push(words);
+            LessonUpdate::Missed(missed) => self.missed_steps = missed,
+            LessonUpdate::Say(feedback) => {
+                self.feedback.retain(|earlier| *earlier != feedback);
+                self.feedback.push(feedback);
             }
         }
         Vec::new()
@@ -345,9 +347,9 @@ impl State {
 
     fn inspect_update(&mut self, update: InspectUpdate) -> Vec<Effect> {
         match update {
-            InspectUpdate::Why(why) => self.answer(why),
-            InspectUpdate::Xray { line, view } => self.looked.make_mut().receive(line, view.map(|view| *view)),
-            InspectUpdate::XrayExchange(exchange) => self.looked.make_mut().hear_exchange(*exchange),
+            InspectUpdate::Why(why) => self.handle_explanation(why),
+            InspectUpdate::Xray { line, view } => self.xray.make_mut().receive(line, view.map(|view| *view)),
+            InspectUpdate::XrayExchange(exchange) => self.xray.make_mut().receive_exchange(*exchange),
             InspectUpdate::Script { terminal, text } if terminal == self.script.terminal => {
                 self.script = Shared::new(Script { terminal, text: Some(text) });
             }
@@ -362,30 +364,30 @@ impl State {
 
     fn handle_notice(&mut self, notice: Notice) {
         match notice {
-            Notice::KeepsAgain => self.notices.keeps_again(),
+            Notice::KeepsAgain => self.notices.dismiss_storage_errors(),
             // A challenge has no steps, and its pane says whether it must be restarted.
             Notice::Recovered { reason, .. } if self.is_challenge() => {
-                self.notices.tell(PageNotice::Engine(Notice::Recovered { reason, can_restart_step: false }));
+                self.notices.show(PageNotice::Engine(Notice::Recovered { reason, can_restart_step: false }));
             }
             Notice::Recovered { reason, can_restart_step: false } if self.lesson.is_some() => {
-                self.notices.tell(PageNotice::RecoveredLesson(reason));
+                self.notices.show(PageNotice::RecoveredLesson(reason));
             }
             Notice::DamagedRun(_) => {
-                self.linked.abandon_shared_run();
-                self.notices.tell(PageNotice::Engine(notice));
+                self.shared_run.abandon_shared_run();
+                self.notices.show(PageNotice::Engine(notice));
             }
-            _ => self.notices.tell(PageNotice::Engine(notice)),
+            _ => self.notices.show(PageNotice::Engine(notice)),
         }
     }
 
     /// Opens or closes the details panel or an expanded partition.
     fn toggle_details(&mut self, action: Action) -> Vec<Effect> {
         match action {
-            Action::Inspect(what) => {
-                let closes = what.is_none() && self.inspected.is_some();
-                let asks = self.ask(what.as_ref());
-                self.inspected = what;
-                return closes.then_some(Effect::Focus(STAGE)).into_iter().chain(asks).collect();
+            Action::Inspect(subject) => {
+                let closes = subject.is_none() && self.inspected.is_some();
+                let request = self.request_explanation(subject.as_ref());
+                self.inspected = subject;
+                return closes.then_some(Effect::Focus(DIAGRAM_ID)).into_iter().chain(request).collect();
             }
             Action::OpenLane(lane) => {
                 self.open_lane.clone_from(&lane);
@@ -397,15 +399,15 @@ impl State {
     }
 
     /// Opens the trace or script dialog and requests its contents from the engine.
-    fn look_back(&mut self, action: &Action) -> Vec<Effect> {
+    fn inspect_action(&mut self, action: &Action) -> Vec<Effect> {
         let message = match *action {
             Action::Xray(line) => {
-                self.looked = Shared::new(OpenXray::at(line));
+                self.xray = Shared::new(OpenXray::for_line(line));
                 self.dialog = Some(Dialog::Xray);
                 InspectRequest::Xray { line }
             }
-            Action::OpenExchange(number) if self.looked.opened.contains_key(&number) => return Vec::new(),
-            Action::OpenExchange(number) => InspectRequest::XrayExchange { line: self.looked.line, number },
+            Action::OpenExchange(number) if self.xray.opened.contains_key(&number) => return Vec::new(),
+            Action::OpenExchange(number) => InspectRequest::XrayExchange { line: self.xray.line, number },
             Action::Script(terminal) => {
                 self.script = Shared::new(Script { terminal, text: None });
                 self.dialog = Some(Dialog::Script);
@@ -417,30 +419,30 @@ impl State {
     }
 
     /// Switches to the lesson that an imported or saved lab belongs to.
-    fn goes_to(&mut self, lesson: Option<String>) -> Vec<Effect> {
-        self.leave();
+    fn switch_lesson(&mut self, lesson: Option<String>) -> Vec<Effect> {
+        self.leave_lab();
         self.lesson.clone_from(&lesson);
-        let text = self.read_lesson();
+        let text = self.request_lesson_text();
         self.progress.make_mut().last.clone_from(&lesson);
-        let rest = [Effect::Address(Route::hash(lesson.as_deref())), Effect::KeepProgress];
+        let rest = [Effect::SetFragment(Route::hash(lesson.as_deref())), Effect::SaveProgress];
         text.into_iter().chain(rest).collect()
     }
 
     /// Leaves the current lab, because another lesson's lab has been requested.
-    pub(super) fn leave(&mut self) {
+    pub(super) fn leave_lab(&mut self) {
         self.terminals.close();
         self.clear_lab_state();
         self.new_cluster = Default::default();
         self.is_leaving = true;
     }
 
-    fn opened(&mut self, lesson: &Option<String>, restored: bool, terminals: u32) -> Vec<Effect> {
-        (self.engine, self.replayed) = (Engine::Running, None);
+    fn handle_opened(&mut self, lesson: &Option<String>, restored: bool, terminals: u32) -> Vec<Effect> {
+        (self.engine, self.replay_progress) = (Engine::Running, None);
         if self.is_leaving && *lesson != self.lesson {
             // This lab answers an earlier request. Queued input waits for the latest one.
             return Vec::new();
         }
-        if self.is_challenge() && *lesson == self.lesson && !self.linked.is_coming {
+        if self.is_challenge() && *lesson == self.lesson && !self.shared_run.is_requested {
             (self.challenge.pending, self.challenge.variant) = (Some(PendingLab { restored, terminals }), None);
             self.is_leaving = true;
             return Vec::new();
@@ -451,49 +453,50 @@ impl State {
     /// Starts using the lab that has opened, and sends it the queued input.
     pub(super) fn enter_lab(&mut self, restored: bool, terminals: u32) -> Vec<Effect> {
         self.is_leaving = false;
-        self.touched = restored;
-        let choices = if self.terminals.is_open() { Default::default() } else { self.turn.choices() };
+        self.is_modified = restored;
+        let choices = if self.terminals.is_open() { Default::default() } else { self.step_state.choices() };
         let typed = self.terminals.open(terminals);
         self.clear_lab_state();
-        self.turn = choices;
-        self.trail = Default::default();
-        let link = self.link_opens();
+        self.step_state = choices;
+        self.temporary_progress = Default::default();
+        let link = self.open_pending_link();
         self.open_starts(restored);
         // A new lab starts at its own speed, so none needs to be restored.
         drop(self.reset_event_times());
-        let begun = self.handle_lab_opened(restored);
+        let lesson_effects = self.handle_lab_opened(restored);
         let files = self.list_working_directory();
-        let first = self.send_starters().into_iter().chain(self.answers());
+        let first = self.send_starter_code().into_iter().chain(self.resend_answers());
         let mut effects: Vec<_> =
-            first.chain(begun).chain(typed.into_iter().map(lab)).chain(link).chain(files).collect();
+            first.chain(lesson_effects).chain(typed.into_iter().map(lab)).chain(link).chain(files).collect();
         effects.extend(self.open_compose(restored));
         effects
     }
 
-    fn see(&mut self, view: DiagramView) -> Vec<Effect> {
+    fn handle_view(&mut self, view: DiagramView) -> Vec<Effect> {
         self.vocabulary
-            .renew(Vocabulary { commands: self.vocabulary.commands.clone(), ..Vocabulary::from_view(&view) });
-        if self.line.visit.is_none() {
+            .update(Vocabulary { commands: self.vocabulary.commands.clone(), ..Vocabulary::from_view(&view) });
+        if self.timeline.rewind.is_none() {
             self.is_concealed = view.is_concealed;
         }
-        self.picture.renew(view);
-        crate::text::learn_nodes(&self.picture);
+        self.snapshot.update(view);
+        crate::text::set_node_roles(&self.snapshot);
         self.check_outcome();
-        if self.line.visit.is_some() {
+        if self.timeline.rewind.is_some() {
             return Vec::new();
         }
-        self.moment()
+        self.advance_event_times()
     }
 
-    fn goals(&mut self, goals: Vec<crate::protocol::GoalRow>) -> Vec<Effect> {
-        self.goals.renew(goals);
-        let Some(lesson) = self.lesson.as_ref().filter(|_| self.line.visit.is_none()) else { return Vec::new() };
+    fn handle_goals(&mut self, goals: Vec<crate::protocol::GoalRow>) -> Vec<Effect> {
+        self.goals.update(goals);
+        let Some(lesson) = self.lesson.as_ref().filter(|_| self.timeline.rewind.is_none()) else { return Vec::new() };
         // Goals met in a shared run do not count towards the learner's progress.
-        let news = self.trail.theirs.is_none() && self.progress.make_mut().goals(lesson, &self.goals);
-        if news { vec![Effect::KeepProgress] } else { Vec::new() }
+        let has_progressed =
+            self.temporary_progress.shared_run.is_none() && self.progress.make_mut().record_goals(lesson, &self.goals);
+        if has_progressed { vec![Effect::SaveProgress] } else { Vec::new() }
     }
 
-    fn route(&mut self, route: &Route) -> Vec<Effect> {
+    fn navigate(&mut self, route: &Route) -> Vec<Effect> {
         if *route == Route::Console {
             return self.open_console();
         }
@@ -506,9 +509,9 @@ impl State {
         }
         (self.dialog, self.awaits_manual) = (None, false);
         self.console.forget_choice();
-        let (lesson, unknown) = course::lesson_of(route, self.progress.last.as_deref());
+        let (lesson, unknown) = course::resolve_route(route, self.progress.last.as_deref());
         if let Some(id) = unknown {
-            self.notices.tell(PageNotice::NoLesson(id));
+            self.notices.show(PageNotice::UnknownLesson(id));
         }
         // The browser's Back button leaves a shared run too, even for the lesson that is shown beside it.
         let leaves_link = self.leave_link();
@@ -516,39 +519,39 @@ impl State {
             return self.route_variant(route);
         }
         if let (Some(from), Some(to)) = (&self.lesson, &lesson) {
-            path::follow(from, to, self.progress.make_mut());
+            path::keep_path(from, to, self.progress.make_mut());
         }
-        self.leave();
+        self.leave_lab();
         self.lesson.clone_from(&lesson);
-        let text = self.read_lesson();
+        let text = self.request_lesson_text();
         self.progress.make_mut().last.clone_from(&lesson);
         self.layout.current = Pane::Lesson;
-        self.wake();
-        self.notices.dismiss(&PageNotice::NoVariant);
-        let open = [engine(SessionRequest::OpenLesson { lesson }), Effect::KeepProgress];
+        self.leave_stopped_state();
+        self.notices.dismiss(&PageNotice::UnknownVariant);
+        let open = [engine(SessionRequest::OpenLesson { lesson }), Effect::SaveProgress];
         let variant = self.default_variant(route).map(Effect::Engine);
         text.into_iter().chain(variant).chain(open).chain(self.route_variant(route)).collect()
     }
 
-    fn panes(&mut self, action: Action) -> Vec<Effect> {
+    fn layout_action(&mut self, action: Action) -> Vec<Effect> {
         match action {
-            Action::Show(pane) => {
+            Action::ShowPane(pane) => {
                 self.layout.current = pane;
-                self.layout.full = self.layout.full.filter(|full| *full == pane);
+                self.layout.maximized = self.layout.maximized.filter(|full| *full == pane);
                 return Vec::new();
             }
-            Action::Go(pane) => {
-                self.panes(Action::Show(pane));
+            Action::FocusPane(pane) => {
+                self.layout_action(Action::ShowPane(pane));
                 let terminal = self.terminals.current;
                 let is_terminal = pane == Pane::Terminals;
                 return vec![if is_terminal { Effect::FocusTerminal(terminal) } else { Effect::Focus(pane.id()) }];
             }
-            Action::Back => {
-                self.panes(Action::Show(Pane::Lesson));
-                return vec![Effect::FocusBack];
+            Action::FocusLesson => {
+                self.layout_action(Action::ShowPane(Pane::Lesson));
+                return vec![Effect::FocusLesson];
             }
-            Action::Full(pane) => {
-                self.layout.full = pane;
+            Action::Maximize(pane) => {
+                self.layout.maximized = pane;
                 self.layout.current = pane.unwrap_or(self.layout.current);
                 return Vec::new();
             }
@@ -556,32 +559,32 @@ impl State {
                 self.layout.resize(separator, percent);
                 return Vec::new();
             }
-            Action::Tables => self.layout.tables = !self.layout.tables,
-            Action::Everything => self.layout.everything = !self.layout.everything,
-            Action::Internal => self.layout.internal = !self.layout.internal,
-            Action::Events => self.layout.events = !self.layout.events,
-            Action::Runs => self.layout.runs = !self.layout.runs,
+            Action::ToggleTables => self.layout.tables = !self.layout.tables,
+            Action::ToggleDetailedView => self.layout.detailed = !self.layout.detailed,
+            Action::ToggleInternalTopics => self.layout.internal = !self.layout.internal,
+            Action::ToggleEventLog => self.layout.event_log = !self.layout.event_log,
+            Action::ToggleExpandedTimeline => self.layout.timeline_expanded = !self.layout.timeline_expanded,
             Action::Toggle(part) => self.layout.toggle(part),
             _ => {}
         }
-        vec![Effect::KeepLayout]
+        vec![Effect::SaveLayout]
     }
 
-    fn course(&mut self, action: Action) -> Vec<Effect> {
+    fn course_action(&mut self, action: Action) -> Vec<Effect> {
         match action {
-            Action::Predict { question, answer, words } => {
+            Action::Predict { question, answer, text: answer_text } => {
                 let Some(lesson) = self.lesson.clone() else { return Vec::new() };
                 self.record_prediction(&lesson, question, answer);
-                if self.line.visit.is_some() {
+                if self.timeline.rewind.is_some() {
                     return Vec::new();
                 }
-                vec![Effect::KeepProgress, engine(LessonRequest::Predict { question, answer: words })]
+                vec![Effect::SaveProgress, engine(LessonRequest::Predict { question, answer: answer_text })]
             }
             Action::Hint(goal) => {
                 let Some(lesson) = self.lesson.clone() else { return Vec::new() };
-                self.course_mut().lesson_mut(&lesson).hints += 1;
+                self.displayed_progress_mut().lesson_mut(&lesson).hints += 1;
                 self.record_hint();
-                vec![Effect::KeepProgress, engine(LessonRequest::Hint { goal })]
+                vec![Effect::SaveProgress, engine(LessonRequest::Hint { goal })]
             }
             Action::SavedElsewhere => vec![Effect::MergeProgress],
             Action::ExportProgress => vec![Effect::ExportProgress],

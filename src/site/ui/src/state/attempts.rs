@@ -1,6 +1,6 @@
 //! Undoes refused attempts at a task that have changed the cluster, and then runs the corrected one.
 
-use super::{Effect, State, action::Action, apply::engine, turn::Turn};
+use super::{Effect, State, action::Action, apply::engine, open_step::StepPhase};
 use crate::{
     model::steps::Piece,
     protocol::{AttemptRequest, AttemptUpdate, Leftovers},
@@ -13,25 +13,25 @@ pub enum Retry {
     /// A command for the terminal with this index.
     Run(usize, String),
     /// A line for the program in it.
-    Feed(usize, String),
+    SendInput(usize, String),
     /// A command from the console, for any free terminal.
     Console(String),
 }
 
-/// The page's state of refused attempts.
+/// The UI state for attempts that the task's check has refused.
 #[derive(Clone, Debug, Default)]
 pub struct Attempts {
     leftovers: Leftovers,
     /// What to do once the engine has undone them.
     next: Option<Retry>,
-    is_unasked: bool,
+    is_automatic: bool,
     /// The step in which the learner's last command began with an undo that they had not asked for.
     pub(super) undone_in: Option<usize>,
 }
 
 impl Attempts {
-    /// Whether the learner has continued without undoing one.
-    pub(super) fn are_left(&self) -> bool {
+    /// Whether the learner has continued without undoing a refused attempt.
+    pub(super) fn has_remaining(&self) -> bool {
         matches!(self.leftovers, Leftovers::Remaining | Leftovers::Blocking)
     }
 }
@@ -46,11 +46,14 @@ impl State {
     /// Whether the open step was completed on top of a refused attempt, and lacks its usual result.
     pub fn has_leftovers(&self) -> bool {
         let is_current = self.status.step as usize == self.step();
-        is_current && self.attempts.are_left() && self.has_other_result() && self.turn() == Some(Turn::Done)
+        is_current
+            && self.attempts.has_remaining()
+            && self.has_unexpected_result()
+            && self.step_phase() == Some(StepPhase::Done)
     }
 
-    /// Whether the learner has to be told that their last command first undid the one before it.
-    pub fn has_undone_unasked(&self) -> bool {
+    /// Whether the last command automatically undid the attempt before it, which the dock reports.
+    pub fn has_undone_automatically(&self) -> bool {
         self.attempts.undone_in == Some(self.step())
     }
 
@@ -60,18 +63,22 @@ impl State {
     }
 
     fn task_command(&self) -> Option<&str> {
-        match self.turn()? {
-            Turn::Task(Piece { block: Block::Run { command, .. } | Block::Find { command, .. }, .. }) => Some(command),
+        match self.step_phase()? {
+            StepPhase::Task(Piece { block: Block::Run { command, .. } | Block::Find { command, .. }, .. }) => {
+                Some(command)
+            }
             _ => None,
         }
     }
 
     /// Whether a command replaces the refused attempt, and does not inspect, repair or add to it.
     pub(super) fn is_retry(&self, line: &str) -> bool {
-        let is_whole =
+        let is_self_contained =
             |command: &str| !builds_on_earlier(line) || command.split_whitespace().eq(line.split_whitespace());
         self.can_undo_attempts()
-            && self.task_command().is_some_and(|own| purpose(line) == purpose(own) && is_whole(own))
+            && self
+                .task_command()
+                .is_some_and(|expected| purpose(line) == purpose(expected) && is_self_contained(expected))
     }
 
     /// The task's terminal, if a line has the task's program and `terminal` runs one that reads no input. The shell would
@@ -85,9 +92,9 @@ impl State {
         })
     }
 
-    /// Undoes the refused attempts for a command that did not come from the dock's button, which says so itself.
-    pub(super) fn undo_unasked(&mut self, next: Retry) -> Vec<Effect> {
-        self.attempts.is_unasked = true;
+    /// Undoes the refused attempts for a command that did not come from the dock's button. That button's label announces the undo.
+    pub(super) fn undo_automatically(&mut self, next: Retry) -> Vec<Effect> {
+        self.attempts.is_automatic = true;
         self.undo_attempts(Some(next))
     }
 
@@ -99,27 +106,29 @@ impl State {
     /// The corrected attempt, if it still fits. The undo may have ended or revived the program that a line is for.
     fn retry(&mut self) -> Option<Action> {
         let (next, task) = (self.attempts.next.take()?, self.status.task.as_ref()?);
-        let is_input = matches!(self.turn(), Some(Turn::Task(Piece { block: Block::Type { .. }, .. })));
+        let is_input = matches!(self.step_phase(), Some(StepPhase::Task(Piece { block: Block::Type { .. }, .. })));
         match (next, is_input && task.start_first.is_none()) {
             (Retry::Run(terminal, command), false) => Some(Action::Run { terminal, command }),
-            (Retry::Feed(terminal, line), true) => {
-                Some(Action::Feed { terminal: task.terminal.map_or(terminal, |moved| moved as usize), line })
+            (Retry::SendInput(terminal, line), true) => {
+                Some(Action::SendInput { terminal: task.terminal.map_or(terminal, |moved| moved as usize), line })
             }
             _ => None,
         }
     }
 
-    /// Makes the corrected attempt. The undo may have revived a program that the learner had stopped for this task.
-    fn try_again(&mut self) -> Vec<Effect> {
+    /// Runs the corrected attempt. The undo may have revived a program that the learner had stopped for this task.
+    fn run_retry(&mut self) -> Vec<Effect> {
         if let Some(Retry::Console(command)) = self.attempts.next.take_if(|next| matches!(next, Retry::Console(_))) {
             return self.run_from_console(command);
         }
         let Some(next) = self.retry() else { return Vec::new() };
-        let own = self.task_terminal().filter(|own| matches!(next, Action::Run { terminal, .. } if terminal == *own));
+        let task_terminal = self
+            .task_terminal()
+            .filter(|task_terminal| matches!(next, Action::Run { terminal, .. } if terminal == *task_terminal));
         let mut effects = self.apply(next);
-        if let Some(busy) =
-            own.filter(|own| self.terminals.all.get(*own).is_some_and(|it| it.queue.running().is_some()))
-        {
+        if let Some(busy) = task_terminal.filter(|task_terminal| {
+            self.terminals.all.get(*task_terminal).is_some_and(|it| it.queue.running().is_some())
+        }) {
             effects.extend(self.apply(Action::Interrupt(busy)));
         }
         effects
@@ -129,9 +138,10 @@ impl State {
         match update {
             AttemptUpdate::Leftovers(leftovers) => self.attempts.leftovers = *leftovers,
             AttemptUpdate::AttemptsUndone | AttemptUpdate::AttemptsKept => {
-                let is_unasked = std::mem::take(&mut self.attempts.is_unasked);
-                let effects = self.try_again();
-                self.attempts.undone_in = (is_unasked && *update == AttemptUpdate::AttemptsUndone).then(|| self.step());
+                let is_automatic = std::mem::take(&mut self.attempts.is_automatic);
+                let effects = self.run_retry();
+                self.attempts.undone_in =
+                    (is_automatic && *update == AttemptUpdate::AttemptsUndone).then(|| self.step());
                 return effects;
             }
             _ => {}
@@ -150,7 +160,7 @@ fn program(command: &str) -> Option<&str> {
     words(command).map(ottla_prose::tool).find(|tool| PROGRAMS.iter().any(|start| tool.starts_with(start)))
 }
 
-/// That program, and the words that say what it does there.
+/// A command's program and its action arguments, such as `--create`.
 fn purpose(command: &str) -> (&str, Vec<&'static str>) {
     const ACTIONS: &str = "--create --alter --delete --describe --list --execute --verify --cancel --add --remove \
         --reset-offsets --help -P -L POST PUT PATCH DELETE heal start resume list";

@@ -23,7 +23,7 @@ pub const LATEST_HINT: &str = "latest-hint";
 pub const SOLUTION: &str = "solution";
 pub const VERDICT: &str = "verdict";
 
-/// What the learner does in a challenge.
+/// A user action in a challenge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ChallengeAction {
     /// Starts a check.
@@ -38,7 +38,7 @@ pub enum ChallengeAction {
     OpenRun(u32, u32),
     /// Plays that run from its start.
     ReplayRun,
-    /// Shows or hides what was revealed.
+    /// Shows or hides the revealed hints or solution.
     ShowHelp(bool),
     /// Shows an incident's debrief, or its workspace.
     ShowDebrief(bool),
@@ -56,7 +56,7 @@ pub enum ChallengeAction {
     NewVariant,
 }
 
-/// The page's state of a challenge. It lasts as long as the lab.
+/// The UI state of a challenge. It lasts as long as the lab.
 #[derive(Clone, Debug, Default)]
 pub struct ChallengeState {
     /// The open variant; `None` until the engine has sent it.
@@ -76,8 +76,8 @@ pub struct ChallengeState {
     /// The statement, the dashboard and the debrief.
     pub incident: IncidentState,
     first_terminal: usize,
-    /// The variant that the address names, until it is open.
-    pub(super) wanted: Option<u32>,
+    /// The variant that the URL names, until it is open.
+    pub(super) requested_variant: Option<u32>,
     pub(super) pending: Option<PendingLab>,
 }
 
@@ -145,9 +145,9 @@ impl State {
                 (self.challenge.is_stale, self.challenge.is_help_open, self.challenge.expanded) = (false, false, None);
                 let mut effects = self.check_statement();
                 // After Undo or a rewind, the learner means the lab that is shown.
-                if self.line.visit.is_some() && self.test_run().is_none() {
+                if self.timeline.rewind.is_some() && self.test_run().is_none() {
                     effects.push(engine(HistoryRequest::Part));
-                    effects.extend(self.begin_run());
+                    effects.extend(self.start_branch());
                 }
                 effects.push(engine(ChallengeRequest::StartCheck));
                 effects
@@ -172,13 +172,16 @@ impl State {
                 close.into_iter().chain([Effect::Focus(Pane::Cluster.id())]).collect()
             }
             ChallengeAction::ReplayRun => {
-                let start_us = self.line.marks.first().map_or(0, |mark| mark.at_us);
-                self.travel(TimelineAction::To(start_us)).into_iter().chain([engine(self.play(true))]).collect()
+                let start_us = self.timeline.marks.first().map_or(0, |mark| mark.at_us);
+                self.timeline_action(TimelineAction::Seek(start_us))
+                    .into_iter()
+                    .chain([engine(self.play(true))])
+                    .collect()
             }
             ChallengeAction::Hint if has_more_hints => {
                 self.record_hint();
                 self.challenge.is_help_open = true;
-                vec![Effect::KeepProgress, Effect::Focus(LATEST_HINT)]
+                vec![Effect::SaveProgress, Effect::Focus(LATEST_HINT)]
             }
             ChallengeAction::Hint => Vec::new(),
             ChallengeAction::Solution => self.show_solution(),
@@ -190,7 +193,7 @@ impl State {
     }
 
     fn focus_in(&mut self, pane: Pane, id: &'static str) -> Vec<Effect> {
-        self.apply(Action::Show(pane)).into_iter().chain([Effect::Focus(id)]).collect()
+        self.apply(Action::ShowPane(pane)).into_iter().chain([Effect::Focus(id)]).collect()
     }
 
     pub(super) fn show_solution(&mut self) -> Vec<Effect> {
@@ -219,7 +222,7 @@ impl State {
     }
 
     fn handle_report(&mut self, report: Option<CheckReport>) -> Vec<Effect> {
-        let outcome = report.as_ref().filter(|report| report.is_finished()).map(|report| match self.asks_cause() {
+        let outcome = report.as_ref().filter(|report| report.is_finished()).map(|report| match self.requires_cause() {
             true => report.incident_outcome(self.is_cause_known()),
             false if report.is_passed() => IncidentOutcome::Solved,
             false => IncidentOutcome::Open,
@@ -233,14 +236,14 @@ impl State {
         let mut effects = self.record_outcome(outcome == IncidentOutcome::Solved && !self.was_fixed_with_harm());
         if let Some(variant) = self.challenge.variant.as_mut().filter(|_| outcome != IncidentOutcome::Open) {
             (variant.make_mut().is_solved, self.challenge.is_help_open) = (true, false);
-            effects.extend(self.asks_cause().then(|| engine(IncidentRequest::ResolveIncident)));
+            effects.extend(self.requires_cause().then(|| engine(IncidentRequest::ResolveIncident)));
             effects.extend(self.focus_in(Pane::Lesson, VERDICT));
         }
         effects
     }
 
     /// Marks the report as out of date if these effects change the learner's own run.
-    pub(super) fn watch_report(&mut self, effects: &[Effect]) {
+    pub(super) fn mark_report_stale(&mut self, effects: &[Effect]) {
         let changes_run = |effect: &Effect| match effect {
             Effect::Engine(WorkerRequest::Input(InputRequest::Apply(input))) => *input != LabInput::OpenTerminal,
             Effect::Engine(WorkerRequest::History(HistoryRequest::GoOnWith { .. })) => true,

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::{
-    course::Stored,
+    course::LessonInfo,
     host::{ChallengeResult, WindowEvent},
     model::route::Route,
     protocol::{
@@ -20,9 +20,12 @@ fn receive(state: &mut State, update: impl Into<Update>) -> Vec<Effect> {
     state.apply(Action::Host(WindowEvent::Engine(Box::new(update.into()))))
 }
 
-fn reading(id: &str) -> State {
+fn with_lesson_text(id: &str) -> State {
     let mut state = State::new(Some(id.into()), SavedState::default());
-    state.apply(Action::Host(WindowEvent::Text { lesson: id.into(), text: Stored::by_id(id).map(Stored::text) }));
+    state.apply(Action::Host(WindowEvent::Text {
+        lesson: id.into(),
+        text: LessonInfo::by_id(id).map(LessonInfo::text),
+    }));
     state
 }
 
@@ -46,7 +49,7 @@ fn result(state: &State) -> (Option<ChallengeResult>, bool) {
 
 #[test]
 fn queued_input_waits_for_the_variant_in_the_address() {
-    let mut state = reading(ID);
+    let mut state = with_lesson_text(ID);
     state.apply(Action::Route(Route::Variant(ID.into(), "7".into())));
     state.apply(Action::Line { terminal: 0, text: "ls".into() });
     assert_eq!(open_lab(&mut state, 1), [engine(SessionRequest::OpenVariant(7))]);
@@ -54,8 +57,8 @@ fn queued_input_waits_for_the_variant_in_the_address() {
     assert!(effects.contains(&lab(LabInput::Type { terminal: 0, text: "ls".into() })));
     for invalid in ["0", "1000", "99999999999", "x"] {
         let effects = state.apply(Action::Route(Route::Variant(ID.into(), invalid.into())));
-        assert_eq!(effects, [Effect::VariantAddress(ID.into(), 7)]);
-        assert_eq!(state.notices.all(), [PageNotice::NoVariant]);
+        assert_eq!(effects, [Effect::SetVariantFragment(ID.into(), 7)]);
+        assert_eq!(state.notices.all(), [PageNotice::UnknownVariant]);
     }
 }
 
@@ -65,17 +68,17 @@ fn the_engine_learns_the_variant_before_it_opens_a_challenge() {
         Vec::from_iter(state.apply(Action::Route(route)).into_iter().filter(|it| matches!(it, Effect::Engine(_))))
     };
     let open = |id: &str| engine(SessionRequest::OpenLesson { lesson: Some(id.into()) });
-    let in_seventh = [engine(crate::protocol::ResumeRequest::DefaultVariant(7)), open(ID)];
-    let mut state = reading("keys");
-    assert_eq!(requests(&mut state, Route::Variant(ID.into(), "7".into())), in_seventh);
+    let open_variant_7 = [engine(crate::protocol::ResumeRequest::DefaultVariant(7)), open(ID)];
+    let mut state = with_lesson_text("keys");
+    assert_eq!(requests(&mut state, Route::Variant(ID.into(), "7".into())), open_variant_7);
     assert!(!open_lab(&mut state, 7).contains(&engine(SessionRequest::OpenVariant(7))));
     assert_eq!(requests(&mut state, Route::Variant("keys".into(), "3".into())), [open("keys")]);
-    assert_eq!(requests(&mut state, Route::Lesson(ID.into())), in_seventh, "the variant in the progress");
+    assert_eq!(requests(&mut state, Route::Lesson(ID.into())), open_variant_7, "the variant in the progress");
 }
 
 #[test]
 fn help_survives_a_restart_and_the_best_result_is_kept() {
-    let mut state = reading(ID);
+    let mut state = with_lesson_text(ID);
     open_lab(&mut state, 1);
     for _ in 0..3 {
         state.challenge_action(ChallengeAction::Hint);
@@ -102,9 +105,9 @@ fn help_survives_a_restart_and_the_best_result_is_kept() {
 
 #[test]
 fn a_shared_run_leaves_the_saved_progress_alone() {
-    let mut state = reading(ID);
+    let mut state = with_lesson_text(ID);
     open_lab(&mut state, 1);
-    state.linked(String::new(), Some(ID.into()));
+    state.handle_shared_run(String::new(), Some(ID.into()));
     state.challenge_action(ChallengeAction::Hint);
     check(&mut state, CheckOutcome::Passed);
     assert_eq!((state.help().hints, state.progress.lessons[ID].help.len(), result(&state)), (1, 0, (None, false)));
@@ -117,7 +120,7 @@ fn the_projects_result_depends_on_its_help() {
         (Action::Hint("topic".into()), (Some(ChallengeResult::SolvedWithHints), true)),
         (Action::Challenge(ChallengeAction::CodeSolution), (Some(ChallengeResult::SolutionShown), false)),
     ] {
-        let mut state = reading(PROJECT);
+        let mut state = with_lesson_text(PROJECT);
         state.apply(action);
         let status = LessonStatus { is_completed: true, ..LessonStatus::default() };
         receive(&mut state, LessonUpdate::Progress(Box::new(status)));
@@ -127,7 +130,7 @@ fn the_projects_result_depends_on_its_help() {
 
 #[test]
 fn a_project_that_was_completed_without_a_result_stays_completed() {
-    let mut state = reading(PROJECT);
+    let mut state = with_lesson_text(PROJECT);
     state.progress.make_mut().lesson_mut(PROJECT).done = true;
     state.challenge_action(ChallengeAction::CodeSolution);
     assert_eq!(result(&state), (None, true));
@@ -135,7 +138,7 @@ fn a_project_that_was_completed_without_a_result_stays_completed() {
 
 #[test]
 fn a_restart_asks_a_missed_prediction_again() {
-    let mut state = reading("acks");
+    let mut state = with_lesson_text("acks");
     let correct = state.blocks.iter().find_map(|block| match block {
         Block::Predict { correct, .. } => Some(*correct),
         _ => None,
@@ -157,20 +160,20 @@ fn a_concealed_lab_hides_its_events_and_offers_no_look_ahead() {
     for is_concealed in [true, false] {
         receive(&mut state, ClusterUpdate::View(Box::new(LabView { is_concealed, ..sample::view() })));
         let shows = |is_fault| state.hidden_events().shows_event(u64::MAX, is_fault);
-        assert_eq!([shows(true), shows(false), state.can_guess(), state.offers_what_if()], [!is_concealed; 4]);
+        assert_eq!([shows(true), shows(false), state.can_predict(), state.offers_what_if()], [!is_concealed; 4]);
     }
 }
 
 const INCIDENT: &str = "challenge-operations";
 
-fn on_call(state: &mut State) {
+fn open_incident(state: &mut State) {
     receive(state, SessionUpdate::Opened { lesson: Some(INCIDENT.into()), restored: false, terminals: 2 });
     receive(state, ChallengeUpdate::Variant(Box::new(ChallengeVariant { number: 1, ..ChallengeVariant::default() })));
     state.incident_update(IncidentUpdate::AcceptedStatements(vec!["broker 2: disk".into()]));
 }
 
 /// Checks a statement, with the results of the repair and of the harm. Returns whether that ends the incident.
-fn state_cause(state: &mut State, component: &str, results: [bool; 2]) -> bool {
+fn submit_cause(state: &mut State, component: &str, results: [bool; 2]) -> bool {
     state.incident_action(IncidentAction::Component(component.into()));
     state.incident_action(IncidentAction::Fault("disk".into()));
     state.challenge_action(ChallengeAction::Check);
@@ -184,30 +187,30 @@ fn state_cause(state: &mut State, component: &str, results: [bool; 2]) -> bool {
 
 #[test]
 fn only_a_new_statement_costs_an_attempt_and_three_wrong_ones_show_the_solution() {
-    let mut state = reading(INCIDENT);
-    on_call(&mut state);
-    assert_eq!(state.apply(Action::Travel(TimelineAction::Undo)), []);
+    let mut state = with_lesson_text(INCIDENT);
+    open_incident(&mut state);
+    assert_eq!(state.apply(Action::Timeline(TimelineAction::Undo)), []);
     for (component, left) in [("broker 1", 2), ("broker 1", 2), ("broker 3", 1)] {
-        assert!(!state_cause(&mut state, component, [true, true]));
+        assert!(!submit_cause(&mut state, component, [true, true]));
         assert_eq!((state.attempts_left(), result(&state)), (left, (None, false)));
     }
     state.apply(Action::Reset);
-    on_call(&mut state);
+    open_incident(&mut state);
     assert!(state.is_statement_refused());
-    assert!(state_cause(&mut state, "topic stock", [true, true]));
+    assert!(submit_cause(&mut state, "topic stock", [true, true]));
     assert_eq!(result(&state), (Some(ChallengeResult::SolutionShown), false));
 }
 
 #[test]
 fn a_variant_that_was_fixed_with_harm_cannot_be_solved_again() {
     for (has_harm, expected) in [(false, (Some(ChallengeResult::Solved), true)), (true, (None, false))] {
-        let mut state = reading(INCIDENT);
-        on_call(&mut state);
-        assert!(!state_cause(&mut state, "broker 2", [false, !has_harm]));
-        assert!(state_cause(&mut state, "broker 2", [true, !has_harm]));
+        let mut state = with_lesson_text(INCIDENT);
+        open_incident(&mut state);
+        assert!(!submit_cause(&mut state, "broker 2", [false, !has_harm]));
+        assert!(submit_cause(&mut state, "broker 2", [true, !has_harm]));
         state.apply(Action::Reset);
-        on_call(&mut state);
-        assert!(state_cause(&mut state, "broker 2", [true, true]));
+        open_incident(&mut state);
+        assert!(submit_cause(&mut state, "broker 2", [true, true]));
         assert_eq!((result(&state), state.was_fixed_with_harm()), (expected, has_harm));
     }
 }

@@ -3,7 +3,7 @@
 
 use crate::{
     model::marks::Marks,
-    shared::{Shared, renew_all},
+    shared::{Shared, update_all},
 };
 use ottla_view::{
     ActorCard, BrokerCard, ClientCard, ClusterState, ControllerCard, DiagramView, EndedClient, GroupRow, InFlightFrame,
@@ -33,17 +33,17 @@ pub struct ClusterSnapshot {
     /// Client programs.
     pub clients: Vec<Shared<ClientCard>>,
     /// Producer metrics over time.
-    pub writers: Shared<Vec<ProducerHistory>>,
+    pub producers: Shared<Vec<ProducerHistory>>,
     /// Consumer groups.
     pub groups: Vec<Shared<GroupRow>>,
     /// Frames in flight.
-    pub flights: Shared<Vec<InFlightFrame>>,
+    pub in_flight: Shared<Vec<InFlightFrame>>,
     /// Links with faults.
     pub links: Shared<Vec<LinkRow>>,
     /// The delivery ledger.
     pub ledger: LedgerRow,
     /// The external accounting service.
-    pub book: Shared<Option<OrderLedgerCard>>,
+    pub order_ledger: Shared<Option<OrderLedgerCard>>,
     /// The external search service.
     pub search: Shared<Option<SearchCard>>,
     /// The networks of a Docker lab.
@@ -64,9 +64,9 @@ pub struct ClusterSnapshot {
     pub actors: Shared<Vec<ActorCard>>,
     /// The topics whose `min.insync.replicas` is above 1.
     pub min_isr: Shared<Vec<(String, i32)>>,
-    /// What the programs in `ended` were while they ran.
+    /// The roles and topics of the programs in `ended`, in the same order.
     pub exited: Shared<Vec<ottla_view::ExitedProgram>>,
-    /// The places of the connectors and subjects. The one that changed last is last.
+    /// The `data-place` names of the connectors and subjects, ordered by their latest change.
     pub changed: Shared<Vec<String>>,
     /// The version of Kafka.
     pub version: Shared<String>,
@@ -78,42 +78,42 @@ pub struct ClusterSnapshot {
 
 impl ClusterSnapshot {
     /// Updates the parts from a new view.
-    pub fn renew(&mut self, diagram: DiagramView) {
-        self.actors.renew(diagram.actors);
-        self.min_isr.renew(diagram.min_isr);
-        self.exited.renew(diagram.exited);
-        self.changed.renew(diagram.changed);
-        self.version.renew(diagram.version);
-        self.live.renew(diagram.live);
+    pub fn update(&mut self, diagram: DiagramView) {
+        self.actors.update(diagram.actors);
+        self.min_isr.update(diagram.min_isr);
+        self.exited.update(diagram.exited);
+        self.changed.update(diagram.changed);
+        self.version.update(diagram.version);
+        self.live.update(diagram.live);
         let view = diagram.lab;
         self.now_us = view.now_us;
         self.wall_ms = view.wall_ms;
-        renew_all(&mut self.brokers, view.brokers);
-        renew_all(&mut self.controllers, view.controllers);
-        self.znodes.renew(view.znodes);
-        self.topics.renew(view.topics);
-        renew_all(&mut self.clients, view.clients);
-        self.writers.renew(view.writers);
-        renew_all(&mut self.groups, view.groups);
-        self.flights.renew(view.flights);
-        self.links.renew(view.links);
+        update_all(&mut self.brokers, view.brokers);
+        update_all(&mut self.controllers, view.controllers);
+        self.znodes.update(view.znodes);
+        self.topics.update(view.topics);
+        update_all(&mut self.clients, view.clients);
+        self.producers.update(view.writers);
+        update_all(&mut self.groups, view.groups);
+        self.in_flight.update(view.flights);
+        self.links.update(view.links);
         self.ledger = view.ledger;
-        self.book.renew(view.book);
-        self.search.renew(view.search);
-        self.network.renew(view.network);
-        self.streams.renew(view.streams);
-        self.connect.renew(view.connect);
-        self.schemas.renew(view.schemas);
-        self.security.renew(view.security);
-        self.metrics.renew(view.metrics);
-        self.ended.renew(view.ended);
-        if let Some(marks) = self.marks.meet(self) {
+        self.order_ledger.update(view.book);
+        self.search.update(view.search);
+        self.network.update(view.network);
+        self.streams.update(view.streams);
+        self.connect.update(view.connect);
+        self.schemas.update(view.schemas);
+        self.security.update(view.security);
+        self.metrics.update(view.metrics);
+        self.ended.update(view.ended);
+        if let Some(marks) = self.marks.extended_with(self) {
             self.marks = Shared::new(marks);
         }
     }
 
     /// Moves the clock to another time while its view is still loading.
-    pub fn turn_to(&mut self, at_us: u64) {
+    pub fn set_time(&mut self, at_us: u64) {
         let ms = |us: u64| i64::try_from(us / 1_000).unwrap_or(0);
         self.wall_ms += ms(at_us) - ms(self.now_us);
         self.now_us = at_us;
@@ -125,7 +125,7 @@ impl ClusterSnapshot {
     }
 
     /// What brokers know about a real client.
-    pub fn outside_client(&self, pid: u32) -> Option<&OutsideClient> {
+    pub fn real_client(&self, pid: u32) -> Option<&OutsideClient> {
         self.live.as_ref()?.clients.iter().find(|client| client.pid == pid)
     }
 }
@@ -153,14 +153,14 @@ mod tests {
     use crate::state::sample;
 
     #[test]
-    fn what_did_not_change_keeps_its_handle() {
-        let mut picture = sample::picture();
-        let before = picture.clone();
+    fn unchanged_parts_keep_their_handles() {
+        let mut snapshot = sample::snapshot();
+        let before = snapshot.clone();
         let mut view = sample::view();
         view.now_us += 1;
         view.brokers[1].unfenced = false;
-        picture.renew(view.into());
-        assert!(picture.brokers[0] == before.brokers[0] && picture.topics == before.topics);
-        assert!(picture.brokers[1] != before.brokers[1] && picture != before);
+        snapshot.update(view.into());
+        assert!(snapshot.brokers[0] == before.brokers[0] && snapshot.topics == before.topics);
+        assert!(snapshot.brokers[1] != before.brokers[1] && snapshot != before);
     }
 }

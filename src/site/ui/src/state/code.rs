@@ -1,7 +1,7 @@
 //! The page's part of the Code view: the lesson's starter code, the files that `nano` or a step opens, and whether a
 //! run of Test under faults is shown.
 
-use super::{Effect, State, action::Action, apply::engine, layout::Pane, watch::Moments};
+use super::{Effect, State, action::Action, apply::engine, layout::Pane, pacing::EventTimes};
 use crate::{protocol::CodeRequest, shared::Shared};
 use ottla_prose::{Block, CodeFile};
 use ottla_view::{
@@ -12,10 +12,10 @@ use ottla_view::{
 /// A test run that is shown, and what the page needs to return to the learner's own run.
 #[derive(Clone, Debug)]
 pub(super) struct TestRun {
-    /// `None` while the learner's own run is coming back.
+    /// `None` while the learner's own run is being restored.
     seed: Option<u32>,
     own_events: Shared<Vec<EventLine>>,
-    own_moments: Moments,
+    own_event_times: EventTimes,
 }
 
 impl State {
@@ -27,7 +27,7 @@ impl State {
     }
 
     /// Sends the starter code, which only the lesson's text has.
-    pub(super) fn send_starters(&self) -> Option<Effect> {
+    pub(super) fn send_starter_code(&self) -> Option<Effect> {
         let starters: Vec<_> = self.code_files().iter().map(|file| (file.name.clone(), file.starter.clone())).collect();
         (!starters.is_empty()).then(|| engine(CodeRequest::Starters(starters)))
     }
@@ -45,7 +45,7 @@ impl State {
             // The files of a test run are not the learner's.
             EditorUpdate::EditorStarted(path) if self.test_run().is_none() => {
                 let mut effects = self.open_file(&path);
-                effects.extend(self.apply(Action::Show(Pane::Cluster)));
+                effects.extend(self.apply(Action::ShowPane(Pane::Cluster)));
                 return effects;
             }
             EditorUpdate::EditorRestored { step } if !self.is_challenge() => self.show_code_in(step as usize),
@@ -61,7 +61,7 @@ impl State {
         let terminal = match action {
             Action::Line { terminal, .. } | Action::Paste { terminal, .. } => *terminal,
             // In the history, a lesson's command starts no branch until it has been typed.
-            Action::Run { terminal, .. } if self.line.visit.is_none() => *terminal,
+            Action::Run { terminal, .. } if self.timeline.rewind.is_none() => *terminal,
             _ => return None,
         };
         self.terminals.all.get(terminal)?.queue.running().filter(|running| !running.reads)?;
@@ -73,16 +73,16 @@ impl State {
         self.test_run.as_ref()?.seed
     }
 
-    /// The engine is about to switch to a test run, or back from one.
+    /// Handles the engine's notice that it will switch to a test run, or back from one.
     pub(super) fn handle_test_run(&mut self, seed: Option<u32>) {
-        let (own_events, own_moments) = (self.events.clone(), self.moments);
-        self.test_run.get_or_insert(TestRun { seed, own_events, own_moments }).seed = seed;
+        let (own_events, own_event_times) = (self.events.clone(), self.event_times);
+        self.test_run.get_or_insert(TestRun { seed, own_events, own_event_times }).seed = seed;
     }
 
-    /// The engine has switched to another run. Restores the event log if that is the learner's own again.
+    /// Restores the event log if the engine has switched back to the learner's own run.
     pub(super) fn restore_own_run(&mut self) {
         if let Some(run) = self.test_run.take_if(|run| run.seed.is_none()) {
-            (self.events, self.moments) = (run.own_events, run.own_moments);
+            (self.events, self.event_times) = (run.own_events, run.own_event_times);
         }
     }
 }

@@ -7,7 +7,7 @@ use serde::Deserialize;
 
 const UP: &str = "docker compose up -d";
 
-/// What `www/compose-check/saved.js` leaves for the sandbox.
+/// The files that `www/compose-check/saved.js` stores for the sandbox.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct ComposeFiles {
     /// The Kafka version that the check ran.
@@ -17,16 +17,16 @@ pub struct ComposeFiles {
     env: String,
 }
 
-/// How far the files are.
+/// The progress of starting the Compose files.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum ComposeStart {
-    /// There are none.
+    /// There are no files to start.
     #[default]
     None,
-    /// They wait for the sandbox to open, which shows whether it has something to lose.
-    Offered(ComposeFiles),
+    /// The sandbox has not opened yet, so it is unknown whether a saved one would be replaced.
+    Pending(ComposeFiles),
     /// The user is asked whether to replace the saved sandbox.
-    Asked(ComposeFiles),
+    Confirming(ComposeFiles),
     /// Their empty machine has been requested.
     Requested(ComposeFiles),
 }
@@ -34,13 +34,13 @@ pub enum ComposeStart {
 impl State {
     /// Called when a lab opens.
     pub(super) fn open_compose(&mut self, restored: bool) -> Vec<Effect> {
-        let is_asking = self.dialog.take_if(|dialog| *dialog == Dialog::Compose).is_some();
+        let is_confirming = self.dialog.take_if(|dialog| *dialog == Dialog::Compose).is_some();
         match std::mem::take(&mut self.compose) {
             _ if !self.is_own_sandbox() => Vec::new(),
-            ComposeStart::Asked(_) if !is_asking => Vec::new(),
+            ComposeStart::Confirming(_) if !is_confirming => Vec::new(),
             ComposeStart::Requested(files) if !restored => self.run_compose(files),
-            ComposeStart::Offered(files) | ComposeStart::Asked(files) | ComposeStart::Requested(files) => {
-                self.compose = ComposeStart::Asked(files);
+            ComposeStart::Pending(files) | ComposeStart::Confirming(files) | ComposeStart::Requested(files) => {
+                self.compose = ComposeStart::Confirming(files);
                 if !restored {
                     return self.replace_for_compose();
                 }
@@ -53,7 +53,7 @@ impl State {
 
     /// Replaces the sandbox with an empty machine.
     pub(super) fn replace_for_compose(&mut self) -> Vec<Effect> {
-        let ComposeStart::Asked(files) = std::mem::take(&mut self.compose) else { return Vec::new() };
+        let ComposeStart::Confirming(files) = std::mem::take(&mut self.compose) else { return Vec::new() };
         let spec = ClusterSpec { version: files.version.clone(), seed: 1, ..ClusterSpec::default() };
         (self.compose, self.dialog) = (ComposeStart::Requested(files), None);
         self.create_cluster(spec)
@@ -62,8 +62,8 @@ impl State {
     fn run_compose(&mut self, ComposeFiles { compose, env, .. }: ComposeFiles) -> Vec<Effect> {
         let files = [("compose.yaml", compose), (".env", env)].into_iter().filter(|(_, text)| !text.is_empty());
         let uploads = files.map(|(path, text)| LabInput::Upload { path: path.into(), content: text.as_bytes().into() });
-        (self.touched, self.terminals.current) = (true, 0);
-        let typed = self.terminal(Action::Line { terminal: 0, text: UP.to_owned() });
+        (self.is_modified, self.terminals.current) = (true, 0);
+        let typed = self.terminal_action(Action::Line { terminal: 0, text: UP.to_owned() });
         uploads.map(lab).chain(typed).chain([Effect::FocusTerminal(0)]).collect()
     }
 }
@@ -77,10 +77,10 @@ mod tests {
         state::{SavedState, apply::engine},
     };
 
-    fn offered() -> State {
+    fn with_pending_files() -> State {
         let mut state = State::new(None, SavedState::default());
         let files = ComposeFiles { version: "3.9".into(), compose: "services:".into(), env: String::new() };
-        state.compose = ComposeStart::Offered(files);
+        state.compose = ComposeStart::Pending(files);
         state
     }
 
@@ -89,7 +89,7 @@ mod tests {
         state.apply(Action::Host(WindowEvent::Engine(Box::new(update))))
     }
 
-    fn make() -> Effect {
+    fn create_request() -> Effect {
         engine(SessionRequest::Make(ClusterSpec { version: "3.9".into(), seed: 1, ..ClusterSpec::default() }))
     }
 
@@ -103,8 +103,8 @@ mod tests {
 
     #[test]
     fn the_file_runs_once_on_an_empty_machine() {
-        let mut state = offered();
-        assert!(open(&mut state, false).contains(&make()));
+        let mut state = with_pending_files();
+        assert!(open(&mut state, false).contains(&create_request()));
         let upload = LabInput::Upload { path: "compose.yaml".into(), content: b"services:"[..].into() };
         assert_eq!(inputs(open(&mut state, false)), [upload, LabInput::Type { terminal: 0, text: UP.into() }]);
         assert_eq!(state.compose, ComposeStart::None);
@@ -112,12 +112,12 @@ mod tests {
 
     #[test]
     fn a_saved_sandbox_is_replaced_only_after_confirmation() {
-        let mut state = offered();
-        assert!(!open(&mut state, true).contains(&make()));
+        let mut state = with_pending_files();
+        assert!(!open(&mut state, true).contains(&create_request()));
         assert_eq!(state.dialog, Some(Dialog::Compose));
-        assert!(state.clone().apply(Action::ReplaceForCompose).contains(&make()));
+        assert!(state.clone().apply(Action::ReplaceForCompose).contains(&create_request()));
         state.apply(Action::Dialog(None));
-        assert!(!open(&mut state, false).contains(&make()));
+        assert!(!open(&mut state, false).contains(&create_request()));
         assert_eq!(state.compose, ComposeStart::None);
     }
 }

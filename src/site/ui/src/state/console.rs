@@ -5,15 +5,15 @@ use super::{
     action::Action,
     attempts::Retry,
     layout::Pane,
-    terminal::{Keys, elsewhere},
-    typing::typed,
+    terminal::{Keys, find_free_terminal},
+    typing::input_effects,
 };
 use ottla_prose::Show;
 
 /// A longer command, such as one with a large record, is not saved in the terminal's history.
 const MAX_HISTORY_BYTES: usize = 4096;
 
-/// What the user does with the console or the Code view.
+/// A user action on the console or the Code view.
 #[derive(Debug, PartialEq, Eq)]
 pub enum ConsoleAction {
     /// Opens the console, or closes both.
@@ -33,7 +33,7 @@ pub enum ConsoleAction {
 pub(super) struct ConsoleState {
     choice: Option<Choice>,
     /// Counts the runs that the page has shown.
-    run: u32,
+    run_count: u32,
 }
 
 /// What the cluster pane shows.
@@ -59,7 +59,7 @@ impl ConsoleState {
     }
 
     pub(super) fn run_replaced(&mut self) {
-        self.run = self.run.wrapping_add(1);
+        self.run_count = self.run_count.wrapping_add(1);
     }
 }
 
@@ -68,22 +68,22 @@ impl State {
         let choice = self
             .console
             .choice
-            .filter(|choice| self.line.visit.is_some() || choice.step.is_none_or(|step| step == self.step()));
+            .filter(|choice| self.timeline.rewind.is_some() || choice.step.is_none_or(|step| step == self.step()));
         match choice.map_or_else(|| self.lesson_view(), |choice| choice.view) {
             View::Code
                 if self.is_challenge() && (self.challenge.files.shown.is_none() || self.test_run().is_some()) =>
             {
-                if self.is_on_call() { View::Dashboard } else { View::Cluster }
+                if self.is_incident_open() { View::Dashboard } else { View::Cluster }
             }
-            View::Cluster if self.is_on_call() => View::Dashboard,
-            View::Dashboard if !self.asks_cause() => View::Cluster,
+            View::Cluster if self.is_incident_open() => View::Dashboard,
+            View::Dashboard if !self.requires_cause() => View::Cluster,
             view => view,
         }
     }
 
     /// The view that the lesson asks for.
     fn lesson_view(&self) -> View {
-        if self.asks_cause() {
+        if self.requires_cause() {
             View::Dashboard
         } else if self.scene().is_some_and(|scene| scene.show == Show::Console) {
             View::Console
@@ -109,17 +109,18 @@ impl State {
         self.view() == View::Dashboard
     }
 
-    /// `None` while the console is closed. Otherwise a text that changes with the run, and with the time that is shown in the past.
-    pub fn console_moment(&self) -> Option<String> {
+    /// `None` while the console is closed. Otherwise a key that changes with the run, and with the displayed time after a rewind.
+    pub fn console_refresh_key(&self) -> Option<String> {
         let is_open = self.view() == View::Console;
-        is_open.then(|| format!("{} {}", self.console.run, self.line.visit.map_or(0, |_| self.picture.now_us)))
+        is_open
+            .then(|| format!("{} {}", self.console.run_count, self.timeline.rewind.map_or(0, |_| self.snapshot.now_us)))
     }
 
     /// Opens the console for the address `#/console`.
     pub(super) fn open_console(&mut self) -> Vec<Effect> {
         self.console.choice = Some(Choice { view: View::Console, step: None });
         self.dialog = None;
-        self.apply(Action::Show(Pane::Cluster))
+        self.apply(Action::ShowPane(Pane::Cluster))
     }
 
     pub(super) fn console_action(&mut self, action: ConsoleAction) -> Vec<Effect> {
@@ -135,13 +136,13 @@ impl State {
             }
             ConsoleAction::ShowCode => {
                 self.show_code_in(self.step());
-                self.apply(Action::Show(Pane::Cluster))
+                self.apply(Action::ShowPane(Pane::Cluster))
             }
             ConsoleAction::CloseCode => {
                 self.console_action(ConsoleAction::Show(self.lesson_view() == View::Console));
-                self.apply(Action::Go(Pane::Terminals))
+                self.apply(Action::FocusPane(Pane::Terminals))
             }
-            ConsoleAction::Run(command) if self.is_retry(&command) => self.undo_unasked(Retry::Console(command)),
+            ConsoleAction::Run(command) if self.is_retry(&command) => self.undo_automatically(Retry::Console(command)),
             ConsoleAction::Run(command) => self.run_from_console(command),
         }
     }
@@ -151,17 +152,21 @@ impl State {
         self.attempts.undone_in = None;
         let current = self.terminals.current;
         let is_idle = self.is_at_prompt(current);
-        let Some(terminal) = is_idle.then_some(current).or_else(|| elsewhere(&self.terminals.all, current)) else {
+        let Some(terminal) = is_idle.then_some(current).or_else(|| find_free_terminal(&self.terminals.all, current))
+        else {
             // All terminals are busy. The current one offers to stop its program.
             return self.apply(Action::Run { terminal: current, command });
         };
         let mut effects = self.open_terminals(terminal);
         self.terminals.current = terminal;
-        self.touch(&Action::Typed { terminal });
+        self.mark_modified(&Action::TypingFinished { terminal });
         for line in command.lines() {
-            let is_saved = line.len() <= MAX_HISTORY_BYTES && self.terminals.remember(terminal, line);
-            effects.extend(is_saved.then_some(Effect::KeepHistory));
-            effects.extend(typed(terminal, self.terminals.at(terminal).queue.say(Keys::Line(line.to_owned()))));
+            let is_saved = line.len() <= MAX_HISTORY_BYTES && self.terminals.add_to_history(terminal, line);
+            effects.extend(is_saved.then_some(Effect::SaveHistory));
+            effects.extend(input_effects(
+                terminal,
+                self.terminals.get_or_create(terminal).queue.push_user_input(Keys::Line(line.to_owned())),
+            ));
         }
         effects
     }

@@ -7,7 +7,7 @@ use super::{Dialog, Effect, State, apply::engine, typing::lab};
 use crate::{
     protocol::{FilesRequest, FilesUpdate, SessionRequest},
     shared::Shared,
-    text::files as words,
+    text::files as strings,
 };
 use ottla_view::{DirectoryListing, FileContent, FileError, LabInput, UploadTarget};
 use std::collections::VecDeque;
@@ -22,7 +22,7 @@ pub const DIRECTORY_HEADING: &str = "files-directory";
 /// A file that the user chose or dropped, or the message that says why it was refused.
 pub type ChosenFile = Result<(String, FileContent), String>;
 
-/// What the user does in the dialog.
+/// A user action in the dialog.
 #[derive(Debug, PartialEq)]
 pub enum FileAction {
     /// Opens the dialog at the current terminal's working directory.
@@ -37,7 +37,7 @@ pub enum FileAction {
     Download(String),
 }
 
-/// How far the first file of the queue is.
+/// The upload phase of the first file in the queue.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 enum Phase {
     #[default]
@@ -100,13 +100,13 @@ impl FilesState {
                 self.phase = Phase::Confirming(path);
                 vec![Effect::Focus(SKIP_BUTTON)]
             }
-            Err(error) => self.finish(|name, _| Err(words::not_uploaded(name, error))),
+            Err(error) => self.finish(|name, _| Err(strings::not_uploaded(name, error))),
         }
     }
 
-    fn answer(&mut self, replace: bool) -> Vec<Effect> {
+    fn resolve_conflict(&mut self, replace: bool) -> Vec<Effect> {
         let Some(path) = self.conflict().map(str::to_owned) else { return Vec::new() };
-        let mut effects = if replace { self.write(path) } else { self.finish(|name, _| Ok(words::skipped(name))) };
+        let mut effects = if replace { self.write(path) } else { self.finish(|name, _| Ok(strings::skipped(name))) };
         effects.push(Effect::Focus(UPLOAD_INPUT));
         effects
     }
@@ -140,7 +140,7 @@ impl State {
                 effects.extend(files.start_next());
                 effects
             }
-            FileAction::Replace(replace) => self.files.make_mut().answer(replace),
+            FileAction::Replace(replace) => self.files.make_mut().resolve_conflict(replace),
             FileAction::Download(path) => vec![engine(SessionRequest::DownloadFile(path))],
         }
     }
@@ -150,7 +150,7 @@ impl State {
             return Vec::new();
         }
         self.files = Shared::default();
-        let mut effects = self.turn_to(Some(Dialog::Files));
+        let mut effects = self.set_dialog(Some(Dialog::Files));
         effects.extend(self.list_working_directory());
         effects
     }
@@ -181,17 +181,17 @@ impl State {
                 if is_first && files.phase == Phase::Checking { files.checked(result) } else { Vec::new() }
             }
             FilesUpdate::Uploaded { path, written } if files.phase == Phase::Writing => {
-                self.touched = true;
+                self.is_modified = true;
                 let mut effects = files.finish(|name, size| match written {
-                    true => Ok(words::uploaded(&path, size)),
-                    false => Err(words::not_uploaded(name, FileError::Disk)),
+                    true => Ok(strings::uploaded(&path, size)),
+                    false => Err(strings::not_uploaded(name, FileError::Disk)),
                 });
                 effects.extend(files.refresh());
                 effects
             }
             FilesUpdate::Uploaded { .. } => Vec::new(),
             FilesUpdate::DownloadFailed { path, error } => {
-                files.outcomes = vec![Err(words::not_downloaded(&path, error))];
+                files.outcomes = vec![Err(strings::not_downloaded(&path, error))];
                 files.refresh().into_iter().collect()
             }
         }
@@ -247,7 +247,7 @@ mod tests {
         receive(&mut state, FilesUpdate::Uploaded { path: "c".into(), written: false });
         let outcomes: Vec<bool> = state.files.outcomes.iter().map(Result::is_ok).collect();
         assert_eq!(outcomes, [true, true, false]);
-        assert!(state.touched && !state.files.is_busy());
+        assert!(state.is_modified && !state.files.is_busy());
     }
 
     #[test]

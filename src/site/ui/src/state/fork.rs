@@ -1,4 +1,4 @@
-//! The notice that offers to return from a new branch, until returning would undo steps.
+//! The notice that offers to return from a new branch to the original run. It is removed once returning would lose steps.
 
 use super::{State, notices::PageNotice};
 
@@ -7,24 +7,24 @@ use super::{State, notices::PageNotice};
 pub(super) struct Fork {
     /// The open step as of the last action outside the history.
     step: usize,
-    left_step: usize,
+    original_step: usize,
 }
 
 impl State {
     /// Shows `notice`, which offers to return from the new branch.
     pub(super) fn announce_fork(&mut self, notice: PageNotice) {
-        self.fork.left_step = self.fork.step;
-        self.notices.tell(notice);
+        self.fork.original_step = self.fork.step;
+        self.notices.show(notice);
     }
 
     /// Removes that notice once the learner is further in the branch than in the run they left, which stays in the list of runs.
-    pub(super) fn watch_fork(&mut self) {
-        if self.line.visit.is_some() {
+    pub(super) fn expire_fork_notice(&mut self) {
+        if self.timeline.rewind.is_some() {
             return;
         }
         self.fork.step = self.step();
-        if self.fork.step > self.fork.left_step {
-            self.notices.dismiss(&PageNotice::SecondRun);
+        if self.fork.step > self.fork.original_step {
+            self.notices.dismiss(&PageNotice::Branched);
         }
     }
 }

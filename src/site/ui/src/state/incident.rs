@@ -10,9 +10,9 @@ use crate::{
 pub const PICKER: &str = "cause-picker";
 pub const PICKER_BUTTON: &str = "state-cause";
 /// After this many wrong statements, the solution is shown.
-const ATTEMPTS: usize = 3;
+const MAX_ATTEMPTS: usize = 3;
 
-/// What the learner does with the statement.
+/// A user action on the statement of the cause.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum IncidentAction {
     /// Opens or closes the picker.
@@ -23,7 +23,7 @@ pub enum IncidentAction {
     Fault(String),
 }
 
-/// The page's state of an incident. It lasts as long as the lab.
+/// The UI state of an incident. It lasts as long as the lab.
 #[derive(Clone, Debug, Default)]
 pub struct IncidentState {
     /// The symptoms.
@@ -49,13 +49,13 @@ impl IncidentState {
 
 impl State {
     /// Whether the open challenge is an incident that asks for its cause.
-    pub fn asks_cause(&self) -> bool {
+    pub fn requires_cause(&self) -> bool {
         self.staging.workspace.as_ref().is_some_and(|workspace| workspace.components.is_some())
     }
 
     /// Whether that incident is in progress, and so has no diagram and no rewind.
-    pub fn is_on_call(&self) -> bool {
-        self.asks_cause() && !self.challenge.variant.as_ref().is_some_and(|variant| variant.is_solved)
+    pub fn is_incident_open(&self) -> bool {
+        self.requires_cause() && !self.challenge.variant.as_ref().is_some_and(|variant| variant.is_solved)
     }
 
     /// The debrief, while it replaces the workspace.
@@ -63,13 +63,13 @@ impl State {
         self.challenge.incident.debrief.as_deref().filter(|_| self.challenge.incident.is_debrief_shown)
     }
 
-    /// Everything that a statement can name.
+    /// The components that a statement can name.
     pub fn offered_components(&self) -> Vec<String> {
         let components = self.staging.workspace.as_ref().and_then(|workspace| workspace.components.as_ref());
         let (Some(components), Some(brief), Some(number)) = (components, self.brief(), self.challenge.number()) else {
             return Vec::new();
         };
-        let (brokers, controllers) = (self.picture.brokers.iter(), self.picture.controllers.iter());
+        let (brokers, controllers) = (self.snapshot.brokers.iter(), self.snapshot.controllers.iter());
         let all = components.all(brokers.map(|card| card.id), controllers.map(|card| card.id));
         all.iter().map(|name| brief.fill(name, number)).collect()
     }
@@ -85,12 +85,12 @@ impl State {
         self.statements().len()
     }
 
-    /// How many more may be wrong.
+    /// The number of wrong statements left until the solution is shown.
     pub fn attempts_left(&self) -> usize {
-        ATTEMPTS.saturating_sub(self.attempts_used() - usize::from(self.is_cause_stated()))
+        MAX_ATTEMPTS.saturating_sub(self.attempts_used() - usize::from(self.is_cause_stated()))
     }
 
-    /// Whether one of them was correct.
+    /// Whether a checked statement was correct.
     pub fn is_cause_stated(&self) -> bool {
         self.statements().iter().any(|statement| self.challenge.incident.accepted.contains(statement))
     }
@@ -124,7 +124,7 @@ impl State {
             return Vec::new();
         };
         progress.statements.entry(number).or_default().push(statement);
-        if self.attempts_left() == 0 { self.show_solution() } else { vec![Effect::KeepProgress] }
+        if self.attempts_left() == 0 { self.show_solution() } else { vec![Effect::SaveProgress] }
     }
 
     pub(super) fn incident_action(&mut self, action: IncidentAction) -> Vec<Effect> {

@@ -17,7 +17,7 @@ pub enum Pane {
 
 impl Pane {
     /// Its name in HTML attributes.
-    pub fn word(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         match self {
             Self::Lesson => "lesson",
             Self::Cluster => "cluster",
@@ -76,11 +76,12 @@ pub struct Layout {
     pub current: Pane,
     /// The maximized pane.
     #[serde(skip)]
-    pub full: Option<Pane>,
+    pub maximized: Option<Pane>,
     /// The cluster is shown as tables.
     pub tables: bool,
     /// The detailed cluster view is shown instead of the diagram.
-    pub everything: bool,
+    #[serde(rename = "everything")]
+    pub detailed: bool,
     /// Internal topics are shown.
     pub internal: bool,
     /// The timeline is shown.
@@ -91,10 +92,10 @@ pub struct Layout {
     pub second_terminal: bool,
     /// The event log is open.
     #[serde(skip)]
-    pub events: bool,
+    pub event_log: bool,
     /// The timeline is expanded.
     #[serde(skip)]
-    pub runs: bool,
+    pub timeline_expanded: bool,
 }
 
 impl Default for Layout {
@@ -103,15 +104,15 @@ impl Default for Layout {
             lesson: 29,
             terminals: 31,
             current: Pane::Lesson,
-            full: None,
+            maximized: None,
             tables: false,
-            everything: false,
+            detailed: false,
             internal: false,
             timeline: false,
             legend: false,
             second_terminal: false,
-            events: false,
-            runs: false,
+            event_log: false,
+            timeline_expanded: false,
         }
     }
 }
@@ -136,7 +137,8 @@ impl Layout {
     pub fn toggle(&mut self, part: Part) {
         match part {
             Part::Timeline => {
-                (self.timeline, self.runs, self.events) = (!(self.timeline || self.runs || self.events), false, false)
+                (self.timeline, self.timeline_expanded, self.event_log) =
+                    (!(self.timeline || self.timeline_expanded || self.event_log), false, false)
             }
             Part::Legend => self.legend = !self.legend,
             Part::SecondTerminal => self.second_terminal = !self.second_terminal,
@@ -146,7 +148,7 @@ impl Layout {
     /// Resizes a pane, in percent.
     pub fn resize(&mut self, separator: Separator, percent: u32) {
         let (min, max) = separator.bounds();
-        // The default value means that no size was chosen, which would hand the pane back to the step.
+        // The default value means that no size was chosen, which would let the step size the pane again.
         let percent = percent.clamp(min, max) - u32::from(percent == Layout::default().percent(separator));
         match separator {
             Separator::Lesson => self.lesson = percent,
@@ -160,7 +162,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_resize_is_a_choice() {
+    fn resizing_to_the_default_size_still_counts_as_a_chosen_size() {
         let mut layout = Layout::default();
         layout.resize(Separator::Lesson, layout.percent(Separator::Lesson));
         assert_eq!(layout.chosen_percent(Separator::Lesson), Some(28));
@@ -172,7 +174,7 @@ mod tests {
         assert_eq!((layout.percent(Separator::Lesson), layout.percent(Separator::Terminals)), (60, 31));
         layout.resize(Separator::Terminals, 1);
         assert_eq!(layout.percent(Separator::Terminals), 12);
-        let kept: Layout = serde_json::from_str(&serde_json::to_string(&layout).unwrap()).unwrap();
-        assert_eq!(kept, layout);
+        let restored: Layout = serde_json::from_str(&serde_json::to_string(&layout).unwrap()).unwrap();
+        assert_eq!(restored, layout);
     }
 }

@@ -18,8 +18,8 @@ const MAX_EVENTS: usize = 300;
 #[derive(Clone, Debug, Default)]
 pub struct LiveModel {
     /// The latest view.
-    pub picture: ClusterSnapshot,
-    /// Oldest first.
+    pub snapshot: ClusterSnapshot,
+    /// The most recent events, oldest first.
     pub events: Vec<LiveEvent>,
     /// The armed request faults.
     pub faults: Vec<ArmedFault>,
@@ -35,7 +35,7 @@ pub struct LiveModel {
     pub open_lane: Option<String>,
     /// The topic that the user chose, or else the first one that had a client.
     pub chosen_topic: Option<String>,
-    /// The same for its groups.
+    /// The group that the user chose, or else the topic's first group that had members.
     pub chosen_group: Option<String>,
     /// The problems on the page that the server can explain.
     pub explained: Explained,
@@ -71,22 +71,22 @@ impl LiveModel {
             let LiveModel { chosen_topic, chosen_group, symptoms, .. } = std::mem::take(self);
             *self = LiveModel { server: state.server, chosen_topic, chosen_group, symptoms, ..LiveModel::default() };
         }
-        self.picture.renew(state.diagram);
-        crate::text::learn_nodes(&self.picture);
+        self.snapshot.update(state.diagram);
+        crate::text::set_node_roles(&self.snapshot);
         self.events.extend(state.events);
         self.events.drain(..self.events.len().saturating_sub(MAX_EVENTS));
         (self.faults, self.has_faults, self.is_disconnected) = (state.faults, state.has_faults, false);
         let known = state.explanations.iter().filter(|(_, why)| why.is_some());
-        self.explained.renew(known.map(|(symptom, _)| symptom.clone()).collect());
-        if let Some(Inspected::Why(asked, answer @ None)) = &mut self.inspected
-            && let Some((_, why)) = state.explanations.into_iter().find(|(symptom, _)| symptom == asked)
+        self.explained.update(known.map(|(symptom, _)| symptom.clone()).collect());
+        if let Some(Inspected::Why(inspected, answer @ None)) = &mut self.inspected
+            && let Some((_, why)) = state.explanations.into_iter().find(|(symptom, _)| symptom == inspected)
         {
-            *answer = Some(Shared::new(Answer { causes: why.unwrap_or_default().chain, instead: None }));
+            *answer = Some(Shared::new(Answer { causes: why.unwrap_or_default().chain, fix: None }));
         }
-        let mut names = self.picture.topics.iter().map(|topic| &topic.name);
+        let mut names = self.snapshot.topics.iter().map(|topic| &topic.name);
         if names.clone().all(|name| Some(name) != self.chosen_topic.as_ref()) {
             let has_client =
-                |name: &&String| self.picture.clients.iter().any(|it| it.writes.contains(name) || reads(it, name));
+                |name: &&String| self.snapshot.clients.iter().any(|it| it.writes.contains(name) || reads(it, name));
             self.chosen_topic = names.find(has_client).cloned();
         }
         // A group that joins later does not take the diagram over.
@@ -99,10 +99,10 @@ impl LiveModel {
     pub fn apply(&mut self, action: Action) -> Option<LiveFault> {
         match action {
             Action::Lab(input) => return Some(LiveFault::Input(input)),
-            Action::Inspect(what) => self.inspected = what,
+            Action::Inspect(subject) => self.inspected = subject,
             Action::OpenLane(lane) => self.open_lane = lane,
-            Action::Offer(OfferAction::Add(symptom)) => self.symptoms.push(symptom),
-            Action::Offer(OfferAction::Remove(symptom)) => {
+            Action::WhyOffer(OfferAction::Add(symptom)) => self.symptoms.push(symptom),
+            Action::WhyOffer(OfferAction::Remove(symptom)) => {
                 self.symptoms.remove(self.symptoms.iter().position(|shown| *shown == symptom)?);
             }
             _ => {}
@@ -110,18 +110,18 @@ impl LiveModel {
         None
     }
 
-    /// Whether no client has left a trace, and no fault has been injected.
+    /// Whether there are no clients, groups or records, and no fault has been injected.
     pub fn is_unused(&self) -> bool {
-        let mut replicas = self.picture.brokers.iter().flat_map(|broker| &broker.replicas);
+        let mut replicas = self.snapshot.brokers.iter().flat_map(|broker| &broker.replicas);
         let has_records =
-            replicas.any(|log| log.log_end_offset > 0 && self.picture.topics.iter().any(|it| it.name == log.topic));
+            replicas.any(|log| log.log_end_offset > 0 && self.snapshot.topics.iter().any(|it| it.name == log.topic));
         let had_faults = self.has_faults || self.events.iter().any(|event| event.tone == Tone::Fault);
-        !has_records && !had_faults && self.picture.clients.is_empty() && self.picture.groups.is_empty()
+        !has_records && !had_faults && self.snapshot.clients.is_empty() && self.snapshot.groups.is_empty()
     }
 
     /// The topic that is drawn.
     pub fn topic(&self) -> Option<&TopicRow> {
-        let topics = &self.picture.topics;
+        let topics = &self.snapshot.topics;
         topics.iter().find(|topic| Some(&topic.name) == self.chosen_topic.as_ref()).or(topics.first())
     }
 
@@ -130,9 +130,9 @@ impl LiveModel {
         let Some(topic) = self.topic().map(|topic| &topic.name) else { return Vec::new() };
         let consumes = |group: &&GroupRow| {
             group.committed.iter().any(|(name, ..)| name == topic)
-                || self.picture.clients.iter().any(|it| it.group.as_ref() == Some(&group.id) && reads(it, topic))
+                || self.snapshot.clients.iter().any(|it| it.group.as_ref() == Some(&group.id) && reads(it, topic))
         };
-        self.picture.groups.iter().map(|group| &**group).filter(consumes).collect()
+        self.snapshot.groups.iter().map(|group| &**group).filter(consumes).collect()
     }
 
     /// The group that is drawn.

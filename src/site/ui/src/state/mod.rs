@@ -15,7 +15,9 @@ pub mod layout;
 pub mod live;
 pub mod new_cluster;
 pub mod notices;
+pub mod open_step;
 mod outdated;
+mod pacing;
 pub mod prediction;
 pub mod progress;
 pub mod results;
@@ -33,17 +35,15 @@ mod temporary_progress;
 pub mod terminal;
 mod time;
 pub mod timeline;
-pub mod turn;
 mod typing;
 mod variant;
-mod watch;
 pub mod what_if;
 mod why;
 pub mod why_offers;
 pub mod xray;
 
 pub use self::{
-    apply::STAGE,
+    apply::DIAGRAM_ID,
     steps::DOCK_BUTTON,
     typing::{input_id, terminal_id},
     why::Answer,
@@ -59,7 +59,7 @@ use self::{
 };
 use crate::{
     host::WindowRequest,
-    model::{steps::StepRow, vocabulary::Vocabulary},
+    model::{steps::LessonSteps, vocabulary::Vocabulary},
     protocol::{CommandName, GoalRow, PauseReason, SavedLab},
     shared::Shared,
 };
@@ -84,9 +84,9 @@ pub enum Engine {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Crash {
     /// The crash message.
-    pub words: String,
+    pub message: String,
     /// The journal up to the crash. If the last engine never opened a lab, this is from an earlier crash.
-    pub run: Option<String>,
+    pub journal: Option<String>,
 }
 
 /// The playback state.
@@ -97,15 +97,15 @@ pub struct Clock {
     /// The playback speed, in thousandths of real time.
     pub speed: u32,
     /// Set if playback is on but paused automatically for the learner.
-    pub waits: Option<PauseReason>,
+    pub pause_reason: Option<PauseReason>,
     /// Whether time is briefly slowed down to show an event.
-    pub watches: bool,
+    pub is_slowed: bool,
 }
 
 impl Clock {
     /// Whether time is advancing.
-    pub fn runs(&self) -> bool {
-        self.playing && self.waits.is_none()
+    pub fn is_running(&self) -> bool {
+        self.playing && self.pause_reason.is_none()
     }
 }
 
@@ -125,7 +125,7 @@ pub enum Dialog {
     /// A tool's manual page.
     Tool,
     /// The confirmation for resetting the lab.
-    Again,
+    ConfirmReset,
     /// A link to the run.
     Share,
     /// Uploads and downloads.
@@ -163,15 +163,15 @@ pub struct State {
     /// The engine's status.
     pub engine: Engine,
     /// The progress of the replay that reopens a saved lab, in thousandths.
-    pub replayed: Option<u32>,
+    pub replay_progress: Option<u32>,
     /// The most recent crash, if any.
     pub crash: Shared<Crash>,
     /// The playback state.
     pub clock: Clock,
     /// Whether resetting the lab would lose work.
-    pub touched: bool,
+    pub is_modified: bool,
     /// The latest view of the lab.
-    pub picture: ClusterSnapshot,
+    pub snapshot: ClusterSnapshot,
     /// The lab's names, for word suggestions.
     pub vocabulary: Shared<Vocabulary>,
     /// The terminals.
@@ -181,24 +181,24 @@ pub struct State {
     /// The lesson's text; empty until it has loaded.
     pub blocks: Shared<Vec<Block>>,
     /// Whether the text failed to load.
-    pub has_no_text: bool,
+    pub text_failed: bool,
     /// The lesson's text, split into steps.
-    pub steps: Shared<StepRow>,
+    pub steps: Shared<LessonSteps>,
     /// The lesson's actors, and what its steps draw.
     pub staging: Shared<Staging>,
     /// The page's own state of the open step.
-    pub turn: turn::TurnState,
+    pub step_state: open_step::StepState,
     attempts: attempts::Attempts,
     /// Whether all steps are shown for reading.
     pub all_steps: bool,
     /// Whether the learner has opened the experiment that follows the last step, and has not finished it.
     is_experimenting: bool,
     /// The steps that can no longer be completed, with the reasons.
-    pub missed: Vec<(u32, String)>,
+    pub missed_steps: Vec<(u32, String)>,
     /// The goals of the lesson.
     pub goals: Shared<Vec<GoalRow>>,
     /// The lesson's feedback on anticipated mistakes, oldest first.
-    pub said: Vec<String>,
+    pub feedback: Vec<String>,
     /// The active notices.
     pub notices: Notices,
     /// The saved labs, as last listed.
@@ -220,7 +220,7 @@ pub struct State {
     /// The open dialog.
     pub dialog: Option<Dialog>,
     /// The open command trace.
-    pub looked: Shared<OpenXray>,
+    pub xray: Shared<OpenXray>,
     /// The typed commands as a script.
     pub script: Shared<Script>,
     /// The open manual page.
@@ -228,9 +228,9 @@ pub struct State {
     /// The available commands; empty until the engine has sent them.
     pub commands: Shared<Vec<CommandName>>,
     /// Whether letter keys act as page shortcuts. This ends when a terminal is used.
-    pub page_keys: bool,
+    pub shortcut_mode: bool,
     /// The learner has opened a step while the cluster was starting.
-    has_gone_on: bool,
+    advanced_during_startup: bool,
     /// The engine's verdict on the open step.
     pub status: Shared<ottla_view::LessonStatus>,
     /// A step that the learner opened, until the engine confirms it.
@@ -242,9 +242,9 @@ pub struct State {
     /// A manual page has been requested and has not arrived yet.
     awaits_manual: bool,
     /// When the lab started, and when the learner last acted.
-    moments: watch::Moments,
+    event_times: pacing::EventTimes,
     /// The timeline and the displayed position on it.
-    pub line: timeline::Timeline,
+    pub timeline: timeline::Timeline,
     /// The step in the run that the open one branched from.
     fork: fork::Fork,
     /// The problems on the page, and which of them can be explained.
@@ -252,13 +252,13 @@ pub struct State {
     /// The what-if run shown beside this one.
     pub what_if: what_if::WhatIf,
     /// The progress shown for the history or for a shared run.
-    trail: temporary_progress::TemporaryProgress,
+    temporary_progress: temporary_progress::TemporaryProgress,
     /// The open prediction about what happens next.
-    pub asked: Option<prediction::OpenPrediction>,
+    pub prediction: Option<prediction::OpenPrediction>,
     /// The link being created.
-    pub sharing: Shared<share::LinkDraft>,
+    pub link_draft: Shared<share::LinkDraft>,
     /// The shared run opened from a link.
-    pub linked: share::SharedRunState,
+    pub shared_run: share::SharedRunState,
     /// The Files dialog.
     pub files: Shared<files::FilesState>,
     /// The open challenge.
@@ -279,25 +279,25 @@ impl State {
         Self {
             lesson,
             engine: Engine::Starting,
-            replayed: None,
+            replay_progress: None,
             crash: Shared::default(),
-            clock: Clock { playing: true, speed: 1_000, waits: None, watches: false },
-            touched: false,
-            picture: ClusterSnapshot::default(),
+            clock: Clock { playing: true, speed: 1_000, pause_reason: None, is_slowed: false },
+            is_modified: false,
+            snapshot: ClusterSnapshot::default(),
             vocabulary: Shared::default(),
             terminals: Terminals::new(saved.history),
             events: Shared::default(),
             blocks: Shared::default(),
-            has_no_text: false,
+            text_failed: false,
             steps: Shared::default(),
             staging: Shared::default(),
-            turn: turn::TurnState::default(),
+            step_state: open_step::StepState::default(),
             attempts: attempts::Attempts::default(),
             all_steps: false,
             is_experimenting: false,
-            missed: Vec::new(),
+            missed_steps: Vec::new(),
             goals: Shared::default(),
-            said: Vec::new(),
+            feedback: Vec::new(),
             notices: Notices::default(),
             labs: Shared::default(),
             console: console::ConsoleState::default(),
@@ -308,26 +308,26 @@ impl State {
             inspected: None,
             open_lane: None,
             dialog: None,
-            looked: Shared::default(),
+            xray: Shared::default(),
             script: Shared::default(),
             manual: Shared::default(),
             commands: Shared::default(),
-            page_keys: false,
-            has_gone_on: false,
+            shortcut_mode: false,
+            advanced_during_startup: false,
             status: Shared::default(),
             requested_step: None,
             is_leaving: false,
             is_outdated: false,
             awaits_manual: false,
-            moments: watch::Moments::default(),
-            line: timeline::Timeline::default(),
+            event_times: pacing::EventTimes::default(),
+            timeline: timeline::Timeline::default(),
             fork: fork::Fork::default(),
             why_offers: why_offers::WhyOffers::default(),
             what_if: what_if::WhatIf::default(),
-            trail: temporary_progress::TemporaryProgress::default(),
-            asked: None,
-            sharing: Shared::default(),
-            linked: share::SharedRunState::default(),
+            temporary_progress: temporary_progress::TemporaryProgress::default(),
+            prediction: None,
+            link_draft: Shared::default(),
+            shared_run: share::SharedRunState::default(),
             files: Shared::default(),
             challenge: challenge::ChallengeState::default(),
             is_concealed: false,
@@ -339,7 +339,7 @@ impl State {
 }
 
 /// Whether a line is a shell command. Until the commands are known, every line counts as one.
-fn runs(commands: &[CommandName], line: &str) -> bool {
+fn is_shell_command(commands: &[CommandName], line: &str) -> bool {
     commands.is_empty() || is_command(line, |word| commands.iter().any(|command| command.name == word))
 }
 
@@ -364,11 +364,11 @@ pub enum Effect {
     /// Sends a request to the engine.
     Engine(crate::protocol::WorkerRequest),
     /// Saves the layout.
-    KeepLayout,
+    SaveLayout,
     /// Saves and applies the settings.
-    KeepSettings,
+    SaveSettings,
     /// Saves the progress.
-    KeepProgress,
+    SaveProgress,
     /// Adds the saved progress to the one in memory.
     MergeProgress,
     /// Downloads the progress as a file.
@@ -376,7 +376,7 @@ pub enum Effect {
     /// Adds the progress in a file's contents.
     ImportProgress(String),
     /// Saves the command history.
-    KeepHistory,
+    SaveHistory,
     /// Downloads a file.
     Download {
         /// Its name.
@@ -385,9 +385,9 @@ pub enum Effect {
         text: String,
     },
     /// Sets the URL fragment.
-    Address(String),
+    SetFragment(String),
     /// Puts this variant into the URL fragment, if that names this challenge.
-    VariantAddress(String, u32),
+    SetVariantFragment(String, u32),
     /// Sets this attribute of the root element to an acknowledgement's number, after rendering.
     Acknowledge(&'static str, u32),
     /// Focuses the element with this id.
@@ -395,5 +395,5 @@ pub enum Effect {
     /// Focuses a terminal.
     FocusTerminal(usize),
     /// Returns the focus to where it was in the lesson before a terminal took it.
-    FocusBack,
+    FocusLesson,
 }

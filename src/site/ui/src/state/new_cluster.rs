@@ -1,4 +1,4 @@
-//! Submits the New cluster form. The engine checks settings and racks before the current lab is given up.
+//! Submits the New cluster form. The engine checks settings and racks before the current lab is replaced.
 
 use super::{Effect, State, apply::engine};
 use crate::protocol::{ClusterSpec, SessionRequest};
@@ -42,7 +42,7 @@ impl State {
     pub(super) fn create_cluster(&mut self, spec: ClusterSpec) -> Vec<Effect> {
         self.new_cluster = NewCluster::default();
         self.starts.is_custom = true;
-        self.wake();
+        self.leave_stopped_state();
         self.terminals.close();
         vec![engine(SessionRequest::Make(spec))]
     }
@@ -65,7 +65,7 @@ mod tests {
         assert_eq!(state.cluster_checked(Vec::new()), [engine(SessionRequest::Make(spec.clone()))]);
         assert!(!state.terminals.is_open() && state.new_cluster.problems.is_empty());
         state.submit_cluster(spec);
-        state.leave();
+        state.leave_lab();
         assert_eq!(state.cluster_checked(Vec::new()), []);
     }
 }

@@ -10,18 +10,18 @@ pub enum PageNotice {
     /// A notice from the engine.
     Engine(Notice),
     /// Another tab took over the saved lab.
-    TakenAway,
+    TakenOver,
     /// The engine crashed and was restarted.
-    Died {
+    Crashed {
         /// The crash message.
-        words: String,
+        message: String,
         /// Whether the journal up to the crash is available.
-        has_run: bool,
+        has_journal: bool,
     },
     /// The URL names an unknown lesson.
-    NoLesson(String),
+    UnknownLesson(String),
     /// The URL names a variant that does not exist.
-    NoVariant,
+    UnknownVariant,
     /// The chosen file is not an Ottla progress file.
     NotImported,
     /// The lesson's cluster restarted from its stored disks, and only the whole lesson can be restarted.
@@ -31,13 +31,13 @@ pub enum PageNotice {
     /// The lab was saved with another revision of its lesson.
     OutdatedLab,
     /// The browser will delete the site's data after seven days without a visit.
-    ForgetsSoon,
+    StorageExpires,
     /// A newer build of the site is ready.
-    Newer,
+    UpdateReady,
     /// An input in the history started a new run.
-    SecondRun,
+    Branched,
     /// The learner is continuing a shared run.
-    Theirs,
+    SharedRun,
 }
 
 /// What a notice is about. It is removed when that ends.
@@ -54,11 +54,11 @@ pub enum Scope {
 impl PageNotice {
     fn scope(&self) -> Scope {
         match self {
-            Self::SecondRun
+            Self::Branched
             | Self::RecoveredLesson(_)
             | Self::StoppedPrograms(_)
             | Self::Engine(Notice::Recovered { .. } | Notice::OtherVersion(_) | Notice::Astray) => Scope::Run,
-            Self::Theirs
+            Self::SharedRun
             | Self::OutdatedLab
             | Self::Engine(
                 Notice::RecordedRun
@@ -68,13 +68,13 @@ impl PageNotice {
                 | Notice::NotExported(_),
             ) => Scope::Lab,
             // A crash and an unknown lesson are reported before the lab that replaces them opens.
-            Self::Died { .. }
-            | Self::NoLesson(_)
-            | Self::NoVariant
-            | Self::TakenAway
+            Self::Crashed { .. }
+            | Self::UnknownLesson(_)
+            | Self::UnknownVariant
+            | Self::TakenOver
             | Self::NotImported
-            | Self::ForgetsSoon
-            | Self::Newer
+            | Self::StorageExpires
+            | Self::UpdateReady
             | Self::Engine(Notice::MemoryOnly(_) | Notice::StorageFull | Notice::KeepsAgain | Notice::SecondTab) => {
                 Scope::Page
             }
@@ -82,8 +82,8 @@ impl PageNotice {
     }
 
     /// Whether two notices are of the same kind, so that one replaces the other.
-    fn is_like(&self, other: &Self) -> bool {
-        let storage = |page_notice: &Self| matches!(page_notice, Self::Engine(Notice::SecondTab) | Self::TakenAway);
+    fn is_same_kind(&self, other: &Self) -> bool {
+        let storage = |page_notice: &Self| matches!(page_notice, Self::Engine(Notice::SecondTab) | Self::TakenOver);
         std::mem::discriminant(self) == std::mem::discriminant(other)
             && match (self, other) {
                 (Self::Engine(one), Self::Engine(two)) => std::mem::discriminant(one) == std::mem::discriminant(two),
@@ -99,8 +99,8 @@ pub struct Notices(Vec<PageNotice>);
 
 impl Notices {
     /// Adds a notice, replacing any of the same kind.
-    pub fn tell(&mut self, page_notice: PageNotice) {
-        self.0.retain(|other| !other.is_like(&page_notice));
+    pub fn show(&mut self, page_notice: PageNotice) {
+        self.0.retain(|other| !other.is_same_kind(&page_notice));
         self.0.push(page_notice);
     }
 
@@ -110,26 +110,26 @@ impl Notices {
     }
 
     /// Removes any notice of the same kind.
-    pub fn dismiss_like(&mut self, page_notice: &PageNotice) {
-        self.0.retain(|other| !other.is_like(page_notice));
+    pub fn dismiss_kind(&mut self, page_notice: &PageNotice) {
+        self.0.retain(|other| !other.is_same_kind(page_notice));
     }
 
     /// Removes the notices about a run or a lab that has ended.
-    pub fn end(&mut self, scope: Scope) {
+    pub fn end_scope(&mut self, scope: Scope) {
         self.0.retain(|page_notice| page_notice.scope() != scope);
     }
 
     /// Removes the notices about another tab owning the storage.
-    pub fn owned_now(&mut self) {
-        self.0.retain(|page_notice| !page_notice.is_like(&PageNotice::TakenAway));
+    pub fn dismiss_ownership_notices(&mut self) {
+        self.0.retain(|page_notice| !page_notice.is_same_kind(&PageNotice::TakenOver));
     }
 
     /// Removes the notices about storage being full or unavailable.
-    pub fn keeps_again(&mut self) {
-        let refused = |page_notice: &PageNotice| {
+    pub fn dismiss_storage_errors(&mut self) {
+        let is_storage_error = |page_notice: &PageNotice| {
             matches!(page_notice, PageNotice::Engine(Notice::MemoryOnly(_) | Notice::StorageFull))
         };
-        self.0.retain(|page_notice| !refused(page_notice));
+        self.0.retain(|page_notice| !is_storage_error(page_notice));
     }
 
     /// The notices.
@@ -143,17 +143,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_of_a_kind() {
+    fn a_notice_replaces_one_of_the_same_kind() {
         let mut notices = Notices::default();
-        notices.tell(PageNotice::Engine(Notice::SecondTab));
-        notices.tell(PageNotice::Engine(Notice::StorageFull));
-        notices.tell(PageNotice::TakenAway);
-        assert_eq!(notices.all(), [PageNotice::Engine(Notice::StorageFull), PageNotice::TakenAway]);
-        let died = |words: &str, has_run| PageNotice::Died { words: words.into(), has_run };
-        notices.tell(died("a", true));
-        notices.tell(died("b", false));
-        notices.owned_now();
-        assert_eq!(notices.all(), [PageNotice::Engine(Notice::StorageFull), died("b", false)]);
+        notices.show(PageNotice::Engine(Notice::SecondTab));
+        notices.show(PageNotice::Engine(Notice::StorageFull));
+        notices.show(PageNotice::TakenOver);
+        assert_eq!(notices.all(), [PageNotice::Engine(Notice::StorageFull), PageNotice::TakenOver]);
+        let crashed = |message: &str, has_journal| PageNotice::Crashed { message: message.into(), has_journal };
+        notices.show(crashed("a", true));
+        notices.show(crashed("b", false));
+        notices.dismiss_ownership_notices();
+        assert_eq!(notices.all(), [PageNotice::Engine(Notice::StorageFull), crashed("b", false)]);
         notices.dismiss(&PageNotice::Engine(Notice::StorageFull));
         assert_eq!(notices.all().len(), 1);
     }

@@ -4,7 +4,7 @@
 use super::{Effect, State, action::Action, challenge::ChallengeAction, notices::PageNotice};
 
 impl State {
-    /// The engine has opened such a lab.
+    /// Resets the step and offers the new version after an outdated lab has opened.
     pub(super) fn handle_outdated_lab(&mut self) -> Vec<Effect> {
         if self.is_leaving {
             return Vec::new();
@@ -14,14 +14,14 @@ impl State {
             (progress.step, progress.tasks) = Default::default();
         }
         self.offer_new_version();
-        vec![Effect::KeepProgress]
+        vec![Effect::SaveProgress]
     }
 
     /// Repeats the offer in place of an action that needs the lesson's verdict. Returns whether it did.
     pub(super) fn refuse_if_outdated(&mut self, action: &Action) -> bool {
         let needs_verdict = matches!(
             action,
-            Action::Step(_) | Action::TryAgain | Action::GoBackTo(_) | Action::Challenge(ChallengeAction::Check)
+            Action::Step(_) | Action::RestartStep | Action::GoBackTo(_) | Action::Challenge(ChallengeAction::Check)
         );
         if self.is_outdated && needs_verdict {
             self.offer_new_version();
@@ -29,14 +29,14 @@ impl State {
         self.is_outdated && needs_verdict
     }
 
-    /// Another lab replaces the open one.
+    /// Leaves reading mode when another lab replaces the outdated one.
     pub(super) fn leave_outdated_lab(&mut self) {
         self.all_steps &= !std::mem::take(&mut self.is_outdated);
     }
 
     fn offer_new_version(&mut self) {
         self.all_steps = true;
-        self.notices.tell(PageNotice::OutdatedLab);
+        self.notices.show(PageNotice::OutdatedLab);
     }
 }
 

@@ -48,7 +48,7 @@ pub struct LessonProgress {
     /// The variant that was open last.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub variant: Option<u32>,
-    /// What was revealed, by variant.
+    /// The hints and solutions shown, by variant.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub help: BTreeMap<u32, Help>,
     /// The variants of an incident that were fixed with harm.
@@ -75,7 +75,7 @@ pub enum CompletionStatus {
     /// Not started.
     New,
     /// In progress.
-    Begun,
+    Started,
     /// Completed.
     Done,
 }
@@ -87,46 +87,46 @@ impl Progress {
     }
 
     /// A lesson's status.
-    pub fn standing(&self, lesson: &str) -> CompletionStatus {
+    pub fn status(&self, lesson: &str) -> CompletionStatus {
         match self.lessons.get(lesson) {
             Some(progress) if progress.done => CompletionStatus::Done,
             Some(progress) if progress.reached > 0 || progress.step > 0 || !progress.answers.is_empty() => {
-                CompletionStatus::Begun
+                CompletionStatus::Started
             }
-            Some(progress) if progress.variant.is_some() || progress.result.is_some() => CompletionStatus::Begun,
+            Some(progress) if progress.variant.is_some() || progress.result.is_some() => CompletionStatus::Started,
             _ => CompletionStatus::New,
         }
     }
 
     /// Records the current goals, and returns whether more are met than ever before.
-    pub fn goals(&mut self, lesson: &str, goals: &[GoalRow]) -> bool {
+    pub fn record_goals(&mut self, lesson: &str, goals: &[GoalRow]) -> bool {
         let reached = goals.iter().filter(|goal| goal.done).count();
         let reached = u32::try_from(reached).unwrap_or(u32::MAX);
-        let news = reached > self.lessons.get(lesson).map_or(0, |progress| progress.reached);
-        if news {
+        let has_increased = reached > self.lessons.get(lesson).map_or(0, |progress| progress.reached);
+        if has_increased {
             self.lesson_mut(lesson).reached = reached;
         }
-        news
+        has_increased
     }
 
     /// Counts how many of these lessons are completed.
-    pub fn done_of<'a>(&self, lessons: impl Iterator<Item = &'a str>) -> usize {
-        lessons.filter(|lesson| self.standing(lesson) == CompletionStatus::Done).count()
+    pub fn count_completed<'a>(&self, lessons: impl Iterator<Item = &'a str>) -> usize {
+        lessons.filter(|lesson| self.status(lesson) == CompletionStatus::Done).count()
     }
 }
 
 impl State {
-    /// Continues with the outcome of [`Effect::MergeProgress`](super::Effect::MergeProgress).
+    /// Applies the result of [`Effect::MergeProgress`](super::Effect::MergeProgress).
     pub fn replace_progress(&mut self, merged: Option<Progress>) {
         if let Some(merged) = merged {
-            self.progress.renew(merged);
+            self.progress.update(merged);
         }
     }
 
-    /// Continues with the outcome of an import, which is `None` if the file has no progress.
+    /// Applies the result of an import, which is `None` if the file has no progress.
     pub fn finish_import(&mut self, merged: Option<Progress>) {
         if merged.is_none() {
-            self.notices.tell(PageNotice::NotImported);
+            self.notices.show(PageNotice::NotImported);
         }
         self.replace_progress(merged);
     }
@@ -144,28 +144,28 @@ mod tests {
     #[test]
     fn reached_goals_stay_counted() {
         let mut progress = Progress::default();
-        assert!(!progress.goals("a", &[goal(false)]) && progress.lessons.is_empty());
-        assert!(progress.goals("a", &[goal(true), goal(false)]));
-        assert!(!progress.goals("a", &[goal(false), goal(true)]));
-        assert_eq!(progress.standing("a"), CompletionStatus::Begun);
-        assert!(progress.goals("a", &[goal(true), goal(true)]));
-        assert!(!progress.goals("a", &[goal(false), goal(false)]));
+        assert!(!progress.record_goals("a", &[goal(false)]) && progress.lessons.is_empty());
+        assert!(progress.record_goals("a", &[goal(true), goal(false)]));
+        assert!(!progress.record_goals("a", &[goal(false), goal(true)]));
+        assert_eq!(progress.status("a"), CompletionStatus::Started);
+        assert!(progress.record_goals("a", &[goal(true), goal(true)]));
+        assert!(!progress.record_goals("a", &[goal(false), goal(false)]));
         assert_eq!(
-            (progress.lessons["a"].reached, progress.standing("a")),
-            (2, CompletionStatus::Begun),
+            (progress.lessons["a"].reached, progress.status("a")),
+            (2, CompletionStatus::Started),
             "steps remain"
         );
         progress.lesson_mut("a").done = true;
-        assert_eq!((progress.standing("a"), progress.standing("b")), (CompletionStatus::Done, CompletionStatus::New));
-        assert_eq!(progress.done_of(["a", "b"].into_iter()), 1);
+        assert_eq!((progress.status("a"), progress.status("b")), (CompletionStatus::Done, CompletionStatus::New));
+        assert_eq!(progress.count_completed(["a", "b"].into_iter()), 1);
     }
 
     #[test]
-    fn it_survives_being_written() {
+    fn progress_round_trips_through_json() {
         let mut progress = Progress::default();
         progress.lesson_mut("a").answers.insert(0, 2);
         let text = serde_json::to_string(&progress).unwrap();
         assert_eq!(serde_json::from_str::<Progress>(&text).unwrap(), progress);
-        assert_eq!(progress.standing("a"), CompletionStatus::Begun);
+        assert_eq!(progress.status("a"), CompletionStatus::Started);
     }
 }

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 /// A project has no variants, so its help is recorded under this one.
 const PROJECT_VARIANT: u32 = 1;
 
-/// What was revealed in one variant.
+/// The hints and solution shown in one variant.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Help {
@@ -61,14 +61,14 @@ impl LessonProgress {
 }
 
 impl State {
-    /// The open lesson's progress in the current run. Changes to it outlast a visit to the history.
+    /// The open lesson's progress in the current run. Changes to it survive a rewind.
     pub(super) fn lesson_progress_mut(&mut self) -> Option<&mut LessonProgress> {
         let lesson = self.lesson.as_ref()?;
-        Some(self.trail.theirs.as_mut().unwrap_or(&mut self.progress).make_mut().lesson_mut(lesson))
+        Some(self.temporary_progress.shared_run.as_mut().unwrap_or(&mut self.progress).make_mut().lesson_mut(lesson))
     }
 
     pub(super) fn lesson_progress(&self) -> Option<&LessonProgress> {
-        self.course_now().lessons.get(self.lesson.as_ref()?)
+        self.current_progress().lessons.get(self.lesson.as_ref()?)
     }
 
     pub(super) fn is_project(&self) -> bool {
@@ -83,7 +83,7 @@ impl State {
         self.lesson_progress().and_then(|progress| progress.help.get(&variant)).copied().unwrap_or_default()
     }
 
-    /// What was revealed in the open variant or project.
+    /// The hints and solution shown in the open variant or project.
     pub fn help(&self) -> Help {
         self.graded_variant().map(|variant| self.help_in(variant)).unwrap_or_default()
     }
@@ -104,7 +104,7 @@ impl State {
         self.record_outcome(false)
     }
 
-    /// The learner has finished the project's last step.
+    /// Records the result after the project's last step.
     pub(super) fn complete_project(&mut self) -> Vec<Effect> {
         let Some(progress) = self.lesson_progress_mut() else { return Vec::new() };
         // Progress without a result does not say whether the solution was shown.
@@ -118,14 +118,14 @@ impl State {
         self.record_outcome(true)
     }
 
-    /// How many of the requirements or goals are met, and their number. An incident adds its harm and its cause.
+    /// How many of the requirements or goals are met, and their number. An incident has two more: no harm, and the correct cause.
     pub fn score(&self) -> (usize, usize) {
-        let (met, of) = match (&self.challenge.report, self.brief()) {
+        let (met, total) = match (&self.challenge.report, self.brief()) {
             (Some(report), _) => (count_met(report), report.requirements.len()),
-            (None, Some(brief)) => (0, brief.requirements.len() + usize::from(self.asks_cause())),
+            (None, Some(brief)) => (0, brief.requirements.len() + usize::from(self.requires_cause())),
             (None, None) => (self.goals.iter().filter(|goal| goal.done).count(), self.goals.len()),
         };
-        (met + usize::from(self.is_cause_stated()), of + usize::from(self.asks_cause()))
+        (met + usize::from(self.is_cause_stated()), total + usize::from(self.requires_cause()))
     }
 
     /// Saves the result of an attempt, and reports it to the host unless the run is someone else's.
@@ -136,20 +136,20 @@ impl State {
         if let Some(progress) = self.lesson_progress_mut() {
             progress.record_result(result);
         }
-        if self.is_theirs() {
+        if self.is_shared_run() {
             return Vec::new();
         }
         // The progress page opens on the path of the last lesson.
-        self.course_mut().last = Some(lesson.clone());
-        let (met, of) = self.score();
-        let outcome = ChallengeOutcome { lesson, variant, result, met, of };
-        vec![Effect::KeepProgress, Effect::Host(WindowRequest::ReportChallenge(outcome))]
+        self.displayed_progress_mut().last = Some(lesson.clone());
+        let (met, total) = self.score();
+        let outcome = ChallengeOutcome { lesson, variant, result, met, of: total };
+        vec![Effect::SaveProgress, Effect::Host(WindowRequest::ReportChallenge(outcome))]
     }
 
     /// Stores the first answer to a prediction.
     pub(super) fn record_prediction(&mut self, lesson: &str, question: u32, answer: u32) {
         let is_correct = is_correct(&self.blocks, question, answer);
-        let progress = self.course_mut().lesson_mut(lesson);
+        let progress = self.displayed_progress_mut().lesson_mut(lesson);
         if !progress.answers.contains_key(&question) {
             progress.record_answer(question, is_correct);
             progress.answers.insert(question, answer);
@@ -166,7 +166,7 @@ impl State {
             }
         }
         progress.restarts = progress.restarts.saturating_add(1);
-        Some(Effect::KeepProgress)
+        Some(Effect::SaveProgress)
     }
 }
 

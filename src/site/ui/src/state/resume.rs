@@ -1,4 +1,4 @@
-//! Reopening a saved lab: the replay's progress, and what a recovery from disks has ended.
+//! Reopening a saved lab: the replay's progress, and the programs that a recovery from disks has ended.
 
 use super::{
     Effect, State,
@@ -11,10 +11,10 @@ use std::collections::BTreeMap;
 impl State {
     pub(super) fn resume_update(&mut self, update: ResumeUpdate) -> Vec<Effect> {
         match update {
-            ResumeUpdate::Replaying(thousandths) => self.replayed = Some(thousandths),
+            ResumeUpdate::Replaying(thousandths) => self.replay_progress = Some(thousandths),
             // The update is from a lab that the learner has left.
             _ if self.is_leaving => {}
-            ResumeUpdate::StoppedPrograms(commands) => self.notices.tell(PageNotice::StoppedPrograms(commands)),
+            ResumeUpdate::StoppedPrograms(commands) => self.notices.show(PageNotice::StoppedPrograms(commands)),
             ResumeUpdate::SavedCheck { report, is_stale } => self.challenge.restore(report, is_stale),
             _ => {}
         }
@@ -32,7 +32,7 @@ impl State {
             by_terminal.entry(terminal).or_default().push(command);
         }
         // The notice about the recovery says that the programs have stopped.
-        self.notices.end(Scope::Run);
+        self.notices.end_scope(Scope::Run);
         let run = |(terminal, lines): (u32, Vec<String>)| Action::Run {
             terminal: terminal as usize,
             command: lines.join("\n"),

@@ -48,7 +48,7 @@ pub fn view() -> LabView {
             arrives_us: 5_000_100,
         }],
         links: vec![LinkRow { from: 1, to: 3, cut: true, extra_ms: 0, lossy_percent: 0 }],
-        book: Some(book()),
+        book: Some(order_ledger()),
         search: Some(search()),
         ..LabView::default()
     }
@@ -80,10 +80,10 @@ fn group() -> GroupRow {
 }
 
 /// The sample view, split into its parts.
-pub fn picture() -> ClusterSnapshot {
-    let mut picture = ClusterSnapshot::default();
-    picture.renew(view().into());
-    picture
+pub fn snapshot() -> ClusterSnapshot {
+    let mut snapshot = ClusterSnapshot::default();
+    snapshot.update(view().into());
+    snapshot
 }
 
 fn broker(id: i32) -> BrokerCard {
@@ -142,7 +142,7 @@ fn topic(name: &str, internal: bool) -> TopicRow {
     TopicRow { name: name.into(), internal, partitions: vec![partition] }
 }
 
-fn book() -> OrderLedgerCard {
+fn order_ledger() -> OrderLedgerCard {
     OrderLedgerCard {
         pid: 50,
         port: 7000,

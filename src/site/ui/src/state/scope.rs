@@ -7,32 +7,32 @@ use super::{Dialog, State, notices::Scope};
 use crate::shared::Shared;
 
 impl State {
-    /// Another run of the same lab replaces the open one.
+    /// Resets the state of the open run, before another run replaces it.
     pub(super) fn clear_run_state(&mut self) {
         self.inspected = None;
         self.console.run_replaced();
-        (self.looked, self.script, self.sharing) = Default::default();
+        (self.xray, self.script, self.link_draft) = Default::default();
         self.dialog.take_if(|dialog| matches!(dialog, Dialog::Xray | Dialog::Script | Dialog::Share));
-        (self.asked, self.turn) = Default::default();
+        (self.prediction, self.step_state) = Default::default();
         self.starts.next = None;
-        self.said.clear();
-        self.missed.clear();
+        self.feedback.clear();
+        self.missed_steps.clear();
         (self.status, self.requested_step) = Default::default();
-        self.notices.end(Scope::Run);
+        self.notices.end_scope(Scope::Run);
     }
 
-    /// Another lab replaces the open one.
+    /// Resets the state of the open lab, before another lab replaces it.
     pub(super) fn clear_lab_state(&mut self) {
         self.clear_run_state();
         self.leave_outdated_lab();
-        self.notices.end(Scope::Lab);
+        self.notices.end_scope(Scope::Lab);
         (self.events, self.goals, self.challenge) = Default::default();
         self.dialog.take_if(|dialog| matches!(dialog, Dialog::Solution | Dialog::NewCluster));
         (self.open_lane, self.test_run) = (None, None);
         self.close_files();
-        (self.line, self.what_if) = Default::default();
+        (self.timeline, self.what_if) = Default::default();
         // Colours and letters are assigned to the keys and programs of one lab.
-        self.picture.marks = Shared::default();
+        self.snapshot.marks = Shared::default();
     }
 }
 

@@ -1,7 +1,7 @@
 //! Tests that the state of a run or lab is cleared when it is replaced.
 
 use crate::{
-    course::Stored,
+    course::LessonInfo,
     host::WindowEvent,
     model::route::Route,
     protocol::{HistoryUpdate, LessonUpdate, Notice, RecoveryReason, SessionRequest, SessionUpdate, Update},
@@ -21,13 +21,13 @@ fn open(state: &mut State, lesson: Option<&str>, restored: bool) -> Vec<Effect> 
 
 fn lesson() -> State {
     let mut state = State::new(Some(LESSON.into()), SavedState::default());
-    let text = Stored::by_id(LESSON).map(Stored::text);
+    let text = LessonInfo::by_id(LESSON).map(LessonInfo::text);
     state.apply(Action::Host(WindowEvent::Text { lesson: LESSON.into(), text }));
     open(&mut state, Some(LESSON), false);
     state
 }
 
-fn visit(state: &mut State) {
+fn rewind(state: &mut State) {
     receive(
         state,
         HistoryUpdate::Visiting { terminals: 2, at_us: 5, visit: RewindPosition { now_us: 9, undone: false } }.into(),
@@ -39,7 +39,7 @@ fn recovered(can_restart_step: bool) -> Notice {
 }
 
 fn branch(state: &mut State) {
-    visit(state);
+    rewind(state);
     state.apply(Action::Lab(LabInput::HealAll));
 }
 
@@ -48,7 +48,7 @@ fn panels_and_notices_end_with_their_run() {
     type Change = fn(&mut State);
     let changes: [(&str, Change); 5] = [
         ("branch", |state| {
-            visit(state);
+            rewind(state);
             assert!(state.inspected.is_some(), "the causes link to moments, so the panel stays in the history");
             state.apply(Action::Lab(LabInput::HealAll));
         }),
@@ -68,7 +68,7 @@ fn panels_and_notices_end_with_their_run() {
         change(&mut state);
         assert_eq!((&state.inspected, state.dialog), (&None, None), "{name}");
         if name == "branch" {
-            state.notices.dismiss(&PageNotice::SecondRun);
+            state.notices.dismiss(&PageNotice::Branched);
         }
         assert_eq!(state.notices.all(), [PageNotice::Engine(Notice::StorageFull)], "{name}");
     }
@@ -85,15 +85,15 @@ fn notices_about_a_lab_outlive_a_branch_but_not_the_lab() {
 }
 
 #[test]
-fn the_way_back_from_a_branch_is_withdrawn_once_it_would_undo_steps() {
+fn the_branch_notice_is_removed_once_returning_would_lose_steps() {
     let mut state = lesson();
     state.apply(Action::Step(1));
     branch(&mut state);
-    assert_eq!(state.notices.all(), [PageNotice::SecondRun]);
+    assert_eq!(state.notices.all(), [PageNotice::Branched]);
     state.apply(Action::Step(2));
     assert_eq!(state.notices.all(), []);
     branch(&mut state);
-    assert_eq!(state.notices.all(), [PageNotice::SecondRun], "the way back now leads to this step");
+    assert_eq!(state.notices.all(), [PageNotice::Branched], "returning now leads to this step");
 }
 
 #[test]
@@ -109,7 +109,7 @@ fn a_resumed_run_is_not_presented_as_a_restart() {
     };
     receive(&mut state, HistoryUpdate::Resumed { terminals: vec![chunk], began_us: 2, last_input_us: 3 }.into());
     let block = &state.terminals.all[0].buffer.blocks()[0];
-    assert_eq!((block.past, block.lines[0].number, state.begun_us()), (false, Some(4), 2));
+    assert_eq!((block.predates_restart, block.lines[0].number, state.setup_end_us()), (false, Some(4), 2));
     assert!(state.notices.all().is_empty());
     receive(&mut state, SessionUpdate::Notice(recovered(false)).into());
     assert_eq!(state.notices.all(), [PageNotice::RecoveredLesson(RecoveryReason::TooSlow)]);
@@ -121,11 +121,11 @@ fn a_link_shows_no_other_lab_until_it_opens_or_fails() {
     for end in [linked, Update::Session(SessionUpdate::Notice(Notice::DamagedRun("why".into())))] {
         let mut state = State::new(Some(LESSON.into()), SavedState::default());
         state.apply(Action::Route(Route::Run("abc".into())));
-        assert!(state.linked.is_loading());
+        assert!(state.shared_run.is_loading());
         open(&mut state, Some(LESSON), false);
-        assert!(state.linked.is_loading());
+        assert!(state.shared_run.is_loading());
         receive(&mut state, end);
-        assert!(!state.linked.is_loading());
+        assert!(!state.shared_run.is_loading());
     }
 }
 
@@ -138,7 +138,7 @@ fn going_back_from_a_link_to_the_same_lesson_opens_the_learners_lab() {
     let effects = state.apply(Action::Route(Route::Lesson(LESSON.into())));
     let own = SessionRequest::OpenLesson { lesson: Some(LESSON.into()) }.into();
     assert!(effects.contains(&Effect::Engine(own)), "{effects:?}");
-    assert_eq!(state.linked.says, None);
+    assert_eq!(state.shared_run.message, None);
 }
 
 #[test]
@@ -146,7 +146,7 @@ fn feedback_is_cleared_when_another_step_opens() {
     let mut state = lesson();
     receive(&mut state, LessonUpdate::Say("The directory is locked.".into()).into());
     state.apply(Action::Step(0));
-    assert_eq!(state.said, ["The directory is locked."]);
+    assert_eq!(state.feedback, ["The directory is locked."]);
     state.apply(Action::Step(1));
-    assert!(state.said.is_empty());
+    assert!(state.feedback.is_empty());
 }

@@ -16,7 +16,7 @@ pub enum Theme {
 
 impl Theme {
     /// Its name in storage and on the root element; `None` for the system theme.
-    pub fn word(self) -> Option<&'static str> {
+    pub fn name(self) -> Option<&'static str> {
         match self {
             Self::System => None,
             Self::Light => Some("light"),
@@ -25,8 +25,8 @@ impl Theme {
     }
 
     /// Parses a stored theme name.
-    pub fn from_name(word: Option<&str>) -> Self {
-        match word {
+    pub fn from_name(name: Option<&str>) -> Self {
+        match name {
             Some("light") => Self::Light,
             Some("dark") => Self::Dark,
             _ => Self::System,
@@ -42,7 +42,8 @@ pub struct Settings {
     #[serde(skip)]
     pub theme: Theme,
     /// Whether single-key shortcuts work outside text inputs.
-    pub keys: bool,
+    #[serde(rename = "keys")]
+    pub shortcuts: bool,
     /// Whether the user has been warned that this browser deletes site data after seven days without a visit.
     #[serde(rename = "told_of_seven_days")]
     pub warned_of_eviction: bool,
@@ -50,7 +51,7 @@ pub struct Settings {
 
 impl Default for Settings {
     fn default() -> Self {
-        Self { theme: Theme::System, keys: true, warned_of_eviction: false }
+        Self { theme: Theme::System, shortcuts: true, warned_of_eviction: false }
     }
 }
 
@@ -59,10 +60,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn themes_are_kept_as_words() {
+    fn theme_names_round_trip_and_shortcuts_default_to_on() {
         for theme in [Theme::System, Theme::Light, Theme::Dark] {
-            assert_eq!(Theme::from_name(theme.word()), theme);
+            assert_eq!(Theme::from_name(theme.name()), theme);
         }
-        assert!(serde_json::from_str::<Settings>("{}").unwrap().keys);
+        assert!(serde_json::from_str::<Settings>("{}").unwrap().shortcuts);
     }
 }

@@ -5,14 +5,14 @@ use super::{
     timeline::TimelineAction,
 };
 use crate::{
-    course::Stored,
+    course::LessonInfo,
     model::{
         route::Route,
-        timeline::{Kind, last},
+        timeline::{Kind, latest_mark},
     },
     protocol::{HistoryRequest, LinkRefusal, Notice, SessionRequest},
     shared::Shared,
-    text::timeline::{BEGINS, sentence, shared_mark},
+    text::timeline::{RUN_START, sentence, shared_mark},
 };
 use ottla_prose::Show;
 
@@ -20,7 +20,7 @@ use ottla_prose::Show;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LinkDraft {
     /// The message for the recipient.
-    pub says: String,
+    pub message: String,
     /// Whether to show the lesson beside the run.
     pub with_lesson: bool,
     /// The encoded run, or why it cannot be shared; `None` until the engine responds.
@@ -31,17 +31,17 @@ pub struct LinkDraft {
 #[derive(Clone, Debug, Default)]
 pub struct SharedRunState {
     /// A link that is waiting for the engine to be ready.
-    waits: Option<String>,
+    pending_link: Option<String>,
     /// The run has been requested, and its lab has not opened yet.
-    pub(super) is_coming: bool,
+    pub(super) is_requested: bool,
     /// A link was opened, and its run is not shown yet.
     is_loading: bool,
     /// The open run came from a link.
     is_shown: bool,
     /// The recipient's own lesson, to return to.
-    own: Option<String>,
+    own_lesson: Option<String>,
     /// The sender's message, shown until the recipient continues.
-    pub says: Option<String>,
+    pub message: Option<String>,
 }
 
 impl SharedRunState {
@@ -52,54 +52,54 @@ impl SharedRunState {
 
     /// Abandons the requested run.
     pub(super) fn abandon_shared_run(&mut self) {
-        (self.waits, self.is_coming, self.is_loading) = (None, false, false);
+        (self.pending_link, self.is_requested, self.is_loading) = (None, false, false);
     }
 }
 
 impl State {
     /// Handles navigation away from a link. Returns whether a shared run was shown or loading.
     pub(super) fn leave_link(&mut self) -> bool {
-        let was_linked = self.linked.is_coming || self.linked.is_shown;
-        self.linked = SharedRunState::default();
+        let was_linked = self.shared_run.is_requested || self.shared_run.is_shown;
+        self.shared_run = SharedRunState::default();
         was_linked
     }
 
     /// Requests a link with this message. The default message describes the latest data loss, or else the latest event.
-    pub(super) fn share(&mut self, says: Option<String>, with_lesson: bool) -> Vec<Effect> {
-        let says = says.unwrap_or_else(|| {
-            let past = &self.line.marks[..self.line.marks.partition_point(|mark| mark.at_us <= self.at_us())];
-            let worst = past.iter().rev().find(|mark| mark.kind == Kind::Lost);
-            worst.or(last(past, u64::MAX)).map_or_else(|| sentence(BEGINS), shared_mark)
+    pub(super) fn share(&mut self, message: Option<String>, with_lesson: bool) -> Vec<Effect> {
+        let message = message.unwrap_or_else(|| {
+            let past = &self.timeline.marks[..self.timeline.marks.partition_point(|mark| mark.at_us <= self.at_us())];
+            let latest_loss = past.iter().rev().find(|mark| mark.kind == Kind::Lost);
+            latest_loss.or(latest_mark(past, u64::MAX)).map_or_else(|| sentence(RUN_START), shared_mark)
         });
         self.dialog = Some(Dialog::Share);
-        self.sharing = Shared::new(LinkDraft { says: says.clone(), with_lesson, link: None });
-        vec![engine(HistoryRequest::Share { says, with_lesson })]
+        self.link_draft = Shared::new(LinkDraft { message: message.clone(), with_lesson, link: None });
+        vec![engine(HistoryRequest::Share { says: message, with_lesson })]
     }
 
     /// Opens the run encoded in the URL.
     pub(super) fn open_link(&mut self, link: &str) -> Vec<Effect> {
-        if self.trail.theirs.is_none() {
-            self.linked.own.clone_from(&self.lesson);
+        if self.temporary_progress.shared_run.is_none() {
+            self.shared_run.own_lesson.clone_from(&self.lesson);
         }
-        self.linked.is_loading = self.engine != Engine::Stopped;
+        self.shared_run.is_loading = self.engine != Engine::Stopped;
         // The engine ignores a link while it opens another lab.
         if self.engine != Engine::Running || self.is_leaving {
-            self.linked.waits = Some(link.to_owned());
+            self.shared_run.pending_link = Some(link.to_owned());
             return Vec::new();
         }
-        self.linked.is_coming = true;
+        self.shared_run.is_requested = true;
         vec![engine(SessionRequest::OpenLink(link.to_owned()))]
     }
 
     /// Called when a lab opens. Gives a shared run its own progress, and opens any link that was waiting.
-    pub(super) fn link_opens(&mut self) -> Vec<Effect> {
-        if std::mem::take(&mut self.linked.is_coming) {
+    pub(super) fn open_pending_link(&mut self) -> Vec<Effect> {
+        if std::mem::take(&mut self.shared_run.is_requested) {
             self.reset_shared_progress();
         } else {
             // The user has navigated elsewhere.
-            (self.linked.says, self.linked.is_shown) = (None, false);
+            (self.shared_run.message, self.shared_run.is_shown) = (None, false);
         }
-        self.linked.waits.take().map(|link| self.open_link(&link)).unwrap_or_default()
+        self.shared_run.pending_link.take().map(|link| self.open_link(&link)).unwrap_or_default()
     }
 
     fn reset_shared_progress(&mut self) {
@@ -107,15 +107,15 @@ impl State {
         if let Some(lesson) = &self.lesson {
             *progress.make_mut().lesson_mut(lesson) = LessonProgress::default();
         }
-        self.trail.theirs = Some(progress);
+        self.temporary_progress.shared_run = Some(progress);
     }
 
     /// Handles a shared run opening, with or without its lesson.
-    pub(super) fn linked(&mut self, says: String, lesson: Option<String>) -> Vec<Effect> {
+    pub(super) fn handle_shared_run(&mut self, message: String, lesson: Option<String>) -> Vec<Effect> {
         self.notices.dismiss(&PageNotice::Engine(Notice::RecordedRun));
-        (self.linked.says, self.linked.is_loading, self.linked.is_shown) = (Some(says), false, true);
-        self.lesson = lesson.filter(|id| Stored::by_id(id).is_some());
-        let text = self.read_lesson();
+        (self.shared_run.message, self.shared_run.is_loading, self.shared_run.is_shown) = (Some(message), false, true);
+        self.lesson = lesson.filter(|id| LessonInfo::by_id(id).is_some());
+        let text = self.request_lesson_text();
         self.reset_shared_progress();
         // A shared run has no tasks for its recipient, so show all steps.
         self.all_steps = true;
@@ -123,50 +123,52 @@ impl State {
     }
 
     /// Whether a shared run is shown. It hides no events from its recipient.
-    pub fn is_theirs(&self) -> bool {
-        self.trail.theirs.is_some()
+    pub fn is_shared_run(&self) -> bool {
+        self.temporary_progress.shared_run.is_some()
     }
 
     /// Whether a shared run is shown beside its whole lesson. A link does not record the sender's step, so none is staged.
-    pub(super) fn reads_shared_run(&self) -> bool {
-        self.is_theirs() && self.all_steps
+    pub(super) fn shows_shared_run_with_lesson(&self) -> bool {
+        self.is_shared_run() && self.all_steps
     }
 
     /// Whether the step's scene would leave out records of a shared run.
     pub(super) fn scene_hides_shared_run(&self) -> bool {
-        let Some(scene) = self.steps.scene(self.step()).filter(|_| self.reads_shared_run()) else { return false };
+        let Some(scene) = self.steps.scene(self.step()).filter(|_| self.shows_shared_run_with_lesson()) else {
+            return false;
+        };
         let has_figure = self.staging.steps.get(self.step()).is_some_and(|step| step.figure.is_some());
         let lists_topics = matches!(scene.show, Show::Lanes | Show::Copies) && !scene.topics.is_empty();
-        let mut topics = self.picture.topics.iter().filter(|topic| !topic.internal);
+        let mut topics = self.snapshot.topics.iter().filter(|topic| !topic.internal);
         has_figure || (lists_topics && topics.any(|topic| !scene.topics.contains(&topic.name)))
     }
 
     /// Dismisses the sender's message when the recipient continues.
     pub(super) fn dismiss_shared_message(&mut self) {
-        if self.linked.says.take().is_some() {
-            self.notices.tell(PageNotice::Theirs);
+        if self.shared_run.message.take().is_some() {
+            self.notices.show(PageNotice::SharedRun);
         }
     }
 
     /// Replays the events leading up to the displayed time.
     pub(super) fn replay(&mut self) -> Vec<Effect> {
         /// The number of markers to go back.
-        const BEFORE: usize = 6;
+        const REPLAYED_MARKERS: usize = 6;
         self.dismiss_shared_message();
-        let past = self.line.marks.partition_point(|mark| mark.at_us <= self.at_us());
-        let from_us = past.checked_sub(BEFORE).map_or(self.first_us(), |at| self.line.marks[at].at_us);
-        let mut effects = self.travel(TimelineAction::To(from_us));
+        let past = self.timeline.marks.partition_point(|mark| mark.at_us <= self.at_us());
+        let from_us = past.checked_sub(REPLAYED_MARKERS).map_or(self.first_us(), |at| self.timeline.marks[at].at_us);
+        let mut effects = self.timeline_action(TimelineAction::Seek(from_us));
         effects.push(engine(self.play(true)));
         effects
     }
 
     /// Leaves a shared run and returns to the recipient's own lab.
-    pub(super) fn go_home(&mut self) -> Vec<Effect> {
-        let lesson = std::mem::take(&mut self.linked).own;
-        self.leave();
+    pub(super) fn leave_shared_run(&mut self) -> Vec<Effect> {
+        let lesson = std::mem::take(&mut self.shared_run).own_lesson;
+        self.leave_lab();
         self.lesson.clone_from(&lesson);
-        let text = self.read_lesson();
-        let address = Effect::Address(Route::hash(lesson.as_deref()));
+        let text = self.request_lesson_text();
+        let address = Effect::SetFragment(Route::hash(lesson.as_deref()));
         text.into_iter().chain([engine(SessionRequest::OpenLesson { lesson }), address]).collect()
     }
 }
@@ -183,39 +185,39 @@ mod tests {
     };
     use ottla_view::{LabInput, LabView, RewindPosition};
 
-    fn heard(message: Update) -> Action {
+    fn from_engine(message: Update) -> Action {
         Action::Host(WindowEvent::Engine(Box::new(message)))
     }
 
     fn opened(lesson: &str) -> Action {
-        heard(SessionUpdate::Opened { lesson: Some(lesson.into()), restored: true, terminals: 2 }.into())
+        from_engine(SessionUpdate::Opened { lesson: Some(lesson.into()), restored: true, terminals: 2 }.into())
     }
 
     #[test]
-    fn a_run_from_a_link_touches_nothing_of_its_readers() {
+    fn a_shared_run_does_not_change_the_recipients_progress() {
         let mut state = State::new(Some("first-records".into()), SavedState::default());
         state.apply(Action::Route(Route::Run("abc".into())));
         let effects = state.apply(opened("first-records"));
-        let ask = || Effect::Engine(SessionRequest::OpenLink("abc".into()).into());
-        assert!(effects.contains(&ask()), "the page was opened with it: {effects:?}");
+        let open_request = || Effect::Engine(SessionRequest::OpenLink("abc".into()).into());
+        assert!(effects.contains(&open_request()), "the link from the initial URL is opened: {effects:?}");
         state.apply(Action::Step(2));
         let saved = (*state.progress).clone();
 
-        state.apply(heard(SessionUpdate::Opened { lesson: None, restored: false, terminals: 2 }.into()));
-        state.apply(heard(SessionUpdate::Notice(Notice::RecordedRun).into()));
+        state.apply(from_engine(SessionUpdate::Opened { lesson: None, restored: false, terminals: 2 }.into()));
+        state.apply(from_engine(SessionUpdate::Notice(Notice::RecordedRun).into()));
         let text = Effect::Host(WindowRequest::Text { lesson: "acks".into() });
         let linked = HistoryUpdate::Linked { says: "Look.".into(), lesson: Some("acks".into()) }.into();
-        assert_eq!(state.apply(heard(linked)), [text], "the lesson is read beside it");
+        assert_eq!(state.apply(from_engine(linked)), [text], "the run's lesson text is requested");
         let visit = RewindPosition { now_us: 9, undone: false };
-        state.apply(heard(HistoryUpdate::Visiting { terminals: 2, at_us: 5, visit }.into()));
-        state.apply(heard(ClusterUpdate::View(Box::new(LabView { now_us: 5, ..sample::view() })).into()));
-        assert_eq!(state.linked.says.as_deref(), Some("Look."));
+        state.apply(from_engine(HistoryUpdate::Visiting { terminals: 2, at_us: 5, visit }.into()));
+        state.apply(from_engine(ClusterUpdate::View(Box::new(LabView { now_us: 5, ..sample::view() })).into()));
+        assert_eq!(state.shared_run.message.as_deref(), Some("Look."));
         state.apply(Action::Lab(LabInput::HealAll));
-        state.apply(Action::Predict { question: 0, answer: 1, words: String::new() });
-        assert_eq!((state.linked.says.as_deref(), state.notices.all()), (None, &[PageNotice::Theirs][..]));
+        state.apply(Action::Predict { question: 0, answer: 1, text: String::new() });
+        assert_eq!((state.shared_run.message.as_deref(), state.notices.all()), (None, &[PageNotice::SharedRun][..]));
         assert_eq!(*state.progress, saved);
 
-        let effects = state.apply(Action::Home);
+        let effects = state.apply(Action::LeaveSharedRun);
         let open = SessionRequest::OpenLesson { lesson: Some("first-records".into()) }.into();
         assert!(effects.contains(&Effect::Engine(open)), "{effects:?}");
         state.apply(opened("first-records"));
@@ -223,15 +225,15 @@ mod tests {
     }
 
     #[test]
-    fn a_link_says_what_happened() {
+    fn a_link_has_a_default_message_that_can_be_replaced() {
         let mut state = State::new(None, SavedState::default());
-        let share = |says: &str, with_lesson| {
-            [Effect::Engine(WorkerRequest::History(HistoryRequest::Share { says: says.into(), with_lesson }))]
+        let share = |message: &str, with_lesson| {
+            [Effect::Engine(WorkerRequest::History(HistoryRequest::Share { says: message.into(), with_lesson }))]
         };
         assert_eq!(state.apply(Action::Share(None, true)), share("Start of the run.", true));
-        state.apply(heard(HistoryUpdate::Link(Err(LinkRefusal::TooLong)).into()));
-        assert_eq!(state.sharing.link, Some(Err(LinkRefusal::TooLong)));
+        state.apply(from_engine(HistoryUpdate::Link(Err(LinkRefusal::TooLong)).into()));
+        assert_eq!(state.link_draft.link, Some(Err(LinkRefusal::TooLong)));
         assert_eq!(state.apply(Action::Share(Some("Look!".into()), false)), share("Look!", false));
-        assert_eq!((state.sharing.link.is_none(), state.dialog), (true, Some(Dialog::Share)));
+        assert_eq!((state.link_draft.link.is_none(), state.dialog), (true, Some(Dialog::Share)));
     }
 }

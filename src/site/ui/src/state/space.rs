@@ -1,4 +1,4 @@
-//! Decides which pane gets the space.
+//! Decides the terminals' height, which terminals have tabs, and whether the timeline is shown.
 
 use super::State;
 use ottla_prose::Space;
@@ -7,9 +7,11 @@ use ottla_view::Mistake;
 impl State {
     /// Whether the terminals of a lesson or the sandbox are tall. The step decides, unless the learner has opened a view.
     pub fn has_tall_terminals(&self) -> bool {
-        let has_view =
-            self.console_moment().is_some() || self.inspected.is_some() || self.layout.tables || self.layout.everything;
-        let space = self.open_step().map(|step| self.drawing().space.unwrap_or_else(|| step.usual_space()));
+        let has_view = self.console_refresh_key().is_some()
+            || self.inspected.is_some()
+            || self.layout.tables
+            || self.layout.detailed;
+        let space = self.open_step().map(|step| self.step_staging().space.unwrap_or_else(|| step.default_space()));
         // The dock asks the learner to read the error.
         let has_error =
             self.status.task.as_ref().is_some_and(|task| matches!(task.mistake, Some(Mistake::Failed { .. })));
@@ -18,26 +20,26 @@ impl State {
 
     /// Whether the timeline is shown. The history always has it, and an incident in progress has none.
     pub fn shows_timeline(&self) -> bool {
-        let is_wanted = self.layout.timeline || self.layout.runs || self.layout.events;
-        (is_wanted && !self.is_on_call()) || self.line.visit.is_some()
+        let is_wanted = self.layout.timeline || self.layout.timeline_expanded || self.layout.event_log;
+        (is_wanted && !self.is_incident_open()) || self.timeline.rewind.is_some()
     }
 
     /// The terminals that have a tab: those that were used, the selected one and the one of the open task.
     pub fn terminal_tabs(&self) -> Vec<usize> {
         let all = &self.terminals.all;
         let is_used = |index: usize| all.get(index).is_some_and(|terminal| terminal.is_used());
-        let wanted = self.task_terminal();
-        let count = all.len().max(wanted.map_or(0, |index| index + 1));
+        let task_terminal = self.task_terminal();
+        let count = all.len().max(task_terminal.map_or(0, |index| index + 1));
         (self.first_terminal()..count)
-            .filter(|index| is_used(*index) || *index == self.terminals.current || Some(*index) == wanted)
+            .filter(|index| is_used(*index) || *index == self.terminals.current || Some(*index) == task_terminal)
             .collect()
     }
 
     /// The terminal in which the open task is to be done.
     pub fn task_terminal(&self) -> Option<usize> {
         use ottla_prose::Block::{Find, Run, Type};
-        let stand = self.stand();
-        let piece = self.open_step()?.pieces.iter().find(|piece| piece.is_task() && !stand.is_done(piece))?;
+        let step_progress = self.step_progress();
+        let piece = self.open_step()?.pieces.iter().find(|piece| piece.is_task() && !step_progress.is_done(piece))?;
         let (Run { terminal, .. } | Type { terminal, .. } | Find { terminal, .. }) = &piece.block else { return None };
         let moved = self.status.task.as_ref().filter(|task| task.number == piece.number).and_then(|task| task.terminal);
         Some(moved.unwrap_or(*terminal) as usize)
@@ -45,12 +47,15 @@ impl State {
 
     /// The index of the actor that a terminal's tab shows: the one that ran there last, or else one that is drawn and is about to.
     pub fn actor_in(&self, terminal: usize) -> Option<usize> {
-        let cards = self.picture.actors.iter().enumerate();
-        let here = cards.filter(|(_, card)| card.terminal == Some(terminal as u32));
-        here.max_by_key(|(_, card)| (card.exit.is_none(), card.pids.last())).map(|(index, _)| index).or_else(|| {
-            let index = self.staging.actors.iter().position(|actor| actor.terminal == Some(terminal as u32 + 1))?;
-            let is_drawn = self.drawing().actors?.contains(&self.staging.actors[index].name);
-            (is_drawn && self.picture.actors.get(index).is_none_or(|card| card.terminal.is_none())).then_some(index)
-        })
+        let cards = self.snapshot.actors.iter().enumerate();
+        let in_terminal = cards.filter(|(_, card)| card.terminal == Some(terminal as u32));
+        in_terminal.max_by_key(|(_, card)| (card.exit.is_none(), card.pids.last())).map(|(index, _)| index).or_else(
+            || {
+                let index = self.staging.actors.iter().position(|actor| actor.terminal == Some(terminal as u32 + 1))?;
+                let is_drawn = self.step_staging().actors?.contains(&self.staging.actors[index].name);
+                (is_drawn && self.snapshot.actors.get(index).is_none_or(|card| card.terminal.is_none()))
+                    .then_some(index)
+            },
+        )
     }
 }

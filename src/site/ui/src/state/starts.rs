@@ -11,7 +11,7 @@ use ottla_prose::{Mark, Scene, Show};
 use ottla_view::{LabInput, TerminalChunk, TerminalStream, TimelineEntry, TimelineEvent};
 use std::sync::LazyLock;
 
-/// The settings, commands and pictures. The file starts with its format.
+/// The settings, commands and illustrations. The file starts with its format.
 const DATA: &str = include_str!("starts.txt");
 
 /// A setup that the sandbox offers.
@@ -22,13 +22,13 @@ pub struct StartingPoint {
     /// Its name.
     pub title: &'static str,
     /// What runs, in one sentence.
-    pub about: &'static str,
+    pub description: &'static str,
     /// The things to try.
     pub ideas: [&'static str; 2],
 }
 
-const fn point(id: &'static str, [title, about, first, second]: [&'static str; 4]) -> StartingPoint {
-    StartingPoint { id, title, about, ideas: [first, second] }
+const fn point(id: &'static str, [title, description, first, second]: [&'static str; 4]) -> StartingPoint {
+    StartingPoint { id, title, description, ideas: [first, second] }
 }
 
 /// The starting points, in the order of their cards.
@@ -42,7 +42,7 @@ pub static STARTING_POINTS: [StartingPoint; 6] = [
     point("security", [msg!(starts_security), msg!(starts_security_about), msg!(starts_security_acl), msg!(starts_security_password)]),
 ];
 
-/// The starting point that needs its own scene, because the sandbox's draws no followers.
+/// The starting point that needs its own scene, because the default scene draws no followers.
 const REPLICATION: &str = "replication";
 static REPLICAS: LazyLock<Scene> =
     LazyLock::new(|| Scene { show: Show::Copies, marks: vec![Mark::Confirmed], ..Scene::default() });
@@ -141,8 +141,8 @@ impl Starts {
 impl State {
     /// Whether the cards are offered: the user's own sandbox is open, and nothing has been done in it.
     pub fn offers_starts(&self) -> bool {
-        let is_ready = self.engine == Engine::Running && self.terminals.is_open() && self.line.visit.is_none();
-        self.is_own_sandbox() && is_ready && self.starts.usage == Usage::Untouched && self.picture.topics.is_empty()
+        let is_ready = self.engine == Engine::Running && self.terminals.is_open() && self.timeline.rewind.is_none();
+        self.is_own_sandbox() && is_ready && self.starts.usage == Usage::Untouched && self.snapshot.topics.is_empty()
     }
 
     /// The selected starting point while the cards are offered, and afterwards the one that was started.
@@ -156,12 +156,12 @@ impl State {
     }
 
     pub(super) fn is_own_sandbox(&self) -> bool {
-        self.lesson.is_none() && !self.is_theirs() && !self.linked.is_loading() && !self.linked.is_coming
+        self.lesson.is_none() && !self.is_shared_run() && !self.shared_run.is_loading() && !self.shared_run.is_requested
     }
 
-    /// The started setup's own scene. The sandbox's returns once there is another topic to show.
+    /// The started setup's own scene. The default scene returns once there is another topic to show.
     pub(super) fn start_scene(&self) -> Option<&'static Scene> {
-        let has_one_topic = self.picture.topics.iter().filter(|topic| !topic.internal).count() == 1;
+        let has_one_topic = self.snapshot.topics.iter().filter(|topic| !topic.internal).count() == 1;
         (self.started()?.id == REPLICATION && has_one_topic).then(|| &*REPLICAS)
     }
 
@@ -204,15 +204,16 @@ impl State {
         }
         let mut effects = Vec::new();
         // A command in the history would start another run.
-        while let (Some(index), Usage::Started(point), None) = (self.starts.next, self.starts.usage, self.line.visit)
+        while let (Some(index), Usage::Started(point), None) =
+            (self.starts.next, self.starts.usage, self.timeline.rewind)
             && self.terminals.all[0].queue.is_idle()
         {
             let command = point.command(index);
             self.starts.next = command.map(|_| index + 1);
             if let Some((terminal, line)) = command {
-                self.touched = true;
+                self.is_modified = true;
                 effects.extend(self.open_terminals(terminal));
-                effects.extend(self.terminal(Action::Line { terminal, text: line.to_owned() }));
+                effects.extend(self.terminal_action(Action::Line { terminal, text: line.to_owned() }));
             }
         }
         effects

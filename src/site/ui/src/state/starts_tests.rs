@@ -10,12 +10,12 @@ use ottla_view::Running;
 
 const RUN: Action = Action::Start(StartAction::Run);
 
-fn hear(state: &mut State, update: impl Into<WorkerUpdate>) -> Vec<Effect> {
+fn receive(state: &mut State, update: impl Into<WorkerUpdate>) -> Vec<Effect> {
     state.apply(Action::Update(Box::new(update.into())))
 }
 
 fn open(state: &mut State, restored: bool) -> Vec<Effect> {
-    hear(state, SessionUpdate::Opened { lesson: state.lesson.clone(), restored, terminals: 2 })
+    receive(state, SessionUpdate::Opened { lesson: state.lesson.clone(), restored, terminals: 2 })
 }
 
 fn sandbox(restored: bool) -> State {
@@ -53,18 +53,21 @@ fn starting() -> State {
     assert_eq!(state.apply(RUN)[0], engine(new_cluster(String::new())));
     assert_eq!((state.apply(RUN), state.starting_point()), (Vec::new(), Some(&STARTING_POINTS[0])));
     assert_eq!(typed_in(&open(&mut state, false)), [0]);
-    hear(&mut state, TerminalUpdate::Running(vec![Some(Running { command: "kafka-topics.sh".into(), reads: false })]));
-    assert_eq!(hear(&mut state, TerminalUpdate::Output(echo(first_line(0)))), []);
+    receive(
+        &mut state,
+        TerminalUpdate::Running(vec![Some(Running { command: "kafka-topics.sh".into(), reads: false })]),
+    );
+    assert_eq!(receive(&mut state, TerminalUpdate::Output(echo(first_line(0)))), []);
     state
 }
 
 #[test]
 fn the_clients_start_once_the_topic_exists() {
     let mut state = starting();
-    assert_eq!(typed_in(&hear(&mut state, TerminalUpdate::Running(vec![None]))), [0]);
+    assert_eq!(typed_in(&receive(&mut state, TerminalUpdate::Running(vec![None]))), [0]);
     let (_, create) = STARTING_POINTS[0].command(1).unwrap();
-    assert_eq!(typed_in(&hear(&mut state, TerminalUpdate::Output(echo(create)))), [1, 2, 3]);
-    assert!(state.touched && !state.offers_starts());
+    assert_eq!(typed_in(&receive(&mut state, TerminalUpdate::Output(echo(create)))), [1, 2, 3]);
+    assert!(state.is_modified && !state.offers_starts());
 }
 
 #[test]
@@ -72,7 +75,7 @@ fn an_interrupt_or_another_lab_ends_the_setup() {
     for action in [Action::Interrupt(0), Action::Reset, Action::Route(Route::Lesson("acks".into()))] {
         let mut state = starting();
         state.apply(action);
-        let effects = [hear(&mut state, TerminalUpdate::Running(vec![None])), open(&mut state, false)].concat();
+        let effects = [receive(&mut state, TerminalUpdate::Running(vec![None])), open(&mut state, false)].concat();
         assert!(typed_in(&effects).is_empty());
     }
 }
@@ -97,14 +100,14 @@ fn a_restored_sandbox_is_judged_by_its_first_input() {
         let mut state = sandbox(true);
         assert!(!state.offers_starts());
         if is_recovered {
-            hear(
+            receive(
                 &mut state,
                 TerminalUpdate::Past { terminals: line.map(echo).unwrap_or_default(), others: Vec::new() },
             );
         }
         let input = line.filter(|_| !is_recovered).map(|line| LabInput::Type { terminal: 0, text: line.into() });
         let entry = input.map(|input| TimelineEntry { at_us: 1, what: TimelineEvent::Did { input, reads: false } });
-        hear(&mut state, HistoryUpdate::Line { anew: true, moments: Vec::from_iter(entry) });
+        receive(&mut state, HistoryUpdate::Line { anew: true, moments: Vec::from_iter(entry) });
         (state.offers_starts(), state.started())
     };
     for is_recovered in [false, true] {
@@ -131,7 +134,7 @@ fn a_shared_run_has_no_starting_points() {
     state.apply(Action::Route(Route::Run("abc".into())));
     assert!(!state.offers_starts());
     open(&mut state, false);
-    hear(&mut state, HistoryUpdate::Linked { says: String::new(), lesson: None });
+    receive(&mut state, HistoryUpdate::Linked { says: String::new(), lesson: None });
     assert_eq!((state.offers_starts(), state.starting_point(), state.apply(RUN)), (false, None, Vec::new()));
 }
 

@@ -3,7 +3,7 @@
 use super::{Effect, Engine, State, action::Action, apply::engine, progress::Progress};
 use crate::{
     host::WindowRequest,
-    model::steps::{StepProgress, StepRow, read},
+    model::steps::{LessonSteps, StepProgress, parse_lesson},
     protocol::{InputRequest, LessonRequest, WorkerRequest},
     shared::Shared,
 };
@@ -14,48 +14,53 @@ pub const DOCK_BUTTON: &str = "dock-button";
 
 impl State {
     /// Clears the previous lesson's text and requests the current one's.
-    pub(super) fn read_lesson(&mut self) -> Option<Effect> {
-        (self.blocks, self.steps, self.staging, self.turn) = Default::default();
-        self.missed.clear();
-        (self.all_steps, self.has_gone_on, self.has_no_text, self.is_experimenting) = Default::default();
+    pub(super) fn request_lesson_text(&mut self) -> Option<Effect> {
+        (self.blocks, self.steps, self.staging, self.step_state) = Default::default();
+        self.missed_steps.clear();
+        (self.all_steps, self.advanced_during_startup, self.text_failed, self.is_experimenting) = Default::default();
         self.lesson.clone().map(|lesson| Effect::Host(WindowRequest::Text { lesson }))
     }
 
     /// Handles a lesson's text arriving or failing to load.
-    pub(super) fn text(&mut self, lesson: &str, text: Option<&str>) -> Vec<Effect> {
+    pub(super) fn handle_lesson_text(&mut self, lesson: &str, text: Option<&str>) -> Vec<Effect> {
         if self.lesson.as_deref() != Some(lesson) {
             return Vec::new();
         }
-        let (staging, blocks) = text.and_then(read).unwrap_or_default();
-        self.has_no_text = blocks.is_empty();
-        self.steps.renew(StepRow::from_blocks(&blocks).with_chips(&staging));
-        self.staging.renew(staging);
-        self.blocks.renew(blocks);
-        self.send_starters().into_iter().collect()
+        let (staging, blocks) = text.and_then(parse_lesson).unwrap_or_default();
+        self.text_failed = blocks.is_empty();
+        self.steps.update(LessonSteps::from_blocks(&blocks).with_chips(&staging));
+        self.staging.update(staging);
+        self.blocks.update(blocks);
+        self.send_starter_code().into_iter().collect()
     }
 
     /// The progress to display. In the history, this is the progress at that time.
-    pub fn course_seen(&self) -> &Shared<Progress> {
-        self.trail.past.as_ref().unwrap_or(self.course_now())
+    pub fn displayed_progress(&self) -> &Shared<Progress> {
+        self.temporary_progress.history.as_ref().unwrap_or(self.current_progress())
     }
 
     /// The progress in the current run.
-    pub(super) fn course_now(&self) -> &Shared<Progress> {
-        self.trail.theirs.as_ref().unwrap_or(&self.progress)
+    pub(super) fn current_progress(&self) -> &Shared<Progress> {
+        self.temporary_progress.shared_run.as_ref().unwrap_or(&self.progress)
     }
 
-    pub(super) fn course_mut(&mut self) -> &mut Progress {
-        self.trail.past.as_mut().or(self.trail.theirs.as_mut()).unwrap_or(&mut self.progress).make_mut()
+    pub(super) fn displayed_progress_mut(&mut self) -> &mut Progress {
+        self.temporary_progress
+            .history
+            .as_mut()
+            .or(self.temporary_progress.shared_run.as_mut())
+            .unwrap_or(&mut self.progress)
+            .make_mut()
     }
 
     /// The open step, or the number of steps if the lesson is finished.
     pub fn step(&self) -> usize {
-        self.step_of(self.course_seen())
+        self.step_of(self.displayed_progress())
     }
 
     /// Whether an experiment follows the last step. It is the page's own step: the engine has finished the lesson by then.
     pub fn offers_experiment(&self) -> bool {
-        self.staging.has_experiment && !self.is_theirs() && !self.is_outdated && self.line.visit.is_none()
+        self.staging.has_experiment && !self.is_shared_run() && !self.is_outdated && self.timeline.rewind.is_none()
     }
 
     /// The lesson whose experiment is shown.
@@ -69,37 +74,37 @@ impl State {
         progress.map_or(0, |progress| progress.step as usize).min(self.steps.steps.len())
     }
 
-    /// A lab has opened. A new one starts at the first step, and a restored one where the engine says.
+    /// Starts a new lab at the first step. For a restored lab, the engine reports the step.
     pub(super) fn handle_lab_opened(&mut self, restored: bool) -> Vec<Effect> {
         let Some(lesson) = self.lesson.clone() else { return Vec::new() };
-        // A learner who went on while the cluster was starting stays where they are.
-        let has_gone_on = std::mem::take(&mut self.has_gone_on);
+        // A learner who advanced while the cluster was starting stays where they are.
+        let has_advanced = std::mem::take(&mut self.advanced_during_startup);
         let mut effects = Vec::new();
         if restored {
-            let saved = self.course_now().lessons.get(&lesson).cloned().unwrap_or_default();
+            let saved = self.current_progress().lessons.get(&lesson).cloned().unwrap_or_default();
             effects
                 .push(engine(LessonRequest::ImportProgress { step: saved.step, tasks: Vec::from_iter(saved.tasks) }));
-        } else if !has_gone_on {
-            let progress = self.course_mut().lesson_mut(&lesson);
+        } else if !has_advanced {
+            let progress = self.displayed_progress_mut().lesson_mut(&lesson);
             (progress.step, progress.tasks) = (0, Default::default());
         }
-        if !restored || has_gone_on {
+        if !restored || has_advanced {
             effects.extend(self.request_step());
         }
-        effects.push(Effect::KeepProgress);
+        effects.push(Effect::SaveProgress);
         effects
     }
 
     /// Asks the engine to open the step that is shown.
     pub(super) fn request_step(&mut self) -> Option<Effect> {
-        let step = self.course_now().lessons.get(self.lesson.as_ref()?).map_or(0, |progress| progress.step);
+        let step = self.current_progress().lessons.get(self.lesson.as_ref()?).map_or(0, |progress| progress.step);
         self.requested_step = Some(step);
         Some(engine(LessonRequest::Begin { step }))
     }
 
     /// Applies the engine's progress report.
     pub(super) fn handle_progress(&mut self, status: LessonStatus) -> Vec<Effect> {
-        // A verdict that crossed the request for another step or lab is out of date.
+        // A report that was sent before the engine received the request for another step or lab is out of date.
         let is_current = !self.is_leaving && self.requested_step.is_none_or(|step| step == status.step);
         let Some(lesson) = self.lesson.clone().filter(|_| is_current) else { return Vec::new() };
         self.requested_step = None;
@@ -108,51 +113,51 @@ impl State {
         let was_running = is_running(&self.status);
         let is_project = self.is_project();
         let has_finished_project = is_project && status.is_completed && !self.status.is_completed;
-        let progress = self.course_mut().lesson_mut(&lesson);
+        let progress = self.displayed_progress_mut().lesson_mut(&lesson);
         let before = progress.clone();
         (progress.step, progress.tasks) = (status.step, status.done.iter().copied().collect());
         progress.done |= status.is_completed && !is_project;
         let is_changed = *progress != before;
         let is_done_at_once = status.done.len() == before.tasks.len() + 1 && was_running != status.done.last().copied();
         let has_started = is_running(&status).is_some() && is_running(&status) != was_running;
-        if self.line.visit.is_none() && (has_started || is_done_at_once) {
-            self.did();
+        if self.timeline.rewind.is_none() && (has_started || is_done_at_once) {
+            self.record_task();
         }
-        self.status.renew(status);
-        if self.line.visit.is_some() {
+        self.status.update(status);
+        if self.timeline.rewind.is_some() {
             return Vec::new();
         }
         let outcome = if has_finished_project { self.complete_project() } else { Vec::new() };
-        is_changed.then_some(Effect::KeepProgress).into_iter().chain(outcome).collect()
+        is_changed.then_some(Effect::SaveProgress).into_iter().chain(outcome).collect()
     }
 
-    pub(super) fn go_step(&mut self, action: &Action) -> Vec<Effect> {
+    pub(super) fn set_step(&mut self, action: &Action) -> Vec<Effect> {
         self.attempts.undone_in = None;
         let Some(lesson) = self.lesson.clone() else { return Vec::new() };
         match action {
             Action::Step(step) => {
                 let step = (*step).min(self.steps.steps.len());
                 if step != self.step() {
-                    self.said.clear();
+                    self.feedback.clear();
                     self.is_experimenting = step == self.steps.steps.len();
                 }
                 // Opening a step also returns from a test run to the present of the learner's own.
-                let is_browsing = self.line.visit.is_some() && self.test_run.is_none();
-                self.trail.past.take_if(|_| !is_browsing);
-                self.course_mut().lesson_mut(&lesson).step = u32::try_from(step).unwrap_or(0);
+                let is_browsing = self.timeline.rewind.is_some() && self.test_run.is_none();
+                self.temporary_progress.history.take_if(|_| !is_browsing);
+                self.displayed_progress_mut().lesson_mut(&lesson).step = u32::try_from(step).unwrap_or(0);
                 self.all_steps = false;
-                self.has_gone_on = self.engine == Engine::Starting;
+                self.advanced_during_startup = self.engine == Engine::Starting;
                 if is_browsing {
                     // Browsing steps in the history does not start them.
                     return Vec::new();
                 }
-                self.request_step().into_iter().chain([Effect::KeepProgress]).collect()
+                self.request_step().into_iter().chain([Effect::SaveProgress]).collect()
             }
             Action::AllSteps(all) => {
                 self.all_steps = *all;
                 Vec::new()
             }
-            Action::TryAgain => vec![engine(LessonRequest::TryAgain), Effect::Focus(DOCK_BUTTON)],
+            Action::RestartStep => vec![engine(LessonRequest::TryAgain), Effect::Focus(DOCK_BUTTON)],
             Action::GoBackTo(step) => {
                 self.all_steps = false;
                 vec![engine(LessonRequest::GoBackTo { step: *step }), Effect::Focus(DOCK_BUTTON)]
@@ -162,18 +167,18 @@ impl State {
     }
 
     /// Clears the terminals, events and goals after the open step restarts.
-    pub(super) fn back(&mut self, terminals: u32) -> Vec<Effect> {
+    pub(super) fn reset_step_output(&mut self, terminals: u32) -> Vec<Effect> {
         self.terminals.close();
         drop(self.terminals.open(terminals));
         self.events = Shared::default();
         self.goals = Shared::default();
-        self.missed.clear();
+        self.missed_steps.clear();
         self.reset_event_times()
     }
 
     /// Resends the submitted answers, so that the engine does not pause for those questions.
-    pub(super) fn answers(&self) -> Vec<Effect> {
-        let lesson = self.lesson.as_ref().and_then(|lesson| self.course_now().lessons.get(lesson));
+    pub(super) fn resend_answers(&self) -> Vec<Effect> {
+        let lesson = self.lesson.as_ref().and_then(|lesson| self.current_progress().lessons.get(lesson));
         let answered = lesson.into_iter().flat_map(|lesson| lesson.answers.keys());
         let answer = |question: &u32| engine(LessonRequest::Predict { question: *question, answer: String::new() });
         answered.map(answer).collect()
@@ -189,18 +194,18 @@ impl State {
         if self.is_challenge() {
             self.dismiss_shared_message();
         }
-        self.begin_run()
+        self.start_branch()
     }
 
     /// Whether the open step offers "Heal all faults". It does not until the lesson's text has loaded, because the step
     /// may ask the learner to find a fault.
-    pub fn mends_everything(&self) -> bool {
-        self.lesson.is_none() || (!self.blocks.is_empty() && self.steps.mends_everything(self.step()))
+    pub fn offers_heal_all(&self) -> bool {
+        self.lesson.is_none() || (!self.blocks.is_empty() && self.steps.offers_heal_all(self.step()))
     }
 
     /// The learner's displayed progress in the open lesson.
-    pub fn stand(&self) -> StepProgress<'_> {
-        self.step_progress_in(self.course_seen())
+    pub fn step_progress(&self) -> StepProgress<'_> {
+        self.step_progress_in(self.displayed_progress())
     }
 
     pub(super) fn step_progress_in<'s>(&'s self, progress: &'s Progress) -> StepProgress<'s> {

@@ -1,4 +1,4 @@
-//! The subject of the open step: which sentence is marked, and where its place or its quoted output is.
+//! The subject of the open step: which sentence is marked, and which diagram element or output line it refers to.
 
 use super::State;
 use crate::model::steps::Piece;
@@ -19,61 +19,66 @@ pub struct Quote {
 
 impl State {
     /// What the open step draws. A finished lesson keeps the drawing of its last step.
-    pub fn drawing(&self) -> StepStaging {
-        if self.is_outdated || self.reads_shared_run() {
+    pub fn step_staging(&self) -> StepStaging {
+        if self.is_outdated || self.shows_shared_run_with_lesson() {
             return StepStaging::default();
         }
         let last = self.staging.steps.last().cloned().map(|mut last| {
             (last.outline, last.space) = (None, None);
             last
         });
-        let mut drawing = self.staging.steps.get(self.step()).cloned().or(last).unwrap_or_default();
+        let mut step_staging = self.staging.steps.get(self.step()).cloned().or(last).unwrap_or_default();
         // A topic that could not be created keeps its outline, which is the step's result.
-        let is_done = self.open_step().is_some_and(|step| step.is_done(self.stand()));
-        let is_missing = |name: &str| self.picture.topics.iter().all(|topic| topic.name != name);
-        drawing.outline.take_if(|goal| is_done && !goal.as_str().strip_prefix("topic:").is_some_and(is_missing));
-        drawing
+        let is_done = self.open_step().is_some_and(|step| step.is_done(self.step_progress()));
+        let is_missing = |name: &str| self.snapshot.topics.iter().all(|topic| topic.name != name);
+        step_staging.outline.take_if(|goal| is_done && !goal.as_str().strip_prefix("topic:").is_some_and(is_missing));
+        step_staging
     }
 
-    /// The place of a sentence in this run: it follows the sentence's result, and the names and terminals that the learner chose.
+    /// The element that a sentence refers to in this run. It follows the sentence's result, and the names and terminals that the learner chose.
     pub fn place_of(&self, piece: &Piece) -> Option<Place> {
         let result = self.status.results.iter().find(|(number, _)| Some(*number) == piece.condition);
         let moved = result.and_then(|(number, values)| self.staging.place_in_run(*number, values));
         let place = moved.as_ref().or(piece.place())?;
-        let (kind, own) = place.as_str().split_once(':').unwrap_or_default();
+        let (kind, default_name) = place.as_str().split_once(':').unwrap_or_default();
         let chosen = self.status.names.iter().find_map(|(name, chosen)| match name {
             _ if name == place.as_str() => Place::parse(chosen).ok(),
-            _ if name == own => Place::parse(&format!("{kind}:{chosen}")).ok(),
+            _ if name == default_name => Place::parse(&format!("{kind}:{chosen}")).ok(),
             _ => None,
         });
         Some(chosen.unwrap_or_else(|| place.clone()))
     }
 
     /// The indexes of the open step's sentences that can be marked: those that are true, and that no finished task follows.
-    pub fn current_looks(&self) -> Vec<usize> {
-        let stand = self.stand();
-        let seen = self.open_step().filter(|_| !self.all_steps).map_or(&[][..], |step| step.seen(stand));
-        let first = seen.iter().rposition(|piece| piece.is_task() && stand.is_done(piece)).unwrap_or(0);
+    pub fn markable_sentences(&self) -> Vec<usize> {
+        let step_progress = self.step_progress();
+        let visible =
+            self.open_step().filter(|_| !self.all_steps).map_or(&[][..], |step| step.visible_pieces(step_progress));
+        let first = visible.iter().rposition(|piece| piece.is_task() && step_progress.is_done(piece)).unwrap_or(0);
         let is_true = |piece: &Piece| {
             piece.condition.is_none_or(|number| self.status.results.iter().any(|(shown, _)| *shown == number))
         };
-        (first..seen.len()).filter(|at| seen[*at].place().is_some() && is_true(&seen[*at])).collect()
+        (first..visible.len()).filter(|at| visible[*at].place().is_some() && is_true(&visible[*at])).collect()
     }
 
     /// The index of the marked sentence: the one that the learner chose, or else the last.
-    pub fn marked_look(&self) -> Option<usize> {
-        let looks = self.current_looks();
-        self.turn.look.map(|(chosen, _)| chosen).filter(|chosen| looks.contains(chosen)).or(looks.last().copied())
+    pub fn marked_sentence(&self) -> Option<usize> {
+        let sentences = self.markable_sentences();
+        self.step_state
+            .chosen_sentence
+            .map(|(chosen, _)| chosen)
+            .filter(|chosen| sentences.contains(chosen))
+            .or(sentences.last().copied())
     }
 
     /// The latest line of output that has the marked sentence's quote. The selected terminal is searched first.
     pub fn quote(&self) -> Option<Quote> {
-        let piece = self.open_step()?.pieces.get(self.marked_look()?).filter(|piece| piece.is_quote())?;
-        let Some(Block::Look { text, .. }) = piece.in_run(&self.status.results) else { return None };
+        let piece = self.open_step()?.pieces.get(self.marked_sentence()?).filter(|piece| piece.is_quote())?;
+        let Some(Block::Look { text, .. }) = piece.with_results(&self.status.results) else { return None };
         let text = quoted_output(&text)?;
         let mut terminals = std::iter::once(self.terminals.current).chain(0..self.terminals.all.len());
         let (terminal, line) =
             terminals.find_map(|index| Some((index, self.terminals.all.get(index)?.buffer.find(&text)?)))?;
-        Some(Quote { terminal, line, text, request: self.turn.look })
+        Some(Quote { terminal, line, text, request: self.step_state.chosen_sentence })
     }
 }

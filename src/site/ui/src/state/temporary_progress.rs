@@ -1,4 +1,4 @@
-//! Course progress that is shown in place of the saved one, which must not change while the learner only looks.
+//! Course progress that is shown in place of the saved one, which must not change during a rewind or in a shared run.
 
 use super::progress::Progress;
 use crate::shared::Shared;
@@ -7,22 +7,22 @@ use crate::shared::Shared;
 #[derive(Clone, Debug, Default)]
 pub struct TemporaryProgress {
     /// The progress at the moment in the history that is shown.
-    pub past: Option<Shared<Progress>>,
+    pub history: Option<Shared<Progress>>,
     /// The progress in a run from a shared link or a file.
-    pub theirs: Option<Shared<Progress>>,
+    pub shared_run: Option<Shared<Progress>>,
 }
 
 impl TemporaryProgress {
     /// Starts showing the history. The engine's progress reports then fill in its steps and tasks.
     pub fn enter_history(&mut self, saved: &Shared<Progress>) {
-        self.past.get_or_insert_with(|| self.theirs.as_ref().unwrap_or(saved).clone());
+        self.history.get_or_insert_with(|| self.shared_run.as_ref().unwrap_or(saved).clone());
     }
 
-    /// A branch starts in the history, so the step that is shown becomes the open one, and what the learner did there counts.
+    /// Makes the displayed step, tasks and answers current, when a branch starts in the history.
     pub fn branch(&mut self, saved: &mut Shared<Progress>, lesson: Option<&str>) {
-        let (Some(past), Some(lesson)) = (self.past.take(), lesson) else { return };
-        let Some(shown) = past.lessons.get(lesson) else { return };
-        let current = self.theirs.as_mut().unwrap_or(saved).make_mut().lesson_mut(lesson);
+        let (Some(history), Some(lesson)) = (self.history.take(), lesson) else { return };
+        let Some(shown) = history.lessons.get(lesson) else { return };
+        let current = self.shared_run.as_mut().unwrap_or(saved).make_mut().lesson_mut(lesson);
         (current.step, current.tasks) = (shown.step, shown.tasks.clone());
         (current.done, current.hints) = (current.done || shown.done, current.hints.max(shown.hints));
         // Another tab may have restarted the lesson or answered a question in the meantime.

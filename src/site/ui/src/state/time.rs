@@ -7,40 +7,40 @@ use ottla_view::LabInput;
 impl State {
     /// Plays or pauses, overriding any automatic pause. Returns the message for the engine.
     pub(super) fn play(&mut self, playing: bool) -> WorkerRequest {
-        self.time(Clock { playing, waits: None, ..self.clock });
+        self.set_clock(Clock { playing, pause_reason: None, ..self.clock });
         if playing { ClockRequest::Play.into() } else { ClockRequest::Pause.into() }
     }
 
     /// Sets the playback speed. Returns the message for the engine.
-    pub(super) fn run_at(&mut self, speed: u32) -> WorkerRequest {
+    pub(super) fn set_speed(&mut self, speed: u32) -> WorkerRequest {
         self.clock.speed = speed;
         self.cancel_slowdown();
         ClockRequest::Speed(speed).into()
     }
 
     /// Updates the playback state.
-    pub(super) fn time(&mut self, clock: Clock) {
+    pub(super) fn set_clock(&mut self, clock: Clock) {
         // During a slowdown, keep displaying the speed that time will return to.
-        let watches = self.watches() && clock.runs();
-        self.clock = Clock { speed: if self.watches() { self.clock.speed } else { clock.speed }, watches, ..clock };
-        self.terminals.time_runs(clock.runs());
+        let is_slowed = self.is_slowed() && clock.is_running();
+        self.clock = Clock { speed: if self.is_slowed() { self.clock.speed } else { clock.speed }, is_slowed, ..clock };
+        self.terminals.set_time_running(clock.is_running());
     }
 
     /// Records that the user changed the lab, and in which terminal.
-    pub(super) fn touch(&mut self, action: &Action) {
+    pub(super) fn mark_modified(&mut self, action: &Action) {
         let terminal = match action {
             Action::Line { terminal, .. }
             | Action::Paste { terminal, .. }
-            | Action::Typed { terminal }
+            | Action::TypingFinished { terminal }
             | Action::Interrupt(terminal)
             | Action::EndOfInput(terminal) => Some(*terminal),
             Action::Lab(LabInput::Suspend { terminal }) => usize::try_from(*terminal).ok(),
             Action::Lab(_) => None,
             _ => return,
         };
-        self.touched = true;
+        self.is_modified = true;
         if let Some(terminal) = terminal {
-            self.terminals.used(terminal, self.clock.playing);
+            self.terminals.record_use(terminal, self.clock.playing);
         }
     }
 }

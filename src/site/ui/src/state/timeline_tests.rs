@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::{
-    course::Stored,
+    course::LessonInfo,
     host::WindowEvent,
     model::complete::complete,
     protocol::{
@@ -15,16 +15,16 @@ use ottla_view::{LabView, LessonStatus, Running, TerminalChunk, TerminalStream};
 
 const SECOND: u64 = 1_000_000;
 
-fn heard(message: Update) -> Action {
+fn from_engine(message: Update) -> Action {
     Action::Host(WindowEvent::Engine(Box::new(message)))
 }
 
-fn seen(now_us: u64) -> Action {
-    heard(ClusterUpdate::View(Box::new(LabView { now_us, ..sample::view() })).into())
+fn view_at(now_us: u64) -> Action {
+    from_engine(ClusterUpdate::View(Box::new(LabView { now_us, ..sample::view() })).into())
 }
 
-fn visiting(at_us: u64, visit: RewindPosition) -> Action {
-    heard(HistoryUpdate::Visiting { terminals: 2, at_us, visit }.into())
+fn rewound_to(at_us: u64, position: RewindPosition) -> Action {
+    from_engine(HistoryUpdate::Visiting { terminals: 2, at_us, visit: position }.into())
 }
 
 fn typed(at_us: u64, text: &str) -> TimelineEntry {
@@ -33,7 +33,7 @@ fn typed(at_us: u64, text: &str) -> TimelineEntry {
 }
 
 /// Extracts the messages sent to the engine.
-fn asked(effects: Vec<Effect>) -> Vec<WorkerRequest> {
+fn requests(effects: Vec<Effect>) -> Vec<WorkerRequest> {
     let message = |effect| match effect {
         Effect::Engine(message) => Some(message),
         _ => None,
@@ -41,80 +41,82 @@ fn asked(effects: Vec<Effect>) -> Vec<WorkerRequest> {
     effects.into_iter().filter_map(message).collect()
 }
 
-fn travel(state: &mut State, way: TimelineAction) -> Vec<WorkerRequest> {
-    asked(state.apply(Action::Travel(way)))
+fn navigate(state: &mut State, action: TimelineAction) -> Vec<WorkerRequest> {
+    requests(state.apply(Action::Timeline(action)))
 }
 
 /// The first lesson, started at two seconds, with one line typed in each following second.
 fn state(lines: &[&str]) -> State {
     let lesson = "first-records";
     let mut state = State::new(Some(lesson.into()), SavedState::default());
-    let text = Stored::by_id(lesson).map(Stored::text);
+    let text = LessonInfo::by_id(lesson).map(LessonInfo::text);
     state.apply(Action::Host(WindowEvent::Text { lesson: lesson.into(), text }));
-    state.apply(heard(SessionUpdate::Opened { lesson: Some(lesson.into()), restored: false, terminals: 2 }.into()));
-    state.apply(seen(2 * SECOND));
+    state.apply(from_engine(
+        SessionUpdate::Opened { lesson: Some(lesson.into()), restored: false, terminals: 2 }.into(),
+    ));
+    state.apply(view_at(2 * SECOND));
     for (at_us, line) in (3..).map(|second| second * SECOND).zip(lines) {
         state.apply(Action::Line { terminal: 0, text: (*line).into() });
-        state.apply(heard(HistoryUpdate::Line { anew: false, moments: vec![typed(at_us, line)] }.into()));
-        state.apply(seen(at_us + SECOND / 2));
+        state.apply(from_engine(HistoryUpdate::Line { anew: false, moments: vec![typed(at_us, line)] }.into()));
+        state.apply(view_at(at_us + SECOND / 2));
     }
     state
 }
 
 #[test]
-fn one_goes_from_event_to_event_and_back_to_now() {
+fn seeking_moves_between_events_and_returns_to_the_present() {
     let mut state = state(&["ls", "date"]);
-    assert_eq!(travel(&mut state, TimelineAction::Event { next: true }), [], "nothing stands beyond now");
-    let visit = RewindPosition { now_us: 4_500_000, undone: false };
+    assert_eq!(navigate(&mut state, TimelineAction::Event { next: true }), [], "there is no event after the present");
+    let position = RewindPosition { now_us: 4_500_000, undone: false };
     assert_eq!(
-        travel(&mut state, TimelineAction::Event { next: false }),
+        navigate(&mut state, TimelineAction::Event { next: false }),
         [WorkerRequest::History(HistoryRequest::Visit { at_us: 4 * SECOND })]
     );
     // Until the engine responds, only the latest seek is queued.
-    assert_eq!(travel(&mut state, TimelineAction::Event { next: false }), []);
-    assert_eq!(travel(&mut state, TimelineAction::To(2 * SECOND)), []);
+    assert_eq!(navigate(&mut state, TimelineAction::Event { next: false }), []);
+    assert_eq!(navigate(&mut state, TimelineAction::Seek(2 * SECOND)), []);
     assert_eq!(
-        asked(state.apply(visiting(4 * SECOND, visit))),
+        requests(state.apply(rewound_to(4 * SECOND, position))),
         [WorkerRequest::History(HistoryRequest::Visit { at_us: 2 * SECOND })]
     );
-    assert_eq!(asked(state.apply(visiting(2 * SECOND, visit))), []);
-    assert_eq!((state.at_us(), state.newest_us()), (2 * SECOND, 4_500_000));
-    assert!(state.terminals.all.iter().all(|terminal| terminal.is_past));
+    assert_eq!(requests(state.apply(rewound_to(2 * SECOND, position))), []);
+    assert_eq!((state.at_us(), state.present_us()), (2 * SECOND, 4_500_000));
+    assert!(state.terminals.all.iter().all(|terminal| terminal.is_rewound));
     assert_eq!(
-        travel(&mut state, TimelineAction::Event { next: true }),
+        navigate(&mut state, TimelineAction::Event { next: true }),
         [WorkerRequest::History(HistoryRequest::Visit { at_us: 3 * SECOND })]
     );
-    state.apply(visiting(3 * SECOND, visit));
-    assert_eq!(travel(&mut state, TimelineAction::Now), [WorkerRequest::History(HistoryRequest::Now)]);
-    state.apply(heard(HistoryUpdate::BackNow.into()));
-    assert!(state.line.visit.is_none() && !state.terminals.all[0].is_past);
+    state.apply(rewound_to(3 * SECOND, position));
+    assert_eq!(navigate(&mut state, TimelineAction::Now), [WorkerRequest::History(HistoryRequest::Now)]);
+    state.apply(from_engine(HistoryUpdate::BackNow.into()));
+    assert!(state.timeline.rewind.is_none() && !state.terminals.all[0].is_rewound);
     assert_eq!(state.at_us(), 4_500_000);
 }
 
 #[test]
-fn what_was_taken_back_stands_at_its_prompt() {
+fn an_undone_line_returns_to_its_prompt() {
     let mut state = state(&["ls", "date"]);
-    assert_eq!(state.line.last_undoable(state.at_us()), Some("date"));
-    assert_eq!(travel(&mut state, TimelineAction::Undo), [WorkerRequest::History(HistoryRequest::Undo)]);
-    state.apply(visiting(4 * SECOND, RewindPosition { now_us: 4_500_000, undone: true }));
-    assert_eq!(state.terminals.all[0].offers.words, ["date"]);
-    assert_eq!(state.line.next(state.at_us()).map(|mark| mark.words.as_str()), Some("date"));
-    state.apply(heard(HistoryUpdate::BackNow.into()));
-    assert_eq!(complete("date", &state.terminals.all[0].offers).map(|done| done.line).as_deref(), Some(""));
-    assert_eq!(travel(&mut State::new(None, SavedState::default()), TimelineAction::Undo), [], "nothing was done");
+    assert_eq!(state.timeline.last_undoable(state.at_us()), Some("date"));
+    assert_eq!(navigate(&mut state, TimelineAction::Undo), [WorkerRequest::History(HistoryRequest::Undo)]);
+    state.apply(rewound_to(4 * SECOND, RewindPosition { now_us: 4_500_000, undone: true }));
+    assert_eq!(state.terminals.all[0].completions.words, ["date"]);
+    assert_eq!(state.timeline.next(state.at_us()).map(|mark| mark.description.as_str()), Some("date"));
+    state.apply(from_engine(HistoryUpdate::BackNow.into()));
+    assert_eq!(complete("date", &state.terminals.all[0].completions).map(|done| done.line).as_deref(), Some(""));
+    assert_eq!(navigate(&mut State::new(None, SavedState::default()), TimelineAction::Undo), [], "nothing was done");
 }
 
-fn verdict(step: u32, done: &[u32]) -> Action {
-    heard(
+fn progress_update(step: u32, done: &[u32]) -> Action {
+    from_engine(
         LessonUpdate::Progress(Box::new(LessonStatus { step, done: done.to_vec(), ..LessonStatus::default() })).into(),
     )
 }
 
 /// The step and the number of completed tasks: as shown, and as saved.
 fn progress(state: &State) -> [(u32, usize); 2] {
-    [state.course_seen(), &state.progress]
+    [state.displayed_progress(), &state.progress]
         .map(|course| &course.lessons["first-records"])
-        .map(|of| (of.step, of.tasks.len()))
+        .map(|lesson| (lesson.step, lesson.tasks.len()))
 }
 
 #[test]
@@ -122,13 +124,13 @@ fn only_the_engine_completes_a_task() {
     let create = "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic greetings --partitions 1 --replication-factor 3";
     let mut state = state(&[create]);
     assert_eq!(progress(&state), [(0, 0); 2]);
-    assert!(state.apply(verdict(0, &[0])).contains(&Effect::KeepProgress));
-    assert_eq!(asked(state.apply(Action::Step(1))), [WorkerRequest::Lesson(LessonRequest::Begin { step: 1 })]);
-    state.apply(verdict(0, &[0]));
-    assert_eq!(progress(&state), [(1, 1); 2], "a verdict that crossed the request is ignored");
-    state.apply(verdict(1, &[0, 1]));
+    assert!(state.apply(progress_update(0, &[0])).contains(&Effect::SaveProgress));
+    assert_eq!(requests(state.apply(Action::Step(1))), [WorkerRequest::Lesson(LessonRequest::Begin { step: 1 })]);
+    state.apply(progress_update(0, &[0]));
+    assert_eq!(progress(&state), [(1, 1); 2], "a report about the previous step is ignored");
+    state.apply(progress_update(1, &[0, 1]));
     assert_eq!((progress(&state), state.progress.lessons["first-records"].done), ([(1, 2); 2], false));
-    state.apply(heard(
+    state.apply(from_engine(
         LessonUpdate::Progress(Box::new(LessonStatus { step: 5, is_completed: true, ..LessonStatus::default() }))
             .into(),
     ));
@@ -136,32 +138,32 @@ fn only_the_engine_completes_a_task() {
 }
 
 #[test]
-fn the_lesson_goes_back_and_its_progress_only_when_something_is_done() {
+fn a_rewind_changes_the_saved_progress_only_after_an_input() {
     let mut state = state(&["ls", "ls"]);
-    state.apply(verdict(0, &[0]));
-    state.apply(verdict(1, &[0]));
-    let visit = RewindPosition { now_us: 4_500_000, undone: false };
-    state.apply(visiting(3_500_000, visit));
-    assert_eq!(state.apply(verdict(0, &[])), []);
+    state.apply(progress_update(0, &[0]));
+    state.apply(progress_update(1, &[0]));
+    let position = RewindPosition { now_us: 4_500_000, undone: false };
+    state.apply(rewound_to(3_500_000, position));
+    assert_eq!(state.apply(progress_update(0, &[])), []);
     assert_eq!(progress(&state), [(0, 0), (1, 1)]);
-    state.apply(heard(HistoryUpdate::BackNow.into()));
+    state.apply(from_engine(HistoryUpdate::BackNow.into()));
     assert_eq!(progress(&state), [(1, 1); 2]);
 
-    state.apply(visiting(3_500_000, visit));
-    state.apply(verdict(0, &[]));
-    state.apply(heard(TerminalUpdate::Running(vec![None::<Running>, None]).into()));
+    state.apply(rewound_to(3_500_000, position));
+    state.apply(progress_update(0, &[]));
+    state.apply(from_engine(TerminalUpdate::Running(vec![None::<Running>, None]).into()));
     state.apply(Action::Line { terminal: 0, text: "pwd".into() });
-    assert!(state.line.visit.is_none() && state.notices.all() == [Notice::SecondRun]);
+    assert!(state.timeline.rewind.is_none() && state.notices.all() == [Notice::Branched]);
     assert_eq!(progress(&state), [(0, 0); 2]);
 }
 
 #[test]
 fn a_branch_leaves_the_original_run_as_it_is() {
     let mut state = state(&[]);
-    state.apply(visiting(3_500_000, RewindPosition { now_us: 4 * SECOND, undone: false }));
+    state.apply(rewound_to(3_500_000, RewindPosition { now_us: 4 * SECOND, undone: false }));
     state.apply(Action::Lab(LabInput::HealAll));
-    state.apply(verdict(0, &[0]));
-    assert_eq!((progress(&state), state.notices.all()), ([(0, 1); 2], &[Notice::SecondRun][..]));
+    state.apply(progress_update(0, &[0]));
+    assert_eq!((progress(&state), state.notices.all()), ([(0, 1); 2], &[Notice::Branched][..]));
     let (from_us, to_us) = (4 * SECOND, 4 * SECOND);
     let own = Branch {
         id: 1,
@@ -173,15 +175,18 @@ fn a_branch_leaves_the_original_run_as_it_is() {
         lost: 0,
         moments: Vec::new(),
     };
-    state.apply(heard(HistoryUpdate::OtherRuns(vec![own]).into()));
-    assert_eq!(travel(&mut state, TimelineAction::Left), [WorkerRequest::History(HistoryRequest::GoOnWith { run: 1 })]);
-    state.apply(heard(HistoryUpdate::GoesOnWith { terminals: 2 }.into()));
-    state.apply(verdict(0, &[]));
+    state.apply(from_engine(HistoryUpdate::OtherRuns(vec![own]).into()));
+    assert_eq!(
+        navigate(&mut state, TimelineAction::PreviousRun),
+        [WorkerRequest::History(HistoryRequest::GoOnWith { run: 1 })]
+    );
+    state.apply(from_engine(HistoryUpdate::GoesOnWith { terminals: 2 }.into()));
+    state.apply(progress_update(0, &[]));
     assert_eq!((progress(&state), state.notices.all()), ([(0, 0); 2], &[][..]));
 }
 
 #[test]
-fn the_terminals_are_as_they_were_left() {
+fn returning_to_the_present_restores_the_terminals() {
     let mut state = state(&[]);
     let print = |text: &str| {
         let chunk = TerminalChunk {
@@ -191,22 +196,22 @@ fn the_terminals_are_as_they_were_left() {
             line: None,
             severity: None,
         };
-        heard(TerminalUpdate::Output(vec![chunk]).into())
+        from_engine(TerminalUpdate::Output(vec![chunk]).into())
     };
     let lines = |state: &State| state.terminals.all[0].buffer.lines();
     let busy = Running { command: "cat".into(), reads: true };
     state.apply(print("a\nb\n"));
-    state.apply(heard(TerminalUpdate::Running(vec![Some(busy), None]).into()));
+    state.apply(from_engine(TerminalUpdate::Running(vec![Some(busy), None]).into()));
     state.apply(Action::Run { terminal: 0, command: "ls".into() });
-    let visit = RewindPosition { now_us: 4 * SECOND, undone: false };
-    state.apply(visiting(3 * SECOND, visit));
+    let position = RewindPosition { now_us: 4 * SECOND, undone: false };
+    state.apply(rewound_to(3 * SECOND, position));
     state.apply(print("a\n"));
-    state.apply(visiting(2 * SECOND, visit));
+    state.apply(rewound_to(2 * SECOND, position));
     assert_eq!(
         (lines(&state), state.terminals.all[0].queue.is_idle()),
         (0, true),
-        "what waits is not typed in the past"
+        "queued input is not typed after a rewind"
     );
-    state.apply(heard(HistoryUpdate::BackNow.into()));
+    state.apply(from_engine(HistoryUpdate::BackNow.into()));
     assert!(lines(&state) == 2 && !state.terminals.all[0].queue.is_empty());
 }

@@ -1,66 +1,69 @@
 //! Handles the terminal actions for [`State::apply`]. All typed input goes through a terminal's queue.
 
-use super::{Effect, State, action::Action, attempts::Retry, layout::Pane, runs, terminal::Keys};
+use super::{Effect, State, action::Action, attempts::Retry, is_shell_command, layout::Pane, terminal::Keys};
 use crate::{
     protocol::InputRequest,
-    state::terminal::{Turn, elsewhere},
+    state::terminal::{QueueHead, find_free_terminal},
 };
 use ottla_view::LabInput;
 
 impl State {
-    pub(super) fn terminal(&mut self, action: Action) -> Vec<Effect> {
+    pub(super) fn terminal_action(&mut self, action: Action) -> Vec<Effect> {
         match action {
             Action::Line { terminal, text } | Action::Paste { terminal, text }
                 if self.is_at_prompt(terminal) && self.is_retry(&text) =>
             {
-                return self.undo_unasked(Retry::Run(terminal, text));
+                return self.undo_automatically(Retry::Run(terminal, text));
             }
             Action::Line { terminal, text } | Action::Paste { terminal, text }
-                if let Some(own) = self.terminal_for_misplaced(terminal, &text) =>
+                if let Some(task_terminal) = self.terminal_for_misplaced(terminal, &text) =>
             {
                 return if self.is_retry(&text) {
-                    self.undo_unasked(Retry::Run(own, text))
+                    self.undo_automatically(Retry::Run(task_terminal, text))
                 } else {
-                    self.run(own, &text)
+                    self.run_command(task_terminal, &text)
                 };
             }
-            Action::Line { terminal, text } => return self.say(terminal, [text]),
-            Action::Paste { terminal, text } => return self.say(terminal, text.lines().map(str::to_owned)),
+            Action::Line { terminal, text } => return self.type_lines(terminal, [text]),
+            Action::Paste { terminal, text } => return self.type_lines(terminal, text.lines().map(str::to_owned)),
             Action::EndOfInput(terminal) => {
-                let out = self.terminals.at(terminal).queue.say(Keys::End);
-                return typed(terminal, out);
+                let keys = self.terminals.get_or_create(terminal).queue.push_user_input(Keys::EndOfInput);
+                return input_effects(terminal, keys);
             }
             Action::Interrupt(terminal) => {
-                let passes = self.terminals.at(terminal).queue.interrupt();
+                let is_lab_open = self.terminals.get_or_create(terminal).queue.interrupt();
                 let terminal = u32::try_from(terminal).unwrap_or(0);
-                return passes.then(|| lab(LabInput::Interrupt { terminal })).into_iter().collect();
+                return is_lab_open.then(|| lab(LabInput::Interrupt { terminal })).into_iter().collect();
             }
-            Action::Run { terminal, command } => return self.run(terminal, &command),
-            Action::Feed { terminal, line } => {
+            Action::Run { terminal, command } => return self.run_command(terminal, &command),
+            Action::SendInput { terminal, line } => {
                 self.attempts.undone_in = None;
-                self.terminals.at(terminal).queue.command(&line, |_| false);
+                self.terminals.get_or_create(terminal).queue.push_command(&line, |_| false);
                 self.terminals.current = terminal;
-                self.layout.full = None;
+                self.layout.maximized = None;
             }
-            Action::Typed { terminal } => {
-                let Some((line, out)) = self.terminals.at(terminal).queue.typed() else { return Vec::new() };
-                let kept = self.terminals.remember(terminal, &line);
-                return typed(terminal, out).into_iter().chain(kept.then_some(Effect::KeepHistory)).collect();
+            Action::TypingFinished { terminal } => {
+                let Some((line, keys)) = self.terminals.get_or_create(terminal).queue.finish_typing() else {
+                    return Vec::new();
+                };
+                let history_changed = self.terminals.add_to_history(terminal, &line);
+                let save = history_changed.then_some(Effect::SaveHistory);
+                return input_effects(terminal, keys).into_iter().chain(save).collect();
             }
             Action::Withdraw { terminal, run_elsewhere } => return self.withdraw(terminal, run_elsewhere),
-            Action::Clear(terminal) => self.terminals.at(terminal).buffer.clear(),
+            Action::Clear(terminal) => self.terminals.get_or_create(terminal).buffer.clear(),
             Action::Terminal(terminal) => {
                 let effects = self.open_terminals(terminal);
                 self.terminals.current = terminal.min(self.terminals.all.len() - 1);
-                self.page_keys = false;
+                self.shortcut_mode = false;
                 return effects;
             }
-            Action::PageKeys(page_keys) => self.page_keys = page_keys,
+            Action::ShortcutMode(is_enabled) => self.shortcut_mode = is_enabled,
             Action::OpenTerminal => {
                 // A lab starts with terminals that have no tab yet.
                 let tabs = self.terminal_tabs();
                 let number = (self.first_terminal()..).find(|index| !tabs.contains(index)).unwrap_or(0);
-                let effects = self.terminal(Action::Terminal(number));
+                let effects = self.terminal_action(Action::Terminal(number));
                 for index in tabs.into_iter().chain([self.terminals.current]) {
                     self.terminals
                         .all
@@ -80,32 +83,38 @@ impl State {
     }
 
     /// Handles lines typed by the user.
-    fn say(&mut self, terminal: usize, lines: impl IntoIterator<Item = String>) -> Vec<Effect> {
-        let (mut effects, mut kept) = (Vec::new(), false);
-        self.forget_feedback();
+    fn type_lines(&mut self, terminal: usize, lines: impl IntoIterator<Item = String>) -> Vec<Effect> {
+        let (mut effects, mut history_changed) = (Vec::new(), false);
+        self.clear_feedback();
         for line in lines {
-            kept |= self.terminals.remember(terminal, &line);
-            effects.extend(typed(terminal, self.terminals.at(terminal).queue.say(Keys::Line(line))));
+            history_changed |= self.terminals.add_to_history(terminal, &line);
+            effects.extend(input_effects(
+                terminal,
+                self.terminals.get_or_create(terminal).queue.push_user_input(Keys::Line(line)),
+            ));
         }
-        effects.extend(kept.then_some(Effect::KeepHistory));
+        effects.extend(history_changed.then_some(Effect::SaveHistory));
         effects
     }
 
     /// Queues a command in a terminal, and selects it. Missing terminals are opened.
-    fn run(&mut self, terminal: usize, command: &str) -> Vec<Effect> {
+    fn run_command(&mut self, terminal: usize, command: &str) -> Vec<Effect> {
         let is_from_dock = self.dialog.is_none() && self.open_step().is_some() && !self.all_steps;
         let mut effects = self.apply(Action::Dialog(None));
-        self.forget_feedback();
+        self.clear_feedback();
         effects.extend(self.open_terminals(terminal));
         let terminal = terminal.min(self.terminals.all.len() - 1);
         if is_from_dock {
             // The dock has one command at a time, so a corrected one replaces the one that is waiting.
-            effects.extend(typed(terminal, self.terminals.at(terminal).queue.withdraw().1));
+            effects.extend(input_effects(terminal, self.terminals.get_or_create(terminal).queue.withdraw().1));
         }
-        self.terminals.at(terminal).queue.command(command, |line| runs(&self.commands, line));
+        self.terminals
+            .get_or_create(terminal)
+            .queue
+            .push_command(command, |line| is_shell_command(&self.commands, line));
         self.terminals.current = terminal;
-        if self.layout.full.is_some_and(|pane| pane != Pane::Terminals) {
-            self.layout.full = None;
+        if self.layout.maximized.is_some_and(|pane| pane != Pane::Terminals) {
+            self.layout.maximized = None;
         }
         // The dock's button keeps the focus, and typed text finds the terminal anyway.
         if !is_from_dock {
@@ -116,23 +125,23 @@ impl State {
     }
 
     /// Feedback is about the last attempt at a task. The next one may correct it.
-    fn forget_feedback(&mut self) {
+    fn clear_feedback(&mut self) {
         if self.open_step().is_some() {
-            self.said.clear();
+            self.feedback.clear();
             self.attempts.undone_in = None;
         }
     }
 
     /// Withdraws a command that is waiting for a busy terminal, and optionally runs it in another one.
     fn withdraw(&mut self, terminal: usize, run_elsewhere: bool) -> Vec<Effect> {
-        let other = elsewhere(&self.terminals.all, terminal).filter(|_| run_elsewhere);
-        let queue = &mut self.terminals.at(terminal).queue;
-        if run_elsewhere && (other.is_none() || !matches!(queue.turn(), Turn::Waits { .. })) {
+        let other = find_free_terminal(&self.terminals.all, terminal).filter(|_| run_elsewhere);
+        let queue = &mut self.terminals.get_or_create(terminal).queue;
+        if run_elsewhere && (other.is_none() || !matches!(queue.head(), QueueHead::Blocked { .. })) {
             return Vec::new();
         }
-        let (command, out) = queue.withdraw();
-        let mut effects = typed(terminal, out);
-        effects.extend(other.map(|other| self.run(other, &command)).unwrap_or_default());
+        let (command, keys) = queue.withdraw();
+        let mut effects = input_effects(terminal, keys);
+        effects.extend(other.map(|other| self.run_command(other, &command)).unwrap_or_default());
         // The button that was pressed disappears.
         let focus = Effect::FocusTerminal(other.unwrap_or(terminal));
         if !effects.contains(&focus) {
@@ -147,7 +156,7 @@ impl State {
         while self.terminals.all.len() <= last && self.terminals.has_room() {
             // If no lab is open yet, the terminal opens together with it.
             let is_open = self.terminals.is_open();
-            self.terminals.at(self.terminals.all.len()).is_new = !is_open;
+            self.terminals.get_or_create(self.terminals.all.len()).is_new = !is_open;
             effects.extend(is_open.then(|| lab(LabInput::OpenTerminal)));
         }
         effects
@@ -168,6 +177,6 @@ pub(super) fn lab(input: LabInput) -> Effect {
     Effect::Engine(InputRequest::Apply(input).into())
 }
 
-pub(super) fn typed(terminal: usize, keys: Vec<Keys>) -> Vec<Effect> {
+pub(super) fn input_effects(terminal: usize, keys: Vec<Keys>) -> Vec<Effect> {
     keys.into_iter().map(|keys| lab(keys.input(terminal))).collect()
 }

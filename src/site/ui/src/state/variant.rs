@@ -1,4 +1,4 @@
-//! Opens the variant of a challenge that the address names, and keeps the address current.
+//! Opens the variant of a challenge that the URL names, and keeps the URL current.
 //!
 //! The engine opens the saved lab first, and then says which variant that is. The terminals stay closed until the variant
 //! is the wanted one, so that queued input never runs in another.
@@ -39,27 +39,27 @@ impl State {
         if let Route::Variant(id, number) = route
             && self.lesson.as_ref() == Some(id)
         {
-            self.challenge.wanted = number.parse().ok().filter(is_variant);
-            match self.challenge.wanted {
-                Some(_) => self.notices.dismiss(&PageNotice::NoVariant),
-                None => self.notices.tell(PageNotice::NoVariant),
+            self.challenge.requested_variant = number.parse().ok().filter(is_variant);
+            match self.challenge.requested_variant {
+                Some(_) => self.notices.dismiss(&PageNotice::UnknownVariant),
+                None => self.notices.show(PageNotice::UnknownVariant),
             }
         }
         let Some(open) = self.challenge.number().filter(|_| self.engine == Engine::Running) else { return Vec::new() };
-        let Some(wanted) = self.challenge.wanted.take().filter(|wanted| *wanted != open) else {
-            return self.variant_address(open).into_iter().collect();
+        let Some(wanted) = self.challenge.requested_variant.take().filter(|wanted| *wanted != open) else {
+            return self.variant_fragment(open).into_iter().collect();
         };
-        self.leave();
+        self.leave_lab();
         self.request_variant(wanted)
     }
 
     fn request_variant(&mut self, number: u32) -> Vec<Effect> {
-        (self.challenge.wanted, self.is_leaving) = (Some(number), true);
+        (self.challenge.requested_variant, self.is_leaving) = (Some(number), true);
         vec![engine(SessionRequest::OpenVariant(number))]
     }
 
-    fn variant_address(&self, number: u32) -> Option<Effect> {
-        Some(Effect::VariantAddress(self.lesson.clone()?, number))
+    fn variant_fragment(&self, number: u32) -> Option<Effect> {
+        Some(Effect::SetVariantFragment(self.lesson.clone()?, number))
     }
 
     /// Opens the next variant in which nothing has been revealed. It also leaves a shared run.
@@ -70,13 +70,13 @@ impl State {
         let is_fresh =
             |number: &u32| own.is_none_or(|own| !own.help.contains_key(number) && !own.statements.contains_key(number));
         let number = (1..MAX_VARIANT).map(after).find(is_fresh).unwrap_or(after(1));
-        let address = if self.is_theirs() {
-            Effect::Address(Route::variant(&lesson, number))
+        let set_fragment = if self.is_shared_run() {
+            Effect::SetFragment(Route::variant(&lesson, number))
         } else {
-            Effect::VariantAddress(lesson.clone(), number)
+            Effect::SetVariantFragment(lesson.clone(), number)
         };
         let mut effects = self.apply(Action::Route(Route::Variant(lesson, number.to_string())));
-        effects.extend([address, Effect::Focus(Pane::Lesson.id())]);
+        effects.extend([set_fragment, Effect::Focus(Pane::Lesson.id())]);
         effects
     }
 
@@ -85,11 +85,11 @@ impl State {
         if let Some(PendingLab { restored, terminals }) = self.challenge.pending.take() {
             // Without a saved lab, the learner continues with the variant in their progress.
             let last = self.last_variant().filter(|_| !restored);
-            if let Some(wanted) = self.challenge.wanted.or(last).filter(|wanted| *wanted != number) {
+            if let Some(wanted) = self.challenge.requested_variant.or(last).filter(|wanted| *wanted != number) {
                 return self.request_variant(wanted);
             }
             effects = self.enter_lab(restored, terminals);
-            effects.extend(self.variant_address(number));
+            effects.extend(self.variant_fragment(number));
         } else if self.is_leaving {
             return effects;
         }

@@ -9,19 +9,19 @@ use ottla_view::{Branch, Comparison, DiagramView, Variation};
 #[derive(Clone, Debug, Default)]
 pub struct WhatIf {
     /// The learner is choosing what to change.
-    pub chooses: bool,
+    pub is_choosing: bool,
     /// The what-if run is being computed.
-    pub plays: bool,
+    pub is_computing: bool,
     /// The comparison, while it is shown.
-    pub both: Option<Comparison>,
+    pub comparison: Option<Comparison>,
     /// The other run's view at the displayed time.
-    pub beside: ClusterSnapshot,
+    pub other_snapshot: ClusterSnapshot,
 }
 
 impl WhatIf {
     /// Whether the what-if view replaces the lesson, cluster and terminal panes.
     pub fn is_open(&self) -> bool {
-        self.chooses || self.plays || self.both.is_some()
+        self.is_choosing || self.is_computing || self.comparison.is_some()
     }
 }
 
@@ -31,33 +31,33 @@ pub enum WhatIfAction {
     /// Shows the possible changes.
     Choose,
     /// Replays the run with this change.
-    With(Box<Variation>),
+    Run(Box<Variation>),
     /// Compares the current run with the run that has this id.
     Compare(u32),
     /// Returns to the current run alone.
-    Leave,
+    Close,
 }
 
 impl State {
     /// Handles a what-if action.
-    pub(super) fn differ(&mut self, differ: WhatIfAction) -> Vec<Effect> {
-        match differ {
+    pub(super) fn what_if_action(&mut self, action: WhatIfAction) -> Vec<Effect> {
+        match action {
             WhatIfAction::Choose => {
-                self.what_if = WhatIf { chooses: true, ..WhatIf::default() };
-                self.layout.runs = false;
+                self.what_if = WhatIf { is_choosing: true, ..WhatIf::default() };
+                self.layout.timeline_expanded = false;
                 Vec::new()
             }
-            WhatIfAction::With(variation) => {
-                self.what_if = WhatIf { plays: true, ..WhatIf::default() };
+            WhatIfAction::Run(variation) => {
+                self.what_if = WhatIf { is_computing: true, ..WhatIf::default() };
                 vec![engine(HistoryRequest::Differently(variation))]
             }
             WhatIfAction::Compare(run) => {
-                self.what_if.plays = true;
-                self.layout.runs = false;
+                self.what_if.is_computing = true;
+                self.layout.timeline_expanded = false;
                 vec![engine(HistoryRequest::Compare { run: Some(run) })]
             }
-            WhatIfAction::Leave => {
-                let is_compared = self.what_if.both.is_some();
+            WhatIfAction::Close => {
+                let is_compared = self.what_if.comparison.is_some();
                 self.what_if = WhatIf::default();
                 if is_compared { vec![engine(HistoryRequest::Compare { run: None })] } else { Vec::new() }
             }
@@ -65,31 +65,31 @@ impl State {
     }
 
     /// Handles a new list of runs by opening the what-if run that was just computed.
-    pub(super) fn made(&mut self, runs: &[Branch]) -> Vec<Effect> {
-        if !self.what_if.plays {
+    pub(super) fn open_computed_run(&mut self, runs: &[Branch]) -> Vec<Effect> {
+        if !self.what_if.is_computing {
             return Vec::new();
         }
-        let is_new = |run: &&Branch| self.line.others.iter().all(|known| known.id != run.id);
+        let is_new = |run: &&Branch| self.timeline.other_runs.iter().all(|known| known.id != run.id);
         match runs.last().filter(is_new).map(|run| run.id) {
-            Some(run) => self.differ(WhatIfAction::Compare(run)),
+            Some(run) => self.what_if_action(WhatIfAction::Compare(run)),
             // The replay failed, so let the learner choose another change.
-            None => self.differ(WhatIfAction::Choose),
+            None => self.what_if_action(WhatIfAction::Choose),
         }
     }
 
     /// Handles a comparison starting or ending.
-    pub(super) fn compared(&mut self, both: Option<Comparison>) {
-        self.what_if = WhatIf { both, ..WhatIf::default() };
+    pub(super) fn set_comparison(&mut self, comparison: Option<Comparison>) {
+        self.what_if = WhatIf { comparison, ..WhatIf::default() };
     }
 
     /// Updates the other run's view.
     pub(super) fn set_compared_view(&mut self, view: DiagramView) {
-        self.what_if.beside.renew(view);
+        self.what_if.other_snapshot.update(view);
     }
 
     /// The navigation to the first difference between the two runs.
     pub fn first_difference(&self) -> Option<TimelineAction> {
-        self.what_if.both.as_ref()?.differs_us.map(TimelineAction::To)
+        self.what_if.comparison.as_ref()?.differs_us.map(TimelineAction::Seek)
     }
 }
 
@@ -99,7 +99,7 @@ mod tests {
     use crate::{protocol::HistoryRequest, state::SavedState};
 
     #[test]
-    fn a_run_that_could_not_be_played_leaves_nobody_waiting() {
+    fn a_failed_what_if_run_returns_to_the_list_of_changes() {
         let run = |id| Branch {
             id,
             from_us: 0,
@@ -112,13 +112,13 @@ mod tests {
         };
         let mut state = State::new(None, SavedState::default());
         state.handle_other_runs(vec![run(1)]);
-        let with = || WhatIfAction::With(Box::new(Variation::Chance { seed: 1 }));
-        state.differ(with());
+        let action = || WhatIfAction::Run(Box::new(Variation::Chance { seed: 1 }));
+        state.what_if_action(action());
         assert_eq!(state.handle_other_runs(vec![run(1)]), []);
-        assert!(state.what_if.chooses && !state.what_if.plays);
-        state.differ(with());
+        assert!(state.what_if.is_choosing && !state.what_if.is_computing);
+        state.what_if_action(action());
         assert_eq!(state.handle_other_runs(vec![run(1), run(2)]), [engine(HistoryRequest::Compare { run: Some(2) })]);
-        state.compared(None);
+        state.set_comparison(None);
         assert!(!state.what_if.is_open());
     }
 }

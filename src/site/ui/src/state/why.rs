@@ -8,7 +8,7 @@ use crate::{
     model::what_if::{self, WhatIfOption},
     protocol::InspectRequest,
     shared::Shared,
-    text::why::YOURS,
+    text::why::HIDDEN_CAUSE,
 };
 use ottla_view::{Cause, Change, EventKind, EventLine, Explanation, SecurityEvent, Symptom};
 
@@ -18,45 +18,46 @@ pub struct Answer {
     /// The causes, newest first.
     pub causes: Vec<Cause>,
     /// A what-if change that avoids the problem.
-    pub instead: Option<WhatIfOption>,
+    pub fix: Option<WhatIfOption>,
 }
 
 impl State {
-    /// If `what` is an unanswered question, reveals the details panel and returns the request for the engine.
-    pub(super) fn ask(&mut self, what: Option<&Inspected>) -> Option<Effect> {
-        let Some(Inspected::Why(symptom, None)) = what else { return None };
+    /// If `subject` is an unanswered question, reveals the details panel and returns the request for the engine.
+    pub(super) fn request_explanation(&mut self, subject: Option<&Inspected>) -> Option<Effect> {
+        let Some(Inspected::Why(symptom, None)) = subject else { return None };
         let layout = &mut self.layout;
-        (layout.tables, layout.everything, layout.full, layout.current) = (false, false, None, Pane::Cluster);
+        (layout.tables, layout.detailed, layout.maximized, layout.current) = (false, false, None, Pane::Cluster);
         Some(engine(InspectRequest::Why(symptom.clone())))
     }
 
     /// Handles the engine's answer.
-    pub(super) fn answer(&mut self, why: Option<Box<Explanation>>) {
+    pub(super) fn handle_explanation(&mut self, why: Option<Box<Explanation>>) {
         let (hidden, offers_what_if) = (self.hidden_events(), self.offers_what_if());
         let hides_solution = self.hides_solution();
         let Some(Inspected::Why(symptom, answer)) = &mut self.inspected else { return };
-        let Explanation { mut chain, instead } = why.map(|why| *why).unwrap_or_default();
+        let Explanation { mut chain, instead: fix } = why.map(|why| *why).unwrap_or_default();
         let is_visible = |event: &EventLine| {
             let is_solution = event.what == EventKind::Security(SecurityEvent::MissingAcl);
             !(hides_solution && is_solution)
                 && hidden.shows_event(event.at_us, matches!(event.what, EventKind::Fault(_)))
         };
         // The suggested fix would give away a hidden cause.
-        let instead = instead.filter(|_| offers_what_if && chain.iter().all(|cause| is_visible(&cause.event)));
-        let until_us = until(&chain);
-        let done = self.line.user_inputs().filter(|(at_us, _)| *at_us <= until_us);
-        let instead = instead
-            .and_then(|setting| what_if::with(done, topic(symptom, &chain), &setting, self.picture.znodes.is_some()));
+        let fix = fix.filter(|_| offers_what_if && chain.iter().all(|cause| is_visible(&cause.event)));
+        let until_us = latest_cause_us(&chain);
+        let inputs = self.timeline.user_inputs().filter(|(at_us, _)| *at_us <= until_us);
+        let fix = fix.and_then(|setting| {
+            what_if::option_for_setting(inputs, topic(symptom, &chain), &setting, self.snapshot.znodes.is_some())
+        });
         for cause in chain.iter_mut().filter(|cause| !is_visible(&cause.event)) {
             (cause.place, cause.event.node) = (None, None);
-            (cause.event.what, cause.event.text) = (EventKind::Other, YOURS.to_owned());
+            (cause.event.what, cause.event.text) = (EventKind::Other, HIDDEN_CAUSE.to_owned());
         }
-        *answer = Some(Shared::new(Answer { causes: chain, instead }));
+        *answer = Some(Shared::new(Answer { causes: chain, fix }));
     }
 }
 
 /// The time of the latest client event in the chain, or else of the latest cause.
-fn until(chain: &[Cause]) -> u64 {
+fn latest_cause_us(chain: &[Cause]) -> u64 {
     let by_program = chain.iter().find(|cause| matches!(cause.event.what, EventKind::Program(..)));
     by_program.or(chain.first()).map_or(0, |cause| cause.event.at_us)
 }
@@ -70,11 +71,11 @@ fn topic<'t>(symptom: &'t Symptom, chain: &'t [Cause]) -> &'t str {
         EventKind::Decided { changes, .. } => Some(changes),
         _ => None,
     });
-    let mut made = changes.flatten().filter_map(|change| match change {
+    let mut created = changes.flatten().filter_map(|change| match change {
         Change::TopicCreated(name) => Some(name.as_str()),
         _ => None,
     });
-    made.next().unwrap_or_default()
+    created.next().unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -87,23 +88,23 @@ mod tests {
     use ottla_view::{Fault, FaultKind};
 
     #[test]
-    fn an_answer_goes_where_it_was_asked_for() {
+    fn an_answer_is_shown_only_while_its_question_is_open() {
         let mut state = State::new(None, SavedState::default());
         state.layout.tables = true;
-        let asks = |state: &mut State| state.apply(Action::Inspect(Some(Inspected::Why(Symptom::Down(1), None))));
-        assert_eq!(asks(&mut state), [engine(InspectRequest::Why(Symptom::Down(1)))]);
+        let ask = |state: &mut State| state.apply(Action::Inspect(Some(Inspected::Why(Symptom::Down(1), None))));
+        assert_eq!(ask(&mut state), [engine(InspectRequest::Why(Symptom::Down(1)))]);
         assert!(!state.layout.tables && state.layout.current == Pane::Cluster);
         let what = EventKind::Fault(Fault { node: 1, pid: None, what: FaultKind::Killed });
         let event =
             EventLine { id: 1, at_us: 1, node: None, text: String::new(), what, because: None, interesting: true };
         let chain = vec![Cause { event, place: Some("broker:1".into()) }];
         let why = Explanation { chain, instead: Some("min.insync.replicas=2".into()) };
-        state.answer(Some(Box::new(why.clone())));
+        state.handle_explanation(Some(Box::new(why.clone())));
         let Some(Inspected::Why(_, Some(answer))) = &state.inspected else { panic!("{:?}", state.inspected) };
         assert_eq!(answer.causes, why.chain);
-        assert_eq!(answer.instead.as_ref().map(|offer| offer.words.as_str()), why.instead.as_deref());
+        assert_eq!(answer.fix.as_ref().map(|option| option.label.as_str()), why.instead.as_deref());
         state.apply(Action::Inspect(None));
-        state.answer(Some(Box::new(why)));
+        state.handle_explanation(Some(Box::new(why)));
         assert_eq!(state.inspected, None);
     }
 
@@ -116,11 +117,13 @@ mod tests {
                 place: None,
             }
         };
-        for (lesson, expected) in [(None, ["text", "text"]), (Some("challenge-producers".into()), ["text", YOURS])] {
+        for (lesson, expected) in
+            [(None, ["text", "text"]), (Some("challenge-producers".into()), ["text", HIDDEN_CAUSE])]
+        {
             let mut state = State::new(lesson, SavedState::default());
             state.apply(Action::Inspect(Some(Inspected::Why(Symptom::Refused(1), None))));
             let chain = vec![cause(SecurityEvent::Denied), cause(SecurityEvent::MissingAcl)];
-            state.answer(Some(Box::new(Explanation { chain, instead: None })));
+            state.handle_explanation(Some(Box::new(Explanation { chain, instead: None })));
             let Some(Inspected::Why(_, Some(answer))) = &state.inspected else { panic!("{:?}", state.inspected) };
             assert!(answer.causes.iter().map(|cause| &cause.event.text).eq(expected));
         }

@@ -34,7 +34,7 @@ pub struct WhyOffers {
     shown: Vec<Symptom>,
     /// Those that the engine can explain.
     pub explained: Explained,
-    /// The virtual time of the last check of all, in microseconds.
+    /// The virtual time at which the problems were last rechecked, in microseconds.
     checked_us: u64,
 }
 
@@ -44,7 +44,7 @@ impl State {
         match action {
             OfferAction::Add(symptom) => {
                 if offers.shown.is_empty() {
-                    offers.checked_us = self.picture.now_us;
+                    offers.checked_us = self.snapshot.now_us;
                 }
                 offers.shown.push(symptom.clone());
                 vec![engine(WhyRequest::CheckCauses(vec![symptom]))]
@@ -68,8 +68,8 @@ impl State {
 
     /// The request that checks the problems again, if enough time has passed or time has stopped at another moment.
     pub(super) fn recheck_offers(&mut self) -> Option<Effect> {
-        let (offers, now_us) = (&mut self.why_offers, self.picture.now_us);
-        let interval_us = if self.clock.runs() { RECHECK_US } else { 1 };
+        let (offers, now_us) = (&mut self.why_offers, self.snapshot.now_us);
+        let interval_us = if self.clock.is_running() { RECHECK_US } else { 1 };
         if offers.shown.is_empty() || now_us.abs_diff(offers.checked_us) < interval_us {
             return None;
         }
@@ -86,7 +86,7 @@ impl WhyOffers {
             None => self.explained.contains(symptom),
         };
         let explained = self.shown.iter().filter(is_explained).cloned().collect();
-        self.explained.renew(explained);
+        self.explained.update(explained);
     }
 }
 
@@ -101,20 +101,20 @@ mod tests {
         let (down, warning) = (Symptom::Down(1), Symptom::Complaint("WARN".into()));
         let check = |all: &[&Symptom]| engine(WhyRequest::CheckCauses(all.iter().copied().cloned().collect()));
         for symptom in [&down, &warning] {
-            assert_eq!(state.apply(Action::Offer(OfferAction::Add(symptom.clone()))), [check(&[symptom])]);
+            assert_eq!(state.apply(Action::WhyOffer(OfferAction::Add(symptom.clone()))), [check(&[symptom])]);
         }
         assert_eq!(*state.why_offers.explained, []);
         state.offer_update(&WhyUpdate::CausesKnown(vec![(down.clone(), true), (warning.clone(), false)]));
         assert_eq!(*state.why_offers.explained, std::slice::from_ref(&down));
 
-        state.picture.now_us += RECHECK_US - 1;
+        state.snapshot.now_us += RECHECK_US - 1;
         assert_eq!(state.recheck_offers(), None);
         state.clock.playing = false;
         assert_eq!(state.recheck_offers(), Some(check(&[&warning, &down])));
         assert_eq!(state.recheck_offers(), None);
         state.offer_update(&WhyUpdate::CausesKnown(vec![(down, false), (warning.clone(), true)]));
         assert_eq!(*state.why_offers.explained, std::slice::from_ref(&warning));
-        state.apply(Action::Offer(OfferAction::Remove(warning)));
+        state.apply(Action::WhyOffer(OfferAction::Remove(warning)));
         assert_eq!(*state.why_offers.explained, []);
     }
 }

@@ -11,26 +11,26 @@ pub struct OpenXray {
     /// The trace; `None` until the engine responds.
     pub view: Option<XrayView>,
     /// Whether the engine no longer has the trace.
-    pub gone: bool,
+    pub is_discarded: bool,
     /// The expanded exchanges, by number.
     pub opened: BTreeMap<u32, OpenedExchange>,
 }
 
 impl OpenXray {
     /// The initial state for the command at this line.
-    pub fn at(line: u64) -> Self {
+    pub fn for_line(line: u64) -> Self {
         Self { line, ..Self::default() }
     }
 
     /// Stores a trace from the engine.
     pub fn receive(&mut self, line: u64, view: Option<XrayView>) {
         if line == self.line {
-            (self.gone, self.view) = (view.is_none(), view);
+            (self.is_discarded, self.view) = (view.is_none(), view);
         }
     }
 
     /// Stores a decoded exchange from the engine.
-    pub fn hear_exchange(&mut self, exchange: OpenedExchange) {
+    pub fn receive_exchange(&mut self, exchange: OpenedExchange) {
         if exchange.line == self.line {
             self.opened.insert(exchange.number, exchange);
         }
@@ -51,13 +51,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn old_answers_are_passed_over() {
-        let mut looked = OpenXray::at(5);
-        looked.receive(4, Some(XrayView::default()));
-        looked.hear_exchange(OpenedExchange { line: 4, ..OpenedExchange::default() });
-        assert_eq!(looked, OpenXray::at(5));
-        looked.receive(5, None);
-        looked.hear_exchange(OpenedExchange { line: 5, ..OpenedExchange::default() });
-        assert!(looked.gone && looked.opened.len() == 1);
+    fn responses_for_another_line_are_ignored() {
+        let mut xray = OpenXray::for_line(5);
+        xray.receive(4, Some(XrayView::default()));
+        xray.receive_exchange(OpenedExchange { line: 4, ..OpenedExchange::default() });
+        assert_eq!(xray, OpenXray::for_line(5));
+        xray.receive(5, None);
+        xray.receive_exchange(OpenedExchange { line: 5, ..OpenedExchange::default() });
+        assert!(xray.is_discarded && xray.opened.len() == 1);
     }
 }

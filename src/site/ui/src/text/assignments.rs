@@ -4,11 +4,11 @@ use super::{
     plot::NO_VALUE,
     units::{decimal_millis, decimal_seconds, list, millis},
 };
-use crate::{messages::msg, model::assignments::pause_before};
+use crate::{messages::msg, model::assignments::unassigned_before_us};
 use ottla_view::GroupRow;
 
 pub const TITLE: &str = msg!(holds_title);
-pub const HEAD: &[&str] = &[
+pub const HEADERS: &[&str] = &[
     msg!(holds_column_partition),
     msg!(holds_column_member),
     msg!(holds_column_from),
@@ -17,7 +17,7 @@ pub const HEAD: &[&str] = &[
 ];
 
 /// The group's generation and assignor.
-pub fn about(group: &GroupRow) -> String {
+pub fn summary(group: &GroupRow) -> String {
     let Some(latest) = group.generations.last() else { return String::new() };
     let (number, assignor) = (latest.number, &latest.assignor);
     if assignor.is_empty() { msg!(holds_epoch, number) } else { msg!(holds_generation, number, assignor) }
@@ -32,19 +32,19 @@ fn duration(us: u64) -> String {
 }
 
 /// How long a partition was unassigned.
-pub fn pause(us: Option<u64>) -> String {
+pub fn unassigned_time(us: Option<u64>) -> String {
     us.map_or_else(|| NO_VALUE.to_owned(), duration)
 }
 
 /// Describes the chart for screen readers: the current assignment and the longest pause of the last rebalance.
-pub fn spoken(group: &GroupRow) -> String {
-    let current = group.holds.iter().filter(|hold| hold.to_us.is_none());
+pub fn accessible_description(group: &GroupRow) -> String {
+    let current = group.holds.iter().filter(|span| span.to_us.is_none());
     let owners =
-        list(current.map(|hold| msg!(holds_owner, topic = &hold.topic, partition = hold.partition, pid = hold.pid)));
+        list(current.map(|span| msg!(holds_owner, topic = &span.topic, partition = span.partition, pid = span.pid)));
     let assignment = if owners.is_empty() { msg!(holds_spoken_none).to_owned() } else { msg!(holds_spoken, owners) };
     let rebalanced_us = group.generations.last().map_or(0, |latest| latest.at_us);
     let since = (0..group.holds.len()).filter(|at| group.holds[*at].from_us >= rebalanced_us);
-    match since.filter_map(|at| pause_before(&group.holds, at)).max() {
+    match since.filter_map(|at| unassigned_before_us(&group.holds, at)).max() {
         Some(us) => [assignment, msg!(holds_longest_pause, duration = duration(us))].join(" "),
         None => assignment,
     }

@@ -3,12 +3,12 @@
 pub use super::replica::*;
 
 use super::{
-    host_name, link_words, node_name,
+    host_name, link_faults, node_name,
     units::{list, number},
 };
 use crate::{
     messages::msg,
-    model::time::{ago, grouped},
+    model::time::{ago, with_separators},
 };
 use ottla_view::{
     ClientCard, ClientKind, ControllerCard, GroupMemberRow, GroupRow, InFlightFrame, LinkRow, MemberRow, QuorumRow,
@@ -17,16 +17,16 @@ use ottla_view::{
 pub const VIEW: &str = msg!(cluster_view);
 pub const TABLE: &str = msg!(cluster_table);
 pub const INTERNAL: &str = msg!(cluster_internal);
-pub const EVERYTHING: &str = msg!(cluster_everything);
+pub const DETAILED_VIEW: &str = msg!(cluster_everything);
 pub const STARTING: &str = msg!(cluster_starting);
 /// The label of the engine's progress bar.
 pub(crate) const DOWNLOADING: &str = msg!(cluster_downloading);
-pub const NOTHING_RUNS: &str = msg!(cluster_nothing_runs);
+pub const NO_SERVERS: &str = msg!(cluster_nothing_runs);
 pub const CONTROLLERS: &str = msg!(cluster_controllers);
 pub const BROKERS: &str = msg!(cluster_brokers);
 pub const CLIENTS: &str = msg!(cluster_clients);
 pub const IDLE_MEMBER: &str = msg!(cluster_idle_member);
-pub const POSITION_HEAD: &[&str] = &[
+pub const POSITION_HEADERS: &[&str] = &[
     msg!(cluster_position_partition),
     msg!(cluster_position_position),
     msg!(cluster_position_committed),
@@ -36,21 +36,22 @@ pub const POSITION_HEAD: &[&str] = &[
 pub const LAG: &str = msg!(cluster_lag);
 pub const LAG_UNIT: &str = msg!(cluster_lag_unit);
 pub const GROUPS: &str = msg!(cluster_groups);
-pub const FLIGHTS: &str = msg!(cluster_flights);
+pub const IN_FLIGHT: &str = msg!(cluster_flights);
 pub const FENCED: &str = msg!(cluster_fenced);
 pub const NO_REPLICAS: &str = msg!(cluster_no_replicas);
-pub const REPLICAS_REST: &str = msg!(cluster_replicas_offline);
+pub const REPLICAS_OFFLINE: &str = msg!(cluster_replicas_offline);
 pub const NO_ROLE: &str = msg!(cluster_no_role);
 pub const NO_CLIENTS: &str = msg!(cluster_no_clients);
 pub const NO_MEMBERS: &str = msg!(cluster_no_members);
 pub const KILL_CLIENT: &str = msg!(cluster_kill_client);
 pub const TOO_FAST: &str = msg!(cluster_too_fast);
-pub const NOTHING_FLIES: &str = msg!(cluster_no_flights);
-pub const COPIES: &str = msg!(cluster_metadata_replicas);
+pub const NONE_IN_FLIGHT: &str = msg!(cluster_no_flights);
+pub const METADATA_REPLICAS: &str = msg!(cluster_metadata_replicas);
 
 /// A replica of the metadata log.
-pub fn copy(replica: &QuorumRow, lag: i64) -> String {
-    let (node, end, lag) = (node_name(replica.id), grouped(replica.log_end_offset), grouped(lag.max(0)));
+pub fn metadata_replica(replica: &QuorumRow, lag: i64) -> String {
+    let (node, end, lag) =
+        (node_name(replica.id), with_separators(replica.log_end_offset), with_separators(lag.max(0)));
     match (replica.votes, replica.log_end_offset) {
         (true, -1) => msg!(cluster_voter_unknown, node),
         (false, -1) => msg!(cluster_observer_unknown, node),
@@ -60,11 +61,11 @@ pub fn copy(replica: &QuorumRow, lag: i64) -> String {
 }
 
 /// The node id and lag of a replica of the metadata log.
-pub fn copy_short(replica: &QuorumRow, lag: i64) -> String {
+pub fn metadata_replica_short(replica: &QuorumRow, lag: i64) -> String {
     match (replica.log_end_offset, lag) {
         (-1, _) => format!("{}: ?", replica.id),
         (_, ..=0) => format!("{}: \u{2713}", replica.id),
-        _ => format!("{}: \u{2212}{}", replica.id, grouped(lag)),
+        _ => format!("{}: \u{2212}{}", replica.id, with_separators(lag)),
     }
 }
 
@@ -73,19 +74,19 @@ pub fn process(port: u16, pid: u32) -> String {
 }
 
 pub fn quorum(card: &ControllerCard) -> String {
-    msg!(cluster_quorum, epoch = card.epoch, offset = grouped(card.log_end_offset))
+    msg!(cluster_quorum, epoch = card.epoch, offset = with_separators(card.log_end_offset))
 }
 
 /// A faulty link, shown on the sending node.
 pub fn link_note(link: &LinkRow) -> String {
-    msg!(cluster_link, host = host_name(link.to), faults = link_words(link))
+    msg!(cluster_link, host = host_name(link.to), faults = link_faults(link))
 }
 
 pub fn client(kind: &str, pid: u32) -> String {
     msg!(cluster_client, kind, pid)
 }
 
-pub fn client_place(card: &ClientCard) -> String {
+pub fn client_terminal_and_pid(card: &ClientCard) -> String {
     let pid = card.pid;
     match card.terminal {
         Some(index) => msg!(cluster_client_terminal, terminal = index + 1, pid),
@@ -144,7 +145,7 @@ pub fn group(id: &str) -> String {
 }
 
 /// A group's protocol, its generation or epochs, and its coordinator.
-pub fn group_about(group: &GroupRow, coordinator: &str) -> String {
+pub fn group_summary(group: &GroupRow, coordinator: &str) -> String {
     let (protocol, generation) = (&group.kind, group.generation);
     match group.assignment_epoch {
         Some(epoch) => msg!(cluster_group_epochs, protocol, generation, epoch, coordinator),
@@ -168,18 +169,18 @@ pub fn assigned(member: &GroupMemberRow) -> String {
 }
 
 pub fn committed(topic: &str, partition: i32, offset: i64, lag: Option<i64>) -> String {
-    let offset = grouped(offset);
-    match lag.map(grouped) {
+    let offset = with_separators(offset);
+    match lag.map(with_separators) {
         Some(lag) => msg!(cluster_committed_lag, topic, partition, offset, lag),
         None => msg!(cluster_committed, topic, partition, offset),
     }
 }
 
 /// The sender and receiver of a request or response.
-pub fn way(flight: &InFlightFrame) -> String {
-    format!(" {} \u{2192} {}", node_name(flight.from), node_name(flight.to))
+pub fn endpoints(frame: &InFlightFrame) -> String {
+    format!(" {} \u{2192} {}", node_name(frame.from), node_name(frame.to))
 }
 
-pub fn more_flights(count: usize) -> String {
+pub fn more_in_flight(count: usize) -> String {
     msg!(cluster_more_flights, count)
 }

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{
     messages::msg,
-    model::{order::distinct, stage::is_alone},
+    model::{order::distinct, stage::is_standalone},
 };
 use ottla_view::{
     Change, EventKind, EventLine, Fault,
@@ -14,13 +14,13 @@ use ottla_view::{
     MissedDeadline, PartitionChange, QuorumRole,
 };
 
-pub const HEAD: &[&str] =
+pub const HEADERS: &[&str] =
     &[msg!(event_column_time), msg!(event_column_node), msg!(event_column_event), msg!(event_column_log_message)];
 
 /// Describes an event, or returns `None` if another event covers it or it is of no interest to a learner.
 ///
 /// `events` are the surrounding events in order. `internal` includes events about Kafka's internal topics.
-pub fn in_words(event: &EventLine, events: &[EventLine], internal: bool) -> Option<String> {
+pub fn describe_event(event: &EventLine, events: &[EventLine], internal: bool) -> Option<String> {
     let shown = |topic: &str| internal || !topic.starts_with("__");
     let node = event.node.map_or_else(|| msg!(event_some_broker).to_owned(), node_name);
     let text = match &event.what {
@@ -49,7 +49,7 @@ pub fn in_words(event: &EventLine, events: &[EventLine], internal: bool) -> Opti
             msg!(event_session_expired, broker, duration = duration(*allowed_ms))
         }
         EventKind::Decided { changes, .. } => metadata_change(changes, shown)?,
-        EventKind::Rebalanced { group, .. } if !is_alone(Some(group)) => msg!(event_rebalanced, group),
+        EventKind::Rebalanced { group, .. } if !is_standalone(Some(group)) => msg!(event_rebalanced, group),
         EventKind::Committed { group } => msg!(event_committed, group),
         EventKind::MemberLate { group, missed, allowed_ms, .. } => member_removed(group, *missed, *allowed_ms),
         EventKind::Streams { application_id, event, .. } => super::streams::event(application_id, event),
@@ -61,7 +61,7 @@ pub fn in_words(event: &EventLine, events: &[EventLine], internal: bool) -> Opti
 
 /// Describes an event in a list that leaves none out. An event without a description is shown as its log message.
 pub fn event_or_log_message(event: &EventLine, events: &[EventLine]) -> String {
-    in_words(event, events, true).unwrap_or_else(|| capitalized(&event.text))
+    describe_event(event, events, true).unwrap_or_else(|| capitalized(&event.text))
 }
 
 fn events_at(events: &[EventLine], at_us: u64) -> &[EventLine] {
@@ -167,9 +167,10 @@ fn leader_change(partitions: &[&PartitionChange]) -> Option<String> {
 }
 
 fn isr_change(partitions: &[&PartitionChange]) -> Option<String> {
-    let moved = |which: fn(&PartitionChange) -> Vec<i32>| {
-        let ids = distinct(partitions.iter().flat_map(|change| which(change)));
-        let topics = partitions.iter().filter(|change| !which(change).is_empty()).map(|change| change.topic.clone());
+    let moved = |select_ids: fn(&PartitionChange) -> Vec<i32>| {
+        let ids = distinct(partitions.iter().flat_map(|change| select_ids(change)));
+        let topics =
+            partitions.iter().filter(|change| !select_ids(change).is_empty()).map(|change| change.topic.clone());
         (!ids.is_empty()).then(|| (ids.len(), id_list(&ids), topic_list(topics)))
     };
     if let Some((count, brokers, topics)) = moved(|change| without(&change.isr_before, &change.isr)) {
@@ -186,14 +187,14 @@ fn without(ids: &[i32], others: &[i32]) -> Vec<i32> {
 fn rejected(topic: &str, error: &str) -> String {
     match error {
         "NOT_LEADER_OR_FOLLOWER" => msg!(event_stale_leader, topic, error),
-        _ => msg!(event_write_rejected, topic, error = super::refusal::why(error, None)),
+        _ => msg!(event_write_rejected, topic, error = super::refusal::explain_error(error, None)),
     }
 }
 
 /// Describes the event if it is the removal of a member from `group`.
 pub fn member_removal(what: &EventKind, group: &str) -> Option<String> {
     match what {
-        EventKind::MemberLate { group: of, missed, allowed_ms, .. } if of == group => {
+        EventKind::MemberLate { group: member_group, missed, allowed_ms, .. } if member_group == group => {
             Some(member_removed(group, *missed, *allowed_ms))
         }
         _ => None,
@@ -240,7 +241,7 @@ mod tests {
     fn describe(node: Option<i32>, what: EventKind) -> Option<String> {
         let interesting = what.is_interesting();
         let event = EventLine { id: 0, at_us: 1, node, text: String::new(), what, because: None, interesting };
-        in_words(&event, std::slice::from_ref(&event), false)
+        describe_event(&event, std::slice::from_ref(&event), false)
     }
 
     fn partition(topic: &str, leaders: [Option<i32>; 2], isr: [&[i32]; 2]) -> Change {
@@ -256,7 +257,7 @@ mod tests {
         let mut event = EventLine { id: 0, at_us: 1, node: Some(1), text, what, because: None, interesting: false };
         assert_eq!(event_or_log_message(&event, &[]), "Created the log of t-0");
         event.what = EventKind::Started;
-        assert_eq!(Some(event_or_log_message(&event, &[])), in_words(&event, &[], true));
+        assert_eq!(Some(event_or_log_message(&event, &[])), describe_event(&event, &[], true));
     }
 
     #[test]

@@ -4,10 +4,10 @@ use super::units::number;
 use crate::messages::msg;
 use ottla_view::{DocumentRow, IndexRow, OrderLedgerCard, OrderLedgerRow};
 
-pub const OUTSIDE: &str = msg!(outside_title);
-pub const BOOK: &str = msg!(outside_ledger);
+pub const TITLE: &str = msg!(outside_title);
+pub const ORDER_LEDGER: &str = msg!(outside_ledger);
 pub const CAPTION: &str = msg!(outside_caption);
-pub const HEAD: &[&str] = &[
+pub const HEADERS: &[&str] = &[
     msg!(outside_column_entry),
     msg!(outside_column_order),
     msg!(outside_column_customer),
@@ -18,7 +18,7 @@ pub const HEAD: &[&str] = &[
 pub const EMPTY: &str = msg!(outside_empty);
 pub const SEARCH: &str = msg!(outside_search);
 pub const SEARCH_CAPTION: &str = msg!(outside_search_caption);
-pub const SEARCH_HEAD: &[&str] =
+pub const SEARCH_HEADERS: &[&str] =
     &[msg!(outside_column_document), msg!(outside_column_index), msg!(outside_column_text), msg!(outside_column_note)];
 pub const NO_DOCUMENTS: &str = msg!(outside_no_documents);
 
@@ -27,7 +27,7 @@ pub fn index(index: &IndexRow) -> String {
 }
 
 /// Documents that were also indexed under another id.
-pub fn documents_repeated(index: &IndexRow) -> String {
+pub fn duplicate_documents(index: &IndexRow) -> String {
     msg!(outside_duplicate_documents, count = index.repeated)
 }
 
@@ -40,22 +40,22 @@ pub fn document_note(row: &DocumentRow) -> String {
     }
 }
 
-pub fn sum(book: &OrderLedgerCard) -> String {
-    let (count, entries, orders) = (book.entry_count, number(book.entry_count), number(book.orders));
-    if book.orders == 1 {
+pub fn totals(ledger: &OrderLedgerCard) -> String {
+    let (count, entries, orders) = (ledger.entry_count, number(ledger.entry_count), number(ledger.orders));
+    if ledger.orders == 1 {
         msg!(outside_entries_single_order, count, entries)
     } else {
         msg!(outside_entries, count, orders, entries)
     }
 }
 
-pub fn repeated(book: &OrderLedgerCard) -> String {
-    msg!(outside_duplicate_orders, count = book.repeated)
+pub fn duplicate_orders(ledger: &OrderLedgerCard) -> String {
+    msg!(outside_duplicate_orders, count = ledger.repeated)
 }
 
 /// Duplicate bookings that the ledger discarded.
-pub fn ignored(book: &OrderLedgerCard) -> String {
-    msg!(outside_ignored, count = book.ignored)
+pub fn ignored(ledger: &OrderLedgerCard) -> String {
+    msg!(outside_ignored, count = ledger.ignored)
 }
 
 /// Empty unless the entry is a duplicate.

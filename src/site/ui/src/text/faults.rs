@@ -11,7 +11,7 @@ pub const FAULTS: &str = msg!(fault_faults);
 pub const LINKS: &str = msg!(fault_links);
 pub const CUT: &str = msg!(fault_cut);
 /// Cuts only the outbound direction.
-pub const CUT_OUT: &str = msg!(fault_cut_out);
+pub const CUT_OUTBOUND: &str = msg!(fault_cut_out);
 pub const SLOW: &str = msg!(fault_slow);
 pub const LOSSY: &str = msg!(fault_lossy);
 pub const HEAL: &str = msg!(fault_heal);
@@ -63,7 +63,7 @@ pub fn action(action: NodeAction) -> &'static str {
 }
 
 /// The effect of an action, shown beside its button.
-pub fn does(action: NodeAction) -> &'static str {
+pub fn action_effect(action: NodeAction) -> &'static str {
     match action {
         NodeAction::Kill => msg!(fault_kill_effect),
         NodeAction::Stop => msg!(fault_stop_effect),
@@ -97,7 +97,7 @@ pub fn link_state(state: LinkState) -> String {
 }
 
 /// The faults of one direction of a link.
-pub fn link_words(link: &LinkRow) -> String {
+pub fn link_faults(link: &LinkRow) -> String {
     let cut = link.cut.then(|| msg!(fault_link_cut).to_owned());
     list(cut.into_iter().chain(degradations(link.extra_ms, link.lossy_percent)))
 }

@@ -6,9 +6,9 @@ pub const ABOUT: &[&str] = &[msg!(help_about_engine), msg!(help_about_usage)];
 pub const PAGE: &str = msg!(help_page);
 pub const PAGE_ABOUT: &str = msg!(help_page_about);
 /// Announces that single keys now act as shortcuts.
-pub const PAGE_KEYS_NOW: &str = msg!(help_page_keys_now);
+pub const SHORTCUT_MODE: &str = msg!(help_page_keys_now);
 /// Keys and their actions in the shortcut bar.
-pub const SHORT_KEYS: &[(&str, &str)] = &[
+pub const SHORTCUT_BAR: &[(&str, &str)] = &[
     ("p", msg!(help_bar_play)),
     (".", msg!(help_bar_step)),
     ("n", msg!(help_bar_next)),
@@ -55,8 +55,8 @@ pub const TERMINAL_KEYS: &[(&str, &str)] = &[
 ];
 pub const TOOLS: &str = msg!(help_tools);
 pub const TOOLS_ABOUT: &str = msg!(help_tools_about);
-pub const PICTURE: &str = msg!(help_legend);
-pub const SIGNS: &[&str] = &[
+pub const LEGEND: &str = msg!(help_legend);
+pub const LEGEND_ENTRIES: &[&str] = &[
     msg!(help_legend_record),
     msg!(help_legend_broker),
     msg!(help_legend_consumer),

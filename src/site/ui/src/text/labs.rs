@@ -7,11 +7,11 @@ pub const ABOUT: &str = msg!(labs_about);
 pub const DOWNLOAD: &str = msg!(labs_download);
 pub const OPEN: &str = msg!(labs_open);
 pub const DELETE: &str = msg!(labs_delete);
-pub const DELETE_SURE: &str = msg!(labs_delete_confirm);
+pub const DELETE_CONFIRM: &str = msg!(labs_delete_confirm);
 pub const OPEN_FILE: &str = msg!(labs_open_file);
 
 /// Whether a lab is running, when it was saved, and its size.
-pub fn about(saved: Option<&str>, bytes: u64, running: bool) -> String {
+pub fn summary(saved: Option<&str>, bytes: u64, running: bool) -> String {
     let size = match bytes {
         0 => None,
         1..1_000_000 => Some(msg!(labs_kilobytes, size = bytes.div_ceil(1000))),
@@ -22,18 +22,18 @@ pub fn about(saved: Option<&str>, bytes: u64, running: bool) -> String {
 }
 
 /// Why a lesson no longer opens this lab.
-pub fn aside(reason: &str) -> String {
+pub fn archive_reason(reason: &str) -> String {
     if reason.is_empty() { msg!(labs_archived).to_owned() } else { msg!(labs_archived_because, reason) }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::about;
+    use super::summary;
 
     #[test]
     fn unknown_details_are_omitted() {
-        assert_eq!(about(None, 0, false), "");
-        assert_eq!(about(Some("2026-01-02 10:00"), 2_400_000, true), "running \u{b7} 2026-01-02 10:00 \u{b7} 2 MB");
-        assert_eq!(about(None, 1, false), "1 KB");
+        assert_eq!(summary(None, 0, false), "");
+        assert_eq!(summary(Some("2026-01-02 10:00"), 2_400_000, true), "running \u{b7} 2026-01-02 10:00 \u{b7} 2 MB");
+        assert_eq!(summary(None, 1, false), "1 KB");
     }
 }

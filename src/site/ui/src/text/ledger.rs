@@ -5,10 +5,10 @@ use crate::{messages::msg, model::time::elapsed};
 use ottla_view::{LedgerEntryKind, LedgerEntryRow, LedgerEventRow, LedgerPartitionRow};
 
 pub const LEDGER: &str = msg!(ledger_title);
-pub const NOTHING: &str = msg!(ledger_nothing);
+pub const EMPTY: &str = msg!(ledger_nothing);
 pub const ENTRIES: &str = msg!(ledger_entries);
 pub const NO_ENTRIES: &str = msg!(ledger_no_entries);
-pub const HEAD: &[&str] = &[
+pub const HEADERS: &[&str] = &[
     msg!(ledger_column_partition),
     msg!(ledger_column_acks_one),
     msg!(ledger_column_acks_all),
@@ -19,7 +19,7 @@ pub const HEAD: &[&str] = &[
     msg!(ledger_column_duplicated),
     msg!(ledger_column_out_of_order),
 ];
-pub const ENTRY_HEAD: &[&str] =
+pub const ENTRY_HEADERS: &[&str] =
     &[msg!(ledger_column_records), msg!(ledger_column_problem), msg!(ledger_column_cause), msg!(ledger_column_events)];
 pub const ABOUT: &str = msg!(ledger_about);
 

@@ -4,15 +4,15 @@ use crate::messages::msg;
 
 pub const PRODUCTION: &str = msg!(lesson_production);
 /// The name of the region with feedback on mistakes.
-pub const SAID: &str = msg!(lesson_feedback);
+pub const FEEDBACK: &str = msg!(lesson_feedback);
 pub const NO_TEXT: &str = msg!(lesson_no_text);
-pub const LOAD_AGAIN: &str = msg!(lesson_load_again);
+pub const RELOAD: &str = msg!(lesson_load_again);
 pub const COMMAND: &str = msg!(lesson_command);
 pub const COPY: &str = msg!(lesson_copy);
 pub const PREDICT: &str = msg!(lesson_predict);
-pub const RIGHT: &str = msg!(lesson_right);
+pub const CORRECT: &str = msg!(lesson_right);
 pub const WRONG: &str = msg!(lesson_wrong);
-pub const THE_ANSWER: &str = msg!(lesson_the_answer);
+pub const CORRECT_ANSWER: &str = msg!(lesson_the_answer);
 pub const YOUR_ANSWER: &str = msg!(lesson_your_answer);
 pub const GOALS: &str = msg!(lesson_goals);
 /// Screen-reader text before a completed goal.
@@ -21,9 +21,9 @@ pub const DONE: &str = msg!(lesson_done);
 pub const OPEN: &str = msg!(lesson_open);
 pub const HINTS: &str = msg!(lesson_hints);
 pub const NO_GOALS_YET: &str = msg!(lesson_no_goals_yet);
-pub const MAKE: &str = msg!(lesson_new_cluster);
-pub const MAKE_IT: &str = msg!(lesson_create);
-pub const MAKE_ABOUT: &str = msg!(lesson_new_cluster_about);
+pub const NEW_CLUSTER: &str = msg!(lesson_new_cluster);
+pub const CREATE: &str = msg!(lesson_create);
+pub const NEW_CLUSTER_ABOUT: &str = msg!(lesson_new_cluster_about);
 pub const VERSION: &str = msg!(lesson_version);
 /// The values and labels of the version menu, newest first.
 pub const VERSIONS: [(&str, &str); 3] =
@@ -47,6 +47,6 @@ pub fn hint(given: usize) -> &'static str {
 }
 
 /// Announces newly completed goals to screen readers.
-pub fn reached(goals: &str) -> String {
+pub fn goals_completed(goals: &str) -> String {
     msg!(lesson_goals_completed, goals)
 }

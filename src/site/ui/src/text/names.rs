@@ -17,7 +17,7 @@ thread_local! {
 }
 
 /// Makes [`node_name`] follow the roles of these nodes. A Compose file can give any role any id.
-pub(crate) fn learn_nodes(cluster: &ClusterSnapshot) {
+pub(crate) fn set_node_roles(cluster: &ClusterSnapshot) {
     let other = if cluster.znodes.is_some() { Role::ZooKeeper } else { Role::Controller };
     let brokers = cluster.brokers.iter().map(|card| (card.id, Role::Broker));
     ROLES.set(brokers.chain(cluster.controllers.iter().map(|card| (card.id, other))).collect());
@@ -79,9 +79,9 @@ pub fn client_kind(kind: ClientKind) -> &'static str {
 }
 
 /// A request or response by its API, such as `Produce request`.
-pub fn frame_name(flight: &InFlightFrame) -> String {
-    let api = &flight.api;
-    if flight.is_response { msg!(name_response, api) } else { msg!(name_request, api) }
+pub fn frame_name(frame: &InFlightFrame) -> String {
+    let api = &frame.api;
+    if frame.is_response { msg!(name_response, api) } else { msg!(name_request, api) }
 }
 
 #[cfg(test)]
@@ -94,8 +94,8 @@ mod tests {
         let mut view = sample::view();
         (view.brokers[0].id, view.brokers[1].id, view.controllers[0].id) = (0, 11, 1);
         let mut cluster = ClusterSnapshot::default();
-        cluster.renew(view.into());
-        learn_nodes(&cluster);
+        cluster.update(view.into());
+        set_node_roles(&cluster);
         assert_eq!([0, 11, 1, LAPTOP].map(host_name), ["broker 0", "broker 11", "controller 1", "laptop"]);
     }
 }

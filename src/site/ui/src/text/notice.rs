@@ -11,20 +11,20 @@ pub const TAKE_OVER: &str = msg!(notice_take_over);
 pub const SAVE_CRASH: &str = msg!(notice_save_crash);
 pub const STORAGE_FULL: &str = msg!(notice_storage_full);
 pub const SECOND_TAB: &str = msg!(notice_second_tab);
-pub const TAKEN_AWAY: &str = msg!(notice_taken_away);
+pub const TAKEN_OVER: &str = msg!(notice_taken_away);
 pub const NOT_IMPORTED: &str = msg!(notice_not_imported);
 pub const RECORDED_RUN: &str = msg!(notice_recorded_run);
 /// The replay of a recording diverged from the original.
-pub const ASTRAY: &str = msg!(notice_replay_diverged);
+pub const REPLAY_DIVERGED: &str = msg!(notice_replay_diverged);
 pub const BACK: &str = msg!(notice_back);
 /// Safari evicts a site's storage.
-pub const FORGETS_SOON: &str = msg!(notice_storage_expires);
-pub const NEWER: &str = msg!(notice_newer);
+pub const STORAGE_EXPIRES: &str = msg!(notice_storage_expires);
+pub const UPDATE_READY: &str = msg!(notice_newer);
 pub const RELOAD: &str = msg!(notice_reload);
 /// The user acted after rewinding.
-pub const SECOND_RUN: &str = msg!(notice_second_run);
-pub const FIRST_RUN: &str = msg!(notice_first_run);
-pub const KEEPS_AGAIN: &str = msg!(notice_storage_restored);
+pub const BRANCHED: &str = msg!(notice_second_run);
+pub const BACK_TO_ORIGINAL: &str = msg!(notice_first_run);
+pub const STORAGE_RESTORED: &str = msg!(notice_storage_restored);
 pub const SAVED_LABS: &str = msg!(notice_show_saved_labs);
 
 pub fn memory_only(reason: &str) -> String {
@@ -43,7 +43,7 @@ pub fn not_exported(reason: &str) -> String {
     msg!(notice_not_exported, reason = clause(reason))
 }
 
-pub fn damaged(reason: &str) -> String {
+pub fn damaged_lab(reason: &str) -> String {
     msg!(notice_damaged_lab, reason = clause(reason))
 }
 
@@ -52,17 +52,17 @@ pub fn damaged_file(reason: &str) -> String {
 }
 
 /// The engine crashed and was restarted.
-pub fn died(error: &str) -> String {
-    msg!(notice_crashed, error = short(error))
+pub fn crashed(error: &str) -> String {
+    msg!(notice_crashed, error = one_line(error))
 }
 
 /// The URL names a lesson that does not exist.
-pub fn no_lesson(id: &str) -> String {
+pub fn unknown_lesson(id: &str) -> String {
     msg!(notice_no_lesson, id)
 }
 
 /// An error message on one line, truncated if it is long.
-pub fn short(error: &str) -> String {
+pub fn one_line(error: &str) -> String {
     let line = error.split_whitespace().collect::<Vec<_>>().join(" ");
     let cut: String = line.chars().take(MAX_ERROR_CHARS).collect();
     if cut.len() < line.len() { format!("{cut}\u{2026}") } else { cut }
@@ -74,11 +74,11 @@ fn clause(reason: &str) -> &str {
 
 #[cfg(test)]
 mod tests {
-    use super::died;
+    use super::crashed;
 
     #[test]
     fn a_crash_message_is_one_short_line() {
-        assert!(died("one\ntwo").ends_with("one two"));
-        assert!(died(&"é".repeat(300)).ends_with('…'));
+        assert!(crashed("one\ntwo").ends_with("one two"));
+        assert!(crashed(&"é".repeat(300)).ends_with('…'));
     }
 }

@@ -15,10 +15,10 @@ pub const LESSONS: &str = msg!(page_lessons);
 pub const LESSONS_DONE: &str = msg!(page_lessons_done);
 pub const SANDBOX: &str = msg!(page_sandbox);
 pub const SANDBOX_ABOUT: &str = msg!(page_sandbox_about);
-pub const NO_LESSON: &str = msg!(page_practice);
+pub const PRACTICE: &str = msg!(page_practice);
 pub const PANES: &str = msg!(page_panes);
 /// The name of the group of playback controls.
-pub const TIME: &str = msg!(page_playback);
+pub const PLAYBACK: &str = msg!(page_playback);
 pub const PLAY: &str = msg!(page_play);
 pub const PAUSE: &str = msg!(page_pause);
 pub const STEP: &str = msg!(page_step);
@@ -26,7 +26,7 @@ pub const NEXT: &str = msg!(page_next);
 pub const SPEED: &str = msg!(page_speed);
 pub const PAUSED: &str = msg!(page_paused);
 pub const TIMELINE: &str = msg!(page_timeline);
-pub const RUN_DATE: &str = msg!(page_cluster_time);
+pub const CLUSTER_TIME: &str = msg!(page_cluster_time);
 pub const EVENTS: &str = msg!(page_events);
 pub const NO_EVENTS: &str = msg!(page_no_events);
 /// Marks the events at which “Skip to next event” stops.
@@ -48,7 +48,7 @@ pub fn pane(pane: Pane) -> &'static str {
 }
 
 /// The button that maximizes a pane.
-pub fn fill(pane: Pane) -> &'static str {
+pub fn maximize(pane: Pane) -> &'static str {
     match pane {
         Pane::Lesson => msg!(page_maximize_lesson),
         Pane::Cluster => msg!(page_maximize_cluster),
@@ -57,7 +57,7 @@ pub fn fill(pane: Pane) -> &'static str {
 }
 
 /// The button that restores a maximized pane.
-pub fn unfill(_: Pane) -> &'static str {
+pub fn restore(_: Pane) -> &'static str {
     msg!(page_show_all_panes)
 }
 
@@ -71,10 +71,10 @@ pub fn minutes(minutes: u32) -> String {
 }
 
 /// Screen-reader text after a lesson's title.
-pub fn standing(standing: CompletionStatus) -> &'static str {
-    match standing {
+pub fn completion_status(status: CompletionStatus) -> &'static str {
+    match status {
         CompletionStatus::New => "",
-        CompletionStatus::Begun => msg!(page_lesson_started),
+        CompletionStatus::Started => msg!(page_lesson_started),
         CompletionStatus::Done => msg!(page_lesson_completed),
     }
 }
@@ -93,7 +93,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn speeds() {
+    fn speeds_have_no_trailing_zeros() {
         let table = [(100, "0.1×"), (250, "0.25×"), (1_000, "1×"), (1_000_000, "1000×"), (0, "0×")];
         for (thousandths, text) in table {
             assert_eq!(speed(thousandths), text);

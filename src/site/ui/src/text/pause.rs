@@ -6,32 +6,32 @@ use ottla_view::messages::PauseReason;
 
 /// The shortcut for Play and Pause that also works while typing.
 pub const KEY: &str = "Alt-P";
-pub const WAITS: &str = msg!(pause_waits);
-pub const WAITS_FOR_ANSWER: &str = msg!(pause_waits_for_answer);
-pub const WATCHES: &str = msg!(pause_slow_motion);
-pub const AGAIN: &str = msg!(pause_restart);
-pub const AGAIN_ABOUT: &str = msg!(pause_restart_about);
-pub const STAY: &str = msg!(pause_cancel);
+pub const WAITING_FOR_STEP: &str = msg!(pause_waits);
+pub const WAITING_FOR_ANSWER: &str = msg!(pause_waits_for_answer);
+pub const SLOW_MOTION: &str = msg!(pause_slow_motion);
+pub const RESTART: &str = msg!(pause_restart);
+pub const RESTART_ABOUT: &str = msg!(pause_restart_about);
+pub const CANCEL: &str = msg!(pause_cancel);
 
 /// Why the simulation is paused. `None` means that the user paused it.
-pub fn sentence(waits: Option<PauseReason>) -> &'static str {
-    match waits {
+pub fn explanation(reason: Option<PauseReason>) -> &'static str {
+    match reason {
         None => msg!(pause_by_user),
         Some(PauseReason::Answer(_)) => msg!(pause_until_answer),
         Some(PauseReason::Step) => msg!(pause_until_step),
     }
 }
 
-/// The short form of [`sentence`], shown on the timeline.
-pub fn state(waits: PauseReason) -> &'static str {
-    match waits {
-        PauseReason::Answer(_) => WAITS_FOR_ANSWER,
-        PauseReason::Step => WAITS,
+/// The short form of [`explanation`], shown on the timeline.
+pub fn short_label(reason: PauseReason) -> &'static str {
+    match reason {
+        PauseReason::Answer(_) => WAITING_FOR_ANSWER,
+        PauseReason::Step => WAITING_FOR_STEP,
     }
 }
 
 /// Separates a terminal's restored output from new output after a reload, and lists the leaders that changed.
-pub fn past(changes: &[LeaderChange]) -> String {
+pub fn restart_note(changes: &[LeaderChange]) -> String {
     let changes = changes.iter().map(|LeaderChange { partition, before, now }| {
         let before = node_name(*before);
         match now.map(node_name) {

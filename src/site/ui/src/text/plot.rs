@@ -1,12 +1,12 @@
 //! Charts of metrics over time. The time axis counts back from now.
 
 use super::units::{self, hours, list, minutes, seconds, short_time};
-use crate::{messages::msg, model::time::grouped};
+use crate::{messages::msg, model::time::with_separators};
 use ottla_view::Series;
 
 pub const SPAN: &str = msg!(plot_span);
 pub const AS_TABLE: &str = msg!(plot_as_table);
-pub const NOTHING: &str = msg!(plot_nothing);
+pub const NO_DATA: &str = msg!(plot_nothing);
 pub const NO_VALUE: &str = "\u{2013}";
 pub const NOW: &str = units::NOW;
 
@@ -21,7 +21,7 @@ pub fn span(ms: Option<u64>) -> String {
 }
 
 /// A label on the time axis.
-pub fn before(ms: u64) -> String {
+pub fn time_ago(ms: u64) -> String {
     let duration = match ms {
         0 => return NOW.to_owned(),
         10_000_000.. => hours(ms / 3_600_000),
@@ -33,16 +33,16 @@ pub fn before(ms: u64) -> String {
 }
 
 pub fn value(value: Option<i64>) -> String {
-    value.map_or_else(|| NO_VALUE.to_owned(), grouped)
+    value.map_or_else(|| NO_VALUE.to_owned(), with_separators)
 }
 
 /// The letter that identifies a series.
-pub fn mark(index: usize) -> String {
+pub fn series_letter(index: usize) -> String {
     char::from(b'a' + u8::try_from(index % 26).unwrap_or(0)).to_string()
 }
 
 /// Describes a chart for screen readers by the latest value of each series.
-pub fn spoken(title: &str, unit: &str, series: &[Series]) -> String {
+pub fn accessible_description(title: &str, unit: &str, series: &[Series]) -> String {
     let latest = |line: &Series| format!("{} {}", line.name, value(line.points.last().and_then(|(_, value)| *value)));
     msg!(plot_spoken, title, unit, values = list(series.iter().map(latest)))
 }

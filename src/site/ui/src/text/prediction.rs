@@ -6,19 +6,19 @@ use ottla_view::{PredictionKind, Question};
 
 pub const ASK: &str = msg!(guess_ask);
 /// Shown while the engine simulates ahead.
-pub const LOOKS: &str = msg!(guess_simulating);
-pub const NOTHING: &str = msg!(guess_nothing);
-pub const LEAVE: &str = msg!(guess_leave);
+pub const SIMULATING: &str = msg!(guess_simulating);
+pub const NO_QUESTION: &str = msg!(guess_nothing);
+pub const CLOSE: &str = msg!(guess_leave);
 
 pub fn question(question: &Question) -> String {
-    let Question { topic, partition, old, reader, .. } = question;
+    let Question { topic, partition, old, reader: last_consumer, .. } = question;
     match (question.asks, old) {
         (PredictionKind::Leader, Some(_)) => msg!(guess_next_leader, leader = answer(question, *old), topic, partition),
         (PredictionKind::Leader, None) => msg!(guess_first_leader, topic, partition),
         (PredictionKind::Controller, _) => msg!(guess_controller).to_owned(),
         (PredictionKind::Readable, _) => msg!(guess_readable, topic, partition, offset = old.unwrap_or(0)),
         (PredictionKind::Again, _) => {
-            let group = reader.as_ref().map_or("", |consumer| &consumer.group);
+            let group = last_consumer.as_ref().map_or("", |consumer| &consumer.group);
             msg!(guess_redelivered, topic, partition, group)
         }
     }
@@ -42,12 +42,12 @@ pub fn answer(question: &Question, value: Option<i64>) -> String {
 }
 
 /// Shown from the prediction until its outcome.
-pub fn watch(answer: &str) -> String {
+pub fn awaiting_outcome(answer: &str) -> String {
     msg!(guess_watch, answer)
 }
 
 /// Explains the outcome.
-pub fn because(question: &Question, isr: &[i32], outcome: Option<i64>) -> String {
+pub fn explanation(question: &Question, isr: &[i32], outcome: Option<i64>) -> String {
     let committed = question.reader.as_ref().and_then(|consumer| consumer.committed);
     let was_in_sync = isr.iter().any(|id| Some(i64::from(*id)) == outcome);
     match question.asks {

@@ -6,7 +6,7 @@ use super::units::list;
 use crate::messages::msg;
 use ottla_view::{ProducerPartitionRow, ProducerRow};
 
-pub const HEAD: &[&str] = &[
+pub const HEADERS: &[&str] = &[
     msg!(producer_column_partition),
     msg!(producer_column_batches),
     msg!(producer_column_buffered_records),
@@ -19,7 +19,7 @@ pub const BYTES: (&str, &str) = (msg!(producer_throughput), msg!(producer_throug
 pub const LATENCY: (&str, &str) = (msg!(producer_latency), msg!(producer_latency_unit));
 
 /// Labels for the producer's configuration and its producer id.
-pub fn about(row: &ProducerRow) -> Vec<String> {
+pub fn config_labels(row: &ProducerRow) -> Vec<String> {
     let acks = if row.acks == -1 { "all".to_owned() } else { row.acks.to_string() };
     let identity = match row.producer {
         Some((id, epoch)) => msg!(producer_id, id, epoch),
@@ -35,11 +35,11 @@ pub fn transaction(id: &str, state: &str) -> String {
 }
 
 pub fn memory(row: &ProducerRow) -> String {
-    msg!(producer_memory, used = number(used(row)), total = number(row.buffer_bytes))
+    msg!(producer_memory, used = number(used_bytes(row)), total = number(row.buffer_bytes))
 }
 
 /// The bytes of `buffer.memory` in use.
-pub fn used(row: &ProducerRow) -> u64 {
+pub fn used_bytes(row: &ProducerRow) -> u64 {
     row.buffer_bytes.saturating_sub(row.free_bytes)
 }
 
@@ -58,7 +58,7 @@ pub fn batches(row: &ProducerPartitionRow) -> String {
 }
 
 /// A partition's buffered records, and the failed attempts to send its first batch.
-pub fn waiting(row: &ProducerPartitionRow) -> String {
+pub fn buffered(row: &ProducerPartitionRow) -> String {
     let records = number(row.waiting);
     match row.attempts {
         0 => records,
@@ -73,13 +73,13 @@ mod tests {
     #[test]
     fn describes_configuration_and_batches() {
         let mut row = ProducerRow { acks: -1, linger_ms: 5, is_idempotent: true, ..ProducerRow::default() };
-        assert_eq!(about(&row), ["acks=all", "linger.ms=5", "no producer id yet"]);
+        assert_eq!(config_labels(&row), ["acks=all", "linger.ms=5", "no producer id yet"]);
         (row.acks, row.is_idempotent) = (1, false);
-        assert_eq!(about(&row), ["acks=1", "linger.ms=5", "not idempotent"]);
+        assert_eq!(config_labels(&row), ["acks=1", "linger.ms=5", "not idempotent"]);
         let mut queue =
             ProducerPartitionRow { filled_percent: vec![100, 7], waiting: 1200, ..ProducerPartitionRow::default() };
         assert_eq!(batches(&queue), "filled to 100%, 7%");
         queue.attempts = 2;
-        assert_eq!(waiting(&queue), "1,200 (2 failed attempts)");
+        assert_eq!(buffered(&queue), "1,200 (2 failed attempts)");
     }
 }

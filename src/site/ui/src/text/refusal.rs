@@ -4,7 +4,7 @@ use crate::messages::msg;
 
 /// The error's name and, for common errors, its cause. `shared_id` is the client's `transactional.id`, if another
 /// client uses the same one.
-pub fn why(error: &str, shared_id: Option<&str>) -> String {
+pub fn explain_error(error: &str, shared_id: Option<&str>) -> String {
     match error {
         "INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED" => match shared_id {
             Some(id) => msg!(refusal_fenced_by_newer, error, id),
@@ -25,19 +25,22 @@ pub fn why(error: &str, shared_id: Option<&str>) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::why;
+    use super::explain_error;
 
     #[test]
     fn names_the_error_and_its_cause() {
         assert_eq!(
-            why("INVALID_PRODUCER_EPOCH", Some("shop")),
+            explain_error("INVALID_PRODUCER_EPOCH", Some("shop")),
             "INVALID_PRODUCER_EPOCH (fenced by a newer producer with transactional.id=shop)"
         );
         assert_eq!(
-            why("PRODUCER_FENCED", None),
+            explain_error("PRODUCER_FENCED", None),
             "PRODUCER_FENCED (the transaction timed out, or a newer producer has the same transactional.id)"
         );
-        assert_eq!(why("NOT_ENOUGH_REPLICAS", None), "NOT_ENOUGH_REPLICAS (the ISR was below min.insync.replicas)");
-        assert_eq!(why("POLICY_VIOLATION", None), "POLICY_VIOLATION");
+        assert_eq!(
+            explain_error("NOT_ENOUGH_REPLICAS", None),
+            "NOT_ENOUGH_REPLICAS (the ISR was below min.insync.replicas)"
+        );
+        assert_eq!(explain_error("POLICY_VIOLATION", None), "POLICY_VIOLATION");
     }
 }

@@ -3,7 +3,7 @@
 use super::units::list;
 use crate::{
     messages::msg,
-    model::{density::TopicCount, time::grouped},
+    model::{density::TopicCount, time::with_separators},
 };
 use ottla_view::{ReplicaStrip, SegmentBar, TransactionOutcome};
 
@@ -12,9 +12,9 @@ pub const IN_SYNC: &str = msg!(replica_in_sync);
 pub const OUT_OF_SYNC: &str = msg!(replica_out_of_sync);
 pub const LEADER_EPOCH: &str = msg!(replica_leader_epoch);
 pub const ELIGIBLE: &str = msg!(replica_eligible);
-pub const ELIGIBLE_MEANS: &str = msg!(replica_eligible_means);
-pub const AT_REST: &str = msg!(replica_at_rest);
-pub const AT_REST_MEANS: &str = msg!(replica_at_rest_means);
+pub const ELIGIBLE_TOOLTIP: &str = msg!(replica_eligible_means);
+pub const OFFLINE: &str = msg!(replica_at_rest);
+pub const OFFLINE_TOOLTIP: &str = msg!(replica_at_rest_means);
 pub const TOMBSTONE: &str = msg!(replica_tombstone);
 pub const DIVERGENT: &str = msg!(replica_divergent);
 /// Abbreviations on the log.
@@ -32,8 +32,8 @@ pub fn segments(replica: &ReplicaStrip) -> String {
 }
 
 /// The state of a record's transaction.
-pub fn fate(fate: TransactionOutcome) -> &'static str {
-    match fate {
+pub fn transaction_outcome(outcome: TransactionOutcome) -> &'static str {
+    match outcome {
         TransactionOutcome::Open => msg!(replica_record_open),
         TransactionOutcome::Committed => msg!(replica_record_committed),
         TransactionOutcome::Aborted => msg!(replica_record_aborted),
@@ -50,7 +50,7 @@ pub fn marker(offset: i64, committed: bool) -> String {
 
 /// A range of offsets without records.
 pub fn gap(count: i64) -> String {
-    msg!(replica_gap, count, offsets = grouped(count))
+    msg!(replica_gap, count, offsets = with_separators(count))
 }
 
 pub fn diverges(offset: i64) -> String {
@@ -63,22 +63,22 @@ pub fn epoch(epoch: i32) -> String {
 
 pub fn offsets(replica: &ReplicaStrip) -> String {
     let [start, watermark, end] =
-        [replica.log_start_offset, replica.high_watermark, replica.log_end_offset].map(grouped);
+        [replica.log_start_offset, replica.high_watermark, replica.log_end_offset].map(with_separators);
     msg!(replica_offsets, start, watermark, end)
 }
 
 pub fn offsets_short(replica: &ReplicaStrip) -> String {
-    let [watermark, end] = [replica.high_watermark, replica.log_end_offset].map(grouped);
+    let [watermark, end] = [replica.high_watermark, replica.log_end_offset].map(with_separators);
     msg!(replica_offsets_short, watermark, end)
 }
 
 /// A summary of one topic's replicas on a broker.
-pub fn count(topic: &TopicCount) -> String {
+pub fn topic_summary(topic: &TopicCount) -> String {
     let out_of_sync = topic.replicas - topic.in_sync;
     let counts = [
         Some(msg!(replica_count_replicas, count = topic.replicas)),
         Some(msg!(replica_count_leaders, count = topic.leaders)),
-        Some(msg!(replica_count_records, count = topic.records, records = grouped(topic.records))),
+        Some(msg!(replica_count_records, count = topic.records, records = with_separators(topic.records))),
         (out_of_sync > 0).then(|| msg!(replica_count_out_of_sync, count = out_of_sync)),
     ];
     list(counts.into_iter().flatten())
@@ -89,8 +89,8 @@ pub fn log_start(offset: i64) -> String {
 }
 
 /// Records that are not drawn.
-pub fn more(count: i64) -> String {
-    msg!(replica_older_records, count, records = grouped(count))
+pub fn older_records(count: i64) -> String {
+    msg!(replica_older_records, count, records = with_separators(count))
 }
 
 pub fn epoch_begins(epoch: i32) -> String {
@@ -125,7 +125,7 @@ pub fn replica(replica: &ReplicaStrip) -> String {
     properties.extend(
         [TransactionOutcome::Open, TransactionOutcome::Committed, TransactionOutcome::Aborted]
             .into_iter()
-            .filter_map(|fate| transactional(replica, fate)),
+            .filter_map(|outcome| transactional(replica, outcome)),
     );
     if replica.segments.len() > 1 {
         let offsets = list(replica.segments.iter().map(|segment| segment.base_offset));
@@ -135,10 +135,10 @@ pub fn replica(replica: &ReplicaStrip) -> String {
 }
 
 /// The offsets of the records whose transaction is in the given state.
-fn transactional(replica: &ReplicaStrip, fate: TransactionOutcome) -> Option<String> {
-    let cells = replica.cells.iter().filter(|cell| cell.fate == Some(fate));
+fn transactional(replica: &ReplicaStrip, outcome: TransactionOutcome) -> Option<String> {
+    let cells = replica.cells.iter().filter(|cell| cell.fate == Some(outcome));
     let offsets = cells.map(|cell| cell.offset.to_string()).collect::<Vec<_>>().join(" ");
-    (!offsets.is_empty()).then(|| match fate {
+    (!offsets.is_empty()).then(|| match outcome {
         TransactionOutcome::Open => msg!(replica_spoken_open, offsets),
         TransactionOutcome::Committed => msg!(replica_spoken_committed, offsets),
         TransactionOutcome::Aborted => msg!(replica_spoken_aborted, offsets),

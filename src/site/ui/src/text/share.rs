@@ -4,19 +4,19 @@ use crate::{messages::msg, protocol::LinkRefusal};
 
 pub const SHARE: &str = msg!(share_button);
 pub const TITLE: &str = msg!(share_title);
-pub const SAYS: &str = msg!(share_message);
+pub const MESSAGE: &str = msg!(share_message);
 pub const WITH_LESSON: &str = msg!(share_with_lesson);
 pub const COPY: &str = msg!(share_copy);
 pub const WATCH: &str = msg!(share_watch);
-pub const OWN: &str = msg!(share_own);
-pub const HOME: &str = super::notice::BACK;
-pub const THEIRS: &str = msg!(share_theirs);
+pub const OWN_LAB_NOTE: &str = msg!(share_own);
+pub const BACK: &str = super::notice::BACK;
+pub const SHARED_RUN_NOTICE: &str = msg!(share_theirs);
 
-pub fn about(length: usize) -> String {
+pub fn link_note(length: usize) -> String {
     msg!(share_about, length)
 }
 
-pub fn no_link(reason: LinkRefusal) -> &'static str {
+pub fn refusal(reason: LinkRefusal) -> &'static str {
     match reason {
         LinkRefusal::TooLong => msg!(share_too_long),
         LinkRefusal::FromDisks => msg!(share_from_disks),

@@ -1,10 +1,10 @@
 //! The state of records in share groups.
 
-use crate::{messages::msg, model::time::grouped};
+use crate::{messages::msg, model::time::with_separators};
 use ottla_view::{ShareDeliveryState, SharePartitionRow, ShareRecordRange};
 
 pub const CAPTION: &str = msg!(share_group_caption);
-pub const HEAD: &[&str] = &[
+pub const HEADERS: &[&str] = &[
     msg!(share_group_column_group),
     msg!(share_group_column_partition),
     msg!(share_group_column_start_offset),
@@ -15,12 +15,12 @@ pub const HEAD: &[&str] = &[
 ];
 
 /// The range of offsets that the group has in flight.
-pub fn about(shared: &SharePartitionRow) -> String {
-    let (start, next) = (grouped(shared.start_offset), grouped(shared.next_offset));
-    msg!(share_group_window, topic = &shared.topic, partition = shared.partition, start, next)
+pub fn in_flight_window(row: &SharePartitionRow) -> String {
+    let (start, next) = (with_separators(row.start_offset), with_separators(row.next_offset));
+    msg!(share_group_window, topic = &row.topic, partition = row.partition, start, next)
 }
 
-pub fn sign(state: ShareDeliveryState) -> &'static str {
+pub fn symbol(state: ShareDeliveryState) -> &'static str {
     match state {
         ShareDeliveryState::Available => "\u{25cb}",
         ShareDeliveryState::Acquired => "\u{25cf}",
@@ -38,24 +38,24 @@ pub fn state(state: ShareDeliveryState) -> &'static str {
     }
 }
 
-pub fn offsets(run: &ShareRecordRange) -> String {
-    if run.first == run.last {
-        grouped(run.first)
+pub fn offsets(range: &ShareRecordRange) -> String {
+    if range.first == range.last {
+        with_separators(range.first)
     } else {
-        format!("{}\u{2013}{}", grouped(run.first), grouped(run.last))
+        format!("{}\u{2013}{}", with_separators(range.first), with_separators(range.last))
     }
 }
 
 /// The member that holds the records, or else their state, and the delivery count if it is above one.
-pub fn fate(run: &ShareRecordRange) -> String {
-    let label = run.member.as_deref().unwrap_or(state(run.state));
-    if run.deliveries > 1 { format!("{label} \u{d7}{}", run.deliveries) } else { label.to_owned() }
+pub fn range_label(range: &ShareRecordRange) -> String {
+    let label = range.member.as_deref().unwrap_or(state(range.state));
+    if range.deliveries > 1 { format!("{label} \u{d7}{}", range.deliveries) } else { label.to_owned() }
 }
 
 /// The tooltip of a range of records.
-pub fn run(run: &ShareRecordRange) -> String {
-    let (offsets, state, deliveries) = (offsets(run), state(run.state), run.deliveries);
-    match &run.member {
+pub fn range_tooltip(range: &ShareRecordRange) -> String {
+    let (offsets, state, deliveries) = (offsets(range), state(range.state), range.deliveries);
+    match &range.member {
         Some(member) => msg!(share_group_range_by_member, offsets, state, member, deliveries),
         None => msg!(share_group_range, offsets, state, deliveries),
     }
@@ -74,10 +74,13 @@ mod tests {
             deliveries: 2,
             member: Some("w1".into()),
         };
-        assert_eq!(run(&acquired), "3\u{2013}5: acquired by w1, delivery count 2");
-        assert_eq!(fate(&acquired), "w1 \u{d7}2");
+        assert_eq!(range_tooltip(&acquired), "3\u{2013}5: acquired by w1, delivery count 2");
+        assert_eq!(range_label(&acquired), "w1 \u{d7}2");
         let done =
             ShareRecordRange { first: 3, last: 3, state: ShareDeliveryState::Archived, deliveries: 1, member: None };
-        assert_eq!((run(&done).as_str(), fate(&done).as_str()), ("3: archived, delivery count 1", "archived"));
+        assert_eq!(
+            (range_tooltip(&done).as_str(), range_label(&done).as_str()),
+            ("3: archived, delivery count 1", "archived")
+        );
     }
 }

@@ -35,12 +35,12 @@ pub fn group_warning(state: &str) -> Option<&'static str> {
 /// The name of a client: its terminal for console tools, otherwise its `--id` or its command. Terminals count from 0.
 pub fn program(command: &str, terminal: Option<u32>) -> String {
     let name = super::streams::main_class(command).unwrap_or_else(|| ottla_prose::tool(command));
-    let own = command.split_whitespace().skip_while(|word| *word != "--id").nth(1);
+    let id = command.split_whitespace().skip_while(|word| *word != "--id").nth(1);
     match terminal {
         Some(terminal) if name.starts_with("kafka-console") || name == "kcat" => {
             msg!(diagram_terminal, number = terminal + 1)
         }
-        _ => own.unwrap_or(name).trim_start_matches("kafka-").to_owned(),
+        _ => id.unwrap_or(name).trim_start_matches("kafka-").to_owned(),
     }
 }
 
@@ -64,7 +64,7 @@ pub fn completed(count: &str, acks: Option<i16>) -> String {
 }
 
 /// A summary of the cut links, each given as source and destination.
-pub fn cuts(links: &[(i32, i32)]) -> String {
+pub fn cut_links(links: &[(i32, i32)]) -> String {
     let pairs = distinct(links.iter().map(|(from, to)| (*from.min(to), *from.max(to))));
     match (links, pairs.as_slice()) {
         ([(LAPTOP, node)], _) | ([(CLIENTS, node @ 1..)], _) => msg!(diagram_cut_from_clients, node),
@@ -77,7 +77,7 @@ pub fn cuts(links: &[(i32, i32)]) -> String {
 }
 
 /// The most serious fault of a host; empty if it has none.
-pub fn host(host: HostFaults) -> &'static str {
+pub fn host_fault(host: HostFaults) -> &'static str {
     match host {
         HostFaults { disk_full: true, .. } => msg!(diagram_disk_full),
         HostFaults { disk_failing: true, .. } => msg!(diagram_disk_failing),
@@ -101,26 +101,26 @@ pub fn isr(brokers: &[i32]) -> String {
 }
 
 /// The offset at which consumers stop: the last stable offset or the high watermark.
-pub fn boundary(offset: i64, is_last_stable: bool) -> String {
+pub fn read_limit(offset: i64, is_last_stable: bool) -> String {
     if is_last_stable { msg!(diagram_last_stable_offset, offset) } else { msg!(diagram_high_watermark, offset) }
 }
 
 /// The state of a record in a share group; empty while it has never been delivered.
-pub fn job(job: ShareRecordStatus) -> String {
-    match job {
-        ShareRecordStatus::Waits => String::new(),
-        ShareRecordStatus::InWork => msg!(diagram_share_acquired).to_owned(),
-        ShareRecordStatus::Done => msg!(diagram_share_acknowledged).to_owned(),
-        ShareRecordStatus::Back(deliveries) => msg!(diagram_share_released, deliveries = deliveries.max(1)),
-        ShareRecordStatus::Late(deliveries) => msg!(diagram_share_expired, deliveries = deliveries.max(1)),
+pub fn share_status(status: ShareRecordStatus) -> String {
+    match status {
+        ShareRecordStatus::Available => String::new(),
+        ShareRecordStatus::Acquired => msg!(diagram_share_acquired).to_owned(),
+        ShareRecordStatus::Acknowledged => msg!(diagram_share_acknowledged).to_owned(),
+        ShareRecordStatus::Released(deliveries) => msg!(diagram_share_released, deliveries = deliveries.max(1)),
+        ShareRecordStatus::LockExpired(deliveries) => msg!(diagram_share_expired, deliveries = deliveries.max(1)),
         ShareRecordStatus::Rejected => msg!(diagram_share_rejected).to_owned(),
-        ShareRecordStatus::GivenUp => msg!(diagram_share_archived).to_owned(),
+        ShareRecordStatus::DeliveryLimitReached => msg!(diagram_share_archived).to_owned(),
     }
 }
 
 /// Why a broker rejects a producer. `shared_id` is its `transactional.id` if another producer uses the same one.
-pub fn refused(error: &str, shared_id: Option<&str>) -> String {
-    msg!(diagram_rejected, reason = super::refusal::why(error, shared_id))
+pub fn rejection(error: &str, shared_id: Option<&str>) -> String {
+    msg!(diagram_rejected, reason = super::refusal::explain_error(error, shared_id))
 }
 
 /// A timestamp as a time of day.
@@ -143,7 +143,7 @@ pub fn replica_status(fault: Option<&str>, lag: i64) -> String {
     }
 }
 
-/// A size, from a number that [`crate::model::stage::short`] has abbreviated.
+/// A size, from a number that [`crate::model::stage::abbreviate`] has abbreviated.
 pub fn bytes(number: &str) -> String {
     match (number.strip_suffix('k'), number.strip_suffix('M')) {
         (Some(count), _) => msg!(diagram_kilobytes, count),
@@ -156,7 +156,7 @@ pub fn bytes(number: &str) -> String {
 pub fn size(count: u64) -> String {
     match count {
         1000..9950 => bytes(&format!("{}.{}k", (count + 50) / 1000, (count + 50) % 1000 / 100)),
-        _ => bytes(&crate::model::stage::short(count)),
+        _ => bytes(&crate::model::stage::abbreviate(count)),
     }
 }
 
@@ -217,8 +217,8 @@ pub fn in_flight(count: &str, attempts: u64) -> String {
 }
 
 /// The title of the details panel.
-pub fn details(what: &Inspected) -> String {
-    match what {
+pub fn details(subject: &Inspected) -> String {
+    match subject {
         Inspected::Node(id) => super::node_name(*id),
         Inspected::Program(pid) => msg!(details_process, pid),
         Inspected::Lane(name) => msg!(details_partition, name),
@@ -249,11 +249,11 @@ mod tests {
 
     #[test]
     fn a_link_cut_in_both_directions_counts_once() {
-        assert_eq!(cuts(&[(2, 1)]), "Link from 2 to 1 cut");
-        assert_eq!(cuts(&[(2, 1), (1, 2)]), "Link 1\u{2013}2 cut");
-        assert_eq!(cuts(&[(-1, 0), (0, -1)]), msg!(diagram_cut_clients, node = 0));
-        assert_eq!(cuts(&[(2, 0), (0, 2)]), "Link between 2 and clients cut");
-        assert_eq!(cuts(&[(2, 1), (1, 2), (1, 3)]), "2 links cut");
+        assert_eq!(cut_links(&[(2, 1)]), "Link from 2 to 1 cut");
+        assert_eq!(cut_links(&[(2, 1), (1, 2)]), "Link 1\u{2013}2 cut");
+        assert_eq!(cut_links(&[(-1, 0), (0, -1)]), msg!(diagram_cut_clients, node = 0));
+        assert_eq!(cut_links(&[(2, 0), (0, 2)]), "Link between 2 and clients cut");
+        assert_eq!(cut_links(&[(2, 1), (1, 2), (1, 3)]), "2 links cut");
     }
 
     #[test]

@@ -5,8 +5,8 @@ use ottla_view::Mistake;
 
 pub const TYPE: &str = msg!(task_type);
 pub const MISSED: &str = msg!(steps_missed);
-pub const LEAVE: &str = msg!(steps_skip);
-pub const ENDED: &str = msg!(task_program_ended);
+pub const SKIP: &str = msg!(steps_skip);
+pub const PROGRAM_ENDED: &str = msg!(task_program_ended);
 pub const FINISH: &str = msg!(steps_finish);
 
 pub fn next(step: &str) -> String {

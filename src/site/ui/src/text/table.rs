@@ -7,12 +7,12 @@ pub const NONE: &str = msg!(table_none);
 pub const YES: &str = msg!(table_yes);
 pub const NO: &str = msg!(table_no);
 /// A host without faults.
-pub const WELL: &str = msg!(table_healthy);
+pub const HEALTHY: &str = msg!(table_healthy);
 /// A table without rows.
 pub const EMPTY: &str = msg!(table_empty);
 
 pub const PARTITIONS: &str = msg!(table_partitions);
-pub const PARTITION_HEAD: &[&str] = &[
+pub const PARTITION_HEADERS: &[&str] = &[
     msg!(table_column_partition),
     msg!(table_column_leader),
     msg!(table_column_leader_epoch),
@@ -24,7 +24,7 @@ pub const PARTITION_HEAD: &[&str] = &[
     msg!(table_column_log_end_offset),
 ];
 pub const BROKERS: &str = msg!(table_brokers);
-pub const BROKER_HEAD: &[&str] = &[
+pub const BROKER_HEADERS: &[&str] = &[
     msg!(table_column_broker),
     msg!(table_column_address),
     msg!(table_column_process),
@@ -35,10 +35,10 @@ pub const BROKER_HEAD: &[&str] = &[
     msg!(table_column_replicas),
 ];
 pub const REPLICAS: &str = msg!(table_replicas);
-pub const REPLICA_HEAD: &[&str] =
+pub const REPLICA_HEADERS: &[&str] =
     &[msg!(table_column_partition), msg!(table_column_broker), msg!(table_column_log), msg!(table_column_last_record)];
 pub const CONTROLLERS: &str = msg!(table_controllers);
-pub const CONTROLLER_HEAD: &[&str] = &[
+pub const CONTROLLER_HEADERS: &[&str] = &[
     msg!(table_column_controller),
     msg!(table_column_state),
     msg!(table_column_host),
@@ -48,7 +48,7 @@ pub const CONTROLLER_HEAD: &[&str] = &[
     msg!(table_column_high_watermark),
 ];
 pub const CLIENTS: &str = msg!(table_clients);
-pub const CLIENT_HEAD: &[&str] = &[
+pub const CLIENT_HEADERS: &[&str] = &[
     msg!(table_column_process),
     msg!(table_column_command),
     msg!(table_column_type),
@@ -57,7 +57,7 @@ pub const CLIENT_HEAD: &[&str] = &[
     msg!(table_column_records),
 ];
 pub const GROUPS: &str = msg!(table_groups);
-pub const GROUP_HEAD: &[&str] = &[
+pub const GROUP_HEADERS: &[&str] = &[
     msg!(table_column_group),
     msg!(table_column_state),
     msg!(table_column_generation),
@@ -66,9 +66,9 @@ pub const GROUP_HEAD: &[&str] = &[
     msg!(table_column_committed_offsets),
 ];
 pub const LINKS: &str = msg!(table_links);
-pub const LINK_HEAD: &[&str] = &[msg!(table_column_from), msg!(table_column_to), msg!(table_column_state)];
-pub const FLIGHTS: &str = msg!(table_flights);
-pub const FLIGHT_HEAD: &[&str] = &[
+pub const LINK_HEADERS: &[&str] = &[msg!(table_column_from), msg!(table_column_to), msg!(table_column_state)];
+pub const IN_FLIGHT: &str = msg!(table_flights);
+pub const IN_FLIGHT_HEADERS: &[&str] = &[
     msg!(table_column_type),
     msg!(table_column_from),
     msg!(table_column_to),

@@ -12,17 +12,17 @@ pub const STDERR: &str = msg!(terminal_stderr);
 pub const STDERR_SPOKEN: &str = msg!(terminal_stderr_spoken);
 pub const INPUT_HINT: &str = msg!(terminal_input_hint);
 /// Follows a line that has not run yet.
-pub const WAITS: &str = msg!(terminal_queued);
+pub const QUEUED: &str = msg!(terminal_queued);
 pub const WAITS_FOR_LAB: &str = msg!(terminal_waits_for_lab);
 pub const WAITS_FOR_ENGINE: &str = msg!(terminal_waits_for_engine);
 /// The name of the prompt that appears when a command is sent to a busy terminal.
-pub const OFFER: &str = msg!(terminal_busy);
-pub const RUNS_HERE: &str = msg!(terminal_runs_here);
-pub const WAITS_FOR_END: &str = msg!(terminal_waits_for_end);
-pub const END_IT: &str = msg!(terminal_end_it);
+pub const BUSY: &str = msg!(terminal_busy);
+pub const RUNNING: &str = msg!(terminal_runs_here);
+pub const WAITS_FOR_EXIT: &str = msg!(terminal_waits_for_end);
+pub const INTERRUPT: &str = msg!(terminal_end_it);
 pub const DO_NOT_RUN: &str = msg!(terminal_do_not_run);
 /// The name of the completion buttons on a touch screen.
-pub const TAPS: &str = msg!(terminal_suggestions);
+pub const SUGGESTIONS: &str = msg!(terminal_suggestions);
 pub const ENTER: &str = msg!(terminal_enter);
 
 pub fn run_in(index: usize) -> String {
@@ -51,5 +51,5 @@ pub mod copy {
     use crate::messages::msg;
 
     pub const COPIED: &str = msg!(terminal_copied);
-    pub const REFUSED: &str = msg!(terminal_copy_failed);
+    pub const FAILED: &str = msg!(terminal_copy_failed);
 }

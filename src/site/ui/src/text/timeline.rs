@@ -1,11 +1,11 @@
 //! The timeline: its labels, the names of runs, and the marks for user input and events.
 
-use super::{events::in_words, faults, host_name, node_name, units::capitalized, what_if::OTHER_SEED};
+use super::{events::describe_event, faults, host_name, node_name, units::capitalized, what_if::OTHER_SEED};
 use crate::{
     messages::msg,
     model::{
         density::is_internal,
-        timeline::{Kind, Mark, Row, add},
+        timeline::{Kind, Mark, Row, add_mark},
     },
 };
 use ottla_view::{
@@ -14,22 +14,22 @@ use ottla_view::{
 };
 
 /// The accessible name of the slider.
-pub const MOMENT: &str = msg!(timeline_moment);
-pub const BEGINS: &str = msg!(timeline_begins);
+pub const SLIDER: &str = msg!(timeline_moment);
+pub const RUN_START: &str = msg!(timeline_begins);
 pub const NOW: &str = msg!(timeline_now);
 pub const UNDO: &str = msg!(timeline_undo);
 pub const UNDO_KEY: &str = msg!(timeline_undo_key);
 pub const PREVIOUS: &str = msg!(timeline_previous);
 pub const NEXT: &str = msg!(timeline_next);
-pub const GOING: &str = msg!(timeline_replaying);
+pub const REPLAYING: &str = msg!(timeline_replaying);
 /// The name of the bar that is shown after rewinding.
-pub const PAST: &str = msg!(timeline_history);
+pub const HISTORY: &str = msg!(timeline_history);
 pub const UNDONE: &str = msg!(timeline_undone);
 /// Precedes the next event.
-pub const COMES: &str = msg!(timeline_upcoming);
-pub const SECOND_RUN: &str = msg!(timeline_second_run);
+pub const UPCOMING: &str = msg!(timeline_upcoming);
+pub const BRANCH_NOTE: &str = msg!(timeline_second_run);
 /// A terminal's placeholder after rewinding.
-pub const TYPED_HERE: &str = msg!(timeline_typed_here);
+pub const REWOUND_PLACEHOLDER: &str = msg!(timeline_typed_here);
 pub const WATCH: &str = msg!(timeline_watch);
 pub const STOP: &str = msg!(timeline_stop);
 pub const BACK: &str = msg!(timeline_back);
@@ -37,23 +37,23 @@ pub const BACK: &str = msg!(timeline_back);
 pub const OPEN: &str = msg!(timeline_open);
 pub const CLOSE: &str = msg!(timeline_close);
 pub const OPEN_KEY: &str = msg!(timeline_open_key);
-pub const HOW: &str = msg!(timeline_how);
+pub const INSTRUCTIONS: &str = msg!(timeline_how);
 /// The name of the expanded timeline.
 pub const RUNS: &str = msg!(timeline_runs);
 pub const FAULTS: &str = msg!(timeline_faults);
 pub const CLUSTER: &str = msg!(timeline_cluster);
 pub const THIS_RUN: &str = msg!(timeline_this_run);
 /// Switches to another run.
-pub const GO_ON: &str = msg!(timeline_switch_run);
-pub const DROP: &str = msg!(timeline_drop);
+pub const SWITCH_RUN: &str = msg!(timeline_switch_run);
+pub const DELETE: &str = msg!(timeline_drop);
 
-pub fn runs(count: usize) -> String {
+pub fn run_count(count: usize) -> String {
     msg!(timeline_run_count, count)
 }
 
 /// Names another run by how it differs from this one.
-pub fn run(run: &Branch, marks: &[Mark]) -> String {
-    match (&run.unlike, run.did.as_ref().map(|input| did(input).1)) {
+pub fn run_name(run: &Branch, marks: &[Mark]) -> String {
+    match (&run.unlike, run.did.as_ref().map(|input| describe_input(input).1)) {
         (BranchDifference::Setting(setting), _) => setting.clone(),
         (BranchDifference::Default(key), _) => msg!(timeline_run_default, key),
         (BranchDifference::Chance, _) => OTHER_SEED.to_owned(),
@@ -71,13 +71,13 @@ pub fn run(run: &Branch, marks: &[Mark]) -> String {
 
 /// Shortens a command to the setting in which it differs from this run's command, if there is one.
 fn changed_setting(name: String, run: &Branch, marks: &[Mark]) -> String {
-    let here = marks.iter().filter(|mark| mark.at_us >= run.from_us).find_map(|mark| mark.user_input.as_deref());
-    let here = here.filter(|here| here.split(' ').next() == name.split(' ').next()).unwrap_or_default();
-    if here.is_empty() {
+    let current = marks.iter().filter(|mark| mark.at_us >= run.from_us).find_map(|mark| mark.user_input.as_deref());
+    let current = current.filter(|current| current.split(' ').next() == name.split(' ').next()).unwrap_or_default();
+    if current.is_empty() {
         return name;
     }
     let is_option = |word: &str| word.starts_with("--");
-    let known: Vec<&str> = here.split(' ').collect();
+    let known: Vec<&str> = current.split(' ').collect();
     let words: Vec<&str> = name.split(' ').collect();
     let new = (0..words.len()).find(|at| !known.contains(&words[*at]));
     // For an added option, the value is more informative than the name.
@@ -95,12 +95,12 @@ fn changed_setting(name: String, run: &Branch, marks: &[Mark]) -> String {
 }
 
 /// The accessible name of a run's Open button.
-pub fn open(name: &str) -> String {
+pub fn open_run(name: &str) -> String {
     msg!(timeline_open_run, name)
 }
 
 /// The accessible name of a run's Delete button.
-pub fn drop(name: &str) -> String {
+pub fn delete_run(name: &str) -> String {
     msg!(timeline_delete_run, name)
 }
 
@@ -117,96 +117,97 @@ pub fn sentence(text: &str) -> String {
 /// The default message of a link that ends with this mark. What a user typed stays as it is.
 pub fn shared_mark(mark: &Mark) -> String {
     match (mark.kind, mark.row) {
-        (Kind::Typed, Row::Terminal(_)) => msg!(timeline_last_input, input = mark.words),
-        _ => sentence(&mark.words),
+        (Kind::Typed, Row::Terminal(_)) => msg!(timeline_last_input, input = mark.description),
+        _ => sentence(&mark.description),
     }
 }
 
-/// The marks of a run, oldest first, for the moments that `is_visible` accepts.
-pub fn marks(moments: &[TimelineEntry], is_visible: &dyn Fn(&TimelineEntry) -> bool) -> Vec<Mark> {
+/// The marks of a run, oldest first, for the entries that `is_visible` accepts.
+pub fn marks(entries: &[TimelineEntry], is_visible: &dyn Fn(&TimelineEntry) -> bool) -> Vec<Mark> {
     let mut marks = Vec::new();
-    for (at, moment) in moments.iter().enumerate().filter(|(_, moment)| is_visible(moment)) {
-        if let Some(mark) = mark(moment, &moments[..=at], &moments[at + 1..]) {
-            add(&mut marks, mark, several);
+    for (at, entry) in entries.iter().enumerate().filter(|(_, entry)| is_visible(entry)) {
+        if let Some(mark) = mark(entry, &entries[..=at], &entries[at + 1..]) {
+            add_mark(&mut marks, mark, plural_description);
         }
     }
     marks
 }
 
 /// The text for several simultaneous marks of one kind.
-fn several(kind: Kind) -> Option<&'static str> {
+fn plural_description(kind: Kind) -> Option<&'static str> {
     match kind {
-        Kind::Cut => Some(msg!(timeline_links_cut)),
-        Kind::Joined => Some(msg!(timeline_links_healed)),
+        Kind::LinkFault => Some(msg!(timeline_links_cut)),
+        Kind::LinkHealed => Some(msg!(timeline_links_healed)),
         _ => None,
     }
 }
 
-fn mark(moment: &TimelineEntry, before: &[TimelineEntry], after: &[TimelineEntry]) -> Option<Mark> {
-    let (kind, on, words, row) = match &moment.what {
+fn mark(entry: &TimelineEntry, before: &[TimelineEntry], after: &[TimelineEntry]) -> Option<Mark> {
+    let (kind, label, description, row) = match &entry.what {
         TimelineEvent::Did { input, reads } => {
-            let (row, words) = did(input);
-            let on = if *reads { ">" } else { "$" }.to_owned();
+            let (row, description) = describe_input(input);
+            let label = if *reads { ">" } else { "$" }.to_owned();
             return Some(Mark {
-                at_us: moment.at_us,
+                at_us: entry.at_us,
                 kind: Kind::Typed,
-                on,
-                user_input: Some(words.clone()),
-                words,
+                label,
+                user_input: Some(description.clone()),
+                description,
                 row,
             });
         }
         TimelineEvent::Happened(event) if !event.interesting => return None,
         TimelineEvent::Happened(event) => {
             let is_fault = matches!(event.what, EventKind::Fault(_));
-            let words = if is_fault {
+            let description = if is_fault {
                 // A link's text depends on whether its other direction changed at the same time.
-                let same = |moment: &&TimelineEntry| moment.at_us == event.at_us;
-                let then = before.iter().rev().take_while(same).chain(after.iter().take_while(same));
-                let then: Vec<EventLine> = then.filter_map(line).cloned().collect();
-                in_words(event, &then, false)
+                let same = |entry: &&TimelineEntry| entry.at_us == event.at_us;
+                let simultaneous = before.iter().rev().take_while(same).chain(after.iter().take_while(same));
+                let simultaneous: Vec<EventLine> = simultaneous.filter_map(event_of).cloned().collect();
+                describe_event(event, &simultaneous, false)
             } else {
-                in_words(event, std::slice::from_ref(event), false)
+                describe_event(event, std::slice::from_ref(event), false)
             }?;
-            let (kind, on) = kind(event);
-            (kind, on, words, if is_fault { Row::Faults } else { Row::Cluster })
+            let (kind, label) = kind(event);
+            (kind, label, description, if is_fault { Row::Faults } else { Row::Cluster })
         }
         TimelineEvent::Complained { terminal, text } => {
-            (Kind::Error, "!".to_owned(), complaint(text), Row::Terminal(*terminal))
+            (Kind::Error, "!".to_owned(), log_summary(text), Row::Terminal(*terminal))
         }
         TimelineEvent::Lost { topic, records, .. } => {
-            let words = msg!(timeline_records_lost, count = *records, topic);
-            (Kind::Lost, String::new(), words, Row::Cluster)
+            let description = msg!(timeline_records_lost, count = *records, topic);
+            (Kind::Lost, String::new(), description, Row::Cluster)
         }
     };
-    Some(Mark { at_us: moment.at_us, kind, on, words, row, user_input: None })
+    Some(Mark { at_us: entry.at_us, kind, label, description, row, user_input: None })
 }
 
 /// The first sentence of a log line, without its timestamp, level, client id and parentheses.
-fn complaint(line: &str) -> String {
-    let said = ["] WARN ", "] ERROR "].iter().find_map(|level| line.split_once(level)).map_or(line, |(_, said)| said);
-    let said = said.split_once("] ").filter(|_| said.starts_with('[')).map_or(said, |(_, said)| said);
+fn log_summary(line: &str) -> String {
+    let message =
+        ["] WARN ", "] ERROR "].iter().find_map(|level| line.split_once(level)).map_or(line, |(_, message)| message);
+    let message = message.split_once("] ").filter(|_| message.starts_with('[')).map_or(message, |(_, message)| message);
     let mut out = String::new();
-    for part in said.split(" (") {
+    for part in message.split(" (") {
         // Keep the text after the closing parenthesis.
         out.push_str(if out.is_empty() { part } else { part.split_once(')').map_or("", |(_, rest)| rest) });
     }
     out.split(". ").next().unwrap_or_default().trim_end_matches('.').to_owned()
 }
 
-/// The moment's entry in the event log, if it has one.
-fn line(moment: &TimelineEntry) -> Option<&EventLine> {
-    if let TimelineEvent::Happened(event) = &moment.what { Some(event) } else { None }
+/// The event of a timeline entry, if it has one.
+fn event_of(entry: &TimelineEntry) -> Option<&EventLine> {
+    if let TimelineEvent::Happened(event) = &entry.what { Some(event) } else { None }
 }
 
 /// The row and the text for a user's input.
-pub fn did(input: &LabInput) -> (Row, String) {
+pub fn describe_input(input: &LabInput) -> (Row, String) {
     let key = |terminal: &u32, key: &str| (Row::Terminal(*terminal), key.to_owned());
-    let fault = |words: String| (Row::Faults, words);
+    let fault = |description: String| (Row::Faults, description);
     match input {
         LabInput::Type { terminal, text } if text.trim().is_empty() => key(terminal, "Enter"),
         LabInput::Type { text, .. } if text.starts_with("fault ") => fault(text.clone()),
-        LabInput::Type { terminal, text } => (Row::Terminal(*terminal), brief(text)),
+        LabInput::Type { terminal, text } => (Row::Terminal(*terminal), abbreviate_command(text)),
         LabInput::Interrupt { terminal } => key(terminal, "Ctrl-C"),
         LabInput::Suspend { terminal } => key(terminal, "Ctrl-Z"),
         LabInput::EndOfInput { terminal } => key(terminal, "Ctrl-D"),
@@ -225,7 +226,7 @@ pub fn did(input: &LabInput) -> (Row, String) {
 }
 
 /// Abbreviates a command by dropping `--bootstrap-server` and the `kafka-` and `.sh` around a tool's name.
-fn brief(line: &str) -> String {
+fn abbreviate_command(line: &str) -> String {
     let mut out = String::new();
     let mut words = line.split(' ');
     while let Some(word) = words.next() {
@@ -245,28 +246,28 @@ fn brief(line: &str) -> String {
 fn kind(event: &EventLine) -> (Kind, String) {
     let (kind, id) = match &event.what {
         EventKind::Fault(fault) => return fault_kind(fault),
-        EventKind::Decided { changes, .. } => decided(changes),
+        EventKind::Decided { changes, .. } => metadata_change_kind(changes),
         EventKind::TooFewInSync { .. } | EventKind::WriteRefused { .. } | EventKind::Security(_) => {
             return (Kind::Error, "!".to_owned());
         }
-        EventKind::Rebalanced { .. } | EventKind::MemberLate { .. } => return (Kind::Shares, "\u{21c4}".to_owned()),
+        EventKind::Rebalanced { .. } | EventKind::MemberLate { .. } => return (Kind::Rebalance, "\u{21c4}".to_owned()),
         EventKind::Streams { event, .. } => match event {
             StreamsEvent::LateRecordDropped(_) | StreamsEvent::Failed(_) => return (Kind::Error, "!".to_owned()),
-            StreamsEvent::TasksAssigned(_) => return (Kind::Shares, "\u{21c4}".to_owned()),
+            StreamsEvent::TasksAssigned(_) => return (Kind::Rebalance, "\u{21c4}".to_owned()),
             StreamsEvent::Restoring(_) | StreamsEvent::Restored(..) => (Kind::Other, None),
         },
         EventKind::Service(event) => match event {
             ServiceEvent::TaskFailed | ServiceEvent::RecordSkipped | ServiceEvent::SchemaRejected => {
                 return (Kind::Error, "!".to_owned());
             }
-            ServiceEvent::TaskMoved => return (Kind::Shares, "\u{21c4}".to_owned()),
+            ServiceEvent::TaskMoved => return (Kind::Rebalance, "\u{21c4}".to_owned()),
             ServiceEvent::TaskStarted | ServiceEvent::SchemaRegistered => (Kind::Other, None),
         },
-        EventKind::Truncated { .. } | EventKind::SegmentsDeleted { .. } => (Kind::CutOff, None),
-        EventKind::ControllerActive { .. } => (Kind::Leads, event.node),
+        EventKind::Truncated { .. } | EventKind::SegmentsDeleted { .. } => (Kind::RecordsRemoved, None),
+        EventKind::ControllerActive { .. } => (Kind::LeaderElected, event.node),
         EventKind::Quorum { role: QuorumRole::Candidate, .. } => (Kind::Vote, event.node),
-        EventKind::SessionOver { broker, .. } => (Kind::Out, Some(*broker)),
-        EventKind::FollowerLate { follower, .. } => (Kind::Out, Some(*follower)),
+        EventKind::SessionOver { broker, .. } => (Kind::OutOfSync, Some(*broker)),
+        EventKind::FollowerLate { follower, .. } => (Kind::OutOfSync, Some(*follower)),
         EventKind::Ended { .. } => (Kind::Down, event.node),
         _ => (Kind::Other, event.node),
     };
@@ -279,40 +280,40 @@ fn fault_kind(fault: &Fault) -> (Kind, String) {
         FaultKind::Killed | FaultKind::ToldToStop | FaultKind::PowerLost => Kind::Down,
         FaultKind::LinkHealed { .. }
         | FaultKind::LinkSlowed { ms: 0, .. }
-        | FaultKind::LinkLoses { percent: 0, .. } => Kind::Joined,
-        what if what.is_of_link() => Kind::Cut,
+        | FaultKind::LinkLoses { percent: 0, .. } => Kind::LinkHealed,
+        what if what.is_of_link() => Kind::LinkFault,
         FaultKind::Resumed
         | FaultKind::PowerBack
         | FaultKind::DiskWell
         | FaultKind::DiskSlowed { ms: 0 }
-        | FaultKind::ClockOff { ms: 0 } => Kind::Mended,
+        | FaultKind::ClockOff { ms: 0 } => Kind::NodeHealed,
         _ => Kind::Paused,
     };
-    let is_of_node = fault.pid.is_none() && !matches!(kind, Kind::Cut | Kind::Joined);
+    let is_of_node = fault.pid.is_none() && !matches!(kind, Kind::LinkFault | Kind::LinkHealed);
     (kind, if is_of_node { fault.node.to_string() } else { String::new() })
 }
 
 /// The mark for the most important change, ranked as in the event's text: leaders, then ISRs, then the rest.
-fn decided(changes: &[Change]) -> (Kind, Option<i32>) {
+fn metadata_change_kind(changes: &[Change]) -> (Kind, Option<i32>) {
     let (mut found, mut rank) = ((Kind::Other, None), 0);
     for change in changes {
-        let (here, mark) = match change {
+        let (change_rank, mark) = match change {
             Change::Partition(change) if is_internal(&change.topic) => continue,
             Change::Partition(change) if change.leader != change.leader_before => {
-                (4, if change.leader.is_some() { (Kind::Leads, change.leader) } else { (Kind::Error, None) })
+                (4, if change.leader.is_some() { (Kind::LeaderElected, change.leader) } else { (Kind::Error, None) })
             }
             Change::Partition(change) => match change.isr_before.iter().find(|id| !change.isr.contains(id)) {
-                Some(id) => (3, (Kind::Out, Some(*id))),
-                None => (2, (Kind::In, None)),
+                Some(id) => (3, (Kind::OutOfSync, Some(*id))),
+                None => (2, (Kind::InSync, None)),
             },
             Change::BrokerFenced(id) | Change::BrokerStopping(id) | Change::BrokerGone(id) => {
-                (1, (Kind::Out, Some(*id)))
+                (1, (Kind::OutOfSync, Some(*id)))
             }
-            Change::BrokerUnfenced(id) => (1, (Kind::In, Some(*id))),
+            Change::BrokerUnfenced(id) => (1, (Kind::InSync, Some(*id))),
             _ => continue,
         };
-        if here > rank {
-            (found, rank) = (mark, here);
+        if change_rank > rank {
+            (found, rank) = (mark, change_rank);
         }
     }
     found
@@ -323,7 +324,7 @@ mod tests {
     use super::*;
     use ottla_view::{NodeAction, PartitionChange, Reason};
 
-    fn happened(at_us: u64, node: Option<i32>, what: EventKind) -> TimelineEntry {
+    fn event_entry(at_us: u64, node: Option<i32>, what: EventKind) -> TimelineEntry {
         let interesting = what.is_interesting();
         let event = EventLine { id: 0, at_us, node, text: String::new(), what, because: None, interesting };
         TimelineEntry { at_us, what: TimelineEvent::Happened(Box::new(event)) }
@@ -335,14 +336,14 @@ mod tests {
     }
 
     /// The kind, label and text of each mark.
-    fn labels(moments: &[TimelineEntry]) -> Vec<(Kind, String, String)> {
-        marks(moments, &|_| true).into_iter().map(|mark| (mark.kind, mark.on, mark.words)).collect()
+    fn labels(entries: &[TimelineEntry]) -> Vec<(Kind, String, String)> {
+        marks(entries, &|_| true).into_iter().map(|mark| (mark.kind, mark.label, mark.description)).collect()
     }
 
     #[test]
     fn marks_describe_input_and_events() {
         let fault = |node, what| EventKind::Fault(Fault { node, pid: None, what });
-        let led = Change::Partition(PartitionChange {
+        let leader_change = Change::Partition(PartitionChange {
             topic: "tips".into(),
             partition: 0,
             leader_before: Some(1),
@@ -354,16 +355,20 @@ mod tests {
         let second = 1_000_000;
         let acks = "kafka-console-producer.sh --bootstrap-server localhost:9092 --topic tips";
         let chosen = LabInput::Node { node: 1, action: NodeAction::Kill };
-        let moments = [
+        let entries = [
             typed(second, 0, acks, false),
             typed(2 * second, 0, "one euro", true),
             typed(3 * second, 2, "fault link 1 2 cut", false),
-            happened(3 * second + 9, None, fault(1, FaultKind::LinkCut { to: 2 })),
-            happened(3 * second + 9, None, fault(2, FaultKind::LinkCut { to: 1 })),
+            event_entry(3 * second + 9, None, fault(1, FaultKind::LinkCut { to: 2 })),
+            event_entry(3 * second + 9, None, fault(2, FaultKind::LinkCut { to: 1 })),
             TimelineEntry { at_us: 5 * second, what: TimelineEvent::Did { input: chosen, reads: false } },
-            happened(5 * second, None, fault(1, FaultKind::Killed)),
-            happened(6 * second, Some(11), EventKind::Decided { reason: Reason::SessionOver, changes: vec![led] }),
-            happened(7 * second, Some(2), EventKind::Committed { group: "billing".into() }),
+            event_entry(5 * second, None, fault(1, FaultKind::Killed)),
+            event_entry(
+                6 * second,
+                Some(11),
+                EventKind::Decided { reason: Reason::SessionOver, changes: vec![leader_change] },
+            ),
+            event_entry(7 * second, Some(2), EventKind::Committed { group: "billing".into() }),
             TimelineEntry {
                 at_us: 8 * second,
                 what: TimelineEvent::Lost { topic: "tips".into(), partition: 0, records: 1 },
@@ -372,21 +377,24 @@ mod tests {
         let expected = [
             (Kind::Typed, "$", "console-producer --topic tips"),
             (Kind::Typed, ">", "one euro"),
-            (Kind::Cut, "", "The link between broker 1 and broker 2 was cut"),
+            (Kind::LinkFault, "", "The link between broker 1 and broker 2 was cut"),
             (Kind::Down, "1", "Broker 1 was killed"),
-            (Kind::Leads, "2", "Broker 2 was elected leader for tips"),
+            (Kind::LeaderElected, "2", "Broker 2 was elected leader for tips"),
             (Kind::Lost, "", "1 acknowledged record was lost from tips"),
         ];
-        assert_eq!(labels(&moments), expected.map(|(kind, on, words)| (kind, on.to_owned(), words.to_owned())));
-        let messages: Vec<_> = marks(&moments, &|_| true).iter().map(shared_mark).collect();
+        assert_eq!(
+            labels(&entries),
+            expected.map(|(kind, label, description)| (kind, label.to_owned(), description.to_owned()))
+        );
+        let messages: Vec<_> = marks(&entries, &|_| true).iter().map(shared_mark).collect();
         assert_eq!(
             (&*messages[0], &*messages[3]),
             ("Last input: console-producer --topic tips", "Broker 1 was killed.")
         );
-        let inputs: Vec<_> = marks(&moments, &|_| true).into_iter().filter_map(|mark| mark.user_input).collect();
+        let inputs: Vec<_> = marks(&entries, &|_| true).into_iter().filter_map(|mark| mark.user_input).collect();
         let expected = ["console-producer --topic tips", "one euro", "fault link 1 2 cut", "broker 1: Kill (kill -9)"];
         assert_eq!(inputs, expected);
-        assert_eq!(marks(&moments, &|moment| moment.at_us < 2 * second).len(), 1);
+        assert_eq!(marks(&entries, &|entry| entry.at_us < 2 * second).len(), 1);
     }
 
     #[test]
@@ -399,8 +407,8 @@ mod tests {
             ("[2026-01-01 00:00:16,021] ERROR Error when sending message (org.apache.K)", "Error when sending message"),
             ("as it is", "as it is"),
         ];
-        for (line, words) in table {
-            assert_eq!(complaint(line), words);
+        for (line, description) in table {
+            assert_eq!(log_summary(line), description);
         }
     }
 
@@ -413,21 +421,21 @@ mod tests {
             segments: 1,
             log_start_offset: 3,
         };
-        let moments = [
-            happened(1, None, cut(1, 2)),
-            happened(1, None, cut(2, 1)),
-            happened(1_000_000, None, cut(3, 0)),
-            happened(2_000_000, Some(1), deleted(0)),
-            happened(3_000_000, Some(2), deleted(0)),
-            happened(4_000_000, Some(2), EventKind::Committed { group: "billing".into() }),
+        let entries = [
+            event_entry(1, None, cut(1, 2)),
+            event_entry(1, None, cut(2, 1)),
+            event_entry(1_000_000, None, cut(3, 0)),
+            event_entry(2_000_000, Some(1), deleted(0)),
+            event_entry(3_000_000, Some(2), deleted(0)),
+            event_entry(4_000_000, Some(2), EventKind::Committed { group: "billing".into() }),
         ];
         let described: Vec<(u64, String)> =
-            marks(&moments, &|_| true).into_iter().map(|mark| (mark.at_us, mark.words)).collect();
+            marks(&entries, &|_| true).into_iter().map(|mark| (mark.at_us, mark.description)).collect();
         let expected = [
             (1, "The link between broker 1 and broker 2 was cut"),
             (1_000_000, "The link from broker 3 to the laptop was cut"),
             (2_000_000, "Old segments of clicks were deleted"),
         ];
-        assert!(described.iter().map(|(at, words)| (*at, words.as_str())).eq(expected), "{described:?}");
+        assert!(described.iter().map(|(at, description)| (*at, description.as_str())).eq(expected), "{described:?}");
     }
 }

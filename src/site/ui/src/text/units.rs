@@ -1,6 +1,6 @@
 //! Durations, numbers and lists as they appear inside messages.
 
-use crate::{messages::msg, model::time::grouped};
+use crate::{messages::msg, model::time::with_separators};
 
 pub fn millis(amount: u64) -> String {
     msg!(unit_millis, amount)
@@ -49,7 +49,7 @@ pub fn ago(duration: &str) -> String {
 
 /// A count with thousands separators.
 pub fn number(count: u64) -> String {
-    grouped(i64::try_from(count).unwrap_or(i64::MAX))
+    with_separators(i64::try_from(count).unwrap_or(i64::MAX))
 }
 
 /// Independent items, separated by commas.

@@ -1,26 +1,26 @@
 //! What-if runs: choosing a change and comparing the outcomes.
 
 use super::units::seconds;
-use crate::{messages::msg, model::time::length};
+use crate::{messages::msg, model::time::format_duration};
 use ottla_view::{Comparison, RunOutcome};
 
-pub const THIS: &str = super::timeline::THIS_RUN;
-pub const OTHER: &str = msg!(what_if_other);
-pub const ONCE_MORE: &str = msg!(what_if_replay);
+pub const THIS_RUN: &str = super::timeline::THIS_RUN;
+pub const OTHER_RUN: &str = msg!(what_if_other);
+pub const REPLAY: &str = msg!(what_if_replay);
 pub const CHOOSE: &str = msg!(what_if_choose);
 /// The row of changes that do not belong to one command.
-pub const ALL: &str = msg!(what_if_all);
+pub const WHOLE_RUN: &str = msg!(what_if_all);
 pub const CHANGE: &str = msg!(what_if_change);
 pub const CHANGE_KEY: &str = msg!(what_if_change_key);
 pub const COMPARE: &str = msg!(what_if_compare);
 pub const NOT_NOW: &str = msg!(what_if_not_now);
 pub const BACK: &str = msg!(what_if_back);
-pub const FIRST: &str = msg!(what_if_first);
+pub const FIRST_DIFFERENCE: &str = msg!(what_if_first);
 /// Jumps to the end of both runs.
 pub const OUTCOME: &str = msg!(what_if_outcome);
-pub const PLAYS: &str = msg!(what_if_plays);
-pub const SAME: &str = msg!(what_if_same);
-pub const ALWAYS_SAME: &str = msg!(what_if_always_same);
+pub const COMPUTING: &str = msg!(what_if_plays);
+pub const SAME_SO_FAR: &str = msg!(what_if_same);
+pub const SAME_OUTCOME: &str = msg!(what_if_always_same);
 /// The changes on offer for a fault, and for the whole run.
 pub const OMIT: &str = msg!(what_if_omit);
 pub const OTHER_SEED: &str = msg!(what_if_other_seed);
@@ -35,7 +35,7 @@ pub fn moved(by_ms: i64) -> String {
 }
 
 /// The totals of one run, each with its CSS class.
-pub fn costs(outcome: &RunOutcome) -> Vec<(&'static str, String)> {
+pub fn run_totals(outcome: &RunOutcome) -> Vec<(&'static str, String)> {
     let warning = |count: u64, label: fn(u64) -> String| (count > 0).then(|| ("is-waiting", label(count)));
     let waited_s = if outcome.waited_ms >= NOTABLE_WAIT_MS { outcome.waited_ms / 1000 } else { 0 };
     let totals = [
@@ -51,9 +51,9 @@ pub fn costs(outcome: &RunOutcome) -> Vec<(&'static str, String)> {
 }
 
 /// One sentence for each total in which the two runs differ.
-pub fn verdict(both: &Comparison) -> String {
+pub fn verdict(comparison: &Comparison) -> String {
     let compare = |total: fn(&RunOutcome) -> u64, sentence: fn(u64, u64) -> String| {
-        let (this, other) = (total(&both.this), total(&both.other));
+        let (this, other) = (total(&comparison.this), total(&comparison.other));
         (this != other).then(|| sentence(this, other))
     };
     let lost = compare(|outcome| outcome.lost, |this, other| msg!(what_if_lost, this, other));
@@ -65,14 +65,14 @@ pub fn verdict(both: &Comparison) -> String {
         compare(|outcome| outcome.out_of_order, |this, other| msg!(what_if_reordered, this, other)),
         compare(|outcome| outcome.fetched_again, |this, other| msg!(what_if_redelivered, this, other)),
         compare(|outcome| outcome.revoked, |this, other| msg!(what_if_revoked, this, other)),
-        waits(both.this.waited_ms, both.other.waited_ms),
+        compare_waits(comparison.this.waited_ms, comparison.other.waited_ms),
     ];
     let sentences: Vec<String> = sentences.into_iter().flatten().collect();
-    if sentences.is_empty() { ALWAYS_SAME.to_owned() } else { sentences.join(" ") }
+    if sentences.is_empty() { SAME_OUTCOME.to_owned() } else { sentences.join(" ") }
 }
 
-fn waits(this_ms: u64, other_ms: u64) -> Option<String> {
-    let [this, other] = [this_ms, other_ms].map(|ms| length(ms.saturating_mul(1000)));
+fn compare_waits(this_ms: u64, other_ms: u64) -> Option<String> {
+    let [this, other] = [this_ms, other_ms].map(|ms| format_duration(ms.saturating_mul(1000)));
     (this_ms.abs_diff(other_ms) >= NOTABLE_WAIT_MS).then(|| msg!(what_if_waited, this, other))
 }
 
@@ -85,7 +85,7 @@ mod tests {
         let healthy = RunOutcome { acknowledged: 4, waited_ms: 900, ..RunOutcome::default() };
         let rejecting = RunOutcome { acknowledged: 1, refused: 3, ..healthy };
         let table = [
-            (healthy, RunOutcome { waited_ms: 1_100, ..healthy }, ALWAYS_SAME),
+            (healthy, RunOutcome { waited_ms: 1_100, ..healthy }, SAME_OUTCOME),
             (
                 RunOutcome { lost: 1, ..healthy },
                 RunOutcome { waited_ms: 12_345, ..healthy },
@@ -120,7 +120,7 @@ mod tests {
             assert_eq!(verdict(&Comparison { run: 1, differs_us: Some(3), this, other }), sentence);
         }
         let totals: Vec<_> =
-            costs(&RunOutcome { waited_ms: 12_345, ..rejecting }).into_iter().map(|(_, label)| label).collect();
+            run_totals(&RunOutcome { waited_ms: 12_345, ..rejecting }).into_iter().map(|(_, label)| label).collect();
         assert_eq!(totals, ["\u{2713} 1 acknowledged", "0 lost", "3 rejected", "longest wait 12 s"]);
     }
 }

@@ -13,15 +13,15 @@ const KILLED: i64 = 137;
 
 pub const WHY: &str = msg!(why_button);
 /// Marks the earliest cause.
-pub const BEGAN: &str = msg!(why_root_cause);
+pub const ROOT_CAUSE: &str = msg!(why_root_cause);
 pub const UNKNOWN: &str = msg!(why_unknown);
 /// Replaces a cause that the lesson asks the learner to find.
-pub const YOURS: &str = msg!(why_hidden);
+pub const HIDDEN_CAUSE: &str = msg!(why_hidden);
 /// A client whose name is no longer known.
-pub const A_PROGRAM: &str = msg!(why_a_program);
+pub const UNKNOWN_CLIENT: &str = msg!(why_a_program);
 
 /// The button that starts a what-if run with a setting that avoids the problem.
-pub fn see_it(setting: &str) -> String {
+pub fn what_if_label(setting: &str) -> String {
     msg!(why_what_if, setting)
 }
 
@@ -91,7 +91,7 @@ pub fn service_advice(cause: &EventKind) -> Option<&'static str> {
 /// Describes one cause, or returns `None` if another event already covers it.
 pub fn cause(event: &EventLine, name: impl Fn(u32) -> String) -> Option<String> {
     let EventKind::Program(pid, client_event, subject, number) = &event.what else {
-        return super::events::in_words(event, &[], true);
+        return super::events::describe_event(event, &[], true);
     };
     let (client, number) = (name(*pid), *number);
     Some(match client_event {

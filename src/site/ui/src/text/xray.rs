@@ -1,41 +1,41 @@
 //! The X-ray dialog, which shows a command's requests and effects, and the session as a script.
 
-pub use super::{node_name as node, units::decimal_millis as after};
+pub use super::{node_name as node, units::decimal_millis as latency};
 
 use super::units::number;
 use crate::messages::msg;
 use ottla_view::{ChangeKind, ExchangeRow};
 
 pub const TITLE: &str = msg!(xray_title);
-pub const WAIT: &str = msg!(xray_wait);
-pub const GONE: &str = msg!(xray_gone);
+pub const LOADING: &str = msg!(xray_wait);
+pub const UNAVAILABLE: &str = msg!(xray_gone);
 pub const COMMAND: &str = msg!(xray_command);
 pub const CHANGES: &str = msg!(xray_changes);
-pub const LATER: &str = msg!(xray_later);
+pub const LATER_CHANGES: &str = msg!(xray_later);
 pub const NO_CHANGES: &str = msg!(xray_no_changes);
-pub const CHANGE_HEAD: &[&str] =
+pub const CHANGE_HEADERS: &[&str] =
     &[msg!(xray_column_property), msg!(xray_column_resource), msg!(xray_column_before), msg!(xray_column_after)];
 pub const ABSENT: &str = "\u{2013}";
 pub const EXCHANGES: &str = msg!(xray_exchanges);
-pub const EXCHANGE_HEAD: &[&str] =
+pub const EXCHANGE_HEADERS: &[&str] =
     &[msg!(xray_column_sent), msg!(xray_column_request), msg!(xray_column_to), msg!(xray_column_response)];
 pub const NO_EXCHANGES: &str = msg!(xray_no_exchanges);
 pub const NOT_ENCRYPTED: &str = msg!(xray_not_encrypted);
-pub const FORGOTTEN: &str = msg!(xray_discarded);
+pub const DISCARDED: &str = msg!(xray_discarded);
 pub const OTHER_TOOL: &str = msg!(xray_other_tool);
-pub const NO_ANSWER: &str = msg!(xray_no_answer);
+pub const NO_RESPONSE: &str = msg!(xray_no_answer);
 pub const REQUEST: &str = msg!(xray_request);
 pub const RESPONSE: &str = msg!(xray_response);
-pub const FIELD_HEAD: &[&str] = &[msg!(xray_column_field), msg!(xray_column_value), msg!(xray_column_bytes)];
+pub const FIELD_HEADERS: &[&str] = &[msg!(xray_column_field), msg!(xray_column_value), msg!(xray_column_bytes)];
 pub const NOT_STORED: &str = msg!(xray_not_stored);
 
 /// The accessible name of the button beside a command.
-pub fn look_through(command: &str) -> String {
+pub fn open_trace(command: &str) -> String {
     msg!(xray_open, command = command.trim())
 }
 
 /// The accessible name of the button that expands a request.
-pub fn open(row: &ExchangeRow) -> String {
+pub fn show_fields(row: &ExchangeRow) -> String {
     msg!(xray_show_fields, api = api(row), number = row.number + 1)
 }
 
@@ -48,20 +48,20 @@ pub fn bytes(bytes: u32) -> String {
 }
 
 /// A response's latency and size.
-pub fn answer(us: u64, size: u32) -> String {
-    msg!(xray_response_summary, latency = after(us), size = bytes(size))
+pub fn response_summary(us: u64, size: u32) -> String {
+    msg!(xray_response_summary, latency = latency(us), size = bytes(size))
 }
 
 /// When a command started and, if it has finished, how long it took.
-pub fn took(start: &str, us: Option<u64>) -> String {
-    match us.map(after) {
+pub fn timing(start: &str, us: Option<u64>) -> String {
+    match us.map(latency) {
         Some(duration) => msg!(xray_finished, start, duration),
         None => msg!(xray_running, start),
     }
 }
 
 /// Requests that were dropped from the middle of the trace.
-pub fn left_out(count: u32) -> String {
+pub fn omitted(count: u32) -> String {
     msg!(xray_omitted, count, requests = number(count.into()))
 }
 
@@ -70,12 +70,12 @@ pub fn more_fields(count: usize) -> String {
 }
 
 /// The button that runs the equivalent command. `terminal` counts from 0.
-pub fn type_it(tool: &str, terminal: u32) -> String {
+pub fn run_equivalent(tool: &str, terminal: u32) -> String {
     msg!(xray_run_equivalent, tool, number = terminal + 1)
 }
 
-pub fn changed(what: ChangeKind) -> &'static str {
-    match what {
+pub fn changed(kind: ChangeKind) -> &'static str {
+    match kind {
         ChangeKind::Broker => msg!(xray_changed_broker),
         ChangeKind::Topic => msg!(xray_changed_topic),
         ChangeKind::Replicas => msg!(xray_changed_replicas),
@@ -98,7 +98,7 @@ pub mod script {
 
     pub const TITLE: &str = msg!(xray_script_title);
     pub const ABOUT: &str = msg!(xray_script_about);
-    pub const OF: &str = msg!(xray_script_source);
+    pub const SOURCE: &str = msg!(xray_script_source);
     pub const ALL: &str = msg!(xray_script_all);
     pub const COPY: &str = msg!(xray_script_copy);
     pub const DOWNLOAD: &str = msg!(xray_script_download);

@@ -8,16 +8,16 @@ use crate::{
         action::Action,
         files::{DIRECTORY_HEADING, FileAction, FilesState, SKIP_BUTTON, UPLOAD_INPUT},
     },
-    text::files as words,
+    text::files as strings,
 };
 use ottla_view::{DirectoryEntry, DirectoryListing, MAX_RUN_UPLOAD_BYTES, MAX_UPLOAD_BYTES, join_path};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The dialog.
-pub fn files_dialog(files: &FilesState, act: &Callback<Action>) -> Html {
-    let act = act.reform(Action::Files);
-    let upload = act.reform(FileAction::Upload);
+pub fn files_dialog(files: &FilesState, dispatch: &Callback<Action>) -> Html {
+    let dispatch = dispatch.reform(Action::Files);
+    let upload = dispatch.reform(FileAction::Upload);
     let onchange = Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         if let Some(list) = input.files() {
@@ -31,7 +31,7 @@ pub fn files_dialog(files: &FilesState, act: &Callback<Action>) -> Html {
         let glyph = if outcome.is_ok() { Glyph::Check } else { Glyph::Warn };
         html! { <p class={classes!("files-outcome", outcome.is_err().then_some("is-error"))}>{ glyph }{ text }</p> }
     };
-    let limits = msg!(files_about, file = words::size(MAX_UPLOAD_BYTES), run = words::size(MAX_RUN_UPLOAD_BYTES));
+    let limits = msg!(files_about, file = strings::size(MAX_UPLOAD_BYTES), run = strings::size(MAX_RUN_UPLOAD_BYTES));
     html! {
         <Dialog title={msg!(files_title)}>
             <div class="files-upload">
@@ -43,10 +43,10 @@ pub fn files_dialog(files: &FilesState, act: &Callback<Action>) -> Html {
             </div>
             <div role="status">
                 { for files.outcomes.iter().map(outcome) }
-                if let Some(path) = files.conflict() { { confirmation(path, &act) } }
+                if let Some(path) = files.conflict() { { confirmation(path, &dispatch) } }
             </div>
             if let Some(listing) = &files.listing {
-                { directory(listing, files.is_busy(), &act) }
+                { directory(listing, files.is_busy(), &dispatch) }
             } else {
                 <p class="muted">{ msg!(files_loading) }</p>
             }
@@ -54,20 +54,21 @@ pub fn files_dialog(files: &FilesState, act: &Callback<Action>) -> Html {
     }
 }
 
-fn confirmation(path: &str, act: &Callback<FileAction>) -> Html {
+fn confirmation(path: &str, dispatch: &Callback<FileAction>) -> Html {
     html! {
         <div class="files-confirm">
             <p>{ msg!(files_exists, path = format!("/{path}")) }</p>
-            <Button label={msg!(files_replace)} class="is-danger" on={act.reform(|_| FileAction::Replace(true))} />
-            <button id={SKIP_BUTTON} type="button" class="button" onclick={act.reform(|_| FileAction::Replace(false))}>
+            <Button label={msg!(files_replace)} class="is-danger" on={dispatch.reform(|_| FileAction::Replace(true))} />
+            <button id={SKIP_BUTTON} type="button" class="button" onclick={dispatch.reform(|_| FileAction::Replace(false))}>
                 { msg!(files_skip) }
             </button>
         </div>
     }
 }
 
-fn directory(listing: &DirectoryListing, is_busy: bool, act: &Callback<FileAction>) -> Html {
-    let on = |action: fn(String) -> FileAction, path: String| act.reform(move |_: MouseEvent| action(path.clone()));
+fn directory(listing: &DirectoryListing, is_busy: bool, dispatch: &Callback<FileAction>) -> Html {
+    let on =
+        |action: fn(String) -> FileAction, path: String| dispatch.reform(move |_: MouseEvent| action(path.clone()));
     let parent = listing.directory.rsplit_once('/').map_or("", |(parent, _)| parent).to_owned();
     let row = |DirectoryEntry { name, size }: &DirectoryEntry| {
         let path = join_path(&listing.directory, name);
@@ -78,8 +79,8 @@ fn directory(listing: &DirectoryListing, is_busy: bool, act: &Callback<FileActio
             Some(size) => html! {
                 <li>
                     <span class="files-name">{ name }</span>
-                    <span class="muted">{ words::size(*size) }</span>
-                    <Button label={msg!(files_download_name, name)} glyph={Glyph::Download} words={msg!(files_download)}
+                    <span class="muted">{ strings::size(*size) }</span>
+                    <Button label={msg!(files_download_name, name)} glyph={Glyph::Download} text={msg!(files_download)}
                         on={on(FileAction::Download, path)} />
                 </li>
             },

@@ -5,9 +5,9 @@
 
 use crate::{
     dom,
-    model::keys::letter,
+    model::keys::shortcut_key,
     state::{DOCK_BUTTON, action::Action, input_id, layout::Pane, terminal_id},
-    text::{help as words, pause},
+    text::{help as strings, pause},
 };
 use std::cell::{Cell, RefCell};
 use web_sys::HtmlElement;
@@ -18,91 +18,93 @@ pub const ESCAPE: &str = "Escape";
 
 /// The state that the window's `keydown` listener needs synchronously.
 #[derive(Debug, Default)]
-pub struct KeyPlan {
+pub struct KeyRouter {
     /// Whether letters are shortcuts.
-    page: Cell<bool>,
+    shortcut_mode: Cell<bool>,
     /// Whether Escape would toggle that.
-    turns: Cell<bool>,
+    escape_toggles: Cell<bool>,
     /// The number of Escape presses not yet processed.
-    ahead: Cell<usize>,
+    pending_escapes: Cell<usize>,
     /// The selected terminal.
     pub terminal: Cell<usize>,
-    /// What had the focus in the lesson before a terminal got it.
-    back: RefCell<Option<HtmlElement>>,
+    /// The element that had the focus in the lesson before a terminal got it.
+    lesson_focus: RefCell<Option<HtmlElement>>,
 }
 
-impl KeyPlan {
+impl KeyRouter {
     /// Updates from the page's state after an action, once no Escape press is pending.
-    pub fn follow(&self, page: bool, turns: bool, was_escape: bool) {
-        let ahead = self.ahead.get().saturating_sub(usize::from(was_escape));
-        self.ahead.set(ahead);
-        if ahead == 0 {
-            self.page.set(page);
-            self.turns.set(turns);
+    pub fn sync(&self, shortcut_mode: bool, escape_toggles: bool, was_escape: bool) {
+        let pending_escapes = self.pending_escapes.get().saturating_sub(usize::from(was_escape));
+        self.pending_escapes.set(pending_escapes);
+        if pending_escapes == 0 {
+            self.shortcut_mode.set(shortcut_mode);
+            self.escape_toggles.set(escape_toggles);
         }
     }
 
     /// The action for a key press. Text needs none: the terminal is focused, and the browser inserts the character
     /// there.
-    pub fn pressed(&self, event: &KeyboardEvent) -> Option<Action> {
+    pub fn handle_key(&self, event: &KeyboardEvent) -> Option<Action> {
         // Match the physical key, because Alt produces a different character on some layouts.
         if event.alt_key() && !event.ctrl_key() && !event.meta_key() && event.code() == "KeyP" {
             event.prevent_default();
             return Some(Action::Shortcut(pause::KEY.to_owned()));
         }
         let key = event.key();
-        let held = event.ctrl_key() || event.alt_key() || event.meta_key();
-        let is_taken = event.default_prevented() || dom::has_dialog() || (dom::is_typing() && key != ESCAPE);
-        if held || is_taken {
+        let has_modifier = event.ctrl_key() || event.alt_key() || event.meta_key();
+        let is_handled = event.default_prevented() || dom::has_dialog() || (dom::is_typing() && key != ESCAPE);
+        if has_modifier || is_handled {
             return None;
         }
         let is_text = key.chars().count() == 1 && key != " ";
-        let terminal = || dom::terminal_meant().unwrap_or(self.terminal.get());
+        let terminal = || dom::referenced_terminal().unwrap_or(self.terminal.get());
         if is_text
-            && !self.page.get()
+            && !self.shortcut_mode.get()
             && [terminal(), self.terminal.get()].iter().any(|index| self.focus(&input_id(*index)))
         {
             return None;
         }
         if key == ESCAPE {
-            self.ahead.set(self.ahead.get() + 1);
-            self.page.set(self.page.get() != self.turns.get());
+            self.pending_escapes.set(self.pending_escapes.get() + 1);
+            self.shortcut_mode.set(self.shortcut_mode.get() != self.escape_toggles.get());
         }
-        Some(Action::Shortcut(letter(&key, &event.code())))
+        Some(Action::Shortcut(shortcut_key(&key, &event.code())))
     }
 
     /// Focuses a terminal's input. On a touch screen it focuses the whole terminal instead, to avoid opening the
     /// keyboard.
-    pub fn to_terminal(&self, terminal: usize) {
-        let id = if dom::is_touched() { terminal_id(terminal) } else { input_id(terminal) };
+    pub fn focus_terminal(&self, terminal: usize) {
+        let id = if dom::is_touch_screen() { terminal_id(terminal) } else { input_id(terminal) };
         self.focus(&id);
     }
 
     /// Focuses an element, remembering the focus in the lesson. Returns `false` if the element is not visible.
     fn focus(&self, id: &str) -> bool {
-        let Some(element) = dom::element(id).filter(dom::is_seen) else { return false };
+        let Some(element) = dom::element(id).filter(dom::is_visible) else { return false };
         if let Some(before) = dom::focused_in_lesson() {
-            *self.back.borrow_mut() = Some(before);
+            *self.lesson_focus.borrow_mut() = Some(before);
         }
         drop(element.focus());
         true
     }
 
     /// Returns the focus to the lesson.
-    pub fn to_lesson(&self) {
-        let back = self.back.borrow_mut().take().filter(dom::is_seen);
-        if let Some(element) = back.or_else(|| dom::element(DOCK_BUTTON)).or_else(|| dom::element(Pane::Lesson.id())) {
+    pub fn focus_lesson(&self) {
+        let lesson_focus = self.lesson_focus.borrow_mut().take().filter(dom::is_visible);
+        if let Some(element) =
+            lesson_focus.or_else(|| dom::element(DOCK_BUTTON)).or_else(|| dom::element(Pane::Lesson.id()))
+        {
             drop(element.focus());
         }
     }
 }
 
 /// The bar that announces shortcut mode and lists the shortcuts.
-pub fn page_keys() -> Html {
+pub fn shortcut_bar() -> Html {
     html! {
-        <aside class="page-keys" aria-label={words::PAGE}>
-            <p role="status">{ words::PAGE_KEYS_NOW }</p>
-            { for words::SHORT_KEYS.iter().map(|(key, does)| html! { <span><kbd>{ *key }</kbd>{ *does }</span> }) }
+        <aside class="page-keys" aria-label={strings::PAGE}>
+            <p role="status">{ strings::SHORTCUT_MODE }</p>
+            { for strings::SHORTCUT_BAR.iter().map(|(key, description)| html! { <span><kbd>{ *key }</kbd>{ *description }</span> }) }
         </aside>
     }
 }

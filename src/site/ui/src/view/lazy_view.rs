@@ -1,7 +1,7 @@
 //! The mount point of the console and of the Code view. Both are written in JavaScript and loaded on first use; see
 //! `www/console/embedded.js` and `www/code/element.js`.
 
-use super::kit::use_act;
+use super::kit::use_dispatch;
 use crate::{
     dom::{self, listen::Listener},
     messages::msg,
@@ -44,7 +44,7 @@ pub struct LazyViewProps {
 /// Shows the console or the Code view, and passes its inputs on to the lab.
 #[component]
 pub fn LazyView(props: &LazyViewProps) -> Html {
-    let act = use_act();
+    let dispatch = use_dispatch();
     let is_loaded = use_state(|| None::<bool>);
     let is_console = props.console.is_some();
     use_effect_with((), {
@@ -53,9 +53,9 @@ pub fn LazyView(props: &LazyViewProps) -> Html {
             let loading = if is_console { load_console() } else { load_code() };
             spawn_local(async move { is_loaded.set(Some(JsFuture::from(loading).await.is_ok())) });
             let listeners = [
-                listen(RUN_EVENT, &act, |command| Some(Action::Console(ConsoleAction::Run(command)))),
-                listen(CLOSE_EVENT, &act, |_| Some(Action::Console(ConsoleAction::CloseCode))),
-                listen(INPUT_EVENT, &act, |input| decode(&input).ok().map(Action::Lab)),
+                listen(RUN_EVENT, &dispatch, |command| Some(Action::Console(ConsoleAction::Run(command)))),
+                listen(CLOSE_EVENT, &dispatch, |_| Some(Action::Console(ConsoleAction::CloseCode))),
+                listen(INPUT_EVENT, &dispatch, |input| decode(&input).ok().map(Action::Lab)),
             ];
             move || drop(listeners)
         }
@@ -72,11 +72,15 @@ pub fn LazyView(props: &LazyViewProps) -> Html {
     }
 }
 
-fn listen(name: &'static str, act: &Callback<Action>, action: fn(String) -> Option<Action>) -> Option<Listener<Event>> {
-    let act = act.clone();
+fn listen(
+    name: &'static str,
+    dispatch: &Callback<Action>,
+    action: fn(String) -> Option<Action>,
+) -> Option<Listener<Event>> {
+    let dispatch = dispatch.clone();
     let handle = move |event: Event| {
         let detail = Reflect::get(&event, &"detail".into()).ok().and_then(|text| text.as_string());
-        detail.and_then(action).into_iter().for_each(|action| act.emit(action));
+        detail.and_then(action).into_iter().for_each(|action| dispatch.emit(action));
     };
     dom::window().map(|window| Listener::new(window.into(), name, handle))
 }

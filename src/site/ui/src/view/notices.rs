@@ -10,26 +10,26 @@ use crate::{
         notices::{Notices, PageNotice},
         timeline::TimelineAction,
     },
-    text::{notice as words, share},
+    text::{notice as strings, share},
 };
 use yew::prelude::*;
 
 /// The notices under the top bar.
-pub fn notice_list(notices: &Notices, act: &Callback<Action>) -> Html {
+pub fn notice_list(notices: &Notices, dispatch: &Callback<Action>) -> Html {
     html! {
         <div class="notices" role="status">
             { for notices.all().iter().map(|page_notice| {
-                let (sentence, help) = parts(page_notice);
-                let away = page_notice.clone();
+                let (sentence, button) = parts(page_notice);
+                let dismissed = page_notice.clone();
                 html! {
-                    <div class={classes!("notice", is_quiet(page_notice).then_some("is-quiet"))}>
+                    <div class={classes!("notice", is_informational(page_notice).then_some("is-quiet"))}>
                         { Glyph::Warn }
                         <p>{ sentence }{ commands(page_notice) }</p>
-                        if let Some((label, action)) = help {
-                            <Button {label} on={act.reform(move |_| action())} />
+                        if let Some((label, action)) = button {
+                            <Button {label} on={dispatch.reform(move |_| action())} />
                         }
-                        <Button label={words::DISMISS} glyph={Glyph::Close}
-                            on={act.reform(move |_| Action::Dismiss(away.clone()))} />
+                        <Button label={strings::DISMISS} glyph={Glyph::Close}
+                            on={dispatch.reform(move |_| Action::Dismiss(dismissed.clone()))} />
                     </div>
                 }
             }) }
@@ -37,15 +37,15 @@ pub fn notice_list(notices: &Notices, act: &Callback<Action>) -> Html {
     }
 }
 
-/// The bar that shows how far the replay of a saved run is. It is no live region, because it changes several times a second.
-pub fn replay_bar(state: &State, act: &Callback<Action>) -> Option<Html> {
-    let thousandths = state.replayed?;
+/// The bar that shows the progress of a saved run's replay. It is not a live region, because it changes several times a second.
+pub fn replay_bar(state: &State, dispatch: &Callback<Action>) -> Option<Html> {
+    let thousandths = state.replay_progress?;
     let about = if state.is_challenge() { msg!(resume_skip_about_challenge) } else { msg!(resume_skip_about) };
     Some(html! {
         <div class="notice replay-bar">
             <label>{ msg!(resume_replaying) }<progress max="1000" value={thousandths.to_string()} /></label>
             <p>{ about }</p>
-            <Button label={msg!(resume_skip)} on={act.reform(|_| Action::Engine(ResumeRequest::SkipReplay.into()))} />
+            <Button label={msg!(resume_skip)} on={dispatch.reform(|_| Action::Engine(ResumeRequest::SkipReplay.into()))} />
         </div>
     })
 }
@@ -57,13 +57,13 @@ fn commands(page_notice: &PageNotice) -> Option<Html> {
 }
 
 /// Whether a notice is informational rather than a warning.
-fn is_quiet(page_notice: &PageNotice) -> bool {
+fn is_informational(page_notice: &PageNotice) -> bool {
     matches!(
         page_notice,
-        PageNotice::SecondRun
-            | PageNotice::Theirs
-            | PageNotice::ForgetsSoon
-            | PageNotice::Newer
+        PageNotice::Branched
+            | PageNotice::SharedRun
+            | PageNotice::StorageExpires
+            | PageNotice::UpdateReady
             | PageNotice::StoppedPrograms(_)
             | PageNotice::Engine(Notice::RecordedRun)
     )
@@ -80,51 +80,56 @@ fn recovered(reason: RecoveryReason) -> String {
 }
 
 /// A notice's action button: its label and its action.
-type Help = (&'static str, fn() -> Action);
+type NoticeButton = (&'static str, fn() -> Action);
 
 /// A notice's text and its action button.
-fn parts(page_notice: &PageNotice) -> (String, Option<Help>) {
+fn parts(page_notice: &PageNotice) -> (String, Option<NoticeButton>) {
     let download: fn() -> Action = || Action::Engine(InspectRequest::DownloadJournal.into());
     let labs: fn() -> Action = || Action::Dialog(Some(Dialog::Settings));
     match page_notice {
-        PageNotice::Engine(Notice::MemoryOnly(why)) => (words::memory_only(why), Some((words::DOWNLOAD, download))),
-        PageNotice::Engine(Notice::StorageFull) => (words::STORAGE_FULL.into(), Some((words::DOWNLOAD, download))),
-        PageNotice::Engine(Notice::KeepsAgain) => (words::KEEPS_AGAIN.into(), None),
-        PageNotice::Engine(Notice::DamagedLab(why)) => (words::damaged(why), Some((words::SAVED_LABS, labs))),
-        PageNotice::Engine(Notice::DamagedFile(why)) => (words::damaged_file(why), None),
+        PageNotice::Engine(Notice::MemoryOnly(reason)) => {
+            (strings::memory_only(reason), Some((strings::DOWNLOAD, download)))
+        }
+        PageNotice::Engine(Notice::StorageFull) => (strings::STORAGE_FULL.into(), Some((strings::DOWNLOAD, download))),
+        PageNotice::Engine(Notice::KeepsAgain) => (strings::STORAGE_RESTORED.into(), None),
+        PageNotice::Engine(Notice::DamagedLab(reason)) => {
+            (strings::damaged_lab(reason), Some((strings::SAVED_LABS, labs)))
+        }
+        PageNotice::Engine(Notice::DamagedFile(reason)) => (strings::damaged_file(reason), None),
         PageNotice::Engine(Notice::RecordedRun) => {
-            (words::RECORDED_RUN.into(), Some((words::BACK, || Action::Restart)))
+            (strings::RECORDED_RUN.into(), Some((strings::BACK, || Action::RestartEngine)))
         }
-        PageNotice::Engine(Notice::OtherVersion(version)) => (words::other_version(version), None),
-        PageNotice::Engine(Notice::Astray) => (words::ASTRAY.into(), None),
-        PageNotice::Engine(Notice::DamagedRun(why)) => (words::damaged_run(why), None),
-        PageNotice::Engine(Notice::NotExported(why)) => (words::not_exported(why), None),
+        PageNotice::Engine(Notice::OtherVersion(version)) => (strings::other_version(version), None),
+        PageNotice::Engine(Notice::Astray) => (strings::REPLAY_DIVERGED.into(), None),
+        PageNotice::Engine(Notice::DamagedRun(reason)) => (strings::damaged_run(reason), None),
+        PageNotice::Engine(Notice::NotExported(reason)) => (strings::not_exported(reason), None),
         PageNotice::Engine(Notice::SecondTab) => {
-            (words::SECOND_TAB.into(), Some((words::TAKE_OVER, || Action::TakeOver)))
+            (strings::SECOND_TAB.into(), Some((strings::TAKE_OVER, || Action::TakeOver)))
         }
-        PageNotice::TakenAway => (words::TAKEN_AWAY.into(), Some((words::TAKE_OVER, || Action::TakeOver))),
-        PageNotice::Died { words: last, has_run } => {
-            (words::died(last), has_run.then_some((words::SAVE_CRASH, (|| Action::SaveCrash) as _)))
+        PageNotice::TakenOver => (strings::TAKEN_OVER.into(), Some((strings::TAKE_OVER, || Action::TakeOver))),
+        PageNotice::Crashed { message: error, has_journal } => {
+            (strings::crashed(error), has_journal.then_some((strings::SAVE_CRASH, (|| Action::SaveCrash) as _)))
         }
-        PageNotice::NoLesson(id) => (words::no_lesson(id), None),
-        PageNotice::NoVariant => (msg!(challenge_no_variant, max = ottla_prose::MAX_VARIANT), None),
-        PageNotice::NotImported => (words::NOT_IMPORTED.into(), None),
+        PageNotice::UnknownLesson(id) => (strings::unknown_lesson(id), None),
+        PageNotice::UnknownVariant => (msg!(challenge_no_variant, max = ottla_prose::MAX_VARIANT), None),
+        PageNotice::NotImported => (strings::NOT_IMPORTED.into(), None),
         PageNotice::Engine(Notice::Recovered { reason, can_restart_step }) => {
-            let restart: Help = (msg!(resume_restart_step), || Action::TryAgain);
+            let restart: NoticeButton = (msg!(resume_restart_step), || Action::RestartStep);
             (recovered(*reason), can_restart_step.then_some(restart))
         }
         PageNotice::RecoveredLesson(reason) => {
-            (recovered(*reason), Some((msg!(resume_restart_lesson), || Action::Again)))
+            (recovered(*reason), Some((msg!(resume_restart_lesson), || Action::ConfirmReset)))
         }
         PageNotice::StoppedPrograms(_) => {
             (msg!(resume_stopped).into(), Some((msg!(resume_restart_programs), || Action::RestartPrograms)))
         }
         PageNotice::OutdatedLab => (msg!(outdated_lab).into(), Some((msg!(outdated_start), || Action::Reset))),
-        PageNotice::Newer => (words::NEWER.into(), Some((words::RELOAD, || Action::Renew))),
-        PageNotice::SecondRun => {
-            (words::SECOND_RUN.into(), Some((words::FIRST_RUN, || Action::Travel(TimelineAction::Left))))
-        }
-        PageNotice::Theirs => (share::THEIRS.into(), Some((share::HOME, || Action::Home))),
-        PageNotice::ForgetsSoon => (words::FORGETS_SOON.into(), Some((words::SAVED_LABS, labs))),
+        PageNotice::UpdateReady => (strings::UPDATE_READY.into(), Some((strings::RELOAD, || Action::UpdateSite))),
+        PageNotice::Branched => (
+            strings::BRANCHED.into(),
+            Some((strings::BACK_TO_ORIGINAL, || Action::Timeline(TimelineAction::PreviousRun))),
+        ),
+        PageNotice::SharedRun => (share::SHARED_RUN_NOTICE.into(), Some((share::BACK, || Action::LeaveSharedRun))),
+        PageNotice::StorageExpires => (strings::STORAGE_EXPIRES.into(), Some((strings::SAVED_LABS, labs))),
     }
 }

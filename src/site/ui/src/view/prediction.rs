@@ -9,48 +9,50 @@ use crate::{
     state::{
         State,
         action::Action,
-        prediction::{AHEAD, PredictionAction},
+        prediction::{PREDICTION_ID, PredictionAction},
     },
-    text::prediction as words,
+    text::prediction as strings,
 };
 use yew::prelude::*;
 
 /// The open prediction, if any.
-pub fn guess(state: &State, act: &Callback<Action>) -> Html {
-    let Some(asked) = &state.asked else { return Html::default() };
-    let says = |words: String| html! { <p role="status">{ words }</p> };
-    let content = match &asked.question {
-        None => says(words::LOOKS.to_owned()),
-        Some(None) => says(words::NOTHING.to_owned()),
-        Some(Some(found)) => {
-            let answers: Vec<String> = found.answers.iter().map(|value| words::answer(found, *value)).collect();
-            let said = asked.said.and_then(|said| answers.get(said as usize));
-            match (said, asked.came) {
-                (Some(said), None) => says(words::watch(said)),
-                (_, came) => {
-                    let place = came.and_then(|came| found.answers.iter().position(|value| *value == came));
+pub fn prediction_panel(state: &State, dispatch: &Callback<Action>) -> Html {
+    let Some(prediction) = &state.prediction else { return Html::default() };
+    let status = |text: String| html! { <p role="status">{ text }</p> };
+    let content = match &prediction.question {
+        None => status(strings::SIMULATING.to_owned()),
+        Some(None) => status(strings::NO_QUESTION.to_owned()),
+        Some(Some(question)) => {
+            let answers: Vec<String> = question.answers.iter().map(|value| strings::answer(question, *value)).collect();
+            let chosen = prediction.chosen.and_then(|chosen| answers.get(chosen as usize));
+            match (chosen, prediction.outcome) {
+                (Some(chosen), None) => status(strings::awaiting_outcome(chosen)),
+                (_, outcome) => {
+                    let index = outcome.and_then(|outcome| question.answers.iter().position(|value| *value == outcome));
                     let shown = Question {
                         lesson: "",
                         number: 0,
-                        question: &words::question(found),
+                        question: &strings::question(question),
                         answers: &answers,
-                        correct: place.and_then(|place| u32::try_from(place).ok()).unwrap_or(u32::MAX),
-                        because: &came.map(|came| words::because(found, &asked.in_sync, came)).unwrap_or_default(),
-                        chosen: asked.said,
+                        correct: index.and_then(|index| u32::try_from(index).ok()).unwrap_or(u32::MAX),
+                        explanation: &outcome
+                            .map(|outcome| strings::explanation(question, &prediction.isr, outcome))
+                            .unwrap_or_default(),
+                        chosen: prediction.chosen,
                     };
-                    let say = act.reform(|action| match action {
-                        Action::Predict { answer, .. } => Action::Guess(PredictionAction::Say(answer)),
+                    let on_answer = dispatch.reform(|action| match action {
+                        Action::Predict { answer, .. } => Action::Prediction(PredictionAction::Answer(answer)),
                         other => other,
                     });
-                    predict(&shown, &say)
+                    predict(&shown, &on_answer)
                 }
             }
         }
     };
     html! {
-        <section class="ahead" id={AHEAD} tabindex="-1" aria-label={words::ASK}>
+        <section class="ahead" id={PREDICTION_ID} tabindex="-1" aria-label={strings::ASK}>
             { content }
-            <Button label={words::LEAVE} glyph={Glyph::Close} on={act.reform(|_| Action::Guess(PredictionAction::Leave))} />
+            <Button label={strings::CLOSE} glyph={Glyph::Close} on={dispatch.reform(|_| Action::Prediction(PredictionAction::Close))} />
         </section>
     }
 }

@@ -4,53 +4,54 @@
 use super::{
     challenge::check_run_banner,
     kit::Button,
-    timeline::{go, sign},
+    timeline::{marker_symbol, on_navigate},
 };
 use crate::{
     messages::msg,
     model::time,
     protocol::CodeRequest,
     state::{State, action::Action, timeline::TimelineAction},
-    text::timeline as words,
+    text::timeline as strings,
 };
 use yew::prelude::*;
 
 /// The history bar.
-pub fn past(state: &State, act: &Callback<Action>) -> Html {
+pub fn rewind_banner(state: &State, dispatch: &Callback<Action>) -> Html {
     if let Some(seed) = state.test_run() {
-        return check_run_banner(state, play_button(state, act), act).unwrap_or_else(|| test_run(state, seed, act));
+        return check_run_banner(state, play_button(state, dispatch), dispatch)
+            .unwrap_or_else(|| test_run(state, seed, dispatch));
     }
-    let Some(visit) = state.line.visit else { return Html::default() };
+    let Some(rewind) = state.timeline.rewind else { return Html::default() };
     let at_us = state.at_us();
-    let watches = state.clock.runs();
-    let when = if visit.undone && !watches { words::UNDONE.to_owned() } else { time::ago(visit.now_us, at_us) };
+    let is_playing = state.clock.is_running();
+    let when = if rewind.undone && !is_playing { strings::UNDONE.to_owned() } else { time::ago(rewind.now_us, at_us) };
     html! {
-        <section class="past" aria-label={words::PAST}>
+        <section class="past" aria-label={strings::HISTORY}>
             <p>
                 <strong>{ when }</strong>
-                if let Some(next) = state.line.next(at_us) {
-                    <span class="past-next">{ words::COMES }{ sign(next) }{ " " }{ &next.words }</span>
+                if let Some(next) = state.timeline.next(at_us) {
+                    <span class="past-next">{ strings::UPCOMING }{ marker_symbol(next) }{ " " }{ &next.description }</span>
                 }
-                <span class="past-more">{ words::SECOND_RUN }</span>
+                <span class="past-more">{ strings::BRANCH_NOTE }</span>
             </p>
-            { play_button(state, act) }
-            <button type="button" class="button past-back" onclick={go(act, TimelineAction::Now)}>{ words::BACK }</button>
+            { play_button(state, dispatch) }
+            <button type="button" class="button past-back" onclick={on_navigate(dispatch, TimelineAction::Now)}>{ strings::BACK }</button>
         </section>
     }
 }
 
 /// The bar while a run of Test under faults is shown.
-fn test_run(state: &State, seed: u32, act: &Callback<Action>) -> Html {
+fn test_run(state: &State, seed: u32, dispatch: &Callback<Action>) -> Html {
     html! {
-        <section class="past is-test-run" aria-label={words::PAST}>
+        <section class="past is-test-run" aria-label={strings::HISTORY}>
             <p><strong>{ msg!(code_test_run, seed) }</strong><span class="past-next">{ msg!(code_test_run_note) }</span></p>
-            { play_button(state, act) }
-            <Button label={msg!(code_test_run_close)} class="past-back" on={act.reform(|_| Action::Engine(CodeRequest::CloseTestRun.into()))} />
+            { play_button(state, dispatch) }
+            <Button label={msg!(code_test_run_close)} class="past-back" on={dispatch.reform(|_| Action::Engine(CodeRequest::CloseTestRun.into()))} />
         </section>
     }
 }
 
-fn play_button(state: &State, act: &Callback<Action>) -> Html {
-    let watches = state.clock.runs();
-    html! { <Button label={if watches { words::STOP } else { words::WATCH }} class="past-watch" on={act.reform(move |_| Action::Play(!watches))} /> }
+fn play_button(state: &State, dispatch: &Callback<Action>) -> Html {
+    let is_playing = state.clock.is_running();
+    html! { <Button label={if is_playing { strings::STOP } else { strings::WATCH }} class="past-watch" on={dispatch.reform(move |_| Action::Play(!is_playing))} /> }
 }

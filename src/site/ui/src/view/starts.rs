@@ -10,24 +10,24 @@ use crate::{
 };
 use yew::prelude::*;
 
-/// The placeholders in the pictures, and their words.
-const WORDS: [(&str, &str); 3] = [
+/// The placeholders in the illustrations, and their text.
+const PLACEHOLDERS: [(&str, &str); 3] = [
     ("$source", msg!(starts_picture_source)),
     ("$sink", msg!(starts_picture_sink)),
     ("$denied", msg!(starts_picture_denied)),
 ];
 
 /// The cards, as a radio group that fills its parent.
-pub fn start_cards(state: &State, act: &Callback<Action>) -> Html {
+pub fn start_cards(state: &State, dispatch: &Callback<Action>) -> Html {
     let selected = state.starting_point();
     let card = |(index, point): (usize, &'static StartingPoint)| {
         html! {
             <label>
-                { picture(point) }
+                { illustration(point) }
                 <b>{ point.title }</b>
                 <input type="radio" name="starting-point" checked={selected == Some(point)}
-                    onchange={act.reform(move |_| Action::Start(StartAction::Select(index)))} />
-                <small>{ point.about }</small>
+                    onchange={dispatch.reform(move |_| Action::Start(StartAction::Select(index)))} />
+                <small>{ point.description }</small>
             </label>
         }
     };
@@ -38,8 +38,8 @@ pub fn start_cards(state: &State, act: &Callback<Action>) -> Html {
     }
 }
 
-fn picture(point: &StartingPoint) -> Html {
-    let shapes = WORDS.iter().fold(point.value("svg"), |shapes, (name, word)| shapes.replace(name, word));
+fn illustration(point: &StartingPoint) -> Html {
+    let shapes = PLACEHOLDERS.iter().fold(point.value("svg"), |shapes, (name, word)| shapes.replace(name, word));
     // The markup is compiled in, and has no outside input.
     Html::from_html_unchecked(format!(r#"<svg viewBox="0 0 240 72" aria-hidden="true">{shapes}</svg>"#).into())
 }

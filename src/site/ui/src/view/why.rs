@@ -2,7 +2,7 @@
 //!
 //! Questions are derived from the latest view. Each cause links to its time and highlights its element in the diagram.
 
-use super::{kit::Button, lesson::Ring, stage::name, timeline::go};
+use super::{kit::Button, lesson::Ring, stage::client_name, timeline::on_navigate};
 use crate::{
     model::time::clock,
     state::{
@@ -13,7 +13,7 @@ use crate::{
         what_if::WhatIfAction,
         why_offers::{Explained, OfferAction},
     },
-    text::{events::event_or_log_message, stage::program, why as words},
+    text::{events::event_or_log_message, stage::program, why as strings},
 };
 use gloo_timers::callback::Timeout;
 use ottla_prose::Place;
@@ -25,31 +25,31 @@ use std::{cell::Cell, rc::Rc};
 use yew::prelude::*;
 
 /// A group counts as lagging if a member's lag in a partition exceeds this.
-const FEW: i64 = 8;
+const LAG_THRESHOLD: i64 = 8;
 
 /// The CSS selector for the "Why?" buttons.
-pub const ASK: &str = ".ask-why";
+pub const BUTTON_SELECTOR: &str = ".ask-why";
 
 /// How long a problem must stay on the page before the engine is asked about it, in milliseconds. In a flood of warnings,
 /// most are replaced sooner.
 const SETTLE_MS: u32 = 100;
 
 /// A button that asks why a problem occurred. It appears only if the engine knows.
-pub fn ask(act: &Callback<Action>, symptom: Symptom, label: impl Into<AttrValue>) -> Html {
-    html! { <WhyButton act={act.clone()} {symptom} label={label.into()} /> }
+pub fn why_button(dispatch: &Callback<Action>, symptom: Symptom, label: impl Into<AttrValue>) -> Html {
+    html! { <WhyButton dispatch={dispatch.clone()} {symptom} label={label.into()} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct WhyButtonProps {
-    act: Callback<Action>,
+    dispatch: Callback<Action>,
     symptom: Symptom,
     label: AttrValue,
 }
 
 #[component]
-fn WhyButton(WhyButtonProps { act, symptom, label }: &WhyButtonProps) -> Html {
+fn WhyButton(WhyButtonProps { dispatch, symptom, label }: &WhyButtonProps) -> Html {
     let explained = use_context::<Explained>().unwrap_or_default();
-    let report = act.reform(Action::Offer);
+    let report = dispatch.reform(Action::WhyOffer);
     use_effect_with(symptom.clone(), move |symptom| {
         let (symptom, is_added) = (symptom.clone(), Rc::new(Cell::new(false)));
         let timeout = Timeout::new(SETTLE_MS, {
@@ -70,7 +70,7 @@ fn WhyButton(WhyButtonProps { act, symptom, label }: &WhyButtonProps) -> Html {
         return Html::default();
     }
     let symptom = symptom.clone();
-    let onclick = act.reform(move |event: MouseEvent| {
+    let onclick = dispatch.reform(move |event: MouseEvent| {
         // Otherwise a click inside a terminal would focus its input.
         event.stop_propagation();
         Action::Inspect(Some(Inspected::Why(symptom.clone(), None)))
@@ -79,21 +79,23 @@ fn WhyButton(WhyButtonProps { act, symptom, label }: &WhyButtonProps) -> Html {
 }
 
 /// The "Why?" button for a ledger entry.
-pub fn ask_of(act: &Callback<Action>, entry: &LedgerEntryRow) -> Html {
+pub fn why_entry_button(dispatch: &Callback<Action>, entry: &LedgerEntryRow) -> Html {
     let lane = format!("{}-{}", entry.topic, entry.partition);
-    ask(act, Symptom::Records(entry.kind, lane, entry.first_offset), words::WHY)
+    why_button(dispatch, Symptom::Records(entry.kind, lane, entry.first_offset), strings::WHY)
 }
 
 /// The "Why?" button for the most recently lost records.
-pub fn ask_lost(act: &Callback<Action>, ledger: &LedgerRow) -> Html {
+pub fn why_lost_button(dispatch: &Callback<Action>, ledger: &LedgerRow) -> Html {
     let lost = |entry: &&LedgerEntryRow| entry.kind == LedgerEntryKind::Lost && !entry.found_again;
-    ledger.entries.iter().rev().find(lost).map(|entry| ask_of(act, entry)).unwrap_or_default()
+    ledger.entries.iter().rev().find(lost).map(|entry| why_entry_button(dispatch, entry)).unwrap_or_default()
 }
 
 /// The "Why?" button for the newest failed task, late record or rejected schema, while the engine can explain it.
-pub fn ask_service(act: &Callback<Action>, events: &[EventLine]) -> Html {
+pub fn why_service_button(dispatch: &Callback<Action>, events: &[EventLine]) -> Html {
     let newest = open_problem(events);
-    newest.map(|(event, question)| ask(act, Symptom::Complaint(event.text.clone()), question)).unwrap_or_default()
+    newest
+        .map(|(event, question)| why_button(dispatch, Symptom::Complaint(event.text.clone()), question))
+        .unwrap_or_default()
 }
 
 /// The newest event that has a question. A rejection has none once a schema has been registered after it.
@@ -107,53 +109,53 @@ fn open_problem(events: &[EventLine]) -> Option<(&EventLine, &'static str)> {
         .enumerate()
         .rev()
         .filter(is_open)
-        .find_map(|(_, event)| Some((event, words::service_question(&event.what)?)))
+        .find_map(|(_, event)| Some((event, strings::service_question(&event.what)?)))
 }
 
 /// The "Why?" button for the selected element, if it has a problem.
-pub fn ask_about(act: &Callback<Action>, picture: &ClusterSnapshot, what: &Inspected) -> Html {
-    let found = symptom(picture, what);
-    found.map(|symptom| ask(act, symptom.clone(), question(picture, &symptom))).unwrap_or_default()
+pub fn why_subject_button(dispatch: &Callback<Action>, snapshot: &ClusterSnapshot, subject: &Inspected) -> Html {
+    let found = symptom(snapshot, subject);
+    found.map(|symptom| why_button(dispatch, symptom.clone(), question(snapshot, &symptom))).unwrap_or_default()
 }
 
-fn symptom(picture: &ClusterSnapshot, what: &Inspected) -> Option<Symptom> {
-    match what {
+fn symptom(snapshot: &ClusterSnapshot, subject: &Inspected) -> Option<Symptom> {
+    match subject {
         Inspected::Node(id) => {
-            let brokers = picture.brokers.iter().map(|card| (card.id, card.state));
-            let mut nodes = brokers.chain(picture.controllers.iter().map(|card| (card.id, card.state)));
+            let brokers = snapshot.brokers.iter().map(|card| (card.id, card.state));
+            let mut nodes = brokers.chain(snapshot.controllers.iter().map(|card| (card.id, card.state)));
             nodes.any(|(node, state)| node == *id && state != NodeState::Running).then_some(Symptom::Down(*id))
         }
-        Inspected::Program(pid) => program_symptom(picture, *pid),
+        Inspected::Program(pid) => program_symptom(snapshot, *pid),
         Inspected::Lane(lane) => {
             let (topic, number) = lane.rsplit_once('-')?;
-            let topic = picture.topics.iter().find(|row| row.name == topic)?;
+            let topic = snapshot.topics.iter().find(|row| row.name == topic)?;
             let row = topic.partitions.iter().find(|row| row.partition.to_string() == number)?;
-            let out = row.replicas.iter().find(|id| !row.isr.contains(id));
+            let out_of_sync = row.replicas.iter().find(|id| !row.isr.contains(id));
             match row.leader {
                 None => Some(Symptom::Leaderless(lane.clone())),
-                Some(_) => out.map(|id| Symptom::OutOfSync(lane.clone(), *id)),
+                Some(_) => out_of_sync.map(|id| Symptom::OutOfSync(lane.clone(), *id)),
             }
         }
         _ => None,
     }
 }
 
-fn program_symptom(picture: &ClusterSnapshot, pid: u32) -> Option<Symptom> {
-    let card = picture.clients.iter().find(|card| card.pid == pid)?;
+fn program_symptom(snapshot: &ClusterSnapshot, pid: u32) -> Option<Symptom> {
+    let card = snapshot.clients.iter().find(|card| card.pid == pid)?;
     if card.refused.is_some() {
         return Some(Symptom::Refused(pid));
     }
     if card.producer.iter().flat_map(|producer| &producer.partitions).any(|row| row.waiting + row.in_flight > 0) {
         return Some(Symptom::Waits(pid));
     }
-    let group = picture.groups.iter().find(|group| Some(&group.id) == card.group.as_ref())?;
+    let group = snapshot.groups.iter().find(|group| Some(&group.id) == card.group.as_ref())?;
     let id = || group.id.clone();
     let lag = |row: &PositionRow| row.end.unwrap_or(0) - row.committed.or(row.position).unwrap_or(0);
     if card.member.is_some() && card.positions.is_empty() && group.members.len() > 1 {
         Some(Symptom::Idle(pid))
-    } else if picture.book.as_ref().is_some_and(|book| book.repeated > 0) {
+    } else if snapshot.order_ledger.as_ref().is_some_and(|ledger| ledger.repeated > 0) {
         Some(Symptom::ReadAgain(id()))
-    } else if card.positions.iter().any(|row| lag(row) > FEW) {
+    } else if card.positions.iter().any(|row| lag(row) > LAG_THRESHOLD) {
         Some(Symptom::Behind(id()))
     } else {
         (group.generation > 1).then(|| Symptom::SharedOut(id()))
@@ -161,58 +163,63 @@ fn program_symptom(picture: &ClusterSnapshot, pid: u32) -> Option<Symptom> {
 }
 
 /// The text of the question.
-pub fn question(picture: &ClusterSnapshot, symptom: &Symptom) -> String {
-    words::question(symptom, |pid| called(picture, pid))
+pub fn question(snapshot: &ClusterSnapshot, symptom: &Symptom) -> String {
+    strings::question(symptom, |pid| name_of_pid(snapshot, pid))
 }
 
-fn called(picture: &ClusterSnapshot, pid: u32) -> String {
-    let ended = || picture.ended.iter().find(|ended| ended.pid == pid);
-    match picture.clients.iter().find(|card| card.pid == pid) {
-        Some(card) => name(card),
-        None => ended().map_or_else(|| words::A_PROGRAM.to_owned(), |ended| program(&ended.command, ended.terminal)),
+fn name_of_pid(snapshot: &ClusterSnapshot, pid: u32) -> String {
+    let ended = || snapshot.ended.iter().find(|ended| ended.pid == pid);
+    match snapshot.clients.iter().find(|card| card.pid == pid) {
+        Some(card) => client_name(card),
+        None => {
+            ended().map_or_else(|| strings::UNKNOWN_CLIENT.to_owned(), |ended| program(&ended.command, ended.terminal))
+        }
     }
 }
 
 /// The answer: a general explanation, the causes and advice.
 pub fn answer(
-    act: &Callback<Action>,
-    picture: &ClusterSnapshot,
+    dispatch: &Callback<Action>,
+    snapshot: &ClusterSnapshot,
     symptom: &Symptom,
-    Answer { causes, instead }: &Answer,
+    Answer { causes, fix }: &Answer,
 ) -> Html {
-    let [because, helps] = words::answer(symptom);
-    let helps = causes.first().and_then(|cause| words::service_advice(&cause.event.what)).unwrap_or(helps);
-    let said = causes.iter().filter_map(|cause| Some((cause, words::cause(&cause.event, |pid| called(picture, pid))?)));
-    let mut said: Vec<(&Cause, String)> = said.collect();
-    if said.is_empty() {
-        said = causes.iter().map(|cause| (cause, event_or_log_message(&cause.event, &[]))).collect();
+    let [explanation, advice] = strings::answer(symptom);
+    let advice = causes.first().and_then(|cause| strings::service_advice(&cause.event.what)).unwrap_or(advice);
+    let described = causes
+        .iter()
+        .filter_map(|cause| Some((cause, strings::cause(&cause.event, |pid| name_of_pid(snapshot, pid))?)));
+    let mut described: Vec<(&Cause, String)> = described.collect();
+    if described.is_empty() {
+        described = causes.iter().map(|cause| (cause, event_or_log_message(&cause.event, &[]))).collect();
     }
-    let last = said.len().wrapping_sub(1);
+    let last = described.len().wrapping_sub(1);
     // The latest cause at or before the displayed time.
-    let current = said.iter().position(|(cause, _)| cause.event.at_us <= picture.now_us && picture.live.is_none());
+    let current =
+        described.iter().position(|(cause, _)| cause.event.at_us <= snapshot.now_us && snapshot.live.is_none());
     html! {
         <>
-            <p>{ if said.is_empty() { words::UNKNOWN } else { because } }</p>
-            if let Some(offer) = instead {
-                <Button label={words::see_it(&offer.words)} class="see-it" on={
-                    let differ = WhatIfAction::With(Box::new(offer.variation.clone()));
-                    act.reform(move |_| Action::Differ(differ.clone()))
+            <p>{ if described.is_empty() { strings::UNKNOWN } else { explanation } }</p>
+            if let Some(option) = fix {
+                <Button label={strings::what_if_label(&option.label)} class="see-it" on={
+                    let action = WhatIfAction::Run(Box::new(option.variation.clone()));
+                    dispatch.reform(move |_| Action::WhatIf(action.clone()))
                 } />
             }
-            <ol class="causes">{ for said.into_iter().enumerate().map(|(nth, (cause, says))| {
+            <ol class="causes">{ for described.into_iter().enumerate().map(|(nth, (cause, description))| {
                 let at_us = cause.event.at_us;
                 let place = cause.place.as_ref().filter(|_| current == Some(nth)).and_then(|place| Place::parse(place).ok());
                 html! {
                     <li>
-                        <button type="button" disabled={picture.live.is_some()} aria-current={(current == Some(nth)).then_some("step")} onclick={go(act, TimelineAction::To(at_us))}>
-                            <time>{ clock(picture.wall_ms, picture.now_us, at_us) }</time><span>{ says }</span>
-                            if nth == last { <small>{ words::BEGAN }</small> }
+                        <button type="button" disabled={snapshot.live.is_some()} aria-current={(current == Some(nth)).then_some("step")} onclick={on_navigate(dispatch, TimelineAction::Seek(at_us))}>
+                            <time>{ clock(snapshot.wall_ms, snapshot.now_us, at_us) }</time><span>{ description }</span>
+                            if nth == last { <small>{ strings::ROOT_CAUSE }</small> }
                         </button>
                         if let Some(place) = place { <Ring {place} /> }
                     </li>
                 }
             }) }</ol>
-            <p class="muted">{ helps }</p>
+            <p class="muted">{ advice }</p>
         </>
     }
 }

@@ -2,13 +2,13 @@
 //! it.
 
 use crate::{
-    model::line::{Line, Step, steps},
+    model::line::{Line, Operation, operations},
     shared::Shared,
 };
 use ottla_view::{Severity, TerminalChunk, TerminalStream};
 
 /// The number of lines per block.
-const BLOCK: usize = 50;
+const BLOCK_LINES: usize = 50;
 /// The maximum number of blocks, which makes 5,000 lines.
 const MAX_BLOCKS: usize = 100;
 /// The approximate number of characters per row in a half-width terminal.
@@ -24,7 +24,7 @@ pub struct Block {
     /// Its lines.
     pub lines: Vec<Line>,
     /// Whether its lines are from before the cluster restarted.
-    pub past: bool,
+    pub predates_restart: bool,
 }
 
 impl Block {
@@ -35,8 +35,8 @@ impl Block {
     }
 
     /// Whether a table with this many rows is certain not to continue in the next block.
-    pub fn holds_table(rows: usize) -> bool {
-        rows < BLOCK
+    pub fn fits_table(rows: usize) -> bool {
+        rows < BLOCK_LINES
     }
 }
 
@@ -45,15 +45,15 @@ impl Block {
 pub struct Buffer {
     blocks: Vec<Shared<Block>>,
     next_block: u64,
-    ended: u64,
+    completed_lines: u64,
     /// The unfinished last line: a prompt or partial output.
-    open: Line,
+    current_line: Line,
     /// The main screen's contents, while the alternate screen is active.
-    before: Option<(Vec<Shared<Block>>, Line)>,
+    main_screen: Option<(Vec<Shared<Block>>, Line)>,
 }
 
 /// The maximum line length. Longer lines continue on the next line.
-const LONGEST: usize = 10_000;
+const MAX_LINE_LENGTH: usize = 10_000;
 
 impl Buffer {
     /// The blocks, oldest first.
@@ -62,8 +62,8 @@ impl Buffer {
     }
 
     /// The unfinished last line.
-    pub fn open(&self) -> &Line {
-        &self.open
+    pub fn current_line(&self) -> &Line {
+        &self.current_line
     }
 
     /// Whether the last command has just printed a table that does not fit into a half-width terminal.
@@ -73,25 +73,25 @@ impl Buffer {
 
     /// The latest line of output that has this text: the number of its block, and its index there.
     pub fn find(&self, text: &str) -> Option<(u64, usize)> {
-        let has_it = |line: &Line| {
-            line.pieces.iter().any(|(stream, piece)| *stream != TerminalStream::Typed && piece.contains(text))
+        let has_text = |line: &Line| {
+            line.spans.iter().any(|(stream, span)| *stream != TerminalStream::Typed && span.contains(text))
         };
         self.blocks
             .iter()
             .rev()
             .take(SEARCHED_BLOCKS)
-            .find_map(|block| Some((block.number, block.lines.iter().rposition(has_it)?)))
+            .find_map(|block| Some((block.number, block.lines.iter().rposition(has_text)?)))
     }
 
     /// The most recent lines of the last command's output, newest first.
     fn last_lines(&self) -> impl Iterator<Item = &Line> {
-        let recent = self.blocks.iter().rev().flat_map(|block| block.lines.iter().rev()).take(BLOCK);
+        let recent = self.blocks.iter().rev().flat_map(|block| block.lines.iter().rev()).take(BLOCK_LINES);
         recent.take_while(|line| !line.is_command())
     }
 
     /// The total number of completed lines, including those that were discarded.
-    pub fn ended(&self) -> u64 {
-        self.ended
+    pub fn completed_lines(&self) -> u64 {
+        self.completed_lines
     }
 
     /// The number of completed lines in the buffer.
@@ -107,30 +107,30 @@ impl Buffer {
 
     /// Writes a chunk from the engine.
     pub fn write_chunk(&mut self, chunk: &TerminalChunk) {
-        self.number(chunk.line);
+        self.set_line_number(chunk.line);
         self.write_with_severity(chunk.stream, &chunk.text, chunk.severity);
     }
 
     fn write_with_severity(&mut self, stream: TerminalStream, text: &str, severity: Option<Severity>) {
-        for step in steps(text) {
-            match step {
-                Step::Text(text) => {
-                    self.open.severity = severity.or(self.open.severity);
-                    self.text(stream, text);
+        for operation in operations(text) {
+            match operation {
+                Operation::Text(text) => {
+                    self.current_line.severity = severity.or(self.current_line.severity);
+                    self.append_text(stream, text);
                 }
-                Step::LineFeed => self.end_line(),
-                Step::Return => self.open = Line::default(),
-                Step::Clear => {
+                Operation::LineFeed => self.end_line(),
+                Operation::CarriageReturn => self.current_line = Line::default(),
+                Operation::Clear => {
                     self.clear();
-                    self.open = Line::default();
+                    self.current_line = Line::default();
                 }
-                Step::Other(true) if self.before.is_none() => {
-                    self.before = Some((std::mem::take(&mut self.blocks), std::mem::take(&mut self.open)));
+                Operation::AlternateScreen(true) if self.main_screen.is_none() => {
+                    self.main_screen = Some((std::mem::take(&mut self.blocks), std::mem::take(&mut self.current_line)));
                 }
-                Step::Other(true) => {}
-                Step::Other(false) => {
-                    if let Some((blocks, open)) = self.before.take() {
-                        (self.blocks, self.open) = (blocks, open);
+                Operation::AlternateScreen(true) => {}
+                Operation::AlternateScreen(false) => {
+                    if let Some((blocks, current_line)) = self.main_screen.take() {
+                        (self.blocks, self.current_line) = (blocks, current_line);
                     }
                 }
             }
@@ -138,34 +138,34 @@ impl Buffer {
     }
 
     /// Marks the current contents as predating a restart and appends `note`. An empty terminal gets no note.
-    pub fn pass(&mut self, note: &str) {
-        if let Some((blocks, open)) = self.before.take() {
-            (self.blocks, self.open) = (blocks, open);
+    pub fn mark_restart(&mut self, note: &str) {
+        if let Some((blocks, current_line)) = self.main_screen.take() {
+            (self.blocks, self.current_line) = (blocks, current_line);
         }
-        if !self.open.pieces.is_empty() {
+        if !self.current_line.spans.is_empty() {
             self.end_line();
         }
         if !self.blocks.is_empty() {
-            self.blocks.iter_mut().for_each(|block| block.make_mut().past = true);
+            self.blocks.iter_mut().for_each(|block| block.make_mut().predates_restart = true);
             self.write(TerminalStream::Stdout, note);
         }
     }
 
     /// Marks the current line as the typed line with this number.
-    pub fn number(&mut self, number: Option<u64>) {
-        self.open.number = number.or(self.open.number);
+    pub fn set_line_number(&mut self, number: Option<u64>) {
+        self.current_line.number = number.or(self.current_line.number);
     }
 
     /// Marks the typed line with this number as having a trace.
-    pub fn mark(&mut self, number: u64) {
-        let has = |block: &&mut Shared<Block>| block.lines.iter().any(|line| line.number == Some(number));
-        if let Some(block) = self.blocks.iter_mut().rev().find(has) {
+    pub fn mark_traced(&mut self, number: u64) {
+        let has_line = |block: &&mut Shared<Block>| block.lines.iter().any(|line| line.number == Some(number));
+        if let Some(block) = self.blocks.iter_mut().rev().find(has_line) {
             block
                 .make_mut()
                 .lines
                 .iter_mut()
                 .filter(|line| line.number == Some(number))
-                .for_each(|line| line.marked = true);
+                .for_each(|line| line.has_trace = true);
         }
     }
 
@@ -174,12 +174,12 @@ impl Buffer {
         self.blocks.clear();
     }
 
-    fn text(&mut self, stream: TerminalStream, text: &str) {
+    fn append_text(&mut self, stream: TerminalStream, text: &str) {
         let mut rest = text;
         while !rest.is_empty() {
-            let room = LONGEST.saturating_sub(self.open.length());
-            let end = rest.char_indices().nth(room).map_or(rest.len(), |(at, _)| at);
-            self.open.push(stream, &rest[..end]);
+            let remaining = MAX_LINE_LENGTH.saturating_sub(self.current_line.length());
+            let end = rest.char_indices().nth(remaining).map_or(rest.len(), |(at, _)| at);
+            self.current_line.push(stream, &rest[..end]);
             rest = &rest[end..];
             if !rest.is_empty() {
                 self.end_line();
@@ -188,16 +188,18 @@ impl Buffer {
     }
 
     fn end_line(&mut self) {
-        let line = std::mem::take(&mut self.open);
-        self.ended += 1;
+        let line = std::mem::take(&mut self.current_line);
+        self.completed_lines += 1;
         match self.blocks.last_mut() {
-            Some(block) if block.lines.len() < BLOCK && !block.past => block.make_mut().lines.push(line),
+            Some(block) if block.lines.len() < BLOCK_LINES && !block.predates_restart => {
+                block.make_mut().lines.push(line)
+            }
             last => {
                 // The columns of a table are laid out together, so its rows stay in one block.
-                let last = last.filter(|block| !block.past && line.table_row().is_some());
+                let last = last.filter(|block| !block.predates_restart && line.table_row().is_some());
                 let mut lines = last.map(|block| block.make_mut().take_table()).unwrap_or_default();
                 lines.push(line);
-                self.blocks.push(Shared::new(Block { number: self.next_block, lines, past: false }));
+                self.blocks.push(Shared::new(Block { number: self.next_block, lines, predates_restart: false }));
                 self.next_block += 1;
             }
         }
@@ -219,9 +221,9 @@ mod tests {
     #[test]
     fn a_table_stays_in_one_block() {
         let mut buffer = Buffer::default();
-        buffer.write(Stdout, &("text\n".repeat(BLOCK - 2) + &"a  b  c  d\n".repeat(BLOCK + 1)));
+        buffer.write(Stdout, &("text\n".repeat(BLOCK_LINES - 2) + &"a  b  c  d\n".repeat(BLOCK_LINES + 1)));
         let sizes: Vec<usize> = buffer.blocks().iter().map(|block| block.lines.len()).collect();
-        assert_eq!(sizes, [BLOCK - 2, BLOCK, 1]);
+        assert_eq!(sizes, [BLOCK_LINES - 2, BLOCK_LINES, 1]);
     }
 
     #[test]
@@ -238,35 +240,35 @@ mod tests {
     }
 
     #[test]
-    fn prompt_echo_and_output() {
+    fn the_prompt_and_its_echo_share_a_line() {
         let mut buffer = Buffer::default();
         buffer.write(Stdout, "$ ");
-        assert_eq!(buffer.open().text(), "$ ");
+        assert_eq!(buffer.current_line().text(), "$ ");
         buffer.write(Typed, "ls\n");
         buffer.write(Stdout, "bin  data\n");
         buffer.write(Stderr, "ls: cannot access\n$");
         assert_eq!(all(&buffer), ["$ ls", "bin  data", "ls: cannot access"]);
         assert!(buffer.blocks()[0].lines[2].has_error() && !buffer.blocks()[0].lines[0].has_error());
         buffer.write(Stdout, "\x0c$ ");
-        assert_eq!((buffer.lines(), buffer.open().text().as_str()), (0, "$ "));
+        assert_eq!((buffer.lines(), buffer.current_line().text().as_str()), (0, "$ "));
     }
 
     #[test]
     fn a_typed_line_is_marked_by_its_number() {
         let mut buffer = Buffer::default();
         buffer.write(Stdout, "$ ");
-        buffer.number(Some(7));
+        buffer.set_line_number(Some(7));
         buffer.write(Typed, "ls\n");
         buffer.write(Stdout, "bin\n");
-        buffer.mark(8);
-        assert!(!buffer.blocks()[0].lines[0].marked);
-        buffer.mark(7);
+        buffer.mark_traced(8);
+        assert!(!buffer.blocks()[0].lines[0].has_trace);
+        buffer.mark_traced(7);
         let lines = &buffer.blocks()[0].lines;
-        assert_eq!((lines[0].marked, lines[0].typed(), lines[1].marked), (true, "ls".to_owned(), false));
+        assert_eq!((lines[0].has_trace, lines[0].typed(), lines[1].has_trace), (true, "ls".to_owned(), false));
     }
 
     #[test]
-    fn old_lines_go_and_full_blocks_stay_as_they_are() {
+    fn old_lines_are_dropped_and_full_blocks_are_unchanged() {
         let mut buffer = Buffer::default();
         for number in 0..60 {
             buffer.write(Stdout, &format!("{number}\n"));
@@ -277,34 +279,34 @@ mod tests {
         for number in 0..10_000 {
             buffer.write(Stdout, &format!("{number}\n"));
         }
-        assert!(buffer.lines() <= BLOCK * MAX_BLOCKS && buffer.lines() > BLOCK * (MAX_BLOCKS - 1));
-        assert_eq!((all(&buffer).last().unwrap().as_str(), buffer.ended()), ("9999", 10_061));
+        assert!(buffer.lines() <= BLOCK_LINES * MAX_BLOCKS && buffer.lines() > BLOCK_LINES * (MAX_BLOCKS - 1));
+        assert_eq!((all(&buffer).last().unwrap().as_str(), buffer.completed_lines()), ("9999", 10_061));
         assert!(buffer.blocks().windows(2).all(|pair| pair[0].number + 1 == pair[1].number));
     }
 
     #[test]
-    fn what_was_before_a_restart_is_told_apart() {
+    fn output_from_before_a_restart_is_marked() {
         let mut buffer = Buffer::default();
-        buffer.pass("again\n");
-        assert_eq!(buffer.lines(), 0, "nothing was there");
+        buffer.mark_restart("again\n");
+        assert_eq!(buffer.lines(), 0, "an empty terminal gets no note");
         buffer.write(Stdout, "$ watch date\n\x1b[?1049h10:00\n");
-        buffer.pass("again\n");
+        buffer.mark_restart("again\n");
         buffer.write(Stdout, "$ ");
         assert_eq!(all(&buffer), ["$ watch date", "again"]);
-        assert_eq!(buffer.blocks().iter().map(|block| block.past).collect::<Vec<_>>(), [true, false]);
+        assert_eq!(buffer.blocks().iter().map(|block| block.predates_restart).collect::<Vec<_>>(), [true, false]);
     }
 
     #[test]
-    fn endless_lines_are_cut() {
+    fn overlong_lines_are_split() {
         let mut buffer = Buffer::default();
         buffer.write(Stdout, &"é".repeat(25_000));
-        assert_eq!((buffer.lines(), buffer.open().text().chars().count()), (2, 5_000));
-        (0..1_000_000 / LONGEST).for_each(|_| buffer.write(Stdout, &"x".repeat(LONGEST)));
-        assert!(buffer.open().length() <= LONGEST && buffer.lines() <= BLOCK * MAX_BLOCKS);
+        assert_eq!((buffer.lines(), buffer.current_line().text().chars().count()), (2, 5_000));
+        (0..1_000_000 / MAX_LINE_LENGTH).for_each(|_| buffer.write(Stdout, &"x".repeat(MAX_LINE_LENGTH)));
+        assert!(buffer.current_line().length() <= MAX_LINE_LENGTH && buffer.lines() <= BLOCK_LINES * MAX_BLOCKS);
     }
 
     #[test]
-    fn a_program_with_a_screen_of_its_own_leaves_the_old_one() {
+    fn leaving_the_alternate_screen_restores_the_main_screen() {
         let mut buffer = Buffer::default();
         buffer.write(Stdout, "$ watch date\n\x1b[?1049h\x1b[H\x1b[2JEvery 2s\n10:00\n");
         assert_eq!(all(&buffer), ["Every 2s", "10:00"]);

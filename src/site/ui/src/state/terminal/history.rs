@@ -16,14 +16,14 @@ impl Lines {
 
     /// Adds a line unless it is blank or repeats the last one. Returns whether it was added.
     pub fn add(&mut self, line: &str) -> bool {
-        let kept = !line.trim().is_empty() && self.0.last().is_none_or(|last| last != line);
-        if kept {
+        let is_new = !line.trim().is_empty() && self.0.last().is_none_or(|last| last != line);
+        if is_new {
             self.0.push(line.to_owned());
             if self.0.len() > MAX_LINES {
                 self.0.remove(0);
             }
         }
-        kept
+        is_new
     }
 
     /// The lines.
@@ -39,7 +39,7 @@ pub struct History {
     back: usize,
     draft: String,
     /// The search text, during a Ctrl-R search.
-    wanted: Option<String>,
+    query: Option<String>,
 }
 
 impl History {
@@ -62,12 +62,12 @@ impl History {
 
     /// Finds the latest line that contains the input's text. Repeated calls find earlier matches.
     pub fn search(&mut self, lines: &Lines, line: &str) -> Option<String> {
-        let wanted = self.wanted.get_or_insert_with(|| line.to_owned()).clone();
+        let query = self.query.get_or_insert_with(|| line.to_owned()).clone();
         if self.back == 0 {
             self.draft = line.to_owned();
         }
         let end = lines.0.len().checked_sub(self.back)?;
-        let index = lines.0[..end].iter().rposition(|candidate| candidate.contains(&wanted))?;
+        let index = lines.0[..end].iter().rposition(|candidate| candidate.contains(&query))?;
         self.back = lines.0.len() - index;
         Some(lines.0[index].clone())
     }
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn up_and_down() {
+    fn up_and_down_browse_the_history_and_restore_the_draft() {
         let (lines, mut history) = (lines(), History::default());
         assert_eq!(history.up(&lines, "dra").unwrap(), "ls -l");
         assert_eq!(history.up(&lines, "").unwrap(), "kafka-topics.sh --list");
@@ -100,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn search_goes_back() {
+    fn a_repeated_search_finds_earlier_matches() {
         let (lines, mut history) = (lines(), History::default());
         assert_eq!(history.search(&lines, "ls").unwrap(), "ls -l");
         assert_eq!(history.search(&lines, "ls -l").unwrap(), "ls");

@@ -7,9 +7,9 @@ mod queue;
 pub use self::{
     buffer::{Block, Buffer},
     history::{History, Lines},
-    queue::{Keys, Queue, Turn},
+    queue::{Keys, Queue, QueueHead},
 };
-use crate::{shared::Shared, text::terminal as words};
+use crate::{shared::Shared, text::terminal as strings};
 use ottla_view::{CommandMark, Completions, LabInput, Running, TerminalChunk, TerminalStream};
 
 /// One terminal.
@@ -22,11 +22,11 @@ pub struct Terminal {
     /// Whether it was opened before the lab was ready.
     pub is_new: bool,
     /// The latest tab completions.
-    pub offers: Shared<Completions>,
+    pub completions: Shared<Completions>,
     /// Whether a command is waiting for a response while time is paused.
-    pub in_vain: bool,
+    pub waits_while_paused: bool,
     /// Whether it shows its contents at an earlier time.
-    pub is_past: bool,
+    pub is_rewound: bool,
     /// Whether the user has asked for its tab.
     pub has_tab: bool,
 }
@@ -34,7 +34,7 @@ pub struct Terminal {
 impl Terminal {
     /// Whether it has more than a prompt, or the user has asked for it.
     pub fn is_used(&self) -> bool {
-        self.has_tab || self.buffer.ended() > 0 || !self.queue.is_empty()
+        self.has_tab || self.buffer.completed_lines() > 0 || !self.queue.is_empty()
     }
 }
 
@@ -49,13 +49,13 @@ pub struct Terminals {
     pub history: Shared<Lines>,
     /// The saved lines from before the page loaded, and each terminal's own history, which starts with them as in bash.
     inherited: Shared<Lines>,
-    own: Vec<Shared<Lines>>,
+    histories: Vec<Shared<Lines>>,
     /// The most recently used terminal.
-    last: Option<usize>,
+    last_used: Option<usize>,
     /// Whether their lab is open.
     is_open: bool,
     /// Lines that the previous lab never ran, with their terminals. They are reported when the next lab opens.
-    lost: Vec<(usize, String)>,
+    dropped_lines: Vec<(usize, String)>,
 }
 
 impl Terminals {
@@ -67,34 +67,34 @@ impl Terminals {
             all,
             current: 0,
             inherited: history.clone(),
-            own: Vec::new(),
+            histories: Vec::new(),
             history,
             is_open: false,
-            lost: Vec::new(),
-            last: None,
+            dropped_lines: Vec::new(),
+            last_used: None,
         }
     }
 
     /// Resets the terminals for a newly opened lab that has `count` of them. The tabs that were opened meanwhile
     /// stay. Returns the inputs that were queued.
     pub fn open(&mut self, count: u32) -> Vec<LabInput> {
-        let there = usize::try_from(count).unwrap_or(0).clamp(1, MAX_SHOWN_TERMINALS);
+        let existing = usize::try_from(count).unwrap_or(0).clamp(1, MAX_SHOWN_TERMINALS);
         let is_wanted = |terminal: &Shared<Terminal>| terminal.is_new || !terminal.queue.is_empty();
         let wanted = self.all.iter().rposition(is_wanted).map_or(0, |last| last + 1);
-        let count = there.max(wanted);
+        let count = existing.max(wanted);
         let was_waiting = !std::mem::replace(&mut self.is_open, true);
         self.all.resize_with(count, Shared::default);
         self.current = self.current.min(count - 1);
-        self.last = None;
-        let mut inputs = vec![LabInput::OpenTerminal; count - there];
+        self.last_used = None;
+        let mut inputs = vec![LabInput::OpenTerminal; count - existing];
         for (index, terminal) in self.all.iter_mut().enumerate() {
             let (mut queue, has_tab) = (terminal.queue.clone(), terminal.has_tab && was_waiting);
             inputs.extend(queue.open().into_iter().map(|keys| keys.input(index)));
             *terminal = Shared::new(Terminal { queue, has_tab, ..Terminal::default() });
         }
-        for (index, line) in std::mem::take(&mut self.lost) {
+        for (index, line) in std::mem::take(&mut self.dropped_lines) {
             let buffer = &mut self.all[index.min(count - 1)].make_mut().buffer;
-            buffer.write(TerminalStream::Stdout, &words::not_run(&line));
+            buffer.write(TerminalStream::Stdout, &strings::not_run(&line));
         }
         inputs
     }
@@ -105,23 +105,23 @@ impl Terminals {
         for (index, terminal) in self.all.iter_mut().enumerate() {
             let terminal = terminal.make_mut();
             (terminal.is_new, terminal.has_tab) = (false, false);
-            self.lost.extend(terminal.queue.close().into_iter().map(|line| (index, line)));
+            self.dropped_lines.extend(terminal.queue.close().into_iter().map(|line| (index, line)));
         }
-        self.lost.drain(..self.lost.len().saturating_sub(MAX_LOST_LINES));
+        self.dropped_lines.drain(..self.dropped_lines.len().saturating_sub(MAX_DROPPED_LINES));
     }
 
     /// The command history of one terminal.
     pub fn history_of(&self, index: usize) -> &Shared<Lines> {
-        self.own.get(index).unwrap_or(&self.inherited)
+        self.histories.get(index).unwrap_or(&self.inherited)
     }
 
     fn own_history(&mut self, index: usize) -> &mut Lines {
-        self.own.resize(self.own.len().max(index + 1), self.inherited.clone());
-        self.own[index].make_mut()
+        self.histories.resize(self.histories.len().max(index + 1), self.inherited.clone());
+        self.histories[index].make_mut()
     }
 
     /// Adds a line to a terminal's history. Returns whether the saved history has changed.
-    pub fn remember(&mut self, index: usize, line: &str) -> bool {
+    pub fn add_to_history(&mut self, index: usize, line: &str) -> bool {
         self.own_history(index).add(line);
         self.history.make_mut().add(line)
     }
@@ -137,28 +137,28 @@ impl Terminals {
     }
 
     /// Records input to a terminal. If time is paused, that terminal is marked as waiting.
-    pub fn used(&mut self, index: usize, playing: bool) {
-        self.last = Some(index);
+    pub fn record_use(&mut self, index: usize, playing: bool) {
+        self.last_used = Some(index);
         if !playing {
-            self.time_runs(false);
+            self.set_time_running(false);
         }
     }
 
     /// Updates the waiting flags when time pauses or resumes. Pausing marks the most recently used terminal.
-    pub fn time_runs(&mut self, runs: bool) {
+    pub fn set_time_running(&mut self, is_running: bool) {
         for (index, terminal) in self.all.iter_mut().enumerate() {
-            let in_vain = !runs && (terminal.in_vain || self.last == Some(index));
-            if terminal.in_vain != in_vain {
-                terminal.make_mut().in_vain = in_vain;
+            let waits_while_paused = !is_running && (terminal.waits_while_paused || self.last_used == Some(index));
+            if terminal.waits_while_paused != waits_while_paused {
+                terminal.make_mut().waits_while_paused = waits_while_paused;
             }
         }
     }
 
     /// Updates each terminal's foreground command.
-    pub fn run(&mut self, running: Vec<Option<Running>>) {
+    pub fn set_running(&mut self, running: Vec<Option<Running>>) {
         for (terminal, running) in self.all.iter_mut().zip(running) {
             if terminal.queue.running() != running.as_ref() {
-                terminal.make_mut().queue.runs(running);
+                terminal.make_mut().queue.set_running(running);
             }
         }
     }
@@ -168,7 +168,7 @@ impl Terminals {
     pub fn restore(&mut self, chunks: Vec<TerminalChunk>) {
         for chunk in chunks {
             if let Some(index) = usize::try_from(chunk.terminal).ok().filter(|index| *index < MAX_SHOWN_TERMINALS) {
-                self.at(index).buffer.write_chunk(&chunk);
+                self.get_or_create(index).buffer.write_chunk(&chunk);
                 for line in chunk.text.lines().filter(|_| chunk.stream == TerminalStream::Typed) {
                     self.own_history(index).add(line);
                 }
@@ -177,10 +177,10 @@ impl Terminals {
     }
 
     /// Restores the text from before the cluster restarted, followed by `note`.
-    pub fn recall(&mut self, chunks: Vec<TerminalChunk>, note: &str) {
+    pub fn restore_before_restart(&mut self, chunks: Vec<TerminalChunk>, note: &str) {
         self.restore(chunks);
         for terminal in &mut self.all {
-            terminal.make_mut().buffer.pass(note);
+            terminal.make_mut().buffer.mark_restart(note);
         }
     }
 
@@ -189,9 +189,9 @@ impl Terminals {
         for chunk in chunks {
             let index = usize::try_from(chunk.terminal).unwrap_or(MAX_SHOWN_TERMINALS);
             if index < MAX_SHOWN_TERMINALS {
-                let Terminal { buffer, queue, .. } = self.at(index);
+                let Terminal { buffer, queue, .. } = self.get_or_create(index);
                 if chunk.stream == TerminalStream::Typed {
-                    queue.heard(&chunk.text);
+                    queue.record_echo(&chunk.text);
                 }
                 buffer.write_chunk(&chunk);
             }
@@ -199,40 +199,40 @@ impl Terminals {
     }
 
     /// Replaces the terminals with empty ones for showing an earlier time, and returns the previous state.
-    pub fn turn_back(&mut self, count: u32) -> Terminals {
-        let left = self.clone();
+    pub fn rewind(&mut self, count: u32) -> Terminals {
+        let previous = self.clone();
         let queue = Queue::new(true);
         let count = usize::try_from(count).unwrap_or(0).clamp(1, MAX_SHOWN_TERMINALS);
-        self.all = vec![Shared::new(Terminal { queue, is_past: true, ..Terminal::default() }); count];
+        self.all = vec![Shared::new(Terminal { queue, is_rewound: true, ..Terminal::default() }); count];
         self.current = self.current.min(count - 1);
-        self.last = None;
-        left
+        self.last_used = None;
+        previous
     }
 
     /// Sets whether the terminals show an earlier time.
-    pub fn look_back(&mut self, is_past: bool) {
-        for terminal in self.all.iter_mut().filter(|terminal| terminal.is_past != is_past) {
-            terminal.make_mut().is_past = is_past;
+    pub fn set_rewound(&mut self, is_rewound: bool) {
+        for terminal in self.all.iter_mut().filter(|terminal| terminal.is_rewound != is_rewound) {
+            terminal.make_mut().is_rewound = is_rewound;
         }
     }
 
     /// Stores tab completions for their terminal.
-    pub fn offer(&mut self, offers: Completions) {
-        let index = usize::try_from(offers.terminal).unwrap_or(0).min(self.all.len() - 1);
-        self.at(index).offers = Shared::new(offers);
+    pub fn set_completions(&mut self, completions: Completions) {
+        let index = usize::try_from(completions.terminal).unwrap_or(0).min(self.all.len() - 1);
+        self.get_or_create(index).completions = Shared::new(completions);
     }
 
     /// Marks the typed lines that have a trace.
-    pub fn mark(&mut self, marks: &[CommandMark]) {
+    pub fn mark_traced(&mut self, marks: &[CommandMark]) {
         for mark in marks {
             if let Some(terminal) = self.all.get_mut(usize::try_from(mark.terminal).unwrap_or(MAX_SHOWN_TERMINALS)) {
-                terminal.make_mut().buffer.mark(mark.line);
+                terminal.make_mut().buffer.mark_traced(mark.line);
             }
         }
     }
 
     /// The terminal at `index`, creating it and any before it if necessary.
-    pub fn at(&mut self, index: usize) -> &mut Terminal {
+    pub fn get_or_create(&mut self, index: usize) -> &mut Terminal {
         while self.all.len() <= index {
             let (queue, is_new) = (Queue::new(self.is_open), !self.is_open);
             self.all.push(Shared::new(Terminal { queue, is_new, ..Terminal::default() }));
@@ -247,7 +247,7 @@ impl Terminals {
 }
 
 /// Finds another terminal that can run a command immediately: an idle one, or the next one that can be opened.
-pub fn elsewhere(all: &[Shared<Terminal>], from: usize) -> Option<usize> {
+pub fn find_free_terminal(all: &[Shared<Terminal>], from: usize) -> Option<usize> {
     let idle = all.iter().enumerate().position(|(index, terminal)| index != from && terminal.queue.is_idle());
     idle.or((all.len() < MAX_TERMINALS).then_some(all.len()))
 }
@@ -257,7 +257,7 @@ const MAX_TERMINALS: usize = 8;
 /// The run of a challenge's check adds terminals to the user's.
 const MAX_SHOWN_TERMINALS: usize = MAX_TERMINALS + 2;
 /// The maximum number of dropped lines that are reported.
-const MAX_LOST_LINES: usize = 20;
+const MAX_DROPPED_LINES: usize = 20;
 
 #[cfg(test)]
 mod tests {
@@ -265,7 +265,7 @@ mod tests {
     use ottla_view::TerminalStream;
 
     #[test]
-    fn printing_opens_terminals_within_reason() {
+    fn output_opens_terminals_up_to_the_limit() {
         let mut terminals = Terminals::new(Vec::new());
         let chunk = |terminal| TerminalChunk {
             terminal,
@@ -285,16 +285,16 @@ mod tests {
     }
 
     #[test]
-    fn a_busy_terminal_has_a_neighbour() {
+    fn a_free_terminal_is_an_idle_one_or_a_new_one() {
         let mut terminals = Terminals::new(Vec::new());
         terminals.open(2);
         let busy = || Some(Running { command: "cat".into(), reads: true });
-        terminals.run(vec![busy(), None]);
-        assert_eq!((elsewhere(&terminals.all, 0), terminals.is_busy()), (Some(1), true));
-        terminals.run(vec![busy(), busy()]);
-        assert_eq!(elsewhere(&terminals.all, 0), Some(2));
-        terminals.at(MAX_TERMINALS - 1);
-        terminals.run((0..MAX_TERMINALS).map(|_| busy()).collect());
-        assert_eq!(elsewhere(&terminals.all, 0), None);
+        terminals.set_running(vec![busy(), None]);
+        assert_eq!((find_free_terminal(&terminals.all, 0), terminals.is_busy()), (Some(1), true));
+        terminals.set_running(vec![busy(), busy()]);
+        assert_eq!(find_free_terminal(&terminals.all, 0), Some(2));
+        terminals.get_or_create(MAX_TERMINALS - 1);
+        terminals.set_running((0..MAX_TERMINALS).map(|_| busy()).collect());
+        assert_eq!(find_free_terminal(&terminals.all, 0), None);
     }
 }

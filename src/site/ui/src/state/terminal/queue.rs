@@ -12,7 +12,7 @@ pub enum Keys {
     /// A line followed by Enter.
     Line(String),
     /// Ctrl-D.
-    End,
+    EndOfInput,
 }
 
 impl Keys {
@@ -21,7 +21,7 @@ impl Keys {
         let terminal = u32::try_from(terminal).unwrap_or(0);
         match self {
             Self::Line(text) => LabInput::Type { terminal, text },
-            Self::End => LabInput::EndOfInput { terminal },
+            Self::EndOfInput => LabInput::EndOfInput { terminal },
         }
     }
 }
@@ -29,7 +29,7 @@ impl Keys {
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Entry {
     /// The user's input, sent as soon as it reaches the front.
-    Person(Keys),
+    User(Keys),
     /// A lesson's command, which waits for the shell's prompt.
     Command(String),
     /// A lesson's line of input for whichever program is running.
@@ -39,23 +39,23 @@ enum Entry {
 impl Entry {
     fn text(&self) -> &str {
         match self {
-            Self::Person(Keys::Line(text)) | Self::Command(text) | Self::Input(text) => text,
-            Self::Person(Keys::End) => "^D",
+            Self::User(Keys::Line(text)) | Self::Command(text) | Self::Input(text) => text,
+            Self::User(Keys::EndOfInput) => "^D",
         }
     }
 }
 
 /// The state of the front of the queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Turn<'q> {
+pub enum QueueHead<'q> {
     /// Nothing is ready to be typed.
-    Nothing,
+    NotReady,
     /// All input is waiting for the lab to open.
     Closed,
     /// A lesson's line is being typed, character by character.
-    Types(&'q str),
+    Typing(&'q str),
     /// A lesson's command is waiting for the foreground program to exit.
-    Waits {
+    Blocked {
         /// The command.
         command: &'q str,
         /// The foreground program.
@@ -72,7 +72,7 @@ pub struct Queue {
     /// Whether the lab is open.
     is_open: bool,
     running: Option<Running>,
-    typed: u32,
+    typed_lines: u32,
 }
 
 impl Queue {
@@ -82,23 +82,23 @@ impl Queue {
     }
 
     /// The state of the front of the queue.
-    pub fn turn(&self) -> Turn<'_> {
+    pub fn head(&self) -> QueueHead<'_> {
         match (self.entries.front(), &self.running) {
-            (None, _) => Turn::Nothing,
-            (Some(_), _) if !self.is_open => Turn::Closed,
-            (Some(Entry::Command(command)), Some(running)) => Turn::Waits { command, running },
+            (None, _) => QueueHead::NotReady,
+            (Some(_), _) if !self.is_open => QueueHead::Closed,
+            (Some(Entry::Command(command)), Some(running)) => QueueHead::Blocked { command, running },
             // It is not yet known whether the last line starts a program.
-            (Some(Entry::Command(_)), None) if !self.sent.is_empty() => Turn::Nothing,
-            (Some(Entry::Command(text) | Entry::Input(text)), _) => Turn::Types(text),
-            (Some(Entry::Person(_)), _) => Turn::Nothing,
+            (Some(Entry::Command(_)), None) if !self.sent.is_empty() => QueueHead::NotReady,
+            (Some(Entry::Command(text) | Entry::Input(text)), _) => QueueHead::Typing(text),
+            (Some(Entry::User(_)), _) => QueueHead::NotReady,
         }
     }
 
     /// The queued lines in order, except the one being typed or waiting for the foreground program.
     pub fn waiting(&self) -> impl Iterator<Item = &str> {
-        let first = usize::from(matches!(self.turn(), Turn::Types(_) | Turn::Waits { .. }));
-        let is_seen = |entry: &&Entry| !self.is_open || !matches!(entry, Entry::Input(_));
-        self.entries.iter().skip(first).filter(is_seen).map(Entry::text)
+        let first = usize::from(matches!(self.head(), QueueHead::Typing(_) | QueueHead::Blocked { .. }));
+        let is_visible = |entry: &&Entry| !self.is_open || !matches!(entry, Entry::Input(_));
+        self.entries.iter().skip(first).filter(is_visible).map(Entry::text)
     }
 
     /// The terminal's foreground command.
@@ -138,23 +138,23 @@ impl Queue {
 
     /// The number of lesson lines typed so far, which distinguishes consecutive identical lines.
     pub fn typed_lines(&self) -> u32 {
-        self.typed
+        self.typed_lines
     }
 
     /// Queues the user's input and returns what can be sent now.
-    pub fn say(&mut self, keys: Keys) -> Vec<Keys> {
+    pub fn push_user_input(&mut self, keys: Keys) -> Vec<Keys> {
         // The foreground program reads input, so this bypasses the command that is waiting for it to exit.
-        if matches!(self.turn(), Turn::Waits { running, .. } if running.reads) {
+        if matches!(self.head(), QueueHead::Blocked { running, .. } if running.reads) {
             return vec![self.send(keys)];
         }
-        self.entries.push_back(Entry::Person(keys));
-        self.flow()
+        self.entries.push_back(Entry::User(keys));
+        self.flush()
     }
 
     /// Queues a lesson's command, which may have several lines. A line that is not a shell command goes to the
     /// foreground program. A command that is already queued is not added again.
-    pub fn command(&mut self, text: &str, is_command: impl Fn(&str) -> bool) {
-        if self.has_in_line(text) {
+    pub fn push_command(&mut self, text: &str, is_command: impl Fn(&str) -> bool) {
+        if self.is_queued(text) {
             return;
         }
         let lines = text.lines().enumerate().map(|(index, line)| match index {
@@ -164,15 +164,15 @@ impl Queue {
         self.entries.extend(lines);
     }
 
-    fn has_in_line(&self, text: &str) -> bool {
+    fn is_queued(&self, text: &str) -> bool {
         let wanted: Vec<_> = text.lines().map(Some).collect();
-        let is_lessons = |entry: &Entry| !matches!(entry, Entry::Person(_));
-        let in_line: Vec<_> = self.entries.iter().map(|entry| is_lessons(entry).then(|| entry.text())).collect();
-        !wanted.is_empty() && in_line.windows(wanted.len()).any(|lines| lines == wanted)
+        let is_from_lesson = |entry: &Entry| !matches!(entry, Entry::User(_));
+        let queued: Vec<_> = self.entries.iter().map(|entry| is_from_lesson(entry).then(|| entry.text())).collect();
+        !wanted.is_empty() && queued.windows(wanted.len()).any(|lines| lines == wanted)
     }
 
     /// Reclassifies queued lines once the shell's commands are known. Lines that are not commands become program input.
-    pub fn sort(&mut self, is_command: impl Fn(&str) -> bool) {
+    pub fn reclassify(&mut self, is_command: impl Fn(&str) -> bool) {
         for entry in &mut self.entries {
             if let Entry::Command(line) = entry
                 && !is_command(line)
@@ -183,20 +183,20 @@ impl Queue {
     }
 
     /// Finishes typing the lesson's line. Returns the line and the input to send.
-    pub fn typed(&mut self) -> Option<(String, Vec<Keys>)> {
-        let Turn::Types(text) = self.turn() else { return None };
+    pub fn finish_typing(&mut self) -> Option<(String, Vec<Keys>)> {
+        let QueueHead::Typing(text) = self.head() else { return None };
         let text = text.to_owned();
         self.entries.pop_front();
-        self.typed = self.typed.wrapping_add(1);
+        self.typed_lines = self.typed_lines.wrapping_add(1);
         let mut out = vec![self.send(Keys::Line(text.clone()))];
-        out.extend(self.flow());
+        out.extend(self.flush());
         Some((text, out))
     }
 
     /// Handles Ctrl-C by clearing the queue, unless a command is waiting for the foreground program to exit. Returns
     /// whether there is a lab to send the interrupt to.
     pub fn interrupt(&mut self) -> bool {
-        if !matches!(self.turn(), Turn::Waits { .. }) {
+        if !matches!(self.head(), QueueHead::Blocked { .. }) {
             self.entries.clear();
         }
         self.is_open
@@ -205,16 +205,16 @@ impl Queue {
     /// Removes the command that is waiting for the foreground program, along with its input lines. Returns the command
     /// and what can be sent now.
     pub fn withdraw(&mut self) -> (String, Vec<Keys>) {
-        if !matches!(self.turn(), Turn::Waits { .. }) {
+        if !matches!(self.head(), QueueHead::Blocked { .. }) {
             return (String::new(), Vec::new());
         }
-        let own = self.entries.iter().skip(1).take_while(|entry| matches!(entry, Entry::Input(_))).count();
-        let lines: Vec<String> = self.entries.drain(..=own).map(|entry| entry.text().to_owned()).collect();
-        (lines.join("\n"), self.flow())
+        let input_lines = self.entries.iter().skip(1).take_while(|entry| matches!(entry, Entry::Input(_))).count();
+        let lines: Vec<String> = self.entries.drain(..=input_lines).map(|entry| entry.text().to_owned()).collect();
+        (lines.join("\n"), self.flush())
     }
 
     /// Records that the lab echoed a typed line.
-    pub fn heard(&mut self, text: &str) {
+    pub fn record_echo(&mut self, text: &str) {
         let line = text.strip_suffix('\n').unwrap_or(text);
         if let Some(index) = self.sent.iter().position(|sent| sent == line) {
             self.sent.drain(..=index);
@@ -222,7 +222,7 @@ impl Queue {
     }
 
     /// Sets the terminal's foreground command.
-    pub fn runs(&mut self, running: Option<Running>) {
+    pub fn set_running(&mut self, running: Option<Running>) {
         self.running = running;
     }
 
@@ -230,24 +230,24 @@ impl Queue {
     /// again.
     pub fn open(&mut self) -> Vec<Keys> {
         for line in std::mem::take(&mut self.sent).into_iter().rev() {
-            self.entries.push_front(Entry::Person(Keys::Line(line)));
+            self.entries.push_front(Entry::User(Keys::Line(line)));
         }
         (self.is_open, self.running) = (true, None);
-        self.flow()
+        self.flush()
     }
 
     /// Clears the queue when the lab closes, and returns the lines that never ran.
     pub fn close(&mut self) -> Vec<String> {
-        let entries = self.entries.iter().filter(|entry| **entry != Entry::Person(Keys::End));
-        let lost = self.sent.iter().map(String::as_str).chain(entries.map(Entry::text)).map(str::to_owned).collect();
-        *self = Self { typed: self.typed, ..Self::default() };
-        lost
+        let entries = self.entries.iter().filter(|entry| **entry != Entry::User(Keys::EndOfInput));
+        let dropped = self.sent.iter().map(String::as_str).chain(entries.map(Entry::text)).map(str::to_owned).collect();
+        *self = Self { typed_lines: self.typed_lines, ..Self::default() };
+        dropped
     }
 
-    fn flow(&mut self) -> Vec<Keys> {
+    fn flush(&mut self) -> Vec<Keys> {
         let mut out = Vec::new();
-        while self.is_open && matches!(self.entries.front(), Some(Entry::Person(_))) {
-            if let Some(Entry::Person(keys)) = self.entries.pop_front() {
+        while self.is_open && matches!(self.entries.front(), Some(Entry::User(_))) {
+            if let Some(Entry::User(keys)) = self.entries.pop_front() {
                 out.push(self.send(keys));
             }
         }
@@ -274,128 +274,134 @@ mod tests {
         Keys::Line(text.to_owned())
     }
 
-    fn runs(reads: bool) -> Option<Running> {
+    fn running_program(reads: bool) -> Option<Running> {
         Some(Running { command: "cat".into(), reads })
     }
 
     #[test]
     fn the_state_follows_a_command_from_the_queue_to_its_exit() {
         let mut queue = Queue::new(false);
-        queue.command("cat", |_| true);
+        queue.push_command("cat", |_| true);
         assert_eq!(queue.state_name(), "closed");
         queue.open();
         assert_eq!(queue.state_name(), "queued");
-        queue.typed();
-        queue.runs(Some(Running { command: "cat".into(), reads: true }));
+        queue.finish_typing();
+        queue.set_running(Some(Running { command: "cat".into(), reads: true }));
         assert_eq!(queue.state_name(), "sent");
-        queue.heard("cat\n");
+        queue.record_echo("cat\n");
         assert_eq!(queue.state_name(), "busy");
-        queue.runs(None);
+        queue.set_running(None);
         assert_eq!(queue.state_name(), "idle");
     }
 
     #[test]
-    fn what_is_typed_before_the_lab_is_there_goes_out_in_order() {
+    fn input_queued_before_the_lab_opens_is_sent_in_order() {
         let mut queue = Queue::new(false);
-        assert_eq!(queue.say(line("ls")), []);
-        queue.command("cat", is_command);
-        assert_eq!(queue.say(line("a")), []);
-        assert_eq!(queue.say(Keys::End), []);
-        assert_eq!((queue.turn(), queue.waiting().collect::<Vec<_>>()), (Turn::Closed, vec!["ls", "cat", "a", "^D"]));
+        assert_eq!(queue.push_user_input(line("ls")), []);
+        queue.push_command("cat", is_command);
+        assert_eq!(queue.push_user_input(line("a")), []);
+        assert_eq!(queue.push_user_input(Keys::EndOfInput), []);
+        assert_eq!(
+            (queue.head(), queue.waiting().collect::<Vec<_>>()),
+            (QueueHead::Closed, vec!["ls", "cat", "a", "^D"])
+        );
         assert_eq!(queue.open(), [line("ls")]);
-        assert_eq!(queue.turn(), Turn::Nothing);
-        queue.heard("ls\n");
-        assert_eq!(queue.turn(), Turn::Types("cat"));
-        assert_eq!(queue.typed(), Some(("cat".to_owned(), vec![line("cat"), line("a"), Keys::End])));
+        assert_eq!(queue.head(), QueueHead::NotReady);
+        queue.record_echo("ls\n");
+        assert_eq!(queue.head(), QueueHead::Typing("cat"));
+        assert_eq!(queue.finish_typing(), Some(("cat".to_owned(), vec![line("cat"), line("a"), Keys::EndOfInput])));
     }
 
     #[test]
-    fn a_command_waits_for_what_runs_and_lines_go_to_whoever_reads() {
+    fn a_command_waits_for_the_foreground_program_but_its_input_does_not() {
         let mut queue = Queue::new(true);
-        queue.runs(runs(true));
-        queue.command("ls\nmore", is_command);
-        assert!(matches!(queue.turn(), Turn::Waits { command: "ls", .. }));
-        assert_eq!(queue.say(line("a record")), [line("a record")]);
-        queue.heard("a record\n");
+        queue.set_running(running_program(true));
+        queue.push_command("ls\nmore", is_command);
+        assert!(matches!(queue.head(), QueueHead::Blocked { command: "ls", .. }));
+        assert_eq!(queue.push_user_input(line("a record")), [line("a record")]);
+        queue.record_echo("a record\n");
         // The program does not read input, so typed text queues behind the command.
-        queue.runs(runs(false));
-        assert_eq!(queue.say(line("later")), []);
+        queue.set_running(running_program(false));
+        assert_eq!(queue.push_user_input(line("later")), []);
         assert!(queue.interrupt());
-        queue.runs(None);
-        assert_eq!(queue.turn(), Turn::Types("ls"));
-        assert_eq!(queue.typed().map(|(_, out)| out), Some(vec![line("ls")]));
+        queue.set_running(None);
+        assert_eq!(queue.head(), QueueHead::Typing("ls"));
+        assert_eq!(queue.finish_typing().map(|(_, out)| out), Some(vec![line("ls")]));
         // The lines of one command are typed consecutively, whatever is running.
-        queue.runs(runs(true));
-        assert_eq!(queue.typed().map(|(_, out)| out), Some(vec![line("more"), line("later")]));
+        queue.set_running(running_program(true));
+        assert_eq!(queue.finish_typing().map(|(_, out)| out), Some(vec![line("more"), line("later")]));
     }
 
     #[test]
-    fn records_of_a_lesson_go_to_the_program() {
+    fn lines_that_are_not_commands_go_to_the_foreground_program() {
         let mut queue = Queue::new(true);
-        queue.runs(runs(true));
-        queue.command("one euro\ntwo euros", is_command);
-        assert_eq!(queue.turn(), Turn::Types("one euro"));
+        queue.set_running(running_program(true));
+        queue.push_command("one euro\ntwo euros", is_command);
+        assert_eq!(queue.head(), QueueHead::Typing("one euro"));
         // Until the engine has listed its commands, any line may be one.
         let mut queue = Queue::new(true);
-        queue.runs(runs(true));
-        queue.command("one euro", |_| true);
-        assert!(matches!(queue.turn(), Turn::Waits { .. }));
-        queue.sort(is_command);
-        assert_eq!(queue.turn(), Turn::Types("one euro"));
+        queue.set_running(running_program(true));
+        queue.push_command("one euro", |_| true);
+        assert!(matches!(queue.head(), QueueHead::Blocked { .. }));
+        queue.reclassify(is_command);
+        assert_eq!(queue.head(), QueueHead::Typing("one euro"));
     }
 
     #[test]
-    fn who_asks_twice_for_a_command_gets_it_once() {
+    fn a_queued_command_is_not_queued_twice() {
         let mut queue = Queue::new(true);
-        queue.say(line("ls"));
-        queue.heard("ls");
+        queue.push_user_input(line("ls"));
+        queue.record_echo("ls");
         for _ in 0..2 {
-            queue.command("cat <<E\na\nE", is_command);
-            queue.command("ls", is_command);
+            queue.push_command("cat <<E\na\nE", is_command);
+            queue.push_command("ls", is_command);
         }
         assert_eq!(queue.waiting().collect::<Vec<_>>(), ["ls"]);
         for typed in ["cat <<E", "a", "E"] {
-            assert_eq!(queue.typed().map(|(line, _)| line).as_deref(), Some(typed));
+            assert_eq!(queue.finish_typing().map(|(line, _)| line).as_deref(), Some(typed));
         }
-        queue.heard("E");
-        queue.runs(runs(true));
-        assert!(matches!(queue.turn(), Turn::Waits { command: "ls", .. }));
-        queue.command("ls", is_command);
+        queue.record_echo("E");
+        queue.set_running(running_program(true));
+        assert!(matches!(queue.head(), QueueHead::Blocked { command: "ls", .. }));
+        queue.push_command("ls", is_command);
         assert_eq!((queue.withdraw().0.as_str(), queue.is_empty()), ("ls", true));
         // A command that has already run can be queued again.
-        queue.command("cat <<E\na\nE", is_command);
+        queue.push_command("cat <<E\na\nE", is_command);
         assert!(!queue.is_empty());
     }
 
     #[test]
     fn an_interrupt_stops_the_typing() {
         let mut queue = Queue::new(true);
-        queue.command("seq 3\nls", is_command);
-        assert_eq!((queue.say(line("a")), queue.interrupt(), queue.turn()), (vec![], true, Turn::Nothing));
+        queue.push_command("seq 3\nls", is_command);
+        assert_eq!(
+            (queue.push_user_input(line("a")), queue.interrupt(), queue.head()),
+            (vec![], true, QueueHead::NotReady)
+        );
         let mut queue = Queue::new(false);
-        queue.command("seq 3", is_command);
+        queue.push_command("seq 3", is_command);
         assert_eq!((queue.interrupt(), queue.open()), (false, vec![]));
     }
 
     #[test]
     fn a_command_is_withdrawn_with_its_lines() {
         let mut queue = Queue::new(true);
-        queue.runs(runs(false));
-        queue.command("cat <<E\na\nE", is_command);
-        queue.command("ls", is_command);
-        queue.say(line("x"));
+        queue.set_running(running_program(false));
+        queue.push_command("cat <<E\na\nE", is_command);
+        queue.push_command("ls", is_command);
+        queue.push_user_input(line("x"));
         assert_eq!(queue.withdraw(), ("cat <<E\na\nE".to_owned(), vec![]));
         assert_eq!(queue.withdraw(), ("ls".to_owned(), vec![line("x")]));
     }
 
     #[test]
-    fn what_was_meant_for_another_lab_is_given_back() {
+    fn closing_returns_the_lines_that_never_ran() {
         let mut queue = Queue::new(true);
-        assert_eq!(queue.say(line("ls")), [line("ls")]);
+        assert_eq!(queue.push_user_input(line("ls")), [line("ls")]);
         // The same lab reopens before it has echoed the line.
         assert_eq!(queue.open(), [line("ls")]);
-        queue.command("cat", is_command);
-        queue.say(Keys::End);
+        queue.push_command("cat", is_command);
+        queue.push_user_input(Keys::EndOfInput);
         assert_eq!(queue.close(), ["ls", "cat"]);
         assert_eq!((queue.open(), queue.is_idle()), (vec![], true));
     }

@@ -11,7 +11,7 @@ use crate::{
     view::{
         challenge::solution_dialog,
         files::files_dialog,
-        lesson::{again_dialog, compose_dialog, new_cluster_dialog},
+        lesson::{compose_dialog, new_cluster_dialog, restart_dialog},
         share::share,
         xray::{script_dialog, xray_dialog},
     },
@@ -19,24 +19,24 @@ use crate::{
 use yew::prelude::*;
 
 /// The open dialog, if any.
-pub fn dialogs(state: &State, act: &Callback<Action>) -> Html {
+pub fn dialogs(state: &State, dispatch: &Callback<Action>) -> Html {
     match state.dialog {
         None => Html::default(),
         Some(Dialog::Help) => help(&state.commands),
-        Some(Dialog::Share) => share(state, act),
-        Some(Dialog::Files) => files_dialog(&state.files, act),
-        Some(Dialog::Again) => again_dialog(state.lesson.as_deref(), act),
-        Some(Dialog::Solution) => solution_dialog(act),
+        Some(Dialog::Share) => share(state, dispatch),
+        Some(Dialog::Files) => files_dialog(&state.files, dispatch),
+        Some(Dialog::ConfirmReset) => restart_dialog(state.lesson.as_deref(), dispatch),
+        Some(Dialog::Solution) => solution_dialog(dispatch),
         Some(Dialog::NewCluster) => new_cluster_dialog(&state.new_cluster),
-        Some(Dialog::Compose) => compose_dialog(act),
+        Some(Dialog::Compose) => compose_dialog(dispatch),
         Some(Dialog::Tool) => tool_page(&state.manual),
-        Some(Dialog::Settings) => settings_dialog(&state.settings, &state.labs, act),
-        Some(Dialog::Xray) => xray_dialog(&state.looked, act),
-        Some(Dialog::Script) => script_dialog(&state.script, state.terminals.all.len(), act),
+        Some(Dialog::Settings) => settings_dialog(&state.settings, &state.labs, dispatch),
+        Some(Dialog::Xray) => xray_dialog(&state.xray, dispatch),
+        Some(Dialog::Script) => script_dialog(&state.script, state.terminals.all.len(), dispatch),
         Some(Dialog::Lessons) => picker(&Picker {
             lesson: state.lesson.clone(),
             progress: state.progress.clone(),
-            chosen: act.reform(|_| Action::Dialog(None)),
+            on_choose: dispatch.reform(|_| Action::Dialog(None)),
         }),
     }
 }

@@ -6,8 +6,8 @@ use crate::{
     protocol::{LabsRequest, SavedLab},
     shared::Shared,
     state::action::Action,
-    text::labs as words,
-    view::kit::{Button, ConfirmButton, on_some, use_act},
+    text::labs as strings,
+    view::kit::{Button, ConfirmButton, filter_dispatch, use_dispatch},
 };
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -22,12 +22,12 @@ pub struct SavedLabsProps {
 /// The saved labs, with buttons to download, open and delete them.
 #[component]
 pub fn SavedLabs(props: &SavedLabsProps) -> Html {
-    let act = use_act();
+    let dispatch = use_dispatch();
     {
-        let act = act.clone();
-        use_effect_with((), move |()| act.emit(Action::Labs(LabsRequest::List)));
+        let dispatch = dispatch.clone();
+        use_effect_with((), move |()| dispatch.emit(Action::Labs(LabsRequest::List)));
     }
-    let open = on_some(&act, |event: Event| {
+    let open = filter_dispatch(&dispatch, |event: Event| {
         let input: HtmlInputElement = event.target_dyn_into()?;
         let file = input.files().and_then(|files| files.get(0));
         input.set_value("");
@@ -35,12 +35,12 @@ pub fn SavedLabs(props: &SavedLabsProps) -> Html {
     });
     html! {
         <fieldset class="field">
-            <legend>{ words::TITLE }</legend>
-            <p>{ words::ABOUT }</p>
-            <ul class="kept-labs">{ for props.labs.iter().map(|lab| row(&act, lab)) }</ul>
+            <legend>{ strings::TITLE }</legend>
+            <p>{ strings::ABOUT }</p>
+            <ul class="kept-labs">{ for props.labs.iter().map(|lab| row(&dispatch, lab)) }</ul>
             <div class="row">
                 <label class="button file-picker">
-                    { words::OPEN_FILE }
+                    { strings::OPEN_FILE }
                     <input type="file" class="sr" accept=".lab" onchange={open} />
                 </label>
             </div>
@@ -48,29 +48,29 @@ pub fn SavedLabs(props: &SavedLabsProps) -> Html {
     }
 }
 
-fn row(act: &Callback<Action>, lab: &SavedLab) -> Html {
+fn row(dispatch: &Callback<Action>, lab: &SavedLab) -> Html {
     let name = course::title(&lab.lab);
     let on = |request: fn(String) -> LabsRequest| {
         let key = lab.key.clone();
-        act.reform(move |_: MouseEvent| Action::Labs(request(key.clone())))
+        dispatch.reform(move |_: MouseEvent| Action::Labs(request(key.clone())))
     };
     let delete = {
         let key = lab.key.clone();
-        act.reform(move |()| Action::Labs(LabsRequest::Delete { key: key.clone() }))
+        dispatch.reform(move |()| Action::Labs(LabsRequest::Delete { key: key.clone() }))
     };
     let saved = (lab.saved_ms > 0).then(|| time::date(lab.saved_ms));
     html! {
         <li key={lab.key.clone()}>
             <p>
                 <b>{ &name }</b>
-                <span class="muted">{ words::about(saved.as_deref(), lab.bytes, lab.running) }</span>
+                <span class="muted">{ strings::summary(saved.as_deref(), lab.bytes, lab.running) }</span>
             </p>
-            if let Some(reason) = &lab.aside { <p class="kept-aside">{ words::aside(reason) }</p> }
+            if let Some(reason) = &lab.aside { <p class="kept-aside">{ strings::archive_reason(reason) }</p> }
             <div class="row">
-                <Button label={words::DOWNLOAD} on={on(|key| LabsRequest::Download { key })} />
+                <Button label={strings::DOWNLOAD} on={on(|key| LabsRequest::Download { key })} />
                 if !lab.running {
-                    <Button label={words::OPEN} on={on(|key| LabsRequest::TryAgain { key })} />
-                    <ConfirmButton label={words::DELETE} sure={words::DELETE_SURE} on={delete} />
+                    <Button label={strings::OPEN} on={on(|key| LabsRequest::TryAgain { key })} />
+                    <ConfirmButton label={strings::DELETE} confirm_label={strings::DELETE_CONFIRM} on={delete} />
                 }
             </div>
         </li>

@@ -11,10 +11,10 @@ mod tool;
 
 use self::{
     navigation::{brand, breadcrumb, search_button},
-    run::run_controls,
+    run::playback_controls,
 };
 use super::{
-    kit::{Dropdown, Glyph, face, item},
+    kit::{Dropdown, Glyph, icon_label, item},
     lesson::restart_item,
 };
 use crate::{
@@ -25,17 +25,17 @@ use crate::{
 use yew::prelude::*;
 
 /// The top bar.
-pub fn top_bar(state: &State, act: &Callback<Action>) -> Html {
-    let open = |dialog: Dialog| act.reform(move |_: MouseEvent| Action::Dialog(Some(dialog)));
+pub fn top_bar(state: &State, dispatch: &Callback<Action>) -> Html {
+    let open = |dialog: Dialog| dispatch.reform(move |_: MouseEvent| Action::Dialog(Some(dialog)));
     html! {
         <header class="top">
             { brand() }
             { breadcrumb(state.lesson.as_deref(), &state.progress, open(Dialog::Lessons)) }
-            if state.what_if.is_open() { { run_controls(state, true, act) } }
+            if state.what_if.is_open() { { playback_controls(state, true, dispatch) } }
             { search_button() }
-            <Dropdown label={msg!(nav_menu)} face={face(Glyph::Menu, msg!(nav_menu), false)}>
-                if state.is_challenge() { { challenge_items(state, act) } }
-                if state.engine == Engine::Running { { item(text::share::SHARE, "", None, act.reform(|_| Action::Share(None, true))) } }
+            <Dropdown label={msg!(nav_menu)} button_content={icon_label(Glyph::Menu, msg!(nav_menu), false)}>
+                if state.is_challenge() { { challenge_items(state, dispatch) } }
+                if state.engine == Engine::Running { { item(text::share::SHARE, "", None, dispatch.reform(|_| Action::Share(None, true))) } }
                 { item(text::SETTINGS, "", None, open(Dialog::Settings)) }
                 { item(text::HELP, "", None, open(Dialog::Help)) }
             </Dropdown>
@@ -44,19 +44,19 @@ pub fn top_bar(state: &State, act: &Callback<Action>) -> Html {
 }
 
 /// The menu's first items in a challenge.
-fn challenge_items(state: &State, act: &Callback<Action>) -> Html {
+fn challenge_items(state: &State, dispatch: &Callback<Action>) -> Html {
     let Some(variant) = state.challenge.variant.as_ref().filter(|_| state.engine == Engine::Running) else {
         return Html::default();
     };
     html! {
         <>
-            if !state.is_on_call() && state.shown_debrief().is_none() {
-                { item(text::TIMELINE, "", Some(state.shows_timeline()), act.reform(|_| Action::Toggle(Part::Timeline))) }
+            if !state.is_incident_open() && state.shown_debrief().is_none() {
+                { item(text::TIMELINE, "", Some(state.shows_timeline()), dispatch.reform(|_| Action::Toggle(Part::Timeline))) }
             }
-            { item(msg!(challenge_new_variant), "", None, act.reform(|_| Action::Challenge(ChallengeAction::NewVariant))) }
-            if !state.is_theirs() { { restart_item(state.lesson.as_deref(), act) } }
+            { item(msg!(challenge_new_variant), "", None, dispatch.reform(|_| Action::Challenge(ChallengeAction::NewVariant))) }
+            if !state.is_shared_run() { { restart_item(state.lesson.as_deref(), dispatch) } }
             if !variant.is_solved && !state.help().solution {
-                { item(msg!(challenge_show_solution), "", None, act.reform(|_| Action::Dialog(Some(Dialog::Solution)))) }
+                { item(msg!(challenge_show_solution), "", None, dispatch.reform(|_| Action::Dialog(Some(Dialog::Solution)))) }
             }
             <hr />
         </>

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 /// The logo and the product's name, which link to the front page. An embedded lab opens that page in a new tab.
 pub fn brand() -> Html {
-    let (href, target) = if dom::is_framed() { ("./", Some("_blank")) } else { ("#/", None) };
+    let (href, target) = if dom::is_embedded() { ("./", Some("_blank")) } else { ("#/", None) };
     html! { <h1 class="bar-name"><a {href} {target} title={msg!(nav_home)}>{ logo() }</a></h1> }
 }
 
@@ -43,12 +43,12 @@ pub fn search_button() -> Html {
 pub fn breadcrumb(lesson: Option<&str>, progress: &Progress, open_list: Callback<MouseEvent>) -> Html {
     let mut ids = course::ids();
     ids.retain(|id| !ottla_prose::counts_as_challenge(id));
-    let (total, done) = (ids.len(), progress.done_of(ids.into_iter()));
-    let challenge = lesson.filter(|id| ottla_prose::is_challenge(id)).and_then(course::Stored::by_id);
+    let (total, done) = (ids.len(), progress.count_completed(ids.into_iter()));
+    let challenge = lesson.filter(|id| ottla_prose::is_challenge(id)).and_then(course::LessonInfo::by_id);
     let title = challenge.map_or_else(|| course::title(lesson.unwrap_or(course::SANDBOX)), |it| it.title.to_owned());
     html! {
         <nav class="breadcrumb" aria-label={msg!(nav_breadcrumb)}>
-            if challenge.is_some() && !dom::is_framed() {
+            if challenge.is_some() && !dom::is_embedded() {
                 <a class="breadcrumb-chapter" href="#/challenges">{ msg!(challenge_list) }{ Glyph::Right }</a>
             } else if let Some(chapter) = lesson.and_then(course::chapter_name) {
                 <span class="breadcrumb-chapter">{ chapter }{ Glyph::Right }</span>

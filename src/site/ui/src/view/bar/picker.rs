@@ -2,7 +2,7 @@
 
 use super::navigation::neighbours;
 use crate::{
-    course::{self, Chapter, Stored},
+    course::{self, Chapter, LessonInfo},
     dom,
     host::ChallengeResult,
     model::route::Route,
@@ -23,7 +23,7 @@ pub struct Picker {
     /// The learner's progress.
     pub progress: Shared<Progress>,
     /// Called when a lesson is chosen.
-    pub chosen: Callback<MouseEvent>,
+    pub on_choose: Callback<MouseEvent>,
 }
 
 /// The lesson picker dialog.
@@ -33,13 +33,13 @@ pub fn picker(props: &Picker) -> Html {
         <Dialog title={text::LESSONS}>
             <div class="picker-top">
                 { progress_link() }
-                <div onclick={props.chosen.clone()}>{ for props.lesson.as_deref().map(|lesson| neighbours(lesson, &props.progress)) }</div>
+                <div onclick={props.on_choose.clone()}>{ for props.lesson.as_deref().map(|lesson| neighbours(lesson, &props.progress)) }</div>
             </div>
             <nav class="picker" aria-label={text::LESSONS}>
                 { all }
                 { exercises_html() }
                 <section>
-                    <h3>{ text::NO_LESSON }</h3>
+                    <h3>{ text::PRACTICE }</h3>
                     <ul>
                         <li>{ link(props, None, text::SANDBOX.to_owned(), text::SANDBOX_ABOUT.to_owned(), CompletionStatus::New) }</li>
                     </ul>
@@ -51,7 +51,7 @@ pub fn picker(props: &Picker) -> Html {
 
 fn chapter_html(props: &Picker, chapter: &Chapter) -> Html {
     let ids = chapter.lessons.iter().map(|entry| entry.id);
-    let done = props.progress.done_of(ids);
+    let done = props.progress.count_completed(ids);
     html! {
         <section>
             <h3>{ chapter.title }<span class="picker-count">{ text::fraction(done, chapter.lessons.len()) }</span></h3>
@@ -63,10 +63,10 @@ fn chapter_html(props: &Picker, chapter: &Chapter) -> Html {
 /// These links leave the lab, so an embedded lab opens them in a new tab.
 fn exercises_html() -> Html {
     let (title, pages) = course::EXERCISES;
-    let item = |page: &Stored| {
+    let item = |page: &LessonInfo| {
         html! {
             <li>
-                <a class="picker-link" href={format!("./java/{}.html", page.id)} target={dom::is_framed().then_some("_blank")}>
+                <a class="picker-link" href={format!("./java/{}.html", page.id)} target={dom::is_embedded().then_some("_blank")}>
                     { Glyph::Right }
                     <span class="picker-title">{ page.title }</span>
                     <span class="picker-about">{ text::minutes(page.minutes) }</span>
@@ -77,29 +77,29 @@ fn exercises_html() -> Html {
     html! { <section><h3>{ title }</h3><ul>{ for pages.iter().map(item) }</ul></section> }
 }
 
-fn entry_html(props: &Picker, entry: &Stored) -> Html {
-    let standing = props.progress.standing(entry.id);
+fn entry_html(props: &Picker, entry: &LessonInfo) -> Html {
+    let status = props.progress.status(entry.id);
     let result = props.progress.lessons.get(entry.id).and_then(|progress| progress.result);
-    let about = result.map(ChallengeResult::label).map_or_else(|| text::minutes(entry.minutes), str::to_owned);
-    link(props, Some(entry.id), course::title(entry.id), about, standing)
+    let note = result.map(ChallengeResult::label).map_or_else(|| text::minutes(entry.minutes), str::to_owned);
+    link(props, Some(entry.id), course::title(entry.id), note, status)
 }
 
-fn link(props: &Picker, id: Option<&str>, title: String, about: String, standing: CompletionStatus) -> Html {
-    let (glyph, class) = match standing {
+fn link(props: &Picker, id: Option<&str>, title: String, note: String, status: CompletionStatus) -> Html {
+    let (glyph, class) = match status {
         CompletionStatus::New => (Glyph::Ring, "is-new"),
-        CompletionStatus::Begun => (Glyph::Half, "is-begun"),
+        CompletionStatus::Started => (Glyph::Half, "is-begun"),
         CompletionStatus::Done => (Glyph::Check, "is-done"),
     };
-    let is_open_challenge = id.is_some_and(ottla_prose::counts_as_challenge) && standing != CompletionStatus::Done;
+    let is_open_challenge = id.is_some_and(ottla_prose::counts_as_challenge) && status != CompletionStatus::Done;
     let glyph = if is_open_challenge { Glyph::Flag } else { glyph };
     let current = (props.lesson.as_deref() == id).then_some("page");
     html! {
         <a class={classes!("picker-link", class)} href={Route::hash(id)} aria-current={current}
-            onclick={props.chosen.clone()}>
+            onclick={props.on_choose.clone()}>
             { glyph }
             <span class="picker-title">{ title }</span>
-            <span class="sr">{ text::standing(standing) }</span>
-            <span class="picker-about">{ about }</span>
+            <span class="sr">{ text::completion_status(status) }</span>
+            <span class="picker-about">{ note }</span>
         </a>
     }
 }

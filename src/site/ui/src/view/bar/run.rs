@@ -3,7 +3,7 @@
 use crate::{
     state::{Engine, State, action::Action, prediction::PredictionAction},
     text,
-    view::kit::{Button, Glyph, on_some},
+    view::kit::{Button, Glyph, filter_dispatch},
 };
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -11,11 +11,11 @@ use yew::prelude::*;
 /// The selectable speeds, in thousandths of real time.
 const SPEEDS: &[u32] = &[100, 250, 500, 1_000, 2_000, 5_000, 10_000, 100_000, 1_000_000, 10_000_000];
 
-/// Play or Pause, and with `is_complete` the controls for stepping and speed.
-pub fn run_controls(state: &State, is_complete: bool, act: &Callback<Action>) -> Html {
-    let (playing, speed) = (state.clock.runs(), state.clock.speed);
+/// Play or Pause, and with `shows_all` the controls for stepping and speed.
+pub fn playback_controls(state: &State, shows_all: bool, dispatch: &Callback<Action>) -> Html {
+    let (playing, speed) = (state.clock.is_running(), state.clock.speed);
     let disabled = state.engine != Engine::Running;
-    let onchange = on_some(act, |event: Event| {
+    let onchange = filter_dispatch(dispatch, |event: Event| {
         let select: HtmlSelectElement = event.target_dyn_into()?;
         select.value().parse().ok().map(Action::Speed)
     });
@@ -23,17 +23,17 @@ pub fn run_controls(state: &State, is_complete: bool, act: &Callback<Action>) ->
     let offered = SPEEDS.iter().copied();
     let other = (!SPEEDS.contains(&speed)).then_some(speed);
     html! {
-        <div class="run" role="group" aria-label={text::TIME}>
-            if state.can_guess() {
-                <Button label={text::prediction::ASK} class="run-guess" on={act.reform(|_| Action::Guess(PredictionAction::Ask))} />
+        <div class="run" role="group" aria-label={text::PLAYBACK}>
+            if state.can_predict() {
+                <Button label={text::prediction::ASK} class="run-guess" on={dispatch.reform(|_| Action::Prediction(PredictionAction::Ask))} />
             }
-            <Button {label} {glyph} words={label} key_name="p" {disabled} on={act.reform(move |_| Action::Play(!playing))}
+            <Button {label} {glyph} text={label} shortcut="p" {disabled} on={dispatch.reform(move |_| Action::Play(!playing))}
                 class={classes!("run-play", playing.then_some("is-playing"))} />
-            if is_complete {
-                <Button label={text::STEP} glyph={Glyph::Step} words={text::STEP} key_name="." {disabled}
-                    on={act.reform(|_| Action::step(false))} />
-                <Button label={text::NEXT} glyph={Glyph::Next} key_name="n" {disabled}
-                    on={act.reform(|_| Action::step(true))} />
+            if shows_all {
+                <Button label={text::STEP} glyph={Glyph::Step} text={text::STEP} shortcut="." {disabled}
+                    on={dispatch.reform(|_| Action::step(false))} />
+                <Button label={text::NEXT} glyph={Glyph::Next} shortcut="n" {disabled}
+                    on={dispatch.reform(|_| Action::step(true))} />
                 <select class="select" aria-label={text::SPEED} title={text::SPEED} {disabled} {onchange}>
                     { for offered.chain(other).map(|offered| html! {
                         <option value={offered.to_string()} selected={offered == speed}>{ text::speed(offered) }</option>

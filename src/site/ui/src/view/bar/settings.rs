@@ -8,9 +8,9 @@ use crate::{
         action::Action,
         settings::{Settings, Theme},
     },
-    text::settings as words,
+    text::settings as strings,
     view::{
-        kit::{Button, ConfirmButton, Dialog, on_some},
+        kit::{Button, ConfirmButton, Dialog, filter_dispatch},
         lesson::progress_link,
     },
 };
@@ -20,63 +20,63 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The Settings dialog.
-pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<SavedLab>>, act: &Callback<Action>) -> Html {
+pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<SavedLab>>, dispatch: &Callback<Action>) -> Html {
     let theme = |theme: Theme, label: &'static str| {
         html! {
             <label class="choice">
                 <input type="radio" name="theme" checked={settings.theme == theme}
-                    onchange={act.reform(move |_: Event| Action::Theme(theme))} />
+                    onchange={dispatch.reform(move |_: Event| Action::Theme(theme))} />
                 { label }
             </label>
         }
     };
-    let keys = on_some(act, |event: Event| {
+    let keys = filter_dispatch(dispatch, |event: Event| {
         let input: HtmlInputElement = event.target_dyn_into()?;
-        Some(Action::Keys(input.checked()))
+        Some(Action::EnableShortcuts(input.checked()))
     });
     html! {
         <Dialog title={crate::text::SETTINGS}>
             <fieldset class="field">
-                <legend>{ words::THEME }</legend>
-                { theme(Theme::System, words::SYSTEM) }
-                { theme(Theme::Light, words::LIGHT) }
-                { theme(Theme::Dark, words::DARK) }
+                <legend>{ strings::THEME }</legend>
+                { theme(Theme::System, strings::SYSTEM) }
+                { theme(Theme::Light, strings::LIGHT) }
+                { theme(Theme::Dark, strings::DARK) }
             </fieldset>
             <fieldset class="field">
-                <legend>{ words::KEYBOARD }</legend>
+                <legend>{ strings::KEYBOARD }</legend>
                 <label class="choice">
-                    <input type="checkbox" checked={settings.keys} onchange={keys} />{ words::KEYS }
+                    <input type="checkbox" checked={settings.shortcuts} onchange={keys} />{ strings::SHORTCUTS }
                 </label>
             </fieldset>
             <fieldset class="field">
-                <legend>{ words::PROGRESS }</legend>
-                <p>{ words::PROGRESS_ABOUT }{ " " }{ progress_link() }</p>
+                <legend>{ strings::PROGRESS }</legend>
+                <p>{ strings::PROGRESS_ABOUT }{ " " }{ progress_link() }</p>
                 <div class="row">
-                    <Button label={words::EXPORT} on={act.reform(|_| Action::ExportProgress)} />
+                    <Button label={strings::EXPORT} on={dispatch.reform(|_| Action::ExportProgress)} />
                     <label class="button file-picker">
-                        { words::IMPORT }
-                        <input type="file" class="sr" accept="application/json,.json" onchange={read_file(act, Action::ImportProgress)} />
+                        { strings::IMPORT }
+                        <input type="file" class="sr" accept="application/json,.json" onchange={read_file(dispatch, Action::ImportProgress)} />
                     </label>
                 </div>
             </fieldset>
             <fieldset class="field">
-                <legend>{ words::LAB }</legend>
-                <p>{ words::LAB_ABOUT }</p>
+                <legend>{ strings::LAB }</legend>
+                <p>{ strings::LAB_ABOUT }</p>
                 <div class="row">
-                    <Button label={words::DOWNLOAD}
-                        on={act.reform(|_| Action::Engine(InspectRequest::DownloadJournal.into()))} />
+                    <Button label={strings::DOWNLOAD}
+                        on={dispatch.reform(|_| Action::Engine(InspectRequest::DownloadJournal.into()))} />
                     <label class="button file-picker">
-                        { words::PLAY_RUN }
-                        <input type="file" class="sr" accept=".json,.journal" onchange={read_file(act, Action::OpenRun)} />
+                        { strings::PLAY_RUN }
+                        <input type="file" class="sr" accept=".json,.journal" onchange={read_file(dispatch, Action::OpenRun)} />
                     </label>
-                    <ConfirmButton label={words::RESET} sure={words::RESET_SURE} on={act.reform(|()| Action::Reset)} />
+                    <ConfirmButton label={strings::RESET} confirm_label={strings::RESET_CONFIRM} on={dispatch.reform(|()| Action::Reset)} />
                 </div>
             </fieldset>
             <fieldset class="field">
-                <legend>{ words::REAL }</legend>
-                <p>{ words::REAL_ABOUT }</p>
+                <legend>{ strings::REAL_KAFKA }</legend>
+                <p>{ strings::REAL_KAFKA_ABOUT }</p>
                 <div class="row">
-                    <Button label={words::TAKE_ALONG} on={act.reform(|_| Action::Engine(SessionRequest::Export.into()))} />
+                    <Button label={strings::EXPORT_LAB} on={dispatch.reform(|_| Action::Engine(SessionRequest::Export.into()))} />
                 </div>
             </fieldset>
             <SavedLabs labs={labs.clone()} />
@@ -85,21 +85,21 @@ pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<SavedLab>>, act: &
 }
 
 /// A `change` handler that reads the chosen file and dispatches its text.
-fn read_file(act: &Callback<Action>, action: fn(String) -> Action) -> Callback<Event> {
-    let act = act.clone();
+fn read_file(dispatch: &Callback<Action>, action: fn(String) -> Action) -> Callback<Event> {
+    let dispatch = dispatch.clone();
     Callback::from(move |event: Event| {
         let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
         let Some(file) = input.files().and_then(|files| files.get(0)) else { return };
-        let act = act.clone();
-        let read = Closure::once_into_js(move |held: wasm_bindgen::JsValue| {
-            let bytes = js_sys::Uint8Array::new(&held).to_vec();
-            act.emit(action(text_of(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned())));
+        let dispatch = dispatch.clone();
+        let read = Closure::once_into_js(move |buffer: wasm_bindgen::JsValue| {
+            let bytes = js_sys::Uint8Array::new(&buffer).to_vec();
+            dispatch.emit(action(text_of(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned())));
         });
-        let held = file.array_buffer();
+        let buffer = file.array_buffer();
         // A promise always has `then`. The contents are validated when they are parsed.
-        let then = js_sys::Reflect::get(&held, &"then".into()).and_then(|then| then.dyn_into::<js_sys::Function>());
+        let then = js_sys::Reflect::get(&buffer, &"then".into()).and_then(|then| then.dyn_into::<js_sys::Function>());
         if let Ok(then) = then {
-            drop(then.call1(&held, &read));
+            drop(then.call1(&buffer, &read));
         }
         input.set_value("");
     })

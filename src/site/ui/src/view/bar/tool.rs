@@ -5,7 +5,7 @@
 use crate::{
     model::route::Route,
     shared::Shared,
-    text::tool as words,
+    text::tool as strings,
     view::{kit::Dialog, lesson::RunCommand},
 };
 use ottla_view::{ManualOption, ManualPage, ManualSection};
@@ -17,14 +17,14 @@ pub fn tool_page(page: &Shared<ManualPage>) -> Html {
     html! {
         <Dialog title={page.name.clone()}>
             <p>{ &page.about }</p>
-            <h3>{ words::EXAMPLES }</h3>
+            <h3>{ strings::EXAMPLES }</h3>
             { for page.examples.iter().map(|example| html! {
                 <><p>{ &example.does }</p><RunCommand terminal=0 command={example.line.clone()} /></>
             }) }
-            <h3>{ words::SYNOPSIS }</h3>
+            <h3>{ strings::SYNOPSIS }</h3>
             <pre tabindex="0"><code>{ page.synopsis.join("\n") }</code></pre>
             { for page.sections.iter().map(section) }
-            <h3>{ words::SEE }</h3>
+            <h3>{ strings::SEE_ALSO }</h3>
             <ul class="tools">{ for page.see.iter().map(|name| html! { <li><a href={Route::tool(name)}>{ name }</a></li> }) }</ul>
         </Dialog>
     }
@@ -32,8 +32,8 @@ pub fn tool_page(page: &Shared<ManualPage>) -> Html {
 
 fn section(section: &ManualSection) -> Html {
     let title = match section.command.as_str() {
-        "" => words::OPTIONS.to_owned(),
-        command => words::options_of(command),
+        "" => strings::OPTIONS.to_owned(),
+        command => strings::options_of(command),
     };
     html! {
         <>
@@ -45,8 +45,8 @@ fn section(section: &ManualSection) -> Html {
 }
 
 fn option(option: &ManualOption) -> Html {
-    let default = (!option.default.is_empty()).then(|| words::default(&option.default));
-    let notes: Vec<String> = option.required.then(|| words::REQUIRED.to_owned()).into_iter().chain(default).collect();
+    let default = (!option.default.is_empty()).then(|| strings::default(&option.default));
+    let notes: Vec<String> = option.required.then(|| strings::REQUIRED.to_owned()).into_iter().chain(default).collect();
     html! {
         <div>
             <dt><code>{ &option.written }</code></dt>

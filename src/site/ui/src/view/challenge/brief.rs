@@ -1,8 +1,8 @@
 //! The left pane of a challenge. The requirements stay visible, and only the details scroll.
 
-use super::{dashboard::time_of_day, help, on, requirements::requirements, statement};
+use super::{dashboard::time_of_day, help, on_click, requirements::requirements, statement};
 use crate::{
-    course::{self, Stored},
+    course::{self, LessonInfo},
     dom,
     host::ChallengeResult,
     messages::msg,
@@ -17,7 +17,7 @@ use crate::{
     text,
     view::{
         kit::{Button, Glyph},
-        lesson::{closing_block, dismiss_definition, next_lesson, prose_with_excerpts, raw, with_code},
+        lesson::{closing_block, dismiss_definition, next_lesson, prose_with_excerpts, trusted_html, with_code},
     },
 };
 use ottla_prose::{Block, ChallengeBrief, Level};
@@ -35,32 +35,32 @@ pub(super) fn PageTitle(props: &PageTitleProps) -> Html {
     Html::default()
 }
 
-pub(super) fn brief(state: &State, act: &Callback<Action>) -> Html {
-    let Some(lesson) = state.lesson.as_deref().and_then(Stored::by_id) else { return Html::default() };
+pub(super) fn brief(state: &State, dispatch: &Callback<Action>) -> Html {
+    let Some(lesson) = state.lesson.as_deref().and_then(LessonInfo::by_id) else { return Html::default() };
     let open = state.brief().zip(state.challenge.variant.as_deref());
     html! {
         <section id={Pane::Lesson.id()} class="pane pane-lesson brief" aria-label={msg!(challenge_brief)} tabindex="-1" onkeydown={dismiss_definition}>
             <PageTitle lesson={lesson.id} />
             <div class="brief-body">
-                <header>{ about(state, lesson) }<h2>{ lesson.title }</h2></header>
+                <header>{ subtitle(state, lesson) }<h2>{ lesson.title }</h2></header>
                 if let Some((brief, variant)) = open {
                     { alert(state, brief, variant) }
-                    { requirements(state, brief, variant, act) }
-                    if state.asks_cause() && !variant.is_solved { { statement::summary(state, act) } }
+                    { requirements(state, brief, variant, dispatch) }
+                    if state.requires_cause() && !variant.is_solved { { statement::summary(state, dispatch) } }
                     { details(state, brief, variant) }
                 } else {
                     <p class="muted" role="status">{ msg!(challenge_preparing) }</p>
                 }
             </div>
             if let Some((_, variant)) = open {
-                if state.challenge.is_help_open { { help::panel(state, variant, act) } }
-                <footer>{ buttons(state, variant, act) }</footer>
+                if state.challenge.is_help_open { { help::panel(state, variant, dispatch) } }
+                <footer>{ buttons(state, variant, dispatch) }</footer>
             }
         </section>
     }
 }
 
-fn about(state: &State, lesson: &Stored) -> Html {
+fn subtitle(state: &State, lesson: &LessonInfo) -> Html {
     let Some(workspace) = &state.staging.workspace else { return html! { <small /> } };
     let (glyph, kind) = if state.is_diagnosis() {
         (Glyph::Search, msg!(challenge_diagnose))
@@ -100,17 +100,19 @@ fn details(state: &State, brief: &ChallengeBrief, variant: &ChallengeVariant) ->
     });
     let text: String = prose.collect();
     let section = |(heading, html): (Option<&str>, &str)| match heading {
-        Some(heading) => html! { <details><summary>{ raw(heading) }</summary>{ prose_with_excerpts(html) }</details> },
+        Some(heading) => {
+            html! { <details><summary>{ trusted_html(heading) }</summary>{ prose_with_excerpts(html) }</details> }
+        }
         None => prose_with_excerpts(html),
     };
     // A new key scrolls back to the top.
     html! {
         <section key={u32::from(variant.is_solved)} class="brief-details lesson" tabindex="0" aria-label={msg!(challenge_details)}>
             if variant.is_solved { { solved(state, brief, variant) } }
-            if !state.asks_cause() || variant.is_solved { <h3>{ msg!(challenge_details) }</h3> }
+            if !state.requires_cause() || variant.is_solved { <h3>{ msg!(challenge_details) }</h3> }
             <div class="prose">
                 { for sections(&text).into_iter().map(section) }
-                if state.asks_cause() {
+                if state.requires_cause() {
                     <details><summary>{ msg!(incident_harm_title) }</summary><p>{ msg!(incident_harm_about) }</p></details>
                 }
             </div>
@@ -120,8 +122,8 @@ fn details(state: &State, brief: &ChallengeBrief, variant: &ChallengeVariant) ->
 
 fn solved(state: &State, brief: &ChallengeBrief, variant: &ChallengeVariant) -> Html {
     let result = state.help().result();
-    let about = match result {
-        _ if state.is_theirs() => msg!(challenge_verdict_shared),
+    let explanation = match result {
+        _ if state.is_shared_run() => msg!(challenge_verdict_shared),
         ChallengeResult::Solved => msg!(challenge_verdict_solved),
         ChallengeResult::SolvedWithHints => msg!(challenge_verdict_hints),
         ChallengeResult::SolutionShown => msg!(challenge_verdict_solution),
@@ -133,10 +135,10 @@ fn solved(state: &State, brief: &ChallengeBrief, variant: &ChallengeVariant) -> 
     html! {
         <>
             // An incident's verdict and explanation are in the debrief of its check. A lab of an earlier release has neither.
-            if !state.asks_cause() || (state.challenge.report.is_none() && state.challenge.incident.debrief.is_none()) {
+            if !state.requires_cause() || (state.challenge.report.is_none() && state.challenge.incident.debrief.is_none()) {
                 <div id={VERDICT} class={classes!("challenge-verdict", result.is_solved().then_some("is-solved"))} tabindex="-1">
                     <h3>if result.is_solved() { { Glyph::Check } }{ result.label() }</h3>
-                    <p>{ about }</p>
+                    <p>{ explanation }</p>
                 </div>
                 <p class="prose">{ with_code(&variant.explanation) }</p>
             }
@@ -146,12 +148,12 @@ fn solved(state: &State, brief: &ChallengeBrief, variant: &ChallengeVariant) -> 
     }
 }
 
-fn buttons(state: &State, variant: &ChallengeVariant, act: &Callback<Action>) -> Html {
+fn buttons(state: &State, variant: &ChallengeVariant, dispatch: &Callback<Action>) -> Html {
     if variant.is_interrupted && !variant.is_solved {
         return html! {
             <>
                 <p class="check-note" role="alert">{ msg!(challenge_interrupted) }</p>
-                if !state.is_theirs() { <Button label={msg!(challenge_restart)} class="is-main" on={act.reform(|_| Action::Reset)} /> }
+                if !state.is_shared_run() { <Button label={msg!(challenge_restart)} class="is-main" on={dispatch.reform(|_| Action::Reset)} /> }
             </>
         };
     }
@@ -170,13 +172,13 @@ fn buttons(state: &State, variant: &ChallengeVariant, act: &Callback<Action>) ->
     html! {
         <>
             <button type="button" id={CHECK_BUTTON} class="button is-main" disabled={state.engine != Engine::Running}
-                aria-busy={running.map(|_| "true")} onclick={action.map(|action| on(act, action))}>{ label }</button>
+                aria-busy={running.map(|_| "true")} onclick={action.map(|action| on_click(dispatch, action))}>{ label }</button>
             if running.is_some() {
-                <Button label={msg!(check_cancel)} on={on(act, ChallengeAction::CancelCheck)} />
+                <Button label={msg!(check_cancel)} on={on_click(dispatch, ChallengeAction::CancelCheck)} />
             } else if variant.is_solved {
-                <Button label={msg!(challenge_new_variant)} on={on(act, ChallengeAction::NewVariant)} />
+                <Button label={msg!(challenge_new_variant)} on={on_click(dispatch, ChallengeAction::NewVariant)} />
             } else {
-                { help::button(state, variant, act) }
+                { help::button(state, variant, dispatch) }
             }
         </>
     }

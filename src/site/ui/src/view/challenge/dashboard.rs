@@ -2,10 +2,10 @@
 
 use crate::{
     messages::msg,
-    model::time::{clock, grouped},
+    model::time::{clock, with_separators},
     protocol::{ApplicationRow, ApplicationStatus, Dashboard, Panel},
     state::State,
-    text::cluster as words,
+    text::cluster as strings,
 };
 use yew::prelude::*;
 
@@ -23,12 +23,12 @@ pub(super) fn time_of_day(dashboard: &Dashboard, at_us: u64, has_seconds: bool) 
 /// A value with its unit.
 pub(super) fn amount(panel: &Panel, value: i64) -> String {
     let space = if panel.unit.starts_with('/') || panel.unit.is_empty() { "" } else { " " };
-    format!("{}{space}{}", grouped(value), panel.unit)
+    format!("{}{space}{}", with_separators(value), panel.unit)
 }
 
 /// A panel's values as an area that fills its element.
 pub(super) fn plot(panel: &Panel) -> Html {
-    // A steady value is drawn below the top, and a single record is no cliff.
+    // Leave headroom above the peak. The minimum scale keeps a change of 1 from filling the plot.
     let top = panel.values.iter().max().map_or(0, |max| max.saturating_add(max / 4)).max(4);
     let last = panel.values.len().saturating_sub(1).max(1);
     let point = |(index, value): (usize, &i64)| {
@@ -45,7 +45,7 @@ pub(super) fn plot(panel: &Panel) -> Html {
 pub(super) fn dashboard(state: &State) -> Html {
     let Some(dashboard) = &state.challenge.incident.dashboard else {
         return html! {
-            <div class="empty"><p role="status">{ words::STARTING }</p><ottla-engine-progress data-label={words::DOWNLOADING} /></div>
+            <div class="empty"><p role="status">{ strings::STARTING }</p><ottla-engine-progress data-label={strings::DOWNLOADING} /></div>
         };
     };
     let card = |panel: &Panel| {

@@ -1,8 +1,8 @@
 //! The page after an incident: the result, the cause with its evidence, and what the learner's actions did.
 
-use super::{brief::PageTitle, effects::effects, mark, on, statement::component_label};
+use super::{brief::PageTitle, effects::effects, mark, on_click, statement::component_label};
 use crate::{
-    course::Stored,
+    course::LessonInfo,
     dom,
     host::ChallengeResult,
     messages::msg,
@@ -20,17 +20,17 @@ use crate::{
 };
 use yew::prelude::*;
 
-pub(super) fn debrief(state: &State, debrief: &Debrief, act: &Callback<Action>) -> Html {
-    let (seal, title, about) = verdict(state, debrief);
+pub(super) fn debrief(state: &State, debrief: &Debrief, dispatch: &Callback<Action>) -> Html {
+    let (badge, title, explanation) = verdict(state, debrief);
     html! {
         <main class="debrief">
-            { for state.lesson.as_deref().and_then(Stored::by_id).map(|lesson| html! { <PageTitle lesson={lesson.id} /> }) }
+            { for state.lesson.as_deref().and_then(LessonInfo::by_id).map(|lesson| html! { <PageTitle lesson={lesson.id} /> }) }
             <header>
-                { seal }
-                <div id={VERDICT} tabindex="-1"><h2>{ title }</h2><p>{ about }</p></div>
-                <Button label={msg!(debrief_close)} class="is-quiet" on={on(act, ChallengeAction::ShowDebrief(false))} />
-                if !dom::is_framed() { <a class="button" href="#/challenges">{ msg!(challenge_all) }</a> }
-                <Button label={msg!(debrief_new_variant)} class="is-main" on={on(act, ChallengeAction::NewVariant)} />
+                { badge }
+                <div id={VERDICT} tabindex="-1"><h2>{ title }</h2><p>{ explanation }</p></div>
+                <Button label={msg!(debrief_close)} class="is-quiet" on={on_click(dispatch, ChallengeAction::ShowDebrief(false))} />
+                if !dom::is_embedded() { <a class="button" href="#/challenges">{ msg!(challenge_all) }</a> }
+                <Button label={msg!(debrief_new_variant)} class="is-main" on={on_click(dispatch, ChallengeAction::NewVariant)} />
             </header>
             { cause(state, debrief) }
             { effects(debrief) }
@@ -42,19 +42,23 @@ fn verdict(state: &State, debrief: &Debrief) -> (Html, &'static str, String) {
     let (help, minutes) =
         (state.help(), debrief.checked_us.saturating_sub(debrief.started_us).div_ceil(60_000_000).max(1));
     let found = msg!(debrief_found, minutes, hints = help.hints);
-    let (class, glyph, title, about) = match help.result() {
+    let (class, glyph, title, explanation) = match help.result() {
         ChallengeResult::SolutionShown => {
             ("is-shown", Glyph::Eye, msg!(challenge_solution_shown), msg!(debrief_solution_shown).to_owned())
         }
         _ if !debrief.harm.is_empty() => {
-            ("is-harm", Glyph::Bang, msg!(challenge_fixed_with_harm), format!("{found} {}", msg!(debrief_harm)))
+            ("is-harm", Glyph::Exclamation, msg!(challenge_fixed_with_harm), format!("{found} {}", msg!(debrief_harm)))
         }
         _ if state.was_fixed_with_harm() => {
             ("is-shown", Glyph::Check, msg!(debrief_fixed), msg!(debrief_cause_was_shown).to_owned())
         }
         result => ("is-passed", Glyph::Check, result.label(), format!("{found} {}", msg!(debrief_no_harm))),
     };
-    (mark(class, Some(glyph), title), title, if state.is_theirs() { msg!(debrief_shared).to_owned() } else { about })
+    (
+        mark(class, Some(glyph), title),
+        title,
+        if state.is_shared_run() { msg!(debrief_shared).to_owned() } else { explanation },
+    )
 }
 
 fn cause(state: &State, debrief: &Debrief) -> Html {
@@ -73,7 +77,7 @@ fn cause(state: &State, debrief: &Debrief) -> Html {
                 <ul class="evidence">{ for debrief.evidence.iter().map(evidence) }</ul>
             }
             if !debrief.unrelated.is_empty() { <p class="prose muted">{ with_code(&msg!(debrief_unrelated, text = &debrief.unrelated)) }</p> }
-            if let Some(lesson) = debrief.lesson.as_deref().and_then(Stored::by_id) {
+            if let Some(lesson) = debrief.lesson.as_deref().and_then(LessonInfo::by_id) {
                 <a class="link" href={Route::hash(Some(lesson.id))}>{ Glyph::Book }{ msg!(debrief_lesson, title = lesson.title) }</a>
             }
         </section>

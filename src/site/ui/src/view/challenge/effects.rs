@@ -62,16 +62,16 @@ pub(super) fn effects(debrief: &Debrief) -> Html {
 
 fn chart(debrief: &Debrief, panel: &Panel) -> Html {
     let dashboard = &debrief.dashboard;
-    let place =
+    let position =
         |at_us: u64| (at_us.saturating_sub(panel.from_us) * 1000 / (panel.until_us - panel.from_us).max(1)).min(1000);
-    let at = |at_us: u64| format!("--at: {}", place(at_us));
-    let moments = [(dashboard.alert_us, msg!(debrief_alert)), (Some(debrief.checked_us), msg!(debrief_check))];
-    let moments =
-        moments.into_iter().filter_map(|(at_us, name)| Some((at_us.filter(|at_us| *at_us >= panel.from_us)?, name)));
+    let at = |at_us: u64| format!("--at: {}", position(at_us));
+    let milestones = [(dashboard.alert_us, msg!(debrief_alert)), (Some(debrief.checked_us), msg!(debrief_check))];
+    let milestones =
+        milestones.into_iter().filter_map(|(at_us, name)| Some((at_us.filter(|at_us| *at_us >= panel.from_us)?, name)));
     let harmed = distinct(debrief.harm.iter().map(|harm| harm.application.as_str()));
     let lane = |name: &&str| {
         let periods = debrief.harm.iter().filter(|harm| harm.application == *name).map(|harm| {
-            let style = format!("{}; --for: {}", at(harm.from_us), place(harm.until_us) - place(harm.from_us));
+            let style = format!("{}; --for: {}", at(harm.from_us), position(harm.until_us) - position(harm.from_us));
             html! { <i ~style={style} title={harm.text.clone()} /> }
         });
         html! { <><p><b>{ *name }</b></p><div class="harm-lane">{ for periods }</div></> }
@@ -84,7 +84,7 @@ fn chart(debrief: &Debrief, panel: &Panel) -> Html {
             <p><b>{ &panel.title }</b><small>{ msg!(incident_peak, peak) }</small></p>
             <div class="effects-plot">
                 { plot(panel) }
-                { for moments.map(|(at_us, name)| html! { <span class="effects-moment" ~style={at(at_us)}>{ name }</span> }) }
+                { for milestones.map(|(at_us, name)| html! { <span class="effects-moment" ~style={at(at_us)}>{ name }</span> }) }
             </div>
             { for harmed.iter().map(lane) }
             if others > 0 {
@@ -92,19 +92,19 @@ fn chart(debrief: &Debrief, panel: &Panel) -> Html {
             }
             <p /><div class="effects-axis">{ for ticks.map(|at_us| html! { <span>{ time_of_day(dashboard, at_us, true) }</span> }) }</div>
             <div class="effects-pins">
-                { for pins(debrief, &place).into_iter().map(|index| html! { <span ~style={at(debrief.actions[index].at_us)}>{ number(debrief, index) }</span> }) }
+                { for pins(debrief, &position).into_iter().map(|index| html! { <span ~style={at(debrief.actions[index].at_us)}>{ number(debrief, index) }</span> }) }
             </div>
         </figure>
     }
 }
 
 /// The actions that have room on the chart. Those that were followed by harm come first, and then the latest changes.
-fn pins(debrief: &Debrief, place: &dyn Fn(u64) -> u64) -> Vec<usize> {
+fn pins(debrief: &Debrief, position: &dyn Fn(u64) -> u64) -> Vec<usize> {
     let (actions, mut chosen) = (&debrief.actions, Vec::new());
     let all = || (0..actions.len()).rev();
     let harmful = all().filter(|index| harm_after(debrief, *index).next().is_some());
     for index in harmful.chain(all().filter(|index| actions[*index].is_change)).chain(all()) {
-        let distance = |other: &usize| place(actions[*other].at_us).abs_diff(place(actions[index].at_us));
+        let distance = |other: &usize| position(actions[*other].at_us).abs_diff(position(actions[index].at_us));
         if chosen.iter().all(|other| distance(other) >= MIN_PIN_DISTANCE) {
             chosen.push(index);
         }

@@ -1,6 +1,6 @@
 //! A challenge's hints and its solution, in a panel over the brief. No command here has a Run button.
 
-use super::on;
+use super::on_click;
 use crate::{
     messages::msg,
     protocol::ChallengeVariant,
@@ -17,7 +17,7 @@ use crate::{
 use yew::prelude::*;
 
 /// The button that reveals the first hint, and then shows or hides the panel.
-pub(super) fn button(state: &State, variant: &ChallengeVariant, act: &Callback<Action>) -> Html {
+pub(super) fn button(state: &State, variant: &ChallengeVariant, dispatch: &Callback<Action>) -> Html {
     let (help, is_open) = (state.help(), state.challenge.is_help_open);
     let (label, action) = match (help.solution, help.hints) {
         (false, 0) => (msg!(challenge_hint, number = 1, count = variant.hints.len()), ChallengeAction::Hint),
@@ -26,11 +26,11 @@ pub(super) fn button(state: &State, variant: &ChallengeVariant, act: &Callback<A
     };
     html! {
         <button type="button" id={HELP_BUTTON} class="button" aria-expanded={is_open.to_string()} title={msg!(challenge_hint_about)}
-            onclick={on(act, action)}>{ Glyph::Bulb }{ label }</button>
+            onclick={on_click(dispatch, action)}>{ Glyph::Bulb }{ label }</button>
     }
 }
 
-pub(super) fn panel(state: &State, variant: &ChallengeVariant, act: &Callback<Action>) -> Html {
+pub(super) fn panel(state: &State, variant: &ChallengeVariant, dispatch: &Callback<Action>) -> Html {
     let (help, count) = (state.help(), variant.hints.len());
     let shown = (help.hints as usize).min(count);
     let hint = |(index, hint): (usize, &String)| {
@@ -39,15 +39,15 @@ pub(super) fn panel(state: &State, variant: &ChallengeVariant, act: &Callback<Ac
     let title = if help.solution { msg!(challenge_solution) } else { msg!(lesson_hints) };
     html! {
         <section class="brief-help" aria-label={title} tabindex="0">
-            <h3>{ title }<Button label={msg!(challenge_close_help)} glyph={Glyph::Close} class="is-quiet" on={on(act, ChallengeAction::ShowHelp(false))} /></h3>
+            <h3>{ title }<Button label={msg!(challenge_close_help)} glyph={Glyph::Close} class="is-quiet" on={on_click(dispatch, ChallengeAction::ShowHelp(false))} /></h3>
             if help.solution {
                 { solution(state, variant) }
             } else {
                 <ol class="challenge-hints">{ for variant.hints.iter().take(shown).enumerate().map(hint) }</ol>
                 if shown < count {
-                    <Button label={msg!(challenge_hint, number = shown + 1, count)} on={on(act, ChallengeAction::Hint)} />
+                    <Button label={msg!(challenge_hint, number = shown + 1, count)} on={on_click(dispatch, ChallengeAction::Hint)} />
                 } else {
-                    <Button label={msg!(challenge_show_solution)} on={act.reform(|_| Action::Dialog(Some(state::Dialog::Solution)))} />
+                    <Button label={msg!(challenge_show_solution)} on={dispatch.reform(|_| Action::Dialog(Some(state::Dialog::Solution)))} />
                 }
             }
         </section>
@@ -71,13 +71,13 @@ fn solution(state: &State, variant: &ChallengeVariant) -> Html {
 }
 
 /// The confirmation before the solution is shown.
-pub fn solution_dialog(act: &Callback<Action>) -> Html {
+pub fn solution_dialog(dispatch: &Callback<Action>) -> Html {
     html! {
         <Dialog title={msg!(challenge_solution_confirm)}>
             <p>{ msg!(challenge_solution_about) }</p>
             <div class="row">
-                <Button label={msg!(challenge_show_solution)} class="is-main" on={on(act, ChallengeAction::Solution)} />
-                <Button label={msg!(challenge_keep_trying)} on={act.reform(|_| Action::Dialog(None))} />
+                <Button label={msg!(challenge_show_solution)} class="is-main" on={on_click(dispatch, ChallengeAction::Solution)} />
+                <Button label={msg!(challenge_keep_trying)} on={dispatch.reform(|_| Action::Dialog(None))} />
             </div>
         </Dialog>
     }

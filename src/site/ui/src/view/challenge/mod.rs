@@ -15,7 +15,7 @@ use super::{
     kit::Glyph,
     lazy_view::LazyView,
     lesson::lesson_pane,
-    panes::{COLUMN, safe_start, separator_bar},
+    panes::{PANES_ID, recovery_pane, separator_bar},
     screen::pane_sizes,
     terminal::tabbed_terminals,
     timeline::timeline,
@@ -33,9 +33,9 @@ use crate::{
 use yew::prelude::*;
 
 /// The screen, or the debrief of an incident that has ended.
-pub fn challenge_screen(state: &State, act: &Callback<Action>) -> Html {
+pub fn challenge_screen(state: &State, dispatch: &Callback<Action>) -> Html {
     if let Some(debrief) = state.shown_debrief() {
-        return debrief::debrief(state, debrief, act);
+        return debrief::debrief(state, debrief, dispatch);
     }
     let layout = &state.layout;
     // The dashboard is that of the learner's own run.
@@ -46,23 +46,23 @@ pub fn challenge_screen(state: &State, act: &Callback<Action>) -> Html {
         state.is_diagnosis().then_some("is-diagnosis"),
         state.shows_dashboard().then_some("has-dashboard"),
         state.is_concealed.then_some("is-concealed"),
-        state.line.visit.is_some().then_some("is-past"),
+        state.timeline.rewind.is_some().then_some("is-past"),
         layout.legend.then_some("has-legend"),
     );
-    let has_brief = state.linked.says.is_none() && !state.has_no_text;
+    let has_brief = state.shared_run.message.is_none() && !state.text_failed;
     html! {
-        <main id={COLUMN} {class} ~style={pane_sizes(layout)} data-current={layout.current.word()} data-full={layout.full.map(Pane::word)}
+        <main id={PANES_ID} {class} ~style={pane_sizes(layout)} data-current={layout.current.name()} data-full={layout.maximized.map(Pane::name)}
             data-variant={state.challenge.number().map(|number| number.to_string())} data-now-ms={(state.at_us() / 1000).to_string()}>
-            { pane_switch(state, act) }
-            if has_brief { { brief::brief(state, act) } } else { { lesson_pane(state, act) } }
-            { separator_bar(Separator::Lesson, layout.percent(Separator::Lesson), act) }
+            { pane_switch(state, dispatch) }
+            if has_brief { { brief::brief(state, dispatch) } } else { { lesson_pane(state, dispatch) } }
+            { separator_bar(Separator::Lesson, layout.percent(Separator::Lesson), dispatch) }
             if state.engine == Engine::Stopped {
-                { safe_start(&state.crash, &state.labs, act) }
+                { recovery_pane(&state.crash, &state.labs, dispatch) }
             } else {
                 <section id={Pane::Cluster.id()} class="pane pane-cluster" aria-label={msg!(challenge_workspace)} tabindex="-1">
-                    { tabs::tabs(state, act) }
-                    if let Some(moment) = state.console_moment() {
-                        <LazyView key="console" console={moment} />
+                    { tabs::tabs(state, dispatch) }
+                    if let Some(refresh_key) = state.console_refresh_key() {
+                        <LazyView key="console" console={refresh_key} />
                     } else if state.shows_code() {
                         <LazyView key="code" />
                     } else if has_dashboard {
@@ -72,16 +72,16 @@ pub fn challenge_screen(state: &State, act: &Callback<Action>) -> Html {
                     }
                 </section>
             }
-            { separator_bar(Separator::Terminals, layout.percent(Separator::Terminals), act) }
-            { tabbed_terminals(state, act) }
-            if state.shows_timeline() { { timeline(state, act) } }
-            if state.challenge.incident.is_picking { { statement::picker(state, act) } }
+            { separator_bar(Separator::Terminals, layout.percent(Separator::Terminals), dispatch) }
+            { tabbed_terminals(state, dispatch) }
+            if state.shows_timeline() { { timeline(state, dispatch) } }
+            if state.challenge.incident.is_picking { { statement::picker(state, dispatch) } }
         </main>
     }
 }
 
 /// The tabs of a narrow screen, which shows the brief or the workspace.
-fn pane_switch(state: &State, act: &Callback<Action>) -> Html {
+fn pane_switch(state: &State, dispatch: &Callback<Action>) -> Html {
     let panes = [
         (Pane::Lesson, msg!(challenge_brief)),
         (Pane::Cluster, msg!(challenge_workspace)),
@@ -90,14 +90,14 @@ fn pane_switch(state: &State, act: &Callback<Action>) -> Html {
     let tab = |(pane, name): (Pane, &'static str)| {
         html! {
             <button type="button" aria-current={(pane == state.layout.current).then_some("true")}
-                onclick={act.reform(move |_| Action::Show(pane))}>{ name }</button>
+                onclick={dispatch.reform(move |_| Action::ShowPane(pane))}>{ name }</button>
         }
     };
     html! { <nav class="pane-switch" aria-label={text::PANES}>{ for panes.into_iter().map(tab) }</nav> }
 }
 
-fn on(act: &Callback<Action>, action: ChallengeAction) -> Callback<MouseEvent> {
-    act.reform(move |_| Action::Challenge(action))
+fn on_click(dispatch: &Callback<Action>, action: ChallengeAction) -> Callback<MouseEvent> {
+    dispatch.reform(move |_| Action::Challenge(action))
 }
 
 /// A result as a shape and a colour.

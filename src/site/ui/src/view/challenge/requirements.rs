@@ -1,8 +1,8 @@
 //! The requirements with the results of the last check, and the banner above one of its runs.
 
-use super::{mark, on};
+use super::{mark, on_click};
 use crate::{
-    course::Stored,
+    course::LessonInfo,
     messages::msg,
     model::{check::is_met, route::Route},
     protocol::{ChallengeVariant, CheckOutcome, RequirementReport},
@@ -40,14 +40,14 @@ pub(super) fn requirements(
     state: &State,
     brief: &ChallengeBrief,
     variant: &ChallengeVariant,
-    act: &Callback<Action>,
+    dispatch: &Callback<Action>,
 ) -> Html {
     let challenge = &state.challenge;
     let reports = challenge.report.as_ref().map_or(&[][..], |report| &report.requirements);
     let has_failed = |index: &usize| reports.get(*index).is_some_and(|report| failures(report).next().is_some());
     let expanded = challenge.expanded.filter(has_failed).or_else(|| (0..reports.len()).find(has_failed));
     let texts = brief.requirements.iter().map(|requirement| brief.fill(&requirement.text, variant.number));
-    let texts = texts.chain(state.asks_cause().then(|| msg!(incident_no_harm).to_owned()));
+    let texts = texts.chain(state.requires_cause().then(|| msg!(incident_no_harm).to_owned()));
     let row = |(index, text): (usize, String)| {
         let report = reports.get(index);
         let is_met = report.and_then(|report| (is_met(report) || has_failed(&index)).then(|| is_met(report)));
@@ -55,13 +55,13 @@ pub(super) fn requirements(
             <li title={report.map(|report| report.method.replace('`', ""))}>
                 { status_mark(is_met) }
                 if is_met == Some(false) && expanded != Some(index) {
-                    <button type="button" class="prose" aria-expanded="false" onclick={on(act, ChallengeAction::Expand(index))}>
+                    <button type="button" class="prose" aria-expanded="false" onclick={on_click(dispatch, ChallengeAction::Expand(index))}>
                         { with_code(&text) }{ Glyph::Down }
                     </button>
                 } else {
                     <p class="prose">{ with_code(&text) }</p>
                 }
-                if let Some(report) = report.filter(|_| expanded == Some(index)) { { failure(state, index, report, act) } }
+                if let Some(report) = report.filter(|_| expanded == Some(index)) { { failure(state, index, report, dispatch) } }
             </li>
         }
     };
@@ -75,7 +75,7 @@ pub(super) fn requirements(
             <h3>{ msg!(challenge_requirements) }<small role="status">{ score }</small></h3>
             <ul class="requirements">
                 { for texts.enumerate().map(row) }
-                if state.asks_cause() { { cause_row(state) } }
+                if state.requires_cause() { { cause_row(state) } }
             </ul>
         </section>
     }
@@ -98,18 +98,18 @@ fn cause_row(state: &State) -> Html {
 }
 
 /// What happened in the first failed run.
-fn failure(state: &State, index: usize, report: &RequirementReport, act: &Callback<Action>) -> Option<Html> {
+fn failure(state: &State, index: usize, report: &RequirementReport, dispatch: &Callback<Action>) -> Option<Html> {
     let (run, reason) = failures(report).next()?;
     // The requirement about harm is not in the file, and its run has nothing to show.
     let link = state.staging.workspace.as_ref()?.requirements.get(index);
-    let lesson = link.and_then(|link| Stored::by_id(link.lesson.as_deref()?));
+    let lesson = link.and_then(|link| LessonInfo::by_id(link.lesson.as_deref()?));
     let can_open = link.is_some() && !state.challenge.is_restored && !state.challenge.is_checking();
     Some(html! {
         <div class="check-failure">
             <p class="prose">{ with_code(reason) }</p>
             if can_open {
-                <button type="button" class="link" onclick={on(act, ChallengeAction::OpenRun(index as u32, run))}>
-                    { Glyph::Again }{ msg!(check_open_run) }
+                <button type="button" class="link" onclick={on_click(dispatch, ChallengeAction::OpenRun(index as u32, run))}>
+                    { Glyph::Replay }{ msg!(check_open_run) }
                 </button>
             }
             if let Some(lesson) = lesson {
@@ -120,17 +120,17 @@ fn failure(state: &State, index: usize, report: &RequirementReport, act: &Callba
 }
 
 /// The bar above the panes while a run of a check is shown. `play` is its playback button.
-pub fn check_run_banner(state: &State, play: Html, act: &Callback<Action>) -> Option<Html> {
+pub fn check_run_banner(state: &State, play: Html, dispatch: &Callback<Action>) -> Option<Html> {
     state.test_run().filter(|_| state.challenge.report.is_some())?;
     Some(html! {
         <section id={CHECK_RUN} class="past is-test-run is-check-run" tabindex="-1" aria-label={msg!(check_run_label)}>
             <p><strong>{ msg!(check_run_title) }</strong><span class="past-next">{ msg!(check_run_note) }</span></p>
-            if state.line.visit.is_some() || state.clock.runs() {
+            if state.timeline.rewind.is_some() || state.clock.is_running() {
                 { play }
             } else {
-                <Button label={msg!(timeline_watch)} class="past-watch" on={on(act, ChallengeAction::ReplayRun)} />
+                <Button label={msg!(timeline_watch)} class="past-watch" on={on_click(dispatch, ChallengeAction::ReplayRun)} />
             }
-            <Button label={msg!(check_run_close)} class="past-back" on={on(act, ChallengeAction::CloseRun)} />
+            <Button label={msg!(check_run_close)} class="past-back" on={on_click(dispatch, ChallengeAction::CloseRun)} />
         </section>
     })
 }

@@ -16,8 +16,8 @@ use yew::prelude::*;
 /// The first kind of fault that is about clients.
 const FIRST_CLIENT_FAULT: &str = "access";
 
-fn on<E: 'static>(act: &Callback<Action>, action: IncidentAction) -> Callback<E> {
-    act.reform(move |_| Action::Incident(action.clone()))
+fn on<E: 'static>(dispatch: &Callback<Action>, action: IncidentAction) -> Callback<E> {
+    dispatch.reform(move |_| Action::Incident(action.clone()))
 }
 
 /// A topic or an application by its name, and a node as "Broker 2".
@@ -28,7 +28,7 @@ pub(super) fn component_label(component: &str) -> String {
     }
 }
 
-pub(super) fn summary(state: &State, act: &Callback<Action>) -> Html {
+pub(super) fn summary(state: &State, dispatch: &Callback<Action>) -> Html {
     let (incident, left) = (&state.challenge.incident, state.attempts_left());
     let is_closed = state.is_cause_known();
     let is_unstated = incident.statement().is_none() && state.challenge.report.is_some();
@@ -42,7 +42,7 @@ pub(super) fn summary(state: &State, act: &Callback<Action>) -> Html {
     let field = |id: Option<&'static str>, name: &'static str, value: Option<String>| {
         html! {
             <button type="button" {id} disabled={is_closed} aria-expanded={incident.is_picking.to_string()}
-                onclick={on(act, IncidentAction::Pick(!incident.is_picking))}>
+                onclick={on(dispatch, IncidentAction::Pick(!incident.is_picking))}>
                 { name }
                 <span>if let Some(value) = value { <b>{ value }</b> } else { { msg!(incident_choose) } }{ Glyph::Right }</span>
             </button>
@@ -57,14 +57,14 @@ pub(super) fn summary(state: &State, act: &Callback<Action>) -> Html {
     }
 }
 
-pub(super) fn picker(state: &State, act: &Callback<Action>) -> Html {
+pub(super) fn picker(state: &State, dispatch: &Callback<Action>) -> Html {
     let (incident, components) = (&state.challenge.incident, state.offered_components());
     let option = |name: &'static str, label: String, checked: bool, action: IncidentAction| {
-        html! { <label><input type="radio" {name} {checked} onchange={on(act, action)} />{ label }</label> }
+        html! { <label><input type="radio" {name} {checked} onchange={on(dispatch, action)} />{ label }</label> }
     };
     let component_column = |title: &'static str, prefixes: &[&str]| {
-        let own = components.iter().filter(|name| prefixes.iter().any(|prefix| name.starts_with(prefix)));
-        let options = own.map(|name| {
+        let matching = components.iter().filter(|name| prefixes.iter().any(|prefix| name.starts_with(prefix)));
+        let options = matching.map(|name| {
             let is_checked = incident.component.as_ref() == Some(name);
             option("component", component_label(name), is_checked, IncidentAction::Component(name.clone()))
         });
@@ -79,7 +79,7 @@ pub(super) fn picker(state: &State, act: &Callback<Action>) -> Html {
     };
     let (cluster, clients) =
         FAULT_KINDS.split_at(FAULT_KINDS.iter().position(|kind| *kind == FIRST_CLIENT_FAULT).unwrap_or(0));
-    let close = act.clone();
+    let close = dispatch.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if ["Escape", "Enter"].contains(&event.key().as_str()) {
             event.stop_propagation();
@@ -99,7 +99,7 @@ pub(super) fn picker(state: &State, act: &Callback<Action>) -> Html {
                     { fault_column(msg!(incident_cluster), cluster) }{ fault_column(msg!(incident_clients), clients) }
                 </div></fieldset>
             </div>
-            <footer><small>{ msg!(incident_picker_about) }</small><Button label={msg!(incident_done)} class="is-main" on={on(act, IncidentAction::Pick(false))} /></footer>
+            <footer><small>{ msg!(incident_picker_about) }</small><Button label={msg!(incident_done)} class="is-main" on={on(dispatch, IncidentAction::Pick(false))} /></footer>
         </section>
     }
 }

@@ -1,50 +1,51 @@
 //! The row above a challenge's workspace: its files and views, and the controls for time.
 
-use super::{dashboard::time_of_day, on};
+use super::{dashboard::time_of_day, on_click};
 use crate::{
     messages::msg,
     state::{State, action::Action, challenge::ChallengeAction, console::ConsoleAction, layout::Pane},
     text,
     view::{
-        bar::run::run_controls,
+        bar::run::playback_controls,
         kit::{Button, Glyph},
         screen::{diagram_tools, restore_button},
     },
 };
 use yew::prelude::*;
 
-pub(super) fn tabs(state: &State, act: &Callback<Action>) -> Html {
-    let (is_console, dashboard) = (state.console_moment().is_some(), state.challenge.incident.dashboard.as_ref());
+pub(super) fn tabs(state: &State, dispatch: &Callback<Action>) -> Html {
+    let (is_console, dashboard) = (state.console_refresh_key().is_some(), state.challenge.incident.dashboard.as_ref());
     let is_diagram = !is_console && !state.shows_code() && !state.shows_dashboard();
     let view = |glyph: Glyph, name: &'static str, is_shown: bool, action: fn() -> ConsoleAction| {
         html! {
-            <button type="button" class="work-tab" aria-pressed={is_shown.to_string()} onclick={act.reform(move |_| Action::Console(action()))}>
+            <button type="button" class="work-tab" aria-pressed={is_shown.to_string()} onclick={dispatch.reform(move |_| Action::Console(action()))}>
                 { glyph }{ name }
             </button>
         }
     };
     let views = html! {
         <div class="work-views">
-            if state.asks_cause() { { view(Glyph::Pulse, msg!(incident_dashboard), state.shows_dashboard(), || ConsoleAction::ShowDashboard) } }
-            if !state.is_on_call() { { view(Glyph::Diagram, msg!(diagram_view), is_diagram, || ConsoleAction::Show(false)) } }
+            if state.requires_cause() { { view(Glyph::Pulse, msg!(incident_dashboard), state.shows_dashboard(), || ConsoleAction::ShowDashboard) } }
+            if !state.is_incident_open() { { view(Glyph::Diagram, msg!(diagram_view), is_diagram, || ConsoleAction::Show(false)) } }
             { view(Glyph::Table, msg!(console_view), is_console, || ConsoleAction::Show(true)) }
         </div>
     };
     // An incident starts at its dashboard, and a build at its files.
-    let (first, second) = if state.is_diagnosis() { (views, files(state, act)) } else { (files(state, act), views) };
+    let (first, second) =
+        if state.is_diagnosis() { (views, files(state, dispatch)) } else { (files(state, dispatch), views) };
     html! {
         <div class="toolbar work-tabs" role="group" aria-label={msg!(challenge_tabs)}>
             { first }{ second }
-            <p class="toolbar-pause" role="status">{ for state.clock.waits.map(|waits| text::pause::sentence(Some(waits))) }</p>
-            if is_diagram && !state.is_concealed { { diagram_tools(state, act) } }
+            <p class="toolbar-pause" role="status">{ for state.clock.pause_reason.map(|reason| text::pause::explanation(Some(reason))) }</p>
+            if is_diagram && !state.is_concealed { { diagram_tools(state, dispatch) } }
             if let Some(dashboard) = dashboard { <time>{ time_of_day(dashboard, state.at_us(), true) }</time> }
-            { run_controls(state, state.shows_timeline() || state.is_on_call(), act) }
-            { restore_button(state, Pane::Cluster, act) }
+            { playback_controls(state, state.shows_timeline() || state.is_incident_open(), dispatch) }
+            { restore_button(state, Pane::Cluster, dispatch) }
         </div>
     }
 }
 
-fn files(state: &State, act: &Callback<Action>) -> Html {
+fn files(state: &State, dispatch: &Callback<Action>) -> Html {
     let files = &state.challenge.files;
     let tab = |(index, path): (usize, &String)| {
         let is_shown = state.shows_code() && files.shown.as_ref() == Some(path);
@@ -53,9 +54,9 @@ fn files(state: &State, act: &Callback<Action>) -> Html {
         html! {
             <span key={path.clone()} class="work-file">
                 <button type="button" class="work-tab" title={path.clone()} aria-pressed={is_shown.to_string()}
-                    onclick={on(act, ChallengeAction::OpenFile(index))}>{ name }</button>
+                    onclick={on_click(dispatch, ChallengeAction::OpenFile(index))}>{ name }</button>
                 if index >= files.permanent {
-                    <Button label={msg!(challenge_close_file, name)} glyph={Glyph::Close} class="is-quiet" on={on(act, ChallengeAction::CloseFile(index))} />
+                    <Button label={msg!(challenge_close_file, name)} glyph={Glyph::Close} class="is-quiet" on={on_click(dispatch, ChallengeAction::CloseFile(index))} />
                 }
             </span>
         }

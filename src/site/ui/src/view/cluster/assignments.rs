@@ -6,13 +6,13 @@
 use crate::model::decimal::Decimal;
 use crate::{
     model::{
-        assignments::{Bar, Lane, Lanes, partition, pause_before},
-        plot::Frame,
+        assignments::{Bar, Lane, Lanes, partition, unassigned_before_us},
+        plot::Viewport,
         time::elapsed,
     },
     shared::Shared,
-    text::{assignments as words, cluster as cluster_words, plot as plot_words},
-    view::kit::{FIRST_SPAN, span_select},
+    text::{assignments as strings, cluster as cluster_strings, plot as plot_strings},
+    view::kit::{DEFAULT_SPAN_MS, span_select},
 };
 use ottla_view::GroupRow;
 use web_sys::HtmlDetailsElement;
@@ -33,12 +33,12 @@ pub struct AssignmentChartProps {
 /// The chart of a group's assignments.
 #[component]
 pub fn AssignmentChart(props: &AssignmentChartProps) -> Html {
-    let span = use_state(|| FIRST_SPAN);
+    let span = use_state(|| DEFAULT_SPAN_MS);
     let open = use_state(|| false);
     let group = &*props.group;
-    let first = group.holds.iter().map(|hold| hold.from_us).min().unwrap_or(0);
-    let frame = Frame::of_time(first, props.now_us, span.map(|ms| ms * 1000));
-    let lanes = Lanes::for_group(group, &frame);
+    let first = group.holds.iter().map(|assignment| assignment.from_us).min().unwrap_or(0);
+    let viewport = Viewport::for_time_range(first, props.now_us, span.map(|ms| ms * 1000));
+    let lanes = Lanes::for_group(group, &viewport);
     let on = {
         let span = span.clone();
         Callback::from(move |chosen| span.set(chosen))
@@ -52,11 +52,11 @@ pub fn AssignmentChart(props: &AssignmentChartProps) -> Html {
     html! {
         <figure class="plot holds">
             <figcaption class="plot-head">
-                <span class="plot-title">{ words::TITLE }</span>
-                <span class="muted">{ words::about(group) }</span>
-                { span_select(words::TITLE, *span, &on) }
+                <span class="plot-title">{ strings::TITLE }</span>
+                <span class="muted">{ strings::summary(group) }</span>
+                { span_select(strings::TITLE, *span, &on) }
             </figcaption>
-            <div class="holds-body" role="img" aria-label={words::spoken(group)}>
+            <div class="holds-body" role="img" aria-label={strings::accessible_description(group)}>
                 <div class="holds-generations" aria-hidden="true">
                     { for lanes.generations.iter().map(|(x, number)| html! {
                         <span ~style={format!("left: {}%", Decimal(*x))}>{ *number }</span>
@@ -64,17 +64,17 @@ pub fn AssignmentChart(props: &AssignmentChartProps) -> Html {
                 </div>
                 { for lanes.lanes.iter().take(MAX_LANES).map(lane_html) }
                 <div class="plot-times" aria-hidden="true">
-                    <span>{ plot_words::before(frame.span_ms()) }</span><span>{ plot_words::NOW }</span>
+                    <span>{ plot_strings::time_ago(viewport.span_ms()) }</span><span>{ plot_strings::NOW }</span>
                 </div>
             </div>
             <ul class="plot-names">
                 { for lanes.members.iter().enumerate().map(|(index, pid)| html! {
-                    <li><b class={format!("hold member-{}", index % 8)}>{ plot_words::mark(index) }</b>{ cluster_words::process_id(*pid) }</li>
+                    <li><b class={format!("hold member-{}", index % 8)}>{ plot_strings::series_letter(index) }</b>{ cluster_strings::process_id(*pid) }</li>
                 }) }
-                if lanes.lanes.len() > MAX_LANES { <li class="muted">{ plot_words::more(lanes.lanes.len() - MAX_LANES) }</li> }
+                if lanes.lanes.len() > MAX_LANES { <li class="muted">{ plot_strings::more(lanes.lanes.len() - MAX_LANES) }</li> }
             </ul>
             <details class="plot-table" {ontoggle}>
-                <summary>{ plot_words::AS_TABLE }</summary>
+                <summary>{ plot_strings::AS_TABLE }</summary>
                 if *open { { table(group) } }
             </details>
         </figure>
@@ -85,7 +85,7 @@ fn lane_html(lane: &Lane) -> Html {
     let bar = |bar: &Bar| {
         let style = format!("left: {}%; width: {}%", Decimal(bar.left), Decimal(bar.width));
         let class = classes!("hold", format!("member-{}", bar.member % 8), bar.is_open.then_some("is-open"));
-        html! { <span {class} ~style={style}>{ plot_words::mark(bar.member) }</span> }
+        html! { <span {class} ~style={style}>{ plot_strings::series_letter(bar.member) }</span> }
     };
     html! {
         <>
@@ -97,22 +97,22 @@ fn lane_html(lane: &Lane) -> Html {
 
 fn table(group: &GroupRow) -> Html {
     let row = |at: usize| {
-        let hold = &group.holds[at];
+        let assignment = &group.holds[at];
         html! {
             <tr>
-                <th scope="row">{ partition(hold) }</th>
-                <td>{ cluster_words::process_id(hold.pid) }</td>
-                <td>{ elapsed(hold.from_us) }</td>
-                <td>{ hold.to_us.map_or_else(|| plot_words::NOW.to_owned(), elapsed) }</td>
-                <td>{ words::pause(pause_before(&group.holds, at)) }</td>
+                <th scope="row">{ partition(assignment) }</th>
+                <td>{ cluster_strings::process_id(assignment.pid) }</td>
+                <td>{ elapsed(assignment.from_us) }</td>
+                <td>{ assignment.to_us.map_or_else(|| plot_strings::NOW.to_owned(), elapsed) }</td>
+                <td>{ strings::unassigned_time(unassigned_before_us(&group.holds, at)) }</td>
             </tr>
         }
     };
     html! {
         <div class="tables">
             <table>
-                <caption>{ words::TITLE }</caption>
-                <thead><tr>{ for words::HEAD.iter().map(|head| html! { <th scope="col">{ *head }</th> }) }</tr></thead>
+                <caption>{ strings::TITLE }</caption>
+                <thead><tr>{ for strings::HEADERS.iter().map(|head| html! { <th scope="col">{ *head }</th> }) }</tr></thead>
                 <tbody>{ for (0..group.holds.len()).rev().map(row) }</tbody>
             </table>
         </div>

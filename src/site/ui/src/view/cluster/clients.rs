@@ -1,29 +1,29 @@
 //! Cards for client programs: each one's kind, terminal and progress.
 
-use super::producer::{holding, producers};
+use super::producer::{producer_plots, producer_section};
 use crate::{
-    model::time::grouped,
+    model::time::with_separators,
     shared::Shared,
     state::action::Action,
-    text::{self, cluster as words, plot::NO_VALUE},
-    view::kit::use_act,
+    text::{self, cluster as strings, plot::NO_VALUE},
+    view::kit::use_dispatch,
 };
 use ottla_view::{ClientCard, LAPTOP, LabInput, PositionRow, ProducerHistory};
 use yew::prelude::*;
 
 /// The client programs on the laptop.
-pub fn clients(clients: &[Shared<ClientCard>], past: &Shared<Vec<ProducerHistory>>, now_us: u64) -> Html {
+pub fn clients(clients: &[Shared<ClientCard>], history: &Shared<Vec<ProducerHistory>>, now_us: u64) -> Html {
     html! {
         <>
-            <h3 class="picture-name">{ words::CLIENTS }</h3>
+            <h3 class="picture-name">{ strings::CLIENTS }</h3>
             <div class="clients" data-node={LAPTOP.to_string()}>
-                if clients.is_empty() { <p class="card-empty">{ words::NO_CLIENTS }</p> }
+                if clients.is_empty() { <p class="card-empty">{ strings::NO_CLIENTS }</p> }
                 { for clients.iter().map(|card| {
                     let now_us = if card.member.is_some() { now_us } else { 0 };
                     html! { <ClientView key={card.pid} card={card.clone()} {now_us} /> }
                 }) }
             </div>
-            { producers(past, now_us) }
+            { producer_plots(history, now_us) }
         </>
     }
 }
@@ -40,31 +40,31 @@ pub struct ClientViewProps {
 /// A client program's card.
 #[component]
 pub fn ClientView(props: &ClientViewProps) -> Html {
-    let act = use_act();
+    let dispatch = use_dispatch();
     let card = &*props.card;
     let pid = card.pid;
     let kind = text::client_kind(card.kind);
     html! {
-        <article class={classes!("card", "client", format!("is-{}", kind.to_ascii_lowercase()))} aria-label={words::client(kind, pid)}>
+        <article class={classes!("card", "client", format!("is-{}", kind.to_ascii_lowercase()))} aria-label={strings::client(kind, pid)}>
             <header class="card-head">
                 <h4>{ kind }</h4>
-                <span class="card-about">{ words::client_place(card) }</span>
-                <button type="button" class="button client-kill" aria-label={words::kill_client(pid)}
-                    onclick={act.reform(move |_: MouseEvent| Action::Lab(LabInput::KillClient { pid }))}>
-                    { words::KILL_CLIENT }
+                <span class="card-about">{ strings::client_terminal_and_pid(card) }</span>
+                <button type="button" class="button client-kill" aria-label={strings::kill_client(pid)}
+                    onclick={dispatch.reform(move |_: MouseEvent| Action::Lab(LabInput::KillClient { pid }))}>
+                    { strings::KILL_CLIENT }
                 </button>
             </header>
             <code class="client-command" title={card.command.clone()}>{ &card.command }</code>
             <p class="client-about">
-                { words::records(card.kind, card.records) }
-                if !card.connected_to.is_empty() { <span>{ words::connected_to(&card.connected_to) }</span> }
-                if let Some(group) = &card.group { <span class="badge">{ words::in_group(group) }</span> }
+                { strings::records(card.kind, card.records) }
+                if !card.connected_to.is_empty() { <span>{ strings::connected_to(&card.connected_to) }</span> }
+                if let Some(group) = &card.group { <span class="badge">{ strings::in_group(group) }</span> }
             </p>
-            if let Some(producer) = &card.producer { { holding(producer) } }
-            if let Some(member) = &card.member { <p class="client-about">{ for words::member(member, props.now_us).into_iter().map(|(text, late)| html! {
+            if let Some(producer) = &card.producer { { producer_section(producer) } }
+            if let Some(member) = &card.member { <p class="client-about">{ for strings::member(member, props.now_us).into_iter().map(|(text, late)| html! {
                 <span class={late.then_some("is-late")}>{ text }</span>
             }) }</p> }
-            if card.member.is_some() && card.positions.is_empty() { <p class="card-empty">{ words::IDLE_MEMBER }</p> }
+            if card.member.is_some() && card.positions.is_empty() { <p class="card-empty">{ strings::IDLE_MEMBER }</p> }
             if !card.positions.is_empty() { { positions(card) } }
         </article>
     }
@@ -72,7 +72,7 @@ pub fn ClientView(props: &ClientViewProps) -> Html {
 
 /// A table of a consumer's position in each partition.
 fn positions(card: &ClientCard) -> Html {
-    let offset = |offset: Option<i64>| offset.map_or_else(|| NO_VALUE.to_owned(), grouped);
+    let offset = |offset: Option<i64>| offset.map_or_else(|| NO_VALUE.to_owned(), with_separators);
     let row = |at: &PositionRow| {
         let lag = at.end.zip(at.position).map(|(end, position)| (end - position).max(0));
         html! {
@@ -84,7 +84,7 @@ fn positions(card: &ClientCard) -> Html {
     };
     html! {
         <table class="positions">
-            <thead><tr>{ for words::POSITION_HEAD.iter().map(|head| html! { <th scope="col">{ *head }</th> }) }</tr></thead>
+            <thead><tr>{ for strings::POSITION_HEADERS.iter().map(|head| html! { <th scope="col">{ *head }</th> }) }</tr></thead>
             <tbody>{ for card.positions.iter().map(row) }</tbody>
         </table>
     }

@@ -4,11 +4,11 @@
 
 use crate::{
     messages::msg,
-    model::faults::{LOSSY_PERCENT, LinkState, SLOW_LINK_MS, both_ways, clock_faults, disk_faults, faults},
+    model::faults::{LOSSY_PERCENT, LinkState, SLOW_LINK_MS, both_ways, clock_faults, disk_faults, process_actions},
     shared::Shared,
-    state::{STAGE, action::Action},
-    text::{self, faults as words},
-    view::kit::{Button, Glyph, Menu, use_act},
+    state::{DIAGRAM_ID, action::Action},
+    text::{self, faults as strings},
+    view::kit::{Button, Glyph, Menu, use_dispatch},
 };
 use ottla_view::{HostFaults, LAPTOP, LabInput, LinkAction, LinkRow, NodeAction, NodeState};
 use yew::prelude::*;
@@ -33,71 +33,71 @@ pub struct FaultsProps {
     pub nodes: Vec<i32>,
     /// Whether the node's icon in the diagram acts as the menu's button.
     #[prop_or_default]
-    pub token: bool,
+    pub uses_node_icon: bool,
     /// Whether the button ends the node's row in the Faults menu.
     #[prop_or_default]
-    pub is_more: bool,
+    pub is_in_menu_row: bool,
 }
 
 /// A node's fault menu.
 #[component]
 pub fn Faults(props: &FaultsProps) -> Html {
-    let act = use_act();
-    let chosen = use_state(|| 0_u32);
+    let dispatch = use_dispatch();
+    let close_count = use_state(|| 0_u32);
     let (node, state, host) = (props.node, props.state, props.host);
     let (links, nodes) = (props.links.clone(), props.nodes.clone());
     let panel = {
-        let chosen = chosen.clone();
+        let close_count = close_count.clone();
         Callback::from(move |()| {
-            let say = |inputs: Vec<LabInput>, closes: bool| {
-                let (act, chosen) = (act.clone(), chosen.clone());
+            let send_inputs = |inputs: Vec<LabInput>, closes: bool| {
+                let (dispatch, close_count) = (dispatch.clone(), close_count.clone());
                 Callback::from(move |_: MouseEvent| {
-                    inputs.iter().for_each(|input| act.emit(Action::Lab(input.clone())));
+                    inputs.iter().for_each(|input| dispatch.emit(Action::Lab(input.clone())));
                     if closes {
-                        chosen.set(*chosen + 1);
+                        close_count.set(*close_count + 1);
                     }
                 })
             };
-            let node_buttons = faults(state).into_iter().map(|(action, possible)| {
-                let on = say(vec![LabInput::Node { node, action }], true);
+            let node_buttons = process_actions(state).into_iter().map(|(action, is_enabled)| {
+                let on = send_inputs(vec![LabInput::Node { node, action }], true);
                 html! {
-                    <p class="menu-does"><Button label={words::action(action)} disabled={!possible} {on} /><small>{ words::does(action) }</small></p>
+                    <p class="menu-does"><Button label={strings::action(action)} disabled={!is_enabled} {on} /><small>{ strings::action_effect(action) }</small></p>
                 }
             });
             let toggle = |(at, (action, on)): (usize, (NodeAction, bool)), labels: &[&'static str]| {
-                let press = say(vec![LabInput::Node { node, action }], false);
+                let press = send_inputs(vec![LabInput::Node { node, action }], false);
                 html! { <Button label={labels[at]} pressed={on} on={press} /> }
             };
-            let disk = disk_faults(host).into_iter().enumerate().map(|fault| toggle(fault, &words::DISK_FAULTS));
-            let clock = clock_faults(host).into_iter().enumerate().map(|fault| toggle(fault, &words::CLOCK_FAULTS));
+            let disk = disk_faults(host).into_iter().enumerate().map(|fault| toggle(fault, &strings::DISK_FAULTS));
+            let clock = clock_faults(host).into_iter().enumerate().map(|fault| toggle(fault, &strings::CLOCK_FAULTS));
             let others = [LAPTOP].into_iter().chain(nodes.iter().copied()).filter(|other| *other != node);
             html! {
                 <>
                     <div class="menu-part">{ for node_buttons }</div>
                     <div class="menu-part">
-                        <p class="menu-name">{ words::DISK }</p>
-                        <div class="menu-row" role="group" aria-label={words::DISK}>{ for disk }</div>
-                        <p class="menu-name">{ words::CLOCK }</p>
-                        <div class="menu-row" role="group" aria-label={words::CLOCK}>{ for clock }</div>
+                        <p class="menu-name">{ strings::DISK }</p>
+                        <div class="menu-row" role="group" aria-label={strings::DISK}>{ for disk }</div>
+                        <p class="menu-name">{ strings::CLOCK }</p>
+                        <div class="menu-row" role="group" aria-label={strings::CLOCK}>{ for clock }</div>
                     </div>
                     <div class="menu-part">
-                        <p class="menu-name">{ words::LINKS }</p>
+                        <p class="menu-name">{ strings::LINKS }</p>
                         { for others.map(|other| {
                             let end = if other == LAPTOP { laptop_end(&nodes) } else { other };
-                            link_row(node, (other, end), LinkState::between(&links, node, end), &|inputs| say(inputs, false))
+                            link_row(node, (other, end), LinkState::between(&links, node, end), &|inputs| send_inputs(inputs, false))
                         }) }
                     </div>
                 </>
             }
         })
     };
-    let (word, label) = match props.is_more {
+    let (caption, label) = match props.is_in_menu_row {
         true => (msg!(fault_more), msg!(fault_more_for, node = text::node_name(node))),
-        false => (words::FAULTS, words::menu(node)),
+        false => (strings::FAULTS, strings::menu(node)),
     };
     html! {
-        <Menu {label} words={if props.token { node.to_string() } else { word.to_owned() }}
-            glyph={(!props.token && !props.is_more).then_some(Glyph::Bolt)} acts_on={props.token.then_some(STAGE)} {panel} chosen={*chosen} />
+        <Menu {label} text={if props.uses_node_icon { node.to_string() } else { caption.to_owned() }}
+            glyph={(!props.uses_node_icon && !props.is_in_menu_row).then_some(Glyph::Bolt)} target_id={props.uses_node_icon.then_some(DIAGRAM_ID)} {panel} close_count={*close_count} />
     }
 }
 
@@ -107,37 +107,37 @@ fn link_row(
     node: i32,
     (other, end): (i32, i32),
     state: LinkState,
-    say: &dyn Fn(Vec<LabInput>) -> Callback<MouseEvent>,
+    send_inputs: &dyn Fn(Vec<LabInput>) -> Callback<MouseEvent>,
 ) -> Html {
     let inputs = |action: LinkAction| {
         let both = both_ways(node, end, action);
         both.into_iter().map(|(from, to, action)| LabInput::Link { from, to, action }).collect::<Vec<_>>()
     };
     let one_way = vec![LabInput::Link { from: node, to: end, action: LinkAction::Cut }];
-    let wholly_cut = state.cut_out && state.cut_in;
+    let is_fully_cut = state.cut_out && state.cut_in;
     let (slow, lossy) = (state.extra_ms > 0, state.lossy_percent > 0);
-    let button = |what: &'static str, inputs: Vec<LabInput>, off: bool, pressed: Option<bool>| {
-        let onclick = if off { Callback::noop() } else { say(inputs) };
+    let button = |label: &'static str, inputs: Vec<LabInput>, is_disabled: bool, pressed: Option<bool>| {
+        let onclick = if is_disabled { Callback::noop() } else { send_inputs(inputs) };
         html! {
-            <button type="button" class="button" {onclick} aria-label={words::link_label(what, node, other)}
-                aria-disabled={off.then_some("true")} aria-pressed={pressed.map(|on| on.to_string())}>{ what }</button>
+            <button type="button" class="button" {onclick} aria-label={strings::link_label(label, node, other)}
+                aria-disabled={is_disabled.then_some("true")} aria-pressed={pressed.map(|on| on.to_string())}>{ label }</button>
         }
     };
     html! {
-        <div class="menu-link" role="group" aria-label={words::link(other)}>
-            <span class="menu-link-name">{ text::node_name(other) }<small>{ words::link_state(state) }</small></span>
-            { button(words::CUT, inputs(LinkAction::Cut), wholly_cut, None) }
-            { button(words::CUT_OUT, one_way, state.cut_out, None) }
-            { button(words::SLOW, inputs(LinkAction::Slow(if slow { 0 } else { SLOW_LINK_MS })), false, Some(slow)) }
-            { button(words::LOSSY, inputs(LinkAction::Lossy(if lossy { 0 } else { LOSSY_PERCENT })), false, Some(lossy)) }
-            { button(words::HEAL, inputs(LinkAction::Heal), state.is_whole(), None) }
+        <div class="menu-link" role="group" aria-label={strings::link(other)}>
+            <span class="menu-link-name">{ text::node_name(other) }<small>{ strings::link_state(state) }</small></span>
+            { button(strings::CUT, inputs(LinkAction::Cut), is_fully_cut, None) }
+            { button(strings::CUT_OUTBOUND, one_way, state.cut_out, None) }
+            { button(strings::SLOW, inputs(LinkAction::Slow(if slow { 0 } else { SLOW_LINK_MS })), false, Some(slow)) }
+            { button(strings::LOSSY, inputs(LinkAction::Lossy(if lossy { 0 } else { LOSSY_PERCENT })), false, Some(lossy)) }
+            { button(strings::HEAL, inputs(LinkAction::Heal), state.is_healthy(), None) }
         </div>
     }
 }
 
 /// Badges for a host's disk and clock faults.
 pub fn host_notes(host: HostFaults) -> Html {
-    let notes = words::host_notes(host);
+    let notes = strings::host_notes(host);
     if notes.is_empty() {
         return Html::default();
     }

@@ -1,26 +1,31 @@
 //! Cards for groups. Lag is measured against the high watermark.
 
 use super::assignments::AssignmentChart;
-use super::shares::shared_view;
+use super::shares::share_partition_view;
 use crate::{
     model::{density::is_internal, plot::lags},
     shared::Shared,
-    text::{self, cluster as words},
+    text::{self, cluster as strings},
     view::kit::Plot,
 };
 use ottla_view::GroupRow;
 use yew::prelude::*;
 
 /// The cards of all groups.
-pub fn groups(groups: &[Shared<GroupRow>], internal: bool, ends: &[(String, i32, i64)], now_us: u64) -> Html {
+pub fn groups(
+    groups: &[Shared<GroupRow>],
+    internal: bool,
+    high_watermarks: &[(String, i32, i64)],
+    now_us: u64,
+) -> Html {
     if groups.is_empty() {
         return Html::default();
     }
     html! {
         <>
-            <h3 class="picture-name">{ words::GROUPS }</h3>
+            <h3 class="picture-name">{ strings::GROUPS }</h3>
             <div class="groups">{ for groups.iter().map(|group| html! {
-                <GroupView key={group.id.clone()} group={group.clone()} {internal} ends={ends.to_vec()} {now_us} />
+                <GroupView key={group.id.clone()} group={group.clone()} {internal} high_watermarks={high_watermarks.to_vec()} {now_us} />
             }) }</div>
         </>
     }
@@ -34,7 +39,7 @@ pub struct GroupViewProps {
     /// Whether internal topics are shown.
     pub internal: bool,
     /// Each partition's high watermark as `(topic, partition, offset)`, sorted.
-    pub ends: Vec<(String, i32, i64)>,
+    pub high_watermarks: Vec<(String, i32, i64)>,
     /// Virtual time, in microseconds.
     pub now_us: u64,
 }
@@ -45,43 +50,43 @@ pub fn GroupView(props: &GroupViewProps) -> Html {
     let group = &props.group;
     let committed = group.committed.iter().filter(|(topic, ..)| props.internal || !is_internal(topic));
     html! {
-        <article key={group.id.clone()} class="card group" aria-label={words::group(&group.id)}>
+        <article key={group.id.clone()} class="card group" aria-label={strings::group(&group.id)}>
             <header class="card-head">
                 <h4>{ &group.id }</h4>
                 <span class="badge">{ &group.state }</span>
             </header>
-            <p class="group-about">{ words::group_about(group, &text::node_name(group.coordinator)) }</p>
+            <p class="group-about">{ strings::group_summary(group, &text::node_name(group.coordinator)) }</p>
             if group.members.is_empty() {
-                <p class="card-empty">{ words::NO_MEMBERS }</p>
+                <p class="card-empty">{ strings::NO_MEMBERS }</p>
             } else {
                 <ul class="members">
                     { for group.members.iter().map(|member| html! {
-                        <li><span>{ &member.client }</span><span class="mono muted">{ words::assigned(member) }</span></li>
+                        <li><span>{ &member.client }</span><span class="mono muted">{ strings::assigned(member) }</span></li>
                     }) }
                 </ul>
             }
             if !group.shared.is_empty() {
                 <ul class="shared-partitions">
-                    { for group.shared.iter().map(shared_view) }
+                    { for group.shared.iter().map(share_partition_view) }
                 </ul>
             }
             <ul class="committed mono">
                 { for committed.map(|(topic, partition, offset)| html! {
-                    <li>{ words::committed(topic, *partition, *offset, lag(&props.ends, topic, *partition, *offset)) }</li>
+                    <li>{ strings::committed(topic, *partition, *offset, lag(&props.high_watermarks, topic, *partition, *offset)) }</li>
                 }) }
             </ul>
             if !group.holds.is_empty() { <AssignmentChart group={group.clone()} now_us={props.now_us} /> }
             if !group.past.is_empty() {
-                <Plot title={words::LAG} unit={words::LAG_UNIT} now_us={props.now_us} series={lags(&group.past)} />
+                <Plot title={strings::LAG} unit={strings::LAG_UNIT} now_us={props.now_us} series={lags(&group.past)} />
             }
         </article>
     }
 }
 
 /// The number of offsets between the committed offset and the high watermark.
-fn lag(ends: &[(String, i32, i64)], topic: &str, partition: i32, committed: i64) -> Option<i64> {
-    let found = ends.binary_search_by(|(name, number, _)| (name.as_str(), *number).cmp(&(topic, partition)));
-    found.ok().map(|index| (ends[index].2 - committed).max(0))
+fn lag(high_watermarks: &[(String, i32, i64)], topic: &str, partition: i32, committed: i64) -> Option<i64> {
+    let found = high_watermarks.binary_search_by(|(name, number, _)| (name.as_str(), *number).cmp(&(topic, partition)));
+    found.ok().map(|index| (high_watermarks[index].2 - committed).max(0))
 }
 
 #[cfg(test)]
@@ -89,10 +94,10 @@ mod tests {
     use super::lag;
 
     #[test]
-    fn lag_is_what_stands_after_the_commit() {
-        let ends = [("a".to_owned(), 0, 5), ("a".to_owned(), 1, 7), ("b".to_owned(), 0, 1)];
-        assert_eq!(lag(&ends, "a", 1, 3), Some(4));
-        assert_eq!(lag(&ends, "b", 0, 4), Some(0));
-        assert_eq!(lag(&ends, "c", 0, 4), None);
+    fn lag_is_the_high_watermark_minus_the_committed_offset() {
+        let high_watermarks = [("a".to_owned(), 0, 5), ("a".to_owned(), 1, 7), ("b".to_owned(), 0, 1)];
+        assert_eq!(lag(&high_watermarks, "a", 1, 3), Some(4));
+        assert_eq!(lag(&high_watermarks, "b", 0, 4), Some(0));
+        assert_eq!(lag(&high_watermarks, "c", 0, 4), None);
     }
 }

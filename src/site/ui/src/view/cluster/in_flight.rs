@@ -2,12 +2,12 @@
 //!
 //! They are shown only while time is slow enough to follow them. The list's space stays reserved.
 
-use crate::model::decimal::whole;
+use crate::model::decimal::round;
 use crate::{
-    model::in_flight::{Ends, FrameMark, marks},
+    model::in_flight::{Endpoints, FrameMark, marks},
     shared::Shared,
     state::Clock,
-    text::{self, cluster as words},
+    text::{self, cluster as strings},
 };
 use ottla_view::InFlightFrame;
 use wasm_bindgen::JsCast;
@@ -15,15 +15,15 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The highest speed at which frames are shown, in thousandths of real time.
-const SEEN_UP_TO: u32 = 100;
+const MAX_VISIBLE_SPEED: u32 = 100;
 /// The maximum number of frames in the list.
-const IN_LIST: usize = 6;
+const MAX_LISTED: usize = 6;
 
 /// The properties of the view of frames in flight.
 #[derive(Properties, PartialEq)]
 pub struct InFlightProps {
     /// The frames.
-    pub flights: Shared<Vec<InFlightFrame>>,
+    pub frames: Shared<Vec<InFlightFrame>>,
     /// Virtual time, in microseconds.
     pub now_us: u64,
     /// The playback state.
@@ -33,60 +33,60 @@ pub struct InFlightProps {
 /// The frames in flight.
 #[component]
 pub fn InFlight(props: &InFlightProps) -> Html {
-    let seen = !props.clock.runs() || props.clock.speed <= SEEN_UP_TO;
+    let is_visible = !props.clock.is_running() || props.clock.speed <= MAX_VISIBLE_SPEED;
     let overlay = use_node_ref();
-    let spots = use_state(Vec::<FrameMark>::new);
+    let markers = use_state(Vec::<FrameMark>::new);
     {
-        let (overlay, spots) = (overlay.clone(), spots.clone());
-        use_effect_with((props.flights.clone(), props.now_us, seen), move |(flights, now_us, seen)| {
-            let found = if *seen { marks(flights, *now_us, &|node| place(&overlay, node)) } else { Vec::new() };
-            if *spots != found {
-                spots.set(found);
+        let (overlay, markers) = (overlay.clone(), markers.clone());
+        use_effect_with((props.frames.clone(), props.now_us, is_visible), move |(frames, now_us, is_visible)| {
+            let found = if *is_visible { marks(frames, *now_us, &|node| anchor(&overlay, node)) } else { Vec::new() };
+            if *markers != found {
+                markers.set(found);
             }
         });
     }
-    let count = props.flights.len();
-    let more = count.saturating_sub(IN_LIST);
+    let count = props.frames.len();
+    let more = count.saturating_sub(MAX_LISTED);
     html! {
         <>
             <svg class="overlay" ref={overlay} aria-hidden="true">
-                { for spots.iter().map(spot_html) }
+                { for markers.iter().map(marker_html) }
             </svg>
-            <h3 class="picture-name">{ words::FLIGHTS }</h3>
+            <h3 class="picture-name">{ strings::IN_FLIGHT }</h3>
             <ul class="flights">
-                if !seen { <li class="muted">{ words::TOO_FAST }</li> }
-                else if count == 0 { <li class="muted">{ words::NOTHING_FLIES }</li> }
-                if seen {
-                    { for props.flights.iter().take(IN_LIST).map(|flight| html! {
-                        <li class="flight mono">{ text::frame_name(flight) }<span class="muted">{ words::way(flight) }</span></li>
+                if !is_visible { <li class="muted">{ strings::TOO_FAST }</li> }
+                else if count == 0 { <li class="muted">{ strings::NONE_IN_FLIGHT }</li> }
+                if is_visible {
+                    { for props.frames.iter().take(MAX_LISTED).map(|frame| html! {
+                        <li class="flight mono">{ text::frame_name(frame) }<span class="muted">{ strings::endpoints(frame) }</span></li>
                     }) }
-                    if more > 0 { <li class="muted">{ words::more_flights(more) }</li> }
+                    if more > 0 { <li class="muted">{ strings::more_in_flight(more) }</li> }
                 }
             </ul>
         </>
     }
 }
 
-fn spot_html(spot: &FrameMark) -> Html {
-    let Ends { from, to } = spot.ends;
+fn marker_html(marker: &FrameMark) -> Html {
+    let Endpoints { from, to } = marker.endpoints;
     html! {
-        <g class={classes!("spot", spot.is_response.then_some("is-response"))}>
-            <line x1={whole(from.0).to_string()} y1={whole(from.1).to_string()} x2={whole(to.0).to_string()} y2={whole(to.1).to_string()} />
-            if spot.is_response {
-                <rect x={whole(spot.at.0 - 4.0).to_string()} y={whole(spot.at.1 - 4.0).to_string()} width="8" height="8" />
+        <g class={classes!("spot", marker.is_response.then_some("is-response"))}>
+            <line x1={round(from.0).to_string()} y1={round(from.1).to_string()} x2={round(to.0).to_string()} y2={round(to.1).to_string()} />
+            if marker.is_response {
+                <rect x={round(marker.at.0 - 4.0).to_string()} y={round(marker.at.1 - 4.0).to_string()} width="8" height="8" />
             } else {
-                <circle cx={whole(spot.at.0).to_string()} cy={whole(spot.at.1).to_string()} r="5" />
+                <circle cx={round(marker.at.0).to_string()} cy={round(marker.at.1).to_string()} r="5" />
             }
-            <text x={whole(spot.at.0 + 8.0).to_string()} y={whole(spot.at.1 - 6.0).to_string()}>{ &spot.api }</text>
+            <text x={round(marker.at.0 + 8.0).to_string()} y={round(marker.at.1 - 6.0).to_string()}>{ &marker.api }</text>
         </g>
     }
 }
 
 /// The anchor point of a node's card, relative to the overlay's corner.
-fn place(overlay: &NodeRef, node: i32) -> Option<(f64, f64)> {
+fn anchor(overlay: &NodeRef, node: i32) -> Option<(f64, f64)> {
     let overlay = overlay.cast::<Element>()?;
-    let picture = overlay.parent_element()?;
-    let card = picture.query_selector(&format!("[data-node='{node}']")).ok()??.dyn_into::<Element>().ok()?;
+    let container = overlay.parent_element()?;
+    let card = container.query_selector(&format!("[data-node='{node}']")).ok()??.dyn_into::<Element>().ok()?;
     let (area, card) = (overlay.get_bounding_client_rect(), card.get_bounding_client_rect());
     // Use the card's header, because its centre may be far below the viewport.
     let middle = card.left() + card.width() / 2.0 - area.left();

@@ -2,10 +2,10 @@
 
 use crate::{
     state::action::Action,
-    text::ledger as words,
+    text::ledger as strings,
     view::{
-        kit::{Glyph, use_act},
-        why::ask_of,
+        kit::{Glyph, use_dispatch},
+        why::why_entry_button,
     },
 };
 use ottla_view::{LedgerEntryRow, LedgerPartitionRow, LedgerRow};
@@ -21,26 +21,26 @@ pub struct LedgerViewProps {
 /// The delivery ledger panel.
 #[component]
 pub fn LedgerView(props: &LedgerViewProps) -> Html {
-    let act = use_act();
+    let dispatch = use_dispatch();
     let ledger = &props.ledger;
     html! {
-        <section class="ledger-panel" aria-label={words::LEDGER}>
-            <h3 class="picture-name">{ words::LEDGER }</h3>
+        <section class="ledger-panel" aria-label={strings::LEDGER}>
+            <h3 class="picture-name">{ strings::LEDGER }</h3>
             if ledger.partitions.is_empty() {
-                <p class="card-empty">{ words::NOTHING }</p>
+                <p class="card-empty">{ strings::EMPTY }</p>
             } else {
-                <p class="ledger-about">{ words::ABOUT }</p>
-                <div class="tables ledger-table" tabindex="0" role="group" aria-label={words::LEDGER}>
+                <p class="ledger-about">{ strings::ABOUT }</p>
+                <div class="tables ledger-table" tabindex="0" role="group" aria-label={strings::LEDGER}>
                     <table>
-                        <thead><tr>{ for words::HEAD.iter().map(|head| html! { <th scope="col">{ *head }</th> }) }</tr></thead>
+                        <thead><tr>{ for strings::HEADERS.iter().map(|head| html! { <th scope="col">{ *head }</th> }) }</tr></thead>
                         <tbody>{ for ledger.partitions.iter().map(partition_html) }</tbody>
                     </table>
                 </div>
-                <h4 class="ledger-entries-name">{ words::ENTRIES }</h4>
+                <h4 class="ledger-entries-name">{ strings::ENTRIES }</h4>
                 if ledger.entries.is_empty() {
-                    <p class="card-empty">{ words::NO_ENTRIES }</p>
+                    <p class="card-empty">{ strings::NO_ENTRIES }</p>
                 } else {
-                    <ul class="ledger-entries">{ for ledger.entries.iter().rev().map(|entry| entry_html(&act, entry)) }</ul>
+                    <ul class="ledger-entries">{ for ledger.entries.iter().rev().map(|entry| entry_html(&dispatch, entry)) }</ul>
                 }
             }
         </section>
@@ -49,7 +49,7 @@ pub fn LedgerView(props: &LedgerViewProps) -> Html {
 
 fn partition_html(row: &LedgerPartitionRow) -> Html {
     let bad = [row.lost, row.duplicated, row.out_of_order];
-    let cells = words::cells(row).into_iter().enumerate().map(|(index, cell)| {
+    let cells = strings::cells(row).into_iter().enumerate().map(|(index, cell)| {
         let is_bad = index.checked_sub(5).and_then(|at| bad.get(at)).is_some_and(|number| *number > 0);
         html! {
             <td class={is_bad.then_some("is-bad")}>
@@ -58,10 +58,10 @@ fn partition_html(row: &LedgerPartitionRow) -> Html {
             </td>
         }
     });
-    html! { <tr><th scope="row">{ words::partition(row) }</th>{ for cells }</tr> }
+    html! { <tr><th scope="row">{ strings::partition(row) }</th>{ for cells }</tr> }
 }
 
-fn entry_html(act: &Callback<Action>, entry: &LedgerEntryRow) -> Html {
+fn entry_html(dispatch: &Callback<Action>, entry: &LedgerEntryRow) -> Html {
     let began = entry.events.first().map_or(0, |event| event.at_us);
     let key = format!("{}-{}-{}-{began}-{:?}", entry.topic, entry.partition, entry.first_offset, entry.kind);
     html! {
@@ -69,12 +69,12 @@ fn entry_html(act: &Callback<Action>, entry: &LedgerEntryRow) -> Html {
             <details>
                 <summary>
                     <span class={classes!("badge", if entry.found_again { "is-warn" } else { "is-bad" })}>
-                        { Glyph::Warn }{ words::kind(entry) }
+                        { Glyph::Warn }{ strings::kind(entry) }
                     </span>
-                    { " " }<b>{ words::records(entry) }</b>{ ": " }{ &entry.reason }
+                    { " " }<b>{ strings::records(entry) }</b>{ ": " }{ &entry.reason }
                 </summary>
-                { ask_of(act, entry) }
-                <ol class="mono">{ for entry.events.iter().map(|event| html! { <li>{ words::event(event) }</li> }) }</ol>
+                { why_entry_button(dispatch, entry) }
+                <ol class="mono">{ for entry.events.iter().map(|event| html! { <li>{ strings::event(event) }</li> }) }</ol>
             </details>
         </li>
     }

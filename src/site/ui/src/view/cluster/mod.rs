@@ -23,14 +23,14 @@ pub use self::{
     ledger::LedgerView,
     node::{BrokerView, ControllerView},
 };
-use self::{clients::clients, external::outside, groups::groups, in_flight::InFlight, tables::Tables};
+use self::{clients::clients, external::external_services, groups::groups, in_flight::InFlight, tables::Tables};
 use super::stage::{Details, Stage};
 use crate::model::order::distinct;
 use crate::{
-    model::density::{Density, shown},
+    model::density::{Density, visible_replicas},
     shared::Shared,
     state::{Clock, Inspected, State, cluster::ClusterSnapshot},
-    text::cluster as words,
+    text::cluster as strings,
 };
 use ottla_prose::{Place, Scene, Staging, StepStaging};
 use ottla_view::{EventLine, HostFaults, NodeState};
@@ -40,7 +40,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct ClusterViewProps {
     /// The latest view.
-    pub picture: ClusterSnapshot,
+    pub snapshot: ClusterSnapshot,
     /// The events that are not hidden, oldest first.
     pub events: Shared<Vec<EventLine>>,
     /// The playback state.
@@ -48,7 +48,7 @@ pub struct ClusterViewProps {
     /// Whether to show the tables.
     pub tables: bool,
     /// Whether to show the detailed view instead of the diagram.
-    pub everything: bool,
+    pub detailed: bool,
     /// The scene that the diagram shows; `None` shows all topics.
     pub scene: Option<Scene>,
     /// The diagram elements that are hidden until a question is answered.
@@ -59,7 +59,7 @@ pub struct ClusterViewProps {
     #[prop_or_default]
     pub hides_solution: bool,
     /// Whether "Heal all faults" is offered.
-    pub mends: bool,
+    pub offers_heal_all: bool,
     /// The subject of the details panel.
     pub inspected: Option<Inspected>,
     /// The expanded partition in a large topic.
@@ -69,37 +69,37 @@ pub struct ClusterViewProps {
     /// Whether the incident panel replaces the diagram, the details and the tables.
     pub is_concealed: bool,
     /// What the open step draws.
-    pub drawing: StepStaging,
+    pub step_staging: StepStaging,
     /// The lesson's actors.
     pub staging: Shared<Staging>,
 }
 
-/// What the cluster pane shows of the page's state.
+/// The cluster pane's properties for this state.
 pub fn view_props(state: &State) -> ClusterViewProps {
-    let (layout, step) = (&state.layout, state.open_step().filter(|_| !state.is_theirs()));
+    let (layout, step) = (&state.layout, state.open_step().filter(|_| !state.is_shared_run()));
     let has_details = !state.is_concealed;
     let sentences = step.iter().flat_map(|step| &step.pieces).filter_map(|piece| state.place_of(piece));
     ClusterViewProps {
-        picture: state.picture.clone(),
+        snapshot: state.snapshot.clone(),
         events: state.visible_events(),
         clock: state.clock,
         tables: layout.tables && has_details,
-        everything: layout.everything && has_details,
+        detailed: layout.detailed && has_details,
         scene: state.scene().cloned(),
-        hidden: step.map(|step| step.hidden(state.stand()).to_vec()).unwrap_or_default(),
+        hidden: step.map(|step| step.hidden_places(state.step_progress()).to_vec()).unwrap_or_default(),
         mentioned: sentences.chain(cause_places(state)).collect(),
         hides_solution: state.hides_solution(),
-        mends: state.mends_everything(),
+        offers_heal_all: state.offers_heal_all(),
         inspected: state.inspected.clone(),
         open_lane: state.open_lane.clone(),
         internal: layout.internal,
         is_concealed: state.is_concealed,
-        drawing: state.drawing(),
+        step_staging: state.step_staging(),
         staging: state.staging.clone(),
     }
 }
 
-/// The places of the causes that "Why?" lists. Each gets a ring in its turn, so the diagram has to draw them.
+/// The elements of the causes that "Why?" lists. Each can be highlighted, so the diagram has to draw them.
 fn cause_places(state: &State) -> Vec<Place> {
     let Some(Inspected::Why(_, Some(answer))) = &state.inspected else { return Vec::new() };
     answer.causes.iter().filter_map(|cause| Place::parse(cause.place.as_ref()?).ok()).collect()
@@ -111,79 +111,79 @@ const REAL_TIME: u32 = 1000;
 /// The diagram with its details panel, or the detailed view, or the tables.
 #[component]
 pub fn ClusterView(props: &ClusterViewProps) -> Html {
-    let on_stage = !props.tables && !props.everything;
-    if !on_stage || props.picture.is_empty() {
-        return html! { <div class="cluster" tabindex="0" role="group" aria-label={words::VIEW}>{ content(props) }</div> };
+    let shows_diagram = !props.tables && !props.detailed;
+    if !shows_diagram || props.snapshot.is_empty() {
+        return html! { <div class="cluster" tabindex="0" role="group" aria-label={strings::VIEW}>{ content(props) }</div> };
     }
     html! {
         <div class="stage-and-details">
-            <Stage picture={props.picture.clone()} events={props.events.clone()} scene={props.scene.clone()} hidden={props.hidden.clone()} mentioned={props.mentioned.clone()} mends={props.mends} open={props.open_lane.clone()}
-                is_concealed={props.is_concealed} hides_solution={props.hides_solution} drawing={props.drawing.clone()}
-                staging={props.staging.clone()} travels={props.clock.runs() && props.clock.speed <= REAL_TIME} />
-            if let Some(what) = props.inspected.as_ref().filter(|_| !props.is_concealed) { <Details picture={props.picture.clone()} what={what.clone()} internal={props.internal} /> }
+            <Stage snapshot={props.snapshot.clone()} events={props.events.clone()} scene={props.scene.clone()} hidden={props.hidden.clone()} mentioned={props.mentioned.clone()} offers_heal_all={props.offers_heal_all} open_lane={props.open_lane.clone()}
+                is_concealed={props.is_concealed} hides_solution={props.hides_solution} step_staging={props.step_staging.clone()}
+                staging={props.staging.clone()} animates={props.clock.is_running() && props.clock.speed <= REAL_TIME} />
+            if let Some(subject) = props.inspected.as_ref().filter(|_| !props.is_concealed) { <Details snapshot={props.snapshot.clone()} subject={subject.clone()} internal={props.internal} /> }
         </div>
     }
 }
 
 /// Whether there is any fault to heal.
-pub fn is_broken(picture: &ClusterSnapshot) -> bool {
-    let brokers = picture.brokers.iter().map(|card| (card.state, card.faults));
-    let mut nodes = brokers.chain(picture.controllers.iter().map(|card| (card.state, card.faults)));
-    !picture.links.is_empty() || nodes.any(|node| node != (NodeState::Running, HostFaults::default()))
+pub fn has_faults(snapshot: &ClusterSnapshot) -> bool {
+    let brokers = snapshot.brokers.iter().map(|card| (card.state, card.faults));
+    let mut nodes = brokers.chain(snapshot.controllers.iter().map(|card| (card.state, card.faults)));
+    !snapshot.links.is_empty() || nodes.any(|node| node != (NodeState::Running, HostFaults::default()))
 }
 
 fn content(props: &ClusterViewProps) -> Html {
-    let picture = &props.picture;
-    if picture.is_empty() {
+    let snapshot = &props.snapshot;
+    if snapshot.is_empty() {
         // A time above zero means that a view has arrived, and that no server has been started.
-        let what = if picture.now_us > 0 { words::NOTHING_RUNS } else { words::STARTING };
+        let status = if snapshot.now_us > 0 { strings::NO_SERVERS } else { strings::STARTING };
         return html! {
             <div class="empty">
-                <p role="status">{ what }</p>
-                <ottla-engine-progress data-label={words::DOWNLOADING} />
+                <p role="status">{ status }</p>
+                <ottla-engine-progress data-label={strings::DOWNLOADING} />
             </div>
         };
     }
     if props.tables {
-        return html! { <Tables picture={picture.clone()} internal={props.internal} /> };
+        return html! { <Tables snapshot={snapshot.clone()} internal={props.internal} /> };
     }
-    picture_html(props)
+    detailed_view(props)
 }
 
-fn picture_html(props: &ClusterViewProps) -> Html {
-    let picture = &props.picture;
-    let replicas = picture.brokers.iter().map(|broker| shown(broker, props.internal).count()).sum();
+fn detailed_view(props: &ClusterViewProps) -> Html {
+    let snapshot = &props.snapshot;
+    let replicas = snapshot.brokers.iter().map(|broker| visible_replicas(broker, props.internal).count()).sum();
     let density = Density::for_replicas(replicas);
-    let brokers = picture.brokers.iter().map(|broker| broker.id);
+    let brokers = snapshot.brokers.iter().map(|broker| broker.id);
     // A server may be both a broker and a controller.
-    let nodes = distinct(brokers.chain(picture.controllers.iter().map(|controller| controller.id)));
+    let nodes = distinct(brokers.chain(snapshot.controllers.iter().map(|controller| controller.id)));
     html! {
         <div class="picture">
-            <h3 class="picture-name">{ if picture.znodes.is_some() { crate::text::stage::ZOOKEEPER } else { words::CONTROLLERS } }</h3>
+            <h3 class="picture-name">{ if snapshot.znodes.is_some() { crate::text::stage::ZOOKEEPER } else { strings::CONTROLLERS } }</h3>
             <div class="controllers">
-                { for picture.controllers.iter().map(|card| html! {
-                    <ControllerView key={card.id} card={card.clone()} links={picture.links.clone()} nodes={nodes.clone()} />
+                { for snapshot.controllers.iter().map(|card| html! {
+                    <ControllerView key={card.id} card={card.clone()} links={snapshot.links.clone()} nodes={nodes.clone()} />
                 }) }
             </div>
-            <h3 class="picture-name">{ words::BROKERS }</h3>
+            <h3 class="picture-name">{ strings::BROKERS }</h3>
             <div class="brokers">
-                { for picture.brokers.iter().map(|card| html! {
-                    <BrokerView key={card.id} card={card.clone()} links={picture.links.clone()} nodes={nodes.clone()}
+                { for snapshot.brokers.iter().map(|card| html! {
+                    <BrokerView key={card.id} card={card.clone()} links={snapshot.links.clone()} nodes={nodes.clone()}
                         internal={props.internal} {density} />
                 }) }
             </div>
-            { clients(&picture.clients, &picture.writers, picture.now_us) }
-            { groups(&picture.groups, props.internal, &ends(picture), picture.now_us) }
-            { outside(&picture.book, &picture.search) }
-            <LedgerView ledger={picture.ledger.clone()} />
-            <InFlight flights={picture.flights.clone()} now_us={picture.now_us} clock={props.clock} />
+            { clients(&snapshot.clients, &snapshot.producers, snapshot.now_us) }
+            { groups(&snapshot.groups, props.internal, &high_watermarks(snapshot), snapshot.now_us) }
+            { external_services(&snapshot.order_ledger, &snapshot.search) }
+            <LedgerView ledger={snapshot.ledger.clone()} />
+            <InFlight frames={snapshot.in_flight.clone()} now_us={snapshot.now_us} clock={props.clock} />
         </div>
     }
 }
 
 /// Each partition's high watermark on its leader, as `(topic, partition, offset)`, for computing lag.
-pub fn ends(picture: &ClusterSnapshot) -> Vec<(String, i32, i64)> {
-    let replicas = picture.brokers.iter().flat_map(|broker| &broker.replicas);
+pub fn high_watermarks(snapshot: &ClusterSnapshot) -> Vec<(String, i32, i64)> {
+    let replicas = snapshot.brokers.iter().flat_map(|broker| &broker.replicas);
     let leaders = replicas.filter(|replica| replica.is_leader);
     distinct(leaders.map(|leader| (leader.topic.clone(), leader.partition, leader.high_watermark)))
 }

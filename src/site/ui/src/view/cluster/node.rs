@@ -6,9 +6,9 @@ use super::{
     strip::{StripView, count_view},
 };
 use crate::{
-    model::density::{Density, by_topic, shown},
+    model::density::{Density, by_topic, visible_replicas},
     shared::Shared,
-    text::{self, cluster as words},
+    text::{self, cluster as strings},
     view::kit::Glyph,
 };
 use ottla_view::{BrokerCard, ControllerCard, LinkRow, NodeState};
@@ -41,7 +41,7 @@ pub fn BrokerView(props: &BrokerViewProps) -> Html {
             <header class="card-head">
                 <h4>{ name }</h4>
                 { state_mark(card.state) }
-                if fenced { <span class="badge is-warn">{ words::FENCED }</span> }
+                if fenced { <span class="badge is-warn">{ strings::FENCED }</span> }
                 <span class="card-about mono" title={process(card.pid, card.port)}>{ format!(":{}", card.port) }</span>
                 <Faults node={card.id} state={card.state} host={card.faults} links={props.links.clone()} nodes={props.nodes.clone()} />
             </header>
@@ -54,20 +54,22 @@ pub fn BrokerView(props: &BrokerViewProps) -> Html {
 
 fn replicas(props: &BrokerViewProps) -> Html {
     let card = &*props.card;
-    if shown(card, props.internal).next().is_none() {
+    if visible_replicas(card, props.internal).next().is_none() {
         let down = matches!(card.state, NodeState::Down | NodeState::NoPower);
-        let says = if down { words::REPLICAS_REST } else { words::NO_REPLICAS };
-        return html! { <p class="card-empty">{ says }</p> };
+        let message = if down { strings::REPLICAS_OFFLINE } else { strings::NO_REPLICAS };
+        return html! { <p class="card-empty">{ message }</p> };
     }
     let list = |items: Html, class: &'static str| html! { <ul class={class}>{ items }</ul> };
     match props.density {
         Density::Strips => list(
-            shown(card, props.internal).map(|replica| html! { <StripView replica={replica.clone()} /> }).collect(),
+            visible_replicas(card, props.internal)
+                .map(|replica| html! { <StripView replica={replica.clone()} /> })
+                .collect(),
             "strips",
         ),
-        Density::Rows => rows(shown(card, props.internal)),
+        Density::Rows => rows(visible_replicas(card, props.internal)),
         Density::Topics => {
-            let counts = by_topic(shown(card, props.internal));
+            let counts = by_topic(visible_replicas(card, props.internal));
             list(counts.into_iter().map(|count| count_view(&count)).collect(), "rows")
         }
     }
@@ -88,10 +90,10 @@ pub struct ControllerViewProps {
 #[component]
 pub fn ControllerView(props: &ControllerViewProps) -> Html {
     let card = &*props.card;
-    let leads = card.role == "Leader" && card.state == NodeState::Running;
+    let is_leader = card.role == "Leader" && card.state == NodeState::Running;
     let name = text::node_name(card.id);
     html! {
-        <article class={classes!("card", "controller", state_class(card.state), leads.then_some("is-leader"))}
+        <article class={classes!("card", "controller", state_class(card.state), is_leader.then_some("is-leader"))}
             data-node={card.id.to_string()} aria-label={name.clone()}>
             <header class="card-head">
                 <h4>{ name }</h4>
@@ -99,11 +101,11 @@ pub fn ControllerView(props: &ControllerViewProps) -> Html {
                 <Faults node={card.id} state={card.state} host={card.faults} links={props.links.clone()} nodes={props.nodes.clone()} />
             </header>
             <p class="controller-role">
-                if leads { { Glyph::Crown } }
-                <b>{ if card.role.is_empty() { words::NO_ROLE } else { card.role.as_str() } }</b>
-                <span class="mono">{ words::quorum(card) }</span>
+                if is_leader { { Glyph::Crown } }
+                <b>{ if card.role.is_empty() { strings::NO_ROLE } else { card.role.as_str() } }</b>
+                <span class="mono">{ strings::quorum(card) }</span>
             </p>
-            { copies(card) }
+            { metadata_replicas(card) }
             { host_notes(card.faults) }
             { link_notes(card.id, &props.links) }
         </article>
@@ -111,17 +113,17 @@ pub fn ControllerView(props: &ControllerViewProps) -> Html {
 }
 
 /// The lag of the metadata log's other replicas, on the active controller's card.
-fn copies(card: &ControllerCard) -> Html {
+fn metadata_replicas(card: &ControllerCard) -> Html {
     if card.followers.is_empty() || card.state != NodeState::Running {
         return Html::default();
     }
     html! {
-        <ul class="copies" aria-label={words::COPIES}>
-            { for card.followers.iter().map(|copy| {
-                let behind = card.log_end_offset - copy.log_end_offset;
+        <ul class="copies" aria-label={strings::METADATA_REPLICAS}>
+            { for card.followers.iter().map(|replica| {
+                let lag = card.log_end_offset - replica.log_end_offset;
                 html! {
-                    <li class={classes!("mono", (behind > BEHIND).then_some("is-behind"))} title={words::copy(copy, behind)}>
-                        { words::copy_short(copy, behind) }
+                    <li class={classes!("mono", (lag > LAG_THRESHOLD).then_some("is-behind"))} title={strings::metadata_replica(replica, lag)}>
+                        { strings::metadata_replica_short(replica, lag) }
                     </li>
                 }
             }) }
@@ -130,7 +132,7 @@ fn copies(card: &ControllerCard) -> Html {
 }
 
 /// The lag above which a metadata replica is highlighted: a few seconds' worth of records.
-const BEHIND: i64 = 10;
+const LAG_THRESHOLD: i64 = 10;
 
 /// A node's state, as a shape and a label.
 fn state_mark(state: NodeState) -> Html {
@@ -149,7 +151,7 @@ fn link_notes(node: i32, links: &Shared<Vec<LinkRow>>) -> Html {
     html! {
         <ul class="link-notes">
             { for links.map(|link| html! {
-                <li class="badge is-warn">{ Glyph::Broken }{ words::link_note(link) }</li>
+                <li class="badge is-warn">{ Glyph::BrokenLink }{ strings::link_note(link) }</li>
             }) }
         </ul>
     }
@@ -166,5 +168,5 @@ fn state_class(state: NodeState) -> &'static str {
 }
 
 fn process(pid: Option<u32>, port: u16) -> String {
-    pid.map_or_else(|| format!(":{port}"), |pid| words::process(port, pid))
+    pid.map_or_else(|| format!(":{port}"), |pid| strings::process(port, pid))
 }

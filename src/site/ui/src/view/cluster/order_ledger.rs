@@ -2,33 +2,33 @@
 
 use crate::{
     shared::Shared,
-    text::{cluster, external as words},
+    text::{cluster, external as strings},
     view::kit::Glyph,
 };
 use ottla_view::{OrderLedgerCard, OrderLedgerRow};
 use yew::prelude::*;
 
 /// The accounting service's card; empty if the service is not running.
-pub fn book_view(book: &Shared<Option<OrderLedgerCard>>) -> Html {
-    let Some(book) = &**book else { return Html::default() };
+pub fn order_ledger_view(ledger: &Shared<Option<OrderLedgerCard>>) -> Html {
+    let Some(ledger) = &**ledger else { return Html::default() };
     html! {
-            <article class="card book" aria-label={words::BOOK}>
+            <article class="card book" aria-label={strings::ORDER_LEDGER}>
                 <header class="card-head">
-                    <h4>{ words::BOOK }</h4>
-                    <span class="card-about">{ cluster::process(book.port, book.pid) }</span>
+                    <h4>{ strings::ORDER_LEDGER }</h4>
+                    <span class="card-about">{ cluster::process(ledger.port, ledger.pid) }</span>
                 </header>
-                if book.entries.is_empty() {
-                    <p class="card-empty">{ words::EMPTY }</p>
+                if ledger.entries.is_empty() {
+                    <p class="card-empty">{ strings::EMPTY }</p>
                 } else {
                     <p class="client-about">
-                        { words::sum(book) }
-                        if book.repeated > 0 {
-                            <span class="badge is-bad">{ Glyph::Warn }{ words::repeated(book) }</span>
+                        { strings::totals(ledger) }
+                        if ledger.repeated > 0 {
+                            <span class="badge is-bad">{ Glyph::Warn }{ strings::duplicate_orders(ledger) }</span>
                         }
-                        if book.ignored > 0 { <span class="badge">{ words::ignored(book) }</span> }
+                        if ledger.ignored > 0 { <span class="badge">{ strings::ignored(ledger) }</span> }
                     </p>
-                    <ol class="book-entries mono" tabindex="0" aria-label={words::CAPTION}>
-                        { for book.entries.iter().rev().map(entry_html) }
+                    <ol class="book-entries mono" tabindex="0" aria-label={strings::CAPTION}>
+                        { for ledger.entries.iter().rev().map(entry_html) }
                     </ol>
                 }
             </article>
@@ -36,8 +36,8 @@ pub fn book_view(book: &Shared<Option<OrderLedgerCard>>) -> Html {
 }
 
 fn entry_html(row: &OrderLedgerRow) -> Html {
-    let [number, order, customer, amount, record] = words::cells(row);
-    let note = words::note(row);
+    let [number, order, customer, amount, record] = strings::cells(row);
+    let note = strings::note(row);
     html! {
         <li key={row.number} class={(!note.is_empty()).then_some("is-bad")}>
             <span class="muted">{ number }</span>

@@ -2,23 +2,23 @@
 //!
 //! The bars are part of a table that gives the same data as numbers. Its rows stay in place as batches come and go.
 
-use crate::{shared::Shared, text::producer as words, view::kit::Plot};
+use crate::{shared::Shared, text::producer as strings, view::kit::Plot};
 use ottla_view::{ProducerHistory, ProducerPartitionRow, ProducerRow, Series};
 use yew::prelude::*;
 
 /// The producer section of a client's card.
-pub fn holding(row: &ProducerRow) -> Html {
-    let used = words::used(row);
+pub fn producer_section(row: &ProducerRow) -> Html {
+    let used = strings::used_bytes(row);
     html! {
         <>
             <p class="client-about">
-                { for words::about(row).into_iter().map(|piece| html! { <span>{ piece }</span> }) }
-                if let Some((id, state)) = &row.transaction { <span class="badge">{ words::transaction(id, state) }</span> }
+                { for strings::config_labels(row).into_iter().map(|label| html! { <span>{ label }</span> }) }
+                if let Some((id, state)) = &row.transaction { <span class="badge">{ strings::transaction(id, state) }</span> }
             </p>
             <p class="client-about">
                 <meter min="0" max={row.buffer_bytes.to_string()} value={used.to_string()} aria-hidden="true" />
-                <span>{ words::memory(row) }</span>
-                if row.blocked > 0 { <span class="is-late">{ words::blocked(row.blocked) }</span> }
+                <span>{ strings::memory(row) }</span>
+                if row.blocked > 0 { <span class="is-late">{ strings::blocked(row.blocked) }</span> }
             </p>
             if !row.partitions.is_empty() { { batches(&row.partitions) } }
         </>
@@ -33,17 +33,17 @@ fn batches(partitions: &[ProducerPartitionRow]) -> Html {
         html! {
             <tr>
                 <th scope="row">{ &partition.partition }</th>
-                <td class="batches" title={words::batches(partition)} aria-label={words::batches(partition)}>
+                <td class="batches" title={strings::batches(partition)} aria-label={strings::batches(partition)}>
                     { for partition.filled_percent.iter().map(bar) }
                 </td>
-                <td>{ words::waiting(partition) }</td>
-                <td>{ words::number(partition.in_flight) }</td>
+                <td>{ strings::buffered(partition) }</td>
+                <td>{ strings::number(partition.in_flight) }</td>
             </tr>
         }
     };
     html! {
         <table class="positions">
-            <thead><tr>{ for words::HEAD.iter().map(|head| html! { <th scope="col">{ *head }</th> }) }</tr></thead>
+            <thead><tr>{ for strings::HEADERS.iter().map(|head| html! { <th scope="col">{ *head }</th> }) }</tr></thead>
             <tbody>{ for partitions.iter().map(row) }</tbody>
         </table>
     }
@@ -53,7 +53,7 @@ fn batches(partitions: &[ProducerPartitionRow]) -> Html {
 type Points = Vec<(u64, Option<i64>)>;
 
 /// Plots of each producer's metrics over time, for comparing successive producers.
-pub fn producers(producers: &Shared<Vec<ProducerHistory>>, now_us: u64) -> Html {
+pub fn producer_plots(producers: &Shared<Vec<ProducerHistory>>, now_us: u64) -> Html {
     if producers.is_empty() {
         return Html::default();
     }
@@ -63,10 +63,10 @@ pub fn producers(producers: &Shared<Vec<ProducerHistory>>, now_us: u64) -> Html 
         html! { <Plot {title} {unit} now_us={now_us} series={series.collect::<Vec<_>>()} /> }
     };
     html! {
-        <section aria-label={words::OVER_TIME} class="writers">
-            { plot(words::REQUESTS, |producer| &producer.requests) }
-            { plot(words::BYTES, |producer| &producer.bytes) }
-            { plot(words::LATENCY, |producer| &producer.latency_ms) }
+        <section aria-label={strings::OVER_TIME} class="writers">
+            { plot(strings::REQUESTS, |producer| &producer.requests) }
+            { plot(strings::BYTES, |producer| &producer.bytes) }
+            { plot(strings::LATENCY, |producer| &producer.latency_ms) }
         </section>
     }
 }

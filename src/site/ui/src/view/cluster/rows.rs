@@ -9,12 +9,12 @@ use ottla_view::ReplicaStrip;
 use yew::prelude::*;
 
 /// The number of replicas per list.
-const IN_LIST: usize = 10;
+const ROWS_PER_LIST: usize = 10;
 
 /// Renders replicas as rows, split into lists.
 pub fn rows<'a>(replicas: impl Iterator<Item = &'a ReplicaStrip>) -> Html {
     let replicas: Vec<_> = replicas.cloned().collect();
-    replicas.chunks(IN_LIST).map(|some| html! { <RowList replicas={some.to_vec()} /> }).collect()
+    replicas.chunks(ROWS_PER_LIST).map(|chunk| html! { <RowList replicas={chunk.to_vec()} /> }).collect()
 }
 
 /// The properties of a list of rows.
@@ -28,8 +28,8 @@ pub struct RowListProps {
 #[derive(Debug)]
 pub struct RowList {
     list: NodeRef,
-    sight: Option<VisibilityObserver>,
-    is_seen: bool,
+    observer: Option<VisibilityObserver>,
+    is_visible: bool,
 }
 
 impl Component for RowList {
@@ -38,16 +38,16 @@ impl Component for RowList {
     type Properties = RowListProps;
 
     fn create(_: &Context<Self>) -> Self {
-        Self { list: NodeRef::default(), sight: None, is_seen: true }
+        Self { list: NodeRef::default(), observer: None, is_visible: true }
     }
 
     fn changed(&mut self, _: &Context<Self>, _: &RowListProps) -> bool {
-        self.is_seen
+        self.is_visible
     }
 
-    fn update(&mut self, _: &Context<Self>, is_seen: bool) -> bool {
-        let was_seen = std::mem::replace(&mut self.is_seen, is_seen);
-        is_seen && !was_seen
+    fn update(&mut self, _: &Context<Self>, is_visible: bool) -> bool {
+        let was_visible = std::mem::replace(&mut self.is_visible, is_visible);
+        is_visible && !was_visible
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
@@ -57,8 +57,8 @@ impl Component for RowList {
 
     fn rendered(&mut self, cx: &Context<Self>, is_first: bool) {
         if is_first && let Some(list) = self.list.cast() {
-            let tell = cx.link().callback(|is_seen: bool| is_seen);
-            self.sight = VisibilityObserver::new(&list, move |is_seen| tell.emit(is_seen));
+            let on_change = cx.link().callback(|is_visible: bool| is_visible);
+            self.observer = VisibilityObserver::new(&list, move |is_visible| on_change.emit(is_visible));
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::{
     shared::Shared,
-    text::{cluster, external as words},
+    text::{cluster, external as strings},
     view::kit::Glyph,
 };
 use ottla_view::{DocumentRow, IndexRow, SearchCard};
@@ -12,12 +12,12 @@ use yew::prelude::*;
 pub fn search_view(search: &Shared<Option<SearchCard>>) -> Html {
     let Some(search) = &**search else { return Html::default() };
     html! {
-        <article class="card book" aria-label={words::SEARCH}>
+        <article class="card book" aria-label={strings::SEARCH}>
             <header class="card-head">
-                <h4>{ words::SEARCH }</h4>
+                <h4>{ strings::SEARCH }</h4>
                 <span class="card-about">{ cluster::process(search.port, search.pid) }</span>
             </header>
-            if search.indices.is_empty() { <p class="card-empty">{ words::NO_DOCUMENTS }</p> }
+            if search.indices.is_empty() { <p class="card-empty">{ strings::NO_DOCUMENTS }</p> }
             { for search.indices.iter().map(index_html) }
         </article>
     }
@@ -27,12 +27,12 @@ fn index_html(index: &IndexRow) -> Html {
     html! {
         <section key={index.name.clone()}>
             <p class="client-about">
-                { words::index(index) }
+                { strings::index(index) }
                 if index.repeated > 0 {
-                    <span class="badge is-bad">{ Glyph::Warn }{ words::documents_repeated(index) }</span>
+                    <span class="badge is-bad">{ Glyph::Warn }{ strings::duplicate_documents(index) }</span>
                 }
             </p>
-            <ol class="book-entries mono" tabindex="0" aria-label={words::index(index)}>
+            <ol class="book-entries mono" tabindex="0" aria-label={strings::index(index)}>
                 { for index.newest.iter().map(document_html) }
             </ol>
         </section>
@@ -40,7 +40,7 @@ fn index_html(index: &IndexRow) -> Html {
 }
 
 fn document_html(row: &DocumentRow) -> Html {
-    let note = words::document_note(row);
+    let note = strings::document_note(row);
     html! {
         <li key={row.id.clone()} class={(row.times > 1).then_some("is-bad")}>
             <b>{ &row.id }</b>

@@ -4,10 +4,10 @@
 use crate::{
     model::{
         density::TopicCount,
-        strip::{Cell, Piece, pieces},
-        time::grouped,
+        strip::{Cell, StripItem, strip_items},
+        time::with_separators,
     },
-    text::cluster as says,
+    text::cluster as strings,
     view::kit::Glyph,
 };
 use ottla_view::{ReplicaStrip, TransactionOutcome};
@@ -30,12 +30,12 @@ pub fn StripView(props: &ReplicaProps) -> Html {
             <div class="strip-head">
                 <span class="strip-name" title={name.clone()}>{ &name }</span>
                 { role(replica) }
-                <span class="strip-epoch" title={says::LEADER_EPOCH}>{ says::epoch(replica.leader_epoch) }</span>
+                <span class="strip-epoch" title={strings::LEADER_EPOCH}>{ strings::epoch(replica.leader_epoch) }</span>
             </div>
-            <div class="cells" role="img" aria-label={says::replica(replica)}>
-                { for pieces(replica).iter().map(|piece| piece_html(piece, replica)) }
+            <div class="cells" role="img" aria-label={strings::replica(replica)}>
+                { for strip_items(replica).iter().map(|item| item_html(item, replica)) }
             </div>
-            <p class="strip-offsets mono" aria-hidden="true">{ says::offsets(replica) }</p>
+            <p class="strip-offsets mono" aria-hidden="true">{ strings::offsets(replica) }</p>
             { segments(replica) }
         </li>
     }
@@ -48,55 +48,55 @@ fn segments(replica: &ReplicaStrip) -> Html {
     }
     let bars = replica.segments.iter().enumerate().map(|(nth, segment)| {
         let active = nth + 1 == replica.segments.len();
-        let words = says::segment(segment, active);
+        let description = strings::segment(segment, active);
         let style = format!("flex-grow: {}", segment.size_bytes.clamp(1, u64::from(u32::MAX)));
         html! {
-            <li class={classes!("segment", active.then_some("is-active"))} title={words.clone()} ~style={style}>
-                <span aria-hidden="true">{ segment.base_offset }</span><span class="sr">{ words }</span>
+            <li class={classes!("segment", active.then_some("is-active"))} title={description.clone()} ~style={style}>
+                <span aria-hidden="true">{ segment.base_offset }</span><span class="sr">{ description }</span>
             </li>
         }
     });
     html! {
-        <ul class="segments" aria-label={says::segments(replica)}>
+        <ul class="segments" aria-label={strings::segments(replica)}>
             if replica.older_segments > 0 { <li class="more">{ format!("+{}", replica.older_segments) }</li> }
             { for bars }
         </ul>
     }
 }
 
-fn piece_html(piece: &Piece, replica: &ReplicaStrip) -> Html {
-    match piece {
-        Piece::Start(offset) => html! {
-            <span class="mark mark-start" title={says::log_start(*offset)}>{ "⟦" }<small>{ offset }</small></span>
+fn item_html(item: &StripItem, replica: &ReplicaStrip) -> Html {
+    match item {
+        StripItem::Start(offset) => html! {
+            <span class="mark mark-start" title={strings::log_start(*offset)}>{ "⟦" }<small>{ offset }</small></span>
         },
-        Piece::More(count) => {
-            html! { <span class="more" title={says::more(*count)}>{ format!("+{}", grouped(*count)) }</span> }
+        StripItem::More(count) => {
+            html! { <span class="more" title={strings::older_records(*count)}>{ format!("+{}", with_separators(*count)) }</span> }
         }
-        Piece::Epoch(epoch) => html! {
-            <span class="mark mark-epoch" title={says::epoch_begins(*epoch)}><small>{ format!("e{epoch}") }</small></span>
+        StripItem::Epoch(epoch) => html! {
+            <span class="mark mark-epoch" title={strings::epoch_begins(*epoch)}><small>{ format!("e{epoch}") }</small></span>
         },
-        Piece::HighWatermark => html! {
-            <span class="mark mark-hw" title={says::high_watermark(replica.high_watermark)}><small>{ says::HIGH_WATERMARK_MARK }</small></span>
+        StripItem::HighWatermark => html! {
+            <span class="mark mark-hw" title={strings::high_watermark(replica.high_watermark)}><small>{ strings::HIGH_WATERMARK_MARK }</small></span>
         },
-        Piece::LastStable => {
-            let words = says::last_stable(replica.last_stable_offset.unwrap_or_default());
-            html! { <span class="mark mark-lso" title={words}><small>{ "LSO" }</small></span> }
+        StripItem::LastStable => {
+            let description = strings::last_stable(replica.last_stable_offset.unwrap_or_default());
+            html! { <span class="mark mark-lso" title={description}><small>{ "LSO" }</small></span> }
         }
-        Piece::Marker(offset, committed) => {
-            let (class, sign) = if *committed { ("is-commit", "\u{2713}") } else { ("is-abort", "\u{2717}") };
+        StripItem::Marker(offset, committed) => {
+            let (class, symbol) = if *committed { ("is-commit", "\u{2713}") } else { ("is-abort", "\u{2717}") };
             html! {
-                <span class={classes!("marker", class)} title={says::marker(*offset, *committed)}>
-                    <b>{ sign }</b><small>{ offset }</small>
+                <span class={classes!("marker", class)} title={strings::marker(*offset, *committed)}>
+                    <b>{ symbol }</b><small>{ offset }</small>
                 </span>
             }
         }
-        Piece::Gap(count) => html! { <span class="gap" title={says::gap(*count)}>{ "\u{b7}\u{b7}" }</span> },
-        Piece::Diverges(offset) => html! {
-            <span class="mark mark-diverges" title={says::diverges(*offset)}><small>{ "\u{2260}" }</small></span>
+        StripItem::Gap(count) => html! { <span class="gap" title={strings::gap(*count)}>{ "\u{b7}\u{b7}" }</span> },
+        StripItem::Diverges(offset) => html! {
+            <span class="mark mark-diverges" title={strings::diverges(*offset)}><small>{ "\u{2260}" }</small></span>
         },
-        Piece::Cell(cell) => cell_html(cell),
-        Piece::End => html! {
-            <span class="mark mark-end" title={says::log_end(replica.log_end_offset)}><small>{ says::LOG_END_MARK }</small></span>
+        StripItem::Cell(cell) => cell_html(cell),
+        StripItem::End => html! {
+            <span class="mark mark-end" title={strings::log_end(replica.log_end_offset)}><small>{ strings::LOG_END_MARK }</small></span>
         },
     }
 }
@@ -104,16 +104,16 @@ fn piece_html(piece: &Piece, replica: &ReplicaStrip) -> Html {
 fn cell_html(cell: &Cell) -> Html {
     html! {
         <span class={classes!("cell", cell.class, (!cell.committed).then_some("is-open"),
-            cell.tombstone.then_some("is-tombstone"), cell.fate.map(fate_class), cell.divergent.then_some("is-divergent"))} title={cell.words.clone()}>
-            <b>{ &cell.sign }</b><small>{ cell.offset }</small>
+            cell.tombstone.then_some("is-tombstone"), cell.outcome.map(outcome_class), cell.divergent.then_some("is-divergent"))} title={cell.description.clone()}>
+            <b>{ &cell.label }</b><small>{ cell.offset }</small>
         </span>
     }
 }
 
 /// The CSS class for a transactional record: a dashed underline while open, a solid one once committed, and struck
 /// through if aborted.
-fn fate_class(fate: TransactionOutcome) -> &'static str {
-    match fate {
+fn outcome_class(outcome: TransactionOutcome) -> &'static str {
+    match outcome {
         TransactionOutcome::Open => "in-open",
         TransactionOutcome::Committed => "in-committed",
         TransactionOutcome::Aborted => "in-aborted",
@@ -123,18 +123,19 @@ fn fate_class(fate: TransactionOutcome) -> &'static str {
 /// Badges for a replica's leadership and ISR status.
 fn role(replica: &ReplicaStrip) -> Html {
     let leader =
-        replica.is_leader.then(|| html! { <span class="badge is-leader">{ Glyph::Crown }{ says::LEADER }</span> });
+        replica.is_leader.then(|| html! { <span class="badge is-leader">{ Glyph::Crown }{ strings::LEADER }</span> });
     let sync = match (replica.in_sync, replica.is_leader) {
         (true, true) => Html::default(),
-        (true, false) => html! { <span class="badge">{ Glyph::Link }{ says::IN_SYNC }</span> },
+        (true, false) => html! { <span class="badge">{ Glyph::Link }{ strings::IN_SYNC }</span> },
         (false, _) if replica.eligible => html! {
-            <span class="badge is-warn" title={says::ELIGIBLE_MEANS}>{ Glyph::Link }{ says::ELIGIBLE }</span>
+            <span class="badge is-warn" title={strings::ELIGIBLE_TOOLTIP}>{ Glyph::Link }{ strings::ELIGIBLE }</span>
         },
-        (false, _) => html! { <span class="badge is-bad">{ Glyph::Broken }{ says::OUT_OF_SYNC }</span> },
+        (false, _) => html! { <span class="badge is-bad">{ Glyph::BrokenLink }{ strings::OUT_OF_SYNC }</span> },
     };
-    let rest =
-        replica.at_rest.then(|| html! { <span class="badge" title={says::AT_REST_MEANS}>{ says::AT_REST }</span> });
-    html! { <>{ leader }{ sync }{ rest }</> }
+    let offline = replica
+        .at_rest
+        .then(|| html! { <span class="badge" title={strings::OFFLINE_TOOLTIP}>{ strings::OFFLINE }</span> });
+    html! { <>{ leader }{ sync }{ offline }</> }
 }
 
 fn role_class(replica: &ReplicaStrip) -> &'static str {
@@ -152,25 +153,25 @@ pub fn RowView(props: &ReplicaProps) -> Html {
     let mark = match (replica.is_leader, replica.in_sync) {
         (true, _) => Glyph::Crown,
         (false, true) => Glyph::Link,
-        (false, false) => Glyph::Broken,
+        (false, false) => Glyph::BrokenLink,
     };
     html! {
-        <li class={classes!("log-row", role_class(replica))} aria-label={says::replica(replica)}>
+        <li class={classes!("log-row", role_class(replica))} aria-label={strings::replica(replica)}>
             { mark }
             <span class="log-row-name">{ format!("{}-{}", replica.topic, replica.partition) }</span>
-            <span class="log-row-offsets mono">{ says::offsets_short(replica) }</span>
+            <span class="log-row-offsets mono">{ strings::offsets_short(replica) }</span>
         </li>
     }
 }
 
 /// A summary of a topic's replicas on one broker.
 pub fn count_view(count: &TopicCount) -> Html {
-    let behind = count.replicas - count.in_sync;
+    let out_of_sync = count.replicas - count.in_sync;
     html! {
-        <li class={classes!("log-row", (behind > 0).then_some("is-behind"))}>
-            { if behind > 0 { Glyph::Broken } else { Glyph::Link } }
+        <li class={classes!("log-row", (out_of_sync > 0).then_some("is-behind"))}>
+            { if out_of_sync > 0 { Glyph::BrokenLink } else { Glyph::Link } }
             <span class="log-row-name">{ &count.topic }</span>
-            <span class="log-row-offsets">{ says::count(count) }</span>
+            <span class="log-row-offsets">{ strings::topic_summary(count) }</span>
         </li>
     }
 }

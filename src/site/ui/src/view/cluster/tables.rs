@@ -3,7 +3,7 @@
 use crate::{
     model::table::{Table, tables},
     state::cluster::ClusterSnapshot,
-    text::table as words,
+    text::table as strings,
 };
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct TablesProps {
     /// The latest view.
-    pub picture: ClusterSnapshot,
+    pub snapshot: ClusterSnapshot,
     /// Whether internal topics are shown.
     pub internal: bool,
 }
@@ -19,7 +19,7 @@ pub struct TablesProps {
 /// The cluster as tables.
 #[component]
 pub fn Tables(props: &TablesProps) -> Html {
-    html! { <div class="tables">{ for tables(&props.picture, props.internal).iter().map(table_html) }</div> }
+    html! { <div class="tables">{ for tables(&props.snapshot, props.internal).iter().map(table_html) }</div> }
 }
 
 /// Cells up to this many characters, such as a node's name, do not wrap.
@@ -37,10 +37,10 @@ fn table_html(table: &Table) -> Html {
     html! {
         <table>
             <caption>{ table.caption }</caption>
-            <thead><tr>{ for table.head.iter().map(|head| html! { <th scope="col">{ *head }</th> }) }</tr></thead>
+            <thead><tr>{ for table.headers.iter().map(|head| html! { <th scope="col">{ *head }</th> }) }</tr></thead>
             <tbody>
                 { for table.rows.iter().map(row) }
-                if table.rows.is_empty() { <tr><td colspan={table.head.len().to_string()}>{ words::EMPTY }</td></tr> }
+                if table.rows.is_empty() { <tr><td colspan={table.headers.len().to_string()}>{ strings::EMPTY }</td></tr> }
             </tbody>
         </table>
     }

@@ -5,7 +5,7 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 /// How long the confirmation prompt is shown, in milliseconds.
-const ASKING_MS: u32 = 4_000;
+const PROMPT_MS: u32 = 4_000;
 
 /// The properties of a confirmation button.
 #[derive(Properties, PartialEq)]
@@ -13,7 +13,7 @@ pub struct ConfirmButtonProps {
     /// Its normal label.
     pub label: &'static str,
     /// Its label while it asks for confirmation.
-    pub sure: &'static str,
+    pub confirm_label: &'static str,
     /// Additional classes.
     #[prop_or_default]
     pub class: Classes,
@@ -24,22 +24,22 @@ pub struct ConfirmButtonProps {
 /// A button that requires a second click to confirm.
 #[component]
 pub fn ConfirmButton(props: &ConfirmButtonProps) -> Html {
-    let asking = use_state(|| false);
+    let is_confirming = use_state(|| false);
     {
-        let asking = asking.clone();
-        use_effect_with(*asking, move |now| {
-            let timeout = now.then(|| Timeout::new(ASKING_MS, move || asking.set(false)));
+        let is_confirming = is_confirming.clone();
+        use_effect_with(*is_confirming, move |is_shown| {
+            let timeout = is_shown.then(|| Timeout::new(PROMPT_MS, move || is_confirming.set(false)));
             move || drop(timeout)
         });
     }
     let on = {
-        let (asking, on) = (asking.clone(), props.on.clone());
+        let (is_confirming, on) = (is_confirming.clone(), props.on.clone());
         Callback::from(move |_: MouseEvent| {
-            if *asking {
+            if *is_confirming {
                 on.emit(());
             }
-            asking.set(!*asking);
+            is_confirming.set(!*is_confirming);
         })
     };
-    html! { <Button label={if *asking { props.sure } else { props.label }} {on} class={classes!(props.class.clone(), asking.then_some("is-danger"))} /> }
+    html! { <Button label={if *is_confirming { props.confirm_label } else { props.label }} {on} class={classes!(props.class.clone(), is_confirming.then_some("is-danger"))} /> }
 }

@@ -1,12 +1,12 @@
 //! A button that copies text to the clipboard and reports whether that succeeded.
 
 use super::{Button, Glyph};
-use crate::{dom, text::copy as words};
+use crate::{dom, text::copy as strings};
 use gloo_timers::callback::Timeout;
 use yew::{platform::spawn_local, prelude::*};
 
 /// How long the button shows the result, in milliseconds.
-const SAID_MS: u32 = 1_500;
+const RESULT_MS: u32 = 1_500;
 
 /// The properties of a copy button.
 #[derive(Properties, PartialEq)]
@@ -17,10 +17,10 @@ pub struct CopyButtonProps {
     pub label: &'static str,
     /// Whether to show the label beside the icon.
     #[prop_or_default]
-    pub in_words: bool,
+    pub shows_label: bool,
     /// A shorter label to show beside the icon.
     #[prop_or_default]
-    pub short: Option<&'static str>,
+    pub short_label: Option<&'static str>,
     /// Whether the button is disabled, because there is nothing to copy yet.
     #[prop_or_default]
     pub disabled: bool,
@@ -35,8 +35,8 @@ pub fn CopyButton(props: &CopyButtonProps) -> Html {
     let copied = use_state(|| None::<bool>);
     {
         let copied = copied.clone();
-        use_effect_with(*copied, move |now| {
-            let timeout = now.map(|_| Timeout::new(SAID_MS, move || copied.set(None)));
+        use_effect_with(*copied, move |result| {
+            let timeout = result.map(|_| Timeout::new(RESULT_MS, move || copied.set(None)));
             move || drop(timeout)
         });
     }
@@ -49,11 +49,11 @@ pub fn CopyButton(props: &CopyButtonProps) -> Html {
     };
     let (glyph, label) = match *copied {
         None => (Glyph::Copy, props.label),
-        Some(true) => (Glyph::Check, words::COPIED),
-        Some(false) => (Glyph::Warn, words::REFUSED),
+        Some(true) => (Glyph::Check, strings::COPIED),
+        Some(false) => (Glyph::Warn, strings::FAILED),
     };
-    let short = props.short.map(|short| if *copied == Some(true) { label } else { short });
+    let short_label = props.short_label.map(|short_label| if *copied == Some(true) { label } else { short_label });
     html! {
-        <Button {label} {glyph} words={props.in_words.then_some(label).or(short)} {on} disabled={props.disabled} class={props.class.clone()} />
+        <Button {label} {glyph} text={props.shows_label.then_some(label).or(short_label)} {on} disabled={props.disabled} class={props.class.clone()} />
     }
 }

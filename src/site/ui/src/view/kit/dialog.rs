@@ -1,6 +1,6 @@
 //! A modal dialog. The native `dialog` element traps the focus, closes on Escape and restores the focus.
 
-use super::{Button, Glyph, use_act};
+use super::{Button, Glyph, use_dispatch};
 use crate::{state::action::Action, text};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlDialogElement;
@@ -24,7 +24,7 @@ pub struct DialogProps {
 /// A modal dialog.
 #[component]
 pub fn Dialog(props: &DialogProps) -> Html {
-    let act = use_act();
+    let dispatch = use_dispatch();
     let node = use_node_ref();
     use_effect_with(node.clone(), |node| {
         let dialog = node.cast::<HtmlDialogElement>();
@@ -39,7 +39,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
             }
         }
     });
-    let closing = props.close.clone().unwrap_or_else(|| act.reform(|()| Action::Dialog(None)));
+    let closing = props.close.clone().unwrap_or_else(|| dispatch.reform(|()| Action::Dialog(None)));
     let close = closing.reform(|_: MouseEvent| ());
     let oncancel = {
         let closing = closing.clone();

@@ -2,9 +2,9 @@
 
 use super::{
     Glyph,
-    menu::{focus, keys, use_dismissal},
+    menu::{focus, key_handler, use_dismissal},
 };
-use crate::{dom, model::decimal::whole};
+use crate::{dom, model::decimal::round};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -17,7 +17,7 @@ pub struct DropdownProps {
     /// Its accessible name.
     pub label: AttrValue,
     /// The content of its button.
-    pub face: Html,
+    pub button_content: Html,
     /// Additional classes of its button.
     #[prop_or_default]
     pub class: Classes,
@@ -28,10 +28,10 @@ pub struct DropdownProps {
 /// A button that opens a list of actions.
 #[component]
 pub fn Dropdown(props: &DropdownProps) -> Html {
-    let (open, button, whole, list) = (use_state_eq(|| false), use_node_ref(), use_node_ref(), use_node_ref());
-    let onfocusout = use_dismissal(&open, &whole);
+    let (open, button, container, list) = (use_state_eq(|| false), use_node_ref(), use_node_ref(), use_node_ref());
+    let onfocusout = use_dismissal(&open, &container);
     use_effect_with((*open, button.clone(), list.clone()), |(_, button, list)| {
-        place(button, list);
+        position_list(button, list);
     });
     let toggle = {
         let open = open.clone();
@@ -50,9 +50,9 @@ pub fn Dropdown(props: &DropdownProps) -> Html {
         })
     };
     html! {
-        <div class="menu" ref={whole.clone()} onkeydown={keys(&open, &button, &whole)} {onfocusout}>
+        <div class="menu" ref={container.clone()} onkeydown={key_handler(&open, &button, &container)} {onfocusout}>
             <button type="button" class={classes!("button", "is-quiet", props.class.clone())} ref={button} onclick={toggle}
-                aria-label={props.label.clone()} aria-expanded={open.to_string()}>{ props.face.clone() }</button>
+                aria-label={props.label.clone()} aria-expanded={open.to_string()}>{ props.button_content.clone() }</button>
             if *open {
                 <div class="menu-panel is-list" ref={list} role="group" aria-label={props.label.clone()} {onclick}>{ props.children.clone() }</div>
             }
@@ -61,17 +61,17 @@ pub fn Dropdown(props: &DropdownProps) -> Html {
 }
 
 /// Moves the list below its button, as far as the viewport allows.
-fn place(button: &NodeRef, list: &NodeRef) -> Option<()> {
+fn position_list(button: &NodeRef, list: &NodeRef) -> Option<()> {
     let (button, list) = (button.cast::<Element>()?.get_bounding_client_rect(), list.cast::<web_sys::HtmlElement>()?);
     let (root, size) = (dom::document()?.document_element()?, list.get_bounding_client_rect());
     let left = button.left().min(f64::from(root.client_width()) - size.width() - MARGIN).max(MARGIN);
     let fits_below = button.bottom() + size.height() + MARGIN <= f64::from(root.client_height());
     let top = if fits_below { button.bottom() + 2.0 } else { (button.top() - size.height() - 2.0).max(MARGIN) };
-    list.style().set_property("inset", &format!("{}px auto auto {}px", whole(top), whole(left))).ok()
+    list.style().set_property("inset", &format!("{}px auto auto {}px", round(top), round(left))).ok()
 }
 
 /// The content of a button with an icon and a label. A narrow screen shows only the icon.
-pub fn face(glyph: Glyph, label: &str, has_arrow: bool) -> Html {
+pub fn icon_label(glyph: Glyph, label: &str, has_arrow: bool) -> Html {
     html! { <>{ glyph }<span class="label">{ label }if has_arrow { { Glyph::Down } }</span></> }
 }
 

@@ -14,11 +14,11 @@ pub enum Glyph {
     /// Skip to the next notable event.
     Next,
     /// Maximize.
-    Full,
+    Maximize,
     /// Restore from maximized.
-    Share,
+    Restore,
     /// Share.
-    Send,
+    Share,
     /// Add.
     Plus,
     /// Close or dismiss.
@@ -52,9 +52,9 @@ pub enum Glyph {
     /// A follower that is in sync.
     Link,
     /// A follower that is not in sync.
-    Broken,
+    BrokenLink,
     /// Inspect.
-    Look,
+    Inspect,
     /// Files.
     Folder,
     /// Download.
@@ -74,7 +74,7 @@ pub enum Glyph {
     /// Stop a program.
     Stop,
     /// Watch again.
-    Again,
+    Replay,
     /// A build challenge.
     Blocks,
     /// An alert.
@@ -88,7 +88,7 @@ pub enum Glyph {
     /// The console.
     Table,
     /// Harm.
-    Bang,
+    Exclamation,
 }
 
 impl Glyph {
@@ -99,9 +99,9 @@ impl Glyph {
             Self::Pause => "M5 3.5v9M11 3.5v9",
             Self::Step => "M4 3.5v9l6-4.5zM12 3.5v9",
             Self::Next => "M2.5 4v8L8 8zM8 4v8l5.5-4zM13.5 4v8",
-            Self::Full => "M6 2.5H2.5V6M10 2.5h3.5V6M6 13.5H2.5V10M10 13.5h3.5V10",
-            Self::Share => "M2.5 6H6V2.5M13.5 6H10V2.5M2.5 10H6v3.5M13.5 10H10v3.5",
-            Self::Send => "M3 9v4.5h10V9M8 10.5v-8M5 5.5l3-3 3 3",
+            Self::Maximize => "M6 2.5H2.5V6M10 2.5h3.5V6M6 13.5H2.5V10M10 13.5h3.5V10",
+            Self::Restore => "M2.5 6H6V2.5M13.5 6H10V2.5M2.5 10H6v3.5M13.5 10H10v3.5",
+            Self::Share => "M3 9v4.5h10V9M8 10.5v-8M5 5.5l3-3 3 3",
             Self::Plus => "M8 3v10M3 8h10",
             Self::Close => "M4 4l8 8M12 4l-8 8",
             Self::Copy => "M6 5.5h7v8H6zM10 5.5v-3H3v8h3",
@@ -118,7 +118,7 @@ impl Glyph {
             Self::Arrow => "M3 8h10M9 4l4 4-4 4",
             Self::Warn => "M8 2L1.5 13.5h13zM8 6.5v3.5M8 11.5v.5",
             Self::Link => "M3 5h10M3 11h10",
-            Self::Look => "M7 2.5a4.5 4.5 0 1 0 .01 0zM10.3 10.3l3.7 3.7",
+            Self::Inspect => "M7 2.5a4.5 4.5 0 1 0 .01 0zM10.3 10.3l3.7 3.7",
             Self::Folder => "M2 3.5h4l1.5 2H14v7H2z",
             Self::Download => "M3 13.5h10M8 2.5v8M5 7.5l3 3 3-3",
             Self::Flag => "M3 14V2.5h10l-2.5 3.25L13 9H3",
@@ -128,15 +128,15 @@ impl Glyph {
             Self::Diagram => "M6 2h4v3.5H6zM1.5 10.5h4V14h-4zM10.5 10.5h4V14h-4zM8 5.5V8M3.5 10.5V8h9v2.5",
             Self::Clock => "M8 2a6 6 0 1 0 .01 0zM8 4.5V8l2.5 1.5",
             Self::Stop => "M4.5 4.5h7v7h-7z",
-            Self::Again => "M2.5 2.5V6H6M2.8 6A5.5 5.5 0 1 1 2.6 9",
+            Self::Replay => "M2.5 2.5V6H6M2.8 6A5.5 5.5 0 1 1 2.6 9",
             Self::Blocks => "M2 9h5v5H2zM9 9h5v5H9zM5.5 2h5v5h-5z",
             Self::Bell => "M2.5 11.5h11L12 9V6a4 4 0 0 0-8 0v3zM6.5 14h3",
             Self::Bulb => "M6 11c0-2-2-2.4-2-5a4 4 0 0 1 8 0c0 2.6-2 3-2 5zM6.5 14h3",
             Self::Book => "M8 4C6.5 2.8 4 2.8 2 3v9.5c2-.2 4.5-.2 6 1 1.5-1.2 4-1.2 6-1V3c-2-.2-4.5-.2-6 1v9.5",
             Self::Pulse => "M1.5 9h3l2-5.5 3 9 2-3.5h3",
             Self::Table => "M2 2.5h12v11H2zM2 6h12M6 6v7.5",
-            Self::Bang => "M8 3v6M8 12.6v.1",
-            Self::Broken => "M3 5h3M10 5h3M3 11h3M10 11h3M9 3L7 13",
+            Self::Exclamation => "M8 3v6M8 12.6v.1",
+            Self::BrokenLink => "M3 5h3M10 5h3M3 11h3M10 11h3M9 3L7 13",
         }
     }
 

@@ -5,7 +5,7 @@
 
 use super::Glyph;
 use crate::dom::{self, listen::Listener};
-use crate::model::decimal::whole as pixels;
+use crate::model::decimal::round as pixels;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget, HtmlElement, Node};
 use yew::prelude::*;
@@ -15,9 +15,9 @@ const MARGIN: f64 = 8.0;
 /// The panel's maximum width in CSS pixels, used to keep it inside the viewport.
 const MAX_WIDTH: f64 = 348.0;
 /// The height that is enough for a panel, in CSS pixels.
-const ENOUGH: f64 = 360.0;
+const MIN_HEIGHT: f64 = 360.0;
 /// The height that is enough for a full-width panel below its target, in CSS pixels.
-const ENOUGH_BELOW: f64 = 200.0;
+const MIN_HEIGHT_BELOW: f64 = 200.0;
 
 /// The properties of a menu.
 #[derive(Properties, PartialEq)]
@@ -25,7 +25,7 @@ pub struct MenuProps {
     /// Its accessible name.
     pub label: AttrValue,
     /// The button's text.
-    pub words: AttrValue,
+    pub text: AttrValue,
     /// The button's icon.
     #[prop_or_default]
     pub glyph: Option<Glyph>,
@@ -33,10 +33,10 @@ pub struct MenuProps {
     pub panel: Callback<(), Html>,
     /// The id of the element that the panel acts on. The panel opens below it, so that both stay visible.
     #[prop_or_default]
-    pub acts_on: Option<&'static str>,
+    pub target_id: Option<&'static str>,
     /// A counter that the owner increments to close the panel after a choice.
     #[prop_or_default]
-    pub chosen: u32,
+    pub close_count: u32,
 }
 
 /// A button that opens a panel.
@@ -44,27 +44,27 @@ pub struct MenuProps {
 pub fn Menu(props: &MenuProps) -> Html {
     let open = use_state_eq(|| false);
     let button = use_node_ref();
-    let whole = use_node_ref();
+    let container = use_node_ref();
     let toggle = {
         let open = open.clone();
         Callback::from(move |_: MouseEvent| open.set(!*open))
     };
     {
         let (open, button) = (open.clone(), button.clone());
-        use_effect_with(props.chosen, move |chosen| {
-            if *chosen > 0 {
+        use_effect_with(props.close_count, move |close_count| {
+            if *close_count > 0 {
                 open.set(false);
                 focus(&button);
             }
         });
     }
-    let (onkeydown, onfocusout) = (keys(&open, &button, &whole), use_dismissal(&open, &whole));
+    let (onkeydown, onfocusout) = (key_handler(&open, &button, &container), use_dismissal(&open, &container));
     html! {
-        <div class="menu" ref={whole} {onkeydown} {onfocusout}>
+        <div class="menu" ref={container} {onkeydown} {onfocusout}>
             <button type="button" class="button menu-button" ref={button.clone()} onclick={toggle} aria-label={props.label.clone()}
                 title={props.label.clone()} aria-expanded={open.to_string()}>
                 if let Some(glyph) = props.glyph { { glyph } }
-                <span>{ &props.words }</span>
+                <span>{ &props.text }</span>
             </button>
             if *open {
                 { panel(props, &button) }
@@ -74,11 +74,16 @@ pub fn Menu(props: &MenuProps) -> Html {
 }
 
 /// The keyboard handler of a menu. Its keys do not reach a menu around it.
-pub(super) fn keys(open: &UseStateHandle<bool>, button: &NodeRef, whole: &NodeRef) -> Callback<KeyboardEvent> {
-    let (open, button, whole) = (open.clone(), button.clone(), whole.clone());
+pub(super) fn key_handler(
+    open: &UseStateHandle<bool>,
+    button: &NodeRef,
+    container: &NodeRef,
+) -> Callback<KeyboardEvent> {
+    let (open, button, container) = (open.clone(), button.clone(), container.clone());
     Callback::from(move |event: KeyboardEvent| {
-        let is_nested =
-            || whole.cast::<Element>().is_some_and(|whole| matches!(whole.closest(".menu-panel"), Ok(Some(_))));
+        let is_nested = || {
+            container.cast::<Element>().is_some_and(|container| matches!(container.closest(".menu-panel"), Ok(Some(_))))
+        };
         match event.key().as_str() {
             "Escape" if *open => {
                 open.set(false);
@@ -86,7 +91,7 @@ pub(super) fn keys(open: &UseStateHandle<bool>, button: &NodeRef, whole: &NodeRe
             }
             "ArrowDown" if !*open && !is_nested() => open.set(true),
             key @ ("ArrowDown" | "ArrowRight" | "ArrowUp" | "ArrowLeft" | "Home" | "End") if *open => {
-                move_focus(&whole, key)
+                move_focus(&container, key)
             }
             _ => return,
         }
@@ -97,12 +102,13 @@ pub(super) fn keys(open: &UseStateHandle<bool>, button: &NodeRef, whole: &NodeRe
 
 /// Closes a menu after a click outside it. Returns the handler that closes it when the focus leaves.
 #[hook]
-pub(super) fn use_dismissal(open: &UseStateHandle<bool>, whole: &NodeRef) -> Callback<FocusEvent> {
-    let (is_open, open, whole) = (**open, open.setter(), whole.clone());
+pub(super) fn use_dismissal(open: &UseStateHandle<bool>, container: &NodeRef) -> Callback<FocusEvent> {
+    let (is_open, open, container) = (**open, open.setter(), container.clone());
     let close_unless_inside = move |target: Option<EventTarget>| {
         // A focus event has no target if the window lost the focus, or if a click hit something unfocusable.
-        if let (Some(target), Some(whole)) = (target.and_then(|target| target.dyn_into::<Node>().ok()), whole.get())
-            && !whole.contains(Some(&target))
+        if let (Some(target), Some(container)) =
+            (target.and_then(|target| target.dyn_into::<Node>().ok()), container.get())
+            && !container.contains(Some(&target))
         {
             open.set(false);
         }
@@ -118,9 +124,9 @@ pub(super) fn use_dismissal(open: &UseStateHandle<bool>, whole: &NodeRef) -> Cal
 }
 
 fn panel(props: &MenuProps, button: &NodeRef) -> Html {
-    let below = props.acts_on.and_then(below);
+    let below = props.target_id.and_then(style_below);
     let is_below = below.is_some();
-    let style = below.or_else(|| place(button));
+    let style = below.or_else(|| style_near_button(button));
     html! {
         <div class={classes!("menu-panel", is_below.then_some("is-below"))} role="group" aria-label={props.label.clone()} ~style={style}>
             if is_below { <p class="menu-title" aria-hidden="true">{ &props.label }</p> }
@@ -130,13 +136,13 @@ fn panel(props: &MenuProps, button: &NodeRef) -> Html {
 }
 
 /// Moves the focus to another button in the panel, wrapping at the ends.
-fn move_focus(whole: &NodeRef, key: &str) {
-    let Some(whole) = whole.cast::<web_sys::Element>() else { return };
+fn move_focus(container: &NodeRef, key: &str) {
+    let Some(container) = container.cast::<web_sys::Element>() else { return };
     // Without `:scope`, a menu inside another one would find its own button.
-    let Ok(found) = whole.query_selector_all(":scope > .menu-panel :is(button:enabled, summary)") else { return };
+    let Ok(found) = container.query_selector_all(":scope > .menu-panel :is(button:enabled, summary)") else { return };
     let buttons: Vec<HtmlElement> = (0..found.length())
         .filter_map(|index| found.get(index)?.dyn_into::<HtmlElement>().ok())
-        .filter(dom::is_seen)
+        .filter(dom::is_visible)
         .collect();
     let focused = dom::document().and_then(|document| document.active_element());
     let at = buttons.iter().position(|button| focused.as_ref().is_some_and(|focused| **button == *focused));
@@ -153,20 +159,20 @@ fn move_focus(whole: &NodeRef, key: &str) {
 }
 
 /// The style that places the panel below an element at the same width, if it fits.
-fn below(id: &str) -> Option<String> {
-    let whole = dom::element(id)?.get_bounding_client_rect();
+fn style_below(id: &str) -> Option<String> {
+    let target = dom::element(id)?.get_bounding_client_rect();
     let root = dom::document()?.document_element()?;
-    let room = f64::from(root.client_height()) - whole.bottom();
-    let right = f64::from(root.client_width()) - whole.right();
-    (room >= ENOUGH_BELOW).then(|| {
-        let [top, left, right, room] = [whole.bottom(), whole.left(), right, room].map(pixels);
+    let room = f64::from(root.client_height()) - target.bottom();
+    let right = f64::from(root.client_width()) - target.right();
+    (room >= MIN_HEIGHT_BELOW).then(|| {
+        let [top, left, right, room] = [target.bottom(), target.left(), right, room].map(pixels);
         format!("top: {top}px; left: {left}px; right: {right}px; max-block-size: {room}px")
     })
 }
 
 /// The style that places the panel below the button, or above it if there is more space. Viewport coordinates keep the
 /// card's container from clipping it.
-fn place(button: &NodeRef) -> Option<String> {
+fn style_near_button(button: &NodeRef) -> Option<String> {
     let button = button.cast::<HtmlElement>()?.get_bounding_client_rect();
     let root = dom::document()?.document_element()?;
     let (width, height) = (f64::from(root.client_width()), f64::from(root.client_height()));
@@ -174,7 +180,7 @@ fn place(button: &NodeRef) -> Option<String> {
     let end = if button.left() + MAX_WIDTH + MARGIN <= width { button.left() + MAX_WIDTH } else { button.right() };
     let right = (width - end).min(width - MAX_WIDTH).max(MARGIN);
     let below = height - button.bottom();
-    let (side, room) = if below >= button.top() || below > ENOUGH {
+    let (side, room) = if below >= button.top() || below > MIN_HEIGHT {
         (format!("top: {}px", pixels(button.bottom() + 2.0)), below)
     } else {
         (format!("bottom: {}px", pixels(height - button.top() + 2.0)), button.top())

@@ -14,28 +14,31 @@ pub use self::{
     confirm::ConfirmButton,
     copy::CopyButton,
     dialog::Dialog,
-    dropdown::{Dropdown, face, item},
+    dropdown::{Dropdown, icon_label, item},
     icon::Glyph,
     menu::Menu,
-    paused::time_stands,
+    paused::paused_hint,
     plot::Plot,
-    span::{FIRST_SPAN, span_select},
+    span::{DEFAULT_SPAN_MS, span_select},
 };
 use crate::state::action::Action;
 use yew::prelude::*;
 
 /// The callback with which components dispatch actions.
 #[hook]
-pub fn use_act() -> Callback<Action> {
+pub fn use_dispatch() -> Callback<Action> {
     use_context::<Callback<Action>>().unwrap_or_default()
 }
 
 /// An event handler that dispatches the action returned by `find`, if any.
-pub fn on_some<E: 'static>(act: &Callback<Action>, find: impl Fn(E) -> Option<Action> + 'static) -> Callback<E> {
-    let act = act.clone();
+pub fn filter_dispatch<E: 'static>(
+    dispatch: &Callback<Action>,
+    find: impl Fn(E) -> Option<Action> + 'static,
+) -> Callback<E> {
+    let dispatch = dispatch.clone();
     Callback::from(move |event: E| {
         if let Some(action) = find(event) {
-            act.emit(action);
+            dispatch.emit(action);
         }
     })
 }
@@ -50,7 +53,7 @@ pub struct ButtonProps {
     pub glyph: Option<Glyph>,
     /// Text to show beside the icon.
     #[prop_or_default]
-    pub words: Option<AttrValue>,
+    pub text: Option<AttrValue>,
     /// The click handler.
     pub on: Callback<MouseEvent>,
     /// Whether it is disabled.
@@ -61,7 +64,7 @@ pub struct ButtonProps {
     pub pressed: Option<bool>,
     /// Its keyboard shortcut.
     #[prop_or_default]
-    pub key_name: Option<AttrValue>,
+    pub shortcut: Option<AttrValue>,
     /// Additional CSS classes.
     #[prop_or_default]
     pub class: Classes,
@@ -70,7 +73,7 @@ pub struct ButtonProps {
 /// A button.
 #[component]
 pub fn Button(props: &ButtonProps) -> Html {
-    let title = match &props.key_name {
+    let title = match &props.shortcut {
         Some(key) => format!("{} ({key})", props.label),
         None => props.label.to_string(),
     };
@@ -80,9 +83,9 @@ pub fn Button(props: &ButtonProps) -> Html {
             aria-label={has_glyph.then(|| props.label.clone())} title={has_glyph.then_some(title)}
             disabled={props.disabled} onclick={props.on.clone()}
             aria-pressed={props.pressed.map(|pressed| pressed.to_string())}
-            aria-keyshortcuts={props.key_name.clone()}>
+            aria-keyshortcuts={props.shortcut.clone()}>
             if let Some(glyph) = props.glyph { { glyph } }
-            if let Some(words) = &props.words { <span>{ words }</span> }
+            if let Some(text) = &props.text { <span>{ text }</span> }
             if !has_glyph { { &props.label } }
         </button>
     }

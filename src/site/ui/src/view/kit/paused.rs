@@ -7,11 +7,11 @@ use ottla_view::messages::PauseReason;
 use yew::prelude::*;
 
 /// Explains why time is paused. `None` means that the user paused it.
-pub fn time_stands(waits: Option<PauseReason>, act: &Callback<Action>) -> Html {
+pub fn paused_hint(reason: Option<PauseReason>, dispatch: &Callback<Action>) -> Html {
     html! {
         <span class="time-stands">
-            <span>{ text::pause::sentence(waits) }</span>
-            <Button label={text::PLAY} on={act.reform(|_| Action::Play(true))} />
+            <span>{ text::pause::explanation(reason) }</span>
+            <Button label={text::PLAY} on={dispatch.reform(|_| Action::Play(true))} />
             <kbd>{ text::pause::KEY }</kbd>
         </span>
     }

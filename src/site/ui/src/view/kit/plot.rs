@@ -3,11 +3,11 @@
 //! Each line has a letter, a dash pattern and a name as well as a colour, and a table gives the same data. The chart
 //! takes up its space even before it has data.
 
-use super::span::{FIRST_SPAN, span_select};
+use super::span::{DEFAULT_SPAN_MS, span_select};
 use crate::model::decimal::Decimal;
 use crate::{
-    model::plot::{Frame, MAX_LINES, marks, moments, path, value_at},
-    text::plot as words,
+    model::plot::{MAX_LINES, Viewport, column_times_us, label_positions, path, value_at},
+    text::plot as strings,
 };
 use ottla_view::Series;
 use web_sys::HtmlDetailsElement;
@@ -29,9 +29,9 @@ pub struct PlotProps {
 /// A line chart over virtual time.
 #[component]
 pub fn Plot(props: &PlotProps) -> Html {
-    let span = use_state(|| FIRST_SPAN);
+    let span = use_state(|| DEFAULT_SPAN_MS);
     let open = use_state(|| false);
-    let frame = Frame::fit(&props.series, props.now_us, span.map(|ms| ms * 1000));
+    let viewport = Viewport::fit(&props.series, props.now_us, span.map(|ms| ms * 1000));
     let on = {
         let span = span.clone();
         Callback::from(move |chosen| span.set(chosen))
@@ -49,51 +49,51 @@ pub fn Plot(props: &PlotProps) -> Html {
                 <span class="muted">{ &props.unit }</span>
                 { span_select(&props.title, *span, &on) }
             </figcaption>
-            { drawing(props, &frame) }
-            <ul class="plot-names">{ for props.series.iter().take(MAX_LINES).enumerate().map(name_html) }
-                if props.series.len() > MAX_LINES { <li class="muted">{ words::more(props.series.len() - MAX_LINES) }</li> }
+            { plot_body(props, &viewport) }
+            <ul class="plot-names">{ for props.series.iter().take(MAX_LINES).enumerate().map(legend_entry) }
+                if props.series.len() > MAX_LINES { <li class="muted">{ strings::more(props.series.len() - MAX_LINES) }</li> }
             </ul>
             <details class="plot-table" {ontoggle}>
-                <summary>{ words::AS_TABLE }</summary>
-                if *open { { table(props, &frame) } }
+                <summary>{ strings::AS_TABLE }</summary>
+                if *open { { table(props, &viewport) } }
             </details>
         </figure>
     }
 }
 
 /// The lines and axes of a plot.
-pub fn drawing(props: &PlotProps, frame: &Frame) -> Html {
+pub fn plot_body(props: &PlotProps, viewport: &Viewport) -> Html {
     let drawn = &props.series[..props.series.len().min(MAX_LINES)];
     let is_empty = drawn.iter().all(|line| line.points.is_empty());
-    let ticks = frame.ticks();
-    let label = words::spoken(&props.title, &props.unit, drawn);
-    let marks = marks(drawn, frame).into_iter().enumerate();
-    let half = frame.span_ms() / 2;
+    let ticks = viewport.ticks();
+    let label = strings::accessible_description(&props.title, &props.unit, drawn);
+    let marks = label_positions(drawn, viewport).into_iter().enumerate();
+    let half = viewport.span_ms() / 2;
     html! {
         <div class="plot-body" role="img" aria-label={label}>
             <div class="plot-values" aria-hidden="true">
                 { for ticks.iter().map(|tick| html! {
-                    <span ~style={top(frame.y(*tick))}>{ words::value(Some(*tick)) }</span>
+                    <span ~style={top(viewport.y(*tick))}>{ strings::value(Some(*tick)) }</span>
                 }) }
             </div>
             <svg class="plot-lines" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true" focusable="false">
                 { for ticks.iter().map(|tick| {
-                    let y = Decimal(frame.y(*tick)).to_string();
+                    let y = Decimal(viewport.y(*tick)).to_string();
                     html! { <line class="plot-grid" x1="0" x2="100" y1={y.clone()} y2={y} /> }
                 }) }
                 { for drawn.iter().enumerate().map(|(index, line)| html! {
-                    <path class={format!("plot-line line-{index}")} d={path(line, frame)} />
+                    <path class={format!("plot-line line-{index}")} d={path(line, viewport)} />
                 }) }
             </svg>
             <div class="plot-marks" aria-hidden="true">
                 { for marks.filter_map(|(index, y)| Some(html! {
-                    <b class={format!("line-{index}")} ~style={top(y?)}>{ words::mark(index) }</b>
+                    <b class={format!("line-{index}")} ~style={top(y?)}>{ strings::series_letter(index) }</b>
                 })) }
             </div>
             <div class="plot-times" aria-hidden="true">
-                <span>{ words::before(half * 2) }</span><span>{ words::before(half) }</span><span>{ words::NOW }</span>
+                <span>{ strings::time_ago(half * 2) }</span><span>{ strings::time_ago(half) }</span><span>{ strings::NOW }</span>
             </div>
-            if is_empty { <p class="plot-empty muted">{ words::NOTHING }</p> }
+            if is_empty { <p class="plot-empty muted">{ strings::NO_DATA }</p> }
         </div>
     }
 }
@@ -102,22 +102,22 @@ fn top(y: f64) -> String {
     format!("top: {}%", Decimal(y))
 }
 
-fn name_html((index, line): (usize, &Series)) -> Html {
+fn legend_entry((index, line): (usize, &Series)) -> Html {
     let class = format!("plot-line line-{index}");
     html! {
         <li>
-            <b class={format!("line-{index}")}>{ words::mark(index) }</b>
+            <b class={format!("line-{index}")}>{ strings::series_letter(index) }</b>
             <svg width="24" height="8" viewBox="0 0 24 8" aria-hidden="true"><path {class} d="M0 4H24" /></svg>
             <span>{ &line.name }</span>
-            <span class="plot-now">{ words::value(line.points.last().and_then(|(_, value)| *value)) }</span>
+            <span class="plot-now">{ strings::value(line.points.last().and_then(|(_, value)| *value)) }</span>
         </li>
     }
 }
 
-fn table(props: &PlotProps, frame: &Frame) -> Html {
-    let moments = moments(frame);
+fn table(props: &PlotProps, viewport: &Viewport) -> Html {
+    let times_us = column_times_us(viewport);
     let row = |line: &Series| {
-        let cells = moments.iter().map(|at| html! { <td>{ words::value(value_at(line, *at)) }</td> });
+        let cells = times_us.iter().map(|at| html! { <td>{ strings::value(value_at(line, *at)) }</td> });
         html! { <tr><th scope="row">{ &line.name }</th>{ for cells }</tr> }
     };
     html! {
@@ -126,8 +126,8 @@ fn table(props: &PlotProps, frame: &Frame) -> Html {
                 <caption>{ format!("{}, {}", props.title, props.unit) }</caption>
                 <thead><tr>
                     <td></td>
-                    { for moments.iter().map(|at| html! {
-                        <th scope="col">{ words::before(props.now_us.saturating_sub(*at) / 1000) }</th>
+                    { for times_us.iter().map(|at| html! {
+                        <th scope="col">{ strings::time_ago(props.now_us.saturating_sub(*at) / 1000) }</th>
                     }) }
                 </tr></thead>
                 <tbody>{ for props.series.iter().map(row) }</tbody>

@@ -1,25 +1,25 @@
 //! The time range selector shared by all charts.
 
-use crate::text::plot as words;
+use crate::text::plot as strings;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// The selectable time ranges, in milliseconds; `None` is the whole run.
-const SPANS: [Option<u64>; 5] = [Some(30_000), Some(120_000), Some(600_000), Some(3_600_000), None];
+const SPANS_MS: [Option<u64>; 5] = [Some(30_000), Some(120_000), Some(600_000), Some(3_600_000), None];
 /// The initial time range of every chart.
-pub const FIRST_SPAN: Option<u64> = Some(120_000);
+pub const DEFAULT_SPAN_MS: Option<u64> = Some(120_000);
 
 /// The time range selector.
 pub fn span_select(title: &str, shown: Option<u64>, on: &Callback<Option<u64>>) -> Html {
     let onchange = on.reform(|event: Event| {
         let chosen = event.target_dyn_into::<HtmlSelectElement>().map(|select| select.selected_index());
-        let chosen = chosen.and_then(|index| SPANS.get(usize::try_from(index).ok()?));
-        chosen.copied().unwrap_or(FIRST_SPAN)
+        let chosen = chosen.and_then(|index| SPANS_MS.get(usize::try_from(index).ok()?));
+        chosen.copied().unwrap_or(DEFAULT_SPAN_MS)
     });
-    let option = |span: &Option<u64>| html! { <option selected={*span == shown}>{ words::span(*span) }</option> };
+    let option = |span: &Option<u64>| html! { <option selected={*span == shown}>{ strings::span(*span) }</option> };
     html! {
-        <select class="select" aria-label={format!("{}: {}", words::SPAN, title)} {onchange}>
-            { for SPANS.iter().map(option) }
+        <select class="select" aria-label={format!("{}: {}", strings::SPAN, title)} {onchange}>
+            { for SPANS_MS.iter().map(option) }
         </select>
     }
 }

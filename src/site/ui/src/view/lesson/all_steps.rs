@@ -1,11 +1,11 @@
 //! A lesson as one document, for reading and printing: all its steps, or the text of an older lesson that has none.
 
 use super::{
-    Question, RunCommand, excerpt::prose_with_excerpts, goals::goals, predict, raw, rich, step::objective,
-    stepper::step_id, summary::closing_block,
+    Question, RunCommand, excerpt::prose_with_excerpts, goals::goals, predict, rich_html, step::objective,
+    stepper::step_id, summary::closing_block, trusted_html,
 };
 use crate::{
-    course::Stored,
+    course::LessonInfo,
     messages::msg,
     model::steps::{Piece, Step},
     state::{State, action::Action},
@@ -15,16 +15,16 @@ use ottla_prose::{Block, CommandHint};
 use yew::prelude::*;
 
 /// All steps, with the values of this run where it has them.
-pub fn all_steps(state: &State, lesson: &Stored, act: &Callback<Action>) -> Html {
+pub fn all_steps(state: &State, lesson: &LessonInfo, dispatch: &Callback<Action>) -> Html {
     let step = |(at, step): (usize, &Step)| {
         let number = u32::try_from(at).unwrap_or(0);
         html! {
             <li key={at} id={step_id(at)}>
                 <h3>{ msg!(steps_heading, number = at + 1, name = step.head.name) }</h3>
-                { for step.pieces.iter().map(|piece| self::piece(state, lesson, piece, act)) }
-                if at < state.step() && !state.is_theirs() {
+                { for step.pieces.iter().map(|piece| self::piece(state, lesson, piece, dispatch)) }
+                if at < state.step() && !state.is_shared_run() {
                     <p class="step-reopen">
-                        <Button label={msg!(pane_step_reopen)} on={act.reform(move |_| Action::GoBackTo(number))} />
+                        <Button label={msg!(pane_step_reopen)} on={dispatch.reform(move |_| Action::GoBackTo(number))} />
                         <span>{ msg!(pane_step_reopen_about) }</span>
                     </p>
                 }
@@ -36,14 +36,14 @@ pub fn all_steps(state: &State, lesson: &Stored, act: &Callback<Action>) -> Html
             <h2>{ lesson.title }</h2>
             { objective(state, lesson) }
             <ol class="all-steps" aria-label={msg!(steps_list)}>{ for state.steps.steps.iter().enumerate().map(step) }</ol>
-            { for state.steps.end.iter().map(|block| closing_block(block, &state.commands)) }
+            { for state.steps.closing_blocks.iter().map(|block| closing_block(block, &state.commands)) }
         </>
     }
 }
 
-fn piece(state: &State, lesson: &Stored, piece: &Piece, act: &Callback<Action>) -> Html {
-    let usual = || (!piece.is_unusual).then(|| piece.in_run(&[(piece.condition?, Vec::new())]))?;
-    let Some(shown) = piece.in_run(&state.status.results).or_else(usual) else { return Html::default() };
+fn piece(state: &State, lesson: &LessonInfo, piece: &Piece, dispatch: &Callback<Action>) -> Html {
+    let default_text = || (!piece.is_unusual).then(|| piece.with_results(&[(piece.condition?, Vec::new())]))?;
+    let Some(shown) = piece.with_results(&state.status.results).or_else(default_text) else { return Html::default() };
     let instruction =
         state.staging.tasks.get(piece.number as usize).filter(|_| piece.is_task()).map(|task| &task.instruction);
     // What the learner typed instead of the task's own command.
@@ -52,22 +52,22 @@ fn piece(state: &State, lesson: &Stored, piece: &Piece, act: &Callback<Action>) 
     html! {
         <>
             if let Some(instruction) = instruction.filter(|text| !text.is_empty() && !matches!(shown, Block::Type { .. })) {
-                <p class="prose">{ rich(state, instruction) }</p>
+                <p class="prose">{ rich_html(state, instruction) }</p>
             }
-            { block(state, lesson, piece.number, &shown, act) }
+            { block(state, lesson, piece.number, &shown, dispatch) }
             if let Some((_, text)) = typed { <p class="typed">{ Glyph::Check }{ msg!(task_typed) }<code>{ text }</code></p> }
         </>
     }
 }
 
 /// A block. `number` is its index among the questions, if it is one.
-fn block(state: &State, lesson: &Stored, number: u32, block: &Block, act: &Callback<Action>) -> Html {
+fn block(state: &State, lesson: &LessonInfo, number: u32, block: &Block, dispatch: &Callback<Action>) -> Html {
     match block {
         Block::Prose(html) | Block::Look { text: html, .. } => {
             html! { <div class="prose">{ prose_with_excerpts(html) }</div> }
         }
         Block::Edit { instruction, .. } | Block::Test { instruction, .. } => {
-            html! { <div class="prose">{ raw(instruction) }</div> }
+            html! { <div class="prose">{ trusted_html(instruction) }</div> }
         }
         Block::Run { terminal, command } => html! { <RunCommand terminal={*terminal} command={command.clone()} /> },
         Block::Find { terminal, command, given } => {
@@ -77,27 +77,30 @@ fn block(state: &State, lesson: &Stored, number: u32, block: &Block, act: &Callb
             };
             html! {
                 <details class="solution">
-                    <summary class="prose">{ rich(state, instruction) }</summary>
+                    <summary class="prose">{ rich_html(state, instruction) }</summary>
                     <RunCommand terminal={*terminal} command={command.clone()} />
                 </details>
             }
         }
         Block::Type { line, .. } => html! { <p class="typed">{ msg!(task_input) }<code>{ line }</code></p> },
-        Block::Predict { question, answers, correct, because, .. } => {
-            let chosen = state.stand().progress.and_then(|progress| progress.answers.get(&number)).copied();
-            predict(&Question { lesson: lesson.id, number, question, answers, correct: *correct, because, chosen }, act)
+        Block::Predict { question, answers, correct, because: explanation, .. } => {
+            let chosen = state.step_progress().progress.and_then(|progress| progress.answers.get(&number)).copied();
+            predict(
+                &Question { lesson: lesson.id, number, question, answers, correct: *correct, explanation, chosen },
+                dispatch,
+            )
         }
         other => closing_block(other, &state.commands),
     }
 }
 
 /// A lesson without steps, with its goals below its text.
-pub fn without_steps(state: &State, lesson: &Stored, act: &Callback<Action>) -> Html {
+pub fn without_steps(state: &State, lesson: &LessonInfo, dispatch: &Callback<Action>) -> Html {
     let mut questions = 0;
     let blocks = state.blocks.iter().map(|each| {
         let number = questions;
         questions += u32::from(matches!(each, Block::Predict { .. }));
-        block(state, lesson, number, each, act)
+        block(state, lesson, number, each, dispatch)
     });
-    html! { <><h2>{ lesson.title }</h2>{ objective(state, lesson) }{ blocks.collect::<Html>() }{ goals(state, act) }</> }
+    html! { <><h2>{ lesson.title }</h2>{ objective(state, lesson) }{ blocks.collect::<Html>() }{ goals(state, dispatch) }</> }
 }

@@ -1,11 +1,11 @@
 //! The code and file excerpts in a lesson's text.
 
-use super::raw;
+use super::trusted_html;
 use crate::{
     messages::msg,
     model::{
         excerpt::{Fragment, fragments},
-        steps::{Step, StepRow},
+        steps::{LessonSteps, Step},
     },
     view::kit::CopyButton,
 };
@@ -15,7 +15,7 @@ use yew::prelude::*;
 /// Prose in which each code block has a Copy button.
 pub fn prose_with_excerpts(html: &str) -> Html {
     let fragment = |fragment: Fragment<'_>| match fragment {
-        Fragment::Html(html) => raw(html),
+        Fragment::Html(html) => trusted_html(html),
         Fragment::Code(code) => excerpt(&code),
     };
     fragments(html).into_iter().map(fragment).collect()
@@ -24,14 +24,14 @@ pub fn prose_with_excerpts(html: &str) -> Html {
 fn excerpt(code: &str) -> Html {
     html! {
         <div class="excerpt">
-            <CopyButton text={code.to_owned()} label={msg!(excerpt_copy)} short={msg!(command_copy)} class="command-copy" />
+            <CopyButton text={code.to_owned()} label={msg!(excerpt_copy)} short_label={msg!(command_copy)} class="command-copy" />
             <pre tabindex="0" role="group" aria-label={msg!(excerpt_label)}><code>{ code }</code></pre>
         </div>
     }
 }
 
 /// The excerpts of all steps, for the summary that replaces those steps.
-pub fn all_excerpts(steps: &StepRow) -> Html {
+pub fn all_excerpts(steps: &LessonSteps) -> Html {
     let excerpts: Vec<Html> = steps.steps.iter().flat_map(code_blocks).map(|code| excerpt(&code)).collect();
     html! {
         if !excerpts.is_empty() {

@@ -1,10 +1,10 @@
 //! The step that ends a lesson with its experiment. `www/experiment/element.js` draws its parts, and runs it in another worker.
 
-use super::super::kit::use_act;
+use super::super::kit::use_dispatch;
 use crate::{
     dom::storage,
     messages::msg,
-    state::{action::Action, turn::TurnAction},
+    state::{action::Action, open_step::StepAction},
 };
 use js_sys::Promise;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -30,13 +30,13 @@ pub fn part(lesson: &str, name: &'static str) -> Html {
     html! { <ottla-experiment key={lesson} data-lesson={lesson.to_owned()} data-part={name}></ottla-experiment> }
 }
 
-/// The step's text and handles.
+/// The step's text and controls.
 #[component]
 pub fn ExperimentText(props: &LessonProps) -> Html {
     let has_failed = use_state(|| false);
     let setter = has_failed.setter();
     use_effect_with(props.lesson.clone(), move |lesson| {
-        storage::mark_experiment(lesson, true);
+        storage::set_experiment_open(lesson, true);
         spawn_local(async move { setter.set(JsFuture::from(load_experiment()).await.is_err()) });
     });
     html! {
@@ -52,7 +52,7 @@ pub fn ExperimentText(props: &LessonProps) -> Html {
 /// "Open this run", returns to it at once.
 #[component]
 pub fn ExperimentButton(props: &LessonProps) -> Html {
-    let open = use_act().reform(|()| Action::Turn(TurnAction::Experiment(true)));
+    let open = use_dispatch().reform(|()| Action::InStep(StepAction::Experiment(true)));
     use_effect_with(props.lesson.clone(), {
         let open = open.clone();
         move |lesson| {

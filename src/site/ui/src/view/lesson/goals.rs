@@ -4,13 +4,13 @@ use super::with_code;
 use crate::{
     protocol::GoalRow,
     state::{State, action::Action},
-    text::lesson as words,
+    text::lesson as strings,
     view::kit::{Button, Glyph},
 };
 use yew::prelude::*;
 
 /// The checklist, and the feedback on anticipated mistakes. A goal gives its reason only once the learner has done something.
-pub fn goals(state: &State, act: &Callback<Action>) -> Html {
+pub fn goals(state: &State, dispatch: &Callback<Action>) -> Html {
     let done: Vec<&str> = state.goals.iter().filter(|goal| goal.done).map(|goal| goal.text.as_str()).collect();
     let row = |goal: &GoalRow| {
         let id = goal.id.clone();
@@ -18,23 +18,23 @@ pub fn goals(state: &State, act: &Callback<Action>) -> Html {
             <li key={goal.id.clone()} class={classes!("goal", goal.done.then_some("is-done"))}>
                 { if goal.done { Glyph::Check } else { Glyph::Ring } }
                 <div>
-                    <p class="goal-text"><span class="sr">{ if goal.done { words::DONE } else { words::OPEN } }</span>{ &goal.text }</p>
-                    if !goal.done && state.touched { <p class="goal-missing">{ with_code(&goal.missing) }</p> }
+                    <p class="goal-text"><span class="sr">{ if goal.done { strings::DONE } else { strings::OPEN } }</span>{ &goal.text }</p>
+                    if !goal.done && state.is_modified { <p class="goal-missing">{ with_code(&goal.missing) }</p> }
                     { hints(goal) }
                     if !goal.done && goal.more_hints > 0 {
-                        <Button label={words::hint(goal.hints.len())} class="goal-hint" on={act.reform(move |_| Action::Hint(id.clone()))} />
+                        <Button label={strings::hint(goal.hints.len())} class="goal-hint" on={dispatch.reform(move |_| Action::Hint(id.clone()))} />
                     }
                 </div>
             </li>
         }
     };
     html! {
-        <section class="goals" aria-label={words::GOALS}>
-            <h3>{ words::GOALS }<span class="muted">{ " " }{ crate::text::fraction(done.len(), state.goals.len()) }</span></h3>
-            if state.goals.is_empty() { <p class="muted">{ words::NO_GOALS_YET }</p> }
-            <p class="sr" role="status">if !done.is_empty() { { words::reached(&done.join("; ")) } }</p>
+        <section class="goals" aria-label={strings::GOALS}>
+            <h3>{ strings::GOALS }<span class="muted">{ " " }{ crate::text::fraction(done.len(), state.goals.len()) }</span></h3>
+            if state.goals.is_empty() { <p class="muted">{ strings::NO_GOALS_YET }</p> }
+            <p class="sr" role="status">if !done.is_empty() { { strings::goals_completed(&done.join("; ")) } }</p>
             <ul>{ for state.goals.iter().map(row) }</ul>
-            <div role="status" aria-label={words::SAID}>{ for state.said.last().map(|said| html! { <p class="advice">{ with_code(said) }</p> }) }</div>
+            <div role="status" aria-label={strings::FEEDBACK}>{ for state.feedback.last().map(|feedback| html! { <p class="advice">{ with_code(feedback) }</p> }) }</div>
         </section>
     }
 }
@@ -43,7 +43,7 @@ pub fn goals(state: &State, act: &Callback<Action>) -> Html {
 pub fn hints(goal: &GoalRow) -> Html {
     html! {
         if !goal.hints.is_empty() {
-            <ol class="goal-hints" aria-label={words::HINTS}>{ for goal.hints.iter().map(|hint| html! { <li>{ with_code(hint) }</li> }) }</ol>
+            <ol class="goal-hints" aria-label={strings::HINTS}>{ for goal.hints.iter().map(|hint| html! { <li>{ with_code(hint) }</li> }) }</ol>
         }
     }
 }

@@ -6,72 +6,73 @@ mod excerpt;
 pub mod experiment;
 mod goals;
 mod guess;
-mod look;
 mod new_cluster;
 mod predict;
 mod restart;
 mod run;
 mod sandbox;
+mod sentence;
 mod step;
 mod stepper;
 mod summary;
 
 pub use self::{
     excerpt::prose_with_excerpts,
-    look::Ring,
     new_cluster::{compose_dialog, new_cluster_dialog},
     predict::{Question, predict},
-    restart::{again_dialog, restart_item},
+    restart::{restart_dialog, restart_item},
     run::{RunCommand, highlighted},
+    sentence::Ring,
     summary::{closing_block, next_lesson, progress_link},
 };
-use super::{kit::Button, share::arrival};
+use super::{kit::Button, share::landing_view};
 use crate::{
-    course::Stored,
+    course::LessonInfo,
     dom,
     model::{chips::rich_text, command::wrap_long_code},
     state::{State, action::Action, layout::Pane},
-    text::{self, lesson as words},
+    text::{self, lesson as strings},
 };
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The attribute of a text that has to be scrolled.
-const CROWDED: &str = "data-crowded";
+const OVERFLOW_ATTRIBUTE: &str = "data-crowded";
 /// The empty space below the text, in CSS pixels.
 const PADDING: i32 = 12;
 
 /// The lesson pane of a lesson, of the sandbox, or of a shared run that has just opened.
-pub fn lesson_pane(state: &State, act: &Callback<Action>) -> Html {
-    let lesson = state.lesson.as_deref().and_then(Stored::by_id);
-    let content = match (&state.linked.says, lesson) {
-        (Some(says), _) => arrival(state, act, says),
+pub fn lesson_pane(state: &State, dispatch: &Callback<Action>) -> Html {
+    let lesson = state.lesson.as_deref().and_then(LessonInfo::by_id);
+    let content = match (&state.shared_run.message, lesson) {
+        (Some(message), _) => landing_view(state, dispatch, message),
         (None, None) => sandbox::sandbox(state),
-        (None, Some(_)) if state.has_no_text => html! {
+        (None, Some(_)) if state.text_failed => html! {
             <>
-                <p role="alert">{ words::NO_TEXT }</p>
-                <Button label={words::LOAD_AGAIN} class="is-main" on={|_| dom::load_again()} />
+                <p role="alert">{ strings::NO_TEXT }</p>
+                <Button label={strings::RELOAD} class="is-main" on={|_| dom::reload()} />
             </>
         },
         (None, Some(_)) if state.blocks.is_empty() => Html::default(),
-        (None, Some(lesson)) if state.steps.steps.is_empty() => all_steps::without_steps(state, lesson, act),
-        (None, Some(lesson)) if state.all_steps => all_steps::all_steps(state, lesson, act),
+        (None, Some(lesson)) if state.steps.steps.is_empty() => all_steps::without_steps(state, lesson, dispatch),
+        (None, Some(lesson)) if state.all_steps => all_steps::all_steps(state, lesson, dispatch),
         (None, Some(lesson)) => match state.open_step() {
-            Some(step) => step::step(state, lesson, step, act),
+            Some(step) => step::step(state, lesson, step, dispatch),
             None if state.open_experiment().is_some() => html! { <experiment::ExperimentText lesson={lesson.id} /> },
             None => summary::completion(state, lesson),
         },
     };
     let position =
         (state.lesson.clone(), state.step() + usize::from(state.open_experiment().is_some()), state.all_steps);
-    let seen = state.open_step().map(|step| step.seen(state.stand()).len());
-    let news = (seen, state.status.results.len(), state.is_waiting(), state.turn.guess.is_some());
+    let visible = state.open_step().map(|step| step.visible_pieces(state.step_progress()).len());
+    let content_key =
+        (visible, state.status.results.len(), state.is_waiting(), state.step_state.selected_answer.is_some());
     html! {
         <section id={Pane::Lesson.id()} class="pane pane-lesson" aria-label={text::pane(Pane::Lesson)} tabindex="-1">
-            { stepper::stepper(state, act) }
-            <TextPane title={lesson.map_or(text::SANDBOX, |lesson| lesson.title)} {position} {news}>{ content }</TextPane>
-            if state.linked.says.is_none() { { dock::dock(state, act) } }
+            { stepper::stepper(state, dispatch) }
+            <TextPane title={lesson.map_or(text::SANDBOX, |lesson| lesson.title)} {position} {content_key}>{ content }</TextPane>
+            if state.shared_run.message.is_none() { { dock::dock(state, dispatch) } }
         </section>
     }
 }
@@ -79,10 +80,10 @@ pub fn lesson_pane(state: &State, act: &Callback<Action>) -> Html {
 #[derive(Properties, PartialEq)]
 struct TextPaneProps {
     title: &'static str,
-    /// Another lesson or step is read from its beginning.
+    /// The lesson, the step, and whether all steps are shown. A change scrolls to the top.
     position: (Option<String>, usize, bool),
-    /// Changes when the step has more to say.
-    news: (Option<usize>, usize, bool, bool),
+    /// Changes when more of the step becomes visible.
+    content_key: (Option<usize>, usize, bool, bool),
     children: Html,
 }
 
@@ -94,15 +95,20 @@ fn TextPane(props: &TextPaneProps) -> Html {
     use_effect_with((pane.clone(), props.position.clone()), |(pane, _)| {
         pane.cast::<Element>().iter().for_each(|pane| pane.set_scroll_top(0));
     });
-    use_effect_with((pane.clone(), props.news, props.position.clone()), |(pane, ..)| {
+    use_effect_with((pane.clone(), props.content_key, props.position.clone()), |(pane, ..)| {
         let Some(pane) = pane.cast::<Element>() else { return };
-        // If the answers to a question do not fit, the dock keeps its command back until one is chosen.
-        drop(pane.remove_attribute(CROWDED));
-        drop(pane.toggle_attribute_with_force(CROWDED, pane.scroll_height() > pane.client_height() + PADDING));
+        // If the answers to a question do not fit, the dock hides its command until one is chosen.
+        drop(pane.remove_attribute(OVERFLOW_ATTRIBUTE));
+        drop(
+            pane.toggle_attribute_with_force(OVERFLOW_ATTRIBUTE, pane.scroll_height() > pane.client_height() + PADDING),
+        );
         // Until part of a step is done, the learner is reading its beginning.
         let newest =
             [".has-begun .step-parts > :last-child", ".has-begun .sentence.is-marked", ".answers label:has(:checked)"];
-        newest.iter().flat_map(|selector| dom::all(&pane, selector)).for_each(|part| dom::show(&part));
+        newest
+            .iter()
+            .flat_map(|selector| dom::query_all(&pane, selector))
+            .for_each(|part| dom::scroll_into_view(&part));
     });
     html! {
         <div class="lesson-scroll" ref={pane} tabindex="0">
@@ -123,13 +129,13 @@ pub fn dismiss_definition(event: KeyboardEvent) {
 }
 
 /// HTML from our own Markdown renderer, which escapes any HTML in a lesson.
-pub fn raw(html: &str) -> Html {
+pub fn trusted_html(html: &str) -> Html {
     Html::from_html_unchecked(AttrValue::from(wrap_long_code(html)))
 }
 
 /// Plain text with the actors' chips, and with the parts between backticks as code.
-fn rich(state: &State, text: &str) -> Html {
-    raw(&rich_text(text, &state.staging.actors))
+fn rich_html(state: &State, text: &str) -> Html {
+    trusted_html(&rich_text(text, &state.staging.actors))
 }
 
 /// Sets the parts between backticks as code.

@@ -7,25 +7,25 @@ use crate::{
         action::Action,
         new_cluster::{NewCluster, PROBLEMS},
     },
-    text::{self, lesson as words},
-    view::kit::{Button, Dialog, use_act},
+    text::{self, lesson as strings},
+    view::kit::{Button, Dialog, use_dispatch},
 };
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// The dialog with the form.
 pub fn new_cluster_dialog(status: &NewCluster) -> Html {
-    html! { <Dialog title={words::MAKE}><NewClusterForm status={status.clone()} /></Dialog> }
+    html! { <Dialog title={strings::NEW_CLUSTER}><NewClusterForm status={status.clone()} /></Dialog> }
 }
 
 /// The confirmation for a Compose file.
-pub fn compose_dialog(act: &Callback<Action>) -> Html {
+pub fn compose_dialog(dispatch: &Callback<Action>) -> Html {
     html! {
         <Dialog title={msg!(lesson_compose_title)}>
             <p>{ msg!(lesson_compose_about) }</p>
             <div class="row">
-                <Button label={msg!(lesson_compose_replace)} class="is-main" on={act.reform(|_| Action::ReplaceForCompose)} />
-                <Button label={text::pause::STAY} on={act.reform(|_| Action::Dialog(None))} />
+                <Button label={msg!(lesson_compose_replace)} class="is-main" on={dispatch.reform(|_| Action::ReplaceForCompose)} />
+                <Button label={text::pause::CANCEL} on={dispatch.reform(|_| Action::Dialog(None))} />
             </div>
         </Dialog>
     }
@@ -41,23 +41,25 @@ pub struct NewClusterFormProps {
 /// The form that replaces the cluster with a new one.
 #[component]
 pub fn NewClusterForm(props: &NewClusterFormProps) -> Html {
-    let act = use_act();
+    let dispatch = use_dispatch();
     let inputs = use_memo((), |()| Inputs::default());
     use_effect_with(inputs.clone(), |inputs| inputs.set_defaults());
-    let version = use_state_eq(|| words::VERSIONS[0].0.to_owned());
+    let version = use_state_eq(|| strings::VERSIONS[0].0.to_owned());
     let onchange = {
         let version = version.clone();
         Callback::from(move |event: Event| version.set(event.target_unchecked_into::<HtmlSelectElement>().value()))
     };
-    let deciders = if *version == words::VERSIONS[0].0 { words::CONTROLLERS } else { text::stage::ZOOKEEPER };
-    let emptiness = use_state_eq(|| false);
-    let is_empty = *emptiness;
-    let choose_empty = move |event: Event| emptiness.set(event.target_unchecked_into::<HtmlInputElement>().checked());
+    let controllers_label =
+        if *version == strings::VERSIONS[0].0 { strings::CONTROLLERS } else { text::stage::ZOOKEEPER };
+    let empty_machine = use_state_eq(|| false);
+    let is_empty = *empty_machine;
+    let choose_empty =
+        move |event: Event| empty_machine.set(event.target_unchecked_into::<HtmlInputElement>().checked());
     let onsubmit = {
         let (version, inputs) = (version.clone(), inputs.clone());
-        act.reform(move |event: SubmitEvent| {
+        dispatch.reform(move |event: SubmitEvent| {
             event.prevent_default();
-            Action::Make(inputs.spec(&version, is_empty))
+            Action::CreateCluster(inputs.spec(&version, is_empty))
         })
     };
     let field = |label: &'static str, field: &NodeRef, limit: &'static str, disabled: bool| {
@@ -67,9 +69,9 @@ pub fn NewClusterForm(props: &NewClusterFormProps) -> Html {
     html! {
         <form class="make" {onsubmit}>
             <div class="row">
-                <label>{ words::VERSION }<select {onchange}>{ for words::VERSIONS.iter().map(|(offered, name)| html! { <option value={*offered} selected={*offered == *version}>{ *name }</option> }) }</select></label>
-                { field(words::BROKERS, &inputs.brokers, "9", is_empty) }{ field(deciders, &inputs.controllers, "5", is_empty) }
-                { field(words::SEED, &inputs.seed, "9007199254740991", false) }
+                <label>{ strings::VERSION }<select {onchange}>{ for strings::VERSIONS.iter().map(|(offered, name)| html! { <option value={*offered} selected={*offered == *version}>{ *name }</option> }) }</select></label>
+                { field(strings::BROKERS, &inputs.brokers, "9", is_empty) }{ field(controllers_label, &inputs.controllers, "5", is_empty) }
+                { field(strings::SEED, &inputs.seed, "9007199254740991", false) }
             </div>
             <label class="make-empty">
                 <input type="checkbox" checked={is_empty} onchange={choose_empty} aria-describedby="make-empty" />
@@ -94,9 +96,9 @@ pub fn NewClusterForm(props: &NewClusterFormProps) -> Html {
                 </div>
             }
             <div class="row">
-                <button type="submit" class="button is-main" aria-disabled={checking.is_some().then_some("true")}>{ words::MAKE_IT }</button>
+                <button type="submit" class="button is-main" aria-disabled={checking.is_some().then_some("true")}>{ strings::CREATE }</button>
             </div>
-            <p class="muted">{ words::MAKE_ABOUT }</p>
+            <p class="muted">{ strings::NEW_CLUSTER_ABOUT }</p>
         </form>
     }
 }

@@ -1,8 +1,8 @@
-//! A question that is explained at once, outside the open step. The correct answer is revealed only after the learner has chosen, and the answers are
-//! shuffled so that its position is no clue.
+//! A question that is explained at once, outside the open step. The correct answer is revealed only after the learner has
+//! chosen, and the answers are shuffled so that its position is no clue.
 
 use super::with_code;
-use crate::{model::shuffle::order, state::action::Action, text::lesson as words, view::kit::Glyph};
+use crate::{model::shuffle::order, state::action::Action, text::lesson as strings, view::kit::Glyph};
 use yew::prelude::*;
 
 /// A prediction question and its state.
@@ -18,13 +18,13 @@ pub struct Question<'p> {
     /// The zero-based index of the correct answer.
     pub correct: u32,
     /// The explanation of the correct answer.
-    pub because: &'p str,
+    pub explanation: &'p str,
     /// The index of the learner's answer.
     pub chosen: Option<u32>,
 }
 
 /// Renders a question, either open or with its result.
-pub fn predict(props: &Question<'_>, act: &Callback<Action>) -> Html {
+pub fn predict(props: &Question<'_>, dispatch: &Callback<Action>) -> Html {
     let number = props.number;
     let answer = |index: usize| {
         let (at, text) = (u32::try_from(index).unwrap_or(0), props.answers[index].clone());
@@ -32,18 +32,21 @@ pub fn predict(props: &Question<'_>, act: &Callback<Action>) -> Html {
         if props.chosen.is_some() {
             return html! { <li {class}><span>{ with_code(&text) }</span>{ mark(props, at) }</li> };
         }
-        let words = text.clone();
-        let onclick =
-            act.reform(move |_: MouseEvent| Action::Predict { question: number, answer: at, words: words.clone() });
+        let answer_text = text.clone();
+        let onclick = dispatch.reform(move |_: MouseEvent| Action::Predict {
+            question: number,
+            answer: at,
+            text: answer_text.clone(),
+        });
         html! { <li {class}><button type="button" class="answer" {onclick}>{ with_code(&text) }</button></li> }
     };
     html! {
-        <div class="predict" role="group" aria-label={words::PREDICT}>
+        <div class="predict" role="group" aria-label={strings::PREDICT}>
             <p class="predict-question">{ with_code(props.question) }</p>
             <ul>{ for order(props.lesson, number, props.answers.len()).into_iter().map(answer) }</ul>
             <div class="predict-because" role="status">
                 if let Some(chosen) = props.chosen {
-                    <p><b>{ if chosen == props.correct { words::RIGHT } else { words::WRONG } }</b>{ " " }{ with_code(props.because) }</p>
+                    <p><b>{ if chosen == props.correct { strings::CORRECT } else { strings::WRONG } }</b>{ " " }{ with_code(props.explanation) }</p>
                 }
             </div>
         </div>
@@ -62,9 +65,9 @@ fn mark_class(props: &Question<'_>, index: u32) -> &'static str {
 
 fn mark(props: &Question<'_>, index: u32) -> Html {
     if index == props.correct {
-        html! { <span class="choice-mark">if props.chosen == Some(index) { { Glyph::Check } }{ words::THE_ANSWER }</span> }
+        html! { <span class="choice-mark">if props.chosen == Some(index) { { Glyph::Check } }{ strings::CORRECT_ANSWER }</span> }
     } else if props.chosen == Some(index) {
-        html! { <span class="choice-mark">{ words::YOUR_ANSWER }</span> }
+        html! { <span class="choice-mark">{ strings::YOUR_ANSWER }</span> }
     } else {
         Html::default()
     }

@@ -3,7 +3,7 @@
 use crate::{
     messages::msg,
     state::action::Action,
-    text::pause as words,
+    text::pause as strings,
     view::kit::{Button, Dialog, item},
 };
 use ottla_prose::is_challenge;
@@ -13,28 +13,28 @@ fn label(lesson: Option<&str>) -> &'static str {
     match lesson {
         None => msg!(sandbox_reset),
         Some(id) if is_challenge(id) => msg!(challenge_restart),
-        Some(_) => words::AGAIN,
+        Some(_) => strings::RESTART,
     }
 }
 
 /// The action in the stepper's menu.
-pub fn restart_item(lesson: Option<&str>, act: &Callback<Action>) -> Html {
-    item(label(lesson), "", None, act.reform(|_| Action::Again))
+pub fn restart_item(lesson: Option<&str>, dispatch: &Callback<Action>) -> Html {
+    item(label(lesson), "", None, dispatch.reform(|_| Action::ConfirmReset))
 }
 
 /// The confirmation.
-pub fn again_dialog(lesson: Option<&str>, act: &Callback<Action>) -> Html {
-    let about = match lesson {
+pub fn restart_dialog(lesson: Option<&str>, dispatch: &Callback<Action>) -> Html {
+    let explanation = match lesson {
         None => msg!(sandbox_reset_about),
         Some(id) if is_challenge(id) => msg!(challenge_restart_about),
-        Some(_) => words::AGAIN_ABOUT,
+        Some(_) => strings::RESTART_ABOUT,
     };
     html! {
         <Dialog title={label(lesson)}>
-            <p>{ about }</p>
+            <p>{ explanation }</p>
             <div class="row">
-                <Button label={label(lesson)} class="is-main" on={act.reform(|_| Action::Reset)} />
-                <Button label={words::STAY} on={act.reform(|_| Action::Dialog(None))} />
+                <Button label={label(lesson)} class="is-main" on={dispatch.reform(|_| Action::Reset)} />
+                <Button label={strings::CANCEL} on={dispatch.reform(|_| Action::Dialog(None))} />
             </div>
         </Dialog>
     }

@@ -4,8 +4,8 @@ use crate::{
     messages::msg,
     model::command::{Part, longest_option, parts, separates_commands},
     state::action::Action,
-    text::lesson as words,
-    view::kit::{CopyButton, Glyph, use_act},
+    text::lesson as strings,
+    view::kit::{CopyButton, Glyph, use_dispatch},
 };
 use yew::prelude::*;
 
@@ -47,7 +47,7 @@ pub fn box_style(command: &str) -> String {
     format!("--longest: {}", longest_option(command).max(1))
 }
 
-/// A fold with the command as the tools before Kafka 4.2 need it, if they need another.
+/// A collapsed section with the command's syntax before Kafka 4.2, if that differs.
 pub(super) fn older_spelling(command: &str) -> Option<Html> {
     let older = ottla_prose::older_spelling(command)?;
     Some(html! {
@@ -70,22 +70,22 @@ pub struct RunCommandProps {
 /// A command with buttons to run and to copy it.
 #[component]
 pub fn RunCommand(props: &RunCommandProps) -> Html {
-    let act = use_act();
+    let dispatch = use_dispatch();
     let terminal = usize::try_from(props.terminal).unwrap_or(0);
     let run = {
         let command = props.command.to_string();
-        act.reform(move |_: MouseEvent| Action::Run { terminal, command: command.clone() })
+        dispatch.reform(move |_: MouseEvent| Action::Run { terminal, command: command.clone() })
     };
     html! {
         <div class="command" ~style={box_style(&props.command)} data-terminal={props.terminal.to_string()}>
-            <pre tabindex="0" role="group" aria-label={words::COMMAND}><code>{ highlighted(&props.command) }</code></pre>
+            <pre tabindex="0" role="group" aria-label={strings::COMMAND}><code>{ highlighted(&props.command) }</code></pre>
             { older_spelling(&props.command) }
             <div class="command-foot">
-                <button type="button" class="command-run" onclick={run} aria-label={words::run(&props.command, props.terminal)}>
+                <button type="button" class="command-run" onclick={run} aria-label={strings::run(&props.command, props.terminal)}>
                     { Glyph::Play }{ msg!(command_run) }
                 </button>
                 <span class="command-terminal">{ msg!(command_in_terminal, number = props.terminal + 1) }</span>
-                <CopyButton text={props.command.clone()} label={words::COPY} short={msg!(command_copy)} class="command-copy" />
+                <CopyButton text={props.command.clone()} label={strings::COPY} short_label={msg!(command_copy)} class="command-copy" />
             </div>
         </div>
     }

@@ -4,7 +4,7 @@ use super::{restart::restart_item, stepper::undo_item};
 use crate::{
     messages::msg,
     state::{Dialog, State, action::Action, layout::Pane},
-    text::{self, lesson as words},
+    text::{self, lesson as strings},
     view::{
         kit::{Dropdown, Glyph, item},
         screen::maximize_item,
@@ -36,20 +36,20 @@ pub fn sandbox(state: &State) -> Html {
     }
 }
 
-/// The description of the cluster, which opens the ways to replace it.
-pub fn cluster_menu(state: &State, act: &Callback<Action>) -> Html {
-    let picture = &state.picture;
-    let topics = picture.topics.iter().filter(|topic| !topic.internal).count();
-    let label = match picture.version.as_str() {
+/// The menu for replacing or resetting the cluster. Its label describes the cluster.
+pub fn cluster_menu(state: &State, dispatch: &Callback<Action>) -> Html {
+    let snapshot = &state.snapshot;
+    let topics = snapshot.topics.iter().filter(|topic| !topic.internal).count();
+    let label = match snapshot.version.as_str() {
         "" => msg!(sandbox_cluster_unknown).to_owned(),
-        version => msg!(sandbox_cluster, version, brokers = picture.brokers.len(), topics),
+        version => msg!(sandbox_cluster, version, brokers = snapshot.brokers.len(), topics),
     };
     html! {
-        <Dropdown label={label.clone()} face={html! { <><span>{ &label }</span>{ Glyph::Down }</> }} class="stepper-button">
-            { item(words::MAKE, "", None, act.reform(|_| Action::Dialog(Some(Dialog::NewCluster)))) }
-            { restart_item(None, act) }
-            { undo_item(state, act) }
-            { maximize_item(state, Pane::Lesson, act) }
+        <Dropdown label={label.clone()} button_content={html! { <><span>{ &label }</span>{ Glyph::Down }</> }} class="stepper-button">
+            { item(strings::NEW_CLUSTER, "", None, dispatch.reform(|_| Action::Dialog(Some(Dialog::NewCluster)))) }
+            { restart_item(None, dispatch) }
+            { undo_item(state, dispatch) }
+            { maximize_item(state, Pane::Lesson, dispatch) }
         </Dropdown>
     }
 }

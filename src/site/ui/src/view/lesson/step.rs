@@ -3,59 +3,60 @@
 use super::{
     excerpt::prose_with_excerpts,
     guess::{explanation, question, verdict},
-    look::Sentence,
-    raw,
+    sentence::Sentence,
+    trusted_html,
 };
 use crate::{
-    course::Stored,
+    course::LessonInfo,
     messages::msg,
     model::steps::{Piece, Step},
     state::{
         State,
         action::Action,
-        turn::{Turn, TurnAction},
+        open_step::{StepAction, StepPhase},
     },
-    view::why::{ask_lost, ask_service},
+    view::why::{why_lost_button, why_service_button},
 };
 use ottla_prose::{Block, counts_as_challenge};
 use yew::prelude::*;
 
 /// The lesson's objective, which opens its text.
-pub fn objective(state: &State, lesson: &Stored) -> Html {
+pub fn objective(state: &State, lesson: &LessonInfo) -> Html {
     let objective = state.blocks.iter().find_map(|block| match block {
-        Block::Objective(html) => Some(html! { <div class="prose">{ raw(html) }</div> }),
+        Block::Objective(html) => Some(html! { <div class="prose">{ trusted_html(html) }</div> }),
         _ => None,
     });
     html! { <>{ objective }if counts_as_challenge(lesson.id) { <p>{ msg!(challenge_project_about) }</p> }</> }
 }
 
 /// The open step.
-pub fn step(state: &State, lesson: &Stored, step: &Step, act: &Callback<Action>) -> Html {
-    let (at, stand) = (state.step(), state.stand());
-    let seen = step.seen(stand);
+pub fn step(state: &State, lesson: &LessonInfo, step: &Step, dispatch: &Callback<Action>) -> Html {
+    let (at, step_progress) = (state.step(), state.step_progress());
+    let visible = step.visible_pieces(step_progress);
     let carried = state.steps.carried_question(at);
-    let last = seen.iter().rfind(|piece| piece.is_question()).or(carried);
+    let last = visible.iter().rfind(|piece| piece.is_question()).or(carried);
     let is_deferred = if step.pieces.iter().any(Piece::is_action) { state.steps.defers_question(at) } else { true };
     // A question is explained once its step has shown the result, or has moved on to another question.
-    let is_tested = |piece: &Piece| Some(piece) != last || (state.turn() == Some(Turn::Done) && !is_deferred);
-    let (looks, marked) = (state.current_looks(), state.marked_look());
+    let is_tested =
+        |piece: &Piece| Some(piece) != last || (state.step_phase() == Some(StepPhase::Done) && !is_deferred);
+    let (markable, marked) = (state.markable_sentences(), state.marked_sentence());
     let mut parts = Vec::new();
-    let mut asked = carried;
+    let mut pending_question = carried;
     // The guess that an earlier step recorded follows the step's introduction.
-    let introduction = seen.iter().position(|piece| piece.is_action() || piece.is_result()).unwrap_or(seen.len());
-    for index in 0..=seen.len() {
+    let introduction = visible.iter().position(|piece| piece.is_action() || piece.is_result()).unwrap_or(visible.len());
+    for index in 0..=visible.len() {
         parts.extend(carried.filter(|_| index == introduction).map(|piece| verdict(state, piece, is_tested(piece))));
-        let piece = seen.get(index);
+        let piece = visible.get(index);
         if piece.is_none_or(Piece::is_question) {
-            parts.extend(asked.filter(|piece| is_tested(piece)).map(|piece| explanation(state, piece)));
-            asked = piece;
+            parts.extend(pending_question.filter(|piece| is_tested(piece)).map(|piece| explanation(state, piece)));
+            pending_question = piece;
         }
         let Some(piece) = piece else { break };
-        parts.push(match piece.in_run(&state.status.results) {
-            Some(Block::Predict { .. }) if stand.is_done(piece) => verdict(state, piece, is_tested(piece)),
-            Some(Block::Predict { .. }) => question(state, lesson, piece, act),
-            Some(Block::Look { text, .. }) if looks.contains(&index) => {
-                sentence(state, (index, piece), text, marked, act)
+        parts.push(match piece.with_results(&state.status.results) {
+            Some(Block::Predict { .. }) if step_progress.is_done(piece) => verdict(state, piece, is_tested(piece)),
+            Some(Block::Predict { .. }) => question(state, lesson, piece, dispatch),
+            Some(Block::Look { text, .. }) if markable.contains(&index) => {
+                sentence(state, (index, piece), text, marked, dispatch)
             }
             Some(Block::Prose(html) | Block::Look { text: html, .. } | Block::Edit { instruction: html, .. }) => {
                 html! { <div key={index} class="prose">{ prose_with_excerpts(&html) }</div> }
@@ -63,7 +64,7 @@ pub fn step(state: &State, lesson: &Stored, step: &Step, act: &Callback<Action>)
             _ => continue,
         });
     }
-    let has_begun = seen.iter().any(|piece| piece.is_action() && stand.is_done(piece));
+    let has_begun = visible.iter().any(|piece| piece.is_action() && step_progress.is_done(piece));
     html! {
         <div class={classes!("step", has_begun.then_some("has-begun"))} aria-live="polite">
             <h2>{ &step.head.name }</h2>
@@ -78,16 +79,16 @@ fn sentence(
     (index, piece): (usize, &Piece),
     text: String,
     marked: Option<usize>,
-    act: &Callback<Action>,
+    dispatch: &Callback<Action>,
 ) -> Html {
     let Some(place) = state.place_of(piece) else { return Html::default() };
     let why = match place.as_str() {
-        "mark:lost" => ask_lost(act, &state.picture.ledger),
-        "mark:failed" | "mark:late" | "mark:rejected" => ask_service(act, &state.events),
+        "mark:lost" => why_lost_button(dispatch, &state.snapshot.ledger),
+        "mark:failed" | "mark:late" | "mark:rejected" => why_service_button(dispatch, &state.events),
         _ => Html::default(),
     };
     html! {
         <Sentence key={index} {place} {text} {why} is_marked={marked == Some(index)} is_true={piece.condition.is_some()}
-            choose={act.reform(move |()| Action::Turn(TurnAction::Look(index)))} />
+            on_choose={dispatch.reform(move |()| Action::InStep(StepAction::MarkSentence(index)))} />
     }
 }

@@ -1,10 +1,10 @@
-//! The row above the text: the learner's position in the lesson, which opens the list of steps and the ways to go back.
+//! The row above the text: the learner's position in the lesson, which opens the list of steps and the actions for undo and restart.
 
 use super::{restart::restart_item, sandbox::cluster_menu};
 use crate::{
     dom,
     messages::msg,
-    state::{State, action::Action, layout::Pane, timeline::TimelineAction, turn::TurnAction},
+    state::{State, action::Action, layout::Pane, open_step::StepAction, timeline::TimelineAction},
     view::{
         kit::{Dropdown, Glyph, item},
         screen::{maximize_item, restore_button},
@@ -19,7 +19,7 @@ pub fn step_id(index: usize) -> String {
 }
 
 /// The stepper, or the sandbox's menu for its cluster.
-pub fn stepper(state: &State, act: &Callback<Action>) -> Html {
+pub fn stepper(state: &State, dispatch: &Callback<Action>) -> Html {
     let (steps, has_experiment) = (state.steps.steps.len(), state.staging.has_experiment);
     let is_past_experiment = has_experiment && state.step() == steps && state.open_experiment().is_none();
     let (at, count) = (state.step() + usize::from(is_past_experiment), steps + usize::from(has_experiment));
@@ -29,7 +29,7 @@ pub fn stepper(state: &State, act: &Callback<Action>) -> Html {
         _ => msg!(stepper_finished, count),
     };
     let class = |index: usize| if index < at { Some("is-done") } else { (index == at).then_some("is-current") };
-    let face = html! {
+    let button_content = html! {
         <>
             <span>{ &label }</span>{ Glyph::Down }
             <span class="stepper-progress">{ for (0..count).map(|index| html! { <i class={class(index)}></i> }) }</span>
@@ -39,10 +39,10 @@ pub fn stepper(state: &State, act: &Callback<Action>) -> Html {
         let head = state.steps.steps.get(index).map(|step| &step.head);
         let name =
             head.map_or(msg!(experiment_step), |head| head.later.as_ref().filter(|_| index > at).unwrap_or(&head.name));
-        let onclick = act.reform(move |_: MouseEvent| {
+        let onclick = dispatch.reform(move |_: MouseEvent| {
             Timeout::new(0, move || dom::element(&step_id(index)).iter().for_each(|step| step.scroll_into_view()))
                 .forget();
-            if index == steps { Action::Turn(TurnAction::Experiment(true)) } else { Action::AllSteps(index != at) }
+            if index == steps { Action::InStep(StepAction::Experiment(true)) } else { Action::AllSteps(index != at) }
         });
         html! {
             <button type="button" class={classes!("menu-item", "step-entry", class(index))} disabled={index > at}
@@ -56,26 +56,26 @@ pub fn stepper(state: &State, act: &Callback<Action>) -> Html {
     html! {
         <div class="stepper">
             if state.lesson.is_none() {
-                { cluster_menu(state, act) }
+                { cluster_menu(state, dispatch) }
             } else {
-                <Dropdown {label} {face} class="stepper-button">
+                <Dropdown {label} {button_content} class="stepper-button">
                     if count > 0 {
                         { for (0..count).map(entry) }<hr />
-                        { item(if all { msg!(steps_show_current) } else { msg!(steps_show_all) }, "", None, act.reform(move |_| Action::AllSteps(!all))) }
+                        { item(if all { msg!(steps_show_current) } else { msg!(steps_show_all) }, "", None, dispatch.reform(move |_| Action::AllSteps(!all))) }
                     }
-                    { maximize_item(state, Pane::Lesson, act) }<hr />
-                    { undo_item(state, act) }
-                    if at < steps && !state.is_theirs() { { item(msg!(steps_restart), "", None, act.reform(|_| Action::TryAgain)) } }
-                    { restart_item(state.lesson.as_deref(), act) }
+                    { maximize_item(state, Pane::Lesson, dispatch) }<hr />
+                    { undo_item(state, dispatch) }
+                    if at < steps && !state.is_shared_run() { { item(msg!(steps_restart), "", None, dispatch.reform(|_| Action::RestartStep)) } }
+                    { restart_item(state.lesson.as_deref(), dispatch) }
                 </Dropdown>
             }
-            { restore_button(state, Pane::Lesson, act) }
+            { restore_button(state, Pane::Lesson, dispatch) }
         </div>
     }
 }
 
 /// The action that undoes the last input, if there is one.
-pub fn undo_item(state: &State, act: &Callback<Action>) -> Html {
-    let undo = act.reform(|_| Action::Travel(TimelineAction::Undo));
-    html! { if state.line.last_undoable(state.at_us()).is_some() { { item(msg!(stepper_undo), "", None, undo) } } }
+pub fn undo_item(state: &State, dispatch: &Callback<Action>) -> Html {
+    let undo = dispatch.reform(|_| Action::Timeline(TimelineAction::Undo));
+    html! { if state.timeline.last_undoable(state.at_us()).is_some() { { item(msg!(stepper_undo), "", None, undo) } } }
 }

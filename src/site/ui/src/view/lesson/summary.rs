@@ -3,25 +3,25 @@
 use super::{
     excerpt::{all_excerpts, prose_with_excerpts},
     experiment::ExperimentButton,
-    raw,
+    trusted_html,
 };
 use crate::{
-    course::{self, Stored},
+    course::{self, LessonInfo},
     dom,
     host::ChallengeResult,
     messages::msg,
     model::{path, route::Route},
     protocol::CommandName,
     state::{State, progress::Progress},
-    text::{self, lesson as words},
+    text::{self, lesson as strings},
     view::kit::Glyph,
 };
 use ottla_prose::{Block, Reference, counts_as_challenge};
 use yew::prelude::*;
 
-/// A finished lesson: its completion first, then its summary. The rest is folded.
-pub fn completion(state: &State, lesson: &Stored) -> Html {
-    let progress = state.course_seen();
+/// A finished lesson: its completion first, then its summary. The rest is collapsed.
+pub fn completion(state: &State, lesson: &LessonInfo) -> Html {
+    let progress = state.displayed_progress();
     let result = progress.lessons.get(lesson.id).and_then(|progress| progress.result);
     let is_solved = result.is_none_or(ChallengeResult::is_solved);
     let on_path = path::position(lesson.id, progress).map(|at| {
@@ -30,7 +30,7 @@ pub fn completion(state: &State, lesson: &Stored) -> Html {
             true => msg!(
                 summary_path_progress,
                 path = at.path.title,
-                done = progress.done_of(lessons()),
+                done = progress.count_completed(lessons()),
                 count = lessons().count()
             ),
             false => msg!(summary_path_optional, path = at.path.title),
@@ -39,7 +39,7 @@ pub fn completion(state: &State, lesson: &Stored) -> Html {
     let blocks = |is_wanted: fn(&Block) -> bool| -> Html {
         state
             .steps
-            .end
+            .closing_blocks
             .iter()
             .filter(|block| is_wanted(block))
             .map(|block| closing_block(block, &state.commands))
@@ -68,11 +68,11 @@ pub fn completion(state: &State, lesson: &Stored) -> Html {
 pub fn closing_block(block: &Block, commands: &[CommandName]) -> Html {
     let summary = |body: Html| html! { <div class="summary"><h3>{ msg!(summary_title) }</h3><div class="prose">{ body }</div></div> };
     match block {
-        Block::Summary(list) => summary(raw(list)),
+        Block::Summary(list) => summary(trusted_html(list)),
         Block::Remember(line) => summary(html! { <p>{ line }</p> }),
         Block::Reference(reference) => reference_lists(reference, commands),
         Block::Production(prose) => html! {
-            <details class="production"><summary>{ words::PRODUCTION }</summary><div class="prose">{ prose_with_excerpts(prose) }</div></details>
+            <details class="production"><summary>{ strings::PRODUCTION }</summary><div class="prose">{ prose_with_excerpts(prose) }</div></details>
         },
         _ => Html::default(),
     }
@@ -112,7 +112,7 @@ fn reference_lists(reference: &Reference, commands: &[CommandName]) -> Html {
 pub fn next_lesson(finished: &str, progress: &Progress) -> Html {
     let Some(at) = path::position(finished, progress) else { return Html::default() };
     let link = |lesson: Option<&str>, label: &str| html! { <a class="button is-main" href={Route::hash(lesson)}>{ label }{ Glyph::Arrow }</a> };
-    let next = at.path.next(finished).and_then(Stored::by_id);
+    let next = at.path.next(finished).and_then(LessonInfo::by_id);
     if let Some(next) = next.filter(|_| at.path.ids().last() != Some(finished)) {
         let heading = match at.number {
             _ if ottla_prose::is_challenge(next.id) => msg!(challenge_next, path = at.path.title),
@@ -126,9 +126,9 @@ pub fn next_lesson(finished: &str, progress: &Progress) -> Html {
             </div>
         };
     }
-    let sequels =
-        path::sequels(at.path).map(|sequel| link(sequel.ids().next(), &msg!(summary_next_path, path = sequel.title)));
-    let mut links: Vec<Html> = sequels.collect();
+    let follow_ups = path::follow_up_paths(at.path)
+        .map(|follow_up| link(follow_up.ids().next(), &msg!(summary_next_path, path = follow_up.title)));
+    let mut links: Vec<Html> = follow_ups.collect();
     if links.is_empty() {
         links.push(link(None, msg!(summary_open_sandbox)));
     }
@@ -145,5 +145,5 @@ pub fn next_lesson(finished: &str, progress: &Progress) -> Html {
 /// The link to the progress page. An embedded lab has none: its frame must stay on the lesson, and a new tab may have
 /// another storage.
 pub fn progress_link() -> Html {
-    html! { if !dom::is_framed() { <a class="progress-link" href="#/progress">{ msg!(challenge_progress) }</a> } }
+    html! { if !dom::is_embedded() { <a class="progress-link" href="#/progress">{ msg!(challenge_progress) }</a> } }
 }

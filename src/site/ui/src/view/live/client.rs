@@ -5,15 +5,15 @@ use crate::{
     messages::msg,
     state::cluster::ClusterSnapshot,
     text::units::list,
-    view::{kit::Button, stage::facts},
+    view::{kit::Button, stage::definition_list},
 };
 use yew::prelude::*;
 
 /// Returns `None` for a program in the console's terminal.
-pub(super) fn details(picture: &ClusterSnapshot, pid: u32, send: &Callback<Message>) -> Option<Html> {
-    let (client, card) = (picture.outside_client(pid)?, picture.clients.iter().find(|card| card.pid == pid)?);
+pub(super) fn details(snapshot: &ClusterSnapshot, pid: u32, send: &Callback<Message>) -> Option<Html> {
+    let (client, card) = (snapshot.real_client(pid)?, snapshot.clients.iter().find(|card| card.pid == pid)?);
     let producer = card.producer.as_ref();
-    let group = picture.groups.iter().find(|group| Some(&group.id) == card.group.as_ref());
+    let group = snapshot.groups.iter().find(|group| Some(&group.id) == card.group.as_ref());
     let partitions = Vec::from_iter(card.positions.iter().map(|row| format!("{}-{}", row.topic, row.partition)));
     let rows = [
         (msg!(live_client_id), Some(card.command.clone())),
@@ -35,7 +35,7 @@ pub(super) fn details(picture: &ClusterSnapshot, pid: u32, send: &Callback<Messa
         rows.into_iter().filter_map(|(name, value)| Some((name, Html::from(value.filter(|it| !it.is_empty())?))));
     Some(html! {
         <>
-            { facts(rows) }
+            { definition_list(rows) }
             if !card.connected_to.is_empty() && !card.command.is_empty() {
                 <Button label={msg!(live_disconnect)} on={inject(send, format!("disconnect {}", card.command))} />
                 <p class="muted">{ msg!(live_disconnect_about) }</p>

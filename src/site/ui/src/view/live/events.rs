@@ -2,10 +2,10 @@
 
 use crate::{
     messages::msg,
-    model::{order::in_order, time::date},
+    model::{order::sorted_by, time::date},
     state::{action::Action, cluster::ClusterSnapshot, live::LiveModel},
-    text::{events::in_words, node_name, units::capitalized, why::WHY},
-    view::why::{ask, question},
+    text::{events::describe_event, node_name, units::capitalized, why::WHY},
+    view::why::{question, why_button},
 };
 use ottla_view::{
     Change, EventKind, EventLine, Fault, FaultKind, LedgerEntryKind, LedgerEntryRow, PartitionChange, Symptom,
@@ -28,21 +28,21 @@ struct Row {
     count: usize,
 }
 
-/// The problem that an event began, if it lasts.
-fn symptom(picture: &ClusterSnapshot, line: &EventLine) -> Option<Symptom> {
+/// The problem that an event caused, if it persists.
+fn symptom(snapshot: &ClusterSnapshot, line: &EventLine) -> Option<Symptom> {
     match &line.what {
         EventKind::Rebalanced { group, .. } => Some(Symptom::SharedOut(group.clone())),
         EventKind::WriteRefused { pid, .. } => Some(Symptom::Refused(*pid)),
         EventKind::Decided { changes, .. } => {
-            let lasting = partitions(changes).filter_map(|change| partition_symptom(picture, change));
+            let lasting = partitions(changes).filter_map(|change| partition_symptom(snapshot, change));
             lasting.min_by_key(|symptom| !matches!(symptom, Symptom::Leaderless(_)))
         }
         _ => None,
     }
 }
 
-fn partition_symptom(picture: &ClusterSnapshot, change: &PartitionChange) -> Option<Symptom> {
-    let topic = picture.topics.iter().find(|topic| topic.name == change.topic)?;
+fn partition_symptom(snapshot: &ClusterSnapshot, change: &PartitionChange) -> Option<Symptom> {
+    let topic = snapshot.topics.iter().find(|topic| topic.name == change.topic)?;
     let now = topic.partitions.iter().find(|row| row.partition == change.partition)?;
     let lane = format!("{}-{}", change.topic, change.partition);
     if change.leader.is_none() {
@@ -57,7 +57,7 @@ fn partitions(changes: &[Change]) -> impl Iterator<Item = &PartitionChange> {
 }
 
 /// Describes a metadata update. Its `summary` names only the most important change, and no partitions.
-fn decision(changes: &[Change], summary: String) -> String {
+fn describe_changes(changes: &[Change], summary: String) -> String {
     let changed = || partitions(changes).filter(|change| change.leader != change.leader_before);
     let elected = changed().filter_map(|PartitionChange { leader, topic, partition, .. }| {
         leader.map(|leader| msg!(live_elected, leader, topic, partition))
@@ -81,16 +81,27 @@ fn decision(changes: &[Change], summary: String) -> String {
     if sentences.is_empty() { summary } else { sentences.join(". ") }
 }
 
-fn event_row(picture: &ClusterSnapshot, LiveEvent { line, tone, .. }: &LiveEvent, faults: &[EventLine]) -> Option<Row> {
+fn event_row(
+    snapshot: &ClusterSnapshot,
+    LiveEvent { line, tone, .. }: &LiveEvent,
+    faults: &[EventLine],
+) -> Option<Row> {
     let text = match line.what {
         EventKind::Rebalanced { .. } => capitalized(&line.text),
         EventKind::Fault(Fault { node, what: FaultKind::Killed, .. }) => msg!(live_killed, node = node_name(node)),
-        EventKind::Decided { ref changes, .. } => decision(changes, in_words(line, faults, false)?),
-        _ => in_words(line, faults, false)?,
+        EventKind::Decided { ref changes, .. } => describe_changes(changes, describe_event(line, faults, false)?),
+        _ => describe_event(line, faults, false)?,
     };
     // Only the hits of request faults are counted. Other events are throttled, or logged for each direction of a link.
     let count = usize::from(*tone == Tone::Fault && line.what == EventKind::Other);
-    Some(Row { key: line.id.to_string(), at_us: line.at_us, text, tone: *tone, symptom: symptom(picture, line), count })
+    Some(Row {
+        key: line.id.to_string(),
+        at_us: line.at_us,
+        text,
+        tone: *tone,
+        symptom: symptom(snapshot, line),
+        count,
+    })
 }
 
 fn ledger_row((index, entry): (usize, &LedgerEntryRow)) -> Option<Row> {
@@ -104,14 +115,14 @@ fn ledger_row((index, entry): (usize, &LedgerEntryRow)) -> Option<Row> {
     Some(Row { key: format!("ledger-{index}"), at_us, text, tone: Tone::Fault, symptom, count: 1 })
 }
 
-/// Newest first. Why explains the present, so only the newest row about a problem offers it.
+/// The rows, newest first. "Why?" explains the current state, so only the newest row about a problem offers it.
 fn rows(model: &LiveModel) -> Vec<Row> {
     let faults =
         Vec::from_iter(model.events.iter().filter(|event| event.tone == Tone::Fault).map(|event| event.line.clone()));
-    let events = model.events.iter().filter_map(|event| event_row(&model.picture, event, &faults));
-    let damage = model.picture.ledger.entries.iter().enumerate().filter_map(ledger_row);
+    let events = model.events.iter().filter_map(|event| event_row(&model.snapshot, event, &faults));
+    let anomalies = model.snapshot.ledger.entries.iter().enumerate().filter_map(ledger_row);
     let mut rows: Vec<Row> = Vec::new();
-    for mut row in in_order(events.chain(damage), |a, b| a.at_us > b.at_us).into_iter().rev() {
+    for mut row in sorted_by(events.chain(anomalies), |a, b| a.at_us > b.at_us).into_iter().rev() {
         let mut recent = rows.iter_mut().rev().take_while(|newer| newer.at_us < row.at_us + REPEAT_US);
         if let Some(same) = recent.find(|newer| newer.text == row.text) {
             same.count += row.count;
@@ -123,17 +134,17 @@ fn rows(model: &LiveModel) -> Vec<Row> {
     rows
 }
 
-pub(super) fn events(model: &LiveModel, act: &Callback<Action>) -> Html {
+pub(super) fn events(model: &LiveModel, dispatch: &Callback<Action>) -> Html {
     let row = |Row { key, at_us, text, tone, symptom, count }: Row| {
         let text = if count > 1 { msg!(live_repeated, text, count) } else { text };
         // An update has several effects, so the link names the one that it explains.
         let why = symptom.map(|symptom| match symptom {
             Symptom::OutOfSync(..) | Symptom::Leaderless(_) => {
-                ask(act, symptom.clone(), question(&model.picture, &symptom))
+                why_button(dispatch, symptom.clone(), question(&model.snapshot, &symptom))
             }
-            _ => ask(act, symptom, WHY),
+            _ => why_button(dispatch, symptom, WHY),
         });
-        let date = date(model.picture.wall_ms - (model.picture.now_us.saturating_sub(at_us) / 1000).cast_signed());
+        let date = date(model.snapshot.wall_ms - (model.snapshot.now_us.saturating_sub(at_us) / 1000).cast_signed());
         let class =
             classes!((tone == Tone::Fault).then_some("is-fault"), (tone == Tone::Prevented).then_some("is-prevented"));
         html! {

@@ -13,7 +13,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-const LINE: &str = "fault-line";
+const INPUT_ID: &str = "fault-line";
 
 pub(super) fn inject(send: &Callback<Message>, line: String) -> Callback<MouseEvent> {
     send.reform(move |_| Message::Inject(line.clone()))
@@ -38,16 +38,16 @@ pub(super) fn faults(model: &LiveModel, send: &Callback<Message>) -> Html {
     html! {
         <section class="live-faults" aria-label={msg!(live_faults)}>
             <header><h2>{ msg!(live_faults) }</h2>if model.has_faults { <Button label={HEAL_ALL} on={inject(send, "heal".into())} /> }</header>
-            <div class="live-brokers">{ for model.picture.brokers.iter().map(|broker| broker_button(broker, send)) }</div>
+            <div class="live-brokers">{ for model.snapshot.brokers.iter().map(|broker| broker_button(broker, send)) }</div>
             <button type="button" class={classes!("button", armed.map(|_| "is-armed"))} disabled={topic.is_none()} onclick={inject(send, line)}>
                 { Glyph::Bolt }{ lose }
             </button>
             <small>{ msg!(live_lose_about) }</small>
             <button type="button" class="button" disabled={group.is_none()} onclick={inject(send, format!("rebalance {}", group.unwrap_or_default()))}>
-                { Glyph::Again }{ msg!(live_rebalance) }
+                { Glyph::Replay }{ msg!(live_rebalance) }
             </button>
             <small>{ group.map_or_else(|| msg!(live_rebalance_no_group).to_owned(), |group| msg!(live_rebalance_about, group)) }</small>
-            { more(model, send) }
+            { custom_fault_form(model, send) }
             <div role="status">
                 if let Some(reply @ (Ok(text) | Err(text))) = &model.reply {
                     <p class={classes!("live-reply", reply.is_err().then_some("is-error"))} tabindex="0">{ capitalized(text.trim_end()) }</p>
@@ -69,7 +69,7 @@ fn broker_button(broker: &BrokerCard, send: &Callback<Message>) -> Html {
 }
 
 fn input() -> Option<HtmlInputElement> {
-    dom::element(LINE)?.dyn_into().ok()
+    dom::element(INPUT_ID)?.dyn_into().ok()
 }
 
 /// Lines for the topic and the group that are drawn, each with its name.
@@ -93,7 +93,7 @@ fn examples(model: &LiveModel) -> Vec<(&'static str, String)> {
     all
 }
 
-fn more(model: &LiveModel, send: &Callback<Message>) -> Html {
+fn custom_fault_form(model: &LiveModel, send: &Callback<Message>) -> Html {
     let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();
         Message::Typed(input().map(|input| input.value()).unwrap_or_default())
@@ -111,7 +111,7 @@ fn more(model: &LiveModel, send: &Callback<Message>) -> Html {
                     <option value="" selected={true}>{ msg!(live_examples) }</option>
                     { for examples(model).into_iter().map(|(name, value)| html! { <option key={name} {value}>{ name }</option> }) }
                 </select>
-                <input id={LINE} aria-label={msg!(live_line)} placeholder={msg!(live_line)} autocomplete="off" autocapitalize="off" spellcheck="false" />
+                <input id={INPUT_ID} aria-label={msg!(live_line)} placeholder={msg!(live_line)} autocomplete="off" autocapitalize="off" spellcheck="false" />
                 <button class="button">{ msg!(live_inject) }</button>
             </form>
         </details>

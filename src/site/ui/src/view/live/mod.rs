@@ -8,7 +8,7 @@ mod screen;
 use crate::{
     dom,
     messages::msg,
-    state::{Inspected, STAGE, action::Action, live::LiveModel, why_offers::Explained},
+    state::{DIAGRAM_ID, Inspected, action::Action, live::LiveModel, why_offers::Explained},
 };
 use gloo_timers::callback::Timeout;
 use ottla_view::{
@@ -34,7 +34,7 @@ async fn post(path: &str, body: String) -> Option<String> {
     JsFuture::from(post_json(path, &body)).await.ok()?.as_string()
 }
 
-/// What happens on the page.
+/// A message to the root component.
 #[derive(Debug)]
 pub enum Message {
     Poll,
@@ -53,7 +53,7 @@ pub enum Message {
 #[derive(Debug)]
 pub struct LiveApp {
     model: LiveModel,
-    act: Callback<Action>,
+    dispatch: Callback<Action>,
     send: Callback<Message>,
     timer: Option<Timeout>,
 }
@@ -75,7 +75,7 @@ impl Component for LiveApp {
         let send = cx.link().callback(|message: Message| message);
         LiveApp {
             model: LiveModel::default(),
-            act: send.reform(|action| Message::Diagram(Box::new(action))),
+            dispatch: send.reform(|action| Message::Diagram(Box::new(action))),
             send,
             timer: None,
         }
@@ -104,7 +104,7 @@ impl Component for LiveApp {
             Message::Diagram(action) => {
                 // In both cases the button that had the focus disappears.
                 if matches!(*action, Action::Inspect(None | Some(Inspected::Why(..)))) {
-                    dom::focus(STAGE);
+                    dom::focus(DIAGRAM_ID);
                 }
                 model.apply(*action).into_iter().for_each(|fault| inject(cx, fault, false));
             }
@@ -119,9 +119,9 @@ impl Component for LiveApp {
 
     fn view(&self, _: &Context<Self>) -> Html {
         html! {
-            <ContextProvider<Callback<Action>> context={self.act.clone()}><ContextProvider<Explained> context={self.model.explained.clone()}>
+            <ContextProvider<Callback<Action>> context={self.dispatch.clone()}><ContextProvider<Explained> context={self.model.explained.clone()}>
                 { screen::top_bar(&self.model) }
-                { screen::content(&self.model, &self.act, &self.send) }
+                { screen::content(&self.model, &self.dispatch, &self.send) }
             </ContextProvider<Explained>></ContextProvider<Callback<Action>>>
         }
     }

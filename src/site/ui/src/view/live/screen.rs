@@ -8,7 +8,7 @@ use crate::{
     view::{
         bar::navigation::logo,
         keys::ESCAPE,
-        kit::{CopyButton, on_some},
+        kit::{CopyButton, filter_dispatch},
         stage::{Details, Stage},
     },
 };
@@ -16,7 +16,7 @@ use ottla_prose::{Mark, Scene, StepStaging};
 use yew::prelude::*;
 
 fn addresses(model: &LiveModel) -> Vec<String> {
-    model.picture.brokers.iter().map(|broker| format!("localhost:{}", broker.port)).collect()
+    model.snapshot.brokers.iter().map(|broker| format!("localhost:{}", broker.port)).collect()
 }
 
 pub(super) fn top_bar(model: &LiveModel) -> Html {
@@ -28,38 +28,39 @@ pub(super) fn top_bar(model: &LiveModel) -> Html {
                 if model.is_disconnected {
                     <b class="is-down">{ msg!(live_disconnected) }</b><span>{ " · " }{ msg!(live_reconnecting) }</span>
                 } else if let Some(address) = addresses(model).first() {
-                    <b>{ msg!(live_connected) }</b><span>{ " · " }{ msg!(live_version, version = *model.picture.version) }{ " " }<code>{ address }</code></span>
+                    <b>{ msg!(live_connected) }</b><span>{ " · " }{ msg!(live_version, version = *model.snapshot.version) }{ " " }<code>{ address }</code></span>
                 }
             </p>
         </header>
     }
 }
 
-pub(super) fn content(model: &LiveModel, act: &Callback<Action>, send: &Callback<Message>) -> Html {
+pub(super) fn content(model: &LiveModel, dispatch: &Callback<Action>, send: &Callback<Message>) -> Html {
     if model.is_unused() {
-        return html! { <main class="live-blank">{ blank(model) }</main> };
+        return html! { <main class="live-blank">{ empty_state(model) }</main> };
     }
     let is_open = model.inspected.is_some();
-    let onkeydown =
-        on_some(act, move |event: KeyboardEvent| (is_open && event.key() == ESCAPE).then_some(Action::Inspect(None)));
-    let details = |what: &Inspected| {
+    let onkeydown = filter_dispatch(dispatch, move |event: KeyboardEvent| {
+        (is_open && event.key() == ESCAPE).then_some(Action::Inspect(None))
+    });
+    let details = |subject: &Inspected| {
         let content =
-            if let Inspected::Program(pid) = what { client::details(&model.picture, *pid, send) } else { None };
-        html! { <Details picture={model.picture.clone()} what={what.clone()} internal={false} {content} /> }
+            if let Inspected::Program(pid) = subject { client::details(&model.snapshot, *pid, send) } else { None };
+        html! { <Details snapshot={model.snapshot.clone()} subject={subject.clone()} internal={false} {content} /> }
     };
     html! {
         <main class="live" tabindex="-1" inert={model.is_disconnected} {onkeydown}>
-            <div class="live-diagram"><h2>{ msg!(live_diagram) }</h2>{ choices(model, send) }{ stage(model) }</div>
+            <div class="live-diagram"><h2>{ msg!(live_diagram) }</h2>{ choices(model, send) }{ diagram(model) }</div>
             <div class="live-side">
                 { for model.inspected.iter().map(details) }
                 { faults(model, send) }
-                { events(model, act) }
+                { events(model, dispatch) }
             </div>
         </main>
     }
 }
 
-fn blank(model: &LiveModel) -> Html {
+fn empty_state(model: &LiveModel) -> Html {
     let address = addresses(model).join(",");
     html! {
         if model.is_disconnected {
@@ -75,15 +76,15 @@ fn blank(model: &LiveModel) -> Html {
 fn choices(model: &LiveModel, send: &Callback<Message>) -> Html {
     let row = |label: &'static str, names: Vec<&String>, chosen: Option<&String>, message: fn(String) -> Message| {
         let button = |name: &&String| {
-            let own = (*name).clone();
+            let owned = (*name).clone();
             html! {
                 <button type="button" key={name.as_str()} class="button" aria-pressed={(Some(*name) == chosen).to_string()}
-                    onclick={send.reform(move |_| message(own.clone()))}>{ *name }</button>
+                    onclick={send.reform(move |_| message(owned.clone()))}>{ *name }</button>
             }
         };
         html! { if names.len() > 1 { <div role="group" aria-label={label}><span>{ label }</span>{ for names.iter().map(button) }</div> } }
     };
-    let topics = model.picture.topics.iter().map(|topic| &topic.name).collect();
+    let topics = model.snapshot.topics.iter().map(|topic| &topic.name).collect();
     let groups = model.groups().into_iter().map(|group| &group.id).collect();
     html! {
         <div class="live-choices">
@@ -93,7 +94,7 @@ fn choices(model: &LiveModel, send: &Callback<Message>) -> Html {
     }
 }
 
-fn stage(model: &LiveModel) -> Html {
+fn diagram(model: &LiveModel) -> Html {
     let scene = Scene {
         topics: model.topic().map(|topic| topic.name.clone()).into_iter().collect(),
         groups: model.group().map(|group| group.id.clone()).into_iter().collect(),
@@ -101,7 +102,7 @@ fn stage(model: &LiveModel) -> Html {
         ..Scene::default()
     };
     html! {
-        <Stage picture={model.picture.clone()} events={Shared::default()} scene={Some(scene)} hidden={Vec::new()} mends={false}
-            open={model.open_lane.clone()} travels={false} drawing={StepStaging::default()} staging={Shared::default()} has_status_bar={true} />
+        <Stage snapshot={model.snapshot.clone()} events={Shared::default()} scene={Some(scene)} hidden={Vec::new()} offers_heal_all={false}
+            open_lane={model.open_lane.clone()} animates={false} step_staging={StepStaging::default()} staging={Shared::default()} has_status_bar={true} />
     }
 }

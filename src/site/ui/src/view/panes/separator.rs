@@ -1,6 +1,6 @@
 //! A draggable separator between two panes. It can also be moved with the arrow keys.
 
-use super::COLUMN;
+use super::PANES_ID;
 use crate::{
     dom,
     state::{
@@ -8,7 +8,7 @@ use crate::{
         layout::{Pane, Separator},
     },
     text,
-    view::kit::on_some,
+    view::kit::filter_dispatch,
 };
 use web_sys::Element;
 use yew::prelude::*;
@@ -17,31 +17,31 @@ use yew::prelude::*;
 const STEP: u32 = 2;
 
 /// A separator. `percent` is the current size of its pane.
-pub fn separator_bar(separator: Separator, percent: u32, act: &Callback<Action>) -> Html {
+pub fn separator_bar(separator: Separator, percent: u32, dispatch: &Callback<Action>) -> Html {
     let (min, max) = separator.bounds();
     let onpointerdown = Callback::from(|event: PointerEvent| {
         if let Some(bar) = event.target_dyn_into::<Element>() {
             drop(bar.set_pointer_capture(event.pointer_id()));
         }
     });
-    let onpointermove = on_some(act, move |event: PointerEvent| {
+    let onpointermove = filter_dispatch(dispatch, move |event: PointerEvent| {
         let bar = event.target_dyn_into::<Element>()?;
         let dragging = bar.has_pointer_capture(event.pointer_id());
-        dragging.then(|| Some(Action::Resize(separator, measured(separator, &event)?)))?
+        dragging.then(|| Some(Action::Resize(separator, percent_at_pointer(separator, &event)?)))?
     });
-    let onpointerup = act.reform(|_: PointerEvent| Action::Resized);
+    let onpointerup = dispatch.reform(|_: PointerEvent| Action::Resized);
     // The step sizes the panes in CSS, so the value is measured when a screen reader is about to announce it.
     let onfocus = Callback::from(move |event: FocusEvent| {
-        if let Some((bar, percent)) = event.target_dyn_into::<Element>().zip(on_screen(separator)) {
+        if let Some((bar, percent)) = event.target_dyn_into::<Element>().zip(rendered_percent(separator)) {
             drop(bar.set_attribute("aria-valuenow", &percent.to_string()));
         }
     });
     let onkeydown = {
-        let act = act.clone();
+        let dispatch = dispatch.clone();
         Callback::from(move |event: KeyboardEvent| {
-            let percent = on_screen(separator).unwrap_or(percent);
+            let percent = rendered_percent(separator).unwrap_or(percent);
             // The terminals are below their separator, so they grow upwards.
-            let sized = match (event.key().as_str(), separator) {
+            let new_percent = match (event.key().as_str(), separator) {
                 ("ArrowLeft", Separator::Lesson) | ("ArrowDown", Separator::Terminals) => percent.saturating_sub(STEP),
                 ("ArrowRight", Separator::Lesson) | ("ArrowUp", Separator::Terminals) => percent + STEP,
                 ("Home", _) => min,
@@ -49,8 +49,8 @@ pub fn separator_bar(separator: Separator, percent: u32, act: &Callback<Action>)
                 _ => return,
             };
             event.prevent_default();
-            act.emit(Action::Resize(separator, sized));
-            act.emit(Action::Resized);
+            dispatch.emit(Action::Resize(separator, new_percent));
+            dispatch.emit(Action::Resized);
         })
     };
     let (label, orientation, class) = match separator {
@@ -65,8 +65,8 @@ pub fn separator_bar(separator: Separator, percent: u32, act: &Callback<Action>)
 }
 
 /// The size of a pane on the lesson screen, in percent. There the step decides until the user has chosen a size.
-fn on_screen(separator: Separator) -> Option<u32> {
-    let area = dom::element(COLUMN).filter(|area| area.class_list().contains("screen"))?.get_bounding_client_rect();
+fn rendered_percent(separator: Separator) -> Option<u32> {
+    let area = dom::element(PANES_ID).filter(|area| area.class_list().contains("screen"))?.get_bounding_client_rect();
     let size = |pane: Pane| Some(dom::element(pane.id())?.get_bounding_client_rect());
     Some(as_percent(match separator {
         Separator::Lesson => size(Pane::Lesson)?.width() / area.width(),
@@ -75,16 +75,16 @@ fn on_screen(separator: Separator) -> Option<u32> {
 }
 
 /// The pane size at the pointer's position, in percent.
-fn measured(separator: Separator, event: &PointerEvent) -> Option<u32> {
-    let area = dom::element(COLUMN)?.get_bounding_client_rect();
-    let share = match separator {
+fn percent_at_pointer(separator: Separator, event: &PointerEvent) -> Option<u32> {
+    let area = dom::element(PANES_ID)?.get_bounding_client_rect();
+    let fraction = match separator {
         Separator::Lesson => (f64::from(event.client_x()) - area.left()) / area.width(),
         Separator::Terminals => (area.bottom() - f64::from(event.client_y())) / area.height(),
     };
-    Some(as_percent(share))
+    Some(as_percent(fraction))
 }
 
-fn as_percent(share: f64) -> u32 {
+fn as_percent(fraction: f64) -> u32 {
     // This only affects layout, so floating-point rounding is harmless.
-    (share * 100.0).round().clamp(0.0, 100.0) as u32
+    (fraction * 100.0).round().clamp(0.0, 100.0) as u32
 }

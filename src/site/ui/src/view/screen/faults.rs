@@ -2,13 +2,13 @@
 
 use crate::{
     messages::msg,
-    model::{faults::faults, order::distinct},
-    state::{Inspected, State, action::Action, cluster::ClusterSnapshot, turn::Turn},
-    text::{self, faults as words, stage, units::capitalized},
+    model::{faults::process_actions, order::distinct},
+    state::{Inspected, State, action::Action, cluster::ClusterSnapshot, open_step::StepPhase},
+    text::{self, faults as strings, stage, units::capitalized},
     view::{
-        cluster::{Faults, is_broken},
-        kit::{Dropdown, Glyph, face},
-        why::{ask_lost, ask_service},
+        cluster::{Faults, has_faults},
+        kit::{Dropdown, Glyph, icon_label},
+        why::{why_lost_button, why_service_button},
     },
 };
 use ottla_view::{HostFaults, LabInput, NodeAction, NodeState};
@@ -17,75 +17,78 @@ use yew::prelude::*;
 type Node = (i32, NodeState, HostFaults);
 
 /// The brokers, and the controllers that are not brokers too.
-fn nodes(picture: &ClusterSnapshot) -> (Vec<Node>, Vec<Node>) {
-    let brokers: Vec<Node> = picture.brokers.iter().map(|card| (card.id, card.state, card.faults)).collect();
-    let controllers = picture.controllers.iter().filter(|card| brokers.iter().all(|(id, ..)| *id != card.id));
+fn nodes(snapshot: &ClusterSnapshot) -> (Vec<Node>, Vec<Node>) {
+    let brokers: Vec<Node> = snapshot.brokers.iter().map(|card| (card.id, card.state, card.faults)).collect();
+    let controllers = snapshot.controllers.iter().filter(|card| brokers.iter().all(|(id, ..)| *id != card.id));
     let controllers = controllers.map(|card| (card.id, card.state, card.faults)).collect();
     (brokers, controllers)
 }
 
 /// The menu, with one row per node.
-pub fn menu(state: &State, act: &Callback<Action>) -> Html {
-    let picture = &state.picture;
-    let (brokers, controllers) = nodes(picture);
+pub fn menu(state: &State, dispatch: &Callback<Action>) -> Html {
+    let snapshot = &state.snapshot;
+    let (brokers, controllers) = nodes(snapshot);
     let ids = distinct(brokers.iter().chain(&controllers).map(|(id, ..)| *id));
     let row = |&(node, node_state, host): &Node| {
         let name = text::node_name(node);
-        let possible = faults(node_state).into_iter().filter(|(_, is_possible)| *is_possible);
+        let possible = process_actions(node_state).into_iter().filter(|(_, is_possible)| *is_possible);
         let button = |(action, _): (NodeAction, bool)| {
             let label = match action {
                 NodeAction::Kill => msg!(fault_kill_short),
                 NodeAction::PowerCut => return Html::default(),
-                action => words::action(action),
+                action => strings::action(action),
             };
             html! {
-                <button type="button" class="menu-item" aria-label={msg!(fault_of_node, action = label, node = name)} title={words::does(action)}
-                    onclick={act.reform(move |_| Action::Lab(LabInput::Node { node, action }))}>{ label }</button>
+                <button type="button" class="menu-item" aria-label={msg!(fault_of_node, action = label, node = name)} title={strings::action_effect(action)}
+                    onclick={dispatch.reform(move |_| Action::Lab(LabInput::Node { node, action }))}>{ label }</button>
             }
         };
         html! {
             <div key={node} class="fault-row">
                 <b>{ capitalized(&name) }</b>{ for possible.map(button) }
-                <Faults {node} state={node_state} {host} links={picture.links.clone()} nodes={ids.clone()} is_more=true />
+                <Faults {node} state={node_state} {host} links={snapshot.links.clone()} nodes={ids.clone()} is_in_menu_row=true />
             </div>
         }
     };
-    let others = if picture.znodes.is_some() { stage::ZOOKEEPER } else { msg!(diagram_controllers) };
+    let others = if snapshot.znodes.is_some() { stage::ZOOKEEPER } else { msg!(diagram_controllers) };
     html! {
-        <Dropdown label={words::FAULTS} face={face(Glyph::Bolt, words::FAULTS, true)}>
+        <Dropdown label={strings::FAULTS} button_content={icon_label(Glyph::Bolt, strings::FAULTS, true)}>
             <div>{ for brokers.iter().map(row) }</div><hr />
             if !controllers.is_empty() { <details><summary>{ others }</summary>{ for controllers.iter().map(row) }</details> }
-            if state.mends_everything() {
-                <button type="button" class="menu-item" disabled={!is_broken(picture)}
-                    onclick={act.reform(|_| Action::Lab(LabInput::HealAll))}>{ words::HEAL_ALL }</button>
+            if state.offers_heal_all() {
+                <button type="button" class="menu-item" disabled={!has_faults(snapshot)}
+                    onclick={dispatch.reform(|_| Action::Lab(LabInput::HealAll))}>{ strings::HEAL_ALL }</button>
             }
         </Dropdown>
     }
 }
 
-/// The faults in effect, and the records that they have cost.
-pub fn summary(state: &State, act: &Callback<Action>) -> Html {
-    let picture = &state.picture;
-    let (brokers, controllers) = nodes(picture);
+/// The faults in effect, and the number of lost records.
+pub fn summary(state: &State, dispatch: &Callback<Action>) -> Html {
+    let snapshot = &state.snapshot;
+    let (brokers, controllers) = nodes(snapshot);
     let fault = |&(id, node_state, host): &Node| {
-        let what = if node_state == NodeState::Running { stage::host(host) } else { text::node_state(node_state) };
-        (!what.is_empty()).then(|| msg!(fault_in_effect, node = capitalized(&text::node_name(id)), what))
+        let description =
+            if node_state == NodeState::Running { stage::host_fault(host) } else { text::node_state(node_state) };
+        (!description.is_empty())
+            .then(|| msg!(fault_in_effect, node = capitalized(&text::node_name(id)), what = description))
     };
     let mut parts: Vec<String> = brokers.iter().chain(&controllers).filter_map(fault).collect();
-    let cuts: Vec<(i32, i32)> = picture.links.iter().filter(|link| link.cut).map(|link| (link.from, link.to)).collect();
-    parts.extend((!cuts.is_empty()).then(|| stage::cuts(&cuts)));
-    let (text, lost) = (parts.join(" \u{b7} "), picture.ledger.lost);
+    let cuts: Vec<(i32, i32)> =
+        snapshot.links.iter().filter(|link| link.cut).map(|link| (link.from, link.to)).collect();
+    parts.extend((!cuts.is_empty()).then(|| stage::cut_links(&cuts)));
+    let (text, lost) = (parts.join(" \u{b7} "), snapshot.ledger.lost);
     html! {
         <div class="toolbar-faults">
             <span title={text.clone()}>{ text }</span>
             if lost > 0 {
-                <button type="button" class="button is-quiet" onclick={act.reform(|_| Action::Inspect(Some(Inspected::Ledger)))}>
+                <button type="button" class="button is-quiet" onclick={dispatch.reform(|_| Action::Inspect(Some(Inspected::Ledger)))}>
                     { msg!(diagram_lost, count = lost) }
                 </button>
-                { ask_lost(act, &picture.ledger) }
+                { why_lost_button(dispatch, &snapshot.ledger) }
             }
             // The answer could give a prediction away.
-            if !matches!(state.turn(), Some(Turn::Question(_))) { { ask_service(act, &state.events) } }
+            if !matches!(state.step_phase(), Some(StepPhase::Question(_))) { { why_service_button(dispatch, &state.events) } }
         </div>
     }
 }

@@ -9,7 +9,7 @@ use super::{
     kit::{Button, Glyph, item},
     lazy_view::LazyView,
     lesson::{experiment, lesson_pane},
-    panes::{COLUMN, safe_start, separator_bar},
+    panes::{PANES_ID, recovery_pane, separator_bar},
     starts::start_cards,
     terminal::tabbed_terminals,
     timeline::timeline,
@@ -25,27 +25,27 @@ use crate::{
 use yew::prelude::*;
 
 /// The screen.
-pub fn screen(state: &State, act: &Callback<Action>) -> Html {
+pub fn screen(state: &State, dispatch: &Callback<Action>) -> Html {
     let layout = &state.layout;
     let class = classes!(
         "screen",
         state.is_concealed.then_some("is-concealed"),
-        state.line.visit.is_some().then_some("is-past"),
+        state.timeline.rewind.is_some().then_some("is-past"),
         state.open_experiment().map(|_| "is-experiment"),
         state.has_tall_terminals().then_some("has-tall-terminals"),
         layout.legend.then_some("has-legend"),
     );
     html! {
-        <main id={COLUMN} {class} ~style={pane_sizes(layout)} data-full={layout.full.map(Pane::word)} data-step={state.step().to_string()}
+        <main id={PANES_ID} {class} ~style={pane_sizes(layout)} data-full={layout.maximized.map(Pane::name)} data-step={state.step().to_string()}
             data-now-ms={(state.at_us() / 1000).to_string()}>
-            { lesson_pane(state, act) }
-            { separator_bar(Separator::Lesson, layout.percent(Separator::Lesson), act) }
+            { lesson_pane(state, dispatch) }
+            { separator_bar(Separator::Lesson, layout.percent(Separator::Lesson), dispatch) }
             if let Some(lesson) = state.open_experiment() {
                 <section id={Pane::Cluster.id()} class="pane pane-experiment" aria-label={text::pane(Pane::Cluster)} tabindex="-1">
                     { experiment::part(lesson, "result") }
                 </section>
             } else {
-                { lab(state, act) }
+                { lab(state, dispatch) }
             }
         </main>
     }
@@ -58,48 +58,48 @@ pub fn pane_sizes(layout: &Layout) -> String {
 }
 
 /// The diagram, the terminals and the timeline.
-fn lab(state: &State, act: &Callback<Action>) -> Html {
+fn lab(state: &State, dispatch: &Callback<Action>) -> Html {
     let layout = &state.layout;
     html! {
         <>
             if state.engine == Engine::Stopped {
-                { safe_start(&state.crash, &state.labs, act) }
+                { recovery_pane(&state.crash, &state.labs, dispatch) }
             } else {
                 <section id={Pane::Cluster.id()} class="pane pane-cluster" aria-label={text::pane(Pane::Cluster)} tabindex="-1">
                     <h2 class="sr">{ text::pane(Pane::Cluster) }</h2>
-                    { toolbar::toolbar(state, act) }
-                    { cluster(state, act) }
+                    { toolbar::toolbar(state, dispatch) }
+                    { cluster(state, dispatch) }
                 </section>
             }
-            { separator_bar(Separator::Terminals, layout.percent(Separator::Terminals), act) }
+            { separator_bar(Separator::Terminals, layout.percent(Separator::Terminals), dispatch) }
             if state.shows_code() { <div class="screen-code"><LazyView /></div> }
-            { tabbed_terminals(state, act) }
-            if state.shows_timeline() { { timeline(state, act) } }
+            { tabbed_terminals(state, dispatch) }
+            if state.shows_timeline() { { timeline(state, dispatch) } }
         </>
     }
 }
 
-fn cluster(state: &State, act: &Callback<Action>) -> Html {
-    let has_view = state.layout.tables || state.layout.everything || state.shows_code() || state.inspected.is_some();
-    match state.console_moment() {
-        Some(moment) => html! { <LazyView console={moment} /> },
-        None if state.offers_starts() && !has_view && !state.picture.is_empty() => start_cards(state, act),
+fn cluster(state: &State, dispatch: &Callback<Action>) -> Html {
+    let has_view = state.layout.tables || state.layout.detailed || state.shows_code() || state.inspected.is_some();
+    match state.console_refresh_key() {
+        Some(refresh_key) => html! { <LazyView console={refresh_key} /> },
+        None if state.offers_starts() && !has_view && !state.snapshot.is_empty() => start_cards(state, dispatch),
         None => html! { <ClusterView ..view_props(state) /> },
     }
 }
 
 /// The action that maximizes a pane, or shows all panes again.
-pub fn maximize_item(state: &State, pane: Pane, act: &Callback<Action>) -> Html {
-    let is_full = state.layout.full == Some(pane);
-    let label = if is_full { text::unfill(pane) } else { text::fill(pane) };
-    item(label, "", None, act.reform(move |_| Action::Full((!is_full).then_some(pane))))
+pub fn maximize_item(state: &State, pane: Pane, dispatch: &Callback<Action>) -> Html {
+    let is_maximized = state.layout.maximized == Some(pane);
+    let label = if is_maximized { text::restore(pane) } else { text::maximize(pane) };
+    item(label, "", None, dispatch.reform(move |_| Action::Maximize((!is_maximized).then_some(pane))))
 }
 
-/// The button with which a maximized pane gives its space back.
-pub fn restore_button(state: &State, pane: Pane, act: &Callback<Action>) -> Html {
+/// The button that restores a maximized pane.
+pub fn restore_button(state: &State, pane: Pane, dispatch: &Callback<Action>) -> Html {
     html! {
-        if state.layout.full == Some(pane) {
-            <Button label={text::unfill(pane)} glyph={Glyph::Share} class="is-quiet" on={act.reform(|_| Action::Full(None))} />
+        if state.layout.maximized == Some(pane) {
+            <Button label={text::restore(pane)} glyph={Glyph::Restore} class="is-quiet" on={dispatch.reform(|_| Action::Maximize(None))} />
         }
     }
 }

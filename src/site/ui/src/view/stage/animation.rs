@@ -2,10 +2,10 @@
 //!
 //! Only records that were really sent are animated, and none if they arrive too fast to follow.
 
-use crate::model::decimal::whole;
+use crate::model::decimal::round;
 use crate::{
-    dom::{self, all},
-    model::animation::{Motion, journeys},
+    dom::{self, query_all},
+    model::animation::{Motion, motions},
     state::cluster::ClusterSnapshot,
 };
 use gloo_timers::callback::Timeout;
@@ -14,40 +14,40 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The duration of one movement, in milliseconds. It must match `stage.css`.
-const LASTS_MS: u32 = 420;
+const DURATION_MS: u32 = 420;
 /// The delay between records that move together, in milliseconds.
-const APART_MS: u32 = 60;
+const STAGGER_MS: u32 = 60;
 
 /// The properties of the animation layer.
 #[derive(Properties, PartialEq)]
 pub struct AnimationProps {
     /// The latest view.
-    pub picture: ClusterSnapshot,
+    pub snapshot: ClusterSnapshot,
     /// Whether to animate records.
-    pub moves: bool,
+    pub is_enabled: bool,
 }
 
 /// The overlay in which records are animated.
 #[component]
 pub fn Animation(props: &AnimationProps) -> Html {
-    let air = use_node_ref();
+    let overlay = use_node_ref();
     let before = use_mut_ref(|| None::<ClusterSnapshot>);
     {
-        let air = air.clone();
-        use_effect_with((props.picture.clone(), props.moves), move |(picture, moves)| {
-            let last = before.borrow_mut().replace(picture.clone());
-            if let (Some(last), true, false) = (last, *moves, dom::reduced_motion()) {
-                for journey in journeys(&last, picture) {
-                    fly(&air, &journey);
+        let overlay = overlay.clone();
+        use_effect_with((props.snapshot.clone(), props.is_enabled), move |(snapshot, is_enabled)| {
+            let last = before.borrow_mut().replace(snapshot.clone());
+            if let (Some(last), true, false) = (last, *is_enabled, dom::reduced_motion()) {
+                for motion in motions(&last, snapshot) {
+                    animate(&overlay, &motion);
                 }
             }
         });
     }
-    html! { <div class="air" ref={air} aria-hidden="true" inert={true}></div> }
+    html! { <div class="air" ref={overlay} aria-hidden="true" inert={true}></div> }
 }
 
 /// A clone of a record's element that no selector for the original finds.
-fn travelling_clone(record: &Element) -> Option<HtmlElement> {
+fn detached_clone(record: &Element) -> Option<HtmlElement> {
     let clone: HtmlElement = record.clone_node_with_deep(true).ok()?.dyn_into().ok()?;
     for attribute in ["data-record", "data-place", "data-coming", "data-meant"] {
         clone.remove_attribute(attribute).ok()?;
@@ -60,60 +60,60 @@ fn travelling_clone(record: &Element) -> Option<HtmlElement> {
 }
 
 /// Animates a clone of a record's element. The record at the destination is hidden until the clone arrives.
-fn fly(air: &NodeRef, journey: &Motion) -> Option<()> {
-    let air: Element = air.cast()?;
-    let stage = air.parent_element()?;
-    let record = |copy: Option<i32>| {
-        let all = all(&stage, &format!("[data-lane='{}'] [data-record='{}']", journey.lane, journey.offset));
+fn animate(overlay: &NodeRef, motion: &Motion) -> Option<()> {
+    let overlay: Element = overlay.cast()?;
+    let diagram = overlay.parent_element()?;
+    let record = |broker: Option<i32>| {
+        let records = query_all(&diagram, &format!("[data-lane='{}'] [data-record='{}']", motion.lane, motion.offset));
         // A scene without a row per replica shows only the leader's log.
-        let holder = |element: &Element| {
+        let broker_of = |element: &Element| {
             element
                 .closest("[data-copy]")
                 .ok()
                 .flatten()
                 .and_then(|row| row.get_attribute("data-copy")?.parse::<i32>().ok())
         };
-        all.iter().find(|element| holder(element).is_none_or(|holder| Some(holder) == copy)).cloned()
+        records.iter().find(|element| broker_of(element).is_none_or(|id| Some(id) == broker)).cloned()
     };
-    let program = |pid: u32| stage.query_selector(&format!("[data-pid='{pid}']")).ok().flatten();
-    let (from, to, arrives) = match *journey {
-        Motion { producer: Some(producer), to_copy: None, .. } => (program(producer)?, record(journey.leader)?, true),
-        Motion { to_copy: Some(copy), .. } => (
-            record(journey.leader)?,
-            record(Some(copy)).filter(|to| to.closest("[data-copy]").ok().flatten().is_some())?,
+    let program = |pid: u32| diagram.query_selector(&format!("[data-pid='{pid}']")).ok().flatten();
+    let (from, to, ends_in_log) = match *motion {
+        Motion { producer: Some(producer), follower: None, .. } => (program(producer)?, record(motion.leader)?, true),
+        Motion { follower: Some(broker), .. } => (
+            record(motion.leader)?,
+            record(Some(broker)).filter(|to| to.closest("[data-copy]").ok().flatten().is_some())?,
             true,
         ),
-        Motion { consumer: Some(consumer), .. } => (record(journey.leader)?, program(consumer)?, false),
+        Motion { consumer: Some(consumer), .. } => (record(motion.leader)?, program(consumer)?, false),
         _ => return None,
     };
-    let (corner, from, goal) =
-        (air.get_bounding_client_rect(), from.get_bounding_client_rect(), to.get_bounding_client_rect());
-    let likeness = travelling_clone(&record(journey.leader).or_else(|| arrives.then(|| to.clone()))?)?;
-    let size = (if arrives { &goal } else { &from }).clone();
-    let place = |area: &web_sys::DomRect| {
+    let (corner, from, target) =
+        (overlay.get_bounding_client_rect(), from.get_bounding_client_rect(), to.get_bounding_client_rect());
+    let clone = detached_clone(&record(motion.leader).or_else(|| ends_in_log.then(|| to.clone()))?)?;
+    let size = (if ends_in_log { &target } else { &from }).clone();
+    let centre_in = |area: &web_sys::DomRect| {
         (
             area.left() + (area.width() - size.width()) / 2.0 - corner.left(),
             area.top() + (area.height() - size.height()) / 2.0 - corner.top(),
         )
     };
-    let delay = LASTS_MS * journey.stage + APART_MS * journey.place;
-    let style = likeness.style();
-    let ((x, y), (to_x, to_y)) = (place(&from), place(&goal));
+    let delay = DURATION_MS * motion.phase + STAGGER_MS * motion.index;
+    let style = clone.style();
+    let ((x, y), (to_x, to_y)) = (centre_in(&from), centre_in(&target));
     for (name, value) in [
-        ("--from", format!("translate({}px, {}px)", whole(x), whole(y))),
-        ("--to", format!("translate({}px, {}px)", whole(to_x), whole(to_y))),
+        ("--from", format!("translate({}px, {}px)", round(x), round(y))),
+        ("--to", format!("translate({}px, {}px)", round(to_x), round(to_y))),
         ("--delay", format!("{delay}ms")),
-        ("inline-size", format!("{}px", whole(size.width()))),
-        ("block-size", format!("{}px", whole(size.height()))),
+        ("inline-size", format!("{}px", round(size.width()))),
+        ("block-size", format!("{}px", round(size.height()))),
     ] {
         style.set_property(name, &value).ok()?;
     }
-    air.append_child(&likeness).ok()?;
-    if arrives {
+    overlay.append_child(&clone).ok()?;
+    if ends_in_log {
         to.set_attribute("data-coming", "").ok()?;
     }
-    Timeout::new(delay + LASTS_MS, move || {
-        likeness.remove();
+    Timeout::new(delay + DURATION_MS, move || {
+        clone.remove();
         drop(to.remove_attribute("data-coming"));
     })
     .forget();

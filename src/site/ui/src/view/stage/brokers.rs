@@ -2,11 +2,11 @@
 
 use super::{
     SceneContext, actor,
-    kit::{Look, cell, inspect, token},
+    kit::{RecordStyle, inspect, node_icon, record_tile},
 };
 use crate::{
     messages::msg,
-    model::stage::short,
+    model::stage::abbreviate,
     state::Inspected,
     text::{self, units::list},
 };
@@ -14,7 +14,7 @@ use ottla_prose::Term;
 use ottla_view::{BrokerCard, NodeState, PartitionRow, TopicRow};
 use yew::prelude::*;
 
-/// The places for records in a row, if the scene has one topic and if it has more.
+/// The number of record slots in a row, if the scene has one topic and if it has more.
 const SLOTS: [usize; 2] = [4, 1];
 /// The most partitions that get a box each in a row, and the most whose boxes have their full names.
 const MAX_BOXES: usize = 6;
@@ -22,12 +22,12 @@ const MAX_NAMED: usize = 3;
 /// The width of the frame, in CSS pixels.
 const WIDTH: f64 = 790.0;
 
-fn broker(s: &SceneContext<'_>, row: usize, card: &BrokerCard) -> Html {
-    let is_down = s.is_down(card.id);
+fn broker(cx: &SceneContext<'_>, row: usize, card: &BrokerCard) -> Html {
+    let is_down = cx.is_down(card.id);
     html! {
-        <button type="button" class="broker-row" ~style={format!("grid-row: {}", row + 2)} onclick={inspect(s, Inspected::Node(card.id))}
+        <button type="button" class="broker-row" ~style={format!("grid-row: {}", row + 2)} onclick={inspect(cx, Inspected::Node(card.id))}
             data-place={format!("broker:{}{}", card.id, if is_down { " mark:down" } else { "" })}>
-            { token(s, card.id, "") }
+            { node_icon(cx, card.id, "") }
             <span>
                 <b>{ msg!(diagram_broker, id = card.id) }</b>
                 if card.state == NodeState::Running { <code>{ "localhost:" }{ card.port }</code> } else { <code class="bad">{ text::node_state(card.state) }</code> }
@@ -37,8 +37,8 @@ fn broker(s: &SceneContext<'_>, row: usize, card: &BrokerCard) -> Html {
 }
 
 /// A replica's role. A broker that has crashed remains the leader until the controller fences it.
-fn role(s: &SceneContext<'_>, leader: Option<i32>, id: i32) -> &'static str {
-    match (leader.map(|leader| leader == id), s.is_down(id)) {
+fn role(cx: &SceneContext<'_>, leader: Option<i32>, id: i32) -> &'static str {
+    match (leader.map(|leader| leader == id), cx.is_down(id)) {
         (Some(true), true) => msg!(diagram_leader_down),
         (Some(true), false) => msg!(diagram_leader),
         (_, true) => msg!(diagram_replica_offline),
@@ -47,33 +47,40 @@ fn role(s: &SceneContext<'_>, leader: Option<i32>, id: i32) -> &'static str {
     }
 }
 
-/// A broker's replica of one of several partitions. If its topic `is_alone`, it has room to count its records.
-fn partition(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, id: i32, is_named: bool, is_alone: bool) -> Html {
-    let (number, is_leader) = (row.partition, row.leader == Some(id) && s.labels(Term::Leaders));
+/// A broker's replica of one of several partitions. With `is_only_topic`, it has room to count its records.
+fn partition(
+    cx: &SceneContext<'_>,
+    topic: &str,
+    row: &PartitionRow,
+    id: i32,
+    is_named: bool,
+    is_only_topic: bool,
+) -> Html {
+    let (number, is_leader) = (row.partition, row.leader == Some(id) && cx.shows_term(Term::Leaders));
     let lane = if is_leader { format!("lane:{topic}-{number} ") } else { String::new() };
-    let log = s.copy(id, topic, number).filter(|_| !s.labels(Term::Leaders));
+    let log = cx.replica(id, topic, number).filter(|_| !cx.shows_term(Term::Leaders));
     let count = log.and_then(|log| u64::try_from(log.log_end_offset - log.log_start_offset).ok()).unwrap_or(0);
     html! {
         <span class={classes!("stored-partition", is_leader.then_some("is-leader"), (count > 0).then_some("has-records"))} data-place={format!("{lane}copy:{topic}-{number}/{id}")}>
             { if is_named { msg!(diagram_partition, number) } else { msg!(diagram_partition_short, number) } }
-            if s.labels(Term::Leaders) { <small>{ role(s, row.leader, id) }</small> }
-            if count > 0 && is_alone { <small>{ msg!(brokers_records, count, shown = short(count)) }</small> }
+            if cx.shows_term(Term::Leaders) { <small>{ role(cx, row.leader, id) }</small> }
+            if count > 0 && is_only_topic { <small>{ msg!(brokers_records, count, shown = abbreviate(count)) }</small> }
         </span>
     }
 }
 
 /// A broker's part of a topic. A topic that does not exist yet is drawn on every broker.
-fn replica(s: &SceneContext<'_>, topic: Option<&TopicRow>, id: i32, slots: usize) -> Html {
+fn replica(cx: &SceneContext<'_>, topic: Option<&TopicRow>, id: i32, slots: usize) -> Html {
     let partitions = topic.iter().flat_map(|topic| &topic.partitions).filter(|row| row.replicas.contains(&id));
     let (cells, leader, name) = match (topic, &partitions.collect::<Vec<_>>()[..]) {
         (None, _) => (&[][..], None, String::new()),
         (_, []) => return html! { <small>{ msg!(brokers_no_replica) }</small> },
         (Some(topic), [row]) if topic.partitions.len() == 1 => {
-            (s.copy(id, &topic.name, 0).map_or(&[][..], |log| &log.cells), row.leader, format!("{}-0", topic.name))
+            (cx.replica(id, &topic.name, 0).map_or(&[][..], |log| &log.cells), row.leader, format!("{}-0", topic.name))
         }
         (Some(topic), rows) if rows.len() <= MAX_BOXES => {
             let is_named = rows.len() <= MAX_NAMED && slots == SLOTS[0];
-            return rows.iter().map(|row| partition(s, &topic.name, row, id, is_named, slots == SLOTS[0])).collect();
+            return rows.iter().map(|row| partition(cx, &topic.name, row, id, is_named, slots == SLOTS[0])).collect();
         }
         (_, rows) => {
             let numbers = list(rows.iter().map(|row| row.partition));
@@ -81,18 +88,18 @@ fn replica(s: &SceneContext<'_>, topic: Option<&TopicRow>, id: i32, slots: usize
         }
     };
     let cells = &cells[cells.len().saturating_sub(slots)..];
-    let role = (topic.is_some() && s.labels(Term::Leaders)).then(|| role(s, leader, id));
+    let role = (topic.is_some() && cx.shows_term(Term::Leaders)).then(|| role(cx, leader, id));
     html! {
         <>
             if let Some(role) = role { <small class={(leader == Some(id)).then_some("is-leader")} data-place={format!("copy:{name}/{id}")}>{ role }</small> }
-            { for cells.iter().map(|record| cell(s, &name, record, Look::default())) }
+            { for cells.iter().map(|record| record_tile(cx, &name, record, RecordStyle::default())) }
             { for (cells.len()..slots).map(|slot| html! { <i>if slot == 0 { { msg!(brokers_empty) } }</i> }) }
         </>
     }
 }
 
-fn topic(s: &SceneContext<'_>, (column, name): (usize, &str), slots: usize) -> Html {
-    let topic = s.picture.topics.iter().find(|topic| topic.name == name);
+fn topic(cx: &SceneContext<'_>, (column, name): (usize, &str), slots: usize) -> Html {
+    let topic = cx.snapshot.topics.iter().find(|topic| topic.name == name);
     let replicas = match topic.map(|topic| &topic.partitions[..]) {
         Some([only]) => msg!(brokers_replicas, count = only.replicas.len()),
         Some([first, ..]) => msg!(brokers_replicas_per_partition, count = first.replicas.len()),
@@ -100,7 +107,7 @@ fn topic(s: &SceneContext<'_>, (column, name): (usize, &str), slots: usize) -> H
     };
     let row = |(row, card): (usize, &crate::shared::Shared<BrokerCard>)| {
         html! {
-            <div class="stored" ~style={format!("grid-area: {} / {}", row + 2, column + 2)}>{ replica(s, topic, card.id, slots) }</div>
+            <div class="stored" ~style={format!("grid-area: {} / {}", row + 2, column + 2)}>{ replica(cx, topic, card.id, slots) }</div>
         }
     };
     html! {
@@ -111,40 +118,40 @@ fn topic(s: &SceneContext<'_>, (column, name): (usize, &str), slots: usize) -> H
                 <span>{ msg!(brokers_topic) }{ " " }<b>{ name }</b></span>
                 <small>{ replicas }</small>
             </section>
-            { for s.picture.brokers.iter().enumerate().map(row) }
+            { for cx.snapshot.brokers.iter().enumerate().map(row) }
         </>
     }
 }
 
 /// The actors that the step lists, each above its topic. One whose topic is not drawn is above the brokers.
-fn actors(s: &SceneContext<'_>, names: &[&str]) -> Vec<Html> {
-    let s = SceneContext { width: s.width.min(WIDTH), ..*s };
-    let card = |player: actor::Player<'_>| {
-        let column = names.iter().position(|name| player.card.topics.iter().any(|topic| topic == name));
+fn actors(cx: &SceneContext<'_>, names: &[&str]) -> Vec<Html> {
+    let cx = SceneContext { width: cx.width.min(WIDTH), ..*cx };
+    let card = |actor_view: actor::ActorView<'_>| {
+        let column = names.iter().position(|name| actor_view.card.topics.iter().any(|topic| topic == name));
         html! {
             <div ~style={format!("grid-column: {}", column.map_or(1, |column| column + 2))}>
-                { actor::card(&s, player, column.map_or("", |column| names[column]), names.len()) }
+                { actor::card(&cx, actor_view, column.map_or("", |column| names[column]), names.len()) }
             </div>
         }
     };
-    s.cast().into_iter().filter(|_| s.drawing.actors.is_some()).map(card).collect()
+    cx.drawn_actors().into_iter().filter(|_| cx.staging.actors.is_some()).map(card).collect()
 }
 
 /// The scene. It has the scene's topics that exist, and the one that is the step's goal.
-pub fn draw(s: &SceneContext<'_>) -> Html {
-    let mut names: Vec<&str> = s.topics().into_iter().map(|topic| topic.name.as_str()).collect();
-    let goal = s.drawing.outline.as_ref().and_then(|place| place.as_str().strip_prefix("topic:"));
+pub fn draw(cx: &SceneContext<'_>) -> Html {
+    let mut names: Vec<&str> = cx.topics().into_iter().map(|topic| topic.name.as_str()).collect();
+    let goal = cx.staging.outline.as_ref().and_then(|place| place.as_str().strip_prefix("topic:"));
     names.extend(goal.filter(|goal| !names.contains(goal)));
-    let slots = SLOTS[usize::from(names.len() > 1)].div_ceil(if s.is_narrow { 2 } else { 1 });
-    let actors = actors(s, &names);
-    let style = format!("--topics: {}; --brokers: {}", names.len().max(1), s.picture.brokers.len().max(1));
+    let slots = SLOTS[usize::from(names.len() > 1)].div_ceil(if cx.is_narrow { 2 } else { 1 });
+    let actors = actors(cx, &names);
+    let style = format!("--topics: {}; --brokers: {}", names.len().max(1), cx.snapshot.brokers.len().max(1));
     html! {
         <div class="parts">
             if !actors.is_empty() { <div class="cluster-actors" ~style={style.clone()}>{ for actors }</div> }
             <div class="cluster-frame" ~style={style}>
                 <h3>{ msg!(brokers_cluster) }</h3>
-                { for s.picture.brokers.iter().enumerate().map(|(row, card)| broker(s, row, card)) }
-                { for names.into_iter().enumerate().map(|column| topic(s, column, slots)) }
+                { for cx.snapshot.brokers.iter().enumerate().map(|(row, card)| broker(cx, row, card)) }
+                { for names.into_iter().enumerate().map(|column| topic(cx, column, slots)) }
             </div>
         </div>
     }

@@ -1,8 +1,8 @@
-//! The scene without Kafka: actors that send their requests directly to a service, and what became of each request.
+//! The scene without Kafka: actors that send their requests directly to a service, and the outcome of each request.
 
 use super::{
     SceneContext,
-    actor::{Player, state},
+    actor::{ActorView, state_badge},
 };
 use crate::messages::msg;
 use ottla_prose::ActorRole;
@@ -11,28 +11,28 @@ use yew::prelude::*;
 /// The most requests that are listed per caller.
 const MAX_REQUESTS: usize = 4;
 
-fn card(s: &SceneContext<'_>, player: Player<'_>, about: &str) -> Html {
-    let is_service = player.actor.role == ActorRole::Consumer;
-    let is_down = is_service && player.card.exit.is_some();
+fn card(cx: &SceneContext<'_>, actor_view: ActorView<'_>, caption: &str) -> Html {
+    let is_service = actor_view.actor.role == ActorRole::Consumer;
+    let is_down = is_service && actor_view.card.exit.is_some();
     html! {
-        <div class={classes!("program", "is-actor", is_down.then_some("is-down"))} data-place={player.actor.place()}>
+        <div class={classes!("program", "is-actor", is_down.then_some("is-down"))} data-place={actor_view.actor.place()}>
             <span class="actor-head">
-                { player.chip() }
+                { actor_view.chip() }
                 if is_down {
                     <span class="actor-state is-bad">{ msg!(actor_down) }</span>
                 } else if is_service {
-                    { state(s, player, !player.card.pids.is_empty()) }
+                    { state_badge(cx, actor_view, !actor_view.card.pids.is_empty()) }
                 }
             </span>
-            <span class="actor-line">{ about }</span>
+            <span class="actor-line">{ caption }</span>
         </div>
     }
 }
 
 /// A caller above the arrow with its requests.
-fn caller(s: &SceneContext<'_>, player: Player<'_>) -> Html {
+fn caller(cx: &SceneContext<'_>, actor_view: ActorView<'_>) -> Html {
     let is_success = |status: &Option<u16>| status.is_some_and(|status| status < 400);
-    let responses = &player.card.responses;
+    let responses = &actor_view.card.responses;
     let request = |(index, status): (usize, &Option<u16>)| {
         let number = index + 1;
         let text = match status {
@@ -45,7 +45,7 @@ fn caller(s: &SceneContext<'_>, player: Player<'_>) -> Html {
     let is_broken = responses.last().is_some_and(|last| !is_success(last));
     html! {
         <div class="caller">
-            { card(s, player, msg!(calls_caller)) }
+            { card(cx, actor_view, msg!(calls_caller)) }
             <div class={classes!("call", is_broken.then_some("is-broken"))}>
                 <small>{ msg!(calls_direct) }</small>
                 <ol>{ for responses.iter().enumerate().skip(responses.len().saturating_sub(MAX_REQUESTS)).map(request) }</ol>
@@ -55,13 +55,13 @@ fn caller(s: &SceneContext<'_>, player: Player<'_>) -> Html {
 }
 
 /// The scene.
-pub fn draw(s: &SceneContext<'_>) -> Html {
+pub fn draw(cx: &SceneContext<'_>) -> Html {
     let (callers, services): (Vec<_>, Vec<_>) =
-        s.cast().into_iter().partition(|player| player.actor.role == ActorRole::Producer);
+        cx.drawn_actors().into_iter().partition(|actor_view| actor_view.actor.role == ActorRole::Producer);
     html! {
         <div class="parts calls">
-            <div class="side">{ for callers.into_iter().map(|player| caller(s, player)) }</div>
-            <div class="side">{ for services.into_iter().map(|player| card(s, player, msg!(calls_service))) }</div>
+            <div class="side">{ for callers.into_iter().map(|actor_view| caller(cx, actor_view)) }</div>
+            <div class="side">{ for services.into_iter().map(|actor_view| card(cx, actor_view, msg!(calls_service))) }</div>
         </div>
     }
 }

@@ -3,7 +3,7 @@
 //! An address names its target in `data-to`, and a target lists its names in `data-endpoint`.
 
 use super::arrows::Arrow;
-use crate::{dom::all, model::decimal::whole};
+use crate::{dom::query_all, model::decimal::round};
 use web_sys::Element;
 
 /// The length of a connection that leads nowhere, in CSS pixels.
@@ -12,23 +12,23 @@ const STUB: f64 = 22.0;
 const DETOUR: f64 = 16.0;
 
 /// The arrows, relative to `layer`.
-pub(super) fn arrows(stage: &Element, layer: &Element) -> Vec<Arrow> {
+pub(super) fn arrows(diagram: &Element, layer: &Element) -> Vec<Arrow> {
     let corner = layer.get_bounding_client_rect();
     // The left and right edges of an element's card, and the element's vertical centre.
-    let spot = |element: &Element| {
+    let measure = |element: &Element| {
         let card = element.closest(".network-card").ok()??.get_bounding_client_rect();
         let own = element.get_bounding_client_rect();
         Some((card.left() - corner.left(), card.right() - corner.left(), own.top() + own.height() / 2.0 - corner.top()))
     };
-    let endpoints = all(stage, "[data-endpoint]");
+    let endpoints = query_all(diagram, "[data-endpoint]");
     let arrow = |address: &Element| {
-        let (name, (left, right, y)) = (address.get_attribute("data-to")?, spot(address)?);
+        let (name, (left, right, y)) = (address.get_attribute("data-to")?, measure(address)?);
         let is_named = |names: String| names.split_whitespace().any(|other| other == name);
         let target = endpoints.iter().find(|element| element.get_attribute("data-endpoint").is_some_and(is_named));
         let is_inside = address.closest(".is-docker").ok()?.is_some();
         let has_failed = address.class_list().contains("is-failed");
         // `direction` is that of the arrow's end: 1 to the right.
-        let (x, turn, to_x, to_y, direction) = match target.and_then(spot) {
+        let (x, turn, to_x, to_y, direction) = match target.and_then(measure) {
             Some((to, _, to_y)) if to > right => (right, to - DETOUR, to, to_y, 1.0),
             Some((_, to, to_y)) if to < left => (left, to + DETOUR, to, to_y, -1.0),
             Some((to, _, to_y)) if is_inside && !has_failed => (left, left.min(to) - DETOUR, to, to_y, 1.0),
@@ -42,9 +42,9 @@ pub(super) fn arrows(stage: &Element, layer: &Element) -> Vec<Arrow> {
             _ => "m6 -4l-6 4l6 4",
         };
         let gap = if has_failed { 6.0 } else { 1.0 };
-        let [x, y, turn, to_x, to_y] = [x, y, turn, to_x - direction * gap, to_y].map(whole);
+        let [x, y, turn, to_x, to_y] = [x, y, turn, to_x - direction * gap, to_y].map(round);
         let class = Some(if has_failed { "is-failed" } else { "is-reached" });
         Some(Arrow { path: format!("M{x} {y}H{turn}V{to_y}H{to_x}{end}"), class })
     };
-    all(stage, "[data-to]").iter().filter_map(arrow).collect()
+    query_all(diagram, "[data-to]").iter().filter_map(arrow).collect()
 }

@@ -2,7 +2,7 @@
 
 use crate::{
     messages::msg,
-    model::{density::is_internal, marks::is_reader},
+    model::{density::is_internal, marks::is_consumer},
     state::{action::Action, cluster::ClusterSnapshot},
 };
 use ottla_prose::{Actor, Mark, Place, Scene, StepStaging, Term};
@@ -17,17 +17,17 @@ use yew::Callback;
 #[derive(Clone, Copy)]
 pub struct SceneContext<'a> {
     /// The latest view.
-    pub picture: &'a ClusterSnapshot,
+    pub snapshot: &'a ClusterSnapshot,
     /// The events that are not hidden, oldest first.
     pub events: &'a [EventLine],
     /// The scene to draw.
     pub scene: &'a Scene,
     /// What the open step draws.
-    pub drawing: &'a StepStaging,
+    pub staging: &'a StepStaging,
     /// The lesson's actors.
     pub actors: &'a [Actor],
     /// Dispatches actions.
-    pub act: &'a Callback<Action>,
+    pub dispatch: &'a Callback<Action>,
     /// The diagram's width, in CSS pixels.
     pub width: f64,
     /// Whether the page has a single column. Names then move above their rows or are omitted.
@@ -41,21 +41,21 @@ pub struct SceneContext<'a> {
     /// No lesson has chosen a scene.
     pub is_overview: bool,
     /// The expanded partition in a large topic.
-    pub open: Option<&'a str>,
+    pub open_lane: Option<&'a str>,
 }
 
 impl<'a> SceneContext<'a> {
     /// The scene's topics in its order. The internal topics of Connect and the registry are drawn only if it names them.
     pub fn topics(&self) -> Vec<&'a TopicRow> {
         if self.scene.topics.is_empty() {
-            return self.picture.topics.iter().filter(|topic| !topic.internal).collect();
+            return self.snapshot.topics.iter().filter(|topic| !topic.internal).collect();
         }
-        let all = || self.picture.topics.iter().filter(|topic| !is_internal(&topic.name));
+        let all = || self.snapshot.topics.iter().filter(|topic| !is_internal(&topic.name));
         self.scene.topics.iter().filter_map(|name| all().find(|topic| topic.name == *name)).collect()
     }
 
     /// The context for one of several topics that may be placed side by side.
-    pub fn beside(self, topics: usize) -> SceneContext<'a> {
+    pub fn side_by_side(self, topics: usize) -> SceneContext<'a> {
         const MIN_WIDTH: f64 = 400.0;
         const GAP: f64 = 20.0;
         let columns = ((self.width - 48.0 + GAP) / (MIN_WIDTH + GAP)).floor().clamp(1.0, topics.max(1) as f64);
@@ -65,7 +65,7 @@ impl<'a> SceneContext<'a> {
 
     /// Looks up a broker by id.
     pub fn broker(&self, id: i32) -> Option<&'a BrokerCard> {
-        self.picture.brokers.iter().find(|broker| broker.id == id).map(|broker| &**broker)
+        self.snapshot.brokers.iter().find(|broker| broker.id == id).map(|broker| &**broker)
     }
 
     /// A broker's state.
@@ -84,8 +84,8 @@ impl<'a> SceneContext<'a> {
     }
 
     /// The text in place of the topics. A cluster that is down may have topics on its disks.
-    pub fn why_no_topics(&self) -> String {
-        let (brokers, has_others) = (&self.picture.brokers, self.picture.topics.iter().any(|topic| !topic.internal));
+    pub fn no_topics_message(&self) -> String {
+        let (brokers, has_others) = (&self.snapshot.brokers, self.snapshot.topics.iter().any(|topic| !topic.internal));
         if !brokers.is_empty() && brokers.iter().all(|broker| self.is_down(broker.id)) {
             msg!(diagram_topics_unknown).to_owned()
         } else if let Some(topic) = self.scene.topics.first().filter(|_| has_others) {
@@ -96,36 +96,36 @@ impl<'a> SceneContext<'a> {
     }
 
     /// A partition's replica on a broker.
-    pub fn copy(&self, id: i32, topic: &str, partition: i32) -> Option<&'a ReplicaStrip> {
-        self.broker(id)?.replicas.iter().find(|strip| strip.topic == topic && strip.partition == partition)
+    pub fn replica(&self, id: i32, topic: &str, partition: i32) -> Option<&'a ReplicaStrip> {
+        self.broker(id)?.replicas.iter().find(|log| log.topic == topic && log.partition == partition)
     }
 
     /// A partition's leader replica.
     pub fn leader(&self, topic: &str, row: &PartitionRow) -> Option<&'a ReplicaStrip> {
-        self.copy(row.leader?, topic, row.partition)
+        self.replica(row.leader?, topic, row.partition)
     }
 
     /// Whether the link between two nodes is cut in either direction.
     pub fn is_cut(&self, one: i32, other: i32) -> bool {
-        self.picture.links.iter().any(|link| link.cut && [(one, other), (other, one)].contains(&(link.from, link.to)))
+        self.snapshot.links.iter().any(|link| link.cut && [(one, other), (other, one)].contains(&(link.from, link.to)))
     }
 
     /// A topic's producers.
     pub fn producers(&self, topic: &str) -> Vec<&'a ClientCard> {
         let writes = |client: &&ClientCard| {
-            client.writes.iter().any(|name| name == topic) || written(client).any(|name| name == topic)
+            client.writes.iter().any(|name| name == topic) || buffered_topics(client).any(|name| name == topic)
         };
         self.clients().filter(writes).collect()
     }
 
     /// A topic's producers that exited after being rejected. Each is included until another client runs in its
     /// terminal.
-    pub fn refused(&self, topic: &str) -> impl Iterator<Item = &'a EndedClient> {
+    pub fn rejected_producers(&self, topic: &str) -> impl Iterator<Item = &'a EndedClient> {
         let is_taken = |terminal| self.clients().any(|client| client.terminal == terminal);
-        let ended = self.picture.ended.iter().filter(|ended| ended.refused.is_some() && ended.terminal.is_some());
-        let of = ended.filter(|ended| ended.wrote.iter().any(|name| name == topic) && !is_taken(ended.terminal));
+        let ended = self.snapshot.ended.iter().filter(|ended| ended.refused.is_some() && ended.terminal.is_some());
+        let matching = ended.filter(|ended| ended.wrote.iter().any(|name| name == topic) && !is_taken(ended.terminal));
         // Keep only the last one for each terminal.
-        let last: BTreeMap<Option<u32>, &EndedClient> = of.map(|ended| (ended.terminal, ended)).collect();
+        let last: BTreeMap<Option<u32>, &EndedClient> = matching.map(|ended| (ended.terminal, ended)).collect();
         last.into_values()
     }
 
@@ -134,7 +134,7 @@ impl<'a> SceneContext<'a> {
         let reads = |client: &&ClientCard| {
             client.reads.iter().any(|name| name == topic) || client.positions.iter().any(|row| row.topic == topic)
         };
-        self.clients().filter(|client| is_reader(client)).filter(reads).collect()
+        self.clients().filter(|client| is_consumer(client)).filter(reads).collect()
     }
 
     /// All running clients. The live page leaves out the members of other groups than its scene's.
@@ -142,54 +142,54 @@ impl<'a> SceneContext<'a> {
         let (is_live, groups) = (self.is_live(), &self.scene.groups);
         let is_drawn =
             move |client: &&ClientCard| !is_live || client.group.as_ref().is_none_or(|id| groups.contains(id));
-        self.picture.clients.iter().map(|client| &**client).filter(is_drawn)
+        self.snapshot.clients.iter().map(|client| &**client).filter(is_drawn)
     }
 
     /// The scene's groups.
     pub fn groups(&self) -> impl Iterator<Item = &'a GroupRow> + use<'a> {
         let wanted = &self.scene.groups;
-        self.picture
+        self.snapshot
             .groups
             .iter()
             .map(|group| &**group)
             .filter(move |group| wanted.is_empty() || wanted.contains(&group.id))
     }
 
-    /// Whether the step has chosen the terms that are labelled.
+    /// Whether the step is staged: it lists the terms to label, and gets a simplified diagram.
     pub fn is_staged(&self) -> bool {
-        self.drawing.terms.is_some()
+        self.staging.terms.is_some()
     }
 
     /// Whether this is the live page of `ottla serve`.
     pub fn is_live(&self) -> bool {
-        self.picture.live.is_some()
+        self.snapshot.live.is_some()
     }
 
     /// Whether the diagram labels a term.
-    pub fn labels(&self, term: Term) -> bool {
-        self.drawing.labels(term)
+    pub fn shows_term(&self, term: Term) -> bool {
+        self.staging.labels(term)
     }
 
     /// Whether a place is the step's goal.
-    pub fn outlines(&self, place: &str) -> bool {
-        self.drawing.outline.as_ref().is_some_and(|goal| goal.as_str() == place)
+    pub fn is_goal(&self, place: &str) -> bool {
+        self.staging.outline.as_ref().is_some_and(|goal| goal.as_str() == place)
     }
 
     /// Whether the scene shows this optional mark.
-    pub fn marks(&self, mark: Mark) -> bool {
+    pub fn shows_mark(&self, mark: Mark) -> bool {
         self.scene.marks.contains(&mark)
     }
 
     /// The offsets of a partition whose records were acknowledged and then lost.
-    pub fn lost(&self, topic: &str, partition: i32) -> impl Iterator<Item = Range<i64>> {
-        let entries = self.picture.ledger.entries.iter().filter(|entry| entry.kind == LedgerEntryKind::Lost);
-        let here = entries.filter(move |entry| entry.topic == topic && entry.partition == partition);
-        here.map(|entry| entry.first_offset..entry.first_offset + i64::try_from(entry.records).unwrap_or(0))
+    pub fn lost_ranges(&self, topic: &str, partition: i32) -> impl Iterator<Item = Range<i64>> {
+        let entries = self.snapshot.ledger.entries.iter().filter(|entry| entry.kind == LedgerEntryKind::Lost);
+        let in_partition = entries.filter(move |entry| entry.topic == topic && entry.partition == partition);
+        in_partition.map(|entry| entry.first_offset..entry.first_offset + i64::try_from(entry.records).unwrap_or(0))
     }
 
     /// The number of lost records to show for a partition. A lesson's scene reveals losses in its own way.
     pub fn lost_count(&self, topic: &str, partition: i32) -> u64 {
-        let mut rows = self.picture.ledger.partitions.iter().filter(|_| self.is_overview);
+        let mut rows = self.snapshot.ledger.partitions.iter().filter(|_| self.is_overview);
         rows.find(|row| row.topic == topic && row.partition == partition).map_or(0, |row| row.lost)
     }
 
@@ -205,7 +205,7 @@ impl<'a> SceneContext<'a> {
 }
 
 /// The topics of the partitions that a producer holds records for.
-fn written(client: &ClientCard) -> impl Iterator<Item = &str> {
+fn buffered_topics(client: &ClientCard) -> impl Iterator<Item = &str> {
     let rows = client.producer.iter().flat_map(|producer| &producer.partitions);
     rows.filter_map(|row| row.partition.rsplit_once('-').map(|(topic, _)| topic))
 }

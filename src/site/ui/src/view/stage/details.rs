@@ -1,16 +1,16 @@
 //! The details panel for the selected element. It narrows the diagram instead of covering it.
 
-use super::{SceneContext, kit::token};
+use super::{SceneContext, kit::node_icon};
 use crate::{
     messages::msg,
-    model::stage::is_alone,
+    model::stage::is_standalone,
     shared::Shared,
     state::{Inspected, action::Action, cluster::ClusterSnapshot},
-    text::stage as words,
+    text::stage as strings,
     view::{
-        cluster::{BrokerView, ClientView, ControllerView, GroupView, LedgerView, ends},
-        kit::{Button, Glyph, use_act},
-        why::{answer, ask_about, question},
+        cluster::{BrokerView, ClientView, ControllerView, GroupView, LedgerView, high_watermarks},
+        kit::{Button, Glyph, use_dispatch},
+        why::{answer, question, why_subject_button},
     },
 };
 use ottla_prose::{Scene, StepStaging};
@@ -21,9 +21,9 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct DetailsProps {
     /// The latest view.
-    pub picture: ClusterSnapshot,
+    pub snapshot: ClusterSnapshot,
     /// The selected element.
-    pub what: Inspected,
+    pub subject: Inspected,
     /// Whether internal topics are shown.
     pub internal: bool,
     /// Replaces the usual content.
@@ -34,155 +34,156 @@ pub struct DetailsProps {
 /// The details panel.
 #[component]
 pub fn Details(props: &DetailsProps) -> Html {
-    let act = use_act();
+    let dispatch = use_dispatch();
     let scene = Scene::default();
-    let s = SceneContext {
+    let cx = SceneContext {
         events: &[],
-        picture: &props.picture,
+        snapshot: &props.snapshot,
         scene: &scene,
-        act: &act,
+        dispatch: &dispatch,
         width: 0.0,
-        drawing: &StepStaging::default(),
+        staging: &StepStaging::default(),
         actors: &[],
         is_narrow: false,
         hidden: &[],
         mentioned: &[],
         hides_solution: false,
         is_overview: false,
-        open: None,
+        open_lane: None,
     };
     let program =
-        |pid: u32| props.picture.clients.iter().find(|card| card.pid == pid).map(|card| super::kit::name(card));
-    let title = match &props.what {
-        Inspected::Why(symptom, _) => question(&props.picture, symptom),
-        Inspected::Program(pid) => program(*pid).unwrap_or_else(|| words::details(&props.what)),
-        what => words::details(what),
+        |pid: u32| props.snapshot.clients.iter().find(|card| card.pid == pid).map(|card| super::kit::client_name(card));
+    let title = match &props.subject {
+        Inspected::Why(symptom, _) => question(&props.snapshot, symptom),
+        Inspected::Program(pid) => program(*pid).unwrap_or_else(|| strings::details(&props.subject)),
+        subject => strings::details(subject),
     };
     html! {
         <aside class="details" aria-label={title.clone()}>
             <header><h3>{ title }</h3>
-                <Button label={msg!(details_close)} glyph={Glyph::Close} on={act.reform(|_| Action::Inspect(None))} />
+                <Button label={msg!(details_close)} glyph={Glyph::Close} on={dispatch.reform(|_| Action::Inspect(None))} />
             </header>
-            <div class="details-scroll" tabindex="0" role="group" aria-label={msg!(details)}>{ ask_about(&act, &props.picture, &props.what) }{ props.content.clone().unwrap_or_else(|| content(props, &s)) }</div>
+            <div class="details-scroll" tabindex="0" role="group" aria-label={msg!(details)}>{ why_subject_button(&dispatch, &props.snapshot, &props.subject) }{ props.content.clone().unwrap_or_else(|| content(props, &cx)) }</div>
         </aside>
     }
 }
 
-fn content(props: &DetailsProps, s: &SceneContext<'_>) -> Html {
-    let picture = &props.picture;
+fn content(props: &DetailsProps, cx: &SceneContext<'_>) -> Html {
+    let snapshot = &props.snapshot;
     let nodes: Vec<i32> =
-        picture.brokers.iter().map(|card| card.id).chain(picture.controllers.iter().map(|card| card.id)).collect();
-    let found = match &props.what {
+        snapshot.brokers.iter().map(|card| card.id).chain(snapshot.controllers.iter().map(|card| card.id)).collect();
+    let found = match &props.subject {
         Inspected::Node(id) => {
-            let broker = picture.brokers.iter().find(|card| card.id == *id).map(|card| html! {
-                <BrokerView card={card.clone()} links={picture.links.clone()} nodes={nodes.clone()} internal={props.internal} density={crate::model::density::Density::Strips} />
+            let broker = snapshot.brokers.iter().find(|card| card.id == *id).map(|card| html! {
+                <BrokerView card={card.clone()} links={snapshot.links.clone()} nodes={nodes.clone()} internal={props.internal} density={crate::model::density::Density::Strips} />
             });
-            let controller = picture.controllers.iter().find(|card| card.id == *id).map(|card| html! {
-                <ControllerView card={card.clone()} links={picture.links.clone()} nodes={nodes.clone()} />
+            let controller = snapshot.controllers.iter().find(|card| card.id == *id).map(|card| html! {
+                <ControllerView card={card.clone()} links={snapshot.links.clone()} nodes={nodes.clone()} />
             });
             Some(html! { <>{ for broker }{ for controller }</> })
         }
-        Inspected::Program(pid) => picture.clients.iter().find(|card| card.pid == *pid).map(|card| {
-            let group = picture.groups.iter().find(|group| Some(&group.id) == card.group.as_ref()).filter(|group| !is_alone(Some(&group.id)));
-            html! { <><ClientView card={card.clone()} now_us={picture.now_us} />{ for group.map(|group| group_card(props, group)) }</> }
+        Inspected::Program(pid) => snapshot.clients.iter().find(|card| card.pid == *pid).map(|card| {
+            let group = snapshot.groups.iter().find(|group| Some(&group.id) == card.group.as_ref()).filter(|group| !is_standalone(Some(&group.id)));
+            html! { <><ClientView card={card.clone()} now_us={snapshot.now_us} />{ for group.map(|group| group_card(props, group)) }</> }
         }),
-        Inspected::Lane(lane) => lane_facts(props, s, lane),
-        Inspected::Record(lane, offset) => record_facts(s, lane, *offset),
+        Inspected::Lane(lane) => partition_details(props, cx, lane),
+        Inspected::Record(lane, offset) => record_details(cx, lane, *offset),
         Inspected::Why(symptom, causes) => {
-            causes.as_ref().map(|causes| answer(s.act, picture, symptom, causes)).or_else(|| Some(Html::default()))
+            causes.as_ref().map(|causes| answer(cx.dispatch, snapshot, symptom, causes)).or_else(|| Some(Html::default()))
         }
-        Inspected::Ledger => Some(html! { <LedgerView ledger={picture.ledger.clone()} /> }),
+        Inspected::Ledger => Some(html! { <LedgerView ledger={snapshot.ledger.clone()} /> }),
     };
     found.unwrap_or_else(|| html! { <p class="muted">{ msg!(details_gone) }</p> })
 }
 
 fn group_card(props: &DetailsProps, group: &Shared<ottla_view::GroupRow>) -> Html {
-    html! { <GroupView key={group.id.clone()} group={group.clone()} internal={props.internal} ends={ends(&props.picture)} now_us={props.picture.now_us} /> }
+    html! { <GroupView key={group.id.clone()} group={group.clone()} internal={props.internal} high_watermarks={high_watermarks(&props.snapshot)} now_us={props.snapshot.now_us} /> }
 }
 
 /// A list of labelled values.
-pub fn facts(rows: impl IntoIterator<Item = (&'static str, Html)>) -> Html {
+pub fn definition_list(rows: impl IntoIterator<Item = (&'static str, Html)>) -> Html {
     html! { <dl class="facts">{ for rows.into_iter().map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }</dl> }
 }
 
-fn partition<'a>(s: &SceneContext<'a>, lane: &str) -> Option<(&'a str, &'a PartitionRow)> {
+fn partition<'a>(cx: &SceneContext<'a>, lane: &str) -> Option<(&'a str, &'a PartitionRow)> {
     let (topic, number) = lane.rsplit_once('-')?;
-    let topic = s.picture.topics.iter().find(|row| row.name == topic)?;
+    let topic = cx.snapshot.topics.iter().find(|row| row.name == topic)?;
     let row = topic.partitions.iter().find(|row| row.partition.to_string() == number)?;
     Some((topic.name.as_str(), row))
 }
 
-fn tokens(s: &SceneContext<'_>, ids: impl Iterator<Item = i32>, leader: Option<i32>) -> Html {
-    ids.map(|id| token(s, id, if Some(id) == leader { "is-leader" } else { "" })).collect()
+fn node_icons(cx: &SceneContext<'_>, ids: impl Iterator<Item = i32>, leader: Option<i32>) -> Html {
+    ids.map(|id| node_icon(cx, id, if Some(id) == leader { "is-leader" } else { "" })).collect()
 }
 
-fn lane_facts(props: &DetailsProps, s: &SceneContext<'_>, lane: &str) -> Option<Html> {
-    let (topic, row) = partition(s, lane)?;
-    let strip = s.leader(topic, row);
-    let outside = row.replicas.iter().copied().filter(|id| !row.isr.contains(id));
+fn partition_details(props: &DetailsProps, cx: &SceneContext<'_>, lane: &str) -> Option<Html> {
+    let (topic, row) = partition(cx, lane)?;
+    let log = cx.leader(topic, row);
+    let out_of_sync = row.replicas.iter().copied().filter(|id| !row.isr.contains(id));
     let mut rows = vec![
         (
             msg!(diagram_leader),
-            row.leader.map_or_else(|| html! { msg!(diagram_no_leader) }, |leader| token(s, leader, "is-leader")),
+            row.leader.map_or_else(|| html! { msg!(diagram_no_leader) }, |leader| node_icon(cx, leader, "is-leader")),
         ),
         (msg!(details_leader_epoch), html! { row.leader_epoch }),
-        (msg!(details_isr), tokens(s, row.isr.iter().copied(), row.leader)),
+        (msg!(details_isr), node_icons(cx, row.isr.iter().copied(), row.leader)),
     ];
     if row.isr.len() < row.replicas.len() {
-        rows.push((msg!(legend_out_of_sync), tokens(s, outside, None)));
+        rows.push((msg!(legend_out_of_sync), node_icons(cx, out_of_sync, None)));
     }
-    if let Some(strip) = strip {
-        rows.push((msg!(details_log_start_offset), html! { strip.log_start_offset }));
-        rows.extend(strip.last_stable_offset.map(|offset| (msg!(legend_last_stable_offset), html! { offset })));
-        rows.push((msg!(legend_high_watermark), html! { strip.high_watermark }));
-        rows.push((msg!(legend_log_end_offset), html! { strip.log_end_offset }));
+    if let Some(log) = log {
+        rows.push((msg!(details_log_start_offset), html! { log.log_start_offset }));
+        rows.extend(log.last_stable_offset.map(|offset| (msg!(legend_last_stable_offset), html! { offset })));
+        rows.push((msg!(legend_high_watermark), html! { log.high_watermark }));
+        rows.push((msg!(legend_log_end_offset), html! { log.log_end_offset }));
     }
     let groups = props
-        .picture
+        .snapshot
         .groups
         .iter()
-        .filter(|group| !is_alone(Some(&group.id)) && group.past.iter().any(|past| past.topic == topic));
-    Some(html! { <>{ facts(rows) }{ for groups.map(|group| group_card(props, group)) }</> })
+        .filter(|group| !is_standalone(Some(&group.id)) && group.past.iter().any(|history| history.topic == topic));
+    Some(html! { <>{ definition_list(rows) }{ for groups.map(|group| group_card(props, group)) }</> })
 }
 
-fn record_facts(s: &SceneContext<'_>, lane: &str, offset: i64) -> Option<Html> {
-    let (topic, row) = partition(s, lane)?;
-    let at = |id: i32| s.copy(id, topic, row.partition)?.cells.iter().find(|cell| cell.offset == offset);
+fn record_details(cx: &SceneContext<'_>, lane: &str, offset: i64) -> Option<Html> {
+    let (topic, row) = partition(cx, lane)?;
+    let at = |id: i32| cx.replica(id, topic, row.partition)?.cells.iter().find(|cell| cell.offset == offset);
     let found: &RecordCell = row.leader.and_then(at).or_else(|| row.replicas.iter().copied().find_map(at))?;
     let same = |id: &i32| at(*id).is_some_and(|cell| cell.value == found.value && cell.key == found.key);
-    let strip = s.leader(topic, row);
-    let others: Vec<i32> = row.replicas.iter().copied().filter(|id| at(*id).is_some() && !same(id)).collect();
-    let writer = found.writer.and_then(|pid| s.clients().find(|client| client.pid == pid)).map(super::kit::name);
+    let log = cx.leader(topic, row);
+    let diverged: Vec<i32> = row.replicas.iter().copied().filter(|id| at(*id).is_some() && !same(id)).collect();
+    let producer =
+        found.writer.and_then(|pid| cx.clients().find(|client| client.pid == pid)).map(super::kit::client_name);
     let mut rows = vec![
         (msg!(details_value), html! { <code>{ found.value.as_deref().unwrap_or(msg!(details_null)) }</code> }),
-        (msg!(details_value_size), html! { words::size(found.value_bytes) }),
+        (msg!(details_value_size), html! { strings::size(found.value_bytes) }),
         (msg!(details_key), html! { <code>{ found.key.as_deref().unwrap_or(msg!(details_null)) }</code> }),
         (
             msg!(details_partition_and_offset),
             html! { msg!(details_location, topic, partition = row.partition, offset) },
         ),
-        (msg!(details_replicas), tokens(s, row.replicas.iter().copied().filter(same), row.leader)),
+        (msg!(details_replicas), node_icons(cx, row.replicas.iter().copied().filter(same), row.leader)),
         (
             msg!(details_acknowledged),
             html! { if found.confirmed { { msg!(details_yes) } } else { { msg!(details_no) } } },
         ),
-        (msg!(details_visibility), html! { may_read(strip, offset) }),
+        (msg!(details_visibility), html! { visibility(log, offset) }),
         (msg!(details_leader_epoch), html! { found.leader_epoch }),
-        (msg!(details_timestamp), html! { words::time(found.timestamp_ms) }),
+        (msg!(details_timestamp), html! { strings::time(found.timestamp_ms) }),
     ];
-    rows.extend(writer.map(|name| (msg!(details_producer), html! { name })));
-    if !others.is_empty() {
-        rows.insert(5, (msg!(details_diverged), tokens(s, others.into_iter(), None)));
+    rows.extend(producer.map(|name| (msg!(details_producer), html! { name })));
+    if !diverged.is_empty() {
+        rows.insert(5, (msg!(details_diverged), node_icons(cx, diverged.into_iter(), None)));
     }
     // A server remembers only recent acknowledgements, and none from before a restart.
-    rows.retain(|(name, _)| *name != msg!(details_acknowledged) || !s.is_live() || found.writer.is_some());
+    rows.retain(|(name, _)| *name != msg!(details_acknowledged) || !cx.is_live() || found.writer.is_some());
     let console =
-        s.is_live().then(|| html! { <a href={format!("./#/topic/{topic}")}>{ msg!(live_open_in_console) }</a> });
-    Some(html! { <>{ facts(rows) }{ console }</> })
+        cx.is_live().then(|| html! { <a href={format!("./#/topic/{topic}")}>{ msg!(live_open_in_console) }</a> });
+    Some(html! { <>{ definition_list(rows) }{ console }</> })
 }
 
-fn may_read(leader: Option<&ottla_view::ReplicaStrip>, offset: i64) -> &'static str {
-    if leader.is_some_and(|strip| offset < strip.high_watermark) {
+fn visibility(leader: Option<&ottla_view::ReplicaStrip>, offset: i64) -> &'static str {
+    if leader.is_some_and(|log| offset < log.high_watermark) {
         msg!(details_visible)
     } else {
         msg!(details_not_visible)

@@ -5,7 +5,7 @@ use crate::{messages::msg, view::lesson::with_code};
 use yew::prelude::*;
 
 /// The scene's monitoring plots, and where to investigate.
-pub fn draw(s: &SceneContext<'_>) -> Html {
+pub fn draw(cx: &SceneContext<'_>) -> Html {
     let sources = [
         (msg!(incident_tools), msg!(incident_tools_about)),
         (msg!(incident_console), msg!(incident_console_about)),
@@ -15,7 +15,7 @@ pub fn draw(s: &SceneContext<'_>) -> Html {
     html! {
         <div class="incident">
             <header><h3>{ msg!(incident_title) }</h3><p>{ msg!(incident_about) }</p></header>
-            { metrics::draw(s) }
+            { metrics::draw(cx) }
             <dl>{ for sources.into_iter().map(|(name, about)| html! { <div><dt>{ name }</dt><dd>{ with_code(about) }</dd></div> }) }</dl>
         </div>
     }

@@ -7,7 +7,7 @@ use crate::{
     messages::msg,
     model::{key_color, tile::Tile},
     state::{Inspected, action::Action},
-    text::{self, stage as words},
+    text::{self, stage as strings},
 };
 use ottla_prose::Coloring;
 use ottla_view::{ClientCard, NodeState, RecordCell};
@@ -24,8 +24,8 @@ pub fn state_class(state: NodeState) -> &'static str {
 }
 
 /// A node's icon: a square with its id. `role` is the CSS class for its role in this context.
-pub fn token(s: &SceneContext<'_>, id: i32, role: &'static str) -> Html {
-    let state = s.state(id);
+pub fn node_icon(cx: &SceneContext<'_>, id: i32, role: &'static str) -> Html {
+    let state = cx.state(id);
     html! {
         <span class={classes!("node", state_class(state), role)} title={msg!(diagram_node_state, node = text::node_name(id), state = text::node_state(state))}>{ id }</span>
     }
@@ -37,130 +37,143 @@ pub fn partition_name(number: i32) -> Html {
 }
 
 /// A click handler that opens the details panel.
-pub fn inspect(s: &SceneContext<'_>, what: Inspected) -> Callback<MouseEvent> {
-    s.act.reform(move |_: MouseEvent| Action::Inspect(Some(what.clone())))
+pub fn inspect(cx: &SceneContext<'_>, subject: Inspected) -> Callback<MouseEvent> {
+    cx.dispatch.reform(move |_: MouseEvent| Action::Inspect(Some(subject.clone())))
 }
 
 /// A record's size, if its label shows only a tiny part of it.
 pub fn large_size(record: &RecordCell) -> String {
     const LARGE_BYTES: u64 = 10_000;
-    if record.value_bytes >= LARGE_BYTES { words::size(record.value_bytes) } else { String::new() }
+    if record.value_bytes >= LARGE_BYTES { strings::size(record.value_bytes) } else { String::new() }
 }
 
 /// How a record is drawn.
 #[derive(Clone, Debug, Default)]
-pub struct Look {
+pub struct RecordStyle {
     /// Its CSS classes.
     pub class: Classes,
     /// The process id of the consumer that its status refers to.
-    pub by: Option<u32>,
+    pub consumer: Option<u32>,
     /// Its status label.
-    pub word: String,
+    pub status: String,
     /// Additional `data-place` names.
     pub places: String,
 }
 
-impl Look {
+impl RecordStyle {
     /// The text below the record, for measuring its width. A consumer's flag counts as three characters.
-    pub fn written(&self) -> String {
-        format!("{}{}", if self.by.is_some() { "   " } else { "" }, self.word)
+    pub fn status_text(&self) -> String {
+        format!("{}{}", if self.consumer.is_some() { "   " } else { "" }, self.status)
     }
 }
 
 /// The CSS class for a record's colour.
-pub fn color(s: &SceneContext<'_>, record: &RecordCell) -> String {
-    match s.drawing.color {
-        Coloring::Producer => {
-            record.writer.and_then(|pid| s.player(pid)).map_or(key_color::class(None).to_owned(), |player| player.hue())
-        }
-        Coloring::Value => s.picture.marks.value(record.value.as_deref()),
-        _ => s.picture.marks.key(record.key.as_deref()),
+pub fn color(cx: &SceneContext<'_>, record: &RecordCell) -> String {
+    match cx.staging.color {
+        Coloring::Producer => record
+            .writer
+            .and_then(|pid| cx.actor_of(pid))
+            .map_or(key_color::class(None).to_owned(), |actor_view| actor_view.hue()),
+        Coloring::Value => cx.snapshot.marks.value(record.value.as_deref()),
+        _ => cx.snapshot.marks.key(record.key.as_deref()),
     }
 }
 
 /// A record's text. If the colours tell several producers apart, so does a letter.
-pub fn tile(s: &SceneContext<'_>, record: &RecordCell) -> Tile {
+pub fn tile(cx: &SceneContext<'_>, record: &RecordCell) -> Tile {
     // Real values are long, and often binary.
-    if s.is_live() {
+    if cx.is_live() {
         return Tile { heading: None, text: record.offset.to_string(), is_field: false };
     }
-    let tile = Tile::new(record, &s.drawing.tiles);
-    let has_rival = |index: usize| {
-        s.actors.iter().enumerate().any(|(other, actor)| other != index && actor.role == s.actors[index].role)
+    let tile = Tile::new(record, &cx.staging.tiles);
+    let shares_role = |index: usize| {
+        cx.actors.iter().enumerate().any(|(other, actor)| other != index && actor.role == cx.actors[index].role)
     };
-    let signs = s.drawing.color == Coloring::Producer
+    let shows_letter = cx.staging.color == Coloring::Producer
         && (tile.is_field || tile.heading.is_none())
-        && !s.labels(ottla_prose::Term::Acks);
-    match record.writer.and_then(|pid| s.player(pid)).filter(|player| signs && has_rival(player.index)) {
-        Some(player) => tile.signed(player.actor.letter(), !s.is_narrow),
+        && !cx.shows_term(ottla_prose::Term::Acks);
+    match record
+        .writer
+        .and_then(|pid| cx.actor_of(pid))
+        .filter(|actor_view| shows_letter && shares_role(actor_view.index))
+    {
+        Some(actor_view) => tile.with_letter(actor_view.actor.letter(), !cx.is_narrow),
         None => tile,
     }
 }
 
-/// A record's width in CSS pixels, with `word` below it. `letter` is the width of a character.
-pub fn width(s: &SceneContext<'_>, record: &RecordCell, word: &str, letter: f64, is_stacked: bool) -> f64 {
-    let (padding, min) = match s.is_staged() {
+/// A record's width in CSS pixels, with `status` below it. `char_width` is the width of a character.
+pub fn record_width(
+    cx: &SceneContext<'_>,
+    record: &RecordCell,
+    status: &str,
+    char_width: f64,
+    is_stacked: bool,
+) -> f64 {
+    let (padding, min) = match cx.is_staged() {
         true => (8.0, 24.0),
-        false => (if letter > 9.0 { 34.0 } else { 22.0 }, 42.0),
+        false => (if char_width > 9.0 { 34.0 } else { 22.0 }, 42.0),
     };
-    tile(s, record).width(word, letter, padding, is_stacked).max(min)
+    tile(cx, record).width(status, char_width, padding, is_stacked).max(min)
 }
 
 /// A consumer's letter, and the CSS class of its actor's colour.
-pub fn letter(s: &SceneContext<'_>, pid: u32) -> (char, Option<String>) {
-    if s.is_live() {
+pub fn letter(cx: &SceneContext<'_>, pid: u32) -> (char, Option<String>) {
+    if cx.is_live() {
         // T is a consumer in the console's terminal.
-        return (s.picture.outside_client(pid).and_then(|client| client.letter).unwrap_or('T'), None);
+        return (cx.snapshot.real_client(pid).and_then(|client| client.letter).unwrap_or('T'), None);
     }
-    s.player(pid).map_or((s.picture.marks.letter(pid), None), |player| (player.actor.letter(), Some(player.hue())))
+    cx.actor_of(pid)
+        .map_or((cx.snapshot.marks.letter(pid), None), |actor_view| (actor_view.actor.letter(), Some(actor_view.hue())))
 }
 
 /// A record, with its key, value and status label.
-pub fn cell(s: &SceneContext<'_>, lane: &str, record: &RecordCell, look: Look) -> Html {
-    let Look { class, by, word, places } = look;
+pub fn record_tile(cx: &SceneContext<'_>, lane: &str, record: &RecordCell, style: RecordStyle) -> Html {
+    let RecordStyle { class, consumer, status, places } = style;
     // A lesson's reference to an offset means the leader's record, so a diverged one must not match it.
     let place = if class.contains("is-wrong") && places.contains("mark:o") {
         places.clone()
     } else {
         format!("record:{lane}@{} {places}", record.offset)
     };
-    let covered = places.split(' ').any(|place| !place.is_empty() && s.hides(place));
-    let Tile { heading, text, is_field } = tile(s, record);
-    let on = inspect(s, Inspected::Record(lane.to_owned(), record.offset));
+    let is_hidden = places.split(' ').any(|place| !place.is_empty() && cx.hides(place));
+    let Tile { heading, text, is_field } = tile(cx, record);
+    let on = inspect(cx, Inspected::Record(lane.to_owned(), record.offset));
     html! {
-        <button type="button" class={classes!("record", color(s, record), class, is_field.then_some("is-field"), covered.then_some("is-covered"))} data-place={place}
+        <button type="button" class={classes!("record", color(cx, record), class, is_field.then_some("is-field"), is_hidden.then_some("is-covered"))} data-place={place}
             data-record={record.offset.to_string()} title={record.value.clone().unwrap_or_else(|| msg!(details_null).to_owned())} onclick={on}>
             <span class="record-text">
                 if let Some(heading) = heading { <i>{ heading }</i> }
                 <b>{ text }</b>
             </span>
-            if !word.is_empty() {
-                <em>if let Some((letter, hue)) = by.map(|pid| letter(s, pid)) { <span class={classes!("flag", "is-small", hue)}>{ letter }</span>{ " " } }{ word }</em>
+            if !status.is_empty() {
+                <em>if let Some((letter, hue)) = consumer.map(|pid| letter(cx, pid)) { <span class={classes!("flag", "is-small", hue)}>{ letter }</span>{ " " } }{ status }</em>
             }
         </button>
     }
 }
 
 /// The flag that marks a consumer's position.
-pub fn flag(s: &SceneContext<'_>, client: &ClientCard) -> Html {
-    let (letter, hue) = letter(s, client.pid);
-    let name = s.player(client.pid).map_or_else(|| name(client), |player| player.actor.name.clone());
+pub fn flag(cx: &SceneContext<'_>, client: &ClientCard) -> Html {
+    let (letter, hue) = letter(cx, client.pid);
+    let name = cx.actor_of(client.pid).map_or_else(|| client_name(client), |actor_view| actor_view.actor.name.clone());
     html! { <span class={classes!("flag", hue)} data-reader={client.pid.to_string()} title={msg!(diagram_position_of, name)}>{ letter }</span> }
 }
 
 /// A client's display name: its `group.instance.id` if it has one, or else its terminal or command.
-pub fn name(client: &ClientCard) -> String {
+pub fn client_name(client: &ClientCard) -> String {
     if client.pid >= ottla_view::live::FIRST_OUTSIDE_PID {
         return client.command.clone();
     }
     let instance = client.member.as_ref().and_then(|member| member.instance.clone());
-    instance.unwrap_or_else(|| words::program(&client.command, client.terminal))
+    instance.unwrap_or_else(|| strings::program(&client.command, client.terminal))
 }
 
 /// A client's terminal, if another client has the same name.
-pub fn whereabouts(s: &SceneContext<'_>, client: &ClientCard) -> Html {
-    let is_double = || s.clients().any(|other| other.pid != client.pid && name(other) == name(client));
-    match client.terminal.filter(|_| is_double()) {
+pub fn terminal_note(cx: &SceneContext<'_>, client: &ClientCard) -> Html {
+    let is_ambiguous =
+        || cx.clients().any(|other| other.pid != client.pid && client_name(other) == client_name(client));
+    match client.terminal.filter(|_| is_ambiguous()) {
         Some(terminal) => html! { <span>{ msg!(diagram_in_terminal, number = terminal + 1) }</span> },
         None => Html::default(),
     }

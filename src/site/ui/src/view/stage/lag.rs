@@ -3,14 +3,14 @@
 use super::{
     SceneContext,
     kit::{inspect, partition_name},
-    lanes::{standing, whereabouts},
+    lanes::{offset_flags, replica_icons},
     program::{consumers, producers},
 };
 use crate::{
     messages::msg,
     model::{
-        plot::{Frame, path},
-        stage::short,
+        plot::{Viewport, path},
+        stage::abbreviate,
     },
     state::Inspected,
 };
@@ -20,9 +20,9 @@ use yew::prelude::*;
 
 /// The visible time range, and the interval over which the trend is measured, in microseconds.
 const SPAN_US: u64 = 45_000_000;
-const A_WHILE_US: u64 = 8_000_000;
+const TREND_US: u64 = 8_000_000;
 
-fn behind(at: &OffsetsAt) -> i64 {
+fn lag_at(at: &OffsetsAt) -> i64 {
     (at.end - at.committed.or(at.position).unwrap_or(0)).max(0)
 }
 
@@ -36,62 +36,64 @@ fn trend(now: i64, before: i64) -> (&'static str, &'static str) {
     }
 }
 
-fn row(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, past: Option<&OffsetHistory>, scale: i64) -> Html {
+fn row(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow, history: Option<&OffsetHistory>, scale: i64) -> Html {
     let name = format!("{topic}-{}", row.partition);
-    let now = s.picture.now_us;
+    let now = cx.snapshot.now_us;
     let points: Vec<(u64, Option<i64>)> =
-        past.iter().flat_map(|past| &past.points).map(|(at, row)| (*at, Some(behind(row)))).collect();
+        history.iter().flat_map(|history| &history.points).map(|(at, row)| (*at, Some(lag_at(row)))).collect();
     let lag = points.last().and_then(|(_, value)| *value).unwrap_or(0);
-    let was = points.iter().rev().find(|(at, _)| at + A_WHILE_US <= now).and_then(|(_, value)| *value).unwrap_or(0);
-    let (class, word) = trend(lag, was);
+    let earlier_lag =
+        points.iter().rev().find(|(at, _)| at + TREND_US <= now).and_then(|(_, value)| *value).unwrap_or(0);
+    let (class, trend_label) = trend(lag, earlier_lag);
     let series = Series { name: name.clone(), points };
     let scaled = Series { name: String::new(), points: vec![(now, Some(scale)), (now, Some(0))] };
-    let frame = Frame::fit(&[series.clone(), scaled], now, Some(SPAN_US));
+    let viewport = Viewport::fit(&[series.clone(), scaled], now, Some(SPAN_US));
     let style = format!("inline-size: {}%; --each: calc(100% / {})", (100 * lag / scale.max(1)).min(100), lag.max(1));
     html! {
         <section key={name.clone()} class={classes!("lane", "is-lag", class)} data-lane={name.clone()} data-place={format!("lane:{name}")}>
-            <button type="button" class="lane-name" onclick={inspect(s, Inspected::Lane(name.clone()))}>
-                <strong>{ partition_name(row.partition) }</strong>if s.labels(Term::Leaders) { { whereabouts(s, row) } }
+            <button type="button" class="lane-name" onclick={inspect(cx, Inspected::Lane(name.clone()))}>
+                <strong>{ partition_name(row.partition) }</strong>if cx.shows_term(Term::Leaders) { { replica_icons(cx, row) } }
             </button>
             <div class="queue">
-                <span class="standing">{ standing(s, topic, row.partition, |_| true) }</span>
+                <span class="standing">{ offset_flags(cx, topic, row.partition, |_| true) }</span>
                 <span class="waiting" ~style={style} data-place={(lag > 8).then_some("mark:lag")}></span><span class="end" title={msg!(legend_log_end_offset)}></span>
             </div>
-            <p class="amount">if past.is_some() { <strong>{ short(u64::try_from(lag).unwrap_or(0)) }</strong>{ " " }{ word } }</p>
-            <svg class="spark" viewBox="0 0 100 100" preserveAspectRatio="none" role="img" aria-label={msg!(diagram_lag_chart, partition = row.partition)}><path d={path(&series, &frame)} /></svg>
+            <p class="amount">if history.is_some() { <strong>{ abbreviate(u64::try_from(lag).unwrap_or(0)) }</strong>{ " " }{ trend_label } }</p>
+            <svg class="spark" viewBox="0 0 100 100" preserveAspectRatio="none" role="img" aria-label={msg!(diagram_lag_chart, partition = row.partition)}><path d={path(&series, &viewport)} /></svg>
         </section>
     }
 }
 
 /// The lag scene.
-pub fn draw(s: &SceneContext<'_>) -> Html {
+pub fn draw(cx: &SceneContext<'_>) -> Html {
     // Lag is measured from the committed offset, so this scene always marks it.
-    let mut scene = s.scene.clone();
+    let mut scene = cx.scene.clone();
     scene.marks.push(Mark::Bookmarks);
-    let s = &SceneContext { scene: &scene, ..*s };
+    let cx = &SceneContext { scene: &scene, ..*cx };
     let part = |topic: &TopicRow| {
-        let group = s.groups().find(|group| group.past.iter().any(|past| past.topic == topic.name));
-        let pasts: Vec<&OffsetHistory> =
-            group.iter().flat_map(|group| &group.past).filter(|past| past.topic == topic.name).collect();
-        let highest = pasts.iter().flat_map(|past| &past.points).map(|(_, at)| behind(at)).max().unwrap_or(0).max(10);
+        let group = cx.groups().find(|group| group.past.iter().any(|history| history.topic == topic.name));
+        let histories: Vec<&OffsetHistory> =
+            group.iter().flat_map(|group| &group.past).filter(|history| history.topic == topic.name).collect();
+        let highest =
+            histories.iter().flat_map(|history| &history.points).map(|(_, at)| lag_at(at)).max().unwrap_or(0).max(10);
         let scale = [10, 20, 50, 100, 200, 500, 1000, 10_000, 100_000]
             .into_iter()
             .find(|step| *step >= highest)
             .unwrap_or(highest);
-        let total: i64 = pasts.iter().filter_map(|past| past.points.last()).map(|(_, at)| behind(at)).sum();
-        let past_of = |partition: i32| pasts.iter().copied().find(|past| past.partition == partition);
+        let total: i64 = histories.iter().filter_map(|history| history.points.last()).map(|(_, at)| lag_at(at)).sum();
+        let history_of = |partition: i32| histories.iter().copied().find(|history| history.partition == partition);
         html! {
             <div class="part" key={topic.name.clone()}>
-                { producers(s, &topic.name, |_| true) }
+                { producers(cx, &topic.name, |_| true) }
                 <section class="topic show-lag" data-place={format!("topic:{}", topic.name)} aria-label={msg!(diagram_topic, topic = topic.name)}>
                     <header class="lag-head"><h3>{ &topic.name }</h3>
-                        <strong>{ group.map_or_else(|| msg!(diagram_no_group).to_owned(), |group| msg!(diagram_group_lag, group = group.id, count = short(u64::try_from(total).unwrap_or(0)))) }</strong>
+                        <strong>{ group.map_or_else(|| msg!(diagram_no_group).to_owned(), |group| msg!(diagram_group_lag, group = group.id, count = abbreviate(u64::try_from(total).unwrap_or(0)))) }</strong>
                     </header>
-                    { for topic.partitions.iter().map(|one| row(s, &topic.name, one, past_of(one.partition), scale)) }
+                    { for topic.partitions.iter().map(|partition| row(cx, &topic.name, partition, history_of(partition.partition), scale)) }
                 </section>
-                { consumers(s, &topic.name) }
+                { consumers(cx, &topic.name) }
             </div>
         }
     };
-    html! { <div class="parts is-wide">{ for s.topics().into_iter().map(part) }</div> }
+    html! { <div class="parts is-wide">{ for cx.topics().into_iter().map(part) }</div> }
 }

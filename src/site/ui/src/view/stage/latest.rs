@@ -3,7 +3,7 @@
 use super::{SceneContext, kit::color};
 use crate::{
     messages::msg,
-    model::stage::{key, label},
+    model::stage::{key_label, label},
 };
 use ottla_prose::{Place, Term};
 use ottla_view::{RecordCell, TopicRow, TransactionOutcome};
@@ -11,17 +11,17 @@ use std::collections::BTreeMap;
 use yew::prelude::*;
 
 /// The row below the scene's last topic, if the step asks for it. It covers the records that the view has.
-pub fn row(s: &SceneContext<'_>, topic: &TopicRow) -> Html {
-    if !s.labels(Term::Latest) || s.scene.topics.last() != Some(&topic.name) {
+pub fn row(cx: &SceneContext<'_>, topic: &TopicRow) -> Html {
+    if !cx.shows_term(Term::Latest) || cx.scene.topics.last() != Some(&topic.name) {
         return Html::default();
     }
-    let records = topic.partitions.iter().filter_map(|row| s.leader(&topic.name, row)).flat_map(|log| &log.cells);
-    let records = records.filter(|record| record.fate.is_none_or(|fate| fate == TransactionOutcome::Committed));
+    let records = topic.partitions.iter().filter_map(|row| cx.leader(&topic.name, row)).flat_map(|log| &log.cells);
+    let records = records.filter(|record| record.fate.is_none_or(|outcome| outcome == TransactionOutcome::Committed));
     let latest: BTreeMap<String, &RecordCell> =
         records.filter_map(|record| Some((record.key.clone()?, record))).collect();
     let entry = |(name, record): (&String, &&RecordCell)| {
         let place = Place::parse(&format!("latest:{}/{name}", topic.name)).ok().map(String::from);
-        html! { <li class={color(s, record)} data-place={place}>{ key(name) }<b>{ label(record.value.as_deref().unwrap_or("\u{2205}")) }</b></li> }
+        html! { <li class={color(cx, record)} data-place={place}>{ key_label(name) }<b>{ label(record.value.as_deref().unwrap_or("\u{2205}")) }</b></li> }
     };
     html! {
         <div class="latest">

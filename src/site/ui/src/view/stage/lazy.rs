@@ -115,16 +115,18 @@ struct Log<'a> {
 }
 
 /// The bundle of the scene that a lesson chose, or of a program that runs in the playground.
-pub fn bundle(s: &SceneContext<'_>) -> Option<Bundle> {
+pub fn bundle(cx: &SceneContext<'_>) -> Option<Bundle> {
     // It stays in the picture, with its Restart button. One that was shut down is no longer of interest.
     let is_killed_service = |old: &ExitedProgram| old.is_killed && (old.worker.is_some() || old.is_registry);
-    match s.scene.show {
+    match cx.scene.show {
         Show::Topology | Show::Windows => Some(Bundle::Streams),
         Show::Connect | Show::Schemas | Show::Security => Some(Bundle::Services),
-        _ if !s.is_overview => None,
-        _ if !s.picture.streams.is_empty() => Some(Bundle::Streams),
-        _ if s.picture.exited.iter().any(is_killed_service) => Some(Bundle::Services),
-        _ if s.picture.connect.is_absent() && s.picture.schemas.is_absent() && s.picture.security.is_absent() => None,
+        _ if !cx.is_overview => None,
+        _ if !cx.snapshot.streams.is_empty() => Some(Bundle::Streams),
+        _ if cx.snapshot.exited.iter().any(is_killed_service) => Some(Bundle::Services),
+        _ if cx.snapshot.connect.is_absent() && cx.snapshot.schemas.is_absent() && cx.snapshot.security.is_absent() => {
+            None
+        }
         _ => Some(Bundle::Services),
     }
 }
@@ -139,7 +141,7 @@ pub struct Mount {
 
 /// Downloads a bundle once it is shown, and performs the commands that bubble up to `stage`.
 #[hook]
-pub fn use_mount(bundle: Option<Bundle>, stage: NodeRef, act: Callback<Action>) -> Mount {
+pub fn use_mount(bundle: Option<Bundle>, stage: NodeRef, dispatch: Callback<Action>) -> Mount {
     let has_streams = use_state(|| None::<bool>);
     let has_services = use_state(|| None::<bool>);
     let downloads = [has_streams, has_services];
@@ -153,7 +155,7 @@ pub fn use_mount(bundle: Option<Bundle>, stage: NodeRef, act: Callback<Action>) 
         }
         let perform = move |event: Event| {
             let detail = Reflect::get(&event, &"detail".into()).ok().and_then(|text| text.as_string());
-            act.emit(match detail.and_then(|text| decode(&text).ok()) {
+            dispatch.emit(match detail.and_then(|text| decode(&text).ok()) {
                 Some(Command::InspectRecord(lane, offset)) => Action::Inspect(Some(Inspected::Record(lane, offset))),
                 Some(Command::InspectProcess(pid)) => Action::Inspect(Some(Inspected::Program(pid))),
                 Some(Command::Kill(pid)) => Action::Lab(LabInput::KillClient { pid }),
@@ -169,73 +171,73 @@ pub fn use_mount(bundle: Option<Bundle>, stage: NodeRef, act: Callback<Action>) 
 }
 
 /// The scenes' element, or the state of their download.
-pub fn draw(s: &SceneContext<'_>, bundle: Bundle, mount: &Mount, props: &StageProps) -> Html {
+pub fn draw(cx: &SceneContext<'_>, bundle: Bundle, mount: &Mount, props: &StageProps) -> Html {
     match mount.is_loaded {
         Some(true) => {
             let tag = if bundle == Bundle::Streams { "ottla-streams" } else { "ottla-services" };
-            html! { <@{tag} ~snapshot={encode(&snapshot(s, props))}></@> }
+            html! { <@{tag} ~snapshot={encode(&snapshot(cx, props))}></@> }
         }
         Some(false) => html! { <p class="empty" role="alert">{ msg!(diagram_load_failed) }</p> },
         None => html! { <p class="empty" role="status">{ msg!(diagram_loading) }</p> },
     }
 }
 
-fn snapshot<'a>(s: &SceneContext<'a>, props: &StageProps) -> Snapshot<'a> {
-    let running = s.clients().map(|client| Process {
+fn snapshot<'a>(cx: &SceneContext<'a>, props: &StageProps) -> Snapshot<'a> {
+    let running = cx.clients().map(|client| Process {
         is_running: true,
         writes: &client.writes,
         reads: &client.reads,
         connected_to: &client.connected_to,
-        ..process(s, client.pid, &client.command, client.terminal)
+        ..process(cx, client.pid, &client.command, client.terminal)
     });
-    let ended = s.picture.ended.iter().zip(s.picture.exited.iter()).map(|(client, exited)| Process {
+    let ended = cx.snapshot.ended.iter().zip(cx.snapshot.exited.iter()).map(|(client, exited)| Process {
         writes: &exited.writes,
         reads: &exited.reads,
-        ..process(s, client.pid, &client.command, client.terminal)
+        ..process(cx, client.pid, &client.command, client.terminal)
     });
     let mut logs = Vec::new();
-    for topic in s.picture.topics.iter().filter(|topic| !topic.internal) {
-        logs.extend(topic.partitions.iter().map(|row| log(s, &topic.name, row)));
+    for topic in cx.snapshot.topics.iter().filter(|topic| !topic.internal) {
+        logs.extend(topic.partitions.iter().map(|row| log(cx, &topic.name, row)));
     }
     let mut committed = Vec::new();
-    for group in &s.picture.groups {
+    for group in &cx.snapshot.groups {
         let offsets = group.committed.iter();
         committed.extend(offsets.map(|(topic, partition, offset)| (&*group.id, &**topic, *partition, *offset)));
     }
     Snapshot {
-        show: s.scene.show,
-        java: &s.scene.java,
-        scene_topics: &s.scene.topics,
-        hidden: s.hidden,
-        mentioned: s.mentioned,
-        is_overview: s.is_overview,
-        is_comparison: props.beside,
-        hides_solution: s.hides_solution,
-        has_controls: props.has_status_bar || s.is_overview,
-        actors: players(s),
-        instances: &s.picture.streams,
-        workers: s.picture.connect.json(),
-        schemas: s.picture.schemas.json(),
-        security: s.picture.security.json(),
-        brokers: s.picture.brokers.iter().map(|card| (card.id, card.port, !s.is_down(card.id))).collect(),
-        indices: s
-            .picture
+        show: cx.scene.show,
+        java: &cx.scene.java,
+        scene_topics: &cx.scene.topics,
+        hidden: cx.hidden,
+        mentioned: cx.mentioned,
+        is_overview: cx.is_overview,
+        is_comparison: props.is_comparison,
+        hides_solution: cx.hides_solution,
+        has_controls: props.has_status_bar || cx.is_overview,
+        actors: players(cx),
+        instances: &cx.snapshot.streams,
+        workers: cx.snapshot.connect.json(),
+        schemas: cx.snapshot.schemas.json(),
+        security: cx.snapshot.security.json(),
+        brokers: cx.snapshot.brokers.iter().map(|card| (card.id, card.port, !cx.is_down(card.id))).collect(),
+        indices: cx
+            .snapshot
             .search
             .iter()
             .flat_map(|card| &card.indices)
             .map(|row| (&*row.name, row.documents))
             .collect(),
         processes: ended.chain(running).collect(),
-        exited: &s.picture.exited,
-        changed: &s.picture.changed,
+        exited: &cx.snapshot.exited,
+        changed: &cx.snapshot.changed,
         committed,
         logs,
     }
 }
 
-fn players<'a>(s: &SceneContext<'a>) -> Vec<Player<'a>> {
-    let cast = s.cast();
-    let player = |player: super::actor::Player<'a>| Player {
+fn players<'a>(cx: &SceneContext<'a>) -> Vec<Player<'a>> {
+    let cast = cx.drawn_actors();
+    let player = |player: super::actor::ActorView<'a>| Player {
         name: &player.actor.name,
         letter: player.actor.letter(),
         hue: player.hue(),
@@ -244,23 +246,23 @@ fn players<'a>(s: &SceneContext<'a>) -> Vec<Player<'a>> {
         is_drawn: cast.iter().any(|drawn| drawn.index == player.index),
         pids: &player.card.pids,
     };
-    s.players().map(player).collect()
+    cx.actor_views().map(player).collect()
 }
 
-fn process<'a>(s: &SceneContext<'a>, pid: u32, command: &'a str, terminal: Option<u32>) -> Process<'a> {
-    let error = s.events.iter().find_map(|line| match &line.what {
+fn process<'a>(cx: &SceneContext<'a>, pid: u32, command: &'a str, terminal: Option<u32>) -> Process<'a> {
+    let error = cx.events.iter().find_map(|line| match &line.what {
         EventKind::Streams { pid: failed, event: StreamsEvent::Failed(class), .. } if *failed == pid => Some(&**class),
         _ => None,
     });
     Process { pid, command, terminal, error, is_running: false, writes: &[], reads: &[], connected_to: &[] }
 }
 
-fn log<'a>(s: &SceneContext<'a>, topic: &'a str, row: &PartitionRow) -> Log<'a> {
-    let leader = s.leader(topic, row);
+fn log<'a>(cx: &SceneContext<'a>, topic: &'a str, row: &PartitionRow) -> Log<'a> {
+    let leader = cx.leader(topic, row);
     Log {
         topic,
         partition: row.partition,
-        is_offline: row.leader.is_none_or(|id| s.is_down(id)),
+        is_offline: row.leader.is_none_or(|id| cx.is_down(id)),
         start_offset: leader.map_or(0, |strip| strip.log_start_offset),
         end_offset: leader.map_or(0, |strip| strip.log_end_offset),
         earlier_records: leader.map_or(0, |strip| strip.earlier_records),

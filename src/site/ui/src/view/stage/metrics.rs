@@ -3,9 +3,9 @@
 use super::SceneContext;
 use crate::{
     messages::msg,
-    model::plot::{Frame, value_at},
-    text::plot as words,
-    view::kit::plot::{PlotProps, drawing},
+    model::plot::{Viewport, value_at},
+    text::plot as strings,
+    view::kit::plot::{PlotProps, plot_body},
 };
 use ottla_prose::Metric;
 use ottla_view::Series;
@@ -15,20 +15,20 @@ use yew::prelude::*;
 const SPAN_US: u64 = 240_000_000;
 
 /// The scene's plots, side by side.
-pub fn draw(s: &SceneContext<'_>) -> Html {
+pub fn draw(cx: &SceneContext<'_>) -> Html {
     html! {
-        if !s.scene.metrics.is_empty() {
-            <div class="metric-plots">{ for s.scene.metrics.iter().filter_map(|metric| plot(s, *metric)) }</div>
+        if !cx.scene.metrics.is_empty() {
+            <div class="metric-plots">{ for cx.scene.metrics.iter().filter_map(|metric| plot(cx, *metric)) }</div>
         }
     }
 }
 
-fn plot(s: &SceneContext<'_>, metric: Metric) -> Option<Html> {
-    let (name, now_us) = (metric.name(), s.picture.now_us);
+fn plot(cx: &SceneContext<'_>, metric: Metric) -> Option<Html> {
+    let (name, now_us) = (metric.name(), cx.snapshot.now_us);
     let place = format!("metric:{name}");
-    let series = s.picture.metrics.iter().find(|series| series.name == name && !s.hides(&place))?;
+    let series = cx.snapshot.metrics.iter().find(|series| series.name == name && !cx.hides(&place))?;
     let zero = Series { name: String::new(), points: vec![(0, Some(0))] };
-    let frame = Frame::fit(&[series.clone(), zero], now_us, Some(SPAN_US));
+    let viewport = Viewport::fit(&[series.clone(), zero], now_us, Some(SPAN_US));
     let (unit, healthy) = match metric {
         Metric::FencedBrokerCount => (msg!(diagram_metric_brokers), 0),
         Metric::ActiveControllerCount => (msg!(diagram_metric_controllers), 1),
@@ -38,8 +38,8 @@ fn plot(s: &SceneContext<'_>, metric: Metric) -> Option<Html> {
     let line = Series { name: msg!(diagram_metric_cluster).to_owned(), points: series.points.clone() };
     Some(html! {
         <figure key={name} class="plot" data-place={place}>
-            <figcaption><code>{ name }</code><strong class={(value != Some(healthy)).then_some("bad")}>{ words::value(value) }</strong></figcaption>
-            { drawing(&PlotProps { title: name.into(), unit: unit.into(), now_us, series: vec![line] }, &frame) }
+            <figcaption><code>{ name }</code><strong class={(value != Some(healthy)).then_some("bad")}>{ strings::value(value) }</strong></figcaption>
+            { plot_body(&PlotProps { title: name.into(), unit: unit.into(), now_us, series: vec![line] }, &viewport) }
         </figure>
     })
 }

@@ -1,4 +1,4 @@
-//! The diagram, which shows only what the open step is about: producers at the top, logs in the middle and consumers
+//! The diagram ([`Stage`]), which shows only what the open step is about: producers at the top, logs in the middle and consumers
 //! below.
 //!
 //! It is rendered from the latest view. Elements that lessons refer to are named in `data-place`.
@@ -22,13 +22,13 @@ mod lazy;
 mod legend;
 mod metrics;
 mod networks;
-mod outside;
 mod pipeline;
 mod placement;
 mod producer;
 mod program;
 mod quorum;
 mod rates;
+mod real_clients;
 mod replicas;
 mod sequence;
 mod status_bar;
@@ -37,16 +37,16 @@ mod zookeeper;
 
 use self::{arrows::Arrows, context::SceneContext, status_bar::StatusBar};
 pub use self::{
-    details::{Details, facts},
-    kit::name,
+    details::{Details, definition_list},
+    kit::client_name,
 };
-use super::kit::{Glyph, use_act};
+use super::kit::{Glyph, use_dispatch};
 use crate::{
     dom,
     messages::msg,
     model::stage::MAX_LANES,
     shared::Shared,
-    state::{STAGE, cluster::ClusterSnapshot},
+    state::{DIAGRAM_ID, cluster::ClusterSnapshot},
 };
 use ottla_prose::{Figure, Mark, Place, Scene, Show, Staging, StepStaging};
 use ottla_view::{EventLine, TopicRow};
@@ -56,7 +56,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct StageProps {
     /// The latest view.
-    pub picture: ClusterSnapshot,
+    pub snapshot: ClusterSnapshot,
     /// The events that are not hidden, oldest first.
     pub events: Shared<Vec<EventLine>>,
     /// The scene to show; `None` shows everything.
@@ -70,19 +70,19 @@ pub struct StageProps {
     #[prop_or_default]
     pub hides_solution: bool,
     /// Whether "Heal all faults" is offered.
-    pub mends: bool,
+    pub offers_heal_all: bool,
     /// The expanded partition in a large topic.
-    pub open: Option<String>,
+    pub open_lane: Option<String>,
     /// Whether to animate records, which requires time to run slowly enough to follow them.
-    pub travels: bool,
+    pub animates: bool,
     /// Whether this is the second diagram in a comparison.
     #[prop_or_default]
-    pub beside: bool,
+    pub is_comparison: bool,
     /// Whether the incident panel replaces the diagram.
     #[prop_or_default]
     pub is_concealed: bool,
     /// What the open step draws.
-    pub drawing: StepStaging,
+    pub step_staging: StepStaging,
     /// The lesson's actors.
     pub staging: Shared<Staging>,
     /// Whether the nodes and their faults are shown even if the step does not mention them.
@@ -93,50 +93,51 @@ pub struct StageProps {
 /// The diagram.
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
-    let act = use_act();
-    let (whole, is_live) = (use_node_ref(), props.picture.live.is_some());
+    let dispatch = use_dispatch();
+    let (root, is_live) = (use_node_ref(), props.snapshot.live.is_some());
     // The live page has no steps, so its scale is reset when a client comes or goes.
-    let step = (props.scene.clone(), props.drawing.clone(), if is_live { props.picture.clients.len() } else { 0 });
-    let width = fit::use_fit(&whole, step, !props.has_status_bar || is_live);
-    let width = if props.drawing.terms.is_some() { width.min(fit::MAX_STAGED_WIDTH) } else { width };
+    let step =
+        (props.scene.clone(), props.step_staging.clone(), if is_live { props.snapshot.clients.len() } else { 0 });
+    let width = fit::use_fit(&root, step, !props.has_status_bar || is_live);
+    let width = if props.step_staging.terms.is_some() { width.min(fit::MAX_STAGED_WIDTH) } else { width };
     let renders = use_mut_ref(|| 0_u64);
     let render = renders.replace_with(|count| *count + 1);
-    let everything = Scene { marks: vec![Mark::Confirmed, Mark::Bookmarks], ..Scene::default() };
-    let scene = props.scene.as_ref().unwrap_or(&everything);
-    let s = SceneContext {
-        picture: &props.picture,
+    let overview = Scene { marks: vec![Mark::Confirmed, Mark::Bookmarks], ..Scene::default() };
+    let scene = props.scene.as_ref().unwrap_or(&overview);
+    let cx = SceneContext {
+        snapshot: &props.snapshot,
         events: &props.events,
         scene,
-        act: &act,
+        dispatch: &dispatch,
         width,
-        drawing: &props.drawing,
+        staging: &props.step_staging,
         actors: &props.staging.actors,
         is_narrow: dom::is_narrow(),
         hidden: &props.hidden,
         mentioned: &props.mentioned,
         hides_solution: props.hides_solution,
         is_overview: props.scene.is_none() || is_live,
-        open: props.open.as_deref(),
+        open_lane: props.open_lane.as_deref(),
     };
-    let bundle = lazy::bundle(&s).filter(|_| !props.is_concealed && !is_live);
-    let mount = lazy::use_mount(bundle, whole.clone(), act.clone());
+    let bundle = lazy::bundle(&cx).filter(|_| !props.is_concealed && !is_live);
+    let mount = lazy::use_mount(bundle, root.clone(), dispatch.clone());
     html! {
-        <div class={classes!("stage", s.is_staged().then_some("is-staged"))} id={(!props.beside).then_some(STAGE)} ref={whole} tabindex="0" role="group" aria-label={msg!(diagram_label)}>
+        <div class={classes!("stage", cx.is_staged().then_some("is-staged"))} id={(!props.is_comparison).then_some(DIAGRAM_ID)} ref={root} tabindex="0" role="group" aria-label={msg!(diagram_label)}>
             if props.is_concealed {
-                { incident::draw(&s) }
+                { incident::draw(&cx) }
             } else {
-                if props.has_status_bar || needs_nodes(&s) {
-                    <StatusBar brokers={props.picture.brokers.clone()} controllers={props.picture.controllers.clone()} links={props.picture.links.clone()}
-                        znodes={props.picture.znodes.clone()} ledger={props.picture.ledger.clone()} all={props.scene.is_none()} quorum={scene.show == Show::Quorum} mends={props.mends} has_summary={bundle.is_some()} />
+                if props.has_status_bar || needs_nodes(&cx) {
+                    <StatusBar brokers={props.snapshot.brokers.clone()} controllers={props.snapshot.controllers.clone()} links={props.snapshot.links.clone()}
+                        znodes={props.snapshot.znodes.clone()} ledger={props.snapshot.ledger.clone()} shows_controllers={props.scene.is_none()} is_quorum_scene={scene.show == Show::Quorum} offers_heal_all={props.offers_heal_all} has_summary={bundle.is_some()} />
                 } else if bundle.is_some() {
                     <div class="cast"><span class="scene-summary"></span></div>
                 }
-                if let Some(bundle) = bundle { { lazy::draw(&s, bundle, &mount, props) } }
-                if bundle.is_none() || mount.shows_topics { { draw(&s) } }
-                { metrics::draw(&s) }
+                if let Some(bundle) = bundle { { lazy::draw(&cx, bundle, &mount, props) } }
+                if bundle.is_none() || mount.shows_topics { { draw(&cx) } }
+                { metrics::draw(&cx) }
                 { legend::legend(is_live) }
                 <Arrows {render} />
-                <animation::Animation picture={props.picture.clone()} moves={props.travels} />
+                <animation::Animation snapshot={props.snapshot.clone()} is_enabled={props.animates} />
                 <span class="eye stage-eye">{ Html::from(Glyph::Eye) }</span>
             }
         </div>
@@ -144,46 +145,46 @@ pub fn Stage(props: &StageProps) -> Html {
 }
 
 /// Whether the step refers to a node or to the totals, and its scene does not draw them.
-fn needs_nodes(s: &SceneContext<'_>) -> bool {
-    let has_brokers = matches!(s.scene.show, Show::Copies | Show::Homes);
-    s.mentioned.iter().any(|place| match place.as_str().split_once(':').unwrap_or_default() {
-        ("controller", _) => s.scene.show != Show::Quorum,
+fn needs_nodes(cx: &SceneContext<'_>) -> bool {
+    let has_brokers = matches!(cx.scene.show, Show::Copies | Show::Homes);
+    cx.mentioned.iter().any(|place| match place.as_str().split_once(':').unwrap_or_default() {
+        ("controller", _) => cx.scene.show != Show::Quorum,
         ("broker", _) | ("mark", "down") => !has_brokers,
-        ("mark", "lost") => s.scene.show != Show::Copies || !s.is_staged(),
+        ("mark", "lost") => cx.scene.show != Show::Copies || !cx.is_staged(),
         _ => false,
     })
 }
 
-fn draw(s: &SceneContext<'_>) -> Html {
-    match s.drawing.figure {
-        Some(Figure::Brokers) => return brokers::draw(s),
-        Some(Figure::Rates) => return rates::draw(s),
-        Some(_) => return calls::draw(s),
+fn draw(cx: &SceneContext<'_>) -> Html {
+    match cx.staging.figure {
+        Some(Figure::Brokers) => return brokers::draw(cx),
+        Some(Figure::Rates) => return rates::draw(cx),
+        Some(_) => return calls::draw(cx),
         None => {}
     }
-    let topics = s.topics();
+    let topics = cx.topics();
     let lanes: usize = topics.iter().map(|topic| topic.partitions.len()).sum();
-    let is_crowd =
-        lanes > MAX_LANES || (!s.is_live() && topics.iter().any(|topic| topic.partitions.len() > tiles::MAX_LANES));
-    match s.scene.show {
-        Show::Copies | Show::Files | Show::History | Show::Lag | Show::Writer if topics.is_empty() => lanes::draw(s),
-        Show::Lanes | Show::Console if is_crowd => {
-            html! { <div class="parts is-crowd">{ for topics.into_iter().map(|topic: &TopicRow| tiles::board(s, topic)) }</div> }
+    let needs_tiles =
+        lanes > MAX_LANES || (!cx.is_live() && topics.iter().any(|topic| topic.partitions.len() > tiles::MAX_LANES));
+    match cx.scene.show {
+        Show::Copies | Show::Files | Show::History | Show::Lag | Show::Writer if topics.is_empty() => lanes::draw(cx),
+        Show::Lanes | Show::Console if needs_tiles => {
+            html! { <div class="parts is-crowd">{ for topics.into_iter().map(|topic: &TopicRow| tiles::draw_topic(cx, topic)) }</div> }
         }
-        Show::Lanes | Show::Console => lanes::draw(s),
-        Show::Copies => replicas::draw(s),
-        Show::Homes => placement::homes(s),
-        Show::Files => placement::files(s),
-        Show::History => history::draw(s),
-        Show::Lag => lag::draw(s),
-        Show::Quorum => match &*s.picture.znodes {
-            Some(znodes) => zookeeper::draw(s, znodes),
-            None => quorum::draw(s),
+        Show::Lanes | Show::Console => lanes::draw(cx),
+        Show::Copies => replicas::draw(cx),
+        Show::Homes => placement::draw_placement(cx),
+        Show::Files => placement::draw_segments(cx),
+        Show::History => history::draw(cx),
+        Show::Lag => lag::draw(cx),
+        Show::Quorum => match &*cx.snapshot.znodes {
+            Some(znodes) => zookeeper::draw(cx, znodes),
+            None => quorum::draw(cx),
         },
-        Show::Transactions => pipeline::transactions(s),
-        Show::Outside => pipeline::outside(s),
-        Show::Writer => producer::draw(s),
-        Show::Networks => networks::draw(s),
+        Show::Transactions => pipeline::transactions(cx),
+        Show::Outside => pipeline::external_effects(cx),
+        Show::Writer => producer::draw(cx),
+        Show::Networks => networks::draw(cx),
         Show::Topology | Show::Windows | Show::Connect | Show::Schemas | Show::Security => Html::default(),
     }
 }

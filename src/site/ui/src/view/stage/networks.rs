@@ -2,7 +2,7 @@
 
 use super::{
     SceneContext,
-    kit::{inspect, token},
+    kit::{inspect, node_icon},
     lanes,
 };
 use crate::{messages::msg, state::Inspected};
@@ -10,14 +10,14 @@ use ottla_view::{AddressRow, AddressStatus, ClientRoute, ContainerCard, Listener
 use yew::prelude::*;
 
 /// The scene. A lab without containers shows its partitions instead.
-pub fn draw(s: &SceneContext<'_>) -> Html {
-    let Some(network) = &*s.picture.network else { return lanes::draw(s) };
+pub fn draw(cx: &SceneContext<'_>) -> Html {
+    let Some(network) = &*cx.snapshot.network else { return lanes::draw(cx) };
     let clients = |inside: bool| {
         let routes: Vec<_> = network.clients.iter().filter(|route| route.container.is_some() == inside).collect();
         if routes.is_empty() {
             return html! { <p class="muted">{ msg!(diagram_network_no_client) }</p> };
         }
-        html! { { for routes.into_iter().map(|route| client(s, network, route)) } }
+        html! { { for routes.into_iter().map(|route| client(cx, network, route)) } }
     };
     html! {
         <div class="networks">
@@ -28,7 +28,7 @@ pub fn draw(s: &SceneContext<'_>) -> Html {
             <section class="network is-docker" aria-label={msg!(diagram_network_docker)}>
                 <header><h3>{ msg!(diagram_network_docker) }</h3><small>{ msg!(diagram_network_docker_about) }</small></header>
                 <div class="network-members">
-                    <div>{ for network.brokers.iter().map(|card| container(s, card)) }</div>
+                    <div>{ for network.brokers.iter().map(|card| container(cx, card)) }</div>
                     <div>{ clients(true) }</div>
                 </div>
             </section>
@@ -36,19 +36,19 @@ pub fn draw(s: &SceneContext<'_>) -> Html {
     }
 }
 
-fn client(s: &SceneContext<'_>, view: &NetworkView, route: &ClientRoute) -> Html {
+fn client(cx: &SceneContext<'_>, view: &NetworkView, route: &ClientRoute) -> Html {
     let network = route.container.as_deref().unwrap_or("host");
     let (bootstrap, advertised) = (format!("bootstrap:{network}"), format!("advertised:{network}"));
-    let address = |row| address(s, view, route, row);
+    let address = |row| address(cx, view, route, row);
     html! {
         <div key={route.pid} class="network-card">
             <h4 data-endpoint={network.to_owned()}>{ ottla_prose::tool(&route.command) }
                 if let Some(name) = &route.container { { " " }<small>{ msg!(diagram_network_in_container, name) }</small> }
-                if s.picture.ended.iter().any(|ended| ended.pid == route.pid) { { " " }<small>{ msg!(diagram_network_exited) }</small> }
+                if cx.snapshot.ended.iter().any(|ended| ended.pid == route.pid) { { " " }<small>{ msg!(diagram_network_exited) }</small> }
             </h4>
             <ol class="route">
                 <li data-place={bootstrap}><span>{ msg!(diagram_network_bootstrap) }</span>{ address(&route.bootstrap) }</li>
-                if !route.advertised.is_empty() && !s.hides(&advertised) {
+                if !route.advertised.is_empty() && !cx.hides(&advertised) {
                     <li data-place={advertised}><span>{ msg!(diagram_network_advertised) }</span>{ for route.advertised.iter().map(address) }</li>
                 }
             </ol>
@@ -70,9 +70,10 @@ fn listener_at(view: &NetworkView, host: &str, port: &str) -> Option<String> {
     })
 }
 
-fn address(s: &SceneContext<'_>, view: &NetworkView, route: &ClientRoute, row: &AddressRow) -> Html {
+fn address(cx: &SceneContext<'_>, view: &NetworkView, route: &ClientRoute, row: &AddressRow) -> Html {
     let (host, port) = row.address.rsplit_once(':').unwrap_or_default();
-    let is_controller = || s.picture.controllers.iter().any(|card| card.pid.is_some() && card.port.to_string() == port);
+    let is_controller =
+        || cx.snapshot.controllers.iter().any(|card| card.pid.is_some() && card.port.to_string() == port);
     let nowhere = || Some(String::new());
     let (class, status, target) = match row.status {
         AddressStatus::Untried => ("muted", msg!(diagram_network_untried), None),
@@ -90,7 +91,7 @@ fn address(s: &SceneContext<'_>, view: &NetworkView, route: &ClientRoute, row: &
     html! { <p><code>{ &row.address }</code><strong {class} data-to={target}>{ status }</strong></p> }
 }
 
-fn container(s: &SceneContext<'_>, card: &ContainerCard) -> Html {
+fn container(cx: &SceneContext<'_>, card: &ContainerCard) -> Html {
     let place = format!("listeners:{}", card.broker);
     let row = |listener: &ListenerRow| {
         html! {
@@ -105,15 +106,15 @@ fn container(s: &SceneContext<'_>, card: &ContainerCard) -> Html {
     let endpoints: Vec<_> = card.listeners.iter().map(|listener| endpoint(card, listener)).collect();
     html! {
         <div key={card.broker} class="network-card">
-            <h4 data-endpoint={s.hides(&place).then(|| endpoints.join(" "))}>
-                <button type="button" class="copy-name" onclick={inspect(s, Inspected::Node(card.broker))}>
-                    { token(s, card.broker, "") }<span>{ msg!(diagram_network_container, name = &card.name) }</span>
+            <h4 data-endpoint={cx.hides(&place).then(|| endpoints.join(" "))}>
+                <button type="button" class="copy-name" onclick={inspect(cx, Inspected::Node(card.broker))}>
+                    { node_icon(cx, card.broker, "") }<span>{ msg!(diagram_network_container, name = &card.name) }</span>
                 </button>
                 <small>{ msg!(diagram_network_published, port = card.published_port.to_string()) }</small>
             </h4>
             if card.listeners.is_empty() {
                 <p class="muted">{ msg!(diagram_network_not_listening) }</p>
-            } else if !s.hides(&place) {
+            } else if !cx.hides(&place) {
                 <table class="listeners" data-place={place}>
                     <thead><tr>
                         <th scope="col">{ msg!(diagram_network_listener) }</th>

@@ -5,15 +5,15 @@
 
 use super::{
     SceneContext, actor,
-    kit::{Look, cell, flag, inspect, name, partition_name, program_places},
-    lanes::{board, lane},
-    program::{consumer_card, producers, refusal},
+    kit::{RecordStyle, client_name, flag, inspect, partition_name, program_places, record_tile},
+    lanes::{lane, topic_box},
+    program::{consumer_card, producers, rejection},
 };
 use crate::{
     messages::msg,
-    model::{marks::is_reader, stage::short},
+    model::{marks::is_consumer, stage::abbreviate},
     state::Inspected,
-    text::stage as words,
+    text::stage as strings,
 };
 use ottla_prose::{ActorRole, Mark, Scene, Term};
 use ottla_view::{
@@ -22,56 +22,56 @@ use ottla_view::{
 use yew::prelude::*;
 
 /// An application that consumes a topic and writes elsewhere, as `flow` describes.
-fn between(s: &SceneContext<'_>, client: &ClientCard, flow: String) -> Html {
+fn processor_card(cx: &SceneContext<'_>, client: &ClientCard, flow: String) -> Html {
     let state =
         client.producer.as_ref().and_then(|producer| producer.transaction.as_ref()).map(|(_, state)| state.as_str());
     let is_open = state == Some("IN_TRANSACTION");
     let place = format!("{} {}", program_places("reader", client), program_places("writer", client));
     html! {
         <button type="button" key={client.pid} class={classes!("program", "is-reader", "is-between", is_open.then_some("is-open"))} data-pid={client.pid.to_string()}
-            data-place={place} onclick={inspect(s, Inspected::Program(client.pid))}>
-            <strong>{ flag(s, client) }{ name(client) }<span>{ " " }{ flow }</span></strong>
-            if let Some(state) = state { <span class={is_open.then_some("waits")}>{ words::transaction(state) }</span> }
-            { refusal(s, client) }
+            data-place={place} onclick={inspect(cx, Inspected::Program(client.pid))}>
+            <strong>{ flag(cx, client) }{ client_name(client) }<span>{ " " }{ flow }</span></strong>
+            if let Some(state) = state { <span class={is_open.then_some("waits")}>{ strings::transaction(state) }</span> }
+            { rejection(cx, client) }
         </button>
     }
 }
 
 /// The cards of the actors that consume a topic.
-fn cast(s: &SceneContext<'_>, topic: &str) -> Vec<Html> {
-    let players = s.cast_of(topic, ActorRole::Consumer);
-    players.iter().map(|player| actor::card(s, *player, topic, players.len())).collect()
+fn consumer_actors(cx: &SceneContext<'_>, topic: &str) -> Vec<Html> {
+    let actors = cx.actors_beside(topic, ActorRole::Consumer);
+    actors.iter().map(|actor_view| actor::card(cx, *actor_view, topic, actors.len())).collect()
 }
 
-fn lanes_of(s: &SceneContext<'_>, topic: &TopicRow) -> Html {
-    board(s, topic, "show-lanes", topic.partitions.iter().map(|row| lane(s, &topic.name, row, false)).collect())
+fn lanes_of(cx: &SceneContext<'_>, topic: &TopicRow) -> Html {
+    topic_box(cx, topic, "show-lanes", topic.partitions.iter().map(|row| lane(cx, &topic.name, row, false)).collect())
 }
 
 /// The scene with two topics and the application between them.
-pub fn transactions(s: &SceneContext<'_>) -> Html {
-    let topics = s.topics();
-    let (Some(from), Some(to)) = (topics.first(), topics.get(1)) else { return super::lanes::draw(s) };
-    let reads = s.consumers(&from.name);
-    let writes = s.producers(&to.name);
-    let program = reads.iter().find(|client| writes.iter().any(|other| other.pid == client.pid)).copied();
-    let players = cast(s, &from.name);
-    let mut others = s.consumers(&to.name);
-    others.retain(|client| Some(client.pid) != program.map(|program| program.pid) && s.is_extra(client));
+pub fn transactions(cx: &SceneContext<'_>) -> Html {
+    let topics = cx.topics();
+    let (Some(from), Some(to)) = (topics.first(), topics.get(1)) else { return super::lanes::draw(cx) };
+    let consumers = cx.consumers(&from.name);
+    let output_producers = cx.producers(&to.name);
+    let program = consumers.iter().find(|client| output_producers.iter().any(|other| other.pid == client.pid)).copied();
+    let actors = consumer_actors(cx, &from.name);
+    let mut others = cx.consumers(&to.name);
+    others.retain(|client| Some(client.pid) != program.map(|program| program.pid) && cx.needs_own_card(client));
     html! {
         <div class="parts is-wide"><div class="part chain">
-            { producers(s, &from.name, |client| !is_reader(client)) }
-            { lanes_of(s, from) }
+            { producers(cx, &from.name, |client| !is_consumer(client)) }
+            { lanes_of(cx, from) }
             <div class="side">
-                { for players.iter().cloned() }
-                if let Some(client) = program.filter(|client| s.is_extra(client)) {
-                    { between(s, client, msg!(diagram_processor, from = from.name, to = to.name)) }
-                } else if players.is_empty() {
+                { for actors.iter().cloned() }
+                if let Some(client) = program.filter(|client| cx.needs_own_card(client)) {
+                    { processor_card(cx, client, msg!(diagram_processor, from = from.name, to = to.name)) }
+                } else if actors.is_empty() {
                     <p class="nobody">{ msg!(diagram_no_processor, from = from.name, to = to.name) }</p>
                 }
             </div>
-            { lanes_of(s, to) }
-            <div class="side readers">{ for cast(s, &to.name) }{ for others.iter().map(|client| consumer_card(s, client, Some(&to.name))) }</div>
-            { for topics.iter().skip(2).map(|topic| lanes_of(s, topic)) }
+            { lanes_of(cx, to) }
+            <div class="side readers">{ for consumer_actors(cx, &to.name) }{ for others.iter().map(|client| consumer_card(cx, client, Some(&to.name))) }</div>
+            { for topics.iter().skip(2).map(|topic| lanes_of(cx, topic)) }
         </div></div>
     }
 }
@@ -79,28 +79,31 @@ pub fn transactions(s: &SceneContext<'_>) -> Html {
 /// The order in a value such as `order=3 amount=10` or `{"id": "order-3", "amount": 10}`.
 fn order_id(value: &str) -> Option<&str> {
     let in_json = || value.split_once("\"id\":")?.1.split([',', '}']).next().map(|id| id.trim().trim_matches('"'));
-    value.split([' ', ',']).find_map(|word| word.strip_prefix("order=")).or_else(in_json)
+    value.split([' ', ',']).find_map(|status| status.strip_prefix("order=")).or_else(in_json)
 }
 
 /// The number of times a record was booked; `None` if it was skipped.
-fn bookings(book: &OrderLedgerCard, lane: &str, record: &RecordCell) -> Option<usize> {
+fn bookings(ledger: &OrderLedgerCard, lane: &str, record: &RecordCell) -> Option<usize> {
     let offsets = || {
-        book.entries.iter().filter_map(|entry| entry.record.strip_prefix(lane)?.strip_prefix('@')?.parse::<i64>().ok())
+        ledger
+            .entries
+            .iter()
+            .filter_map(|entry| entry.record.strip_prefix(lane)?.strip_prefix('@')?.parse::<i64>().ok())
     };
     let times = offsets().filter(|offset| *offset == record.offset).count();
     // A duplicate order may already be booked under the record that first carried it.
     let order = record.value.as_deref().and_then(order_id);
-    let is_known = || book.entries.iter().any(|entry| Some(entry.order.as_str()) == order);
+    let is_known = || ledger.entries.iter().any(|entry| Some(entry.order.as_str()) == order);
     (times > 0 || offsets().all(|offset| offset < record.offset) || is_known()).then_some(times)
 }
 
 /// The number of entries and of duplicated orders. They leave out other topics, unless only the latest entries are known.
-fn totals(book: &OrderLedgerCard, topic: &str) -> (u64, u64) {
+fn totals(ledger: &OrderLedgerCard, topic: &str) -> (u64, u64) {
     let is_other = |entry: &OrderLedgerRow| entry.record.rsplit_once('-').is_some_and(|(other, _)| other != topic);
-    if book.entries.len() as u64 != book.entry_count || !book.entries.iter().any(is_other) {
-        return (book.entry_count, book.repeated);
+    if ledger.entries.len() as u64 != ledger.entry_count || !ledger.entries.iter().any(is_other) {
+        return (ledger.entry_count, ledger.repeated);
     }
-    let orders: Vec<&str> = book.entries.iter().filter(|entry| !is_other(entry)).map(|entry| &*entry.order).collect();
+    let orders: Vec<&str> = ledger.entries.iter().filter(|entry| !is_other(entry)).map(|entry| &*entry.order).collect();
     let is_second = |(at, order): &(usize, &&str)| orders[..*at].iter().filter(|other| other == order).count() == 1;
     (orders.len() as u64, orders.iter().enumerate().filter(is_second).count() as u64)
 }
@@ -108,15 +111,20 @@ fn totals(book: &OrderLedgerCard, topic: &str) -> (u64, u64) {
 /// The most entries that are drawn for one record. The last one has the count if there are more.
 const MAX_ENTRIES: usize = 3;
 
-/// A record's column in a step that chooses its terms: one tile per ledger entry, so that a duplicate is a second tile.
-fn entries(s: &SceneContext<'_>, lane: &str, record: &RecordCell, times: Option<usize>) -> Html {
+/// A record's column in a staged step: one tile per ledger entry, so that a duplicate is a second tile.
+fn entries(cx: &SceneContext<'_>, lane: &str, record: &RecordCell, times: Option<usize>) -> Html {
     let entry = |(number, times): (usize, usize)| {
-        let word = match number {
-            1 => return cell(s, lane, record, Look::default()),
+        let status = match number {
+            1 => return record_tile(cx, lane, record, RecordStyle::default()),
             MAX_ENTRIES if times > number => msg!(diagram_processed, times),
             _ => msg!(ledger_duplicate).to_owned(),
         };
-        cell(s, lane, record, Look { class: classes!("is-repeated"), by: None, word, places: "mark:twice".into() })
+        record_tile(
+            cx,
+            lane,
+            record,
+            RecordStyle { class: classes!("is-repeated"), consumer: None, status, places: "mark:twice".into() },
+        )
     };
     let content = match times {
         None => html! { <span class="nothing is-skipped" data-place="mark:missing">{ msg!(diagram_skipped) }</span> },
@@ -127,35 +135,35 @@ fn entries(s: &SceneContext<'_>, lane: &str, record: &RecordCell, times: Option<
 }
 
 /// The bookings for each record of a partition, wrapped over as many rows as needed.
-fn booked(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
-    let (Some(strip), Some(book)) = (s.leader(topic, row), &*s.picture.book) else { return Html::default() };
+fn bookings_lane(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
+    let (Some(log), Some(ledger)) = (cx.leader(topic, row), &*cx.snapshot.order_ledger) else { return Html::default() };
     let lane = format!("{topic}-{}", row.partition);
-    let earlier = strip.earlier_records;
-    let one = |record: &RecordCell| {
-        let times = bookings(book, &lane, record);
-        if s.is_staged() {
-            return entries(s, &lane, record, times);
+    let earlier = log.earlier_records;
+    let column = |record: &RecordCell| {
+        let times = bookings(ledger, &lane, record);
+        if cx.is_staged() {
+            return entries(cx, &lane, record, times);
         }
         let Some(times) = times.filter(|times| *times > 0) else {
-            let is_passed = times.is_none();
-            return html! { <li class="column"><span class="nothing" data-place={is_passed.then_some("mark:missing")}>{ if is_passed { msg!(diagram_skipped) } else { "" } }</span><small>{ record.offset }</small></li> };
+            let is_skipped = times.is_none();
+            return html! { <li class="column"><span class="nothing" data-place={is_skipped.then_some("mark:missing")}>{ if is_skipped { msg!(diagram_skipped) } else { "" } }</span><small>{ record.offset }</small></li> };
         };
-        let look = Look {
+        let style = RecordStyle {
             class: classes!((times > 1).then_some("is-repeated")),
-            by: None,
-            word: msg!(diagram_processed, times),
+            consumer: None,
+            status: msg!(diagram_processed, times),
             places: if times > 1 { "mark:twice".into() } else { String::new() },
         };
-        html! { <li class="column">{ cell(s, &lane, record, look) }<small>{ record.offset }</small></li> }
+        html! { <li class="column">{ record_tile(cx, &lane, record, style) }<small>{ record.offset }</small></li> }
     };
     html! {
         <section key={lane.clone()} class="lane">
-            if s.labels(Term::Partitions) { <p class="lane-name"><strong>{ partition_name(row.partition) }</strong></p> }
+            if cx.shows_term(Term::Partitions) { <p class="lane-name"><strong>{ partition_name(row.partition) }</strong></p> }
             <ol class="log is-whole">
                 if earlier > 0 {
-                    <li class="earlier"><span>{ msg!(diagram_earlier, count = short(earlier)) }</span></li>
+                    <li class="earlier"><span>{ msg!(diagram_earlier, count = abbreviate(earlier)) }</span></li>
                 }
-                { for strip.cells.iter().map(one) }
+                { for log.cells.iter().map(column) }
             </ol>
         </section>
     }
@@ -172,22 +180,22 @@ fn index(index: &IndexRow) -> Html {
     let shown = index.newest.iter().enumerate().filter(is_first).map(|(_, document)| document).take(MAX_DOCUMENTS);
     let earlier = index.documents.saturating_sub(shown.clone().map(|document| u64::from(document.times.max(1))).sum());
     html! {
-        <div class="documents" key={index.name.clone()}><h4>{ &index.name }{ " " }<small>{ words::documents(index.documents, index.repeated) }</small></h4>
+        <div class="documents" key={index.name.clone()}><h4>{ &index.name }{ " " }<small>{ strings::documents(index.documents, index.repeated) }</small></h4>
             <ul>{ for shown.map(|document| html! {
                 <li class={(document.times > 1).then_some("is-repeated")} data-place={(document.times > 1).then_some("mark:twice")}><span>{ &document.text }</span>
                     if document.times > 1 { <em>{ format!("{}\u{d7}", document.times) }</em> }
                 </li>
             }) }</ul>
-            if earlier > 0 { <small>{ msg!(diagram_earlier, count = short(earlier)) }</small> }
+            if earlier > 0 { <small>{ msg!(diagram_earlier, count = abbreviate(earlier)) }</small> }
         </div>
     }
 }
 
 /// The scene with topics, their consumers, and the consumers' effects outside Kafka.
-pub fn outside(s: &SceneContext<'_>) -> Html {
-    let mut scene: Scene = s.scene.clone();
+pub fn external_effects(cx: &SceneContext<'_>) -> Html {
+    let mut scene: Scene = cx.scene.clone();
     scene.marks.push(Mark::Bookmarks);
-    let s = &SceneContext { scene: &scene, ..*s };
+    let cx = &SceneContext { scene: &scene, ..*cx };
     let service = |count: String, body: Html, title: &'static str| {
         html! {
             <section class="topic is-outside" data-place="topic:outside" aria-label={title}>
@@ -195,38 +203,38 @@ pub fn outside(s: &SceneContext<'_>) -> Html {
             </section>
         }
     };
-    let flow = |from: &str| match s.picture.search.is_some() {
+    let flow = |from: &str| match cx.snapshot.search.is_some() {
         true => msg!(diagram_processor_search, from),
         false => msg!(diagram_processor_ledger, from),
     };
     let part = |topic: &TopicRow| {
-        let programs = s.consumers(&topic.name).into_iter().filter(|client| s.is_extra(client));
-        let book = s.picture.book.as_ref().map(|book| {
-            let rows = topic.partitions.iter().map(|row| booked(s, &topic.name, row)).collect();
-            let never = |row: &PartitionRow| {
+        let programs = cx.consumers(&topic.name).into_iter().filter(|client| cx.needs_own_card(client));
+        let ledger = cx.snapshot.order_ledger.as_ref().map(|ledger| {
+            let rows = topic.partitions.iter().map(|row| bookings_lane(cx, &topic.name, row)).collect();
+            let skipped = |row: &PartitionRow| {
                 let lane = format!("{}-{}", topic.name, row.partition);
-                let cells = s.leader(&topic.name, row).map_or(&[][..], |strip| &strip.cells);
-                cells.iter().filter(|record| bookings(book, &lane, record).is_none()).count()
+                let cells = cx.leader(&topic.name, row).map_or(&[][..], |log| &log.cells);
+                cells.iter().filter(|record| bookings(ledger, &lane, record).is_none()).count()
             };
-            let never = topic.partitions.iter().map(never).sum();
-            let (entries, repeated) = totals(book, &topic.name);
-            service(words::ledger_totals(&short(entries), repeated, never), rows, msg!(diagram_ledger))
+            let skipped = topic.partitions.iter().map(skipped).sum();
+            let (entries, repeated) = totals(ledger, &topic.name);
+            service(strings::ledger_totals(&abbreviate(entries), repeated, skipped), rows, msg!(diagram_ledger))
         });
         html! {
             <div class="part chain" key={topic.name.clone()}>
-                { producers(s, &topic.name, |client| !is_reader(client)) }
-                { lanes_of(s, topic) }
-                <div class="side">{ for cast(s, &topic.name) }{ for programs.map(|client| between(s, client, flow(&topic.name))) }</div>
-                { for book }
+                { producers(cx, &topic.name, |client| !is_consumer(client)) }
+                { lanes_of(cx, topic) }
+                <div class="side">{ for consumer_actors(cx, &topic.name) }{ for programs.map(|client| processor_card(cx, client, flow(&topic.name))) }</div>
+                { for ledger }
             </div>
         }
     };
-    let found = s
-        .picture
+    let search_panel = cx
+        .snapshot
         .search
         .as_ref()
         .map(|search| service(String::new(), search.indices.iter().map(index).collect(), msg!(diagram_search)));
-    html! { <div class="parts is-wide">{ for s.topics().into_iter().map(part) }{ for found }</div> }
+    html! { <div class="parts is-wide">{ for cx.topics().into_iter().map(part) }{ for search_panel }</div> }
 }
 
 #[cfg(test)]

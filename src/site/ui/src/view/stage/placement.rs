@@ -3,36 +3,36 @@
 
 use super::{
     SceneContext,
-    kit::{inspect, partition_name, token},
-    lanes::{lane, part},
+    kit::{inspect, node_icon, partition_name},
+    lanes::{lane, topic_with_clients},
     program::producers,
 };
 use crate::{
     messages::msg,
-    model::{order::in_order, stage::short},
+    model::{order::sorted_by, stage::abbreviate},
     state::Inspected,
-    text::{self, stage as words},
+    text::{self, stage as strings},
 };
 use ottla_prose::{Mark, Term};
 use ottla_view::{BrokerCard, NodeState, PartitionRow, TopicRow};
 use yew::prelude::*;
 
-fn home(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, id: i32) -> Html {
+fn replica_cell(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow, id: i32) -> Html {
     if !row.replicas.contains(&id) {
         return html! { <td><span class="home is-none"></span></td> };
     }
-    let end = s.leader(topic, row).map_or(0, |strip| strip.log_end_offset);
-    let log = s.copy(id, topic, row.partition);
-    let (state, in_isr) = (s.state(id), row.isr.contains(&id));
+    let end = cx.leader(topic, row).map_or(0, |leader_log| leader_log.log_end_offset);
+    let log = cx.replica(id, topic, row.partition);
+    let (state, in_isr) = (cx.state(id), row.isr.contains(&id));
     let is_behind = state == NodeState::Running && !in_isr;
-    let (class, word) = match row.leader {
-        _ if !s.labels(Term::Leaders) => {
+    let (class, label) = match row.leader {
+        _ if !cx.shows_term(Term::Leaders) => {
             ("is-leader", msg!(diagram_records, count = log.map_or(0, |log| log.log_end_offset)))
         }
         // A broker that has crashed remains the leader until the controller fences it.
-        Some(leader) if leader == id && s.is_down(id) => ("is-leader", msg!(diagram_leader_down).to_owned()),
+        Some(leader) if leader == id && cx.is_down(id) => ("is-leader", msg!(diagram_leader_down).to_owned()),
         Some(leader) if leader == id => ("is-leader", msg!(diagram_leader).to_owned()),
-        _ if s.is_down(id) => (if in_isr { "" } else { "is-away" }, msg!(diagram_replica_offline).to_owned()),
+        _ if cx.is_down(id) => (if in_isr { "" } else { "is-away" }, msg!(diagram_replica_offline).to_owned()),
         None => (if in_isr { "" } else { "is-behind" }, msg!(diagram_replica).to_owned()),
         _ if is_behind => {
             let percent = 100 * log.map_or(0, |log| log.log_end_offset) / end.max(1);
@@ -42,8 +42,8 @@ fn home(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, id: i32) -> Html 
     };
     let place = format!("copy:{topic}-{}/{id}{}", row.partition, if is_behind { " mark:behind" } else { "" });
     html! {
-        <td><span class={classes!("home", class)} data-place={place}>{ word }
-            if let Some(log) = log.filter(|_| s.marks(Mark::Sizes)) { <b>{ words::size(log.size_bytes) }</b> }
+        <td><span class={classes!("home", class)} data-place={place}>{ label }
+            if let Some(log) = log.filter(|_| cx.shows_mark(Mark::Sizes)) { <b>{ strings::size(log.size_bytes) }</b> }
         </span></td>
     }
 }
@@ -68,7 +68,7 @@ fn disks(brokers: &[&BrokerCard]) -> Html {
     // Leave room after the longest bar, so that only a full disk looks full.
     let scale = brokers.iter().map(|broker| broker.disk_bytes).max().unwrap_or(0).max(1) * 3 / 2;
     let disk = |broker: &&BrokerCard| {
-        let (size, is_full) = (words::size(broker.disk_bytes), broker.faults.disk_full);
+        let (size, is_full) = (strings::size(broker.disk_bytes), broker.faults.disk_full);
         let percent = if is_full { 100 } else { 100 * broker.disk_bytes / scale };
         html! {
             <td class={classes!("disk", is_full.then_some("is-full"))} data-place={format!("disk:{}", broker.id)}>
@@ -81,21 +81,21 @@ fn disks(brokers: &[&BrokerCard]) -> Html {
 }
 
 /// The placement scene: one column per broker and one row per partition.
-pub fn homes(s: &SceneContext<'_>) -> Html {
-    let topics = s.topics();
-    let brokers = in_order(s.picture.brokers.iter().map(|card| &**card), |a, b| a.rack > b.rack);
+pub fn draw_placement(cx: &SceneContext<'_>) -> Html {
+    let topics = cx.topics();
+    let brokers = sorted_by(cx.snapshot.brokers.iter().map(|card| &**card), |a, b| a.rack > b.rack);
     let head = |id: i32| {
-        let state = s.state(id);
+        let state = cx.state(id);
         // A broker that is starting, is fenced or cannot register has a process, but serves no client.
         let name = match state {
-            NodeState::Running if s.broker(id).is_some_and(|card| card.unfenced) => msg!(diagram_broker, id),
+            NodeState::Running if cx.broker(id).is_some_and(|card| card.unfenced) => msg!(diagram_broker, id),
             NodeState::Running => msg!(diagram_not_active).to_owned(),
             _ => text::node_state(state).to_owned(),
         };
         let place = if state == NodeState::Running { format!("broker:{id}") } else { format!("broker:{id} mark:down") };
         html! {
-            <th scope="col"><button type="button" class="home-head" data-place={place} onclick={inspect(s, Inspected::Node(id))}>
-                { token(s, id, "") }<span class="aside">{ name }</span>
+            <th scope="col"><button type="button" class="home-head" data-place={place} onclick={inspect(cx, Inspected::Node(id))}>
+                { node_icon(cx, id, "") }<span class="aside">{ name }</span>
             </button></th>
         }
     };
@@ -103,49 +103,50 @@ pub fn homes(s: &SceneContext<'_>) -> Html {
         let lane = format!("{}-{}", topic.name, row.partition);
         html! {
             <tr key={lane.clone()} data-place={format!("lane:{lane}")}>
-                <th scope="row"><button type="button" class="lane-name" onclick={inspect(s, Inspected::Lane(lane.clone()))}>
+                <th scope="row"><button type="button" class="lane-name" onclick={inspect(cx, Inspected::Lane(lane.clone()))}>
                     <strong data-place={(row.partition == 0).then(|| format!("topic:{}", topic.name))}>{ if row.partition == 0 { topic.name.as_str() } else { "" } }</strong>
                     <span>{ partition_name(row.partition) }
                         if row.leader.is_none() { <b class="bad" data-place="mark:missing">{ " " }{ msg!(diagram_no_leader) }</b> }
                     </span>
                 </button></th>
-                { for brokers.iter().map(|broker| home(s, &topic.name, row, broker.id)) }
+                { for brokers.iter().map(|broker| replica_cell(cx, &topic.name, row, broker.id)) }
             </tr>
         }
     };
     html! {
         <div class="parts is-wide"><div class="part">
-            if s.marks(Mark::Producers) { { for topics.iter().map(|topic| producers(s, &topic.name, |_| true)) } }
+            if cx.shows_mark(Mark::Producers) { { for topics.iter().map(|topic| producers(cx, &topic.name, |_| true)) } }
             <section class="topic show-homes">
                 <table class="homes">
                     <thead>{ racks(&brokers) }<tr><td></td>{ for brokers.iter().map(|broker| head(broker.id)) }</tr></thead>
-                    <tbody>{ for topics.iter().flat_map(|topic| topic.partitions.iter().map(|one| row(topic, one))) }</tbody>
-                    if s.marks(Mark::Disks) { { disks(&brokers) } }
+                    <tbody>{ for topics.iter().flat_map(|topic| topic.partitions.iter().map(|partition| row(topic, partition))) }</tbody>
+                    if cx.shows_mark(Mark::Disks) { { disks(&brokers) } }
                 </table>
-                if topics.is_empty() { <p class="muted">{ s.why_no_topics() }</p> }
+                if topics.is_empty() { <p class="muted">{ cx.no_topics_message() }</p> }
             </section>
         </div></div>
     }
 }
 
-fn files_of(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
-    let Some(strip) = s.leader(topic, row) else { return Html::default() };
+fn segment_files(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
+    let Some(leader_log) = cx.leader(topic, row) else { return Html::default() };
     // All segments in the diagram share one scale.
-    let rows = s.topics().into_iter().flat_map(|topic| topic.partitions.iter().map(move |row| (&topic.name, row)));
-    let strips = rows.filter_map(|(topic, row)| s.leader(topic, row));
-    let max = strips.flat_map(|strip| &strip.segments).map(|segment| segment.size_bytes).max().unwrap_or(0).max(1);
-    let count = strip.segments.len() as u64 + strip.older_segments;
-    let last = strip.segments.len().saturating_sub(1);
+    let rows = cx.topics().into_iter().flat_map(|topic| topic.partitions.iter().map(move |row| (&topic.name, row)));
+    let logs = rows.filter_map(|(topic, row)| cx.leader(topic, row));
+    let max =
+        logs.flat_map(|leader_log| &leader_log.segments).map(|segment| segment.size_bytes).max().unwrap_or(0).max(1);
+    let count = leader_log.segments.len() as u64 + leader_log.older_segments;
+    let last = leader_log.segments.len().saturating_sub(1);
     html! {
         <section class="lane">
             <p class="lane-name"><strong>{ msg!(diagram_segments, count) }</strong></p>
             <ol class="files">
-                if strip.log_start_offset > 0 {
-                    <li class="file is-gone"><span>{ msg!(diagram_offset_range, first = 0, last = strip.log_start_offset - 1) }</span><strong>{ msg!(diagram_segment_deleted) }</strong></li>
+                if leader_log.log_start_offset > 0 {
+                    <li class="file is-gone"><span>{ msg!(diagram_offset_range, first = 0, last = leader_log.log_start_offset - 1) }</span><strong>{ msg!(diagram_segment_deleted) }</strong></li>
                 }
-                { for strip.segments.iter().enumerate().map(|(at, segment)| html! {
+                { for leader_log.segments.iter().enumerate().map(|(at, segment)| html! {
                     <li key={segment.base_offset.to_string()} class={classes!("file", (at == last).then_some("is-growing"))} data-place={(at == last).then_some("mark:file")}>
-                        <span>{ msg!(diagram_segment_base, offset = segment.base_offset) }</span><strong>{ words::bytes(&short(segment.size_bytes)) }</strong>
+                        <span>{ msg!(diagram_segment_base, offset = segment.base_offset) }</span><strong>{ strings::bytes(&abbreviate(segment.size_bytes)) }</strong>
                         <span class="full"><span ~style={format!("inline-size: {}%", 100 * segment.size_bytes / max)}></span></span>
                         <small>{ if at == last { msg!(diagram_segment_active) } else { msg!(diagram_segment_closed) } }</small>
                     </li>
@@ -156,14 +157,14 @@ fn files_of(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
 }
 
 /// The segments scene: each lane with its leader's segment files below it.
-pub fn files(s: &SceneContext<'_>) -> Html {
+pub fn draw_segments(cx: &SceneContext<'_>) -> Html {
     // Put single-partition topics side by side for comparison.
-    let topics = s.topics();
-    let beside = topics.len() > 1 && topics.iter().all(|topic| topic.partitions.len() == 1);
-    let part_of = if beside { s.beside(topics.len()) } else { *s };
+    let topics = cx.topics();
+    let is_side_by_side = topics.len() > 1 && topics.iter().all(|topic| topic.partitions.len() == 1);
+    let topic_cx = if is_side_by_side { cx.side_by_side(topics.len()) } else { *cx };
     let body = |topic: &TopicRow| -> Html {
-        let one = |row: &PartitionRow| html! { <>{ lane(&part_of, &topic.name, row, false) }{ files_of(s, &topic.name, row) }</> };
-        topic.partitions.iter().map(one).collect()
+        let partition = |row: &PartitionRow| html! { <>{ lane(&topic_cx, &topic.name, row, false) }{ segment_files(cx, &topic.name, row) }</> };
+        topic.partitions.iter().map(partition).collect()
     };
-    html! { <div class={classes!("parts", "is-wide", beside.then_some("side-by-side"))}>{ for topics.into_iter().map(|topic| part(s, topic, "show-lanes", body(topic))) }</div> }
+    html! { <div class={classes!("parts", "is-wide", is_side_by_side.then_some("side-by-side"))}>{ for topics.into_iter().map(|topic| topic_with_clients(cx, topic, "show-lanes", body(topic))) }</div> }
 }

@@ -12,17 +12,18 @@ use ottla_view::{ControllerCard, NodeState};
 use yew::prelude::*;
 
 /// A description of a controller's role, and the CSS class for its severity.
-fn does(all: &[&ControllerCard], node: &ControllerCard, needed: usize) -> (String, &'static str) {
+fn describe_role(controllers: &[&ControllerCard], node: &ControllerCard, needed: usize) -> (String, &'static str) {
     if node.state != NodeState::Running {
         return (text::node_state(node.state).to_owned(), "is-bad");
     }
-    let votes = all.iter().filter(|other| other.voted_for == Some(node.id) && other.epoch == node.epoch).count();
+    let votes =
+        controllers.iter().filter(|other| other.voted_for == Some(node.id) && other.epoch == node.epoch).count();
     match node.role.as_str() {
         "Leader" => (msg!(diagram_quorum_leader, epoch = node.epoch), "is-lead"),
         "Candidate" => (msg!(diagram_quorum_candidate, epoch = node.epoch, votes, needed), "is-warn"),
         "Prospective" => (msg!(diagram_quorum_prospective).to_owned(), "is-warn"),
         _ => {
-            let leader = all.iter().find(|other| other.role == "Leader" && other.epoch == node.epoch);
+            let leader = controllers.iter().find(|other| other.role == "Leader" && other.epoch == node.epoch);
             (
                 leader.map_or_else(
                     || msg!(diagram_quorum_unattached).to_owned(),
@@ -35,29 +36,29 @@ fn does(all: &[&ControllerCard], node: &ControllerCard, needed: usize) -> (Strin
 }
 
 /// The quorum scene.
-pub fn draw(s: &SceneContext<'_>) -> Html {
-    let all: Vec<&ControllerCard> = s.picture.controllers.iter().map(|card| &**card).collect();
-    let needed = all.len() / 2 + 1;
-    let alive = all.iter().filter(|node| node.state == NodeState::Running).count();
-    let leader = all.iter().find(|node| node.role == "Leader" && node.state == NodeState::Running);
+pub fn draw(cx: &SceneContext<'_>) -> Html {
+    let controllers: Vec<&ControllerCard> = cx.snapshot.controllers.iter().map(|card| &**card).collect();
+    let needed = controllers.len() / 2 + 1;
+    let alive = controllers.iter().filter(|node| node.state == NodeState::Running).count();
+    let leader = controllers.iter().find(|node| node.role == "Leader" && node.state == NodeState::Running);
     let (class, verdict) = match (leader.is_some(), alive >= needed) {
-        (true, _) => ("told", msg!(diagram_quorum_available, running = alive, total = all.len())),
-        (_, true) => ("waits", msg!(diagram_quorum_electing, running = alive, total = all.len())),
-        _ => ("bad", msg!(diagram_quorum_lost, running = alive, total = all.len())),
+        (true, _) => ("told", msg!(diagram_quorum_available, running = alive, total = controllers.len())),
+        (_, true) => ("waits", msg!(diagram_quorum_electing, running = alive, total = controllers.len())),
+        _ => ("bad", msg!(diagram_quorum_lost, running = alive, total = controllers.len())),
     };
-    let max = all.iter().map(|node| node.log_end_offset).max().unwrap_or(0);
-    let first = (all.iter().map(|node| node.log_end_offset).min().unwrap_or(0) - 12).max(0);
+    let max = controllers.iter().map(|node| node.log_end_offset).max().unwrap_or(0);
+    let first = (controllers.iter().map(|node| node.log_end_offset).min().unwrap_or(0) - 12).max(0);
     let row = |node: &&ControllerCard| {
-        let (word, tone) = does(&all, node, needed);
+        let (description, tone) = describe_role(&controllers, node, needed);
         let mark = if node.state == NodeState::Running { "" } else { " mark:down" };
-        let share = 100 * (node.log_end_offset - first).max(0) / (max - first).max(1);
+        let percent = 100 * (node.log_end_offset - first).max(0) / (max - first).max(1);
         let role = leader.is_some_and(|leader| leader.id == node.id).then_some("is-leader");
         html! {
             <li key={node.id} data-place={format!("controller:{}{mark}", node.id)}>
-                <button type="button" class={classes!("copy-name", tone)} onclick={inspect(s, Inspected::Node(node.id))}>
-                    <span class={classes!("node", state_class(node.state), role)}>{ node.id }</span><span>{ word }</span>
+                <button type="button" class={classes!("copy-name", tone)} onclick={inspect(cx, Inspected::Node(node.id))}>
+                    <span class={classes!("node", state_class(node.state), role)}>{ node.id }</span><span>{ description }</span>
                 </button>
-                <span class="metadata"><span class={classes!("filled", (node.state != NodeState::Running).then_some("is-still"))} ~style={format!("inline-size: {share}%")}>
+                <span class="metadata"><span class={classes!("filled", (node.state != NodeState::Running).then_some("is-still"))} ~style={format!("inline-size: {percent}%")}>
                     if node.log_end_offset >= 0 { <small>{ msg!(diagram_metadata_records, count = node.log_end_offset) }</small> }
                 </span></span>
             </li>
@@ -67,10 +68,10 @@ pub fn draw(s: &SceneContext<'_>) -> Html {
         <div class="quorum-scene">
             <section class="topic quorum" aria-label={msg!(diagram_controllers)}>
                 <header><h3>{ msg!(diagram_controllers) }</h3><strong class={class} data-place="mark:votes">{ verdict }</strong></header>
-                <ul class="quorum-rows">{ for all.iter().map(row) }</ul>
+                <ul class="quorum-rows">{ for controllers.iter().map(row) }</ul>
                 <p class="muted">{ if leader.is_some() { msg!(diagram_quorum_about) } else { msg!(diagram_quorum_lost_about) } }</p>
             </section>
-            { lanes::draw(s) }
+            { lanes::draw(cx) }
         </div>
     }
 }

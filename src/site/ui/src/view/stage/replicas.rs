@@ -3,43 +3,43 @@
 
 use super::{
     SceneContext,
-    kit::{Look, cell, flag, inspect, large_size, token, width},
-    lanes::{part, standing},
+    kit::{RecordStyle, flag, inspect, large_size, node_icon, record_tile, record_width},
+    lanes::{offset_flags, topic_with_clients},
 };
 use crate::{
     messages::msg,
     model::{
-        decimal::whole,
+        decimal::round,
         order::distinct,
-        stage::{self, ReplicaStatus, boundary, label, visible},
+        stage::{self, ReplicaStatus, label, read_limit, visible_columns},
     },
     state::Inspected,
-    text::{self, stage as words},
+    text::{self, stage as strings},
 };
 use ottla_prose::{Mark, Term};
 use ottla_view::{NodeState, PartitionRow, RecordCell, ReplicaStrip, TopicRow};
 use yew::prelude::*;
 
 /// The width of a row's label, the log end marker and the paddings, in CSS pixels.
-const BESIDE: f64 = 242.0;
-const BESIDE_NARROW: f64 = 170.0;
+const RESERVED_WIDTH: f64 = 242.0;
+const RESERVED_WIDTH_NARROW: f64 = 170.0;
 /// The width of a character in a record, in CSS pixels.
-const LETTER: f64 = 7.9;
-const LARGE_LETTER: f64 = 9.7;
+const CHAR_WIDTH: f64 = 7.9;
+const LARGE_CHAR_WIDTH: f64 = 9.7;
 /// The gap between columns, as in `replicas.css`.
 const GAP: f64 = 4.0;
 /// The space that the log end offset's label needs beyond its marker, in CSS pixels.
-const END_LABEL: f64 = 100.0;
+const END_LABEL_WIDTH: f64 = 100.0;
 
-/// The smallest column in a step that chooses its terms, which has room for a few words, in CSS pixels.
+/// The smallest column in a staged step, which has room for a few words, in CSS pixels.
 const STAGED_COLUMN: f64 = 104.0;
 
 /// The extra width of a row's label that names the broker and explains its role, as in `replicas.css`.
-const EXPLANATION: f64 = 84.0;
+const EXPLANATION_WIDTH: f64 = 84.0;
 
 /// One partition and its replicas.
 struct Replicas<'a> {
-    s: &'a SceneContext<'a>,
+    cx: &'a SceneContext<'a>,
     topic: &'a str,
     row: &'a PartitionRow,
     name: String,
@@ -50,13 +50,13 @@ struct Replicas<'a> {
 }
 
 impl<'a> Replicas<'a> {
-    fn new(s: &'a SceneContext<'a>, topic: &'a str, row: &'a PartitionRow) -> Self {
+    fn new(cx: &'a SceneContext<'a>, topic: &'a str, row: &'a PartitionRow) -> Self {
         let (name, ids) = (format!("{topic}-{}", row.partition), distinct(row.replicas.iter().copied()));
-        Self { s, topic, row, name, leader: s.leader(topic, row), ids, is_explained: false }
+        Self { cx, topic, row, name, leader: cx.leader(topic, row), ids, is_explained: false }
     }
 
     fn log(&self, id: i32) -> Option<&'a ReplicaStrip> {
-        self.s.copy(id, self.topic, self.row.partition)
+        self.cx.replica(id, self.topic, self.row.partition)
     }
 
     /// The records of all replicas.
@@ -65,132 +65,139 @@ impl<'a> Replicas<'a> {
     }
 
     /// How a record is drawn on a broker.
-    fn look(&self, id: i32, log: &ReplicaStrip, record: &RecordCell) -> Look {
+    fn record_style(&self, id: i32, log: &ReplicaStrip, record: &RecordCell) -> RecordStyle {
         let offset = record.offset;
         if log.diverges_at.is_some_and(|at| offset >= at) {
             // After a retry the leader has the same record again, at this offset or another.
             let is_retried = self.leader.is_some_and(|leader| {
                 leader.cells.iter().any(|cell| cell.value == record.value && cell.key == record.key)
             });
-            let is_lost = !is_retried && self.s.lost(self.topic, self.row.partition).any(|lost| lost.contains(&offset));
-            let (word, places) = match (is_lost, is_retried) {
+            let is_lost =
+                !is_retried && self.cx.lost_ranges(self.topic, self.row.partition).any(|lost| lost.contains(&offset));
+            let (status, places) = match (is_lost, is_retried) {
                 (true, _) => (msg!(diagram_record_lost), "mark:lost mark:only-here"),
-                (_, true) if self.s.is_staged() => (msg!(diagram_record_first_attempt), "mark:old-copy"),
+                (_, true) if self.cx.is_staged() => (msg!(diagram_record_first_attempt), "mark:old-copy"),
                 (_, true) => (msg!(diagram_record_diverged), "mark:old-copy"),
                 _ => (msg!(diagram_record_diverged), "mark:only-here"),
             };
             let class = classes!("is-wrong", is_lost.then_some("is-lost"));
-            return Look { class, by: None, word: word.to_owned(), places: places.to_owned() };
+            return RecordStyle { class, consumer: None, status: status.to_owned(), places: places.to_owned() };
         }
         let replaced = log.thrown_away.iter().find(|other| other.offset == offset && other.value != record.value);
         let replaced = replaced.and_then(|other| other.value.as_deref());
-        let word =
+        let status =
             replaced.map_or_else(|| large_size(record), |value| msg!(diagram_record_replaced, value = label(value)));
         let is_pending = self.leader.is_some_and(|leader| offset >= leader.high_watermark);
-        let is_acknowledged = self.row.leader == Some(id) && self.s.marks(Mark::Confirmed) && record.confirmed;
+        let is_acknowledged = self.row.leader == Some(id) && self.cx.shows_mark(Mark::Confirmed) && record.confirmed;
         // Without the high watermark, only a record whose producer is still waiting looks different.
-        let is_early = is_pending && (self.s.labels(Term::HighWatermark) || !record.confirmed);
-        let word = match is_early && self.s.is_staged() {
-            true if self.s.labels(Term::HighWatermark) => msg!(diagram_record_uncommitted).to_owned(),
+        let looks_uncommitted = is_pending && (self.cx.shows_term(Term::HighWatermark) || !record.confirmed);
+        let status = match looks_uncommitted && self.cx.is_staged() {
+            true if self.cx.shows_term(Term::HighWatermark) => msg!(diagram_record_uncommitted).to_owned(),
             true => msg!(diagram_record_waiting).to_owned(),
-            false => word,
+            false => status,
         };
-        let class = classes!(is_early.then_some("is-early"), is_acknowledged.then_some("is-told"));
+        let class = classes!(looks_uncommitted.then_some("is-early"), is_acknowledged.then_some("is-told"));
         let places = [is_pending.then_some("mark:early"), is_acknowledged.then_some("mark:confirmed")];
-        Look { class, by: None, word, places: places.into_iter().flatten().collect::<Vec<_>>().join(" ") }
+        RecordStyle {
+            class,
+            consumer: None,
+            status,
+            places: places.into_iter().flatten().collect::<Vec<_>>().join(" "),
+        }
     }
 
     /// The offsets that fit into `room`, with the widths of their columns.
-    fn columns(&self, room: f64, letter: f64) -> Vec<(i64, f64)> {
-        let min = match (self.s.is_staged() && !self.s.is_narrow, self.s.marks(Mark::Epochs)) {
+    fn columns(&self, room: f64, char_width: f64) -> Vec<(i64, f64)> {
+        let min = match (self.cx.is_staged() && !self.cx.is_narrow, self.cx.shows_mark(Mark::Epochs)) {
             (true, _) => STAGED_COLUMN,
             (false, true) => 76.0,
             (false, false) => 42.0,
         };
         let column = |offset: i64| {
             let here = self.records().filter(|(_, record)| record.offset == offset);
-            let widths =
-                here.map(|(log, record)| width(self.s, record, &self.look(-1, log, record).word, letter, false));
+            let widths = here.map(|(log, record)| {
+                record_width(self.cx, record, &self.record_style(-1, log, record).status, char_width, false)
+            });
             (offset, widths.fold(min, f64::max).ceil())
         };
         let offsets = distinct(self.records().map(|(_, record)| record.offset));
         let mut columns: Vec<_> = offsets.into_iter().map(column).collect();
-        let wanted: Vec<_> = columns.iter().map(|(at, width)| (*width, self.s.mentions(&self.name, *at))).collect();
-        let mut shown = visible(&wanted, room).into_iter();
+        let wanted: Vec<_> = columns.iter().map(|(at, width)| (*width, self.cx.mentions(&self.name, *at))).collect();
+        let mut shown = visible_columns(&wanted, room).into_iter();
         columns.retain(|_| shown.next() == Some(true));
         columns
     }
 
     /// A row's label: the replica's role, then its fault and lag. A failed replica stays in the ISR until the cluster notices.
-    fn head(&self, id: i32) -> Html {
-        let (s, state) = (self.s, self.s.state(id));
+    fn row_label(&self, id: i32) -> Html {
+        let (cx, state) = (self.cx, self.cx.state(id));
         let end = |log: Option<&ReplicaStrip>| log.map_or(0, |log| log.log_end_offset);
         let lag = (end(self.leader) - end(self.log(id))).max(0);
-        let is_cut = self.row.leader.is_some_and(|leader| leader != id && s.is_cut(id, leader));
+        let is_cut = self.row.leader.is_some_and(|leader| leader != id && cx.is_cut(id, leader));
         let fault = match state {
             NodeState::Running => is_cut.then_some(msg!(diagram_link_cut)),
             state => Some(text::node_state(state)),
         };
-        let standing = stage::standing(self.row, id, state, lag);
-        let is_outside = self.is_explained && s.labels(Term::Isr) && !self.row.isr.contains(&id);
-        let status = match (standing, fault) {
-            (_, Some(fault)) if is_outside => msg!(diagram_replica_fault_outside, fault),
-            (_, None) if is_outside => msg!(diagram_replica_outside).to_owned(),
-            (ReplicaStatus::ComesBack, None) => msg!(diagram_caught_up).to_owned(),
-            _ => words::replica_status(fault, if s.is_staged() { 0 } else { lag }),
+        let sync_status = stage::replica_status(self.row, id, state, lag);
+        let is_out_of_isr = self.is_explained && cx.shows_term(Term::Isr) && !self.row.isr.contains(&id);
+        let status = match (sync_status, fault) {
+            (_, Some(fault)) if is_out_of_isr => msg!(diagram_replica_fault_outside, fault),
+            (_, None) if is_out_of_isr => msg!(diagram_replica_outside).to_owned(),
+            (ReplicaStatus::Rejoining, None) => msg!(diagram_caught_up).to_owned(),
+            _ => strings::replica_status(fault, if cx.is_staged() { 0 } else { lag }),
         };
-        let (class, mark, node_class) = match standing {
-            ReplicaStatus::Leads => ("is-lead", "", "is-leader"),
+        let (class, mark, node_class) = match sync_status {
+            ReplicaStatus::Leader => ("is-lead", "", "is-leader"),
             ReplicaStatus::InSync => ("", "", ""),
-            ReplicaStatus::ComesBack => ("", "mark:behind", "is-back"),
+            ReplicaStatus::Rejoining => ("", "mark:behind", "is-back"),
             ReplicaStatus::OutOfSync => ("is-out", "mark:behind", "is-behind"),
             ReplicaStatus::Down => ("is-out", "mark:behind mark:down", "is-behind"),
         };
         let role = match self.row.leader {
             Some(leader) if leader == id => msg!(diagram_leader),
-            Some(_) if !s.is_down(id) => msg!(diagram_follower),
+            Some(_) if !cx.is_down(id) => msg!(diagram_follower),
             _ => msg!(diagram_replica),
         };
-        let duty =
+        let role_note =
             self.row.leader.filter(|_| self.is_explained && status.is_empty()).map(|leader| match leader == id {
                 true => msg!(diagram_replica_accepts).to_owned(),
                 false => msg!(diagram_replica_fetches, leader),
             });
-        let replica = if s.is_staged() { String::new() } else { self.place(id) };
+        let replica = if cx.is_staged() { String::new() } else { self.place(id) };
         let place = format!("{replica} broker:{id} {mark}");
         html! {
-            <button type="button" class={classes!("copy-name", class)} data-place={place} onclick={inspect(s, Inspected::Node(id))}>
-                { token(s, id, node_class) }
+            <button type="button" class={classes!("copy-name", class)} data-place={place} onclick={inspect(cx, Inspected::Node(id))}>
+                { node_icon(cx, id, node_class) }
                 <span>
                     if self.is_explained { { msg!(diagram_replica_broker, id) }{ " " } }
                     { role }{ self.rack(id) }
                     if !status.is_empty() { <em>{ status }</em> }
-                    if let Some(duty) = duty { <small class="duty">{ duty }</small> }
+                    if let Some(role_note) = role_note { <small class="duty">{ role_note }</small> }
                 </span>
             </button>
         }
     }
 
-    /// A replica's place. It is the whole row in a step that chooses its terms, and otherwise the row's label.
+    /// A replica's `data-place` name. It refers to the whole row in a staged step, and otherwise the row's label.
     fn place(&self, id: i32) -> String {
         format!("copy:{}/{id}", self.name)
     }
 
     /// A replica's rack, and the consumers that fetch from it. Without racks, all of them fetch from the leader.
     fn rack(&self, id: i32) -> Html {
-        let Some(rack) = self.s.rack(id) else { return Html::default() };
+        let Some(rack) = self.cx.rack(id) else { return Html::default() };
         let here = (self.topic, self.row.partition, Some(id));
-        let mut consumers = self.s.consumers(self.topic);
+        let mut consumers = self.cx.consumers(self.topic);
         consumers.retain(|client| {
             client.positions.iter().any(|row| (row.topic.as_str(), row.partition, row.fetches_from) == here)
         });
-        let is_follower = self.row.leader.is_some_and(|leader| leader != id) && !self.s.is_down(id);
+        let is_follower = self.row.leader.is_some_and(|leader| leader != id) && !self.cx.is_down(id);
         html! {
             <>
                 { " " }<small class="rack" data-place={format!("rack:{rack}")}>{ rack }</small>
                 if !consumers.is_empty() {
                     <small class="serves" data-place={is_follower.then_some("mark:follower-fetch")}>
-                        { msg!(diagram_serves) }{ for consumers.iter().map(|client| flag(self.s, client)) }
+                        { msg!(diagram_serves) }{ for consumers.iter().map(|client| flag(self.cx, client)) }
                     </small>
                 }
             </>
@@ -203,34 +210,34 @@ impl<'a> Replicas<'a> {
         let at = |offset: &i64| {
             let log = self.log(id);
             match log.zip(log.and_then(|log| log.cells.iter().find(|cell| cell.offset == *offset))) {
-                Some((log, record)) => cell(self.s, &self.name, record, self.look(id, log, record)),
+                Some((log, record)) => record_tile(self.cx, &self.name, record, self.record_style(id, log, record)),
                 None if self.row.leader == Some(id) && end == Some(*offset) => html! {
                     <span class="slot" data-place={format!("end:{}", self.name)} title={msg!(diagram_log_end_offset, offset)}></span>
                 },
-                None if self.s.is_staged()
-                    && self.s.lost(self.topic, self.row.partition).any(|lost| lost.contains(offset)) =>
+                None if self.cx.is_staged()
+                    && self.cx.lost_ranges(self.topic, self.row.partition).any(|lost| lost.contains(offset)) =>
                 {
                     html! { <span class="hole">{ msg!(diagram_record_missing) }</span> }
                 }
                 None if end.is_none_or(|end| *offset < end) => {
                     // A broker that lost power may have had the record in its page cache.
-                    let has_no_power = self.s.state(id) == NodeState::NoPower;
-                    let word =
+                    let has_no_power = self.cx.state(id) == NodeState::NoPower;
+                    let status =
                         if has_no_power { msg!(diagram_record_missing) } else { msg!(diagram_record_not_fetched) };
-                    html! { <span class="hole">if self.s.is_staged() && end.is_some() { { word } }</span> }
+                    html! { <span class="hole">if self.cx.is_staged() && end.is_some() { { status } }</span> }
                 }
                 None => html! { <span></span> },
             }
         };
-        let is_cut = self.row.leader.is_some_and(|leader| leader != id && self.s.is_cut(id, leader));
+        let is_cut = self.row.leader.is_some_and(|leader| leader != id && self.cx.is_cut(id, leader));
         let class = classes!(
             "replica",
-            self.s.is_down(id).then_some("is-offline"),
-            (is_cut && !self.s.is_down(id)).then_some("is-cut-off")
+            self.cx.is_down(id).then_some("is-offline"),
+            (is_cut && !self.cx.is_down(id)).then_some("is-cut-off")
         );
         html! {
-            <div key={id} {class} data-copy={id.to_string()} data-place={self.s.is_staged().then(|| self.place(id))}
-                ~style={format!("grid-row: {}", line + 1)}>{ self.head(id) }{ for offsets.iter().map(at) }</div>
+            <div key={id} {class} data-copy={id.to_string()} data-place={self.cx.is_staged().then(|| self.place(id))}
+                ~style={format!("grid-row: {}", line + 1)}>{ self.row_label(id) }{ for offsets.iter().map(at) }</div>
         }
     }
 
@@ -250,15 +257,15 @@ impl<'a> Replicas<'a> {
 
     /// The members of the ISR, and whether they are enough for `acks=all`.
     fn isr_label(&self) -> Html {
-        let (s, members) = (self.s, distinct(self.row.isr.iter().copied()));
+        let (cx, members) = (self.cx, distinct(self.row.isr.iter().copied()));
         let text = match members.len() {
-            count @ 1.. if s.is_staged() && !s.is_narrow => {
+            count @ 1.. if cx.is_staged() && !cx.is_narrow => {
                 msg!(diagram_isr_brokers, count, brokers = text::units::list(&members))
             }
-            _ => words::isr(&members),
+            _ => strings::isr(&members),
         };
-        let minimum = s.labels(Term::MinIsr).then(|| {
-            let needed = s.picture.min_isr.iter().find(|(topic, _)| topic == self.topic).map_or(1, |(_, size)| *size);
+        let minimum = cx.shows_term(Term::MinIsr).then(|| {
+            let needed = cx.snapshot.min_isr.iter().find(|(topic, _)| topic == self.topic).map_or(1, |(_, size)| *size);
             match (members.len() as i32) < needed {
                 true => html! { <>{ " \u{b7} " }<span class="bad">{ msg!(diagram_min_isr_missed, needed) }</span></> },
                 false => html! { <>{ " \u{b7} " }{ msg!(diagram_min_isr_met, needed) }</> },
@@ -271,65 +278,66 @@ impl<'a> Replicas<'a> {
     fn axis(&self, offsets: &[i64]) -> Html {
         let at = |offset: &i64| {
             let record = self.leader.and_then(|leader| leader.cells.iter().find(|cell| cell.offset == *offset));
-            let label = match record.filter(|_| self.s.marks(Mark::Epochs)) {
+            let label = match record.filter(|_| self.cx.shows_mark(Mark::Epochs)) {
                 Some(record) => msg!(diagram_offset_and_epoch, offset, epoch = record.leader_epoch),
                 None => offset.to_string(),
             };
-            let flags = standing(self.s, self.topic, self.row.partition, |at| at == *offset);
+            let flags = offset_flags(self.cx, self.topic, self.row.partition, |at| at == *offset);
             html! { <span class="place"><small>{ label }</small>{ flags }</span> }
         };
         html! { <div class="replica is-axis"><small>{ msg!(diagram_offset) }</small>{ for offsets.iter().map(at) }</div> }
     }
 
     /// The line at the high watermark, or at the last stable offset while a transaction is open. `x` locates an offset.
-    fn boundary(&self, x: &dyn Fn(i64) -> f64) -> Html {
-        let Some(leader) = self.leader.filter(|_| !self.s.hides("mark:boundary") && self.s.labels(Term::HighWatermark))
+    fn read_limit_line(&self, x: &dyn Fn(i64) -> f64) -> Html {
+        let Some(leader) =
+            self.leader.filter(|_| !self.cx.hides("mark:boundary") && self.cx.shows_term(Term::HighWatermark))
         else {
             return Html::default();
         };
-        let behind = boundary(leader);
-        let (offset, is_last_stable) = behind.unwrap_or((leader.high_watermark, false));
-        let is_flipped = self.s.is_narrow && x(offset) == 0.0;
+        let limit = read_limit(leader);
+        let (offset, is_last_stable) = limit.unwrap_or((leader.high_watermark, false));
+        let is_flipped = self.cx.is_narrow && x(offset) == 0.0;
         html! {
             <span class={classes!("boundary", is_last_stable.then_some("is-stable"), is_flipped.then_some("is-flipped"))}
-                ~style={format!("--at: {}px", whole(x(offset)))}>
-                <span data-place={behind.map(|_| "mark:boundary")}>{ words::boundary(offset, is_last_stable) }</span>
+                ~style={format!("--at: {}px", round(x(offset)))}>
+                <span data-place={limit.map(|_| "mark:boundary")}>{ strings::read_limit(offset, is_last_stable) }</span>
             </span>
         }
     }
 }
 
 /// Whether a replica still has a record that was acknowledged and then lost.
-pub fn has_lost_record(s: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> bool {
-    s.lost(topic, row.partition).next().is_some() && {
-        let replicas = Replicas::new(s, topic, row);
-        replicas.records().any(|(log, record)| replicas.look(-1, log, record).class.contains("is-lost"))
+pub fn has_lost_record(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> bool {
+    cx.lost_ranges(topic, row.partition).next().is_some() && {
+        let replicas = Replicas::new(cx, topic, row);
+        replicas.records().any(|(log, record)| replicas.record_style(-1, log, record).class.contains("is-lost"))
     }
 }
 
 /// A partition with one row per replica.
-pub fn replicas(s: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is_large: bool) -> Html {
-    let is_explained = is_large && !s.is_narrow && s.is_staged();
-    let replicas = Replicas { is_explained, ..Replicas::new(s, &topic.name, row) };
-    let is_large = is_large && !s.is_narrow && !s.is_staged();
-    let end_marker = match (s.labels(Term::LogEndOffset), s.is_narrow) {
+pub fn replicas(cx: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is_large: bool) -> Html {
+    let is_explained = is_large && !cx.is_narrow && cx.is_staged();
+    let replicas = Replicas { is_explained, ..Replicas::new(cx, &topic.name, row) };
+    let is_large = is_large && !cx.is_narrow && !cx.is_staged();
+    let end_marker = match (cx.shows_term(Term::LogEndOffset), cx.is_narrow) {
         (true, _) => 0.0,
         (false, true) => 16.0,
         (false, false) => 46.0,
     };
-    let explanation = if is_explained { EXPLANATION } else { 0.0 };
-    let room = s.width + end_marker - explanation - if s.is_narrow { BESIDE_NARROW } else { BESIDE };
-    let columns = replicas.columns(room, if is_large { LARGE_LETTER } else { LETTER });
+    let explanation = if is_explained { EXPLANATION_WIDTH } else { 0.0 };
+    let room = cx.width + end_marker - explanation - if cx.is_narrow { RESERVED_WIDTH_NARROW } else { RESERVED_WIDTH };
+    let columns = replicas.columns(room, if is_large { LARGE_CHAR_WIDTH } else { CHAR_WIDTH });
     let x = |offset: i64| columns.iter().filter(|(at, _)| *at < offset).map(|(_, width)| width + GAP).sum::<f64>();
     let end = replicas.leader.map(|leader| leader.log_end_offset);
     let offsets = distinct(
         columns
             .iter()
             .map(|(offset, _)| *offset)
-            .chain(end.filter(|_| s.labels(Term::LogEndOffset) || columns.is_empty())),
+            .chain(end.filter(|_| cx.shows_term(Term::LogEndOffset) || columns.is_empty())),
     );
     let track = |offset: &i64| match columns.iter().find(|(at, _)| at == offset) {
-        Some((_, width)) => format!(" {}px", whole(*width)),
+        Some((_, width)) => format!(" {}px", round(*width)),
         None => " minmax(28px, 42px)".to_owned(),
     };
     let style = format!("--columns:{} 0", offsets.iter().map(track).collect::<String>());
@@ -339,27 +347,29 @@ pub fn replicas(s: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is_l
             if topic.partitions.len() > 1 { <h4>{ msg!(diagram_partition, number = row.partition) }</h4> }
             if row.leader.is_none() { <p class="bad" data-place="mark:missing"><strong>{ msg!(diagram_no_leader) }</strong></p> }
             <div class="replica-rows">
-                if s.labels(Term::Isr) { { replicas.isr() } }
+                if cx.shows_term(Term::Isr) { { replicas.isr() } }
                 <>{ for replicas.ids.iter().copied().enumerate().map(|row| replicas.replica(row, &offsets)) }</>
-                { replicas.boundary(&x) }
+                { replicas.read_limit_line(&x) }
             </div>
             { replicas.axis(&offsets) }
-            if let Some(offset) = end.filter(|end| s.labels(Term::LogEndOffset) && !s.is_narrow && x(*end) + END_LABEL < room) {
-                <span class="log-end" ~style={format!("--at: {}px", whole(x(offset)))}>{ msg!(diagram_log_end_offset, offset) }</span>
+            if let Some(offset) = end.filter(|end| cx.shows_term(Term::LogEndOffset) && !cx.is_narrow && x(*end) + END_LABEL_WIDTH < room) {
+                <span class="log-end" ~style={format!("--at: {}px", round(x(offset)))}>{ msg!(diagram_log_end_offset, offset) }</span>
             }
         </section>
     }
 }
 
 /// The replicas scene.
-pub fn draw(s: &SceneContext<'_>) -> Html {
-    let topics = s.topics();
-    let beside = topics.len() > 1;
-    let half = if beside { s.beside(topics.len()) } else { *s };
-    let body = |topic: &TopicRow| topic.partitions.iter().map(|row| replicas(&half, topic, row, !beside)).collect();
+pub fn draw(cx: &SceneContext<'_>) -> Html {
+    let topics = cx.topics();
+    let is_side_by_side = topics.len() > 1;
+    let topic_cx = if is_side_by_side { cx.side_by_side(topics.len()) } else { *cx };
+    let body = |topic: &TopicRow| {
+        topic.partitions.iter().map(|row| replicas(&topic_cx, topic, row, !is_side_by_side)).collect()
+    };
     html! {
-        <div class={classes!("parts", if beside { "side-by-side" } else { "is-wide" })}>
-            { for topics.into_iter().map(|topic| part(s, topic, "show-copies", body(topic))) }
+        <div class={classes!("parts", if is_side_by_side { "side-by-side" } else { "is-wide" })}>
+            { for topics.into_iter().map(|topic| topic_with_clients(cx, topic, "show-copies", body(topic))) }
         </div>
     }
 }

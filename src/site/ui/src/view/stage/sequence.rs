@@ -2,23 +2,23 @@
 
 use super::{
     SceneContext,
-    kit::{Look, cell, width},
-    lanes::{LETTER, lane_name, offset_label},
+    kit::{RecordStyle, record_tile, record_width},
+    lanes::{CHAR_WIDTH, lane_name, offset_label},
 };
 use crate::{
     messages::msg,
-    model::{order::in_order, stage::short},
+    model::{order::sorted_by, stage::abbreviate},
 };
 use ottla_prose::Mark;
 use ottla_view::{PartitionRow, RecordCell, TopicRow};
 use yew::prelude::*;
 
 /// The width of a partition's name and the paddings, in CSS pixels: normally, and on a narrow screen.
-const BESIDE: [f64; 2] = [170.0, 90.0];
+const RESERVED_WIDTH: [f64; 2] = [170.0, 90.0];
 /// The gap between two labelled records, in CSS pixels.
 const GAP: f64 = 4.0;
 /// Up to this many records, a narrow screen gives up the axis rather than their labels.
-const FEW: usize = 16;
+const MAX_LABELLED_NARROW: usize = 16;
 /// The width that the count below a run needs with its noun, in CSS pixels.
 const COUNT_WIDTH: f64 = 56.0;
 
@@ -26,10 +26,10 @@ const COUNT_WIDTH: f64 = 56.0;
 type Entry<'a> = (i32, &'a RecordCell);
 
 /// The records in the order of their timestamps. It starts where the view has the records of every partition.
-fn merged<'a>(s: &SceneContext<'a>, topic: &TopicRow) -> Vec<Entry<'a>> {
-    let logs = || topic.partitions.iter().filter_map(|row| s.leader(&topic.name, row));
+fn merged<'a>(cx: &SceneContext<'a>, topic: &TopicRow) -> Vec<Entry<'a>> {
+    let logs = || topic.partitions.iter().filter_map(|row| cx.leader(&topic.name, row));
     let entries = logs().flat_map(|log| log.cells.iter().map(move |record| (log.partition, record)));
-    let mut entries = in_order(entries, |a, b| a.1.timestamp_ms > b.1.timestamp_ms);
+    let mut entries = sorted_by(entries, |a, b| a.1.timestamp_ms > b.1.timestamp_ms);
     let starts = logs().filter(|log| log.earlier_records > 0).filter_map(|log| log.cells.first());
     if let Some(start) = starts.map(|record| record.timestamp_ms).max() {
         entries.retain(|(_, record)| record.timestamp_ms >= start);
@@ -41,7 +41,7 @@ fn merged<'a>(s: &SceneContext<'a>, topic: &TopicRow) -> Vec<Entry<'a>> {
 }
 
 /// One partition. `bar` is the width of a record if they are too many for labels; each run of them is then counted.
-fn lane(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, entries: &[Entry<'_>], bar: Option<f64>) -> Html {
+fn lane(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow, entries: &[Entry<'_>], bar: Option<f64>) -> Html {
     let name = format!("{topic}-{}", row.partition);
     let (mut column, mut runs) = (1, Vec::new());
     for run in entries.chunk_by(|a, b| bar.is_some() && a.0 == b.0) {
@@ -50,11 +50,11 @@ fn lane(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, entries: &[Entry<
             let label = match bar {
                 Some(bar) if bar * count as f64 >= COUNT_WIDTH => html! { <small>{ msg!(diagram_run, count) }</small> },
                 Some(_) => html! { <small>{ count }</small> },
-                None => offset_label(s, first.offset, runs.is_empty()),
+                None => offset_label(cx, first.offset, runs.is_empty()),
             };
             runs.push(html! {
                 <li key={first.offset.to_string()} class="column" ~style={format!("grid-area: 1 / {column} / auto / span {count}")}>
-                    <span class="run">{ for run.iter().map(|(_, record)| cell(s, &name, record, Look::default())) }</span>
+                    <span class="run">{ for run.iter().map(|(_, record)| record_tile(cx, &name, record, RecordStyle::default())) }</span>
                     <span class="place">{ label }</span>
                 </li>
             });
@@ -63,30 +63,31 @@ fn lane(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, entries: &[Entry<
     }
     html! {
         <section key={name.clone()} class="lane is-plain" data-lane={name.clone()} data-place={format!("lane:{name}")}>
-            { lane_name(s, topic, row) }
+            { lane_name(cx, topic, row) }
             <ol class={classes!("sequence", "is-stacked", bar.map(|_| "is-dense"))} ~style={format!("--columns: {}", entries.len().max(1))}>{ for runs }</ol>
         </section>
     }
 }
 
 /// The topic's lanes and their axis, if the step marks the times of a topic that has several partitions.
-pub fn draw(s: &SceneContext<'_>, topic: &TopicRow) -> Option<Html> {
-    if !s.is_staged() || !s.marks(Mark::Times) || topic.partitions.len() < 2 {
+pub fn draw(cx: &SceneContext<'_>, topic: &TopicRow) -> Option<Html> {
+    if !cx.is_staged() || !cx.shows_mark(Mark::Times) || topic.partitions.len() < 2 {
         return None;
     }
-    let entries = merged(s, topic);
-    let each = (s.width - BESIDE[usize::from(s.is_narrow)]) / entries.len().max(1) as f64;
-    let is_dense = entries.iter().any(|(_, record)| width(s, record, "", LETTER, true) + GAP > each);
-    if is_dense && s.is_narrow && entries.len() <= FEW {
+    let entries = merged(cx, topic);
+    let column_width = (cx.width - RESERVED_WIDTH[usize::from(cx.is_narrow)]) / entries.len().max(1) as f64;
+    let is_dense =
+        entries.iter().any(|(_, record)| record_width(cx, record, "", CHAR_WIDTH, true) + GAP > column_width);
+    if is_dense && cx.is_narrow && entries.len() <= MAX_LABELLED_NARROW {
         return None;
     }
-    let logs = topic.partitions.iter().filter_map(|row| s.leader(&topic.name, row));
+    let logs = topic.partitions.iter().filter_map(|row| cx.leader(&topic.name, row));
     let earlier = logs.map(|log| log.earlier_records + log.cells.len() as u64).sum::<u64>() - entries.len() as u64;
     Some(html! {
         <>
-            { for topic.partitions.iter().map(|row| lane(s, &topic.name, row, &entries, is_dense.then_some(each))) }
+            { for topic.partitions.iter().map(|row| lane(cx, &topic.name, row, &entries, is_dense.then_some(column_width))) }
             <p key="axis" class="sequence-axis">
-                { if earlier > 0 { msg!(diagram_sequence_newest, count = entries.len(), total = short(earlier + entries.len() as u64)) } else { msg!(diagram_sequence).to_owned() } }
+                { if earlier > 0 { msg!(diagram_sequence_newest, count = entries.len(), total = abbreviate(earlier + entries.len() as u64)) } else { msg!(diagram_sequence).to_owned() } }
             </p>
         </>
     })

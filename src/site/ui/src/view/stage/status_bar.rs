@@ -1,16 +1,16 @@
-//! The header above every scene: the nodes with their fault menus, the current faults, and the delivery totals.
+//! The header above a scene: the nodes with their fault menus, the current faults, and the delivery totals.
 
 use crate::model::order::distinct;
 use crate::{
     messages::msg,
-    model::stage::short,
+    model::stage::abbreviate,
     shared::Shared,
     state::{Inspected, action::Action},
-    text::{self, faults as fault_words, stage as words},
+    text::{self, faults as fault_strings, stage as strings},
     view::{
         cluster::Faults,
-        kit::{Button, use_act},
-        why::ask_lost,
+        kit::{Button, use_dispatch},
+        why::why_lost_button,
     },
 };
 use ottla_view::{BrokerCard, ControllerCard, HostFaults, LabInput, LedgerRow, LinkRow, NodeState, ZnodeRow};
@@ -30,11 +30,11 @@ pub struct StatusBarProps {
     /// The delivery ledger.
     pub ledger: LedgerRow,
     /// Whether to show the controllers even if all of them are healthy.
-    pub all: bool,
+    pub shows_controllers: bool,
     /// Whether the scene is about the controller quorum.
-    pub quorum: bool,
+    pub is_quorum_scene: bool,
     /// Whether "Heal all faults" is offered.
-    pub mends: bool,
+    pub offers_heal_all: bool,
     /// Whether to include the element in which a lazily loaded scene writes its summary.
     pub has_summary: bool,
 }
@@ -42,45 +42,47 @@ pub struct StatusBarProps {
 /// The diagram's header.
 #[component]
 pub fn StatusBar(props: &StatusBarProps) -> Html {
-    let act = use_act();
+    let dispatch = use_dispatch();
     let brokers = props.brokers.iter().map(|card| (card.id, card.state, card.faults));
     let controllers = props.controllers.iter().map(|card| (card.id, card.state, card.faults));
     let ids = distinct(brokers.clone().chain(controllers.clone()).map(|(id, ..)| id));
-    let is_well = |(_, state, faults): &(i32, NodeState, HostFaults)| {
+    let is_healthy = |(_, state, faults): &(i32, NodeState, HostFaults)| {
         (*state, *faults) == (NodeState::Running, HostFaults::default())
     };
-    let is_broken = !props.links.is_empty() || !brokers.clone().chain(controllers.clone()).all(|node| is_well(&node));
-    let unwell = controllers.clone().any(|node| !is_well(&node));
+    let has_faults =
+        !props.links.is_empty() || !brokers.clone().chain(controllers.clone()).all(|node| is_healthy(&node));
+    let has_faulty_controller = controllers.clone().any(|node| !is_healthy(&node));
     let cuts: Vec<(i32, i32)> = props.links.iter().filter(|link| link.cut).map(|link| (link.from, link.to)).collect();
-    let boss = props.znodes.iter().flatten().find(|znode| znode.path == "/controller").map(|znode| znode.value);
-    let deciders = if props.znodes.is_some() { words::ZOOKEEPER } else { msg!(diagram_controllers) };
+    let controller_id =
+        props.znodes.iter().flatten().find(|znode| znode.path == "/controller").map(|znode| znode.value);
+    let controllers_label = if props.znodes.is_some() { strings::ZOOKEEPER } else { msg!(diagram_controllers) };
     let node = |kind: &'static str, (id, state, host): (i32, NodeState, HostFaults)| {
         let is_down = matches!(state, NodeState::Down | NodeState::NoPower);
         let place = format!("{kind}:{id}{}", if is_down { " mark:down" } else { "" });
-        let says = if state == NodeState::Running { words::host(host) } else { text::node_state(state) };
-        let is_controller = boss == Some(id) && state == NodeState::Running;
+        let status = if state == NodeState::Running { strings::host_fault(host) } else { text::node_state(state) };
+        let is_controller = controller_id == Some(id) && state == NodeState::Running;
         html! {
             <span key={id} class={classes!("cast-node", super::kit::state_class(state))} data-place={place}>
-                <Faults node={id} {state} {host} links={props.links.clone()} nodes={ids.clone()} token={true} />
+                <Faults node={id} {state} {host} links={props.links.clone()} nodes={ids.clone()} uses_node_icon={true} />
                 if is_controller { <small class="is-office">{ msg!(diagram_controller) }</small> }
-                if !says.is_empty() { <small>{ says }</small> }
+                if !status.is_empty() { <small>{ status }</small> }
             </span>
         }
     };
     let ledger = &props.ledger;
-    let lost = act.reform(|_: MouseEvent| Action::Inspect(Some(Inspected::Ledger)));
+    let open_ledger = dispatch.reform(|_: MouseEvent| Action::Inspect(Some(Inspected::Ledger)));
     html! {
         <header class="cast">
             <div class="nodes"><span>{ msg!(diagram_brokers) }</span>{ for brokers.map(|card| node("broker", card)) }</div>
-            if props.all || unwell || props.quorum { <div class="nodes"><span>{ deciders }</span>{ for controllers.map(|card| node("controller", card)) }</div> }
-            if !cuts.is_empty() { <span class="bad">{ words::cuts(&cuts) }</span> }
-            if is_broken && props.mends { <Button label={fault_words::HEAL_ALL} on={act.reform(|_| Action::Lab(LabInput::HealAll))} /> }
+            if props.shows_controllers || has_faulty_controller || props.is_quorum_scene { <div class="nodes"><span>{ controllers_label }</span>{ for controllers.map(|card| node("controller", card)) }</div> }
+            if !cuts.is_empty() { <span class="bad">{ strings::cut_links(&cuts) }</span> }
+            if has_faults && props.offers_heal_all { <Button label={fault_strings::HEAL_ALL} on={dispatch.reform(|_| Action::Lab(LabInput::HealAll))} /> }
             if props.has_summary { <span class="scene-summary"></span> }
-            <button type="button" class="account" onclick={lost} data-place={(ledger.lost > 0).then_some("mark:lost")} title={msg!(diagram_totals)}>
-                <span class="told">{ msg!(diagram_total_acknowledged, count = short(ledger.acknowledged)) }</span>{ " \u{b7} " }
+            <button type="button" class="account" onclick={open_ledger} data-place={(ledger.lost > 0).then_some("mark:lost")} title={msg!(diagram_totals)}>
+                <span class="told">{ msg!(diagram_total_acknowledged, count = abbreviate(ledger.acknowledged)) }</span>{ " \u{b7} " }
                 <span class={(ledger.lost > 0).then_some("bad")}>{ msg!(diagram_lost, count = ledger.lost) }</span>
             </button>
-            if ledger.lost > 0 { { ask_lost(&act, ledger) } }
+            if ledger.lost > 0 { { why_lost_button(&dispatch, ledger) } }
         </header>
     }
 }

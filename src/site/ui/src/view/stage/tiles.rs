@@ -2,12 +2,12 @@
 
 use super::{
     SceneContext,
-    kit::{flag, inspect, name},
+    kit::{client_name, flag, inspect},
     lanes::{partition, topic_title},
 };
 use crate::{
     messages::msg,
-    model::stage::{is_alone, short},
+    model::stage::{abbreviate, is_standalone},
     state::{Inspected, action::Action},
 };
 use ottla_view::{ClientCard, GroupRow, OffsetHistory, PartitionRow, TopicRow};
@@ -16,26 +16,26 @@ use yew::prelude::*;
 /// A topic with more partitions than this is drawn as tiles.
 pub const MAX_LANES: usize = 6;
 /// The number of clients that a line names. The others are only counted.
-const NAMED: usize = 6;
+const MAX_NAMED: usize = 6;
 
-fn lag(past: &OffsetHistory) -> u64 {
-    let lag = past.points.last().map_or(0, |(_, at)| at.end - at.committed.or(at.position).unwrap_or(at.end));
+fn lag(history: &OffsetHistory) -> u64 {
+    let lag = history.points.last().map_or(0, |(_, at)| at.end - at.committed.or(at.position).unwrap_or(at.end));
     u64::try_from(lag).unwrap_or(0)
 }
 
 /// The largest lag of any group in a partition.
-fn partition_lag(s: &SceneContext<'_>, topic: &str, partition: i32) -> u64 {
-    let pasts = s.groups().flat_map(|group| &group.past);
-    pasts.filter(|past| past.topic == topic && past.partition == partition).map(lag).max().unwrap_or(0)
+fn partition_lag(cx: &SceneContext<'_>, topic: &str, partition: i32) -> u64 {
+    let histories = cx.groups().flat_map(|group| &group.past);
+    histories.filter(|history| history.topic == topic && history.partition == partition).map(lag).max().unwrap_or(0)
 }
 
 fn is_under_replicated(row: &PartitionRow) -> bool {
     row.leader.is_some() && row.isr.len() < row.replicas.len()
 }
 
-fn tile(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, scale: u64) -> Html {
-    let (lane, lag) = (format!("{topic}-{}", row.partition), partition_lag(s, topic, row.partition));
-    let (isr, replicas, lost) = (row.isr.len(), row.replicas.len(), s.lost_count(topic, row.partition));
+fn tile(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow, scale: u64) -> Html {
+    let (lane, lag) = (format!("{topic}-{}", row.partition), partition_lag(cx, topic, row.partition));
+    let (isr, replicas, lost) = (row.isr.len(), row.replicas.len(), cx.lost_count(topic, row.partition));
     let class = classes!(
         row.leader.is_none().then_some("is-headless"),
         is_under_replicated(row).then_some("is-short"),
@@ -45,13 +45,13 @@ fn tile(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, scale: u64) -> Ht
         None => msg!(diagram_tile_offline).to_owned(),
         _ if lost > 0 => msg!(diagram_lost, count = lost),
         _ if isr < replicas => msg!(diagram_tile_isr, isr, replicas),
-        _ if lag > 0 => short(lag),
+        _ if lag > 0 => abbreviate(lag),
         _ => String::new(),
     };
-    let is_open = s.open == Some(lane.as_str());
+    let is_open = cx.open_lane == Some(lane.as_str());
     let on = {
         let lane = (!is_open).then(|| lane.clone());
-        s.act.reform(move |_: MouseEvent| Action::OpenLane(lane.clone()))
+        cx.dispatch.reform(move |_: MouseEvent| Action::OpenLane(lane.clone()))
     };
     html! {
         <button type="button" key={row.partition} class={classes!("tile", class, is_open.then_some("is-opened"))} aria-expanded={is_open.to_string()}
@@ -64,12 +64,12 @@ fn tile(s: &SceneContext<'_>, topic: &str, row: &PartitionRow, scale: u64) -> Ht
 }
 
 /// A heading and the first few clients that it counts.
-fn client_line(s: &SceneContext<'_>, heading: Html, clients: &[&ClientCard], has_flags: bool) -> Html {
+fn client_line(cx: &SceneContext<'_>, heading: Html, clients: &[&ClientCard], has_flags: bool) -> Html {
     html! {
         <p class="crowd-line">{ heading }
-            { for clients.iter().take(NAMED).map(|client| html! {
-                <button type="button" key={client.pid} class="member" data-pid={client.pid.to_string()} onclick={inspect(s, Inspected::Program(client.pid))}>
-                    if has_flags { { flag(s, client) } }{ name(client) }
+            { for clients.iter().take(MAX_NAMED).map(|client| html! {
+                <button type="button" key={client.pid} class="member" data-pid={client.pid.to_string()} onclick={inspect(cx, Inspected::Program(client.pid))}>
+                    if has_flags { { flag(cx, client) } }{ client_name(client) }
                 </button>
             }) }
         </p>
@@ -77,31 +77,32 @@ fn client_line(s: &SceneContext<'_>, heading: Html, clients: &[&ClientCard], has
 }
 
 /// A group with its members and its total lag in a topic; `None` if it does not consume the topic.
-fn group_line(s: &SceneContext<'_>, topic: &str, group: &GroupRow, consumers: &[&ClientCard]) -> Option<Html> {
+fn group_line(cx: &SceneContext<'_>, topic: &str, group: &GroupRow, consumers: &[&ClientCard]) -> Option<Html> {
     let members: Vec<_> = consumers.iter().copied().filter(|client| client.group.as_ref() == Some(&group.id)).collect();
-    if is_alone(Some(&group.id)) || (members.is_empty() && group.committed.iter().all(|(name, ..)| name != topic)) {
+    if is_standalone(Some(&group.id)) || (members.is_empty() && group.committed.iter().all(|(name, ..)| name != topic))
+    {
         return None;
     }
-    let total = group.past.iter().filter(|past| past.topic == topic).map(lag).sum();
+    let total = group.past.iter().filter(|history| history.topic == topic).map(lag).sum();
     let heading = html! {
         <>
             <strong data-place={format!("group:{}", group.id)}>{ msg!(diagram_group, group = group.id) }</strong>
             <span>{ msg!(diagram_consumers, count = members.len()) }</span>
-            if !group.past.is_empty() { <span>{ msg!(diagram_lag, count = short(total)) }</span> }
+            if !group.past.is_empty() { <span>{ msg!(diagram_lag, count = abbreviate(total)) }</span> }
         </>
     };
-    Some(client_line(s, heading, &members, true))
+    Some(client_line(cx, heading, &members, true))
 }
 
 /// A topic as tiles. Its clients come first, so that they are visible above any number of tiles.
-pub fn board(s: &SceneContext<'_>, topic: &TopicRow) -> Html {
+pub fn draw_topic(cx: &SceneContext<'_>, topic: &TopicRow) -> Html {
     let rows = || topic.partitions.iter();
-    let scale = rows().map(|row| partition_lag(s, &topic.name, row.partition)).max().unwrap_or(0).max(20);
-    let opened = rows().find(|row| s.open == Some(format!("{}-{}", topic.name, row.partition).as_str()));
+    let scale = rows().map(|row| partition_lag(cx, &topic.name, row.partition)).max().unwrap_or(0).max(20);
+    let opened = rows().find(|row| cx.open_lane == Some(format!("{}-{}", topic.name, row.partition).as_str()));
     let under_replicated = rows().filter(|row| is_under_replicated(row)).count();
     let offline = rows().filter(|row| row.leader.is_none()).count();
-    let (producers, consumers) = (s.producers(&topic.name), s.consumers(&topic.name));
-    let ungrouped: Vec<_> = consumers.iter().copied().filter(|client| is_alone(client.group.as_deref())).collect();
+    let (producers, consumers) = (cx.producers(&topic.name), cx.consumers(&topic.name));
+    let ungrouped: Vec<_> = consumers.iter().copied().filter(|client| is_standalone(client.group.as_deref())).collect();
     let strong = |text: String| html! { <strong>{ text }</strong> };
     html! {
         <section key={topic.name.clone()} class="topic show-crowd" data-place={format!("topic:{}", topic.name)} aria-label={msg!(diagram_topic, topic = topic.name)}>
@@ -109,11 +110,11 @@ pub fn board(s: &SceneContext<'_>, topic: &TopicRow) -> Html {
                 if under_replicated > 0 { <b class="waits">{ msg!(diagram_under_replicated, count = under_replicated) }</b> }
                 if offline > 0 { <b class="bad">{ msg!(diagram_offline, count = offline) }</b> }
             </h3>
-            if !producers.is_empty() { { client_line(s, strong(msg!(diagram_producers, count = producers.len())), &producers, false) } }
-            { for s.groups().filter_map(|group| group_line(s, &topic.name, group, &consumers)) }
-            if !ungrouped.is_empty() { { client_line(s, strong(msg!(diagram_consumers, count = ungrouped.len())), &ungrouped, true) } }
-            <div class="tiles">{ for rows().map(|row| tile(s, &topic.name, row, scale)) }</div>
-            if let Some(row) = opened { <div class="opened">{ partition(s, topic, row, false) }</div> }
+            if !producers.is_empty() { { client_line(cx, strong(msg!(diagram_producers, count = producers.len())), &producers, false) } }
+            { for cx.groups().filter_map(|group| group_line(cx, &topic.name, group, &consumers)) }
+            if !ungrouped.is_empty() { { client_line(cx, strong(msg!(diagram_consumers, count = ungrouped.len())), &ungrouped, true) } }
+            <div class="tiles">{ for rows().map(|row| tile(cx, &topic.name, row, scale)) }</div>
+            if let Some(row) = opened { <div class="opened">{ partition(cx, topic, row, false) }</div> }
         </section>
     }
 }

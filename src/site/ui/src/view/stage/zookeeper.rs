@@ -10,13 +10,13 @@ use super::{
 use crate::{
     messages::msg,
     state::Inspected,
-    text::{self, stage as words},
+    text::{self, stage as strings},
 };
 use ottla_view::{ControllerCard, NodeState, ZnodeRow};
 use yew::prelude::*;
 
 /// A server of the ensemble, with its role.
-fn server(s: &SceneContext<'_>, card: &ControllerCard) -> Html {
+fn server(cx: &SceneContext<'_>, card: &ControllerCard) -> Html {
     let is_running = card.state == NodeState::Running;
     let (role, tone) = match card.role.as_str() {
         _ if !is_running => (text::node_state(card.state), "is-bad"),
@@ -27,7 +27,7 @@ fn server(s: &SceneContext<'_>, card: &ControllerCard) -> Html {
     let (mark, leader) = (if is_running { "" } else { " mark:down" }, (tone == "is-lead").then_some("is-leader"));
     html! {
         <li key={card.id} data-place={format!("controller:{}{mark}", card.id)}>
-            <button type="button" class={classes!("copy-name", tone)} onclick={inspect(s, Inspected::Node(card.id))}>
+            <button type="button" class={classes!("copy-name", tone)} onclick={inspect(cx, Inspected::Node(card.id))}>
                 <span class={classes!("node", state_class(card.state), leader)}>{ card.id }</span><span>{ role }</span>
             </button>
         </li>
@@ -35,29 +35,29 @@ fn server(s: &SceneContext<'_>, card: &ControllerCard) -> Html {
 }
 
 /// The ZooKeeper scene.
-pub fn draw(s: &SceneContext<'_>, znodes: &[ZnodeRow]) -> Html {
-    let servers = &s.picture.controllers;
+pub fn draw(cx: &SceneContext<'_>, znodes: &[ZnodeRow]) -> Html {
+    let servers = &cx.snapshot.controllers;
     let alive = servers.iter().filter(|server| server.state == NodeState::Running).count();
-    let decides = alive > servers.len() / 2;
+    let has_quorum = alive > servers.len() / 2;
     let row = |znode: &ZnodeRow| {
         html! {
             <li key={znode.path.clone()} data-place={format!("znode:{}", znode.path)}>
                 <code>{ &znode.path }</code>
-                <span>{ words::znode(znode) }{ for znode.ends_s.map(|seconds| html! { <strong class="waits">{ msg!(diagram_znode_expiring, seconds) }</strong> }) }</span>
+                <span>{ strings::znode(znode) }{ for znode.ends_s.map(|seconds| html! { <strong class="waits">{ msg!(diagram_znode_expiring, seconds) }</strong> }) }</span>
             </li>
         }
     };
     html! {
         <div class="quorum-scene">
-            <section class="topic quorum" aria-label={words::ZOOKEEPER}>
-                <header><h3>{ words::ZOOKEEPER }</h3>
-                    <strong class={if decides { "told" } else { "bad" }} data-place="mark:votes">{ words::ensemble(alive, servers.len(), decides) }</strong>
+            <section class="topic quorum" aria-label={strings::ZOOKEEPER}>
+                <header><h3>{ strings::ZOOKEEPER }</h3>
+                    <strong class={if has_quorum { "told" } else { "bad" }} data-place="mark:votes">{ strings::ensemble(alive, servers.len(), has_quorum) }</strong>
                 </header>
-                if servers.len() > 1 { <ul class="ensemble">{ for servers.iter().map(|card| server(s, card)) }</ul> }
+                if servers.len() > 1 { <ul class="ensemble">{ for servers.iter().map(|card| server(cx, card)) }</ul> }
                 <ul class="quorum-rows znodes">{ for znodes.iter().map(row) }</ul>
-                <p class="muted">{ if decides { msg!(diagram_znodes_about) } else { msg!(diagram_quorum_lost_about) } }</p>
+                <p class="muted">{ if has_quorum { msg!(diagram_znodes_about) } else { msg!(diagram_quorum_lost_about) } }</p>
             </section>
-            { lanes::draw(s) }
+            { lanes::draw(cx) }
         </div>
     }
 }

@@ -1,11 +1,11 @@
 //! A terminal's input line. It has a real terminal's key bindings; Escape followed by Tab moves the focus out.
 
-use super::{output::pieces, queued::QueuedInput};
+use super::{output::spans_html, queued::QueuedInput};
 use crate::{
     dom,
     model::{
         complete::complete,
-        keys::{letter, without_word},
+        keys::{shortcut_key, without_last_word},
         vocabulary::Vocabulary,
     },
     protocol::InputRequest,
@@ -14,11 +14,11 @@ use crate::{
         Engine,
         action::Action,
         input_id,
-        terminal::{History, Lines, Terminal, Turn},
+        terminal::{History, Lines, QueueHead, Terminal},
         timeline::TimelineAction,
     },
-    text::{terminal as words, timeline::TYPED_HERE},
-    view::kit::use_act,
+    text::{terminal as strings, timeline::REWOUND_PLACEHOLDER},
+    view::kit::use_dispatch,
 };
 use gloo_timers::callback::Interval;
 use ottla_view::{Completions, LabInput};
@@ -45,25 +45,25 @@ pub struct InputLineProps {
     /// The engine's status.
     pub engine: Engine,
     /// Another terminal in which a waiting command could run.
-    pub elsewhere: Option<usize>,
-    /// What to do with a terminal that is still empty.
+    pub free_terminal: Option<usize>,
+    /// The placeholder of a terminal that is still empty.
     pub hint: Option<&'static str>,
     /// Called when a line is sent.
-    pub sent: Callback<()>,
+    pub on_sent: Callback<()>,
     /// The scrolling container.
     pub screen: NodeRef,
 }
 
 /// The context for the key handlers.
-struct Keys {
+struct KeyHandler {
     index: usize,
-    act: Callback<Action>,
+    dispatch: Callback<Action>,
     history: Shared<Lines>,
     vocabulary: Shared<Vocabulary>,
-    place: Rc<RefCell<Place>>,
+    key_state: Rc<RefCell<KeyState>>,
     line: UseStateHandle<String>,
     choices: UseStateHandle<Vec<String>>,
-    sent: Callback<()>,
+    on_sent: Callback<()>,
     screen: NodeRef,
     /// Whether the shell is at its prompt.
     is_idle: bool,
@@ -71,35 +71,35 @@ struct Keys {
 
 /// State that persists between key presses.
 #[derive(Default)]
-struct Place {
+struct KeyState {
     history: History,
     /// The previous key was Escape, so Tab moves the focus out.
-    leaving: bool,
+    after_escape: bool,
 }
 
 /// The input line, after the terminal's prompt or unfinished output.
 #[component]
 pub fn InputLine(props: &InputLineProps) -> Html {
-    let act = use_act();
+    let dispatch = use_dispatch();
     let line = use_state(String::new);
     let choices = use_state(Vec::<String>::new);
-    let place = use_mut_ref(Place::default);
-    let shown = use_typing(props, &act);
-    let keys = Rc::new(Keys {
+    let key_state = use_mut_ref(KeyState::default);
+    let shown = use_typing(props, &dispatch);
+    let handler = Rc::new(KeyHandler {
         index: props.index,
-        act,
+        dispatch,
         history: props.history.clone(),
         vocabulary: props.vocabulary.clone(),
-        place: place.clone(),
+        key_state: key_state.clone(),
         line: line.clone(),
         choices: choices.clone(),
-        sent: props.sent.clone(),
+        on_sent: props.on_sent.clone(),
         screen: props.screen.clone(),
         is_idle: props.terminal.queue.is_idle(),
     });
     {
-        let keys = keys.clone();
-        use_effect_with(props.terminal.offers.clone(), move |offers| keys.offered(offers));
+        let handler = handler.clone();
+        use_effect_with(props.terminal.completions.clone(), move |completions| handler.apply_completions(completions));
     }
     let oninput = {
         let (line, choices) = (line.clone(), choices.clone());
@@ -107,45 +107,45 @@ pub fn InputLine(props: &InputLineProps) -> Html {
             if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
                 line.set(input.value());
                 choices.set(Vec::new());
-                place.borrow_mut().history.reset();
+                key_state.borrow_mut().history.reset();
             }
         })
     };
     let onkeydown = {
-        let keys = keys.clone();
-        Callback::from(move |event: KeyboardEvent| keys.pressed(&event))
+        let handler = handler.clone();
+        Callback::from(move |event: KeyboardEvent| handler.handle_key(&event))
     };
     let onpaste = {
-        let keys = keys.clone();
-        Callback::from(move |event: Event| keys.pasted(&event))
+        let handler = handler.clone();
+        Callback::from(move |event: Event| handler.handle_paste(&event))
     };
-    let open = props.terminal.buffer.open();
+    let prompt = props.terminal.buffer.current_line();
     html! {
         <>
             <div class="terminal-line">
-                if !open.pieces.is_empty() { <span class="terminal-prompt">{ pieces(open) }</span> }
+                if !prompt.spans.is_empty() { <span class="terminal-prompt">{ spans_html(prompt) }</span> }
                 // The animation is beside the input, so that it does not overwrite what the user types meanwhile.
                 if !shown.is_empty() { <b class="terminal-typing" aria-hidden="true">{ shown }</b> }
                 <input id={input_id(props.index)} class="terminal-input" type="text" value={(*line).clone()} {oninput} {onkeydown}
-                    {onpaste} aria-label={words::input(props.index)} title={words::INPUT_HINT} autocapitalize="off"
-                    placeholder={props.terminal.is_past.then_some(TYPED_HERE).or(props.hint)}
+                    {onpaste} aria-label={strings::input(props.index)} title={strings::INPUT_HINT} autocapitalize="off"
+                    placeholder={props.terminal.is_rewound.then_some(REWOUND_PLACEHOLDER).or(props.hint)}
                     autocomplete="off" autocorrect="off" spellcheck="false" enterkeyhint="send" />
             </div>
             <p class="terminal-choices" role="status">{ choices.join("  ") }</p>
-            <QueuedInput index={props.index} terminal={props.terminal.clone()} engine={props.engine} elsewhere={props.elsewhere}
-                came={props.sent.clone()} />
-            { taps(&keys, &line) }
+            <QueuedInput index={props.index} terminal={props.terminal.clone()} engine={props.engine} free_terminal={props.free_terminal}
+                on_queued={props.on_sent.clone()} />
+            { suggestion_buttons(&handler, &line) }
         </>
     }
 }
 
 /// Animates the typing of a lesson's line, and returns the part typed so far.
 #[hook]
-fn use_typing(props: &InputLineProps, act: &Callback<Action>) -> String {
+fn use_typing(props: &InputLineProps, dispatch: &Callback<Action>) -> String {
     let shown = use_state(String::new);
     let queue = &props.terminal.queue;
-    let next = if let Turn::Types(text) = queue.turn() { Some(text.to_owned()) } else { None };
-    let (act, typed, sent, index) = (act.clone(), shown.clone(), props.sent.clone(), props.index);
+    let next = if let QueueHead::Typing(text) = queue.head() { Some(text.to_owned()) } else { None };
+    let (dispatch, typed, on_sent, index) = (dispatch.clone(), shown.clone(), props.on_sent.clone(), props.index);
     use_effect_with((next, queue.typed_lines()), move |(next, _)| {
         typed.set(String::new());
         let interval = next.as_ref().map(|text| {
@@ -156,10 +156,10 @@ fn use_typing(props: &InputLineProps, act: &Callback<Action>) -> String {
                 if count < letters.len() {
                     count = (count + step.max(1)).min(letters.len());
                     typed.set(letters[..count].iter().collect());
-                    sent.emit(());
+                    on_sent.emit(());
                 } else if !done {
                     done = true;
-                    act.emit(Action::Typed { terminal: index });
+                    dispatch.emit(Action::TypingFinished { terminal: index });
                 }
             })
         });
@@ -168,36 +168,36 @@ fn use_typing(props: &InputLineProps, act: &Callback<Action>) -> String {
     (*shown).clone()
 }
 
-impl Keys {
-    fn pressed(&self, event: &KeyboardEvent) {
+impl KeyHandler {
+    fn handle_key(&self, event: &KeyboardEvent) {
         let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
-        let leaving = std::mem::take(&mut self.place.borrow_mut().leaving);
-        let taken = if event.ctrl_key() && !event.alt_key() && !event.meta_key() && !event.shift_key() {
-            self.control(&input, &letter(&event.key(), &event.code()))
+        let after_escape = std::mem::take(&mut self.key_state.borrow_mut().after_escape);
+        let is_handled = if event.ctrl_key() && !event.alt_key() && !event.meta_key() && !event.shift_key() {
+            self.handle_control_key(&input, &shortcut_key(&event.key(), &event.code()))
         } else {
-            self.plain(&input, event, leaving)
+            self.handle_plain_key(&input, event, after_escape)
         };
-        if taken {
+        if is_handled {
             event.prevent_default();
         }
     }
 
-    fn plain(&self, input: &HtmlInputElement, event: &KeyboardEvent, leaving: bool) -> bool {
+    fn handle_plain_key(&self, input: &HtmlInputElement, event: &KeyboardEvent, after_escape: bool) -> bool {
         match event.key().as_str() {
             "Enter" if !event.is_composing() => self.send(input, input.value()),
             "ArrowUp" => {
-                let found = self.place.borrow_mut().history.up(&self.history, &input.value());
+                let found = self.key_state.borrow_mut().history.up(&self.history, &input.value());
                 self.replace(input, found);
             }
             "ArrowDown" => {
-                let found = self.place.borrow_mut().history.down(&self.history);
+                let found = self.key_state.borrow_mut().history.down(&self.history);
                 self.replace(input, found);
             }
-            "Tab" if !leaving && !event.shift_key() && !input.value().is_empty() => self.complete(input),
-            "Escape" if leaving => self.act.emit(Action::Back),
+            "Tab" if !after_escape && !event.shift_key() && !input.value().is_empty() => self.complete(input),
+            "Escape" if after_escape => self.dispatch.emit(Action::FocusLesson),
             "Escape" => {
                 self.choices.set(Vec::new());
-                self.place.borrow_mut().leaving = true;
+                self.key_state.borrow_mut().after_escape = true;
             }
             "ArrowLeft" if input.value().is_empty() && !event.alt_key() && !event.meta_key() => {
                 self.scroll_sideways(-1)
@@ -212,22 +212,24 @@ impl Keys {
         true
     }
 
-    fn control(&self, input: &HtmlInputElement, key: &str) -> bool {
+    fn handle_control_key(&self, input: &HtmlInputElement, key: &str) -> bool {
         let terminal = u32::try_from(self.index).unwrap_or(0);
         match key {
             "c" if !dom::has_selection() && input.selection_start().ok() == input.selection_end().ok() => {
                 self.replace(input, Some(String::new()));
-                self.act.emit(Action::Interrupt(self.index));
+                self.dispatch.emit(Action::Interrupt(self.index));
             }
             // With nothing to suspend, Ctrl-Z means undo.
-            "z" if self.is_idle && input.value().is_empty() => self.act.emit(Action::Travel(TimelineAction::Undo)),
-            "z" => self.act.emit(Action::Lab(LabInput::Suspend { terminal })),
-            "d" if input.value().is_empty() => self.act.emit(Action::EndOfInput(self.index)),
+            "z" if self.is_idle && input.value().is_empty() => {
+                self.dispatch.emit(Action::Timeline(TimelineAction::Undo))
+            }
+            "z" => self.dispatch.emit(Action::Lab(LabInput::Suspend { terminal })),
+            "d" if input.value().is_empty() => self.dispatch.emit(Action::EndOfInput(self.index)),
             "d" => {}
-            "l" => self.act.emit(Action::Clear(self.index)),
+            "l" => self.dispatch.emit(Action::Clear(self.index)),
             "u" => self.replace(input, Some(String::new())),
             "r" => {
-                let found = self.place.borrow_mut().history.search(&self.history, &input.value());
+                let found = self.key_state.borrow_mut().history.search(&self.history, &input.value());
                 self.replace(input, found);
             }
             "k" => {
@@ -236,7 +238,7 @@ impl Keys {
             }
             "w" => {
                 let (line, cursor) = line_and_cursor(input);
-                let before = without_word(&line[..cursor]);
+                let before = without_last_word(&line[..cursor]);
                 self.replace(input, Some(format!("{before}{}", &line[cursor..])));
                 set_cursor(input, before.encode_utf16().count());
             }
@@ -248,11 +250,11 @@ impl Keys {
     }
 
     fn send(&self, input: &HtmlInputElement, text: String) {
-        self.place.borrow_mut().history.reset();
+        self.key_state.borrow_mut().history.reset();
         self.replace(input, Some(String::new()));
         self.choices.set(Vec::new());
-        self.act.emit(Action::Line { terminal: self.index, text });
-        self.sent.emit(());
+        self.dispatch.emit(Action::Line { terminal: self.index, text });
+        self.on_sent.emit(());
     }
 
     /// Replaces the input's text and moves the cursor to its end.
@@ -268,24 +270,24 @@ impl Keys {
     fn complete(&self, input: &HtmlInputElement) {
         let (line, cursor) = line_and_cursor(input);
         let (terminal, before) = (u32::try_from(self.index).unwrap_or(0), line[..cursor].to_owned());
-        self.act.emit(Action::Engine(InputRequest::Complete { terminal, before }.into()));
+        self.dispatch.emit(Action::Engine(InputRequest::Complete { terminal, before }.into()));
     }
 
     /// Applies completions from the engine.
-    fn offered(&self, offers: &Completions) {
+    fn apply_completions(&self, completions: &Completions) {
         let input = dom::element(&input_id(self.index)).and_then(|input| input.dyn_into::<HtmlInputElement>().ok());
         let Some(input) = input else { return };
-        if let Some(done) = complete(&input.value(), offers) {
+        if let Some(completion) = complete(&input.value(), completions) {
             let input = &input;
-            input.set_value(&done.line);
-            set_cursor(input, done.line[..done.cursor].encode_utf16().count());
-            self.line.set(done.line);
-            self.choices.set(done.choices);
+            input.set_value(&completion.line);
+            set_cursor(input, completion.line[..completion.cursor].encode_utf16().count());
+            self.line.set(completion.line);
+            self.choices.set(completion.choices);
         }
     }
 
     /// Sends a multi-line paste line by line. A single line is pasted into the input as usual.
-    fn pasted(&self, event: &Event) {
+    fn handle_paste(&self, event: &Event) {
         let data = js_sys::Reflect::get(event, &"clipboardData".into()).ok();
         let data = data.and_then(|data| wasm_bindgen::JsCast::dyn_into::<web_sys::DataTransfer>(data).ok());
         let text = data.and_then(|data| data.get_data("text").ok()).unwrap_or_default();
@@ -294,7 +296,7 @@ impl Keys {
             event.prevent_default();
             let text = format!("{}{text}", *self.line).replace('\r', "");
             self.line.set(String::new());
-            self.act.emit(Action::Paste { terminal: self.index, text });
+            self.dispatch.emit(Action::Paste { terminal: self.index, text });
         }
     }
 
@@ -321,12 +323,12 @@ fn set_cursor(input: &HtmlInputElement, units: usize) {
 fn line_and_cursor(input: &HtmlInputElement) -> (String, usize) {
     let line = input.value();
     let units = input.selection_start().ok().flatten().and_then(|units| usize::try_from(units).ok());
-    let cursor = units.map_or(line.len(), |units| bytes_of(&line, units));
+    let cursor = units.map_or(line.len(), |units| utf16_to_byte_offset(&line, units));
     (line, cursor)
 }
 
 /// Converts an offset in UTF-16 code units to bytes.
-fn bytes_of(line: &str, units: usize) -> usize {
+fn utf16_to_byte_offset(line: &str, units: usize) -> usize {
     let mut seen = 0;
     for (at, letter) in line.char_indices() {
         if seen >= units {
@@ -338,42 +340,42 @@ fn bytes_of(line: &str, units: usize) -> usize {
 }
 
 /// Words to tap, for small screens.
-fn taps(keys: &Rc<Keys>, line: &str) -> Html {
+fn suggestion_buttons(handler: &Rc<KeyHandler>, line: &str) -> Html {
     let tap = |word: &str| {
-        let (keys, line, tapped) = (keys.clone(), line.to_owned(), word.to_owned());
+        let (handler, line, tapped) = (handler.clone(), line.to_owned(), word.to_owned());
         let onclick = Callback::from(move |event: MouseEvent| {
             event.stop_propagation();
             let start = line.rfind(char::is_whitespace).map_or(0, |at| at + 1);
-            keys.line.set(format!("{}{tapped} ", &line[..start]));
-            keys.choices.set(Vec::new());
+            handler.line.set(format!("{}{tapped} ", &line[..start]));
+            handler.choices.set(Vec::new());
         });
         html! { <button type="button" class="tap" {onclick}>{ word }</button> }
     };
     let enter = {
-        let (keys, text) = (keys.clone(), line.trim_end().to_owned());
+        let (handler, text) = (handler.clone(), line.trim_end().to_owned());
         Callback::from(move |event: MouseEvent| {
             event.stop_propagation();
-            keys.line.set(String::new());
-            keys.act.emit(Action::Line { terminal: keys.index, text: text.clone() });
+            handler.line.set(String::new());
+            handler.dispatch.emit(Action::Line { terminal: handler.index, text: text.clone() });
         })
     };
     html! {
-        <div class="taps" role="group" aria-label={words::TAPS}>
-            if !line.is_empty() { <button type="button" class="tap tap-enter" onclick={enter}>{ words::ENTER }</button> }
-            { for keys.vocabulary.to_tap(line).into_iter().map(tap) }
+        <div class="taps" role="group" aria-label={strings::SUGGESTIONS}>
+            if !line.is_empty() { <button type="button" class="tap tap-enter" onclick={enter}>{ strings::ENTER }</button> }
+            { for handler.vocabulary.suggestions(line).into_iter().map(tap) }
         </div>
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::bytes_of;
+    use super::utf16_to_byte_offset;
 
     #[test]
-    fn cursors_between_letters() {
+    fn utf16_cursor_positions_are_converted_to_byte_offsets() {
         let table = [("abc", 2, 2), ("aé😀b", 2, 3), ("aé😀b", 4, 7), ("ab", 9, 2)];
         for (line, units, bytes) in table {
-            assert_eq!(bytes_of(line, units), bytes, "{line}");
+            assert_eq!(utf16_to_byte_offset(line, units), bytes, "{line}");
         }
     }
 }

@@ -8,7 +8,7 @@ mod tail;
 
 pub use self::tabs::tabbed_terminals;
 use self::{input::InputLine, output::Output, tail::Tail};
-use super::kit::{Button, time_stands, use_act};
+use super::kit::{Button, paused_hint, use_dispatch};
 use crate::{
     dom::{self, resize::SizeObserver},
     messages::msg,
@@ -19,10 +19,10 @@ use crate::{
         action::Action,
         input_id,
         subject::Quote,
-        terminal::{Lines, Terminal, elsewhere},
+        terminal::{Lines, Terminal, find_free_terminal},
         terminal_id,
     },
-    text::{terminal as words, xray::script},
+    text::{terminal as strings, xray::script},
 };
 use ottla_view::messages::PauseReason;
 use std::rc::Rc;
@@ -40,9 +40,9 @@ fn terminals(state: &State, current: usize, is_shown: &dyn Fn(usize) -> bool) ->
         <div class="terminals">
             { for all.iter().enumerate().skip(state.first_terminal()).map(|(index, terminal)| html! {
                 <TerminalView key={index} {index} terminal={terminal.clone()} history={state.terminals.history_of(index).clone()}
-                    vocabulary={state.vocabulary.clone()} current={index == current} beside={is_shown(index)}
-                    waits={state.clock.waits} engine={state.engine} elsewhere={elsewhere(all, index)}
-                    hint={hint.filter(|_| terminal.buffer.ended() == 0 && terminal.queue.is_empty())}
+                    vocabulary={state.vocabulary.clone()} current={index == current} is_shown={is_shown(index)}
+                    pause_reason={state.clock.pause_reason} engine={state.engine} free_terminal={find_free_terminal(all, index)}
+                    hint={hint.filter(|_| terminal.buffer.completed_lines() == 0 && terminal.queue.is_empty())}
                     quote={quote.clone().filter(|quote| quote.terminal == index)} />
             }) }
         </div>
@@ -56,10 +56,10 @@ struct TerminalViewProps {
     history: Shared<Lines>,
     vocabulary: Shared<Vocabulary>,
     current: bool,
-    beside: bool,
-    waits: Option<PauseReason>,
+    is_shown: bool,
+    pause_reason: Option<PauseReason>,
     engine: Engine,
-    elsewhere: Option<usize>,
+    free_terminal: Option<usize>,
     hint: Option<&'static str>,
     quote: Option<Quote>,
 }
@@ -67,7 +67,7 @@ struct TerminalViewProps {
 /// One terminal: its output, its input line, and buttons for the keys that a touch screen lacks.
 #[component]
 fn TerminalView(props: &TerminalViewProps) -> Html {
-    let act = use_act();
+    let dispatch = use_dispatch();
     let index = props.index;
     let screen = use_node_ref();
     let tail = use_memo((), |()| Tail::new(screen.clone()));
@@ -83,7 +83,7 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
             move || drop(observer)
         }
     });
-    use_quote_in_view(&screen, &tail, &props.quote, props.current, &act);
+    use_quote_in_view(&screen, &tail, &props.quote, props.current, &dispatch);
     use_prompt_after_quote(&tail, props.quote.is_some());
     let onscroll = {
         let tail = tail.clone();
@@ -94,25 +94,25 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
             dom::focus(&input_id(index));
         }
     });
-    let (onfocusin, onmouseup) = selection(&act, index);
-    let sent = Callback::from(move |()| tail.resume());
+    let (onfocusin, onmouseup) = selection(&dispatch, index);
+    let on_sent = Callback::from(move |()| tail.resume());
     let class = classes!(
         "terminal",
         props.current.then_some("is-current"),
-        props.beside.then_some("is-beside"),
+        props.is_shown.then_some("is-beside"),
         props.terminal.buffer.has_wide_table().then_some("has-table")
     );
     html! {
-        <div {class} id={terminal_id(index)} tabindex="-1" role="group" aria-label={words::name(index)}
+        <div {class} id={terminal_id(index)} tabindex="-1" role="group" aria-label={strings::name(index)}
             data-state={props.terminal.queue.state_name()} {onfocusin} {onmouseup}>
-            { head(index, &props.terminal, &act) }
+            { header(index, &props.terminal, &dispatch) }
             <div class="terminal-screen" ref={screen.clone()} {onscroll} {onclick}>
                 <Output {index} terminal={props.terminal.clone()} quote={props.quote.clone()} />
                 <InputLine {index} terminal={props.terminal.clone()} history={props.history.clone()}
-                    vocabulary={props.vocabulary.clone()} engine={props.engine} elsewhere={props.elsewhere} hint={props.hint} {sent}
+                    vocabulary={props.vocabulary.clone()} engine={props.engine} free_terminal={props.free_terminal} hint={props.hint} {on_sent}
                     screen={screen.clone()} />
-                <p class={classes!("terminal-stands", props.waits.map(|_| "is-automatic"))} role="status">
-                    if props.terminal.in_vain { { time_stands(props.waits, &act) } }
+                <p class={classes!("terminal-stands", props.pause_reason.map(|_| "is-automatic"))} role="status">
+                    if props.terminal.waits_while_paused { { paused_hint(props.pause_reason, &dispatch) } }
                 </p>
             </div>
         </div>
@@ -120,17 +120,17 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
 }
 
 /// A terminal's name and its buttons, for where two terminals are side by side.
-fn head(index: usize, terminal: &Terminal, act: &Callback<Action>) -> Html {
+fn header(index: usize, terminal: &Terminal, dispatch: &Callback<Action>) -> Html {
     let key = |label: &'static str, action: fn(usize) -> Action| {
-        html! { <Button {label} class="terminal-key" on={act.reform(move |_| action(index))} /> }
+        html! { <Button {label} class="terminal-key" on={dispatch.reform(move |_| action(index))} /> }
     };
     html! {
         <div class="terminal-head">
-            <span class="terminal-name">{ words::name(index) }</span>
+            <span class="terminal-name">{ strings::name(index) }</span>
             <span class="terminal-status">{ status(terminal) }</span>
-            { key(words::CTRL_C, Action::Interrupt) }
-            { key(words::CTRL_D, Action::EndOfInput) }
-            { key(words::CLEAR, Action::Clear) }
+            { key(strings::CTRL_C, Action::Interrupt) }
+            { key(strings::CTRL_D, Action::EndOfInput) }
+            { key(strings::CLEAR, Action::Clear) }
             { key(script::TITLE, |index| Action::Script(u32::try_from(index).ok())) }
         </div>
     }
@@ -146,17 +146,17 @@ fn use_quote_in_view(
     tail: &Rc<Tail>,
     quote: &Option<Quote>,
     is_current: bool,
-    act: &Callback<Action>,
+    dispatch: &Callback<Action>,
 ) {
-    let act = act.clone();
+    let dispatch = dispatch.clone();
     use_effect_with(quote.as_ref().map(|quote| (quote.terminal, quote.text.clone())), move |quote| {
-        quote.iter().filter(|_| !is_current).for_each(|(terminal, _)| act.emit(Action::Terminal(*terminal)));
+        quote.iter().filter(|_| !is_current).for_each(|(terminal, _)| dispatch.emit(Action::Terminal(*terminal)));
     });
     let tail = tail.clone();
     use_effect_with((screen.clone(), quote.clone(), is_current), move |(screen, ..)| {
         let Some(screen) = screen.cast::<Element>() else { return };
         let frame = screen.get_bounding_client_rect();
-        for mark in dom::all(&screen, "mark") {
+        for mark in dom::query_all(&screen, "mark") {
             let area = mark.get_bounding_client_rect();
             let below_middle = area.top() + area.height() / 2.0 - frame.top() - frame.height() / 2.0;
             let beyond = (area.right() + VALUE_WIDTH - frame.right()).min(area.left() - frame.left());
@@ -164,7 +164,7 @@ fn use_quote_in_view(
             screen.set_scroll_left(screen.scroll_left() + beyond.max(0.0) as i32);
         }
         // If the marked lines do not all fit, the quoted one stays.
-        for row in dom::all(&screen, ".is-quoted mark") {
+        for row in dom::query_all(&screen, ".is-quoted mark") {
             let above = frame.top() + 4.0 - row.get_bounding_client_rect().top();
             screen.set_scroll_top(screen.scroll_top() - above.max(0.0) as i32);
             // The pane may be resized before the scroll event arrives, which would return it to its end.
@@ -186,13 +186,13 @@ fn use_prompt_after_quote(tail: &Rc<Tail>, has_quote: bool) {
 
 /// Selects a terminal when it gets the focus. That can widen it and move a button away from the pointer, so during a press
 /// it waits for the release.
-fn selection(act: &Callback<Action>, index: usize) -> (Callback<FocusEvent>, Callback<MouseEvent>) {
+fn selection(dispatch: &Callback<Action>, index: usize) -> (Callback<FocusEvent>, Callback<MouseEvent>) {
     let select_if = |selector: &'static str| {
-        let act = act.clone();
+        let dispatch = dispatch.clone();
         move |event: &Event| {
             if event.target_dyn_into::<Element>().is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
             {
-                act.emit(Action::Terminal(index));
+                dispatch.emit(Action::Terminal(index));
             }
         }
     };

@@ -8,11 +8,11 @@ use crate::{
         subject::Quote,
         terminal::{Block, Terminal},
     },
-    text::{terminal as words, why::WHY, xray::look_through},
+    text::{terminal as strings, why::WHY, xray::open_trace},
     view::{
-        kit::{Glyph, use_act},
+        kit::{Glyph, use_dispatch},
         lesson::highlighted,
-        why::ask,
+        why::why_button,
     },
 };
 use ottla_view::{Symptom, TerminalStream};
@@ -20,9 +20,9 @@ use std::ops::Range;
 use yew::prelude::*;
 
 /// Output of more than this many lines at once is not announced to screen readers.
-const FLOOD: u64 = 30;
+const MAX_ANNOUNCED_LINES: u64 = 30;
 /// A table with more characters per row than this is drawn with narrower columns.
-const DENSE_TABLE: usize = 96;
+const DENSE_TABLE_CHARS: usize = 96;
 
 /// The properties of a terminal's output.
 #[derive(Properties, PartialEq)]
@@ -38,13 +38,13 @@ pub struct OutputProps {
 /// A terminal's output.
 #[component]
 pub fn Output(props: &OutputProps) -> Html {
-    let spoken = use_mut_ref(|| 0_u64);
-    let ended = props.terminal.buffer.ended();
-    let before = std::mem::replace(&mut *spoken.borrow_mut(), ended);
+    let announced = use_mut_ref(|| 0_u64);
+    let completed = props.terminal.buffer.completed_lines();
+    let before = std::mem::replace(&mut *announced.borrow_mut(), completed);
     // A burst of output is too much to listen to, but can still be read line by line.
-    let live = if ended.saturating_sub(before) > FLOOD { "off" } else { "polite" };
+    let live = if completed.saturating_sub(before) > MAX_ANNOUNCED_LINES { "off" } else { "polite" };
     html! {
-        <div class="terminal-log" role="log" aria-live={live} aria-label={words::output(props.index)}>
+        <div class="terminal-log" role="log" aria-live={live} aria-label={strings::output(props.index)}>
             { for props.terminal.buffer.blocks().iter().map(|block| html! {
                 <BlockView key={block.number} block={block.clone()}
                     quote={props.quote.as_ref().filter(|quote| quote.line.0 == block.number).map(|quote| (quote.line.1, quote.text.clone()))} />
@@ -62,13 +62,13 @@ struct BlockViewProps {
 
 #[component]
 fn BlockView(props: &BlockViewProps) -> Html {
-    let act = use_act();
-    let past = props.block.past.then_some("is-past");
+    let dispatch = use_dispatch();
+    let past = props.block.predates_restart.then_some("is-past");
     let quote = props.quote.as_ref().and_then(|(index, text)| Quoted::new(&props.block.lines, *index, text));
     let runs = props.block.lines.chunk_by(|line, next| line.table_row().is_some() && next.table_row().is_some());
     // Only the last log line can get a "Why?" button, so that a flood does not cost a query for each line.
-    let asked = props.block.lines.iter().rfind(|line| line.warning().is_some());
-    html! { <div class={classes!("terminal-block", past)}>{ for runs.map(|lines| run_html(lines, quote, asked, &act)) }</div> }
+    let last_warning = props.block.lines.iter().rfind(|line| line.warning().is_some());
+    html! { <div class={classes!("terminal-block", past)}>{ for runs.map(|lines| run_html(lines, quote, last_warning, &dispatch)) }</div> }
 }
 
 /// The line that the open step quotes.
@@ -101,7 +101,7 @@ impl<'a> Quoted<'a> {
 
     /// A row that has a marked part. Only the quoted line gets the ring.
     fn row(self, line: &Line, padding: &[Range<usize>]) -> Option<Html> {
-        let row: String = line.pieces.iter().map(|(_, text)| text.as_str()).collect();
+        let row: String = line.spans.iter().map(|(_, text)| text.as_str()).collect();
         let (part, is_quoted) = (self.part(line, &row)?, std::ptr::eq(self.line, line));
         Some(html! {
             <div class={classes!("terminal-row", if is_quoted { "is-quoted" } else { "is-related" })}>
@@ -118,14 +118,19 @@ fn is_header(row: &str) -> bool {
 }
 
 /// The rows of a table, which do not wrap, or one other line.
-fn run_html(lines: &[Line], quote: Option<Quoted<'_>>, asked: Option<&Line>, act: &Callback<Action>) -> Html {
+fn run_html(
+    lines: &[Line],
+    quote: Option<Quoted<'_>>,
+    last_warning: Option<&Line>,
+    dispatch: &Callback<Action>,
+) -> Html {
     let rows = lines.iter().map(|line| match quote.and_then(|quote| quote.row(line, &[])) {
         Some(row) => row,
-        None => line_html(line, asked.is_some_and(|asked| std::ptr::eq(asked, line)), act),
+        None => line_html(line, last_warning.is_some_and(|last_warning| std::ptr::eq(last_warning, line)), dispatch),
     });
     let Some(first) = lines.first().and_then(Line::table_row) else { return rows.collect() };
     let has_header = is_header(first);
-    if has_header && first.len() > DENSE_TABLE && Block::holds_table(lines.len()) {
+    if has_header && first.len() > DENSE_TABLE_CHARS && Block::fits_table(lines.len()) {
         let rows: Vec<&str> = lines.iter().filter_map(Line::table_row).collect();
         let padding = surplus_padding(&rows);
         let row = |(line, row): (&Line, &&str)| match quote.and_then(|quote| quote.row(line, &padding)) {
@@ -149,42 +154,42 @@ fn dense(row: &str, part: Range<usize>, padding: &[Range<usize>]) -> Html {
     html! { <>{ for cells }{ &row[from..part.end] }</> }
 }
 
-fn line_html(line: &Line, offers_why: bool, act: &Callback<Action>) -> Html {
-    if let Some(number) = line.number.filter(|_| line.marked) {
-        return html! { <div class="terminal-row">{ pieces(line) }{ look_button(number, &line.typed(), act) }</div> };
+fn line_html(line: &Line, offers_why: bool, dispatch: &Callback<Action>) -> Html {
+    if let Some(number) = line.number.filter(|_| line.has_trace) {
+        return html! { <div class="terminal-row">{ spans_html(line) }{ trace_button(number, &line.typed(), dispatch) }</div> };
     }
     if line.has_error() {
         return html! {
-            <div class={classes!("terminal-row", "is-error", line.severity.is_some().then_some("is-complaint"))} title={words::STDERR}>
-                <span class="sr">{ words::STDERR_SPOKEN }</span>{ pieces(line) }
-                if let Some(said) = line.warning().filter(|_| offers_why) { <span aria-live="off">{ ask(act, Symptom::Complaint(said.to_owned()), WHY) }</span> }
+            <div class={classes!("terminal-row", "is-error", line.severity.is_some().then_some("is-complaint"))} title={strings::STDERR}>
+                <span class="sr">{ strings::STDERR_SPOKEN }</span>{ spans_html(line) }
+                if let Some(warning) = line.warning().filter(|_| offers_why) { <span aria-live="off">{ why_button(dispatch, Symptom::Complaint(warning.to_owned()), WHY) }</span> }
             </div>
         };
     }
-    html! { <div class="terminal-row">{ pieces(line) }</div> }
+    html! { <div class="terminal-row">{ spans_html(line) }</div> }
 }
 
 /// The button that opens a command's trace. It is not announced when it appears.
-fn look_button(number: u64, command: &str, act: &Callback<Action>) -> Html {
-    let onclick = act.reform(move |event: MouseEvent| {
+fn trace_button(number: u64, command: &str, dispatch: &Callback<Action>) -> Html {
+    let onclick = dispatch.reform(move |event: MouseEvent| {
         // Otherwise the click would reach the screen and focus the input.
         event.stop_propagation();
         Action::Xray(number)
     });
-    let label = look_through(command);
+    let label = open_trace(command);
     html! {
         <span aria-live="off">
-            <button type="button" class="look" {onclick} aria-label={label.clone()} title={label}>{ Html::from(Glyph::Look) }</button>
+            <button type="button" class="look" {onclick} aria-label={label.clone()} title={label}>{ Html::from(Glyph::Inspect) }</button>
         </span>
     }
 }
 
 /// Renders a line's spans. An empty line keeps its height.
-pub fn pieces(line: &Line) -> Html {
-    if line.pieces.is_empty() {
+pub fn spans_html(line: &Line) -> Html {
+    if line.spans.is_empty() {
         return html! { "\u{200b}" };
     }
-    let piece = |(stream, text): &(TerminalStream, String)| match stream {
+    let span = |(stream, text): &(TerminalStream, String)| match stream {
         TerminalStream::Stdout => html! { text },
         TerminalStream::Typed if line.is_command() => {
             html! { <span class="terminal-command">{ highlighted(text) }</span> }
@@ -192,5 +197,5 @@ pub fn pieces(line: &Line) -> Html {
         TerminalStream::Typed => html! { <b class="terminal-typed">{ text }</b> },
         TerminalStream::Stderr => html! { <span class="terminal-error">{ text }</span> },
     };
-    line.pieces.iter().map(piece).collect()
+    line.spans.iter().map(span).collect()
 }

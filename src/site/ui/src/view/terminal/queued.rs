@@ -5,10 +5,10 @@ use crate::{
     state::{
         Engine,
         action::Action,
-        terminal::{Terminal, Turn},
+        terminal::{QueueHead, Terminal},
     },
-    text::terminal as words,
-    view::kit::{Button, use_act},
+    text::terminal as strings,
+    view::kit::{Button, use_dispatch},
 };
 use yew::prelude::*;
 
@@ -22,43 +22,43 @@ pub struct QueuedInputProps {
     /// The engine's status.
     pub engine: Engine,
     /// Another terminal in which a waiting command could run.
-    pub elsewhere: Option<usize>,
+    pub free_terminal: Option<usize>,
     /// Called when the number of waiting lines changes and is not zero.
-    pub came: Callback<()>,
+    pub on_queued: Callback<()>,
 }
 
 /// A terminal's queued input.
 #[component]
 pub fn QueuedInput(props: &QueuedInputProps) -> Html {
-    let act = use_act();
+    let dispatch = use_dispatch();
     let queue = &props.terminal.queue;
-    let turn = queue.turn();
+    let front = queue.head();
     let waiting: Vec<&str> = queue.waiting().collect();
     {
-        let came = props.came.clone();
-        let count = waiting.len() + usize::from(matches!(turn, Turn::Waits { .. }));
+        let on_queued = props.on_queued.clone();
+        let count = waiting.len() + usize::from(matches!(front, QueueHead::Blocked { .. }));
         use_effect_with(count, move |count| {
             if *count > 0 {
-                came.emit(());
+                on_queued.emit(());
             }
         });
     }
-    let head = match turn {
-        Turn::Closed if props.engine == Engine::Stopped => Some(words::WAITS_FOR_ENGINE),
-        Turn::Closed => Some(words::WAITS_FOR_LAB),
+    let reason = match front {
+        QueueHead::Closed if props.engine == Engine::Stopped => Some(strings::WAITS_FOR_ENGINE),
+        QueueHead::Closed => Some(strings::WAITS_FOR_LAB),
         _ => None,
     };
-    let offer = match turn {
-        Turn::Waits { command, running } => offer(props, &act, command, &running.command),
+    let busy_prompt = match front {
+        QueueHead::Blocked { command, running } => busy_prompt(props, &dispatch, command, &running.command),
         _ => Html::default(),
     };
     html! {
         <>
-            { offer }
+            { busy_prompt }
             <div class="terminal-waits" role="status">
-                if let Some(head) = head { <p>{ head }</p> }
+                if let Some(reason) = reason { <p>{ reason }</p> }
                 { for waiting.iter().map(|line| html! {
-                    <p><code>{ *line }</code>{ " " }<span>{ words::WAITS }</span></p>
+                    <p><code>{ *line }</code>{ " " }<span>{ strings::QUEUED }</span></p>
                 }) }
             </div>
         </>
@@ -66,22 +66,22 @@ pub fn QueuedInput(props: &QueuedInputProps) -> Html {
 }
 
 /// The options for a command that is waiting for the foreground program to exit.
-fn offer(props: &QueuedInputProps, act: &Callback<Action>, command: &str, running: &str) -> Html {
+fn busy_prompt(props: &QueuedInputProps, dispatch: &Callback<Action>, command: &str, running: &str) -> Html {
     let terminal = props.index;
     let withdraw = |run_elsewhere: bool| {
-        act.reform(move |event: MouseEvent| {
+        dispatch.reform(move |event: MouseEvent| {
             // Otherwise the click would focus this terminal, although the command may move to another.
             event.stop_propagation();
             Action::Withdraw { terminal, run_elsewhere }
         })
     };
     html! {
-        <div class="terminal-offer" role="group" aria-label={words::OFFER}>
-            <p role="status">{ words::RUNS_HERE }<code title={running.to_owned()}>{ running }</code></p>
-            <p>{ words::WAITS_FOR_END }<code title={command.to_owned()}>{ command }</code></p>
-            <Button label={words::END_IT} class="is-main" on={act.reform(move |_: MouseEvent| Action::Interrupt(terminal))} />
-            if let Some(other) = props.elsewhere { <Button label={words::run_in(other)} on={withdraw(true)} /> }
-            <Button label={words::DO_NOT_RUN} on={withdraw(false)} />
+        <div class="terminal-offer" role="group" aria-label={strings::BUSY}>
+            <p role="status">{ strings::RUNNING }<code title={running.to_owned()}>{ running }</code></p>
+            <p>{ strings::WAITS_FOR_EXIT }<code title={command.to_owned()}>{ command }</code></p>
+            <Button label={strings::INTERRUPT} class="is-main" on={dispatch.reform(move |_: MouseEvent| Action::Interrupt(terminal))} />
+            if let Some(other) = props.free_terminal { <Button label={strings::run_in(other)} on={withdraw(true)} /> }
+            <Button label={strings::DO_NOT_RUN} on={withdraw(false)} />
         </div>
     }
 }

@@ -11,9 +11,9 @@ use crate::{
         files::FileAction,
         layout::{Pane, Part},
     },
-    text::{self, terminal as words, xray::script},
+    text::{self, terminal as strings, xray::script},
     view::{
-        kit::{Button, Dropdown, Glyph, face, item},
+        kit::{Button, Dropdown, Glyph, icon_label, item},
         screen::{maximize_item, restore_button},
     },
 };
@@ -21,23 +21,23 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The terminals pane.
-pub fn tabbed_terminals(state: &State, act: &Callback<Action>) -> Html {
+pub fn tabbed_terminals(state: &State, dispatch: &Callback<Action>) -> Html {
     let (current, tabs) = (state.terminals.current, state.terminal_tabs());
     let is_running =
         |index: usize| state.terminals.all.get(index).is_some_and(|terminal| terminal.queue.running().is_some());
     let tab = |&index: &usize| {
         let actor = state.actor_in(index).and_then(|number| Some((number, state.staging.actors.get(number)?)));
         let name = actor.map_or_else(
-            || words::name(index),
+            || strings::name(index),
             |(_, actor)| msg!(terminal_of_actor, actor = actor.name, number = index + 1),
         );
         html! {
             <button type="button" key={index} class={classes!("tab", is_running(index).then_some("is-running"))} aria-label={name.clone()} title={name}
-                aria-pressed={(index == current).to_string()} data-tab={index.to_string()} onclick={act.reform(move |_| Action::Terminal(index))}>
+                aria-pressed={(index == current).to_string()} data-tab={index.to_string()} onclick={dispatch.reform(move |_| Action::Terminal(index))}>
                 if let Some((number, actor)) = actor {
                     { Html::from_html_unchecked(chip(number, actor).into()) }
                 } else {
-                    <span class="abbreviated" data-short={(index + 1).to_string()}><span class="aside">{ words::name(index) }</span></span>
+                    <span class="abbreviated" data-short={(index + 1).to_string()}><span class="aside">{ strings::name(index) }</span></span>
                 }
             </button>
         }
@@ -48,42 +48,42 @@ pub fn tabbed_terminals(state: &State, act: &Callback<Action>) -> Html {
         others().rfind(|index| *index < current).or(others().next()).filter(|_| state.layout.second_terminal);
     let has_room = state.terminals.has_room() || tabs.len() < state.terminals.all.len();
     // On a phone, the terminal has two lines until it is tapped.
-    let onclick = crate::view::kit::on_some(act, |event: MouseEvent| {
+    let onclick = crate::view::kit::filter_dispatch(dispatch, |event: MouseEvent| {
         event.target_dyn_into::<Element>()?.closest(".screen:not([data-full], .work) .terminal-screen").ok()??;
-        dom::is_single_column().then_some(Action::Full(Some(Pane::Terminals)))
+        dom::is_single_column().then_some(Action::Maximize(Some(Pane::Terminals)))
     });
     html! {
         <section id={Pane::Terminals.id()} class={classes!("pane", "pane-terminals", neighbour.map(|_| "is-split"))}
             aria-label={text::pane(Pane::Terminals)} tabindex="-1" {onclick}>
             <div class="tab-bar">
                 <h2 class="sr">{ text::pane(Pane::Terminals) }</h2>
-                <div class="tabs" role="group" aria-label={words::CHOOSE}>{ for tabs.iter().map(tab) }</div>
-                <Button label={words::OPEN} glyph={Glyph::Plus} class="is-quiet tab-new" disabled={!has_room} on={act.reform(|_| Action::OpenTerminal)} />
+                <div class="tabs" role="group" aria-label={strings::CHOOSE}>{ for tabs.iter().map(tab) }</div>
+                <Button label={strings::OPEN} glyph={Glyph::Plus} class="is-quiet tab-new" disabled={!has_room} on={dispatch.reform(|_| Action::OpenTerminal)} />
                 if is_running(current) {
                     <button type="button" class="button is-quiet" aria-label={msg!(terminal_stop)}
-                        onclick={act.reform(move |_| Action::Interrupt(current))}>{ face(Glyph::Stop, msg!(terminal_stop), false) }</button>
+                        onclick={dispatch.reform(move |_| Action::Interrupt(current))}>{ icon_label(Glyph::Stop, msg!(terminal_stop), false) }</button>
                 }
-                { menu(state, act) }
-                { restore_button(state, Pane::Terminals, act) }
+                { menu(state, dispatch) }
+                { restore_button(state, Pane::Terminals, dispatch) }
             </div>
             { terminals(state, current, &|index| index == current || Some(index) == neighbour) }
         </section>
     }
 }
 
-fn menu(state: &State, act: &Callback<Action>) -> Html {
+fn menu(state: &State, dispatch: &Callback<Action>) -> Html {
     let current = state.terminals.current;
-    let on = |action: fn(usize) -> Action| act.reform(move |_: MouseEvent| action(current));
+    let on = |action: fn(usize) -> Action| dispatch.reform(move |_: MouseEvent| action(current));
     html! {
-        <Dropdown label={msg!(terminal_menu)} face={Html::from(Glyph::More)}>
-            { item(msg!(terminal_stop_program), words::CTRL_C, None, on(Action::Interrupt)) }
-            { item(msg!(terminal_end_input), words::CTRL_D, None, on(Action::EndOfInput)) }
-            { item(words::CLEAR, "", None, on(Action::Clear)) }
+        <Dropdown label={msg!(terminal_menu)} button_content={Html::from(Glyph::More)}>
+            { item(msg!(terminal_stop_program), strings::CTRL_C, None, on(Action::Interrupt)) }
+            { item(msg!(terminal_end_input), strings::CTRL_D, None, on(Action::EndOfInput)) }
+            { item(strings::CLEAR, "", None, on(Action::Clear)) }
             { item(script::TITLE, "", None, on(|index| Action::Script(u32::try_from(index).ok()))) }
             <hr />
             { item(msg!(files_open), "", None, on(|_| Action::Files(FileAction::Open))) }
             { item(msg!(terminal_show_two), "", Some(state.layout.second_terminal), on(|_| Action::Toggle(Part::SecondTerminal))) }
-            { maximize_item(state, Pane::Terminals, act) }
+            { maximize_item(state, Pane::Terminals, dispatch) }
         </Dropdown>
     }
 }

@@ -1,7 +1,7 @@
 //! A decoded request and response. Each field is shown beside its bytes, and a length prefix beside the field that it
 //! measures.
 
-use crate::text::xray as words;
+use crate::text::xray as strings;
 use ottla_view::{FieldRow, OpenedExchange, OpenedFrame};
 use yew::prelude::*;
 
@@ -12,11 +12,11 @@ const MAX_BYTES: usize = 32;
 
 /// The field tables of a request and its response.
 pub fn fields(exchange: &Option<OpenedExchange>) -> Html {
-    let Some(exchange) = exchange else { return html! { <p role="status">{ words::WAIT }</p> } };
+    let Some(exchange) = exchange else { return html! { <p role="status">{ strings::LOADING }</p> } };
     html! {
         <div class="xray-frames">
-            { frame(words::REQUEST, &exchange.request) }
-            { for exchange.answer.as_ref().map(|answer| frame(words::RESPONSE, answer)) }
+            { frame(strings::REQUEST, &exchange.request) }
+            { for exchange.answer.as_ref().map(|response| frame(strings::RESPONSE, response)) }
         </div>
     }
 }
@@ -24,7 +24,7 @@ pub fn fields(exchange: &Option<OpenedExchange>) -> Html {
 fn frame(title: &'static str, frame: &OpenedFrame) -> Html {
     let mut rows = Vec::new();
     flatten(&frame.fields, 0, &mut rows);
-    let left = rows.len().saturating_sub(MAX_ROWS);
+    let omitted = rows.len().saturating_sub(MAX_ROWS);
     let row = |(depth, field): &(usize, &FieldRow)| {
         html! {
             <tr>
@@ -36,16 +36,16 @@ fn frame(title: &'static str, frame: &OpenedFrame) -> Html {
     };
     html! {
         <section>
-            <h4>{ title }{ " " }<span class="muted">{ words::bytes(frame.size) }</span></h4>
+            <h4>{ title }{ " " }<span class="muted">{ strings::bytes(frame.size) }</span></h4>
             if frame.fields.is_empty() && frame.problem.is_none() {
-                <p>{ words::NOT_STORED }</p>
+                <p>{ strings::NOT_STORED }</p>
             } else {
                 <table class="xray-fields" aria-label={title}>
-                    <thead><tr>{ for words::FIELD_HEAD.iter().map(|head| html! { <th scope="col">{ *head }</th> }) }</tr></thead>
+                    <thead><tr>{ for strings::FIELD_HEADERS.iter().map(|head| html! { <th scope="col">{ *head }</th> }) }</tr></thead>
                     <tbody>{ for rows.iter().take(MAX_ROWS).map(row) }</tbody>
                 </table>
             }
-            if left > 0 { <p>{ words::more_fields(left) }</p> }
+            if omitted > 0 { <p>{ strings::more_fields(omitted) }</p> }
             { for frame.problem.as_ref().map(|problem| html! { <p class="xray-error">{ problem }</p> }) }
         </section>
     }
@@ -74,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bytes_stand_beside_their_field() {
+    fn a_field_shows_its_bytes_without_those_of_nested_fields() {
         let field = |start, end, fields| FieldRow { start, end, fields, ..FieldRow::default() };
         let list = field(0, 4, vec![field(1, 4, Vec::new())]);
         assert_eq!(own_bytes("02aabbcc", &list), "02");

@@ -3,20 +3,20 @@
 use crate::{
     dom,
     state::{action::Action, xray::Script},
-    text::{terminal, xray as words, xray::script},
+    text::{terminal, xray as strings, xray::script},
     view::kit::{Button, CopyButton, Dialog},
 };
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// The script dialog. `terminals` is the number of terminals to choose from.
-pub fn script_dialog(shown: &Script, terminals: usize, act: &Callback<Action>) -> Html {
+pub fn script_dialog(shown: &Script, terminals: usize, dispatch: &Callback<Action>) -> Html {
     let text = shown.text.clone().unwrap_or_default();
     let download = {
         let text = text.clone();
         Callback::from(move |_: MouseEvent| dom::download("ottla.sh", &text))
     };
-    let onchange = act.reform(|event: Event| {
+    let onchange = dispatch.reform(|event: Event| {
         // The first option selects all terminals.
         let index = event.target_dyn_into::<HtmlSelectElement>().map_or(0, |select| select.selected_index());
         Action::Script(u32::try_from(index - 1).ok())
@@ -29,17 +29,17 @@ pub fn script_dialog(shown: &Script, terminals: usize, act: &Callback<Action>) -
         <Dialog title={script::TITLE} wide={true}>
             <p>{ script::ABOUT }</p>
             <div class="script-head">
-                <label>{ script::OF }{ " " }<select class="select" {onchange}>
+                <label>{ script::SOURCE }{ " " }<select class="select" {onchange}>
                     <option selected={shown.terminal.is_none()}>{ script::ALL }</option>
                     { for (0..terminals).map(option) }
                 </select></label>
-                <CopyButton text={text.clone()} label={script::COPY} in_words={true} disabled={shown.text.is_none()} />
+                <CopyButton text={text.clone()} label={script::COPY} shows_label={true} disabled={shown.text.is_none()} />
                 <Button label={script::DOWNLOAD} on={download} disabled={shown.text.is_none()} />
             </div>
             if shown.text.is_some() {
                 <pre class="script" tabindex="0" role="group" aria-label={script::TEXT}><code>{ text }</code></pre>
             } else {
-                <p role="status">{ words::WAIT }</p>
+                <p role="status">{ strings::LOADING }</p>
             }
         </Dialog>
     }

@@ -10,7 +10,7 @@ const GUARD_MS: u32 = 500;
 /// What the button does. The page's tests and the storyboard read these names from `data-purpose`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
-    /// It leads to the answers, because none is selected.
+    /// It focuses the answers, because none is selected.
     Choose,
     /// It submits the selected answer.
     Submit,
@@ -18,7 +18,7 @@ pub enum Purpose {
     Run,
     /// It saves the learner's edit and runs the command that uses it.
     Save,
-    /// It leads to the terminal, in which the learner has to type the command.
+    /// It focuses the terminal, in which the learner has to type the command.
     Type,
     /// It stops the program for which a command is waiting.
     Stop,
@@ -35,7 +35,7 @@ pub enum Purpose {
 }
 
 impl Purpose {
-    fn word(self) -> &'static str {
+    fn name(self) -> &'static str {
         match self {
             Self::Choose => "choose",
             Self::Submit => "submit",
@@ -54,7 +54,7 @@ impl Purpose {
 
 /// The properties of [`DockButton`].
 #[derive(Clone, Properties, PartialEq)]
-pub struct Primary {
+pub struct PrimaryButton {
     /// What it does.
     pub purpose: Purpose,
     /// Its text.
@@ -67,35 +67,35 @@ pub struct Primary {
     pub on: Callback<()>,
 }
 
-impl Primary {
+impl PrimaryButton {
     /// A button whose text is its name.
-    pub fn new(purpose: Purpose, label: impl Into<String>, on: Callback<()>) -> Primary {
-        Primary { purpose, label: label.into(), name: None, is_busy: false, on }
+    pub fn new(purpose: Purpose, label: impl Into<String>, on: Callback<()>) -> PrimaryButton {
+        PrimaryButton { purpose, label: label.into(), name: None, is_busy: false, on }
     }
 }
 
 /// The button.
 #[component]
-pub fn DockButton(props: &Primary) -> Html {
-    let offer = (props.label.clone(), props.name.clone(), props.is_busy);
-    let accepted = use_state_eq(|| offer.clone());
+pub fn DockButton(props: &PrimaryButton) -> Html {
+    let appearance = (props.label.clone(), props.name.clone(), props.is_busy);
+    let accepted = use_state_eq(|| appearance.clone());
     let accept = accepted.setter();
-    use_effect_with(offer.clone(), move |offer| {
-        let offer = offer.clone();
-        let timer = Timeout::new(GUARD_MS, move || accept.set(offer));
+    use_effect_with(appearance.clone(), move |appearance| {
+        let appearance = appearance.clone();
+        let timer = Timeout::new(GUARD_MS, move || accept.set(appearance));
         move || drop(timer)
     });
-    let is_guarded = props.is_busy || *accepted != offer;
+    let is_guarded = props.is_busy || *accepted != appearance;
     let onclick = if is_guarded { Callback::noop() } else { props.on.reform(|_: MouseEvent| ()) };
     let glyph = match props.purpose {
         Purpose::Run | Purpose::Save => Some(Glyph::Play),
         Purpose::Stop => Some(Glyph::Stop),
         Purpose::Skip => Some(Glyph::Next),
-        Purpose::Undo | Purpose::Restart => Some(Glyph::Again),
+        Purpose::Undo | Purpose::Restart => Some(Glyph::Replay),
         _ => None,
     };
     html! {
-        <button type="button" id={DOCK_BUTTON} class="dock-button" data-purpose={props.purpose.word()} aria-label={props.name.clone()}
+        <button type="button" id={DOCK_BUTTON} class="dock-button" data-purpose={props.purpose.name()} aria-label={props.name.clone()}
             aria-disabled={is_guarded.then_some("true")} {onclick}>
             { for glyph }<span>{ &props.label }</span>
             if matches!(props.purpose, Purpose::Next | Purpose::Leave) { { Glyph::Arrow } }

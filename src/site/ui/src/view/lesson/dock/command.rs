@@ -4,7 +4,7 @@ use crate::{
     dom::{self, resize::SizeObserver},
     messages::msg,
     model::command::{Part, parts},
-    text::lesson as words,
+    text::lesson as strings,
     view::{
         kit::CopyButton,
         lesson::run::{box_style, highlighted, highlighted_rest, older_spelling, spans},
@@ -27,7 +27,7 @@ pub fn card(command: &str, notes: &[(String, String)]) -> Html {
     let row = |row: &[Part<'_>]| html! { <span class="command-row" data-note={row.last().and_then(note)}><span>{ spans(row) }</span></span> };
     html! {
         <div class="command" ~style={box_style(command)}>
-            <CopyButton text={command.to_owned()} label={words::COPY} class="command-copy" />
+            <CopyButton text={command.to_owned()} label={strings::COPY} class="command-copy" />
             <pre><code>if notes.is_empty() { { highlighted(command) } } else { { for rows.map(row) } }</code></pre>
             { older_spelling(command) }
         </div>

@@ -3,11 +3,11 @@
 mod advice;
 mod button;
 mod command;
-mod onward;
+mod finished;
 mod task;
 
-use self::button::{DockButton, Primary, Purpose};
-use super::{guess::ANSWERS, rich};
+use self::button::{DockButton, PrimaryButton, Purpose};
+use super::{guess::ANSWERS, rich_html};
 use crate::{
     dom,
     messages::msg,
@@ -15,10 +15,10 @@ use crate::{
     state::{
         State,
         action::Action,
+        open_step::{StepAction, StepPhase},
         starts::StartAction,
-        turn::{Turn, TurnAction},
     },
-    text::steps as words,
+    text::steps as strings,
     view::{
         kit::{Button, Glyph},
         starts::start_label,
@@ -28,88 +28,94 @@ use ottla_prose::Block;
 use yew::prelude::*;
 
 /// The content of the dock.
-struct Offer {
+struct DockContent {
     /// The task, or what the learner is waiting for.
     body: Html,
-    /// Quiet buttons above the main one.
-    assists: Vec<Html>,
-    primary: Primary,
+    /// Secondary buttons above the main one.
+    secondary: Vec<Html>,
+    primary: PrimaryButton,
 }
 
-impl Offer {
-    fn new(body: Html, primary: Primary) -> Offer {
-        Offer { body, assists: Vec::new(), primary }
+impl DockContent {
+    fn new(body: Html, primary: PrimaryButton) -> DockContent {
+        DockContent { body, secondary: Vec::new(), primary }
     }
 }
 
 /// The dock, if there is anything to do.
-pub fn dock(state: &State, act: &Callback<Action>) -> Html {
-    let Some(Offer { body, assists, primary }) = offer(state, act) else { return Html::default() };
+pub fn dock(state: &State, dispatch: &Callback<Action>) -> Html {
+    let Some(DockContent { body, secondary, primary }) = dock_content(state, dispatch) else { return Html::default() };
     let is_open = !state.all_steps && state.open_step().is_some();
     html! {
-        <div class="dock" data-turn={turn_word(state)} data-done={state.status.done.len().to_string()}>
+        <div class="dock" data-turn={phase_name(state)} data-done={state.status.done.len().to_string()}>
             <div class="dock-body prose">
                 <div class="dock-advice" aria-live="polite">if is_open { { advice::advice(state) } }</div>
                 { body }
             </div>
-            <div class="dock-assists">{ for assists }</div>
+            <div class="dock-assists">{ for secondary }</div>
             <DockButton ..primary />
         </div>
     }
 }
 
-fn turn_word(state: &State) -> Option<&'static str> {
-    state.turn().map(|turn| match turn {
-        Turn::Question(_) => "question",
-        Turn::Task(_) => "task",
-        Turn::Waiting => "waiting",
-        Turn::Done => "done",
+fn phase_name(state: &State) -> Option<&'static str> {
+    state.step_phase().map(|phase| match phase {
+        StepPhase::Question(_) => "question",
+        StepPhase::Task(_) => "task",
+        StepPhase::Waiting => "waiting",
+        StepPhase::Done => "done",
     })
 }
 
-fn offer(state: &State, act: &Callback<Action>) -> Option<Offer> {
+fn dock_content(state: &State, dispatch: &Callback<Action>) -> Option<DockContent> {
     let Some(lesson) = state.lesson.as_deref() else {
         let start = state.starting_point().filter(|_| state.offers_starts())?;
-        let run = act.reform(|()| Action::Start(StartAction::Run));
-        return Some(Offer::new(Html::default(), Primary::new(Purpose::Run, start_label(start), run)));
+        let run = dispatch.reform(|()| Action::Start(StartAction::Run));
+        return Some(DockContent::new(Html::default(), PrimaryButton::new(Purpose::Run, start_label(start), run)));
     };
     if state.all_steps && !state.steps.steps.is_empty() {
-        let back = Primary::new(Purpose::Leave, msg!(steps_show_current), act.reform(|()| Action::AllSteps(false)));
-        return Some(Offer::new(Html::default(), back));
+        let back =
+            PrimaryButton::new(Purpose::Leave, msg!(steps_show_current), dispatch.reform(|()| Action::AllSteps(false)));
+        return Some(DockContent::new(Html::default(), back));
     }
     if state.open_experiment().is_some() {
-        return Some(experiment(lesson, act));
+        return Some(experiment(lesson, dispatch));
     }
-    let (Some(step), Some(turn)) = (state.open_step(), state.turn()) else {
-        let is_won =
+    let (Some(step), Some(phase)) = (state.open_step(), state.step_phase()) else {
+        let is_finished =
             !state.steps.steps.is_empty() || (!state.goals.is_empty() && state.goals.iter().all(|goal| goal.done));
-        return is_won.then(|| onward::next_lesson(lesson, state.course_seen()))?;
+        return is_finished.then(|| finished::next_lesson(lesson, state.displayed_progress()))?;
     };
-    if state.why_missed().is_some() {
-        return Some(Offer::new(Html::default(), advice::way_back(state, act)));
+    if state.missed_reason().is_some() {
+        return Some(DockContent::new(Html::default(), advice::go_back_button(state, dispatch)));
     }
-    let mut offer = match turn {
-        Turn::Question(piece) => return Some(question(state, step, piece, act)),
-        Turn::Done => return Some(done(state, act)),
-        Turn::Task(piece) => task::task(state, piece, act),
-        Turn::Waiting if state.status.is_stuck => Offer::new(Html::default(), advice::way_back(state, act)),
-        Turn::Waiting => waiting(state, act),
+    let mut content = match phase {
+        StepPhase::Question(piece) => return Some(question(state, step, piece, dispatch)),
+        StepPhase::Done => return Some(done(state, dispatch)),
+        StepPhase::Task(piece) => task::task(state, piece, dispatch),
+        StepPhase::Waiting if state.status.is_stuck => {
+            DockContent::new(Html::default(), advice::go_back_button(state, dispatch))
+        }
+        StepPhase::Waiting => waiting(state, dispatch),
     };
-    if state.is_waiting() && offer.primary.purpose != Purpose::Stop && !offer.primary.is_busy {
-        (offer.primary, offer.assists) = (skip(act), Vec::new());
+    if state.is_waiting() && content.primary.purpose != Purpose::Stop && !content.primary.is_busy {
+        (content.primary, content.secondary) = (skip(dispatch), Vec::new());
     }
-    advice::add_assists(state, step, &mut offer, act);
-    Some(offer)
+    advice::add_secondary_buttons(state, step, &mut content, dispatch);
+    Some(content)
 }
 
-/// The optional goal, which never holds the button back.
-fn experiment(lesson: &str, act: &Callback<Action>) -> Offer {
+/// The dock of an experiment. Its goal is optional, so Finish is always enabled.
+fn experiment(lesson: &str, dispatch: &Callback<Action>) -> DockContent {
     let id = lesson.to_owned();
-    let finish = act.reform(move |()| {
-        dom::storage::mark_experiment(&id, false);
-        Action::Turn(TurnAction::Experiment(false))
+    let finish = dispatch.reform(move |()| {
+        dom::storage::set_experiment_open(&id, false);
+        Action::InStep(StepAction::Experiment(false))
     });
-    Offer::new(super::experiment::part(lesson, "goal"), Primary::new(Purpose::Next, words::FINISH, finish))
+    DockContent::new(
+        super::experiment::part(lesson, "goal"),
+        PrimaryButton::new(Purpose::Next, strings::FINISH, finish),
+    )
 }
 
 /// The bold line that says what to do.
@@ -118,62 +124,68 @@ fn instruction(content: Html) -> Html {
 }
 
 /// A question is joined with a command that directly follows it. Any other task could give the answer away, so it waits.
-fn question(state: &State, step: &Step, piece: &Piece, act: &Callback<Action>) -> Offer {
+fn question(state: &State, step: &Step, piece: &Piece, dispatch: &Callback<Action>) -> DockContent {
     let next = step.pieces.iter().skip_while(|other| *other != piece).nth(1);
-    let test = next
-        .filter(|next| matches!(next.block, Block::Run { .. } | Block::Type { .. }) && !state.stand().is_done(next));
-    let submit = Primary::new(Purpose::Submit, msg!(dock_submit), act.reform(|()| Action::Turn(TurnAction::Submit)));
-    let mut offer = match test {
-        Some(test) => task::task(state, test, act),
+    let test = next.filter(|next| {
+        matches!(next.block, Block::Run { .. } | Block::Type { .. }) && !state.step_progress().is_done(next)
+    });
+    let submit = PrimaryButton::new(
+        Purpose::Submit,
+        msg!(dock_submit),
+        dispatch.reform(|()| Action::InStep(StepAction::Submit)),
+    );
+    let mut content = match test {
+        Some(test) => task::task(state, test, dispatch),
         None if next.is_none() && state.steps.defers_question(state.step()) => {
-            Offer::new(Html::default(), next_step(state, act))
+            DockContent::new(Html::default(), next_step(state, dispatch))
         }
-        None => Offer::new(Html::default(), submit),
+        None => DockContent::new(Html::default(), submit),
     };
-    if state.turn.guess.is_none() {
-        let to_answers = |()| dom::element(ANSWERS).iter().for_each(|answers| dom::focus_within(answers, "input"));
-        offer.primary = Primary::new(Purpose::Choose, msg!(dock_choose), to_answers.into());
+    if state.step_state.selected_answer.is_none() {
+        let focus_answers = |()| dom::element(ANSWERS).iter().for_each(|answers| dom::focus_within(answers, "input"));
+        content.primary = PrimaryButton::new(Purpose::Choose, msg!(dock_choose), focus_answers.into());
     }
-    offer
+    content
 }
 
-fn skip(act: &Callback<Action>) -> Primary {
-    Primary::new(Purpose::Skip, msg!(dock_skip), act.reform(|()| Action::Turn(TurnAction::Skip)))
+fn skip(dispatch: &Callback<Action>) -> PrimaryButton {
+    PrimaryButton::new(Purpose::Skip, msg!(dock_skip), dispatch.reform(|()| Action::InStep(StepAction::Skip)))
 }
 
-fn waiting(state: &State, act: &Callback<Action>) -> Offer {
-    let text = state.drawing().waiting.unwrap_or_else(|| msg!(task_running).to_owned());
-    Offer::new(instruction(rich(state, &text)), skip(act))
+fn waiting(state: &State, dispatch: &Callback<Action>) -> DockContent {
+    let text = state.step_staging().waiting.unwrap_or_else(|| msg!(task_running).to_owned());
+    DockContent::new(instruction(rich_html(state, &text)), skip(dispatch))
 }
 
-fn next_step(state: &State, act: &Callback<Action>) -> Primary {
+fn next_step(state: &State, dispatch: &Callback<Action>) -> PrimaryButton {
     let to = state.step() + 1;
     let name = state.steps.steps.get(to).map(|next| next.head.later.as_ref().unwrap_or(&next.head.name));
     let name = name.map(String::as_str).or(state.offers_experiment().then_some(msg!(experiment_step)));
-    let label = name.map_or_else(|| words::FINISH.to_owned(), words::next);
-    Primary::new(Purpose::Next, label, act.reform(move |()| Action::Step(to)))
+    let label = name.map_or_else(|| strings::FINISH.to_owned(), strings::next);
+    PrimaryButton::new(Purpose::Next, label, dispatch.reform(move |()| Action::Step(to)))
 }
 
-fn done(state: &State, act: &Callback<Action>) -> Offer {
+fn done(state: &State, dispatch: &Callback<Action>) -> DockContent {
     if state.has_leftovers() && state.lacks_result() {
-        let leave = next_step(state, act).on.reform(|_| ());
-        let restart = Primary::new(Purpose::Restart, msg!(steps_restart), act.reform(|()| Action::TryAgain));
-        let assists = vec![html! { <Button label={words::LEAVE} class="is-quiet" on={leave} /> }];
-        return Offer { body: Html::default(), assists, primary: restart };
+        let leave = next_step(state, dispatch).on.reform(|_| ());
+        let restart =
+            PrimaryButton::new(Purpose::Restart, msg!(steps_restart), dispatch.reform(|()| Action::RestartStep));
+        let secondary = vec![html! { <Button label={strings::SKIP} class="is-quiet" on={leave} /> }];
+        return DockContent { body: Html::default(), secondary, primary: restart };
     }
     let complete = html! { <p class="dock-done" role="status">{ Glyph::Check }{ msg!(dock_complete) }</p> };
-    let again = state.watchable_us().map(|_| {
+    let watch_again = state.replayable_input_us().map(|_| {
         html! {
-            <Button label={msg!(dock_watch_again)} glyph={Glyph::Again} words={msg!(dock_watch_again)} class="is-quiet"
-                on={act.reform(|_| Action::Turn(TurnAction::WatchAgain))} />
+            <Button label={msg!(dock_watch_again)} glyph={Glyph::Replay} text={msg!(dock_watch_again)} class="is-quiet"
+                on={dispatch.reform(|_| Action::InStep(StepAction::WatchAgain))} />
         }
     });
     let restart = (state.has_leftovers() || state.lacks_result()).then(
-        || html! { <Button label={msg!(steps_restart)} class="is-quiet" on={act.reform(|_| Action::TryAgain)} /> },
+        || html! { <Button label={msg!(steps_restart)} class="is-quiet" on={dispatch.reform(|_| Action::RestartStep)} /> },
     );
-    Offer {
+    DockContent {
         body: Html::default(),
-        assists: [complete].into_iter().chain(restart.or(again)).collect(),
-        primary: next_step(state, act),
+        secondary: [complete].into_iter().chain(restart.or(watch_again)).collect(),
+        primary: next_step(state, dispatch),
     }
 }

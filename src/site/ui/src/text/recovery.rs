@@ -8,6 +8,6 @@ pub const RESTART: &str = msg!(safe_restart);
 pub const SAVE: &str = super::notice::SAVE_CRASH;
 pub const SAVE_ABOUT: &str = msg!(safe_save_about);
 
-pub fn last_words(error: &str) -> String {
-    msg!(safe_error, error = super::notice::short(error))
+pub fn crash_message(error: &str) -> String {
+    msg!(safe_error, error = super::notice::one_line(error))
 }

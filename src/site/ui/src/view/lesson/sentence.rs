@@ -1,20 +1,21 @@
-//! A sentence about a place in the diagram or a line of output. An eye links it to the ring around that place.
+//! A `:::look` sentence, which refers to a [`Place`]: a diagram element or a line of output. The element is highlighted with a
+//! ring, and both get an eye icon.
 
-use crate::{dom, messages::msg, model::decimal::whole, state::STAGE, view::kit::Glyph};
+use crate::{dom, messages::msg, model::decimal::round, state::DIAGRAM_ID, view::kit::Glyph};
 use gloo_timers::callback::{Interval, Timeout};
 use ottla_prose::Place;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The interval at which the diagram is polled, in milliseconds. It changes at most ten times a second.
-const LOOK_MS: u32 = 100;
+const POLL_MS: u32 = 100;
 /// For this many polls, the element is scrolled back into view if it grows or is pushed down.
-const GROWS_LOOKS: i32 = 50;
+const AUTO_SCROLL_POLLS: i32 = 50;
 /// The delay after which a sentence about an element that must exist is shown even if the element is not drawn, in
 /// milliseconds.
-const LATE_MS: u32 = 3000;
+const SHOW_ANYWAY_MS: u32 = 3000;
 /// The attribute that highlights an element. The diagram's own rendering never sets it.
-const MEANT: &str = "data-meant";
+const HIGHLIGHT: &str = "data-meant";
 /// Half the width of the eye, in CSS pixels.
 const EYE_RADIUS: f64 = 13.0;
 /// An element that is narrower than this has the eye beside it, in CSS pixels.
@@ -34,7 +35,7 @@ pub struct SentenceProps {
     /// Whether a condition has proved it. Otherwise it is shown only while its place is drawn.
     pub is_true: bool,
     /// Called when the learner asks to see its place.
-    pub choose: Callback<()>,
+    pub on_choose: Callback<()>,
 }
 
 /// A sentence about a place.
@@ -44,22 +45,22 @@ pub fn Sentence(props: &SentenceProps) -> Html {
     let is_drawn = use_ring(props.place.clone(), props.is_marked);
     let late = is_late.setter();
     use_effect_with((), move |()| {
-        let timer = Timeout::new(LATE_MS, move || late.set(true));
+        let timer = Timeout::new(SHOW_ANYWAY_MS, move || late.set(true));
         move || drop(timer)
     });
     let kind = props.place.as_str().split(':').next().unwrap_or_default();
     let must_exist = matches!(kind, "record" | "end" | "lane" | "topic" | "copy" | "rack" | "disk" | "metric");
-    let is_said = is_drawn || props.is_true || kind == "output" || (*is_late && must_exist);
-    use_effect_with((is_said && props.is_marked, node.clone()), |(is_new, node)| {
+    let is_shown = is_drawn || props.is_true || kind == "output" || (*is_late && must_exist);
+    use_effect_with((is_shown && props.is_marked, node.clone()), |(is_new, node)| {
         let has_begun = |node: &Element| *is_new && matches!(node.closest(".has-begun"), Ok(Some(_)));
-        node.cast::<Element>().filter(has_begun).iter().for_each(dom::show);
+        node.cast::<Element>().filter(has_begun).iter().for_each(dom::scroll_into_view);
     });
-    let choose = props.choose.reform(|_: MouseEvent| ());
+    let on_choose = props.on_choose.reform(|_: MouseEvent| ());
     html! {
         <div ref={node} class={classes!("sentence", props.is_marked.then_some("is-marked"), (kind == "output").then_some("is-quote"))}
-            data-look={props.place.as_str().to_owned()} hidden={!is_said} onclick={choose}>
+            data-look={props.place.as_str().to_owned()} hidden={!is_shown} onclick={on_choose}>
             <button type="button" class="eye" aria-label={if kind == "output" { msg!(look_show_line) } else { msg!(look_show_place) }}>{ Html::from(Glyph::Eye) }</button>
-            <div class="prose">{ super::raw(&props.text) }{ props.why.clone() }</div>
+            <div class="prose">{ super::trusted_html(&props.text) }{ props.why.clone() }</div>
         </div>
     }
 }
@@ -84,28 +85,28 @@ fn use_ring(place: Place, is_marked: bool) -> bool {
     let is_drawn = use_state_eq(|| false);
     let drawn = is_drawn.setter();
     use_effect_with((place, is_marked), move |(place, is_marked)| {
-        let (place, looked, is_marked) = (place.clone(), place.clone(), *is_marked);
-        let (mut looks, mut last_bottom) = (0, None);
-        let mut look = move || {
-            let Some(stage) = dom::element(STAGE) else { return };
-            let found = dom::all(&stage, &selector(&looked));
+        let (place, polled_place, is_marked) = (place.clone(), place.clone(), *is_marked);
+        let (mut polls, mut last_bottom) = (0, None);
+        let mut poll = move || {
+            let Some(diagram) = dom::element(DIAGRAM_ID) else { return };
+            let found = dom::query_all(&diagram, &selector(&polled_place));
             drawn.set(!found.is_empty());
             if !is_marked {
                 return;
             }
-            mark(&stage, &looked, &found);
-            let bottom = found.last().map(|last| (position(&stage, last).2 as i32, stage.client_height()));
+            highlight(&diagram, &polled_place, &found);
+            let bottom = found.last().map(|last| (position(&diagram, last).2 as i32, diagram.client_height()));
             // After a while, leave scrolling to the user. If the place does not fit, its beginning is shown.
-            if std::mem::replace(&mut last_bottom, bottom) != bottom && looks < GROWS_LOOKS {
-                found.iter().rev().for_each(dom::show);
+            if std::mem::replace(&mut last_bottom, bottom) != bottom && polls < AUTO_SCROLL_POLLS {
+                found.iter().rev().for_each(dom::scroll_into_view);
             }
-            looks = if found.is_empty() { 0 } else { looks + 1 };
+            polls = if found.is_empty() { 0 } else { polls + 1 };
         };
-        look();
-        let timer = Interval::new(LOOK_MS, look);
+        poll();
+        let timer = Interval::new(POLL_MS, poll);
         move || {
             drop(timer);
-            dom::element(STAGE).filter(|_| is_marked).iter().for_each(|stage| mark(stage, &place, &[]));
+            dom::element(DIAGRAM_ID).filter(|_| is_marked).iter().for_each(|diagram| highlight(diagram, &place, &[]));
         }
     });
     *is_drawn
@@ -117,29 +118,30 @@ fn selector(place: &Place) -> String {
 }
 
 /// The right, top and bottom edge of an element, measured from the corner of the diagram's content.
-fn position(stage: &HtmlElement, element: &Element) -> (f64, f64, f64) {
-    let (frame, area) = (stage.get_bounding_client_rect(), element.get_bounding_client_rect());
-    let top = frame.top() - f64::from(stage.scroll_top());
+fn position(diagram: &HtmlElement, element: &Element) -> (f64, f64, f64) {
+    let (frame, area) = (diagram.get_bounding_client_rect(), element.get_bounding_client_rect());
+    let top = frame.top() - f64::from(diagram.scroll_top());
     (area.right() - frame.left(), area.top() - top, area.bottom() - top)
 }
 
-/// Gives the ring to `found`, and the eye to the last of the widest. An element that has been reused loses its ring.
-fn mark(stage: &HtmlElement, place: &Place, found: &[Element]) {
-    for element in
-        dom::all(stage, &format!("[{MEANT}=\"{}\"]", place.as_str())).iter().filter(|old| !found.contains(old))
+/// Draws a ring around each of `found`, and puts the eye icon on the widest. An element that has been reused loses its ring.
+fn highlight(diagram: &HtmlElement, place: &Place, found: &[Element]) {
+    for element in dom::query_all(diagram, &format!("[{HIGHLIGHT}=\"{}\"]", place.as_str()))
+        .iter()
+        .filter(|old| !found.contains(old))
     {
-        drop(element.remove_attribute(MEANT));
+        drop(element.remove_attribute(HIGHLIGHT));
     }
-    for element in found.iter().filter(|element| !element.has_attribute(MEANT)) {
-        drop(element.set_attribute(MEANT, place.as_str()));
+    for element in found.iter().filter(|element| !element.has_attribute(HIGHLIGHT)) {
+        drop(element.set_attribute(HIGHLIGHT, place.as_str()));
     }
-    drop(stage.toggle_attribute_with_force("data-eye", !found.is_empty()));
+    drop(diagram.toggle_attribute_with_force("data-eye", !found.is_empty()));
     let widest = found.iter().max_by_key(|element| element.client_width());
     if let Some(element) = widest {
-        let (right, top, _) = position(stage, element);
+        let (right, top, _) = position(diagram, element);
         // On its corner, the eye would cover much of a small element.
-        let away = if element.client_width() < SMALL_WIDTH { EYE_RADIUS - 2.0 } else { 3.0 };
-        let (x, y) = ((right + away).min(f64::from(stage.client_width()) - EYE_RADIUS), (top - 3.0).max(EYE_RADIUS));
-        drop(stage.style().set_property("--eye", &format!("{}px auto auto {}px", whole(y), whole(x))));
+        let gap = if element.client_width() < SMALL_WIDTH { EYE_RADIUS - 2.0 } else { 3.0 };
+        let (x, y) = ((right + gap).min(f64::from(diagram.client_width()) - EYE_RADIUS), (top - 3.0).max(EYE_RADIUS));
+        drop(diagram.style().set_property("--eye", &format!("{}px auto auto {}px", round(y), round(x))));
     }
 }

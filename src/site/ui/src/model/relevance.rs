@@ -5,10 +5,10 @@ use ottla_prose::{Scene, Show};
 use ottla_view::{Change, EventKind, QuorumRole, ServiceEvent, StreamsEvent};
 
 /// Whether an event is important and affects something that the scene shows.
-pub fn is_about(what: &EventKind, scene: &Scene) -> bool {
+pub fn is_relevant(event: &EventKind, scene: &Scene) -> bool {
     let shown = |all: &[String], name: &str| all.is_empty() || all.iter().any(|one| one == name);
     let topic = |name: &str| !is_internal(name) && shown(&scene.topics, name);
-    match what {
+    match event {
         EventKind::Decided { changes, .. } => changes.iter().any(|change| match change {
             Change::Partition(change) => {
                 let has_new_leader = change.leader_before.is_some() && change.leader != change.leader_before;
@@ -39,12 +39,12 @@ mod tests {
     use ottla_view::{PartitionChange, Reason};
 
     #[test]
-    fn a_step_is_about_what_it_shows() {
+    fn only_events_that_the_scene_shows_are_relevant() {
         let scene = |show, topics: &[&str], groups: &[&str]| {
             let named = |all: &[&str]| all.iter().map(|name| (*name).to_owned()).collect();
             Scene { show, topics: named(topics), groups: named(groups), ..Scene::default() }
         };
-        let led = |topic: &str, before, now| EventKind::Decided {
+        let leader_change = |topic: &str, before, now| EventKind::Decided {
             reason: Reason::SessionOver,
             changes: vec![Change::Partition(PartitionChange {
                 topic: topic.into(),
@@ -56,24 +56,24 @@ mod tests {
                 isr: vec![1],
             })],
         };
-        let shared = |group: &str| EventKind::Rebalanced { group: group.into(), generation: 2 };
+        let rebalance = |group: &str| EventKind::Rebalanced { group: group.into(), generation: 2 };
         let cases = [
-            (led("tips", Some(1), Some(2)), scene(Show::Copies, &["tips"], &[]), true),
-            (led("tips", Some(1), Some(2)), scene(Show::Copies, &["orders"], &[]), false),
-            (led("tips", Some(1), Some(2)), scene(Show::Copies, &[], &[]), true),
-            (led("__consumer_offsets", Some(1), Some(2)), scene(Show::Copies, &[], &[]), false),
-            (led("tips", None, Some(1)), scene(Show::Copies, &["tips"], &[]), false),
-            (shared("a"), scene(Show::History, &["t"], &["a"]), true),
-            (shared("b"), scene(Show::History, &["t"], &["a"]), false),
-            (shared("a"), scene(Show::Copies, &["t"], &[]), false),
+            (leader_change("tips", Some(1), Some(2)), scene(Show::Copies, &["tips"], &[]), true),
+            (leader_change("tips", Some(1), Some(2)), scene(Show::Copies, &["orders"], &[]), false),
+            (leader_change("tips", Some(1), Some(2)), scene(Show::Copies, &[], &[]), true),
+            (leader_change("__consumer_offsets", Some(1), Some(2)), scene(Show::Copies, &[], &[]), false),
+            (leader_change("tips", None, Some(1)), scene(Show::Copies, &["tips"], &[]), false),
+            (rebalance("a"), scene(Show::History, &["t"], &["a"]), true),
+            (rebalance("b"), scene(Show::History, &["t"], &["a"]), false),
+            (rebalance("a"), scene(Show::Copies, &["t"], &[]), false),
             (EventKind::ControllerActive { epoch: 2 }, scene(Show::Quorum, &[], &[]), true),
             (EventKind::ControllerActive { epoch: 2 }, scene(Show::Lanes, &[], &[]), false),
             (EventKind::Service(ServiceEvent::TaskMoved), scene(Show::Connect, &[], &[]), true),
             (EventKind::Service(ServiceEvent::TaskStarted), scene(Show::Connect, &[], &[]), false),
             (EventKind::Committed { group: "a".into() }, scene(Show::Lanes, &[], &[]), false),
         ];
-        for (what, scene, expected) in cases {
-            assert_eq!(is_about(&what, &scene), expected, "{what:?} {scene:?}");
+        for (event, scene, expected) in cases {
+            assert_eq!(is_relevant(&event, &scene), expected, "{event:?} {scene:?}");
         }
     }
 }

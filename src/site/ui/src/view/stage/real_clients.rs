@@ -1,45 +1,49 @@
 //! What the diagram adds for the real clients of `ottla serve`: their IDs, and a group's offsets beside each partition.
 
-use super::{SceneContext, kit::Look};
-use crate::{messages::msg, model::stage::short, text::stage as words};
+use super::{SceneContext, kit::RecordStyle};
+use crate::{messages::msg, model::stage::abbreviate, text::stage as strings};
 use ottla_view::{ClientCard, GroupRow, ReplicaStrip, live::OutsideClient};
 use yew::prelude::*;
 
 /// The width of the columns of offsets, and of the flags between the records, in CSS pixels. See `live.css`.
-const COLUMNS: f64 = 200.0;
-const FLAGS: f64 = 30.0;
+const COLUMNS_WIDTH: f64 = 200.0;
+const FLAGS_WIDTH: f64 = 30.0;
 /// The end of a member ID is random, and this many characters of it tell members apart.
 const ID_SUFFIX: usize = 4;
 
 /// The group whose offsets are drawn.
-fn group<'a>(s: &SceneContext<'a>) -> Option<&'a GroupRow> {
-    s.groups().next().filter(|group| s.is_live() && !s.scene.groups.is_empty() && group.kind != "share")
+fn group<'a>(cx: &SceneContext<'a>) -> Option<&'a GroupRow> {
+    cx.groups().next().filter(|group| cx.is_live() && !cx.scene.groups.is_empty() && group.kind != "share")
 }
 
-fn committed(s: &SceneContext<'_>, topic: &str, partition: i32) -> Option<i64> {
-    group(s)?.committed.iter().find(|(name, index, _)| name == topic && *index == partition).map(|(.., offset)| *offset)
+fn committed(cx: &SceneContext<'_>, topic: &str, partition: i32) -> Option<i64> {
+    group(cx)?
+        .committed
+        .iter()
+        .find(|(name, index, _)| name == topic && *index == partition)
+        .map(|(.., offset)| *offset)
 }
 
 /// The room that these additions take from a lane's records.
-pub fn width(s: &SceneContext<'_>) -> f64 {
-    match group(s) {
-        Some(_) if !s.is_narrow => COLUMNS + FLAGS,
-        _ if s.is_live() => FLAGS,
+pub fn width(cx: &SceneContext<'_>) -> f64 {
+    match group(cx) {
+        Some(_) if !cx.is_narrow => COLUMNS_WIDTH + FLAGS_WIDTH,
+        _ if cx.is_live() => FLAGS_WIDTH,
         _ => 0.0,
     }
 }
 
 /// The headings of [`offsets`].
-pub fn headings(s: &SceneContext<'_>) -> Option<Html> {
+pub fn headings(cx: &SceneContext<'_>) -> Option<Html> {
     let names = [msg!(legend_committed_offset), msg!(live_fetch_position), msg!(live_lag)];
-    group(s).map(|_| html! { <p class="offset-headings" aria-hidden="true">{ for names.map(|name| html! { <span>{ name }</span> }) }</p> })
+    group(cx).map(|_| html! { <p class="offset-headings" aria-hidden="true">{ for names.map(|name| html! { <span>{ name }</span> }) }</p> })
 }
 
 /// The committed offset, the fetch position, and the lag as `kafka-consumer-groups.sh` computes it.
-pub fn offsets(s: &SceneContext<'_>, topic: &str, partition: i32, leader: Option<&ReplicaStrip>) -> Option<Html> {
-    let (id, committed) = (&group(s)?.id, committed(s, topic, partition));
+pub fn offsets(cx: &SceneContext<'_>, topic: &str, partition: i32, leader: Option<&ReplicaStrip>) -> Option<Html> {
+    let (id, committed) = (&group(cx)?.id, committed(cx, topic, partition));
     let mut positions =
-        s.clients().filter(|client| client.group.as_ref() == Some(id)).flat_map(|client| &client.positions);
+        cx.clients().filter(|client| client.group.as_ref() == Some(id)).flat_map(|client| &client.positions);
     let position = positions.find(|row| row.topic == topic && row.partition == partition).and_then(|row| row.position);
     let lag = leader.filter(|log| !log.at_rest).zip(committed).map(|(log, offset)| log.high_watermark - offset);
     let cells =
@@ -51,23 +55,29 @@ pub fn offsets(s: &SceneContext<'_>, topic: &str, partition: i32, leader: Option
 }
 
 /// Fades a record that the group has committed, and labels one that was sent twice.
-pub fn mark(s: &SceneContext<'_>, (topic, partition): (&str, i32), offset: i64, mut look: Look) -> Look {
-    let Some(live) = &*s.picture.live else { return look };
+pub fn decorate_record(
+    cx: &SceneContext<'_>,
+    (topic, partition): (&str, i32),
+    offset: i64,
+    mut style: RecordStyle,
+) -> RecordStyle {
+    let Some(live) = &*cx.snapshot.live else { return style };
     let mut duplicates =
-        s.picture.ledger.entries.iter().filter(|entry| entry.kind == ottla_view::LedgerEntryKind::Duplicated);
-    let is_it = |first: i64, records: u64| (first..first.saturating_add_unsigned(records)).contains(&offset);
+        cx.snapshot.ledger.entries.iter().filter(|entry| entry.kind == ottla_view::LedgerEntryKind::Duplicated);
+    let has_offset = |first: i64, records: u64| (first..first.saturating_add_unsigned(records)).contains(&offset);
     if live.deduplicated == Some((format!("{topic}-{partition}"), offset)) {
-        (look.class, look.word) = (classes!(look.class, "is-deduplicated"), msg!(live_deduplicated).to_owned());
-    } else if duplicates.any(|it| it.topic == topic && it.partition == partition && is_it(it.first_offset, it.records))
+        (style.class, style.status) = (classes!(style.class, "is-deduplicated"), msg!(live_deduplicated).to_owned());
+    } else if duplicates
+        .any(|it| it.topic == topic && it.partition == partition && has_offset(it.first_offset, it.records))
     {
-        (look.class, look.word) = (classes!(look.class, "is-repeated"), msg!(live_duplicate).to_owned());
-    } else if committed(s, topic, partition).is_some_and(|committed| offset < committed) {
-        look.class.push("is-consumed");
+        (style.class, style.status) = (classes!(style.class, "is-repeated"), msg!(live_duplicate).to_owned());
+    } else if committed(cx, topic, partition).is_some_and(|committed| offset < committed) {
+        style.class.push("is-consumed");
     }
-    look
+    style
 }
 
-fn line(parts: impl IntoIterator<Item = Option<String>>) -> String {
+fn join_labels(parts: impl IntoIterator<Item = Option<String>>) -> String {
     Vec::from_iter(parts.into_iter().flatten().filter(|part| !part.is_empty())).join(" · ")
 }
 
@@ -79,7 +89,7 @@ pub fn identity(card: &ClientCard, client: &OutsideClient) -> Html {
     let member = client.member_id.as_ref().map(|id| msg!(live_member, suffix = suffix(id)));
     html! {
         <span>
-            { line([Some(client.software.clone()), producer, member]) }
+            { join_labels([Some(client.software.clone()), producer, member]) }
             if card.connected_to.is_empty() { { " · " }<span class="waits">{ msg!(live_not_connected) }</span> }
         </span>
     }
@@ -93,13 +103,13 @@ pub fn delivery(card: &ClientCard) -> Option<Html> {
         (None, true) => msg!(live_idempotent),
         (None, false) => msg!(live_not_idempotent),
     };
-    let records = words::completed(&short(card.records), Some(producer.acks));
+    let records = strings::completed(&abbreviate(card.records), Some(producer.acks));
     let records = match card.writes.len() {
         0 | 1 => records,
         count => msg!(live_in_topics, records, count),
     };
     Some(
-        html! { <span><code>{ words::acks(producer.acks) }</code>{ " · " }{ kind }{ " · " }<span class="told">{ records }</span></span> },
+        html! { <span><code>{ strings::acks(producer.acks) }</code>{ " · " }{ kind }{ " · " }<span class="told">{ records }</span></span> },
     )
 }
 
@@ -119,6 +129,7 @@ pub fn assignment(card: &ClientCard, topic: Option<&str>) -> Html {
 /// A group's state, and its assignor or protocol.
 pub fn group_state(group: &GroupRow) -> Html {
     let assignor = group.generations.last().map(|generation| &generation.assignor).filter(|name| !name.is_empty());
-    let how = assignor.map_or_else(|| msg!(live_protocol, protocol = group.kind), |name| msg!(live_assignor, name));
-    html! { <span class="group-state">{ " · " }<span class={(group.state != "Stable").then_some("waits")}>{ &group.state }</span>{ " · " }{ how }</span> }
+    let strategy =
+        assignor.map_or_else(|| msg!(live_protocol, protocol = group.kind), |name| msg!(live_assignor, name));
+    html! { <span class="group-state">{ " · " }<span class={(group.state != "Stable").then_some("waits")}>{ &group.state }</span>{ " · " }{ strategy }</span> }
 }

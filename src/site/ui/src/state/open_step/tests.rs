@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::{
-    course::Stored,
+    course::LessonInfo,
     host::WindowEvent,
     protocol::{LessonRequest, SessionUpdate, WorkerRequest},
     state::SavedState,
@@ -11,7 +11,7 @@ use crate::{
 /// The first lesson, at the step that starts with a prediction.
 fn predicting() -> State {
     let mut state = State::new(Some("first-records".into()), SavedState::default());
-    let text = Stored::by_id("first-records").map(Stored::text);
+    let text = LessonInfo::by_id("first-records").map(LessonInfo::text);
     state.apply(Action::Host(WindowEvent::Text { lesson: "first-records".into(), text }));
     let opened = SessionUpdate::Opened { lesson: Some("first-records".into()), restored: false, terminals: 2 };
     state.apply(Action::Host(WindowEvent::Engine(Box::new(opened.into()))));
@@ -20,25 +20,25 @@ fn predicting() -> State {
 }
 
 fn answer(state: &State) -> Option<u32> {
-    state.stand().progress?.answers.get(&0).copied()
+    state.step_progress().progress?.answers.get(&0).copied()
 }
 
 #[test]
 fn a_guess_can_be_changed_until_the_command_that_tests_it_runs() {
     let mut state = predicting();
-    assert!(matches!(state.turn(), Some(Turn::Question(_))));
-    state.apply(Action::Turn(TurnAction::Guess(0, 0)));
-    state.apply(Action::Turn(TurnAction::Guess(0, 2)));
+    assert!(matches!(state.step_phase(), Some(StepPhase::Question(_))));
+    state.apply(Action::InStep(StepAction::SelectAnswer(0, 0)));
+    state.apply(Action::InStep(StepAction::SelectAnswer(0, 2)));
     assert_eq!(answer(&state), None);
     state.apply(Action::Run { terminal: 1, command: "ls".into() });
     assert_eq!(answer(&state), Some(2));
-    assert!(matches!(state.turn(), Some(Turn::Task(_))));
+    assert!(matches!(state.step_phase(), Some(StepPhase::Task(_))));
 }
 
 #[test]
 fn a_typed_command_also_records_the_guess_first() {
     let mut state = predicting();
-    state.apply(Action::Turn(TurnAction::Guess(0, 1)));
+    state.apply(Action::InStep(StepAction::SelectAnswer(0, 1)));
     let effects = state.apply(Action::Line { terminal: 1, text: "ls".into() });
     let position = |test: fn(&WorkerRequest) -> bool| {
         effects.iter().position(|effect| matches!(effect, Effect::Engine(request) if test(request)))
@@ -51,49 +51,52 @@ fn a_typed_command_also_records_the_guess_first() {
 #[test]
 fn a_guess_outlasts_the_opening_of_its_lab_but_not_a_restart() {
     let mut state = predicting();
-    state.apply(Action::Turn(TurnAction::Guess(0, 0)));
+    state.apply(Action::InStep(StepAction::SelectAnswer(0, 0)));
     state.apply(Action::Reset);
-    assert_eq!(state.turn.guess, None);
-    state.apply(Action::Turn(TurnAction::Guess(0, 2)));
+    assert_eq!(state.step_state.selected_answer, None);
+    state.apply(Action::InStep(StepAction::SelectAnswer(0, 2)));
     let opened = SessionUpdate::Opened { lesson: Some("first-records".into()), restored: false, terminals: 2 };
     state.apply(Action::Host(WindowEvent::Engine(Box::new(opened.into()))));
-    assert_eq!(state.turn.guess, Some((0, 2)));
+    assert_eq!(state.step_state.selected_answer, Some((0, 2)));
 }
 
 #[test]
 fn a_shown_solution_outlasts_the_opening_of_its_lab_but_not_a_restart() {
     let mut state = predicting();
-    state.apply(Action::Turn(TurnAction::ShowSolution(5)));
+    state.apply(Action::InStep(StepAction::ShowSolution(5)));
     state.apply(Action::Reset);
-    assert_eq!(state.turn.solution, None);
-    state.apply(Action::Turn(TurnAction::ShowSolution(0)));
+    assert_eq!(state.step_state.solution, None);
+    state.apply(Action::InStep(StepAction::ShowSolution(0)));
     let opened = SessionUpdate::Opened { lesson: Some("first-records".into()), restored: false, terminals: 2 };
     state.apply(Action::Host(WindowEvent::Engine(Box::new(opened.into()))));
-    assert_eq!(state.turn.solution, Some(0));
+    assert_eq!(state.step_state.solution, Some(0));
 }
 
 #[test]
 fn a_solution_is_shown_only_in_its_own_step() {
     let mut state = predicting();
-    state.apply(Action::Turn(TurnAction::ShowSolution(5)));
-    assert_eq!(state.turn.solution, Some(5));
+    state.apply(Action::InStep(StepAction::ShowSolution(5)));
+    assert_eq!(state.step_state.solution, Some(5));
     state.apply(Action::Step(3));
-    assert_eq!(state.turn.solution, None);
+    assert_eq!(state.step_state.solution, None);
 }
 
 #[test]
 fn an_experiment_follows_the_last_step_until_it_is_finished() {
     for (id, has_experiment) in [("offsets", true), ("first-records", false)] {
         let mut state = State::new(Some(id.into()), SavedState::default());
-        state.apply(Action::Host(WindowEvent::Text { lesson: id.into(), text: Stored::by_id(id).map(Stored::text) }));
+        state.apply(Action::Host(WindowEvent::Text {
+            lesson: id.into(),
+            text: LessonInfo::by_id(id).map(LessonInfo::text),
+        }));
         let (end, open) = (state.steps.steps.len(), has_experiment.then_some(id));
         for (action, expected) in [
             (Action::Step(end - 1), None),
             (Action::Step(end), open),
             (Action::AllSteps(true), None),
             (Action::AllSteps(false), open),
-            (Action::Turn(TurnAction::Experiment(false)), None),
-            (Action::Turn(TurnAction::Experiment(true)), open),
+            (Action::InStep(StepAction::Experiment(false)), None),
+            (Action::InStep(StepAction::Experiment(true)), open),
             (Action::Step(0), None),
         ] {
             let name = format!("{id}: {action:?}");
@@ -104,7 +107,7 @@ fn an_experiment_follows_the_last_step_until_it_is_finished() {
 }
 
 #[test]
-fn a_step_leaves_a_busy_terminal_for_that_of_its_task() {
+fn a_new_step_selects_its_tasks_terminal_if_the_current_one_is_busy() {
     for (is_busy, expected) in [(true, 1), (false, 0)] {
         let mut state = predicting();
         state.apply(Action::Step(1));
@@ -118,13 +121,13 @@ fn a_step_leaves_a_busy_terminal_for_that_of_its_task() {
 
 #[test]
 fn a_corrected_command_replaces_the_one_that_waits_for_a_program() {
-    use crate::state::terminal::Turn::Waits;
+    use crate::state::terminal::QueueHead::Blocked;
     let mut state = predicting();
-    state.terminals.run(vec![None, Some(ottla_view::Running { command: "cat".into(), reads: true })]);
+    state.terminals.set_running(vec![None, Some(ottla_view::Running { command: "cat".into(), reads: true })]);
     for command in ["ls old", "ls new"] {
         state.apply(Action::Run { terminal: 1, command: command.into() });
     }
     let queue = &state.terminals.all[1].queue;
-    assert!(matches!(queue.turn(), Waits { command: "ls new", .. }), "{queue:?}");
+    assert!(matches!(queue.head(), Blocked { command: "ls new", .. }), "{queue:?}");
     assert_eq!(queue.waiting().count(), 0);
 }

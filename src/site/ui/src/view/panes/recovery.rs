@@ -1,0 +1,36 @@
+//! Replaces the cluster pane after the engine has stopped. Everything here works without an open lab.
+
+use crate::{
+    protocol::SavedLab,
+    shared::Shared,
+    state::{Crash, action::Action, layout::Pane},
+    text::{self, recovery as strings, settings},
+    view::{
+        bar::labs::SavedLabs,
+        kit::{Button, ConfirmButton, Glyph},
+    },
+};
+use yew::prelude::*;
+
+/// The recovery options for a lab that keeps crashing the engine.
+pub fn recovery_pane(crash: &Crash, labs: &Shared<Vec<SavedLab>>, dispatch: &Callback<Action>) -> Html {
+    html! {
+        <section id={Pane::Cluster.id()} class="pane pane-cluster" aria-label={text::pane(Pane::Cluster)} tabindex="-1">
+            <h2 class="sr">{ text::pane(Pane::Cluster) }</h2>
+            <div class="safe" tabindex="0" role="group" aria-labelledby="safe-title">
+                <h3 id="safe-title">{ Glyph::Warn }{ strings::TITLE }</h3>
+                <p role="status">{ strings::ABOUT }</p>
+                <p class="safe-words">{ strings::crash_message(&crash.message) }</p>
+                <div class="row">
+                    <Button label={strings::RESTART} on={dispatch.reform(|_| Action::RestartEngine)} class="is-main" />
+                    <ConfirmButton label={settings::RESET} confirm_label={settings::RESET_CONFIRM} on={dispatch.reform(|()| Action::Reset)} />
+                    if crash.journal.is_some() {
+                        <Button label={strings::SAVE} on={dispatch.reform(|_| Action::SaveCrash)} />
+                    }
+                </div>
+                if crash.journal.is_some() { <p class="muted">{ strings::SAVE_ABOUT }</p> }
+                <SavedLabs labs={labs.clone()} />
+            </div>
+        </section>
+    }
+}
