@@ -2,7 +2,7 @@
 //!
 //! The lab's own files are not modified, and only the files of an earlier export are overwritten.
 
-use crate::{files, messages::msg, passwords::Detector, serve};
+use crate::{messages::msg, passwords::Detector, serve};
 use ottla_lab::{ExportedFile, Lab, LabJournal};
 use std::{
     fs, io,
@@ -60,7 +60,7 @@ fn open_data_dir(dir: &Path) -> Result<Lab, String> {
 
 fn replay_journal(journal: &Path) -> Result<Lab, String> {
     let describe = |error: &dyn std::fmt::Display| format!("{}: {error}", journal.display());
-    let text = files::read(journal).map_err(|e| describe(&e))?;
+    let text = ottla_files::read(journal).map_err(|e| describe(&e))?;
     Lab::replay(&LabJournal::parse(&text).map_err(|e| describe(&e))?).map_err(|e| describe(&e))
 }
 

@@ -1,6 +1,6 @@
 //! `ottla lesson check`: runs lessons and reports where their behaviour differs from their text.
 
-use crate::{files, messages::msg};
+use crate::messages::msg;
 use ottla_lesson::{CheckOptions, ErrorIndex, LessonDefinition, LessonError, glossary, parse_glossary};
 use std::{
     path::{Path, PathBuf},
@@ -38,7 +38,7 @@ fn is_readme(path: &Path) -> bool {
 }
 
 pub fn main(options: &Options) -> ExitCode {
-    let found = files::find(&options.paths, "md").map(|mut paths| {
+    let found = ottla_files::find(&options.paths, "md").map(|mut paths| {
         paths.retain(|path| options.paths.contains(path) || !is_readme(path));
         paths
     });
@@ -63,7 +63,7 @@ pub fn main(options: &Options) -> ExitCode {
     let mut failed = 0;
     let check_options = CheckOptions { errors: errors.as_ref(), max_runs: options.runs, is_quick: options.quick };
     let check = |path: &Path| findings(path, check_options);
-    files::each(&lessons, files::processors(), check, |path, findings| {
+    ottla_files::each(&lessons, ottla_files::processors(), check, |path, findings| {
         println!("{} {}", if findings.is_empty() { "ok  " } else { "FAIL" }, path.display());
         findings.iter().for_each(|finding| println!("       {finding}"));
         failed += usize::from(!findings.is_empty());
@@ -73,7 +73,7 @@ pub fn main(options: &Options) -> ExitCode {
 }
 
 fn read_error_index(path: &Path) -> Result<ErrorIndex, String> {
-    let text = files::read(path).map_err(|error| error.to_string())?;
+    let text = ottla_files::read(path).map_err(|error| error.to_string())?;
     ErrorIndex::parse(&text).map_err(|error| format!("{}: {error}", path.display()))
 }
 
@@ -81,7 +81,7 @@ fn findings(path: &Path, options: CheckOptions<'_>) -> Vec<String> {
     // Prefer the glossary in the lesson's folder, so that an author's edits apply without a rebuild.
     let glossary_path = path.with_file_name("glossary.toml");
     let terms = if glossary_path.is_file() {
-        files::read(&glossary_path).map_err(|error| error.to_string()).and_then(|text| parse_glossary(&text))
+        ottla_files::read(&glossary_path).map_err(|error| error.to_string()).and_then(|text| parse_glossary(&text))
     } else {
         glossary()
     };

@@ -1,6 +1,6 @@
 //! `ottla lesson test`: runs a lesson's Test under faults on one version of its code, and prints the report.
 
-use crate::{files, messages::msg};
+use crate::messages::msg;
 use ottla_lab::{
     fault_test::{FaultTest, TestPlan},
     protocol::TestReport,
@@ -73,7 +73,7 @@ fn code(lesson: &LessonDefinition, arguments: &[PathBuf]) -> Result<BTreeMap<Str
             sources = lesson.code.version(&version);
             continue;
         }
-        let text = files::read(path).map_err(|error| format!("{}: {error}", path.display()))?;
+        let text = ottla_files::read(path).map_err(|error| format!("{}: {error}", path.display()))?;
         let names: Vec<&str> = lesson.files.iter().map(|file| file.name.as_str()).collect();
         let matching_name = names.iter().find(|name| Path::new(name).file_name() == path.file_name());
         if matching_name.is_none() && imported.iter().any(|(name, _)| path.ends_with(name)) {
@@ -91,7 +91,7 @@ fn code(lesson: &LessonDefinition, arguments: &[PathBuf]) -> Result<BTreeMap<Str
 /// Reads the files that a program imports from its own folder.
 fn imported_by(path: &Path) -> BTreeMap<String, String> {
     let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-    let read = |path: &Path| path.is_file().then(|| files::read(path).ok()).flatten();
+    let read = |path: &Path| path.is_file().then(|| ottla_files::read(path).ok()).flatten();
     let mut sources = BTreeMap::from([(name.clone(), read(path).unwrap_or_default())]);
     add_imported_files(&mut sources, |other| read(&path.with_file_name(other)));
     sources.remove(&name);
@@ -100,7 +100,7 @@ fn imported_by(path: &Path) -> BTreeMap<String, String> {
 
 /// Runs the test with its seeds divided among threads. The report does not depend on the number of threads.
 fn run_in_parallel(plan: &TestPlan) -> TestReport {
-    let count = (files::processors() as u32).min(plan.spec.runs);
+    let count = (ottla_files::processors() as u32).min(plan.spec.runs);
     let mut test = FaultTest::new(plan.clone());
     thread::scope(|scope| {
         let shard = |index| {

@@ -5,8 +5,6 @@
 
 mod app_test;
 mod export;
-mod files;
-mod fuzz;
 mod lesson;
 mod lesson_experiment;
 mod lesson_test;
@@ -16,11 +14,8 @@ mod page;
 mod passwords;
 #[cfg(feature = "python")]
 mod python;
-mod replay;
 mod serve;
 mod sh;
-mod simulate;
-mod transcript;
 
 mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
@@ -28,6 +23,7 @@ mod messages {
 
 use crate::messages::msg;
 use clap::{Parser, Subcommand};
+use ottla_verify::{fuzz, replay, simulate, transcript};
 use std::process::ExitCode;
 
 /// Uses mimalloc, because simulations spend much of their time allocating.
@@ -116,11 +112,6 @@ fn main() -> ExitCode {
         Command::Replay(options) => replay::main(&options),
         Command::Outcome(options) => outcome::main(&options),
     }
-}
-
-/// Parses a count, which must not be 0.
-fn positive_count(text: &str) -> Result<u64, &'static str> {
-    text.parse().ok().filter(|&n| n > 0).ok_or(msg!(cli_positive_number))
 }
 
 #[cfg(test)]

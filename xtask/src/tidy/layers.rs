@@ -40,6 +40,16 @@ const BANS: &[Ban] = &[
         on: &["monty"],
         reason: "Python runs outside the engine",
     },
+    Ban {
+        from: &["cluster", "course", "site"],
+        on: &["verify"],
+        reason: "it would compile deliberate bugs into the site",
+    },
+    Ban {
+        from: &["simulation", "kafka", "runtime", "services", "terminal", "compose", "lab", "course"],
+        on: &["files"],
+        reason: "the engine reads no real files",
+    },
 ];
 
 #[derive(Clone, Copy)]
@@ -147,6 +157,8 @@ mod tests {
             ("site/ui", "simulation/view", true),
             ("site/ui", "cluster/lab", false),
             ("site/window", "site/worker", false),
+            ("site/worker", "cluster/verify", false),
+            ("cluster/lab", "support/files", false),
             ("native", "kafka/broker", true),
             ("new", "simulation/world", false),
         ] {

@@ -81,7 +81,7 @@ impl Options {
     pub fn timeout(&self) -> Duration {
         Duration::from_secs(self.timeout_s.unwrap_or_else(|| {
             let load = std::fs::read_to_string("/proc/loadavg").unwrap_or_default();
-            default_timeout_s(&load, crate::files::processors())
+            default_timeout_s(&load, ottla_files::processors())
         }))
     }
 

@@ -1,7 +1,7 @@
 //! The directory of `ottla serve --data`: the cluster's configuration, and each host's disk as ordinary files.
 
 use super::{mirror::Mirror, output, spellings::Spellings};
-use crate::{files, messages::msg};
+use crate::messages::msg;
 use ottla_lab::{DiskContents, Lab, LabConfig};
 use ottla_world::{Content, EXTENT_BYTES};
 use serde::{Deserialize, Serialize};
@@ -79,7 +79,7 @@ impl DataDir {
         configure: impl FnOnce(Option<LabConfig>) -> Result<LabConfig, String>,
     ) -> Result<(DataDir, LabConfig, DiskContents), DataError> {
         let file = dir.join(CLUSTER_FILE);
-        let stored = match files::read(&file) {
+        let stored = match ottla_files::read(&file) {
             Ok(text) => Some(parse_cluster_file(&file, &text)?),
             Err(error) if error.kind() == io::ErrorKind::NotFound => None,
             Err(error) => return Err(DataError::Io(file, error)),

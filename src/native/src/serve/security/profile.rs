@@ -7,7 +7,7 @@ use super::{
     options::{self, ClientAuth, MECHANISMS, PLAIN, SecurityOptions},
     users::{self, Users},
 };
-use crate::{files, messages::msg, serve::data::temp_path};
+use crate::{messages::msg, serve::data::temp_path};
 use ottla_security::SecurityProtocol;
 use serde::{Deserialize, Serialize};
 use std::{
@@ -41,7 +41,7 @@ impl Profile {
     pub fn load(dir: &Path) -> Result<Profile, String> {
         let file = dir.join(FILE);
         let damaged = |reason: &dyn std::fmt::Display| msg!(cli_data_damaged, file = file.display(), reason);
-        let profile: Profile = match files::read(&file) {
+        let profile: Profile = match ottla_files::read(&file) {
             // serde's message could quote a password.
             Ok(text) => serde_json::from_str(&text).map_err(|e| damaged(&msg!(cli_serve_bad_json, line = e.line())))?,
             Err(_) if !file.exists() => return Ok(Profile::default()),

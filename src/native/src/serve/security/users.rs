@@ -1,7 +1,7 @@
 //! The users of `--user` and `--users-file`, and the client settings with which they log in.
 
 use super::options::PLAIN;
-use crate::{files, messages::msg};
+use crate::messages::msg;
 use serde::{Deserialize, Serialize};
 use std::{collections::BTreeMap, fmt, fs, path::Path};
 
@@ -56,7 +56,7 @@ pub(super) fn read(file: &Path) -> Result<Users, String> {
         return Err(failed(&msg!(cli_serve_file_too_large)));
     }
     let mut users = Users::new();
-    for (text, line) in files::read(file).map_err(|error| failed(&error))?.lines().map(str::trim).zip(1u64..) {
+    for (text, line) in ottla_files::read(file).map_err(|error| failed(&error))?.lines().map(str::trim).zip(1u64..) {
         if !text.is_empty() && !text.starts_with('#') {
             let (name, password) = parse(text).map_err(|reason| failed(&msg!(cli_serve_user_line, line, reason)))?;
             if users.insert(name.clone(), password).is_some() {

@@ -46,7 +46,9 @@ const MAX_TRIES: u64 = 3000;
 /// The default of `--runs`.
 const RUNS: u64 = 100;
 
+/// The command-line options of `ottla simulate`.
 #[derive(Debug, clap::Args)]
+#[non_exhaustive]
 pub struct Options {
     #[arg(long, value_name = "N", default_value_t = RUNS, value_parser = crate::positive_count, help = msg!(cli_simulate_runs))]
     runs: u64,
@@ -72,6 +74,7 @@ pub struct Options {
     verbose: bool,
 }
 
+/// Runs the command. It fails if a run violates a guarantee, or a mutation goes undetected.
 pub fn main(options: Options) -> ExitCode {
     batch::capture_panics();
     match simulate(options) {
@@ -300,7 +303,7 @@ mod tests {
 
     #[test]
     fn regression_journals_pass() {
-        let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/violations");
+        let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests/violations");
         let files: Vec<_> = std::fs::read_dir(directory).expect("tests/violations exists").collect();
         assert!(!files.is_empty(), "tests/violations has no journals");
         for file in files {

@@ -2,7 +2,6 @@
 //! one.
 
 use crate::{
-    files,
     messages::msg,
     simulate::{self, MutationSet},
 };
@@ -13,7 +12,9 @@ use std::{
     process::ExitCode,
 };
 
+/// The command-line options of `ottla replay`.
 #[derive(Debug, clap::Args)]
+#[non_exhaustive]
 pub struct Options {
     #[arg(value_name = "JOURNAL|LINK", help = msg!(cli_replay_path))]
     path: PathBuf,
@@ -21,6 +22,7 @@ pub struct Options {
     mutation: Option<MutationSet>,
 }
 
+/// Runs the command. It fails if the run cannot be replayed or violates a guarantee.
 pub fn main(options: &Options) -> ExitCode {
     mutation::set(options.mutation.as_ref().and_then(MutationSet::first));
     match run(&options.path) {
@@ -43,7 +45,7 @@ fn run(path: &Path) -> Result<bool, String> {
     let journal = match path.to_str().and_then(link_from_url) {
         Some(link) => Link::parse(link).map_err(|e| e.to_string())?.journal,
         None => {
-            let text = files::read(path).map_err(|e| e.to_string())?;
+            let text = ottla_files::read(path).map_err(|e| e.to_string())?;
             match link_from_url(text.trim()) {
                 Some(link) => Link::parse(link).map_err(|e| e.to_string())?.journal,
                 None => LabJournal::parse(&text).map_err(|e| e.to_string())?,

@@ -1,7 +1,7 @@
 //! Finds the files named on a command line and processes them in parallel. Results are reported in file order, so the output is
-//! deterministic.
+//! deterministic. This crate uses the real file system, so engine crates must not depend on it.
 
-use ottla_world::text_of;
+use ottla_text::text_of;
 use std::{
     collections::BTreeMap,
     fs, io,

@@ -12,7 +12,7 @@ mod script;
 #[cfg(unix)]
 mod tools;
 
-use crate::{files, messages::msg};
+use crate::messages::msg;
 use known::KnownFailures;
 use masks::Masks;
 use script::{Flags, Script, ScriptError};
@@ -25,7 +25,9 @@ use std::{
 /// The folder that contains `masks.toml`.
 const FOLDER: &str = "tests/transcripts";
 
+/// The command-line options of `ottla transcript check`.
 #[derive(Debug, clap::Args)]
+#[non_exhaustive]
 pub struct Options {
     #[arg(value_name = "PATH", required_unless_present = "list_known", help = msg!(cli_transcript_paths))]
     paths: Vec<PathBuf>,
@@ -39,6 +41,7 @@ pub struct Options {
     strict: bool,
 }
 
+/// Runs the command. It fails if a transcript has an unexpected result.
 pub fn main(options: &Options) -> ExitCode {
     let known = KnownFailures::parse(&fs::read_to_string(&options.known).unwrap_or_default());
     if options.list_known {
@@ -64,29 +67,31 @@ fn check_all(paths: &[PathBuf], known: &KnownFailures, tools: Option<&Path>, str
     let masks = fs::read_to_string(&masks_path).map_err(|e| format!("{}: {e}", masks_path.display()))?;
     let masks = Masks::parse(&masks).map_err(|e| e.to_string())?;
     let (mut passed, mut failed, mut expected) = (0, 0, 0);
-    let files = files::find(paths, "transcript").map_err(|e| e.to_string())?;
+    let files = ottla_files::find(paths, "transcript").map_err(|e| e.to_string())?;
     if files.is_empty() {
         return Err("no recordings found".to_owned());
     }
     // Kafka's tools run in real time, so run one transcript at a time.
-    let threads = if tools.is_some() { 1 } else { files::processors() };
+    let threads = if tools.is_some() { 1 } else { ottla_files::processors() };
     let diff = |path: &Path| check(path, &masks, tools, strict).unwrap_or_else(|error| Some(format!("{error}\n")));
-    files::each(&files, threads, diff, |path, diff| match (diff, known.reason(path).filter(|_| tools.is_none())) {
-        (None, None) => {
-            passed += 1;
-            println!("ok    {}", path.display());
-        }
-        (None, Some(_)) => {
-            failed += 1;
-            println!("FAIL  {}: it passes, so remove it from the known failures", path.display());
-        }
-        (Some(_), Some(reason)) => {
-            expected += 1;
-            println!("known {} ({reason})", path.display());
-        }
-        (Some(diff), None) => {
-            failed += 1;
-            println!("FAIL  {}\n{diff}", path.display());
+    ottla_files::each(&files, threads, diff, |path, diff| {
+        match (diff, known.reason(path).filter(|_| tools.is_none())) {
+            (None, None) => {
+                passed += 1;
+                println!("ok    {}", path.display());
+            }
+            (None, Some(_)) => {
+                failed += 1;
+                println!("FAIL  {}: it passes, so remove it from the known failures", path.display());
+            }
+            (Some(_), Some(reason)) => {
+                expected += 1;
+                println!("known {} ({reason})", path.display());
+            }
+            (Some(diff), None) => {
+                failed += 1;
+                println!("FAIL  {}\n{diff}", path.display());
+            }
         }
     });
     println!("{expected} known failures");
@@ -98,8 +103,8 @@ fn check_all(paths: &[PathBuf], known: &KnownFailures, tools: Option<&Path>, str
 ///
 /// # Errors
 /// The file cannot be read or parsed.
-pub fn check(path: &Path, masks: &Masks, tools: Option<&Path>, strict: bool) -> Result<Option<String>, ScriptError> {
-    let text = files::read(path).map_err(|e| ScriptError { line: 0, reason: e.to_string() })?;
+fn check(path: &Path, masks: &Masks, tools: Option<&Path>, strict: bool) -> Result<Option<String>, ScriptError> {
+    let text = ottla_files::read(path).map_err(|e| ScriptError { line: 0, reason: e.to_string() })?;
     let mut script = Script::parse(&text)?;
     if strict {
         script

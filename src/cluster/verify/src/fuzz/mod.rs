@@ -29,19 +29,21 @@ const PROGRESS_INTERVAL: u64 = 100_000;
 
 /// The command-line options of `ottla fuzz-lines`.
 #[derive(Clone, Copy, Debug, clap::Args)]
+#[non_exhaustive]
 pub struct Options {
     #[arg(long, value_name = "N", default_value_t = 10_000, value_parser = crate::positive_count, help = msg!(cli_fuzz_runs))]
-    pub runs: u64,
+    runs: u64,
     #[arg(long, value_name = "S", default_value_t = 1, help = msg!(cli_fuzz_seed))]
-    pub seed: u64,
+    seed: u64,
     #[arg(long, value_name = "N", default_value_t = 0, help = msg!(cli_fuzz_from))]
-    pub from: u64,
+    from: u64,
     #[arg(long, value_name = "N", default_value_t = 100, help = msg!(cli_fuzz_lab_every))]
-    pub lab_every: u64,
+    lab_every: u64,
     #[arg(long, help = msg!(cli_fuzz_verbose))]
-    pub verbose: bool,
+    verbose: bool,
 }
 
+/// Runs the command. It fails if a line panics, hangs or fails a check.
 pub fn main(options: Options) -> ExitCode {
     #[allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "the summary reports the elapsed real time")]
     let start = std::time::Instant::now();

@@ -139,7 +139,7 @@ mod tests {
     use super::*;
 
     fn repository_masks() -> Masks {
-        Masks::parse(include_str!("../../../../tests/transcripts/masks.toml")).unwrap()
+        Masks::parse(include_str!("../../../../../tests/transcripts/masks.toml")).unwrap()
     }
 
     #[test]

@@ -1,0 +1,29 @@
+# The options of `ottla replay`, `transcript check`, `simulate` and `fuzz-lines`, and the output of `replay`.
+
+cli-positive-number = expected a number of at least 1
+cli-replay-path = A journal saved by the web app, `simulate --shrink` or a test, or a share link
+cli-replay-mutation = Inject a deliberate bug, as in `simulate`
+cli-replay-other-version = { $path }: this run was recorded by Ottla { $version }, so the replay may differ
+cli-replay-diverged = The replay differs from the recorded run. Either another version of Ottla recorded it, or it was edited.
+cli-replay-violation = after { $ms } ms: { $violation }
+cli-transcript-paths = Transcript files, or folders that contain them
+cli-transcript-known = The file that lists the transcripts known to fail
+cli-transcript-list-known = Print the known failures and exit
+cli-transcript-tools = Run the commands with Apache Kafka's own tools from DIR/bin against `ottla serve`; `cargo xtask test --clients` installs them in target/clients/java
+cli-transcript-strict = Compare exactly, ignoring the flags in each transcript
+cli-simulate-runs = The number of runs
+cli-simulate-seed = The seed of the first run; later runs use the following seeds
+cli-simulate-minutes = Start no new run after this many minutes
+cli-simulate-plain = Run without transactions, which is faster; pass it again to reproduce a seed
+cli-simulate-version = The Kafka version: 2.8, 3.9 or 4.3; pass it again to reproduce a seed
+cli-simulate-mutation = Inject a deliberate bug, or use `all` for a table of which check detects each bug
+cli-simulate-shrink = Find a minimal journal that violates the same guarantee as this seed
+cli-simulate-out = The file to write the minimal journal to
+cli-simulate-connect = Copy a file with distributed Kafka Connect workers, and check that every line reaches the sink
+cli-simulate-streams = Run the WordCount sample of Kafka Streams with this processing.guarantee, and check its counts
+cli-simulate-verbose = Print each run's random configuration and observations
+cli-fuzz-runs = The number of command lines to run
+cli-fuzz-seed = The random seed
+cli-fuzz-from = The number of the first command line
+cli-fuzz-lab-every = Run every Nth command line in a terminal of a full lab
+cli-fuzz-verbose = Print each command line before it runs
