@@ -210,13 +210,9 @@ pub fn custom_section(name: &str, content: &[u8]) -> Vec<u8> {
     [vec![0], leb128(payload.len()), payload].concat()
 }
 
-fn leb128(mut number: usize) -> Vec<u8> {
+fn leb128(number: usize) -> Vec<u8> {
     let mut bytes = Vec::new();
-    while number >= 0x80 {
-        bytes.push(number as u8 | 0x80);
-        number >>= 7;
-    }
-    bytes.push(number as u8);
+    ottla_varint::put_unsigned(&mut bytes, number as u64);
     bytes
 }
 

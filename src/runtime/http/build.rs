@@ -1,5 +1,6 @@
 //! Compiles the messages of this crate.
 
 fn main() {
+    #[cfg(feature = "simulation")]
     ottla_catalog::generate("http");
 }

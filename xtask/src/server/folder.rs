@@ -1,12 +1,12 @@
 //! The site's files in `dist/`. During development, the service worker is replaced so that a reload shows the latest build.
 use std::{fs, io, net::TcpStream, path::Path};
 
-use super::{
-    Audience, Site,
-    http::Request,
-    reload,
-    shared::{Content, Files},
+use ottla_http::{
+    Request,
+    socket::{Content, Files},
 };
+
+use super::{Audience, Site, reload};
 
 /// Takes the place of the service worker while one works on the page: what an earlier one keeps goes, with itself.
 const NO_WORKER: &str = "\
@@ -23,7 +23,7 @@ addEventListener('activate', (event) => event.waitUntil((async () => {
 impl Files for Site {
     fn intercept(&self, request: &Request, stream: &TcpStream) -> Option<io::Result<()>> {
         let Audience::Watcher(builds) = &self.audience else { return None };
-        (request.file()? == reload::STREAM).then(|| builds.tell(stream.try_clone()?))
+        (request.file_path()? == reload::STREAM).then(|| builds.tell(stream.try_clone()?))
     }
 
     fn content(&self, name: &str, request: &Request) -> Option<Content> {
@@ -47,7 +47,7 @@ impl Files for Site {
 /// Reads the best precompressed form of a file that the request accepts.
 fn compressed(path: &Path, request: &Request) -> Option<(&'static str, Vec<u8>)> {
     [("br", "br"), ("gzip", "gz")].into_iter().find_map(|(encoding, ending)| {
-        let taken = request.accepts(encoding);
+        let taken = request.accepts_encoding(encoding);
         let bytes = taken.then(|| fs::read(format!("{}.{ending}", path.display())).ok()).flatten()?;
         Some((encoding, bytes))
     })
@@ -72,11 +72,11 @@ mod tests {
         Site { dir, audience }
     }
 
-    fn ask(site: &Site, target: &str, headers: &[&str]) -> (&'static str, String, String) {
+    fn ask(site: &Site, target: &str, headers: &[&str]) -> (u16, String, String) {
         let text = format!("GET {target} HTTP/1.1\r\n{}\r\n\r\n", headers.join("\r\n"));
-        let answer = site.respond(&Request::read(text.as_bytes()).unwrap());
+        let answer = site.respond(&Request::read_head(text.as_bytes()).unwrap());
         let headers: Vec<String> = answer.headers.iter().map(|(name, value)| format!("{name}: {value}")).collect();
-        (answer.status, headers.join("\n"), String::from_utf8(answer.body.into_owned()).unwrap())
+        (answer.status, headers.join("\n"), String::from_utf8(answer.body.to_vec()).unwrap())
     }
 
     #[test]
@@ -88,7 +88,7 @@ mod tests {
             ("Accept: */*", "plain", None),
         ] {
             let (status, headers, content) = ask(&site, "/a-0123456789abcdef.js", &[taken]);
-            assert_eq!((status, content.as_str()), ("200 OK", body), "{taken}");
+            assert_eq!((status, content.as_str()), (200, body), "{taken}");
             assert!(headers.contains("immutable") && headers.contains("text/javascript"), "{headers}");
             assert_eq!(
                 headers.split_once("Content-Encoding: ").map(|(_, rest)| rest.lines().next().unwrap()),
@@ -105,10 +105,10 @@ mod tests {
         assert!(headers.contains("Cache-Control: no-cache"), "{headers}");
         let tag = headers.split_once("ETag: ").unwrap().1;
         let known = format!("If-None-Match: {tag}");
-        assert_eq!(ask(&site, "/", &[&known]).0, "304 Not Modified");
+        assert_eq!(ask(&site, "/", &[&known]).0, 304);
         fs::write(site.dir.join("index.html"), "another").unwrap();
         assert_eq!(ask(&site, "/", &[&known]).2, "another");
-        assert_eq!(ask(&site, "/nothing", &[]).0, "404 Not Found");
+        assert_eq!(ask(&site, "/nothing", &[]).0, 404);
         fs::remove_dir_all(site.dir).unwrap();
     }
 
@@ -120,7 +120,7 @@ mod tests {
         assert!(ask(&site, "/reload.js", &[]).2.contains("EventSource"));
         let site = Site { audience: Audience::Visitors, ..site };
         assert_eq!(ask(&site, "/sw.js", &[]).2, "keeps");
-        assert_eq!(ask(&site, "/reload.js", &[]).0, "404 Not Found");
+        assert_eq!(ask(&site, "/reload.js", &[]).0, 404);
         fs::remove_dir_all(site.dir).unwrap();
     }
 }

@@ -2,18 +2,13 @@
 //!
 //! It binds its port before the build starts, so a port that is in use is reported at once, and a page that is opened early waits.
 mod folder;
-// The file server of `ottla page`. It is included by path because `xtask` has no dependencies.
-#[path = "../../../src/native/src/page/http.rs"]
-mod http;
 mod reload;
-#[path = "../../../src/native/src/page/server.rs"]
-mod shared;
 
 use std::{io::ErrorKind, net::TcpListener, path::PathBuf, sync::Arc};
 
 use crate::process::Result;
+pub use ottla_http::socket::serve;
 pub use reload::{Builds, sources};
-pub use shared::serve;
 
 /// For whom the site is served.
 #[derive(Debug)]
@@ -42,12 +37,14 @@ pub struct Site {
 pub fn listen(address: &str) -> Result<TcpListener> {
     let address = if address.parse::<u16>().is_ok() { format!("127.0.0.1:{address}") } else { address.to_owned() };
     let port = address.rsplit(':').next().and_then(|port| port.parse().ok()).unwrap_or(0);
-    shared::check_unused(port).and_then(|()| TcpListener::bind(&address)).map_err(|error| match error.kind() {
-        ErrorKind::AddrInUse => {
-            format!("{address} is in use by another program. Choose another port: cargo xtask serve 127.0.0.1:8081")
-                .into()
+    ottla_http::socket::check_unused(port).and_then(|()| TcpListener::bind(&address)).map_err(|error| {
+        match error.kind() {
+            ErrorKind::AddrInUse => {
+                format!("{address} is in use by another program. Choose another port: cargo xtask serve 127.0.0.1:8081")
+                    .into()
+            }
+            _ => format!("Cannot listen on {address}: {error}. Use HOST:PORT, such as 127.0.0.1:8081").into(),
         }
-        _ => format!("Cannot listen on {address}: {error}. Use HOST:PORT, such as 127.0.0.1:8081").into(),
     })
 }
 

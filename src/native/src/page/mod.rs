@@ -1,18 +1,11 @@
 //! `ottla page`: serves the site that is embedded in the binary, on loopback only.
 
-#![allow(clippy::disallowed_methods, reason = "the server uses one thread per connection")]
-
 pub mod embedded;
-pub mod http;
-pub mod server;
 
 use crate::messages::msg;
-use embedded::File;
-use std::{
-    io::ErrorKind,
-    net::{Ipv4Addr, TcpListener},
-    process::ExitCode,
-};
+use embedded::{Embedded, File};
+use ottla_http::socket;
+use std::{io::ErrorKind, net::TcpListener, process::ExitCode};
 
 /// The files that `build.rs` embedded.
 pub const FILES: &[File] = include!(concat!(env!("OUT_DIR"), "/site.rs"));
@@ -43,7 +36,7 @@ fn serve(options: &Options, files: &'static [File]) -> Result<(), String> {
     }
     let listener = listen(options.port)?;
     println!("{}", msg!(cli_page_listening, address = listener.local_addr().map_err(|e| e.to_string())?));
-    server::serve(&listener, &files);
+    socket::serve(&listener, &Embedded(files));
     Ok(())
 }
 
@@ -52,12 +45,7 @@ fn serve(options: &Options, files: &'static [File]) -> Result<(), String> {
 /// # Errors
 /// The port cannot be bound.
 fn listen(port: Option<u16>) -> Result<TcpListener, String> {
-    let try_bind = |port| server::check_unused(port).and_then(|()| TcpListener::bind((Ipv4Addr::LOCALHOST, port)));
-    let bound = match port {
-        Some(port) => try_bind(port),
-        None => try_bind(PORT).or_else(|_| try_bind(0)),
-    };
-    bound.map_err(|error| match (port, error.kind()) {
+    socket::bind_loopback(port, PORT).map_err(|error| match (port, error.kind()) {
         (Some(port), ErrorKind::AddrInUse) => {
             msg!(cli_page_port_in_use, port)
         }

@@ -1,7 +1,8 @@
 //! Decides which requests the console and the Schema Registry accept. Listening on loopback is not enough, because any web page
 //! can make the browser send requests there.
 
-use crate::{messages::msg, page::http::Request};
+use crate::messages::msg;
+use ottla_http::Request;
 use thiserror::Error;
 
 const LOOPBACK_NAMES: [&str; 3] = ["localhost", "127.0.0.1", "[::1]"];
@@ -21,9 +22,9 @@ pub enum Forbidden {
 /// The `Host` check defeats DNS rebinding. Any port is accepted, so that an SSH tunnel works. The metrics may also be read
 /// under the external listener's name, which a Prometheus in a container has to use.
 pub fn check(request: &Request, external_host: Option<&str>) -> Result<(), Forbidden> {
-    let [host] = request.items("host").collect::<Vec<_>>()[..] else { return Err(Forbidden::Host) };
+    let [host] = request.header_values("host").collect::<Vec<_>>()[..] else { return Err(Forbidden::Host) };
     let name = host.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok()).map_or(host, |(name, _)| name);
-    let is_scrape = request.method() == "GET" && request.file().as_deref() == Some("metrics");
+    let is_scrape = request.method == "GET" && request.file_path().as_deref() == Some("metrics");
     if !LOOPBACK_NAMES
         .into_iter()
         .chain(external_host.filter(|_| is_scrape))
@@ -31,10 +32,10 @@ pub fn check(request: &Request, external_host: Option<&str>) -> Result<(), Forbi
     {
         return Err(Forbidden::Host);
     }
-    let has_own_origin = request.items("origin").all(|origin| origin.strip_prefix("http://") == Some(host));
+    let has_own_origin = request.header_values("origin").all(|origin| origin.strip_prefix("http://") == Some(host));
     // Browsers omit `Origin` from most GET requests. Another site may link to the console, but not load parts of it.
-    let is_cross_site = request.items("sec-fetch-site").any(|site| !matches!(site, "same-origin" | "none"));
-    let is_link = request.is_for_file() && request.items("sec-fetch-dest").any(|dest| dest == "document");
+    let is_cross_site = request.header_values("sec-fetch-site").any(|site| !matches!(site, "same-origin" | "none"));
+    let is_link = request.is_get_or_head() && request.header_values("sec-fetch-dest").any(|dest| dest == "document");
     if has_own_origin && (!is_cross_site || is_link) { Ok(()) } else { Err(Forbidden::Origin) }
 }
 
@@ -51,7 +52,11 @@ mod tests {
             ("POST /api/terminal", "kafka.test:8080", Err(Forbidden::Host)),
         ] {
             let text = format!("{line} HTTP/1.1\r\nHost: {host}\r\n\r\n");
-            assert_eq!(check(&Request::read(text.as_bytes()).unwrap(), Some("kafka.test")), expected, "{line} {host}");
+            assert_eq!(
+                check(&Request::read_head(text.as_bytes()).unwrap(), Some("kafka.test")),
+                expected,
+                "{line} {host}"
+            );
         }
     }
 
@@ -75,7 +80,11 @@ mod tests {
             ("POST", "Host: localhost:8080|Sec-Fetch-Site: cross-site|Sec-Fetch-Dest: document", false),
         ] {
             let text = format!("{method} / HTTP/1.1\r\n{}\r\n\r\n", headers.replace('|', "\r\n"));
-            assert_eq!(check(&Request::read(text.as_bytes()).unwrap(), None).is_ok(), expected, "{method} {headers}");
+            assert_eq!(
+                check(&Request::read_head(text.as_bytes()).unwrap(), None).is_ok(),
+                expected,
+                "{method} {headers}"
+            );
         }
     }
 }

@@ -1,7 +1,8 @@
 //! Accepts TCP connections on a port of `localhost`, over IPv4 and IPv6.
 
 use super::{descriptors, free_ports::Reservation};
-use crate::{messages::msg, page::server::check_unused};
+use crate::messages::msg;
+use ottla_http::socket::check_unused;
 use std::{
     io,
     net::{Ipv4Addr, Ipv6Addr, SocketAddr},

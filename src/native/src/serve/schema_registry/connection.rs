@@ -2,7 +2,6 @@
 
 use crate::{
     messages::msg,
-    page,
     serve::{
         access,
         security::{CHALLENGE, Login},
@@ -40,19 +39,18 @@ pub async fn serve(mut stream: TcpStream, login: Option<Login>, on_request: impl
             Ok(request) => request,
             Err(error) => break error.to_response(),
         };
-        let head = page::http::Request::read(&request[..])?;
-        if let Err(forbidden) = access::check(&head, None) {
+        let parsed = Request::try_parse(&request).map_err(io::Error::other)?;
+        if let Err(forbidden) = access::check(&parsed, None) {
             break error_response(403, &forbidden.to_string());
         }
-        if login.as_ref().is_some_and(|login| !login.accepts(&head)) {
+        if login.as_ref().is_some_and(|login| !login.accepts(&parsed)) {
             break error_response(401, msg!(cli_serve_login_required)).with_header(CHALLENGE.0, CHALLENGE.1);
         }
-        let is_last = Request::parse(&request).is_none_or(|request| request.closes_connection());
         let (sender, response) = oneshot::channel();
         on_request(Exchange { request, response: sender });
         let Ok(response) = response.await else { break error_response(503, msg!(cli_serve_registry_down)) };
         stream.write_all(&response).await?;
-        if is_last {
+        if parsed.closes_connection() {
             return stream.shutdown().await;
         }
     };

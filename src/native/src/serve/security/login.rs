@@ -3,8 +3,8 @@
 //! Each acts as one user of the cluster. Its port asks for that user's password, or it would lend the user's rights to anyone.
 
 use super::users::Secret;
-use crate::page::http::Request;
 use base64::{Engine as _, engine::general_purpose::STANDARD};
+use ottla_http::Request;
 
 /// The header that makes a browser ask for a user name and a password.
 pub const CHALLENGE: (&str, &str) = ("WWW-Authenticate", r#"Basic realm="ottla serve", charset="UTF-8""#);
@@ -19,7 +19,8 @@ pub struct Login {
 impl Login {
     /// Whether a request has this user's name and password, in HTTP's Basic scheme.
     pub fn accepts(&self, request: &Request) -> bool {
-        let Some((scheme, token)) = request.items("authorization").next().and_then(|value| value.split_once(' '))
+        let Some((scheme, token)) =
+            request.header_values("authorization").next().and_then(|value| value.split_once(' '))
         else {
             return false;
         };

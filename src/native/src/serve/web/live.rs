@@ -3,12 +3,12 @@
 use super::{JSON, LabHandle, text};
 use crate::{
     messages::msg,
-    page::{
-        self,
-        http::{Request, Response, has_hash},
-        server::{Content, Files},
-    },
+    page::{self, embedded::Embedded},
     serve::clock,
+};
+use ottla_http::{
+    Request, Response,
+    socket::{Content, Files, has_hash},
 };
 use ottla_lab::{
     Lab,
@@ -60,23 +60,20 @@ impl LivePage {
     pub(super) fn page(&self, request: &Request) -> Response {
         match self.read(PAGE, request) {
             Some((encoding, body)) => Response::file(request, PAGE, encoding, body),
-            None => Response {
-                status: "404 Not Found",
-                ..text("text/plain", format!("{}\n", msg!(cli_serve_live_missing)))
-            },
+            None => Response { status: 404, ..text("text/plain", format!("{}\n", msg!(cli_serve_live_missing))) },
         }
     }
 
     fn read(&self, name: &str, request: &Request) -> Option<Content> {
         match &self.folder {
             Some(folder) => Some((None, fs::read(folder.join(name)).ok()?.into())),
-            None => page::FILES.content(name, request),
+            None => Embedded(page::FILES).content(name, request),
         }
     }
 
     /// Only the view is built on the event loop. Encoding and sending it are left to the connection's thread.
     pub(super) fn poll(&self, lab: &LabHandle, body: &str) -> Option<Response> {
-        let Ok(poll) = serde_json::from_str::<LivePoll>(body) else { return Some(Response::error("400 Bad Request")) };
+        let Ok(poll) = serde_json::from_str::<LivePoll>(body) else { return Some(Response::error(400)) };
         let mut next_poll = self.next_poll.lock().unwrap_or_else(PoisonError::into_inner);
         thread::sleep(next_poll.saturating_duration_since(Instant::now()));
         let (mut state, took) = lab.call(move |lab| {
@@ -100,7 +97,7 @@ impl Files for LivePage {
 pub(super) fn inject(lab: &LabHandle, body: &str) -> Option<Response> {
     let fault = serde_json::from_str(body).ok();
     let reply = lab.call(move |lab| apply(lab, fault?))?;
-    Some(reply.map_or_else(|| Response::error("400 Bad Request"), |reply| text(JSON, encode(&reply))))
+    Some(reply.map_or_else(|| Response::error(400), |reply| text(JSON, encode(&reply))))
 }
 
 fn apply(lab: &mut Lab, fault: LiveFault) -> Option<Result<String, String>> {

@@ -14,15 +14,15 @@ use super::{
 };
 use crate::{
     messages::msg,
-    page::{
-        embedded::File,
-        http::{Request, Response},
-        server::{self, Files as _},
-    },
+    page::embedded::{Embedded, File},
+};
+use ottla_http::{
+    Request, Response,
+    socket::{self, Files as _},
 };
 use std::{
     io::{self, BufReader, Read},
-    net::{Ipv4Addr, Shutdown, TcpListener, TcpStream},
+    net::{Shutdown, TcpStream},
     thread,
     time::Duration,
 };
@@ -61,12 +61,11 @@ pub fn start(
     terminal: Terminal,
     live: LivePage,
 ) -> Result<u16, String> {
-    let bind = |port| server::check_unused(port).and_then(|()| TcpListener::bind((Ipv4Addr::LOCALHOST, port)));
     let failed = |error| msg!(cli_serve_console_no_port, port = port.unwrap_or(DEFAULT_PORT), error);
-    let listener = port.map_or_else(|| bind(DEFAULT_PORT).or_else(|_| bind(0)), bind).map_err(failed)?;
+    let listener = socket::bind_loopback(port, DEFAULT_PORT).map_err(failed)?;
     let port = listener.local_addr().map_err(failed)?.port();
     let web = Web { lab, terminal, live, external_host, login };
-    thread::spawn(move || server::accept(&listener, &|stream| web.handle(stream)));
+    thread::spawn(move || socket::accept(&listener, &|stream| web.handle(stream)));
     Ok(port)
 }
 
@@ -87,23 +86,23 @@ impl Web {
         stream.set_read_timeout(Some(IDLE_TIMEOUT))?;
         stream.set_write_timeout(Some(IDLE_TIMEOUT))?;
         let mut reader = BufReader::new(stream);
-        let request = Request::read_buffered(&mut reader)?;
+        let request = Request::read_head(&mut reader)?;
         // The body is always read: closing a connection with unread data would reset it, and lose the response.
         let body = read_body(&request, &mut reader);
         let is_unread = body.is_err();
         let mut response = match body {
             _ if let Err(forbidden) = access::check(&request, self.external_host.as_deref()) => {
-                Response { status: "403 Forbidden", ..text("text/plain", format!("{forbidden}\n")) }
+                Response { status: 403, ..text("text/plain", format!("{forbidden}\n")) }
             }
             _ if self.login.as_ref().is_some_and(|login| !login.accepts(&request)) => {
                 let mut response = text("text/plain", format!("{}\n", msg!(cli_serve_login_required)));
-                response.headers.push((CHALLENGE.0, CHALLENGE.1.into()));
-                Response { status: "401 Unauthorized", ..response }
+                response.headers.push((CHALLENGE.0.into(), CHALLENGE.1.into()));
+                Response { status: 401, ..response }
             }
-            Ok(body) => self.route(&request, body).unwrap_or_else(|| Response::error("503 Service Unavailable")),
+            Ok(body) => self.route(&request, body).unwrap_or_else(|| Response::error(503)),
             Err(status) => Response::error(status),
         };
-        response.headers.extend(SECURITY_HEADERS.map(|(name, value)| (name, value.into())));
+        response.headers.extend(SECURITY_HEADERS.map(|(name, value)| (name.into(), value.into())));
         response.write(&request, io::BufWriter::new(stream))?;
         if is_unread {
             stream.shutdown(Shutdown::Write)?;
@@ -114,41 +113,40 @@ impl Web {
 
     /// Dispatches a request by method and path. Returns `None` if the request needs the lab and the server has stopped.
     fn route(&self, request: &Request, body: String) -> Option<Response> {
-        match (request.method(), request.file().unwrap_or_default().as_str()) {
+        match (request.method.as_str(), request.file_path().unwrap_or_default().as_str()) {
             // An HTML form cannot send this content type.
-            ("POST", _) if !request.items("content-type").any(|value| value.starts_with(JSON)) => {
-                Some(Response::error("415 Unsupported Media Type"))
+            ("POST", _) if !request.header_values("content-type").any(|value| value.starts_with(JSON)) => {
+                Some(Response::error(415))
             }
             ("POST", "api/query") => self.lab.call(move |lab| lab.console_query(&body)).map(|json| text(JSON, json)),
             ("POST", "api/terminal") => {
                 let terminal = self.terminal.clone();
                 let result = self.lab.call(move |lab| terminal.exchange(lab, &body))?;
-                Some(result.map_or_else(|_| Response::error("400 Bad Request"), |json| text(JSON, json)))
+                Some(result.map_or_else(|_| Response::error(400), |json| text(JSON, json)))
             }
             ("GET", "metrics") => self.lab.call(|lab| lab.prometheus_metrics()).map(|body| text(PROMETHEUS, body)),
             ("POST", "api/live") => self.live.poll(&self.lab, &body),
             ("POST", "api/fault") => live::inject(&self.lab, &body),
             ("GET" | "HEAD", "live") => Some(self.live.page(request)),
             ("GET" | "HEAD", "live/index.html") => {
-                Some(Response { headers: vec![("Location", "../live".into())], ..Response::error("302 Found") })
+                Some(Response { headers: vec![("Location".into(), "../live".into())], ..Response::error(302) })
             }
-            (_, file) if FILES.iter().any(|(name, ..)| *name == file) => Some(FILES.respond(request)),
+            (_, file) if FILES.iter().any(|(name, ..)| *name == file) => Some(Embedded(FILES).respond(request)),
             _ => Some(self.live.respond(request)),
         }
     }
 }
 
 /// Reads a request body of up to `Content-Length` bytes. On failure, returns the HTTP status to respond with.
-fn read_body(request: &Request, reader: impl Read) -> Result<String, &'static str> {
-    let length = request.items("content-length").next().map_or(Ok(0), str::parse).map_err(|_| "400 Bad Request")?;
+fn read_body(request: &Request, reader: impl Read) -> Result<String, u16> {
+    let length = request.header_values("content-length").next().map_or(Ok(0), str::parse).map_err(|_| 400_u16)?;
     if length > MAX_BODY_BYTES {
-        return Err("413 Content Too Large");
+        return Err(413);
     }
-    io::read_to_string(reader.take(length)).map_err(|_| "400 Bad Request")
+    io::read_to_string(reader.take(length)).map_err(|_| 400)
 }
 
 /// Builds a 200 response with `Cache-Control: no-store`.
 fn text(content_type: &'static str, body: String) -> Response {
-    let headers = vec![("Content-Type", content_type.into()), ("Cache-Control", "no-store".into())];
-    Response { status: "200 OK", headers, body: body.into_bytes().into() }
+    Response::new(200, body).with_header("Content-Type", content_type).with_header("Cache-Control", "no-store")
 }

@@ -1,12 +1,14 @@
 //! Parses HTTP messages with `httparse`, within limits, and finds where a message ends.
 
-#[cfg(test)]
+#[cfg(feature = "simulation")]
+mod report;
+#[cfg(all(test, feature = "simulation"))]
 mod tests;
 
-use crate::{Request, Response, Url, message::find_header, messages::msg};
+use crate::{Request, Response, Url, message::find_header};
 use bytes::Bytes;
 use httparse::Status;
-use std::{fmt, ops::Range};
+use std::ops::Range;
 
 /// The maximum size of the start line and headers.
 pub const MAX_HEAD_BYTES: usize = 16 * 1024;
@@ -31,38 +33,6 @@ pub enum ParseError {
     /// A chunk is invalid, or the transfer coding is not `chunked`.
     BadChunk,
 }
-
-impl ParseError {
-    /// The response that reports the error, in the form of Connect's and the Schema Registry's errors. The connection must be
-    /// closed after it.
-    pub fn to_response(self) -> Response {
-        let status = match self {
-            ParseError::HeadTooLarge => 431,
-            ParseError::BodyTooLarge => 413,
-            _ => 400,
-        };
-        let message = self.to_string().replace(['"', '\\'], "'");
-        let response = Response::new(status, format!(r#"{{"error_code":{status},"message":"{message}"}}"#));
-        response.with_header("Content-Type", "application/json").with_header("Connection", "close")
-    }
-}
-
-impl fmt::Display for ParseError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            ParseError::NotHttp => f.write_str(msg!(parse_not_http)),
-            ParseError::Malformed => f.write_str(msg!(parse_malformed)),
-            ParseError::HeadTooLarge => {
-                f.write_str(&msg!(parse_head_too_large, bytes = MAX_HEAD_BYTES, count = MAX_HEADERS))
-            }
-            ParseError::BodyTooLarge => f.write_str(&msg!(parse_body_too_large, bytes = MAX_BODY_BYTES)),
-            ParseError::BadLength => f.write_str(msg!(parse_bad_length)),
-            ParseError::BadChunk => f.write_str(msg!(parse_bad_chunk)),
-        }
-    }
-}
-
-impl std::error::Error for ParseError {}
 
 /// What the bytes that a socket has received so far hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -110,11 +80,19 @@ pub(crate) fn response(frame: &Bytes, has_body: bool) -> Result<Response, ParseE
 
 /// Returns the request without its body and the size of its head, or `None` if the head is incomplete.
 fn request_head(buffer: &[u8]) -> Result<Option<(Request, usize)>, ParseError> {
-    let mut slots = [httparse::EMPTY_HEADER; MAX_HEADERS];
-    let mut head = httparse::Request::new(&mut slots);
-    let len = match head.parse(&buffer[..buffer.len().min(MAX_HEAD_BYTES)]) {
+    request_head_within(buffer, MAX_HEAD_BYTES, &mut [httparse::EMPTY_HEADER; MAX_HEADERS])
+}
+
+/// As [`request_head`], for a head of up to `max_bytes` with as many headers as there are `slots`.
+pub(crate) fn request_head_within<'a>(
+    buffer: &'a [u8],
+    max_bytes: usize,
+    slots: &mut [httparse::Header<'a>],
+) -> Result<Option<(Request, usize)>, ParseError> {
+    let mut head = httparse::Request::new(slots);
+    let len = match head.parse(&buffer[..buffer.len().min(max_bytes)]) {
         Ok(Status::Complete(len)) => len,
-        Ok(Status::Partial) if buffer.len() < MAX_HEAD_BYTES => return Ok(None),
+        Ok(Status::Partial) if buffer.len() < max_bytes => return Ok(None),
         Ok(Status::Partial) | Err(httparse::Error::TooManyHeaders) => return Err(ParseError::HeadTooLarge),
         Err(_) if head.method.is_none() => return Err(ParseError::NotHttp),
         Err(_) => return Err(ParseError::Malformed),

@@ -1,10 +1,16 @@
-//! The static file server of `ottla page` and `cargo xtask serve`, which differ only in where their [`Files`] come from.
+//! A blocking HTTP server on real sockets, for `ottla page`, the console of `ottla serve` and `cargo xtask serve`.
 //!
-//! `xtask` includes this file and `http.rs` by path, so they use only the standard library.
+//! Each connection has its own thread and carries one request.
 
-use super::http::{Request, Response};
+#![allow(clippy::disallowed_methods, reason = "this server runs outside the engine")]
+
+mod files;
+mod message;
+
+pub use files::{Content, Files, has_hash};
+
+use crate::Request;
 use std::{
-    borrow::Cow,
     io,
     net::{IpAddr, Ipv4Addr, Ipv6Addr, TcpListener, TcpStream},
     thread,
@@ -14,36 +20,10 @@ use std::{
 /// How long a listener has to answer a probe, and how long accepting pauses after an error.
 const SHORT_WAIT: Duration = Duration::from_millis(100);
 
-/// A file's `Content-Encoding`, if it is compressed, and its bytes.
-pub type Content = (Option<&'static str>, Cow<'static, [u8]>);
-
-/// The files of a site.
-pub trait Files: Sync {
-    /// Returns a file, in an encoding that the request accepts.
-    fn content(&self, name: &str, request: &Request) -> Option<Content>;
-
-    /// Lets an implementation handle a request itself, for example to send an event stream. Returns `None`, the default, to
-    /// leave the request to [`Files::respond`].
-    fn intercept(&self, _request: &Request, _stream: &TcpStream) -> Option<io::Result<()>> {
-        None
-    }
-
-    /// Returns the response to a request for a file.
-    fn respond(&self, request: &Request) -> Response {
-        if !request.is_for_file() {
-            return Response::error("405 Method Not Allowed");
-        }
-        match request.file().and_then(|name| Some((self.content(&name, request)?, name))) {
-            Some(((encoding, body), name)) => Response::file(request, &name, encoding, body),
-            None => Response::error("404 Not Found"),
-        }
-    }
-}
-
 /// Serves `files` until the process ends, with one thread per connection.
 pub fn serve(listener: &TcpListener, files: &impl Files) {
     accept(listener, &|stream| {
-        let request = Request::read(stream)?;
+        let request = Request::read_head(io::BufReader::new(stream))?;
         files.intercept(&request, stream).unwrap_or_else(|| files.respond(&request).write(&request, stream))
     });
 }
@@ -60,6 +40,12 @@ pub fn accept(listener: &TcpListener, handle: &(impl Fn(&TcpStream) -> io::Resul
             }
         }
     });
+}
+
+/// Binds `port` on loopback. Without one, tries `default_port` and then any free port.
+pub fn bind_loopback(port: Option<u16>, default_port: u16) -> io::Result<TcpListener> {
+    let bind = |port| check_unused(port).and_then(|()| TcpListener::bind((Ipv4Addr::LOCALHOST, port)));
+    port.map_or_else(|| bind(default_port).or_else(|_| bind(0)), bind)
 }
 
 /// Fails with `AddrInUse` if a program answers at this port of `localhost`, over IPv4 or IPv6.
