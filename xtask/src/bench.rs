@@ -20,8 +20,8 @@ pub fn page(profile: Profile, name: &str) -> Result<()> {
     run("page benchmark", node.env("DIST", dist).current_dir(setup::end_to_end_dir()))
 }
 
-/// Builds the `ottla` binary as `cargo install` does but without Python, and compares it with Apache Kafka, or with itself
-/// as `options` say.
+/// Builds the `ottla` binary as `cargo install` does but without Python, and compares it with Apache Kafka, or with
+/// another configuration of itself if `options` select one.
 pub fn serve(options: &[String]) -> Result<()> {
     let mut build = cargo(&["build", "--locked", "--release", "--package", "ottla-native"]);
     run("release build", build.arg("--no-default-features"))?;

@@ -139,44 +139,44 @@ fn validate(args: &[String]) -> Result<()> {
 
 fn dispatch(args: &[String]) -> Result<()> {
     let has = |option: &str| args.iter().any(|arg| arg == option);
-    let words = || args.iter().skip(1).filter(|arg| !arg.starts_with("--"));
-    let quick = || if has("--quick") { Profile::Page } else { Profile::Release };
+    let positional = || args.iter().skip(1).filter(|arg| !arg.starts_with("--"));
+    let profile = || if has("--quick") { Profile::Page } else { Profile::Release };
     match args.first().map(String::as_str) {
         Some("setup") => setup::wasm_target()
             .and_then(|()| needs::provide_all(&[Need::Chromium, Need::Firefox, Need::WebKit, Need::NodePackages])),
-        Some("build") => site::build(quick()).map(drop),
+        Some("build") => site::build(profile()).map(drop),
         Some("package") => package::command(&Vec::from_iter(args[1..].iter().map(String::as_str))),
         Some("serve") => {
             let profile = if has("--release") { Profile::Release } else { Profile::Page };
-            serve::serve(words().next().map_or("127.0.0.1:8080", String::as_str), profile, has("--watch"))
+            serve::serve(positional().next().map_or("127.0.0.1:8080", String::as_str), profile, has("--watch"))
         }
         Some("test") if has("--suites") && args.len() > 2 => Err("`--suites` takes no stages or other options.".into()),
-        Some("test") if has("--suites") => clients::suites(),
+        Some("test") if has("--suites") => clients::run_upstream_suites(),
         Some("test") => suite::test(&Vec::from_iter(args[1..].iter().map(String::as_str))),
         Some("test-native") => suite::test(suite::NATIVE),
         Some("test-wasm") => suite::browser::wasm_command(&[]),
         Some("bench-wasm") => suite::browser::wasm_command(&["--profile", "site"]),
-        Some("bench-page") if has("--incident") => bench::page(quick(), "incident"),
-        Some("bench-page") if has("--challenge") => bench::page(quick(), "challenge"),
-        Some("bench-page") if has("--experiment") => bench::page(quick(), "experiment"),
-        Some("bench-page") if has("--compose") => bench::page(quick(), "compose"),
-        Some("bench-page") if has("--streams") => bench::page(quick(), "streams"),
-        Some("bench-page") if has("--connect") => bench::page(quick(), "connect"),
-        Some("bench-page") if has("--code") => bench::page(quick(), "code"),
-        Some("bench-page") if has("--console") => bench::page(quick(), "console"),
-        Some("bench-page") => bench::page(quick(), if has("--load") { "busy" } else { "arrival" }),
+        Some("bench-page") if has("--incident") => bench::page(profile(), "incident"),
+        Some("bench-page") if has("--challenge") => bench::page(profile(), "challenge"),
+        Some("bench-page") if has("--experiment") => bench::page(profile(), "experiment"),
+        Some("bench-page") if has("--compose") => bench::page(profile(), "compose"),
+        Some("bench-page") if has("--streams") => bench::page(profile(), "streams"),
+        Some("bench-page") if has("--connect") => bench::page(profile(), "connect"),
+        Some("bench-page") if has("--code") => bench::page(profile(), "code"),
+        Some("bench-page") if has("--console") => bench::page(profile(), "console"),
+        Some("bench-page") => bench::page(profile(), if has("--load") { "busy" } else { "arrival" }),
         Some("bench-serve") => bench::serve(&args[1..]),
         Some("first-calls") => {
             println!("{FIRST_CALLS}");
             Ok(())
         }
-        Some("test-e2e") => suite::browser::end_to_end_command(quick(), &words().cloned().collect::<Vec<_>>()),
-        Some("storyboard") if has("--all") == words().next().is_some() => {
+        Some("test-e2e") => suite::browser::end_to_end_command(profile(), &positional().cloned().collect::<Vec<_>>()),
+        Some("storyboard") if has("--all") == positional().next().is_some() => {
             Err("Name the lessons, as in `cargo xtask storyboard first-records acks`, or give `--all`.".into())
         }
         Some("storyboard") => {
             let size = ["--phone", "--wide"].into_iter().find(|size| has(size)).map_or("laptop", |size| &size[2..]);
-            suite::browser::storyboard(&words().map(String::as_str).collect::<Vec<_>>(), size)
+            suite::browser::storyboard(&positional().map(String::as_str).collect::<Vec<_>>(), size)
         }
         Some("tidy") => tidy::command(&root()),
         _ => Err(USAGE.into()),

@@ -9,11 +9,11 @@ use std::{
 use crate::process::{Result, cargo, timed};
 
 /// Runs `build`, and prints a line for each crate that it compiles. `selection` is its `--package` and `--target` arguments.
-pub fn build_with_progress(what: &str, build: &mut Command, selection: &[&str]) -> Result<()> {
-    timed(what, || {
+pub fn build_with_progress(label: &str, build: &mut Command, selection: &[&str]) -> Result<()> {
+    timed(label, || {
         let (total, start) = (crate_count(selection)?, Instant::now());
         build.args(selection).args(["--quiet", "--message-format=json-render-diagnostics"]).stdout(Stdio::piped());
-        let mut child = build.spawn().map_err(|error| format!("{what}: cannot start {build:?}: {error}"))?;
+        let mut child = build.spawn().map_err(|error| format!("{label}: cannot start {build:?}: {error}"))?;
         let mut progress = Progress::default();
         for line in BufReader::new(child.stdout.take().ok_or("cargo has no output")?).lines() {
             if let Some((count, name)) = progress.read(&line?) {
@@ -22,7 +22,7 @@ pub fn build_with_progress(what: &str, build: &mut Command, selection: &[&str]) 
             }
         }
         let status = child.wait()?;
-        if status.success() { Ok(()) } else { Err(format!("{what}: {build:?}: {status}").into()) }
+        if status.success() { Ok(()) } else { Err(format!("{label}: {build:?}: {status}").into()) }
     })
 }
 

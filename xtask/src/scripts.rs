@@ -26,7 +26,7 @@ pub fn install_linters() -> Result<()> {
     Ok(())
 }
 
-/// Runs ruff on all Python, mypy on the test tools, the stand-ins, the wheel and the pytest example, and ShellCheck on all shell
+/// Runs ruff on all Python, mypy on the test tools, `www/python`, the wheel and the pytest example, and ShellCheck on all shell
 /// scripts. mypy reads the types of confluent-kafka from the installed clients.
 pub fn lint() -> Result<()> {
     let folder = target_dir().join("lint");
@@ -35,7 +35,7 @@ pub fn lint() -> Result<()> {
     };
     check("ruff", &[&["check", "--config", CONFIG][..], &PYTHON].concat())?;
     check("ruff", &[&["format", "--check", "--config", CONFIG][..], &PYTHON].concat())?;
-    let python = format!("--python-executable={}", clients::installed("python/bin/python").display());
+    let python = format!("--python-executable={}", clients::installed_path("python/bin/python").display());
     check("mypy", &["--config-file", CONFIG, &python, "tests/rig", "tests/python", "www/python"])?;
     check("mypy", &["--config-file", CONFIG, "packages/python", "tests/packages", "examples/pytest"])?;
     // Both have a module named `run`, so mypy cannot check them together.

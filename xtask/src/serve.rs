@@ -10,7 +10,7 @@ use std::{
 use crate::{
     process::Result,
     python_module,
-    server::{self, Audience, Builds, Site, sources},
+    server::{self, Builds, Mode, Site, source_fingerprint},
     site::{self, Profile},
 };
 
@@ -19,22 +19,22 @@ pub fn serve(address: &str, profile: Profile, watch: bool) -> Result<()> {
     let listener = server::listen(address)?;
     let url = format!("http://{}/", listener.local_addr()?);
     eprintln!("Building the site. It will be served at {url}");
-    let sources = sources();
+    let built_fingerprint = source_fingerprint();
     let build = builder(profile);
     let dir = build()?;
     println!("Ottla: {url} (press Ctrl-C to stop)");
-    let audience = match (watch, profile) {
+    let mode = match (watch, profile) {
         (true, _) => {
             let builds = Arc::new(Builds::default());
             builds.publish();
             let watched = builds.clone();
-            thread::spawn(move || watched.watch(sources, build));
-            Audience::Watcher(builds)
+            thread::spawn(move || watched.watch(built_fingerprint, build));
+            Mode::Watch(builds)
         }
-        (false, Profile::Page) => Audience::Developer,
-        (false, _) => Audience::Visitors,
+        (false, Profile::Page) => Mode::Development,
+        (false, _) => Mode::Release,
     };
-    server::serve(&listener, &Site { dir, audience });
+    server::serve(&listener, &Site { dir, mode });
     Ok(())
 }
 

@@ -1,4 +1,4 @@
-//! Installs what a command needs and the machine lacks: the wasm target, browsers and npm packages.
+//! Installs missing prerequisites: the wasm target, browsers and npm packages.
 //!
 //! Every function is idempotent and non-interactive.
 use std::{
@@ -8,14 +8,14 @@ use std::{
     sync::Mutex,
 };
 
-use crate::process::{Result, WASM, has, root, run};
+use crate::process::{Result, WASM, is_on_path, root, run};
 
 /// The folder of the end-to-end tests.
 pub fn end_to_end_dir() -> PathBuf {
     root().join("tests/e2e")
 }
 
-/// The wasm target of the active Rust toolchain.
+/// Installs the wasm target for the active Rust toolchain.
 pub fn wasm_target() -> Result<()> {
     let out =
         Command::new("rustc").args(["--print", "target-libdir", "--target", WASM]).current_dir(root()).output()?;
@@ -26,16 +26,16 @@ pub fn wasm_target() -> Result<()> {
     run("rustup target", rustup.args(["target", "add", WASM]).current_dir(root()))
 }
 
-/// Playwright, Puppeteer and axe-core, for the end-to-end tests.
+/// Installs the npm packages of the end-to-end tests.
 pub fn node_packages() -> Result<()> {
     node_packages_in(&end_to_end_dir())
 }
 
-/// What the lock file in a folder names.
+/// Runs `npm ci` in a folder, unless `node_modules` is newer than the lock file.
 pub fn node_packages_in(dir: &Path) -> Result<()> {
-    let changed = |file: &str| fs::metadata(dir.join(file)).and_then(|meta| meta.modified());
-    let installed = changed("node_modules/.package-lock.json");
-    let wanted = changed("package-lock.json");
+    let modified = |file: &str| fs::metadata(dir.join(file)).and_then(|meta| meta.modified());
+    let installed = modified("node_modules/.package-lock.json");
+    let wanted = modified("package-lock.json");
     if let (Ok(installed), Ok(wanted)) = (installed, wanted)
         && installed >= wanted
     {
@@ -47,7 +47,7 @@ pub fn node_packages_in(dir: &Path) -> Result<()> {
 
 /// Takes pairs of a program and its Debian package, and returns the packages whose programs are not on PATH.
 pub fn missing(wanted: &[(&str, &'static str)]) -> Vec<&'static str> {
-    wanted.iter().filter(|(program, _)| !has(program)).map(|(_, package)| *package).collect()
+    wanted.iter().filter(|(program, _)| !is_on_path(program)).map(|(_, package)| *package).collect()
 }
 
 /// The missing packages of Chromium. The headless shell is optional, but makes most tests faster.
@@ -66,13 +66,13 @@ pub fn missing_for_venv() -> Vec<&'static str> {
     if probe.is_ok_and(|output| output.status.success()) { Vec::new() } else { vec!["python3-venv"] }
 }
 
-/// Packages of Debian, by its package manager. One call at a time: it locks its files.
+/// Installs Debian packages. Calls run one at a time, because `apt-get` fails if another one holds its lock.
 pub fn debian_packages(names: &[&str]) -> Result<()> {
-    static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
+    static APT_LOCK: Mutex<()> = Mutex::new(());
     if names.is_empty() {
         return Ok(());
     }
-    let _turn = ONE_AT_A_TIME.lock();
+    let _guard = APT_LOCK.lock();
     let is_root = Command::new("id").arg("-u").output().is_ok_and(|out| out.stdout == b"0\n");
     let apt_get = |args: &[&str]| {
         let mut command = if is_root {

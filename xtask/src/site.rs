@@ -73,7 +73,7 @@ fn wasm(profile: Profile) -> Result<()> {
 fn window_and_engine(profile: Profile) -> Result<()> {
     let mut command = cargo(&["build", "--locked", "--profile", profile.name()]);
     command.args(PROGRAMS.iter().flat_map(|(_, bin)| ["--bin", bin]));
-    command.env("OTTLA_TEXTS", texts()).env("OTTLA_MANUAL", manual(profile));
+    command.env("OTTLA_TEXTS", texts_dir()).env("OTTLA_MANUAL", manual_dir(profile));
     if profile == Profile::Release {
         command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", RELEASE_RUSTFLAGS);
     }
@@ -82,12 +82,12 @@ fn window_and_engine(profile: Profile) -> Result<()> {
 }
 
 /// The folder into which the window's build script writes the lesson texts and their index.
-fn texts() -> PathBuf {
+fn texts_dir() -> PathBuf {
     target_dir().join("texts")
 }
 
 /// The folder into which the build scripts write the text of the manual pages, one file per catalogue.
-fn manual(profile: Profile) -> PathBuf {
+fn manual_dir(profile: Profile) -> PathBuf {
     target_dir().join(WASM).join(profile.name()).join("manual")
 }
 
@@ -109,7 +109,7 @@ fn fill_dist(profile: Profile, with_python: bool) -> Result<PathBuf> {
     fs::create_dir_all(&dist)?;
     let site = dist.as_path();
     parallel(PROGRAMS.map(|(_, bin)| Box::new(move || copy_tree(&bindings(profile, bin)?, site)) as Job).into())?;
-    copy_tree(&texts(), &dist)?;
+    copy_tree(&texts_dir(), &dist)?;
     run("pages", Command::new(executable("xtask", "pages")).arg(root()).arg(&dist))?;
     copy_tree(&root().join("www"), &dist)?;
     for (module, script, constant) in [
@@ -170,14 +170,14 @@ fn bindings(profile: Profile, bin: &str) -> Result<PathBuf> {
     if let [_, chunk] = modules.as_slice() {
         add_manual(profile, chunk)?;
     }
-    stamp(&dir.join(format!("{bin}.js")), &modules)?;
+    write_build_id(&dir.join(format!("{bin}.js")), &modules)?;
     fs::write(inputs_file, inputs)?;
     Ok(dir)
 }
 
 /// Appends the manual pages to the lazy chunk, where `www/chunk.js` reads them.
 fn add_manual(profile: Profile, chunk: &Path) -> Result<()> {
-    let mut files = fs::read_dir(manual(profile))?.collect::<io::Result<Vec<_>>>()?;
+    let mut files = fs::read_dir(manual_dir(profile))?.collect::<io::Result<Vec<_>>>()?;
     files.sort_by_key(fs::DirEntry::file_name);
     for file in files {
         append(chunk, &custom_section(&format!("manual/{}", file.file_name().display()), &fs::read(file.path())?))?;
@@ -190,7 +190,7 @@ fn append(path: &Path, bytes: &[u8]) -> io::Result<()> {
 }
 
 /// Writes one build id into a program's script and modules. The loaders in `www/` refuse files whose ids differ.
-fn stamp(script: &Path, modules: &[PathBuf]) -> Result<()> {
+fn write_build_id(script: &Path, modules: &[PathBuf]) -> Result<()> {
     let mut hasher = DefaultHasher::new();
     fs::read(script)?.hash(&mut hasher);
     for module in modules {

@@ -1,7 +1,7 @@
 //! Builds the programs that turn wasm modules into a site, and those that run the wasm tests.
 use std::{env, ffi::OsString, fs};
 
-use crate::process::{Result, cargo, executable, has, run, target_dir};
+use crate::process::{Result, cargo, executable, is_on_path, run, target_dir};
 
 /// What the tools are needed for. Each purpose includes the ones before it.
 ///
@@ -21,7 +21,7 @@ impl Purpose {
         match self {
             Purpose::Development => "",
             Purpose::Release => "tools/compress",
-            Purpose::Tests if has("wasm-pack") => "tools/compress,tools/test",
+            Purpose::Tests if is_on_path("wasm-pack") => "tools/compress,tools/test",
             Purpose::Tests => "tools/compress,tools/wasm-pack",
         }
     }
@@ -47,7 +47,7 @@ pub fn wasm_pack_path() -> Result<OsString> {
         fs::remove_dir_all(&bin)?;
     }
     fs::create_dir_all(&bin)?;
-    let wasm_pack = (!has("wasm-pack")).then_some("wasm-pack");
+    let wasm_pack = (!is_on_path("wasm-pack")).then_some("wasm-pack");
     for name in ["wasm-bindgen", "wasm-bindgen-test-runner"].into_iter().chain(wasm_pack) {
         fs::hard_link(executable("xtask", "test-tools"), executable("bin", name))?;
     }

@@ -1,7 +1,7 @@
 //! Runs kcat against `ottla serve --compose`, with a file for each image family. The files publish ports 9092 to 9094 and 8085.
 use std::process::Command;
 
-use super::{LIMIT_S, server::Server, suite};
+use super::{TIMEOUT_S, server::Server, suite_path};
 use crate::process::{Result, executable, root, run};
 
 /// The files in `tests/compose`. They all advertise `localhost` to the host.
@@ -17,11 +17,11 @@ pub fn check() -> Result<()> {
         let mut serve = Command::new(executable("debug", "ottla"));
         serve.args(["serve", "--topic", "parcels:3", "--compose"]);
         serve.arg(root().join(format!("tests/compose/{family}.yaml")));
-        let server = Server::spawn_as_it_is(serve, PORT)?;
+        let server = Server::spawn_without_base_port(serve, PORT)?;
         let mut client = Command::new("timeout");
         run(
             &format!("kcat on {family}.yaml"),
-            client.arg(LIMIT_S).arg(suite("kcat/compose.sh")).arg(server.address()),
+            client.arg(TIMEOUT_S).arg(suite_path("kcat/compose.sh")).arg(server.address()),
         )?;
     }
     Ok(())

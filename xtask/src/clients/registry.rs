@@ -1,7 +1,7 @@
 //! Runs real Schema Registry clients against `ottla serve --schema-registry --data`, before and after a kill.
 use std::{fs, process::Command};
 
-use super::{LIMIT_S, installed, server::Server, suite};
+use super::{TIMEOUT_S, installed_path, server::Server, suite_path};
 use crate::process::{Result, executable, run};
 
 const BASE_PORT: u16 = 20_692;
@@ -12,11 +12,11 @@ const REGISTRY_PORT: u16 = 20_681;
 /// # Errors
 /// The server cannot be started, or a client's assertion fails.
 pub fn check() -> Result<()> {
-    let data = installed("registry-data");
+    let data = installed_path("registry-data");
     if data.exists() {
         fs::remove_dir_all(&data)?;
     }
-    let clients = [(installed("python/bin/python"), "python/registry.py"), ("node".into(), "node/registry.mjs")];
+    let clients = [(installed_path("python/bin/python"), "python/registry.py"), ("node".into(), "node/registry.mjs")];
     for phase in ["write", "read"] {
         let mut serve = Command::new(executable("debug", "ottla"));
         serve.args(["serve", "--controllers", "1", "--config", "group.initial.rebalance.delay.ms=0"]);
@@ -25,7 +25,7 @@ pub fn check() -> Result<()> {
         let server = Server::spawn(serve, BASE_PORT)?;
         for (program, script) in &clients {
             let mut client = Command::new("timeout");
-            client.arg(LIMIT_S).arg(program).arg(suite(script));
+            client.arg(TIMEOUT_S).arg(program).arg(suite_path(script));
             client.args([&server.address(), &format!("http://localhost:{REGISTRY_PORT}"), phase]);
             run(&format!("{script} {phase}"), &mut client)?;
         }

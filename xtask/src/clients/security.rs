@@ -1,7 +1,7 @@
 //! Runs the Java tools, confluent-kafka and franz-go against `ottla serve` with SASL_SSL and ACLs.
 use std::{ffi::OsString, fs, process::Command};
 
-use super::{LIMIT_S, installed, path_with_tools, python, server::Server, suite};
+use super::{TIMEOUT_S, installed_path, path_with_tools, python, server::Server, suite_path};
 use crate::process::{Result, executable, run};
 
 const BASE_PORT: u16 = 20_892;
@@ -11,7 +11,7 @@ const BASE_PORT: u16 = 20_892;
 /// # Errors
 /// The server cannot be started, or a client's assertion fails.
 pub fn check() -> Result<()> {
-    let certificates = installed("certificates");
+    let certificates = installed_path("certificates");
     if certificates.exists() {
         fs::remove_dir_all(&certificates)?;
     }
@@ -22,13 +22,13 @@ pub fn check() -> Result<()> {
     serve.arg("--example-certificates").arg(&certificates);
     let server = Server::spawn(serve, BASE_PORT)?;
     let clients: [(&str, Vec<OsString>); 3] = [
-        ("Java", vec![suite("java/secured.sh").into()]),
+        ("Java", vec![suite_path("java/secured.sh").into()]),
         ("confluent-kafka", python("python/secured.py")),
-        ("franz-go", vec![installed("go-suite").into(), "secured".into()]),
+        ("franz-go", vec![installed_path("go-suite").into(), "secured".into()]),
     ];
     for (name, command) in clients {
         let mut client = Command::new("timeout");
-        client.arg(LIMIT_S).args(command).arg(server.address()).arg(&certificates);
+        client.arg(TIMEOUT_S).args(command).arg(server.address()).arg(&certificates);
         run(&format!("{name} with SASL_SSL"), client.env("PATH", path_with_tools()?))?;
     }
     Ok(())

@@ -1,4 +1,4 @@
-//! A server for one suite. Invariant: it ends with the suite, whatever happens.
+//! The `ottla serve` process of a client suite.
 use std::{
     io::{BufRead as _, BufReader, Write as _},
     path::Path,
@@ -8,21 +8,21 @@ use std::{
 
 use crate::process::Result;
 
-/// A cluster on ports of its own.
+/// A running `ottla serve`, which is killed when dropped.
 pub struct Server {
     child: Child,
     port: u16,
 }
 
 impl Server {
-    /// Starts one of this version of Kafka with these lines of `server.properties`; returns when it is ready.
+    /// Starts a cluster with these `server.properties` settings, and returns when it is ready.
     ///
     /// # Errors
-    /// It ends at once, such as when its ports are taken.
-    pub fn start(program: &Path, kafka: &str, port: u16, brokers: u32, settings: &[&str]) -> Result<Server> {
+    /// The server exits before it is ready, for example because a port is in use.
+    pub fn start(program: &Path, kafka_version: &str, port: u16, brokers: u32, settings: &[&str]) -> Result<Server> {
         let mut command = Command::new(program);
         command.args(["serve", "--controllers", "1"]);
-        command.args(["--version", kafka, "--brokers", &brokers.to_string()]);
+        command.args(["--version", kafka_version, "--brokers", &brokers.to_string()]);
         command.args(["--config", &format!("default.replication.factor={brokers}")]);
         command.args(["--external-listener", &external_address(port)]);
         for setting in settings {
@@ -37,24 +37,24 @@ impl Server {
     /// The server exits before it is ready.
     pub fn spawn(mut command: Command, port: u16) -> Result<Server> {
         command.args(["--base-port", &port.to_string()]);
-        Server::spawn_as_it_is(command, port)
+        Server::spawn_without_base_port(command, port)
     }
 
     /// Like [`Server::spawn`], for a command that puts the first broker on `port` by itself.
     ///
     /// # Errors
     /// The server cannot be started, or ends before it is ready.
-    pub fn spawn_as_it_is(mut command: Command, port: u16) -> Result<Server> {
+    pub fn spawn_without_base_port(mut command: Command, port: u16) -> Result<Server> {
         let child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
         let mut server = Server { child, port };
-        let mut lines = BufReader::new(server.child.stdout.take().expect("it is piped")).lines();
+        let mut lines = BufReader::new(server.child.stdout.take().expect("stdout is piped")).lines();
         while lines.next().ok_or("the server ended before it was ready")?? != "ready" {}
-        // What it says from now on is nobody's business, but it must be able to say it.
+        // Discard further output, so that the server never blocks on a full pipe.
         thread::spawn(move || lines.for_each(drop));
         Ok(server)
     }
 
-    /// The first broker.
+    /// The address of the first broker.
     pub fn address(&self) -> String {
         format!("localhost:{}", self.port)
     }
@@ -64,18 +64,18 @@ impl Server {
         external_address(self.port)
     }
 
-    /// The ZooKeeper server, of a version that has one.
+    /// The address of ZooKeeper, if the cluster uses it.
     pub fn zookeeper(&self) -> String {
         format!("localhost:{}", self.port + 110)
     }
 
-    /// Breaks or mends something: the words of the `fault` command.
+    /// Injects or heals a fault. `line` holds the arguments of the `fault` command.
     ///
     /// # Errors
-    /// The server is gone.
-    pub fn order(&mut self, words: &str) -> Result<()> {
-        let stdin = self.child.stdin.as_mut().expect("it is piped");
-        Ok(writeln!(stdin, "{words}")?)
+    /// The server has exited.
+    pub fn send_control_line(&mut self, line: &str) -> Result<()> {
+        let stdin = self.child.stdin.as_mut().expect("stdin is piped");
+        Ok(writeln!(stdin, "{line}")?)
     }
 }
 
@@ -85,7 +85,7 @@ fn external_address(base_port: u16) -> String {
 
 impl Drop for Server {
     fn drop(&mut self) {
-        // An error means that it has ended by itself.
+        // An error means that it has already exited.
         self.child.kill().ok();
         self.child.wait().ok();
     }

@@ -19,9 +19,9 @@ pub fn stage() -> Result<()> {
     build(&executable("debug", "ottla"), &packages)?;
     let manual = fs::read_to_string(root().join("docs/install.md"))?;
     let projects = empty_folder(&env::temp_dir().join(format!("ottla-packages-{}", process::id())))?;
-    let check = |name: &str, follow: fn(&str, &Path) -> Result<()>| {
+    let check = |name: &str, check_package: fn(&str, &Path) -> Result<()>| {
         let project = projects.join(name);
-        copy_tree(&packages, &project).and_then(|()| follow(&manual, &project))
+        copy_tree(&packages, &project).and_then(|()| check_package(&manual, &project))
     };
     check("archive", archive).and(check("junit", junit)).and(check("pytest", pytest))?;
     Ok(fs::remove_dir_all(projects)?)

@@ -8,32 +8,31 @@ use std::{io::ErrorKind, net::TcpListener, path::PathBuf, sync::Arc};
 
 use crate::process::Result;
 pub use ottla_http::socket::serve;
-pub use reload::{Builds, sources};
+pub use reload::{Builds, source_fingerprint};
 
-/// For whom the site is served.
+/// How the site is served.
 #[derive(Debug)]
-pub enum Audience {
-    /// Whoever looks at it as it is published.
-    Visitors,
-    /// Whoever works on it: nothing is kept for offline use, so that each reload shows what was built last.
-    Developer,
-    /// The same, and the page reloads when there is another build.
-    Watcher(Arc<Builds>),
+pub enum Mode {
+    /// The site is served unchanged, as it is published.
+    Release,
+    /// The service worker is disabled, so that a reload shows the latest build.
+    Development,
+    /// As `Development`, and the page reloads after each build.
+    Watch(Arc<Builds>),
 }
 
-/// What is served.
+/// A built site.
 #[derive(Debug)]
 pub struct Site {
-    /// The folder.
+    /// The folder with the site's files.
     pub dir: PathBuf,
-    /// For whom.
-    pub audience: Audience,
+    pub mode: Mode,
 }
 
-/// Takes the port. A mere port means this machine's.
+/// Binds `HOST:PORT`, or a bare port on loopback.
 ///
 /// # Errors
-/// It can't be had; the error says what to do.
+/// The address is invalid or in use.
 pub fn listen(address: &str) -> Result<TcpListener> {
     let address = if address.parse::<u16>().is_ok() { format!("127.0.0.1:{address}") } else { address.to_owned() };
     let port = address.rsplit(':').next().and_then(|port| port.parse().ok()).unwrap_or(0);
@@ -66,22 +65,22 @@ mod tests {
         fs::write(dir.join("engine_bg.wasm"), [0; 100_000]).unwrap();
         let listener = listen("127.0.0.1:0").unwrap();
         let address = listener.local_addr().unwrap();
-        let site = Site { dir: dir.clone(), audience: Audience::Developer };
+        let site = Site { dir: dir.clone(), mode: Mode::Development };
         thread::spawn(move || serve(&listener, &site));
-        let ask = |line: &str| {
+        let send = |line: &str| {
             let mut stream = TcpStream::connect(address).unwrap();
             write!(stream, "{line} HTTP/1.1\r\nHost: localhost\r\n\r\n").unwrap();
-            let mut answer = Vec::new();
-            stream.read_to_end(&mut answer).unwrap();
-            String::from_utf8(answer).unwrap()
+            let mut response = Vec::new();
+            stream.read_to_end(&mut response).unwrap();
+            String::from_utf8(response).unwrap()
         };
-        let page = ask("GET /");
+        let page = send("GET /");
         assert!(page.starts_with("HTTP/1.1 200 OK\r\n") && page.ends_with("\r\n\r\nthe page"), "{page}");
-        let (head, body) = (ask("HEAD /engine_bg.wasm"), ask("GET /engine_bg.wasm"));
+        let (head, body) = (send("HEAD /engine_bg.wasm"), send("GET /engine_bg.wasm"));
         assert!(head.contains("Content-Length: 100000\r\n") && head.ends_with("\r\n\r\n"), "{head}");
         assert_eq!(body.len(), head.len() + 100_000);
         assert!(body.contains("Content-Type: application/wasm\r\n"));
-        assert!(ask("GET /other").starts_with("HTTP/1.1 404"));
+        assert!(send("GET /other").starts_with("HTTP/1.1 404"));
         fs::remove_dir_all(dir).unwrap();
     }
 }

@@ -1,5 +1,5 @@
-//! Pages that reload when there is another build. Serves `cargo xtask serve --watch`; invariant: a page hears of each build once, also
-//! when the server was started again in between.
+//! Live reload for `cargo xtask serve --watch`. Pages receive build ids as server-sent events, and reload when the id changes.
+//! An id is a timestamp, so this also works across a restart of the server.
 use std::{
     fs,
     hash::{DefaultHasher, Hash as _, Hasher as _},
@@ -13,32 +13,32 @@ use std::{
 
 use crate::process::{Result, root};
 
-/// The address of the stream of builds.
-pub const STREAM: &str = "builds";
-/// The address of what listens to it.
-pub const SCRIPT: &str = "reload.js";
-/// What listens to it.
-pub const PROGRAM: &str = "\
+/// The URL path of the event stream.
+pub const EVENTS_PATH: &str = "builds";
+/// The URL path of the reload script.
+pub const SCRIPT_PATH: &str = "reload.js";
+/// The reload script.
+pub const SCRIPT: &str = "\
 let seen;
 new EventSource('./builds').onmessage = ({ data }) => {
   if (seen && seen !== data) location.reload();
   seen = data;
 };
 ";
-/// What a build is made from.
+/// The files and folders whose changes start a build.
 const SOURCES: [&str; 9] =
     ["src", "www", "lessons", "exercises", "messages", "tools/src", "index.html", "Cargo.toml", "Cargo.lock"];
-/// How often the sources are looked at.
-const LOOK: Duration = Duration::from_millis(500);
-/// How often a page hears that the server lives; only so is a page noticed that has gone.
-const PING: Duration = Duration::from_secs(10);
+/// How often the sources are checked for changes.
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
+/// How often the build id is sent again. Only a failed write shows that a page has been closed.
+const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(10);
 
-/// The page, with what listens.
-pub fn in_page(page: &str) -> String {
-    page.replacen("</head>", &format!("<script defer src=\"./{SCRIPT}\"></script></head>"), 1)
+/// Adds the reload script to an HTML page.
+pub fn inject_script(page: &str) -> String {
+    page.replacen("</head>", &format!("<script defer src=\"./{SCRIPT_PATH}\"></script></head>"), 1)
 }
 
-/// The number of the latest build, for all who wait for another.
+/// The id of the latest build, shared with the threads that stream it to pages.
 #[derive(Debug, Default)]
 pub struct Builds {
     latest: Mutex<String>,
@@ -46,35 +46,35 @@ pub struct Builds {
 }
 
 impl Builds {
-    /// There is another build.
+    /// Announces a new build to all pages.
     pub fn publish(&self) {
-        *self.latest.lock().expect("nobody panics with it") = format!("{:?}", SystemTime::now());
+        *self.latest.lock().expect("the lock is not poisoned") = format!("{:?}", SystemTime::now());
         self.changed.notify_all();
     }
 
-    /// Tells a page the latest build and each that follows, until it has gone.
-    pub fn tell(&self, mut stream: TcpStream) -> io::Result<()> {
+    /// Sends the current build id and each later one, until the page disconnects.
+    pub fn stream_events(&self, mut stream: TcpStream) -> io::Result<()> {
         stream.write_all(b"HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nCache-Control: no-store\r\n\r\n")?;
-        let mut latest = self.latest.lock().expect("nobody panics with it");
+        let mut latest = self.latest.lock().expect("the lock is not poisoned");
         loop {
-            let told = latest.clone();
+            let sent = latest.clone();
             drop(latest);
-            stream.write_all(format!("data: {told}\n\n").as_bytes())?;
-            latest = self.latest.lock().expect("nobody panics with it");
-            let waited = self.changed.wait_timeout_while(latest, PING, |latest| *latest == told);
-            latest = waited.expect("nobody panics with it").0;
+            stream.write_all(format!("data: {sent}\n\n").as_bytes())?;
+            latest = self.latest.lock().expect("the lock is not poisoned");
+            let waited = self.changed.wait_timeout_while(latest, KEEPALIVE_INTERVAL, |latest| *latest == sent);
+            latest = waited.expect("the lock is not poisoned").0;
         }
     }
 
-    /// Builds again whenever the sources are not those that were `built`. A build that fails leaves the last one as it is.
-    pub fn watch(&self, mut built: u64, build: impl Fn() -> Result<PathBuf>) {
+    /// Rebuilds whenever the fingerprint of the sources changes. Pages reload only after a successful build.
+    pub fn watch(&self, mut built_fingerprint: u64, build: impl Fn() -> Result<PathBuf>) {
         loop {
-            thread::sleep(LOOK);
-            let seen = sources();
-            if seen == built {
+            thread::sleep(POLL_INTERVAL);
+            let current = source_fingerprint();
+            if current == built_fingerprint {
                 continue;
             }
-            built = seen;
+            built_fingerprint = current;
             match build() {
                 Ok(_) => {
                     self.publish();
@@ -86,23 +86,23 @@ impl Builds {
     }
 }
 
-/// One number for all sources as they are.
-pub fn sources() -> u64 {
-    times(&root())
+/// A hash that changes when a source file changes.
+pub fn source_fingerprint() -> u64 {
+    fingerprint(&root())
 }
 
-/// One number for the times and sizes of all sources.
-fn times(root: &Path) -> u64 {
+/// Hashes the paths, modification times and sizes of the sources under `root`.
+fn fingerprint(root: &Path) -> u64 {
     let mut hasher = DefaultHasher::new();
     let mut paths: Vec<_> = SOURCES.iter().map(|path| root.join(path)).collect();
     while let Some(path) = paths.pop() {
-        // A file may go while one looks at it: that is a change, too.
+        // A file may be deleted during the scan. Leaving it out changes the hash too.
         let Ok(meta) = fs::metadata(&path) else { continue };
         if meta.is_dir() {
-            let mut inside: Vec<_> =
+            let mut children: Vec<_> =
                 fs::read_dir(&path).into_iter().flatten().flatten().map(|entry| entry.path()).collect();
-            inside.sort();
-            paths.extend(inside);
+            children.sort();
+            paths.extend(children);
         } else {
             (path, meta.modified().ok(), meta.len()).hash(&mut hasher);
         }
@@ -115,14 +115,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_changed_source_changes_the_number() {
+    fn a_changed_source_changes_the_fingerprint() {
         let root = std::env::temp_dir().join(format!("ottla-times-{}", std::process::id()));
         fs::create_dir_all(root.join("src/deep")).unwrap();
         fs::write(root.join("src/deep/a.rs"), "one").unwrap();
-        let before = times(&root);
-        assert_eq!(before, times(&root));
+        let before = fingerprint(&root);
+        assert_eq!(before, fingerprint(&root));
         fs::write(root.join("src/deep/a.rs"), "three").unwrap();
-        assert_ne!(before, times(&root));
+        assert_ne!(before, fingerprint(&root));
         fs::remove_dir_all(root).unwrap();
     }
 }

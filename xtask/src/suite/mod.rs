@@ -32,12 +32,18 @@ struct Outcome {
 pub fn test(args: &[&str]) -> Result<()> {
     let stages = select(args)?;
     let plan = needs::install_plan(stages.iter().flat_map(|stage| stage.needs).copied());
-    stages.iter().for_each(|stage| println!("{:<16}{}", stage.name, stage.about));
+    let width = name_width();
+    stages.iter().for_each(|stage| println!("{:<width$}  {}", stage.name, stage.about));
     print!("\n{plan}");
     if args.contains(&"--list") {
         return Ok(());
     }
     summarize(&run_stages(&stages, Need::provide))
+}
+
+/// The width of the column of stage names.
+fn name_width() -> usize {
+    CI.iter().chain(SLOW).map(|stage| stage.name.len()).max().unwrap_or(0)
 }
 
 fn select(args: &[&str]) -> Result<Vec<&'static Stage>> {
@@ -64,7 +70,7 @@ fn select(args: &[&str]) -> Result<Vec<&'static Stage>> {
     if stages.is_empty() { Err("Every selected stage is skipped.".into()) } else { Ok(stages) }
 }
 
-/// Each need is provided once. If that fails, so does every stage that has it.
+/// Runs the stages. Each prerequisite is provided once; if that fails, so does every stage that needs it.
 fn run_stages(stages: &[&Stage], mut provide: impl FnMut(Need) -> Result<()>) -> Vec<Outcome> {
     let mut provided = BTreeMap::new();
     let mut run = |stage: &Stage| {
@@ -84,9 +90,10 @@ fn run_stages(stages: &[&Stage], mut provide: impl FnMut(Need) -> Result<()>) ->
 
 fn summarize(outcomes: &[Outcome]) -> Result<()> {
     println!("\nSummary");
+    let width = name_width();
     for Outcome { name, elapsed_s, result } in outcomes {
         let verdict = result.as_ref().map_or_else(|error| format!("FAILED  {error}"), |()| "ok".to_owned());
-        println!("{name:<16}{:>3}:{:02}  {verdict}", elapsed_s / 60, elapsed_s % 60);
+        println!("{name:<width$} {:>3}:{:02}  {verdict}", elapsed_s / 60, elapsed_s % 60);
     }
     let failed: Vec<&str> =
         outcomes.iter().filter(|outcome| outcome.result.is_err()).map(|outcome| outcome.name).collect();

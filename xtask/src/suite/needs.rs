@@ -1,4 +1,4 @@
-//! What must be installed or built before a stage can run.
+//! Installs and builds the prerequisites of the test stages.
 use std::{collections::BTreeSet, path::Path};
 
 use crate::{
@@ -21,7 +21,7 @@ pub enum Need {
     SemverChecks,
     /// A JDK, Maven and `venv`. Each example installs its own libraries.
     ExampleTools,
-    /// What librdkafka's own tests are built with.
+    /// The compiler and libraries for librdkafka's test suite.
     CppToolchain,
     /// The `ottla` binary of the Rust tests.
     Binary,
@@ -103,7 +103,7 @@ pub fn install_plan(needs: impl IntoIterator<Item = Need>) -> String {
     if lines.is_empty() { lines } else { format!("To be installed, unless already present:\n{lines}") }
 }
 
-/// Says what will be installed, and provides the needs in order.
+/// Prints what will be installed, and provides the needs in order.
 pub fn provide_all(needs: &[Need]) -> Result<()> {
     eprint!("{}", install_plan(needs.iter().copied()));
     needs.iter().try_for_each(|need| need.provide())

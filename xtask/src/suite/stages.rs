@@ -112,13 +112,13 @@ pub const SLOW: &[Stage] = &[
         name: "export",
         about: "An exported lab on Apache Kafka",
         needs: &[Clients, Binary],
-        check: clients::exported,
+        check: clients::check_export,
     },
     Stage {
         name: "solutions",
         about: "The lessons' Python and Java solutions on ottla serve and Apache Kafka",
         needs: &[Clients, Binary],
-        check: clients::solutions::everywhere,
+        check: clients::solutions::check_on_ottla_and_kafka,
     },
     Stage {
         name: "exercises-all",
@@ -206,7 +206,7 @@ fn sample_lessons() -> Result<()> {
     ottla("debug", &format!("{LESSON_CHECK} --runs 10 {}", files.join(" ")))
 }
 
-/// The lesson files that have a `[challenge]` table, except for the incidents in the shop, whose proofs take too long for CI.
+/// The lesson files that have a `[challenge]` table, except for those that include `shared/shop.toml`, whose checks take too long for CI.
 fn challenges() -> Result<Vec<String>> {
     let mut files = Vec::new();
     for entry in fs::read_dir(root().join("lessons"))? {

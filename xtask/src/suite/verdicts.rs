@@ -28,10 +28,10 @@ pub fn check() -> Result<()> {
         run(&id, test().arg(format!("--runs={}", runs.parse::<u32>()? * SEED_FACTOR)))?;
         let cases = root().join("tests/fault-test").join(&id);
         for case in if cases.is_dir() { entries(&cases)? } else { Vec::new() } {
-            let (what, expected) = (format!("{id}/{}", name(&case)), i32::from(name(&case).starts_with("fail-")));
-            timed(&what, || match test().args(entries(&case)?).status()? {
+            let (label, expected) = (format!("{id}/{}", name(&case)), i32::from(name(&case).starts_with("fail-")));
+            timed(&label, || match test().args(entries(&case)?).status()? {
                 status if status.code() == Some(expected) => Ok(()),
-                status => Err(format!("{what}: {status}, and {expected} was expected").into()),
+                status => Err(format!("{label}: {status}, and {expected} was expected").into()),
             })?;
         }
     }

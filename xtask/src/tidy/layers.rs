@@ -134,7 +134,7 @@ mod tests {
 
     /// The number of findings for a crate in `folder` with this manifest, beside a crate in `other`.
     fn findings(folder: &str, manifest: &str, other: &str) -> usize {
-        let source = |folder: &str, text: &str| Source::of(&format!("src/{folder}/Cargo.toml"), text);
+        let source = |folder: &str, text: &str| Source::new(&format!("src/{folder}/Cargo.toml"), text);
         check(&[source(folder, manifest), source(other, "")]).len()
     }
 

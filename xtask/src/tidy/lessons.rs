@@ -1,9 +1,9 @@
-//! A lesson that the course does not list is one that nobody finds: each file of `lessons/` is in `lessons/course.toml`.
+//! Checks that `lessons/course.toml` lists every lesson file.
 use super::{Finding, Source};
 
 const COURSE: &str = "lessons/course.toml";
 
-/// The lessons that the course does not name. Without a course there is nothing to check yet.
+/// Finds the unlisted lessons. There are no findings if the course file is missing.
 pub fn check(sources: &[Source]) -> Vec<Finding> {
     let Some(course) = sources.iter().find(|source| source.path == COURSE) else {
         return Vec::new();
@@ -19,7 +19,7 @@ fn is_lesson(path: &str) -> bool {
     path.starts_with("lessons/") && path.ends_with(".md") && !path.ends_with("README.md")
 }
 
-/// The course names a lesson by its file, with or without folder and ending.
+/// Whether the course lists a lesson's file name, with or without its folder and extension.
 fn is_listed(course: &str, path: &str) -> bool {
     let path = path.trim_start_matches("lessons/");
     let file = path.rsplit('/').next().unwrap_or(path);
@@ -34,10 +34,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_lesson_that_is_not_listed_is_found() {
-        let course = Source::of(COURSE, "lessons = [\"acks\", \"log/offsets.md\"]");
+    fn an_unlisted_lesson_is_reported() {
+        let course = Source::new(COURSE, "lessons = [\"acks\", \"log/offsets.md\"]");
         let lessons = ["acks.md", "log/offsets.md", "README.md", "log/lost.md"];
-        let mut sources: Vec<_> = lessons.iter().map(|name| Source::of(&format!("lessons/{name}"), "")).collect();
+        let mut sources: Vec<_> = lessons.iter().map(|name| Source::new(&format!("lessons/{name}"), "")).collect();
         assert_eq!(check(&sources), []);
         sources.push(course);
         let found = check(&sources);

@@ -101,7 +101,7 @@ mod tests {
 
     fn problems(text: &str) -> Vec<String> {
         let cli = "# CLI\n## `ottla serve`, for clients\n```sh\n# a comment\n```\n";
-        let sources = [Source::of("docs/page.md", text), Source::of("docs/cli.md", cli)];
+        let sources = [Source::new("docs/page.md", text), Source::new("docs/cli.md", cli)];
         let files = ["docs/page.md", "docs/cli.md", "README.md", "src/cluster/lab", "lessons"];
         check(&sources, &|path| files.contains(&path)).iter().map(Finding::to_string).collect()
     }

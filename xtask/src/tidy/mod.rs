@@ -1,7 +1,6 @@
-//! The rules of the house that no compiler checks: sizes, docs, directions between crates, words that must not be there.
+//! `cargo xtask tidy`: the repository's rules that no compiler checks, such as size limits, crate layers, links and vocabulary.
 //!
-//! Serves `cargo xtask tidy`, the list of steps, and `cargo test` (the last test below). Each rule is a function from text
-//! to findings, tested on text that breaks it, so that a rule that has stopped working fails too.
+//! `cargo test` runs them too. Each rule is a function from text to findings, and is tested on text that violates it.
 mod layers;
 mod lessons;
 mod links;
@@ -21,23 +20,22 @@ use std::{
 
 use crate::process::{Result, timed};
 
-/// Folders that hold nothing written by hand.
+/// Folders of generated or downloaded files.
 const SKIPPED: &[&str] = &[".git", "target", "dist", "node_modules"];
 
-/// One broken rule.
+/// A violation of a rule.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Finding {
-    /// The file, from the root of the project.
+    /// The path from the repository's root.
     file: String,
-    /// Counted from 1; 0: the file as a whole.
+    /// The line, counted from 1, or 0 for the whole file.
     line: usize,
-    /// What is wrong, and what the limit is.
-    rule: String,
+    message: String,
 }
 
 impl fmt::Display for Finding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}:{}: {}", self.file, self.line, self.rule)
+        write!(f, "{}:{}: {}", self.file, self.line, self.message)
     }
 }
 
@@ -46,25 +44,24 @@ impl fmt::Display for Finding {
 pub struct Source {
     /// Its path from the root, with `/`.
     path: String,
-    /// What it says.
     text: String,
 }
 
 impl Source {
-    fn finding(&self, line: usize, rule: impl Into<String>) -> Finding {
-        Finding { file: self.path.clone(), line, rule: rule.into() }
+    fn finding(&self, line: usize, message: impl Into<String>) -> Finding {
+        Finding { file: self.path.clone(), line, message: message.into() }
     }
 
     #[cfg(test)]
-    fn of(path: &str, text: &str) -> Self {
+    fn new(path: &str, text: &str) -> Self {
         Self { path: path.into(), text: text.into() }
     }
 }
 
-/// Prints what is untidy.
+/// Checks the repository and prints the findings.
 ///
 /// # Errors
-/// Anything is.
+/// There is a finding, or a file cannot be read.
 pub fn command(root: &Path) -> Result<()> {
     timed("tidy", || {
         let findings = check(root)?;
@@ -75,7 +72,7 @@ pub fn command(root: &Path) -> Result<()> {
     })
 }
 
-/// All findings, in the order of the files.
+/// Runs all rules. With `UPDATE_DOCS` set, first regenerates the manual's generated sections.
 fn check(root: &Path) -> io::Result<Vec<Finding>> {
     let mut sources = Vec::new();
     read_tree(root, Path::new(""), &mut sources)?;
@@ -100,21 +97,21 @@ fn check(root: &Path) -> io::Result<Vec<Finding>> {
     Ok(findings)
 }
 
-/// Adds the text files of a folder; what is not UTF-8 is no text.
-fn read_tree(root: &Path, folder: &Path, into: &mut Vec<Source>) -> io::Result<()> {
+/// Reads a folder's files recursively, and skips those that are not UTF-8.
+fn read_tree(root: &Path, folder: &Path, sources: &mut Vec<Source>) -> io::Result<()> {
     for entry in fs::read_dir(root.join(folder))? {
         let entry = entry?;
         let name = entry.file_name().to_string_lossy().into_owned();
         let path: PathBuf = folder.join(&name);
         let kind = entry.file_type()?;
         if kind.is_dir() && !SKIPPED.contains(&name.as_str()) {
-            read_tree(root, &path, into)?;
+            read_tree(root, &path, sources)?;
         } else if kind.is_file()
             && name != ".git"
             && let Ok(text) = String::from_utf8(fs::read(entry.path())?)
         {
             let path = path.to_string_lossy().replace('\\', "/");
-            into.push(Source { path, text });
+            sources.push(Source { path, text });
         }
     }
     Ok(())
@@ -132,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn the_walk_finds_the_sources() {
+    fn read_tree_finds_the_sources() {
         let mut sources = Vec::new();
         read_tree(&crate::process::root(), Path::new(""), &mut sources).unwrap();
         let has = |path: &str| sources.iter().any(|source| source.path == path);

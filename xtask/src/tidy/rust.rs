@@ -1,23 +1,23 @@
-//! Rules for Rust files: the opening doc, the length of files and functions, words that must not be merged.
+//! Rules for Rust files: a module doc comment, the length of files and functions, and banned identifiers.
 use super::{Finding, Source, scrub::code_only};
 
 const MAX_FILE_LINES: usize = 800;
 const MAX_FUNCTION_LINES: usize = 70;
 
-/// In the first line of a file that a program wrote.
+/// The marker in the first line of a generated file, which has no length limits.
 const GENERATED: &str = "@generated";
 
 /// Unfinished work, and tests that do not run.
 const UNFINISHED: &[&str] = &["todo!", "dbg!", "unimplemented!", "#[ignore"];
 
-/// The same run must come out of the same inputs: nothing of this may be named in an engine crate.
-const UNREPEATABLE: &[&str] = &["HashMap", "HashSet", "RandomState", "Instant", "SystemTime"];
+/// Types that engine crates must not use, because a run must depend only on its inputs.
+const NONDETERMINISTIC: &[&str] = &["HashMap", "HashSet", "RandomState", "Instant", "SystemTime"];
 
 const ENGINE_LAYERS: &[&str] = &["simulation", "kafka", "runtime", "services", "terminal", "cluster", "course"];
 /// Crates in those layers that run outside the engine.
 const OUTSIDE_ENGINE: &[&str] = &["monty", "verify"];
 
-/// What is wrong with a Rust file.
+/// Checks a Rust file.
 pub fn check(source: &Source) -> Vec<Finding> {
     let mut findings = Vec::new();
     let first = source.text.lines().next().unwrap_or("");
@@ -28,37 +28,37 @@ pub fn check(source: &Source) -> Vec<Finding> {
     let lines: Vec<&str> = code.lines().collect();
     if !first.contains(GENERATED) {
         if lines.len() > MAX_FILE_LINES {
-            let rule = format!("the file has {} lines; the limit is {MAX_FILE_LINES}", lines.len());
-            findings.push(source.finding(0, rule));
+            let message = format!("the file has {} lines; the limit is {MAX_FILE_LINES}", lines.len());
+            findings.push(source.finding(0, message));
         }
         findings.extend(long_functions(source, &lines));
     }
-    findings.extend(words(source, &lines, UNFINISHED, "remove it before merging"));
+    findings.extend(banned_words(source, &lines, UNFINISHED, "remove it before merging"));
     if is_engine(&source.path) {
-        let why = "the engine reads no clock and no hash order";
-        findings.extend(words(source, &lines, UNREPEATABLE, why));
+        let reason = "the engine reads no clock and no hash order";
+        findings.extend(banned_words(source, &lines, NONDETERMINISTIC, reason));
     }
     findings
 }
 
-/// Whether a file is part of the engine. A bench is not: it measures the engine by a real clock.
+/// Whether a file is part of the engine. A benchmark is not, because it needs a real clock.
 fn is_engine(path: &str) -> bool {
     let mut parts = path.split('/');
     let in_engine = parts.next() == Some("src") && parts.next().is_some_and(|layer| ENGINE_LAYERS.contains(&layer));
     in_engine && parts.next().is_some_and(|name| !OUTSIDE_ENGINE.contains(&name)) && parts.next() != Some("benches")
 }
 
-fn words(source: &Source, lines: &[&str], words: &[&str], why: &str) -> Vec<Finding> {
+fn banned_words(source: &Source, lines: &[&str], words: &[&str], reason: &str) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (index, line) in lines.iter().enumerate() {
         for word in words.iter().filter(|word| has_word(line, word)) {
-            findings.push(source.finding(index + 1, format!("`{word}`: {why}")));
+            findings.push(source.finding(index + 1, format!("`{word}`: {reason}")));
         }
     }
     findings
 }
 
-/// Whether `word` stands in `line` and is not a part of a longer name.
+/// Whether `word` occurs in `line`, and not as part of a longer name.
 fn has_word(line: &str, word: &str) -> bool {
     let in_name = |c: char| c.is_alphanumeric() || c == '_';
     line.match_indices(word).any(|(start, _)| {
@@ -68,7 +68,7 @@ fn has_word(line: &str, word: &str) -> bool {
     })
 }
 
-/// Counts from the line of `fn` to the brace that closes it, which rustfmt puts under the line's first letter.
+/// Finds functions that are too long. A function ends at the closing brace that is indented like its first line.
 fn long_functions(source: &Source, lines: &[&str]) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (start, line) in lines.iter().enumerate() {
@@ -78,8 +78,8 @@ fn long_functions(source: &Source, lines: &[&str]) -> Vec<Finding> {
         let indent = line.len() - line.trim_start().len();
         let length = function_length(&lines[start..], indent);
         if length > MAX_FUNCTION_LINES {
-            let rule = format!("the function has {length} lines; the limit is {MAX_FUNCTION_LINES}");
-            findings.push(source.finding(start + 1, rule));
+            let message = format!("the function has {length} lines; the limit is {MAX_FUNCTION_LINES}");
+            findings.push(source.finding(start + 1, message));
         }
     }
     findings
@@ -108,56 +108,56 @@ fn function_length(lines: &[&str], indent: usize) -> usize {
 mod tests {
     use super::*;
 
-    fn rules(path: &str, text: &str) -> Vec<(usize, String)> {
-        let findings = check(&Source::of(path, text));
-        findings.into_iter().map(|f| (f.line, f.rule)).collect()
+    fn findings_in(path: &str, text: &str) -> Vec<(usize, String)> {
+        let findings = check(&Source::new(path, text));
+        findings.into_iter().map(|f| (f.line, f.message)).collect()
     }
 
     #[test]
-    fn a_file_opens_with_its_doc() {
-        assert_eq!(rules("src/lib.rs", "//! Yes.\n"), []);
-        assert_eq!(rules("src/lib.rs", "use x;\n").len(), 1);
-        assert_eq!(rules("src/lib.rs", "").len(), 1);
+    fn a_file_needs_a_module_doc_comment() {
+        assert_eq!(findings_in("src/lib.rs", "//! Yes.\n"), []);
+        assert_eq!(findings_in("src/lib.rs", "use x;\n").len(), 1);
+        assert_eq!(findings_in("src/lib.rs", "").len(), 1);
     }
 
     #[test]
-    fn a_long_file_is_found_unless_generated() {
+    fn a_long_file_is_reported_unless_generated() {
         let lines = "\n".repeat(MAX_FILE_LINES);
-        assert_eq!(rules("a.rs", &format!("//! a{}", "\n".repeat(MAX_FILE_LINES - 1))), []);
-        assert_eq!(rules("a.rs", &format!("//! a\n{lines}"))[0].0, 0);
-        assert_eq!(rules("a.rs", &format!("//! @generated\n{lines}")), []);
+        assert_eq!(findings_in("a.rs", &format!("//! a{}", "\n".repeat(MAX_FILE_LINES - 1))), []);
+        assert_eq!(findings_in("a.rs", &format!("//! a\n{lines}"))[0].0, 0);
+        assert_eq!(findings_in("a.rs", &format!("//! @generated\n{lines}")), []);
     }
 
     #[test]
-    fn a_long_function_is_found_where_it_starts() {
-        let of = |body: usize| {
+    fn a_long_function_is_reported_where_it_starts() {
+        let function = |body: usize| {
             let body = "        x();\n".repeat(body);
             format!("//! a\nimpl A {{\n    pub(crate) async fn f(\n        x: u8,\n    ) {{\n{body}    }}\n}}\n")
         };
-        assert_eq!(rules("a.rs", &of(MAX_FUNCTION_LINES - 4)), []);
-        let found = rules("a.rs", &of(MAX_FUNCTION_LINES - 3));
+        assert_eq!(findings_in("a.rs", &function(MAX_FUNCTION_LINES - 4)), []);
+        let found = findings_in("a.rs", &function(MAX_FUNCTION_LINES - 3));
         assert_eq!((found.len(), found[0].0), (1, 3));
         // A brace in a literal closes nothing.
-        let text = of(90).replace("x();\n        x();", "x(\"\n    }\n\");");
-        assert_eq!(rules("a.rs", &text).len(), 1);
-        assert_eq!(rules("a.rs", "//! a\ntrait A {\n    fn f(&self);\n}\n"), []);
+        let text = function(90).replace("x();\n        x();", "x(\"\n    }\n\");");
+        assert_eq!(findings_in("a.rs", &text).len(), 1);
+        assert_eq!(findings_in("a.rs", "//! a\ntrait A {\n    fn f(&self);\n}\n"), []);
     }
 
     #[test]
-    fn unfinished_work_is_found_in_code_only() {
+    fn unfinished_work_is_reported_in_code_only() {
         for word in UNFINISHED {
             let text = format!("//! a\nfn f() {{\n    {word}\n}}\n");
-            assert_eq!(rules("a.rs", &text)[0].0, 3, "{word}");
-            assert_eq!(rules("a.rs", &format!("//! {word}\n// {word}\n")), []);
+            assert_eq!(findings_in("a.rs", &text)[0].0, 3, "{word}");
+            assert_eq!(findings_in("a.rs", &format!("//! {word}\n// {word}\n")), []);
         }
     }
 
     #[test]
-    fn the_engine_names_nothing_unrepeatable() {
+    fn nondeterministic_types_are_banned_only_in_the_engine() {
         let text = "//! a\nuse std::collections::HashMap;\nstruct InstantCoffee;\n";
-        assert_eq!(rules("src/kafka/log/src/lib.rs", text)[0].0, 2);
-        assert_eq!(rules("src/kafka/log/src/lib.rs", text).len(), 1);
-        assert_eq!(rules("src/native/src/main.rs", text), []);
-        assert_eq!(rules("src/kafka/log/benches/log.rs", text), []);
+        assert_eq!(findings_in("src/kafka/log/src/lib.rs", text)[0].0, 2);
+        assert_eq!(findings_in("src/kafka/log/src/lib.rs", text).len(), 1);
+        assert_eq!(findings_in("src/native/src/main.rs", text), []);
+        assert_eq!(findings_in("src/kafka/log/benches/log.rs", text), []);
     }
 }

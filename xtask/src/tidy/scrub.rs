@@ -1,14 +1,14 @@
-//! Rust text without its comments and without what its literals say, line for line as long as before.
+//! Replaces the comments and literals in Rust source with spaces.
 //!
-//! Serves the checks that look for words and braces in code: a word in a comment or a message is none of theirs.
+//! The checks for identifiers and braces use the result, so that they match only code.
 
-/// Blanks comments and the inside of string and character literals. Line breaks stay where they are.
+/// Blanks comments and string and character literals. Line breaks stay where they are.
 pub fn code_only(text: &str) -> String {
     let chars: Vec<char> = text.chars().collect();
     let mut out = String::with_capacity(text.len());
     let mut at = 0;
     while at < chars.len() {
-        let end = skipped_end(&chars, at);
+        let end = comment_or_literal_end(&chars, at);
         if end == at {
             out.push(chars[at]);
             at += 1;
@@ -20,8 +20,8 @@ pub fn code_only(text: &str) -> String {
     out
 }
 
-/// Where the comment or literal that starts at `at` ends; `at` if none does.
-fn skipped_end(chars: &[char], at: usize) -> usize {
+/// The end of the comment or literal that starts at `at`, or `at` if none starts there.
+fn comment_or_literal_end(chars: &[char], at: usize) -> usize {
     let next = |offset: usize| chars.get(at + offset).copied();
     let in_word = at > 0 && (chars[at - 1].is_alphanumeric() || chars[at - 1] == '_');
     match chars[at] {
@@ -70,12 +70,12 @@ fn string_end(chars: &[char], start: usize) -> usize {
     chars.len()
 }
 
-/// `r` stands at `start`; gives `otherwise` if no raw string starts there.
-fn raw_string_end(chars: &[char], start: usize, otherwise: usize) -> usize {
+/// The end of the raw string whose `r` is at `start`, or `fallback` if no raw string starts there.
+fn raw_string_end(chars: &[char], start: usize, fallback: usize) -> usize {
     let open = find(chars, start + 1, |c| c != '#');
     let hashes = open - start - 1;
     if chars.get(open) != Some(&'"') {
-        return otherwise;
+        return fallback;
     }
     let mut at = open + 1;
     while at < chars.len() {

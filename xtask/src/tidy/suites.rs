@@ -1,26 +1,26 @@
-//! A suite that no program takes in is one that never runs: each file of a `tests` folder is a module of its `all.rs` and has
-//! `test = false` in the manifest, or is said to be a program of its own there.
+//! Checks that every integration test runs exactly once. Each file in a `tests` folder is either a module of `all.rs` with
+//! `test = false` in the manifest, or a separate test binary with `test = true`. A crate's only test file needs neither.
 use super::{Finding, Source};
 
 const ALL: &str = "all.rs";
 
-/// The suites that would run never, twice, or each linked by itself.
+/// Finds test files that would never run, run twice, or be linked separately by accident, and doctests that would never run.
 pub fn check(sources: &[Source]) -> Vec<Finding> {
     let mut findings = Vec::new();
     for manifest in sources.iter().filter(|source| source.path.ends_with("Cargo.toml")) {
-        findings.extend(unrun_examples(manifest, sources));
+        findings.extend(disabled_doctests(manifest, sources));
         let folder = format!("{}tests/", manifest.path.trim_end_matches("Cargo.toml"));
         let name = |source: &Source| Some(source.path.strip_prefix(&folder)?.strip_suffix(".rs")?.to_owned());
         let all = sources.iter().find(|source| source.path.strip_prefix(&folder) == Some(ALL));
         let suites = sources.iter().filter_map(|source| Some((source, name(source)?)));
         let suites: Vec<_> = suites.filter(|(_, name)| name != "all" && !name.contains('/')).collect();
         for (source, name) in &suites {
-            let is_part = all.is_some_and(|all| all.text.contains(&format!("\nmod {name};")));
-            let says = |test| manifest.text.contains(&format!("{{ name = \"{name}\", test = {test} }}"));
-            let rule = match is_part {
-                true if !says(false) => format!("runs twice: `test = false` is missing in {}", manifest.path),
-                false if says(false) => format!("never runs: add a `mod` line for it to {folder}{ALL}"),
-                false if suites.len() > 1 && !says(true) => {
+            let is_module = all.is_some_and(|all| all.text.contains(&format!("\nmod {name};")));
+            let has_test_flag = |test| manifest.text.contains(&format!("{{ name = \"{name}\", test = {test} }}"));
+            let message = match is_module {
+                true if !has_test_flag(false) => format!("runs twice: `test = false` is missing in {}", manifest.path),
+                false if has_test_flag(false) => format!("never runs: add a `mod` line for it to {folder}{ALL}"),
+                false if suites.len() > 1 && !has_test_flag(true) => {
                     format!(
                         "linked by itself: make it a module of {folder}{ALL}, or set `test = true` in {}",
                         manifest.path
@@ -28,14 +28,14 @@ pub fn check(sources: &[Source]) -> Vec<Finding> {
                 }
                 _ => continue,
             };
-            findings.push(source.finding(0, rule));
+            findings.push(source.finding(0, message));
         }
     }
     findings
 }
 
 /// Rust examples in the doc comments of a crate that has `doctest = false`.
-fn unrun_examples(manifest: &Source, sources: &[Source]) -> Vec<Finding> {
+fn disabled_doctests(manifest: &Source, sources: &[Source]) -> Vec<Finding> {
     let folder = manifest.path.trim_end_matches("Cargo.toml");
     let is_in_crate = |path: &str| if folder.is_empty() { path == "src/lib.rs" } else { path.starts_with(folder) };
     let has_example = |source: &&Source| {
@@ -45,8 +45,8 @@ fn unrun_examples(manifest: &Source, sources: &[Source]) -> Vec<Finding> {
         fences.step_by(2).any(|language| matches!(language, "" | "rust" | "no_run" | "should_panic"))
     };
     let files = sources.iter().filter(|source| manifest.text.contains("doctest = false") && is_in_crate(&source.path));
-    let rule = || format!("its example never runs: remove `doctest = false` from {}", manifest.path);
-    files.filter(has_example).map(|source| source.finding(0, rule())).collect()
+    let message = || format!("its example never runs: remove `doctest = false` from {}", manifest.path);
+    files.filter(has_example).map(|source| source.finding(0, message())).collect()
 }
 
 #[cfg(test)]
@@ -56,7 +56,7 @@ mod tests {
     #[test]
     fn an_example_needs_doctests() {
         let count = |manifest: &str, text: &str| {
-            check(&[Source::of("src/a/Cargo.toml", manifest), Source::of("src/a/src/lib.rs", text)]).len()
+            check(&[Source::new("src/a/Cargo.toml", manifest), Source::new("src/a/src/lib.rs", text)]).len()
         };
         assert_eq!(count("doctest = false", "//! ```\n//! a();\n//! ```"), 1);
         assert_eq!(count("doctest = false", "//! ```text\n//! a\n//! ```"), 0);
@@ -64,23 +64,23 @@ mod tests {
     }
 
     #[test]
-    fn a_suite_is_a_part_or_a_program() {
+    fn a_test_file_is_a_module_of_all_or_a_declared_binary() {
         let found = |manifest: &str, all: &str, suites: &[&str]| {
-            let mut sources = vec![Source::of("src/a/Cargo.toml", manifest), Source::of("src/a/tests/all.rs", all)];
-            sources.extend(suites.iter().map(|name| Source::of(&format!("src/a/tests/{name}.rs"), "")));
+            let mut sources = vec![Source::new("src/a/Cargo.toml", manifest), Source::new("src/a/tests/all.rs", all)];
+            sources.extend(suites.iter().map(|name| Source::new(&format!("src/a/tests/{name}.rs"), "")));
             check(&sources)
                 .into_iter()
-                .map(|finding| finding.rule.split(':').next().unwrap().to_owned())
+                .map(|finding| finding.message.split(':').next().unwrap().to_owned())
                 .collect::<Vec<_>>()
         };
-        let (part, program) = ("{ name = \"x\", test = false }", "{ name = \"x\", test = true }");
+        let (as_module, as_binary) = ("{ name = \"x\", test = false }", "{ name = \"x\", test = true }");
         let module = "//! All.\nmod x;";
-        assert_eq!(found(part, module, &["x", "common/mod"]), Vec::<String>::new());
-        assert_eq!(found("", "", &["x"]), Vec::<String>::new(), "one alone needs no other program");
-        assert_eq!(found(program, "", &["x"]), Vec::<String>::new());
+        assert_eq!(found(as_module, module, &["x", "common/mod"]), Vec::<String>::new());
+        assert_eq!(found("", "", &["x"]), Vec::<String>::new(), "a single test file needs no declaration");
+        assert_eq!(found(as_binary, "", &["x"]), Vec::<String>::new());
         assert_eq!(found("", module, &["x"]), ["runs twice"]);
-        assert_eq!(found(part, "", &["x"]), ["never runs"]);
+        assert_eq!(found(as_module, "", &["x"]), ["never runs"]);
         assert_eq!(found("", "", &["x", "y"]), ["linked by itself", "linked by itself"]);
-        assert_eq!(found(part, module, &["x", "y"]), ["linked by itself"]);
+        assert_eq!(found(as_module, module, &["x", "y"]), ["linked by itself"]);
     }
 }

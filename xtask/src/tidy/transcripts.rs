@@ -27,7 +27,7 @@ mod tests {
     #[test]
     fn a_skip_needs_a_reason() {
         let lines = |path: &str, options: &str| -> Vec<usize> {
-            check(&Source::of(path, &format!("$ a\n{options}\n$ b\n"))).iter().map(|finding| finding.line).collect()
+            check(&Source::new(path, &format!("$ a\n{options}\n$ b\n"))).iter().map(|finding| finding.line).collect()
         };
         for options in ["#~ skip", "#~ quiet=5 skip", "#~ skip # ", "#~ skip it is random", "#~ skip=yes"] {
             assert_eq!(lines("a.transcript", options), [2], "{options}");

@@ -112,12 +112,12 @@ mod tests {
     const CATALOGUE: &str = "messages/en/ui/a.ftl";
 
     fn lines(path: &str, text: &str) -> Vec<usize> {
-        check(&Source::of(path, text)).iter().map(|finding| finding.line).collect()
+        check(&Source::new(path, text)).iter().map(|finding| finding.line).collect()
     }
 
     #[test]
     fn a_finding_names_the_term_to_use() {
-        let found = check(&Source::of(CATALOGUE, "a = Fine\nb = Mend everything\n"));
+        let found = check(&Source::new(CATALOGUE, "a = Fine\nb = Mend everything\n"));
         assert_eq!(found.len(), 1);
         assert!(
             found[0].to_string().starts_with("messages/en/ui/a.ftl:2: write \"heal\", not \"mend\""),

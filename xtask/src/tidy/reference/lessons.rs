@@ -16,7 +16,9 @@ struct Variant {
 
 pub fn scenes(sources: &[Source]) -> Option<String> {
     let text = text_of(sources, "src/course/prose/src/scene.rs")?;
-    let rows = |text, name| Some(variants(text, name)?.into_iter().map(|one| [format!("`{}`", one.name), one.doc]));
+    let rows = |text, name| {
+        Some(variants(text, name)?.into_iter().map(|variant| [format!("`{}`", variant.name), variant.doc]))
+    };
     let figures = rows(text_of(sources, "src/course/prose/src/staging.rs")?, "Figure")?;
     let constant = |name: &str| {
         let value = text.split_once(&format!("const {name}:"))?.1.split_once("];")?.0;
@@ -48,7 +50,8 @@ pub fn predicates(sources: &[Source]) -> Option<String> {
         }
         let (file, name) = line.split_once(": ")?.1.trim_end_matches(',').split_once("::")?;
         let variants = variants(text_of(sources, &format!("{PREDICATES}/{file}.rs"))?, name)?;
-        let rows = variants.into_iter().map(|one| [format!("`{}`", one.name), one.fields.join(", "), one.doc]);
+        let rows =
+            variants.into_iter().map(|variant| [format!("`{}`", variant.name), variant.fields.join(", "), variant.doc]);
         sections.push(format!("### {title}\n\n{}", table(["Predicate", "Arguments", "True when"], rows)?));
     }
     Some(sections.join("\n"))
@@ -114,7 +117,7 @@ mod tests {
         let tools = "pub enum ToolPredicate {\n    /// A tool\n    /// ran.\n    ToolRan {\n        /// Its name: any.\n        \
                      tool: Option<u32>,\n        #[serde(default)]\n        with: Vec<i32>,\n    },\n    /// Nothing ran.\n    \
                      Idle {},\n}\n";
-        let source = |file: &str, text| Source::of(&format!("{PREDICATES}/{file}.rs"), text);
+        let source = |file: &str, text| Source::new(&format!("{PREDICATES}/{file}.rs"), text);
         let expected = "### Tools\n\n| Predicate | Arguments | True when |\n|---|---|---|\n\
                         | `tool_ran` | `tool` (integer, optional), `with` ([integer], optional) | A tool ran. |\n\
                         | `idle` |  | Nothing ran. |\n";

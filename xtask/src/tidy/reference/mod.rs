@@ -25,12 +25,12 @@ const SECTIONS: &[(&str, &str, Render)] = &[
 /// The sections that are out of date or cannot be generated.
 pub fn check(sources: &[Source]) -> Vec<Finding> {
     let finding = |&(page, name, render): &(&str, &str, Render)| {
-        let rule = match regenerate(sources, page, name, render) {
+        let message = match regenerate(sources, page, name, render) {
             Some(text) if Some(text.as_str()) == text_of(sources, page) => return None,
             Some(_) => format!("the section `{name}` is out of date: run `UPDATE_DOCS=1 cargo xtask tidy`"),
             None => format!("the section `{name}` cannot be generated: its markers or its source are missing"),
         };
-        Some(Finding { file: page.to_owned(), line: 0, rule })
+        Some(Finding { file: page.to_owned(), line: 0, message })
     };
     SECTIONS.iter().filter_map(finding).collect()
 }
@@ -82,15 +82,15 @@ mod tests {
 
     #[test]
     fn a_section_must_match_its_source() {
-        let rule = |page: &str, tools: &str| {
-            let sources = [Source::of("docs/reference/supported.md", page), Source::of("lessons/tools.toml", tools)];
-            check(&sources).into_iter().map(|finding| finding.rule).find(|rule| rule.contains("`tools`"))
+        let message = |page: &str, tools: &str| {
+            let sources = [Source::new("docs/reference/supported.md", page), Source::new("lessons/tools.toml", tools)];
+            check(&sources).into_iter().map(|finding| finding.message).find(|message| message.contains("`tools`"))
         };
         let page = "Intro\n<!-- generated: tools -->\n\n| Tool | Purpose |\n|---|---|\n| `kcat` | Produces. |\n\n\
                     <!-- end generated -->\n";
-        assert_eq!(rule(page, "kcat = \"Produces.\""), None);
-        assert!(rule(page, "kcat = \"Consumes.\"").unwrap().contains("out of date"));
-        assert!(rule(page, "").unwrap().contains("cannot be generated"));
-        assert!(rule("Intro\n", "kcat = \"Produces.\"").unwrap().contains("cannot be generated"));
+        assert_eq!(message(page, "kcat = \"Produces.\""), None);
+        assert!(message(page, "kcat = \"Consumes.\"").unwrap().contains("out of date"));
+        assert!(message(page, "").unwrap().contains("cannot be generated"));
+        assert!(message("Intro\n", "kcat = \"Produces.\"").unwrap().contains("cannot be generated"));
     }
 }

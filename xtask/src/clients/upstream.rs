@@ -1,27 +1,27 @@
-//! The tests with which clients' own makers test them, against a cluster of ours.
+//! `cargo xtask test --suites`: runs the client libraries' own test suites against `ottla serve`.
 //!
-//! Serves `cargo xtask test --suites`. Each client has a folder in `tests/clients` whose `suite.sh` prints a verdict for each test.
+//! Each client has a folder in `tests/clients` whose `suite.sh` prints a verdict for each test.
 use std::{
     io::{BufRead as _, BufReader},
     process::{Command, Stdio},
 };
 
-use super::{build_server, server::Server, suite};
+use super::{build_server, server::Server, suite_path};
 use crate::{
     process::{Result, target_dir, timed},
     suite::needs::{self, Need},
 };
 
-/// The tests of a client's makers, and the cluster that they expect.
-struct Makers {
+/// A client library's test suite, and the cluster that it expects.
+struct UpstreamSuite {
     name: &'static str,
     port: u16,
     brokers: u32,
     settings: &'static [&'static str],
 }
 
-const MAKERS: &[Makers] = &[
-    Makers {
+const SUITES: &[UpstreamSuite] = &[
+    UpstreamSuite {
         name: "librdkafka",
         port: 24_092,
         brokers: 3,
@@ -31,14 +31,14 @@ const MAKERS: &[Makers] = &[
             "group.share.min.record.lock.duration.ms=1000",
         ],
     },
-    Makers { name: "franz-go", port: 24_692, brokers: 3, settings: &[] },
-    Makers {
+    UpstreamSuite { name: "franz-go", port: 24_692, brokers: 3, settings: &[] },
+    UpstreamSuite {
         name: "kafka-python",
         port: 24_292,
         brokers: 1,
         settings: &["num.partitions=4", "group.min.session.timeout.ms=1000"],
     },
-    Makers {
+    UpstreamSuite {
         name: "kafka-go",
         port: 24_492,
         brokers: 1,
@@ -46,15 +46,15 @@ const MAKERS: &[Makers] = &[
     },
 ];
 
-impl Makers {
-    /// Runs them and prints their verdicts: how many passed, how many failed.
+impl UpstreamSuite {
+    /// Runs the suite, prints its output, and returns the numbers of passed and failed tests.
     fn run(&self) -> Result<(usize, usize)> {
         let server = Server::start(&target_dir().join("quick/ottla"), "4.3", self.port, self.brokers, self.settings)?;
-        let mut suite = Command::new(suite(self.name).join("suite.sh"));
+        let mut suite = Command::new(suite_path(self.name).join("suite.sh"));
         suite.arg(server.address()).stdin(Stdio::null()).stdout(Stdio::piped());
         let mut child = suite.spawn()?;
         let (mut passed, mut failed) = (0, 0);
-        for line in BufReader::new(child.stdout.take().expect("it is piped")).lines() {
+        for line in BufReader::new(child.stdout.take().expect("stdout is piped")).lines() {
             let line = line?;
             println!("{line}");
             passed += usize::from(line.starts_with("ok "));
@@ -70,23 +70,23 @@ impl Makers {
     }
 }
 
-/// Runs the tests with which clients' own makers test them, but for what our brokers have not (each folder's `not-run.txt`); `SUITE` runs
-/// those of one client.
+/// Runs the upstream suites, except the tests in each folder's `not-run.txt`. The environment variable `SUITE` selects
+/// one client.
 ///
 /// # Errors
-/// Something can't be installed or built, or a test fails.
-pub fn suites() -> Result<()> {
+/// A prerequisite cannot be installed or built, or a test fails.
+pub fn run_upstream_suites() -> Result<()> {
     needs::provide_all(&[Need::Clients, Need::CppToolchain])?;
-    // These tests move millions of records, and look at the clock.
+    // An optimized build, because these tests send millions of records and depend on timing.
     build_server("quick")?;
     let wanted = std::env::var("SUITE").ok();
-    let (mut run, mut failed) = (0, 0);
-    for makers in MAKERS.iter().filter(|makers| wanted.as_ref().is_none_or(|name| name == makers.name)) {
-        let counts = timed(makers.name, || makers.run())?;
-        run += counts.0 + counts.1;
+    let (mut total, mut failed) = (0, 0);
+    for suite in SUITES.iter().filter(|suite| wanted.as_ref().is_none_or(|name| name == suite.name)) {
+        let counts = timed(suite.name, || suite.run())?;
+        total += counts.0 + counts.1;
         failed += counts.1;
     }
-    match (run, failed) {
+    match (total, failed) {
         (0, _) => Err("no test was run".into()),
         (_, 0) => Ok(()),
         _ => Err("clients' own tests fail".into()),
