@@ -45,7 +45,7 @@ fn database(page: &str) -> MemoryStore {
 /// A lesson as it was at b91c27ce, if its file is among the samples. Otherwise the present one.
 fn stored_lesson(id: &str) -> LessonDefinition {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/stored/b91c27ce/lessons/{id}.md"));
-    if path.exists() { LessonDefinition::load(&path) } else { LessonDefinition::played(id) }.unwrap()
+    if path.exists() { LessonDefinition::load(&path) } else { LessonDefinition::without_prose(id) }.unwrap()
 }
 
 /// Reopens a lab, by replay or from its disks, and returns the engine with its initial updates.
@@ -197,7 +197,7 @@ fn the_lesson_files_parse_and_their_solutions_reach_all_goals() {
         let mut wait = |lab: &mut Lab, seconds: u32| {
             for _ in 0..seconds {
                 lab.run_for_ms(1_000);
-                session.look(lab);
+                session.evaluate_goals(lab);
             }
         };
         for step in &lesson.solution {

@@ -65,7 +65,7 @@ fn half_finished_lessons_have_their_step_tasks_and_goals() {
 #[test]
 fn the_present_lessons_continue_their_labs_unless_they_have_changed() {
     for id in ["first-records", "log-between", "acks", "offsets"] {
-        let lesson = LessonDefinition::played(id).unwrap();
+        let lesson = LessonDefinition::without_prose(id).unwrap();
         let has_changed = lesson.revision.steps != stored_lesson(id).revision.steps;
         let (engine, updates) = reopen_from(&database(PAGE), Some(lesson), true);
         let has_verdict = updates.iter().any(|update| matches!(update, Update::Lesson(_)));
@@ -118,7 +118,7 @@ fn acks_continues_from_the_stored_lab_and_from_the_link() {
     // A link is shown with the present lesson, whose goals may be others.
     kill_the_leader(&mut linked);
     let mut session = Session::from_definition(stored_lesson("acks"), Default::default());
-    session.look(linked.lab());
+    session.evaluate_goals(linked.lab());
     assert_eq!(Vec::from_iter(session.done()), ["kept", "lost"]);
     for engine in [stored, linked] {
         assert_eq!(records(engine.lab(), "tips"), "one euro\n");

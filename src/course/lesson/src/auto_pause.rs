@@ -86,12 +86,12 @@ impl AutoPause {
     }
 
     /// The reason that time is paused, if it is.
-    pub fn holds(&self) -> Option<PauseReason> {
+    pub fn reason(&self) -> Option<PauseReason> {
         self.reason
     }
 
     /// Records an action by the learner, which resumes time.
-    pub fn stepped(&mut self, input: &LabInput, now: Time) {
+    pub fn record_input(&mut self, input: &LabInput, now: Time) {
         if let LabInput::Type { terminal, .. } = input {
             self.terminals.retain(|other| other != terminal);
             self.terminals.push(*terminal);
@@ -102,7 +102,7 @@ impl AutoPause {
     }
 
     /// Updates the questions from the session. A question is reached when the tasks and goals before it are done.
-    pub fn follow(&mut self, session: &Session) {
+    pub fn sync_with(&mut self, session: &Session) {
         let (step, next_task, has_goals) = (session.step(), session.next_task(), session.has_reached_step_goals());
         if next_task != self.next_task {
             // The programs of earlier tasks run in the background of the lesson. The learner is not waiting for them.
@@ -116,7 +116,7 @@ impl AutoPause {
     }
 
     /// Records that the learner opened a step. A question at its start counts as reached.
-    pub fn opened(&mut self, step: u32, now: Time) {
+    pub fn record_step_opened(&mut self, step: u32, now: Time) {
         for question in self.questions.iter_mut().filter(|question| question.step <= step) {
             question.is_reached = question.step == step && !question.follows_task;
             if question.is_reached {
@@ -127,7 +127,7 @@ impl AutoPause {
     }
 
     /// Records that a question was answered.
-    pub fn answered(&mut self, number: u32) {
+    pub fn record_answer(&mut self, number: u32) {
         self.questions.retain(|question| question.number != number);
         if self.reason == Some(PauseReason::Answer(number)) {
             self.reason = None;
@@ -135,10 +135,10 @@ impl AutoPause {
     }
 
     /// Resumes time on the learner's request. The conditions that currently pause it are disabled for this lab.
-    pub fn let_go(&mut self, lab: &Lab) {
+    pub fn resume(&mut self, lab: &Lab) {
         while let Some(cause) = self.pause_cause(lab) {
             match cause {
-                PauseCause::Question(number) => self.answered(number),
+                PauseCause::Question(number) => self.record_answer(number),
                 PauseCause::Wait(index) => drop(self.waits.remove(index)),
             }
         }
@@ -146,7 +146,7 @@ impl AutoPause {
     }
 
     /// Re-evaluates whether time is paused.
-    pub fn look(&mut self, lab: &Lab) {
+    pub fn evaluate(&mut self, lab: &Lab) {
         self.reason = self.pause_cause(lab).map(|cause| match cause {
             PauseCause::Question(number) => PauseReason::Answer(number),
             PauseCause::Wait(_) => PauseReason::Step,
@@ -154,12 +154,12 @@ impl AutoPause {
     }
 
     /// Advances the lab with `run` up to `until`, or until time pauses.
-    pub fn pass(&mut self, lab: &mut Lab, until: Time, mut run: impl FnMut(&mut Lab, Time)) {
+    pub fn advance(&mut self, lab: &mut Lab, until: Time, mut run: impl FnMut(&mut Lab, Time)) {
         while self.reason.is_none() {
             let deadline = self.next_deadline(lab.now()).filter(|at| *at <= until);
             run(lab, deadline.unwrap_or(until));
             match deadline {
-                Some(at) if lab.now() >= at => self.look(lab),
+                Some(at) if lab.now() >= at => self.evaluate(lab),
                 _ => return,
             }
         }

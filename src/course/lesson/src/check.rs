@@ -196,7 +196,7 @@ fn terminal_output(lab: &mut Lab) -> String {
 /// Checks that the lesson starts unsolved and without feedback, and that each goal has three hints.
 fn check_initial_state(lesson: &LessonDefinition, lab: &Lab) -> Vec<Finding> {
     let mut session = Session::from_definition(lesson.clone(), BTreeSet::new());
-    let (goals, feedback) = session.look(lab);
+    let (goals, feedback) = session.evaluate_goals(lab);
     let mut findings = Vec::new();
     if !goals.iter().any(|goal| !goal.done) {
         findings.push(Finding("all goals are already met at the start".into()));
@@ -206,7 +206,7 @@ fn check_initial_state(lesson: &LessonDefinition, lab: &Lab) -> Vec<Finding> {
         (0..3).for_each(|_| session.hint(&goal.id));
     }
     let without_three_hints =
-        session.look(lab).0.into_iter().filter(|goal| goal.more_hints > 0 || goal.hints.len() != 3);
+        session.evaluate_goals(lab).0.into_iter().filter(|goal| goal.more_hints > 0 || goal.hints.len() != 3);
     findings
         .extend(without_three_hints.map(|goal| Finding(format!("the goal {:?} does not have three hints", goal.id))));
     findings
@@ -217,7 +217,7 @@ fn play(lesson: &LessonDefinition, mut lab: Lab, steps: &[Step]) -> Result<(), S
     let mut session = Session::from_definition(lesson.clone(), BTreeSet::new());
     for step in steps {
         perform_step(&mut lab, step);
-        session.look(&lab);
+        session.evaluate_goals(&lab);
     }
     wait_for_goals(&mut session, &mut lab, |lab| lab.run_for_ms(1000))
 }
@@ -229,13 +229,13 @@ fn wait_for_goals(
     mut advance_one_second: impl FnMut(&mut Lab),
 ) -> Result<(), String> {
     for _ in 0..SOLUTION_TIMEOUT_MS / 1000 {
-        session.look(lab);
+        session.evaluate_goals(lab);
         if session.is_won() {
             return Ok(());
         }
         advance_one_second(lab);
     }
-    let (goals, _) = session.look(lab);
+    let (goals, _) = session.evaluate_goals(lab);
     let missing = goals.iter().filter(|goal| !goal.done).map(|goal| format!("{}: {}", goal.id, goal.missing));
     if session.is_won() { Ok(()) } else { Err(missing.collect::<Vec<_>>().join("; ")) }
 }
@@ -251,11 +251,11 @@ fn play_slowly(lesson: &LessonDefinition, mut lab: Lab) -> Result<(), String> {
         for _ in 0..ms / 1000 {
             advance_one_second(&mut auto_pause, &mut lab);
         }
-        session.look(&lab);
+        session.evaluate_goals(&lab);
         session.status(&lab, false);
-        auto_pause.follow(&session);
+        auto_pause.sync_with(&session);
         for input in step.inputs(&lab) {
-            auto_pause.stepped(&input, lab.now());
+            auto_pause.record_input(&input, lab.now());
             lab.apply(&input);
         }
     }
@@ -264,13 +264,13 @@ fn play_slowly(lesson: &LessonDefinition, mut lab: Lab) -> Result<(), String> {
 
 /// Passes one second of the learner's time. Virtual time advances too, unless it is paused.
 fn advance_one_second(auto_pause: &mut AutoPause, lab: &mut Lab) {
-    if let Some(PauseReason::Answer(question)) = auto_pause.holds() {
-        auto_pause.answered(question);
+    if let Some(PauseReason::Answer(question)) = auto_pause.reason() {
+        auto_pause.record_answer(question);
     }
     let until = lab.now().plus_millis(1000);
-    auto_pause.pass(lab, until, |lab, until| lab.run_until(until));
-    if auto_pause.holds().is_none() {
-        auto_pause.look(lab);
+    auto_pause.advance(lab, until, |lab, until| lab.run_until(until));
+    if auto_pause.reason().is_none() {
+        auto_pause.evaluate(lab);
     }
 }
 

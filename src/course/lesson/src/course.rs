@@ -27,7 +27,7 @@ impl LessonDefinition {
     ///
     /// # Errors
     /// Fails if there is no such lesson.
-    pub fn played(id: &str) -> Result<LessonDefinition, LessonError> {
+    pub fn without_prose(id: &str) -> Result<LessonDefinition, LessonError> {
         LessonDefinition::from_lab_part(&ottla_prose::lab_part(existing_text(id)?).map_err(LessonError::Missing)?)
     }
 
@@ -50,12 +50,16 @@ mod tests {
         for (id, _) in TEXTS {
             let lesson = LessonDefinition::by_id(id).unwrap_or_else(|error| panic!("{id}: {error}"));
             assert_eq!(lesson.id, *id);
-            let played = LessonDefinition::played(id).unwrap_or_else(|error| panic!("{id}: {error}"));
+            let stripped = LessonDefinition::without_prose(id).unwrap_or_else(|error| panic!("{id}: {error}"));
             let engine_fields = |lesson: &LessonDefinition| {
                 let crate::Lesson { lab, setup, goals, answers, waits, .. } = &lesson.lesson;
                 format!("{lab:?}{setup:?}{goals:?}{answers:?}{waits:?}")
             };
-            assert_eq!((engine_fields(&played), &played.revision), (engine_fields(&lesson), &lesson.revision), "{id}");
+            assert_eq!(
+                (engine_fields(&stripped), &stripped.revision),
+                (engine_fields(&lesson), &lesson.revision),
+                "{id}"
+            );
             assert!(
                 lesson.needs.iter().all(|prerequisite| lesson_text(prerequisite).is_some()),
                 "{id} needs a lesson that is not there"

@@ -12,9 +12,9 @@ pub struct LessonDefinition {
     pub revision: ottla_prose::Revision,
     /// The lab, goals, text and code.
     pub lesson: Lesson,
-    /// How it is presented. [`LessonDefinition::played`] has only the actors.
+    /// How it is presented. [`LessonDefinition::without_prose`] has only the actors.
     pub staging: Staging,
-    /// The experiment that it ends with. [`LessonDefinition::played`] leaves it out.
+    /// The experiment that it ends with. [`LessonDefinition::without_prose`] leaves it out.
     pub experiment: Option<Experiment>,
 }
 
@@ -68,12 +68,12 @@ impl Lesson {
         LessonDefinition::by_id(id).map(|definition| definition.lesson)
     }
 
-    /// The [`Lesson`] of [`LessonDefinition::played`].
+    /// The [`Lesson`] of [`LessonDefinition::without_prose`].
     ///
     /// # Errors
     /// Fails like that function.
-    pub fn played(id: &str) -> Result<Lesson, LessonError> {
-        LessonDefinition::played(id).map(|definition| definition.lesson)
+    pub fn without_prose(id: &str) -> Result<Lesson, LessonError> {
+        LessonDefinition::without_prose(id).map(|definition| definition.lesson)
     }
 
     /// The [`Lesson`] of [`LessonDefinition::from_lab_part`].

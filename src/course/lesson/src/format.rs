@@ -8,7 +8,9 @@ use crate::{
 };
 use ottla_collections::OrderedSet;
 use ottla_lab::{KafkaVersion, LabConfig, fault_test::TestSpec};
-use ottla_prose::{Actor, Block, Experiment, LessonCode, LessonFile, Staging, StepHead, blocks, halves, read_lesson};
+use ottla_prose::{
+    Actor, Block, Experiment, LessonCode, LessonFile, Staging, StepHead, blocks, read_lesson, split_front_matter,
+};
 use ottla_text::plain;
 use serde::{Deserialize, de::IgnoredAny};
 use std::{path::Path, sync::Arc};
@@ -213,7 +215,7 @@ pub struct Lesson {
     pub blocks: Vec<Block>,
     /// The files that the learner gets in the lab.
     pub files: Vec<LessonFile>,
-    /// The texts of all versions of those files. [`Lesson::played`] leaves them out.
+    /// The texts of all versions of those files. [`Lesson::without_prose`] leaves them out.
     pub code: LessonCode,
     /// The wrong solutions that the test must catch.
     pub wrong_code: Vec<WrongCode>,
@@ -240,7 +242,7 @@ impl LessonDefinition {
     /// Fails if the file is malformed or incomplete.
     pub fn parse(text: &str) -> Result<LessonDefinition, LessonError> {
         let text = plain(text);
-        let (head, body) = halves(&text).ok_or(LessonError::NoHead)?;
+        let (head, body) = split_front_matter(&text).ok_or(LessonError::NoHead)?;
         let head: Head = toml::from_str(head).map_err(Box::new)?;
         let mut lesson = Self::from_parts(head, blocks(body).map_err(LessonError::Body)?)?;
         lesson.staging = Staging::parse(&text).map_err(LessonError::Missing)?;

@@ -154,7 +154,7 @@ impl<'l> ScriptedLearner<'l> {
                     opened(self);
                 }
                 Block::Predict { .. } => {
-                    self.auto_pause.iter_mut().for_each(|auto_pause| auto_pause.answered(self.questions));
+                    self.auto_pause.iter_mut().for_each(|auto_pause| auto_pause.record_answer(self.questions));
                     self.questions += 1;
                 }
                 Block::Run { .. }
@@ -174,7 +174,7 @@ impl<'l> ScriptedLearner<'l> {
     fn next_step(&mut self) -> Result<(), Blocked> {
         self.wait_until(|learner, _| learner.steps == 0 || learner.session.has_reached_step_goals()).map_err(
             |status| {
-                let goals = self.session.look(&self.lab).0.into_iter().filter(|goal| !goal.done);
+                let goals = self.session.evaluate_goals(&self.lab).0.into_iter().filter(|goal| !goal.done);
                 let step_goals = self
                     .tester
                     .lesson
@@ -193,7 +193,7 @@ impl<'l> ScriptedLearner<'l> {
             self.await_texts(self.tasks);
         }
         self.session.open_step(self.steps, &self.lab);
-        self.auto_pause.iter_mut().for_each(|auto_pause| auto_pause.opened(self.steps, self.lab.now()));
+        self.auto_pause.iter_mut().for_each(|auto_pause| auto_pause.record_step_opened(self.steps, self.lab.now()));
         self.steps += 1;
         Ok(())
     }
@@ -258,7 +258,7 @@ impl<'l> ScriptedLearner<'l> {
         match task {
             CodeRequirement::Edit { file, version, .. } => {
                 let input = upload(file, lesson.code.get(version, file).unwrap_or_default());
-                self.auto_pause.iter_mut().for_each(|auto_pause| auto_pause.stepped(&input, self.lab.now()));
+                self.auto_pause.iter_mut().for_each(|auto_pause| auto_pause.record_input(&input, self.lab.now()));
                 self.lab.apply(&input);
             }
             CodeRequirement::Test(test) => {
@@ -316,10 +316,10 @@ impl<'l> ScriptedLearner<'l> {
     }
 
     pub(crate) fn status(&mut self) -> LessonStatus {
-        self.session.look(&self.lab);
+        self.session.evaluate_goals(&self.lab);
         self.session.reveal_if_due(&mut self.lab);
         let is_paused =
-            self.auto_pause.as_ref().is_some_and(|auto_pause| auto_pause.holds() == Some(PauseReason::Step));
+            self.auto_pause.as_ref().is_some_and(|auto_pause| auto_pause.reason() == Some(PauseReason::Step));
         let status = self.session.status(&self.lab, is_paused);
         self.audit.iter_mut().for_each(|audit| audit.observe(&self.session, &status, &self.lab));
         status
@@ -327,7 +327,7 @@ impl<'l> ScriptedLearner<'l> {
 
     pub(crate) fn perform(&mut self, step: &Step) {
         for input in step.inputs(&self.lab) {
-            self.auto_pause.iter_mut().for_each(|auto_pause| auto_pause.stepped(&input, self.lab.now()));
+            self.auto_pause.iter_mut().for_each(|auto_pause| auto_pause.record_input(&input, self.lab.now()));
             self.lab.apply(&input);
         }
     }
@@ -346,14 +346,14 @@ impl<'l> ScriptedLearner<'l> {
     fn advance(&mut self, ms: u64) {
         let Some(auto_pause) = &mut self.auto_pause else { return self.lab.run_for_ms(ms) };
         for _ in 0..ms.div_ceil(POLL_MS) {
-            if auto_pause.holds().is_some() {
+            if auto_pause.reason().is_some() {
                 return;
             }
             self.session.status(&self.lab, false);
-            auto_pause.follow(&self.session);
+            auto_pause.sync_with(&self.session);
             let until = self.lab.now().plus_millis(POLL_MS);
-            auto_pause.pass(&mut self.lab, until, |lab, until| lab.run_until(until));
-            auto_pause.look(&self.lab);
+            auto_pause.advance(&mut self.lab, until, |lab, until| lab.run_until(until));
+            auto_pause.evaluate(&self.lab);
         }
     }
 }

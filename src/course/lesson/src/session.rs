@@ -356,7 +356,7 @@ impl Session {
     }
 
     /// Evaluates the goals. Returns their states and the feedback for newly detected mistakes.
-    pub fn look(&mut self, lab: &Lab) -> (Vec<GoalState>, Vec<String>) {
+    pub fn evaluate_goals(&mut self, lab: &Lab) -> (Vec<GoalState>, Vec<String>) {
         let facts = Facts { test: self.code_state(lab).result, ..Facts::from_lab(lab) };
         let mut feedback = Vec::new();
         for (index, answer) in self.lesson.answers.iter().enumerate() {

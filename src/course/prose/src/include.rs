@@ -1,6 +1,6 @@
 //! The header key `include`, with which several lessons share a part of their header.
 
-use crate::{code::read_text, halves};
+use crate::{code::read_text, split_front_matter};
 use std::{io, path::Path};
 use toml::{Table, Value};
 
@@ -8,7 +8,8 @@ use toml::{Table, Value};
 pub(crate) fn resolve(text: String, lesson: &Path) -> io::Result<String> {
     let plain = ottla_text::plain(&text);
     // A malformed header is reported by its parser.
-    let Some((Ok(mut head), body)) = halves(&plain).map(|(head, body)| (head.parse::<Table>(), body)) else {
+    let Some((Ok(mut head), body)) = split_front_matter(&plain).map(|(head, body)| (head.parse::<Table>(), body))
+    else {
         return Ok(text);
     };
     let path = match head.remove("include") {

@@ -40,11 +40,11 @@ pub use definitions::Definitions;
 pub use experiment::{Experiment, ExperimentGoal, ExperimentHandle, ExperimentMeasure, ExperimentSentence};
 pub use lab_part::lab_part;
 pub use older_spelling::older_spelling;
-pub use prose::{Prose, halves};
+pub use prose::{Prose, split_front_matter};
 pub use revision::Revision;
 pub use scene::{MARKS, Mark, Metric, PLACES, Place, PlaceError, Scene, Show};
 pub use staging::{Actor, ActorRole, Coloring, Figure, Space, Staging, StepStaging, TaskCaption, Term};
 pub use workspace::{Alert, Components, FAULT_KINDS, Level, RequirementLink, Workspace, statement};
 
 #[allow(deprecated)]
-pub use crate::compat::Given;
+pub use crate::compat::{Given, halves};

@@ -29,7 +29,7 @@ struct Head {
 
 /// Splits a lesson file into its front matter and body. The front matter is between two `+++` lines at the start of the
 /// file.
-pub fn halves(text: &str) -> Option<(&str, &str)> {
+pub fn split_front_matter(text: &str) -> Option<(&str, &str)> {
     let mut end = 0;
     let mut fences = text.split_inclusive('\n').filter_map(|line| {
         let start = end;
@@ -47,7 +47,8 @@ impl Prose {
     /// Returns a message that says what is malformed.
     pub fn parse(text: &str) -> Result<Prose, String> {
         let text = ottla_text::plain(text);
-        let (head, body) = halves(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
+        let (head, body) =
+            split_front_matter(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
         let Head { id, title, minutes, file, challenge } = toml::from_str(head).map_err(|error| error.to_string())?;
         let mut blocks = blocks(body)?;
         let code = LessonCode::take(&mut blocks);

@@ -3,7 +3,7 @@
 //! Releases up to b91c27ce stored no revision. `revision/b91c27ce.txt` has the digests of that release's lessons, and whatever
 //! still has the same digest keeps the number that those releases implied: 0, or a question's position.
 
-use crate::{Block, TestTask, blocks, code_digest, halves};
+use crate::{Block, TestTask, blocks, code_digest, split_front_matter};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use toml::{Table, Value};
@@ -32,7 +32,8 @@ impl Revision {
     /// Returns a message that says what is malformed.
     pub fn parse(text: &str) -> Result<Revision, String> {
         let text = ottla_text::plain(text);
-        let (head, body) = halves(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
+        let (head, body) =
+            split_front_matter(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
         Revision::from_parts(&toml::from_str(head).map_err(|error| error.to_string())?, &blocks(body)?)
     }
 

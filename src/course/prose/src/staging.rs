@@ -1,6 +1,6 @@
 //! How a lesson is presented: its actors, what each step draws, and the captions of its tasks. None of it changes a verdict.
 
-use crate::{Place, Workspace, body, halves};
+use crate::{Place, Workspace, body, split_front_matter};
 use serde::{Deserialize, Serialize, de::IgnoredAny};
 
 /// The parts of a lesson file that a [`Block`](crate::Block) cannot hold.
@@ -195,7 +195,8 @@ impl Staging {
     /// Returns a message that says what is malformed.
     pub fn parse(text: &str) -> Result<Staging, String> {
         let text = ottla_text::plain(text);
-        let (head, body) = halves(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
+        let (head, body) =
+            split_front_matter(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
         let Head { actor: actors, experiment, challenge: workspace } =
             toml::from_str(head).map_err(|error| error.to_string())?;
         let staging = Staging { actors, workspace, has_experiment: experiment.is_some(), ..body::parse(body)?.1 };

@@ -1,6 +1,6 @@
 //! Keeps the solutions of challenges and incidents out of static pages and search results.
 
-use ottla_prose::{Block, halves};
+use ottla_prose::{Block, split_front_matter};
 
 const VARIANT: u32 = 1;
 
@@ -23,7 +23,7 @@ pub fn public_blocks(blocks: Vec<Block>) -> Vec<Block> {
 
 /// Whether a lesson file asks the learner to find a cause that its later steps name.
 pub fn conceals_cause(source: &str) -> bool {
-    let header = halves(source).and_then(|(header, _)| toml::from_str::<toml::Table>(header).ok());
+    let header = split_front_matter(source).and_then(|(header, _)| toml::from_str::<toml::Table>(header).ok());
     header.is_some_and(|header| header.contains_key("conceal_until"))
 }
 

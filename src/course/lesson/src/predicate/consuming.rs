@@ -60,8 +60,8 @@ fn unlimited() -> u32 {
     u32::MAX
 }
 
-/// The minimum time that a consumer must have been fetching, in milliseconds.
-const MIN_FETCHING_MS: u64 = 10_000;
+/// The period per which fetches are counted. A consumer must have been fetching for at least this long.
+const MEASUREMENT_MS: u64 = 10_000;
 /// Records produced up to this long after the first fetch are backlog and do not count toward latency, in milliseconds.
 const WARM_UP_MS: i64 = 1000;
 
@@ -125,8 +125,8 @@ impl Facts<'_> {
                 .filter(|record| record.pid == *pid && record.timestamp_ms >= warm_up_end_ms);
             let max_latency_ms =
                 delivered.map(|record| record.at.as_millis() as i64 + clock_offset_ms - record.timestamp_ms).max();
-            let Some(max_latency_ms) = max_latency_ms.filter(|_| duration_ms >= MIN_FETCHING_MS) else { continue };
-            let in_ten_seconds = fetching.requests * MIN_FETCHING_MS / duration_ms;
+            let Some(max_latency_ms) = max_latency_ms.filter(|_| duration_ms >= MEASUREMENT_MS) else { continue };
+            let in_ten_seconds = fetching.requests * MEASUREMENT_MS / duration_ms;
             if in_ten_seconds <= fetches && max_latency_ms <= within_ms {
                 return Verdict::Done;
             }

@@ -259,7 +259,7 @@ fn an_outage_offers_the_step_in_which_it_happened() {
     learner.session.open_step(step + 1, &learner.lab);
     let mut reloaded = crate::Session::from_definition(lesson.clone(), Default::default());
     reloaded.restore(serde_json::from_str(&serde_json::to_string(&learner.session.save()).unwrap()).unwrap());
-    reloaded.look(&learner.lab);
+    reloaded.evaluate_goals(&learner.lab);
     assert!(reloaded.missed().iter().any(|(missed, _)| *missed == step + 1));
     assert_eq!(reloaded.status(&learner.lab, false).go_back_to, Some(step));
 }
@@ -353,7 +353,7 @@ fn a_record_is_judged_by_its_result_and_a_timestamp_that_is_too_high_misses_the_
 
 /// What a goal is still missing; empty once it is reached.
 fn missing(learner: &mut ScriptedLearner<'_>, id: &str) -> String {
-    learner.session.look(&learner.lab).0.into_iter().find(|goal| goal.id == id).unwrap().missing
+    learner.session.evaluate_goals(&learner.lab).0.into_iter().find(|goal| goal.id == id).unwrap().missing
 }
 
 #[test]

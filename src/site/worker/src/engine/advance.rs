@@ -63,7 +63,7 @@ impl Engine {
             clock::advance_to(&mut self.lab, playback, until, on_input);
         } else {
             self.auto_pause
-                .pass(&mut self.lab, until, |lab, until| clock::advance_to(lab, playback, until, &mut on_input));
+                .advance(&mut self.lab, until, |lab, until| clock::advance_to(lab, playback, until, &mut on_input));
         }
         self.checkpoint_if_due();
     }
@@ -119,7 +119,7 @@ impl Engine {
 
     /// The reason that time is auto-paused while the clock is playing.
     pub(super) fn current_pause_reason(&self) -> Option<PauseReason> {
-        let by_lesson = self.auto_pause.holds().filter(|_| !self.clock.is_fast());
+        let by_lesson = self.auto_pause.reason().filter(|_| !self.clock.is_fast());
         by_lesson.or(self.idle.should_pause().then_some(PauseReason::Step)).filter(|_| self.clock.is_playing())
     }
 }

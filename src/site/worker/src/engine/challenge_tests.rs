@@ -16,7 +16,7 @@ use ottla_view::messages::{
 const ID: &str = "challenge-producers";
 
 fn open(variant: u64) -> Engine {
-    let lesson = in_variant(Some(LessonDefinition::played(ID).unwrap()), Some(variant)).unwrap();
+    let lesson = in_variant(Some(LessonDefinition::without_prose(ID).unwrap()), Some(variant)).unwrap();
     Engine::open_lesson(lesson, None, LabConfig::default()).unwrap()
 }
 

@@ -59,7 +59,7 @@ impl Engine {
     fn handle_clock(&mut self, request: &ClockRequest) -> Vec<WorkerUpdate> {
         match request {
             ClockRequest::Play => {
-                self.auto_pause.let_go(&self.lab);
+                self.auto_pause.resume(&self.lab);
                 self.set_clock(true, self.clock.speed())
             }
             ClockRequest::Pause => self.set_clock(false, self.clock.speed()),
@@ -79,7 +79,7 @@ impl Engine {
     fn handle_lesson(&mut self, request: &LessonRequest) -> Vec<WorkerUpdate> {
         match request {
             LessonRequest::Predict { question, .. } => {
-                self.auto_pause.answered(*question);
+                self.auto_pause.record_answer(*question);
                 self.collect_updates(0)
             }
             LessonRequest::Begin { step } => self.begin_step(*step),
@@ -147,7 +147,7 @@ impl Engine {
         if *input == LabInput::OpenTerminal {
             self.terminals += 1;
         }
-        self.auto_pause.stepped(input, self.lab.now());
+        self.auto_pause.record_input(input, self.lab.now());
         self.history.record_input(&self.lab, input);
         self.lab.apply(input);
         updates.extend(self.upload_outcome(input).map(WorkerUpdate::from));

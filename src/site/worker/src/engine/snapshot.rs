@@ -30,7 +30,7 @@ impl Snapshot {
         self.lab.run_until(until);
         self.record_output();
         if let Some(session) = &mut self.session {
-            drop(session.look(&self.lab));
+            drop(session.evaluate_goals(&self.lab));
         }
     }
 

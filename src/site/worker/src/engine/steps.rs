@@ -98,7 +98,7 @@ impl Engine {
         // Until the page passes on what an earlier release stored, a verdict would overwrite it.
         let session = self.session.as_mut().filter(|session| session.has_progress() || !self.restored || is_past)?;
         let status = session.status(&self.lab, is_held);
-        self.auto_pause.follow(session);
+        self.auto_pause.sync_with(session);
         if self.last_status.as_ref() == Some(&status) {
             return None;
         }

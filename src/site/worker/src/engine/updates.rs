@@ -64,7 +64,7 @@ impl Engine {
             self.since_goals_us = 0;
             updates.extend(self.goals());
             self.reveal_if_due();
-            self.auto_pause.look(&self.lab);
+            self.auto_pause.evaluate(&self.lab);
         }
         // Judging needs a view of the whole lab, which costs too much for every frame.
         if self.since_goals_us == 0 || elapsed_us == 0 || has_acted {
@@ -96,7 +96,7 @@ impl Engine {
     pub(super) fn goals(&mut self) -> Vec<WorkerUpdate> {
         self.share_drafts();
         let (Some(session), None) = (&mut self.session, self.outdated_revision) else { return Vec::new() };
-        let (goals, remarks) = session.look(&self.lab);
+        let (goals, remarks) = session.evaluate_goals(&self.lab);
         let is_past = self.history.is_rewound();
         let mut updates: Vec<WorkerUpdate> =
             remarks.into_iter().filter(|_| !is_past).map(LessonUpdate::Say).map(WorkerUpdate::from).collect();

@@ -214,7 +214,7 @@ impl Engine {
         let is_shown = !self.history.is_rewound() && self.code.test_run.is_none();
         if !self.history.is_rewound() {
             self.playback.stop();
-            self.auto_pause.stepped(input, self.lab.now());
+            self.auto_pause.record_input(input, self.lab.now());
         }
         self.apply_at_newest(input);
         self.settle_newest();

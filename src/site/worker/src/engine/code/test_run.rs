@@ -80,7 +80,7 @@ impl Engine {
             | WorkerRequest::Session(_)
             | WorkerRequest::Lesson(LessonRequest::Hint { .. }) => None,
             WorkerRequest::Lesson(LessonRequest::Predict { question, .. }) => {
-                self.auto_pause.answered(*question);
+                self.auto_pause.record_answer(*question);
                 Some(Vec::new())
             }
             // The page confirms the open step after each branch.

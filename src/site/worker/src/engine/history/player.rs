@@ -132,7 +132,7 @@ impl Player {
             session.restore(start.session.clone());
         }
         if let Some(step) = start.step {
-            self.snapshot.auto_pause.opened(step, self.snapshot.lab.now());
+            self.snapshot.auto_pause.record_step_opened(step, self.snapshot.lab.now());
         }
         Rc::new(self.snapshot.clone())
     }
@@ -149,7 +149,7 @@ impl Player {
             }
             self.timeline.record_input(&self.snapshot.lab, &entry.input);
             if is_user_input(&entry.input) {
-                self.snapshot.auto_pause.stepped(&entry.input, entry.at);
+                self.snapshot.auto_pause.record_input(&entry.input, entry.at);
             }
             self.snapshot.lab.apply(&entry.input);
             self.snapshot.terminals = self.snapshot.terminals.max(self.snapshot.lab.running().len() as u32);

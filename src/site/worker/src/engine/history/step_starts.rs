@@ -66,7 +66,7 @@ impl Engine {
         {
             return false;
         }
-        self.auto_pause.opened(step, self.lab.now());
+        self.auto_pause.record_step_opened(step, self.lab.now());
         let position = Some(Position { entries: self.lab.entries().len(), at: self.lab.now() });
         let session = self.session.as_ref().map(Session::save).unwrap_or_default();
         let mut snapshot = self.snapshot();
@@ -144,7 +144,7 @@ impl Engine {
         let known = |start: StepStart| (StepStart { position: start.position.filter(is_known), ..start }, None);
         self.history.checkpoints.step_starts = progress.step_starts.into_iter().map(known).collect();
         if let Some(step) = self.history.checkpoints.step_starts.last().and_then(|(start, _)| start.step) {
-            self.auto_pause.opened(step, self.lab.now());
+            self.auto_pause.record_step_opened(step, self.lab.now());
         }
         self.expect_step_start();
     }
