@@ -40,8 +40,6 @@ fn main() -> Result<(), Box<dyn Error>> {
 /// Lists the files of `ottla serve --console`. They need no wasm build, so every binary has them.
 fn embed_console() -> Result<(), Box<dyn Error>> {
     let root = Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../..");
-    let scripts = root.join("www/console");
-    println!("cargo::rerun-if-changed={}", scripts.display());
     let messages = Path::new(&env::var("OUT_DIR")?).join("messages.js");
     fs::write(&messages, ottla_catalog::javascript_module(&root.join("messages"), "console")?)?;
     let mut sources = vec![
@@ -51,8 +49,12 @@ fn embed_console() -> Result<(), Box<dyn Error>> {
         ("translate.js".to_owned(), root.join("www/translate.js")),
         ("console/messages.js".to_owned(), messages),
     ];
-    for file in files(&scripts)? {
-        sources.push((format!("console/{}", file.strip_prefix(&scripts)?.to_string_lossy().replace('\\', "/")), file));
+    let www = root.join("www");
+    for scripts in [www.join("console"), www.join("shared")] {
+        println!("cargo::rerun-if-changed={}", scripts.display());
+        for file in files(&scripts)? {
+            sources.push((file.strip_prefix(&www)?.to_string_lossy().replace('\\', "/"), file));
+        }
     }
     let mut list = String::new();
     for (name, source) in sources {

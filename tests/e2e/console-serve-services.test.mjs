@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { bootstrap } from '../../www/console/commands.js';
-import { quote } from '../../www/console/quote.js';
+import { quote } from '../../www/shared/quote.js';
 import { button, consoleOf, field, runButton, shows } from './console.mjs';
 import { openConsole, query, run, startServer, stopServer } from './served-console.mjs';
 import { NARROW, ONLY_WHOLE, violations } from './site.mjs';

@@ -1,5 +1,5 @@
 // The buttons of the Code view.
-import { h, svg } from '../console/dom.js';
+import { h, svg } from '../shared/dom.js';
 
 /** Paths on a 16-unit grid. */
 const ICONS = {

@@ -1,5 +1,5 @@
 // The text editor: CodeMirror, with one undo history per file and highlighted lines.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 import { t } from './messages.js';
 import {
   Decoration, EditorState, EditorView, HighlightStyle, StateEffect, StateField, WidgetType, bracketMatching, defaultKeymap, history,

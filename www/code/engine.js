@@ -1,6 +1,6 @@
 // What the Code view asks of the lab. `src/site/worker/src/engine/code/query.rs` answers the queries.
-import { quote } from '../console/quote.js';
 import { queryWorker } from '../query.js';
+import { quote } from '../shared/quote.js';
 
 /** A worker that crashed never responds. */
 const TIMEOUT_MS = 5_000;

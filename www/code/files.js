@@ -2,7 +2,7 @@
 //
 // The worker stores a file a moment after it gets it. Until then the edit is also in local storage, which is synchronous, so a reload
 // right after a keystroke loses nothing. An edit that the worker refuses stays there.
-import { stored } from '../dom.js';
+import { stored } from '../shared/stored.js';
 import { query } from './engine.js';
 
 /**

@@ -1,5 +1,5 @@
 // Remembers whether the learner last chose Python or Java with the Code view's switch.
-import { storageKey, stored } from '../dom.js';
+import { storageKey, stored } from '../shared/stored.js';
 
 const KEY = 'ottla-language';
 

@@ -1,5 +1,5 @@
 // The form that asks for the name of a new file.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 import { t } from './messages.js';
 
 /** @import { Problem } from './types.js' */

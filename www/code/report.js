@@ -1,7 +1,7 @@
 // The progress and the result of Test under faults.
-import { h, patch } from '../console/dom.js';
-import { t } from './messages.js';
+import { h, patch } from '../shared/dom.js';
 import { button } from './controls.js';
+import { t } from './messages.js';
 import { formatTime } from './status.js';
 
 /**

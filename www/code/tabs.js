@@ -1,7 +1,7 @@
 // The row of file tabs in the editor's header.
-import { h, patch } from '../console/dom.js';
-import { t } from './messages.js';
+import { h, patch } from '../shared/dom.js';
 import { button } from './controls.js';
+import { t } from './messages.js';
 
 /**
  * @typedef {{ path: string, name: string, isSelected: boolean, canClose: boolean }} Tab

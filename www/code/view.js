@@ -1,6 +1,5 @@
 // The Code view: the editor with its file tabs and buttons, and the results of Test under faults. It polls the worker while it is open.
-import { h, patch } from '../console/dom.js';
-import { t } from './messages.js';
+import { h, patch } from '../shared/dom.js';
 import { textOf } from '../texts.js';
 import { button } from './controls.js';
 import { download } from './download.js';
@@ -8,6 +7,7 @@ import { Editor } from './editor.js';
 import { closeView, isRunnable, query, run, stop } from './engine.js';
 import { Files } from './files.js';
 import { prefersJava, rememberLanguage } from './language.js';
+import { t } from './messages.js';
 import { NewFileForm, TEMPLATE, describeProblem } from './new-file.js';
 import { ReportPanel } from './report.js';
 import { failureMarks, programStatus } from './status.js';

@@ -1,5 +1,5 @@
 // What to do about a report: the explanation and the fix, or how to connect; and the notes that limit the result.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 import { t } from './messages.js';
 import { sentence } from './parts.js';
 

@@ -1,5 +1,5 @@
 // The table of what each test client did.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 import { t } from './messages.js';
 import { STEP_NAMES, breakable, sentence, sign, stepSign } from './parts.js';
 

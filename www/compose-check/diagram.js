@@ -1,6 +1,6 @@
 // The diagram of a report: one test client's two connections, the containers that they concern with their listeners, and the other
 // services by name. CSS places the boxes, and `wires.js` joins them.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 import { t } from './messages.js';
 import { STEP_NAMES, breakable, sentence, stepSign } from './parts.js';
 import { withWires } from './wires.js';

@@ -1,7 +1,6 @@
 // The left half of the page: the editor with its two files, and the ways to get a file into it.
 import { Editor } from '../code/editor.js';
-import { h } from '../console/dom.js';
-import { find, findAll } from '../dom.js';
+import { find, findAll, h } from '../shared/dom.js';
 import { t } from './messages.js';
 import { fileNamed, readFile, readPasted } from './read.js';
 

@@ -1,9 +1,8 @@
 // Starts the page "Check a Compose file", and keeps its result in step with the editor.
-import { h } from '../console/dom.js';
-import { find } from '../dom.js';
 import { loadChunk } from '../engine-loader.js';
 import { showFailure } from '../failure.js';
 import { keep } from '../offline.js';
+import { find, h } from '../shared/dom.js';
 import { advice, notes, skipped } from './advice.js';
 import { attemptTable } from './attempts.js';
 import { Checker } from './checker.js';

@@ -1,5 +1,5 @@
 // The small elements that the diagram, the table and the advice share.
-import { h, svg } from '../console/dom.js';
+import { h, svg } from '../shared/dom.js';
 import { t } from './messages.js';
 
 /** @typedef {'passed' | 'failed' | 'unsure' | 'open'} Status */

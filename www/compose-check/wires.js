@@ -1,5 +1,5 @@
 // Draws the diagram's arrows between boxes that CSS has placed.
-import { svg } from '../console/dom.js';
+import { svg } from '../shared/dom.js';
 
 /** @typedef {{ from: Element, to: Element, isFailed: boolean }} Wire */
 

@@ -1,9 +1,9 @@
 // The list of ACLs, and the form that adds some.
+import { h, patch } from '../shared/dom.js';
+import { option } from '../shared/quote.js';
 import { acls, aclResource, tool } from './commands.js';
-import { h, patch } from './dom.js';
 import { truncate, visible } from './format.js';
 import { t } from './messages.js';
-import { option } from './quote.js';
 import { actionButton, empty, field, form, input, list, notice, options, tabs } from './widgets.js';
 
 /** @import { Acl, AclList } from '../types/lab.js' */

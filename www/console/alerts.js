@@ -1,7 +1,7 @@
 // The alerts of the overview, most severe first.
+import { h } from '../shared/dom.js';
 import { describeQuorum } from './commands.js';
 import { hasFailed } from './connectors.js';
-import { h } from './dom.js';
 import { truncate, visible } from './format.js';
 import { t } from './messages.js';
 import { actionButton, titled } from './widgets.js';

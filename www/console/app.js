@@ -1,10 +1,10 @@
 // The console's frame: navigation, polling and keyboard shortcuts around one view and the command bar.
+import { h, patch } from '../shared/dom.js';
 import { aclsView, addAclView } from './acls.js';
 import { alerts } from './alerts.js';
 import { CommandBar } from './bar.js';
 import { brokerView } from './config.js';
 import { connectorView, connectorsView } from './connectors.js';
-import { h, patch } from './dom.js';
 import { groupView, groupsView } from './groups.js';
 import { missingFile, protocol } from './login.js';
 import { logsView } from './logs.js';

@@ -1,5 +1,5 @@
 // The command bar: the command for the current view or action, its consequences, and the button that runs it.
-import { h, patch } from './dom.js';
+import { h, patch } from '../shared/dom.js';
 import { truncate, visible } from './format.js';
 import { t } from './messages.js';
 

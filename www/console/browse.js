@@ -1,6 +1,6 @@
 // The Messages tab: filters, the list of messages, and the details of the selected one.
+import { h, patch } from '../shared/dom.js';
 import { consume, consumeAvro } from './commands.js';
-import { h, patch } from './dom.js';
 import { bytes, dateTime, keyColor, parseTime, shortTime, visible } from './format.js';
 import { t } from './messages.js';
 import { recordDetails } from './record.js';

@@ -1,6 +1,6 @@
 // The CLI command behind each view and button, for the cluster's Kafka version.
+import { RAW_BYTE, option, printf, quote } from '../shared/quote.js';
 import { bootstrapBroker, javaLogin, kcatLogin } from './login.js';
-import { RAW_BYTE, option, printf, quote } from './quote.js';
 
 /** @import { Acl, Cluster, Filter } from '../types/lab.js' */
 /** @import { Command, Draft, QuotaEntity } from './types.js' */

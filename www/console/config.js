@@ -1,6 +1,6 @@
 // The configuration of a topic or broker: each property with its meaning and source, and an editor for one of them.
+import { h, patch } from '../shared/dom.js';
 import { configs, deleteConfig, setConfig } from './commands.js';
-import { h, patch } from './dom.js';
 import { readable, truncate, visible } from './format.js';
 import { t } from './messages.js';
 import { actionButton, empty, input, notice, segments } from './widgets.js';

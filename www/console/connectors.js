@@ -1,6 +1,6 @@
 // Kafka Connect: the list of connectors, and one connector with its tasks, traces and configuration.
+import { h, patch } from '../shared/dom.js';
 import { curl } from './commands.js';
-import { h, patch } from './dom.js';
 import { truncate, visible } from './format.js';
 import { t } from './messages.js';
 import { actionButton, empty, limitedList, link, list, notice, tabs } from './widgets.js';

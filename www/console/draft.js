@@ -1,5 +1,5 @@
 // Copies a record into the Produce form without changing a byte.
-import { RAW_BYTE, RAW_BYTE_BASE } from './quote.js';
+import { RAW_BYTE, RAW_BYTE_BASE } from '../shared/quote.js';
 import { decode } from './value.js';
 
 /** @import { Field, Message } from '../types/lab.js' */

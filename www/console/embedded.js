@@ -1,8 +1,8 @@
 // The console in the lab: the element `<ottla-console>`, whose backend is the page's worker.
 //
 // `src/site/ui/src/view/lazy_view.rs` renders the element and runs its commands.
-import { stored } from '../dom.js';
 import { queryWorker } from '../query.js';
+import { stored } from '../shared/stored.js';
 import { createConsole } from './app.js';
 import { t } from './messages.js';
 

@@ -1,7 +1,7 @@
 // Consumer groups and share groups: the list, and one group with its offsets, members and the Delete action.
+import { h, patch } from '../shared/dom.js';
 import { lagTrend } from './alerts.js';
 import { groupTool, tool } from './commands.js';
-import { h, patch } from './dom.js';
 import { number, truncate, visible } from './format.js';
 import { t } from './messages.js';
 import { resetView } from './reset.js';

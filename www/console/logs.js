@@ -1,7 +1,7 @@
 // The nodes' server.log files, merged by time and filtered by node, level and text.
-import { h, patch } from './dom.js';
+import { h, patch } from '../shared/dom.js';
+import { quote } from '../shared/quote.js';
 import { t } from './messages.js';
-import { quote } from './quote.js';
 import { empty, input, nodeBadge, options, segments } from './widgets.js';
 
 /** @import { Cluster, LogEntry, LogSearch } from '../types/lab.js' */

@@ -1,5 +1,5 @@
 // Metrics under their JMX names: a plot of each with fault markers, and what has changed since a baseline.
-import { h, patch } from './dom.js';
+import { h, patch } from '../shared/dom.js';
 import { bytes, number, truncate, visible } from './format.js';
 import { t } from './messages.js';
 import { PLOT_US, actionButton, empty, input, plot, segments } from './widgets.js';

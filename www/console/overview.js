@@ -1,14 +1,14 @@
 // The overview: alerts, then brokers, the largest topics, the groups with the most lag, and the quorum.
+import { h, patch } from '../shared/dom.js';
 import { alerts } from './alerts.js';
 import { describeQuorum, tool } from './commands.js';
-import { h, patch } from './dom.js';
 import { bytes, number } from './format.js';
 import { groupLink, lagCell } from './groups.js';
 import { t } from './messages.js';
 import { partitionsCell } from './topics.js';
 import { actionButton, empty, lagPlot, link, list, nodeBadge } from './widgets.js';
 
-/** @import { Child } from './dom.js' */
+/** @import { Child } from '../shared/dom.js' */
 /** @import { Broker } from '../types/lab.js' */
 /** @import { Page, View } from './types.js' */
 

@@ -1,10 +1,10 @@
 // The Produce tab: a message, and a preview of the partition that it will go to.
+import { h, patch } from '../shared/dom.js';
+import { RAW_BYTE } from '../shared/quote.js';
 import { isKcatHeader, produce } from './commands.js';
-import { h, patch } from './dom.js';
 import { bindText } from './draft.js';
 import { bytes, keyColor, truncate, visible } from './format.js';
 import { t } from './messages.js';
-import { RAW_BYTE } from './quote.js';
 import { field, form, input, notice, options } from './widgets.js';
 
 /** @import { Draft, Page, View } from './types.js' */

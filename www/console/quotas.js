@@ -1,6 +1,6 @@
 // Client quotas: the ones that are set, and a form that sets one.
+import { h, patch } from '../shared/dom.js';
 import { configs, deleteConfig, setConfig, tool } from './commands.js';
-import { h, patch } from './dom.js';
 import { number, readable, truncate, visible } from './format.js';
 import { t } from './messages.js';
 import { actionButton, empty, field, form, input, list, notice, options } from './widgets.js';

@@ -1,6 +1,6 @@
 // The details of one message: its key, headers and value, and which groups have consumed it.
+import { h, patch } from '../shared/dom.js';
 import { consumeOne } from './commands.js';
-import { h, patch } from './dom.js';
 import { toDraft } from './draft.js';
 import { bytes, dateTime, truncate, visible } from './format.js';
 import { t } from './messages.js';
@@ -8,7 +8,7 @@ import { groupsOf } from './topics.js';
 import { decode, valueViewer } from './value.js';
 import { actionButton, link, notice } from './widgets.js';
 
-/** @import { Child } from './dom.js' */
+/** @import { Child } from '../shared/dom.js' */
 /** @import { Avro, Message, Row } from '../types/lab.js' */
 /** @import { Page } from './types.js' */
 

@@ -1,9 +1,9 @@
 // Resets a group's offsets for one topic, after a preview of how many records will be redelivered or skipped.
+import { h, patch } from '../shared/dom.js';
+import { option } from '../shared/quote.js';
 import { groupTool } from './commands.js';
-import { h, patch } from './dom.js';
 import { dateTime, parseTime, truncate, visible } from './format.js';
 import { t } from './messages.js';
-import { option } from './quote.js';
 import { empty, field, form, input, list, notice, options, segments } from './widgets.js';
 
 /** @import { Bounds, GroupSummary } from '../types/lab.js' */

@@ -1,6 +1,6 @@
 // The console as the page of `ottla serve --console`: the HTTP backend, and the server's terminal below the console.
+import { h } from '../shared/dom.js';
 import { createConsole } from './app.js';
-import { h } from './dom.js';
 import { visible } from './format.js';
 import { t } from './messages.js';
 

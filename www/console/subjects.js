@@ -1,6 +1,6 @@
 // The Schema Registry: the list of subjects, and one subject with its versions and their schemas.
+import { h, patch } from '../shared/dom.js';
 import { curl } from './commands.js';
-import { h, patch } from './dom.js';
 import { number, truncate, visible } from './format.js';
 import { t } from './messages.js';
 import { empty, limitedList, link } from './widgets.js';

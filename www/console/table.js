@@ -1,7 +1,7 @@
 // A table of any length. Only the visible rows exist in the page. The arrow keys move a cursor, and Enter opens its row.
-import { h, patch } from './dom.js';
+import { h, patch } from '../shared/dom.js';
 
-/** @import { Child } from './dom.js' */
+/** @import { Child } from '../shared/dom.js' */
 
 /** Row heights in pixels. A narrow table has two lines per row. */
 const ROW_HEIGHT = 30;

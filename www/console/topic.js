@@ -1,12 +1,12 @@
 // One topic: its summary, the Delete action, and tabs for messages, producing, configuration and partitions.
+import { h, patch } from '../shared/dom.js';
+import { option } from '../shared/quote.js';
 import { messagesView } from './browse.js';
 import { tool, topicPattern } from './commands.js';
 import { configView } from './config.js';
-import { h, patch } from './dom.js';
 import { bytes, number, truncate, visible } from './format.js';
 import { t } from './messages.js';
 import { produceView } from './produce.js';
-import { option } from './quote.js';
 import { groupsOf } from './topics.js';
 import { actionButton, empty, field, form, input, list, nodeBadge, notice, tabs } from './widgets.js';
 

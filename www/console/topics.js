@@ -1,9 +1,9 @@
 // The list of topics, and the form that creates one.
+import { h, patch } from '../shared/dom.js';
+import { option } from '../shared/quote.js';
 import { tool } from './commands.js';
-import { h, patch } from './dom.js';
 import { bytes, number, visible } from './format.js';
 import { t } from './messages.js';
-import { option } from './quote.js';
 import { VirtualTable } from './table.js';
 import { empty, field, form, input, notice } from './widgets.js';
 

@@ -1,10 +1,10 @@
 // The users that the cluster knows, and the form that sets a SCRAM password. No query returns a password or a key.
+import { h, patch } from '../shared/dom.js';
+import { option } from '../shared/quote.js';
 import { securityHeader, shortName } from './acls.js';
 import { configs, deleteConfig, tool } from './commands.js';
-import { h, patch } from './dom.js';
 import { number, readable } from './format.js';
 import { t } from './messages.js';
-import { option } from './quote.js';
 import { actionButton, empty, field, form, input, limitedList, link, notice, options } from './widgets.js';
 
 /** @import { User } from '../types/lab.js' */

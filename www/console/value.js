@@ -1,5 +1,5 @@
 // Shows a record's value as decoded Avro, as collapsible JSON, as text or in hex. A large value is shown piece by piece.
-import { h } from './dom.js';
+import { h } from '../shared/dom.js';
 import { bytes, truncate, visible } from './format.js';
 import { t } from './messages.js';
 import { segments } from './widgets.js';

@@ -1,10 +1,10 @@
 // Small pieces that several views use.
-import { h, svg } from './dom.js';
+import { h, svg } from '../shared/dom.js';
 import { number } from './format.js';
 import { t } from './messages.js';
 
 /** @import { Arguments, Values } from '../translate.js' */
-/** @import { Child } from './dom.js' */
+/** @import { Child } from '../shared/dom.js' */
 /** @import { Action, History, Notice, Page, Points, TitledMessages } from './types.js' */
 
 /** The time that a plot covers, in microseconds. */
@@ -96,7 +96,7 @@ export const nodeBadge = (id, style = '') => h('span', { class: `node ${style}` 
  */
 export const field = (label, control, hint) => h('div', { class: 'field' }, h('label', {}, h('span', {}, label), control), hint && h('small', {}, hint));
 
-/** @param {import('./dom.js').Attributes} [attributes] */
+/** @param {import('../shared/dom.js').Attributes} [attributes] */
 export const input = (attributes = {}) => h('input', { autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false', ...attributes });
 
 /** @param {[value: string, text: string][]} choices */

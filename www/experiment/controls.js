@@ -1,5 +1,5 @@
 // The parts of an experiment in the lesson's column: its text, handles and sentence, and its goal.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 import { t } from './messages.js';
 import { eye, rich } from './text.js';
 

@@ -1,8 +1,8 @@
 // `<ottla-experiment data-lesson data-part>` draws one part of a lesson's experiment: `text`, `goal` or `result`. The parts of a lesson share
 // one session. In a lesson, the tab remembers the values; on the experiment's own page, which has `data-own-page`, the address does.
-import { h, patch } from '../console/dom.js';
-import { storageKey } from '../dom.js';
 import { define } from '../scene/element.js';
+import { h, patch } from '../shared/dom.js';
+import { storageKey } from '../shared/stored.js';
 import { headOf } from '../texts.js';
 import { goal, text } from './controls.js';
 import { t } from './messages.js';

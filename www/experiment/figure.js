@@ -1,5 +1,5 @@
 // Draws the figure of a run. The engine decides what every cell says; see `src/course/lesson/src/experiment/figure`.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 import { slider } from './controls.js';
 import { hue, letter, rich } from './text.js';
 

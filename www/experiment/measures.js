@@ -1,5 +1,5 @@
 // Draws the measures of a run: a card for each number, or a plot of it over all values of the sweep.
-import { h, svg } from '../console/dom.js';
+import { h, svg } from '../shared/dom.js';
 import { t } from './messages.js';
 import { eye, rich } from './text.js';
 

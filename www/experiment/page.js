@@ -1,6 +1,6 @@
 // Starts an experiment's own page.
-import { findAll } from '../dom.js';
 import { showFailure } from '../failure.js';
+import { findAll } from '../shared/dom.js';
 import { ready } from './element.js';
 
 ready.catch(() => showFailure('page', 'experiment.css could not be loaded'));

@@ -1,5 +1,5 @@
 // The part of an experiment that takes the place of the diagram and the terminals: the result, above the scenario's script.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 import { drawFigure } from './figure.js';
 import { drawMeasures } from './measures.js';
 import { t } from './messages.js';

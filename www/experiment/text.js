@@ -1,5 +1,5 @@
 // Formats an author's text: `code`, **bold**, and the names of actors as chips. Everything is inserted as text.
-import { h, svg } from '../console/dom.js';
+import { h, svg } from '../shared/dom.js';
 
 /** @import { Head } from './session.js' */
 

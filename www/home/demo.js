@@ -1,6 +1,7 @@
 // Runs the front page's scenario on the real engine, in a worker of its own. The lab is in memory only: it takes no storage
 // lock, saves nothing and counts as no progress. `data-state` on the figure is `still`, `running`, `paused` or `done`.
-import { find, findAll, message } from '../dom.js';
+import { find, findAll } from '../shared/dom.js';
+import { message } from '../shared/message.js';
 import { draw } from './diagram.js';
 import { STEPS } from './scenario.js';
 

@@ -1,5 +1,6 @@
 // Draws the engine's view of the partition into the front page's diagram. The markup matches `messages/en/pages/demo.html`.
-import { element, find, message } from '../dom.js';
+import { find, h } from '../shared/dom.js';
+import { message } from '../shared/message.js';
 import { TOPIC, leaderReplica, partitionOf, replicaOn } from './scenario.js';
 
 /** @typedef {import('./scenario.js').View} View */
@@ -15,7 +16,7 @@ const isDown = (broker) => broker.state !== 'running';
  * @param {Broker} broker
  * @param {boolean} isLeader
  */
-const badge = (broker, isLeader) => element(
+const badge = (broker, isLeader) => h(
   'span',
   { class: classes({ 'demo-node': true, 'is-leader': isLeader && !isDown(broker), 'is-down': isDown(broker) }) },
   String(broker.id),
@@ -39,11 +40,11 @@ function records(view, broker, isLeader) {
       'is-pending': isLeader && offset >= (leader?.high_watermark ?? 0),
       'is-lost': isLost,
     });
-    const cell = element('li', { class: state, 'data-order': value?.split(' ')[1] ?? '' }, value ?? '');
-    if (isLost) cell.append(element('em', {}, message('demo-lost')));
+    const cell = h('li', { class: state, 'data-order': value?.split(' ')[1] ?? '' }, value ?? '');
+    if (isLost) cell.append(h('em', {}, message('demo-lost')));
     return cell;
   });
-  while (!isDown(broker) && cells.length < (leader?.log_end_offset ?? 0)) cells.push(element('li', { class: 'demo-record is-empty' }));
+  while (!isDown(broker) && cells.length < (leader?.log_end_offset ?? 0)) cells.push(h('li', { class: 'demo-record is-empty' }));
   return cells;
 }
 
@@ -53,13 +54,13 @@ function records(view, broker, isLeader) {
  */
 function replicaRow(view, broker) {
   const isLeader = partitionOf(view)?.leader === broker.id;
-  const role = element('span', {}, message(isLeader ? 'demo-leader' : 'demo-follower'));
-  if (isDown(broker)) role.append(element('small', { class: 'demo-bad' }, message('demo-broker-down')));
-  return element(
+  const role = h('span', {}, message(isLeader ? 'demo-leader' : 'demo-follower'));
+  if (isDown(broker)) role.append(h('small', { class: 'demo-bad' }, message('demo-broker-down')));
+  return h(
     'div',
     { class: classes({ 'demo-replica': true, 'is-down': isDown(broker) }) },
-    element('span', { class: 'demo-role' }, badge(broker, isLeader), role),
-    element('ol', { class: 'demo-log' }, ...records(view, broker, isLeader)),
+    h('span', { class: 'demo-role' }, badge(broker, isLeader), role),
+    h('ol', { class: 'demo-log' }, ...records(view, broker, isLeader)),
   );
 }
 
@@ -69,7 +70,7 @@ function replicaRow(view, broker) {
  * @param {...Node} children
  */
 function update(target, ...children) {
-  const next = element('div', {}, ...children);
+  const next = h('div', {}, ...children);
   if (next.innerHTML !== target.innerHTML) target.replaceChildren(...next.childNodes);
 }
 
@@ -84,19 +85,19 @@ export function draw(figure, view) {
   const { acknowledged, lost } = view.ledger;
   update(find('.demo-brokers', figure), ...view.brokers.flatMap((broker) => [
     badge(broker, false),
-    ...isDown(broker) ? [element('b', { class: 'demo-bad demo-wide' }, message('demo-down'))] : [],
+    ...isDown(broker) ? [h('b', { class: 'demo-bad demo-wide' }, message('demo-down'))] : [],
   ]));
   update(find('.demo-totals', figure), message(lost > 0 ? 'demo-totals-lost' : 'demo-totals', { acknowledged, lost }));
   update(find('.demo-acks', figure), message('demo-acks', { acknowledged }));
   const rows = (/** @type {boolean} */ inSync) => view.brokers
     .filter(({ id }) => isr.includes(id) === inSync)
     .map((broker) => replicaRow(view, broker));
-  update(find('.demo-replicas', figure), ...rows(false), element(
+  update(find('.demo-replicas', figure), ...rows(false), h(
     'div',
     { class: 'demo-isr' },
-    element('span', { class: 'demo-isr-label' }, message('demo-isr', { brokers: isr.join(', ') })),
+    h('span', { class: 'demo-isr-label' }, message('demo-isr', { brokers: isr.join(', ') })),
     ...rows(true),
-    element('span', { class: 'demo-watermark' }, element('span', {}, message('demo-watermark', { offset: leader.high_watermark }))),
+    h('span', { class: 'demo-watermark' }, h('span', {}, message('demo-watermark', { offset: leader.high_watermark }))),
   ));
   figure.style.setProperty('--high-watermark', String(leader.high_watermark));
   // Narrow screens show three offsets, and hide the first two once the log is longer than that.

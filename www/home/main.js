@@ -1,6 +1,6 @@
 // Adds live links, progress and the running diagram to the static front page, and removes the page when the lab opens.
-import { find, findAll } from '../dom.js';
 import { watchProgress } from '../progress/store.js';
+import { find, findAll } from '../shared/dom.js';
 import { showPreview } from './preview.js';
 import { rememberChosenPath, showProgress } from './progress.js';
 

@@ -1,5 +1,6 @@
 // Shows the opening of a lesson while the lab's program is still loading, or if it cannot load.
-import { element, findAll, message } from '../dom.js';
+import { findAll, h } from '../shared/dom.js';
+import { message } from '../shared/message.js';
 import { textOf } from '../texts.js';
 
 /**
@@ -20,16 +21,16 @@ export async function showPreview(home) {
   const pane = document.querySelector('.skeleton-lesson');
   if (!link || !pane) return;
   const [title = '', minutes = ''] = [...link.children].map((child) => child.textContent ?? '');
-  pane.append(element('h2', {}, title), element('p', { class: 'skeleton-about' }, minutes));
+  pane.append(h('h2', {}, title), h('p', { class: 'skeleton-about' }, minutes));
   if (document.documentElement.dataset.engine === 'none') {
-    pane.append(element('p', {}, element('a', { href: `./lesson/${link.dataset.lesson}.html` }, message('home-read-lesson'))));
+    pane.append(h('p', {}, h('a', { href: `./lesson/${link.dataset.lesson}.html` }, message('home-read-lesson'))));
   }
   /** @type {Block[]} */
   const blocks = JSON.parse(await textOf(link.dataset.lesson));
   for (const block of blocks.filter((block) => READ_BLOCKS.some((kind) => kind in block))) {
     // A challenge's brief has placeholders, whose values depend on the variant.
     const html = block.Objective ?? (link.dataset.kind === 'challenge' ? undefined : block.Prose);
-    if (block.Run) pane.append(element('pre', {}, element('code', {}, block.Run.command)));
+    if (block.Run) pane.append(h('pre', {}, h('code', {}, block.Run.command)));
     if (html === undefined) break;
     pane.insertAdjacentHTML('beforeend', html);
   }

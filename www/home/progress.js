@@ -1,7 +1,8 @@
 // Shows the learner's saved progress on the front page. The course is read from the page itself.
-import { element, find, findAll, message } from '../dom.js';
 import { firstOpen, isChallenge, isDone, isLesson, progressBar, statusOf, tally } from '../progress/status.js';
 import { readProgress, updateProgress } from '../progress/store.js';
+import { find, findAll, h } from '../shared/dom.js';
+import { message } from '../shared/message.js';
 
 /**
  * @typedef {import('../progress/format.js').Progress} Progress
@@ -73,7 +74,7 @@ function markLink(lesson, current) {
   link.querySelector('.sr')?.remove();
   const state = status === 'new' ? isCurrent && 'home-up-next' : `result-${status}`;
   if (isChallenge(lesson)) find('.home-challenge b', link).replaceChildren(...state ? [message(state)] : []);
-  else if (state) link.append(element('span', { class: 'sr' }, message(state)));
+  else if (state) link.append(h('span', { class: 'sr' }, message(state)));
 }
 
 /**
@@ -119,8 +120,8 @@ function showContinue(home, current, path) {
   resume.replaceChildren();
   if (!path) return;
   const minutes = path.lessons.reduce((sum, lesson) => sum + (isDone(lesson) ? 0 : lesson.minutes), 0);
-  const done = element('span', {}, message('home-path-done', { path: path.title, ...totals(path.lessons) }));
-  resume.append(element('p', {}, done, element('span', {}, message('home-minutes-left', { minutes }))), progressBar(path.lessons, current));
+  const done = h('span', {}, message('home-path-done', { path: path.title, ...totals(path.lessons) }));
+  resume.append(h('p', {}, done, h('span', {}, message('home-minutes-left', { minutes }))), progressBar(path.lessons, current));
 }
 
 /** @param {HTMLElement} home */

@@ -1,5 +1,5 @@
 // Asks before a link or a download that contains a password leaves the page. Loaded on first use; see `www/boot.js`.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 import { t } from './messages.js';
 import { scanDownload, scanLink } from './scan.js';
 
@@ -38,9 +38,7 @@ function list(findings) {
  */
 function ask(findings, { title, about, accept }) {
   if (findings.length === 0) return Promise.resolve(true);
-  const dialog = document.createElement('dialog');
-  const attributes = { class: 'dialog', role: 'alertdialog', 'aria-labelledby': 'passwords-title', 'aria-describedby': 'passwords-about' };
-  for (const [name, value] of Object.entries(attributes)) dialog.setAttribute(name, value);
+  const dialog = h('dialog', { class: 'dialog', role: 'alertdialog', 'aria-labelledby': 'passwords-title', 'aria-describedby': 'passwords-about' });
   dialog.append(h('div', { class: 'dialog-body' },
     h('header', { class: 'dialog-head' }, h('h2', { id: 'passwords-title' }, title)),
     h('p', { id: 'passwords-about' }, about),

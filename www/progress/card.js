@@ -1,5 +1,6 @@
 // The prediction card of the review page. It shares its styles with the card in a lesson.
-import { element, find, message } from '../dom.js';
+import { find, h } from '../shared/dom.js';
+import { message } from '../shared/message.js';
 import { inlineCode } from './context.js';
 
 /** @param {HTMLElement[]} items */
@@ -10,8 +11,8 @@ const shuffled = (items) => items.map((item) => ({ item, key: Math.random() })).
  * @param {number} index
  */
 function choice(text, index) {
-  const input = element('input', { type: 'radio', name: 'answer', value: String(index), required: '' });
-  return element('label', { class: 'choice' }, input, element('span', {}, ...inlineCode(text)));
+  const input = h('input', { type: 'radio', name: 'answer', value: String(index), required: '' });
+  return h('label', { class: 'choice' }, input, h('span', {}, ...inlineCode(text)));
 }
 
 /**
@@ -24,7 +25,7 @@ function markChoices(choices, chosen, correct) {
     find('input', label).setAttribute('disabled', '');
     label.classList.add(index === correct ? 'is-right' : index === chosen ? 'is-wrong' : 'is-other');
     const mark = index === correct ? 'review-the-answer' : index === chosen && 'review-your-answer';
-    if (mark) label.append(element('span', { class: 'choice-mark' }, message(mark)));
+    if (mark) label.append(h('span', { class: 'choice-mark' }, message(mark)));
   }
 }
 
@@ -33,7 +34,7 @@ function markChoices(choices, chosen, correct) {
  * @param {() => void} onClick
  */
 export function button(label, onClick, style = 'is-primary') {
-  const node = element('button', { class: `site-button ${style}`, type: 'button' }, message(label));
+  const node = h('button', { class: `site-button ${style}`, type: 'button' }, message(label));
   node.addEventListener('click', onClick);
   return node;
 }
@@ -44,22 +45,22 @@ export function button(label, onClick, style = 'is-primary') {
  */
 export function predictionCard({ question, answers, correct, because }, { lessonUrl, isLast, onAnswer, onNext }) {
   const choices = answers.map(choice);
-  const legend = element('legend', {}, element('span', { class: 'predict-label' }, message('review-predict')), ...inlineCode(question));
-  const submit = element('button', { class: 'site-button is-primary' }, message('review-submit'));
-  const link = element('a', { class: 'site-link', href: lessonUrl }, message('review-lesson'));
-  const actions = element('div', { class: 'review-actions' }, submit, button('review-skip', onNext, 'is-quiet'), link);
-  const card = element('form', { class: 'predict review-card' }, element('fieldset', {}, legend, ...shuffled(choices)), actions);
+  const legend = h('legend', {}, h('span', { class: 'predict-label' }, message('review-predict')), ...inlineCode(question));
+  const submit = h('button', { class: 'site-button is-primary' }, message('review-submit'));
+  const link = h('a', { class: 'site-link', href: lessonUrl }, message('review-lesson'));
+  const actions = h('div', { class: 'review-actions' }, submit, button('review-skip', onNext, 'is-quiet'), link);
+  const card = h('form', { class: 'predict review-card' }, h('fieldset', {}, legend, ...shuffled(choices)), actions);
   card.addEventListener('submit', (event) => {
     event.preventDefault();
     const chosen = Number(find(':checked', card).getAttribute('value'));
     const isRight = chosen === correct;
     onAnswer(isRight);
     markChoices(choices, chosen, correct);
-    const explanation = element(
+    const explanation = h(
       'div',
       { class: 'review-explanation', tabindex: '-1' },
-      element('p', {}, element('strong', {}, message(isRight ? 'review-right' : 'review-wrong')), ' ', ...inlineCode(because)),
-      element('small', {}, message(isRight ? 'review-removed' : 'review-remains')),
+      h('p', {}, h('strong', {}, message(isRight ? 'review-right' : 'review-wrong')), ' ', ...inlineCode(because)),
+      h('small', {}, message(isRight ? 'review-removed' : 'review-remains')),
     );
     actions.before(explanation);
     actions.replaceChildren(button(isLast ? 'review-finish' : 'review-next', onNext), link);

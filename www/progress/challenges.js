@@ -1,5 +1,6 @@
 // Adds the saved results to the list of challenges, and points its links at the variants to continue.
-import { element, find, findAll, message } from '../dom.js';
+import { find, findAll, h } from '../shared/dom.js';
+import { message } from '../shared/message.js';
 import { continueUrl, entriesOf } from './course.js';
 import { mark } from './mark.js';
 import { openStorage } from './page.js';
@@ -28,10 +29,10 @@ function showRow(row, entry) {
 function showScore(entries) {
   const { done, count } = tally(entries);
   const begun = entries.filter(({ status }) => status === 'begun').length;
-  const segments = entries.map((_, index) => element('i', { class: index < done ? 'is-done' : index < done + begun ? 'is-begun' : '' }));
+  const segments = entries.map((_, index) => h('i', { class: index < done ? 'is-done' : index < done + begun ? 'is-begun' : '' }));
   find('#score').replaceChildren(
-    element('p', {}, message('challenges-score', { done, count })),
-    element('div', { class: 'home-progress', 'aria-hidden': 'true' }, ...segments),
+    h('p', {}, message('challenges-score', { done, count })),
+    h('div', { class: 'home-progress', 'aria-hidden': 'true' }, ...segments),
   );
 }
 

@@ -1,5 +1,6 @@
 // Shows what led up to a prediction. It uses only what precedes the question in the lesson, and no other prediction.
-import { element, findAll, message } from '../dom.js';
+import { findAll, h } from '../shared/dom.js';
+import { message } from '../shared/message.js';
 
 /**
  * The kinds of `ottla_prose::Block` that a review uses. Their HTML was generated from Markdown when the site was built.
@@ -15,21 +16,21 @@ import { element, findAll, message } from '../dom.js';
 const OPEN_STEPS = 2;
 
 /** @param {string} text Text with code between backticks. */
-export const inlineCode = (text) => text.split('`').map((part, index) => (index % 2 === 1 ? element('code', {}, part) : part));
+export const inlineCode = (text) => text.split('`').map((part, index) => (index % 2 === 1 ? h('code', {}, part) : part));
 
 /** @param {string} html */
 function prose(html, className = '') {
-  const node = element('div', { class: className });
+  const node = h('div', { class: className });
   node.innerHTML = html;
   // A glossary definition could contain the answer.
-  for (const term of findAll('.term', node)) term.replaceWith(element('em', {}, term.textContent ?? ''));
+  for (const term of findAll('.term', node)) term.replaceWith(h('em', {}, term.textContent ?? ''));
   for (const link of findAll('a[href^="#/"]', node)) link.setAttribute('href', `./${link.getAttribute('href')}`);
   for (const scrollable of findAll('pre, table', node)) scrollable.tabIndex = 0;
   return node;
 }
 
 /** @param {...(Node | string)} content */
-const listing = (...content) => element('pre', { tabindex: '0' }, element('code', {}, ...content));
+const listing = (...content) => h('pre', { tabindex: '0' }, h('code', {}, ...content));
 
 /**
  * Each word is a span, so that a line never breaks at a hyphen inside an option.
@@ -38,9 +39,9 @@ const listing = (...content) => element('pre', { tabindex: '0' }, element('code'
  * @param {string} text
  */
 function terminalText(label, terminal, text) {
-  const words = (/** @type {string} */ line) => line.split(/( )/).map((word) => (word === ' ' ? word : element('span', {}, word)));
-  const lines = text.split('\n').map((line) => element('span', { class: 'doc-line' }, ...words(line)));
-  return element('div', { class: 'doc-command' }, element('small', {}, message(label, { terminal: terminal + 1 })), listing(...lines));
+  const words = (/** @type {string} */ line) => line.split(/( )/).map((word) => (word === ' ' ? word : h('span', {}, word)));
+  const lines = text.split('\n').map((line) => h('span', { class: 'doc-line' }, ...words(line)));
+  return h('div', { class: 'doc-command' }, h('small', {}, message(label, { terminal: terminal + 1 })), listing(...lines));
 }
 
 /** @param {Block} block */
@@ -51,7 +52,7 @@ function blockNodes({ Prose, Look, Edit, Test, Run, Find, Type }) {
   const task = Run ?? Find;
   if (!task) return [];
   const instruction = task.given?.Words ?? task.given?.Blank?.instruction;
-  return [...instruction ? [element('p', {}, ...inlineCode(instruction))] : [], terminalText('review-run', task.terminal, task.command)];
+  return [...instruction ? [h('p', {}, ...inlineCode(instruction))] : [], terminalText('review-run', task.terminal, task.command)];
 }
 
 /**
@@ -71,8 +72,8 @@ function stepSections(blocks) {
   }
   return steps.map((step, index) => {
     const nodes = step.blocks.flatMap(blockNodes);
-    const heading = element('h3', {}, message('review-step', { number: index + 1 }), ...inlineCode(step.name));
-    return nodes.length > 0 ? element('section', {}, heading, ...nodes) : '';
+    const heading = h('h3', {}, message('review-step', { number: index + 1 }), ...inlineCode(step.name));
+    return nodes.length > 0 ? h('section', {}, heading, ...nodes) : '';
   });
 }
 
@@ -84,7 +85,7 @@ function stepSections(blocks) {
 function sourceFile({ name, starter, solution, versions }, before) {
   const version = before.filter(({ Edit }) => Edit?.file === name).pop()?.Edit?.version ?? '';
   const text = new Map(versions).set('solution', solution).get(version) ?? starter;
-  return element('details', { open: '' }, element('summary', {}, name), listing(text));
+  return h('details', { open: '' }, h('summary', {}, name), listing(text));
 }
 
 /**
@@ -97,7 +98,7 @@ export function contextOf(blocks, prediction) {
   const earlier = steps.slice(0, -OPEN_STEPS).filter(Boolean);
   return [
     ...before.flatMap(({ Objective }) => (Objective ? prose(Objective, 'muted') : [])),
-    earlier.length > 0 ? element('details', {}, element('summary', {}, message('review-earlier')), ...earlier) : '',
+    earlier.length > 0 ? h('details', {}, h('summary', {}, message('review-earlier')), ...earlier) : '',
     ...steps.slice(-OPEN_STEPS),
     ...blocks.flatMap(({ Code = [] }) => Code).map((file) => sourceFile(file, before)),
   ];

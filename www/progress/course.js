@@ -1,5 +1,5 @@
 // The outline of the course, which `src/site/pages/src/outline.rs` writes into the page.
-import { find } from '../dom.js';
+import { find } from '../shared/dom.js';
 import { statusOf } from './status.js';
 
 /**

@@ -1,5 +1,6 @@
 // The progress page. The address's fragment selects a learning path, or the whole course.
-import { element, find, findAll, message } from '../dom.js';
+import { find, findAll, h } from '../shared/dom.js';
+import { message } from '../shared/message.js';
 import { COURSE, continueUrl, entriesOf } from './course.js';
 import { dueQuestions } from './missed.js';
 import { openStorage, showStorageProblem } from './page.js';
@@ -47,7 +48,7 @@ function showMissed(due) {
   find('#missed').hidden = due.length === 0;
   find('#none-missed').hidden = due.length > 0;
   /** @type {(title: Node | string, count: number) => HTMLElement} */
-  const row = (title, count) => element('li', {}, title, element('small', {}, message('progress-questions', { count })));
+  const row = (title, count) => h('li', {}, title, h('small', {}, message('progress-questions', { count })));
   const listed = [...new Set(due.map(({ lesson }) => lesson))].slice(0, MAX_MISSED_LESSONS);
   const rows = listed.map((lesson) => row(lesson.title, due.filter((question) => question.lesson === lesson).length));
   const others = due.filter(({ lesson }) => !listed.includes(lesson)).length;

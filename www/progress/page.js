@@ -1,5 +1,6 @@
 // The start and the storage notice of the progress page, the review page and the list of challenges.
-import { find, message } from '../dom.js';
+import { find } from '../shared/dom.js';
+import { message } from '../shared/message.js';
 import { storageSuffix } from '../storage.js';
 import { storageProblem, watchProgress } from './store.js';
 

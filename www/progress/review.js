@@ -1,5 +1,6 @@
 // The review page. It asks each missed prediction once per visit, in course order, because a later step may answer an earlier one.
-import { element, find, message } from '../dom.js';
+import { find, h } from '../shared/dom.js';
+import { message } from '../shared/message.js';
 import { textOf } from '../texts.js';
 import { button, predictionCard } from './card.js';
 import { contextOf } from './context.js';
@@ -19,19 +20,19 @@ let current;
 const remaining = () => dueQuestions(readProgress()).filter((question) => !asked.has(question));
 
 /** @param {Node | string} title */
-const heading = (title) => element('h2', { tabindex: '-1' }, title);
+const heading = (title) => h('h2', { tabindex: '-1' }, title);
 
 /**
  * @param {string} title
  * @param {Node[]} sentences
  * @param {HTMLElement} action
  */
-const notice = (title, sentences, action) => element(
-  'div', { class: 'site-card review-notice' }, heading(message(title)), ...sentences.map((text) => element('p', {}, text)), action,
+const notice = (title, sentences, action) => h(
+  'div', { class: 'site-card review-notice' }, heading(message(title)), ...sentences.map((text) => h('p', {}, text)), action,
 );
 
 function summary() {
-  const link = element('a', { class: 'site-button is-primary', href: './progress.html' }, message('review-to-progress'));
+  const link = h('a', { class: 'site-button is-primary', href: './progress.html' }, message('review-to-progress'));
   if (asked.size === 0) return notice('review-empty', [message('review-empty-about')], link);
   const count = dueQuestions(readProgress()).length;
   const score = message('review-score', { right: [...asked.values()].filter(Boolean).length, count: asked.size });
@@ -58,9 +59,9 @@ async function questionView(question) {
       advance();
     },
   });
-  const position = element('small', {}, message('review-position', { number: asked.size + 1, count: asked.size + left, chapter: lesson.chapter }));
-  const context = element('div', { class: 'site-card doc review-context' }, position, heading(lesson.title), ...contextOf(blocks, prediction));
-  return element('div', { class: 'review-question' }, context, card);
+  const position = h('small', {}, message('review-position', { number: asked.size + 1, count: asked.size + left, chapter: lesson.chapter }));
+  const context = h('div', { class: 'site-card doc review-context' }, position, heading(lesson.title), ...contextOf(blocks, prediction));
+  return h('div', { class: 'review-question' }, context, card);
 }
 
 async function showNext() {

@@ -1,5 +1,5 @@
 // The status of lessons and challenges, as the front page, the progress page and the list of challenges count and draw it.
-import { element } from '../dom.js';
+import { h } from '../shared/dom.js';
 
 /**
  * @typedef {import('./format.js').Result | 'fixed_with_harm' | 'completed' | 'begun' | 'new'} Status
@@ -48,6 +48,6 @@ export function firstOpen(items, last) {
  * @param {Item[]} items
  * @param {Item | undefined} current
  */
-export const progressBar = (items, current) => element('div', { class: 'home-progress', 'aria-hidden': 'true' }, ...items.filter(isLesson).map(
-  (item) => element('i', { class: isDone(item) ? 'is-done' : item.id === current?.id ? 'is-current' : '' }),
+export const progressBar = (items, current) => h('div', { class: 'home-progress', 'aria-hidden': 'true' }, ...items.filter(isLesson).map(
+  (item) => h('i', { class: isDone(item) ? 'is-done' : item.id === current?.id ? 'is-current' : '' }),
 ));

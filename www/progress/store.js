@@ -1,5 +1,5 @@
 // Reads and changes the saved progress. A value that cannot be parsed is never lost.
-import { storageKey } from '../dom.js';
+import { storageKey } from '../shared/stored.js';
 import { parseProgress } from './format.js';
 
 /** @typedef {import('./format.js').Progress} Progress */

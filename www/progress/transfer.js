@@ -1,5 +1,6 @@
 // Exports and imports the progress file, which the lab's Settings also read and write.
-import { element, find, message } from '../dom.js';
+import { find, h } from '../shared/dom.js';
+import { message } from '../shared/message.js';
 import { parseExported } from './format.js';
 import { mergeProgress } from './merge.js';
 import { exportedText, updateProgress } from './store.js';
@@ -33,7 +34,7 @@ async function importFile(file) {
 
 function exportFile() {
   const href = URL.createObjectURL(new Blob([exportedText()], { type: 'application/json' }));
-  element('a', { href, download: 'ottla-progress.json' }).click();
+  h('a', { href, download: 'ottla-progress.json' }).click();
   setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_URL_LIFETIME_MS);
 }
 

@@ -1,5 +1,5 @@
 // The actors of a lesson, in the scenes that are written in JavaScript.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 
 /** @import { Actor, Snapshot } from './types.js' */
 

@@ -1,7 +1,7 @@
 // The base of the elements that `src/site/ui/src/view/stage/lazy.rs` renders inside the diagram.
-import { h, patch } from '../console/dom.js';
+import { h, patch } from '../shared/dom.js';
 
-/** @import { Child } from '../console/dom.js' */
+/** @import { Child } from '../shared/dom.js' */
 /** @import { Command, Snapshot } from './types.js' */
 
 /** @param {URL} url */

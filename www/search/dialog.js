@@ -1,5 +1,6 @@
 // Shows search results in the dialog of `messages/en/pages/search.html`, and handles its keys.
-import { element, find, findAll, message } from '../dom.js';
+import { find, findAll, h } from '../shared/dom.js';
+import { message } from '../shared/message.js';
 import { phrase } from './language.js';
 import { Search } from './search.js';
 
@@ -39,7 +40,7 @@ function highlighted(text, isMatch, isExcerpt = false) {
   // A separator between two matches is marked too, so that `linger.ms` is one mark.
   const isMarked = (/** @type {number} */ at) => isMatch(parts[at] ?? '')
     || (parts[at]?.length === 1 && isMatch(parts[at - 1] ?? '') && isMatch(parts[at + 1] ?? ''));
-  const nodes = parts.map((part, at) => (isMarked(at) ? element('mark', {}, part) : part));
+  const nodes = parts.map((part, at) => (isMarked(at) ? h('mark', {}, part) : part));
   return start > 0 ? ['… ', ...nodes.slice(start)] : nodes;
 }
 
@@ -47,7 +48,7 @@ function highlighted(text, isMatch, isExcerpt = false) {
  * A text in which each span between backticks is a `code` element.
  * @param {string} text
  */
-const withCode = (text) => text.split('`').map((part, index) => (index % 2 === 1 ? element('code', {}, part) : part));
+const withCode = (text) => text.split('`').map((part, index) => (index % 2 === 1 ? h('code', {}, part) : part));
 
 /**
  * The definition of a term or the explanation of an error.
@@ -55,16 +56,16 @@ const withCode = (text) => text.split('`').map((part, index) => (index % 2 === 1
  * @param {string} query
  */
 function answerNodes(answer, query) {
-  const title = element('p', {}, element('lessons' in answer ? 'code' : 'strong', {}, ('sample' in answer && answer.title) || answer.name));
+  const title = h('p', {}, h('lessons' in answer ? 'code' : 'strong', {}, ('sample' in answer && answer.title) || answer.name));
   if ('code' in answer && answer.code !== undefined) {
-    title.append(element('small', {}, message(answer.retriable ? 'search-error-retriable' : 'search-error-code', { code: answer.code })));
+    title.append(h('small', {}, message(answer.retriable ? 'search-error-retriable' : 'search-error-code', { code: answer.code })));
   }
   if ('sample' in answer) {
     const pasted = Object.values(answer.clients).flat().filter((form) => phrase(query).includes(phrase(form)));
-    title.append(...[...pasted, ...answer.also].map((form) => element('small', {}, form)));
+    title.append(...[...pasted, ...answer.also].map((form) => h('small', {}, form)));
   }
-  const fix = 'fix' in answer ? [element('p', {}, element('strong', {}, message('search-error-fix')), ' ', ...withCode(answer.fix))] : [];
-  return [title, element('p', {}, ...withCode(answer.says)), ...fix];
+  const fix = 'fix' in answer ? [h('p', {}, h('strong', {}, message('search-error-fix')), ' ', ...withCode(answer.fix))] : [];
+  return [title, h('p', {}, ...withCode(answer.says)), ...fix];
 }
 
 /**
@@ -75,10 +76,10 @@ function noticeNodes({ uncovered, corrected, unknown = [] }) {
   const nodes = [];
   if (corrected) nodes.push(message('search-corrected', { query: corrected }));
   if (unknown.length > 0) nodes.push(message('search-unknown', { words: unknown.join(', ') }));
-  const lines = nodes.map((node) => element('p', {}, node));
+  const lines = nodes.map((node) => h('p', {}, node));
   if (!uncovered) return lines;
-  const title = element('strong', {}, message('search-uncovered', { subject: uncovered.name }));
-  return [...lines, element('p', {}, title), element('p', {}, ...withCode(uncovered.says))];
+  const title = h('strong', {}, message('search-uncovered', { subject: uncovered.name }));
+  return [...lines, h('p', {}, title), h('p', {}, ...withCode(uncovered.says))];
 }
 
 /**
@@ -89,13 +90,13 @@ function noticeNodes({ uncovered, corrected, unknown = [] }) {
 function optionNode({ route, title, label, text, sample, lesson, foundIn }, id, isMatch) {
   // Beside a line of terminal output, only that line is about the query.
   const marked = sample ? NO_MATCH : isMatch;
-  const heading = element('strong', {}, ...label ? [message(label)] : highlighted(title, marked));
-  const option = element('a', { id, href: APP + route, role: 'option', tabindex: '-1' }, heading);
+  const heading = h('strong', {}, ...label ? [message(label)] : highlighted(title, marked));
+  const option = h('a', { id, href: APP + route, role: 'option', tabindex: '-1' }, heading);
   const details = lesson?.kind === 'challenge' ? 'search-challenge-details' : 'search-lesson-details';
-  if (lesson) option.append(element('small', {}, message(details, { chapter: lesson.chapter, minutes: lesson.minutes })));
-  if (foundIn) option.append(element('small', {}, message('search-in-lesson', { title: foundIn.title })));
-  if (text) option.append(element('span', {}, ...highlighted(text, marked, true)));
-  if (sample) option.append(element('samp', {}, ...highlighted(sample, isMatch)));
+  if (lesson) option.append(h('small', {}, message(details, { chapter: lesson.chapter, minutes: lesson.minutes })));
+  if (foundIn) option.append(h('small', {}, message('search-in-lesson', { title: foundIn.title })));
+  if (text) option.append(h('span', {}, ...highlighted(text, marked, true)));
+  if (sample) option.append(h('samp', {}, ...highlighted(sample, isMatch)));
   return option;
 }
 
@@ -103,10 +104,10 @@ function optionNode({ route, title, label, text, sample, lesson, foundIn }, id, 
  * @param {import('./search.js').Group} group
  * @param {Matcher} isMatch
  */
-const groupNode = ({ kind, hits }, isMatch) => element(
+const groupNode = ({ kind, hits }, isMatch) => h(
   'div',
   { role: 'group', 'aria-labelledby': `search-${kind}` },
-  element('p', { id: `search-${kind}`, role: 'presentation' }, message(`search-group-${kind}`)),
+  h('p', { id: `search-${kind}`, role: 'presentation' }, message(`search-group-${kind}`)),
   ...hits.map((hit, index) => optionNode(hit, `search-${kind}-${index}`, kind === 'related' ? NO_MATCH : isMatch)),
 );
 

@@ -1,6 +1,7 @@
 // Opens search on `/` or on a click on any element with `data-search`, whose value, if any, is the query. The dialog's script and
 // the index are loaded on first use.
-import { find, stored } from '../dom.js';
+import { find } from '../shared/dom.js';
+import { stored } from '../shared/stored.js';
 
 /** @type {HTMLDialogElement | undefined} */
 let dialog;

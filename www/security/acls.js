@@ -1,7 +1,7 @@
 // The table of ACLs. Each row says why it does or does not match the request, and a dashed row is the ACL to add.
-import { h } from '../console/dom.js';
 import { places } from '../services/format.js';
 import { t } from '../services/messages.js';
+import { h } from '../shared/dom.js';
 import { accessName, literal, shownAccess, withCode } from './text.js';
 
 /** @import { Access, AclMatch, AclRow, ClientChecks, SecurityView } from '../types/view.js' */

@@ -1,7 +1,7 @@
 // A listener with its three checks in order: TLS, SASL and the authorizer.
-import { h } from '../console/dom.js';
 import { places } from '../services/format.js';
 import { t } from '../services/messages.js';
+import { h } from '../shared/dom.js';
 import { handshake } from './handshake.js';
 import { accessName, hostOf, literal, shownAccess, withCode } from './text.js';
 

@@ -1,7 +1,7 @@
 // What each side checked in a TLS handshake, for a step that is about it.
-import { h } from '../console/dom.js';
 import { verdict } from '../services/format.js';
 import { t } from '../services/messages.js';
+import { h } from '../shared/dom.js';
 import { hostOf, literal, withCode } from './text.js';
 
 /** @import { Attempt } from '../types/view.js' */

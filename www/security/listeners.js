@@ -1,8 +1,8 @@
 // Each broker's listeners, with the clients that are connected to them.
-import { h } from '../console/dom.js';
 import { actorChip, actorOf } from '../scene/actors.js';
 import { places, recordCount } from '../services/format.js';
 import { t } from '../services/messages.js';
+import { h } from '../shared/dom.js';
 import { clientKind, literal, whereItRuns, withCode } from './text.js';
 
 /** @import { Snapshot } from '../scene/types.js' */

@@ -1,8 +1,8 @@
 // The scene `security`: a client, the three checks of its listener, the ACLs, and the listeners of all brokers.
-import { h } from '../console/dom.js';
 import { actorChip, actorOf } from '../scene/actors.js';
 import { places, programOf, recordCount, toolOf, verdict } from '../services/format.js';
 import { t } from '../services/messages.js';
+import { h } from '../shared/dom.js';
 import { aclTable } from './acls.js';
 import { clientChecks, idleChecks } from './checks.js';
 import { focusOf, focusedClient } from './focus.js';

@@ -1,6 +1,6 @@
 // The names and formatted messages that the parts of the scene `security` share.
-import { h } from '../console/dom.js';
 import { t } from '../services/messages.js';
+import { h } from '../shared/dom.js';
 
 /** @import { Access, Attempt, ClientChecks } from '../types/view.js' */
 

@@ -1,6 +1,6 @@
 // The scene `connect` in a step about a transform: one record, with a row for each place at which it can change.
-import { h } from '../console/dom.js';
 import { simpleName } from '../scene/element.js';
+import { h } from '../shared/dom.js';
 import { effectsOf } from './effects.js';
 import { fieldsOf, follow } from './fields.js';
 import { places, printable } from './format.js';

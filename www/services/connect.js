@@ -1,6 +1,6 @@
 // The scene `connect`: the workers, and one pipeline with the records that pass it.
-import { h } from '../console/dom.js';
 import { toggle } from '../scene/element.js';
+import { h } from '../shared/dom.js';
 import { chain } from './chain.js';
 import { flow } from './flow.js';
 import { places, ranked, recordCount, stepFigure } from './format.js';

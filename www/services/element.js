@@ -1,11 +1,11 @@
 // The element `<ottla-services>`, which draws the scenes `connect`, `schemas` and `security`.
-import { h } from '../console/dom.js';
 import { SceneElement, define, toggle } from '../scene/element.js';
 import { hasChanged, reveal } from '../scene/reveal.js';
+import { security } from '../security/scene.js';
+import { h } from '../shared/dom.js';
 import { connect } from './connect.js';
 import { t } from './messages.js';
 import { schemas } from './schemas.js';
-import { security } from '../security/scene.js';
 
 /** @import { Snapshot } from '../scene/types.js' */
 /** @import { Choices } from './types.js' */

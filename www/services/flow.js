@@ -1,5 +1,5 @@
 // The scene `connect` in a lesson's step: a topic's latest records, with its source above and what its sink made of each below.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 import { textOf } from './chain.js';
 import { fieldsOf } from './fields.js';
 import { name, places, ranked, recordCount } from './format.js';

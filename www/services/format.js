@@ -1,5 +1,5 @@
 // Small pieces that several scenes use.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 
 /** @import { Snapshot } from '../scene/types.js' */
 /** @import { Child, Context, Drawing } from './types.js' */

@@ -1,5 +1,5 @@
 // The toolbar's workers and registry, with their controls.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 import { places } from './format.js';
 import { exitedServices, portOf } from './history.js';
 import { t } from './messages.js';

@@ -1,6 +1,6 @@
 // The records under a pipeline's stages, the errors of its tasks, and its dead-letter topic.
-import { h } from '../console/dom.js';
 import { simpleName } from '../scene/element.js';
+import { h } from '../shared/dom.js';
 import { byWord, hex, name, places, printable, quietButton, recordCount, verdict } from './format.js';
 import { t } from './messages.js';
 import { endsOf } from './pipelines.js';

@@ -1,5 +1,5 @@
 // The scene `schemas`: a subject's versions above a record, which is between its producers and its consumers.
-import { h, svg } from '../console/dom.js';
+import { h, svg } from '../shared/dom.js';
 import { around, places, programOf, stepFigure, toolOf } from './format.js';
 import { t } from './messages.js';
 import { registryList } from './processes.js';

@@ -1,6 +1,6 @@
 // The stages of a pipeline: its external systems, its tasks with their converters and transforms, and its topic.
-import { h } from '../console/dom.js';
 import { simpleName } from '../scene/element.js';
+import { h } from '../shared/dom.js';
 import { effectsOf } from './effects.js';
 import { byWord, name, places, recordCount } from './format.js';
 import { portOf } from './history.js';

@@ -1,6 +1,6 @@
 // The scene `schemas` in a lesson's step: its actors around the topic, and the registry or a record's bytes only if it is about them.
-import { h } from '../console/dom.js';
 import { actorChip } from '../scene/actors.js';
+import { h } from '../shared/dom.js';
 import { hex, name, places, printable, programOf } from './format.js';
 import { t } from './messages.js';
 import { avroOf, clientsOf, recordKey, resolvedFields } from './subjects.js';

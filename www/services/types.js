@@ -30,7 +30,7 @@
  */
 
 /**
- * @typedef {import('../console/dom.js').Child} Child
+ * @typedef {import('../shared/dom.js').Child} Child
  * @typedef {{ processes: Child, list?: Child, options?: Child, content: Child, summary: Child }} Drawing
  * @typedef {ConnectState | 'suspended' | 'starting' | 'rebalancing' | 'exited'} Status
  * @typedef {{ pid: number, command: string, port: string | null }} Exited A worker, or a registry if it has no port.

@@ -1,7 +1,7 @@
 // The registry's box: a subject's versions and its rejected schemas.
-import { h } from '../console/dom.js';
 import { actorChip } from '../scene/actors.js';
 import { toggle } from '../scene/element.js';
+import { h } from '../shared/dom.js';
 import { around, name, places, ranked, verdict } from './format.js';
 import { t } from './messages.js';
 import { changedFields } from './subjects.js';

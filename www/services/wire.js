@@ -1,5 +1,5 @@
 // The topic's card: one record split according to the wire format, or the latest records as text.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 import { hex, places, printable, quietButton } from './format.js';
 import { t } from './messages.js';
 import { recordKey } from './subjects.js';

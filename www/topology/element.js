@@ -1,6 +1,6 @@
 // The element `<ottla-streams>`, which draws the scenes `topology` and `windows`.
-import { h } from '../console/dom.js';
 import { SceneElement, define, simpleName, toggle } from '../scene/element.js';
+import { h } from '../shared/dom.js';
 import { hasWindows, knownInstances, pickApplication } from './application.js';
 import { isOneBox } from './focus.js';
 import { javaPanel } from './java.js';

@@ -1,6 +1,6 @@
 // The read-only Java source of a sample application, and the download of its Maven project.
-import { h } from '../console/dom.js';
 import { toggle } from '../scene/element.js';
+import { h } from '../shared/dom.js';
 import { save, zip } from '../zip.js';
 import { branches, settingVariables } from './java-branches.js';
 import { t } from './messages.js';

@@ -1,5 +1,5 @@
 // A sub-topology's row in the topology, with its tasks and their state stores.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 import { assignments, partitionCount, taskStatus } from './application.js';
 import { t } from './messages.js';
 import { midnight, seconds } from './time-axis.js';

@@ -1,7 +1,7 @@
 // What surrounds both scenes: the instances with their controls, the summary and the legend.
-import { h } from '../console/dom.js';
 import { actorChip } from '../scene/actors.js';
 import { simpleName, toggle } from '../scene/element.js';
+import { h } from '../shared/dom.js';
 import { owners, taskStatus } from './application.js';
 import { t } from './messages.js';
 

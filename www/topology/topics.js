@@ -1,5 +1,5 @@
 // A topic's row in the topology, with the latest records of each partition.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 import { t } from './messages.js';
 import { midnight, seconds } from './time-axis.js';
 

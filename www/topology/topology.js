@@ -1,6 +1,6 @@
 // The scene `topology`: one row for each topic or sub-topology, and one column for each partition.
-import { h, svg } from '../console/dom.js';
 import { actorChip } from '../scene/actors.js';
+import { h, svg } from '../shared/dom.js';
 import { assignments, partitionCount } from './application.js';
 import { drawsSubtopology, drawsTopic, isOneBox } from './focus.js';
 import { t } from './messages.js';

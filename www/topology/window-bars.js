@@ -1,5 +1,5 @@
 // The windows at the top of the scene `windows`, each followed by its grace period.
-import { h } from '../console/dom.js';
+import { h } from '../shared/dom.js';
 import { t } from './messages.js';
 
 /** @import { ArrivalRow, WindowsView } from '../types/view.js' */

@@ -1,5 +1,5 @@
 // The scene `windows`: event time runs from left to right, and the order of arrival from top to bottom.
-import { h, svg } from '../console/dom.js';
+import { h, svg } from '../shared/dom.js';
 import { owners } from './application.js';
 import { t } from './messages.js';
 import { midnight, seconds, timeAxis } from './time-axis.js';

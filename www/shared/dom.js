@@ -1,4 +1,4 @@
-// Builds and updates elements. Strings always become text nodes, so nothing from the cluster is ever parsed as HTML.
+// Builds, updates and finds elements. Strings always become text nodes, so nothing from the cluster is ever parsed as HTML.
 
 /**
  * @typedef {Node | string | false | null | undefined} Leaf
@@ -110,3 +110,24 @@ function patchElement(old, wanted) {
   for (let child = wanted.firstChild; child; child = child.nextSibling) children.push(child);
   patchChildren(old, children);
 }
+
+/**
+ * The first element that matches a selector which the page's template guarantees.
+ * @param {string} selector
+ * @param {ParentNode} [parent]
+ * @returns {HTMLElement}
+ */
+export function find(selector, parent = document) {
+  const node = parent.querySelector(selector);
+  if (!(node instanceof HTMLElement)) throw new Error(`The page has no ${selector}`);
+  return node;
+}
+
+/**
+ * All elements that match a selector.
+ * @param {string} selector
+ * @param {ParentNode} [parent]
+ * @returns {HTMLElement[]}
+ */
+export const findAll = (selector, parent = document) => [...parent.querySelectorAll(selector)]
+  .filter((node) => node instanceof HTMLElement);
