@@ -10,6 +10,15 @@ import { textOf } from './texts.js';
 
 const isEmbedded = parent !== window;
 
+/** Downloads and defines each element that `src/site/ui/src/view/mount.rs` can mount. */
+const ELEMENTS = {
+  'ottla-console': loadConsole,
+  'ottla-code': loadCode,
+  'ottla-experiment': () => import('./experiment/element.js').then(({ ready }) => ready),
+  'ottla-streams': () => import('./topology/element.js').then(({ ready }) => ready),
+  'ottla-services': () => import('./services/element.js').then(({ ready }) => ready),
+};
+
 /** Downloads the window, then the engine, then the engine's lazy chunk, so that each has a slow connection to itself. */
 async function boot() {
   textOf().catch(() => {}); // The lesson pane reports a failure.
@@ -31,11 +40,7 @@ async function boot() {
     ottlaEngineFailed: (/** @type {string} */ reason) => showFailure('engine', reason),
     ottlaPythonStatus: showPythonStatus,
     ottlaReload: reloadWithUpdate,
-    ottlaLoadConsole: loadConsole,
-    ottlaLoadCode: loadCode,
-    ottlaLoadStreams: () => import('./topology/element.js').then(({ ready }) => ready),
-    ottlaLoadExperiment: () => import('./experiment/element.js').then(({ ready }) => ready),
-    ottlaLoadServices: () => import('./services/element.js').then(({ ready }) => ready),
+    ottlaDefine: (/** @type {keyof typeof ELEMENTS} */ tag) => ELEMENTS[tag](),
     ottlaConfirmLink: async (/** @type {string} */ link) => (await import('./passwords/warning.js')).confirmLink(link),
     ottlaConfirmDownload: async (/** @type {[string, Blob]} */ ...file) => (await import('./passwords/warning.js')).confirmDownload(...file),
     // The Code view's mount point reports a failed download.

@@ -1,16 +1,16 @@
-//! The mount point of the console and of the Code view. Both are written in JavaScript and loaded on first use; see
-//! `www/console/embedded.js` and `www/code/element.js`.
+//! Shows the console or the Code view; see `www/console/embedded.js` and `www/code/element.js`.
 
-use super::kit::use_dispatch;
+use super::{
+    kit::use_dispatch,
+    mount::{self, Bundle, Download, use_bundle},
+};
 use crate::{
     dom::{self, listen::Listener},
     messages::msg,
     state::{action::Action, console::ConsoleAction},
 };
-use js_sys::{Promise, Reflect};
 use ottla_view::envelope::decode;
 use wasm_bindgen::prelude::wasm_bindgen;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
 /// The event's `detail` is a command to run in an idle terminal.
@@ -22,12 +22,6 @@ const CLOSE_EVENT: &str = "ottla-code-close";
 
 #[wasm_bindgen]
 extern "C" {
-    /// Downloads the console and defines its element; see `www/boot.js`.
-    #[wasm_bindgen(js_name = ottlaLoadConsole)]
-    fn load_console() -> Promise;
-    /// Does the same for the Code view.
-    #[wasm_bindgen(js_name = ottlaLoadCode)]
-    fn load_code() -> Promise;
     /// Makes the Code view perform a lesson's task, once it has loaded.
     #[wasm_bindgen(js_name = ottlaCodeTask)]
     pub fn perform_code_task(task: &str, file: &str, version: &str);
@@ -45,42 +39,30 @@ pub struct LazyViewProps {
 #[component]
 pub fn LazyView(props: &LazyViewProps) -> Html {
     let dispatch = use_dispatch();
-    let is_loaded = use_state(|| None::<bool>);
     let is_console = props.console.is_some();
-    use_effect_with((), {
-        let is_loaded = is_loaded.clone();
-        move |()| {
-            let loading = if is_console { load_console() } else { load_code() };
-            spawn_local(async move { is_loaded.set(Some(JsFuture::from(loading).await.is_ok())) });
-            let listeners = [
-                listen(RUN_EVENT, &dispatch, |command| Some(Action::Console(ConsoleAction::Run(command)))),
-                listen(CLOSE_EVENT, &dispatch, |_| Some(Action::Console(ConsoleAction::CloseCode))),
-                listen(INPUT_EVENT, &dispatch, |input| decode(&input).ok().map(Action::Lab)),
-            ];
-            move || drop(listeners)
-        }
+    let bundle = if is_console { Bundle::Console } else { Bundle::Code };
+    let download = use_bundle(Some(bundle));
+    use_effect_with((), move |()| {
+        let listeners = [
+            listen(RUN_EVENT, &dispatch, |command| Some(Action::Console(ConsoleAction::Run(command)))),
+            listen(CLOSE_EVENT, &dispatch, |_| Some(Action::Console(ConsoleAction::CloseCode))),
+            listen(INPUT_EVENT, &dispatch, |input| decode(&input).ok().map(Action::Lab)),
+        ];
+        move || drop(listeners)
     });
     let (loading, failed) = match is_console {
         true => (msg!(console_loading), msg!(console_load_failed)),
         false => (msg!(code_loading), msg!(code_load_failed)),
     };
-    match *is_loaded {
-        Some(true) if is_console => html! { <ottla-console data-moment={props.console.clone()}></ottla-console> },
-        Some(true) => html! { <ottla-code></ottla-code> },
-        Some(false) => html! { <div class="empty"><p role="alert">{ failed }</p></div> },
-        None => html! { <div class="empty"><p role="status">{ loading }</p></div> },
+    match download {
+        Download::Done => html! { <@{bundle.tag()} data-moment={props.console.clone()}></@> },
+        Download::Failed => html! { <div class="empty"><p role="alert">{ failed }</p></div> },
+        Download::Pending => html! { <div class="empty"><p role="status">{ loading }</p></div> },
     }
 }
 
-fn listen(
-    name: &'static str,
-    dispatch: &Callback<Action>,
-    action: fn(String) -> Option<Action>,
-) -> Option<Listener<Event>> {
+fn listen(name: &'static str, dispatch: &Callback<Action>, action: fn(String) -> Option<Action>) -> Option<Listener<Event>> {
     let dispatch = dispatch.clone();
-    let handle = move |event: Event| {
-        let detail = Reflect::get(&event, &"detail".into()).ok().and_then(|text| text.as_string());
-        detail.and_then(action).into_iter().for_each(|action| dispatch.emit(action));
-    };
-    dom::window().map(|window| Listener::new(window.into(), name, handle))
+    let handle = move |detail| action(detail).into_iter().for_each(|action| dispatch.emit(action));
+    dom::window().map(|window| mount::listen(window.into(), name, handle))
 }

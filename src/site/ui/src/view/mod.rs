@@ -10,6 +10,7 @@ mod kit;
 mod lazy_view;
 mod lesson;
 mod live;
+mod mount;
 mod notices;
 mod panes;
 mod prediction;

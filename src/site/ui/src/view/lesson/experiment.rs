@@ -1,22 +1,15 @@
 //! The step that ends a lesson with its experiment. `www/experiment/element.js` draws its parts, and runs it in another worker.
 
-use super::super::kit::use_dispatch;
+use super::super::{
+    kit::use_dispatch,
+    mount::{Bundle, Download, use_bundle},
+};
 use crate::{
     dom::storage,
     messages::msg,
     state::{action::Action, open_step::StepAction},
 };
-use js_sys::Promise;
-use wasm_bindgen::prelude::wasm_bindgen;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
-
-#[wasm_bindgen]
-extern "C" {
-    /// Downloads the experiment's view and defines its element; see `www/boot.js`.
-    #[wasm_bindgen(js_name = ottlaLoadExperiment)]
-    fn load_experiment() -> Promise;
-}
 
 /// The properties of the components in this module.
 #[derive(Properties, PartialEq)]
@@ -33,16 +26,12 @@ pub fn part(lesson: &str, name: &'static str) -> Html {
 /// The step's text and controls.
 #[component]
 pub fn ExperimentText(props: &LessonProps) -> Html {
-    let has_failed = use_state(|| false);
-    let setter = has_failed.setter();
-    use_effect_with(props.lesson.clone(), move |lesson| {
-        storage::set_experiment_open(lesson, true);
-        spawn_local(async move { setter.set(JsFuture::from(load_experiment()).await.is_err()) });
-    });
+    let download = use_bundle(Some(Bundle::Experiment));
+    use_effect_with(props.lesson.clone(), |lesson| storage::set_experiment_open(lesson, true));
     html! {
         <div class="step">
             <h2>{ msg!(experiment_step) }</h2>
-            if *has_failed { <p role="alert">{ msg!(experiment_load_failed) }</p> }
+            if download == Download::Failed { <p role="alert">{ msg!(experiment_load_failed) }</p> }
             <div>{ part(&props.lesson, "text") }</div>
         </div>
     }

@@ -1,13 +1,11 @@
-//! The mount point of the scenes that are written in JavaScript. They are loaded on first use, so that they add little to
-//! the window module.
+//! Connects the scenes that are written in JavaScript to the diagram: it sends them snapshots and performs their commands.
 
 use super::{SceneContext, StageProps};
 use crate::{
-    dom::listen::Listener,
     messages::msg,
     state::{Inspected, action::Action, console::ConsoleAction},
+    view::mount::{Bundle, Download, listen, use_bundle},
 };
-use js_sys::{Promise, Reflect};
 use ottla_prose::{ActorRole, Place, Show};
 use ottla_view::{
     EventKind, ExitedProgram, LabInput, PartitionRow, RecordCell, StreamsEvent,
@@ -16,32 +14,10 @@ use ottla_view::{
 };
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
-use wasm_bindgen::prelude::wasm_bindgen;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
 /// The event's `detail` is a [`Command`], as JSON.
 const COMMAND_EVENT: &str = "ottla-scene-command";
-
-#[wasm_bindgen]
-extern "C" {
-    /// Downloads the Streams scenes and defines their element; see `www/boot.js`.
-    #[wasm_bindgen(js_name = ottlaLoadStreams)]
-    fn load_streams() -> Promise;
-
-    /// The same for the scenes of Connect, the Schema Registry and security.
-    #[wasm_bindgen(js_name = ottlaLoadServices)]
-    fn load_services() -> Promise;
-}
-
-/// Scenes that are downloaded together.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Bundle {
-    /// `topology` and `windows`, in `www/topology`.
-    Streams,
-    /// `connect`, `schemas` and `security`, in `www/services`.
-    Services,
-}
 
 /// A user's action in the scenes.
 #[derive(Deserialize)]
@@ -66,7 +42,7 @@ struct Snapshot<'a> {
     is_comparison: bool,
     hides_solution: bool,
     has_controls: bool,
-    actors: Vec<Player<'a>>,
+    actors: Vec<Actor<'a>>,
     instances: &'a [StreamsInstance],
     workers: Option<&'a RawValue>,
     schemas: Option<&'a RawValue>,
@@ -81,7 +57,7 @@ struct Snapshot<'a> {
 }
 
 #[derive(Serialize)]
-struct Player<'a> {
+struct Actor<'a> {
     name: &'a str,
     letter: char,
     hue: String,
@@ -114,9 +90,9 @@ struct Log<'a> {
     cells: &'a [RecordCell],
 }
 
-/// The bundle of the scene that a lesson chose, or of a program that runs in the playground.
+/// The bundle of the scene that a lesson chose, or of a program that runs in the sandbox.
 pub fn bundle(cx: &SceneContext<'_>) -> Option<Bundle> {
-    // It stays in the picture, with its Restart button. One that was shut down is no longer of interest.
+    // A killed service stays in the diagram, with its Restart button. One that was shut down is no longer of interest.
     let is_killed_service = |old: &ExitedProgram| old.is_killed && (old.worker.is_some() || old.is_registry);
     match cx.scene.show {
         Show::Topology | Show::Windows => Some(Bundle::Streams),
@@ -133,29 +109,22 @@ pub fn bundle(cx: &SceneContext<'_>) -> Option<Bundle> {
 
 /// The state of the mount point.
 pub struct Mount {
-    /// Whether the download succeeded; `None` until it ends.
-    is_loaded: Option<bool>,
-    /// Whether the user chose the playground's topics instead of the scene.
+    download: Download,
+    /// Whether the user chose the sandbox's topics instead of the scene.
     pub shows_topics: bool,
 }
 
 /// Downloads a bundle once it is shown, and performs the commands that bubble up to `stage`.
 #[hook]
 pub fn use_mount(bundle: Option<Bundle>, stage: NodeRef, dispatch: Callback<Action>) -> Mount {
-    let has_streams = use_state(|| None::<bool>);
-    let has_services = use_state(|| None::<bool>);
-    let downloads = [has_streams, has_services];
     let shows_topics = use_state(|| false);
-    let mount = Mount { is_loaded: bundle.and_then(|bundle| *downloads[bundle as usize]), shows_topics: *shows_topics };
+    let mount = Mount { download: use_bundle(bundle), shows_topics: *shows_topics };
     use_effect_with(bundle, move |bundle| {
-        if let Some(bundle) = *bundle {
+        if bundle.is_some() {
             shows_topics.set(false);
-            let download = if bundle == Bundle::Streams { load_streams() } else { load_services() };
-            spawn_local(async move { downloads[bundle as usize].set(Some(JsFuture::from(download).await.is_ok())) });
         }
-        let perform = move |event: Event| {
-            let detail = Reflect::get(&event, &"detail".into()).ok().and_then(|text| text.as_string());
-            dispatch.emit(match detail.and_then(|text| decode(&text).ok()) {
+        let perform = move |detail: String| {
+            dispatch.emit(match decode(&detail).ok() {
                 Some(Command::InspectRecord(lane, offset)) => Action::Inspect(Some(Inspected::Record(lane, offset))),
                 Some(Command::InspectProcess(pid)) => Action::Inspect(Some(Inspected::Program(pid))),
                 Some(Command::Kill(pid)) => Action::Lab(LabInput::KillClient { pid }),
@@ -164,7 +133,7 @@ pub fn use_mount(bundle: Option<Bundle>, stage: NodeRef, dispatch: Callback<Acti
                 None => return,
             });
         };
-        let listener = stage.get().map(|stage| Listener::new(stage.into(), COMMAND_EVENT, perform));
+        let listener = stage.get().map(|stage| listen(stage.into(), COMMAND_EVENT, perform));
         move || drop(listener)
     });
     mount
@@ -172,13 +141,10 @@ pub fn use_mount(bundle: Option<Bundle>, stage: NodeRef, dispatch: Callback<Acti
 
 /// The scenes' element, or the state of their download.
 pub fn draw(cx: &SceneContext<'_>, bundle: Bundle, mount: &Mount, props: &StageProps) -> Html {
-    match mount.is_loaded {
-        Some(true) => {
-            let tag = if bundle == Bundle::Streams { "ottla-streams" } else { "ottla-services" };
-            html! { <@{tag} ~snapshot={encode(&snapshot(cx, props))}></@> }
-        }
-        Some(false) => html! { <p class="empty" role="alert">{ msg!(diagram_load_failed) }</p> },
-        None => html! { <p class="empty" role="status">{ msg!(diagram_loading) }</p> },
+    match mount.download {
+        Download::Done => html! { <@{bundle.tag()} ~snapshot={encode(&snapshot(cx, props))}></@> },
+        Download::Failed => html! { <p class="empty" role="alert">{ msg!(diagram_load_failed) }</p> },
+        Download::Pending => html! { <p class="empty" role="status">{ msg!(diagram_loading) }</p> },
     }
 }
 
@@ -214,7 +180,7 @@ fn snapshot<'a>(cx: &SceneContext<'a>, props: &StageProps) -> Snapshot<'a> {
         is_comparison: props.is_comparison,
         hides_solution: cx.hides_solution,
         has_controls: props.has_status_bar || cx.is_overview,
-        actors: players(cx),
+        actors: actors(cx),
         instances: &cx.snapshot.streams,
         workers: cx.snapshot.connect.json(),
         schemas: cx.snapshot.schemas.json(),
@@ -235,18 +201,18 @@ fn snapshot<'a>(cx: &SceneContext<'a>, props: &StageProps) -> Snapshot<'a> {
     }
 }
 
-fn players<'a>(cx: &SceneContext<'a>) -> Vec<Player<'a>> {
+fn players<'a>(cx: &SceneContext<'a>) -> Vec<Actor<'a>> {
     let cast = cx.drawn_actors();
-    let player = |player: super::actor::ActorView<'a>| Player {
-        name: &player.actor.name,
-        letter: player.actor.letter(),
-        hue: player.hue(),
-        place: player.actor.place(),
-        is_consumer: player.actor.role != ActorRole::Producer,
-        is_drawn: cast.iter().any(|drawn| drawn.index == player.index),
-        pids: &player.card.pids,
+    let convert = |view: super::actor::ActorView<'a>| Actor {
+        name: &view.actor.name,
+        letter: view.actor.letter(),
+        hue: view.hue(),
+        place: view.actor.place(),
+        is_consumer: view.actor.role != ActorRole::Producer,
+        is_drawn: cast.iter().any(|drawn| drawn.index == view.index),
+        pids: &view.card.pids,
     };
-    cx.actor_views().map(player).collect()
+    cx.actor_views().map(convert).collect()
 }
 
 fn process<'a>(cx: &SceneContext<'a>, pid: u32, command: &'a str, terminal: Option<u32>) -> Process<'a> {
