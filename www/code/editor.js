@@ -1,5 +1,6 @@
 // The text editor: CodeMirror, with one undo history per file and highlighted lines.
 import { h } from '../shared/dom.js';
+import { withManualLinks } from '../shared/manual-links.js';
 import { t } from './messages.js';
 import {
   Decoration, EditorState, EditorView, HighlightStyle, StateEffect, StateField, WidgetType, bracketMatching, defaultKeymap, history,
@@ -35,7 +36,7 @@ class Annotation extends WidgetType {
   }
 
   toDOM() {
-    return h('div', { class: `annotation is-${this.mark.kind}`, style: `--indent: ${this.indent}` }, h('span', {}, this.mark.text));
+    return h('div', { class: `annotation is-${this.mark.kind}`, style: `--indent: ${this.indent}` }, h('span', {}, withManualLinks(this.mark.text)));
   }
 }
 

@@ -1,5 +1,6 @@
 // The progress and the result of Test under faults.
 import { h, patch } from '../shared/dom.js';
+import { withManualLinks } from '../shared/manual-links.js';
 import { button } from './controls.js';
 import { t } from './messages.js';
 import { formatTime } from './status.js';
@@ -60,7 +61,7 @@ export class ReportPanel {
     return h('div', { class: 'failure' },
       h('div', { class: 'failure-title' }, h('h4', {}, t('code-smallest')), h('small', {}, summary)),
       h('ol', {}, explanation.map((sentence) => h('li', {}, this.#sentence(sentence, places)))),
-      output && h('pre', {}, output),
+      output && h('pre', {}, withManualLinks(output)),
       h('div', { class: 'failure-open' },
         button(t('code-open-run'), this.#actions.openRun, { class: 'is-main', icon: 'rewind' }),
         h('small', {}, place ? t('code-rewinds-to-line', { time, line: String(place.line) }) : t('code-rewinds-to', { time }))));

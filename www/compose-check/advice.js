@@ -1,5 +1,6 @@
 // What to do about a report: the explanation and the fix, or how to connect; and the notes that limit the result.
 import { h } from '../shared/dom.js';
+import { withManualLinks } from '../shared/manual-links.js';
 import { t } from './messages.js';
 import { sentence } from './parts.js';
 
@@ -93,7 +94,7 @@ const snippet = (content, text, actions) => h('div', { class: 'compose-snippet' 
 /** @param {ComposeProblem} problem */
 function explanation({ explanation: text, log, service }) {
   const label = service ? t('log', { service }) : t('log-unnamed');
-  return [text && h('p', {}, sentence(text)), log && h('pre', { tabindex: 0, role: 'group', 'aria-label': label }, log)];
+  return [text && h('p', {}, sentence(text)), log && h('pre', { tabindex: 0, role: 'group', 'aria-label': label }, withManualLinks(log))];
 }
 
 /** @param {string} id */

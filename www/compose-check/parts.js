@@ -1,5 +1,6 @@
 // The small elements that the diagram, the table and the advice share.
 import { h, svg } from '../shared/dom.js';
+import { withManualLinks } from '../shared/manual-links.js';
 import { t } from './messages.js';
 
 /** @typedef {'passed' | 'failed' | 'unsure' | 'open'} Status */
@@ -10,7 +11,7 @@ const GLYPHS = { passed: 'm4.5 8.3 2.4 2.4 4.6-5.2', failed: 'm5.3 5.3 5.4 5.4m0
  * A sentence whose backticks enclose code. It can quote the file, so everything is inserted as text.
  * @param {string} text
  */
-export const sentence = (text) => text.split(/`([^`]+)`/).map((part, index) => (index % 2 ? h('code', {}, part) : part));
+export const sentence = (text) => text.split(/`([^`]+)`/).flatMap((part, index) => (index % 2 ? [h('code', {}, part)] : withManualLinks(part)));
 
 /**
  * An address or an error's name, which may wrap between its parts.

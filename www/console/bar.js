@@ -1,5 +1,6 @@
 // The command bar: the command for the current view or action, its consequences, and the button that runs it.
 import { h, patch } from '../shared/dom.js';
+import { withManualLinks } from '../shared/manual-links.js';
 import { truncate, visible } from './format.js';
 import { t } from './messages.js';
 
@@ -160,7 +161,7 @@ export class CommandBar {
    * @param {boolean} isFailure
    */
   #setStatus(text, isFailure) {
-    patch(this.#status, text);
+    patch(this.#status, withManualLinks(text));
     this.#status.classList.toggle('bad', isFailure);
   }
 

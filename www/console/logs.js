@@ -1,5 +1,6 @@
 // The nodes' server.log files, merged by time and filtered by node, level and text.
 import { h, patch } from '../shared/dom.js';
+import { withManualLinks } from '../shared/manual-links.js';
 import { quote } from '../shared/quote.js';
 import { t } from './messages.js';
 import { empty, input, nodeBadge, options, segments } from './widgets.js';
@@ -37,7 +38,7 @@ function command({ node, text, levels }) {
 
 /** @param {LogEntry} entry */
 const row = ({ node, time, level, text }) => h('div', { class: `log-entry is-${level.toLowerCase()}` },
-  nodeBadge(node), h('span', { class: 'muted', title: time }, time.split(' ').at(-1)), h('strong', {}, level), h('span', {}, text));
+  nodeBadge(node), h('span', { class: 'muted', title: time }, time.split(' ').at(-1)), h('strong', {}, level), h('span', {}, withManualLinks(text)));
 
 /**
  * @param {Page} page

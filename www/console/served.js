@@ -1,5 +1,6 @@
 // The console as the page of `ottla serve --console`: the HTTP backend, and the server's terminal below the console.
 import { h } from '../shared/dom.js';
+import { withManualLinks } from '../shared/manual-links.js';
 import { createConsole } from './app.js';
 import { visible } from './format.js';
 import { t } from './messages.js';
@@ -82,7 +83,7 @@ class Terminal {
       this.#isBusy = running !== null;
       const output = this.#output;
       const isAtEnd = output.scrollHeight - output.scrollTop - output.clientHeight < 30;
-      output.append(...chunks.map(({ text, stream }) => h('span', { class: `is-${stream}` }, visible(text, '\n\t'))));
+      output.append(...chunks.map(({ text, stream }) => h('span', { class: `is-${stream}` }, withManualLinks(visible(text, '\n\t')))));
       while (output.childElementCount > MAX_OUTPUT_CHUNKS) output.firstElementChild?.remove();
       if (chunks.length > 0 && (isAtEnd || input)) output.scrollTop = output.scrollHeight;
     };

@@ -3,7 +3,8 @@
 /**
  * The index, as `src/site/pages/src/search.rs` writes it.
  * @typedef {{ lessons: Lesson[], terms: Term[], tools: Tool[], metrics: Metric[], errors: KnownError[], clientErrors: Note[],
- *   uncovered: Note[], pages: SitePage[], exercises: Exercise[], synonyms: Lists, questions: { lesson: Lists, tool: Lists } }} Index
+ *   uncovered: Note[], pages: SitePage[], exercises: Exercise[], manual: import('./manual.js').ManualPage[],
+ *   synonyms: Lists, questions: { lesson: Lists, tool: Lists } }} Index
  * @typedef {Record<string, string[]>} Lists
  * @typedef {{ id: string, title: string, chapter: string, minutes: number, description: string, settings: string[],
  *   commands: string[], passages: string[], kind: 'lesson' | 'challenge' | 'project', concealed: boolean }} Lesson

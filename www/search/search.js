@@ -1,6 +1,7 @@
 // Answers a query: recognises errors, terms and uncovered subjects, and groups the ranked pages. It uses no browser API, so tests
 // run it directly.
 import { IDENTIFIER, Language, keywords, phrase, stem, words } from './language.js';
+import { ManualSearch, textsOf } from './manual.js';
 import { exerciseHit, lessonHit, namesOf, pagesOf, referenceHit } from './pages.js';
 import { Ranker } from './rank.js';
 
@@ -10,7 +11,7 @@ import { Ranker } from './rank.js';
  * @typedef {import('./pages.js').Note} Note
  * @typedef {import('./pages.js').Page} Page
  * @typedef {import('./pages.js').Term} Term
- * @typedef {{ kind: import('./pages.js').Kind | 'best' | 'reproductions' | 'index' | 'related', hits: Hit[] }} Group
+ * @typedef {{ kind: import('./pages.js').Kind | 'best' | 'reproductions' | 'index' | 'related' | 'manual', hits: Hit[] }} Group
  * @typedef {object} Results
  * @property {Group[]} groups
  * @property {Term | KnownError | Note} [answer]
@@ -38,6 +39,8 @@ export class Search {
   #language;
   #ranker;
   #settings;
+  #manual;
+  #courseTerms;
 
   /** @param {import('./pages.js').Index} index */
   constructor(index) {
@@ -46,7 +49,9 @@ export class Search {
     const subjects = this.#pages.flatMap(({ names, questions = [], reference = [] }) => [...names, ...questions, ...reference]);
     const notes = [...index.clientErrors, ...index.uncovered].flatMap(namesOf);
     const prose = this.#pages.flatMap(({ description = '', body = [] }) => [description, ...body]);
-    this.#language = new Language(index.synonyms, [...subjects, ...notes], prose);
+    this.#language = new Language(index.synonyms, [...subjects, ...notes], [...prose, ...textsOf(index.manual)]);
+    this.#manual = new ManualSearch(index.manual, this.#language);
+    this.#courseTerms = new Set(this.#language.terms([...subjects, ...notes, ...prose].join(' ')));
     this.#ranker = new Ranker(this.#pages, this.#language);
     this.#settings = new Set(index.lessons.flatMap((lesson) => lesson.settings));
   }
@@ -57,6 +62,8 @@ export class Search {
    */
   find(typed) {
     if (words(typed).length === 0) return { groups: [] };
+    const pointedTo = this.#manual.pointedTo(typed);
+    if (pointedTo.length > 0) return { groups: [{ kind: 'manual', hits: pointedTo }] };
     // A setting such as `zookeeper.connection.timeout.ms` may have the words of an error.
     const errors = /^[a-z]+(?:\.[a-z]+)+$/.test(typed) ? [] : [...this.#index.errors, ...this.#index.clientErrors];
     // A log line has names and addresses that only look like typos.
@@ -64,7 +71,7 @@ export class Search {
     const error = namedIn(query, errors);
     const uncovered = this.#uncoveredIn(query);
     const results = error ? this.#explain(error) : uncovered ? this.#closest(query, uncovered) : this.#lookUp(query);
-    const groups = results.groups.filter(({ hits }) => hits.length > 0);
+    const groups = (error ? results.groups : this.#withManual(results.groups, query)).filter(({ hits }) => hits.length > 0);
     const isCorrected = !words(query).join('').startsWith(words(typed).join('')) && (groups.length > 0 || uncovered);
     return { ...results, groups, uncovered, corrected: isCorrected ? query : undefined };
   }
@@ -76,6 +83,20 @@ export class Search {
   matcher(query) {
     const terms = new Set(this.#language.terms(this.#language.correct(query)).filter((term) => term.length > 1 && term !== 'not'));
     return (/** @type {string} */ word) => this.#language.terms(word).some((term) => terms.has(term));
+  }
+
+  /**
+   * Adds the manual's results. Most queries are about Kafka, so they come last, unless the query is the title of a section or has a
+   * word that the course lacks.
+   * @param {Group[]} groups
+   * @param {string} query
+   * @returns {Group[]}
+   */
+  #withManual(groups, query) {
+    const { hits, matchesTitle } = this.#manual.find(query, GROUP_SIZE);
+    const isInCourse = this.#language.terms(query).every((term) => this.#courseTerms.has(term));
+    const at = !isInCourse ? 0 : matchesTitle ? 1 : groups.length;
+    return [...groups.slice(0, at), { kind: 'manual', hits }, ...groups.slice(at)];
   }
 
   /** @param {string} query */

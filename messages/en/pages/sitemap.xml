@@ -2,7 +2,7 @@
 <urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">
   <url><loc>{{ site_url }}</loc></url>
   <url><loc>{{ site_url }}challenges.html</loc></url>
-  <url><loc>{{ site_url }}examples.html</loc></url>
+  <url><loc>{{ site_url }}manual.html</loc></url>
   <url><loc>{{ site_url }}install.html</loc></url>
   <url><loc>{{ site_url }}glossary.html</loc></url>
   <url><loc>{{ site_url }}errors.html</loc></url>
@@ -15,5 +15,8 @@
   {% endfor %}
   {% for page in exercises.pages %}
   <url><loc>{{ site_url }}java/{{ page.id }}.html</loc></url>
+  {% endfor %}
+  {% for page in manual.pages %}
+  <url><loc>{{ site_url }}{{ page.address|safe }}</loc></url>
   {% endfor %}
 </urlset>

@@ -2,6 +2,7 @@
 
 help-about-engine = The brokers, controllers and tools on this page exchange real Kafka protocol requests. The network, the clock and the disks are simulated, and nothing leaves your browser.
 help-about-usage = Type commands in a terminal, or run them with the buttons in the lesson. To inject a fault, open Faults above the diagram. In a challenge, click a broker’s number.
+help-manual = Open the manual
 help-page = Keyboard shortcuts
 help-page-about = Typing normally goes to the active terminal, wherever the focus is. Press Escape to use these shortcuts until you return to a terminal. They always work when no terminal is visible. You can turn them off in Settings.
 # Announces that single keys now act as shortcuts.

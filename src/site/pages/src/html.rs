@@ -21,6 +21,14 @@ pub fn focusable(html: &str) -> String {
     html.replace("<pre>", "<pre tabindex=\"0\">").replace("<table>", "<table tabindex=\"0\">")
 }
 
+/// The relative address of the site's root, from the page at `path`.
+pub fn path_to_root(path: &str) -> String {
+    match path.matches('/').count() {
+        0 => "./".to_owned(),
+        depth => "../".repeat(depth),
+    }
+}
+
 /// A name as an anchor: "Kafka Connect" becomes `kafka-connect`.
 pub fn anchor(name: &str) -> String {
     let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());

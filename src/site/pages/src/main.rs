@@ -1,4 +1,4 @@
-//! `pages ROOT OUT` generates the site's HTML pages and its search index from the course in `ROOT/lessons`.
+//! `pages ROOT OUT` generates the site's HTML pages and its search index from the course in `ROOT/lessons` and the manual in `ROOT/docs`.
 //!
 //! The templates are `ROOT/index.html` and the files in `ROOT/messages/en/pages`. If `OTTLA_SITE_URL` is set to the site's
 //! public address, the pages also get canonical links and preview images, and `sitemap.xml` is written. If `OTTLA_DOWNLOAD_URL` is

@@ -4,7 +4,8 @@ use crate::{
     challenge_list,
     course::{Course, Lesson},
     error::{Error, read},
-    html, manual,
+    html,
+    manual::Manual,
     notices::Notices,
     outline::outline,
 };
@@ -32,9 +33,11 @@ pub fn pages(
     let mut templates = environment(root, course);
     templates.add_template_owned("index.html", read(&root.join("index.html"))?)?;
     templates.add_global("site_url", site_url.map(folder_url).transpose()?.map(Value::from_safe_string));
+    let manual = Manual::load(root)?;
+    templates.add_global("manual", Value::from_serialize(&manual));
     let mut pages = BTreeMap::new();
     let mut render = |path: String, template: &str, values: Value| {
-        let folder = Value::from_safe_string(if path.contains('/') { "../" } else { "./" }.to_owned());
+        let folder = Value::from_safe_string(html::path_to_root(&path));
         let page = templates.get_template(template)?.render(context! { root => folder, ..values })?;
         pages.insert(path, page.trim_start().to_owned());
         Ok::<(), Error>(())
@@ -44,8 +47,11 @@ pub fn pages(
     render("compose.html".to_owned(), "compose.html", context! {})?;
     render("glossary.html".to_owned(), "glossary.html", context! { terms => course.terms })?;
     render("errors.html".to_owned(), "errors.html", context! { errors => course.errors })?;
-    let text = Value::from_safe_string(manual::to_html(&read(&root.join("docs/examples.md"))?));
-    render("examples.html".to_owned(), "examples.html", context! { text })?;
+    // The route `#/examples` and links from other sites lead to this address.
+    let examples = manual.alias(root, "docs/examples.md", "examples.html")?;
+    for entry in manual.pages.iter().chain([&manual.index, &examples]) {
+        render(entry.address.clone(), "manual.html", context! { entry })?;
+    }
     let download_url = download_url.map(download_link).transpose()?;
     render("install.html".to_owned(), "install.html", context! { download_url, version => env!("CARGO_PKG_VERSION") })?;
     render("legal/notices.html".to_owned(), "notices.html", context! { notices })?;
@@ -252,7 +258,7 @@ mod tests {
         let count = course.lessons.len() + course.lessons.iter().filter(|lesson| lesson.experiment.is_some()).count();
         assert_eq!(
             pages["sitemap.xml"].matches("<loc>https://example.org/ottla/").count(),
-            count + course.exercises.pages.len() + 7
+            count + course.exercises.pages.len() + Manual::load(&root()).unwrap().pages.len() + 7
         );
         let canonical = "<link rel=\"canonical\" href=\"https://example.org/ottla/lesson/acks.html\">";
         assert!(pages["lesson/acks.html"].contains(canonical));

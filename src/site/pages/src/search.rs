@@ -5,6 +5,7 @@ use crate::{
     error::Error,
     exercises::{Page, Part},
     html::to_text,
+    manual::{self, Manual},
 };
 use ottla_prose::Block;
 use serde::Deserialize;
@@ -18,16 +19,17 @@ struct SitePagesFile {
     page: Vec<toml::Table>,
 }
 
-/// The index of lessons, exercises, glossary terms, tools, metrics, errors and the site's own pages, with the contents of `search.toml`.
+/// The index of lessons, exercises, glossary terms, tools, metrics, errors, the manual and the site's own pages, with the contents of `search.toml`.
 pub fn index(root: &Path, course: &Course) -> Result<Value, Error> {
     let pages = read_toml::<SitePagesFile>(&root.join(SITE_PAGES))?.page;
     let lessons: Vec<Value> = course.lessons.iter().map(entry).collect();
     let exercises: Vec<Value> = course.exercises.pages.iter().map(exercise_entry).collect();
+    let manual: Vec<Value> = Manual::load(root)?.pages.iter().map(manual_entry).collect();
     Ok(json!({
         "lessons": lessons, "terms": course.terms, "tools": course.tools, "metrics": course.metrics,
         "errors": course.errors, "synonyms": course.search.synonyms, "questions": course.search.questions,
         "clientErrors": course.search.client_errors, "uncovered": course.search.uncovered, "pages": pages,
-        "exercises": exercises,
+        "exercises": exercises, "manual": manual,
     }))
 }
 
@@ -48,6 +50,14 @@ fn exercise_entry(Page { id, title, head, parts, .. }: &Page) -> Value {
     });
     let passages: Vec<String> = passages.collect();
     json!({ "id": id, "title": title, "description": head.description, "questions": head.questions, "passages": passages })
+}
+
+fn manual_entry(manual::Page { source, address, title, description, sections, .. }: &manual::Page) -> Value {
+    let sections = sections
+        .iter()
+        .map(|section| json!({ "heading": section.heading, "anchor": section.anchor, "passages": section.passages }));
+    let sections: Vec<Value> = sections.collect();
+    json!({ "source": source, "address": address, "title": title, "description": description, "sections": sections })
 }
 
 fn paragraphs(html: &str) -> Vec<String> {

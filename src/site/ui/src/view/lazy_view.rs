@@ -61,7 +61,11 @@ pub fn LazyView(props: &LazyViewProps) -> Html {
     }
 }
 
-fn listen(name: &'static str, dispatch: &Callback<Action>, action: fn(String) -> Option<Action>) -> Option<Listener<Event>> {
+fn listen(
+    name: &'static str,
+    dispatch: &Callback<Action>,
+    action: fn(String) -> Option<Action>,
+) -> Option<Listener<Event>> {
     let dispatch = dispatch.clone();
     let handle = move |detail| action(detail).into_iter().for_each(|action| dispatch.emit(action));
     dom::window().map(|window| mount::listen(window.into(), name, handle))

@@ -1,6 +1,8 @@
 //! The Help dialog. It must list every keyboard shortcut.
 
-use crate::{model::route::Route, protocol::CommandName, shared::Shared, text::help as strings, view::kit::Dialog};
+use crate::{
+    messages::msg, model::route::Route, protocol::CommandName, shared::Shared, text::help as strings, view::kit::Dialog,
+};
 use yew::prelude::*;
 
 /// The Help dialog.
@@ -15,6 +17,7 @@ pub fn help(commands: &Shared<Vec<CommandName>>) -> Html {
     html! {
         <Dialog title={crate::text::HELP}>
             { for strings::ABOUT.iter().map(|paragraph| html! { <p>{ *paragraph }</p> }) }
+            <p><a href="./manual.html" target="_blank">{ msg!(help_manual) }</a></p>
             <h3>{ strings::PAGE }</h3>
             <p class="muted">{ strings::PAGE_ABOUT }</p>
             { keys(strings::PAGE_KEYS) }

@@ -5,11 +5,13 @@ mod copy;
 mod dialog;
 mod dropdown;
 mod icon;
+mod manual;
 mod menu;
 mod paused;
 pub(super) mod plot;
 mod span;
 
+pub(super) use self::manual::with_manual_links;
 pub use self::{
     confirm::ConfirmButton,
     copy::CopyButton,

@@ -144,7 +144,7 @@ pub fn with_code(text: &str) -> Html {
         if index % 2 == 1 {
             html! { <code>{ part }</code> }
         } else {
-            part.into()
+            super::kit::with_manual_links(part)
         }
     };
     text.split('`').enumerate().map(part).collect()

@@ -10,7 +10,7 @@ use crate::{
     },
     text::{terminal as strings, why::WHY, xray::open_trace},
     view::{
-        kit::{Glyph, use_dispatch},
+        kit::{Glyph, use_dispatch, with_manual_links},
         lesson::highlighted,
         why::why_button,
     },
@@ -190,12 +190,12 @@ pub fn spans_html(line: &Line) -> Html {
         return html! { "\u{200b}" };
     }
     let span = |(stream, text): &(TerminalStream, String)| match stream {
-        TerminalStream::Stdout => html! { text },
+        TerminalStream::Stdout => with_manual_links(text),
         TerminalStream::Typed if line.is_command() => {
             html! { <span class="terminal-command">{ highlighted(text) }</span> }
         }
         TerminalStream::Typed => html! { <b class="terminal-typed">{ text }</b> },
-        TerminalStream::Stderr => html! { <span class="terminal-error">{ text }</span> },
+        TerminalStream::Stderr => html! { <span class="terminal-error">{ with_manual_links(text) }</span> },
     };
     line.spans.iter().map(span).collect()
 }
