@@ -201,15 +201,15 @@ fn snapshot<'a>(cx: &SceneContext<'a>, props: &StageProps) -> Snapshot<'a> {
     }
 }
 
-fn players<'a>(cx: &SceneContext<'a>) -> Vec<Actor<'a>> {
-    let cast = cx.drawn_actors();
+fn actors<'a>(cx: &SceneContext<'a>) -> Vec<Actor<'a>> {
+    let drawn_actors = cx.drawn_actors();
     let convert = |view: super::actor::ActorView<'a>| Actor {
         name: &view.actor.name,
         letter: view.actor.letter(),
         hue: view.hue(),
         place: view.actor.place(),
         is_consumer: view.actor.role != ActorRole::Producer,
-        is_drawn: cast.iter().any(|drawn| drawn.index == view.index),
+        is_drawn: drawn_actors.iter().any(|drawn| drawn.index == view.index),
         pids: &view.card.pids,
     };
     cx.actor_views().map(convert).collect()
