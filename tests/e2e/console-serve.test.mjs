@@ -188,3 +188,13 @@ test('other origins and host names are refused, and commands see only the simula
   assert.equal(await status({ 'Content-Type': 'text/plain' }), 415);
   assert.match(await run(`cat ${fileURLToPath(import.meta.url)}`), /No such file or directory/);
 });
+
+test('a pointer in the terminal opens the manual, although the binary has no site', async (t) => {
+  const page = await openConsole(t);
+  await page.locator('.terminal summary').click();
+  await page.locator('.terminal input').fill('coproc a');
+  await page.keyboard.press('Enter');
+  const response = await fetch(await page.getByRole('link', { name: 'docs/compatibility.md' }).getAttribute('href'));
+  assert.match(response.headers.get('content-type'), /^text\/plain/);
+  assert.match(await response.text(), /^# Differences from Kafka/);
+});

@@ -5,6 +5,7 @@ cli-sh = Run a lab's terminals on standard input and output
 cli-serve = Run a cluster for real Kafka clients on localhost:9092, 9093, ...
 cli-export = Export a lab for a real Kafka cluster, as a docker-compose.yml and a script that loads the data
 cli-page = Serve the Ottla web app to a browser on this machine
+cli-manual = Print a page of the manual, such as docs/compatibility.md
 cli-transcript = Test the engine against transcripts recorded from real Kafka
 cli-lesson = Check lesson files, or test a solution against a lesson
 cli-simulate = Run random clusters with random faults, and print the seed of any run that violates a guarantee
@@ -54,6 +55,8 @@ cli-lesson-try-prove = Play the file's own solutions and wrong attempts instead,
 cli-lesson-try-run = A run of { $seconds } s and { $events } events
 cli-lesson-none = no lesson files found
 cli-lesson-summary = { $passed } passed, { $failed } failed
+cli-manual-page = The page, such as compatibility or docs/compatibility.md [default: the list of pages]
+cli-manual-unknown = The manual has no page "{ $page }". Run `ottla manual` for the list of pages.
 cli-page-missing =
     This ottla binary was built without the web app. To include it, run these commands in a clone of the repository:
 

@@ -9,6 +9,7 @@ mod lesson;
 mod lesson_experiment;
 mod lesson_test;
 mod lesson_try;
+mod manual;
 mod outcome;
 mod page;
 mod passwords;
@@ -56,6 +57,8 @@ enum Command {
     Export(export::Options),
     #[command(about = msg!(cli_page))]
     Page(page::Options),
+    #[command(about = msg!(cli_manual))]
+    Manual(manual::Options),
     #[command(subcommand, about = msg!(cli_transcript))]
     Transcript(Transcript),
     #[command(subcommand, about = msg!(cli_lesson))]
@@ -101,6 +104,7 @@ fn main() -> ExitCode {
         Command::Serve(options) => serve::main(&options),
         Command::Test(options) => app_test::main(*options),
         Command::Export(options) => export::main(&options),
+        Command::Manual(options) => manual::main(&options),
         Command::Page(options) => page::main(&options),
         Command::Transcript(Transcript::Check(options)) => transcript::main(&options),
         Command::Lesson(Lesson::Check(options)) => lesson::main(&options),

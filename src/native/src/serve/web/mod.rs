@@ -13,6 +13,7 @@ use super::{
     security::{CHALLENGE, Login},
 };
 use crate::{
+    manual,
     messages::msg,
     page::embedded::{Embedded, File},
 };
@@ -131,6 +132,7 @@ impl Web {
             ("GET" | "HEAD", "live/index.html") => {
                 Some(Response { headers: vec![("Location".into(), "../live".into())], ..Response::error(302) })
             }
+            (_, file) if file.starts_with("docs/") => Some(Embedded(manual::FILES).respond(request)),
             (_, file) if FILES.iter().any(|(name, ..)| *name == file) => Some(Embedded(FILES).respond(request)),
             _ => Some(self.live.respond(request)),
         }

@@ -75,6 +75,7 @@ fn content_type(path: &str) -> &'static str {
         Some("html") => "text/html; charset=utf-8",
         Some("js" | "mjs") => "text/javascript; charset=utf-8",
         Some("css") => "text/css; charset=utf-8",
+        Some("md") => "text/plain; charset=utf-8", // Some browsers would download `text/markdown`.
         Some("wasm") => "application/wasm", // Required for streaming compilation.
         Some("json") => "application/json",
         Some("webmanifest") => "application/manifest+json",
