@@ -73,6 +73,15 @@ async function installsWithNpm(t, spec) {
   await servesThePage(t, join(folder, 'node_modules/.bin/ottla'), ['--port', '0'], folder);
 }
 
+/** Produces a record with the real kcat, and consumes it in a group. */
+async function servesKcat(t, ottla, cwd) {
+  const server = spawn(ottla, ['serve', '--json', '--base-port', '0', '--topic', 'orders:3:3'], { cwd, stdio: ['pipe', 'pipe', 'inherit'] });
+  t.after(() => server.kill());
+  const { value: ready } = await createInterface({ input: server.stdout })[Symbol.asyncIterator]().next();
+  const script = 'echo coffee | kcat -b "$0" -P -t orders && kcat -b "$0" -G billing -X auto.offset.reset=earliest -e orders';
+  assert.equal(await run('bash', ['-c', script, JSON.parse(ready).bootstrap_servers], cwd), 'coffee\n');
+}
+
 test('cargo: the program runs anywhere', async (t) => {
   const folder = await emptyFolder(t);
   await run('cargo', [
@@ -83,6 +92,7 @@ test('cargo: the program runs anywhere', async (t) => {
   assert.match(await run(ottla, ['--version'], folder), /^ottla \d/);
   // A panic inside a run is caught: the program unwinds.
   assert.match(await run(ottla, ['simulate', '--runs', '3'], folder), /^3 passed, 0 failed/m);
+  await servesKcat(t, ottla, folder);
   if (site) {
     await servesThePage(t, ottla, ['page', '--port', '0'], folder);
   } else {

@@ -154,7 +154,7 @@ pub const SLOW: &[Stage] = &[
     Stage {
         name: "installs",
         about: "Installing the last commit with npm and with cargo",
-        needs: &[Site],
+        needs: &[Clients, Site],
         check: installs,
     },
     Stage {
