@@ -47,6 +47,8 @@ Usage: cargo xtask COMMAND [OPTIONS]
   storyboard LESSON…   Play lessons, and write screenshots of every step to target/storyboard/index.html
     --all                Play every lesson
     --wide, --phone      Use 1920x1080 in the dark theme, or a phone, instead of 1366x650
+  screenshot           Regenerate the README's picture, www/screenshot.png
+    --quick              Use a development build
   bench-wasm           Run the wasm tests with release optimizations and print their timings
   bench-page           Measure load time and download size, locally and on slow 4G
     --challenge        Measure Check my solution in each challenge instead
@@ -74,7 +76,7 @@ const FIRST_CALLS: &str = "\
 `cargo xtask first-calls` is no longer needed: src/site/worker/lazy.rules chooses the engine's lazily loaded code by module path.";
 
 /// Each command, its options, and whether it takes positional arguments.
-const COMMANDS: [(&str, &[&str], bool); 15] = [
+const COMMANDS: [(&str, &[&str], bool); 16] = [
     ("setup", &[], false),
     ("build", &["--quick"], false),
     ("package", &["--site", "--binary"], true),
@@ -103,6 +105,7 @@ const COMMANDS: [(&str, &[&str], bool); 15] = [
     ("first-calls", &[], false),
     ("test-e2e", &["--quick"], true),
     ("storyboard", &["--all", "--wide", "--phone"], true),
+    ("screenshot", &["--quick"], false),
     ("tidy", &[], false),
     ("help", &[], true),
 ];
@@ -170,6 +173,7 @@ fn dispatch(args: &[String]) -> Result<()> {
             println!("{FIRST_CALLS}");
             Ok(())
         }
+        Some("screenshot") => suite::browser::end_to_end_command(profile(), &["screenshot.mjs".to_owned()]),
         Some("test-e2e") => suite::browser::end_to_end_command(profile(), &positional().cloned().collect::<Vec<_>>()),
         Some("storyboard") if has("--all") == positional().next().is_some() => {
             Err("Name the lessons, as in `cargo xtask storyboard first-records acks`, or give `--all`.".into())

@@ -26,8 +26,8 @@ new EventSource('./builds').onmessage = ({ data }) => {
 };
 ";
 /// The files and folders whose changes start a build.
-const SOURCES: [&str; 9] =
-    ["src", "www", "lessons", "exercises", "messages", "tools/src", "index.html", "Cargo.toml", "Cargo.lock"];
+const SOURCES: [&str; 10] =
+    ["src", "www", "lessons", "exercises", "messages", "docs", "tools/src", "index.html", "Cargo.toml", "Cargo.lock"];
 /// How often the sources are checked for changes.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// How often the build id is sent again. Only a failed write shows that a page has been closed.
