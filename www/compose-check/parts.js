@@ -11,7 +11,7 @@ const GLYPHS = { passed: 'm4.5 8.3 2.4 2.4 4.6-5.2', failed: 'm5.3 5.3 5.4 5.4m0
  * A sentence whose backticks enclose code. It can quote the file, so everything is inserted as text.
  * @param {string} text
  */
-export const sentence = (text) => text.split(/`([^`]+)`/).flatMap((part, index) => (index % 2 ? [h('code', {}, part)] : withManualLinks(part)));
+export const sentence = (text) => text.split(/`([^`]+)`/).map((part, index) => (index % 2 ? h('code', {}, part) : withManualLinks(part))).flat();
 
 /**
  * An address or an error's name, which may wrap between its parts.
