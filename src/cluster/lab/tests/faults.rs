@@ -120,6 +120,15 @@ fn lossy_links_lose_no_record() {
 }
 
 #[test]
+fn heal_all_cancels_pending_packet_drops() {
+    let mut lab = lab_with_topic();
+    lab.apply(&LabInput::Link { from: 0, to: 2, action: LinkAction::LoseNext(1000) });
+    assert!(lab.has_faults());
+    lab.apply(&LabInput::HealAll);
+    assert!(!lab.has_faults());
+}
+
+#[test]
 fn heal_all_clears_every_fault_and_replays() {
     let mut lab = lab_with_topic();
     lab.apply(&LabInput::Link { from: 1, to: 2, action: LinkAction::Cut });

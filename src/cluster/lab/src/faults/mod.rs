@@ -26,6 +26,10 @@ pub(crate) struct HitWait {
     until: Time,
 }
 
+fn is_degraded(link: &ottla_world::Link) -> bool {
+    link.cut || link.extra_us > 0 || link.loss_percent > 0
+}
+
 impl Lab {
     /// Whether any fault is active.
     pub fn has_faults(&self) -> bool {
@@ -33,7 +37,7 @@ impl Lab {
             self.cluster.state(&self.world, *node) != NodeState::Running
                 || self.host_faults(*node) != HostFaults::default()
         };
-        !self.link_rows().is_empty()
+        !self.faulty_links().is_empty()
             || self.cluster.nodes.keys().any(is_faulty)
             || self.armed_faults().next().is_some()
             || registry::fault(self).is_some()
@@ -62,7 +66,7 @@ impl Lab {
         self.activity.log_injected_fault(self.world.now(), text, group);
     }
 
-    /// Whether the link from one node to another is cut, slow or lossy; 0 is the clients' machine.
+    /// Whether the link from one node to another is cut, slow or lossy; 0 is the laptop.
     pub fn has_link_fault(&self, from: i32, to: i32) -> bool {
         self.link_rows().iter().any(|link| (link.from, link.to) == (from, to))
     }
@@ -124,8 +128,8 @@ impl Lab {
             requests::cancel(self, None);
         }
         registry::heal(self);
-        for row in self.link_rows() {
-            self.change_link(row.from, row.to, LinkAction::Heal);
+        for (from, to) in self.faulty_links() {
+            self.change_link(from, to, LinkAction::Heal);
         }
         let nodes: Vec<i32> = self.cluster.nodes.keys().copied().collect();
         for node in nodes {
@@ -156,9 +160,15 @@ impl Lab {
         true
     }
 
+    /// The nodes at the ends of each link that is degraded, or still has packets to drop for `fault link A B lose N`.
+    fn faulty_links(&self) -> Vec<(i32, i32)> {
+        let faulty = self.world.links().filter(|(.., link)| is_degraded(link) || link.lose_next > 0);
+        faulty.map(|(from, to, _)| (self.cluster.node_on(from), self.cluster.node_on(to))).collect()
+    }
+
     /// The links that are cut, slow or lossy.
     pub(crate) fn link_rows(&self) -> Vec<LinkRow> {
-        let faulty = self.world.links().filter(|(.., l)| l.cut || l.extra_us > 0 || l.loss_percent > 0);
+        let faulty = self.world.links().filter(|(.., link)| is_degraded(link));
         let row = |(from, to, link): (HostId, HostId, &ottla_world::Link)| LinkRow {
             from: self.cluster.node_on(from),
             to: self.cluster.node_on(to),
