@@ -151,6 +151,7 @@ mod tests {
             variant_names::<WhyRequest>(),
             variant_names::<ResumeRequest>(),
             variant_names::<AttemptRequest>(),
+            variant_names::<IncidentRequest>(),
         ];
         let updates = [
             variant_names::<SessionUpdate>(),
@@ -168,6 +169,7 @@ mod tests {
             variant_names::<RevisionUpdate>(),
             variant_names::<ResumeUpdate>(),
             variant_names::<AttemptUpdate>(),
+            variant_names::<IncidentUpdate>(),
         ];
         for groups in [&requests[..], &updates] {
             let names = groups.concat();
