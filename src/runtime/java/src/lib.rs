@@ -3,7 +3,7 @@
 //! A program implements [`Main`] and runs in a [`JavaProcess`]. It prints, reads files and creates Kafka clients through its
 //! [`Tool`]. Output matches jopt-simple, Jackson, log4j and the JVM, except that stack frames are omitted.
 //!
-//! The parts that brokers and clients need too, such as `Pattern` and hash order, are in [`ottla_wire::java`].
+//! The parts that brokers and clients need too, such as `Pattern` and hash order, are defined in [`ottla_wire::java`].
 
 mod clients;
 mod date_format;
@@ -34,6 +34,7 @@ pub use date_parse::parse_date;
 pub use diagnostic::{Cause, Diagnostic, Diagnostics};
 pub use hash::{hash_set_order, partition_hash};
 pub use log::{error_line, log_line};
+pub use ottla_wire::java::{Pattern, PatternError};
 pub use process::{JavaProcess, Main, STARTUP_US};
 pub use properties::{parse_key_values, parse_properties};
 pub use random::{Random, SplittableRandom};

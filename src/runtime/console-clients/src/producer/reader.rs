@@ -2,8 +2,8 @@
 
 use bytes::Bytes;
 use ottla_client::{JavaError, ProducerRecord};
+use ottla_java::Pattern;
 use ottla_wire::KafkaVersion;
-use ottla_wire::java::Pattern;
 use std::collections::BTreeMap;
 
 /// The reader's settings and current line number.

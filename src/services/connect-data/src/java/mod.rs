@@ -3,7 +3,7 @@
 mod number;
 
 pub(crate) use number::{float_text, parse_double, parse_integer};
-pub(crate) use ottla_wire::java::Pattern;
+pub(crate) use ottla_java::Pattern;
 
 use crate::data::DAY_MS;
 use ottla_java::format_date;

@@ -96,7 +96,7 @@ fn check_topics(properties: &Properties, infos: &mut ConfigInfos) {
         );
     }
     let matches =
-        |pattern: &&str| ottla_wire::java::Pattern::new(pattern).and_then(|it| it.matches(dead_letters)) == Ok(true);
+        |pattern: &&str| ottla_java::Pattern::new(pattern).and_then(|it| it.matches(dead_letters)) == Ok(true);
     if let Some(regex) = regex.filter(matches) {
         infos.add_error(
             "topics.regex",

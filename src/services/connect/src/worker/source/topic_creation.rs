@@ -6,8 +6,8 @@ use crate::{
 };
 use ottla_client::{JavaError, NewTopic};
 use ottla_connect_data::{ConfigDef, ConfigKey, ConfigType, Importance, invalid_value, with_prefix};
+use ottla_java::Pattern;
 use ottla_java::Tool;
-use ottla_wire::java::Pattern;
 use std::{
     collections::BTreeSet,
     mem,

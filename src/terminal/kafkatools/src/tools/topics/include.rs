@@ -1,7 +1,7 @@
 //! The `--topic` filter (`TopicFilter.IncludeList`). The pattern must match the whole name, and commas separate alternatives.
 
 use ottla_client::JavaError;
-use ottla_wire::java::Pattern;
+use ottla_java::Pattern;
 
 /// Kafka's internal topics.
 const INTERNAL: [&str; 3] = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
