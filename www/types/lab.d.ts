@@ -40,7 +40,7 @@ export type AuthorizerSettings = { super_users: Array<string>,
 is_open: boolean, };
 
 /**
- * What is known of a key or value that starts with the magic byte. Without `json` and `error`, its schema is unknown.
+ * A key or value in Confluent's wire format. If it has neither `json` nor `error`, its schema ID is unknown.
  */
 export type Avro = { id: number,
 /**
@@ -97,7 +97,7 @@ registry_port: number | null,
  */
 has_admin_properties: boolean,
 /**
- * The same for kcat.
+ * Whether the home directory has `kcat.conf`, with kcat's settings for a secured listener.
  */
 has_kcat_conf: boolean, last_command: LastCommand | null, };
 

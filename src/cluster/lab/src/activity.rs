@@ -202,7 +202,7 @@ pub struct Activity {
     record_formats: streams::RecordFormats,
     source_topics: OrderedMap<Pid, streams_groups::SourceTopics>,
     fault_hits: Vec<injected::LoggedHit>,
-    /// `None` unless a live page may ask for the real clients.
+    /// The real clients of `ottla serve`. `None` until `Lab::watch_outside_clients` is called.
     outside: Option<Box<outside::Outside>>,
 }
 

@@ -152,7 +152,7 @@ impl Cluster {
         }
     }
 
-    /// The host of the clients.
+    /// The laptop: the simulated host that runs the terminals, their programs, and any servers started by hand.
     pub fn laptop(&self) -> HostId {
         self.laptop
     }
@@ -383,7 +383,7 @@ impl Cluster {
         true
     }
 
-    /// Restarts the servers that the user had started before the power cut.
+    /// Restarts the servers that the user had running when the lab was saved.
     pub(crate) fn resume(&mut self, world: &mut World) {
         for plan in ServerPlan::previously_running((self.config.version, &self.cluster_id), world.disk(self.laptop)) {
             self.adopt(world, NodeSpec::started_by_hand(&plan), &plan, None);
@@ -398,7 +398,7 @@ impl Cluster {
         ids.filter(|id| self.log_dir(*id) == log_dir).find(|id| self.pid(world, *id).is_some())
     }
 
-    /// The process of a node, or the end of its log if its security cannot be loaded.
+    /// The process of a node, or the error to log if its TLS or SASL configuration cannot be loaded.
     fn process(&self, world: &World, id: i32) -> Result<Box<dyn Process>, String> {
         if let Some(plan) = &self.nodes[&id].plan {
             let mut plan = (**plan).clone();

@@ -65,7 +65,7 @@ impl From<String> for SpecError {
     }
 }
 
-/// The configuration that the form describes. Without brokers, that is an empty machine.
+/// The configuration that the form describes. Without brokers, the lab has only the laptop.
 ///
 /// # Errors
 /// A setting is unknown, unsupported or invalid, or the racks do not fit the brokers.

@@ -1,4 +1,4 @@
-//! The source files on the terminals' machine, and the Python programs that run them.
+//! The source files on the laptop, and the Python programs that run them.
 
 use crate::{Lab, programs::terminal_of};
 use ottla_shell::python::{Exited, Status, status_of};
@@ -36,7 +36,7 @@ pub struct PythonProgram<'a> {
     pub status: &'a Status,
 }
 
-/// The notes of the latest programs that ended by themselves, one per file, oldest first.
+/// The `Exited` notes of the latest Python programs that were not killed, one per file, oldest first.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PythonExits(VecDeque<Note>);
 

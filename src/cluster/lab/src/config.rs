@@ -18,8 +18,8 @@ pub struct LabConfig {
     /// The Kafka version.
     #[serde(skip_serializing_if = "is_latest", with = "version_text")]
     pub version: KafkaVersion,
-    /// The number of brokers, 1 to 9. With 0 brokers and 0 controllers, the lab is a machine with no servers running
-    /// yet.
+    /// The number of brokers, 1 to 9. With 0 brokers and 0 controllers, the lab has only the laptop, on which the user
+    /// can start servers.
     pub brokers: u32,
     /// Custom broker ids, one per broker, from 100 to 999. If empty, the ids are 1, 2, 3….
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -175,7 +175,8 @@ impl LabConfig {
         (self.brokers, self.controllers) == (0, 0)
     }
 
-    /// An `[ottla]` message for each setting that is not supported. A saved lab opens despite them; new input must be refused.
+    /// An `[ottla]` message for each setting that is not supported. Callers reject a new configuration that has any,
+    /// but still open a saved lab.
     pub fn refused_settings(&self) -> impl Iterator<Item = String> {
         ottla_wire::config::server_absences_in(self.version, &self.settings)
     }

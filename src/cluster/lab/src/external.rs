@@ -90,12 +90,12 @@ impl Lab {
         self.world.use_loopback_latency();
     }
 
-    /// Saves the cost of hashing frames. A run with outside clients cannot be replayed anyway.
+    /// Stops hashing frames, which saves time. A run with outside clients cannot be replayed anyway.
     pub fn stop_hashing_inputs(&mut self) {
         self.world.stop_hashing_inputs();
     }
 
-    /// Gives the terminals a file that is neither stored nor recorded in the journal, unless the path exists.
+    /// Adds a file to the laptop, unless the path exists. The file is neither stored nor recorded in the journal.
     pub fn preinstall(&mut self, path: &str, data: &[u8]) {
         self.world.disk_mut(self.cluster.laptop()).preinstall(path, data);
     }
@@ -120,8 +120,8 @@ impl Lab {
         self.world.take_outside()
     }
 
-    /// The number of frames from an outside connection that its node has not processed yet. A host should stop reading
-    /// the socket while there are any.
+    /// The number of frames from an outside connection that its node has not processed yet. The caller should stop
+    /// reading the socket while there are any.
     pub fn unread_outside(&self, connection: ConnectionId) -> usize {
         let brokers = self.cluster.ids(NodeKind::Broker).filter_map(|id| self.cluster.broker(&self.world, id));
         let queued: usize = brokers.map(|broker| broker.queued_requests(connection)).sum();

@@ -1,6 +1,6 @@
 //! The learner's actions in a lab and their outcomes: typed lines, the programs they started, and faults.
 //!
-//! Lessons judge tasks from this history. It is derived from the journal's inputs, so a replay rebuilds it.
+//! Lessons judge tasks from this history. It is derived from the journal's inputs, so a replay rebuilds the actions.
 
 use crate::{
     Lab,
@@ -17,7 +17,7 @@ use ottla_world::{ExitStatus, Fault, Pid, Signal, Time, TraceEvent, World};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Older actions are dropped, except for programs that still run.
+/// The maximum number of actions to store. Older ones are dropped, except for programs that still run.
 const MAX_ACTIONS: usize = 2_000;
 
 /// The position of an action in a run. Ordering by time first keeps ids comparable across a recovery from disks.

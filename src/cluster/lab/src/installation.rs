@@ -1,4 +1,4 @@
-//! Kafka's installation on the terminals' machine: `/opt/kafka`, the ready-made certificates and each node's configuration file.
+//! Kafka's installation on the laptop: `/opt/kafka`, the ready-made certificates and each node's configuration file.
 //!
 //! All of it is preinstalled (see [`Disk::preinstall`]), so a lab stores only the files that the user has changed.
 
@@ -15,7 +15,7 @@ use ottla_world::{Disk, World};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-/// Installs Kafka. Files that exist are left alone.
+/// Installs Kafka. Files that the user has written are left alone.
 pub(crate) fn install(world: &mut World, cluster: &Cluster) {
     let disk = world.disk_mut(cluster.laptop());
     install_distribution(disk, cluster.version());

@@ -1,4 +1,5 @@
-//! The lab: a world with a cluster, terminals and a journal. Every input goes through [`Lab::apply`], which records it with its time.
+//! The lab: a world with a cluster, terminals and a journal. User input goes through [`Lab::apply`], which records it
+//! with its time.
 
 mod disks;
 mod files;
@@ -45,7 +46,7 @@ pub struct Lab {
     pub(crate) security: Option<Box<crate::security::SecurityHistory>>,
     /// `None` until a `sample-service` starts.
     pub(crate) monitor: Option<Box<crate::monitor::Monitor>>,
-    /// `None` until a `docker` command runs.
+    /// `None` until a `docker` command runs or a Compose project is loaded.
     pub(crate) docker: Option<Box<crate::docker::Docker>>,
     pub(crate) python_exits: PythonExits,
     pub(crate) history: History,
@@ -67,13 +68,13 @@ pub struct Lab {
     stopped_at_interesting: bool,
     has_diverged: bool,
     is_concealed: bool,
-    /// Requests to edit a file that the host has not taken yet.
+    /// Requests to edit a file that [`Lab::take_editing`] has not returned yet.
     edit_requests: Vec<EditRequest>,
     /// A scratch buffer, reused between events to avoid allocations.
     trace: Vec<TraceEvent>,
     /// The shells of the terminals.
     pub(crate) shells: Vec<Pid>,
-    /// The trace events that have not been taken, if the trace is tapped instead of observed.
+    /// The raw trace events for `take_tapped`. `Some` in a fault test, which reads the trace itself and needs no views.
     tap: Option<Vec<TraceEvent>>,
 }
 

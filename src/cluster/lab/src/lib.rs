@@ -1,7 +1,10 @@
 //! A simulated cluster for one learner, with terminals, faults, a journal and views.
 //!
-//! The web worker, the native binary, tests and lessons all use this crate. The cluster changes only through
-//! [`LabInput`]s, which represent user actions and are recorded in the journal. Views are read-only.
+//! The web worker, the native binary, tests and lessons all use this crate. User actions are [`LabInput`]s, which are
+//! recorded in the journal. Traffic from real clients and direct calls such as [`Lab::spawn_script`] are not recorded.
+//! Views are read-only.
+//!
+//! The *laptop* is the simulated host that runs the terminals and their programs.
 
 mod activity;
 mod blocks;

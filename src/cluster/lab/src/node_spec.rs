@@ -1,10 +1,10 @@
-//! The one description of a node, whether it comes from a lab's configuration, a start script or a Compose file.
+//! The description of a node, whether it comes from a lab's configuration, a start script or a Compose file.
 
 use crate::{LabConfig, NodeKind, server::ServerPlan};
 use ottla_world::{ContainerSpec, HostId, World};
 use std::collections::BTreeMap;
 
-/// The name of the terminals' host.
+/// The name of the laptop, the host that runs the terminals.
 pub(crate) const LAPTOP_NAME: &str = "laptop";
 
 /// A node's properties, where it runs, and how it is reached.
@@ -22,7 +22,7 @@ pub(crate) struct NodeSpec {
 }
 
 impl NodeSpec {
-    /// A server that the user starts on the terminals' host.
+    /// A server that the user starts on the laptop.
     pub(crate) fn started_by_hand(plan: &ServerPlan) -> NodeSpec {
         let ports = plan.ports().map(|port| (port, port)).collect();
         NodeSpec { properties: plan.settings(), host_name: LAPTOP_NAME.to_owned(), container: None, ports }

@@ -32,7 +32,7 @@ impl Programs {
         &self.ended
     }
 
-    /// The topics and roles that those programs had.
+    /// The topics and roles of the programs that have exited, in the same order as `ended`.
     pub(crate) fn exited(&self) -> &[ExitedProgram] {
         &self.exited
     }

@@ -114,8 +114,8 @@ impl StoredOrigin {
 }
 
 impl Lab {
-    /// The hash of all events, including those that are still due at the present instant. A paused lab can be between two of
-    /// them; a replay never is.
+    /// The hash of all events, including those that are still due at the present instant. A lab can be paused between
+    /// two events of one instant, but a replay runs all of them, and both must have the same hash.
     pub fn history_hash(&self) -> u64 {
         if self.next_event_at().is_none_or(|at| at > self.now()) {
             return self.world().history_hash();

@@ -22,7 +22,7 @@ impl Lab {
             Action::Program(run) => Some(run),
             _ => None,
         });
-        // A client that has ended does not count, unless its command is a loop that is between two runs.
+        // A client that has exited counts only if its line ran it repeatedly, as a loop does, or is still in the foreground.
         let mut seen = BTreeSet::new();
         let foreground = self.running();
         let is_wanted = |run: &&ProgramRun| {

@@ -10,7 +10,7 @@ pub(crate) fn describes_output(note: &Note) -> bool {
     note.fact::<Diagnostics>().is_some() || note.fact::<ErrorMessage>().is_some()
 }
 
-/// The non-empty parts of one write, in order. A log line is a part of its own, apart from its stack trace.
+/// The non-empty parts of one write, in order. A log line and its stack trace are separate parts.
 pub(crate) fn split<'a>(data: &'a [u8], fd: Fd, note: Option<&Note>) -> Vec<(&'a [u8], Option<Severity>)> {
     if fd == Fd::Stderr && note.is_some_and(|note| note.fact::<ErrorMessage>().is_some()) {
         return vec![(data, Some(Severity::Failure))];

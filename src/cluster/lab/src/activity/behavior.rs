@@ -15,15 +15,15 @@ use std::{
 const MAX_PROGRAMS: usize = 200;
 /// How much of a program's output is stored. A broker's whole configuration fits.
 const MAX_OUTPUT_BYTES: usize = 96 << 10;
-/// The same for a producer or consumer, whose output keeps growing from one checkpoint to the next.
+/// How much of a producer's or consumer's output is stored. It keeps growing, so each checkpoint has its own copy.
 const MAX_CLIENT_OUTPUT_BYTES: usize = 16 << 10;
-/// How many records and partitions of a program are stored.
+/// The number of records, and of fetched partitions, after which no more are stored for a program.
 const MAX_ITEMS: usize = 64;
 /// How many HTTP requests of a program are stored.
 const MAX_HTTP_CALLS: usize = 8;
 /// How much of a key or value is stored.
 const MAX_FIELD_BYTES: usize = 100;
-/// A program's clients are inspected at this many of its first requests.
+/// A program's client settings are read each time it sends a request, up to this many times.
 const MAX_INSPECTIONS: u32 = 100;
 
 /// What one program did.

@@ -1,5 +1,4 @@
-//! Links each event to its cause. The cause is the most recent earlier event whose fact matches. If no cause is
-//! certain, the event has none.
+//! Links each event to its cause: the most recent earlier event that `is_caused_by` accepts. An event may have no cause.
 
 use crate::protocol::{Change, EventKind, EventLine, Fault, FaultKind, PartitionChange, QuorumRole, Reason};
 use std::{collections::VecDeque, sync::Arc};
@@ -105,7 +104,7 @@ fn is_caused_by(line: &EventLine, earlier: &EventLine) -> bool {
     }
 }
 
-/// Whether this fault makes a server exit.
+/// Whether this fault can make a server exit.
 fn is_fatal(kind: FaultKind) -> bool {
     use FaultKind::{DiskFails, DiskFull, Killed, PowerLost, Signalled, ToldToStop};
     matches!(kind, Killed | ToldToStop | PowerLost | Signalled(_) | DiskFull | DiskFails)

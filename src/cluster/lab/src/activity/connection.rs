@@ -75,7 +75,7 @@ impl PendingRequest {
 /// The maximum number of pending requests per connection. The oldest are dropped.
 const MAX_PENDING_REQUESTS: usize = 1000;
 
-/// The time within which a healthy broker responds, even to an empty fetch, in milliseconds.
+/// How long a request may wait for its response before it counts as overdue. An empty fetch takes 500 ms by default.
 const MAX_RESPONSE_MS: u64 = 1000;
 
 impl ObservedConnection {
@@ -182,7 +182,7 @@ impl Activity {
             let is_read = matches!(ApiKey::try_from(pending.api_key), Ok(ApiKey::Fetch | ApiKey::ListOffsets));
             match pending.api_key {
                 streams_groups::HEARTBEAT_KEY => streams_groups::response(self, at, observed.member(), frame),
-                // Restoring a store is neither a delivery nor an offset reset.
+                // Reading a changelog or a service's internal topic counts as neither a delivery nor an offset reset.
                 _ if is_read && matches!(observed.role, ClientRole::Auxiliary | ClientRole::Service) => {}
                 _ => self.response(at, &mut observed, pending, frame),
             }

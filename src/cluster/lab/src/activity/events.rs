@@ -80,7 +80,7 @@ impl Events {
         self.next_id += 1;
     }
 
-    /// Logs an event whose text is a sentence for the page, and whose cause the caller knows. Returns its id.
+    /// Logs an event whose text the page shows unchanged, with the cause that the caller gives. Returns the event's id.
     pub(super) fn add_sentence(&mut self, at: Time, kind: EventKind, text: String, cause_id: Option<u64>) -> u64 {
         let line = EventLine {
             id: self.next_id,

@@ -9,7 +9,7 @@ use ottla_broker::faults::{FaultHit, RequestEffect};
 use ottla_wire::ApiKey;
 use ottla_world::{Pid, Time};
 
-/// Removed members rejoin after their next heartbeat. Until then their group is empty.
+/// How long after a fault a rebalance is still attributed to it. Removed members only rejoin after their next heartbeat.
 const REJOIN_MS: u64 = 15_000;
 const MAX_HITS: usize = 256;
 /// After this many hits, a fault is logged at most once a second.
@@ -58,7 +58,7 @@ impl Activity {
         self.fault_hits.push(LoggedHit { at, node, client, api, effect, event_id, logged_at, fault });
     }
 
-    /// The hit that gave a client an error, which arrived at this time.
+    /// The hit that caused the error which a client received at `at`, if the error was injected.
     pub(crate) fn injected_error(&self, at: Time, client: Pid, error: &str) -> Option<&LoggedHit> {
         let mut recent = self
             .fault_hits()

@@ -1,7 +1,8 @@
 //! The history of consumer groups: joins, assignments and revocations. The rebalance diagram and lesson predicates read
 //! it.
 //!
-//! A member owns a partition from the response that assigns it until the member revokes it or evidently loses it.
+//! A member owns a partition from the response that assigns it until the member revokes it, leaves the group, is fenced
+//! or exits, or another member is assigned the partition.
 
 mod threads;
 

@@ -1,5 +1,5 @@
-//! The history of each partition: every change of leader, ISR or replicas that the controllers committed. Only
-//! committed metadata is recorded, and an idle cluster is not polled.
+//! The history of the partitions of non-internal topics: changes of leader, ISR or replicas. The metadata is polled for
+//! a few seconds after each controller decision.
 
 use crate::{Cluster, views};
 use ottla_collections::OrderedMap;

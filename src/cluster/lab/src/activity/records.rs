@@ -1,4 +1,4 @@
-//! The acknowledged batches and the delivered records, for lesson goals and *Why?*.
+//! The acknowledged batches and the delivered records, for lesson goals and the *Why?* explanations.
 //!
 //! Checkpoints are clones, so the data is either shared or compact. The full collections are built on demand.
 

@@ -1,5 +1,5 @@
 //! Notices the first use of TLS, SASL or an authorizer. This runs for every event, so it stays small: the code that
-//! follows secured connections is in `crate::security`, which is loaded lazily.
+//! tracks secured connections is in `crate::security`, which is loaded lazily.
 
 use super::Activity;
 use crate::{

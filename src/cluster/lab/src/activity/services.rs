@@ -23,7 +23,7 @@ const MAX_CHANGES: usize = 64;
 /// The history of the services. Checkpoints share it, copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Services {
-    /// The processes that have connected to a broker. They may have exited.
+    /// The workers and registries that have connected to a broker. They may have exited.
     pids: OrderedSet<Pid>,
     /// The topics in which they store their state. These stay internal after the processes exit.
     topics: BTreeSet<String>,

@@ -27,7 +27,7 @@ pub(super) type RecordFormats = Rc<OrderedMap<String, Rc<dyn RecordFormat>>>;
 /// The role of the client that opened a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ClientRole {
-    /// A client of any other program.
+    /// A client of a program that is not a Streams instance, a Connect worker or a registry.
     Plain,
     /// The main consumer or the producer of the stream thread with this number.
     StreamThread(u32),
@@ -59,7 +59,7 @@ impl ClientRole {
         }
     }
 
-    /// Whether this is an internal topic, which its program looks up before the topic is created.
+    /// Whether the client's program creates this topic itself, so that `UNKNOWN_TOPIC_OR_PARTITION` is expected at first.
     pub(super) fn creates_topic(self, topic: &str) -> bool {
         match self {
             ClientRole::Plain | ClientRole::ConnectTask => false,

@@ -40,7 +40,8 @@ pub(super) fn plan(project: &Project, brokers: &[KafkaNode<'_>]) -> Vec<(ClientL
     locations
 }
 
-/// The published ports of the first broker that has any which lead to a listener. Without one, the port that a user would try.
+/// The bootstrap addresses for the host: the published client ports of the first broker that has any. If no broker has
+/// one, the port that a user would most likely try.
 fn host_addresses(brokers: &[KafkaNode<'_>]) -> Vec<Address> {
     let usable = |broker: &KafkaNode<'_>| {
         let ports = broker.container.ports.iter();
@@ -70,7 +71,8 @@ pub(super) fn servers_text(variable: &Variable) -> &str {
     rest.map_or(&variable.value, |rest| rest.trim_matches([':', '=', ' ', '"', '\'']))
 }
 
-/// The addresses in a variable such as `SPRING_KAFKA_BOOTSTRAP_SERVERS`, unless they are outside the file.
+/// The addresses in a variable such as `SPRING_KAFKA_BOOTSTRAP_SERVERS`, or `None` if they name an external host or a
+/// service other than Kafka.
 pub(super) fn servers_in(project: &Project, variable: &Variable) -> Option<Vec<Address>> {
     let name = variable.name.to_ascii_uppercase().replace(['_', '.', '-'], "");
     let has = |words: &[&str]| words.iter().any(|word| name.contains(word));

@@ -120,7 +120,7 @@ impl<'a> KafkaNode<'a> {
         self.service.hostname.is_none() && self.names.hostname.as_deref() == Some(host)
     }
 
-    /// An address of its own, as another service's settings can name it.
+    /// One of the node's addresses, with a generated host name replaced by the service name, which other services can use.
     pub(super) fn for_clients(&self, address: &Address) -> Address {
         Address::new(if self.is_generated(&address.host) { &self.service.name } else { &address.host }, address.port)
     }

@@ -1,7 +1,8 @@
 //! Checks a Compose file: runs it in a lab of its own, connects test clients, traces a failure to its line, and tries a fix on a
 //! copy.
 //!
-//! Whether a file works is decided only by what the servers and clients did. The file's text is used to explain that.
+//! The verdict comes from what the servers and clients did, and the file's text is used to explain it. A few failures
+//! that the lab cannot reproduce are found in the text alone (`diagnosis/static_checks.rs`).
 
 mod clients;
 mod diagnosis;

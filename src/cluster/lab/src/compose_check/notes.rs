@@ -55,7 +55,7 @@ pub(super) fn all(trial: &Trial, works: bool) -> Vec<ComposeNote> {
     notes
 }
 
-/// A published port that leads to a listener for containers.
+/// Warns about a second published port whose listener advertises an address that fails on the host.
 fn other_port(trial: &Trial) -> Option<ComposeNote> {
     trial.other_ports.iter().find_map(|attempt| {
         let (server, (_, address, _)) = (&attempt.observed.bootstrap.as_ref()?.0, trial.bad_advertised(attempt)?);

@@ -29,7 +29,7 @@ pub(super) enum ConnectFailure {
 /// The parameters of a probe.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Task {
-    /// Its topic and its group.
+    /// The name of both the test topic and the consumer group.
     pub(super) name: String,
     /// The container whose network it uses.
     pub(super) container: Option<String>,
@@ -54,7 +54,7 @@ pub(super) struct ProbeResult {
 #[derive(Clone, Debug, Default)]
 enum Stage {
     #[default]
-    Entering,
+    EnterContainer,
     /// Connects to the server with this index.
     Bootstrap(usize, ConnectionId),
     /// Connects to the first of these brokers.
@@ -101,28 +101,30 @@ impl Probe {
     }
 
     /// Why a connection has failed, if it has.
-    fn failure(&self, cx: &Context<'_>, input: &Input, own: ConnectionId) -> Option<ConnectFailure> {
+    fn failure(&self, cx: &Context<'_>, input: &Input, expected: ConnectionId) -> Option<ConnectFailure> {
         match input {
-            Input::ConnectFailed { connection, error } if *connection == own => {
+            Input::ConnectFailed { connection, error } if *connection == expected => {
                 Some(if *error == ConnectError::UnknownHost {
                     ConnectFailure::UnknownHost
                 } else {
                     ConnectFailure::Refused
                 })
             }
-            Input::Closed { connection } if *connection == own => Some(ConnectFailure::NoBroker),
+            Input::Closed { connection } if *connection == expected => Some(ConnectFailure::NoBroker),
             _ => (self.deadline <= cx.now()).then_some(ConnectFailure::NoBroker),
         }
     }
 
-    fn on_bootstrap(&mut self, cx: &mut Context<'_>, input: &Input, index: usize, own: ConnectionId) -> Stage {
-        let mut failure = self.failure(cx, input, own);
+    fn on_bootstrap(&mut self, cx: &mut Context<'_>, input: &Input, index: usize, expected: ConnectionId) -> Stage {
+        let mut failure = self.failure(cx, input, expected);
         match input {
-            Input::Connected { connection } if *connection == own => {
+            Input::Connected { connection } if *connection == expected => {
                 let request = RequestKind::Metadata(MetadataRequest::default().with_topics(Some(Vec::new())));
-                encode_request(METADATA_VERSION, 0, None, &request).into_iter().for_each(|frame| cx.send(own, frame));
+                encode_request(METADATA_VERSION, 0, None, &request)
+                    .into_iter()
+                    .for_each(|frame| cx.send(expected, frame));
             }
-            Input::Frame { connection, frame } if *connection == own => {
+            Input::Frame { connection, frame } if *connection == expected => {
                 if let Ok((_, ResponseKind::Metadata(body))) =
                     decode_response(ApiKey::Metadata, METADATA_VERSION, frame)
                 {
@@ -138,7 +140,7 @@ impl Probe {
             _ => {}
         }
         if failure.is_none() {
-            return Stage::Bootstrap(index, own);
+            return Stage::Bootstrap(index, expected);
         }
         self.observed.bootstrap.get_or_insert((self.task.servers[index].clone(), failure));
         self.bootstrap(cx, index + 1)
@@ -171,11 +173,11 @@ impl Probe {
         cx: &mut Context<'_>,
         input: &Input,
         mut brokers: Vec<(i32, Address)>,
-        own: ConnectionId,
+        expected: ConnectionId,
     ) -> Stage {
-        let failure = self.failure(cx, input, own);
-        if failure.is_none() && *input != (Input::Connected { connection: own }) {
-            return Stage::Advertised(brokers, own);
+        let failure = self.failure(cx, input, expected);
+        if failure.is_none() && *input != (Input::Connected { connection: expected }) {
+            return Stage::Advertised(brokers, expected);
         }
         let (id, address) = brokers.remove(0);
         self.observed.advertised.push((id, address, failure));
@@ -257,14 +259,14 @@ impl Process for Probe {
 
     fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
         self.stage = match std::mem::take(&mut self.stage) {
-            // The container's names resolve only after this input.
-            Stage::Entering if input == Input::Start => {
+            // EnterContainer the container takes effect after this input is handled, so the probe bootstraps on its next wakeup.
+            Stage::EnterContainer if input == Input::Start => {
                 self.task.container.iter().for_each(|name| cx.enter_container(cx.pid(), name));
-                Stage::Entering
+                Stage::EnterContainer
             }
-            Stage::Entering => self.bootstrap(cx, 0),
-            Stage::Bootstrap(index, own) => self.on_bootstrap(cx, &input, index, own),
-            Stage::Advertised(brokers, own) => self.on_advertised(cx, &input, brokers, own),
+            Stage::EnterContainer => self.bootstrap(cx, 0),
+            Stage::Bootstrap(index, expected) => self.on_bootstrap(cx, &input, index, expected),
+            Stage::Advertised(brokers, expected) => self.on_advertised(cx, &input, brokers, expected),
             Stage::Create(admin) => {
                 self.on_create(cx, &input, admin).unwrap_or_else(|error| self.fail_to_produce(error))
             }

@@ -1,4 +1,5 @@
-//! The edits that give every broker one listener for containers and one for the host. They change as little as they can.
+//! The edits that give every broker one listener for containers and one for the host. They reuse existing listeners and
+//! ports where possible.
 
 use super::{
     clients::{servers_in, servers_text},
@@ -67,7 +68,8 @@ pub(super) fn listeners(trial: &Trial) -> Vec<Edit> {
     edits
 }
 
-/// A broker's listeners, with a new one if it has none to spare, and the indexes of those for containers and for the host.
+/// Chooses a listener for containers and one for the host, and adds any that is missing. Returns all listeners and
+/// those two indexes.
 fn choose(broker: &KafkaNode<'_>) -> (Vec<Listener>, [usize; 2]) {
     let mut all = broker.listeners.clone();
     let is_own = |it: &Listener| it.advertised.as_ref().is_some_and(|address| broker.names.has_name(&address.host));
@@ -77,7 +79,7 @@ fn choose(broker: &KafkaNode<'_>) -> (Vec<Listener>, [usize; 2]) {
     let usable = || broker.listeners.iter().enumerate().filter(|(_, it)| !it.is_controller).rev();
     let docker = usable().max_by_key(|(_, it)| (is_own(it), !is_loopback(it), is_inter_broker(it), !is_published(it)));
     let docker = docker.filter(|(_, it)| usable().count() > 1 || is_own(it)).map(|(index, _)| index);
-    // Containers may rely on a listener that has the broker's name, and nothing says that it is for the host.
+    // If no port is published, a listener that advertises the container's name is left for other containers to use.
     let is_for_containers = |it: &Listener| is_own(it) && broker.service.ports.is_empty();
     let others = usable().filter(|(index, it)| Some(*index) != docker && !is_for_containers(it));
     let host = others.max_by_key(|(_, it)| (is_loopback(it), is_published(it))).map(|(index, _)| index);
@@ -100,7 +102,7 @@ fn host_port(broker: &KafkaNode<'_>, host: &Listener, docker: &Listener, taken: 
     let to = |inside: u16| ports().filter(move |pair| pair.1 == inside).map(|pair| pair.0);
     let advertised = host.advertised.as_ref().map(|address| address.port);
     let published = advertised.filter(|port| ports().any(|pair| pair.0 == *port));
-    // Other published ports could be for JMX.
+    // A port without a listener is reused only if it looks like a Kafka port, such as 9092 or 29093. Others could be for JMX.
     let likely =
         ports().filter(|(_, inside)| broker.listener_at(*inside).is_none() && (90..=99).contains(&(inside % 1000)));
     let candidates = published.filter(|port| to(host.bound.port).any(|other| other == *port)).into_iter();
@@ -139,7 +141,7 @@ fn properties(broker: &KafkaNode<'_>, listeners: &[Listener], inter_broker: &str
     edits
 }
 
-/// Adds the listeners that the protocol map lacks, and those of the controllers.
+/// The edit that adds `names` and the controller listeners to `listener.security.protocol.map`, if any is missing.
 pub(super) fn protocols<'a>(node: &'a KafkaNode<'_>, names: impl Iterator<Item = &'a str>) -> Option<Edit> {
     let old = node.server.value(PROTOCOLS).filter(|map| !map.is_empty());
     let mut entries: Vec<String> =

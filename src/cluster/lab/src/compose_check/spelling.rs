@@ -34,7 +34,8 @@ struct Correction<'a> {
     value: &'a str,
 }
 
-/// Blames a variable that is almost right instead, if correcting all of them makes the problem go away.
+/// Attributes a finding to the first misspelled or quoted variable, if correcting all such variables removes or changes
+/// the problem.
 pub(super) fn refine(file: &[u8], inputs: &Inputs, trial: &Trial, finding: &Finding) -> Option<Finding> {
     let nodes = trial.nodes();
     let corrections = nodes.iter().flat_map(|node| node.service.environment.iter().filter_map(|it| correct(node, it)));

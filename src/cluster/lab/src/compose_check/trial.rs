@@ -67,7 +67,7 @@ impl Trial {
         Ok(trial)
     }
 
-    /// Whether the run was cut short.
+    /// Whether the run was stopped because it exceeded [`MAX_EVENTS`].
     pub(super) fn is_too_busy(&self) -> bool {
         self.lab.world.events() > MAX_EVENTS
     }
@@ -91,9 +91,9 @@ impl Trial {
         self.lab.containers().iter().filter(|container| !container.is_registry())
     }
 
-    /// The first of those that has exited.
+    /// The first Kafka or ZooKeeper container that has exited and has not recovered.
     pub(super) fn exited(&self) -> Option<&Container> {
-        // One that restarts may only have been faster than a server that it needs.
+        // A container may exit because a server that it needs is not up yet, and become ready after an automatic restart.
         self.servers().find(|it| it.exit_code.is_some() && !it.is_ready(&self.lab))
     }
 

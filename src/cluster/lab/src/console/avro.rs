@@ -7,10 +7,10 @@ use ottla_shell::registry::{Decoded, decode_to_json, schema_of};
 use ottla_world::Pid;
 use serde::Serialize;
 
-/// The work of a failed attempt to decode, which leaves no text to measure. It is counted like bytes of JSON.
+/// The cost of a failed decode, in bytes. A scan limits its work per slice, and a successful decode costs the size of its JSON.
 const FAILURE_COST: usize = 16 << 10;
 
-/// What is known of a key or value that starts with the magic byte. Without `json` and `error`, its schema is unknown.
+/// A key or value in Confluent's wire format. If it has neither `json` nor `error`, its schema ID is unknown.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct Avro {
@@ -26,7 +26,7 @@ pub(super) struct Avro {
 pub(super) struct Decoder<'a> {
     lab: &'a Lab,
     registry: Option<Pid>,
-    /// The bytes of JSON that `replace` has produced.
+    /// The cost of the calls to `replace` since the last `take_work`: the bytes of JSON, plus [`FAILURE_COST`] per failure.
     work: usize,
 }
 
@@ -46,20 +46,23 @@ impl<'a> Decoder<'a> {
         result.map(|json| *field = Some(json.into())).is_ok()
     }
 
+    /// Returns the accumulated decoding cost in bytes, and resets it.
     pub(super) fn take_work(&mut self) -> usize {
         std::mem::take(&mut self.work)
     }
 
-    /// Describes a key or value. If several subjects have its schema, `subject` is preferred.
+    /// Decodes a key or value for a record's details, with at most `max_bytes` of JSON. If several subjects have its
+    /// schema, `subject` is preferred.
     pub(super) fn describe(&self, bytes: &[u8], subject: &str, max_bytes: usize) -> Option<Avro> {
         let Decoded { id, json } = self.decode(bytes)?;
         let subjects = registry_view(self.lab).map(|registry| registry.subjects).unwrap_or_default();
         let versions = subjects.iter().flat_map(|row| row.versions.iter().map(move |version| (&row.name, version)));
         let found = versions.filter(|(_, version)| version.id == id).min_by_key(|(name, _)| *name != subject);
-        let start = |json: &String| String::from_utf8_lossy(&json.as_bytes()[..json.len().min(max_bytes)]).into_owned();
+        let truncate =
+            |json: &String| String::from_utf8_lossy(&json.as_bytes()[..json.len().min(max_bytes)]).into_owned();
         Some(Avro {
             id,
-            json: json.as_ref().and_then(|result| result.as_ref().ok()).map(start),
+            json: json.as_ref().and_then(|result| result.as_ref().ok()).map(truncate),
             error: json.and_then(Result::err).map(|error| error.to_string()),
             version: found.map(|(name, version)| (name.clone(), version.version)),
         })

@@ -35,7 +35,7 @@ pub(super) struct Cluster {
     registry_port: Option<u16>,
     /// Whether the home directory has the file from which Java tools read their settings for a secured listener.
     has_admin_properties: bool,
-    /// The same for kcat.
+    /// Whether the home directory has `kcat.conf`, with kcat's settings for a secured listener.
     has_kcat_conf: bool,
     last_command: Option<LastCommand>,
 }

@@ -13,7 +13,7 @@ use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 use std::collections::BinaryHeap;
 
-/// The work of one slice, in bytes of records. Each record also costs a fixed amount, which limits their number.
+/// The work limit of one slice, in bytes of records. Each record also costs a fixed amount, which limits their number.
 const SLICE_BYTES: usize = 4 << 20;
 const RECORD_COST: usize = 256;
 /// How many times more work a record is with a jq filter.

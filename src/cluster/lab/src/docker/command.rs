@@ -28,7 +28,8 @@ pub(super) struct Call<'a> {
     pub(super) args: Vec<String>,
 }
 
-/// Handles a request of a `docker` process. Returns `None` if the process has become another program.
+/// Handles a request of a `docker` process. Returns its exit code and output, or `None` if `exec` or `run` has replaced
+/// the process.
 pub(crate) fn answer(lab: &mut Lab, pid: Pid, request: &[&str]) -> Option<(u8, String)> {
     let ["run", program, cwd, rest @ ..] = request else {
         return Some(if request == ["poll"] {
@@ -82,7 +83,7 @@ impl<'a> Call<'a> {
         Ok(Call { pid, cwd, variables, is_compose, compose, verb, args: words })
     }
 
-    /// Whether the command is about the project that has containers. Compose tells projects apart by their names.
+    /// Returns `false` if a Compose command addresses another project than the loaded one. Projects are compared by name.
     pub(super) fn is_about_loaded(&self, lab: &Lab) -> Result<bool, String> {
         let Some(loaded) = lab.project().filter(|_| self.is_compose) else { return Ok(true) };
         let named = self.compose.value('p').or(self.variables.get("COMPOSE_PROJECT_NAME").map(String::as_str));
@@ -199,7 +200,7 @@ fn lifecycle(lab: &Lab, call: &Call<'_>, args: &Args) -> Result<Vec<Step>, Strin
     })
 }
 
-/// What to do instead of a command that the lab lacks.
+/// The error message for an unsupported command, with a suggested alternative.
 fn unsupported(lab: &Lab, call: &Call<'_>) -> String {
     match call.verb.as_str() {
         "pull" | "build" | "images" | "image" | "login" => msg!(docker_no_images),

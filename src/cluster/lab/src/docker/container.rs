@@ -73,7 +73,7 @@ impl Container {
         spec_of(self.service(), self.id())
     }
 
-    /// The file on the terminals' disk that has its output.
+    /// The file on the laptop's disk that has its output.
     pub(crate) fn log_path(&self) -> String {
         format!("var/log/containers/{}.log", self.name())
     }
@@ -125,7 +125,7 @@ pub(super) fn id_of(name: &str, created_ms: i64) -> String {
     format!("{:012x}", digest.value() >> 16)
 }
 
-/// The names of a service's container.
+/// The names and networks of a service's container.
 pub(crate) fn spec_of(service: &Service, default_hostname: String) -> ContainerSpec {
     let mut spec = ContainerSpec::new(&service.container_name);
     spec.hostname = Some(service.hostname.clone().unwrap_or(default_hostname));
@@ -272,7 +272,7 @@ pub(super) fn remove(lab: &mut Lab, name: &str, wipe: Wipe) {
     save(lab);
 }
 
-/// Updates a node's container for a fault. Returns `true` if that completes the action, as it does for a start.
+/// Updates a node's container for a fault. Returns `true` if it handled a start, which leaves the caller nothing to do.
 pub(crate) fn intercept(lab: &mut Lab, node: i32, action: NodeAction) -> bool {
     let index = lab.containers().iter().position(|container| container.node == Some(node));
     index.inspect(|index| act(lab, *index, action)).is_some() && action == NodeAction::Start

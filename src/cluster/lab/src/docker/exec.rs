@@ -16,7 +16,7 @@ use ottla_shell::{
 use ottla_world::ContainerSpec;
 use std::collections::BTreeMap;
 
-/// The network of a container that names none. No service is on it.
+/// The network of `docker run` without `--network`. No service is on it.
 const DEFAULT_NETWORK: &str = "bridge";
 /// The caller's variables that a command in a container also gets.
 const INHERITED: [&str; 4] = ["HOME", "OTTLA_HINTS", "PATH", "PWD"];
@@ -56,13 +56,14 @@ pub(super) fn exec(lab: &mut Lab, call: &Call<'_>) -> Result<(), String> {
     let own = own.map(|variable| (variable.name.clone(), variable.value.clone())).collect();
     let mut words = call.args.clone();
     words[call.args.len() - args.operands.len()].clone_from(&service.container_name);
-    // Compose passes the input on by default.
+    // `docker compose exec` forwards stdin by default.
     words.splice(..0, call.is_compose.then(|| "-i".to_owned()));
     replace_process(lab, call, words, own);
     Ok(())
 }
 
-/// Runs a client in a container of its own, as `docker run --network NETWORK IMAGE COMMAND` does. The image does not matter.
+/// Runs a client in a container of its own, as `docker run --network NETWORK IMAGE COMMAND` does. The image is ignored,
+/// except that a kcat image makes `kcat` the default command.
 pub(super) fn run(lab: &mut Lab, call: &Call<'_>) -> Result<(), String> {
     let args = Args::before_command("docker", options::RUN, &call.args).map_err(|_| msg!(docker_run_empty))?;
     let (image, rest) = args.operands.split_first().ok_or(msg!(docker_run_empty))?;
@@ -74,7 +75,7 @@ pub(super) fn run(lab: &mut Lab, call: &Call<'_>) -> Result<(), String> {
         lab.project().filter(|_| !command.is_empty() && !lab.containers().is_empty()).ok_or(msg!(docker_run_empty))?;
     let given = args.value('n').or(args.value('N')).unwrap_or(DEFAULT_NETWORK);
     let mut networks = project.services.iter().flat_map(|service| &service.networks);
-    // Docker puts the name of the file's directory first, which is seldom the same in the lab.
+    // Docker prefixes a network's name with the project's directory, which is seldom the same in the lab, so any prefix matches.
     let own = networks.clone().find(|name| given == *name || given.ends_with(&format!("_{name}")));
     let network = match own {
         Some(name) => name.clone(),

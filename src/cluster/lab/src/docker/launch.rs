@@ -25,7 +25,7 @@ const RESERVED_BROKER_IDS: i32 = 1000;
 /// How long the image's script waits for its broker before it creates `KAFKA_CREATE_TOPICS`.
 const TOPICS_DELAY_US: u64 = 5_000_000;
 
-/// The version that is nearest to a project's brokers. Ottla has KRaft only in 4.3.
+/// The supported Kafka version that is closest to that of the project's first Kafka service. Ottla has KRaft only in 4.3.
 pub(crate) fn version_for(project: &Project) -> KafkaVersion {
     let mut servers =
         project.services.iter().filter(|it| matches!(it.role, Role::Kafka(_))).filter_map(Service::server);

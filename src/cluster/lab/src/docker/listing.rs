@@ -177,7 +177,7 @@ impl ContainerInfo {
         !matches!(self.state, State::Created | State::Exited(_))
     }
 
-    /// Applies an action. One on a node is a fault like any other, so the timeline shows it.
+    /// Applies an action to the container. If it runs a node, the action is applied as a fault, so that the timeline shows it.
     pub(super) fn act(&self, lab: &mut Lab, action: NodeAction) -> Result<(), String> {
         let is_managed = lab.config().is_bare();
         let signal = match action {

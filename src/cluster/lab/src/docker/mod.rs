@@ -1,7 +1,7 @@
 //! The lab's side of Docker: it runs the servers of a Compose file in containers, and answers `docker` and `docker compose`.
 //!
-//! Each service that runs has a host of its own, whose disk is its container's files and its volumes. One project runs at a time,
-//! and only on an empty machine. In other labs the commands act on the built-in nodes.
+//! Each service that runs has a host of its own, whose disk is its container's files and its volumes. One project runs
+//! at a time, and only in a lab without built-in nodes. In other labs the commands act on the built-in nodes.
 
 mod command;
 mod container;
@@ -31,7 +31,7 @@ use std::sync::Arc;
 
 /// The prefix of the names of the containers' hosts.
 pub(crate) const CONTAINER_HOST_PREFIX: &str = "container-";
-/// The file on the terminals' disk from which a reopened lab restores its containers.
+/// The file on the laptop's disk from which a reopened lab restores its containers.
 pub(crate) const PROJECT_FILE: &str = "var/lib/docker/project.json";
 
 /// The Compose project, its containers, and the commands in progress.

@@ -39,7 +39,7 @@ pub enum DockerError {
     /// The data was written by the first Kafka version, and the file needs the second.
     #[error("{}", msg!(docker_stored_version, stored = _0, needed = _1))]
     StoredVersion(String, String),
-    /// Something else has a port that a service publishes.
+    /// A port that a service publishes is already in use.
     #[error(
         "Error response from daemon: driver failed programming external connectivity on endpoint {container}: Bind for \
          0.0.0.0:{port} failed: port is already allocated"
@@ -53,8 +53,8 @@ pub enum DockerError {
 }
 
 impl Lab {
-    /// Starts every service of a Compose file on an empty machine, in place of any earlier project. Each service keeps the data
-    /// that it had. This is not recorded in the journal.
+    /// Starts every service of a Compose file in a lab without built-in nodes, in place of any earlier project. Each
+    /// service keeps the data that it had. This is not recorded in the journal.
     ///
     /// # Errors
     /// Fails if the file is refused, the lab has other servers or data that the file would abandon, or two services publish the
@@ -99,7 +99,8 @@ impl Lab {
 /// The Schema Registry's default port.
 const REGISTRY_PORT: u16 = 8081;
 
-/// Fails if a file would run without a part of the present cluster's data, which Kafka would then discard elsewhere too.
+/// Fails if the file omits a service that has stored data, or needs another Kafka version. Starting with only part of
+/// its data could make the cluster discard the rest.
 fn check_stored_data(lab: &Lab, loaded: &(Source, Project)) -> Result<(), DockerError> {
     let servers = || loaded.1.services.iter().filter(|service| service.server().is_some());
     for old in lab.containers().iter().filter(|old| old.has_data(lab)) {
@@ -142,7 +143,7 @@ pub(super) fn load(lab: &mut Lab, loaded: &Arc<(Source, Project)>) {
     save(lab);
 }
 
-/// Returns the machine to its state before the project, unless a container is left.
+/// Removes the skipped services' containers and restores the lab's Kafka version, unless a server's container is left.
 pub(super) fn unload(lab: &mut Lab) {
     if lab.containers().is_empty() {
         remove_skipped(lab);
@@ -223,7 +224,8 @@ pub(crate) fn resume(lab: &mut Lab) {
         let is_match = |service: &&Service| service.name == old.service && service.server().is_some();
         let Some(service) = origin.1.services.iter().find(is_match) else { continue };
         container::create(lab, &origin, service, old.created_ms);
-        // `ottla serve` stops its nodes before it exits.
+        // `ottla serve` stops its nodes before it exits, so its containers (`keeps_data`) are started even if they were
+        // saved as stopped.
         if old.is_running || origin.0.keeps_data {
             _ = container::start(lab, &service.container_name, recovery_delay_us(lab, service));
         }

@@ -14,7 +14,7 @@ pub(super) struct Source {
     text: String,
     directory_name: String,
     project_name: Option<String>,
-    /// Only the variables that the servers depend on, because the others could be secrets.
+    /// The variables that the file uses. Those found not to affect the servers are dropped, because they could be secrets.
     variables: BTreeMap<String, String>,
     files: BTreeMap<String, String>,
     profiles: Vec<String>,

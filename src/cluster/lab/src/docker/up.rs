@@ -139,7 +139,7 @@ fn remarks<'a>(project: &'a Project, wanted: &'a [String]) -> impl Iterator<Item
     skipped.chain(notes.map(|note| format!("[ottla] {}", note.replace('`', ""))))
 }
 
-/// Fails if a container that stays has another Kafka version, or the volume of a new one.
+/// Fails if a container that stays has another Kafka version, or uses a volume that a new container needs.
 fn check_kept(lab: &Lab, loaded: &(Source, Project), order: &[&Service], kept: &[ContainerInfo]) -> Result<(), String> {
     let is_kept = |name: &str| kept.iter().any(|it| it.name == name);
     for old in lab.containers().iter().filter(|old| is_kept(old.name())) {

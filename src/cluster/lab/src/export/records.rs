@@ -1,7 +1,8 @@
 //! Converts a partition's records to lines of `records.tsv`.
 //!
-//! Only committed records are exported, in order: none from aborted or open transactions, and none that a leader change
-//! could lose. If they do not all fit, the newest are preferred.
+//! Records are exported in order, without those of aborted or open transactions. A live leader's log is read up to its
+//! high watermark. Without one, a replica is read from disk up to its log end offset, which can include uncommitted
+//! records. If the records do not all fit, the newest are preferred.
 
 use super::text::field;
 use crate::{Cluster, Lab};
@@ -14,7 +15,7 @@ use std::{borrow::Cow, collections::VecDeque};
 
 /// The number of bytes per read.
 const CHUNK_BYTES: u64 = 1 << 20;
-/// Decompression limits. A batch that exceeds them is omitted.
+/// Decompression limits. A batch that exceeds them is omitted, together with all older batches of its partition.
 const LIMITS: Limits = Limits { max_decompressed_bytes: 16 << 20, max_records: 1 << 20, max_headers: 1 << 20 };
 
 /// The exported records of one partition.
@@ -26,7 +27,7 @@ pub(super) struct ExportedPartition {
     pub(super) count: i64,
     /// Runs of consecutive records: the first offset in the lab, the first offset in the export, and the length.
     runs: Vec<(i64, i64, i64)>,
-    /// The number of records that did not fit.
+    /// The number of records that did not fit, or were in or before a batch that could not be decoded.
     pub(super) omitted: u64,
     /// The number of records in open transactions.
     pub(super) in_open_transactions: u64,

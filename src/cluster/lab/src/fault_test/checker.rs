@@ -1,4 +1,4 @@
-//! Compares the input of a run with its effects.
+//! Compares a run's input records with their effects (ledger entries, documents or output records) to find violations.
 
 use super::{
     Guarantee, InputRecord, RecordKind,
@@ -25,7 +25,7 @@ impl Breach {
 pub(super) struct Checker<'a> {
     pub(super) records: &'a [InputRecord],
     pub(super) effects: &'a Effects,
-    /// Whether reporting a record excuses its loss. It does not in a run without faults.
+    /// Whether a record that the program listed in the failure file is exempt from counting as lost. False in a run without faults.
     pub(super) accepts_reports: bool,
 }
 
@@ -48,7 +48,7 @@ impl<'a> Checker<'a> {
         self.has(record, Violation::Lost) || self.has(record, Violation::NotDeadLettered)
     }
 
-    /// The number of such records.
+    /// The number of records that have yet to reach the output or the dead-letter topic.
     pub(super) fn outstanding(self) -> usize {
         (0..self.records.len()).filter(|record| self.is_outstanding(*record)).count()
     }
@@ -59,7 +59,7 @@ impl<'a> Checker<'a> {
         self.outputs(record).chain(dead_letters).find_map(|effect| effect.altered)
     }
 
-    /// A later record with the same key that is not known to take effect after this one.
+    /// A later record with the same key that is before this one in the output, or in another partition.
     pub(super) fn overtaken_by(self, record: usize) -> Option<usize> {
         let first = self.outputs(record).next()?;
         (record + 1..self.records.len()).filter(|later| self.records[*later].key == self.records[record].key).find(

@@ -62,7 +62,7 @@ impl ClusterState {
         self.ends.iter().filter(|((name, _), _)| name == topic).map(|(_, end)| end).sum()
     }
 
-    /// The topics between the programs' input and their output.
+    /// The non-internal topics other than the output and the dead-letter topic.
     pub(super) fn sources(&self, spec: &TestSpec) -> BTreeSet<&str> {
         self.ends.keys().map(|(topic, _)| &**topic).filter(|topic| spec.is_source(topic)).collect()
     }
@@ -77,7 +77,7 @@ impl ClusterState {
         all
     }
 
-    /// The partitions of a topic in which a group has not committed the end: the number, the committed offset and the end.
+    /// The partitions of a topic in which a group lags, each as partition number, committed offset and high watermark.
     pub(super) fn lag(&self, group: &str, topic: &str) -> Vec<(i32, Option<i64>, i64)> {
         let group = self.groups.iter().find(|candidate| candidate.group_id == group);
         let partitions = self.ends.iter().filter(|((name, _), _)| name == topic);
@@ -85,7 +85,7 @@ impl ClusterState {
         all.filter(|(_, committed, end)| committed.unwrap_or(0) < *end).collect()
     }
 
-    /// Whether there is a group, and every group has committed the ends of the topics that it consumes.
+    /// Whether there is at least one group, and every group consumes a topic and has no lag.
     pub(super) fn is_caught_up(&self) -> bool {
         let is_caught_up = |group: &GroupView| {
             let assigned = group.members.iter().flat_map(|member| member.assignment.keys());

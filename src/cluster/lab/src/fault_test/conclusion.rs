@@ -1,4 +1,5 @@
-//! The verdicts on a record and their sentences. Test under faults and `ottla test` share them.
+//! The verdict on a record and the sentences that explain it, shared by the site's *Test under faults* and `ottla
+//! test`. A record's effect is the ledger entry, document or output record that processing it creates.
 
 use crate::{messages::msg, protocol::Violation};
 use std::fmt;

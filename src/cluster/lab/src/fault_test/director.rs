@@ -18,7 +18,7 @@ use ottla_shell::python::{Blocked, PROCESSING_VARIABLE, status_of};
 use ottla_world::Time;
 use std::collections::VecDeque;
 
-/// A longer delivery timeout counts as none.
+/// A `delivery.timeout.ms` above this is treated as unlimited.
 const MAX_DELIVERY_TIMEOUT_MS: u64 = 900_000;
 /// How long an outage lasts for a producer without a delivery timeout. It outlasts the usual timeouts of `flush()`.
 const ENDLESS_OUTAGE_MS: u64 = 125_000;
@@ -44,7 +44,7 @@ pub(super) struct Director {
     /// When the scenario first broke something that it has to heal.
     broken_at: Option<Time>,
     pub(super) faults: usize,
-    /// What it did, apart from the kills.
+    /// A sentence for each step that changed something, except for the kills.
     pub(super) log: Vec<(Time, String)>,
     /// The executions that it killed, and the calls that they were in.
     pub(super) kills: Vec<(Time, usize, Blocked)>,

@@ -11,10 +11,11 @@ use super::{
 
 /// The idle time after which a run that has done all its work ends.
 const DONE_MS: u64 = 250;
-/// The same if a late duplicate would be a violation, and in the run without faults, where an idle program must keep running.
+/// The idle time that is required instead if a late duplicate or a misplaced record would be a violation.
 const DONE_STRICT_MS: u64 = 1_500;
+/// The idle time that is required instead in run 1, which has no faults and checks that an idle program keeps running.
 const DONE_BASELINE_MS: u64 = 3_000;
-/// How long a program may hold on to records whose offsets it has already committed, beyond its pauses in run 1.
+/// How long to wait for the output of records whose offsets are already committed, in addition to the longest pause in run 1.
 const CAUGHT_UP_MS: u64 = 6_000;
 /// How long to wait for a redelivery or a commit. `auto.commit.interval.ms` is 5 s.
 const IDLE_MS: u64 = 12_000;
@@ -27,7 +28,7 @@ const TIMEOUTS: [&str; 4] =
 const MAX_TIMEOUTS_MS: u64 = 3_600_000;
 /// A run that is still active this long after its last fault, plus the timeouts, is abandoned.
 const MAX_RUN_MS: u64 = 600_000;
-/// How often the programs may fail in a healthy cluster without getting any further.
+/// The number of program failures, in a healthy cluster and without progress, at which a run ends as crashed.
 const MAX_FAILURES: usize = 5;
 
 impl Run {

@@ -11,7 +11,7 @@ use ottla_records::{Batch, Batches, Limits, Record};
 /// The maximum number of bytes read per partition. A test's input is far smaller.
 const MAX_BYTES: u64 = 1 << 20;
 
-/// One effect of a record of the input.
+/// One result of processing an input record: a ledger entry, a document or an output record.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Effect {
     /// The record's index in the input.
@@ -119,7 +119,7 @@ impl Effects {
     }
 }
 
-/// A number that changes whenever a service or the failure file is written to.
+/// A number that changes when the test's output service (ledger or index) is written to, or the failure file changes size.
 pub(super) fn writes_outside_kafka(lab: &Lab, spec: &TestSpec) -> u64 {
     let reported = spec.failure_file.as_ref().and_then(|path| lab.download(path).ok()).map_or(0, |bytes| bytes.len());
     let written = match &spec.output {

@@ -19,7 +19,7 @@ use ottla_shell::{
 };
 use ottla_world::{ConnectionId, Time, TraceEvent};
 
-/// The machine of the programs, as the end of a link.
+/// The id that stands for the laptop, where the programs run, in a link fault.
 pub(super) const CLIENTS: i32 = 0;
 /// The time in which a write reaches the followers.
 const REPLICATION_MS: u64 = 50;
@@ -43,7 +43,8 @@ pub(super) struct Injection {
     pub(super) execution: usize,
     /// The call on which that execution was blocked.
     pub(super) blocked: Option<Blocked>,
-    /// The request that triggered it, unless the broker answered that before a lost acknowledgement.
+    /// The request that triggered it, if any. For `LoseAcknowledgement`, it is cleared if the broker responded before
+    /// shutting down.
     pub(super) request: Option<Request>,
     /// The broker that it acts on, or the terminal of an added instance.
     pub(super) target: i32,

@@ -52,7 +52,7 @@ fn default_preloaded() -> u32 {
     2
 }
 
-/// Records with a value of their own.
+/// Poison or filtered records, which have their own value template.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SpecialRecords {
@@ -116,7 +116,7 @@ impl TestInput {
         InputRecord { id, key, value, kind }
     }
 
-    /// Each rule, and whether it holds.
+    /// The validation rules, each as whether it holds and the error message if it does not.
     pub(super) fn rules(&self) -> Vec<(bool, &'static str)> {
         let records = self.distinct();
         let special = self.poison.iter().chain(&self.filtered).flat_map(|special| &special.records);

@@ -7,7 +7,7 @@ use crate::{
 };
 use std::{cmp::Reverse, collections::BTreeMap};
 
-/// The violation that is the primary one in the most runs.
+/// The violation that is listed first in the largest number of runs.
 pub(super) fn main_violation(results: &[RunResult]) -> Option<Violation> {
     let counts = count(results.iter().filter_map(|result| result.violations.first()));
     counts.into_iter().min_by_key(|(_, runs)| Reverse(*runs)).map(|(violation, _)| violation)

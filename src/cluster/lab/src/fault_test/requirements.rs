@@ -1,4 +1,5 @@
-//! Checks the requirements that are not about single records. Each function explains why its requirement does not hold.
+//! Checks the requirements that are not about single records. Each function returns `None` if its requirement holds,
+//! and otherwise a sentence that says why not.
 
 use super::{
     TestSpec,

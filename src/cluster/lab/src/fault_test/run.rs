@@ -18,7 +18,8 @@ use ottla_world::{Time, TraceEvent};
 const SAMPLE_MS: u64 = 250;
 /// A run that has not drained after this many events is stuck.
 const MAX_EVENTS: u64 = 300_000;
-/// Each sample without a write allows this many more, so that a program may poll quickly through a long timeout.
+/// Each sample without a write or commit raises the event limit by this much, so that a program may poll quickly
+/// through a long timeout.
 const EVENTS_PER_IDLE_SAMPLE: u64 = 600;
 
 /// The programs' behavior in run 1, which has no faults.

@@ -35,7 +35,7 @@ pub enum Scenario {
     RejectedDeadLetter,
     /// One broker is down, and every partition must accept writes.
     BrokerDown,
-    /// Three consumers run, and each must get a share.
+    /// Three consumers run, and each must be assigned a partition.
     ScaleOut,
     /// The output topic rejects records for a while.
     RejectedOutput,
@@ -48,7 +48,7 @@ pub enum Scenario {
 pub(super) enum Step {
     /// Starts the programs that run to completion, with this processing time per record in milliseconds.
     StartJobs(u64),
-    /// The same for the long-running programs.
+    /// Starts the long-running programs, with this processing time per record in milliseconds.
     StartServices(u64),
     /// Starts the long-running programs. Until they restart, one charge in this many raises an exception.
     StartFailingServices(u32),
@@ -61,7 +61,7 @@ pub(super) enum Step {
     StopLedger,
     StartLedger,
     HoldResponses(i32),
-    /// Unlike a cut link, this leaves no request that could still arrive after its timeout.
+    /// Shuts down every broker. Unlike a cut link, this leaves no request that could still arrive after its timeout.
     StopAllBrokers,
     RejectDeadLetters(bool),
     RejectOutput(bool),
@@ -78,7 +78,7 @@ pub(super) enum Step {
 /// What a scenario can wait for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Condition {
-    /// A program is in a call that has the processing time.
+    /// A long-running program is in the middle of processing a record.
     Processing,
     /// A group has committed an offset.
     Committed,

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 /// The API keys of the requests that write: Produce, OffsetCommit, EndTxn and TxnOffsetCommit.
 pub(super) const WRITE_APIS: [i16; 4] = [0, 8, 26, 28];
-/// A call takes effect 20 µs after the previous one has returned. Half of that is between the two.
+/// A delay that puts a fault between two calls of a program: a call takes effect 20 µs after the previous one has returned.
 const BETWEEN_CALLS_US: u64 = 10;
 
 /// Something that a program does, and that can trigger a fault.
@@ -80,7 +80,7 @@ fn draw_one(spec: &TestSpec, brokers: u32, baseline: &TriggerCounts, rng: &mut R
         AddInstance, CutPower, FreezeLedger, HoldResponses, IsolateBroker, KillBroker, KillProgram,
         LoseAcknowledgement, Outage, StopBroker, StopProgram,
     };
-    // The actions of each kind, and how many of four faults are triggered by a request.
+    // The possible actions, and the chance out of 4 that the trigger is a request rather than a returning call.
     let (actions, by_request): (&[FaultAction], u64) = match pick(rng, &spec.faults)? {
         TestFault::Crash => (&[KillProgram], 1),
         TestFault::Rebalance => (&[StopProgram, AddInstance], 0),

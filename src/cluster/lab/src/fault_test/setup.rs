@@ -77,7 +77,7 @@ impl Checkpoint {
             None => Vec::new(),
         };
         lab.run_for_ms(POLL_MS);
-        // What was there before the test must not depend on the page cache.
+        // Flush the disks, so that a power cut during a run cannot lose the setup or the input.
         lab.apply(&LabInput::Sync);
         lab.start_tap();
         Ok(Checkpoint { lab, records: spec.input.distinct(), arrivals, total: input.len() as i64 })

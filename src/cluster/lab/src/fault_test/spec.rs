@@ -48,7 +48,7 @@ pub struct TestSpec {
     pub guarantees: Vec<Guarantee>,
     /// The records to process.
     pub input: TestInput,
-    /// Where their effects are.
+    /// Where the programs write their results.
     pub output: TestOutput,
     /// The topic that poison records must reach.
     pub dead_letters: Option<String>,
@@ -100,7 +100,7 @@ pub enum Guarantee {
     Intact,
 }
 
-/// Where the effects of records are.
+/// Where the programs write their results. Each entry, document or record there is an *effect* of an input record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum TestOutput {
@@ -187,13 +187,13 @@ impl TestSpec {
         broken.map_or(Ok(()), |(_, rule)| Err(TestSpecError(rule.to_owned())))
     }
 
-    /// Whether the programs consume a topic, as opposed to putting their results there.
+    /// Whether a topic is neither the output nor the dead-letter topic.
     pub(super) fn is_source(&self, topic: &str) -> bool {
         !matches!(&self.output, TestOutput::Topic(output) if output == topic)
             && self.dead_letters.as_deref() != Some(topic)
     }
 
-    /// Each rule, and whether it holds.
+    /// The validation rules, each as whether it holds and the error message if it does not.
     fn rules(&self, config: &LabConfig) -> Vec<(bool, &'static str)> {
         let serves = |name: &str| config.services.iter().any(|service| service.starts_with(name));
         let has = |fault| self.faults.contains(&fault);

@@ -1,4 +1,5 @@
-//! Runs each instance of the programs in a terminal, restarts it when it exits, and keeps the calls that it made.
+//! Runs each instance of the programs in a terminal, restarts it if it exits before it has finished, and keeps the
+//! calls that it made.
 
 use super::{StopSignal, TestSpec, setup::program_terminals};
 use crate::{Lab, programs::terminal_of, protocol::LabInput};
@@ -91,7 +92,8 @@ impl Supervisor {
         }
     }
 
-    /// Starts the held instances that run to completion, or the others. Returns the command of one of them.
+    /// Starts the held instances of the run-once programs if `once` is set, otherwise those of the long-running
+    /// programs. Returns the command of one of them.
     pub(super) fn release<'s>(
         &mut self,
         spec: &'s TestSpec,
@@ -279,7 +281,7 @@ impl Supervisor {
     }
 }
 
-/// Whether the program did not choose to end. `sys.exit("message")` also has an error, but no line.
+/// Whether an uncaught exception or a limit of the lab ended the program. `sys.exit("message")` also has an error, but no line.
 fn is_abnormal(ending: &Ending) -> bool {
     ending.error.as_ref().is_some_and(|error| ending.line.is_some() || error.starts_with("[ottla]"))
 }

@@ -91,7 +91,7 @@ impl<'a> Timeline<'a> {
         self.run.supervisor.executions[execution].status.iter().flat_map(|status| &status.trace)
     }
 
-    /// Where a record is in the topics between the programs' input and their output.
+    /// The positions of a record in the input topic and any intermediate topics.
     pub(super) fn positions(self, record: usize) -> Vec<Position> {
         let all = self.run.positions(self.checkpoint, self.spec).into_iter();
         all.filter(|(other, _)| *other == record).map(|(_, position)| position).collect()

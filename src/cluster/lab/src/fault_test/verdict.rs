@@ -1,4 +1,4 @@
-//! What a finished run violates. A record without an effect is lost only if nothing will deliver it again.
+//! Determines which guarantees a finished run violates. A record without an effect is lost only if nothing will deliver it again.
 
 use super::{
     TestSpec,
@@ -17,7 +17,7 @@ impl Run {
         Checker { records: &checkpoint.records, effects: &self.effects, accepts_reports: self.faults() > 0 }
     }
 
-    /// Where the records are in the topics between the programs' input and their output.
+    /// The positions of the records in the input topic and any intermediate topics, each with the record's index.
     pub(super) fn positions(&self, checkpoint: &Checkpoint, spec: &TestSpec) -> Vec<(usize, Position)> {
         let mut all = Vec::new();
         for topic in self.cluster.sources(spec) {
@@ -44,9 +44,10 @@ impl Run {
         self.positions(checkpoint, spec).into_iter().filter(is_waiting).collect()
     }
 
-    /// The end of a partition that the test's group has not committed, and its committed offset.
+    /// The first input partition in which the test's group has uncommitted records: its end position and the committed offset.
     ///
-    /// A fault can make a correct program's last commit fail, so this counts only if run 1 has it too.
+    /// A fault can make a correct program's last commit fail, so this counts only if run 1, without faults, also left
+    /// records uncommitted.
     pub(super) fn uncommitted(&self, spec: &TestSpec) -> Option<(Position, Option<i64>)> {
         let group = spec
             .group

@@ -1,5 +1,4 @@
-//! The parser of the `fault` command, used by terminals and lessons. Every error message says what is allowed at that
-//! position.
+//! The parser of the `fault` command, used by terminals and lessons. Most error messages say what is allowed at that position.
 
 use crate::{
     messages::msg,

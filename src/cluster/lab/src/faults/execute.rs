@@ -1,4 +1,4 @@
-//! The host side of the `fault` command, which applies a request or rejects it with a reason. A request has the same
+//! The lab's side of the `fault` command, which applies a request or rejects it with a reason. A request has the same
 //! effect as the equivalent [`LabInput`]. Only the typed line is written to the journal.
 
 use super::{

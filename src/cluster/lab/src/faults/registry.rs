@@ -1,4 +1,4 @@
-//! Faults of the Schema Registry, which is a process on the clients' machine and not a node.
+//! Faults of the Schema Registry, which is a process on the laptop and not a node.
 
 use super::execute::{describe_node_action, describe_state};
 use crate::{
@@ -24,7 +24,7 @@ fn process(lab: &Lab) -> Option<&ProcessInfo> {
 }
 
 impl Lab {
-    /// The state of the Schema Registry, if one is running or a fault has ended one.
+    /// The state of the Schema Registry, if one is running, has a container, or was ended by a fault.
     pub fn registry_state(&self) -> Option<NodeState> {
         Some(match process(self) {
             Some(info) if info.state == ProcessState::Stopped => NodeState::Paused,

@@ -25,7 +25,8 @@ pub(super) fn iptables(lab: &mut Lab, machine: i32, args: &Args) -> Reply {
     run(lab, machine, args).map_or_else(|error| error, Reply::success)
 }
 
-/// Gives each link that a fault has cut a rule: on the receiver, or on the sender if the receiver is the terminals' machine.
+/// Drops the rules of healed links, and adds a rule for each cut link that has none: on the receiver, or on the sender
+/// if the receiver is the laptop.
 fn add_implied_rules(lab: &mut Lab) {
     let cut: Vec<(i32, i32)> = lab.link_rows().iter().filter(|row| row.cut).map(|row| (row.from, row.to)).collect();
     let rules = &mut lab.hosts.rules;

@@ -1,6 +1,6 @@
 //! The machines of a lab as an operator sees them: the lab's side of `ssh`, `systemctl`, `journalctl` and `iptables`.
 //!
-//! A machine is identified by the ID of its node, or by 0 for the terminals' machine.
+//! A machine is identified by the ID of its node, or by 0 for the laptop, which runs the terminals.
 
 mod firewall;
 mod jobs;
@@ -82,7 +82,7 @@ fn connect(lab: &Lab, name: &str) -> Reply {
     }
 }
 
-/// The terminals' machine, followed by the nodes that have a machine of their own.
+/// The laptop, followed by the nodes that have a machine of their own.
 fn machines(lab: &Lab) -> impl Iterator<Item = i32> {
     [0].into_iter().chain(lab.cluster.nodes.iter().filter(|(_, node)| node.is_built_in()).map(|(id, _)| *id))
 }

@@ -1,4 +1,4 @@
-//! Runs the services of the terminals' machine, and restarts them as their unit files say.
+//! Runs the services of the laptop, and restarts them as their unit files say.
 
 use super::{
     jobs,

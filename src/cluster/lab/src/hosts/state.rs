@@ -44,7 +44,7 @@ impl Exit {
     }
 }
 
-/// A unit on the terminals' machine that has been started.
+/// A unit on the laptop that has been started.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Service {
     pub(super) name: String,
@@ -78,8 +78,8 @@ pub(super) struct Job {
     pub(super) then_starts: bool,
 }
 
-/// An iptables rule that drops all traffic from or to one machine. It says only where a cut link is shown: whether the link is
-/// cut is read from the world.
+/// An iptables rule that drops all traffic from or to one machine. It only determines on which machine `iptables` lists
+/// a cut link. Whether the link is cut is read from the world.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Rule {
     pub(super) machine: i32,

@@ -1,4 +1,4 @@
-//! Reads the definition and state of a unit, which is a node's server or a service on the terminals' machine.
+//! Reads the definition and state of a unit, which is a node's server or a service on the laptop.
 
 use super::{
     state::{Exit, Service, Unit, node_unit_file, unit_name},
@@ -102,7 +102,7 @@ pub(super) fn state(lab: &Lab, unit: &Unit) -> State {
     }
 }
 
-/// The unit's log, on the terminals' disk.
+/// The unit's log, on the laptop's disk.
 pub(super) fn log_path(lab: &Lab, unit: &Unit) -> String {
     log_path_in(unit, &file(lab, unit))
 }

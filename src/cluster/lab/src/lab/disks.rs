@@ -1,4 +1,4 @@
-//! The lab's disks: their size limit, and their contents and changes for a host that stores them.
+//! The lab's disks: their size limit, and their contents and changes for a caller that stores them.
 
 use super::Lab;
 use crate::NodeKind;
@@ -20,8 +20,8 @@ pub const DISK_BUDGET_BYTES: u64 = 1_200_000_000;
 /// `kafka-delete-records.sh`.
 const SPARE_BYTES: u64 = 1 << 20;
 
-/// Whether a file holds anything other than clients' records. A broker must be able to write these even to start
-/// deleting a topic.
+/// Whether a file is exempt from the disk budget: all are, except `.log` files outside internal topics. A broker must
+/// be able to write these even to start deleting a topic.
 pub(super) fn is_exempt_from_budget(path: &str) -> bool {
     !path.ends_with(".log") || path.contains("/__")
 }
@@ -35,7 +35,7 @@ impl Lab {
         }
     }
 
-    /// Starts recording disk changes, for a host that persists them.
+    /// Starts recording disk changes, for a caller that persists them.
     pub fn track_disks(&mut self) {
         for host in self.world.hosts() {
             self.world.disk_mut(host).track_changes();
@@ -49,7 +49,8 @@ impl Lab {
         }
     }
 
-    /// Makes the brokers reject produced records with this message, and fills the terminals' disk. `None` undoes both.
+    /// Makes the brokers reject produced records with this message, and limits the free space on the laptop's disk to 1
+    /// MiB. `None` undoes both.
     pub fn set_memory_error(&mut self, message: Option<&str>) {
         for host in self.world.hosts() {
             self.world.disk_mut(host).set_memory_error(message.map(Arc::from));

@@ -1,4 +1,4 @@
-//! Uploads, downloads and directory listings on the terminals' machine.
+//! Uploads, downloads and directory listings on the laptop.
 
 use super::Lab;
 use crate::protocol::{

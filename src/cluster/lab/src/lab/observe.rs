@@ -1,4 +1,4 @@
-//! Turns the world's trace into terminal output, event log lines and command traces, and answers processes' requests to the host.
+//! Turns the world's trace into terminal output, event log lines and command traces, and answers processes' requests to the lab.
 
 use super::{Lab, Stream};
 use crate::{

@@ -64,7 +64,7 @@ impl Lab {
         Spawned { pid, terminal: Some(terminal), stdout: None, stderr }
     }
 
-    /// Starts a host-provided process on the laptop, without standard streams. This is not recorded in the journal.
+    /// Starts the caller's process on the laptop, without standard streams. This is not recorded in the journal.
     pub fn spawn_process(&mut self, process: Box<dyn Process>) -> Pid {
         let (host, command) = (self.cluster.laptop(), process.name().to_owned());
         let spec = SpawnSpec { process, host, stdio: Stdio::null(), command, reads_stdin: false, delay_us: 0 };

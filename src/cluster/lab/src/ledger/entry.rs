@@ -7,7 +7,7 @@ use ottla_world::{Pid, Time};
 
 /// The maximum number of events per entry.
 const MAX_EVENTS: usize = 12;
-/// The number of recent partition changes to search for the leader change.
+/// The maximum number of recent partition changes to search for the leader change.
 const MAX_SEARCHED_CHANGES: usize = 400;
 
 /// The kind of anomaly.

@@ -11,12 +11,13 @@
 //! - **lost**: acknowledged, but a later leader's log ends before the record or has a different one at its offset.
 //!   Records below the log start offset were deleted on purpose and are not lost. A record stops being lost if a leader
 //!   has it again.
-//! - **rejected**: a broker rejected the batch for a reason other than not being the leader, and no retry has succeeded.
+//! - **rejected**: a broker refused the batch with a non-retriable error or for lack of in-sync replicas, and no retry
+//!   has succeeded.
 //! - **duplicated**: a retried batch is in the log more often than the producer intended.
 //! - **out of order**: a batch is in the log after one that the same producer sent later.
 //!
-//! The ledger does little work per `Produce` request. It reads each byte of a leader's log once, and the newest part
-//! again after an election. It stores each partition's newest batches individually and only counts older ones.
+//! The ledger does little work per `Produce` request. It reads a leader's log incrementally, and rereads the newest
+//! part after an election. It stores each partition's newest batches individually and only counts older ones.
 
 mod entry;
 mod partition;

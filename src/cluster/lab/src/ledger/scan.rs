@@ -1,5 +1,6 @@
-//! Scans leaders' logs for the ledger: incrementally as they grow, and again where a new leader's log might differ.
-//! Each log is read from its own broker's disk, each byte once per leader.
+//! Reads leaders' logs from their brokers' disks to find duplicated and lost records. Normally only newly appended
+//! batches are read. After an election, the new leader's log is read from the oldest acknowledged batch that the ledger
+//! stores.
 
 use super::{
     Election, Ledger, PartitionKey,
@@ -19,7 +20,7 @@ use std::sync::Arc;
 
 /// The number of bytes per read.
 const CHUNK_BYTES: u64 = 1 << 20;
-/// The maximum number of reads per scan. Anything beyond is skipped.
+/// The maximum number of reads per scan. The scan stops there, even before the log end.
 const MAX_CHUNKS: usize = 64;
 
 impl Ledger {
@@ -219,8 +220,8 @@ fn mark_recovered(entries: &mut std::collections::VecDeque<Entry>, base: i64, el
     }
 }
 
-/// Whether an event may help to explain a loss: a change of this partition, or a fault on a broker that acknowledged
-/// the records.
+/// Whether an event may help to explain a loss: a change of this partition, or a fault other than a link fault on a
+/// broker that acknowledged the records.
 fn explains_loss(kind: &EventKind, topic_partition: &PartitionKey, lost: &[(i64, AcknowledgedBatch)]) -> bool {
     match kind {
         EventKind::Decided { changes, .. } => changes.iter().any(|change| {

@@ -34,7 +34,7 @@ fn membership(consumer: &Consumer) -> Option<Membership> {
     Some(Membership { group: metadata.group_id, generation: metadata.generation_id, partitions })
 }
 
-/// Starts a [`Load`].
+/// Turns a [`Load`] into a process.
 pub trait Program {
     /// Creates the workload's process.
     ///

@@ -16,7 +16,7 @@ use std::{
 /// How a transaction ended, as far as its program knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// No commit was requested. `read_committed` consumers must never see its records.
+    /// It was aborted, or no commit was requested. `read_committed` consumers must never see its records.
     Aborted,
     /// A commit was requested but the result is unknown. Either all of its records are committed or none.
     Unknown,

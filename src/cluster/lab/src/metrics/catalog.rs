@@ -133,7 +133,7 @@ const fn metric(bean: &'static str, name: &'static str, meaning: &'static str, s
     }
 }
 
-/// The number of Kafka's `BrokerState`.
+/// The numeric value of Kafka's `BrokerState`.
 fn broker_state(state: BrokerStateName) -> i64 {
     match state {
         BrokerStateName::Starting => 1,

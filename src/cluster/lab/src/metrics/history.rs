@@ -10,7 +10,8 @@ const INTERVAL_MS: u64 = 1_000;
 /// After `IDLE_AFTER_MS` without an input or a changed value, samples are this far apart.
 const IDLE_INTERVAL_MS: u64 = 15_000;
 const IDLE_AFTER_MS: u64 = 60_000;
-/// A new client replaces the oldest one that has ended, and is not sampled while this many are running.
+/// The maximum number of clients with a history. At the limit, a new client replaces the oldest one that has exited, or
+/// is not sampled if all are running.
 const MAX_CLIENTS: usize = 24;
 const MAX_MARKERS: usize = 100;
 

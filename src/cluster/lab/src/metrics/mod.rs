@@ -1,6 +1,6 @@
 //! Kafka's metrics under their JMX names: a catalog, current values, a bounded history, and the JMX and Prometheus views.
 //!
-//! Reading metrics never changes a run. They do not depend on the trace, so a quiet lab has them too.
+//! Reading metrics never changes a run. They do not depend on the trace, so they are also available after [`Lab::be_quiet`].
 
 mod catalog;
 mod cluster;
@@ -43,7 +43,7 @@ pub struct MetricSeries {
     pub value: Option<f64>,
     /// Microseconds of virtual time and values, oldest first. A value holds until the next point, and `None` is a gap.
     pub points: Vec<(u64, Option<f64>)>,
-    /// The command that reads it. `None` for a client without `JMX_PORT`.
+    /// The command that reads it. `None` for a client without `JMX_PORT`, and for log sizes in Kafka 2.8.
     pub command: Option<String>,
 }
 
@@ -92,7 +92,8 @@ impl Lab {
         self.metric_history.owners().filter_map(|(owner, _)| Some((owner.clone(), value(owner)?))).collect()
     }
 
-    /// The most recent faults, oldest first. Those of a lesson's setup are left out.
+    /// The most recent faults, oldest first. Those of a lesson's setup are left out, and none are returned while an
+    /// incident's cause is concealed.
     pub fn fault_markers(&self) -> Vec<FaultMarker> {
         if self.is_concealed() { Vec::new() } else { self.metric_history.markers().to_vec() }
     }

@@ -130,7 +130,8 @@ fn client_value(sensors: &Sensors, sensor: Sensor, statistic: Statistic, now: Ti
     value.is_finite().then(|| rounded(value))
 }
 
-/// Rounds to three significant digits but at most three decimals, so that a steady or vanishing rate adds no samples.
+/// Rounds to three decimals below 1, two below 10, one below 100 and none above, so that a steady or vanishing rate
+/// adds no samples.
 fn rounded(value: f64) -> f64 {
     let scale = [(100.0, 1.0), (10.0, 10.0), (1.0, 100.0)].into_iter().find(|(from, _)| value >= *from);
     let scale = scale.map_or(1000.0, |(_, scale)| scale);

@@ -1,4 +1,4 @@
-//! One application, across its restarts: its counters, its status and its harm.
+//! One application, across its restarts: its counters, its status and the harm done to it, such as lost records or an outage.
 
 use super::{
     SAMPLE_MS,

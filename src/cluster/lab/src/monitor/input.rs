@@ -1,4 +1,5 @@
-//! Compares the records that were written to an application's input with those that it processed.
+//! Compares the records that were produced to an application's input topic with those that it processed, to find its
+//! backlog and the records that it skipped, repeated or reordered.
 
 use ottla_collections::OrderedMap;
 use ottla_world::Time;
@@ -7,18 +8,21 @@ use std::collections::VecDeque;
 /// A record's ID: the producer run (one start of the producer) and the record's sequence number in it.
 pub(super) type RecordId = (u32, u64);
 
-/// The spacing of the three samples that must show a shrinking queue for a partition to count as catching up.
+/// A queue counts as shrinking if its length fell over each of the last two periods of this many samples.
 const TREND_SAMPLES: usize = 3;
 
 /// The state of one application's input.
 #[derive(Clone, Debug, Default)]
 pub(super) struct InputTracker {
+    /// The unprocessed records, by partition.
     pub(super) queues: OrderedMap<i32, Queue>,
-    /// The first and last number of each range of processed records.
+    /// The processed records, as ranges of consecutive sequence numbers: the ID of a range's first record maps to its
+    /// last sequence number.
     processed: OrderedMap<RecordId, u64>,
-    /// The highest number that was processed for each run and key.
-    newest: OrderedMap<(u32, String), u64>,
-    /// The records that the application has skipped, and when. A replay can still process them.
+    /// The highest sequence number that was processed, by producer run and record key.
+    highest_sequences: OrderedMap<(u32, String), u64>,
+    /// The records that the application has skipped, and when. A record is removed if it is processed later, for
+    /// example after an offset reset.
     pub(super) missing: OrderedMap<RecordId, Time>,
     /// How many records were ever skipped.
     pub(super) skipped: u64,
@@ -28,6 +32,7 @@ pub(super) struct InputTracker {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Queue {
     records: VecDeque<PendingRecord>,
+    /// When the application last processed a record of this partition.
     progress_at: Time,
     /// The latest samples of its length, newest first.
     lengths: VecDeque<usize>,
@@ -37,7 +42,7 @@ pub(super) struct Queue {
 struct PendingRecord {
     id: RecordId,
     offset: i64,
-    since: Time,
+    written_at: Time,
 }
 
 /// How a record was processed.
@@ -56,7 +61,7 @@ impl Queue {
 
     /// When its oldest record was written.
     pub(super) fn oldest(&self) -> Option<Time> {
-        self.records.front().map(|record| record.since)
+        self.records.front().map(|record| record.written_at)
     }
 
     /// The time since which it has had records and made no progress.
@@ -76,13 +81,14 @@ impl Queue {
 }
 
 impl InputTracker {
-    /// Queues a record that was written, unless the application processed it before its producer was acknowledged.
+    /// Queues a record that was written, unless the application processed it before the producer received the acknowledgement.
     pub(super) fn add_written(&mut self, now: Time, partition: i32, offset: i64, id: RecordId) {
         if !self.is_processed(id) {
-            self.queues.entry(partition).or_default().records.push_back(PendingRecord { id, offset, since: now });
+            self.queues.entry(partition).or_default().records.push_back(PendingRecord { id, offset, written_at: now });
         }
     }
 
+    /// Records that the application processed a record, and classifies the delivery.
     pub(super) fn process(
         &mut self,
         now: Time,
@@ -96,7 +102,8 @@ impl InputTracker {
             self.missing.remove(&id);
         }
         self.advance_queue(now, (partition, offset), id);
-        match key.filter(|_| !is_repeated).map(|key| self.newest.entry((id.0, key.to_owned())).or_default()) {
+        match key.filter(|_| !is_repeated).map(|key| self.highest_sequences.entry((id.0, key.to_owned())).or_default())
+        {
             None if is_repeated => Delivery::Duplicated,
             Some(newest) if *newest > id.1 => Delivery::Reordered,
             newest => {
@@ -112,7 +119,8 @@ impl InputTracker {
         queue.progress_at = now;
         let position = queue.records.iter().position(|record| record.id == id);
         position.into_iter().for_each(|position| _ = queue.records.remove(position));
-        // After a truncation, or with `acks=0`, only the order of one producer's acknowledgements is known.
+        // Offsets are reused after a truncation and unknown with `acks=0`, so a record also counts as earlier if it is
+        // from the same producer run and ahead in the queue.
         let is_earlier = |(index, record): &(usize, &PendingRecord)| {
             (0..offset).contains(&record.offset) || (Some(*index) < position && record.id.0 == id.0)
         };
@@ -124,7 +132,7 @@ impl InputTracker {
         }
     }
 
-    /// The range that starts at or before a record, in its run.
+    /// The last range of processed records that starts at or before `id` in the same producer run.
     fn range_before(&self, id: RecordId) -> Option<(RecordId, u64)> {
         self.processed.range((id.0, 0)..=id).next_back().map(|(first, last)| (*first, *last))
     }

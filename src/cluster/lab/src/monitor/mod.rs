@@ -97,7 +97,7 @@ impl Monitor {
 /// The lag of each group, as `lag GROUP`. A partition without a leader is left out.
 fn group_lags(world: &World, cluster: &Cluster) -> OrderedMap<String, i64> {
     let brokers = cluster.ids(NodeKind::Broker).filter_map(|id| cluster.broker(world, id));
-    // A coordinator that is cut off still has the offsets that it knew.
+    // An isolated former coordinator still reports its old offsets, so take the highest.
     let mut committed = OrderedMap::new();
     for (group, partition, offset) in brokers.flat_map(BrokerNode::committed_offsets) {
         let newest = committed.entry((group, partition)).or_insert(offset);

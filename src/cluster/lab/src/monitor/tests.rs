@@ -35,7 +35,7 @@ fn state(lab: &Lab) -> (Vec<ApplicationStatus>, Vec<(String, HarmKind)>) {
 }
 
 #[test]
-fn each_kind_of_harm_is_measured_and_a_clean_restart_does_none() {
+fn each_kind_of_harm_is_measured_and_a_clean_restart_causes_no_harm() {
     let stop = "pkill -f '^[^ ]*service --name billing'; sleep 2";
     let reset = |how| {
         format!(
@@ -87,7 +87,7 @@ fn a_consumer_that_reads_uncommitted_records_repeats_those_of_an_aborted_transac
 }
 
 #[test]
-fn a_backlog_is_late_until_it_shrinks_and_the_lag_has_a_history() {
+fn a_slow_consumer_is_late_and_then_catching_up_once_its_lag_shrinks() {
     let mut lab = shop("", "");
     run(&mut lab, &format!("pkill -f '^[^ ]*service --name billing'; sleep 1; {}", BILLING.replace("50", "3000")), 100);
     assert_eq!(state(&lab), (vec![Late, Healthy], vec![]));

@@ -1,6 +1,6 @@
 //! Each node's `server.log`. It is written whether or not the lab is traced, so a shell reads the same lines in every replay.
 //!
-//! The files are on the terminals' disk, where they can be read while a node is down. They are neither stored nor hashed.
+//! The files are on the laptop's disk, where they can be read while a node is down. They are neither stored nor hashed.
 
 mod facts;
 
@@ -39,7 +39,7 @@ impl NodeLogs {
         for (pid, note) in world.take_log_entries() {
             let Some(id) = cluster.kafka_server(pid) else { continue };
             for line in self.lines(cluster, id, pid, &note) {
-                // A file of the user's can have the directory's name.
+                // Nothing is logged if the user has created a regular file named `logs`.
                 if self.is_repeat(world.now(), pid, &line) || world.disk(cluster.laptop()).exists(DIRECTORY) {
                     continue;
                 }

@@ -51,7 +51,7 @@ impl SecurityHistory {
         let body = ottla_wire::decode_request(frame).ok()?.body;
         let mut rows: Vec<AccessRow> = resources::named(&body, image).iter().filter_map(on_resource).collect();
         rows.extend(requirement.cluster_operation().map(on_cluster));
-        // A server throttles its reports of a repeated denial.
+        // A first denial comes from the server's own report. The server throttles reports of repeats, so those are counted here.
         let attempt = client.attempts.iter().find(|attempt| is_for_listener(attempt, &to))?;
         let was_denied = |row: &AccessRow| {
             attempt.accesses.iter().any(|old| is_same_access(old, row) && !old.is_allowed && !old.is_silent)

@@ -35,12 +35,12 @@ fn message_name(record: &TlsRecord) -> &'static str {
     }
 }
 
-/// A field without bytes.
+/// A field that corresponds to no bytes of the frame.
 fn remark(name: &str, value: &str) -> Part {
     Part { name: name.to_owned(), value: value.to_owned(), ..Part::default() }
 }
 
-/// The content of a frame of the handshake. Its bytes are the lab's own, so the fields have none.
+/// The content of a frame of the handshake. The lab does not use TLS's real encoding, so the fields have no byte ranges.
 pub(crate) fn explain_tls(frame: &[u8]) -> Explained {
     let Some(record) = TlsRecord::decode(frame) else { return Explained::default() };
     let mut parts = vec![remark("Message", message_name(&record))];

@@ -1,4 +1,5 @@
-//! Follows the connections to Kafka servers, and stores each client program's attempts.
+//! Tracks the connections to Kafka servers, and stores each client program's attempts. An attempt has the TLS, SASL and
+//! authorization results of one client at one listener.
 
 use super::listeners::Destination;
 use crate::{
@@ -25,7 +26,7 @@ const MAX_CLIENTS: usize = 300;
 const MAX_CLOSED: usize = 64;
 /// A failure gets another event only after it has not occurred for this long, in milliseconds.
 const REPEAT_INTERVAL_MS: u64 = 30_000;
-/// The maximum number of distinct failures that this limit tracks.
+/// The maximum number of distinct failures that are checked for repeats.
 const MAX_RECENT: usize = 1000;
 
 /// The parts of a lab that an observation reads.
@@ -224,7 +225,7 @@ fn first_attempt(at: Time, pid: Pid, command: &str, to: &Destination, principal:
     attempt
 }
 
-/// Derives the three checks from the rest of an attempt. `has_passed_tls` matters only while it has no result.
+/// Derives the TLS, SASL and authorizer results from the rest of an attempt. `has_passed_tls` matters only while it has no result.
 pub(super) fn update_checks(attempt: &mut Attempt, to: &Destination, has_passed_tls: bool) {
     let is_authenticated = attempt.principal.is_some();
     let step = |has_layer: bool, is_reached: bool, has_passed: bool| match (has_layer, is_reached, has_passed) {

@@ -1,7 +1,7 @@
 //! What the lab knows about TLS, SASL and ACLs: the checks that clients underwent, the ACLs and the listeners.
 //!
-//! Outcomes come from the servers' facts. Servers report no allowed request, so those come from the frames, decided with
-//! the broker's own settings and ACLs. A lab without security never calls this module.
+//! Outcomes come from the servers' facts. Servers report no allowed request, so those come from the frames, decided
+//! with the broker's own settings and ACLs. A lab without security records no such history.
 
 mod acls;
 mod decisions;

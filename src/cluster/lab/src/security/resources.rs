@@ -1,4 +1,5 @@
-//! The resources that the usual requests of clients name. `Requirement` has the operation on each.
+//! Extracts the ACL resources, such as topics and groups, from common client requests. `Requirement` gives the
+//! operation that each needs.
 
 use ottla_broker::BrokerNode;
 use ottla_controller::{MetadataImage, authorization::request_resources};
@@ -64,7 +65,8 @@ pub(super) fn named(body: &RequestKind, image: &MetadataImage) -> Vec<Resource> 
     all
 }
 
-/// The resources from which a broker builds a list, leaving out those that the client may not describe.
+/// The non-internal topics or the groups that a request for a full list covers, including those that the broker
+/// silently omits because the client may not describe them.
 pub(super) fn listed(body: &RequestKind, broker: &BrokerNode, image: &MetadataImage) -> Vec<Resource> {
     let topics = || {
         let names = image.topics().map(|topic| &topic.name).filter(|name| !name.starts_with("__"));

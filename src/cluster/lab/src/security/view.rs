@@ -34,7 +34,7 @@ pub(crate) fn view(lab: &Lab) -> SecurityView {
     };
     let all = || lab.security.iter().flat_map(|history| &history.clients).rev();
     let running = all().filter(|(pid, _)| lab.world.is_alive(**pid)).take(MAX_RUNNING);
-    // A lesson's setup has no terminal.
+    // Exited programs of a lesson's setup, which have no terminal, are left out.
     let exited = all().filter(|(pid, client)| !lab.world.is_alive(**pid) && client.terminal.is_some()).take(MAX_EXITED);
     let mut clients: Vec<_> = running.chain(exited).collect();
     clients.stable_sort_by_key(|(pid, _)| **pid);
@@ -49,7 +49,8 @@ pub(crate) fn view(lab: &Lab) -> SecurityView {
     }
 }
 
-/// The latest client program, if it has no attempt. Without it, the view would seem to show that program's result.
+/// The latest client program, if it failed to connect to any server. Without this, an earlier program's result would
+/// appear to be the latest one's.
 fn unconnected(lab: &Lab) -> Option<UnconnectedClient> {
     let has_attempt = |pid| lab.security.as_ref().is_some_and(|history| history.clients.contains_key(&pid));
     let (id, run) = lab.actions_after(ActionId::default()).rev().find_map(|(id, action)| match action {
@@ -109,7 +110,8 @@ pub(super) fn principal_of(text: &str) -> KafkaPrincipal {
     KafkaPrincipal::user(text.split_once(':').map_or(text, |(_, name)| name))
 }
 
-/// Orders the first error before silent denials, and those before the latest operation that was more than Describe.
+/// The sort key for choosing the access to show: denials that returned an error, then silent denials, both earliest
+/// first; then allowed accesses, latest first, with Describe last.
 fn rank(access: &Access) -> (bool, bool, bool, i64) {
     let at_us = access.at_us as i64;
     let is_preparation = access.is_allowed && access.operation == "Describe";

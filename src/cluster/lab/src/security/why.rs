@@ -1,4 +1,4 @@
-//! Describes failed checks for the event log, and their causes for Why.
+//! Describes failed checks for the event log, and their causes for the *Why?* explanations.
 
 use super::{
     acls::{access_of, missing},

@@ -1,5 +1,5 @@
-//! Servers that the user starts, with `kafka-server-start` or in a container. They run the same broker and controller code
-//! as any other lab, configured by their properties file.
+//! Servers that the user starts, with `kafka-server-start` or in a container. They run the same broker and controller
+//! code as the built-in nodes, configured by their properties file.
 
 mod cluster_id;
 mod discovery;

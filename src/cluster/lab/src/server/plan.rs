@@ -1,5 +1,5 @@
-//! Reads and validates a server's configuration file (`KafkaConfig`). A file that Kafka rejects is rejected with the
-//! same exception, and a valid plan can be started.
+//! Reads and validates a server's configuration file (`KafkaConfig`). The result is a [`ServerPlan`]. The checks that
+//! Kafka also makes fail with Kafka's exceptions.
 
 use super::{
     has_security,
@@ -170,7 +170,8 @@ impl ServerPlan {
         listeners.filter_map(split_listener).find(|(.., own)| *own == port).map_or("", |(_, host, _)| host)
     }
 
-    /// The first of these `(outside, inside)` ports that leads to a broker listener, preferring one that is advertised as such.
+    /// The first of these `(outside, inside)` ports that leads to a broker listener, preferring one whose listener
+    /// advertises `localhost` with the outside port.
     pub(crate) fn published_listener(&self, ports: &[(u16, u16)]) -> Option<u16> {
         let list = |key| self.properties.get(key).map_or("", String::as_str).split(',').filter_map(split_listener);
         let name_at = |inside: u16| list("listeners").find(|(.., port)| *port == inside).map(|(name, ..)| name);

@@ -1,5 +1,5 @@
 //! The log output of a server that the user started: the few of Kafka's hundreds of lines that show what it is doing.
-//! Each line uses Kafka's wording and is printed when the engine does what it describes.
+//! Most lines use Kafka's wording, and each is printed when the engine does what it describes.
 
 use ottla_broker::DuplicateBrokerId;
 use ottla_client::Level;

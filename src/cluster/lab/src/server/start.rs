@@ -1,4 +1,4 @@
-//! The host side of `kafka-server-start`: the lab validates the configuration, and the calling process becomes the
+//! The lab's side of `kafka-server-start`: the lab validates the configuration, and the calling process becomes the
 //! server. A port or directory that is already in use is rejected before anything runs, with Kafka's error message.
 
 use super::{
@@ -34,7 +34,7 @@ const ZK_MODE_FILES: &[(&str, &str)] = &[
     ("config/zookeeper.properties", include_str!("files/zk_mode/zookeeper.properties")),
 ];
 
-/// Installs Kafka's configuration files on an empty machine.
+/// Installs Kafka's configuration files in a lab without built-in nodes.
 pub(crate) fn unpack(world: &mut World, host: HostId, version: KafkaVersion) {
     for (path, text) in if version.has_zookeeper() { ZK_MODE_FILES } else { KRAFT_FILES } {
         // Writing to a new disk cannot fail.

@@ -1,5 +1,5 @@
 //! Reads the server configuration of Kafka before 4.0: a ZooKeeper-mode broker (`KafkaConfig`) or ZooKeeper itself
-//! (`QuorumPeerConfig`). A file that the real server rejects is rejected with the same exception.
+//! (`QuorumPeerConfig`). The checks that the real servers also make fail with their exceptions.
 
 use super::{
     ServerPlan,

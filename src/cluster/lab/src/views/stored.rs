@@ -1,4 +1,4 @@
-//! Reads a replica's log from its broker's disk. It reads from the end, so a long log costs no more than a short one.
+//! Reads a replica's log from its broker's disk. It reads a bounded amount from the end, however long the log is.
 
 use crate::protocol::MAX_CELLS;
 use ottla_records::{

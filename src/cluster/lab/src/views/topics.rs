@@ -10,12 +10,12 @@ use ottla_controller::MetadataImage;
 use ottla_world::World;
 use std::sync::Arc;
 
-/// The freshest metadata on any live node.
+/// Calls [`metadata_of`] with a lab's world and cluster.
 pub(crate) fn metadata(lab: &Lab) -> Option<Arc<MetadataImage>> {
     metadata_of(&lab.world, &lab.cluster)
 }
 
-/// The freshest metadata on any live node.
+/// The freshest metadata on a live controller, or on a live broker if no controller has any.
 pub(crate) fn metadata_of(world: &World, cluster: &Cluster) -> Option<Arc<MetadataImage>> {
     let controllers = cluster.ids(NodeKind::Controller).filter_map(|id| cluster.controller(world, id));
     let images = controllers.filter_map(|c| Some(c.view(world.now(), 0)?.committed));

@@ -1,8 +1,8 @@
 //! Explains a problem by tracing its causes back to what was done to the cluster. The UI uses this, and so does the
 //! simulator when it finds a violated guarantee.
 //!
-//! Causes are event log lines and client events. They are never parsed from text, and no cause is given unless it is
-//! certain.
+//! Causes are event log lines, client events and the current state of services. A problem whose cause is not found gets
+//! no explanation.
 
 mod chain;
 mod event_log;

@@ -1,5 +1,5 @@
-//! Explains out-of-sync replicas, leaderless partitions, nodes that are down and a lost controller quorum. Only
-//! conditions that still hold are reported.
+//! Explains out-of-sync replicas, leaderless partitions, nodes that are down and a lost controller quorum. The causes
+//! are the latest matching controller decisions and the faults that are still active.
 
 use super::chain::Chain;
 use crate::{NodeKind, activity::PartitionKey, protocol::NodeState, views};

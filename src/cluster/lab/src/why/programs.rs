@@ -1,5 +1,5 @@
-//! Explains why a program is waiting, is rejected or prints an error. Only the program's own requests and missing
-//! responses are used.
+//! Explains why a program is waiting, is rejected or prints an error. The search starts from the program's own requests
+//! and missing responses, and continues in the event log.
 
 use super::{chain::Chain, services};
 use crate::{

@@ -153,7 +153,7 @@ impl<'a> Chain<'a> {
             |row: &SubjectRow| SchemaFact::Rejected { subject: row.name.clone() }.to_string() == event.text;
         let registries = self.pids().filter_map(|pid| registry_of(&self.lab.world, pid));
         let subject = registries.flat_map(|registry| registry.subjects).find(is_reported)?;
-        // Only the latest rejection of a subject is known to be its last entry.
+        // The subject's last rejected schema belongs to this event only if no later rejection was logged.
         self.log.newest(self.now_us(), |line| line.text == event.text).filter(|latest| latest.id == event.id)?;
         let (rejected, kind) = (subject.rejected.last()?, ServiceEvent::SchemaRejected);
         self.add_event(event);

@@ -32,7 +32,7 @@ impl Lab {
         self.xray.traces.get(&number).map(|command| &*command.text)
     }
 
-    /// The number of the command that had the terminal when `line` was typed at `at`, unless a shell took the line.
+    /// The number of the running command that received `line`, typed at `at`, as input. `None` if the line went to the shell.
     pub fn receiver_of(&self, line: &TypedLine, at: Time) -> Option<u64> {
         let mut earlier = self.xray.traces.range(..=line.number).rev();
         let (number, command) = earlier.find(|(_, command)| command.terminal == line.terminal)?;

@@ -27,9 +27,9 @@ use std::{
     sync::Arc,
 };
 
-/// The maximum number of commands with a full trace.
+/// The maximum number of commands with a full trace. Older ones lose their frames and snapshots.
 const MAX_FULL_TRACES: usize = 50;
-/// The maximum number of commands to store. Older ones retain only their typed text.
+/// The maximum number of commands to store. Older ones are dropped.
 const MAX_TRACES: usize = 1_000;
 /// The maximum number of typed lines that are not yet matched to a command.
 const MAX_TYPED_LINES: usize = 1_000;

@@ -1,6 +1,5 @@
-//! Exports a session as a bash script for a real cluster ("Copy as bash"). Commands that do not exist on a real machine
-//! become comments, so the whole script runs. Program input and file contents are passed verbatim and never interpreted
-//! as commands.
+//! Exports a session as a bash script for a real cluster ("Copy as bash"). The lab's own `fault` command and sample
+//! applications become comments. Program input and file contents are passed verbatim and never interpreted as commands.
 
 use super::{
     CommandTrace,

@@ -11,10 +11,10 @@ use ottla_wire::{
 use ottla_world::{Pid, Time};
 use std::collections::VecDeque;
 
-/// A broker closes a connection that has more requests than this.
+/// The maximum number of pending requests to track per connection. The oldest are dropped.
 const MAX_PENDING: usize = 1000;
 
-/// A client's `client.id` and software version. Two instances of an application have the same.
+/// A client's `client.id` and software version. Two instances of an application usually share both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct ClientName {
     pub(super) client_id: String,
@@ -29,7 +29,7 @@ pub(super) struct Connection {
     pub(super) producer: Option<Pid>,
     pub(super) member: Option<Pid>,
     pub(super) fetches: Fetches,
-    /// The requests whose response matters, by correlation ID and version.
+    /// The `Produce`, `JoinGroup` and `Fetch` requests that await a response, each with its correlation ID and version.
     pub(super) pending: VecDeque<(i32, i16, Pending)>,
 }
 

@@ -11,7 +11,7 @@ const MAX_EVENTS: usize = 300;
 #[derive(Clone, Debug, Default)]
 pub(in crate::activity) struct Feed {
     events: VecDeque<LiveEvent>,
-    /// The tones of events that have been logged and not yet pushed.
+    /// The display style (`Tone`) that `mark` chose for an event, by event id, until `push` adds that event.
     tones: Vec<(u64, Tone)>,
 }
 
@@ -26,7 +26,7 @@ impl Feed {
         let tone = match &line.what {
             E::Other if line.interesting => marked.unwrap_or(Tone::Plain),
             E::Fault(fault) if fault.pid.is_none() => Tone::Fault,
-            // Retries repeat this one several times a second.
+            // A producer's retries repeat this event several times a second.
             E::TooFewInSync { .. } if self.events.iter().rev().take(10).any(|old| old.line.what == line.what) => return,
             E::TooFewInSync { topic, .. } | E::Truncated { topic, .. } if !topic.starts_with("__") => Tone::Plain,
             E::Decided { changes, .. } if !changes.iter().all(is_internal) => Tone::Plain,

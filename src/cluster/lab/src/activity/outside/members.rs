@@ -1,4 +1,4 @@
-//! Real consumers, and the events of their groups. Membership and assignments are the coordinator's.
+//! Real consumers, and the events of their groups. Membership and assignments are read from the coordinator.
 
 use super::{
     Outside,
@@ -47,7 +47,7 @@ pub(super) struct GroupHistory {
     pub(super) generation: i32,
     pub(super) rebalanced_at: Time,
     pub(super) owners: OrderedMap<PartitionKey, char>,
-    /// The first event since then that starts a rebalance.
+    /// The time and id of the first event in this generation that is expected to cause a rebalance.
     cause: Option<(Time, u64)>,
 }
 
@@ -120,7 +120,8 @@ impl Outside {
         self.groups.get_mut(group).into_iter().for_each(|history| _ = history.cause.get_or_insert((at, line)));
     }
 
-    /// Returns whether the line is the timeout of a consumer, which the next sample reports with its letter.
+    /// Records a session or poll timeout. Returns `true` if the feed should skip the event, because the next sample
+    /// reports the consumer's removal under its letter.
     pub(super) fn expire_member(&mut self, line: &EventLine) -> bool {
         let EventKind::MemberLate { group, member, .. } = &line.what else { return false };
         self.expect_rebalance(group, Time::from_micros(line.at_us), line.id);

@@ -1,7 +1,8 @@
 //! Follows real clients by what brokers see of them, for the live page of `ottla serve`.
 //!
-//! Brokers see connections, not processes, and two instances of an application have the same `client.id`. So a producer is its
-//! producer ID, and a group member its member ID. Only batch headers are read, never records, and all state is bounded.
+//! Brokers see connections, not processes, and two instances of an application have the same `client.id`. So an
+//! idempotent producer is identified by its producer ID, and a group member by its member ID. Only batch headers are
+//! read, never records, and all state is bounded.
 
 mod connection;
 mod feed;
@@ -19,7 +20,7 @@ use connection::Connection;
 use ottla_collections::OrderedMap;
 use ottla_world::{ConnectionId, Pid, Time, TraceEvent, World};
 
-/// The interval between two comparisons of the groups.
+/// The interval at which connections, producers and groups are checked for changes.
 const SAMPLE_MS: u64 = 200;
 
 /// The real clients.

@@ -24,7 +24,7 @@ pub(super) struct Fetches {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Position {
     pub(super) offset: i64,
-    /// When the consumer stopped fetching it. It also does so while it has records of the partition to process.
+    /// When the consumer stopped fetching the partition, because it lost it or is still processing its records.
     pub(super) dropped_at: Option<Time>,
 }
 
@@ -63,7 +63,8 @@ impl Connection {
 }
 
 impl Outside {
-    /// Forgets a connection, and the positions of earlier owners that it had replaced.
+    /// Forgets a connection. Older positions in its partitions on connections with the same client name are dropped
+    /// too, so that they do not appear current again.
     pub(super) fn close(&mut self, id: ConnectionId) {
         let Some(closed) = self.connections.remove(&id) else { return };
         for other in self.connections.values_mut().filter(|other| other.name == closed.name) {

@@ -38,10 +38,10 @@ pub(super) struct Producer {
 
 #[derive(Clone, Debug)]
 pub(super) struct SentBatch {
-    place: PartitionKey,
+    topic_partition: PartitionKey,
     topic_id: Uuid,
     header: BatchHeader,
-    /// Whether the broker took it for a retry of another producer's batch.
+    /// Whether the broker discarded it as a supposed retry of another producer's batch.
     is_discarded: bool,
 }
 
@@ -53,7 +53,12 @@ fn batches(image: &MetadataImage, request: &ProduceRequest) -> Vec<SentBatch> {
         let name =
             topic_name(image, &topic.name, topic.topic_id).filter(|name| image.partition(name, row.index).is_some())?;
         let header = BatchHeader::parse(row.records.as_ref()?).ok()?;
-        Some(SentBatch { place: (name.to_owned(), row.index), topic_id: topic.topic_id, header, is_discarded: false })
+        Some(SentBatch {
+            topic_partition: (name.to_owned(), row.index),
+            topic_id: topic.topic_id,
+            header,
+            is_discarded: false,
+        })
     });
     batches.collect()
 }
@@ -74,7 +79,7 @@ impl Outside {
         let similar =
             self.producers.keys().copied().filter(|pid| is_match(pid) && (producer_id.is_some() || !is_taken(*pid)));
         connection.producer.filter(is_match).or_else(|| {
-            let sender = ledger.sender_of(&batch.place, batch.header.crc);
+            let sender = ledger.sender_of(&batch.topic_partition, batch.header.crc);
             similar.max_by_key(|pid| (Some(*pid) == sender, self.producers[pid].connected_at))
         })
     }
@@ -98,13 +103,15 @@ impl Outside {
             Producer { name: connection.name.clone(), transactional_id, acks, ..Producer::default() }
         });
         (producer.id, producer.connected_at) = (id, at);
-        for SentBatch { place: topic_partition, header, .. } in &batches {
+        for SentBatch { topic_partition, header, .. } in &batches {
             if !producer.topics.contains(&topic_partition.0) {
                 producer.topics.retain(|topic| image.topic(topic).is_some());
                 producer.topics.insert(topic_partition.0.clone());
             }
-            // Equal records within one millisecond make equal batches. A retry follows an error or a new connection.
-            let is_equal = |other: &SentBatch| other.header.crc == header.crc && other.place == *topic_partition;
+            // Equal records sent within one millisecond give identical batches. A batch cannot be a retry if it has
+            // `acks=0`, or if the identical one still awaits its response on this connection.
+            let is_equal =
+                |other: &SentBatch| other.header.crc == header.crc && other.topic_partition == *topic_partition;
             let mut pending = connection.pending.iter();
             if acks == 0 || pending.any(|(.., it)| matches!(it, Pending::Produce(_, sent) if sent.iter().any(is_equal)))
             {
@@ -129,7 +136,7 @@ impl Outside {
     ) -> Option<()> {
         let producer = self.producers.get_mut(&pid)?;
         let exchange = ProduceExchange { at, pid, node: Some(node), acks: producer.acks };
-        for SentBatch { place: (name, index), topic_id, header, is_discarded } in batches {
+        for SentBatch { topic_partition: (name, index), topic_id, header, is_discarded } in batches {
             let topics = response.responses.iter().filter(|topic| match topic_id.is_nil() {
                 true => topic.name.as_str() == name,
                 false => topic.topic_id == *topic_id,
@@ -163,7 +170,8 @@ impl Outside {
         let sent = requests.filter_map(|(.., it)| if let Pending::Produce(_, sent) = it { Some(sent) } else { None });
         let topic_partition = (batch.topic.clone(), batch.partition);
         sent.flatten().find(|sent| {
-            sent.place == topic_partition && ledger.is_sequence_taken(&topic_partition, batch.base_offset, &sent.header)
+            sent.topic_partition == topic_partition
+                && ledger.is_sequence_taken(&topic_partition, batch.base_offset, &sent.header)
         })
     }
 

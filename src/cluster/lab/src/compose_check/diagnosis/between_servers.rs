@@ -1,4 +1,4 @@
-//! Why servers do not reach or accept each other.
+//! Diagnoses failures between servers: duplicate IDs, different cluster IDs, and wrong ZooKeeper, voter or inter-broker addresses.
 
 use super::{Finding, environment_line, problem_lines};
 use crate::{
@@ -14,17 +14,23 @@ use ottla_compose::{Edit, Role};
 
 const ZOOKEEPER_CONNECT: &str = "zookeeper.connect";
 
-/// Why a server that accepted its properties does not become ready.
+/// Finds out why a server with valid properties does not become ready.
 pub(super) fn startup(trial: &Trial) -> Option<Finding> {
     let nodes = trial.nodes();
-    let quorum = || nodes.iter().find_map(|node| voters(trial, node, &nodes)).or_else(|| cluster_ids(trial, &nodes));
+    let quorum = || {
+        nodes
+            .iter()
+            .find_map(|node| unreachable_voter(trial, node, &nodes))
+            .or_else(|| different_cluster_ids(trial, &nodes))
+    };
     if trial.lab.cluster.version().has_zookeeper() {
-        zookeeper(trial, &nodes).or_else(|| brokers(trial))
+        wrong_zookeeper_connect(trial, &nodes).or_else(|| unreachable_broker(trial))
     } else {
         quorum()
     }
 }
 
+/// Finds two nodes with the same `node.id` or `broker.id`.
 pub(super) fn duplicate_id(trial: &Trial) -> Option<Finding> {
     let nodes = trial.nodes();
     let (first, second, id) = nodes.iter().enumerate().find_map(|(index, second)| {
@@ -41,7 +47,8 @@ pub(super) fn duplicate_id(trial: &Trial) -> Option<Finding> {
     Some(finding.log(problem_lines(&trial.log(second.container))).edits(set(second, key, &unused)))
 }
 
-/// Whether a container's connection to an address would arrive at a port of another container. Its own server may have exited.
+/// Whether a connection from `from` to `address` would arrive at `port` of `to`. This uses only names, networks and
+/// published ports, so it also works after a server has exited.
 fn leads_to(from: &Container, address: &Address, to: &Container, port: u16) -> bool {
     let shares_network = from.service().networks.iter().any(|network| to.service().networks.contains(network));
     let is_named =
@@ -50,7 +57,7 @@ fn leads_to(from: &Container, address: &Address, to: &Container, port: u16) -> b
     (is_named && address.port == port) || is_published
 }
 
-/// ZooKeeper servers whose entries in `ZOO_SERVERS` open no port for the brokers.
+/// Finds ZooKeeper servers whose `ZOO_SERVERS` entries have no client port.
 pub(super) fn no_client_port(trial: &Trial) -> Option<Finding> {
     let variables = trial.containers().filter_map(|container| {
         let service = container.service();
@@ -73,7 +80,8 @@ pub(super) fn no_client_port(trial: &Trial) -> Option<Finding> {
     Some(Finding::new(service, variable.line, msg!(check_no_client_port), msg!(check_no_client_port_why)).edits(edits))
 }
 
-fn zookeeper(trial: &Trial, nodes: &[KafkaNode<'_>]) -> Option<Finding> {
+/// Finds a broker whose `zookeeper.connect` leads to no ZooKeeper server.
+fn wrong_zookeeper_connect(trial: &Trial, nodes: &[KafkaNode<'_>]) -> Option<Finding> {
     let port_of = |it: &Container| it.service().server()?.value("clientPort")?.parse::<u16>().ok();
     let servers = trial.containers().filter(|it| matches!(it.service().role, Role::ZooKeeper(_)));
     let servers: Vec<(&Container, u16)> = servers.filter_map(|it| Some((it, port_of(it)?))).collect();
@@ -106,8 +114,8 @@ fn controller_address(node: &KafkaNode<'_>) -> Option<Address> {
     Some(node.listeners.iter().find(|listener| listener.is_controller)?.bound.clone())
 }
 
-/// A voter that a node cannot reach.
-fn voters(trial: &Trial, node: &KafkaNode<'_>, nodes: &[KafkaNode<'_>]) -> Option<Finding> {
+/// Finds an entry in a node's `controller.quorum.voters` that does not lead to that controller.
+fn unreachable_voter(trial: &Trial, node: &KafkaNode<'_>, nodes: &[KafkaNode<'_>]) -> Option<Finding> {
     let controllers = || nodes.iter().filter(|it| it.has_role("controller"));
     let with_id = |id: &str| controllers().find(|it| it.configured_id() == Some(id));
     let entries = node.server.value(VOTERS)?.split(',').filter_map(|entry| entry.trim().split_once('@'));
@@ -142,7 +150,8 @@ fn voters(trial: &Trial, node: &KafkaNode<'_>, nodes: &[KafkaNode<'_>]) -> Optio
     Some(finding.log(problem_lines(&trial.log(node.container))).lesson("controllers").edits(edits))
 }
 
-/// The voters as all nodes can reach them, and the edits that set them.
+/// Returns a `controller.quorum.voters` value that uses the service names, and the edits that set it on all nodes and
+/// move controller listeners off the loopback address.
 pub(super) fn quorum_edits(nodes: &[KafkaNode<'_>]) -> (String, Vec<Edit>) {
     let controllers = || nodes.iter().filter(|it| it.has_role("controller"));
     let voter = |it: &KafkaNode<'_>| {
@@ -158,8 +167,8 @@ pub(super) fn quorum_edits(nodes: &[KafkaNode<'_>]) -> (String, Vec<Edit>) {
     (correct, edits)
 }
 
-/// Nodes whose storage was formatted for different clusters.
-fn cluster_ids(trial: &Trial, nodes: &[KafkaNode<'_>]) -> Option<Finding> {
+/// Finds nodes whose storage was formatted for different clusters.
+fn different_cluster_ids(trial: &Trial, nodes: &[KafkaNode<'_>]) -> Option<Finding> {
     let id_of = |node: &KafkaNode<'_>| node.server.cluster_id.as_ref().map(|id| id.value.clone());
     let first = nodes.first()?;
     let other = nodes.iter().skip(1).find(|node| id_of(node).is_none() || id_of(node) != id_of(first))?;
@@ -181,13 +190,13 @@ fn cluster_ids(trial: &Trial, nodes: &[KafkaNode<'_>]) -> Option<Finding> {
     Some(finding.log(nodes.iter().find_map(|node| problem_lines(&trial.log(node.container)))).edits(edits))
 }
 
-/// A broker whose inter-broker address does not lead to it. With ZooKeeper, a broker also has to reach itself.
-pub(super) fn brokers(trial: &Trial) -> Option<Finding> {
+/// Finds a broker whose inter-broker address does not lead to it. With ZooKeeper, a broker also has to reach itself.
+pub(super) fn unreachable_broker(trial: &Trial) -> Option<Finding> {
     let (brokers, has_zookeeper) = (trial.brokers(), trial.lab.cluster.version().has_zookeeper());
     brokers.iter().find_map(|to| {
         let listener = to.inter_broker()?;
         let address = listener.advertised.as_ref()?;
-        let misses = |from: &&KafkaNode<'_>| {
+        let cannot_reach = |from: &&KafkaNode<'_>| {
             let port_is_open =
                 |port| to.listener_at(port).is_some_and(|it| !it.bound.is_loopback() || address.is_loopback());
             let reached = from.container.pid.map(|pid| trial.destination(pid, address));
@@ -195,8 +204,10 @@ pub(super) fn brokers(trial: &Trial) -> Option<Finding> {
                 !it.is_ok_and(|(container, port)| container.host == to.container.host && port_is_open(port))
             })
         };
-        let from =
-            brokers.iter().filter(|from| has_zookeeper || from.container.host != to.container.host).find(misses)?;
+        let from = brokers
+            .iter()
+            .filter(|from| has_zookeeper || from.container.host != to.container.host)
+            .find(cannot_reach)?;
         let (name, service) = (&listener.name, &to.service.name);
         let explanation = match (address.is_loopback(), brokers.len()) {
             (true, 2..) => msg!(check_replication_loopback_why, name, service, address),

@@ -1,4 +1,4 @@
-//! Why a service of the file cannot connect with the address that it is given.
+//! Diagnoses why a client in a service's container cannot connect with the bootstrap address in that service's environment.
 
 use super::{Finding, advertiser};
 use crate::{
@@ -42,13 +42,13 @@ pub(super) fn diagnose(trial: &Trial, attempt: &Attempt) -> Option<Finding> {
     }
     let (id, address, _) = trial.bad_advertised(attempt)?;
     let (broker, listener) = advertiser(trial, *id, address)?;
-    let is_own = |address: &Address| broker.names.has_name(&address.host);
+    let names_broker = |address: &Address| broker.names.has_name(&address.host);
     let correct = broker
         .broker_listeners()
         .filter(|it| **it != listener)
-        .find_map(|it| it.advertised.as_ref().filter(|it| is_own(it)));
+        .find_map(|it| it.advertised.as_ref().filter(|it| names_broker(it)));
     let name = &listener.name;
-    let on_broker = |summary, explanation| {
+    let broker_finding = |summary, explanation| {
         Finding::new(broker.service, broker.advertised_line(), summary, explanation).mark(address)
     };
     let finding = match correct {
@@ -56,13 +56,15 @@ pub(super) fn diagnose(trial: &Trial, attempt: &Attempt) -> Option<Finding> {
             msg!(check_host_listener, name),
             msg!(check_host_listener_why, service, server, name, address, right = correct),
         ),
-        None if address.is_loopback() => {
-            on_broker(msg!(check_own_container, service), msg!(check_advertised_loopback_why, service, server, address))
-        }
-        None => {
-            on_broker(msg!(check_unreachable, service, address), msg!(check_unreachable_why, service, server, address))
-                .depending_on(trial, address)
-        }
+        None if address.is_loopback() => broker_finding(
+            msg!(check_own_container, service),
+            msg!(check_advertised_loopback_why, service, server, address),
+        ),
+        None => broker_finding(
+            msg!(check_unreachable, service, address),
+            msg!(check_unreachable_why, service, server, address),
+        )
+        .depending_on(trial, address),
     };
     let mut finding = finding.of_listener(trial, Some(name));
     finding.problem.service = Some(broker.service.name.clone());

@@ -1,4 +1,4 @@
-//! Why a client on the host cannot connect.
+//! Diagnoses why a client on the Docker host, outside the containers, cannot connect.
 
 use super::{Finding, advertiser};
 use crate::{
@@ -24,8 +24,8 @@ pub(super) fn diagnose(trial: &Trial, attempt: &Attempt) -> Option<Finding> {
     Some(finding.of_listener(trial, Some(&listener.name)))
 }
 
-/// The line and the host port of the entry of `ports` that leads to a port of a broker.
-fn entry(broker: &KafkaNode<'_>, inside: u16) -> Option<(u32, u16)> {
+/// Finds the `ports` entry that publishes the container port `inside`. Returns its line and its port on the host.
+fn port_mapping(broker: &KafkaNode<'_>, inside: u16) -> Option<(u32, u16)> {
     let line = broker.service.ports.iter().find(|port| port.container_port == inside)?.line;
     Some((line, broker.published(inside)?))
 }
@@ -36,6 +36,7 @@ fn bound_to_loopback(broker: &KafkaNode<'_>, listener: &Listener) -> Option<Find
     Some(Finding::new(broker.service, line, msg!(check_bound_loopback), explanation).mark(&listener.bound))
 }
 
+/// Explains why the connection to the bootstrap address failed.
 fn bootstrap(trial: &Trial, attempt: &Attempt, address: &Address) -> Option<Finding> {
     let brokers = trial.brokers();
     let reached = trial.destination(attempt.pid, address).ok();
@@ -56,11 +57,17 @@ fn bootstrap(trial: &Trial, attempt: &Attempt, address: &Address) -> Option<Find
     let ports = Vec::from_iter(broker.broker_listeners().map(|it| it.bound.port.to_string())).join(", ");
     let finding = listener.filter(|it| !it.is_controller).and_then(|it| bound_to_loopback(broker, it)).or_else(|| {
         let explanation = msg!(check_no_listener_why, outside = address.port, inside, ports);
-        Some(Finding::new(broker.service, entry(broker, inside)?.0, msg!(check_no_listener, inside), explanation))
+        Some(Finding::new(
+            broker.service,
+            port_mapping(broker, inside)?.0,
+            msg!(check_no_listener, inside),
+            explanation,
+        ))
     });
     Some(finding?.of_listener(trial, listener.map(|it| it.name.as_str())))
 }
 
+/// Explains an advertised host name that does not resolve outside the containers.
 fn unknown_host(trial: &Trial, broker: &KafkaNode<'_>, listener: &Listener, address: &Address) -> Finding {
     let (host, name) = (&address.host, &listener.name);
     let new_finding = |summary: String, explanation: String| {
@@ -77,7 +84,7 @@ fn unknown_host(trial: &Trial, broker: &KafkaNode<'_>, listener: &Listener, addr
         };
     }
     let for_host = broker.broker_listeners().find(|it| it.advertised.as_ref().is_some_and(Address::is_loopback));
-    match for_host.zip(entry(broker, listener.bound.port)) {
+    match for_host.zip(port_mapping(broker, listener.bound.port)) {
         Some((correct, (line, outside))) if broker.published(correct.bound.port).is_none() => {
             let (correct, port) = (&correct.name, correct.bound.port);
             let explanation = msg!(check_internal_published_why, outside, name, address, host, right = correct, port);
@@ -91,7 +98,7 @@ fn unknown_host(trial: &Trial, broker: &KafkaNode<'_>, listener: &Listener, addr
     }
 }
 
-/// An advertised `localhost` port that does not lead to its listener.
+/// Explains an advertised address that resolves, but whose port does not lead to the listener that advertises it.
 fn wrong_port(
     trial: &Trial,
     attempt: &Attempt,
@@ -100,7 +107,7 @@ fn wrong_port(
     address: &Address,
 ) -> Finding {
     let (service, name, inside, port) = (&broker.service.name, &listener.name, listener.bound.port, address.port);
-    let published = entry(broker, inside);
+    let published = port_mapping(broker, inside);
     let reached = trial.destination(attempt.pid, address).ok();
     let new_finding = |summary, explanation| {
         Finding::new(broker.service, broker.advertised_line(), summary, explanation).mark(address)
@@ -120,7 +127,7 @@ fn wrong_port(
             msg!(check_other_port_why, service, address, name, outside),
         ),
         (Some((_, wrong)), None) => {
-            let line = entry(broker, wrong).map_or(broker.service.line, |(line, _)| line);
+            let line = port_mapping(broker, wrong).map_or(broker.service.line, |(line, _)| line);
             let explanation = msg!(check_forwarded_why, service, address, wrong, name, inside);
             Finding::new(broker.service, line, msg!(check_no_listener, inside = wrong), explanation)
         }

@@ -1,4 +1,5 @@
-//! Traces what failed in a trial to a line of the file, and proposes edits. Causes that would hide others come first.
+//! Traces a failure in a trial (one run of a Compose file) to a line of the file, and proposes edits. Only the first
+//! problem is reported, so startup failures are checked before the client failures that they cause.
 
 mod between_servers;
 mod containers;
@@ -36,6 +37,7 @@ impl Finding {
         Finding { verdict: ComposeVerdict::Fails, problem, edits: Vec::new(), static_headline: None }
     }
 
+    /// Sets the text to highlight in the problem's line.
     fn mark(mut self, text: impl ToString) -> Finding {
         self.problem.mark = Some(text.to_string());
         self
@@ -62,7 +64,8 @@ impl Finding {
         self.lesson(LISTENERS_LESSON).edits(super::repair::listeners(trial))
     }
 
-    /// Says that an address which a container could not reach may exist on the user's machine, if it looks like an outside one.
+    /// Changes the verdict to `DependsOnMachine` if the unreachable address looks like an external host, which may
+    /// exist on the user's real network.
     fn depending_on(mut self, trial: &Trial, address: &Address) -> Finding {
         if address.host.contains('.') && !address.is_loopback() && !trial.is_container_name(&address.host) {
             self.verdict = ComposeVerdict::DependsOnMachine;
@@ -76,7 +79,7 @@ impl Finding {
 pub(super) fn diagnose(trial: &Trial) -> Option<Finding> {
     let mut finding = first_problem(trial)?;
     let line = finding.problem.line.filter(|_| finding.verdict == ComposeVerdict::Fails);
-    // A variable that is empty here may be the whole cause.
+    // The line depends on the user's machine, for example through a variable that is unset in the lab, so it may work there.
     if let Some(notice) =
         trial.project.notices.iter().find(|it| line.is_some_and(|line| it.machine_lines.contains(&line)))
     {
@@ -90,25 +93,28 @@ fn first_problem(trial: &Trial) -> Option<Finding> {
     if let Some(finding) = static_checks::port_clash(trial).or_else(|| startup::diagnose(trial)) {
         return Some(finding);
     }
-    let is_wanted = |attempt: &&Attempt| attempt.location != ClientLocation::AnyContainer && !attempt.has_passed();
-    let Some((index, attempt)) = trial.attempts.iter().enumerate().find(|(_, attempt)| is_wanted(attempt)) else {
+    let is_failure = |attempt: &&Attempt| attempt.location != ClientLocation::AnyContainer && !attempt.has_passed();
+    let Some((index, attempt)) = trial.attempts.iter().enumerate().find(|(_, attempt)| is_failure(attempt)) else {
         return static_checks::minimum_isr(trial)
             .or_else(|| static_checks::separate_zookeepers(trial))
             .or_else(|| startup::registry(trial));
     };
-    let own = || {
+    let connection_problem = || {
         if attempt.location == ClientLocation::Host {
             host::diagnose(trial, attempt)
         } else {
             containers::diagnose(trial, attempt)
         }
     };
-    let finding = own().or_else(|| between_servers::brokers(trial)).or_else(|| topics::diagnose(trial, attempt));
+    let finding = connection_problem()
+        .or_else(|| between_servers::unreachable_broker(trial))
+        .or_else(|| topics::diagnose(trial, attempt));
     let mut finding = finding.or_else(|| unexplained(trial, attempt))?;
     finding.problem.attempt = Some(index as u32);
     Some(finding)
 }
 
+/// The fallback for a failure with no known cause: the client's error, and the first warning or error that a broker logged.
 fn unexplained(trial: &Trial, attempt: &Attempt) -> Option<Finding> {
     let errors = [&attempt.observed.produced, &attempt.observed.consumed].into_iter().flatten();
     let error = errors.filter_map(|result| result.as_ref().err()).next();

@@ -1,4 +1,4 @@
-//! Why a container did not start.
+//! Diagnoses why a container did not start.
 
 use super::{Finding, between_servers, environment_line, problem_lines};
 use crate::{
@@ -28,20 +28,23 @@ pub(super) fn diagnose(trial: &Trial) -> Option<Finding> {
     let stuck = trial.exited().or_else(|| trial.servers().find(|it| !it.is_ready(&trial.lab)))?;
     // A server that rejects its properties never becomes a node.
     let rejected = trial.containers().find(|it| !it.is_registry() && it.exit_code.is_some() && it.node.is_none());
-    let between = || between_servers::startup(trial).filter(|_| rejected.is_none());
+    let peer_problem = || between_servers::startup(trial).filter(|_| rejected.is_none());
     if let Some(finding) = between_servers::no_client_port(trial) {
         return Some(finding);
     }
-    between_servers::duplicate_id(trial).or_else(between).or_else(|| Some(from_log(trial, rejected.unwrap_or(stuck))))
+    between_servers::duplicate_id(trial)
+        .or_else(peer_problem)
+        .or_else(|| Some(from_log(trial, rejected.unwrap_or(stuck))))
 }
 
-/// Why the Schema Registry is not ready although a client with its address works.
+/// Diagnoses a Schema Registry that is not ready although the test clients passed.
 pub(super) fn registry(trial: &Trial) -> Option<Finding> {
     let container = trial.containers().find(|it| it.is_registry() && !it.is_ready(&trial.lab))?;
     let refusal = container.service().server()?.refusal.as_ref();
     Some(refusal.map_or_else(|| from_log(trial, container), |refusal| refused(trial, container, refusal)))
 }
 
+/// Explains why the image's start script refused to start the server.
 fn refused(trial: &Trial, container: &Container, refusal: &Refusal) -> Finding {
     let service = container.service();
     let log =
@@ -65,7 +68,7 @@ fn refused(trial: &Trial, container: &Container, refusal: &Refusal) -> Finding {
     }))
 }
 
-/// Explains a server's own error.
+/// Builds a finding from the log of a server that exited or never became ready.
 fn from_log(trial: &Trial, container: &Container) -> Finding {
     let (service, whole_log) = (container.service(), trial.log(container));
     let log = problem_lines(&whole_log).or_else(|| whole_log.lines().last().map(str::to_owned));
@@ -94,12 +97,12 @@ fn from_log(trial: &Trial, container: &Container) -> Finding {
         finding = Finding::new(service, line, msg!(check_newer_refuses), msg!(check_newer_refuses_why, service = name));
         finding.verdict = ComposeVerdict::OutOfScope;
     } else if let Some(node) = &node {
-        finding = listener_error(trial, node, exception, line).unwrap_or(finding);
+        finding = config_error(trial, node, exception, line).unwrap_or(finding);
     }
     finding.log(log)
 }
 
-/// Where a message names a property as a whole word.
+/// The byte offset at which a message first names a property as a whole word.
 fn mention(message: &str, key: &str) -> Option<usize> {
     let is_name = |c: char| c.is_ascii_alphanumeric();
     message.match_indices(key).map(|(at, _)| at).find(|at| {
@@ -120,8 +123,8 @@ fn is_refused_only_by_newer(trial: &Trial, node: &KafkaNode<'_>) -> bool {
         && !accepts(KafkaVersion::V4_3)
 }
 
-/// Explains Kafka's errors about listeners.
-fn listener_error(trial: &Trial, node: &KafkaNode<'_>, error: &str, mentioned_line: u32) -> Option<Finding> {
+/// Explains Kafka's startup errors about listeners, voters and missing properties.
+fn config_error(trial: &Trial, node: &KafkaNode<'_>, error: &str, mentioned_line: u32) -> Option<Finding> {
     let variable = |key| node.server.variable_for(key);
     let line = |keys: &[&str]| node.line_of(keys).unwrap_or_else(|| environment_line(node));
     let at = |line, summary: String, explanation: String| Finding::new(node.service, line, summary, explanation);
@@ -141,7 +144,7 @@ fn listener_error(trial: &Trial, node: &KafkaNode<'_>, error: &str, mentioned_li
     {
         let explanation = msg!(check_no_protocol_why, name, variable = variable(PROTOCOLS));
         let finding = at(line(&[PROTOCOLS, ADVERTISED, LISTENERS]), msg!(check_no_protocol, name), explanation);
-        return Some(finding.of_listener(trial, Some(name)).edits(map_all(trial)));
+        return Some(finding.of_listener(trial, Some(name)).edits(protocol_map_edits(trial)));
     }
     if error.contains("nonroutable meta-address") {
         let explanation = msg!(check_advertises_all_why, variable = variable(ADVERTISED));
@@ -186,10 +189,10 @@ fn listener_error(trial: &Trial, node: &KafkaNode<'_>, error: &str, mentioned_li
     }
     let service = &node.service.name;
     let general = at(mentioned_line, msg!(check_exits, service), msg!(check_exits_why, service));
-    error.contains(PROTOCOLS).then(|| general.edits(map_all(trial)))
+    error.contains(PROTOCOLS).then(|| general.edits(protocol_map_edits(trial)))
 }
 
-fn map_all(trial: &Trial) -> Vec<Edit> {
+fn protocol_map_edits(trial: &Trial) -> Vec<Edit> {
     let nodes = trial.nodes();
     nodes.iter().filter_map(|node| repair::protocols(node, node.listeners.iter().map(|it| it.name.as_str()))).collect()
 }

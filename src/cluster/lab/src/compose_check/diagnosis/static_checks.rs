@@ -1,5 +1,5 @@
 //! Finds failures from the file's text. The test clients cannot hit these, because Ottla skips a service, runs a newer
-//! Kafka, or picks servers in order.
+//! Kafka, or tries ZooKeeper servers in order instead of at random.
 
 use super::{
     Finding,
@@ -18,7 +18,7 @@ impl Finding {
     }
 }
 
-/// Two services that publish the same port, of which Ottla may run neither.
+/// Finds a host port that is published twice, also by services that Ottla skips.
 pub(super) fn port_clash(trial: &Trial) -> Option<Finding> {
     let services = trial.project.services.iter().filter(|it| it.server().is_some() || has_idle_container(it));
     let ports: Vec<(&Service, &PublishedPort)> =
@@ -36,7 +36,8 @@ pub(super) fn port_clash(trial: &Trial) -> Option<Finding> {
     })
 }
 
-/// Since 3.7, Kafka lowers `min.insync.replicas` to the replication factor. Ottla runs 3.0 to 3.6 as a version that does so.
+/// Finds a `min.insync.replicas` above the replication factor in Kafka 3.0 to 3.6, where writes then fail. Ottla runs
+/// these as a later version, which caps the setting at the replication factor.
 pub(super) fn minimum_isr(trial: &Trial) -> Option<Finding> {
     let broker = trial.brokers().into_iter().next()?;
     let minor = broker.server.release.filter(|release| release.major == 3)?.minor.filter(|minor| *minor < 7)?;
@@ -50,7 +51,7 @@ pub(super) fn minimum_isr(trial: &Trial) -> Option<Finding> {
     Some(finding.edits(edits).found_statically(msg!(check_headline_hidden)))
 }
 
-/// Brokers that list several ZooKeeper servers which do not form an ensemble. ZooKeeper's client chooses one at random.
+/// Finds brokers that list several ZooKeeper servers which do not form an ensemble. ZooKeeper's client chooses one at random.
 pub(super) fn separate_zookeepers(trial: &Trial) -> Option<Finding> {
     let brokers = trial.brokers();
     let (broker, connect) = brokers.iter().find_map(|it| Some((it, it.server.value("zookeeper.connect")?)))?;

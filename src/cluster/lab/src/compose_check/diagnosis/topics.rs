@@ -1,4 +1,5 @@
-//! Why a client that reaches every broker cannot produce or consume.
+//! Diagnoses why a client that has connected cannot produce or consume: a replication setting that is too high, a
+//! missing listener or an invalid advertised port.
 
 use super::{Finding, environment_line, without_time};
 use crate::{
@@ -25,20 +26,20 @@ pub(super) fn diagnose(trial: &Trial, attempt: &Attempt) -> Option<Finding> {
         return missing_listener(trial, attempt, &brokers);
     }
     let number = |node: &KafkaNode<'_>, key| node.server.value(key).and_then(|value| value.parse::<usize>().ok());
-    let above = |key, default, limit| {
+    let setting_above = |key, default, limit| {
         brokers.iter().find_map(|it| Some((it, number(it, key).unwrap_or(default))).filter(|(_, n)| *n > limit))
     };
-    let lower =
+    let set_on_all_nodes =
         |key, value: usize| Vec::from_iter(trial.nodes().iter().filter_map(|node| set(node, key, &value.to_string())));
     let line = |node: &KafkaNode<'_>, key| node.line_of(&[key]).unwrap_or_else(|| environment_line(node));
-    if let Some((broker, factor)) = above(DEFAULT_REPLICAS, 1, count) {
+    if let Some((broker, factor)) = setting_above(DEFAULT_REPLICAS, 1, count) {
         let (summary, explanation) =
             (msg!(check_default_replicas, factor, count), msg!(check_default_replicas_why, factor, count));
         let finding = Finding::new(broker.service, line(broker, DEFAULT_REPLICAS), summary, explanation);
-        return Some(finding.lesson("replicas").edits(lower(DEFAULT_REPLICAS, count)));
+        return Some(finding.lesson("replicas").edits(set_on_all_nodes(DEFAULT_REPLICAS, count)));
     }
     let has_produced = matches!(attempt.observed.produced, Some(Ok(_)));
-    if let Some((broker, factor)) = above(OFFSETS_REPLICAS, 3, count).filter(|_| has_produced) {
+    if let Some((broker, factor)) = setting_above(OFFSETS_REPLICAS, 3, count).filter(|_| has_produced) {
         let variable = broker.server.variable_for(OFFSETS_REPLICAS);
         let summary = match broker.line_of(&[OFFSETS_REPLICAS]) {
             Some(_) => msg!(check_offsets_replicas, factor, count),
@@ -59,20 +60,20 @@ pub(super) fn diagnose(trial: &Trial, attempt: &Attempt) -> Option<Finding> {
             finding
                 .log(log.map(|line| without_time(line).to_owned()))
                 .lesson("offsets-topic")
-                .edits(lower(OFFSETS_REPLICAS, count)),
+                .edits(set_on_all_nodes(OFFSETS_REPLICAS, count)),
         );
     }
     let first = brokers.first()?;
     let replicas = if has_produced { number(first, OFFSETS_REPLICAS) } else { number(first, DEFAULT_REPLICAS) }
         .unwrap_or(count.min(3));
-    let (broker, minimum) = above(MIN_ISR, 1, replicas)?;
+    let (broker, minimum) = setting_above(MIN_ISR, 1, replicas)?;
     let topic = if has_produced { "`__consumer_offsets`" } else { msg!(check_new_topic) };
     let (summary, explanation) =
         (msg!(check_min_isr, minimum, replicas), msg!(check_min_isr_why, minimum, replicas, topic));
     Some(
         Finding::new(broker.service, line(broker, MIN_ISR), summary, explanation)
             .lesson("min-isr")
-            .edits(lower(MIN_ISR, replicas)),
+            .edits(set_on_all_nodes(MIN_ISR, replicas)),
     )
 }
 
@@ -83,7 +84,7 @@ fn invalid_port(broker: &KafkaNode<'_>) -> Option<Finding> {
     Some(Finding::new(broker.service, broker.advertised_line(), summary, explanation).mark(port))
 }
 
-/// A broker that lacks the listener which the client used, so that it is not in the client's metadata.
+/// Finds a broker that lacks the listener which the client used, so that it is not in the client's metadata.
 fn missing_listener(trial: &Trial, attempt: &Attempt, brokers: &[KafkaNode<'_>]) -> Option<Finding> {
     let (container, port) = trial.destination(attempt.pid, &attempt.observed.bootstrap.as_ref()?.0).ok()?;
     let name = KafkaNode::new(container)?.listener_at(port)?.name.clone();

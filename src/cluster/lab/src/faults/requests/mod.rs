@@ -109,7 +109,7 @@ pub(super) fn wait(lab: &mut Lab, pid: Pid, words: &[&str]) -> Result<(), String
     Ok(())
 }
 
-/// Ends the waits whose fault was hit or whose time is up.
+/// Ends each `fault wait` whose fault was hit, is no longer armed or is unknown, or whose time is up.
 pub(crate) fn poll_waits(lab: &mut Lab) {
     for wait in std::mem::take(&mut lab.hit_waits) {
         let result = match lab.request_fault(&wait.id) {

@@ -1,5 +1,5 @@
-//! Loads a server's security before its process starts. Key stores and JAAS files are on the terminals' machine, like the
-//! server's own configuration file.
+//! Loads a server's TLS, SASL and authorizer configuration before its process starts. Key stores and JAAS files are on
+//! the laptop, like the server's own configuration file.
 
 use crate::{
     Cluster,
