@@ -1,7 +1,8 @@
 //! Decides which programs play a lesson's actors, and describes what they did for the diagram.
 //!
-//! A program that completed an actor's task plays it, whichever tool and terminal the learner used. So does a program with
-//! the actor's role in its terminal, and one whose command line has the words of its `runs`.
+//! An actor is a named producer or consumer in the lesson's diagram. A program with the actor's role plays it if it
+//! completed the actor's task, in any terminal, or if it runs in the actor's terminal. So does one whose command line
+//! contains the actor's `runs`.
 
 use crate::task::{Task, record_limit};
 use ottla_collections::OrderedMap;
@@ -88,7 +89,7 @@ pub(crate) fn cards(actors: &[Actor], done: &[(&Task, ActionId)], lab: &Lab) -> 
         let has_words = |actor: &Actor| actor.runs.as_ref().is_some_and(|words| command.line.contains(words.as_str()));
         // The command line of `pkill -f WORDS` contains the same words.
         let by_words = || actors.iter().position(has_words).filter(|_| !command.line.starts_with("pkill"));
-        // An earlier run in the terminal in which the actor's task was then completed.
+        // A program also plays the actor whose task another command completed in the same terminal.
         let by_later_task = || {
             let terminal = assignable?.terminal;
             let mut later = runs.values().filter(|(_, other)| other.terminal == terminal);
@@ -158,7 +159,8 @@ fn add_sent(card: &mut ActorCard, newest: &Player<'_>, lab: &Lab) {
     });
 }
 
-/// The acknowledged bytes in each second, from the program's first request to its last one, or to now if it is running.
+/// The acknowledged bytes in each second, up to the program's last request, or to now if it is running. At most the
+/// last [`RATE_SECONDS`] seconds are returned.
 fn bytes_per_second(player: &Player<'_>, lab: &Lab) -> Vec<u64> {
     let batches = || lab.activity().acknowledged().values().flatten().filter(|batch| batch.pid == player.pid);
     let Some(start) = batches().map(|batch| batch.asked_at).min() else { return Vec::new() };

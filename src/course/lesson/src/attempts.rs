@@ -12,7 +12,7 @@ use ottla_lab::{Action, FaultCommand, FaultTarget, Lab, ProgramRun, protocol::La
 use ottla_prose::Outcome;
 use ottla_world::Signal;
 
-/// The page has eight terminals, and lessons use the first four.
+/// The offset to a terminal that the lesson does not use: the page has eight, and lessons use the first four.
 const OTHER_TERMINALS: u32 = 4;
 
 /// A mistake that a learner might make.
@@ -183,7 +183,7 @@ fn wrong_attempts(block: &Block, task: &Task, lab: &Lab) -> Vec<Attempt> {
         Requirement::Code(_) => return Vec::new(),
         Requirement::File(_) | Requirement::Shell(_) => {}
     }
-    // Blanks come before attempts that change the cluster.
+    // Try the wrong answers to a fill-in-the-blank command before the attempts that change the cluster.
     all.splice(2..2, wrong_blanks(block, task));
     all
 }

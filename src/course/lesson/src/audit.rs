@@ -1,18 +1,19 @@
-//! Checks, while a lesson is played, that each result sentence becomes true and that each `:::look` has its place drawn.
+//! Checks, while a lesson is played, that each text with a `:::when` condition appears, and that the diagram has the
+//! element (the place) that each `:::look` points to.
 
 use crate::{Block, Facts, Finding, Lesson, Session, places::is_drawn};
 use ottla_lab::Lab;
 use ottla_prose::{Condition, Place, Scene, Staging, Term, fill_values, quoted_output};
 use ottla_view::LessonStatus;
 
-/// A text that must appear in its step.
+/// A text that must appear in its step or, if its condition is marked `unusual`, must not.
 #[derive(Clone)]
 struct ExpectedText<'l> {
     step: u32,
     tasks_before: u32,
     html: &'l str,
     place: Option<(&'l Place, Scene)>,
-    /// Its condition, with its number.
+    /// The index and content of its `:::when` block.
     condition: Option<(u32, &'l Condition)>,
     /// Why it was not shown at the last observation, or what is wrong with showing it.
     problem: Option<String>,
@@ -54,7 +55,8 @@ impl<'l> Audit<'l> {
         self.expected.iter().any(|text| text.step == step && text.tasks_before <= tasks && !text.is_unusual())
     }
 
-    /// Removes the texts that are shown now, and records why each other text that is due is not shown.
+    /// Removes the expected texts that are shown now. Records a problem for each due text that is not shown, and for
+    /// each `unusual` text that is.
     pub(crate) fn observe(&mut self, session: &Session, status: &LessonStatus, lab: &Lab) {
         self.expected.retain_mut(|text| {
             if text.step != status.step || text.tasks_before > session.next_task() {

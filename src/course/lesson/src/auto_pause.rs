@@ -10,9 +10,10 @@ use ottla_lab::{Lab, protocol::LabInput};
 use ottla_prose::tool;
 use ottla_world::Time;
 
-/// Virtual time that passes after a step with a question was opened, in milliseconds.
+/// The longest delay between opening a step that starts with a question and the pause, in milliseconds.
 const STEP_OPENED_DELAY_MS: u64 = 1000;
-/// A question that pauses sooner than this default does so because a program would soon reveal the answer.
+/// The default delay before a question pauses time. A question that pauses sooner does so because a program would soon
+/// reveal the answer.
 const DEFAULT_AFTER_MS: u64 = 15_000;
 
 /// Decides when to pause virtual time for the learner.
@@ -172,7 +173,8 @@ impl AutoPause {
         after.map(|after_ms| self.last_action_at.plus_millis(after_ms)).filter(|at| *at > now).min()
     }
 
-    /// Whether the learner is waiting for a command. One that reads the terminal is waiting for the learner instead.
+    /// Whether the learner is waiting for a command to finish. A command that reads the terminal does not count, and
+    /// neither does the program that would reveal the question's answer.
     fn awaits_command(&self, question: &Question, lab: &Lab) -> bool {
         let running = lab.running();
         let must_stop =

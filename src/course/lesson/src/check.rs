@@ -28,11 +28,11 @@ pub struct CheckOptions<'a> {
     pub is_quick: bool,
 }
 
-/// The virtual time after each step, during which a learner looks at the result, in milliseconds.
+/// The virtual time after each input, during which a learner looks at the result, in milliseconds.
 pub(crate) const STEP_DELAY_MS: u64 = 4000;
-/// How long a solution may take to take effect after its last step, in milliseconds.
+/// How long a solution may take to take effect after its last input, in milliseconds.
 const SOLUTION_TIMEOUT_MS: u64 = 30_000;
-/// The time that a slow learner spends reading before each step, in milliseconds.
+/// The time that a slow learner spends reading before each task or input, in milliseconds.
 pub(crate) const READING_MS: u64 = 60_000;
 
 /// Creates the lesson's lab, runs its setup, writes its starter files and opens its terminals.
@@ -212,7 +212,7 @@ fn check_initial_state(lesson: &LessonDefinition, lab: &Lab) -> Vec<Finding> {
     findings
 }
 
-/// Plays steps. If they do not reach all goals, returns what is missing.
+/// Plays a sequence of inputs. If it does not reach all goals, returns what is missing.
 fn play(lesson: &LessonDefinition, mut lab: Lab, steps: &[Step]) -> Result<(), String> {
     let mut session = Session::from_definition(lesson.clone(), BTreeSet::new());
     for step in steps {
@@ -241,7 +241,7 @@ fn wait_for_goals(
 }
 
 /// Plays the solution as a slow learner, who answers each prediction when time pauses for it and reads for a minute
-/// before each step. Time runs during that minute unless the lesson pauses it.
+/// before each input. Time runs during that minute unless the lesson pauses it.
 fn play_slowly(lesson: &LessonDefinition, mut lab: Lab) -> Result<(), String> {
     let mut session = Session::from_definition(lesson.clone(), BTreeSet::new());
     let mut auto_pause = AutoPause::new(lesson, lab.now());
@@ -299,7 +299,7 @@ fn check_usage_errors<'l>(tester: &'l Tester<'l>, lab: Lab) -> Vec<Finding> {
         learner.run(task.terminal, &task.text, STEP_DELAY_MS);
         let chunks = learner.lab.take_chunks().into_iter().filter(|chunk| chunk.terminal == task.terminal);
         let text: String = chunks.map(|chunk| chunk.text).collect();
-        // An option of an older Kafka is shown on purpose, and our own note follows it.
+        // Lessons use options of older Kafka versions on purpose. An `[ottla]` note follows such an error.
         let is_legacy_option = text.lines().any(|line| line.starts_with("[ottla] --"));
         let error =
             text.lines().find(|line| !is_legacy_option && USAGE_ERRORS.iter().any(|error| line.contains(error)));

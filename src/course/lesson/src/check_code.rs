@@ -23,7 +23,7 @@ impl<'l> Tester<'l> {
         Tester { lesson, max_runs, tests: RefCell::default() }
     }
 
-    /// The first run with this violation, or with any. Only the first `max_runs` are searched.
+    /// The first failing run with `violation`, or with any violation if it is `None`. At most `max_runs` runs are searched.
     fn find_failure(&self, files: &Files, violation: Option<Violation>, max_runs: Option<u32>) -> Option<RunResult> {
         let plan = self.lesson.test_plan(files.clone())?;
         let mut tests = self.tests.borrow_mut();

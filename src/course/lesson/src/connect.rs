@@ -3,7 +3,7 @@
 use crate::Facts;
 use ottla_view::connect::{ConnectState, ConnectTask, ConnectWorker, ConnectorRow, ConnectorType};
 
-/// Whether a worker has its assignment, or needs none.
+/// Whether a worker has joined its group. A standalone worker has no group, and always counts as joined.
 pub(crate) fn has_joined(worker: &ConnectWorker) -> bool {
     worker.group.as_ref().is_none_or(|group| group.generation >= 0)
 }

@@ -23,7 +23,7 @@ impl LessonDefinition {
         LessonDefinition::parse(existing_text(id)?)
     }
 
-    /// Loads the part of a lesson that a lab needs: everything except its prose, solution and wrong solutions.
+    /// Loads the part of a lesson that a lab needs: its configuration, goals and tasks, without its prose.
     ///
     /// # Errors
     /// Fails if there is no such lesson.

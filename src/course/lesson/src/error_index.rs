@@ -56,7 +56,8 @@ impl ErrorIndex {
         toml::from_str(&ottla_text::plain(text))
     }
 
-    /// Checks that the `output` of the lesson `id` has every error that links to the lesson, and no error without an entry.
+    /// Checks that the `output` of the lesson `id` has every error that links to the lesson, and no error without an
+    /// entry. The first lesson that an entry lists must also print its sample.
     pub(crate) fn check(&self, id: &str, output: &str) -> Vec<Finding> {
         let has_entry = |name: &&str| self.entries.iter().flat_map(Entry::forms).any(|form| form == *name);
         let unlisted = error_names(output).into_iter().filter(|name| !has_entry(name));

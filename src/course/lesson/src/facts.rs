@@ -1,5 +1,4 @@
-//! The data that predicates are evaluated on: a view of the lab and its recorded activity, but no internal engine
-//! state.
+//! The data that predicates are evaluated on: the lab, its view and its recorded activity.
 
 use crate::TestResult;
 use ottla_lab::{Activity, Lab, Ledger, protocol::LabView};

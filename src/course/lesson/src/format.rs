@@ -25,7 +25,7 @@ pub enum LessonError {
     /// The front matter is invalid.
     #[error("head: {0}")]
     Head(#[from] Box<toml::de::Error>),
-    /// A step of a solution is invalid.
+    /// An action in a solution or a wrong solution is invalid.
     #[error("{0}")]
     Step(#[from] StepError),
     /// The body is invalid.
@@ -103,7 +103,7 @@ pub struct Goal {
 pub struct WrongSolution {
     /// A description of the mistake.
     pub name: String,
-    /// Its steps.
+    /// Its actions, in the notation of [`Step`].
     pub run: Vec<String>,
 }
 
@@ -174,10 +174,10 @@ pub(crate) struct Head {
     test: Option<TestSpec>,
     conceal_until: Option<String>,
     challenge: Option<serde_json::Value>,
-    /// [`Experiment::parse`] reads it, so that a lab does not need its parser.
+    /// The `[experiment]` table. [`Experiment::parse`] reads it separately, so that opening a lab does not need that parser.
     #[serde(rename = "experiment")]
     _experiment: Option<IgnoredAny>,
-    /// Computed, never written by an author.
+    /// The lesson's revision. It is computed from the file; authors do not write it.
     #[serde(default)]
     revision: ottla_prose::Revision,
 }
@@ -199,7 +199,7 @@ pub struct Lesson {
     pub lab: LessonLab,
     /// Scripts that run before the learner sees the lab.
     pub setup: Vec<String>,
-    /// The steps of its solution.
+    /// The actions of its solution.
     pub solution: Vec<Step>,
     /// Its goals.
     pub goals: Vec<Goal>,

@@ -3,7 +3,8 @@
 use crate::{Lesson, task::Task};
 use ottla_collections::StableSort;
 
-/// Each hint that is a command, with its task's number. Placeholders such as `NAME` get that task's values.
+/// Each hint that is a command other than its task's own, with its task's number. Placeholders such as `NAME` get that
+/// task's values.
 pub(crate) fn commands(lesson: &Lesson, tasks: &[Task]) -> Vec<(u32, String)> {
     let mut all = Vec::new();
     for (step, head) in (0..).zip(lesson.steps()) {
@@ -41,7 +42,7 @@ fn is_command(hint: &str) -> bool {
     is_program && !hint.ends_with('.') && !hint.contains('…')
 }
 
-/// Replaces each word that has capitals with the word that `command` has after the same option or for the same setting.
+/// Replaces each placeholder, such as `NAME`, with the word that `command` has after the same option or for the same setting.
 fn fill_placeholders(hint: &str, command: &str) -> String {
     let mut pairs: Vec<(&str, &str)> = command.split_whitespace().zip(command.split_whitespace().skip(1)).collect();
     let is_placeholder = |word: &str| {

@@ -5,7 +5,7 @@ use crate::{Block, CommandHint, Finding, Lesson, StepHead, Term, course};
 
 /// The allowed duration of a lesson, in minutes.
 const MINUTES: std::ops::RangeInclusive<u32> = 3..=8;
-/// The same for a lesson in which the learner writes code, and for a challenge.
+/// The allowed duration of a challenge, or of a lesson in which the learner writes code, in minutes.
 const LONG_MINUTES: std::ops::RangeInclusive<u32> = 3..=40;
 
 /// Returns all problems that can be found without running the lesson.

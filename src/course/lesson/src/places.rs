@@ -1,4 +1,4 @@
-//! Decides whether a scene's diagram has the element that a `:::look` refers to.
+//! Decides whether a scene's diagram has the element that a `:::look` refers to. Such an element is called a place.
 //!
 //! This mirrors the `data-place` attributes in `src/site/ui/src/view/stage`, for a diagram that is wide enough for every
 //! record in the view. It does not apply a step's `hides`.

@@ -31,8 +31,8 @@ impl RunPosition {
         RunPosition { at_us: lab.now().as_micros(), inputs: lab.entries().len() }
     }
 
-    /// Whether the run had reached this moment. A run that is recovered from disks may have lost its earlier inputs, so
-    /// they only break ties.
+    /// Whether this position is at or before `now`. Input counts only break ties, because a run that is recovered from
+    /// disks may have lost its earlier inputs.
     fn is_reached(self, now: RunPosition) -> bool {
         (self.at_us, self.inputs) <= (now.at_us, now.inputs)
     }
@@ -244,7 +244,7 @@ impl Progress {
         }
     }
 
-    /// Completes the tasks of the open step whose effects have happened, and returns the state of the first other one.
+    /// Completes the tasks of the open step whose effects have happened, and returns the status of its first unfinished task.
     pub(crate) fn advance(&mut self, context: JudgeContext<'_>) -> Option<TaskStatus> {
         let (tasks, lab) = (context.tasks, context.facts.lab);
         if !context.code.passes() {
@@ -308,7 +308,7 @@ impl Progress {
         progress
     }
 
-    /// Whether a problem at this task may have its cause in an earlier step, because its own command has been tried.
+    /// Whether the task's own command was typed in the open step. If the task still fails, the cause may be in an earlier step.
     pub(crate) fn suspects_earlier_step(&self, task: &Task, lab: &Lab) -> bool {
         task.was_typed(lab, self.opened_at())
     }

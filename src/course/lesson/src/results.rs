@@ -1,4 +1,5 @@
-//! Result sentences: which `:::when` conditions hold in this run, and the values of their placeholders.
+//! Evaluates result sentences: texts that a lesson shows when their `:::when` condition holds, with values from the run
+//! in their placeholders.
 
 use crate::{Block, Facts, Lesson, Predicate, Verdict, comparison::SyntaxError, measure::Measure};
 use ottla_prose::Condition;

@@ -88,7 +88,8 @@ impl<'l> ScriptedLearner<'l> {
         Ok(())
     }
 
-    /// Waits for the texts after this many tasks, in a copy of the run, so that the lesson's timing does not depend on it.
+    /// Waits for the audited texts that are due after `tasks` tasks. It waits in a clone of the run, so the lesson's
+    /// timing is unchanged.
     fn await_texts(&mut self, tasks: u32) {
         let awaits =
             |learner: &Self| learner.audit.as_ref().is_some_and(|audit| audit.awaits(learner.session.step(), tasks));
@@ -115,7 +116,7 @@ impl<'l> ScriptedLearner<'l> {
         self.status().results
     }
 
-    /// Waits for the verdict on a wrong attempt, which must be a refusal with feedback.
+    /// Waits for the verdict on a wrong attempt, which must be a refusal with feedback or a report that the step is stuck.
     pub(crate) fn expect_refusal(&mut self) -> Result<(), &'static str> {
         let is_explained = |status: &LessonStatus| {
             let task = status.task.as_ref();
@@ -231,7 +232,7 @@ impl<'l> ScriptedLearner<'l> {
         self.await_acceptance(task, &format!("{:?}", task.text))
     }
 
-    /// Waits until the current task is done by its own verdict.
+    /// Waits until the current task is accepted. Fails if it was accepted only because the step's goals overruled a refusal.
     pub(crate) fn await_acceptance(&mut self, task: &Task, attempt: &str) -> Result<(), Blocked> {
         let waited = self.wait_until(ScriptedLearner::is_done);
         if let Some(mistake) = self.session.overruled.take().and_then(|refused| refused.mistake) {

@@ -71,7 +71,7 @@ pub struct Session {
     missed_in: BTreeMap<u32, u32>,
     claims: Arc<[Claim]>,
     results: Results,
-    /// Where the open step's goals were met, if that happened while it was open.
+    /// The last action before the open step's goals were met, if they were met while it was open.
     goals_met: Option<ActionId>,
     /// The last refusal that was dropped because the attempt met the step's goals. `lesson check` reports it.
     pub(crate) overruled: Option<ottla_view::TaskStatus>,
@@ -165,7 +165,7 @@ impl Session {
         self.done.insert(SOLVED.to_owned());
     }
 
-    /// Ends the lab's concealment if the goal that it waits for is reached.
+    /// Stops concealing the cause of an incident once the goal `conceal_until` is reached, or at once if the lesson names none.
     pub fn reveal_if_due(&self, lab: &mut Lab) {
         if lab.is_concealed() && self.lesson.conceal_until.as_ref().is_none_or(|goal| self.done.contains(goal)) {
             lab.apply(&LabInput::Conceal(false));
@@ -242,7 +242,7 @@ impl Session {
         let go_back_to = match self.missed_in.get(&status.step) {
             Some(cause) => (*cause < status.step).then_some(*cause),
             None if status.is_stuck => status.go_back_to.filter(|_| {
-                // A command that was accepted with other values is the likelier cause.
+                // Offer an earlier step only if this step's commands were typed as written. Otherwise they are the likelier cause.
                 let mut done = self.tasks.iter().take(self.next_task() as usize).filter(|it| it.step == status.step);
                 done.all(|task| task.code().is_some() || self.progress.suspects_earlier_step(task, lab))
             }),

@@ -1,5 +1,5 @@
 //! `ottla lesson try` for a lesson with steps: makes an author's attempts at its tasks, and reports the verdicts and
-//! sentences that a learner would get.
+//! result sentences that a learner would get. A result sentence is a text with a `:::when` condition.
 
 use crate::{
     Block, Facts, Finding, LessonDefinition, Step,
@@ -18,8 +18,8 @@ const LINE_MS: u64 = 1_500;
 const OUTPUT_LINES: usize = 12;
 
 impl LessonDefinition {
-    /// Makes the attempts in `script`, each in its own run, and returns a report. A line `@ task N` starts an attempt at that
-    /// task, counted from 1. Without any, the report describes the lesson's own run.
+    /// Makes the attempts in `script`, each in its own run, and returns a report. A line `@ task N` starts an attempt
+    /// at that task, counted from 1. If there is no attempt, the report describes a run of the lesson's own commands.
     ///
     /// # Errors
     /// Fails if the script has a line before its first task, an unknown action or an unknown task, or if the lesson's own
@@ -109,7 +109,9 @@ fn attempt(
     Ok(())
 }
 
-/// Does the open tasks with the lesson's own commands. Reports the sentences of this step, and later ones that differ.
+/// Completes the lesson from the task `first` on, with the lesson's own commands. Reports the result sentences in the
+/// step of `first`, and later ones if they differ from `reference_sentences`, which come from a run without attempts.
+/// With `is_verbose`, it reports every task and its output.
 fn finish(
     learner: &mut ScriptedLearner<'_>,
     first: Task,
@@ -124,8 +126,8 @@ fn finish(
             learner.complete(&task)?;
         }
         let shown = sentences(learner, &task);
-        let is_unusual = reference_sentences.get(learner.task_number() as usize) != Some(&shown);
-        if is_verbose || is_unusual || (task.step == step && !shown.is_empty()) {
+        let differs = reference_sentences.get(learner.task_number() as usize) != Some(&shown);
+        if is_verbose || differs || (task.step == step && !shown.is_empty()) {
             report.push(format!("after task {}:", learner.task_number() + 1));
             report.extend(output(learner, is_verbose).into_iter().filter(|_| is_verbose));
             report.extend(shown);
@@ -135,7 +137,9 @@ fn finish(
     Ok(())
 }
 
-/// The sentences that follow the current task, once the usual ones have appeared or have had enough time.
+/// One report line for each result sentence after the current task, saying whether it is shown or missing. A clone of
+/// the run waits until the sentences appear or time out. A sentence marked `unusual` is not awaited, and is listed only
+/// if it is shown.
 fn sentences(learner: &ScriptedLearner<'_>, task: &Task) -> Vec<String> {
     let texts = texts_after(learner.session.definition(), learner.task_number());
     let mut lookahead = learner.clone();
@@ -157,7 +161,7 @@ fn sentences(learner: &ScriptedLearner<'_>, task: &Task) -> Vec<String> {
     texts.iter().filter_map(describe).collect()
 }
 
-/// The conditional texts between a task and the next, with their numbers and conditions.
+/// The conditional texts after a task, up to the next task or step, with their numbers and conditions.
 fn texts_after(lesson: &LessonDefinition, task: u32) -> Vec<(u32, &str, &Condition)> {
     let (mut texts, mut html, mut tasks, mut conditions, mut is_same_step) = (Vec::new(), "", 0, 0, false);
     for block in &lesson.blocks {
@@ -187,7 +191,7 @@ fn feedback(learner: &ScriptedLearner<'_>) -> Vec<String> {
         .collect()
 }
 
-/// What the terminals have printed since the last call.
+/// What the terminals have printed since the last call: the last [`OUTPUT_LINES`] non-empty lines, or all with `is_verbose`.
 fn output(learner: &mut ScriptedLearner<'_>, is_verbose: bool) -> Vec<String> {
     let text: String = learner.lab.take_chunks().into_iter().map(|chunk| chunk.text).collect();
     let lines: Vec<&str> = text.lines().filter(|line| !line.trim().is_empty()).collect();

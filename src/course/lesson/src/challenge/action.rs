@@ -8,7 +8,7 @@ use serde_json::Value;
 pub(super) enum Action {
     Step(Step),
     Expect(Box<Expectation>),
-    /// Writes the files of a version of the lesson's code. Only the proof has their texts, and replaces it with uploads.
+    /// Writes the files of a version of the lesson's code. `lesson check` replaces it with uploads; any other run fails on it.
     Code(String),
     Upload(String, String),
 }

@@ -51,7 +51,7 @@ impl Challenge {
     }
 }
 
-/// How many of these characters are shown. Only a very long word is cut.
+/// How many characters to show next to a highlight: [`CONTEXT_CHARS`], extended to the end of a word, up to twice as many.
 fn context_len<'a>(characters: impl Iterator<Item = &'a char>) -> usize {
     let candidates = characters.take(2 * CONTEXT_CHARS).enumerate();
     candidates.take_while(|(index, character)| *index < CONTEXT_CHARS || **character != ' ').count()

@@ -66,7 +66,7 @@ fn row(harm: &Harm) -> HarmRow {
     row
 }
 
-/// The verdict of the requirement about harm.
+/// Passes if the learner caused no harm, and otherwise fails with a description of that harm.
 pub(super) fn outcome(debrief: &Debrief) -> CheckOutcome {
     let sentence = |row: &HarmRow| {
         let (name, team, text) = (&row.application, &row.team, &row.text);

@@ -42,7 +42,7 @@ pub(super) fn actions(lab: &Lab, end: Time) -> Vec<ActionRow> {
         all.push((entry.at, is_change, text));
     }
     all.retain(|(at, ..)| *at <= end);
-    // The editor saves a file before every command, and a link has two directions.
+    // Merge repeated saves and faults: the editor saves before each command, and a link fault has one input per direction.
     all.dedup_by(|next, last| next.2 == last.2 && !next.2.starts_with('`'));
     let mut rows: Vec<ActionRow> = Vec::new();
     for (at, is_change, text) in all {

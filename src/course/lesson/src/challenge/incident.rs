@@ -17,7 +17,7 @@ pub(super) struct Incident {
     pub(super) unrelated: String,
 }
 
-/// Correct statements of a cause: each of these components with each of these faults.
+/// The accepted answers when the learner states the cause: any of these components combined with any of these faults.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Statements {

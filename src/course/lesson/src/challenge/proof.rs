@@ -21,7 +21,7 @@ const INVESTIGATION_S: u64 = 600;
 struct Case {
     name: String,
     actions: Vec<Action>,
-    /// Whether the learner investigates first.
+    /// Whether the actions start only after [`INVESTIGATION_S`] seconds.
     is_late: bool,
     expected: Expected,
 }
@@ -66,7 +66,8 @@ pub fn attempt_variant(lesson: &Lesson, number: u32, steps: Vec<Step>) -> Result
 }
 
 impl LessonDefinition {
-    /// Plays all cases of one variant. `is_quick` leaves only doing nothing and the first solution.
+    /// Plays the solutions and wrong attempts of one variant, and returns the problems found. With `is_quick`, it plays
+    /// only two cases: doing nothing, and the first solution.
     pub fn prove_variant(&self, number: u32, is_quick: bool) -> Vec<Finding> {
         let (challenge, lab) = match open_variant(self, number) {
             Ok(opened) => opened,

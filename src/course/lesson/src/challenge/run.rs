@@ -19,7 +19,7 @@ const COMMAND_TIMEOUT_MS: u64 = 150_000;
 const POLL_MS: u64 = 50;
 /// The pause before a condition is tested again.
 const RETRY_MS: u64 = 1_000;
-/// How much of a script's output a sentence shows.
+/// The maximum length of a script's output in a failure message.
 const MAX_FOUND_CHARS: usize = 400;
 
 /// A run in progress.

@@ -109,13 +109,13 @@ pub(super) struct Cause {
 #[serde(deny_unknown_fields)]
 pub(super) struct Attempt {
     pub(super) name: String,
-    /// Whether the first solution comes before them, so that only their own damage can fail the check.
+    /// Whether the first solution runs before these actions, so that only their own damage can fail the check.
     #[serde(default)]
     pub(super) after_solution: bool,
-    /// Whether they repair the incident, and must be "Fixed, with harm".
+    /// Whether the actions repair the incident but cause harm. The expected outcome is then "Fixed, with harm".
     #[serde(default)]
     pub(super) harms: bool,
-    /// Whether they come without a statement of the cause. Otherwise they must fail even with a correct one.
+    /// Whether the actions are judged as if the learner had not stated the cause. Otherwise a correct statement is assumed.
     #[serde(default)]
     pub(super) blind: bool,
     pub(super) run: Vec<Action>,

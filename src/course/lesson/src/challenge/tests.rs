@@ -4,7 +4,7 @@ use super::proof::{attempt_variant, prove};
 use crate::{CheckOptions, Lesson, Step};
 use ottla_view::messages::CheckOutcome;
 
-/// It has no servers, so that ten minutes pass at once.
+/// A challenge without servers, so that simulating ten minutes is fast.
 const CHALLENGE: &str = r#"+++
 id = "challenge-files"
 title = "T"

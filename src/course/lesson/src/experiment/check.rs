@@ -59,7 +59,7 @@ fn run_problems(experiment: &Experiment, outcome: &ExperimentOutcome) -> Vec<Str
     problems
 }
 
-/// The runs that differ from `choice` at most in one handle.
+/// The runs that have the values of `choice` for every parameter other than the one at index `handle`.
 fn runs_varying<'r>(runs: &'r Runs, choice: &'r [usize], handle: usize) -> impl Iterator<Item = &'r ExperimentOutcome> {
     let has_same_other_values =
         move |other: &[usize]| (0..choice.len()).all(|index| index == handle || other[index] == choice[index]);

@@ -1,6 +1,7 @@
 //! Experiments: a scenario that runs again on a separate cluster for each choice of values.
 //!
-//! An [`ExperimentRunner`] types the script into a new lab. The figure, the measures and the sentence all come from that lab.
+//! An [`ExperimentRunner`] types the script into a new lab. The figure, the measures and the sentence that explains the
+//! result all come from that lab. A handle is a parameter whose value the learner chooses.
 
 mod check;
 mod figure;

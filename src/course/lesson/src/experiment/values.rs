@@ -12,7 +12,7 @@ pub(super) const PLACEHOLDER_START: &str = "%{";
 pub(super) struct Values(pub(super) Vec<(String, String)>);
 
 impl Values {
-    /// The values of the handles, as the learner sees them.
+    /// The chosen value of each handle (a parameter of the experiment), as the learner sees it.
     pub(super) fn chosen(experiment: &Experiment, choice: &[usize]) -> Result<Values, ExperimentError> {
         Values::pick(experiment, choice, |handle| &handle.values)
     }

@@ -154,7 +154,7 @@ impl MeasurePredicate {
                 msg!(measure_still_exists, name, first = subject)
             }
             ("largest_increase", Some(_)) => self.describe(facts),
-            // The wanted stream time, converter, chain or level is what the learner has to work out.
+            // Describe only the current value, because the wanted one may be what the learner has to work out.
             ("storage" | "variable" | "stream_time" | "value_converter" | "transforms", _)
             | ("skipped" | "killed_workers" | "compatibility", _)
             | ("header" | "unframed_offset", None)

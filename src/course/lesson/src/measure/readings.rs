@@ -123,7 +123,7 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("generation GROUP", |r| text(r.group()?.generation)),
     ("committed GROUP", |r| text(r.group()?.committed.iter().map(|(.., offset)| *offset).reduce(|a, b| a + b)?)),
     ("lag GROUP", |r| {
-        // The history outlives a deleted partition.
+        // A group's offset history still includes deleted partitions, so skip those.
         let exists = |history: &&OffsetHistory| !r.facts.lab.lacks_partition(&history.topic, history.partition);
         let latest = r.group()?.past.iter().filter(exists).filter_map(|history| history.points.last());
         text(latest.map(|(_, offsets)| offsets.end - offsets.committed.unwrap_or(0)).sum::<i64>())
@@ -301,7 +301,8 @@ impl<'a> Reading<'a> {
             .find(|record| record.offset == offset)
     }
 
-    /// The longest time in which the topic got no acknowledgement although its latest producer was still running.
+    /// The longest gap between two consecutive acknowledgements of the topic that went to the same producer. The time
+    /// since the last acknowledgement counts too, if its producer is still running.
     fn longest_pause_ms(self) -> u64 {
         let partitions = self.facts.activity.acknowledged().iter().filter(|((topic, _), _)| topic == self.args.topic);
         let mut times: Vec<_> =
@@ -341,7 +342,7 @@ impl<'a> Reading<'a> {
         partitions.flat_map(|(_, batches)| batches).map(|batch| batch.records)
     }
 
-    /// The offsets that the newest consumer of the topic has fetched, or the second newest and so on.
+    /// The offsets that a consumer of the topic has received. `NUMBER` selects it: 1 (the default) is the newest, 2 the one before.
     fn received(self) -> Option<impl Iterator<Item = i64>> {
         let activity = self.facts.activity;
         let mut consumers = activity.commands().iter().rev().filter(|run| {

@@ -20,7 +20,7 @@ const WAIT_MS: u64 = 1_500;
 pub enum AddressPredicate {
     /// Every broker was queried by a program that had only that broker as its bootstrap address.
     AskedEachBroker {},
-    /// A consumer bootstrapped from one broker and fetched the topic from another, its leader.
+    /// A consumer of the topic had one broker as its bootstrap address, and got a response from another.
     ReadThroughAnotherBroker {
         /// The topic's name.
         topic: String,

@@ -34,7 +34,7 @@ pub enum ClusterPredicate {
         /// The minimum count.
         at_least: u32,
     },
-    /// A server that was started from a terminal was asked to stop and shut down cleanly.
+    /// A server that was started from a terminal exited after SIGINT, SIGHUP or SIGTERM.
     ServerStopped {},
     /// At least `at_least` records were acknowledged after a leader of the topic was killed.
     WrittenAfterLeaderKilled {

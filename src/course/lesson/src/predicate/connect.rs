@@ -111,7 +111,7 @@ pub(super) fn quote(text: &str) -> String {
 }
 
 impl Facts<'_> {
-    /// Says that no worker is running, and how to restart the one that a lesson's setup started in the background.
+    /// Says that no worker is running, and how to restart it if `worker.properties` configures a distributed worker.
     fn no_worker_message(&self) -> String {
         let settings = self.lines_of("worker.properties").unwrap_or_default();
         let is_distributed = settings.iter().any(|line| line.starts_with("config.storage.topic"));
@@ -128,7 +128,8 @@ impl Facts<'_> {
         })
     }
 
-    /// Why no running connector of this type has a task that `fits`; `None` if one has. `absent` is the fallback message.
+    /// Why no running connector of this type has a task that `fits`; `None` if one has. `absent` is the message if no
+    /// stopped worker or connector explains it.
     pub(super) fn why_no_task(
         &self,
         kind: ConnectorType,

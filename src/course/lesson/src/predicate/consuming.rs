@@ -1,5 +1,5 @@
-//! Predicates about fetch rates, latency, redelivery and predicted assignments. All values are measured in the run, not
-//! taken from the configuration.
+//! Predicates about fetch rates, latency, redelivery and predicted assignments. The external ledger is the service in
+//! which order processors record each order. All values are measured in the run, not taken from the configuration.
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
@@ -12,23 +12,24 @@ use serde::Deserialize;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ConsumingPredicate {
-    /// Over ten seconds, a consumer sent at most `fetches` fetch requests and received each record within `within_ms`
-    /// of its timestamp.
+    /// A consumer that fetched for at least ten seconds averaged at most `fetches` fetch requests per ten seconds. It
+    /// received each record within `within_ms` of its timestamp, not counting those produced before or during its first
+    /// second.
     #[serde(alias = "few_fetches_low_latency")]
     SeldomAndSoon {
         /// The topic.
         topic: String,
-        /// The maximum number of fetches in ten seconds.
+        /// The maximum average number of fetches per ten seconds.
         fetches: u32,
         /// The maximum time from a record's timestamp to its delivery, in milliseconds.
         within_ms: u32,
     },
-    /// All `orders` orders of the topic are in the external ledger, and between `at_least` and `at_most` of them are in
-    /// it twice.
+    /// At least `orders` records of the topic are in the external ledger, and between `at_least` and `at_most` of them
+    /// are in it more than once.
     BookedAgain {
         /// The topic.
         topic: String,
-        /// The number of orders.
+        /// The minimum number of records in the ledger.
         orders: u32,
         /// The minimum number of duplicated orders.
         at_least: u32,

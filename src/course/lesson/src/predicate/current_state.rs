@@ -49,7 +49,7 @@ pub enum PresentPredicate {
         /// The minimum count.
         at_least: u32,
     },
-    /// The broker's replicas of the topic are in the ISR.
+    /// None of the broker's replicas of the topic is out of the ISR. This also holds if it has no such replica.
     InSync {
         /// The topic's name.
         topic: String,

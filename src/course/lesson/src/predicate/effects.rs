@@ -23,13 +23,13 @@ pub enum EffectPredicate {
         /// The minimum count.
         at_least: u32,
     },
-    /// The external ledger ignored at least `at_least` repeated entries, and has no record twice.
+    /// The external ledger ignored at least `at_least` repeated entries, and no group entered a record twice.
     RepeatsIgnored {
         /// The minimum count.
         at_least: u32,
     },
-    /// A processor was killed after it entered a record in the external ledger and before the group committed its
-    /// offset.
+    /// An `order-processor` was killed and none is running, and the external ledger has a record whose offset the group
+    /// has not committed.
     KilledBeforeCommit {
         /// The group.
         group: String,

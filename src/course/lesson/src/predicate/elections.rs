@@ -1,5 +1,6 @@
 //! Predicates about leader and controller elections. An election is unclean if the new leader was neither in the ISR
-//! nor an eligible leader replica immediately before.
+//! nor an eligible leader replica immediately before. The return of the last known leader is clean if both sets are
+//! empty.
 
 use super::{Verdict, done_if, replication::OBSERVATION_DELAY_MS, topics::no_topic};
 use crate::{Facts, messages::msg};
@@ -24,7 +25,8 @@ pub enum ElectionPredicate {
         /// The topic's name.
         topic: String,
     },
-    /// A replica that was neither in the ISR nor an eligible leader replica became leader.
+    /// A replica that was neither in the ISR nor an eligible leader replica became leader. The last known leader does
+    /// not count if both sets were empty.
     UncleanElection {
         /// The topic's name.
         topic: String,
@@ -62,7 +64,7 @@ pub enum ElectionPredicate {
     ActiveControllerKilled {},
     /// Another controller became active after the active one was killed.
     ControllerMoved {},
-    /// A majority of the controllers is down.
+    /// At most half of the controllers are running, so the quorum has no majority.
     ControllerMajorityDown {},
     /// A topic could not be created, while records were still being acknowledged.
     CreateFailedWhileRecordsFlowed {},

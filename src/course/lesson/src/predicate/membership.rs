@@ -32,17 +32,17 @@ pub enum MembershipPredicate {
         /// The group.
         group: String,
     },
-    /// A member was killed, and one of its partitions was reassigned within one heartbeat after its session timeout.
+    /// A member was killed, and one of its partitions was reassigned when its session timeout expired, give or take 3.5 seconds.
     TakenOverAfterSession {
         /// The group.
         group: String,
     },
-    /// A member left the group as it shut down, and one of its partitions was reassigned within one heartbeat.
+    /// A member left the group as it shut down, and one of its partitions was reassigned within 3.5 seconds.
     TakenOverAtOnce {
         /// The group.
         group: String,
     },
-    /// A running member left the group because its application did not poll in time.
+    /// A member left the group and kept running for more than 3 seconds, as happens when it exceeds `max.poll.interval.ms`.
     #[serde(alias = "poll_timeout_expired")]
     LeftByItself {
         /// The group.

@@ -73,7 +73,7 @@ macro_rules! subjects {
             Client(ClientRequirement),
             /// `all = [..]`, or only the list: true if all of these are.
             All(Vec<Predicate>),
-            /// `any = [..]`: true if at least one of these is.
+            /// `any = [..]`: true if at least one of these is, or if the list is empty.
             Any(Vec<Predicate>),
             /// `not = {..}`: true if this is false. It suits feedback on mistakes; as a goal, its message is not very
             /// helpful.

@@ -9,13 +9,14 @@ use serde::Deserialize;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum NetworkPredicate {
-    /// A client in `container`, or on the host without it, received metadata and could not connect to an advertised address.
+    /// A client received metadata and could not connect to an advertised address. It ran in `container` if that is
+    /// given, and otherwise on the host.
     AdvertisedUnreachable {
         /// The container's name.
         #[serde(default)]
         container: Option<String>,
     },
-    /// A client in `container`, or on the host without it, produced or consumed a record of the topic.
+    /// A client produced or consumed a record of the topic. It ran in `container` if that is given, and otherwise on the host.
     ClientServed {
         /// The topic's name.
         topic: String,

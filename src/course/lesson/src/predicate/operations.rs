@@ -13,7 +13,7 @@ use serde::{Deserialize, Deserializer, de::Error};
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum OperationPredicate {
-    /// The plotted value of the metric is at least `value` now. It is summed over all running processes, unless a `node` or a `client` ID is given.
+    /// The metric is at least `value` now. It is summed over all running processes, unless a `node` or a `client` ID is given.
     MetricAtLeast {
         /// The metric's name.
         #[serde(deserialize_with = "metric_name")]

@@ -37,14 +37,15 @@ pub enum PlacementPredicate {
         /// The brokers.
         from: Vec<i32>,
     },
-    /// A partition's replication factor was raised to at least `at_least`, and all replicas are in sync.
+    /// A reassignment added a replica to a partition of the topic. Every partition now has at least `at_least`
+    /// replicas, all in sync.
     ReplicaAdded {
         /// The topic's name.
         topic: String,
         /// The minimum replication factor.
         at_least: u32,
     },
-    /// The topic's last reassignment was verified successfully.
+    /// A command with `--verify` succeeded after the topic's last reassignment had completed.
     MoveVerified {
         /// The topic's name.
         topic: String,

@@ -12,7 +12,7 @@ use serde::Deserialize;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ProgressPredicate {
-    /// A member started at a nonzero offset that a member that has since exited had committed.
+    /// A member started at a nonzero committed offset. The process that committed it had exited before the member joined.
     ResumedWhereCommitted {
         /// The group.
         group: String,
@@ -35,8 +35,8 @@ pub enum ProgressPredicate {
         /// The topic.
         topic: String,
     },
-    /// The group's lag peaked at `from` or more. It now has more members than then, and a lag of at most one record per
-    /// member.
+    /// The group's lag peaked at `from` or more. More members have partitions now than at the peak, and the lag is at
+    /// most one record per such member.
     CaughtUpByMoreMembers {
         /// The group.
         group: String,

@@ -281,8 +281,7 @@ impl Facts<'_> {
         done_if(max >= u64::from(at_least), || msg!(goal_records_replicated, count = max, wanted = at_least))
     }
 
-    /// The partition, high watermark and consumer of each empty fetch for a record that was already in the leader's
-    /// log.
+    /// Each empty fetch for a record that was already in the leader's log, with its partition and the high watermark at that time.
     fn high_watermark_waits(&self, topic: &str) -> Vec<(i32, i64, &EmptyFetch)> {
         let partitions = self.activity.client_history().waits().iter().filter(|((name, _), _)| name == topic);
         let all = partitions.flat_map(|(partition, waits)| {

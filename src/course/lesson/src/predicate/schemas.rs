@@ -11,8 +11,8 @@ use serde::Deserialize;
 pub enum SchemaPredicate {
     /// A Schema Registry serves requests.
     RegistryRunning {},
-    /// The topic has an Avro record with all fields in `with` (`NAME` or `NAME=VALUE`) and none in `without`. With `id`, it
-    /// is the first record that has this value in its field `id`.
+    /// The topic has an Avro record with all fields in `with` (`NAME` or `NAME=VALUE`) and none in `without`. With
+    /// `id`, only the first record whose field `id` has this value counts.
     AvroProduced {
         /// The topic's name.
         topic: String,
@@ -25,7 +25,8 @@ pub enum SchemaPredicate {
         /// The value of its field `id`.
         id: Option<String>,
     },
-    /// The latest version of the topic's subject has the field. If `has_default` is given, it has a default or has none.
+    /// The latest version of the topic's subject has the field. `has_default`, if given, says whether the field must
+    /// have a default or must have none.
     SchemaHas {
         /// The topic's name.
         topic: String,

@@ -12,9 +12,9 @@ use serde::Deserialize;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum SecurityPredicate {
-    /// The authorizer would allow the user everything in `access`. An entry has the form `Read,Write Topic orders`, and a
-    /// name that ends with `*` stands for future names with that prefix. A Deny ACL for a longer prefix counts against
-    /// it, unless that prefix is the name of a topic.
+    /// The authorizer would allow the user everything in `access`. An entry has the form `Read,Write Topic orders`, and
+    /// a name that ends with `*` stands for future names with that prefix. A Deny ACL for a longer prefix makes the
+    /// predicate false, unless that prefix is the name of an existing topic.
     Allowed {
         /// The user's name, without `User:`.
         user: String,
@@ -47,7 +47,7 @@ pub enum SecurityPredicate {
     },
     /// Every broker is unfenced and has a listener with this security protocol. With `inter_broker`, the brokers use it
     /// for each other. With `only`, they have no other protocol. With `port`, the first broker has that port, and the
-    /// others have the following ones.
+    /// others have consecutive ports after it.
     BrokersListen {
         /// The security protocol.
         protocol: String,

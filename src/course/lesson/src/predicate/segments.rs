@@ -25,7 +25,7 @@ pub enum SegmentPredicate {
         /// The file's extension: `log`, `index` or `timeindex`.
         file: String,
     },
-    /// Compaction removed at least `at_least` records of the topic, and each key occurs once before the active segment.
+    /// Compaction removed at least `at_least` records of the topic, and each key occurs at most once before the active segment.
     Compacted {
         /// The topic's name.
         topic: String,

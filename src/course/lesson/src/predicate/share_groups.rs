@@ -11,7 +11,7 @@ use serde::Deserialize;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum SharingPredicate {
-    /// `members` members of one share group received records of the same partition.
+    /// At least `members` members of one share group received records of the same partition.
     PartitionShared {
         /// The topic's name.
         topic: String,
@@ -23,7 +23,7 @@ pub enum SharingPredicate {
         /// The topic's name.
         topic: String,
     },
-    /// A record was released after `deliveries` deliveries and has not been delivered since.
+    /// A record was released after at least `deliveries` deliveries and has not been delivered since.
     #[serde(alias = "delivery_limit_reached")]
     GivenUp {
         /// The topic's name.

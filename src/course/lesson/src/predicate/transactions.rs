@@ -18,13 +18,13 @@ pub enum TransactionPredicate {
         /// The topic's name.
         topic: String,
     },
-    /// No open transaction blocks later records.
+    /// No open transaction holds a partition's last stable offset below its high watermark.
     #[serde(alias = "no_blocking_transaction")]
     NothingHangs {
         /// The topic's name.
         topic: String,
     },
-    /// A consumer received a record of a transaction that was aborted or never ended.
+    /// A consumer received a record of a transaction that was aborted or is still open.
     UncommittedRead {
         /// The topic's name.
         topic: String,
@@ -34,7 +34,7 @@ pub enum TransactionPredicate {
         /// The topic's name.
         topic: String,
     },
-    /// A consumer received the records before and after an aborted transaction, but none of that transaction.
+    /// A consumer received the records before and after an aborted transaction, and no aborted record.
     AbortedSkipped {
         /// The topic's name.
         topic: String,

@@ -137,12 +137,15 @@ fn require_all_denied(facts: &Facts<'_>, user: &str, entries: &[Entry]) -> Resul
     Ok(())
 }
 
-/// Whether an ACL is for all users or all operations, so that a learner would not find it from one of its effects.
+/// Whether an ACL applies to all users or to all operations. Feedback names such an ACL, because a learner who searches
+/// the ACLs for their user and operation would miss it.
 fn is_general(acl: &AclBinding) -> bool {
     acl.entry.operation == AclOperation::All || acl.entry.principal == "User:*"
 }
 
-/// The longer prefixes that ACLs name within an entry's prefix. A topic's whole name counts as an exception for that topic.
+/// An entry for each prefixed ACL pattern that `entry` covers, because a Deny ACL for `pay.c` removes a part of
+/// `pay.*`. A prefix that equals an existing topic's name is skipped, so that a learner may use it to deny that one
+/// topic.
 fn narrower_prefixes(facts: &Facts<'_>, acls: &[AclBinding], entry: &Entry) -> Vec<Entry> {
     let patterns = acls.iter().map(|acl| &acl.pattern).filter(|pattern| {
         pattern.pattern_type == PatternType::Prefixed

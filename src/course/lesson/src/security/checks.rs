@@ -78,7 +78,7 @@ fn access_name(access: &Access) -> String {
     format!("{} {} {}", access.operation, access.resource_type, access.name)
 }
 
-/// A client cannot tell an unknown user from a wrong password, so they share a name.
+/// The name of a failure in lesson files. An unknown user and a wrong password share one, because a client cannot tell them apart.
 fn failure_name(failure: Failure) -> &'static str {
     match failure {
         Failure::MissingTls => "missing_tls",

@@ -145,7 +145,7 @@ impl Arguments {
         self.get(name).is_some()
     }
 
-    /// Whether these arguments have `wanted`, or its effect.
+    /// Whether these arguments contain `wanted`, or imply it: it is the default, or they describe all topics or all groups.
     pub(crate) fn covers_argument(&self, wanted: &Argument) -> bool {
         if self.all.iter().any(|argument| wanted.accepts(argument)) {
             return true;

@@ -33,7 +33,7 @@ const NODE_TRANSITION_MS: u64 = 12_000;
 const PROCESSING_MS: u64 = 3_000;
 /// How long a matching client that keeps running has to reach the task's state. This exceeds a session timeout.
 const RUNNING_CLIENT_MS: u64 = 60_000;
-/// The same limit for a command that matches an anticipated mistake.
+/// The time limit that replaces [`RUNNING_CLIENT_MS`] if the command matches an anticipated mistake.
 const KNOWN_MISTAKE_MS: u64 = 8_000;
 
 /// The effect that completes a task.
@@ -162,7 +162,7 @@ impl Effect {
                 (Some((at, _)), _) if !line_is_running(lab, run) => at.plus_millis(PROPAGATION_MS),
                 (None, _) if self.client.is_none() => match processed_at(lab, run) {
                     Some(at) => at,
-                    // Another program, which waits for the learner, only prepares the next attempt.
+                    // A program that is not the task's tool and is waiting for input is not an attempt yet.
                     None if !self.is_task_tool(run) && reads_terminal(lab, run) => return not_done(None),
                     None => return running(),
                 },
@@ -204,7 +204,7 @@ fn reads_terminal(lab: &Lab, run: &ProgramRun) -> bool {
     lab.running().get(run.terminal as usize).is_some_and(|running| running.as_ref().is_some_and(|it| it.reads))
 }
 
-/// Whether a program has changed a file without a redirection.
+/// Whether a program that edits files (an editor, `tee` or `sed -i`) has exited.
 fn has_edited_file(run: &ProgramRun) -> bool {
     run.exit.is_some()
         && match ottla_prose::tool(&run.command) {

@@ -13,7 +13,7 @@ pub(crate) fn http_calls<'a>(lab: &'a Lab, run: &ProgramRun) -> &'a [HttpCall] {
     lab.activity().behavior(run.pid).map_or(&[], |behavior| &behavior.http)
 }
 
-/// Whether a program made HTTP requests and none to Kafka, and all of them read something without an error.
+/// Whether a program made HTTP requests and none to Kafka, and all were GET or HEAD requests without an error.
 pub(crate) fn only_reads(lab: &Lab, run: &ProgramRun) -> bool {
     let calls = http_calls(lab, run);
     let uses_kafka = lab.activity().behavior(run.pid).is_some_and(|behavior| !behavior.apis.is_empty());

@@ -103,9 +103,9 @@ impl InputRequirement {
     }
 }
 
-/// The producers whose records count even if they were sent before the step opened: the one that completed a task of this
-/// step, and once the step's goals are reached, any that started after the previous step's tasks. A step that starts no
-/// producer has none, because it asks for one more record from an earlier producer.
+/// The producers whose records count even if they were sent before the step opened. One is the producer that completed
+/// a task of this step. Once the step's goals are reached, all that started after the previous step's tasks count too.
+/// The list is empty in a step that starts no producer, because such a step asks for a new record.
 fn runs_of_step(attempts: Attempts<'_>, fitting: &[Program<'_>]) -> Vec<Pid> {
     let runs = attempts.actions().filter_map(|(id, action)| match action {
         Action::Program(run) if fitting.iter().any(|program| program.run.pid == run.pid) => {
@@ -134,8 +134,9 @@ impl Record {
     }
 }
 
-/// The records given to a producer. These are the typed lines, which count even while no broker is reachable. If none
-/// were typed, they are the records that it sent.
+/// The records given to a producer. For the console producer, these are the typed lines, which count even while no
+/// broker is reachable. For other producers, with `--reader-config`, or if nothing was typed, they are the records that
+/// it sent.
 pub(super) fn records(lab: &Lab, program: &Program<'_>) -> Vec<Record> {
     let (run, arguments) = (program.run, Arguments::parse(&program.run.command));
     let typed = lab.actions_after(ActionId::default()).filter_map(|(id, action)| {

@@ -15,7 +15,8 @@ const WRITING_TOOLS: [&str; 9] =
 const WRITING_WORDS: &str = "--alter --create --delete --execute --add --remove --cancel --verify abort forceTerminate \
     unregister upgrade downgrade disable add-controller remove-controller";
 
-/// Whether a command leaves the cluster, its applications and their files alone.
+/// Whether a command leaves the cluster, its applications and their files unchanged. Opening an editor counts as
+/// reading, because saving is a separate input.
 pub(crate) fn only_inspects(text: &str) -> bool {
     let words = || text.split(|character: char| character.is_whitespace() || ";|&".contains(character));
     // `calls` does not look into conditions, substitutions and functions.
@@ -55,7 +56,7 @@ fn is_read_only(words: &[&str]) -> bool {
     let has = |wanted: &[&str]| rest.iter().any(|word| wanted.contains(word));
     let has_flag =
         |letter| rest.iter().any(|word| word.starts_with('-') && !word.starts_with("--") && word.contains(letter));
-    // Options, their numbers and signals, and assignments.
+    // The words between a wrapper such as `timeout` and its command: options, numbers, `KILL` and variable assignments.
     let is_option = |word: &&&str| {
         word.starts_with(|first: char| first == '-' || first.is_ascii_digit()) || word.contains('=') || **word == "KILL"
     };
@@ -78,7 +79,7 @@ fn is_read_only(words: &[&str]) -> bool {
         "kcat" => {
             !has_flag('P') && !has_flag('G') && (has_flag('C') || has_flag('L') || has_flag('Q') || has_flag('e'))
         }
-        // In a group of the learner's choice, a consumer takes partitions from its members.
+        // A consumer that names a group, directly or in a config file, may take partitions from that group's members.
         name if name.ends_with("console-consumer") || name.ends_with("consumer-perf-test") => !rest
             .iter()
             .any(|word| word.starts_with("--group") || word.contains("group.id") || word.ends_with("config")),

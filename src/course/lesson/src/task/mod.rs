@@ -123,11 +123,11 @@ impl<'a> Attempts<'a> {
 pub(crate) struct Met {
     /// The last action that was needed.
     pub(crate) action: ActionId,
-    /// The lesson's own name, and the one that the learner chose instead.
+    /// A name that the task leaves to the learner, such as a group ID: the lesson's value and the learner's.
     pub(crate) name: Option<(String, String)>,
     /// What the learner typed, if it may differ from the task. It is empty if the task needed no command.
     pub(crate) text: Option<String>,
-    /// The place of the task's client in the diagram, and that of the learner's.
+    /// The diagram element of the task's client, such as `writer:1`: in the lesson's terminal and in the learner's.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) place: Option<(String, String)>,
 }
@@ -166,7 +166,7 @@ impl Task {
         self.is_inspection() || self.requirements.iter().all(|requirement| matches!(requirement, Requirement::File(_)))
     }
 
-    /// Whether it asks for a state of the cluster.
+    /// Whether the task requires the cluster to reach a certain state.
     pub(crate) fn is_change(&self) -> bool {
         self.effect.as_ref().is_some_and(|effect| effect.state.is_some())
     }

@@ -33,9 +33,9 @@ pub(crate) struct ProgramRequirement {
     pub(crate) check: TaskCheck,
     /// Options with which other tasks of the lesson run this program. Adding one changes the experiment.
     significant_options: Vec<String>,
-    /// Values that the lesson already gave to the free option.
+    /// The values that other tasks give to the option of [`ProgramRequirement::free`]. The learner may not choose them.
     used_names: Vec<String>,
-    /// The lesson cannot declare expected failures, so its own command counts whatever the outcome.
+    /// Whether the task's own command counts even if it fails. This is for older lesson files, which cannot declare failures.
     is_lenient: bool,
 }
 
@@ -156,7 +156,7 @@ impl ProgramRequirement {
         }
     }
 
-    /// Whether `actual` is a list of bootstrap servers where the task wants one: any second address will do.
+    /// Whether `wanted` and `actual` both list several bootstrap servers. The addresses are not compared.
     fn lists_address(&self, wanted: &Argument, actual: Option<&Argument>) -> bool {
         let is_list = |value: &str| value.split(',').filter(|address| !address.is_empty()).count() > 1;
         wanted.name == ADDRESS && is_list(&wanted.value) && actual.is_some_and(|actual| is_list(&actual.value))

@@ -16,7 +16,7 @@ use ottla_lab::{Action, ActionId, Behavior, ClientSetup, FetchStart, Lab, Progra
 use ottla_wire::config::{ConfigKind, config_key_in};
 use ottla_world::Time;
 
-/// An empty partition answers after `fetch.max.wait.ms`, so the first response does not tell where a consumer started.
+/// How long to wait for a fetch response from every partition. An empty one responds only after `fetch.max.wait.ms`.
 const ALL_PARTITIONS_MS: u64 = 600;
 
 /// The packages of the lab's Kafka Streams applications.
@@ -69,7 +69,7 @@ pub(super) struct Program<'a> {
     pub(super) run: &'a ProgramRun,
     behavior: Option<&'a Behavior>,
     pub(super) role: Role,
-    /// The records that it received, or that were acknowledged to it.
+    /// The number of records that it received or that were acknowledged to it. With `acks=0`, the number that it sent.
     pub(super) records: u64,
 }
 
@@ -157,7 +157,7 @@ impl<'a> Program<'a> {
     }
 
     pub(super) fn meets(&self, comparison: &Comparison) -> bool {
-        // How a record got its key no longer matters once it has one.
+        // Any key separator is accepted once a record with a key was sent, or if `--reader-config` may set the separator.
         let has_keys = comparison.subject == "key.separator"
             && (self.sent().iter().any(|record| record.key.is_some()) || self.has_reader_config());
         has_keys || self.values(&comparison.subject).iter().any(|value| comparison.accepts(value))

@@ -132,7 +132,8 @@ fn succeeded(attempts: Attempts<'_>, test: impl Fn(&ottla_lab::TypedLine) -> boo
     found.map_or(not_done(None), |(id, _)| met(id))
 }
 
-/// The mistake in the last typed line if it never ran, or failed before `program` could start; otherwise `earlier`.
+/// The mistake in the last typed line if it went to a running program or named an unknown command. Otherwise returns
+/// `earlier` or, if that is `None`, the failure of a line that tried to run `program`.
 pub(super) fn line_mistake(attempts: Attempts<'_>, program: &str, earlier: Option<Mistake>) -> Option<Mistake> {
     const NOT_FOUND: u8 = 127;
     let last = attempts.in_step().rev().find_map(|(id, action)| match action {

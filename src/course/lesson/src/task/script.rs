@@ -55,14 +55,15 @@ fn expand<'v>(word: &Word, variable: &impl Fn(&str) -> Option<&'v str>) -> Strin
     word.parts.iter().map(part).collect()
 }
 
-/// The simple commands of a script, without those in substitutions; none if it is not valid bash.
+/// The simple commands of a script; none if it is not valid bash. Substitutions, functions, loop conditions, `if`,
+/// `case` and `select` are skipped.
 pub(super) fn calls(script: &str) -> Vec<Call> {
     let mut calls = Vec::new();
     collect(&parse(script).unwrap_or_default(), &Call::default(), &mut calls);
     calls
 }
 
-/// The files that any redirection of a script writes to, outside substitutions.
+/// The files that any redirection of a script writes to, outside substitutions and functions.
 pub(super) fn written_files(script: &str) -> Vec<String> {
     files_of_list(&parse(script).unwrap_or_default())
 }

@@ -82,7 +82,7 @@ impl SignalRequirement {
         }
     }
 
-    /// Whether a target from before `ended` still runs.
+    /// Whether a matching process that started before `ended` is still running.
     fn has_survivor(&self, attempts: Attempts<'_>, ended: ActionId) -> bool {
         let mut commands = attempts.lab.activity().commands().iter();
         commands.any(|command| command.ended.is_none() && command.at < ended.at() && self.is_target(&command.line))

@@ -39,7 +39,8 @@ impl Task {
         })
     }
 
-    /// A terminal without a needed program, if the task's own has one. Wrong attempts do not change the choice.
+    /// Another terminal to use, if the task's own runs a program that the lesson still needs. Programs of refused
+    /// attempts are not needed, unless the task asks for more instances of them.
     fn free_terminal(&self, attempts: Attempts<'_>) -> Option<u32> {
         let foreground = attempts.lab.running();
         let occupies_terminal =

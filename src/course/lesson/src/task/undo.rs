@@ -16,7 +16,8 @@ use ottla_lab::{Action, ActionId, Lab, ProgramRun, TypedLine};
 use ottla_view::LabInput;
 
 impl Task {
-    /// Whether the attempts since the task opened have a lasting effect, and nothing else would be lost with them.
+    /// Whether to offer an undo: the attempts since the task opened have a lasting effect, and undoing them would lose
+    /// no file, shell state or partial progress. Code tasks are never undone.
     pub(crate) fn can_undo(&self, attempts: Attempts<'_>) -> bool {
         let lab = attempts.lab;
         let mut actions = attempts.in_step().filter(|(id, _)| attempts.is_new(*id));
@@ -27,7 +28,7 @@ impl Task {
             && !has_saved_file(attempts)
     }
 
-    /// Whether the task's own command came last, and followed another attempt with a lasting effect.
+    /// Whether an earlier attempt probably blocks the task: it had a lasting effect, and the task's own command was typed last.
     pub(crate) fn is_blocked(&self, attempts: Attempts<'_>) -> bool {
         let mut lines = attempts.in_step().rev().filter_map(|(id, action)| match action {
             Action::Line(line) if attempts.is_new(id) => Some((id, line.text.trim())),

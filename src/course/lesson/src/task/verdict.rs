@@ -50,7 +50,7 @@ impl Task {
             return met;
         }
         let is_new = attempts.actions().any(|(id, _)| id == met.action);
-        // Another task may have the same command, and what was typed for that one is no evidence.
+        // Ignore lines that were typed for earlier tasks, which may have the same command.
         let earlier = attempts.claimed.iter().copied().filter(|id| *id < met.action).fold(attempts.after, Ord::max);
         met.text = match causing_command(lab, met.action).filter(|_| is_new) {
             Some(line) if self.text.contains(line.trim()) && self.was_typed(lab, earlier) => None,
@@ -173,7 +173,7 @@ fn is_locked_out(attempts: Attempts<'_>) -> bool {
 
 /// The command line that caused an action; `None` for a fault from the menu.
 fn causing_command(lab: &Lab, id: ActionId) -> Option<&str> {
-    /// A program that injects a fault does so this soon after its start.
+    /// The longest time between a command and a fault that is attributed to it.
     const FAULT_MS: u64 = 1_000;
     let mut earlier = lab.actions_after(ActionId::default()).rev().skip_while(|(other, _)| *other > id);
     let number = match earlier.find(|(_, action)| !matches!(action, Action::Fault(_)))? {

@@ -30,7 +30,7 @@ impl Engine {
         if let Some(until) = self.clock.target(before, elapsed_us).filter(|_| !self.idle.should_pause()) {
             self.advance_to(until);
         }
-        // Watching the history or a recorded run does not prolong it.
+        // Playback of the history or of a recording adds nothing to the run, so it does not count as idle time.
         if self.lab.now() > before && !self.history.is_rewound() && self.playback.next_at().is_none() {
             self.idle.add(self.lab.now().as_micros() - before.as_micros(), elapsed_us);
         }
@@ -80,8 +80,8 @@ impl Engine {
         })
     }
 
-    /// Reports the real time that the lab took to start. A line typed meanwhile gets its response as if there had been
-    /// no delay.
+    /// Reports the real time that the lab took to start. If a line was typed meanwhile, virtual time jumps ahead by
+    /// that delay, up to 600 ms, so that its output appears sooner.
     pub fn set_startup_delay(&mut self, waited_us: u64) {
         self.startup_delay_us = waited_us.min(MAX_CATCH_UP_US);
     }

@@ -121,7 +121,8 @@ impl Engine {
         }
     }
 
-    /// Ends the concealment once the lesson allows it. An input would make a recorded run diverge, so that is left alone.
+    /// Reveals the incident's cause once the lesson allows it. Does nothing during a rewind or playback, where that
+    /// input would make the run diverge from its journal.
     pub(super) fn reveal_if_due(&mut self) {
         if let Some(session) =
             self.session.as_ref().filter(|_| !self.history.is_rewound() && self.playback.next_at().is_none())

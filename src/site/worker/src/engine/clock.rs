@@ -77,8 +77,7 @@ impl Clock {
 }
 
 /// Runs the lab up to `until`, until the tick's event budget is used, or until a Python program waits for the
-/// interpreter's download. Recorded inputs are applied at their times,
-/// and `on_input` is called before each.
+/// interpreter's download. Recorded inputs are applied at their times, and `on_input` is called before each.
 pub(super) fn advance_to(
     lab: &mut Lab,
     playback: &mut Playback,

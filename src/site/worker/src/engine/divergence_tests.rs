@@ -1,4 +1,4 @@
-//! A link or journal is reported if, and only if, its replay differs from the recorded run.
+//! Tests of the notice that a link or journal replays differently from the recorded run.
 
 use super::Engine;
 use ottla_lab::{Lab, LabConfig, LabJournal, Link, protocol::LabInput};

@@ -2,8 +2,9 @@
 
 use ottla_view::messages::WorkerRequest;
 
-/// Both must pass without a request. The virtual time is above the delays that lessons wait for, and the real time lets a user
-/// watch hours go by at a high speed.
+/// A lab pauses once this much virtual time and this much real time have both passed without a user's request. The
+/// virtual limit is above the delays that lessons wait for, and the real limit lets a user watch hours go by at a high
+/// speed.
 const VIRTUAL_LIMIT_US: u64 = 15 * 60_000_000;
 const REAL_LIMIT_US: u64 = 3 * 60_000_000;
 
@@ -24,7 +25,7 @@ impl Idle {
         self.virtual_us >= VIRTUAL_LIMIT_US && self.real_us >= REAL_LIMIT_US
     }
 
-    /// Starts again from zero, unless the page sends such requests by itself.
+    /// Resets the idle time if the request is of a kind that only a user's action causes, unlike the page's polling.
     pub(super) fn watch(&mut self, request: &WorkerRequest) {
         use WorkerRequest::{Attempt, Challenge, Clock, Editor, History, Input, Lesson};
         if matches!(request, Input(_) | Clock(_) | Lesson(_) | Attempt(_) | History(_) | Editor(_) | Challenge(_)) {

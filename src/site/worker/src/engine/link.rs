@@ -43,10 +43,14 @@ impl Engine {
         Ok((engine, target))
     }
 
-    /// Rewinds to the link's time and returns the messages that follow the first ones. `loaded` is the link's lesson.
-    pub(crate) fn show_link(&mut self, target: LinkTarget, loaded: Option<LessonDefinition>) -> Vec<WorkerUpdate> {
+    /// Rewinds to the link's time and returns the updates to send after [`Engine::first_messages`]. `loaded_lesson` is the link's lesson.
+    pub(crate) fn show_link(
+        &mut self,
+        target: LinkTarget,
+        loaded_lesson: Option<LessonDefinition>,
+    ) -> Vec<WorkerUpdate> {
         let LinkTarget { at_us, says, lesson, compared } = target;
-        if let Ok(Some(lesson)) = in_variant(loaded, Some(self.lab.config().seed)) {
+        if let Ok(Some(lesson)) = in_variant(loaded_lesson, Some(self.lab.config().seed)) {
             self.attach_lesson(lesson);
         }
         let mut updates = vec![HistoryUpdate::Linked { says, lesson }.into()];

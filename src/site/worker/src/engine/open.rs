@@ -146,7 +146,7 @@ impl Engine {
     }
 }
 
-/// Looks a lesson up in the embedded course. The worker must not reach this, or every lesson would be linked into the engine.
+/// Looks a lesson up in the embedded course. The wasm build must not call this, or every lesson would be linked into the engine.
 pub(super) fn embedded_lesson(id: Option<&str>) -> Result<Option<LessonDefinition>, String> {
     id.map(LessonDefinition::without_prose).transpose().map_err(|error| error.to_string())
 }

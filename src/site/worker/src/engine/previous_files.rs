@@ -16,13 +16,14 @@ impl Engine {
         files
     }
 
-    /// Copies files into [`FOLDER`], except those that the new lab already has with the same content.
+    /// Copies files into [`FOLDER`], except those that the new lab already has with the same content, and those that it
+    /// would refuse as uploads.
     pub(crate) fn add_previous_files(&mut self, files: &[(String, Bytes)]) {
         for (path, content) in files {
             let target = format!("{FOLDER}{}", path.strip_prefix(FOLDER).unwrap_or(path));
             let (directory, name) = target.rsplit_once('/').unwrap_or_default();
             let is_new = !self.lab.download(path).is_ok_and(|present| present == *content);
-            // Of two versions, the one that an earlier restart carried over is the older.
+            // If a file is both inside and outside `previous/`, the one inside is older and must not overwrite the other.
             let is_older = path.starts_with(FOLDER) && self.lab.download(&target).is_ok();
             if is_new && !is_older && self.lab.check_upload(directory, name, content.len() as u64).is_ok() {
                 self.lab.apply(&LabInput::Upload { path: target, content: content[..].into() });

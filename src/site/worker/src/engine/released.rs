@@ -1,4 +1,4 @@
-//! The engine's public methods with [`Request`] and [`Update`]. They leave out messages that those types have no form of.
+//! The engine's public methods with [`Request`] and [`Update`]. They drop the updates that [`Update`] cannot represent.
 
 use super::{Engine, LinkTarget};
 use ottla_view::messages::{Request, Update, WorkerUpdate};

@@ -129,7 +129,8 @@ impl Engine {
         if self.newest().is_concealed() { None } else { self.lab.why(symptom) }
     }
 
-    /// Branches if the history is shown, and lets a typed line find the editor's text on the disk.
+    /// Prepares for a user's input: branches if the history is shown, and stops any playback. Before a typed line, it
+    /// writes the editor's unsaved text to the disk.
     pub(super) fn prepare_input(&mut self, input: &LabInput) -> Vec<WorkerUpdate> {
         self.sync_workspace();
         let updates = self.branch_if_rewound();
@@ -161,7 +162,7 @@ impl Engine {
     }
 }
 
-/// Whether a request shows the lab's files or hands them out.
+/// Whether a request shows the lab's files or exports them.
 fn reads_files(request: &WorkerRequest) -> bool {
     matches!(
         request,

@@ -1,5 +1,5 @@
-//! Restores a lab that recovered from its disks to the state in which the learner left it. Corrections use ordinary
-//! commands, and remaining differences are reported.
+//! Restores the terminal text, journal and preferred leaders of a lab that recovered from its disks. Leaders are
+//! elected with an ordinary command, and non-preferred leaders that have changed are reported to the page.
 
 use super::{Engine, run, screen::Screen};
 use ottla_lab::{
@@ -26,7 +26,7 @@ impl Engine {
         self.screen = screen;
     }
 
-    /// The saved terminal text, and the partitions whose leader differs from the saved one.
+    /// The saved terminal text, and the partitions that were saved with a non-preferred leader and have another leader now.
     pub(super) fn take_saved_screen_update(&mut self) -> Option<WorkerUpdate> {
         let screen = self.saved_screen.take()?;
         let view = self.lab.view();

@@ -17,7 +17,7 @@ use ottla_view::messages::{Notice, RecoveryReason, ResumeUpdate, SessionUpdate, 
 use ottla_world::{Content, JournalEntry, JournalHeader, Time};
 use serde::{Deserialize, Serialize};
 
-/// A recovery from larger disks stores no second copy of them, so the next reload recovers from the disks too.
+/// The largest disks of which a [`Recovery`] stores a copy. Without that copy, the next reload cannot replay and recovers again.
 const MAX_RECOVERY_DISK_BYTES: u64 = 4 << 20;
 /// A resume point that is further ahead of the lab's record than this (a year) is damaged.
 const MAX_IDLE_US: u64 = 365 * 24 * 3_600 * 1_000_000;
@@ -112,7 +112,7 @@ struct Resumption {
 }
 
 impl<'a> Reopening<'a> {
-    /// After a crash nothing is replayed, because the same run would probably crash again.
+    /// Prepares the replay. With `is_after_crash` there is none, because the same run would probably crash again.
     pub(crate) fn new(
         lesson: Option<LessonDefinition>,
         saved: &'a StoredLab,
@@ -225,8 +225,8 @@ impl StoredRun<'_> {
         let recovery = self.values.recovery.as_deref().and_then(|text| serde_json::from_str::<Recovery>(text).ok());
         let entry = index.map(|index| &journal.entries[index]);
         let recovery = recovery.filter(|recovery| recovery.lab == self.slot.number && recovery.entry.as_ref() == entry);
-        // Without an entry, the recovery belongs to the journal that it started, which cannot be replayed without its
-        // disks.
+        // A recovery that added no entry started a new journal. It applies only if this is such a journal, stored
+        // without its disks.
         let recovery = recovery.filter(|_| entry.is_some() || journal.header.lab.get("without_disks").is_some());
         let header = match &recovery {
             Some(recovery) => recovery.origin.clone().ok_or(RecoveryReason::TooSlow)?,
@@ -252,7 +252,7 @@ impl StoredRun<'_> {
     /// Starts the cluster from the stored disks, as after a power cut.
     fn recover(&self, lesson: Option<LessonDefinition>, reason: RecoveryReason) -> Result<Engine, String> {
         let mut saved = self.saved.clone();
-        // The record is only written when the disks change, so they are the same at the resume point.
+        // The lab's record is written only when the disks change, so the stored disks are still valid at the resume point's time.
         saved.meta.now_us = self.now_us();
         let mut engine = Engine::open_lesson(lesson, Some(&saved), LabConfig::default())?;
         let disk_bytes: u64 = files(&saved.disks).map(|(_, _, content)| content.len()).sum();

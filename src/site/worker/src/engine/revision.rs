@@ -1,7 +1,8 @@
 //! Labs that were saved with another revision of their lesson.
 //!
-//! Such a lab runs and is saved as usual, but the lesson does not judge it: its stored steps and tasks mean other ones, and its
-//! setup may differ. They stay as they were stored. A lab keeps its revision for life, so that also covers its other branches.
+//! Such a lab runs and is saved as usual, but the lesson does not judge it: its stored step and task numbers refer to
+//! the other revision, and its setup may differ. Its stored progress is left unchanged. All branches of a lab have the
+//! same revision.
 
 use super::Engine;
 use crate::store::Meta;

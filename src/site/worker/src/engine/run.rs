@@ -13,7 +13,7 @@ use ottla_lab::{ENGINE_VERSION, Lab};
 use ottla_world::{Journal, JournalHeader};
 use serde::{Deserialize, Serialize};
 
-/// A longer journal is not stored, and the lab reopens from its disks.
+/// The maximum size of a stored journal, plus an allowance for uploads. A lab with a longer one reopens from its disks.
 const MAX_JOURNAL_BYTES: usize = 400_000;
 
 /// The name of the value that holds a lab's journal.
@@ -85,7 +85,7 @@ impl ResumePoint {
 pub(super) struct RunWriter {
     entries: Option<usize>,
     point: Option<ResumePoint>,
-    /// The lab's own hash when `point` was made, while that one still applies.
+    /// The world's history hash at the last save. If it and the inputs are unchanged, the hash in `point` is reused.
     unsettled_hash: Option<u64>,
 }
 
@@ -123,7 +123,7 @@ impl RunWriter {
     }
 }
 
-/// The lab's number and its journal, or nothing if the journal is too long.
+/// The lab's number and its journal, or an empty string if the journal is too long.
 fn journal_value(lab: &Lab, slot: &StorageSlot) -> String {
     // The disks that a recovered run starts from are stored once, under `recovery_key`, not with every input.
     let header = if lab.starts_from_disks() {

@@ -62,7 +62,8 @@ impl Engine {
             Some(last) => last.append(&mut values),
             None => lists.push(values),
         }
-        // It can be large, and the lab must be stored even if there is no room for it.
+        // The recovery data can be large. It has its own transaction, so that the lab is stored even if there is no
+        // room for that data.
         lists.extend(self.recovery_op.take().map(|op| vec![op]));
         lists.retain(|list| !list.is_empty());
         (!lists.is_empty()).then(|| Batch { number: lab_writer.slot().number, lists })

@@ -50,7 +50,7 @@ impl Engine {
         updates
     }
 
-    /// The side effects of refused attempts. They cannot be undone from the history, or once their journal is lost.
+    /// The side effects of refused attempts. They cannot be undone while the history is shown, or once their journal is lost.
     fn leftovers(&self) -> Leftovers {
         let Some(session) = &self.session else { return Leftovers::None };
         let is_lost = || session.task_start().map_or(self.is_step_start_lost(None), |(at, _)| !self.has_history_at(at));
@@ -94,10 +94,11 @@ impl Engine {
             self.session.get_or_insert_with(|| newest.clone()).rewind(newest, &self.lab);
         }
         self.share_drafts();
-        let is_held = !is_past && self.pause_reason == Some(PauseReason::Step);
-        // Until the page passes on what an earlier release stored, a verdict would overwrite it.
+        let is_paused = !is_past && self.pause_reason == Some(PauseReason::Step);
+        // Earlier releases stored the progress in the window. Send no verdict until the page has imported it, or it
+        // would be overwritten.
         let session = self.session.as_mut().filter(|session| session.has_progress() || !self.restored || is_past)?;
-        let status = session.status(&self.lab, is_held);
+        let status = session.status(&self.lab, is_paused);
         self.auto_pause.sync_with(session);
         if self.last_status.as_ref() == Some(&status) {
             return None;

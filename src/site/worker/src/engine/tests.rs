@@ -110,7 +110,7 @@ fn an_idle_cluster_stores_little() {
 }
 
 #[test]
-fn a_paused_clock_advances_only_by_single_steps() {
+fn a_paused_clock_does_not_follow_real_time() {
     let mut engine = Engine::open(None, None).unwrap();
     engine.handle_request(&ClockRequest::Pause.into());
     let before = engine.lab().now();

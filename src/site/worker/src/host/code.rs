@@ -46,7 +46,7 @@ async fn run_test(shared: Shared, needs_python: bool) {
     shared.borrow_mut().is_test_scheduled = false;
 }
 
-/// Returns `false` once the test has finished, was cancelled, or its lab was closed.
+/// Runs one time slice. Returns `false` if the test has finished or was cancelled, or if its lab was closed.
 fn run_slice(shared: &Shared) -> bool {
     let host = &mut *shared.borrow_mut();
     let Some(engine) = &mut host.engine else { return false };

@@ -4,7 +4,8 @@
 //! the engine calls a lazy function, `www/worker.js` sends that record to the window and ends the worker. Once the chunk has arrived,
 //! `www/engine-worker.js` starts another. It repeats the calls and drops their updates, which the page already has.
 //!
-//! A saved lab cannot be repeated, because the storage changes meanwhile. It opens only when the chunk is there.
+//! Opening a saved lab cannot be repeated, because the storage changes meanwhile. So a saved lab opens only once the
+//! chunk has arrived.
 
 use super::{
     Shared, opening,
@@ -79,7 +80,7 @@ pub(super) enum Call {
 }
 
 thread_local! {
-    /// It is not part of the host, which is borrowed when the engine calls a lazy function.
+    /// This worker's record. It is outside the host, because the host is borrowed when the engine calls a lazy function.
     static RECORD: RefCell<Handover> = RefCell::default();
 }
 
@@ -104,7 +105,8 @@ pub(super) fn start() -> Option<Handover> {
     Some(decode(&previous.ok()??).expect_throw("both workers are of one build"))
 }
 
-/// `change` must call no lazy function, or the record could not be read.
+/// Changes the record, unless the chunk has arrived. `change` must not call a lazy function: the handover would find
+/// the record borrowed.
 fn edit(change: impl FnOnce(&mut Handover)) {
     if !has_chunk() {
         RECORD.with_borrow_mut(change);
@@ -131,7 +133,7 @@ pub(super) fn request_announced() {
     edit(|record| record.is_current_announced = true);
 }
 
-/// The engine has handled the current request.
+/// Records that the engine has handled the current request.
 pub(super) fn request_applied() {
     edit(|record| record.calls.extend(record.current.take().map(Call::Request)));
 }

@@ -16,7 +16,8 @@ extern "C" {
     fn poll_lesson(id: &str) -> Result<Option<String>, JsValue>;
 }
 
-/// Waits for a lesson. Returns `None` if the course has no such lesson, or as soon as `is_cancelled` returns `true`.
+/// Waits for a lesson. Returns `None` if the course has no such lesson, if its file is invalid, or as soon as
+/// `is_cancelled` returns `true`.
 pub(super) async fn download(id: &str, is_cancelled: impl Fn() -> bool) -> Result<Option<LessonDefinition>, JsValue> {
     while !is_cancelled() {
         if let Some(json) = poll_lesson(id)? {

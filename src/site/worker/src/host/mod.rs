@@ -233,9 +233,10 @@ fn handle_session(host: &Shared, request: SessionRequest) {
 
 /// Replaces the lab with a new one. A sandbox keeps its configuration, and a challenge its variant unless another is given.
 fn restart(shared: &Shared, variant: Option<u64>) {
-    // An outdated lab is archived, so its disk needs the editor's text. It opened with the chunk, so no handover repeats this.
+    // An outdated lab is archived, so its disk needs the editor's text. A saved lab opens only after the lazy chunk has
+    // arrived, so this call need not be recorded for a handover.
     shared.borrow_mut().engine.iter_mut().filter(|engine| engine.is_outdated()).for_each(Engine::write_drafts);
-    // The page means the lab that it asked for last, even if another one is still opening.
+    // Restart the lab that was requested last, even if another one is still opening.
     let latest = shared.borrow().next.clone().or_else(|| shared.borrow().open_request.clone()).unwrap_or_default();
     let mut request = OpenRequest { afresh: true, imported: None, keeps_previous: variant.is_some(), ..latest };
     if let Some(engine) = &mut shared.borrow_mut().engine {
@@ -246,7 +247,8 @@ fn restart(shared: &Shared, variant: Option<u64>) {
             engine.write_edits();
         }
         request.keeps_previous &= engine.has_unfinished_work();
-        // The learner did not choose to end this attempt. The archived lab has the files that are too large to carry over.
+        // A recovery ended this incident, so carry the learner's files over. Archive the old lab too, for files that
+        // are too large to copy.
         if variant.is_none() && engine.is_interrupted_incident() && !engine.is_outdated() {
             engine.write_drafts();
             (request.previous_files, request.keeps_previous) = (engine.own_files(), true);

@@ -1,5 +1,5 @@
-//! Opens a saved lab or creates a new one. Unreadable data is never deleted or overwritten: a damaged lab is set aside,
-//! and nothing is written while the storage itself is failing.
+//! Opens a saved lab or creates a new one. A lab that cannot be read is set aside instead of deleted, and nothing is
+//! written while the storage itself is failing.
 
 use super::{
     Host, Shared,
@@ -36,7 +36,7 @@ pub(super) struct OpenRequest {
     pub owns_storage: bool,
     /// Whether to ignore the saved lab and start a new one.
     pub afresh: bool,
-    /// Whether the saved lab is then set aside instead of deleted.
+    /// Whether the saved lab that a new one replaces is set aside instead of deleted.
     pub keeps_previous: bool,
     /// The variant in which a new lab of a challenge starts.
     pub variant: Option<u64>,
@@ -112,7 +112,8 @@ pub(super) fn open(host: &Shared, mut open_request: OpenRequest) {
     });
 }
 
-/// The storage is not touched before the lesson has arrived, so a failed download cannot set a saved lab aside.
+/// Downloads the lesson and opens its lab. The storage is not touched before that, so a failed download cannot set a
+/// saved lab aside.
 async fn download_and_open(shared: &Shared, mut open_request: OpenRequest) {
     let Some(id) = &open_request.lesson else { return open_now(shared, open_request, None).await };
     let Some(lesson) = lessons::download_with_retries(id, || shared.borrow().next.is_some()).await else {
@@ -158,7 +159,7 @@ async fn open_now(shared: &Shared, open_request: OpenRequest, lesson: Option<&Le
         }
         return retry(shared, open_request);
     };
-    // Saved branches are replayed later, in a request that cannot wait.
+    // Saved branches are replayed later, in a request that cannot wait for Python's download, so start it now.
     if lookup.values.may_have_python_branch() {
         python::preload();
     }
@@ -217,7 +218,7 @@ fn open_new(open_request: &OpenRequest, lesson: Option<LessonDefinition>, lookup
     Ok(engine)
 }
 
-/// Returns `None` if the replay needs Python, which has not arrived, or if another lab has been requested.
+/// Reopens a stored lab. Returns `None` if the replay needs Python, which has not arrived, or if another lab has been requested.
 async fn reopen(
     shared: &Shared,
     open_request: &OpenRequest,
@@ -250,7 +251,7 @@ fn install_engine(host: &mut Host, mut engine: Engine, lookup: Lookup, code: Opt
     host.engine = Some(engine);
 }
 
-/// Waits for pending writes to finish, because the next lab may be the same one.
+/// Waits up to two seconds for pending writes to finish, because the next lab may be the same one.
 async fn wait_for_writes(shared: &Shared) {
     for _ in 0..200 {
         if !shared.borrow().save_queue.is_writing() {

@@ -1,7 +1,8 @@
 //! Runs Python programs in instances of the interpreter's wasm module, which `www/interpreter/python.js` downloads on first use.
 //!
-//! A run must not depend on when the module arrives, so only a discarded lab may find it missing. Virtual time stops before a program
-//! starts ([`hold_time`]), and a replay is discarded and repeated ([`without_download`]). In all other cases the worker blocks.
+//! A run must not depend on when the module arrives. A program announces itself shortly before it starts, and virtual
+//! time then stops until the module is there ([`hold_time`]). A replay that finds it missing is discarded and repeated
+//! ([`without_download`]). In all other cases the worker blocks on the download.
 
 use gloo_timers::future::TimeoutFuture;
 use ottla_interpreter::{Backend, Failure, Instance};
@@ -46,7 +47,7 @@ thread_local! {
     static HAS_WITHDRAWN: Cell<bool> = const { Cell::new(false) };
 }
 
-/// The backend of the page.
+/// The interpreter backend for the browser.
 pub(super) struct WasmInstances;
 
 impl Backend for WasmInstances {

@@ -9,7 +9,8 @@ use ottla_view::messages::ResumeUpdate;
 const FIRST_SLICE_MS: f64 = 700.0;
 const SLICE_MS: f64 = 150.0;
 
-/// Returns `None` if the replay needs Python, which has not arrived, or if another lab has been requested.
+/// Replays the run and returns its engine. Returns `None` if the replay needs Python, which has not arrived, or if
+/// another lab has been requested.
 pub(super) async fn run(shared: &Shared, mut reopening: Reopening<'_>) -> Option<Result<Engine, String>> {
     shared.borrow_mut().skips_replay = false;
     let mut deadline_ms = now_ms() + FIRST_SLICE_MS;

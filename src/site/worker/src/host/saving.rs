@@ -1,7 +1,8 @@
 //! Writes the engine's batches to the browser's storage and handles failures.
 //!
 //! Transactions are written in order, and a failed one is retried before any other. If writes are abandoned, the next
-//! batch stores the full state, so there is never a gap. Transient errors are retried and not reported.
+//! batch stores the full state, so there is never a gap. Transient errors are retried, and reported only if they last
+//! for [`GRACE_PERIOD_MS`].
 
 use super::{
     Host, Shared,

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{merge::HostChange, record::Unreadable};
 
-/// The maximum size of a block with more than one entry, in bytes. Browsers move larger values into separate files.
+/// The maximum size of a block with more than one entry, in bytes. Browsers move large values into separate files.
 const BLOCK_BYTES: usize = 40_000;
 /// The maximum number of chunks per entry.
 const MAX_CHUNKS: usize = 1000;

@@ -1,5 +1,5 @@
 //! The file format for downloading a lab and opening it in any browser. It contains the stored pieces unchanged. A
-//! truncated or corrupted file is reported and not opened.
+//! truncated or malformed file is reported and not opened.
 
 use crate::messages::msg;
 use thiserror::Error;

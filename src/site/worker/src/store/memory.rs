@@ -15,7 +15,7 @@ pub struct MemoryStore {
     pub blocks: BTreeMap<(u32, u64), Vec<u8>>,
     /// Named values.
     pub values: BTreeMap<String, String>,
-    /// The total number of bytes written, excluding keys.
+    /// The total number of bytes written as chunks, blocks and records. Keys and named values are not counted.
     pub written_bytes: u64,
 }
 

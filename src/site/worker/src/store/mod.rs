@@ -3,8 +3,8 @@
 //! A running lab's [`LabWriter`] produces the operations as plain data, [`Store`] applies them to IndexedDB, and
 //! [`LabAssembler`] rebuilds a lab. Everything except the database is tested natively.
 //!
-//! Each list of operations is one atomic transaction, after which the storage holds a complete state of the lab.
-//! Unreadable data is never overwritten.
+//! Each list of operations is one atomic transaction, after which the storage holds a complete state of the lab. An
+//! unreadable lab is set aside, not overwritten.
 
 #[cfg(target_arch = "wasm32")]
 mod database;

@@ -28,7 +28,7 @@ pub enum StoreOp {
     },
     /// Stores the lab's record.
     Record(String),
-    /// Deletes another lab completely.
+    /// Deletes the record, chunks and blocks of the lab with this key. Named values such as its journal are deleted separately.
     DropLab(LabKey),
     /// Stores a named value, which is independent of the lab's number.
     Put {

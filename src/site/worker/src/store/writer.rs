@@ -91,7 +91,7 @@ impl LabWriter {
         }
     }
 
-    /// Builds the next batch, or returns `None` if nothing has changed.
+    /// Builds the next batch, or returns `None` if the stored disks are up to date. A change of `meta` alone is not written.
     pub fn batch(&mut self, lab: &mut Lab, meta: Meta, saved_ms: i64) -> Option<Batch> {
         let changes = merge(lab.take_disk_changes());
         if changes.is_empty() && self.base.is_some() {

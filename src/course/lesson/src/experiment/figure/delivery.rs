@@ -88,7 +88,7 @@ fn replica(input: FigureInput<'_>, partition: &PartitionRow, broker: i32, lost: 
     FigureRow { note, ..FigureRow::new(msg!(experiment_broker, broker), (0..input.count).filter_map(cell)) }
 }
 
-/// The records of the first partition that each consumer fetched, and how often each is in the ledger.
+/// How often each record of the first partition is in the ledger, and the offset at which each restarted consumer resumed.
 pub(super) fn deliveries(input: FigureInput<'_>) -> Option<Figure> {
     let (ledger, length) = (input.facts.lab.book()?, (input.acknowledged().count() as u32).min(MAX_COLUMNS));
     let consumers: OrderedSet<_> = input.fetched().map(|record| record.pid).collect();

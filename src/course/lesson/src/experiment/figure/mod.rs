@@ -179,7 +179,7 @@ impl<'a> FigureInput<'a> {
     }
 }
 
-/// A count as a total.
+/// Counts the items, in the form that [`Figure::total`] returns.
 fn count(items: impl Iterator) -> Option<i64> {
     Some(items.count() as i64)
 }

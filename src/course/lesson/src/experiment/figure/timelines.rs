@@ -9,7 +9,7 @@ use ottla_world::Time;
 const LEAD_DIVISOR: u64 = 8;
 /// A phone has room for this many labels on the axis.
 const MAX_TICKS: u32 = 6;
-/// A producer's shorter waits are not drawn.
+/// The shortest wait for an acknowledgement that is drawn.
 const SHORTEST_WAIT_MS: u32 = 500;
 
 /// The time axis of a figure.

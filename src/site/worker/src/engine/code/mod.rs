@@ -151,7 +151,7 @@ impl Engine {
         updates
     }
 
-    /// Like [`Engine::write_drafts`], but does nothing while all files are as the lesson gave them.
+    /// Like [`Engine::write_drafts`], but does nothing if every unsaved file is an unchanged starter file.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(crate) fn write_edits(&mut self) {
         self.sync_workspace();
@@ -162,6 +162,7 @@ impl Engine {
     }
 
     /// Writes what was typed in the editor to the disk, at the newest moment of the open run. Each file is one input.
+    /// Files that the lab would refuse are skipped, and nothing is written during the playback of a recording.
     pub fn write_drafts(&mut self) {
         // An input would make a recorded run diverge from its journal.
         if !self.history.is_rewound() && self.playback.next_at().is_some() {

@@ -11,7 +11,7 @@ pub(super) struct Nano<'a> {
     pub(super) path: &'a str,
     /// The contents that it opened.
     original: &'a [u8],
-    /// A background process has none.
+    /// The terminal that it runs in; `None` for a background process.
     pub(super) terminal: Option<u32>,
 }
 
@@ -24,7 +24,7 @@ pub(super) enum Exit {
     Closed,
 }
 
-/// The waiting processes, oldest first. A suspended one cannot take an answer.
+/// The waiting `nano` processes, oldest first. Suspended ones are left out, because they cannot receive the edited text.
 pub(super) fn waiting(lab: &Lab) -> impl Iterator<Item = Nano<'_>> {
     lab.world().processes().filter(|info| info.state != ProcessState::Stopped).filter_map(|info| {
         let (path, original) = ottla_lab::edited_file(lab.world(), info.pid)?;

@@ -54,7 +54,7 @@ enum Refusal {
 
 /// The response to a query, and the updates for the rest of the page. A refused query gets `{"error": reason}`.
 pub(super) fn answer(engine: &mut Engine, query: &str) -> (String, Vec<WorkerUpdate>) {
-    // A file that cannot be saved may still have ended a `nano`.
+    // Updates are sent even if the query is refused, because a failed save may still have ended a `nano` process.
     let mut updates = Vec::new();
     let result = match serde_json::from_str(query) {
         Ok(Query::State { digest }) => return (state::to_json(engine, &digest), Vec::new()),
@@ -142,7 +142,7 @@ impl Engine {
         self.code.test.is_some() || self.is_checking()
     }
 
-    /// Continues that test for a few milliseconds. Returns the lesson's verdict once the test has finished.
+    /// Continues the running test or challenge check for a few milliseconds. Returns updates when there is a new result.
     pub(crate) fn test_slice(&mut self) -> Vec<WorkerUpdate> {
         if self.is_checking() {
             return self.advance_check();

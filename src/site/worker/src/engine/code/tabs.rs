@@ -20,9 +20,9 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Tabs {
-    /// In the order in which they were opened.
+    /// The tabs, in the order in which they were opened.
     pub(super) open: Vec<Tab>,
-    /// `None` once the learner has closed the editor.
+    /// The selected file; `None` once the learner has closed the editor.
     pub(super) shown: Option<Shown>,
 }
 
@@ -133,7 +133,7 @@ impl Engine {
         self.session.as_ref().map_or(0, |session| session.step())
     }
 
-    /// Shows a file. A source file already has a tab.
+    /// Selects a file, and opens a tab for it unless it already has one as a source file or text file.
     pub(super) fn open_tab(&mut self, path: &str, step: u32, takes_focus: bool) {
         self.sync_workspace();
         let is_new_source = self.is_source(path) && text_file::is_missing(self.newest(), path);

@@ -61,7 +61,7 @@ impl Workspace {
         workspace
     }
 
-    /// The stored form. It omits files that cannot be edited, which are on the lab's disk.
+    /// The stored form. It omits files that the editor cannot open; they remain on the lab's disk.
     pub(super) fn to_stored(&self) -> String {
         let (tabs, unreadable) = (self.tabs.clone(), self.unreadable.clone());
         let mut stored = StoredWorkspace { files: BTreeMap::new(), tabs, unreadable };

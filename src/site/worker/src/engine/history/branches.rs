@@ -80,7 +80,7 @@ impl Branches {
         self.changed = true;
     }
 
-    /// The journal of a run, up to its end.
+    /// The journal of a branch, if that branch is in memory.
     pub(super) fn journal(&self, id: u32) -> Option<LabJournal> {
         self.loaded.iter().find(|branch| branch.id == id).map(|branch| branch.newest.lab.journal())
     }

@@ -13,11 +13,10 @@ const EVENTS_BETWEEN: u64 = 1_000;
 /// third of a megabyte.
 const MAX_CHECKPOINTS: usize = 150;
 const MAX_BRANCH_CHECKPOINTS: usize = 16;
-/// The memory size, in bytes, above which each further growth thins out the checkpoints, and the number at which that
-/// stops.
+/// Above this memory size, each further growth thins out the checkpoints, down to [`REDUCED_CHECKPOINTS`].
 const SOFT_LIMIT_BYTES: usize = 128 << 20;
 const REDUCED_CHECKPOINTS: usize = 24;
-/// The memory budget for a day of use, in bytes, and the number of checkpoints that remain above it.
+/// The memory budget for a day of use. Above it, thinning continues down to [`MIN_CHECKPOINTS`].
 const BUDGET_BYTES: usize = 192 << 20;
 const MIN_CHECKPOINTS: usize = 8;
 /// The virtual time above which a replay from a checkpoint creates intermediate ones, in milliseconds.

@@ -228,7 +228,7 @@ impl Engine {
     pub(super) fn branch_at(&mut self, at: Time, inputs: usize) -> bool {
         let Some(snapshot) = self.snapshot_at(at, inputs) else { return false };
         let previous = self.show(snapshot);
-        // The snapshot comes with the inputs that followed it.
+        // The snapshot would play back the inputs that followed it, which do not belong to the new branch.
         self.playback.stop();
         if let (Some(session), Some(newest)) = (&mut self.session, &previous.session) {
             session.rewind(newest, &self.lab);
@@ -371,7 +371,7 @@ impl Engine {
     }
 }
 
-/// The number of inputs before the first user action at or after `at`.
+/// The number of inputs before the first user action at or after `at`, or of all inputs if there is no such action.
 fn inputs_before(lab: &Lab, at: Time) -> usize {
     let entries = lab.entries();
     entries.iter().position(|entry| entry.at >= at && is_user_input(&entry.input)).unwrap_or(entries.len())

@@ -16,13 +16,13 @@ use std::{collections::VecDeque, rc::Rc};
 
 /// The virtual time between two polls of the lab's output, in milliseconds.
 const POLL_MS: u64 = 1_000;
-/// Checkpoints are as close together as at this speed, in thousandths of real time.
+/// A replay spaces its checkpoints like a live run at this speed, in thousandths of real time.
 const CHECKPOINT_SPEED: u32 = 1_000;
 /// A replay that is not sliced gives up after this many events, so that the page keeps responding.
 const MAX_EVENTS: u64 = 20_000_000;
 /// Events between two checks of the deadline.
 const EVENTS_PER_DEADLINE_CHECK: u64 = 32;
-/// As many lines as the page's event log holds.
+/// The number of lines that the page's event log holds.
 const MAX_EVENT_LINES: usize = 500;
 
 type Entry = JournalEntry<LabInput>;
@@ -36,7 +36,7 @@ pub(in crate::engine) struct RunReplay {
     entries: Vec<Entry>,
     start: Time,
     end: Time,
-    /// The first terminal, until it is reached. What precedes it is the lesson's setup, which is not part of the timeline.
+    /// Where the first terminal opens, which ends the lesson's setup; `None` once it is passed. The timeline omits the setup.
     setup_end: Option<Position>,
     progress: LessonProgress,
 }
@@ -55,7 +55,7 @@ impl RunReplay {
         self.run_until(&mut |_| is_overdue())
     }
 
-    /// Returns `None` if the run has too many events.
+    /// Replays the whole run in one call. Returns `None` if it has too many events.
     pub(super) fn run_at_once(mut self) -> Option<Player> {
         self.run_until(&mut has_too_many_events).then(|| self.finish())
     }
@@ -188,7 +188,7 @@ impl Player {
         self.snapshot.screen.mark(&lab.take_marks());
         self.timeline.record_warnings(lab.now(), &chunks);
         self.timeline.record_events(&events);
-        // A view costs more than a second of an idle cluster, and no record is lost without an event.
+        // Building a view is slower than simulating an idle second, so skip it without events: every loss comes with one.
         if is_end || !events.is_empty() {
             let view = lab.view();
             self.timeline.record_losses(view.now_us, &view.ledger);

@@ -37,7 +37,8 @@ fn question(lab: &Lab) -> Option<Question> {
         .or_else(|| answered(uncommitted_question(lab, &view)))
 }
 
-/// Adds the correct answer and alternatives to a question. Returns `None` if nothing happens soon.
+/// Adds the correct answer and alternatives to a question. Returns `None` if nothing changes within the look-ahead, if
+/// the records become readable almost at once, or if there is only one answer to offer.
 fn add_answers(lab: &Lab, question: Question) -> Option<Question> {
     let (next, then_us) = run_ahead(lab.clone(), &question)?;
     if question.asks == PredictionKind::Readable && then_us < lab.now().as_micros() + MIN_UNREADABLE_US {
@@ -122,7 +123,8 @@ fn uncommitted_consumer<'v>(
     (committed.or(assignment.began) < Some(read_to)).then_some((assignment, reader))
 }
 
-/// Whether a member has lost its partition or is about to: it is stopped, or would exceed `max.poll.interval.ms`.
+/// Whether a member has lost its partition or is about to: it is stopped, or its `max.poll.interval.ms` expires within
+/// the look-ahead unless it polls.
 fn is_leaving(lab: &Lab, view: &LabView, assignment: &AssignmentSpanRow) -> bool {
     let is_stopped = |pid| lab.world().process_info(pid).is_none_or(|info| info.state == ProcessState::Stopped);
     let card = view.clients.iter().find(|card| card.pid == assignment.pid);

@@ -18,7 +18,7 @@ use ottla_world::Time;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// The maximum total size of the stored journals, in bytes. The oldest branches are dropped first.
+/// The maximum total size of the stored journals, in bytes, plus an allowance for uploads. The oldest branches are dropped first.
 const MAX_BYTES: usize = 400_000;
 
 /// The key of the value that holds a lab's inactive branches.
@@ -46,7 +46,7 @@ struct SavedBranch {
 }
 
 impl History {
-    /// The other runs are written with the next batch, changed or not.
+    /// Makes the next batch write the inactive branches, even if they are unchanged.
     pub(in crate::engine) fn store_branches_again(&mut self) {
         self.branches.store_again();
     }
@@ -109,7 +109,8 @@ impl Engine {
     }
 
     /// Prepares another branch to be shown from time `from` on. It is replayed if it has only a journal, or no
-    /// checkpoint that early. Returns a notice if the replay differs from the saved branch.
+    /// checkpoint that early. Returns a notice if the replay differs from the saved branch. A branch that cannot be
+    /// replayed is deleted.
     pub(super) fn load_branch(&mut self, run: u32, from: Time) -> Option<WorkerUpdate> {
         let (journal, end, progress) = self.history.branches.needed_replay(run, from)?;
         let Some(player) = self.replay_journal(&journal, end, &progress) else {
@@ -121,7 +122,7 @@ impl Engine {
         notice
     }
 
-    /// Replays the open run if it has no checkpoint at or before `from`.
+    /// Replays the open run if it has no checkpoint at or before `from`, unless its journal starts from recovered disks.
     pub(super) fn ensure_history_from(&mut self, from: Time) {
         let lab = self.newest();
         if self.history.checkpoints.start_time().is_none_or(|begin| begin <= from) || lab.starts_from_disks() {
@@ -152,7 +153,8 @@ impl Engine {
     }
 }
 
-/// Only a recorded hash counts: a what-if run differs on purpose from the disk digests that it inherits.
+/// A notice that the replay differs from the recorded run, if the journal has a history hash. Disk digests alone prove
+/// nothing, because a what-if run inherits them from the run that it changes.
 fn divergence_notice(journal: &LabJournal, replay: &Lab) -> Option<WorkerUpdate> {
     (recorded_hash(journal).is_some() && replay.is_astray()).then(|| SessionUpdate::Notice(Notice::Astray).into())
 }

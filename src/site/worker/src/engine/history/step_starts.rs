@@ -8,7 +8,7 @@ use ottla_world::{JournalEntry, Time};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
-/// A learner who pages back and forth through the steps adds one each time; the oldest are dropped.
+/// The maximum number of step starts. Each change of step adds one, and the oldest are dropped.
 const MAX_STEP_STARTS: usize = 48;
 
 /// The lesson progress of one run, as it is stored.
@@ -32,7 +32,7 @@ impl LessonProgress {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct StepStart {
-    /// From 0. `None` until the page names the open step of a run that was stored without step starts.
+    /// The step's index, from 0. `None` until the page names the open step of a run that was stored without step starts.
     pub(super) step: Option<u32>,
     /// `None` if the journal up to that moment is lost.
     pub(super) position: Option<Position>,
@@ -149,7 +149,7 @@ impl Engine {
         self.expect_step_start();
     }
 
-    /// A reopened lesson is in the middle of some step. If its start was not stored, the moment of the reload is no substitute.
+    /// Adds a step start without a position if a reopened lesson has none, so that the reload is not taken for the step's start.
     pub(in crate::engine) fn expect_step_start(&mut self) {
         let starts = &mut self.history.checkpoints.step_starts;
         if self.session.is_some() && starts.is_empty() {

@@ -51,7 +51,7 @@ fn rewinding_and_playing_forward_reproduce_each_state() {
     for seed in [3, 4] {
         let (mut engine, samples) = play(seed);
         let newest = samples.last().unwrap().1;
-        // Sample one of each four points, avoiding the one at which the next line is typed.
+        // Visit every fourth sample, avoiding those at whose time the next line was typed.
         for (_, (at_us, hash)) in samples.iter().enumerate().filter(|(nth, _)| nth % 4 == 2).rev() {
             let updates = engine.handle_request(&HistoryRequest::Visit { at_us: *at_us }.into());
             assert!(matches!(updates[0], Update::History(HistoryUpdate::Visiting { at_us: at, .. }) if at == *at_us));

@@ -59,7 +59,8 @@ pub(in crate::engine) fn is_user_input(input: &LabInput) -> bool {
     }
 }
 
-/// Whether an input is a further line of a quoted argument, such as a JSON body. The command's first line has the entry.
+/// Whether an input is a further line of a quoted argument, such as a JSON body. Only a command's first line then gets
+/// a timeline entry.
 fn continues_quote(lab: &Lab, input: &LabInput) -> bool {
     let LabInput::Type { terminal, .. } = input else { return false };
     lab.unfinished_command(*terminal).is_some_and(|text| text.matches('\'').count() % 2 == 1)
