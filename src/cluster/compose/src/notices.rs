@@ -2,11 +2,12 @@
 
 use crate::Notice;
 
-/// More would not be read.
+/// Further notices are dropped, to keep the list readable.
 const MAX_NOTICES: usize = 20;
 const MAX_NAME_CHARS: usize = 80;
 
-/// The notices of a file. Brokers usually repeat each other's settings, so a sentence is kept only for its first line.
+/// The notices of a file. Brokers usually repeat each other's settings, so a notice with the same text as an earlier one is
+/// dropped.
 #[derive(Debug, Default)]
 pub(crate) struct Notices(pub Vec<Notice>);
 

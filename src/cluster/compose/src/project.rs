@@ -110,7 +110,7 @@ pub struct Service {
     pub ports: Vec<PublishedPort>,
     /// The services in `depends_on` and `links`, each with whether it must be healthy first. There is no cycle.
     pub depends_on: Vec<(String, bool)>,
-    /// Whether it has a `healthcheck`.
+    /// Whether it has a `healthcheck` with a test that is not disabled.
     pub has_healthcheck: bool,
     /// Whether `restart` makes Docker start it again after a failure.
     pub restarts: bool,
@@ -158,7 +158,7 @@ pub enum Role {
     ZooKeeper(Server),
     /// Confluent's Schema Registry.
     SchemaRegistry(Server),
-    /// Nothing.
+    /// The service is not run.
     Skipped(SkipReason),
 }
 

@@ -125,7 +125,7 @@ pub enum RefusalCause {
     MissingVariable { name: String, value: Option<String> },
     /// The image is too old for its settings, and `tag` is new enough.
     NeedsTag { tag: String },
-    /// A variable has a value that the image rejects, and `value` would do.
+    /// A variable has a value that the image rejects, and `value` is one that it accepts.
     WrongValue { name: String, value: String },
     /// This variable must not be set.
     ForbiddenVariable { name: String },

@@ -85,12 +85,14 @@ const ALTER_CONFIGS: &[(AclOperation, ResourceType)] =
 
 /// The first row that matches applies, so a row for one server comes before the general one.
 const TABLE: &[Requirement] = &[
-    // Topics and records. Only transactional records need the transactional ID, and only followers the cluster.
+    // Topics and records. Produce checks the transactional ID only for transactional records, and Fetch checks the cluster only
+    // for followers.
     row(Api::Produce, &[(Write, TransactionalId), (Write, Topic)]),
     row(Api::Fetch, BETWEEN_SERVERS).only_on(CONTROLLER),
     row(Api::Fetch, &[(Read, Topic), (ClusterAction, Cluster)]),
     row(Api::ListOffsets, &[(Describe, Topic)]),
-    // The cluster is needed only for its authorized operations. Creating a topic needs what CreateTopics needs.
+    // Metadata checks the cluster only to report its authorized operations. Automatic topic creation is checked like
+    // CreateTopics.
     row(Api::Metadata, &[(Describe, Topic), (Describe, Cluster)]),
     row(Api::DescribeTopicPartitions, &[(Describe, Topic)]),
     row(Api::OffsetForLeaderEpoch, &[(Describe, Topic)]).or_on_cluster(ClusterAction),
@@ -101,7 +103,7 @@ const TABLE: &[Requirement] = &[
     row(Api::DeleteTopics, &[(Delete, Topic)]).only_on(V3_9),
     row(Api::DeleteTopics, &[(Delete, Topic)]).or_on_cluster(Delete).forwarded(),
     row(Api::CreatePartitions, &[(Alter, Topic)]).forwarded(),
-    // Groups. FindCoordinator needs the cluster for a share coordinator.
+    // Groups. FindCoordinator checks the cluster only when it looks for a share coordinator.
     row(Api::FindCoordinator, &[(Describe, Group), (Describe, TransactionalId), (ClusterAction, Cluster)]),
     row(Api::JoinGroup, &[(Read, Group)]),
     row(Api::SyncGroup, &[(Read, Group)]),
@@ -124,9 +126,9 @@ const TABLE: &[Requirement] = &[
     row(Api::DescribeShareGroupOffsets, &[(Describe, Group), (Describe, Topic)]),
     row(Api::AlterShareGroupOffsets, &[(Read, Group), (Read, Topic)]),
     row(Api::DeleteShareGroupOffsets, &[(Delete, Group), (Read, Topic)]),
-    // Transactions. Without a transactional ID, InitProducerId needs the cluster or any one topic.
+    // Transactions. Without a transactional ID, InitProducerId needs IdempotentWrite on the cluster or Write on any topic.
     row(Api::InitProducerId, &[(Write, TransactionalId), (IdempotentWrite, Cluster), (Write, Topic)]),
-    // From version 4, brokers send this request, and it needs only the cluster.
+    // From version 4, brokers send this request, and it needs only ClusterAction.
     row(Api::AddPartitionsToTxn, &[(Write, TransactionalId), (Write, Topic), (ClusterAction, Cluster)]),
     row(Api::AddOffsetsToTxn, &[(Write, TransactionalId), (Read, Group)]),
     row(Api::TxnOffsetCommit, &[(Write, TransactionalId), (Read, Group), (Read, Topic)]),
@@ -135,14 +137,14 @@ const TABLE: &[Requirement] = &[
     row(Api::WriteTxnMarkers, BETWEEN_SERVERS).or_on_cluster(Alter),
     row(Api::DescribeTransactions, &[(Describe, TransactionalId), (Describe, Topic)]),
     row(Api::ListTransactions, &[(Describe, TransactionalId)]),
-    // Configurations and quotas. A controller's loggers need what an Envelope needs.
+    // Configurations and quotas. Changing a controller's log levels needs ClusterAction, like an Envelope request.
     row(Api::DescribeConfigs, &[(DescribeConfigs, Topic), (DescribeConfigs, Group), (DescribeConfigs, Cluster)]),
     row(Api::AlterConfigs, ALTER_CONFIGS).forwarded(),
     row(Api::IncrementalAlterConfigs, ALTER_CONFIGS).forwarded(),
     row(Api::ListConfigResources, &[(DescribeConfigs, Cluster)]),
     row(Api::DescribeClientQuotas, &[(DescribeConfigs, Cluster)]),
     row(Api::AlterClientQuotas, &[(AlterConfigs, Cluster)]).forwarded(),
-    // Security. Only a token for another owner needs that user.
+    // Security. CreateDelegationToken checks the User resource only if the token is for another owner.
     row(Api::ApiVersions, &[]),
     row(Api::SaslHandshake, &[]),
     row(Api::SaslAuthenticate, &[]),

@@ -1,4 +1,4 @@
-//! The fact that an authorizer refused an operation.
+//! The event that a server reports when its authorizer refuses an operation.
 
 use crate::{
     KafkaPrincipal,

@@ -1,4 +1,4 @@
-//! The facts that report the outcome of a TLS handshake or a SASL login.
+//! The events that report the outcome of a TLS handshake or a SASL login.
 
 use crate::{Certificate, CertificateProblem, JavaException, KafkaPrincipal, SecurityProtocol, TlsAlert};
 use ottla_world::ConnectionId;

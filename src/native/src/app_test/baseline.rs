@@ -9,7 +9,7 @@ use super::{
     scenario::Scenario,
     tracing,
     verdict::Recording,
-    words::{list, place, printable},
+    words::{list, output_name, printable},
 };
 use crate::messages::msg;
 use std::{
@@ -18,16 +18,17 @@ use std::{
     time::Duration,
 };
 
-/// This is longer than the default `commit.interval.ms` of Kafka Streams.
+/// How long to wait for an idle application's first commit. It exceeds the default `commit.interval.ms` of Kafka Streams.
 const FIRST_COMMIT_TIMEOUT: Duration = Duration::from_secs(35);
 const QUIET_TIME: Duration = Duration::from_secs(1);
 /// A record that is fetched this often without any result is being retried.
 const RETRY_DELIVERIES: usize = 4;
 
+/// How the application behaved in the run without faults.
 #[derive(Clone, Debug, Default)]
-pub struct Habits {
+pub struct Behavior {
     /// After this idle time, no more work is expected.
-    pub patience: Duration,
+    pub idle_timeout: Duration,
     pub commits: bool,
     /// Whether it commits records before it sends their output, as it would with an outbox.
     pub commits_early: bool,
@@ -38,10 +39,11 @@ pub struct Habits {
     pub internal_topics: BTreeSet<String>,
 }
 
+/// The expected output, against which each scenario is judged. Input records are identified by their index.
 pub struct Baseline {
     pub matcher: Matcher,
-    pub habits: Habits,
-    /// The distinct outputs in all topics. More are duplicates.
+    pub behavior: Behavior,
+    /// The number of distinct outputs of each record in each topic. A scenario with more in an output topic has duplicates.
     pub tally: Tally,
     /// With fewer outputs than these, a record is missing.
     pub required: Tally,
@@ -50,12 +52,12 @@ pub struct Baseline {
 }
 
 impl Baseline {
-    /// Expects nothing yet.
+    /// A baseline without any expected output, for use during the run without faults.
     pub fn empty(test: &Test) -> Baseline {
-        let habits = Habits { patience: Duration::from_secs(test.options.idle_s), ..Habits::default() };
+        let behavior = Behavior { idle_timeout: Duration::from_secs(test.options.idle_s), ..Behavior::default() };
         Baseline {
             matcher: Matcher::new(&test.input.records),
-            habits,
+            behavior,
             tally: Tally::default(),
             required: Tally::default(),
             filtered: BTreeSet::new(),
@@ -67,12 +69,12 @@ impl Baseline {
         let mut run = Run::new(test, &baseline, Scenario::NoFaults)?;
         run.launch()?;
         process_all(&mut run)?;
-        let (habits, mut recording) = (habits(&run), Recording::from(run));
-        baseline.habits = habits;
+        let (behavior, mut recording) = (behavior(&run), Recording::from(run));
+        baseline.behavior = behavior;
         let opaque = tracing::opaque_topics(test, &baseline.matcher, &recording.outputs);
         if !opaque.is_empty() {
             baseline.matcher.traced = tracing::trace(test, &baseline, &opaque, &recording.outputs)?;
-            recording.notes.push(msg!(test_note_traced, output = list(opaque.iter().map(|topic| place(topic)))));
+            recording.notes.push(msg!(test_note_traced, output = list(opaque.iter().map(|topic| output_name(topic)))));
         }
         baseline.expect(test, &recording);
         baseline.check_finished(test, &recording)?;
@@ -80,14 +82,16 @@ impl Baseline {
         Ok((baseline, recording))
     }
 
+    /// Derives the expected output from the run without faults.
     pub fn expect(&mut self, test: &Test, recording: &Recording) {
         let mut known = BTreeSet::new();
         let is_new = |it: &&Output| known.insert((it.topic.clone(), Part::Both.of(it), self.matcher.sources(it)));
         self.tally = self.matcher.tally(&recording.outputs.iter().filter(is_new).cloned().collect::<Vec<_>>());
         self.required = self.tally.clone();
-        // A topic that is not named is required only if it replaces the output, as a dead-letter topic does.
+        // A topic outside `--output` is required only if records go there instead of to an output topic, as dead letters do.
         let with_output = self.tally.counts.values().filter(|topics| topics.keys().any(|topic| test.is_output(topic)));
-        let optional: BTreeSet<_> = with_output.flat_map(BTreeMap::keys).chain(&self.habits.internal_topics).collect();
+        let optional: BTreeSet<_> =
+            with_output.flat_map(BTreeMap::keys).chain(&self.behavior.internal_topics).collect();
         for (record, topics) in &mut self.required.counts {
             topics.retain(|topic, _| test.is_output(topic) || !optional.contains(topic));
             for (topic, count) in topics {
@@ -124,7 +128,7 @@ impl Baseline {
         self.required.topics(record).find(|topic| tally.count(record, topic) < self.required.count(record, topic))
     }
 
-    /// The same, unless the record is in a dead-letter topic.
+    /// Like [`Baseline::shortfall`], but `None` if the record went to an unexpected topic, such as a dead-letter topic.
     pub fn lacks(&self, tally: &Tally, record: usize) -> Option<&str> {
         self.shortfall(tally, record).filter(|_| self.diversion(tally, record).is_none())
     }
@@ -150,7 +154,7 @@ impl Baseline {
         let mut notes = Vec::from_iter((count > 0).then(|| msg!(test_note_filtered, count, total)));
         notes.extend((total < ADVISED_RECORDS).then(|| msg!(test_note_few_records, least = ADVISED_RECORDS)));
         for topic in
-            recording.seen.written.difference(&self.habits.internal_topics).filter(|topic| !test.is_output(topic))
+            recording.seen.written.difference(&self.behavior.internal_topics).filter(|topic| !test.is_output(topic))
         {
             notes.push(match self.required.records_in(topic) {
                 0 => msg!(test_note_other_topic, topic = printable(topic)),
@@ -158,7 +162,7 @@ impl Baseline {
             });
         }
         let empty = test.outputs().filter(|topic| self.tally.records_in(topic) == 0);
-        notes.extend(empty.map(|topic| msg!(test_note_empty_output, output = place(topic))));
+        notes.extend(empty.map(|topic| msg!(test_note_empty_output, output = output_name(topic))));
         notes.extend((recording.crashes > 0).then(|| msg!(test_note_crashes, count = recording.crashes)));
         notes
     }
@@ -167,7 +171,7 @@ impl Baseline {
 /// Gives the application the input in parts, as the other scenarios do, and waits until it has nothing left to do.
 fn process_all(run: &mut Run<'_>) -> Result<(), TestError> {
     let (test, total) = (run.test, run.test.input.records.len());
-    let patience = run.baseline.habits.patience.max(run.startup / 2);
+    let idle_timeout = run.baseline.behavior.idle_timeout.max(run.startup / 2);
     let is_fetched = |run: &Run<'_>| run.sent().rev().all(|record| run.seen.pace.deliveries(record) > 0);
     let is_committed = |run: &Run<'_>| run.sent().rev().all(|record| run.seen.offsets.is_passed(record));
     let is_complete = |run: &Run<'_>| test.outputs().all(|topic| run.tally.records_in(topic) == total);
@@ -177,9 +181,9 @@ fn process_all(run: &mut Run<'_>) -> Result<(), TestError> {
         run.send(run.sent().end..total * quarter / 4)?;
         is_consuming = is_consuming && run.wait_while_active(test.options.timeout(), is_fetched)?;
     }
-    run.wait_while_active(FIRST_COMMIT_TIMEOUT.min(test.options.timeout()).max(patience), |run| {
+    run.wait_while_active(FIRST_COMMIT_TIMEOUT.min(test.options.timeout()).max(idle_timeout), |run| {
         let idle = run.seen.pace.idle();
-        let is_quiet = idle >= patience.max(run.seen.pace.longest_gap * 3 / 2);
+        let is_quiet = idle >= idle_timeout.max(run.seen.pace.longest_gap * 3 / 2);
         let has_commits = || run.sent().any(|record| run.seen.offsets.is_passed(record));
         !is_consuming
             || (idle >= QUIET_TIME && is_committed(run) && is_complete(run))
@@ -190,8 +194,8 @@ fn process_all(run: &mut Run<'_>) -> Result<(), TestError> {
 }
 
 fn why_no_output(run: &Run<'_>) -> String {
-    let (output, first) = (list(run.test.outputs().map(place)), &run.test.input.records[0]);
-    let others: BTreeSet<&str> = run.outputs.iter().map(|output| place(&output.topic)).collect();
+    let (output, first) = (list(run.test.outputs().map(output_name)), &run.test.input.records[0]);
+    let others: BTreeSet<&str> = run.outputs.iter().map(|output| output_name(&output.topic)).collect();
     let last_write = run.seen.writes().filter(|write| run.test.is_output(&write.topic)).last();
     let cause = match last_write.map(|write| write.outcome) {
         Some(WriteOutcome::Refused(error)) => msg!(test_empty_refused, error = error.name()),
@@ -202,11 +206,11 @@ fn why_no_output(run: &Run<'_>) -> String {
     msg!(test_empty, output, cause)
 }
 
-fn habits(run: &Run<'_>) -> Habits {
+fn behavior(run: &Run<'_>) -> Behavior {
     let seen = &run.seen;
-    Habits {
+    Behavior {
         // A slow start suggests a busy machine.
-        patience: run.baseline.habits.patience.max(run.startup / 2).max(seen.pace.longest_gap * 3 / 2),
+        idle_timeout: run.baseline.behavior.idle_timeout.max(run.startup / 2).max(seen.pace.longest_gap * 3 / 2),
         commits: seen.offsets.has_commits(run.test.options.input()),
         commits_early: seen.has_written_late,
         has_group: seen.clients.joins > 0,

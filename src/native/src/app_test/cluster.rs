@@ -33,7 +33,7 @@ pub const BROKERS: u16 = 3;
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 const REQUEST_TIMEOUT_MS: i32 = 60_000;
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(REQUEST_TIMEOUT_MS as u64);
-/// With one more record, a batch still fits into `message.max.bytes`.
+/// A batch is closed at this size, which leaves room for its last record within `message.max.bytes`.
 const BATCH_BYTES: usize = 512 << 10;
 const MAX_READ_BYTES: u64 = 1 << 30;
 /// The member epoch with which a heartbeat leaves its group.
@@ -187,7 +187,8 @@ impl Cluster {
         self.request(1, request.with_transaction_timeout_ms(REQUEST_TIMEOUT_MS)).map(drop)
     }
 
-    /// Asks each broker in turn until the leader or coordinator accepts. Returns the base offset, if it is a Produce request.
+    /// Asks each broker in turn until the leader or coordinator accepts. Returns the base offset for a Produce request, and
+    /// otherwise 0.
     fn request(&mut self, version: i16, request: impl Into<RequestKind>) -> Result<i64, TestError> {
         let (request, deadline) = (request.into(), Instant::now() + REQUEST_TIMEOUT);
         let frame = encode_request(version, 0, Some("ottla-test"), &request);

@@ -1,4 +1,4 @@
-//! What happened in a scenario, in order. Partitions and offsets are those of the input topic.
+//! What happened in a scenario, in order. Except in a [`Write`], partitions and offsets are those of the input topic.
 
 use ottla_wire::ErrorCode;
 use std::{collections::BTreeSet, ops::RangeInclusive};
@@ -60,14 +60,14 @@ pub enum Incident {
     Restarted,
     SecondStarted,
     SecondJoined,
-    /// With this status.
+    /// An instance exited by itself, with this status.
     Exited(String),
     Killed,
     KilledBeforeCommit,
     Terminated,
     Paused,
     Continued,
-    /// To this topic, or to all.
+    /// The brokers start to refuse writes to this topic, or to all topics for `None`.
     WritesRefused(Option<String>),
     WritesAccepted,
     BadRecord {

@@ -43,7 +43,8 @@ pub struct Input {
     pub schema: Option<String>,
 }
 
-/// Records take turns, so that every part of the input reaches every partition.
+/// The partition of the record with this index. Records are assigned round-robin, so that every part of the input reaches every
+/// partition.
 pub fn partition_of(record: usize) -> i32 {
     (record % PARTITIONS as usize) as i32
 }
@@ -120,7 +121,8 @@ fn parse_line(text: &str, number: usize) -> Option<InputRecord> {
     (!key.is_empty()).then(|| InputRecord::new(key, unquote(value), headers))
 }
 
-/// A spreadsheet puts quotes around a JSON object, and doubles those in it. The result is not valid JSON, so it is unambiguous.
+/// Undoes a spreadsheet's quoting of a JSON object: quotes around it, and doubled quotes inside it. Such text is not valid JSON,
+/// so no valid JSON value is changed.
 fn unquote(value: &str) -> String {
     match value.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) {
         Some(inner) if inner.starts_with('{') && inner[1..].trim_start().starts_with("\"\"") => {

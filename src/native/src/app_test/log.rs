@@ -17,7 +17,7 @@ pub(super) struct Log(File);
 
 impl Log {
     pub(super) fn create(path: &Path) -> Result<Log, TestError> {
-        // Two instances can write at the same time.
+        // Append mode lets two instances write at the same time.
         let file = File::create(path).and_then(|_| File::options().append(true).open(path));
         file.map(Log).map_err(TestError::file(path))
     }

@@ -124,7 +124,8 @@ impl Options {
     }
 }
 
-/// On an overloaded machine, a JVM gets only a share of one processor. `load` is the text of Linux's `/proc/loadavg`.
+/// The default of `--timeout`. It grows with the load per processor, because a JVM starts slowly on an overloaded machine. `load`
+/// is the text of Linux's `/proc/loadavg`.
 pub fn default_timeout_s(load: &str, processors: usize) -> u64 {
     let load = load.split('.').next().and_then(|whole| whole.parse::<u64>().ok()).unwrap_or(0);
     DEFAULT_TIMEOUT_S * (load / processors as u64).clamp(1, MAX_SLOWDOWN)

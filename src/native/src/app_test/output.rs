@@ -49,7 +49,7 @@ impl Part {
 #[derive(Clone)]
 pub struct Matcher {
     keys: BTreeMap<Bytes, usize>,
-    /// `None` for a value that several records have.
+    /// The index of the input record with each value, or `None` for a value that several records have.
     values: BTreeMap<Bytes, Option<usize>>,
     search: Option<AhoCorasick>,
     /// The tables that [`super::tracing`] has built, by topic.
@@ -81,7 +81,8 @@ impl Matcher {
         self.search.is_none()
     }
 
-    /// An output that combines several records belongs to each of them.
+    /// The indexes of the input records that an output belongs to. An output that combines several records belongs to each of
+    /// them.
     pub fn sources(&self, output: &Output) -> BTreeSet<usize> {
         if let Some((part, table)) = self.traced.get(&output.topic) {
             return table.get(&part.of(output)).copied().into_iter().collect();
@@ -94,7 +95,7 @@ impl Matcher {
     }
 
     fn keys_in(&self, text: &[u8]) -> BTreeSet<usize> {
-        // A numeric key does not count as part of a timestamp or a UUID.
+        // Ignores a numeric key that is only a part of a longer number, such as a timestamp or a UUID.
         let is_in_number = |start: usize, end: usize| {
             let mut neighbours = text[..start].last().into_iter().chain(text.get(end));
             text[start..end].iter().all(u8::is_ascii_digit) && neighbours.any(u8::is_ascii_hexdigit)

@@ -56,7 +56,8 @@ impl ProcessGroup {
         command.spawn().map(ProcessGroup)
     }
 
-    /// Also returns a watchdog: a shell that kills the group if the test itself is killed, which closes the shell's input.
+    /// Spawns a command, and returns it with a watchdog shell. If the test itself is killed, the watchdog's standard input closes
+    /// and it kills the command's process group.
     pub fn spawn_watched(command: &mut Command) -> io::Result<(ProcessGroup, ProcessGroup)> {
         let mut shell = Command::new("sh");
         shell.args(["-c", "read group && ! read end && kill -s KILL -- -$group"]);
@@ -76,7 +77,7 @@ impl ProcessGroup {
         self.0.try_wait().ok().flatten()
     }
 
-    /// Whether its descendants have exited too.
+    /// Whether the command and all other processes in its group have exited.
     pub fn has_ended(&mut self) -> bool {
         self.status().is_some() && !system::group_exists(&self.0)
     }
@@ -102,7 +103,8 @@ mod system {
     use super::{Child, Signal};
     use rustix::process::{self, Pid, WaitOptions};
 
-    /// In a container, nothing else may reap an orphan, and its process group would then never end.
+    /// Makes this process the parent of orphaned descendants, on Linux. A container may have no init process to reap them, and
+    /// their process group would then never end.
     pub fn adopt_orphans() {
         #[cfg(target_os = "linux")]
         process::set_child_subreaper(Some(process::getpid())).ok();
@@ -118,14 +120,15 @@ mod system {
         while orphans().filter(kill).count() > 0 {}
     }
 
-    /// Other children, such as a `tee` that reads the test's output, must stay.
+    /// The children of this process that have the variable `MARKER`. Others, such as a `tee` that reads the test's output, must
+    /// not be killed.
     fn orphans() -> impl Iterator<Item = Pid> {
         let own = std::process::id();
-        let signs = [("status", format!("\nPPid:\t{own}\n")), ("environ", format!("{}={own}\0", super::MARKER))];
+        let patterns = [("status", format!("\nPPid:\t{own}\n")), ("environ", format!("{}={own}\0", super::MARKER))];
         std::fs::read_dir("/proc").into_iter().flatten().flatten().filter_map(move |entry| {
             let pid = Pid::from_raw(entry.file_name().to_str()?.parse().ok()?)?;
             let read = |name| std::fs::read(entry.path().join(name)).unwrap_or_default();
-            signs.iter().all(|(name, sign)| String::from_utf8_lossy(&read(name)).contains(sign)).then_some(pid)
+            patterns.iter().all(|(name, pattern)| String::from_utf8_lossy(&read(name)).contains(pattern)).then_some(pid)
         })
     }
 

@@ -49,7 +49,7 @@ impl Supervisor {
         self.instances.iter().filter(|instance| instance.last_signal != Some(Signal::Kill)).count()
     }
 
-    /// Whether no instance is left, and the cluster knows it.
+    /// Whether no instance is left, and the last one's group members and transactions have been cleaned up.
     pub fn is_down(&self) -> bool {
         self.instances.is_empty() && self.ended_at.is_none()
     }

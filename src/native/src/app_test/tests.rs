@@ -159,7 +159,7 @@ fn the_help_shows_the_first_order() {
 }
 
 #[test]
-fn records_are_read_as_people_save_them() {
+fn records_are_read_from_windows_and_spreadsheet_files() {
     let clean: String = (0..60).map(|number| format!("type:order,by:a:b\tkey-{number}\tcafé\n")).collect();
     let expected = input::parse(&clean).unwrap();
     assert_eq!((&*expected[59].key, &*expected[59].text), ("key-59", "café"));

@@ -10,7 +10,7 @@ use super::{
     output::{Matcher, Output, Part, Signature},
     run::Run,
     scenario::Scenario,
-    words::{place, printable},
+    words::{output_name, printable},
 };
 use crate::messages::msg;
 use std::{
@@ -28,7 +28,7 @@ fn in_topic<'o>(outputs: &'o [Output], topic: &'o str) -> impl Iterator<Item = &
     outputs.iter().filter(move |output| output.topic == topic)
 }
 
-/// The outputs in which keys do not identify the input.
+/// The output topics whose records cannot be matched reliably to input records by key or value.
 pub(super) fn opaque_topics(test: &Test, matcher: &Matcher, outputs: &[Output]) -> Vec<String> {
     let tally = matcher.tally(outputs);
     let is_opaque = |topic: &&str| {
@@ -42,18 +42,18 @@ pub(super) fn opaque_topics(test: &Test, matcher: &Matcher, outputs: &[Output]) 
     test.outputs().filter(is_opaque).map(str::to_owned).collect()
 }
 
-/// A way to recognize the outputs of a topic that has held so far.
+/// A guess, not yet disproved, that `part` identifies each output of a topic across runs.
 struct Candidate<'o> {
     topic: &'o str,
     part: Part,
     signatures: BTreeSet<Signature>,
     /// The row and the column after which each output first appeared.
-    places: [Table; 2],
+    coordinates: [Table; 2],
 }
 
 impl Candidate<'_> {
     fn table(&self, width: usize, total: usize) -> Option<Table> {
-        let [rows, columns] = &self.places;
+        let [rows, columns] = &self.coordinates;
         let source = |it: &Signature| Some((it.clone(), rows.get(it)? * width + columns.get(it)?));
         let table: Table = self.signatures.iter().map(source).collect::<Option<_>>()?;
         let records: BTreeSet<_> = table.values().filter(|record| **record < total).collect();
@@ -72,14 +72,14 @@ pub(super) fn trace(
     {
         let signatures: BTreeSet<_> = in_topic(outputs, topic).map(|output| part.of(output)).collect();
         if signatures.len() == in_topic(outputs, topic).count() && signatures.len() <= total {
-            candidates.push(Candidate { topic, part, signatures, places: Default::default() });
+            candidates.push(Candidate { topic, part, signatures, coordinates: Default::default() });
         }
     }
     let check = |candidates: &[Candidate<'_>]| {
         let failed = topics.iter().find(|topic| candidates.iter().all(|candidate| candidate.topic != *topic));
         let Some(example) = failed.and_then(|topic| in_topic(outputs, topic).last()) else { return Ok(()) };
         let (key, value) = (printable(&example.key), printable(&example.value));
-        Err(TestError::Incomparable(msg!(test_incomparable, output = place(&example.topic), key, value)))
+        Err(TestError::Incomparable(msg!(test_incomparable, output = output_name(&example.topic), key, value)))
     };
     check(&candidates)?;
     let width = total.isqrt() + 1;
@@ -90,7 +90,7 @@ pub(super) fn trace(
             process(&mut run, topics, (0..total).filter(|record| [record / width, record % width][axis] == line))?;
             candidates.retain_mut(|candidate| {
                 in_topic(&run.outputs, candidate.topic).map(|output| candidate.part.of(output)).all(|signature| {
-                    candidate.places[axis].entry(signature.clone()).or_insert(line);
+                    candidate.coordinates[axis].entry(signature.clone()).or_insert(line);
                     candidate.signatures.contains(&signature)
                 })
             });
@@ -115,11 +115,11 @@ fn process(
     records: impl Iterator<Item = usize> + Clone,
 ) -> Result<(), TestError> {
     let count = |run: &Run<'_>| run.outputs.iter().filter(|output| topics.contains(&output.topic)).count();
-    let most = count(run) + records.clone().count() * topics.len();
+    let max_outputs = count(run) + records.clone().count() * topics.len();
     run.send(records.clone())?;
-    run.wait_while_active(run.baseline.habits.patience, |run| {
+    run.wait_while_active(run.baseline.behavior.idle_timeout, |run| {
         let is_committed = records.clone().all(|record| run.seen.offsets.is_passed(record));
-        count(run) >= most || (is_committed && run.seen.pace.idle() >= QUIET_TIME && run.in_transit().is_empty())
+        count(run) >= max_outputs || (is_committed && run.seen.pace.idle() >= QUIET_TIME && run.in_transit().is_empty())
     })?;
     run.refresh_output()
 }

@@ -6,7 +6,7 @@ use super::{
     output::{Output, Tally},
     run::Run,
     wire::Observer,
-    words::{place, printable},
+    words::{output_name, printable},
 };
 use crate::messages::msg;
 use std::{
@@ -76,14 +76,15 @@ impl Verdict {
                         && baseline.tally.records_in(topic) > 0 =>
                 {
                     let key = printable(&test.input.records[record].key);
-                    verdict.doubt = Some(msg!(test_unstable, key, output = place(topic)));
+                    verdict.doubt = Some(msg!(test_unstable, key, output = output_name(topic)));
                 }
                 (None, _) => {}
             }
             let is_repeated = |topic: &&str| tally.count(record, topic) > baseline.tally.count(record, topic).max(1);
             verdict.duplicated.extend(test.outputs().find(is_repeated).map(|topic| (record, topic.to_owned())));
         }
-        // Only a missing value is a good reason for a filter to let other records through.
+        // A record that was filtered without faults now has output. Unless the bad record can explain that, the application is
+        // not deterministic and the runs cannot be compared.
         if let Some(reason) = verdict.doubt.take_if(|_| recording.bad_record.is_none()) {
             return Err(TestError::Incomparable(reason));
         }
@@ -96,16 +97,17 @@ impl Verdict {
         Ok(verdict)
     }
 
-    /// Says so if a topic has enough unmatched new records to be the dead letters of the lost ones.
+    /// Returns a reason to doubt the loss if a topic has enough unmatched new records to be the dead letters of the lost ones.
     fn unrecognized(&self, baseline: &Baseline, recording: &Recording) -> Option<String> {
         // The bad record's own dead letter explains no loss.
         let own = usize::from(recording.bad_record.is_some_and(|bad| !self.tally.counts.contains_key(&bad)));
         let (topic, _) = self.tally.unmatched.iter().find(|(topic, count)| {
-            // Without faults, only records without output can be dead letters. More are something else, such as metrics.
+            // In the run without faults, a dead-letter topic has at most one record per filtered input record. A topic with more
+            // holds something else, such as metrics.
             let usual = baseline.tally.unmatched.get(*topic).copied().unwrap_or(0);
             usual <= baseline.filtered.len() && **count >= usual + own + self.lost.len()
         })?;
-        Some(msg!(test_unrecognized, count = self.lost.len(), output = place(topic)))
+        Some(msg!(test_unrecognized, count = self.lost.len(), output = output_name(topic)))
     }
 
     /// Whether the application has dealt with every record up to the fault, and with some after it.

@@ -29,7 +29,7 @@ pub(super) fn printable(text: impl AsRef<[u8]>) -> String {
     }
 }
 
-/// "a, b and c"
+/// Joins items as in "a, b and c".
 pub(super) fn list(items: impl IntoIterator<Item = impl ToString>) -> String {
     let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
     match items.split_last() {
@@ -38,7 +38,7 @@ pub(super) fn list(items: impl IntoIterator<Item = impl ToString>) -> String {
     }
 }
 
-/// "offsets 4 to 6 and 9"
+/// Formats offsets as in "offsets 4 to 6 and 9".
 pub(super) fn offsets(offsets: impl IntoIterator<Item = i64>) -> String {
     let mut sorted: Vec<i64> = offsets.into_iter().collect();
     sorted.sort_unstable();
@@ -57,7 +57,7 @@ pub(super) fn offsets(offsets: impl IntoIterator<Item = i64>) -> String {
 }
 
 /// A topic's name, or the words for the output of `--results`.
-pub(super) fn place(topic: &str) -> &str {
+pub(super) fn output_name(topic: &str) -> &str {
     if topic == RESULTS { msg!(test_the_results) } else { topic }
 }
 

@@ -2,13 +2,14 @@
 //!
 //! A world without containers has one network, on which `localhost:PORT` reaches the host that the port is assigned to. With
 //! containers, an assigned port is a published port, `localhost` in a container is that container, and container names resolve
-//! only in containers. A container separates networks only: files, links and faults still belong to a process's host.
+//! only in containers. A container separates networks only: files, links and faults still belong to a process's host. The *Docker
+//! host* is the network outside all containers, where ports are published. It has no [`HostId`].
 
 use crate::{HostId, Pid};
 use ottla_collections::OrderedMap;
 use std::{net::Ipv4Addr, sync::Arc};
 
-/// The name by which containers reach the machine that runs them.
+/// The name by which containers reach the Docker host.
 const DOCKER_HOST: &str = "host.docker.internal";
 /// The Docker host's address on the bridge network. Container addresses are allocated after it.
 const GATEWAY: Ipv4Addr = Ipv4Addr::new(172, 18, 0, 1);
@@ -25,15 +26,15 @@ pub struct ContainerSpec {
     pub hostname: Option<String>,
     /// Its other names.
     pub aliases: Vec<String>,
-    /// The networks on which its names resolve. Without any it is on the world's own network, where hosts that are no containers
-    /// are sidecars: it reaches their ports on `localhost`.
+    /// The networks on which its names resolve. If this is empty, the container is on the world's default network. There, hosts
+    /// that are not containers act as its sidecars: it reaches their ports on `localhost`.
     pub networks: Vec<String>,
-    /// The names that its `/etc/hosts` gives to the machine outside the containers.
+    /// The names that its `/etc/hosts` gives to the Docker host.
     pub machine_names: Vec<String>,
 }
 
 impl ContainerSpec {
-    /// A container that has one name, on the world's own network.
+    /// A container that has one name, on the world's default network.
     pub fn new(name: &str) -> ContainerSpec {
         ContainerSpec { name: name.to_owned(), ..ContainerSpec::default() }
     }
@@ -61,9 +62,9 @@ pub(crate) struct Container {
     is_removed: bool,
 }
 
-/// A host that has an address.
+/// The name and IP address of a host; see [`crate::World::set_address`].
 #[derive(Clone, Debug)]
-struct Machine {
+struct HostAddress {
     host: HostId,
     name: String,
     address: Ipv4Addr,
@@ -74,19 +75,19 @@ struct Machine {
 pub(crate) struct Containers {
     entries: Vec<Container>,
     entered: OrderedMap<Pid, Entered>,
-    machines: Vec<Machine>,
+    host_addresses: Vec<HostAddress>,
 }
 
 /// The container that a process has entered.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Entered {
     Index(usize),
-    /// In a world without containers, the name is another one for `localhost`.
+    /// In a world without containers, the container's name becomes an alias of `localhost`.
     Assumed(Arc<str>),
 }
 
 pub(crate) static NO_CONTAINERS: Containers =
-    Containers { entries: Vec::new(), entered: OrderedMap::new(), machines: Vec::new() };
+    Containers { entries: Vec::new(), entered: OrderedMap::new(), host_addresses: Vec::new() };
 
 impl Containers {
     /// Adds a running container, or replaces the one with the same name.
@@ -112,8 +113,8 @@ impl Containers {
         }
     }
 
-    pub(crate) fn add_machine(&mut self, host: HostId, name: &str, address: Ipv4Addr) {
-        self.machines.push(Machine { host, name: name.to_owned(), address });
+    pub(crate) fn add_host_address(&mut self, host: HostId, name: &str, address: Ipv4Addr) {
+        self.host_addresses.push(HostAddress { host, name: name.to_owned(), address });
     }
 
     pub(crate) fn enter(&mut self, pid: Pid, name: &str) {
@@ -144,7 +145,7 @@ impl Containers {
             Some(Entered::Assumed(name)) => (None, Some(&**name)),
             None => (self.for_host(host), None),
         };
-        Resolver { entries: &self.entries, current, assumed, machines: &self.machines, host }
+        Resolver { entries: &self.entries, current, assumed, host_addresses: &self.host_addresses, host }
     }
 
     fn index_of(&self, name: &str) -> Option<usize> {
@@ -155,11 +156,11 @@ impl Containers {
 /// The destination that a host name resolves to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Target {
-    /// The machine outside the containers, with its assigned ports.
-    Machine,
+    /// The Docker host, with its assigned ports.
+    DockerHost,
     /// The loopback interface of the process's own container.
     Loopback(Option<HostId>),
-    /// A container's interface on the bridge network.
+    /// A container's interface on the bridge network, or a host's own IP address.
     Bridge(Option<HostId>),
 }
 
@@ -176,7 +177,7 @@ pub struct Resolver<'a> {
     entries: &'a [Container],
     current: Option<&'a Container>,
     assumed: Option<&'a str>,
-    machines: &'a [Machine],
+    host_addresses: &'a [HostAddress],
     host: HostId,
 }
 
@@ -186,7 +187,7 @@ impl<'a> Resolver<'a> {
         self.entries.iter().filter(|container| !container.is_removed).map(|container| container.spec.name.as_str())
     }
 
-    /// Whether the world has containers.
+    /// Whether the world has containers, including removed ones.
     pub fn has_containers(self) -> bool {
         !self.entries.is_empty()
     }
@@ -206,7 +207,8 @@ impl<'a> Resolver<'a> {
         self.current.filter(|_| !self.has_sidecars())?.host
     }
 
-    /// Whether a connection to `name` reaches a listener of the process's own machine or container that is bound to `bound`.
+    /// Whether a connection to `name` reaches a listener in the process's own container that is bound to the address `bound`.
+    /// Always true outside a container.
     pub fn reaches_own_listener(self, name: &str, bound: &str) -> bool {
         let Some(current) = self.current else { return true };
         let interface = match self.target(name) {
@@ -238,14 +240,14 @@ impl<'a> Resolver<'a> {
 
     /// The name and address of the process's host, if it has an address.
     pub fn machine(self) -> Option<(&'a str, Ipv4Addr)> {
-        let own = self.machines.iter().find(|machine| machine.host == self.host)?;
+        let own = self.host_addresses.iter().find(|entry| entry.host == self.host)?;
         Some((&own.name, own.address))
     }
 
     /// The address of the host that has this name or address; see [`crate::World::set_address`].
     pub fn machine_address(self, name: &str) -> Option<Ipv4Addr> {
-        let is_named = |machine: &&Machine| machine.name == name || name.parse() == Ok(machine.address);
-        self.machines.iter().find(is_named).map(|machine| machine.address)
+        let is_named = |entry: &&HostAddress| entry.name == name || name.parse() == Ok(entry.address);
+        self.host_addresses.iter().find(is_named).map(|entry| entry.address)
     }
 
     pub(crate) fn target(self, name: &str) -> Option<Target> {
@@ -254,11 +256,11 @@ impl<'a> Resolver<'a> {
                 self.target("localhost")
             }
             "localhost" | "127.0.0.1" | "0.0.0.0" => {
-                Some(self.current.map_or(Target::Machine, |current| Target::Loopback(current.host)))
+                Some(self.current.map_or(Target::DockerHost, |current| Target::Loopback(current.host)))
             }
-            _ if self.is_assumed(name) || self.is_machine(name) => Some(Target::Machine),
-            _ => match self.machines.iter().find(|machine| name.parse() == Ok(machine.address)) {
-                Some(machine) => Some(Target::Bridge(Some(machine.host))),
+            _ if self.is_assumed(name) || self.is_machine(name) => Some(Target::DockerHost),
+            _ => match self.host_addresses.iter().find(|entry| name.parse() == Ok(entry.address)) {
+                Some(entry) => Some(Target::Bridge(Some(entry.host))),
                 None => self.find_peer(name).map(|container| Target::Bridge(container.host)),
             },
         }
@@ -279,7 +281,7 @@ impl<'a> Resolver<'a> {
         self.assumed.is_some_and(|assumed| assumed.eq_ignore_ascii_case(name))
     }
 
-    /// Whether the process's container knows the machine outside by this name.
+    /// Whether the process's container knows the Docker host by this name.
     pub fn is_machine(self, name: &str) -> bool {
         self.current
             .is_some_and(|current| name == DOCKER_HOST || current.spec.machine_names.iter().any(|own| own == name))

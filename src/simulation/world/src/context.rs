@@ -1,7 +1,7 @@
 //! The system calls of a process.
 //!
-//! Effects are collected as outputs, which the world applies after the input has been handled. Only writes to the host's own
-//! disk (its page cache) take effect immediately.
+//! Effects are collected as outputs, which the world applies after the input has been handled. Writes to the host's own disk (its
+//! page cache) and changes to [`Context::process_faults`] take effect immediately.
 
 use crate::world::{Listeners, Ports};
 use crate::{
@@ -231,7 +231,7 @@ impl<'a> Context<'a> {
         self.stdio
     }
 
-    /// Whether standard output is a pipe whose reader has exited, so that a write fails with EPIPE.
+    /// Whether standard output is a pipe whose read end is closed, so that a write fails with EPIPE.
     pub fn is_stdout_broken(&self) -> bool {
         self.stdout_broken
     }
@@ -253,7 +253,8 @@ impl<'a> Context<'a> {
         self.outputs.push(Output::Bind { host: host.to_owned(), port });
     }
 
-    /// Whether any process listens on a port, so that a real server would fail to bind it.
+    /// Whether a real server would fail to bind a port: a process in the same network namespace listens on it, or a container
+    /// publishes it there.
     pub fn is_port_in_use(&self, port: u16) -> bool {
         let resolver = self.resolver();
         let mut hosts = self.listeners.keys().filter(|(other, _)| *other == port).map(|(_, host)| *host);

@@ -1,6 +1,6 @@
 //! Faults that only a process can carry out, such as an error for a request. Their type is opaque to the world.
 //!
-//! They belong to the world, so that all servers share one count and a fault outlasts a restart.
+//! They belong to the world, so that all servers share a fault's count of affected requests, and a fault outlasts a restart.
 
 use std::{any::Any, fmt};
 

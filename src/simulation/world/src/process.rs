@@ -131,7 +131,7 @@ pub enum Input {
 /// The reason why a connection attempt failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConnectError {
-    /// No process listens on the port.
+    /// No process listens on the port, or every retransmission of the connection request was lost.
     Refused,
     /// The host name does not resolve.
     UnknownHost,

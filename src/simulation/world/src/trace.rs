@@ -1,4 +1,4 @@
-//! The trace that the diagram, event log, predicates and ledger read.
+//! The trace: the events of a run, for observers such as the cluster diagram, the event log and lessons' checks.
 //!
 //! Tracing does not affect a run, and every replay produces the same trace.
 

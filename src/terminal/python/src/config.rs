@@ -148,7 +148,7 @@ impl Config {
         own.map(str::to_owned).or_else(|| self.settings.refusal(false)).or(of_topic.map(str::to_owned))
     }
 
-    /// The same for the properties of connections and queues.
+    /// librdkafka's error for conflicting key store, idempotence or reconnection properties, if there is one.
     fn tuning_conflict(&self) -> Option<&'static str> {
         let is_idempotent = self.flag("enable.idempotence") || self.is_set("transactional.id");
         let rules = [

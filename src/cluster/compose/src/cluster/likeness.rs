@@ -15,7 +15,7 @@ const START_COMMANDS: &str = "kafka-server-start /etc/confluent/docker/run /etc/
 const CLIENT_COMMANDS: &str = "kafka-topics kafka-console- kafka-configs kafka-acls kafka-ready kafka-consumer- \
     kafka-producer- zookeeper-server-start connect-distributed connect-standalone mirror-maker chown";
 const BROKER_IMAGES: &str = "kafka redpanda fast-data-dev automq kraft";
-/// Parts of the names of the tools around Kafka.
+/// Substrings that mark an image or service name as that of a tool or a client, not of a broker.
 const TOOLS: &str = "ui connect rest registry manager exporter cat drop client consumer producer console init setup \
     zookeeper stream admin sql proxy monitor";
 
@@ -48,7 +48,8 @@ pub(super) fn starts_broker(definition: &Definition<'_>) -> bool {
     mentions(&command, START_COMMANDS) || (has_address(definition) && !mentions(&command, CLIENT_COMMANDS))
 }
 
-/// Whether a service without a supported image is certainly a broker. Applications often have one of a broker's variables.
+/// Whether a service without a supported image is a broker. Applications often have one of a broker's variables, so it must
+/// either extend a broker's service, or have both an address and an ID or role.
 pub(super) fn is_foreign_broker(definition: &Definition<'_>, all: &[Definition<'_>]) -> bool {
     let base = definition.node.get("extends").and_then(|extends| extends.get("service").unwrap_or(extends).text());
     let is_kafka =
@@ -102,7 +103,7 @@ pub(super) fn explain_missing_broker(definitions: &[Definition<'_>]) -> ComposeE
         ];
         signs.iter().filter(|(applies, _)| *applies).map(|(_, points)| points).sum::<u32>()
     };
-    // The last of several maxima wins, and the first service should.
+    // `max_by_key` returns the last of equal scores, so the reversal makes the first service win a tie.
     match definitions.iter().rev().max_by_key(|definition| score(definition)).filter(|best| score(best) > 0) {
         Some(likeliest) => explain_unsupported(likeliest),
         None => ComposeError::OutOfScope { line: None, message: msg!(scope_no_broker).to_owned() },

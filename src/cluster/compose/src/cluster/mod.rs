@@ -102,7 +102,8 @@ fn check_modes(definitions: &[Definition<'_>]) -> Result<(), ComposeError> {
     Err(ComposeError::out_of_scope(kraft.line.max(zookeeper.line), message))
 }
 
-/// The lab numbers ZooKeeper servers from 21, among the same IDs as the brokers.
+/// Fails if a Kafka node has the ID of a ZooKeeper server. In a lab they share one range of IDs, and a ZooKeeper server has 20
+/// plus its `myid`.
 fn check_broker_ids(definitions: &[Definition<'_>]) -> Result<(), ComposeError> {
     let zookeepers = definitions.iter().filter_map(|it| match &it.service.role {
         Role::ZooKeeper(server) => Some((20 + u64::from(server.zookeeper_id.unwrap_or(1))).to_string()),
@@ -144,7 +145,8 @@ fn hosts<'a>(server: &'a Server, key: &'a str) -> impl Iterator<Item = &'a str> 
     server.list(key).filter_map(|address| address.split([':', '/']).next())
 }
 
-/// Fails if a broker connects to a ZooKeeper server that does not run. `obstacles` says why each service does not.
+/// Fails if a broker's `zookeeper.connect` names an active service that is skipped. `obstacles` has the reason why each service
+/// cannot run, if one is known.
 fn check_zookeeper(definitions: &[Definition<'_>], obstacles: &[Option<ComposeError>]) -> Result<(), ComposeError> {
     let brokers = kafka_nodes(definitions).filter(|(_, server)| !server.is_kraft());
     let used: OrderedSet<String> =
@@ -160,6 +162,7 @@ fn check_zookeeper(definitions: &[Definition<'_>], obstacles: &[Option<ComposeEr
     Ok(())
 }
 
+/// Adds notices for unset variables and external networks, which may differ on the user's machine.
 fn note_machine_dependence(root: &Node, definitions: &[Definition<'_>], notices: &mut Notices) {
     let running = || definitions.iter().filter(|definition| definition.service.server().is_some());
     for has_default in [false, true] {
@@ -184,7 +187,8 @@ fn note_machine_dependence(root: &Node, definitions: &[Definition<'_>], notices:
     }
 }
 
-/// Before 7.0, a registry can read the brokers' advertised listeners from ZooKeeper. This gives it the same addresses.
+/// Before 7.0, a registry can read the brokers' advertised listeners from ZooKeeper. This sets the `kafkastore.bootstrap.servers`
+/// of such a registry to those addresses.
 fn find_brokers_for_registries(services: &mut [Service]) {
     const BOOTSTRAP: &str = "kafkastore.bootstrap.servers";
     let brokers = services.iter().filter_map(Service::server).filter(|server| server.program == Program::Kafka);

@@ -1,4 +1,5 @@
-//! Turns a dynamic KRaft quorum into `controller.quorum.voters`, where both have the same voters at the same addresses.
+//! Replaces a dynamic KRaft quorum with an equivalent `controller.quorum.voters`. Without an equivalent, the file is out of
+//! scope.
 
 use crate::{
     ComposeError, Image, Property, Role, Server, Service, listeners::controller_listeners, messages::msg,
@@ -22,7 +23,7 @@ pub(super) fn make_static(services: &mut [Service], notices: &mut Notices) -> Re
     let voters = voters(&nodes).ok_or_else(unsupported)?;
     let addresses: OrderedSet<String> =
         voters.split(',').filter_map(|voter| Some(voter.split_once('@')?.1.to_owned())).collect();
-    // Otherwise the static quorum would work although the file's bootstrap addresses do not.
+    // Wrong bootstrap addresses must be rejected, because the static quorum would hide the mistake.
     let reaches_voters = |server: &Server| {
         let is_voter = |address: &str| addresses.contains(address);
         server.list(BOOTSTRAP).any(is_voter) || (server.is_controller() && server.property(BOOTSTRAP).is_none())
@@ -53,10 +54,10 @@ fn is_dynamic(server: &Server) -> bool {
     server.is_kraft() && server.refusal.is_none() && server.property(VOTERS).is_none() && is_asked_for
 }
 
-/// The voters on which all controllers agree.
+/// The value of `controller.quorum.voters`, or `None` unless every controller has the same list of voters.
 fn voters(nodes: &[(&Service, &Server)]) -> Option<String> {
     let controllers: Vec<_> = nodes.iter().filter(|(_, server)| server.is_controller()).collect();
-    let mut opinions = controllers.iter().map(|(service, server)| match service.variable(INITIAL) {
+    let mut voter_lists = controllers.iter().map(|(service, server)| match service.variable(INITIAL) {
         _ if !is_dynamic(server) => Some(server.list(VOTERS).collect::<Vec<_>>().join(",")),
         _ if !formats_dynamic_quorum(server) => None,
         Some(initial) if !initial.value.is_empty() => {
@@ -66,8 +67,8 @@ fn voters(nodes: &[(&Service, &Server)]) -> Option<String> {
         _ if controllers.len() == 1 => standalone(service, server, nodes),
         _ => None,
     });
-    let first = opinions.next()??;
-    opinions.all(|other| other.as_ref() == Some(&first)).then_some(first).filter(|voters| !voters.is_empty())
+    let first = voter_lists.next()??;
+    voter_lists.all(|other| other.as_ref() == Some(&first)).then_some(first).filter(|voters| !voters.is_empty())
 }
 
 /// The voter entry of the only controller, with the name that the other nodes use for it.

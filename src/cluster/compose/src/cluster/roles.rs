@@ -11,7 +11,7 @@ use crate::{
     yaml::Entry,
 };
 
-/// Returns a service's role. A service that is skipped comes with the error to report if the brokers turn out to need it.
+/// Returns a service's role. A skipped service may come with the error to report if the brokers turn out to need it.
 ///
 /// # Errors
 /// The service is a broker that cannot run, or a server with an error in its variables.

@@ -1,4 +1,5 @@
-//! Lists the texts that may make a change. The caller checks each one, so a candidate need not be valid.
+//! Generates candidates for an edit: new versions of the whole file. The caller checks each one, so a candidate need not be
+//! valid.
 
 use super::{
     Change,
@@ -68,7 +69,7 @@ impl<'a> Editor<'a, '_> {
         self.definition.service.variable(name).is_some() && !self.environment().is_some_and(is_listed)
     }
 
-    /// Changes a scalar where it is defined, or else where an alias uses it.
+    /// Adds candidates that change a scalar at its definition and, for an alias, candidates that replace the alias.
     fn set_scalar(&mut self, node: &Node, value: &str) {
         let kept = reuse_variables(node.text().unwrap_or_default(), value, self.scope);
         let literal = Some(escape(value)).filter(|literal| *literal != kept);
@@ -106,7 +107,8 @@ impl<'a> Editor<'a, '_> {
         self.override_variable(name, Some(if is_list { quoted } else { format!("{name}: {quoted}") }));
     }
 
-    /// Adds an entry or an item to the service's own `environment`, which is first made its own if it is shared.
+    /// Adds candidates in which only this service's `environment` gets the entry or item `new`, or loses the variable if that is
+    /// `None`. An `environment` that comes from an anchor is merged or copied into the service.
     fn override_variable(&mut self, name: &str, new: Option<String>) {
         let (text, service) = (self.text, self.definition.node);
         let Some(Entry { node, is_merged, .. }) = self.environment() else {
@@ -130,7 +132,7 @@ impl<'a> Editor<'a, '_> {
         let Some(environment @ Entry { node, .. }) = self.environment() else { return };
         let entries = node.entries().iter().filter(|entry| entry.key == name).map(entry_span);
         let spans: Vec<_> =
-            entries.chain(node.items().iter().filter(|item| assigns(item, name)).map(Node::place)).collect();
+            entries.chain(node.items().iter().filter(|item| assigns(item, name)).map(Node::use_span)).collect();
         let without = spans.iter().rev().fold(self.text.to_owned(), |text, span| {
             if text.get(span.clone()).is_some() { remove(&text, span.clone(), node.is_flow) } else { text }
         });

@@ -1,7 +1,7 @@
 //! Changes the text of a Compose file.
 //!
-//! An edit has several candidate texts, from the smallest change to the largest. The first one is taken that reads back with the
-//! new value and without a change that no edit asks for. That is how an edit leaves a shared anchor alone.
+//! An edit has several candidate texts, from the smallest change to the largest. Each is parsed, and the first that has the new
+//! value and no unrequested change is chosen. So editing one service's variable does not affect others that share its anchor.
 
 mod candidates;
 mod scalar;
@@ -31,7 +31,7 @@ pub enum Edit {
     Tag { service: String, tag: String },
 }
 
-/// An edit in terms of the file alone.
+/// One change to a service's YAML. Unlike an [`Edit`], it never names a server property, only the variable that sets it.
 #[derive(Clone, Debug)]
 struct Step {
     service: String,
@@ -103,7 +103,7 @@ fn add_steps(steps: &mut Vec<Step>, edit: &Edit, all: &[Edit], project: Option<&
     Some(())
 }
 
-/// Makes one step. With `may_restore`, it may change an anchor and give the anchor's other users their old values back.
+/// Applies one step. With `may_restore`, it may change an anchor and give the anchor's other users their old values back.
 fn apply(text: &str, inputs: &Inputs, step: &Step, all: &[Step], may_restore: bool) -> Option<String> {
     let root = Some(text).filter(|text| text.len() <= MAX_FILE_BYTES).and_then(|text| yaml::parse(text).ok())?;
     let mut file = file::read(&root, text, inputs).ok()?;

@@ -6,7 +6,7 @@ use crate::{
     yaml::{Node, Quoting},
 };
 
-/// A template for a literal value.
+/// Escapes `$`, so that Compose's interpolation gives back `value`. A text before interpolation is called a template here.
 pub(super) fn escape(value: &str) -> String {
     value.replace('$', "$$")
 }
@@ -47,7 +47,8 @@ pub(super) fn reuse_variables(old: &str, value: &str, scope: &mut Scope<'_>) -> 
     new_items.collect::<Vec<_>>().join(",")
 }
 
-/// Keeps the pieces that `value` starts and ends with. A variable is kept only if it has a value and stands for whole words.
+/// A template for `value` that reuses the pieces that match its start and its end. A variable is not reused if it would become
+/// part of a longer word, as `10.0.0.1` would in `10.0.0.12`.
 fn keep_ends(pieces: &[Piece<'_>], value: &str) -> String {
     let fits = |piece: &Piece<'_>, neighbour: Option<char>, old_neighbour: Option<char>| {
         let is_whole = neighbour == old_neighbour || neighbour.is_none_or(|c| !c.is_alphanumeric());
@@ -71,7 +72,7 @@ fn keep_ends(pieces: &[Piece<'_>], value: &str) -> String {
     written(&pieces[..start]) + &escape(middle) + &written(&pieces[end..])
 }
 
-/// The texts in which a scalar may have the value `template`, with the smallest change first.
+/// Candidate versions of the file with the scalar `node` set to `template`, with the smallest change first.
 pub(super) fn rewrite(text: &str, node: &Node, template: &str) -> Vec<String> {
     let written = &text[node.span.clone()];
     let within_lines =
@@ -80,7 +81,8 @@ pub(super) fn rewrite(text: &str, node: &Node, template: &str) -> Vec<String> {
     within_lines.into_iter().chain(whole).map(|new| replace(text, node.span.clone(), &new)).collect()
 }
 
-/// Replaces only the part that differs. Folding changes white space alone, so the other characters locate that part.
+/// Replaces only the differing part of a scalar that spans several lines. YAML's line folding changes only white space, so the
+/// part is located by counting the other characters.
 fn patch(written: &str, quoting: Quoting, old: &str, new: &str) -> Option<String> {
     let (old, new) = (old.trim_end(), new.trim_end());
     let same = |pair: &(char, char)| pair.0 == pair.1;
@@ -101,7 +103,7 @@ fn patch(written: &str, quoting: Quoting, old: &str, new: &str) -> Option<String
 
 /// Writes a value with these quotes, or with double quotes if it needs them.
 pub(super) fn quote(value: &str, quoting: Quoting) -> String {
-    // Older versions of Compose read these as booleans.
+    // Without quotes, older versions of Compose read these as booleans or null.
     let is_keyword =
         ["true", "false", "yes", "no", "on", "off", "null"].iter().any(|it| value.eq_ignore_ascii_case(it));
     let is_fraction = value.contains('.') && value.chars().all(|c| c.is_ascii_digit() || c == '.');

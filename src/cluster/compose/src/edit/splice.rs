@@ -45,9 +45,9 @@ pub(super) fn set_attribute(text: &str, service: &Node, key: &str, lines: &[Stri
     let value = if lines.is_empty() { " {}" } else { &block };
     match service.entry(key).filter(|entry| !entry.is_merged) {
         Some(entry) => {
-            let (place, end) = (entry.node.place(), line_end(text, entry.node.place().end));
-            let start = text[..place.start].trim_end_matches(' ').len();
-            let comment = &text[place.end..end];
+            let (use_span, end) = (entry.node.use_span(), line_end(text, entry.node.use_span().end));
+            let start = text[..use_span.start].trim_end_matches(' ').len();
+            let comment = &text[use_span.end..end];
             replace(
                 text,
                 start..end,
@@ -64,7 +64,7 @@ pub(super) fn set_attribute(text: &str, service: &Node, key: &str, lines: &[Stri
 }
 
 pub(super) fn entry_span(entry: &Entry) -> Range<usize> {
-    entry.key_span.start..entry.node.place().end.max(entry.key_span.end)
+    entry.key_span.start..entry.node.use_span().end.max(entry.key_span.end)
 }
 
 /// Removes the lines of an entry or an item, or in a flow collection its text and a comma.

@@ -8,7 +8,7 @@ use ottla_collections::OrderedSet;
 type Assignment = (String, u32, Option<String>);
 
 impl Reader<'_> {
-    /// The variables in the file's order. A later assignment replaces an earlier one.
+    /// The variables of `env_file`, followed by those of `environment`. A later assignment replaces an earlier one.
     pub(super) fn environment(&mut self, service: &Node) -> Result<Vec<Variable>, ComposeError> {
         let mut assignments = Vec::new();
         for file in service.get("env_file").map(Node::one_or_many).unwrap_or_default() {
@@ -51,7 +51,7 @@ impl Reader<'_> {
         }
     }
 
-    /// The value of a variable that is named without one.
+    /// Looks up a variable that `environment` lists without a value, in the shell and in `.env`.
     fn inherit(&mut self, name: &str, line: u32) -> Result<Option<String>, ComposeError> {
         let value = self.scope.get(name)?;
         if value.is_none() {

@@ -1,5 +1,5 @@
-//! Finds the line whose indentation is wrong. A parser fails at the first line that contradicts the ones above it, which is
-//! often a later one. So this moves the lines around that place, one at a time, until the file is valid.
+//! Finds the line whose indentation is wrong. A parser fails at the first line that contradicts the ones above it, which is often
+//! a later one. So this re-indents the nearby lines, one at a time, until the file is valid.
 
 use super::{read, shape};
 use crate::{
@@ -14,7 +14,7 @@ use ottla_collections::StableSort;
 const MAX_WIDTHS: usize = 4;
 const MAX_ATTEMPTS: usize = 40;
 
-/// Parses a file whose keys are where Compose expects them.
+/// Parses a file and checks its structure. If re-indenting one line would make it valid, the error names that line.
 pub(crate) fn parse_tree(text: &str, inputs: &Inputs) -> Result<Node, ComposeError> {
     let error = match yaml::parse(text).and_then(|root| shape::services(&root).map(drop).map(|()| root)) {
         Ok(root) => return Ok(root),
@@ -22,7 +22,7 @@ pub(crate) fn parse_tree(text: &str, inputs: &Inputs) -> Result<Node, ComposeErr
     };
     let ComposeError::Invalid { line: Some(reported), message } = &error else { return Err(error) };
     match find_repair(text, inputs, *reported as usize - 1) {
-        // For the reported line, the first message is more specific.
+        // If the repair is on the reported line, the original message is better, unless it is the generic syntax error.
         Some((line, spaces)) if line != *reported || message == msg!(yaml_syntax) => {
             Err(ComposeError::invalid(line, msg!(yaml_indentation_repair, spaces)))
         }
@@ -59,7 +59,8 @@ fn find_repair(text: &str, inputs: &Inputs, reported: usize) -> Option<(u32, usi
     Some((line_number(index), width))
 }
 
-/// The reported line, its neighbours, the keys that the line above it is in, and the last key that has nothing in it.
+/// The lines to try re-indenting: the reported line, its neighbours, the parent keys of the line above it, and the nearest
+/// earlier key without a value.
 fn suspects(lines: &[&str], reported: usize) -> Vec<usize> {
     let content: Vec<usize> = (0..lines.len()).filter(|index| is_content(lines[*index])).collect();
     let Some(position) = content.iter().position(|index| *index == reported) else { return Vec::new() };

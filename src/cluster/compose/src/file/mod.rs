@@ -89,7 +89,8 @@ fn project_name(root: &Node, inputs: &Inputs, scope: &mut Scope<'_>) -> Result<S
     Ok(normalized(&name).or_else(|| normalized(&inputs.directory_name)).unwrap_or_else(|| "default".to_owned()))
 }
 
-/// The variables are not known yet, so this includes every service whose image uses one, and paths get their defaults.
+/// The paths of `.env` and of the `env_file`s of the services that may run. Variables are not known yet, so any service with a
+/// variable in its image may run, and a variable in a path expands to its default.
 pub(crate) fn referenced_files(root: Option<&Node>) -> Vec<String> {
     let no_variables = BTreeMap::new();
     let mut scope = Scope::new(&no_variables);

@@ -1,4 +1,4 @@
-//! Reads what is mounted in a container. Only the paths inside the container matter; nothing is opened.
+//! Reads what is mounted in a container. No file on the host is opened.
 
 use super::service::Reader;
 use crate::{ComposeError, Persistence, yaml::Node};
@@ -11,8 +11,8 @@ pub(crate) struct Mount {
     pub persistence: Persistence,
     /// The name of its volume, unless a variable decides that.
     pub volume: Option<String>,
-    /// The volume or the host's path; the whole entry if it has a variable. It is empty for an anonymous volume, and `None` for
-    /// what is not stored.
+    /// The volume or the host's path; the whole entry if it has a variable. It is empty for an anonymous volume, and `None` for a
+    /// `tmpfs` mount or a config.
     pub source: Option<String>,
     pub line: u32,
 }

@@ -19,7 +19,7 @@ pub(crate) enum Kind {
 }
 
 impl Reader<'_> {
-    /// Also sets the service's networks and their aliases.
+    /// Returns the networks and services that a service names, and sets its `networks` and `aliases`.
     pub(super) fn references(&mut self, node: &Node, service: &mut Service) -> Result<Vec<Reference>, ComposeError> {
         let mut networks = self.names(node, "networks")?;
         for entry in node.get("networks").map(Node::entries).unwrap_or_default() {

@@ -88,7 +88,8 @@ impl<'a> Reader<'a> {
         Ok(Definition { node, service, is_active, replicas, mounts, references, unset, error })
     }
 
-    /// Keeps an error in a variable or an environment file for later, and continues with an empty value.
+    /// Saves an `Invalid` or `Unset` error in [`Definition::error`], and continues with an empty value. Other errors are
+    /// returned.
     pub fn defer<T: Default>(&mut self, result: Result<T, ComposeError>) -> Result<T, ComposeError> {
         match result {
             Err(error @ (ComposeError::Invalid { .. } | ComposeError::Unset { .. })) => {

@@ -1,4 +1,5 @@
-//! Checks that keys are at the level where Compose expects them. Wrong indentation is often valid YAML, and shows here.
+//! Checks that keys are at the level where Compose expects them. Wrong indentation is often valid YAML, so only these checks find
+//! it.
 
 use crate::{
     ComposeError,

@@ -9,7 +9,8 @@ const SINGLE_NODE: &str = "process.roles=broker,controller node.id=1 controller.
     inter.broker.listener.name=PLAINTEXT controller.listener.names=CONTROLLER log.dirs=/tmp/kraft-combined-logs \
     listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT,\
     SASL_SSL:SASL_SSL";
-/// Settings of the base file that a file with a few variables is likely to rely on.
+/// Settings that users often forget. They are in the base file (the image's own `server.properties`), which the image discards as
+/// soon as a variable sets any property.
 const EXPECTED: [&str; 3] = ["node.id", "controller.listener.names", "controller.quorum.voters"];
 
 pub(super) fn configure(script: &mut Script<'_>) {
@@ -70,7 +71,8 @@ fn refuse_without_roles(script: &mut Script<'_>, first_variable: &str, line: u32
     }
 }
 
-/// The variables that keep a server as it is when its first property variable discards the base file.
+/// The variables that reproduce the base file, for a server that still uses it. An edit must add them along with the first
+/// variable that sets a property.
 pub(crate) fn variables_for_base_file(server: &Server) -> Vec<(String, String)> {
     if server.image != Image::Apache || server.properties.values().any(|property| property.variable.is_some()) {
         return Vec::new();

@@ -8,7 +8,7 @@ use crate::{
     notices::{shown, shown_list},
 };
 
-/// The names that also work without `CFG_`, and then win.
+/// The settings that can be given as `KAFKA_NAME` as well as `KAFKA_CFG_NAME`. If both are set, `KAFKA_NAME` wins.
 const ALIASES: &str = "ADVERTISED_LISTENERS AUTO_CREATE_TOPICS_ENABLE BROKER_ID CONTROLLER_QUORUM_VOTERS \
     DEFAULT_REPLICATION_FACTOR DELETE_TOPIC_ENABLE INTER_BROKER_LISTENER_NAME LISTENERS LISTENER_SECURITY_PROTOCOL_MAP \
     LOG_DIRS LOG_FLUSH_INTERVAL_MESSAGES LOG_FLUSH_INTERVAL_MS LOG_MESSAGE_FORMAT_VERSION LOG_RETENTION_BYTES \
@@ -17,7 +17,7 @@ const ALIASES: &str = "ADVERTISED_LISTENERS AUTO_CREATE_TOPICS_ENABLE BROKER_ID 
     SOCKET_RECEIVE_BUFFER_BYTES SOCKET_REQUEST_MAX_BYTES SOCKET_SEND_BUFFER_BYTES SSL_ENDPOINT_IDENTIFICATION_ALGORITHM \
     TRANSACTION_STATE_LOG_MIN_ISR TRANSACTION_STATE_LOG_REPLICATION_FACTOR ZOOKEEPER_CONNECT \
     ZOOKEEPER_CONNECTION_TIMEOUT_MS";
-/// How the names of common broker settings start. The image's own variables start differently.
+/// Prefixes of common broker settings, after `KAFKA_`. The image's own variables have other prefixes.
 const SETTINGS: &str = "ADVERTISED_ AUTHORIZER_ AUTO_ BROKER_RACK COMPRESSION_ CONTROLLER_LISTENER CONTROLLER_QUORUM \
     GROUP_ LOG_CLEAN LOG_RETENTION LOG_ROLL MIN_INSYNC OFFSETS_ REPLICA_ SHARE_ TRANSACTION_ UNCLEAN_";
 const COMMANDS: &str = "BROKER_ID_COMMAND KAFKA_BROKER_ID_COMMAND KAFKA_NODE_ID_COMMAND KAFKA_INITIAL_CONTROLLERS_COMMAND \
@@ -94,7 +94,7 @@ fn set_old_defaults(script: &mut Script<'_>, defaults_to_kraft: bool) {
     }
 }
 
-/// Points out the variables that other images turn into settings, unless the setting is made anyway.
+/// Adds notices for variables that other images read but this one ignores, unless the setting has that value anyway.
 fn note_ignored(script: &mut Script<'_>) {
     let is_ignored = |variable: &&Variable| {
         let Some(rest) = variable.name.strip_prefix("KAFKA_") else { return false };

@@ -13,7 +13,7 @@ pub(super) fn error(module: &str, text: &str) -> String {
     format!("{module} ERROR ==> {text}")
 }
 
-/// The checks before August 2023.
+/// The checks of the script in images that were built before August 2023.
 pub(super) fn check_old(script: &mut Script<'_>) {
     let map = "listener.security.protocol.map";
     if script.image.is_before(3, 2) && script.server.value(map).is_some_and(|map| map.contains("SSL")) {

@@ -94,7 +94,7 @@ fn check_mode(script: &mut Script<'_>) {
 }
 
 fn check_cluster_id(script: &mut Script<'_>) {
-    // The image defines `CLUSTER_ID` as empty, which is enough for `ub`.
+    // The image defines `CLUSTER_ID` as empty, which passes the script's check, `ub ensure`.
     if uses_ub(script) && script.server.cluster_id.is_none() {
         script.server.cluster_id = Some(property(CLUSTER_ID, None));
         script
@@ -112,7 +112,8 @@ pub(super) fn ensure(script: &mut Script<'_>, name: &str, value: Option<String>)
     }
 }
 
-/// Confluent Platform 8.1 replaced the helper `dub` with `ub`, which `confluent-local` always had.
+/// Whether the start script checks its variables with Confluent's tool `ub`. It replaced `dub` in Confluent Platform 8.1, and
+/// `confluent-local` has always used it.
 fn uses_ub(script: &Script<'_>) -> bool {
     let is_current = match script.image.is_latest() {
         true => script.has_kafka_4() || script.image.name == "cp-schema-registry",

@@ -17,10 +17,10 @@ pub(super) const SHIPPED_DEFAULTS: &str = "num.network.threads=3 num.io.threads=
 /// The settings in Kafka's `server.properties` that let one broker hold the internal topics.
 pub(super) const SINGLE_REPLICA: &str = "offsets.topic.replication.factor=1 \
     transaction.state.log.replication.factor=1 transaction.state.log.min.isr=1";
-/// Those that Kafka 4 adds.
+/// The single-replica settings that Kafka 4's `server.properties` adds for the share coordinator's topic.
 pub(super) const SINGLE_SHARE_REPLICA: &str =
     "share.coordinator.state.topic.replication.factor=1 share.coordinator.state.topic.min.isr=1";
-/// Those for ZooKeeper mode. The scripts replace `broker.id`.
+/// The settings in Kafka's `server.properties` for ZooKeeper mode, except those that the scripts replace, such as `broker.id`.
 pub(super) const SHIPPED_FOR_ZOOKEEPER: &str =
     "zookeeper.connection.timeout.ms=18000 group.initial.rebalance.delay.ms=0";
 
@@ -74,7 +74,8 @@ pub(super) fn check_controller_only(script: &mut Script<'_>) {
     }
 }
 
-/// Apache's and Confluent's scripts judge a listener by its name, whatever its protocol. `ensure` gives their error.
+/// Apache's and Confluent's scripts require TLS or SASL variables if an advertised listener's name ends in `SSL` or contains
+/// `SASL_`, whatever its protocol. `ensure` formats their error for a missing variable.
 pub(super) fn check_listener_names(script: &mut Script<'_>, ensure: impl Fn(&str) -> String) {
     let Some(advertised) = script.get("KAFKA_ADVERTISED_LISTENERS") else { return };
     let has_sasl = advertised.value.split_once("SASL_").is_some_and(|(_, rest)| rest.contains("://"));

@@ -35,7 +35,7 @@ pub(crate) fn variable_for(server: &Server, key: &str) -> String {
     if server.program == Program::ZooKeeper {
         return zookeeper::variable_for(server.image, key);
     }
-    // A derived property names a variable that sets another one.
+    // A derived property records the variable of another property, such as `KAFKA_ADVERTISED_LISTENERS` for `listeners`.
     let current = server.properties.get(key).and_then(|property| property.variable.as_ref());
     if let Some(name) = current.filter(|name| key_of(server, name).is_some_and(|own| own == key)) {
         return name.clone();

@@ -19,14 +19,14 @@ pub(crate) use keys::variable_for;
 pub(crate) use name::{ImageName, Program, split_reference};
 use script::Script;
 
-/// What the explanations need to know about the other services.
+/// Facts about the whole project that one service's checks, notices and suggested fixes depend on.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Context {
     /// The number of Kafka nodes.
     pub kafka_nodes: usize,
     /// The address of the first ZooKeeper server.
     pub zookeeper: Option<String>,
-    /// The volumes of services with a command of their own, which may change their owner.
+    /// The volumes of services with a command of their own, which may run `chown` on them.
     pub prepared_volumes: Vec<String>,
     /// The volumes that exist before the project, and that Compose never deletes.
     pub external_volumes: Vec<String>,
@@ -35,7 +35,7 @@ pub(crate) struct Context {
 /// Runs the model of an image's start script.
 ///
 /// # Errors
-/// The service uses something that is not supported.
+/// The service uses something that is not supported, exceeds a limit, or names a tag that does not exist.
 pub(crate) fn configure(
     definition: &Definition<'_>,
     image: ImageName<'_>,

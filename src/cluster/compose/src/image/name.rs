@@ -86,7 +86,7 @@ impl<'a> ImageName<'a> {
         let (major, minor) = match self.family {
             _ if self.program != Program::Kafka => return None,
             Image::Wurstmeister if self.is_latest() => (2, Some(8)),
-            // These two ended with Confluent Platform 7.
+            // `cp-enterprise-kafka` and the `ubi8` tags ended with Confluent Platform 7.
             _ if self.is_latest() && (self.name == "cp-enterprise-kafka" || self.tag.contains("ubi8")) => (3, None),
             _ if self.is_latest() => (4, None),
             Image::Confluent | Image::ConfluentLocal => match (*version.first()?, version.get(1).copied()) {

@@ -87,7 +87,8 @@ fn own_volumes(script: &Script<'_>) -> &'static [&'static str] {
     }
 }
 
-/// Also points out a mount that is meant for the data but does not hold it.
+/// The persistence of a data directory. Adds a notice for a mount that is meant for the data but does not hold it, and refuses to
+/// start if the broker cannot write to its volume.
 fn persistence(script: &mut Script<'_>, directory: &str) -> Persistence {
     let (mounts, volumes) = (&script.definition.mounts, own_volumes(script));
     let is_shadowed =
@@ -112,20 +113,21 @@ fn persistence(script: &mut Script<'_>, directory: &str) -> Persistence {
     Persistence::Container
 }
 
-/// A new named volume belongs to root unless the image has its directory, and these images do not run as root.
+/// Refuses to start a broker that cannot write to its volume. A new named volume belongs to root unless the image has its
+/// directory, and Apache's and newer Confluent images do not run as root.
 fn check_owner(script: &mut Script<'_>, mount: &Mount, directory: &str) {
     const OWN_DIRECTORIES: [&str; 4] = ["/tmp", "/var/lib/kafka/data", "/opt/kafka", "/home/appuser"];
     let is_unprivileged = match script.image.family {
         Image::Apache | Image::ConfluentLocal => true,
         family => family == Image::Confluent && !script.image.is_before(6, 0),
     };
-    let is_roots = mount.persistence == Persistence::NamedVolume
+    let is_owned_by_root = mount.persistence == Persistence::NamedVolume
         && !OWN_DIRECTORIES.iter().any(|own| is_within(own, &mount.target))
         && mount.volume.as_ref().is_some_and(|name| {
             !script.context.prepared_volumes.contains(name) && !script.context.external_volumes.contains(name)
         });
     if is_unprivileged
-        && is_roots
+        && is_owned_by_root
         && script.image.program == Program::Kafka
         && script.definition.node.get("user").is_none()
     {

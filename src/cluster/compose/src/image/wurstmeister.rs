@@ -28,7 +28,7 @@ pub(super) fn configure(script: &mut Script<'_>) -> Result<(), ComposeError> {
     script.get("KAFKA_CREATE_TOPICS").map_or(Ok(()), |variable| create_topics(script, variable))
 }
 
-/// The first variable whose command would decide a setting.
+/// The first variable that holds a shell command that the configuration depends on, such as `BROKER_ID_COMMAND`.
 fn needed_command<'a>(script: &Script<'a>) -> Option<&'a Variable> {
     let is_unset = |name| script.get(name).is_none();
     let is_used = |mark| script.variables().iter().any(|it| it.name.starts_with("KAFKA_") && it.value.contains(mark));

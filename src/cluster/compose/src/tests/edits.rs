@@ -184,7 +184,7 @@ fn tags_are_replaced_or_added() {
 }
 
 #[test]
-fn the_first_property_of_an_apache_image_brings_the_base_file_along() {
+fn setting_the_first_property_of_an_apache_image_preserves_its_defaults() {
     let changed =
         edit(MINIMAL, &Inputs::default(), &[set("kafka", "advertised.listeners", "PLAINTEXT://kafka:9092")]).unwrap();
     let (before, after) = (server(MINIMAL, "kafka"), server(&changed, "kafka"));
@@ -197,7 +197,7 @@ fn the_first_property_of_an_apache_image_brings_the_base_file_along() {
 }
 
 #[test]
-fn an_edit_that_cannot_be_made_gives_nothing() {
+fn an_impossible_edit_returns_none() {
     let from_file = format!("{MINIMAL}    env_file: a.env\n");
     assert_eq!(edit(&from_file, &inputs(&[], &[("a.env", "A=1")]), &[variable("kafka", "A", "2")]), None);
     let impossible = [

@@ -85,7 +85,7 @@ fn what_cannot_be_modelled_is_dropped_with_a_notice() {
 }
 
 #[test]
-fn near_misses_get_a_notice() {
+fn ignored_or_misread_variables_get_a_notice() {
     let cases = [
         ("apache/kafka", "KAFKA_CFG_NUM_PARTITIONS=3", "Remove CFG_ from KAFKA_CFG_NUM_PARTITIONS"),
         ("apache/kafka", "KAFKA_CREATE_TOPICS=a:1:1", "creates no topics"),

@@ -10,13 +10,14 @@ fn assert_limit(text: &str, inputs: &Inputs, words: &str) {
     assert_eq!(referenced_files(text.as_bytes()), [".env"]);
 }
 
-/// Nine levels in which each refers nine times to the one before. `level` gets its number and its references.
+/// Builds a "billion laughs" text: nine levels, each of which refers nine times to the one before. `level` formats one level from
+/// its number and its references.
 fn bomb(reference: impl Fn(usize) -> String, level: impl Fn(usize, Vec<String>) -> String) -> String {
     (1..10).map(|number| level(number, vec![reference(number - 1); 9])).collect()
 }
 
 #[test]
-fn aliases_cannot_multiply() {
+fn alias_expansion_is_limited() {
     let none = Inputs::default();
     let lists = bomb(|n| format!("*a{n}"), |n, all| format!("x-{n}: &a{n} [{}]\n", all.join(",")));
     assert_limit(&format!("x-0: &a0 []\n{lists}{MINIMAL}"), &none, "50000 keys and values");
@@ -27,7 +28,7 @@ fn aliases_cannot_multiply() {
 }
 
 #[test]
-fn variables_cannot_multiply() {
+fn variable_expansion_is_limited() {
     let dotenv = "A0=abcdefgh\n".to_owned() + &bomb(|n| format!("$A{n}"), |n, all| format!("A{n}={}\n", all.concat()));
     assert_limit(MINIMAL, &inputs(&[], &[(".env", &dotenv)]), "2 MiB");
     let large = inputs(&[("A", &"a".repeat(20_000))], &[]);

@@ -1,4 +1,4 @@
-//! Randomly damaged files: nothing panics, every line exists, and an edit that succeeds has its effect.
+//! Randomly damaged files: nothing panics, every reported line number is in the file, and an edit that succeeds has its effect.
 
 use super::{edits::*, *};
 use crate::{edit, referenced_files};

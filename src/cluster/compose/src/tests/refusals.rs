@@ -1,11 +1,12 @@
-//! When the start scripts exit.
+//! The settings with which an image's start script refuses to start its server.
 
 use super::*;
 use crate::RefusalCause;
 
 const CP_7: &str = "confluentinc/cp-kafka:7.6.1";
 
-/// Asserts that the service `it` is refused on its first line with `part`. `cause` is in the form that this function prints.
+/// Asserts that a service named `it` refuses to start, prints `output`, and blames the first line that contains `part`. `cause`
+/// is the suggested fix: `NAME=value`, `NAME=?`, `no NAME`, `tag TAG` or `other`.
 #[track_caller]
 fn assert_refused(image: &str, variables: &str, part: &str, cause: &str, output: &str) {
     let own = format!("services:\n{}", service("it", image, variables));

@@ -96,7 +96,7 @@ impl Builder<'_> {
     }
 
     fn after_last_child(&self) -> Option<usize> {
-        Some(self.open.last()?.children.last()?.place().end)
+        Some(self.open.last()?.children.last()?.use_span().end)
     }
 
     fn grow(&mut self, by: Size) -> Result<(), ComposeError> {
@@ -116,7 +116,7 @@ impl Builder<'_> {
             node.span.end = at + 1;
         } else if let (Some(first), Some(last)) = (children.first(), children.last()) {
             // The parser ends a block at the next token, which is after any comments that belong to that token.
-            node.span = first.place().start..last.place().end;
+            node.span = first.use_span().start..last.use_span().end;
             errors::check_indentation(self.text, &children)?;
         }
         node.value = Rc::new(value(children)?);
@@ -158,7 +158,7 @@ fn entries(children: Vec<Node>) -> Result<Vec<Entry>, ComposeError> {
         if key == "<<" && name.quoting() == Quoting::Plain {
             merges = Some((line, node));
         } else {
-            own.push(Entry { key, line, key_span: name.place(), node, is_merged: false });
+            own.push(Entry { key, line, key_span: name.use_span(), node, is_merged: false });
         }
     }
     let Some((line, merges)) = merges else { return Ok(own) };

@@ -40,7 +40,7 @@ pub(super) fn check_characters(text: &str) -> Result<(), ComposeError> {
 /// Rejects a tab before the first token of a line. The parser allows some that Compose does not.
 pub(super) fn check_indentation(text: &str, children: &[Node]) -> Result<(), ComposeError> {
     for child in children.iter().filter(|child| !child.is_null()) {
-        let before = text.get(..child.place().start).unwrap_or_default();
+        let before = text.get(..child.use_span().start).unwrap_or_default();
         let rest = before.trim_end_matches([' ', '\t']);
         if rest.ends_with('\n') && before[rest.len()..].contains('\t') && child.quoting() != Quoting::Block {
             return Err(ComposeError::invalid(child.line, msg!(yaml_tab)));

@@ -1,4 +1,4 @@
-//! A YAML document as a tree that knows its place in the text. Only this module uses the YAML library.
+//! A YAML document as a tree whose nodes have their positions in the text. Only this module uses the YAML library.
 
 mod build;
 mod errors;
@@ -11,7 +11,7 @@ use std::{ops::Range, rc::Rc};
 #[derive(Clone, Debug)]
 pub(crate) struct Node {
     pub line: u32,
-    /// The bytes of the value, with its quotes but without its anchor. Those of the anchored value for an alias.
+    /// The bytes of the value, with its quotes but without its anchor. For an alias, this is the span of the anchored value.
     pub span: Range<usize>,
     /// The bytes of `*name`, if this is an alias.
     pub alias: Option<Range<usize>>,
@@ -95,8 +95,8 @@ impl Node {
         self.entry(key).map(|entry| &entry.node)
     }
 
-    /// The bytes where this node is used.
-    pub fn place(&self) -> Range<usize> {
+    /// The span where this node is used: that of `*name` for an alias, and otherwise that of the value.
+    pub fn use_span(&self) -> Range<usize> {
         self.alias.clone().unwrap_or_else(|| self.span.clone())
     }
 }

@@ -86,7 +86,8 @@ pub(crate) fn dispatch(broker: &mut Broker, cx: &mut Context<'_>, id: RequestId,
     broker.dispatch(cx, id, request);
 }
 
-/// Returns `false` if the request's sender is not a member of a group that this broker coordinates.
+/// Removes the request's sender from its group, or starts a rebalance. Returns `false` if the sender is not a member of a group
+/// that this broker coordinates, or if the group's type does not support the fault.
 fn disrupt_member(broker: &mut Broker, cx: &mut Context<'_>, request: &Request, injection: Injection) -> bool {
     subject::member(&request.body).is_some_and(|(group, member)| match injection {
         Injection::Rebalance => disrupt(broker, cx, group, Disruption::RebalanceWith(member)),
@@ -125,7 +126,8 @@ pub(crate) fn respond(broker: &mut Broker, cx: &mut Context<'_>, id: RequestId, 
     broker.connections.respond(cx, id, response);
 }
 
-/// As in Kafka's request queue, such a request takes effect even if its client has given up.
+/// Whether this is a delayed request that writes records, offsets or a transaction's outcome. As in Kafka's request queue, such a
+/// request takes effect even if its client has given up.
 fn is_delayed_write(pending: &Pending) -> bool {
     use ApiKey::{EndTxn, OffsetCommit, Produce, TxnOffsetCommit};
     matches!(pending, Pending::Handle(_, request) if matches!(request.api_key, Produce | OffsetCommit | TxnOffsetCommit | EndTxn))

@@ -31,7 +31,7 @@ pub enum RequestEffect {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RequestFault {
-    /// Its number, from 1.
+    /// The fault's ID, counted from 1.
     pub id: u32,
     /// One of [`CLIENT_APIS`].
     pub api: ApiKey,

@@ -9,12 +9,16 @@ use ottla_world::{Context, Time};
 /// What remains to be done with a request.
 #[derive(Clone, Debug)]
 pub(super) enum Pending {
-    /// The first of these faults that is still armed gets its response. The text is its `client.id`.
+    /// The request is being handled. The first of these faults that still applies will affect its response. The string is the
+    /// request's `client.id`.
     Watched(Vec<RequestFault>, String),
     /// Its batches are rejected: those of one topic, or all.
     Rejected(ErrorCode, Option<String>),
+    /// The request is delayed, and is handled at this time.
     Handle(Time, Box<Request>),
+    /// The response is sent at this time.
     Respond(Time, Box<ResponseKind>),
+    /// The response is lost, and the connection is closed at this time.
     Disconnect(Time),
 }
 

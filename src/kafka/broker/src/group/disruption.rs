@@ -17,7 +17,8 @@ pub(crate) enum Disruption<'a> {
 }
 
 impl GroupCoordinator {
-    /// Returns `None` if this broker has no such group or member.
+    /// Applies a fault to the group `id`. Returns `None` if this broker has no such group or member, if the group is empty, or if
+    /// the fault does not apply to the group's type.
     pub(crate) fn disrupt(
         &mut self,
         (now, wall_ms): (Time, i64),

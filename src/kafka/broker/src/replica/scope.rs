@@ -21,7 +21,7 @@ impl Scope {
         Scope::Topics(OrderedSet::new())
     }
 
-    /// Widens the scope to what `record` changes. `image` has replayed it.
+    /// Widens the scope to what `record` changes. The record must already be applied to `image`.
     pub(crate) fn add(&mut self, record: &MetadataRecord, image: &MetadataImage) {
         let Scope::Topics(topics) = self else { return };
         match record {

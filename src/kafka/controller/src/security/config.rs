@@ -89,7 +89,8 @@ impl ServerSecurity {
         })
     }
 
-    /// Loads the security of a node that was given none, from its properties alone. On failure, exits the process.
+    /// Loads the configuration from the properties alone, without reading files. It is for a node that was started without a
+    /// [`ServerSecurity`]. On failure, exits the process.
     pub fn load_or_exit(
         cx: &mut Context<'_>,
         version: KafkaVersion,

@@ -1,4 +1,4 @@
-//! Runs the handshakes of a server's connections, and holds back their inputs until they have succeeded.
+//! Runs the TLS and SASL handshakes of a server's connections. The server gets a connection's frames only after they succeed.
 
 use super::{ServerSecurity, SocketLog, log::Peer};
 use crate::MetadataImage;
@@ -57,7 +57,7 @@ enum State {
     Connecting(Peer, ClientSecurity),
     /// This server is logging in to another.
     LoggingIn(Peer, Box<ClientChannel>),
-    /// The login has failed and the connection is closed. The server is told at this time.
+    /// The login has failed and the connection is closed. The server gets [`Input::Closed`] at this time.
     BackingOff(Time),
 }
 
@@ -73,7 +73,7 @@ pub struct SecureConnections {
 }
 
 impl SecureConnections {
-    /// Creates the boundary of a server's controller or broker.
+    /// Creates an empty set of connections for a server's controller role or broker role.
     pub fn new(security: Arc<ServerSecurity>, node_id: i32, is_controller: bool, destinations: Destinations) -> Self {
         let log = SocketLog { version: security.version, node_id, is_controller };
         SecureConnections { security, destinations, log, states: OrderedMap::new(), next_wakeup: None }
@@ -89,7 +89,7 @@ impl SecureConnections {
         matches!(self.states.get(&connection), Some(State::Open))
     }
 
-    /// The time at which the boundary needs [`Input::Wake`].
+    /// The time at which [`SecureConnections::handle`] must next be called, for example with [`Input::Wake`].
     pub fn next_wakeup(&self) -> Option<Time> {
         self.next_wakeup
     }
@@ -123,7 +123,7 @@ impl SecureConnections {
         self.deliver(cx, input, server);
     }
 
-    /// Passes an input to the server, and follows the connections that it opens and closes.
+    /// Passes an input to the server, and tracks the connections that it opens and closes.
     fn deliver(&mut self, cx: &mut Context<'_>, input: Input, server: &mut dyn SecuredServer) {
         for output in cx.apart(|cx| server.deliver(cx, input)) {
             match &output {

@@ -1,7 +1,7 @@
 //! TLS and SASL on the connections of a broker or controller.
 //!
-//! The handshakes run at the boundary of the process, in [`SecureConnections`]. The server behind it sees only connections
-//! that have logged in, so neither its request handlers nor its clients of other servers contain a handshake.
+//! Every input of the process passes through [`SecureConnections`], which runs the handshakes. The server gets a connection's
+//! frames only after the login, so neither its request handlers nor its clients of other servers need handshake code.
 
 mod config;
 mod connections;

@@ -1,4 +1,5 @@
-//! The filters that select ACLs to list or delete. A filter compares fields: `*` selects only ACLs that contain `*`.
+//! The filters that select ACLs to list or delete. In a filter, `*` is not a wildcard: it selects the ACLs whose own field is
+//! `*`.
 
 use super::{
     AccessControlEntry, AclBinding, AclOperation, AclPermissionType, PatternType, ResourcePattern, ResourceType,

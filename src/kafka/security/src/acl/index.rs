@@ -120,8 +120,9 @@ pub(super) fn of_principal<'a>(acls: &'a PatternAcls, principal: &str) -> &'a Pa
     &rest[..rest.partition_point(|acl| acl.entry.principal == principal)]
 }
 
-/// The values of the keys that are prefixes of `name`, longest first. The greatest key up to `name` is either such a prefix, or
-/// shares with `name` a start that contains all of them. So each lookup shortens the name.
+/// The values of the keys that are prefixes of `name`, longest first. Each round finds the greatest key that is not greater than
+/// `name`. If that key is not a prefix, every remaining match is a prefix of the part that it has in common with `name`, so the
+/// search continues with that part.
 fn prefixes_of<'a>(names: &'a ByName, name: &'a str) -> impl Iterator<Item = &'a PatternAcls> {
     let mut rest = Some(name);
     iter::from_fn(move || {

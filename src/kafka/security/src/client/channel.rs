@@ -115,9 +115,10 @@ impl ClientChannel {
         step.unwrap_or_else(ClientProgress::Failed)
     }
 
-    /// Handles the server's closing of the connection. This is not an authentication error, so clients retry.
+    /// Handles the server's closing of the connection during the handshakes. This is not an authentication error, so clients
+    /// retry.
     pub fn closed(&self, cx: &mut Context<'_>) {
-        // A TLS listener always answers a ClientHello.
+        // A TLS listener always answers a ClientHello, so one that closes instead does not use TLS.
         if matches!(self.state, State::ServerHello) {
             self.report(cx, LoginLayer::Tls, RefusalReason::ListenerWithoutTls, None);
         }

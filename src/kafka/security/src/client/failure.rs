@@ -35,8 +35,8 @@ pub enum AuthenticationFailure {
     Refused(String),
     /// The server's response is invalid, or does not prove that it knows the SCRAM credential.
     InvalidResponse(String),
-    /// Java has no client for this mechanism: its name is unknown, or the JAAS entry has the wrong module or lacks an
-    /// option. Java logs `Error connecting to node` and retries.
+    /// Java cannot create a `SaslClient` for this mechanism: its name is unknown, or the JAAS entry has the wrong module or lacks
+    /// an option. Java logs `Error connecting to node` and retries.
     NoSaslClient(String),
 }
 

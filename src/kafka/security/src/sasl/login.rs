@@ -27,7 +27,7 @@ const CLASS_SETTINGS: [&str; 4] = [
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum ClientLogin {
     Ready(SaslCredentials),
-    /// Java accepts the settings, but cannot create a client for this mechanism when it connects.
+    /// Java accepts the settings, but cannot create a `SaslClient` for this mechanism when it connects.
     Unavailable(String),
 }
 
@@ -78,7 +78,7 @@ impl ServerLogin {
             if lifetime.or_else(|| scope.get(reauthentication)).is_some_and(|ms| ms != "0") {
                 return Err(SecurityConfigError::unsupported_setting(reauthentication));
             }
-            // The first module that has a user decides.
+            // In reverse, so that the first module's password wins if several modules define the same user.
             for module in
                 modules.iter().rev().filter(|module| mechanism == SaslMechanism::Plain && module.class == PLAIN_MODULE)
             {

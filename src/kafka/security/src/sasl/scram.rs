@@ -76,7 +76,7 @@ impl ScramServer {
     ) -> Result<(ScramServer, String), SaslError> {
         let first = ClientFirst::parse(message).ok_or(refused(RefusalReason::Malformed))?;
         *user = Some(first.user.clone());
-        // No delegation token exists, so its ID is an unknown user.
+        // Ottla has no delegation tokens, so a login with one fails like that of an unknown user.
         let credential = (verifier.scram_credential)(&first.user, mechanism)
             .filter(|credential| !first.is_token && credential.iterations >= MIN_ITERATIONS)
             .ok_or(refused(RefusalReason::UnknownUser))?;

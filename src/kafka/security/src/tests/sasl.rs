@@ -23,7 +23,7 @@ fn each_mechanism_accepts_only_the_right_password() {
     {
         let attempt = |user, password| login(&sasl_client(mechanism, user, password), &listener, "localhost");
         assert_eq!(attempt(user, password), Ok(format!("User:{user}")));
-        // The entry's own user name does not define a user.
+        // `admin` is unknown: in the listener's JAAS entry, only `user_NAME` options define users, and `username` does not.
         let (wrong, unknown) = (attempt(user, "typo").unwrap_err(), attempt("admin", "admin").unwrap_err());
         assert_eq!(wrong.0, unknown.0);
         assert_eq!((wrong.1, unknown.1), (RefusalReason::WrongPassword, RefusalReason::UnknownUser));

@@ -9,7 +9,7 @@ use x509_cert::{
 
 const COMMON_NAME: &[u8] = &[0x55, 4, 3];
 
-/// Writes a name as RFC 2253 does, which reverses the order of the certificate.
+/// Writes a name as RFC 2253 does, with its components in the reverse of their order in the certificate.
 pub(super) fn rfc_2253(name: &Name) -> String {
     let parts = name.iter_rdn().map(|part| part.iter().map(attribute_text).collect::<Vec<_>>().join("+"));
     let mut parts: Vec<String> = parts.collect();

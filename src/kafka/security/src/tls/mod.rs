@@ -1,7 +1,7 @@
 //! The lab's model of TLS.
 //!
 //! Certificates are real, and the handshake checks their issuer, validity and names. It verifies no signature and encrypts
-//! nothing, so that views can read the frames that follow. `ottla serve` ends real TLS at its sockets.
+//! nothing, so that views can read the frames that follow. `ottla serve` terminates real TLS at its sockets.
 
 mod certificate;
 mod distinguished_name;

@@ -104,9 +104,10 @@ impl KeyStore {
         (self.format, &self.key)
     }
 
-    /// Whether the key belongs to the certificate, as far as that shows without arithmetic.
+    /// Whether the key belongs to the certificate, judged by searching the private key for a part of the public key.
     ///
-    /// An RSA key contains its modulus, and an EC key usually contains its public point. Shorter keys are assumed to match.
+    /// An RSA key contains its modulus, and an EC key usually contains its public point. A key that is too short to contain
+    /// either is assumed to match.
     pub fn key_matches(&self) -> bool {
         const MIN_BYTES_WITH_PUBLIC_KEY: usize = 110;
         let sample = self.chain[0].public_key().get(16..48).filter(|_| self.key.len() >= MIN_BYTES_WITH_PUBLIC_KEY);

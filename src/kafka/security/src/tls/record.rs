@@ -87,7 +87,8 @@ impl TlsAlert {
 
 /// A frame of the modelled handshake. The first four are sent in this order, and an alert can replace any but the first.
 ///
-/// A program that ends real TLS sends `ClientHello` and `ClientFinished` for its peer, and drops the listener's two replies.
+/// A program that terminates real TLS sends `ClientHello` and `ClientFinished` for its peer, and drops the listener's two
+/// replies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TlsRecord {
     /// The client starts the handshake.

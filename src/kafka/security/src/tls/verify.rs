@@ -65,7 +65,7 @@ pub(crate) fn verify_chain(
         last = issuer.ok_or(CertificateProblem::UntrustedIssuer)?;
         path.push(last);
     }
-    // Nor does it check the dates of the trusted certificate.
+    // Java does not check the dates of the trusted certificate.
     for certificate in &path[..path.len() - usize::from(is_java)] {
         let (not_before_ms, not_after_ms) = (certificate.not_before_ms(), certificate.not_after_ms());
         if wall_ms < not_before_ms {

@@ -1,4 +1,5 @@
-//! `java.util.regex.Pattern`, for every tool and service. What brokers match with RE2/J, and librdkafka with POSIX, is elsewhere.
+//! `java.util.regex.Pattern`, for tools and services. `regex_syntax` is the syntax checker, and `fancy_regex` is the matcher.
+//! This module does not cover the brokers' RE2/J patterns or librdkafka's POSIX patterns.
 
 use crate::catalog::msg;
 use fancy_regex::{Captures, Regex, RegexBuilder};
@@ -9,9 +10,10 @@ use thiserror::Error;
 const MAX_BYTES: usize = 1 << 20;
 /// How often one match may backtrack. Only look-around, backreferences and atomic groups backtrack.
 const MAX_STEPS: usize = 100_000;
-/// Parts of the syntax checker's errors for what it does not know, although Java and the matcher do.
+/// Substrings of the syntax checker's errors that are ignored, because Java and the matcher support these features.
 const EXTENSIONS: [&str; 3] = ["look-around", "backreferences", "unrecognized flag"];
-/// A part of the syntax checker's error, Java's message, and how far Java has read beyond the position that it marks.
+/// Each row has a substring of the syntax checker's error, Java's message for it, and the number of characters from the checker's
+/// error position through Java's.
 const MESSAGES: [(&str, &str, usize); 5] = [
     ("unopened group", "Unmatched closing ')'", 0),
     ("missing expression", "Dangling meta character", 1),

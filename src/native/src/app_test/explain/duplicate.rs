@@ -1,17 +1,17 @@
 //! Why a record has more output than without faults.
 
-use super::{Explanation, FENCING, IDEMPOTENCE, IDEMPOTENT_CONSUMER, Story, TRANSACTIONS};
+use super::{ExampleRecord, Explanation, FENCING, IDEMPOTENCE, IDEMPOTENT_CONSUMER, TRANSACTIONS};
 use crate::{
     app_test::{
         history::{CommitKind, Event, Incident, WriteOutcome},
         output::RESULTS,
-        words::place,
+        words::output_name,
     },
     messages::msg,
 };
 use ottla_lab::fault_test::Conclusion;
 
-impl Story<'_> {
+impl ExampleRecord<'_> {
     /// `count` is the number of the record's outputs.
     pub fn explain_duplicate(self, count: usize) -> Explanation {
         let writes: Vec<_> = self.writes().filter(|(_, write)| write.topic == self.topic()).collect();
@@ -38,7 +38,8 @@ impl Story<'_> {
         } else {
             (Conclusion::Redelivered.to_string(), msg!(test_fix_transaction), TRANSACTIONS)
         };
-        let consequence = Conclusion::Duplicated { id: &self.key(), output: place(self.topic()), count }.to_string();
+        let consequence =
+            Conclusion::Duplicated { id: &self.key(), output: output_name(self.topic()), count }.to_string();
         let culprit = zombie_commit.or(writes.last().map(|(at, _)| *at)).or_else(|| self.fetches().nth(1));
         Explanation { sentences: [consequence, mistake], fix, lesson, culprit }
     }

@@ -1,14 +1,14 @@
 //! Why a record was lost.
 
 use super::{
-    ACKS, AT_LEAST_ONCE, COMMITS, DEAD_LETTERS, Explanation, IDEMPOTENT_CONSUMER, Lesson, RESET_POLICY, Story,
+    ACKS, AT_LEAST_ONCE, COMMITS, DEAD_LETTERS, ExampleRecord, Explanation, IDEMPOTENT_CONSUMER, Lesson, RESET_POLICY,
     TRANSACTIONS,
 };
 use crate::{
     app_test::{
         history::{Event, Incident, WriteOutcome},
         output::RESULTS,
-        words::{self, place},
+        words::{self, output_name},
     },
     messages::msg,
 };
@@ -20,12 +20,12 @@ const SPRING_ATTEMPTS: usize = 10;
 /// A mistake, its fix and its lesson.
 type Cause = (String, &'static str, Lesson);
 
-impl Story<'_> {
+impl ExampleRecord<'_> {
     pub fn explain_loss(self) -> Explanation {
         if let Some(explanation) = self.weak_acks().or_else(|| self.skipped_at_start()) {
             return explanation;
         }
-        let (id, output) = (self.key(), place(self.topic()));
+        let (id, output) = (self.key(), output_name(self.topic()));
         let (culprit, offset) = self.commits().next().or_else(|| self.resumption()).unzip();
         let (at, offset) = (culprit.unwrap_or(0), offset.unwrap_or(self.offset + 1));
         let mut consequence = Conclusion::LostAfterCommit { id: &id, output }.to_string();
@@ -41,7 +41,7 @@ impl Story<'_> {
         Explanation { sentences: [mistake, consequence], fix, lesson, culprit }
     }
 
-    /// The first time that a new instance starts after the record, with its offset.
+    /// The first event in which a new instance starts fetching beyond the record: its index in the history, and the fetch offset.
     pub(super) fn resumption(self) -> Option<(usize, i64)> {
         self.events().find_map(|(at, event)| match *event {
             Event::Resumed { partition, offset, .. } if partition == self.partition && offset > self.offset => {
@@ -51,7 +51,7 @@ impl Story<'_> {
         })
     }
 
-    /// How the process ended, if it did so without writing anything after an event.
+    /// The next exit or kill after the history's entry `event`, unless a write that got a response comes first.
     fn ending_after(&self, event: usize) -> Option<&Incident> {
         self.events().skip(event).find_map(|(_, event)| match event {
             Event::Incident(ending @ (Incident::Exited(_) | Incident::Killed)) => Some(Some(ending)),
@@ -91,12 +91,13 @@ impl Story<'_> {
         let consequence = msg!(
             test_then_skipped,
             offsets = words::offsets(self.affected_offsets(offset)),
-            output = place(self.topic())
+            output = output_name(self.topic())
         );
         Some(Explanation { sentences: [mistake, consequence], fix, lesson: RESET_POLICY, culprit: Some(at) })
     }
 
-    /// A restarted application has received the record again, and has passed over it without any new fault.
+    /// The cause if the application fetched the record again after a restart, and committed past it without writing its output,
+    /// although no further fault occurred.
     fn ignored_redelivery(self, commit: usize, offset: i64) -> Option<Cause> {
         let (restart, _) = self.incidents().rfind(|(at, _)| *at < commit).filter(|it| *it.1 == Incident::Restarted)?;
         let is_redelivered = self.fetches().any(|at| at < restart) && self.fetches().any(|at| at > restart);

@@ -1,4 +1,5 @@
-//! Explains a loss or a duplicate by following one record through the history. It says only what the brokers have seen.
+//! Explains a loss or a duplicate by following one record through the history. The evidence is the application's requests and
+//! exits, not its code.
 
 mod duplicate;
 mod loss;
@@ -38,29 +39,30 @@ pub struct Explanation {
     pub sentences: [String; 2],
     pub fix: &'static str,
     pub lesson: Lesson,
-    /// The event at which it went wrong.
+    /// The index in the history of the event that caused the loss or duplicate.
     pub culprit: Option<usize>,
 }
 
-/// One affected record in a run.
+/// The lost, duplicated or waiting record that the report explains as an example.
 #[derive(Clone, Copy)]
-pub struct Story<'a> {
+pub struct ExampleRecord<'a> {
     test: &'a Test,
     recording: &'a Recording,
-    /// All records with the same verdict.
+    /// All records with the same verdict, each with the output topic concerned.
     affected: &'a BTreeMap<usize, String>,
     pub record: usize,
     pub partition: i32,
     pub offset: i64,
 }
 
-impl<'a> Story<'a> {
-    /// Chooses the record that shows the cause best: one whose write failed, or else one that follows the bad record.
+impl<'a> ExampleRecord<'a> {
+    /// Chooses the affected record that shows the cause best: the first after the bad record in its partition, or else the first
+    /// whose output the application tried to write, or else the first of all.
     pub fn choose(
         test: &'a Test,
         recording: &'a Recording,
         affected: &'a BTreeMap<usize, String>,
-    ) -> Option<Story<'a>> {
+    ) -> Option<ExampleRecord<'a>> {
         let written =
             recording.seen.writes().flat_map(|write| &write.records).filter(|it| affected.contains_key(it)).min();
         let after_bad = recording.bad_record.and_then(|bad| {
@@ -68,7 +70,7 @@ impl<'a> Story<'a> {
         });
         let record = *after_bad.or(written).or(affected.keys().next())?;
         let offset = *recording.seen.offsets.records.get(&record)?;
-        Some(Story { test, recording, affected, record, partition: partition_of(record), offset })
+        Some(ExampleRecord { test, recording, affected, record, partition: partition_of(record), offset })
     }
 
     pub fn key(self) -> String {
@@ -107,7 +109,7 @@ impl<'a> Story<'a> {
         self.events().filter_map(|(at, event)| if let Event::Incident(it) = event { Some((at, it)) } else { None })
     }
 
-    /// The commits past the record, with their offsets.
+    /// The commits past the record, each as its index in the history and the committed offset.
     pub fn commits(self) -> impl Iterator<Item = (usize, i64)> {
         self.events().filter_map(move |(at, event)| match *event {
             Event::Committed { partition, offset, .. } if partition == self.partition && offset > self.offset => {

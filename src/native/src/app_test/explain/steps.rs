@@ -1,6 +1,6 @@
 //! The rows of the sequence diagram "What happened".
 
-use super::Story;
+use super::ExampleRecord;
 use crate::{
     app_test::{
         history::{CommitKind, Event, Incident, Write, WriteOutcome},
@@ -19,11 +19,13 @@ pub enum StepKind {
     Request,
     FailedRequest,
     Response,
-    /// The application stops or starts.
+    /// The application exits, is killed or is paused.
     Stop,
+    /// The application starts, joins its group or resumes.
     Start,
-    /// A fault in the cluster starts or ends.
+    /// A fault in the cluster starts.
     Fault,
+    /// A fault in the cluster ends.
     Heal,
 }
 
@@ -66,7 +68,7 @@ pub fn incident_step(incident: &Incident, input: &str) -> Step {
     }
 }
 
-impl Story<'_> {
+impl ExampleRecord<'_> {
     /// The faults, and the requests that concern the record.
     pub fn steps(self, culprit: Option<usize>) -> Vec<Step> {
         let mut chosen: BTreeSet<usize> =
@@ -80,7 +82,7 @@ impl Story<'_> {
             if matches!(event, Event::Incident(_)) {
                 since_incident = steps.len();
             }
-            // A retry loop becomes one round with a count.
+            // Equal steps since the last incident are merged and counted, so that a retry loop appears once.
             match steps[since_incident..].iter_mut().find(|old| (&old.name, &old.text) == (&new.name, &new.text)) {
                 Some(old) => (old.times, old.is_culprit) = (old.times + 1, old.is_culprit || new.is_culprit),
                 None => steps.push(new),

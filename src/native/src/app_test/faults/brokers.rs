@@ -14,7 +14,8 @@ const LATE_WRITE_TIME: Duration = Duration::from_secs(1);
 const ISOLATION: Duration = Duration::from_millis(500);
 const FAILOVER_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Refuses the writes to all topics, and then repeats that where one error can have hidden another that the application ignores.
+/// Refuses the writes to all topics. One error can hide another that the application ignores, so the fault is then repeated: with
+/// a single record if the application crashed, and for each required topic alone if it writes to several.
 pub(super) fn refuse_writes(run: &mut Run<'_>) -> Result<Trigger, TestError> {
     if !refuse(run, ROUND_PERCENT, None)? {
         return missed(msg!(test_missed_no_write));
@@ -28,7 +29,8 @@ pub(super) fn refuse_writes(run: &mut Run<'_>) -> Result<Trigger, TestError> {
         .filter(|it| *it != RESULTS)
         .collect();
     let alone = topics.iter().filter(|topic| topics.len() > 1 && baseline.required.records_in(topic) > 0);
-    // After this error, librdkafka's next produce() raises an exception. A single record has no next one.
+    // After a refused write, librdkafka's next produce() raises an exception, which can crash an application that ignores
+    // delivery errors. With a single record there is no next call.
     let again = (!run.application.crashes.is_empty()).then_some(None);
     for topic in again.into_iter().chain(alone.copied().map(Some)) {
         // More input shows whether the refused records were skipped, before a restart would deliver them again.
@@ -55,14 +57,14 @@ fn refuse(run: &mut Run<'_>, percent: usize, topic: Option<&str>) -> Result<bool
     let (crashes, earlier) = (run.application.crashes.len(), run.seen.writes().count());
     let has_tried =
         |run: &Run<'_>| run.seen.writes().skip(earlier).any(|write| topic.is_none_or(|it| it == write.topic));
-    let has_fired = run.wait_while_active(run.baseline.habits.patience, has_tried)?;
+    let has_fired = run.wait_while_active(run.baseline.behavior.idle_timeout, has_tried)?;
     if has_fired {
         run.wait(MAX_REFUSAL, |run| {
             // With acks=0, no response says which records were refused.
             let mut refused = run.seen.refused.iter().chain([&first]);
             run.application.crashes.len() > crashes || refused.any(|record| run.seen.offsets.is_passed(*record))
         })?;
-        // The commit can be ahead of an asynchronous write or dead letter, which must still meet the fault.
+        // The commit can be ahead of an asynchronous write or dead letter, so the fault stays on long enough to refuse that too.
         run.wait(LATE_WRITE_TIME, |run| run.application.crashes.len() > crashes)?;
     }
     run.cluster.fault("heal")?;
@@ -73,12 +75,13 @@ fn refuse(run: &mut Run<'_>, percent: usize, topic: Option<&str>) -> Result<bool
 pub(super) fn lose_acknowledgement(run: &mut Run<'_>) -> Result<Trigger, TestError> {
     send_for_writes(run, FAULT_PERCENT, None)?;
     run.seen.loses_acknowledgement = true;
-    let has_fired = run.wait_while_active(run.baseline.habits.patience, |run| !run.seen.loses_acknowledgement)?;
+    let has_fired = run.wait_while_active(run.baseline.behavior.idle_timeout, |run| !run.seen.loses_acknowledgement)?;
     run.seen.loses_acknowledgement = false;
     if has_fired { Ok(Trigger::Fired) } else { missed(msg!(test_missed_no_write)) }
 }
 
-/// A plain kill loses nothing, because the followers have each record within a millisecond.
+/// Cuts a partition's leader off from the other brokers, lets it accept writes, and kills it. A kill alone would lose nothing,
+/// because the followers have each record within a millisecond.
 pub(super) fn kill_leader(run: &mut Run<'_>) -> Result<Trigger, TestError> {
     let is_caught = catch_at_work(run, FAULT_PERCENT, |_| false)?;
     let write =

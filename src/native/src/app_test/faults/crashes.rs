@@ -17,22 +17,25 @@ use crate::{
 };
 use std::time::Duration;
 
-/// The delays of one broker's writes. The last is longer than the default `auto.commit.interval.ms`.
+/// How long the writes on one connection are held, in each attempt to catch an early commit. The last is longer than the default
+/// `auto.commit.interval.ms`.
 const WRITE_DELAYS: [Duration; 3] = [Duration::from_millis(700), Duration::from_millis(700), Duration::from_secs(6)];
 /// After SIGTERM, writes stay delayed for this time. An application that does not wait for them has exited by then.
 const SHUTDOWN_DELAY: Duration = Duration::from_secs(2);
 const COMMIT_TIMEOUT: Duration = Duration::from_secs(5);
-/// Brokers cannot see whether a commit is ahead of a database, so the application is killed after several.
-const BLIND_KILLS: usize = 3;
+/// The number of kills with `--results`. Requests do not show whether a commit is ahead of a database write, so the test tries
+/// several commits.
+const KILLS_WITH_RESULTS: usize = 3;
 
-/// Whether a request would give a partition its first committed offset. A commit before the first fetch does not count: that is
-/// how Spring makes `auto.offset.reset=latest` safe.
+/// Whether a request would give a partition its first committed offset, or would commit past any record. A commit before the
+/// first fetch does not count: that is how Spring makes `auto.offset.reset=latest` safe.
 pub(super) fn is_first_commit(call: &Call, seen: &Observer) -> bool {
     matches!(call, Call::Commit(commits) if commits.iter().any(|commit| seen.offsets.is_first_after_fetch(commit)))
         || !seen.committed_by(call).is_empty()
 }
 
-/// Kills the application at its first commit, which never arrives. If that covers no record, it is killed again at one that does.
+/// Kills the application at its first commit, before that reaches the broker. If the commit covers no record, the application is
+/// killed again at one that does.
 pub(super) fn kill_before_commit(run: &mut Run<'_>) -> Result<Trigger, TestError> {
     run.send_part(WARM_UP_PERCENT)?;
     if !wait_for_commit(run)? {
@@ -70,10 +73,10 @@ fn is_ahead(call: &Call, seen: &Observer, baseline: &Baseline) -> bool {
 
 pub(super) fn kill_after_commit(run: &mut Run<'_>) -> Result<Trigger, TestError> {
     let mut has_fired = false;
-    if run.baseline.habits.writes && catch_early_commit(run)? {
+    if run.baseline.behavior.writes && catch_early_commit(run)? {
         has_fired = commit_and_kill(run)?;
     } else {
-        for _ in 0..if run.test.options.results.is_some() { BLIND_KILLS } else { 1 } {
+        for _ in 0..if run.test.options.results.is_some() { KILLS_WITH_RESULTS } else { 1 } {
             run.gate.open();
             run.application.wanted = 1;
             if run.next_part(ROUND_PERCENT).is_empty() || !catch_commit(run)? {
@@ -104,7 +107,7 @@ fn catch_early_commit(run: &mut Run<'_>) -> Result<bool, TestError> {
             return Ok(true);
         }
         run.gate.hold(move |_, call, seen| is_ahead(call, seen, baseline));
-        run.wait_while_active(baseline.habits.patience, |run| has_commit(run) || run.missing().next().is_none())?;
+        run.wait_while_active(baseline.behavior.idle_timeout, |run| has_commit(run) || run.missing().next().is_none())?;
         if has_commit(run) {
             return Ok(true);
         }

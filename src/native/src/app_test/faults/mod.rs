@@ -1,20 +1,23 @@
-//! What each scenario does. A fault starts at one of the application's requests; times only limit how long it lasts.
+//! What each scenario does. Faults are triggered by the application's requests and progress, not by a timer.
 
 mod brokers;
 mod crashes;
 mod rebalances;
 
 use super::{
-    TestError, baseline::Habits, history::Incident, input::partition_of, run::Run, scenario::Scenario, wire::Call,
+    TestError, baseline::Behavior, history::Incident, input::partition_of, run::Run, scenario::Scenario, wire::Call,
 };
 use crate::messages::msg;
 use std::ops::Range;
 
-/// The shares of the input that are produced before a fault, and for a fault that happens once or several times.
+/// The share of the input that is produced before the fault.
 const WARM_UP_PERCENT: usize = 25;
+/// The share of the input that is produced for a fault that happens once.
 const FAULT_PERCENT: usize = 30;
+/// The share of the input that is produced for each round of a repeated fault.
 const ROUND_PERCENT: usize = 12;
 
+/// Whether a scenario's fault happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Trigger {
     Fired,
@@ -27,18 +30,18 @@ fn missed(reason: &str) -> Result<Trigger, TestError> {
 }
 
 /// Why a scenario cannot happen to this application at all.
-pub fn obstacle(scenario: Scenario, habits: &Habits) -> Option<&'static str> {
+pub fn obstacle(scenario: Scenario, behavior: &Behavior) -> Option<&'static str> {
     use Scenario::*;
     match scenario {
-        WritesRefused | AcknowledgementLost if !habits.writes => Some(msg!(test_missed_no_producer)),
-        AcknowledgementLost if !habits.asks_for_acks => Some(msg!(test_missed_no_acks)),
-        KilledBeforeCommit | KilledAfterCommit if !habits.commits => Some(msg!(test_missed_never_commits)),
-        Paused | SecondInstance if !habits.has_group => Some(msg!(test_missed_no_group)),
+        WritesRefused | AcknowledgementLost if !behavior.writes => Some(msg!(test_missed_no_producer)),
+        AcknowledgementLost if !behavior.asks_for_acks => Some(msg!(test_missed_no_acks)),
+        KilledBeforeCommit | KilledAfterCommit if !behavior.commits => Some(msg!(test_missed_never_commits)),
+        Paused | SecondInstance if !behavior.has_group => Some(msg!(test_missed_no_group)),
         _ => None,
     }
 }
 
-/// Starts the application, and returns when the fault is over.
+/// Starts the application, and injects the scenario's fault.
 pub fn inject(scenario: Scenario, run: &mut Run<'_>) -> Result<Trigger, TestError> {
     if scenario == Scenario::KilledBeforeCommit {
         // The first commit can follow an empty poll.
@@ -71,14 +74,14 @@ fn send_bad_record(run: &mut Run<'_>) -> Result<Trigger, TestError> {
     run.bad_record = Some(record);
     run.send(part)?;
     run.record(Incident::BadRecord { partition: partition_of(record), offset: run.seen.offsets.records[&record] });
-    match run.wait_while_active(run.baseline.habits.patience, |run| run.seen.pace.deliveries(record) > 0)? {
+    match run.wait_while_active(run.baseline.behavior.idle_timeout, |run| run.seen.pace.deliveries(record) > 0)? {
         true => Ok(Trigger::Fired),
         false => missed(msg!(test_missed_no_work)),
     }
 }
 
-/// Produces `percent` of the input, or more if a filter would leave none of it for this topic, or for any. Returns the records,
-/// and whether they have such output.
+/// Produces the next `percent` of the input, extended if necessary to the first record that has output in `topic` (in any topic
+/// for `None`). Returns the produced records, and whether one of them has such output.
 fn send_for_writes(run: &mut Run<'_>, percent: usize, topic: Option<&str>) -> Result<(Range<usize>, bool), TestError> {
     let (part, first) = (run.next_part(percent), run.baseline.first_with_writes(run.next_part(100), topic));
     let part = part.start..part.end.max(first.map_or(0, |record| record + 1));
@@ -89,13 +92,13 @@ fn is_write(call: &Call) -> bool {
     matches!(call, Call::Produce(_))
 }
 
-/// Waits until the gate holds a request of some kind.
+/// Waits until the gate holds a request for which `is_wanted` is true. Returns `false` if none comes.
 fn catch(run: &mut Run<'_>, is_wanted: impl Fn(&Call) -> bool) -> Result<bool, TestError> {
-    run.wait_while_active(run.baseline.habits.patience, |run| run.gate.held().any(|(_, call)| is_wanted(call)))
+    run.wait_while_active(run.baseline.behavior.idle_timeout, |run| run.gate.held().any(|(_, call)| is_wanted(call)))
 }
 
-/// Produces more input, and holds the first request that shows the application at work on it. Requests of the kind `also` are
-/// held too.
+/// Produces more input, and holds the first request that shows the application at work on it. Other requests for which `also` is
+/// true are held too.
 fn catch_at_work(run: &mut Run<'_>, percent: usize, also: fn(&Call) -> bool) -> Result<bool, TestError> {
     let (part, has_writes) = send_for_writes(run, percent, None)?;
     run.gate.hold(move |_, call, seen| match call {

@@ -9,8 +9,8 @@ use std::time::Duration;
 
 /// A member learns of a rebalance from its next heartbeat, which by default comes within 3 seconds.
 const REBALANCE_TIME: Duration = Duration::from_secs(4);
-/// The second instance has done what it can after this idle time.
-const TAKEOVER_PATIENCE: Duration = Duration::from_secs(2);
+/// After this idle time, the second instance is assumed to have finished the paused instance's work.
+const TAKEOVER_IDLE_TIMEOUT: Duration = Duration::from_secs(2);
 
 fn is_join(call: &Call) -> bool {
     matches!(call, Call::Join(_))
@@ -37,7 +37,7 @@ pub(super) fn add_instance(run: &mut Run<'_>) -> Result<Trigger, TestError> {
     if let Some(reason) = start_second(run, |run| run.gate.held().next().is_some())? {
         return missed(&reason);
     }
-    // With a shared ID, the first instance is stopped, and no work can be in flight.
+    // If both have the same `transactional.id` or `group.instance.id`, the test kills the first, so it has no work to interrupt.
     let has_both = run.application.serving() > 1 && run.seen.clients.shared_id.is_none();
     if has_both && !catch_at_work(run, FAULT_PERCENT, is_join)? {
         return missed(msg!(test_missed_no_work));
@@ -47,14 +47,16 @@ pub(super) fn add_instance(run: &mut Run<'_>) -> Result<Trigger, TestError> {
     run.wait(REBALANCE_TIME, |run| run.seen.offsets.has_newest_instance_fetched())?;
     run.gate.open();
     run.wait_while_active(run.test.options.timeout(), |run| !run.seen.is_rebalancing())?;
-    match run.wait_while_active(run.baseline.habits.patience, |run| run.seen.offsets.has_newest_instance_fetched())? {
+    match run
+        .wait_while_active(run.baseline.behavior.idle_timeout, |run| run.seen.offsets.has_newest_instance_fetched())?
+    {
         true => Ok(Trigger::Fired),
         false => missed(msg!(test_missed_no_partition)),
     }
 }
 
-/// Freezes the application inside its transaction, if it has one, but before it adds the offsets to it. Pending offsets would
-/// only make the second instance wait.
+/// Pauses the application with SIGSTOP, lets a second instance take over, and resumes the first. A transactional application is
+/// paused before it adds offsets to its transaction, because pending offsets would block the second instance.
 pub(super) fn pause(run: &mut Run<'_>) -> Result<Trigger, TestError> {
     if !catch_at_work(run, FAULT_PERCENT, |call| matches!(call, Call::CommitInTransaction(..)))? {
         return missed(msg!(test_missed_no_work));
@@ -66,7 +68,7 @@ pub(super) fn pause(run: &mut Run<'_>) -> Result<Trigger, TestError> {
     run.expire_members(true)?;
     let obstacle = start_second(run, |run| run.seen.offsets.has_newest_instance_fetched())?;
     let is_committed = |run: &Run<'_>| run.sent().rev().all(|record| run.seen.offsets.is_passed(record));
-    run.wait_while_active(TAKEOVER_PATIENCE, is_committed)?;
+    run.wait_while_active(TAKEOVER_IDLE_TIMEOUT, is_committed)?;
     let (joins, running) = (run.seen.clients.joins, run.application.running());
     run.application.signal_oldest(Signal::Continue);
     run.record(Incident::Continued);

@@ -70,7 +70,7 @@ impl Console {
     }
 
     pub fn introduce(&self, test: &Test) {
-        let (options, output) = (&test.options, words::list(test.outputs().map(words::place)));
+        let (options, output) = (&test.options, words::list(test.outputs().map(words::output_name)));
         let (guarantee, count) = (options.guarantee.name(), test.input.records.len());
         self.print(&wrap(&msg!(test_intro, guarantee, input = options.input(), output, count), ""));
         self.print(&(msg!(test_intro_cluster, port = options.base_port) + "\n"));

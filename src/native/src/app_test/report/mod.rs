@@ -47,7 +47,7 @@ impl Report {
         self.outcomes.iter().filter(|outcome| outcome.status == status).count()
     }
 
-    /// The exit status, and the line that says the same.
+    /// The exit status, and the summary line.
     pub fn conclusion(&self) -> (u8, String) {
         let (total, passed) = (self.outcomes.len(), self.count(Status::Passed));
         match (self.count(Status::Failed), self.count(Status::Error), self.count(Status::NotTested)) {
@@ -80,7 +80,7 @@ impl Report {
             seconds => self.duration.as_secs(),
             guarantee => options.guarantee.name(),
             input => options.input(),
-            outputs => words::list(test.outputs().map(words::place)),
+            outputs => words::list(test.outputs().map(words::output_name)),
             total => test.input.records.len(),
             limits => limits(options),
             version => ottla_lab::KafkaVersion::default().to_string(),
@@ -101,7 +101,7 @@ impl Report {
     }
 }
 
-/// What the test cannot see.
+/// The sentence about what the test cannot check.
 fn limits(options: &Options) -> &'static str {
     if options.results.is_some() { msg!(test_limits_results) } else { msg!(test_limits) }
 }

@@ -5,13 +5,13 @@ use crate::{
     app_test::{
         Test, TestError,
         baseline::Baseline,
-        explain::{Explanation, Lesson, Step, Story, incident_step},
+        explain::{ExampleRecord, Explanation, Lesson, Step, incident_step},
         faults::Trigger,
         log,
         options::Guarantee,
         scenario::Scenario,
         verdict::{Recording, Verdict},
-        words::place,
+        words::output_name,
     },
     messages::msg,
 };
@@ -39,9 +39,9 @@ pub struct Outcome {
     pub title: &'static str,
     pub description: &'static str,
     pub status: Status,
-    /// "3 lost". Empty if there is nothing to count.
+    /// A short count, such as "3 lost". Empty if there is nothing to count.
     pub count: String,
-    /// "3 of 200 records lost"
+    /// The result in one line, such as "3 of 200 records lost".
     pub headline: String,
     /// The mistake and its consequence, or why there is no verdict.
     pub explanation: String,
@@ -98,29 +98,31 @@ impl Outcome {
         let incidents = recording.seen.incidents().take(MAX_INCIDENTS);
         outcome.steps = incidents.map(|incident| incident_step(incident, test.options.input())).collect();
         outcome.notes = notes(recording, &verdict);
-        let story = |affected| Story::choose(test, recording, affected);
+        let example = |affected| ExampleRecord::choose(test, recording, affected);
         let forbids_duplicates = test.options.guarantee == Guarantee::ExactlyOnce;
-        let duplicate = story(&verdict.duplicated);
-        let no_verdict = match (trigger, story(&verdict.waiting).filter(|_| recording.bad_record.is_none())) {
+        let duplicate = example(&verdict.duplicated);
+        let no_verdict = match (trigger, example(&verdict.waiting).filter(|_| recording.bad_record.is_none())) {
             (Trigger::Missed(reason), _) => Some(reason),
-            (_, Some(story)) if !verdict.has_recovered(recording) => Some(unfinished(test, story, recording, &verdict)),
+            (_, Some(example)) if !verdict.has_recovered(recording) => {
+                Some(unfinished(test, example, recording, &verdict))
+            }
             _ => None,
         };
         if let Some(reason) = &verdict.doubt {
             outcome.explanation.clone_from(reason);
-        } else if let Some(story) = story(&verdict.lost) {
+        } else if let Some(example) = example(&verdict.lost) {
             let count = verdict.lost.len();
             (outcome.count, outcome.headline) = (msg!(test_count_lost, count), msg!(test_headline_lost, count, total));
-            outcome.fail(story, story.explain_loss());
-            outcome.records = Some(Records::new(test, recording, &verdict, story));
+            outcome.fail(example, example.explain_loss());
+            outcome.records = Some(Records::new(test, recording, &verdict, example));
         } else if let Some(reason) = no_verdict.filter(|_| !(forbids_duplicates && duplicate.is_some())) {
             outcome.explanation = reason;
-        } else if let Some(story) = duplicate {
+        } else if let Some(example) = duplicate {
             let count = verdict.duplicated.len();
             (outcome.count, outcome.headline) =
                 (msg!(test_count_duplicates, count), msg!(test_headline_duplicated, count, total));
-            outcome.fail(story, story.explain_duplicate(verdict.tally.count(story.record, story.topic())));
-            outcome.records = Some(Records::new(test, recording, &verdict, story));
+            outcome.fail(example, example.explain_duplicate(verdict.tally.count(example.record, example.topic())));
+            outcome.records = Some(Records::new(test, recording, &verdict, example));
             if !forbids_duplicates {
                 (outcome.status, outcome.fix) = (Status::Passed, msg!(test_duplicates_allowed));
                 outcome.headline = msg!(test_headline_passed_with, count = &outcome.count);
@@ -136,18 +138,18 @@ impl Outcome {
         Ok(outcome)
     }
 
-    fn fail(&mut self, story: Story<'_>, explanation: Explanation) {
+    fn fail(&mut self, example: ExampleRecord<'_>, explanation: Explanation) {
         let Explanation { sentences, fix, lesson, culprit } = explanation;
         (self.status, self.explanation) = (Status::Failed, sentences.join(" "));
-        (self.fix, self.lesson, self.steps) = (fix, Some(lesson), story.steps(culprit));
+        (self.fix, self.lesson, self.steps) = (fix, Some(lesson), example.steps(culprit));
     }
 }
 
-fn unfinished(test: &Test, story: Story<'_>, recording: &Recording, verdict: &Verdict) -> String {
-    let (topic, Story { partition, offset, .. }) = (test.options.input(), story);
-    let whereabouts = match recording.in_transit.contains(&story.record) {
+fn unfinished(test: &Test, example: ExampleRecord<'_>, recording: &Recording, verdict: &Verdict) -> String {
+    let (topic, ExampleRecord { partition, offset, .. }) = (test.options.input(), example);
+    let whereabouts = match recording.in_transit.contains(&example.record) {
         true => msg!(test_internal_lag).to_owned(),
-        false => Conclusion::StillWaiting { id: &story.key(), topic, partition, offset }.to_string(),
+        false => Conclusion::StillWaiting { id: &example.key(), topic, partition, offset }.to_string(),
     };
     msg!(test_unfinished, count = verdict.waiting.len(), whereabouts)
 }
@@ -156,7 +158,7 @@ fn notes(recording: &Recording, verdict: &Verdict) -> Vec<String> {
     let mut notes = recording.notes.clone();
     for topic in verdict.dead_letters.values().collect::<BTreeSet<_>>() {
         let count = verdict.dead_letters.values().filter(|other| *other == topic).count();
-        notes.push(msg!(test_note_diverted, count, topic = place(topic)));
+        notes.push(msg!(test_note_diverted, count, topic = output_name(topic)));
         notes.extend(recording.seen.offsets.has_commits(topic).then(|| msg!(test_note_consumed, topic)));
     }
     let count = verdict.waiting.len();
@@ -172,7 +174,7 @@ fn notes(recording: &Recording, verdict: &Verdict) -> Vec<String> {
     notes.extend(
         topics
             .filter(|topic| recording.is_side_topic(topic))
-            .map(|topic| msg!(test_note_bad_record_in, topic = place(topic))),
+            .map(|topic| msg!(test_note_bad_record_in, topic = output_name(topic))),
     );
     notes
 }

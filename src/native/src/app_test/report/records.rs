@@ -2,10 +2,10 @@
 
 use crate::app_test::{
     Test,
-    explain::Story,
+    explain::ExampleRecord,
     input::partition_of,
     verdict::{Recording, Verdict},
-    words::{list, place, printable},
+    words::{list, output_name, printable},
 };
 use serde::Serialize;
 use std::collections::BTreeSet;
@@ -43,7 +43,7 @@ struct Cell {
 #[derive(Debug, Serialize)]
 pub struct Records {
     pub are_lost: bool,
-    /// Those of `partition` come first.
+    /// The affected records. Those of `partition` come first.
     pub rows: Vec<Row>,
     pub partition: String,
     output: String,
@@ -53,7 +53,7 @@ pub struct Records {
 }
 
 impl Records {
-    pub fn new(test: &Test, recording: &Recording, verdict: &Verdict, story: Story<'_>) -> Records {
+    pub fn new(test: &Test, recording: &Recording, verdict: &Verdict, example: ExampleRecord<'_>) -> Records {
         let (are_lost, offsets) = (!verdict.lost.is_empty(), &recording.seen.offsets);
         let row = |record: &usize| {
             let (input, offset) = (&test.input.records[*record], offsets.records[record]);
@@ -61,7 +61,7 @@ impl Records {
         };
         let affected = if are_lost { &verdict.lost } else { &verdict.duplicated };
         let mut rows: Vec<Row> = affected.keys().map(row).collect();
-        rows.sort_by_key(|row| (row.partition != story.partition, row.partition));
+        rows.sort_by_key(|row| (row.partition != example.partition, row.partition));
         let cell = |(record, offset)| {
             let fate = match () {
                 () if verdict.lost.contains_key(&record) => Fate::Lost,
@@ -70,13 +70,13 @@ impl Records {
                 () if verdict.tally.counts.contains_key(&record) => Fate::Done,
                 () => Fate::NoOutput,
             };
-            Cell { offset, fate, outputs: verdict.tally.count(record, story.topic()) }
+            Cell { offset, fate, outputs: verdict.tally.count(record, example.topic()) }
         };
-        let committed = story.commits().next().map(|(_, offset)| offset).filter(|_| are_lost);
-        let first = (story.offset - 2).max(0);
+        let committed = example.commits().next().map(|(_, offset)| offset).filter(|_| are_lost);
+        let first = (example.offset - 2).max(0);
         let shown = first..=committed.unwrap_or(0).max(first + MAX_CELLS as i64 - 1);
         let mut cells: Vec<Cell> =
-            offsets.in_partition(story.partition).filter(|it| shown.contains(&it.1)).map(cell).collect();
+            offsets.in_partition(example.partition).filter(|it| shown.contains(&it.1)).map(cell).collect();
         if cells.len() > MAX_CELLS {
             cells.drain(MAX_CELLS - 2..cells.len() - 2);
             cells[MAX_CELLS - 3].fate = Fate::Gap;
@@ -84,8 +84,8 @@ impl Records {
         Records {
             are_lost,
             rows,
-            partition: story.partition_name(),
-            output: list(affected.values().map(|topic| place(topic)).collect::<BTreeSet<_>>()),
+            partition: example.partition_name(),
+            output: list(affected.values().map(|topic| output_name(topic)).collect::<BTreeSet<_>>()),
             cells,
             committed,
         }

@@ -7,7 +7,7 @@ use crate::{
 };
 use std::{collections::BTreeSet, time::Duration};
 
-/// Duplicates can still follow the last missing record.
+/// The idle time after which the output counts as complete. Duplicates can arrive after the last expected output.
 const QUIET_TIME: Duration = Duration::from_millis(400);
 /// The additional time for an application to use up its retries, or to commit on a slow timer.
 const LONG_BACKOFF: Duration = Duration::from_secs(25);
@@ -22,11 +22,12 @@ impl Run<'_> {
             .filter(|record| Some(*record) != self.bad_record && self.baseline.lacks(&self.tally, *record).is_some())
     }
 
-    /// The records that wait in a topic that the application both writes and consumes, such as a repartition topic.
+    /// The records that wait in a topic that the application both writes and consumes, such as a repartition topic. If a record
+    /// there matches no input record, this returns all produced records.
     pub fn in_transit(&self) -> BTreeSet<usize> {
         let (offsets, mut all) = (&self.seen.offsets, BTreeSet::new());
         let is_consumed =
-            |topic: &&String| offsets.has_commits(topic) || self.baseline.habits.internal_topics.contains(*topic);
+            |topic: &&String| offsets.has_commits(topic) || self.baseline.behavior.internal_topics.contains(*topic);
         for topic in self.seen.written.iter().filter(is_consumed) {
             let records = self.cluster.read_committed(topic);
             for (_, record) in
@@ -50,7 +51,7 @@ impl Run<'_> {
 
     /// Waits for the output of everything that has been produced. Returns whether it has arrived.
     pub fn catch_up(&mut self) -> Result<bool, TestError> {
-        self.wait_while_active(self.baseline.habits.patience, |run| run.missing().next().is_none())
+        self.wait_while_active(self.baseline.behavior.idle_timeout, |run| run.missing().next().is_none())
     }
 
     /// Like [`Run::catch_up`], but restarts an application that stays up without processing the waiting records.
@@ -65,7 +66,8 @@ impl Run<'_> {
                 self.tally.counts.range(record + 1..).any(|(later, _)| partition_of(*later) == partition_of(record))
             };
             let has_skipped = self.waiting().into_iter().any(has_later_output);
-            // A restart would reset the application's count of attempts, and repair what its next commit would lose.
+            // Waits longer before a restart, which could hide a loss: it resets the application's retry count, and redelivers
+            // records that the next commit would skip.
             let is_decided = |run: &Run<'_>| run.missing().all(|record| run.seen.offsets.is_passed(record));
             if (has_skipped || self.bad_record.is_some())
                 && self.wait_while_active(LONG_BACKOFF, is_decided)?
@@ -92,17 +94,18 @@ impl Run<'_> {
         self.recover()?;
         let seems_lost = |run: &Run<'_>| run.missing().any(|record| run.seen.offsets.is_passed(record));
         // An outbox may be sent only after a restart.
-        if seems_lost(self) && self.baseline.habits.commits_early && self.application.starts == 1 {
+        if seems_lost(self) && self.baseline.behavior.commits_early && self.application.starts == 1 {
             self.record(Incident::Terminated);
             self.shut_down(true)?;
             self.application.wanted = 1;
             self.catch_up()?;
         }
         if self.missing().next().is_none() {
-            // Duplicates come before the last records, which a filter may leave without output.
+            // Redelivered records come before the last input records, so wait until those are fetched. Waiting for their output
+            // is not enough, because the application may filter them out.
             let is_delivered =
                 |run: &Run<'_>| run.after_fault.clone().all(|record| run.seen.pace.deliveries(record) > 0);
-            self.wait_while_active(self.baseline.habits.patience, |run| {
+            self.wait_while_active(self.baseline.behavior.idle_timeout, |run| {
                 run.seen.pace.idle() >= QUIET_TIME && is_delivered(run)
             })?;
         }
@@ -112,7 +115,7 @@ impl Run<'_> {
     fn shut_down(&mut self, is_graceful: bool) -> Result<(), TestError> {
         if is_graceful {
             self.terminate();
-            self.wait(self.baseline.habits.patience, |run| run.application.running() == 0)?;
+            self.wait(self.baseline.behavior.idle_timeout, |run| run.application.running() == 0)?;
         }
         self.kill()
     }

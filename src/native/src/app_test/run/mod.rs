@@ -1,4 +1,5 @@
-//! One run of the application against a new cluster. Everything happens on one thread, inside [`Run::wait`].
+//! One run of the application against a new cluster. The application's requests are served only inside [`Run::wait`], on the
+//! calling thread.
 
 mod drain;
 mod instances;
@@ -79,13 +80,14 @@ impl Run<'_> {
         }
     }
 
-    /// Like [`Run::wait`], but gives up only when the application is idle for `patience`, does not start, or keeps exiting.
+    /// Like [`Run::wait`], but gives up only when the application is idle for `idle_timeout`, does not start, or keeps exiting. Fails
+    /// if it is still active after `MAX_WAIT_TIMEOUTS` times the timeout.
     pub fn wait_while_active(
         &mut self,
-        patience: Duration,
+        idle_timeout: Duration,
         mut is_done: impl FnMut(&Self) -> bool,
     ) -> Result<bool, TestError> {
-        let timeout = self.test.options.timeout().max(patience);
+        let timeout = self.test.options.timeout().max(idle_timeout);
         let (mut advances, mut crashes, mut result) = (self.seen.pace.advances, self.application.crashes.len(), false);
         self.seen.pace.restart_clock();
         let has_ended = self.wait(timeout * MAX_WAIT_TIMEOUTS, |run| {
@@ -96,7 +98,7 @@ impl Run<'_> {
             result = is_done(run);
             result
                 || run.application.crashes.len() >= crashes + MAX_CRASHES
-                || run.seen.pace.idle() >= if is_starting { timeout } else { patience }
+                || run.seen.pace.idle() >= if is_starting { timeout } else { idle_timeout }
         })?;
         let seconds = (timeout * MAX_WAIT_TIMEOUTS).as_secs();
         if has_ended { Ok(result) } else { Err(TestError::Application(msg!(test_never_idle, seconds))) }

@@ -17,7 +17,7 @@ impl Run<'_> {
         if outputs != self.outputs {
             let tally = self.baseline.matcher.tally(&outputs);
             let named = |outputs: &[Output]| outputs.iter().filter(|output| self.test.is_output(&output.topic)).count();
-            // Before the output is understood, any of it counts as progress.
+            // While no output matches an input record, any new record in an output topic counts as progress.
             if tally.counts.len() > self.tally.counts.len()
                 || (tally.counts.is_empty() && named(&outputs) > named(&self.outputs))
             {
@@ -28,7 +28,8 @@ impl Run<'_> {
         self.read_at = Instant::now();
     }
 
-    /// A failure is ignored here, because a database can be locked for a moment.
+    /// Runs the `--results` command periodically in the background. If it fails, the previous results stay in use, because a
+    /// database can be locked for a moment.
     pub(super) fn poll_results(&mut self) -> Result<(), TestError> {
         let Some(line) = &self.test.options.results else { return Ok(()) };
         if let Some(script) = self.results_script.take_if(Script::is_over) {

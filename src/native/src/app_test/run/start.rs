@@ -46,8 +46,8 @@ impl<'a> Run<'a> {
         Ok(run)
     }
 
-    /// Starts the application, and returns once it fetches every partition or waits at the gate. Earlier input would be skipped
-    /// with `auto.offset.reset=latest`.
+    /// Starts the application, and returns once it fetches every partition or one of its requests is held. Input that is produced
+    /// earlier would be skipped with `auto.offset.reset=latest`.
     pub fn launch(&mut self) -> Result<(), TestError> {
         self.application.wanted = 1;
         let has_partitions = |run: &Run<'_>| {
@@ -71,7 +71,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Waits for `--timeout`, whose default can grow with the load in the meantime.
+    /// Waits until `is_done`, for at most `--timeout`, whose default can grow with the system load in the meantime.
     pub fn wait_for_start(&mut self, mut is_done: impl FnMut(&Self) -> bool) -> Result<(), TestError> {
         let started = Instant::now();
         while !self.wait(Duration::from_secs(1), &mut is_done)? && started.elapsed() < self.test.options.timeout() {}
@@ -87,7 +87,7 @@ impl<'a> Run<'a> {
             _ if clients.has_share_group => msg!(test_start_share_group).to_owned(),
             Some(status) if status.success() => msg!(test_start_finished, topic),
             Some(status) => msg!(test_start_crashed, topic, status),
-            None if !clients.has_sent_request && clients.has_failed_to_talk => msg!(test_start_tls).to_owned(),
+            None if !clients.has_sent_request && clients.has_closed_without_request => msg!(test_start_tls).to_owned(),
             None if !clients.has_sent_request => msg!(test_start_silent, address = self.cluster.address(), seconds),
             None if count > 0 => msg!(test_start_some_partitions, topic, count, total = PARTITIONS),
             None if !others.is_empty() && !clients.topics.contains(topic) => {
@@ -97,7 +97,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Results from an earlier run would hide every loss.
+    /// Fails if `--results` still has lines from an earlier run, which would hide every loss.
     fn check_results_are_reset(&mut self) -> Result<(), TestError> {
         let Some(line) = &self.test.options.results else { return Ok(()) };
         // The command may fail until the application has created its table or file.

@@ -47,9 +47,11 @@ pub enum Call {
     Commit(Vec<Commit>),
     Join(Member),
     Heartbeat(Member),
-    /// These three have the `transactional.id`.
+    /// InitProducerId, with its `transactional.id`.
     InitTransactions(String),
+    /// TxnOffsetCommit, with its `transactional.id`.
     CommitInTransaction(String, Vec<Commit>),
+    /// EndTxn. `id` is the `transactional.id`.
     EndTransaction {
         id: String,
         is_commit: bool,
@@ -67,7 +69,7 @@ pub struct Decoder<'a> {
 }
 
 impl Decoder<'_> {
-    /// Newer versions of a message have only the topic's ID.
+    /// A topic's name. Newer versions of a message have only the topic's ID.
     pub fn topic(self, name: &str, id: Uuid) -> String {
         self.metadata.and_then(|image| image.topic_by_id(id)).map_or(name, |topic| &topic.name).to_owned()
     }

@@ -20,7 +20,7 @@ pub struct Clients {
     pub topics: BTreeSet<String>,
     pub has_sent_request: bool,
     /// Whether a connection has ended before its first request, as one with TLS does.
-    pub has_failed_to_talk: bool,
+    pub has_closed_without_request: bool,
     pub has_tried_login: bool,
     pub has_share_group: bool,
 }
@@ -69,7 +69,7 @@ impl Clients {
         taken.map(|(_, (member, _))| member).collect()
     }
 
-    /// The same for the values of `transactional.id`.
+    /// Forgets all transactional producers, or only the disconnected ones, and returns their transactional IDs.
     pub fn take_producers(&mut self, takes_all: bool) -> Vec<String> {
         self.producers.extract_if(.., |_, at| takes_all || !self.open.contains(at)).map(|(id, _)| id).collect()
     }

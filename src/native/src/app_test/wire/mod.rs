@@ -1,5 +1,5 @@
-//! The application's requests: what each means ([`call`]), what they add up to ([`observer`]), and when they reach the brokers
-//! ([`gate`]).
+//! Intercepts the application's requests. [`call`] decodes them, [`observer`] tracks their effects, and [`gate`] holds them back
+//! from the brokers.
 
 mod call;
 mod clients;

@@ -45,11 +45,11 @@ pub struct Observer {
     pub pace: Pace,
     /// The topics that the application has tried to write to.
     pub written: BTreeSet<String>,
-    /// The records whose output a broker has refused.
+    /// The records whose output a broker has refused with an error that is not retriable.
     pub refused: BTreeSet<usize>,
     /// Whether a record was committed before its output was sent.
     pub has_written_late: bool,
-    /// The number of commits that have succeeded.
+    /// The number of successful offset commits and committed transactions.
     pub commits: usize,
     /// Whether the next acknowledgement is to be lost.
     pub loses_acknowledgement: bool,
@@ -186,7 +186,7 @@ impl Observer {
     }
 
     pub fn on_close(&mut self, connection: ConnectionId) {
-        self.clients.has_failed_to_talk |= !self.clients.open.remove(&connection);
+        self.clients.has_closed_without_request |= !self.clients.open.remove(&connection);
         self.offsets.on_close(connection);
         self.pending.retain(|(other, _), _| *other != connection);
     }

@@ -17,8 +17,9 @@ pub struct Offsets {
     positions: BTreeMap<(ConnectionId, i32), i64>,
     /// The lowest offset that was asked for in each partition since the application was last down.
     lowest: BTreeMap<i32, i64>,
-    /// The partitions that the newest instance has fetched, and the connections that are older than it.
+    /// The partitions that the newest instance has fetched.
     taken_over: BTreeSet<i32>,
+    /// The connections that were already open when the newest instance started.
     older: BTreeSet<ConnectionId>,
 }
 
@@ -68,12 +69,13 @@ impl Offsets {
         self.committed.contains_key(topic)
     }
 
-    /// Of several groups, any one could be the one that writes the output, so the slowest counts.
+    /// A partition's committed offset. With several groups it is the lowest, because any of them could be the one that writes the
+    /// output.
     pub fn committed(&self, topic: &str, partition: i32) -> Option<i64> {
         self.committed.get(topic)?.values().map(|offsets| offsets.get(&partition).copied()).min()?
     }
 
-    /// Whether the application has committed past a record, or has restarted after it.
+    /// Whether the application has committed past a record, or has started fetching at a later offset.
     pub fn is_passed(&self, record: usize) -> bool {
         let partition = partition_of(record);
         let resume_offset = self.committed(&self.input, partition).max(self.lowest.get(&partition).copied());

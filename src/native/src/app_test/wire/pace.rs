@@ -1,14 +1,16 @@
-//! Tells an application that is slow from one that is idle or repeats itself.
+//! Tracks the application's progress, to distinguish a slow application from one that is idle or in a retry loop.
 
 use std::{
     collections::BTreeMap,
     time::{Duration, Instant},
 };
 
-/// Work is repeated after a restart or a rebalance. More repetitions than this are a retry loop.
+/// How often the same write counts as activity. A restart or a rebalance repeats writes, but more than this suggests a retry
+/// loop.
 const MAX_REPEATS: usize = 4;
 
-/// A piece of work.
+/// A sign of progress: the fetch of an input record, the write of its output to a topic, or the commit of a topic, partition and
+/// offset.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Work {
     Fetch(usize),

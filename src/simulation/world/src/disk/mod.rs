@@ -65,7 +65,7 @@ pub struct Disk {
     reserved_bytes: u64,
     open: Option<Box<open_files::OpenFiles>>,
     /// Whether the caller is a process other than the server that has files open.
-    is_guest: bool,
+    is_other_process: bool,
 }
 
 /// The maximum number of bytes reported for one truncation or removal.
@@ -81,7 +81,7 @@ impl Disk {
         }
     }
 
-    /// Starts recording flushed changes, so that the host can persist them.
+    /// Starts recording flushed changes, so that the program that runs the world can persist them.
     pub fn track_changes(&mut self) {
         self.changes.get_or_insert_with(Vec::new);
     }
@@ -134,8 +134,8 @@ impl Disk {
         self.failing
     }
 
-    /// Takes the first I/O error since the last call. Like Kafka's `LogDirFailureChannel`, this lets a server react to a disk
-    /// failure in one place, whichever component hit it.
+    /// Takes the first I/O error since the last call. While a server keeps files open, other processes' errors are not included.
+    /// Like Kafka's `LogDirFailureChannel`, this lets a server react to a disk failure in one place, whichever component hit it.
     pub fn take_refusal(&mut self) -> Option<DiskError> {
         self.first_error.take()
     }
@@ -175,7 +175,7 @@ impl Disk {
             }
             _ => return Ok(()),
         };
-        if !self.is_guest {
+        if !self.is_other_process {
             self.first_error.get_or_insert_with(|| error.clone());
         }
         Err(error)
@@ -407,7 +407,7 @@ impl Disk {
         });
     }
 
-    /// Adds a file that comes with the machine, unless the path exists.
+    /// Adds a file that is part of the host's installed software, unless the path exists.
     ///
     /// Like a file of a container image, it is not part of the disk's data: it takes no space and is neither stored nor hashed. The
     /// first write turns it into an ordinary file.

@@ -14,7 +14,7 @@ pub(super) struct OpenFiles {
     server: Pid,
     is_open: fn(&str) -> bool,
     unlinked: OrderedMap<Arc<str>, File>,
-    /// Each ends with a slash.
+    /// The directories that other processes have removed. Each path ends with a slash.
     removed_directories: Vec<String>,
 }
 
@@ -36,10 +36,11 @@ impl Disk {
 
     /// Sets the process on whose behalf the disk is used.
     pub(crate) fn set_caller(&mut self, caller: Option<Pid>) {
-        self.is_guest = self.open.as_ref().zip(caller).is_some_and(|(open, pid)| open.server != pid);
+        self.is_other_process = self.open.as_ref().zip(caller).is_some_and(|(open, pid)| open.server != pid);
     }
 
-    /// Fails as renaming `path` does after another process has removed it. A directory's path ends with a slash.
+    /// Fails if another process has removed the server's open file at `path`, or a directory that contains it. A directory's path
+    /// ends with a slash.
     ///
     /// # Errors
     /// [`DiskError::NotFound`], which is also reported by [`Disk::take_refusal`].
@@ -49,7 +50,7 @@ impl Disk {
 
     /// Fails if the server is about to create a file in a directory that another process has removed.
     pub(super) fn check_directory(&mut self, path: &str) -> Result<(), DiskError> {
-        let Some(open) = self.open.as_ref().filter(|_| !self.is_guest) else { return Ok(()) };
+        let Some(open) = self.open.as_ref().filter(|_| !self.is_other_process) else { return Ok(()) };
         let is_gone = |directory: &String| path.starts_with(directory) && self.list(directory).next().is_none();
         if open.removed_directories.iter().any(is_gone) { Err(self.not_found(path)) } else { Ok(()) }
     }
@@ -61,7 +62,7 @@ impl Disk {
 
     /// The removed file that the caller still has open at this path.
     pub(super) fn unlinked(&self, path: &str) -> Option<&File> {
-        self.open.as_ref().filter(|_| !self.is_guest)?.unlinked.get(path)
+        self.open.as_ref().filter(|_| !self.is_other_process)?.unlinked.get(path)
     }
 
     pub(super) fn all_unlinked(&self) -> impl Iterator<Item = &File> {
@@ -70,7 +71,7 @@ impl Disk {
 
     /// Modifies a removed file that the caller has open. Returns false if there is none.
     pub(super) fn change_unlinked(&mut self, path: &str, change: &dyn Fn(&mut File)) -> bool {
-        let open = self.open.as_mut().filter(|_| !self.is_guest);
+        let open = self.open.as_mut().filter(|_| !self.is_other_process);
         let Some(file) = open.and_then(|open| open.unlinked.get_mut(path)) else { return false };
         self.used_bytes -= file.data.len();
         change(file);
@@ -80,7 +81,7 @@ impl Disk {
 
     /// Removes a file's name but keeps its data, if the caller is not the server and the server has it open.
     pub(super) fn unlink(&mut self, path: &str) -> bool {
-        let Some(open) = self.open.as_ref().filter(|_| self.is_guest) else { return false };
+        let Some(open) = self.open.as_ref().filter(|_| self.is_other_process) else { return false };
         if !(open.is_open)(path) || open.unlinked.contains_key(path) || self.is_preinstalled(path) {
             return false;
         }
@@ -95,7 +96,7 @@ impl Disk {
 
     /// Records that a process other than the server removes the directories of `path`, from `prefix` down.
     pub(super) fn remove_directories(&mut self, prefix: &str, path: &str) {
-        let Some(open) = self.open.as_mut().filter(|_| self.is_guest) else { return };
+        let Some(open) = self.open.as_mut().filter(|_| self.is_other_process) else { return };
         for directory in path.match_indices('/').map(|(at, _)| &path[..=at]) {
             if directory.len() >= prefix.len() && open.removed_directories.iter().all(|known| known != directory) {
                 open.removed_directories.push(directory.to_owned());
@@ -105,7 +106,7 @@ impl Disk {
 
     /// Frees the removed file that the caller has open at this path, if any.
     pub(super) fn close_unlinked_file(&mut self, path: &str) {
-        let open = self.open.as_mut().filter(|_| !self.is_guest);
+        let open = self.open.as_mut().filter(|_| !self.is_other_process);
         if let Some(file) = open.and_then(|open| open.unlinked.remove(path)) {
             self.used_bytes -= file.data.len();
             extent::released(file.data.extents().len());

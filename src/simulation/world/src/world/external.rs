@@ -56,7 +56,7 @@ impl World {
     pub fn connect_outside(&mut self, from: HostId, port: u16) -> ConnectionId {
         let connection = self.ids.connection();
         self.external_clients.unread.insert(connection, 0);
-        self.open(EXTERNAL_PID, from, connection, self.route_to_machine(from, port));
+        self.open(EXTERNAL_PID, from, connection, self.route_to_docker_host(from, port));
         connection
     }
 

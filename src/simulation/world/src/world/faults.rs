@@ -35,7 +35,8 @@ impl World {
         self.injector.get()
     }
 
-    /// Changes those faults. Processes read them with [`crate::Context::process_faults`].
+    /// Mutable access to the faults that processes carry out themselves. They start as `T::default()`. Processes read them with
+    /// [`crate::Context::process_faults`].
     ///
     /// # Panics
     /// Panics if an earlier call used another type.

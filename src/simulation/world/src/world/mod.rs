@@ -137,7 +137,7 @@ pub struct World {
     slots: OrderedMap<Pid, Slot>,
     infos: BTreeMap<Pid, ProcessInfo>,
     flushes: OrderedMap<FlushId, PendingFlush>,
-    /// The flushes that have failed, with their processes. Nothing is ever sent after them.
+    /// The flushes that have failed, with their processes. A `SendAfter` output that names one of them is dropped.
     failed_flushes: OrderedMap<FlushId, Pid>,
     terminals: Vec<Terminal>,
     pipes: OrderedMap<PipeId, Pipe>,

@@ -49,9 +49,9 @@ impl World {
         self.containers.set_running(name, is_running);
     }
 
-    /// Routes `machine_port` of `localhost` to a port of a host.
-    pub fn publish_port(&mut self, machine_port: u16, host: HostId, port: u16) {
-        self.ports.insert(machine_port, (host, port));
+    /// Routes `localhost_port` of `localhost` to a port of a host.
+    pub fn publish_port(&mut self, localhost_port: u16, host: HostId, port: u16) {
+        self.ports.insert(localhost_port, (host, port));
     }
 
     /// Stops routing ports of `localhost` to a host.
@@ -60,8 +60,8 @@ impl World {
     }
 
     /// The host and port that a port of `localhost` is routed to.
-    pub fn published_port(&self, machine_port: u16) -> Option<(HostId, u16)> {
-        self.ports.get(&machine_port).copied()
+    pub fn published_port(&self, localhost_port: u16) -> Option<(HostId, u16)> {
+        self.ports.get(&localhost_port).copied()
     }
 
     /// The host and port at which a connection from a process would arrive, whether or not anything listens there.
@@ -74,10 +74,10 @@ impl World {
 
     /// Gives a host an address. A connection to it reaches that host, whichever host the port is assigned to.
     pub fn set_address(&mut self, host: HostId, address: std::net::Ipv4Addr) {
-        self.containers.add_machine(host, &self.hosts[host.0 as usize].name, address);
+        self.containers.add_host_address(host, &self.hosts[host.0 as usize].name, address);
     }
 
-    /// Whether a host is a container.
+    /// Whether a host's processes run in a container.
     pub fn is_container(&self, host: HostId) -> bool {
         self.containers.for_host(host).is_some()
     }
@@ -133,7 +133,7 @@ impl World {
     }
 
     /// Resolves a `localhost` port outside the containers. Docker forwards a published port over the bridge.
-    pub(super) fn route_to_machine(&self, from: HostId, port: u16) -> Route {
+    pub(super) fn route_to_docker_host(&self, from: HostId, port: u16) -> Route {
         let (host, port) = self.published_port(port).unwrap_or((from, port));
         Route { host, interface: Interface::Bridge, port }
     }
@@ -143,13 +143,13 @@ impl World {
         let from = self.infos.get(&pid).ok_or(ConnectError::Refused)?.host;
         let is_container = |host| self.is_container(host);
         let resolver = self.containers.resolver(pid, from);
-        // A Compose file is written for a machine that does not have the lab's host names.
+        // A Compose file must behave as under Docker, so the world's host names do not resolve once it has added networks.
         let is_plain_host =
             || !resolver.has_networks() && self.hosts().any(|host| self.host_name(host) == name && !is_container(host));
-        let target = resolver.target(name).or_else(|| is_plain_host().then_some(Target::Machine));
+        let target = resolver.target(name).or_else(|| is_plain_host().then_some(Target::DockerHost));
         let (host, interface) = match target.ok_or(ConnectError::UnknownHost)? {
-            Target::Machine if is_container(from) && !self.ports.contains_key(&port) => (None, Interface::Bridge),
-            Target::Machine => return Ok(self.route_to_machine(from, port)),
+            Target::DockerHost if is_container(from) && !self.ports.contains_key(&port) => (None, Interface::Bridge),
+            Target::DockerHost => return Ok(self.route_to_docker_host(from, port)),
             Target::Loopback(own) => {
                 let is_sidecar = |host: &HostId| resolver.has_sidecars() && is_container(from) && !is_container(*host);
                 (self.published_port(port).map(|(host, _)| host).filter(is_sidecar).or(own), Interface::Loopback)

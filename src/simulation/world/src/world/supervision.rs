@@ -1,6 +1,6 @@
 //! What the program that runs the world needs in order to manage servers: their exit statuses and a timer.
 //!
-//! Unlike the trace, these do not depend on whether the world is watched.
+//! Unlike the trace, these do not depend on [`World::watch`].
 
 use super::{World, event::Event};
 use crate::{ExitStatus, Pid, Time};

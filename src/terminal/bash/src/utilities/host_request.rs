@@ -1,5 +1,5 @@
-//! `systemctl`, `journalctl` and `iptables`. Services and links belong to the lab, so these forward their arguments to it and print
-//! its response.
+//! `systemctl`, `journalctl` and `iptables`. The lab manages the systemd services and the network links, so these forward their
+//! arguments to it and print its response.
 
 use super::{io::Io, ready};
 use ottla_command::program::{Invocation, Program};
@@ -34,7 +34,7 @@ struct HostRequest {
     call: Invocation,
 }
 
-/// Creates the process of one of these tools.
+/// Creates the process of `systemctl`, `journalctl` or `iptables`.
 pub fn start(name: &'static str, call: &Invocation) -> Program {
     ready(HostRequest { name, call: call.clone() }, false)
 }

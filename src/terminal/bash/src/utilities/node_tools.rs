@@ -60,7 +60,7 @@ const fn is_same(a: &[u8], b: &[u8]) -> bool {
     }
 }
 
-/// Both lists are sorted, so one pass finds all names.
+/// The entries of `COMMANDS` that `NAMES` lists. Both are sorted, so one pass finds all names.
 const NODE_COMMANDS: &[CommandInfo] = &{
     let mut infos = [COMMANDS[0]; NAMES.len()];
     let (mut found, mut at) = (0, 0);

@@ -22,7 +22,7 @@ struct Ssh {
     command: String,
     ignores_stdin: bool,
     shell: Option<Pid>,
-    /// The open pipes that replace local files, which a remote process would open on its own disk.
+    /// The pipes that relay remote output to local files. A remote process would open a redirected file on its own disk.
     relays: Vec<(PipeId, Fd)>,
     code: Option<u8>,
     /// Whether the shell was gone at the last check. Its exit status may still have been on its way.

@@ -62,7 +62,8 @@ pub fn detailed_error(java: &JavaError) -> KafkaError {
     }
 }
 
-/// The same for requests in which the broker sends no message for an unknown topic, and sometimes none for a missing ACL.
+/// Like [`detailed_error`], for requests in which the broker sends no message for an unknown topic, and sometimes none for a
+/// missing ACL.
 fn topic_error(java: &JavaError) -> KafkaError {
     let error = KafkaError::from_java(java);
     if error.is(ErrorCode::UnknownTopicOrPartition) || java.text() == ErrorCode::TopicAuthorizationFailed.message() {

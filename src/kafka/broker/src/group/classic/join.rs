@@ -17,7 +17,7 @@ use ottla_wire::{
 
 /// From this version on, a new dynamic member must rejoin with the member ID that it is given (KIP-394).
 pub(in crate::group) const MEMBER_ID_REQUIRED_VERSION: i16 = 4;
-/// From this version on, a rejoining static leader is told to skip the assignment (KIP-814).
+/// From this version on, the JoinGroup response tells a rejoining static leader to skip the assignment (KIP-814).
 const SKIP_ASSIGNMENT_VERSION: i16 = 9;
 
 /// Builds a JoinGroup error response.

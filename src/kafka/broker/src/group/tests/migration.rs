@@ -15,7 +15,7 @@ fn first_consumer_protocol_member_upgrades_a_classic_group() {
     let mut new = bench.join_consumer("n", None);
     let view = &bench.views()[0];
     assert_eq!((view.kind, view.members.len(), view.offsets.len(), new.epoch), (GroupKind::Consumer, 3, 1, 2));
-    // Classic members are told to rejoin, and still get their assignments through SyncGroup.
+    // Classic members get REBALANCE_IN_PROGRESS, rejoin, and still receive their assignments through SyncGroup.
     assert_eq!(bench.classic_heartbeat(&old, 1), ErrorCode::RebalanceInProgress);
     let pending = bench.send_join("c1", 9, join(&old));
     let joined = bench.joined(pending);

@@ -17,7 +17,7 @@ use ottla_wire::{
 use ottla_world::Rng;
 use std::collections::BTreeSet;
 
-/// A group in which `a` has been told to revoke tasks 2 and 3 for `b`.
+/// A group in which the coordinator has asked `a` to revoke tasks 2 and 3 for `b`.
 fn revoking() -> (Harness, [StreamsGroupHeartbeatRequest; 2]) {
     let (mut bench, mut members) = (Harness::new(&[]), ["a", "b"].map(join_request));
     bench.stabilize(&mut members[..1]);

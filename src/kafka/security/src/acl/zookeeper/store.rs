@@ -193,7 +193,7 @@ impl ZkAclStore {
         paths.iter().filter_map(|path| znodes::pattern_at(path)).for_each(|pattern| self.read_pattern(pattern));
     }
 
-    /// Reads the new notifications. The first listing of a session has none, because all patterns are read after it.
+    /// Reads the new notifications. Those in a session's first listing are skipped, because all patterns are read after it.
     fn read_notifications(&mut self, parent: &'static str, names: BTreeSet<String>) {
         if let Some(seen) = self.notifications.remove(parent) {
             for name in names.difference(&seen) {

@@ -57,7 +57,7 @@ fn a_write_that_loses_a_race_keeps_the_other_writers_entry() {
 }
 
 #[test]
-fn a_pattern_that_cannot_be_written_fails_alone() {
+fn patterns_with_an_invalid_path_or_exhausted_retries_are_reported_as_failed() {
     let (mut store, acls) = (loaded_store(), ["..", "a"].map(|topic| acl(topic, "User:me")));
     store.submit(AclChange::Create(acls.to_vec()));
     for _ in 0..22 {

@@ -10,7 +10,8 @@ use ottla_command::{
 };
 use ottla_world::{Context, Fd};
 
-/// The commands that plain `help` lists, if the catalogue has them. With two more lines, they fit a small terminal.
+/// The commands that plain `help` lists, if the catalogue has them. Together with the heading and the closing hint, they fit a
+/// small terminal.
 const FIRST_COMMANDS: [&str; 5] =
     ["kafka-topics", "kafka-console-producer", "kafka-console-consumer", "kafka-consumer-groups", "fault"];
 

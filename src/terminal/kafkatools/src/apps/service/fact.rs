@@ -1,4 +1,4 @@
-//! What a service reports to the lab, which measures from it how each team's application is doing.
+//! The events that `sample-service` reports. The lab computes the health of each team's application from them.
 
 use std::fmt::{Display, Formatter, Result};
 
@@ -12,7 +12,8 @@ pub struct ServiceFact {
     pub event: ServiceEvent,
 }
 
-/// The events of a service. A record's `id` is its producer's run and its number in that run, such as `checkout-12-57`.
+/// The events of a service. A record's `id` has its producer's name, that producer's start time in seconds and a sequence number,
+/// such as `checkout-12-57`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ServiceEvent {
@@ -22,7 +23,7 @@ pub enum ServiceEvent {
         team: String,
         /// The topic that it consumes.
         input: Option<String>,
-        /// Whether repeated and reordered records do it no harm.
+        /// Whether it tolerates duplicate and reordered records.
         is_idempotent: bool,
         /// The pause between its runs, if it works in batches.
         interval_ms: u64,
@@ -32,7 +33,7 @@ pub enum ServiceEvent {
         /// The time since it was sent.
         latency_ms: u64,
     },
-    /// A record is in a topic for good: it was acknowledged, and its transaction was committed if it has one.
+    /// A record was produced successfully: it was acknowledged, and its transaction was committed if it has one.
     Written {
         /// Its topic.
         topic: String,
@@ -45,7 +46,7 @@ pub enum ServiceEvent {
     },
     /// It is sending a record while an earlier one is not acknowledged.
     Waiting {
-        /// The time since the oldest was sent.
+        /// The time since the oldest unacknowledged record was sent.
         oldest_ms: u64,
     },
     /// This many records could not be produced.

@@ -1,6 +1,8 @@
-//! `sample-service`: a team's long-running application, for incidents. `docs/reference/challenge-format.md` describes its options and settings.
+//! `sample-service`: a long-running application that the incidents of challenges affect. `docs/reference/challenge-format.md`
+//! describes its options and settings.
 //!
-//! Its options stand for its code and its traffic. What an operator can change is in its properties file.
+//! Its command-line options model what an operator cannot change: the application's code and its traffic. The settings that an
+//! operator can change are in its properties file.
 
 mod fact;
 mod log;

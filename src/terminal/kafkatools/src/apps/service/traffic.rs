@@ -6,11 +6,11 @@ use ottla_java::Tool;
 use ottla_world::Time;
 
 const CUSTOMERS: u64 = 60;
-/// Most customers buy in the first store, so that it makes a bad key.
+/// Most customers buy in the `web` store, so using the store as the key skews the partitions.
 const STORES: [&str; 10] = ["web", "web", "web", "web", "web", "web", "web", "web", "berlin", "lisbon"];
-/// Records are generated together at least this far apart, which keeps a busy cluster cheap to simulate.
+/// The minimum time between two bursts of records. Bursts keep a busy cluster cheap to simulate.
 const MIN_INTERVAL_MS: u64 = 1_000;
-/// The most records that wait for a blocked producer. Further traffic is turned away.
+/// The maximum number of records that wait to be generated. Any more are dropped.
 const MAX_BURST: u64 = 1_000;
 
 /// The progress of the traffic.
@@ -19,12 +19,12 @@ pub(super) struct Traffic {
     started: Time,
     next_at: Time,
     generated: u64,
-    turned_away: u64,
+    dropped: u64,
 }
 
 impl Traffic {
     pub(super) fn new(tool: &Tool<'_, '_>) -> Traffic {
-        Traffic { started: tool.cx.now(), next_at: tool.cx.now(), generated: 0, turned_away: 0 }
+        Traffic { started: tool.cx.now(), next_at: tool.cx.now(), generated: 0, dropped: 0 }
     }
 
     pub(super) fn next_wakeup(&self) -> Time {
@@ -44,8 +44,8 @@ impl Traffic {
         self.next_at =
             now.plus_millis(if is_ready { options.interval_ms.max(MIN_INTERVAL_MS) } else { MIN_INTERVAL_MS });
         let arrived = 1 + now.millis_since(self.started) * options.per_minute / 60_000;
-        let waiting = arrived - self.generated - self.turned_away;
-        self.turned_away += waiting.saturating_sub(MAX_BURST);
+        let waiting = arrived - self.generated - self.dropped;
+        self.dropped += waiting.saturating_sub(MAX_BURST);
         let left = options.count.map_or(MAX_BURST, |count| (count - self.generated).min(MAX_BURST));
         (0..if is_ready { waiting.min(left) } else { 0 }).map(|_| self.generate(tool, options)).collect()
     }

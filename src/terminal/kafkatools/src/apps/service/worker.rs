@@ -12,7 +12,7 @@ use ottla_wire::config::ConfigKind;
 use ottla_world::{Input, Time};
 use std::collections::VecDeque;
 
-/// With `--every`, a run lasts this long, and then until a poll is empty.
+/// With `--every`, the worker polls for at least this long, and then sleeps after its next empty poll.
 const RUN_MS: u64 = 3_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,7 +30,7 @@ enum Stage {
 #[derive(Clone, Debug)]
 pub(super) struct Worker {
     pub(super) consumer: Consumer,
-    /// An error that ends the service.
+    /// Whether an error has occurred that ends the service.
     pub(super) has_failed: bool,
     number: u64,
     stage: Stage,
@@ -99,11 +99,12 @@ impl Worker {
         processed
     }
 
-    /// Gives back the records that are not processed, commits the rest and closes.
+    /// Seeks back to the first unprocessed record of each partition, so that only processed records are committed, and starts to
+    /// close the consumer.
     pub(super) fn stop(&mut self, tool: &mut Tool<'_, '_>) {
         self.is_stopping = true;
         for record in std::mem::take(&mut self.batch).into_iter().rev() {
-            // A partition that was lost has nothing to commit.
+            // The seek fails for a partition that is no longer assigned, which has nothing to commit.
             drop(self.consumer.seek(&TopicPartition::new(record.topic, record.partition), record.offset));
         }
         match self.stage {
@@ -113,7 +114,7 @@ impl Worker {
         }
     }
 
-    /// Returns `false` if the loop must wait.
+    /// Polls, finishes a record or ends a sleep. Returns `false` if there is nothing more to do at this time.
     fn step(&mut self, tool: &mut Tool<'_, '_>, options: &Options, log: &mut ServiceLog, out: &mut Vec<Bytes>) -> bool {
         let now = tool.cx.now();
         match self.stage {
