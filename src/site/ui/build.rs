@@ -1,8 +1,9 @@
 //! Compiles the UI's message catalogue and the lessons.
 //!
 //! Lesson titles are compiled in. Each lesson is written to a file that is fetched when it opens: an array of two JSON
-//! strings, with its text for the window and its lab for the worker. The text is its staging, followed by its blocks.
-//! `OTTLA_TEXTS` names the output directory for the texts and their index, `lessons.js`, which also has the revisions.
+//! strings, with its text for the window and its lab for the worker. The text is its `Staging` (actors and diagram
+//! options), followed by its blocks. `OTTLA_TEXTS` names the output directory for the texts and their index,
+//! `lessons.js`, which also lists each lesson's revision.
 
 use ottla_prose::{Chapter, Definitions, Prose, Staging, course, lab_part, read_lesson};
 use std::{
@@ -60,7 +61,7 @@ fn main() {
         .expect("the site directory is writable");
 }
 
-/// Compiles the titles of the chapter whose pages are static.
+/// Compiles the ids, titles and durations of the Java exercises, which are static pages and have no lab.
 fn compile_exercises(file: &Path, out: &Path) {
     println!("cargo::rerun-if-changed={}", file.display());
     let text = fs::read_to_string(file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));

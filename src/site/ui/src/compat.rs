@@ -32,7 +32,7 @@ pub enum HostRequest {
 }
 
 impl Page {
-    /// Like [`Page::start`]. Requests that have no ungrouped form are dropped.
+    /// Like [`Page::start`]. Requests that [`HostRequest`] cannot express are dropped.
     #[deprecated(note = "use `Page::start`")]
     pub fn mount(root: Element, host: impl Fn(HostRequest) + 'static) -> Self {
         Self::start(root, move |request| host_request(request).into_iter().for_each(&host))

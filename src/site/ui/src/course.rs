@@ -51,7 +51,7 @@ pub fn chapters() -> Vec<Chapter> {
     course().iter().map(|chapter| Chapter { title: chapter.title, lessons: lessons(chapter) }).collect()
 }
 
-/// The ids of all lessons in order.
+/// The ids of all lessons and challenges, in course order.
 pub fn ids() -> Vec<&'static str> {
     course().iter().flat_map(ottla_prose::Chapter::ids).collect()
 }

@@ -1,7 +1,7 @@
 //! The user interface: Yew components, their state and view models.
 //!
-//! The window program mounts the UI and connects it to the engine's worker. The UI only displays the latest views it
-//! has received.
+//! The window program mounts the UI and connects it to the engine's worker. The UI does not run the cluster: it
+//! displays the snapshots (views) that the engine sends, and sends the user's input back.
 
 mod compat;
 mod course;

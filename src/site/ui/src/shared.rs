@@ -1,6 +1,6 @@
 //! A reference-counted value that is compared by pointer, for large component properties.
 //!
-//! A handle changes only when its value does, so a component re-renders only when its own data has changed.
+//! [`Shared::update`] keeps the pointer if the new value is equal, so a component whose data is unchanged does not re-render.
 
 use std::{ops::Deref, rc::Rc};
 

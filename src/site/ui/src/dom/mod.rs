@@ -223,7 +223,7 @@ fn start_download(name: &str, blob: &Blob) -> Result<(), JsValue> {
     Ok(())
 }
 
-/// Whether the focused element accepts text input.
+/// Whether the focused element handles typed characters itself, as a text field or a `select` does.
 pub fn is_typing() -> bool {
     let Some(document) = document() else { return false };
     let accepts_text = |element: web_sys::Element| match element.tag_name().as_str() {

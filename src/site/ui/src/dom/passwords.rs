@@ -6,7 +6,7 @@ use web_sys::Blob;
 
 #[wasm_bindgen]
 extern "C" {
-    /// See `www/boot.js`.
+    /// Defined in `www/boot.js`. Resolves to `true` if the link has no password, or if the user agrees to share it.
     #[wasm_bindgen(catch, js_name = ottlaConfirmLink)]
     async fn check_link(link: &str) -> Result<JsValue, JsValue>;
     #[wasm_bindgen(catch, js_name = ottlaConfirmDownload)]

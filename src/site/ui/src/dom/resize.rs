@@ -27,7 +27,7 @@ pub struct SizeObserver {
 impl SizeObserver {
     /// Calls `resized` soon, and then after each change of size. Returns `None` if the browser has no `ResizeObserver`.
     pub fn new(element: &Element, resized: impl Fn() + Clone + 'static) -> Option<Self> {
-        // Browsers report an error if the observer's own callback changes the layout, so it runs in a later task.
+        // Browsers report an error if the observer's own callback changes the layout, so `resized` runs in a later task.
         let mut pending = None;
         let closure = Closure::<dyn FnMut()>::new(move || drop(pending.replace(Timeout::new(0, resized.clone()))));
         let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;

@@ -1,4 +1,5 @@
-//! Saves the layout, settings and command history in `localStorage`. An unreadable value is treated as missing.
+//! Saves the layout, settings and command history in `localStorage`, and the state of one tab in `sessionStorage`. An
+//! unreadable value is treated as missing.
 
 use crate::state::{SavedState, compose::ComposeFiles, settings::Theme};
 use ottla_view::envelope::decode;
@@ -52,7 +53,7 @@ pub fn set_experiment_open(lesson: &str, is_open: bool) {
     }
 }
 
-/// Whether this tab left a lesson while its experiment was open.
+/// Whether a lesson's experiment was opened in this tab and has not been finished.
 pub fn is_in_experiment(lesson: &str) -> bool {
     tab_storage().and_then(|storage| storage.get_item(&experiment_key(lesson)).ok()?).is_some()
 }

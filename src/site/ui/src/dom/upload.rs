@@ -7,7 +7,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DataTransfer, DragEvent, File, FileList};
 use yew::Callback;
 
-/// The most files in one upload. All of them are read into memory first.
+/// The maximum number of files in one upload. All of them are read into memory first.
 const MAX_FILES: usize = 50;
 /// The attribute of the page's root that holds the hint while files are dragged over the page.
 const DROP_HINT: &str = "data-drop-hint";
@@ -54,7 +54,7 @@ fn dragged_files(event: &DragEvent) -> Option<DataTransfer> {
     event.data_transfer().filter(|transfer| transfer.types().includes(&"Files".into(), 0))
 }
 
-/// Reads files, each given with whether it is a folder.
+/// Reads files and passes the results to `done`. The flag beside a file is set if it is a folder, which is refused.
 fn read_all(files: Vec<(File, bool)>, done: Callback<Vec<ChosenFile>>) {
     if files.len() > MAX_FILES {
         return done.emit(vec![Err(msg!(files_too_many, limit = MAX_FILES))]);

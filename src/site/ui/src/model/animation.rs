@@ -1,12 +1,12 @@
 //! Decides which records to animate between two views.
 //!
-//! Only changes since the first view are animated, and none if records arrive too fast to follow.
+//! A view is a snapshot of the cluster. A partition is skipped if its records arrive too fast to follow.
 
 use super::marks::is_consumer;
 use crate::state::cluster::ClusterSnapshot;
 use ottla_view::{ClientCard, ReplicaStrip};
 
-/// The maximum number of records animated at once per partition.
+/// The maximum number of a partition's records that move to one destination together.
 const MAX_MOVING: usize = 5;
 /// The rate above which a partition is not animated, in records per second.
 const MAX_RECORDS_PER_SECOND: i64 = 10;

@@ -1,4 +1,4 @@
-//! Counts the requirements that a check has found to be met.
+//! Evaluates the report of a challenge's check. A check tests each requirement in one or more simulated runs.
 
 use crate::protocol::{CheckOutcome, CheckReport, RequirementReport};
 

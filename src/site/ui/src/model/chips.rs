@@ -1,4 +1,4 @@
-//! Turns the names of a lesson's actors into chips, wherever its text has them.
+//! Replaces the names of a lesson's actors (the applications in its story) with chips: labels with the actor's letter and colour.
 
 use ottla_prose::{Actor, ActorRole};
 

@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn only_separate_commands_are_divided() {
+    fn only_line_breaks_between_commands_are_separators() {
         for (text, expected) in [
             ("a --list\nB=1\nc &\nd", 3),
             ("a \\\nb |\nc &&\nd", 0),
@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn only_long_inline_code_is_divided() {
+    fn only_long_inline_code_can_wrap() {
         let html = "<code>--topic a</code>, <code>kafka-topics.sh --topic a&amp;b --list</code>.";
         let expected = "<code>--topic a</code>, <code class=\"is-long\"><span>kafka-topics.sh</span> \
                         <span>--topic a&amp;b</span> <span>--list</span></code>.";

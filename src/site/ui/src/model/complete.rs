@@ -22,7 +22,7 @@ pub fn complete(line: &str, completions: &Completions) -> Option<Completion> {
     let start = line.get(..usize::try_from(completions.from).ok()?)?;
     let is_unique = completions.words.len() == 1;
     let common = common_prefix(&completions.words)?;
-    // Add the trailing space only after a unique match, and only if the line has none there.
+    // Candidates can end with a space. Keep it only for a unique match, and only if the line has no space there.
     let common = if !is_unique || after.starts_with(' ') { common.trim_end() } else { common };
     Some(Completion {
         line: format!("{start}{common}{after}"),

@@ -1,4 +1,4 @@
-//! Finds the parts of a lesson's HTML that the page shows in its own way: fenced code blocks, and sections.
+//! Splits a lesson's HTML at its code blocks, which get a Copy button, and at its headings, which start collapsible sections.
 
 /// A part of a lesson's prose.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,7 +30,8 @@ pub fn fragments(html: &str) -> Vec<Fragment<'_>> {
     fragments
 }
 
-/// Splits the Markdown renderer's output at its `###` headings. Only the first part can lack one.
+/// Splits the Markdown renderer's output at its `###` headings. Returns each heading with its content. The text before
+/// the first heading has `None`.
 pub fn sections(html: &str) -> Vec<(Option<&str>, &str)> {
     let section = |part| str::split_once(part, "</h3>").map_or((None, part), |(heading, rest)| (Some(heading), rest));
     html.split("<h3>").map(section).collect()

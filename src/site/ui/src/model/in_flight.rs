@@ -1,4 +1,4 @@
-//! Positions the markers for frames in flight.
+//! Positions the markers for frames (requests and responses) in flight.
 //!
 //! A marker lies on the line between its two nodes, and is omitted if either node is not drawn.
 

@@ -1,6 +1,6 @@
 //! Parses terminal output into lines.
 //!
-//! Control characters never reach the page. A lone `\r` restarts the line, as on a real terminal.
+//! Control characters other than tabs are interpreted or dropped. A lone `\r` restarts the line, as on a real terminal.
 
 use ottla_view::{Severity, TerminalStream};
 
@@ -23,7 +23,7 @@ impl Line {
         self.spans.iter().any(|(stream, _)| *stream == TerminalStream::Stderr)
     }
 
-    /// The text of the WARN or ERROR log line or the Python schema error that it holds, whose cause the engine may know.
+    /// The line's text if it is a WARN or ERROR log line, or a Python client's schema error. Such a line can get a "Why?" button.
     pub fn warning(&self) -> Option<&str> {
         let (_, text) = self.spans.last()?;
         let is_schema_error =

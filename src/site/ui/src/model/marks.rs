@@ -1,6 +1,6 @@
 //! Assigns colours to record keys and letters to consumers, for the lifetime of a lab.
 //!
-//! They are assigned in order of appearance and never change, so consecutive keys or consumers always look different.
+//! They are assigned in order of appearance, so that the first few keys or consumers look different from each other.
 
 use super::key_color;
 use crate::model::order::{distinct, sorted_by};
@@ -8,7 +8,7 @@ use crate::state::cluster::ClusterSnapshot;
 use ottla_view::{ClientCard, ClientKind};
 use std::collections::BTreeMap;
 
-/// The number of keys coloured in order of appearance. Later keys are coloured by hash.
+/// Once this many keys have a colour, further keys are coloured by their hash.
 const MAX_KEYS: usize = 500;
 /// Consumers are labelled A to Z, after which the letters repeat.
 const LETTERS: usize = 26;
@@ -17,7 +17,7 @@ const LETTERS: usize = 26;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Marks {
     keys: BTreeMap<String, u64>,
-    /// The first few values, which are as many as there are hues.
+    /// The first distinct record values, one per hue. Later values are coloured by their hash.
     values: Vec<String>,
     consumers: Vec<u32>,
     /// Whether the lesson has actors. They take the first hues, so records start with the last.
@@ -30,7 +30,7 @@ pub fn is_consumer(client: &ClientCard) -> bool {
 }
 
 impl Marks {
-    /// Returns a copy that includes the view's new keys and consumers, or `None` if there are none.
+    /// Returns a copy that includes the view's new keys, values and consumers, or `None` if there are none.
     pub fn extended_with(&self, snapshot: &ClusterSnapshot) -> Option<Marks> {
         let leaders = snapshot.brokers.iter().flat_map(|broker| &broker.replicas).filter(|replica| replica.is_leader);
         let cells =
@@ -76,7 +76,7 @@ impl Marks {
         known.map_or_else(|| key_color::class(value).to_owned(), |rank| self.class(rank as u64))
     }
 
-    /// The CSS class of the colour that is handed out at this rank.
+    /// The CSS class of the `rank`th colour to be assigned, counted from 0.
     fn class(&self, rank: u64) -> String {
         format!("key-{}", if self.has_actors { key_color::HUES - 1 - rank } else { rank })
     }

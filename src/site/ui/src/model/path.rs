@@ -33,7 +33,8 @@ pub fn keep_path(from: &str, to: &str, progress: &mut Progress) {
     }
 }
 
-/// The successor of a lesson that is on no path: the next lesson of the course that is on one.
+/// The lesson to suggest after one that belongs to no path: the next lesson in course order that belongs to a path and
+/// is not a challenge.
 pub(crate) fn successor(id: &str) -> Option<&'static str> {
     let is_listed = |id: &&str| paths().iter().any(|path| path.all_ids().any(|other| other == *id));
     course()
@@ -72,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lesson_on_no_path_leads_to_one_that_is() {
+    fn a_lesson_outside_all_paths_is_followed_by_one_on_a_path() {
         assert_eq!(position("tweets", &Progress::default()), None);
         assert_eq!((successor("tweets"), successor("commits")), (Some("dead-letters"), Some("at-most-once")));
     }

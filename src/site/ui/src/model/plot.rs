@@ -1,6 +1,6 @@
 //! Lays out time series in percent of a plot's width and height.
 //!
-//! A value holds until the next one, so lines are drawn as steps. The plot and its data table show the same values.
+//! A value holds until the next one, so lines are drawn as steps. The plot's data table samples the same series.
 
 use crate::model::{decimal::Decimal, order::sorted_by};
 use ottla_view::{OffsetHistory, Series};
@@ -23,8 +23,8 @@ pub struct Viewport {
 }
 
 impl Viewport {
-    /// The viewport for the last `span_us`, or all time if `None`. The value axis starts at 0 unless all values are far
-    /// from it.
+    /// The viewport for the last `span_us`, or all time if `None`. The value axis starts at 0, unless a value is
+    /// negative or the values vary little compared with their size.
     pub fn fit(series: &[Series], now_us: u64, span_us: Option<u64>) -> Self {
         let first = series.iter().filter_map(|line| line.points.first()).map(|(at, _)| *at).min();
         let from_us = range_start_us(first.unwrap_or(0), now_us, span_us);
@@ -81,7 +81,7 @@ fn range_start_us(first_us: u64, now_us: u64, span_us: Option<u64>) -> u64 {
     span_us.map_or(first_us, |span| now_us.saturating_sub(span)).min(now_us)
 }
 
-/// The grid step: 1, 2 or 5 times a power of ten, such that the range spans at most four steps.
+/// The grid step: 1, 2 or 5 times a power of ten, such that the range spans fewer than four steps.
 fn step_for(range: i64) -> i64 {
     let mut power: i64 = 1;
     loop {

@@ -7,7 +7,7 @@ pub enum Route {
     Start,
     /// A lesson, by its id.
     Lesson(String),
-    /// A challenge and its variant as written, which may be invalid.
+    /// A challenge's id, and its variant number as it appears in the URL. The number has not been validated.
     Variant(String, String),
     /// The lab without a lesson.
     Sandbox,

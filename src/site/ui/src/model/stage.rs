@@ -46,7 +46,7 @@ fn truncate(text: &str, max: usize) -> String {
     if text.chars().count() <= max { text.to_owned() } else { text.chars().take(max - 1).chain(['…']).collect() }
 }
 
-/// Abbreviates a number: 12,400 becomes "12.4k". It rounds to the nearest, as the measures in a lesson's sentences do.
+/// Abbreviates a number: 12,400 becomes "12.4k". It rounds to nearest, to match the numbers that a lesson's text quotes.
 pub fn abbreviate(number: u64) -> String {
     let rounded = |unit: u64| number.saturating_add(unit / 2) / unit;
     let tenths = |unit: u64, suffix: char| format!("{}.{}{suffix}", rounded(unit / 10) / 10, rounded(unit / 10) % 10);
@@ -63,8 +63,8 @@ pub fn is_standalone(group: Option<&str>) -> bool {
     group.is_none_or(|group| group.starts_with("console-consumer-") || group.starts_with("console-share-consumer"))
 }
 
-/// Which columns are drawn in `available` CSS pixels. Each column is its width and whether it is pinned. Pinned columns are always
-/// drawn, and the newest ones fill the rest. At least one is drawn.
+/// Which columns are drawn in `available` CSS pixels. Each entry of `columns` gives a column's width and whether it is
+/// pinned. Pinned columns are always drawn, and the newest ones fill the rest. At least one is drawn.
 pub fn visible_columns(columns: &[(f64, bool)], available: f64) -> Vec<bool> {
     const GAP: f64 = 3.0;
     let pinned: f64 = columns.iter().filter(|(_, is_pinned)| *is_pinned).map(|(width, _)| width + GAP).sum();
@@ -107,8 +107,8 @@ pub fn replica_status(row: &PartitionRow, id: i32, state: NodeState, lag: i64) -
     }
 }
 
-/// The offset before the log's end at which consumers must stop, if any, and whether it applies only to
-/// `read_committed` consumers.
+/// The last stable offset if the replica has one (with `true`), or else the high watermark if it is below the log end
+/// offset (with `false`).
 pub fn read_limit(strip: &ReplicaStrip) -> Option<(i64, bool)> {
     match strip.last_stable_offset {
         Some(offset) => Some((offset, true)),

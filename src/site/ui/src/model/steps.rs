@@ -1,6 +1,6 @@
 //! Splits a lesson into steps and decides how much of the open step is visible.
 //!
-//! Everything after an open task or question is hidden, because it would give away the result.
+//! Everything after an unfinished task or an unanswered question is hidden, because it would give away the result.
 
 use super::chips::with_chips;
 use crate::{protocol::GoalRow, state::progress::LessonProgress};
@@ -8,7 +8,7 @@ use ottla_prose::{Block, Place, Scene, Space, Staging, StepHead};
 use ottla_view::envelope::decode;
 use serde_json::value::RawValue;
 
-/// Reads a lesson's text as the site serves it: its staging, followed by its blocks.
+/// Reads a lesson's text as the site serves it: its [`Staging`], followed by its blocks.
 pub fn parse_lesson(text: &str) -> Option<(Staging, Vec<Block>)> {
     let (mut staging, mut blocks) = (Staging::default(), Vec::new());
     for part in decode::<Vec<Box<RawValue>>>(text).ok()? {
@@ -34,7 +34,7 @@ pub struct LessonSteps {
 pub struct Step {
     /// Its name, scene and goals.
     pub head: StepHead,
-    /// Its content blocks, each with its number in the lesson.
+    /// Its content blocks, in order.
     pub pieces: Vec<Piece>,
     /// How many of its commands are judged by their effect on the cluster, and not by their output.
     effect_checks: usize,
@@ -49,7 +49,7 @@ pub struct Piece {
     pub block: Block,
     /// The number of the `:::when` block that applies to it.
     pub condition: Option<u32>,
-    /// Whether it describes a run that went differently from the lesson's own.
+    /// Whether it describes a different outcome from the one that the lesson's own commands produce.
     pub is_unusual: bool,
 }
 
@@ -64,7 +64,7 @@ impl Piece {
         self.block.is_task()
     }
 
-    /// The block with the values of the run; `None` while its condition does not hold.
+    /// The block with its placeholders filled in from `results`; `None` while its `:::when` condition does not hold.
     pub fn with_results(&self, results: &[(u32, Vec<String>)]) -> Option<Block> {
         let mut block = self.block.clone();
         if let (Some(number), Block::Prose(html) | Block::Look { text: html, .. }) = (self.condition, &mut block) {
@@ -78,7 +78,7 @@ impl Piece {
         self.is_task() || self.is_question()
     }
 
-    /// Whether it describes the run.
+    /// Whether it reports a result: it has a `:::when` condition, or refers to the diagram or to a command's output.
     pub fn is_result(&self) -> bool {
         self.condition.is_some() || self.place().is_some()
     }
@@ -170,7 +170,7 @@ impl LessonSteps {
         self
     }
 
-    /// Whether the question at the end of a step is tested by a later step. Its explanation then waits for that step.
+    /// Whether a step ends with a question whose outcome is shown by a later step's task. Its explanation is deferred to that step.
     pub fn defers_question(&self, at: usize) -> bool {
         let ends_with_it = self.steps.get(at).is_some_and(|step| {
             let last = step.pieces.iter().rfind(|piece| piece.is_action() || piece.is_result());
@@ -180,7 +180,7 @@ impl LessonSteps {
         ends_with_it && later.find(|piece| piece.is_action()).is_some_and(Piece::is_task)
     }
 
-    /// The question of an earlier step that this step tests, or that is still waiting for its test.
+    /// The question that an earlier step ended with, if its explanation is deferred to step `at` or a later one.
     pub fn carried_question(&self, at: usize) -> Option<&Piece> {
         let asked = self.steps.get(..at)?.iter().rposition(|step| step.pieces.iter().any(Piece::is_action))?;
         self.steps[asked].pieces.iter().rfind(|piece| piece.is_question()).filter(|_| self.defers_question(asked))
@@ -212,9 +212,9 @@ impl LessonSteps {
 }
 
 impl Step {
-    /// The visible pieces: everything up to the first open task or question. After the last task, a sentence about the
-    /// diagram describes the step's result, so it and what follows wait for the step's goals. Marks such as `mark:waiting`
-    /// describe a passing state and are shown while they are drawn.
+    /// The visible pieces: everything up to and including the first unfinished task or unanswered question. After the
+    /// last task, a sentence about the diagram describes the step's result, so it and what follows wait for the step's
+    /// goals. Marks such as `mark:waiting` describe a temporary state, so sentences about them do not wait.
     pub fn visible_pieces(&self, step_progress: StepProgress<'_>) -> &[Piece] {
         if let Some(open) = self.pieces.iter().position(|piece| !step_progress.is_done(piece)) {
             return &self.pieces[..=open];
@@ -246,8 +246,8 @@ impl Step {
         if self.has_open_question(step_progress) { &self.head.hides } else { &[] }
     }
 
-    /// The pane that gets more space by default: the terminal if it quotes output, or if it runs a command for
-    /// its output and does not point at the diagram.
+    /// The pane that gets more space by default. It is the terminal if the step does not refer to the diagram, and
+    /// either quotes output or runs a command for its output. Otherwise it is the diagram.
     pub fn default_space(&self) -> Space {
         let has_output = self.pieces.iter().filter(|piece| piece.is_command()).count() > self.effect_checks;
         let points_at_diagram = self.pieces.iter().any(|piece| piece.place().is_some() && !piece.is_quote());

@@ -1,7 +1,7 @@
 //! Lays out a log as a row of records and markers.
 //!
-//! Records that are not drawn are counted at the front. Each offset marker precedes the first record at or above its
-//! offset.
+//! The offsets before the first drawn record are counted at the front. A marker such as the high watermark precedes the
+//! first drawn record at or above its offset.
 
 use super::key_color;
 use crate::text::{cluster as text, units::list};
@@ -17,7 +17,7 @@ const MAX_LABEL_CHARS: usize = 3;
 pub enum StripItem {
     /// The log start offset, shown if older records were deleted.
     Start(i64),
-    /// The number of records that are not drawn.
+    /// The number of offsets between the log start offset and the first drawn record.
     More(i64),
     /// The start of this leader epoch.
     Epoch(i32),

@@ -1,5 +1,4 @@
-//! The cluster as tables: a text alternative to the diagram, for screen readers and for copying. It contains everything
-//! that the diagram shows.
+//! The cluster as tables: a text alternative to the diagram, for screen readers and for copying.
 
 use super::{density, time};
 use crate::text::cluster::assigned;

@@ -1,4 +1,4 @@
-//! The text and width of a record's tile.
+//! The text and width of a tile: the box that represents a record in the diagram.
 
 use super::stage::{key_label, label, value_label};
 use ottla_view::RecordCell;
@@ -27,7 +27,8 @@ fn field<'v>(value: &'v str, name: &str) -> Option<&'v str> {
 }
 
 impl Tile {
-    /// The tile of a record. `shown` is a step's `tiles`; a record without that field shows its key and value.
+    /// The tile of a record. `shown` selects its text: `key`, `value` or the name of a field of the value. If it is
+    /// empty, or the record has no such key or field, the tile shows both key and value.
     pub fn new(record: &RecordCell, shown: &str) -> Tile {
         let (heading, value) = (record.key.as_deref().map(key_label), record.value.as_deref());
         let text = value.map_or_else(|| "\u{2205}".to_owned(), |value| value_label(value, record.key.as_deref()));
@@ -39,7 +40,8 @@ impl Tile {
         }
     }
 
-    /// The same with a letter as its heading. A field keeps its name only if `has_room`.
+    /// Replaces the heading with a producer's letter. If the heading was a field's name, it moves into the text when
+    /// `has_room` is set.
     pub fn with_letter(self, letter: char, has_room: bool) -> Tile {
         let text = match self.heading {
             Some(name) if self.is_field && has_room => format!("{name} {}", self.text),

@@ -15,7 +15,7 @@ pub enum Kind {
     Rebalance,
     /// Replicas are in sync, or a broker was unfenced.
     InSync,
-    /// A broker removed records.
+    /// A log was truncated, or its old segments were deleted.
     RecordsRemoved,
     /// Links were healed.
     LinkHealed,
@@ -74,7 +74,8 @@ const SIMULTANEOUS_US: u64 = 60_000;
 /// Identical messages within this period, such as from several brokers, are shown once.
 const DUPLICATE_WINDOW_US: u64 = 5_000_000;
 
-/// Appends a marker, merging it with a related one. `plural_description` gives the description for several markers of one kind.
+/// Appends a marker. A marker for an event is dropped if it repeats a recent one, and is merged with a close one in its
+/// row. `plural_description` gives the description for several markers of one kind.
 pub fn add_mark(marks: &mut Vec<Mark>, mut mark: Mark, plural_description: fn(Kind) -> Option<&'static str>) {
     let within = |other: &Mark, us: u64| mark.at_us.saturating_sub(other.at_us) < us;
     if mark.user_input.is_none() {

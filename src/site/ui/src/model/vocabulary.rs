@@ -1,4 +1,5 @@
-//! The word suggestions on touch screens. They come from the engine, the options below and the last view.
+//! The word suggestions on touch screens. They are the shell's commands, common options, and the cluster's topics,
+//! groups and broker addresses.
 
 use super::density::is_internal;
 use crate::{protocol::CommandName, shared::Shared};

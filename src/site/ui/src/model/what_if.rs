@@ -1,4 +1,4 @@
-//! Suggests changes for a what-if run. Each suggestion changes one thing and leaves the rest of the command as it is.
+//! Suggests changes for a what-if run, which replays the user's inputs with one difference.
 
 use crate::text::what_if as text;
 use ottla_view::{LabInput, Variation};
@@ -57,8 +57,8 @@ pub fn options_for(at_us: u64, input: &LabInput) -> Vec<WhatIfOption> {
     options
 }
 
-/// The suggested changes to one input, including settings it left at their defaults and changes to its whole group.
-/// `is_zookeeper` is set in ZooKeeper mode.
+/// The suggested changes to one input, including settings it left at their defaults and a change of assignor for all
+/// members of its consumer group. `is_zookeeper` is set in ZooKeeper mode.
 pub fn options_in_run(
     inputs: &[(u64, &LabInput)],
     at_us: u64,

@@ -97,7 +97,7 @@ pub enum Action {
     ToggleDetailedView,
     /// Opens or closes the details panel.
     Inspect(Option<Inspected>),
-    /// Reports a problem that could get a "Why?" button.
+    /// Reports that a problem that could get a "Why?" button has appeared on the page or left it.
     WhyOffer(super::why_offers::OfferAction),
     /// Expands or collapses one partition in a large topic.
     OpenLane(Option<String>),
@@ -139,11 +139,11 @@ pub enum Action {
     RestartEngine,
     /// Switches to the site's newer build.
     UpdateSite,
-    /// Replaces the sandbox with a new cluster: its version, broker count, controller count and seed.
+    /// Replaces the sandbox with a new cluster.
     CreateCluster(ClusterSpec),
     /// Confirms that a Compose file replaces the saved sandbox.
     ReplaceForCompose,
-    /// Uses the Files dialog.
+    /// An action in the Files dialog.
     Files(FileAction),
     /// Resets the lab.
     Reset,
@@ -172,7 +172,7 @@ pub enum Action {
     AllSteps(bool),
     /// Restarts the open step.
     RestartStep,
-    /// Undoes the refused attempts at the open task, and then does this.
+    /// Undoes the wrong attempts at the current task, and then runs the corrected attempt, if one is given.
     UndoAttempts(Option<super::attempts::Retry>),
     /// Goes back to the start of an earlier step.
     GoBackTo(u32),
@@ -187,7 +187,7 @@ pub enum Action {
     Console(super::console::ConsoleAction),
     /// Acts on the open challenge.
     Challenge(super::challenge::ChallengeAction),
-    /// The statement of an incident's cause.
+    /// Edits the learner's answer about the cause of an incident.
     Incident(super::incident::IncidentAction),
     /// Acts on the open step.
     InStep(super::open_step::StepAction),

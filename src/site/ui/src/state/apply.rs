@@ -1,4 +1,5 @@
-//! The reducer: applies actions to [`State`]. It has no side effects, and nothing else changes the state.
+//! The reducer: applies actions to [`State`]. Browser calls and requests to the engine are returned as [`Effect`]s for
+//! the root component to perform.
 
 use super::{
     Clock, Crash, Dialog, Effect, Engine, MAX_EVENTS, State,
@@ -306,7 +307,7 @@ impl State {
             TerminalUpdate::Output(chunks) => self.terminals.print(chunks),
             TerminalUpdate::Marks(marks) => self.terminals.mark_traced(&marks),
             TerminalUpdate::Offers(completions) => self.terminals.set_completions(completions),
-            // `EditorUpdate::EditorStarted` accompanies it.
+            // The engine also sends `EditorUpdate::EditorStarted`, which opens the editor.
             TerminalUpdate::Edit(_) => {}
         }
         Vec::new()
@@ -439,7 +440,7 @@ impl State {
     fn handle_opened(&mut self, lesson: &Option<String>, restored: bool, terminals: u32) -> Vec<Effect> {
         (self.engine, self.replay_progress) = (Engine::Running, None);
         if self.is_leaving && *lesson != self.lesson {
-            // This lab answers an earlier request. Queued input waits for the latest one.
+            // The user has requested another lesson since. Queued input waits for that lesson's lab.
             return Vec::new();
         }
         if self.is_challenge() && *lesson == self.lesson && !self.shared_run.is_requested {
@@ -461,7 +462,7 @@ impl State {
         self.temporary_progress = Default::default();
         let link = self.open_pending_link();
         self.open_starts(restored);
-        // A new lab starts at its own speed, so none needs to be restored.
+        // The request that ends a slowdown is dropped, because a new lab sets its own speed.
         drop(self.reset_event_times());
         let lesson_effects = self.handle_lab_opened(restored);
         let files = self.list_working_directory();

@@ -1,4 +1,5 @@
-//! Undoes refused attempts at a task that have changed the cluster, and then runs the corrected one.
+//! Undoes wrong attempts at a task, and then runs the corrected attempt. An attempt is *refused* if the task's check
+//! rejects it, but it may still have changed the cluster.
 
 use super::{Effect, State, action::Action, apply::engine, open_step::StepPhase};
 use crate::{
@@ -12,7 +13,7 @@ use ottla_prose::Block;
 pub enum Retry {
     /// A command for the terminal with this index.
     Run(usize, String),
-    /// A line for the program in it.
+    /// A line of input for the program in the terminal with this index.
     SendInput(usize, String),
     /// A command from the console, for any free terminal.
     Console(String),
@@ -22,10 +23,10 @@ pub enum Retry {
 #[derive(Clone, Debug, Default)]
 pub struct Attempts {
     leftovers: Leftovers,
-    /// What to do once the engine has undone them.
+    /// The corrected attempt, to run once the engine has undone the refused ones.
     next: Option<Retry>,
     is_automatic: bool,
-    /// The step in which the learner's last command began with an undo that they had not asked for.
+    /// The index of the current step, if the learner's last command triggered an automatic undo.
     pub(super) undone_in: Option<usize>,
 }
 
@@ -37,13 +38,13 @@ impl Attempts {
 }
 
 impl State {
-    /// Whether the open task was refused, and its attempts should be undone.
+    /// Whether the last attempt at the current task was refused, and can be undone without losing other work.
     pub fn can_undo_attempts(&self) -> bool {
         let is_refused = self.status.task.as_ref().is_some_and(|task| task.mistake.is_some());
         is_refused && self.attempts.leftovers == Leftovers::Undoable
     }
 
-    /// Whether the open step was completed on top of a refused attempt, and lacks its usual result.
+    /// Whether the step is complete, but a refused attempt was not undone and the expected result has not appeared.
     pub fn has_leftovers(&self) -> bool {
         let is_current = self.status.step as usize == self.step();
         is_current
@@ -57,7 +58,7 @@ impl State {
         self.attempts.undone_in == Some(self.step())
     }
 
-    /// Whether the task's own command was refused after an attempt that cannot be undone by itself.
+    /// Whether the step needs a restart: a refused attempt was not undone, and now even the correct command is refused.
     pub fn needs_restart(&self) -> bool {
         self.attempts.leftovers == Leftovers::Blocking
     }
@@ -81,8 +82,9 @@ impl State {
                 .is_some_and(|expected| purpose(line) == purpose(expected) && is_self_contained(expected))
     }
 
-    /// The task's terminal, if a line has the task's program and `terminal` runs one that reads no input. The shell would
-    /// otherwise run that line whenever the program exits.
+    /// The task's terminal, if `line` should be redirected there: it runs the task's program, but was typed in a
+    /// terminal whose foreground program reads no input. The shell would otherwise run the line only after that program
+    /// exits.
     pub(super) fn terminal_for_misplaced(&self, terminal: usize, line: &str) -> Option<usize> {
         let command = self.task_command()?;
         let ignores_input = !self.terminals.all.get(terminal)?.queue.running()?.reads;
@@ -103,7 +105,8 @@ impl State {
         vec![engine(AttemptRequest::UndoAttempts)]
     }
 
-    /// The corrected attempt, if it still fits. The undo may have ended or revived the program that a line is for.
+    /// The action for the corrected attempt, if the task still expects that kind of input. The undo may have stopped or
+    /// restored the program that a line of input is meant for.
     fn retry(&mut self) -> Option<Action> {
         let (next, task) = (self.attempts.next.take()?, self.status.task.as_ref()?);
         let is_input = matches!(self.step_phase(), Some(StepPhase::Task(Piece { block: Block::Type { .. }, .. })));
@@ -116,7 +119,7 @@ impl State {
         }
     }
 
-    /// Runs the corrected attempt. The undo may have revived a program that the learner had stopped for this task.
+    /// Runs the corrected attempt. If the undo has restored a program in the task's terminal, that program is interrupted.
     fn run_retry(&mut self) -> Vec<Effect> {
         if let Some(Retry::Console(command)) = self.attempts.next.take_if(|next| matches!(next, Retry::Console(_))) {
             return self.run_from_console(command);
@@ -168,7 +171,7 @@ fn purpose(command: &str) -> (&str, Vec<&'static str>) {
     (program(command).unwrap_or(command), actions.collect())
 }
 
-/// Whether a command changes only what it names, so that it may rely on the rest of an earlier attempt.
+/// Whether a command makes an incremental change, such as `--add-config`, and so may depend on the previous attempt.
 fn builds_on_earlier(command: &str) -> bool {
     words(command).any(|word| ["PATCH", "--add", "--add-config", "--delete-config"].contains(&word))
 }

@@ -1,4 +1,4 @@
-//! The open challenge: its hints, the check of the solution, and the concealment of an incident.
+//! The open challenge: its hints, its solution, and the check that tests each requirement in simulated runs.
 
 use super::{
     Dialog, Effect, State, action::Action, apply::engine, console::ConsoleAction, incident::IncidentState,
@@ -32,11 +32,11 @@ pub enum ChallengeAction {
     CancelCheck,
     /// Shows why this requirement failed.
     Expand(usize),
-    /// Leaves a run of the check.
+    /// Returns from one of the check's runs to the learner's own run.
     CloseRun,
-    /// Opens a failed run: the requirement and its run, from 0.
+    /// Opens a failed run of the check, given by the zero-based indexes of the requirement and of the run.
     OpenRun(u32, u32),
-    /// Plays that run from its start.
+    /// Plays the opened run of the check from its start.
     ReplayRun,
     /// Shows or hides the revealed hints or solution.
     ShowHelp(bool),
@@ -44,7 +44,7 @@ pub enum ChallengeAction {
     ShowDebrief(bool),
     /// Shows the file of this tab.
     OpenFile(usize),
-    /// Saves it and closes the tab.
+    /// Saves the file of this tab and closes the tab.
     CloseFile(usize),
     /// Reveals the next hint.
     Hint,
@@ -63,9 +63,9 @@ pub struct ChallengeState {
     pub variant: Option<Shared<ChallengeVariant>>,
     /// The latest check, finished or not.
     pub report: Option<Shared<CheckReport>>,
-    /// The learner has acted since that check started.
+    /// Whether the learner has changed the lab since the latest check started.
     pub is_stale: bool,
-    /// That check ran before the lab was reopened, so its runs cannot be shown.
+    /// Whether the latest check ran before the lab was reopened. Its runs cannot be shown then.
     pub is_restored: bool,
     /// The failed requirement that the learner has expanded.
     pub expanded: Option<usize>,
@@ -73,7 +73,7 @@ pub struct ChallengeState {
     pub is_help_open: bool,
     /// The tabs of the editor.
     pub files: FileTabs,
-    /// The statement, the dashboard and the debrief.
+    /// The additional state of a challenge in which the learner diagnoses an incident.
     pub incident: IncidentState,
     first_terminal: usize,
     /// The variant that the URL names, until it is open.
@@ -125,7 +125,7 @@ impl State {
         !self.is_concealed && !self.is_challenge()
     }
 
-    /// Whether the open challenge conceals a cause.
+    /// Whether the open challenge asks the learner to diagnose a hidden fault.
     pub fn is_diagnosis(&self) -> bool {
         self.brief().is_some_and(|brief| brief.kind == ChallengeKind::Diagnose)
     }
@@ -144,7 +144,7 @@ impl State {
             ChallengeAction::Check => {
                 (self.challenge.is_stale, self.challenge.is_help_open, self.challenge.expanded) = (false, false, None);
                 let mut effects = self.check_statement();
-                // After Undo or a rewind, the learner means the lab that is shown.
+                // After Undo or a rewind, the check should test the displayed state, so start a branch there.
                 if self.timeline.rewind.is_some() && self.test_run().is_none() {
                     effects.push(engine(HistoryRequest::Part));
                     effects.extend(self.start_branch());

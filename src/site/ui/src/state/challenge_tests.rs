@@ -1,4 +1,4 @@
-//! Variants, results, missed predictions and concealment in the reducer.
+//! Tests of the reducer for challenges: variants, results, wrongly answered predictions and incidents.
 
 use super::*;
 use crate::{
@@ -153,7 +153,7 @@ fn a_restart_asks_a_missed_prediction_again() {
 }
 
 #[test]
-fn a_concealed_lab_hides_its_events_and_offers_no_look_ahead() {
+fn a_concealed_lab_hides_events_predictions_and_what_if_runs() {
     let mut state = State::new(None, SavedState::default());
     receive(&mut state, SessionUpdate::Opened { lesson: None, restored: false, terminals: 2 });
     state.apply(Action::Play(false));
@@ -172,7 +172,8 @@ fn open_incident(state: &mut State) {
     state.incident_update(IncidentUpdate::AcceptedStatements(vec!["broker 2: disk".into()]));
 }
 
-/// Checks a statement, with the results of the repair and of the harm. Returns whether that ends the incident.
+/// Names a disk fault in `component` as the cause and runs a check. `results` says whether the fault is repaired, and
+/// whether no application was harmed. Returns whether the incident ends.
 fn submit_cause(state: &mut State, component: &str, results: [bool; 2]) -> bool {
     state.incident_action(IncidentAction::Component(component.into()));
     state.incident_action(IncidentAction::Fault("disk".into()));

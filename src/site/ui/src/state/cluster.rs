@@ -70,7 +70,7 @@ pub struct ClusterSnapshot {
     pub changed: Shared<Vec<String>>,
     /// The version of Kafka.
     pub version: Shared<String>,
-    /// Set on the live page of `ottla serve`.
+    /// The real clients of `ottla serve` and related data; `None` except on its live page.
     pub live: Shared<Option<LiveDiagram>>,
     /// Key colours and consumer letters.
     pub marks: Shared<Marks>,
@@ -119,7 +119,7 @@ impl ClusterSnapshot {
         self.now_us = at_us;
     }
 
-    /// Whether no view has arrived yet.
+    /// Whether there are no brokers or controllers: no view has arrived yet, or no server has been started.
     pub fn is_empty(&self) -> bool {
         self.brokers.is_empty() && self.controllers.is_empty()
     }

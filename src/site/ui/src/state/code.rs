@@ -1,5 +1,5 @@
-//! The page's part of the Code view: the lesson's starter code, the files that `nano` or a step opens, and whether a
-//! run of Test under faults is shown.
+//! The state that the page keeps for the Code view (the editor): the lesson's starter code, the files that `nano` or a
+//! step opens, and whether a run of "Test under faults" is shown.
 
 use super::{Effect, State, action::Action, apply::engine, layout::Pane, pacing::EventTimes};
 use crate::{protocol::CodeRequest, shared::Shared};
@@ -26,7 +26,7 @@ impl State {
         last.find_map(|block| if let Block::Code(files) = block { Some(&files[..]) } else { None }).unwrap_or_default()
     }
 
-    /// Sends the starter code, which only the lesson's text has.
+    /// Sends the starter code to the engine. It is part of the lesson's text, which the engine does not load.
     pub(super) fn send_starter_code(&self) -> Option<Effect> {
         let starters: Vec<_> = self.code_files().iter().map(|file| (file.name.clone(), file.starter.clone())).collect();
         (!starters.is_empty()).then(|| engine(CodeRequest::Starters(starters)))
@@ -55,12 +55,12 @@ impl State {
         Vec::new()
     }
 
-    /// Ends the `nano` that may be holding the terminal for which the learner has a new command. Lines that were entered
-    /// together with `nano` are not new, so they keep waiting for it.
+    /// Asks the engine to exit `nano`, if it is running in the terminal in which the learner enters a new command.
+    /// Lines that were entered together with `nano` keep waiting for it.
     pub(super) fn leave_editor(&self, action: &Action) -> Option<Effect> {
         let terminal = match action {
             Action::Line { terminal, .. } | Action::Paste { terminal, .. } => *terminal,
-            // In the history, a lesson's command starts no branch until it has been typed.
+            // After a rewind, a lesson's command must not change the lab until it has been typed, which starts a branch.
             Action::Run { terminal, .. } if self.timeline.rewind.is_none() => *terminal,
             _ => return None,
         };

@@ -1,4 +1,5 @@
-//! Starts a file from the page "Check a Compose file" in the sandbox: on an empty machine, with `docker compose up`.
+//! Runs the Compose file from the page "Check a Compose file" in the sandbox. The sandbox is replaced with an empty
+//! machine (a lab without servers), in which `docker compose up` is typed.
 
 use super::{Dialog, Effect, State, action::Action, typing::lab};
 use crate::protocol::ClusterSpec;
@@ -27,12 +28,12 @@ pub enum ComposeStart {
     Pending(ComposeFiles),
     /// The user is asked whether to replace the saved sandbox.
     Confirming(ComposeFiles),
-    /// Their empty machine has been requested.
+    /// The empty machine has been requested, and has not opened yet.
     Requested(ComposeFiles),
 }
 
 impl State {
-    /// Called when a lab opens.
+    /// Continues starting the Compose files, if there are any, after a lab has opened.
     pub(super) fn open_compose(&mut self, restored: bool) -> Vec<Effect> {
         let is_confirming = self.dialog.take_if(|dialog| *dialog == Dialog::Compose).is_some();
         match std::mem::take(&mut self.compose) {

@@ -1,4 +1,4 @@
-//! Whether the console or the Code view is open, and which terminal runs their commands.
+//! Tracks whether the diagram, the console, the Code view or an incident's dashboard is shown, and runs the console's commands.
 
 use super::{
     Effect, State,
@@ -16,7 +16,7 @@ const MAX_HISTORY_BYTES: usize = 4096;
 /// A user action on the console or the Code view.
 #[derive(Debug, PartialEq, Eq)]
 pub enum ConsoleAction {
-    /// Opens the console, or closes both.
+    /// Shows the console (`true`) or the diagram (`false`).
     Show(bool),
     /// Opens an incident's dashboard.
     ShowDashboard,
@@ -45,11 +45,11 @@ enum View {
     Dashboard,
 }
 
-/// The user's choice, which holds until the next step.
+/// The view that the user chose.
 #[derive(Clone, Copy, Debug)]
 struct Choice {
     view: View,
-    /// `None` if it was made before the lesson's progress was known.
+    /// The step that the choice applies to; `None` if it applies to every step.
     step: Option<usize>,
 }
 
@@ -147,7 +147,8 @@ impl State {
         }
     }
 
-    /// Unlike a lesson's command, this leaves the focus and the panes as they are.
+    /// Runs a command in an idle terminal without changing the focus or the panes. If no terminal is free, the command
+    /// is queued like a lesson's command.
     pub(super) fn run_from_console(&mut self, command: String) -> Vec<Effect> {
         self.attempts.undone_in = None;
         let current = self.terminals.current;

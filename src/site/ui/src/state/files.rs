@@ -86,7 +86,8 @@ impl FilesState {
         self.queue.front().map(upload).into_iter().collect()
     }
 
-    /// Records the outcome of the first file, which `describe` gets by name and size, and starts on the next one.
+    /// Removes the first file from the queue and starts the next one. `describe` makes the outcome's message from the
+    /// file's name and size.
     fn finish(&mut self, describe: impl FnOnce(&str, u64) -> Result<String, String>) -> Vec<Effect> {
         self.outcomes.extend(self.queue.pop_front().map(|(name, content)| describe(&name, content.size())));
         self.phase = Phase::Idle;

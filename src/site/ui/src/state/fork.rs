@@ -1,11 +1,12 @@
-//! The notice that offers to return from a new branch to the original run. It is removed once returning would lose steps.
+//! The notice that offers to return from a new branch to the original run. It is removed once the learner has reached a
+//! later lesson step in the branch.
 
 use super::{State, notices::PageNotice};
 
 /// The learner's step in the open run and in the run that it branched from.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Fork {
-    /// The open step as of the last action outside the history.
+    /// The current lesson step. It is not updated while the timeline is rewound.
     step: usize,
     original_step: usize,
 }

@@ -1,4 +1,5 @@
-//! An incident that asks for its cause: the learner's statement and attempts, the dashboard and the debrief.
+//! The state of an incident: a challenge in which the learner repairs a hidden fault and states its cause. A
+//! *statement* names a component and a kind of fault, such as `broker 2: disk`.
 
 use super::{Effect, State, challenge::VERDICT, layout::Pane};
 use crate::{
@@ -26,9 +27,9 @@ pub enum IncidentAction {
 /// The UI state of an incident. It lasts as long as the lab.
 #[derive(Clone, Debug, Default)]
 pub struct IncidentState {
-    /// The symptoms.
+    /// The metrics and application statuses that the learner can monitor.
     pub dashboard: Option<Shared<Dashboard>>,
-    /// Set once the incident has ended.
+    /// The review of the cause and of the learner's actions; `None` until the incident has ended.
     pub debrief: Option<Shared<Debrief>>,
     /// The chosen component.
     pub component: Option<String>,
@@ -41,19 +42,19 @@ pub struct IncidentState {
 }
 
 impl IncidentState {
-    /// The statement, once both of its halves are chosen.
+    /// The statement, once both a component and a kind of fault are chosen.
     pub fn statement(&self) -> Option<String> {
         Some(ottla_prose::statement(self.component.as_ref()?, self.fault.as_ref()?))
     }
 }
 
 impl State {
-    /// Whether the open challenge is an incident that asks for its cause.
+    /// Whether the open challenge is an incident whose cause the learner must state.
     pub fn requires_cause(&self) -> bool {
         self.staging.workspace.as_ref().is_some_and(|workspace| workspace.components.is_some())
     }
 
-    /// Whether that incident is in progress, and so has no diagram and no rewind.
+    /// Whether an incident is in progress. The diagram and rewinding are unavailable meanwhile.
     pub fn is_incident_open(&self) -> bool {
         self.requires_cause() && !self.challenge.variant.as_ref().is_some_and(|variant| variant.is_solved)
     }
@@ -106,14 +107,16 @@ impl State {
         incident.statement().is_some_and(|it| self.statements().contains(&it) && !incident.accepted.contains(&it))
     }
 
-    /// Whether the open variant has ever ended with harm. Its debrief has then shown the cause.
+    /// Whether the learner once fixed the open variant but harmed an application in doing so. The debrief revealed the
+    /// cause then, so the variant can no longer count as solved.
     pub fn was_fixed_with_harm(&self) -> bool {
         self.lesson_progress()
             .zip(self.challenge.number())
             .is_some_and(|(progress, number)| progress.harm.contains(&number))
     }
 
-    /// Spends an attempt on the chosen statement, unless it was checked before.
+    /// Spends an attempt on the chosen statement, unless it was checked before or the cause is known. The last wrong
+    /// attempt shows the solution.
     pub(super) fn check_statement(&mut self) -> Vec<Effect> {
         self.challenge.incident.is_picking = false;
         let new =

@@ -148,7 +148,7 @@ impl Layout {
     /// Resizes a pane, in percent.
     pub fn resize(&mut self, separator: Separator, percent: u32) {
         let (min, max) = separator.bounds();
-        // The default value means that no size was chosen, which would let the step size the pane again.
+        // The default size means "not chosen", which lets the lesson step size the pane. Store one percent less instead.
         let percent = percent.clamp(min, max) - u32::from(percent == Layout::default().percent(separator));
         match separator {
             Separator::Lesson => self.lesson = percent,

@@ -27,7 +27,7 @@ pub struct LiveModel {
     pub has_faults: bool,
     /// Whether the last poll failed.
     pub is_disconnected: bool,
-    /// The server's reply to the last fault, if it is worth showing.
+    /// The server's reply to the last injected fault: an error, or the output of a fault command that the user typed.
     pub reply: Option<Result<String, String>>,
     /// The subject of the details panel.
     pub inspected: Option<Inspected>,
@@ -63,7 +63,7 @@ impl LiveModel {
         poll
     }
 
-    /// Takes the response to [`LiveModel::poll`].
+    /// Applies the response to [`LiveModel::poll`].
     pub fn receive(&mut self, mut state: LiveState) {
         if self.server != state.server {
             // A restarted server numbers its events from 0, so the next poll asks for all of them.
@@ -89,7 +89,7 @@ impl LiveModel {
                 |name: &&String| self.snapshot.clients.iter().any(|it| it.writes.contains(name) || reads(it, name));
             self.chosen_topic = names.find(has_client).cloned();
         }
-        // A group that joins later does not take the diagram over.
+        // Remember the displayed group, so that a group that appears later does not replace it.
         if self.groups().iter().all(|group| Some(&group.id) != self.chosen_group.as_ref()) {
             self.chosen_group = self.group().filter(|group| !group.members.is_empty()).map(|group| group.id.clone());
         }
@@ -125,7 +125,7 @@ impl LiveModel {
         topics.iter().find(|topic| Some(&topic.name) == self.chosen_topic.as_ref()).or(topics.first())
     }
 
-    /// The groups that consume that topic, or have committed offsets for it.
+    /// The groups that consume the drawn topic, or have committed offsets for it.
     pub fn groups(&self) -> Vec<&GroupRow> {
         let Some(topic) = self.topic().map(|topic| &topic.name) else { return Vec::new() };
         let consumes = |group: &&GroupRow| {

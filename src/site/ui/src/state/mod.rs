@@ -1,4 +1,4 @@
-//! The UI's state and its reducer. `apply` is pure and returns side effects as values.
+//! The UI's state and its reducer. [`State::apply`] returns browser calls and engine requests as [`Effect`]s.
 
 pub mod action;
 mod apply;
@@ -172,7 +172,7 @@ pub struct State {
     pub is_modified: bool,
     /// The latest view of the lab.
     pub snapshot: ClusterSnapshot,
-    /// The lab's names, for word suggestions.
+    /// The names of commands, topics, groups and brokers, for word suggestions.
     pub vocabulary: Shared<Vocabulary>,
     /// The terminals.
     pub terminals: Terminals,
@@ -186,7 +186,7 @@ pub struct State {
     pub steps: Shared<LessonSteps>,
     /// The lesson's actors, and what its steps draw.
     pub staging: Shared<Staging>,
-    /// The page's own state of the open step.
+    /// The state of the open step that the engine does not track, such as the selected answer.
     pub step_state: open_step::StepState,
     attempts: attempts::Attempts,
     /// Whether all steps are shown for reading.
@@ -205,7 +205,7 @@ pub struct State {
     pub labs: Shared<Vec<SavedLab>>,
     /// Whether the console or the Code view is open.
     console: console::ConsoleState,
-    /// The run of Test under faults that is shown instead of the learner's own.
+    /// The run of "Test under faults" that is shown instead of the learner's own.
     test_run: Option<code::TestRun>,
     /// The pane layout.
     pub layout: Layout,
@@ -231,7 +231,7 @@ pub struct State {
     pub shortcut_mode: bool,
     /// The learner has opened a step while the cluster was starting.
     advanced_during_startup: bool,
-    /// The engine's verdict on the open step.
+    /// The engine's latest report on the open step and its tasks.
     pub status: Shared<ottla_view::LessonStatus>,
     /// A step that the learner opened, until the engine confirms it.
     requested_step: Option<u32>,
@@ -251,7 +251,7 @@ pub struct State {
     pub why_offers: why_offers::WhyOffers,
     /// The what-if run shown beside this one.
     pub what_if: what_if::WhatIf,
-    /// The progress shown for the history or for a shared run.
+    /// The progress shown after a rewind or for a shared run.
     temporary_progress: temporary_progress::TemporaryProgress,
     /// The open prediction about what happens next.
     pub prediction: Option<prediction::OpenPrediction>,
@@ -263,7 +263,7 @@ pub struct State {
     pub files: Shared<files::FilesState>,
     /// The open challenge.
     pub challenge: challenge::ChallengeState,
-    /// Whether the cause of an incident is concealed. The run's newest moment decides, also while the history is shown.
+    /// Whether the cause of an incident is concealed. A rewind does not change this.
     pub is_concealed: bool,
     /// The New cluster form.
     pub new_cluster: new_cluster::NewCluster,
@@ -386,7 +386,7 @@ pub enum Effect {
     },
     /// Sets the URL fragment.
     SetFragment(String),
-    /// Puts this variant into the URL fragment, if that names this challenge.
+    /// Puts a variant number into the URL fragment, if the fragment names the challenge with this id.
     SetVariantFragment(String, u32),
     /// Sets this attribute of the root element to an acknowledgement's number, after rendering.
     Acknowledge(&'static str, u32),

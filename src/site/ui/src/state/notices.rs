@@ -34,13 +34,13 @@ pub enum PageNotice {
     StorageExpires,
     /// A newer build of the site is ready.
     UpdateReady,
-    /// An input in the history started a new run.
+    /// An input after a rewind started a new run.
     Branched,
     /// The learner is continuing a shared run.
     SharedRun,
 }
 
-/// What a notice is about. It is removed when that ends.
+/// The lifetime of a notice. It is removed when its run or lab is replaced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scope {
     /// The open run.
@@ -67,7 +67,7 @@ impl PageNotice {
                 | Notice::DamagedRun(_)
                 | Notice::NotExported(_),
             ) => Scope::Lab,
-            // A crash and an unknown lesson are reported before the lab that replaces them opens.
+            // A crash or an unknown lesson is reported just before another lab opens, so its notice must outlive the lab.
             Self::Crashed { .. }
             | Self::UnknownLesson(_)
             | Self::UnknownVariant

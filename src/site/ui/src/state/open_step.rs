@@ -1,4 +1,6 @@
-//! What the open step needs next, which is what its dock offers: a prediction, a task, a wait for the result, or nothing.
+//! Tracks what the current lesson step needs next: an answer, a task, time for its result to appear, or nothing. The
+//! dock (the panel below the lesson's text) offers the matching button. A *result sentence* is shown only while its
+//! `:::when` condition holds.
 
 use super::{Effect, State, action::Action, apply::engine, timeline::TimelineAction};
 use crate::{
@@ -7,12 +9,13 @@ use crate::{
 };
 use ottla_prose::{Block, CommandHint};
 
-/// How long a step waits for its last sentence to become true, in microseconds of virtual time. `lesson check` proves that
-/// this is enough for the lesson's own run.
+/// How long a step waits for its expected result sentence, in microseconds of virtual time. `lesson check` proves that
+/// this is enough for the lesson's own commands.
 const RESULT_TIMEOUT_US: u64 = 30_000_000;
 /// "Skip to the result" advances time in slices of this many milliseconds, so that it stops close to the result.
 const SKIP_MS: u32 = 500;
-/// A step is worth watching again if something happened this long after its last input, in microseconds.
+/// "Watch again" is offered if an event occurred more than this long after the last input, in microseconds. The replay
+/// starts this long before that input.
 const MIN_REPLAY_US: u64 = 1_000_000;
 
 /// What the open step needs next.
@@ -39,15 +42,15 @@ pub enum StepAction {
     ShowSolution(u32),
     /// Advances time until the step stops waiting.
     Skip,
-    /// Replays the run from its last input.
+    /// Replays the run from shortly before its last input.
     WatchAgain,
-    /// Marks the subject of the step's piece with this index.
+    /// Highlights the diagram element or output line that the step's piece with this index refers to.
     MarkSentence(usize),
     /// Opens or closes the experiment of a finished lesson.
     Experiment(bool),
 }
 
-/// The page's own state of the open step.
+/// The state of the open step that the engine does not track.
 #[derive(Clone, Debug, Default)]
 pub struct StepState {
     /// The step that it belongs to.
@@ -56,13 +59,13 @@ pub struct StepState {
     pub selected_answer: Option<(u32, u32)>,
     /// The task whose command is shown.
     pub solution: Option<u32>,
-    /// The sentence that the learner chose to have marked, and how often they have chosen one.
+    /// The index of the sentence that the learner clicked, and a click counter, so that a repeated click scrolls to its target again.
     pub chosen_sentence: Option<(usize, u32)>,
-    /// The step has stopped waiting, and stays complete if its last sentence becomes false again.
+    /// The step has stopped waiting, and stays complete if the condition of its result sentence stops holding.
     is_settled: bool,
     /// The last task whose terminal was selected for the learner, and that terminal.
     selected_for: Option<(u32, Option<usize>)>,
-    /// The step's result has been shown.
+    /// Whether any result sentence has been shown, for the expected outcome or another.
     has_shown_result: bool,
     /// The sentence for the expected result has been shown.
     has_shown_expected: bool,
@@ -94,13 +97,13 @@ impl State {
         })
     }
 
-    /// Whether a sentence after the step's last task is shown; `None` if it has none.
+    /// Whether a result sentence after the step's last task or question is shown; `None` if there is no such sentence.
     fn shows_result(&self) -> Option<bool> {
         let results = self.open_step()?.pieces.iter().rev().take_while(|piece| !piece.is_action());
         results.filter_map(|piece| Some(self.shows_sentence(piece.condition?))).reduce(|one, other| one || other)
     }
 
-    /// Whether the step is done, but in a way for which its text has no result.
+    /// Whether the step is done, but none of its result sentences has applied.
     pub fn lacks_result(&self) -> bool {
         let is_current = self.status.step as usize == self.step() && !self.status.done.is_empty();
         let is_missing = self.shows_result() == Some(false) && !self.step_state.has_shown_result;
@@ -176,7 +179,7 @@ impl State {
         Vec::new()
     }
 
-    /// Submits the selected answer before an action that tests it or leaves its step.
+    /// Submits the selected answer before an action that sends input to the lab or changes the step.
     pub(super) fn submit_before(&mut self, action: &Action) -> Vec<Effect> {
         let needs_answer = matches!(
             action,
@@ -229,8 +232,9 @@ impl State {
         effects
     }
 
-    /// Selects the terminal of a new task, so that a typed command does not go to an earlier task's program. A task with a
-    /// button needs that only if the selected terminal is busy. A quoted line stays in view.
+    /// Selects the terminal of a new task, so that a typed command does not go to an earlier task's program. For a task
+    /// with a Run button, it does so only at the start of a step, and only if the selected terminal is busy. It never
+    /// switches away from an output line that the lesson quotes.
     fn select_task_terminal(&mut self) -> Vec<Effect> {
         let mut pieces =
             self.open_step().filter(|_| self.step_state.step.is_some()).into_iter().flat_map(|step| &step.pieces);

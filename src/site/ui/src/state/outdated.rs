@@ -1,5 +1,5 @@
-//! A saved lab of another revision of the lesson. The engine does not judge it, so the lesson is shown for reading until the learner
-//! starts the new version.
+//! Handles a lab that was saved with another revision of its lesson. The engine does not check tasks in such a lab, so
+//! the lesson is shown for reading until the learner starts the new version.
 
 use super::{Effect, State, action::Action, challenge::ChallengeAction, notices::PageNotice};
 
@@ -17,7 +17,8 @@ impl State {
         vec![Effect::SaveProgress]
     }
 
-    /// Repeats the offer in place of an action that needs the lesson's verdict. Returns whether it did.
+    /// In an outdated lab, refuses an action that changes the step or checks a solution, and offers the new version
+    /// again. Returns whether the action was refused.
     pub(super) fn refuse_if_outdated(&mut self, action: &Action) -> bool {
         let needs_verdict = matches!(
             action,

@@ -1,7 +1,7 @@
 //! Decides which events are hidden from the learner, and when time slows down to show one.
 //!
-//! The timeline hides events that would answer an open question, and faults injected by a lesson's setup. A speed
-//! chosen by the user is never overridden.
+//! The timeline hides events that would answer an open question, and faults injected by a lesson's setup. Time slows
+//! down only while it runs at normal speed.
 
 use super::{Effect, State, apply::engine};
 use crate::{model::relevance::is_relevant, protocol::ClockRequest, shared::Shared};
@@ -89,7 +89,7 @@ impl State {
         self.event_times.setup_end_us.unwrap_or(0)
     }
 
-    /// The events that are not hidden, oldest first. In the history, only those up to the displayed time.
+    /// The events that are not hidden, oldest first. After a rewind, only those up to the displayed time.
     pub fn visible_events(&self) -> Shared<Vec<EventLine>> {
         let hidden = self.hidden_events();
         let until_us = if self.timeline.rewind.is_some() { self.snapshot.now_us } else { u64::MAX };

@@ -1,6 +1,6 @@
 //! Predictions about what happens next: the question, the learner's answer and the outcome.
 //!
-//! The outcome is read from the latest view, at the latest when the question's time is reached.
+//! The outcome is read from the first view in which the predicted value has changed or the question's deadline has passed.
 
 use super::{DIAGRAM_ID, Effect, Engine, State, apply::engine};
 use crate::protocol::HistoryRequest;

@@ -1,7 +1,7 @@
 //! The learner's progress in the course. Goals that were met stay counted after the lab is discarded.
 //!
-//! These types are the lab's copy in memory. `www/progress` validates, merges and stores it, and leaves out what
-//! belongs to another revision of a lesson.
+//! These types hold the progress in memory. `www/progress` validates, merges and stores it, and leaves out what belongs
+//! to another revision of a lesson.
 
 use super::{
     State,
@@ -51,10 +51,10 @@ pub struct LessonProgress {
     /// The hints and solutions shown, by variant.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub help: BTreeMap<u32, Help>,
-    /// The variants of an incident that were fixed with harm.
+    /// The variants of an incident that the learner fixed while harming an application.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub harm: BTreeSet<u32>,
-    /// The statements of the cause that were checked, by variant.
+    /// The causes that the learner has submitted for an incident, by variant.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub statements: BTreeMap<u32, Vec<String>>,
     /// The predictions that were ever answered wrongly, by question.

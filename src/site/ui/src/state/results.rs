@@ -1,4 +1,4 @@
-//! The results of challenges and projects, and the predictions that the learner missed.
+//! The results of challenges and projects, and the predictions that the learner answered wrongly.
 
 use super::{Effect, State, progress::LessonProgress};
 use crate::{
@@ -8,7 +8,7 @@ use crate::{
 use ottla_prose::{Block, counts_as_challenge, is_challenge};
 use serde::{Deserialize, Serialize};
 
-/// A project has no variants, so its help is recorded under this one.
+/// A project has no variants, so its help is recorded under this variant number.
 const PROJECT_VARIANT: u32 = 1;
 
 /// The hints and solution shown in one variant.
@@ -32,7 +32,8 @@ impl Help {
     }
 }
 
-/// A prediction is due for review while `wrong` exceeds `cleared`. Both only grow, so that tabs and files can be merged.
+/// The counters of a wrongly answered prediction. It is due for review while `wrong` exceeds `cleared`. Both only grow,
+/// so that progress from other tabs and imported files can be merged.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Missed {
@@ -88,7 +89,7 @@ impl State {
         self.graded_variant().map(|variant| self.help_in(variant)).unwrap_or_default()
     }
 
-    /// Counts a hint, if the open lesson has a result.
+    /// Counts a hint, if the open lesson is a challenge or project.
     pub(super) fn record_hint(&mut self) {
         if let (Some(variant), Some(progress)) = (self.graded_variant(), self.lesson_progress_mut()) {
             let help = progress.help.entry(variant).or_default();
@@ -96,7 +97,7 @@ impl State {
         }
     }
 
-    /// Records that the solution was shown, if the open lesson has a result.
+    /// Records that the solution was shown, if the open lesson is a challenge or project.
     pub(super) fn record_solution(&mut self) -> Vec<Effect> {
         if let (Some(variant), Some(progress)) = (self.graded_variant(), self.lesson_progress_mut()) {
             progress.help.entry(variant).or_default().solution = true;
@@ -118,7 +119,8 @@ impl State {
         self.record_outcome(true)
     }
 
-    /// How many of the requirements or goals are met, and their number. An incident has two more: no harm, and the correct cause.
+    /// How many of the requirements or goals are met, and their total. An incident has two extra requirements: no
+    /// application is harmed, and the stated cause is correct.
     pub fn score(&self) -> (usize, usize) {
         let (met, total) = match (&self.challenge.report, self.brief()) {
             (Some(report), _) => (count_met(report), report.requirements.len()),
@@ -170,7 +172,7 @@ impl State {
     }
 }
 
-/// A question that the lesson does not have cannot be missed.
+/// Whether an answer is correct. An answer to an unknown question counts as correct, so that it is not listed for review.
 fn is_correct(blocks: &[Block], question: u32, answer: u32) -> bool {
     let mut solutions = blocks.iter().filter_map(|block| match block {
         Block::Predict { correct, .. } => Some(*correct),

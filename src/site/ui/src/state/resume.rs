@@ -1,4 +1,5 @@
-//! Reopening a saved lab: the replay's progress, and the programs that a recovery from disks has ended.
+//! Reopening a saved lab: the replay's progress, and the programs that stopped because the cluster was restarted from
+//! its saved disks instead of being replayed.
 
 use super::{
     Effect, State,
@@ -31,7 +32,7 @@ impl State {
         for (terminal, command) in commands.into_iter().flatten() {
             by_terminal.entry(terminal).or_default().push(command);
         }
-        // The notice about the recovery says that the programs have stopped.
+        // This also removes the notice about the recovery, which would still say that the programs have stopped.
         self.notices.end_scope(Scope::Run);
         let run = |(terminal, lines): (u32, Vec<String>)| Action::Run {
             terminal: terminal as usize,

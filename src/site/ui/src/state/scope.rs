@@ -1,7 +1,7 @@
 //! Clears what the page shows about a run or a lab when another one replaces it.
 //!
-//! State has one of three lifetimes: the page, the lab (until another lesson, a reset or a link opens), or the run (until a
-//! branch, a step restart or a switch to another branch). Anything that describes a lab or a run is reset here.
+//! State has one of three lifetimes: the page, the lab (until another lesson, a reset or a link opens), or the run
+//! (until a branch, a step restart or a switch to another branch).
 
 use super::{Dialog, State, notices::Scope};
 use crate::shared::Shared;

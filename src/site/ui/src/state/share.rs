@@ -122,17 +122,18 @@ impl State {
         text.into_iter().collect()
     }
 
-    /// Whether a shared run is shown. It hides no events from its recipient.
+    /// Whether a shared run is shown.
     pub fn is_shared_run(&self) -> bool {
         self.temporary_progress.shared_run.is_some()
     }
 
-    /// Whether a shared run is shown beside its whole lesson. A link does not record the sender's step, so none is staged.
+    /// Whether a shared run is shown beside its whole lesson. A link does not record the sender's step, so no step's
+    /// diagram options apply.
     pub(super) fn shows_shared_run_with_lesson(&self) -> bool {
         self.is_shared_run() && self.all_steps
     }
 
-    /// Whether the step's scene would leave out records of a shared run.
+    /// Whether the step's scene would leave out topics or records of a shared run.
     pub(super) fn scene_hides_shared_run(&self) -> bool {
         let Some(scene) = self.steps.scene(self.step()).filter(|_| self.shows_shared_run_with_lesson()) else {
             return false;

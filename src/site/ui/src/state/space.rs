@@ -5,20 +5,23 @@ use ottla_prose::Space;
 use ottla_view::Mistake;
 
 impl State {
-    /// Whether the terminals of a lesson or the sandbox are tall. The step decides, unless the learner has opened a view.
+    /// Whether the terminal pane gets extra height. It always does while the Code view is open. Otherwise it does
+    /// during an incident, after a failed command, or if the lesson step asks for it, unless the console, the tables or
+    /// any details are shown.
     pub fn has_tall_terminals(&self) -> bool {
         let has_view = self.console_refresh_key().is_some()
             || self.inspected.is_some()
             || self.layout.tables
             || self.layout.detailed;
         let space = self.open_step().map(|step| self.step_staging().space.unwrap_or_else(|| step.default_space()));
-        // The dock asks the learner to read the error.
+        // After a failed command, the lesson asks the learner to read the error in the terminal.
         let has_error =
             self.status.task.as_ref().is_some_and(|task| matches!(task.mistake, Some(Mistake::Failed { .. })));
         self.shows_code() || (!has_view && (self.is_concealed || has_error || space == Some(Space::Terminal)))
     }
 
-    /// Whether the timeline is shown. The history always has it, and an incident in progress has none.
+    /// Whether the timeline is shown. It always is after a rewind. Otherwise the user must have opened it, and no
+    /// incident may be in progress.
     pub fn shows_timeline(&self) -> bool {
         let is_wanted = self.layout.timeline || self.layout.timeline_expanded || self.layout.event_log;
         (is_wanted && !self.is_incident_open()) || self.timeline.rewind.is_some()
@@ -45,7 +48,8 @@ impl State {
         Some(moved.unwrap_or(*terminal) as usize)
     }
 
-    /// The index of the actor that a terminal's tab shows: the one that ran there last, or else one that is drawn and is about to.
+    /// The index of the actor whose name labels a terminal's tab: the one that runs or last ran there, or else one that
+    /// the step draws, that is assigned to this terminal and that has not started yet.
     pub fn actor_in(&self, terminal: usize) -> Option<usize> {
         let cards = self.snapshot.actors.iter().enumerate();
         let in_terminal = cards.filter(|(_, card)| card.terminal == Some(terminal as u32));

@@ -11,7 +11,7 @@ use ottla_prose::{Mark, Scene, Show};
 use ottla_view::{LabInput, TerminalChunk, TerminalStream, TimelineEntry, TimelineEvent};
 use std::sync::LazyLock;
 
-/// The settings, commands and illustrations. The file starts with its format.
+/// The settings, commands and illustrations. The top of the file describes its format.
 const DATA: &str = include_str!("starts.txt");
 
 /// A setup that the sandbox offers.
@@ -83,7 +83,7 @@ enum Usage {
     Unknown,
     Untouched,
     Started(&'static StartingPoint),
-    /// The cluster or the first input was the user's own.
+    /// The user created a custom cluster, or the first input was not a starting point's command.
     Other,
 }
 
@@ -130,7 +130,8 @@ impl Starts {
         }
     }
 
-    /// Records the terminals' text of a lab that recovered from its disks, and so has no timeline.
+    /// Identifies the starting point from restored terminal text. A lab that was recovered from its disks has no
+    /// timeline to read it from.
     pub(super) fn record_output(&mut self, chunks: &[TerminalChunk]) {
         if let Some(chunk) = chunks.iter().find(|chunk| chunk.stream == TerminalStream::Typed) {
             self.record(chunk.text.lines().next());
@@ -203,7 +204,7 @@ impl State {
             }
         }
         let mut effects = Vec::new();
-        // A command in the history would start another run.
+        // After a rewind, a command would start another run.
         while let (Some(index), Usage::Started(point), None) =
             (self.starts.next, self.starts.usage, self.timeline.rewind)
             && self.terminals.all[0].queue.is_idle()

@@ -1,4 +1,4 @@
-//! The open step of the lesson. The engine decides on steps and tasks; this module shows and saves its verdicts.
+//! The open step of the lesson. The engine decides which tasks and steps are complete; this module applies and saves its reports.
 
 use super::{Effect, Engine, State, action::Action, apply::engine, progress::Progress};
 use crate::{
@@ -9,7 +9,7 @@ use crate::{
 };
 use ottla_view::LessonStatus;
 
-/// The id of the dock's button.
+/// The id of the main button in the dock, the panel below the lesson's text.
 pub const DOCK_BUTTON: &str = "dock-button";
 
 impl State {
@@ -34,7 +34,7 @@ impl State {
         self.send_starter_code().into_iter().collect()
     }
 
-    /// The progress to display. In the history, this is the progress at that time.
+    /// The progress to display. After a rewind, this is the progress at the displayed time.
     pub fn displayed_progress(&self) -> &Shared<Progress> {
         self.temporary_progress.history.as_ref().unwrap_or(self.current_progress())
     }
@@ -58,7 +58,8 @@ impl State {
         self.step_of(self.displayed_progress())
     }
 
-    /// Whether an experiment follows the last step. It is the page's own step: the engine has finished the lesson by then.
+    /// Whether an experiment follows the last step. The page shows it as an extra step, but for the engine the lesson
+    /// is already finished.
     pub fn offers_experiment(&self) -> bool {
         self.staging.has_experiment && !self.is_shared_run() && !self.is_outdated && self.timeline.rewind.is_none()
     }
@@ -141,14 +142,14 @@ impl State {
                     self.feedback.clear();
                     self.is_experimenting = step == self.steps.steps.len();
                 }
-                // Opening a step also returns from a test run to the present of the learner's own.
+                // Opening a step also returns from a test run to the present of the learner's own run.
                 let is_browsing = self.timeline.rewind.is_some() && self.test_run.is_none();
                 self.temporary_progress.history.take_if(|_| !is_browsing);
                 self.displayed_progress_mut().lesson_mut(&lesson).step = u32::try_from(step).unwrap_or(0);
                 self.all_steps = false;
                 self.advanced_during_startup = self.engine == Engine::Starting;
                 if is_browsing {
-                    // Browsing steps in the history does not start them.
+                    // After a rewind, the step is only displayed, and is not started in the engine.
                     return Vec::new();
                 }
                 self.request_step().into_iter().chain([Effect::SaveProgress]).collect()
@@ -184,13 +185,13 @@ impl State {
         answered.map(answer).collect()
     }
 
-    /// An input while the history is shown starts a new branch there.
+    /// Starts a new branch if the timeline is rewound and `effects` contain an input to the lab.
     pub(super) fn branch_on_input(&mut self, effects: &[Effect]) -> Vec<Effect> {
         let is_input = |effect: &Effect| matches!(effect, Effect::Engine(WorkerRequest::Input(InputRequest::Apply(_))));
         if !effects.iter().any(is_input) {
             return Vec::new();
         }
-        // The recipient of a challenge needs its brief, also if the link points to the end of the run.
+        // In a shared challenge, the sender's message hides the instructions. Dismiss it even if the input starts no branch.
         if self.is_challenge() {
             self.dismiss_shared_message();
         }

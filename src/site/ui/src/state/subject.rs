@@ -1,4 +1,4 @@
-//! The subject of the open step: which sentence is marked, and which diagram element or output line it refers to.
+//! Finds the *marked* sentence of the open step: the one whose diagram element or output line is highlighted.
 
 use super::State;
 use crate::model::steps::Piece;
@@ -28,14 +28,15 @@ impl State {
             last
         });
         let mut step_staging = self.staging.steps.get(self.step()).cloned().or(last).unwrap_or_default();
-        // A topic that could not be created keeps its outline, which is the step's result.
+        // Remove the goal's dashed outline once the step is done, unless it is a topic that still does not exist.
         let is_done = self.open_step().is_some_and(|step| step.is_done(self.step_progress()));
         let is_missing = |name: &str| self.snapshot.topics.iter().all(|topic| topic.name != name);
         step_staging.outline.take_if(|goal| is_done && !goal.as_str().strip_prefix("topic:").is_some_and(is_missing));
         step_staging
     }
 
-    /// The element that a sentence refers to in this run. It follows the sentence's result, and the names and terminals that the learner chose.
+    /// The element that a sentence refers to in this run. It can depend on the values of the sentence's `:::when`
+    /// condition, and on the names and terminals that the learner chose.
     pub fn place_of(&self, piece: &Piece) -> Option<Place> {
         let result = self.status.results.iter().find(|(number, _)| Some(*number) == piece.condition);
         let moved = result.and_then(|(number, values)| self.staging.place_in_run(*number, values));
@@ -49,7 +50,8 @@ impl State {
         Some(chosen.unwrap_or_else(|| place.clone()))
     }
 
-    /// The indexes of the open step's sentences that can be marked: those that are true, and that no finished task follows.
+    /// The indexes of the open step's sentences that can be marked: the visible ones after the last finished task that
+    /// refer to an element and whose condition, if any, holds.
     pub fn markable_sentences(&self) -> Vec<usize> {
         let step_progress = self.step_progress();
         let visible =

@@ -1,4 +1,4 @@
-//! Playback state. A terminal that is waiting for a response while time is paused shows a hint.
+//! Playback state. While time is paused, the terminals in use show a hint that says so.
 
 use super::{Clock, State, action::Action};
 use crate::protocol::{ClockRequest, WorkerRequest};

@@ -1,7 +1,7 @@
 //! Timeline state and navigation.
 //!
-//! Only one seek request is in flight at a time; of those made meanwhile, only the last is sent. An input while the
-//! history is shown starts a new run.
+//! Only one seek request is in flight at a time; of those made meanwhile, only the last is sent. "The history" is any
+//! time before the run's present. An input while it is shown starts a new run (a branch).
 
 use super::{
     Effect, State, action::Action, apply::engine, notices::PageNotice as Notice, pacing::HiddenEvents,
@@ -96,7 +96,7 @@ impl State {
         self.timeline.rewind.map_or(self.snapshot.now_us, |rewind| rewind.now_us)
     }
 
-    /// The start of the timeline, which is the learner's first view.
+    /// The start of the timeline: the end of the lesson's setup, or the first marker or the displayed time if that is earlier.
     pub fn first_us(&self) -> u64 {
         let first = self.timeline.marks.first().map_or(u64::MAX, |mark| mark.at_us);
         first.min(self.setup_end_us()).min(self.at_us())
@@ -107,7 +107,7 @@ impl State {
             Action::Share(message, with_lesson) => self.share(message, with_lesson),
             Action::Replay => self.replay(),
             Action::LeaveSharedRun => self.leave_shared_run(),
-            // Going back would erase the harm that the learner has done.
+            // During an incident, a rewind would let the learner undo harm to the applications.
             Action::Timeline(_) if self.is_incident_open() && self.test_run().is_none() && !self.is_shared_run() => {
                 Vec::new()
             }
@@ -229,7 +229,7 @@ impl State {
         effects
     }
 
-    /// The run is back at the start of the open step, in a new branch.
+    /// Handles the engine restarting the open step in a new branch.
     pub(super) fn step_restarted(&mut self, terminals: u32) -> Vec<Effect> {
         self.clear_run_state();
         // The restart also leaves the history.

@@ -158,7 +158,7 @@ fn a_rewind_changes_the_saved_progress_only_after_an_input() {
 }
 
 #[test]
-fn a_branch_leaves_the_original_run_as_it_is() {
+fn returning_from_a_branch_restores_the_original_progress() {
     let mut state = state(&[]);
     state.apply(rewound_to(3_500_000, RewindPosition { now_us: 4 * SECOND, undone: false }));
     state.apply(Action::Lab(LabInput::HealAll));

@@ -105,7 +105,7 @@ impl State {
         effects.extend(self.open_terminals(terminal));
         let terminal = terminal.min(self.terminals.all.len() - 1);
         if is_from_dock {
-            // The dock has one command at a time, so a corrected one replaces the one that is waiting.
+            // The lesson's task panel (the dock) offers one command at a time, so a corrected command replaces the queued one.
             effects.extend(input_effects(terminal, self.terminals.get_or_create(terminal).queue.withdraw().1));
         }
         self.terminals
@@ -116,7 +116,7 @@ impl State {
         if self.layout.maximized.is_some_and(|pane| pane != Pane::Terminals) {
             self.layout.maximized = None;
         }
-        // The dock's button keeps the focus, and typed text finds the terminal anyway.
+        // The dock's button keeps the focus, because typing a character moves it to the terminal anyway.
         if !is_from_dock {
             self.layout.current = Pane::Terminals;
             effects.push(Effect::FocusTerminal(terminal));
@@ -124,7 +124,7 @@ impl State {
         effects
     }
 
-    /// Feedback is about the last attempt at a task. The next one may correct it.
+    /// Clears the feedback on the previous attempt at a task, because a new attempt begins.
     fn clear_feedback(&mut self) {
         if self.open_step().is_some() {
             self.feedback.clear();

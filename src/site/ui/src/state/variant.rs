@@ -62,7 +62,8 @@ impl State {
         Some(Effect::SetVariantFragment(self.lesson.clone()?, number))
     }
 
-    /// Opens the next variant in which nothing has been revealed. It also leaves a shared run.
+    /// Opens the next variant for which the learner has seen no hint or solution and has submitted no cause, or simply
+    /// the next one if there is none. It also leaves a shared run.
     pub(super) fn new_variant(&mut self) -> Vec<Effect> {
         let (Some(lesson), Some(open)) = (self.lesson.clone(), self.challenge.number()) else { return Vec::new() };
         let after = |steps: u32| (open + steps - 1) % MAX_VARIANT + 1;

@@ -1,5 +1,4 @@
-//! What-if runs and side-by-side comparisons. The current run is always on the left, and the learner always chooses the
-//! change.
+//! What-if runs, which replay the current run with one change, and the side-by-side comparison of two runs.
 
 use super::{Effect, State, apply::engine, cluster::ClusterSnapshot, timeline::TimelineAction};
 use crate::protocol::HistoryRequest;

@@ -66,7 +66,8 @@ impl State {
         Vec::new()
     }
 
-    /// The request that checks the problems again, if enough time has passed or time has stopped at another moment.
+    /// The request that checks the problems again, if enough time has passed or the clock is paused at a different time
+    /// than at the last check.
     pub(super) fn recheck_offers(&mut self) -> Option<Effect> {
         let (offers, now_us) = (&mut self.why_offers, self.snapshot.now_us);
         let interval_us = if self.clock.is_running() { RECHECK_US } else { 1 };

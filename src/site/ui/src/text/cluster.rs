@@ -121,7 +121,7 @@ pub fn process_id(pid: u32) -> String {
     msg!(cluster_process, pid)
 }
 
-/// Labels for a consumer's group membership. The flag is set if a heartbeat or poll has used up half of its timeout.
+/// Labels for a consumer's group membership. The flag is set if a heartbeat or poll was more than half of its timeout ago.
 pub fn member(member: &MemberRow, now_us: u64) -> Vec<(String, bool)> {
     let mut labels = Vec::new();
     if member.generation >= 0 {

@@ -1,4 +1,4 @@
-//! Describes events for the timeline, the event list and Why.
+//! Describes events for the timeline, the event list and the "Why?" panel.
 
 use super::{
     node_name,
@@ -59,7 +59,7 @@ pub fn describe_event(event: &EventLine, events: &[EventLine], internal: bool) -
     Some(capitalized(&text))
 }
 
-/// Describes an event in a list that leaves none out. An event without a description is shown as its log message.
+/// An event's description, or its log message if it has none.
 pub fn event_or_log_message(event: &EventLine, events: &[EventLine]) -> String {
     describe_event(event, events, true).unwrap_or_else(|| capitalized(&event.text))
 }

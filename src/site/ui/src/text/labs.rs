@@ -21,7 +21,7 @@ pub fn summary(saved: Option<&str>, bytes: u64, running: bool) -> String {
     parts.into_iter().flatten().collect::<Vec<_>>().join(" \u{b7} ")
 }
 
-/// Why a lesson no longer opens this lab.
+/// The note on an archived lab, which is no longer opened automatically, with the reason if there is one.
 pub fn archive_reason(reason: &str) -> String {
     if reason.is_empty() { msg!(labs_archived).to_owned() } else { msg!(labs_archived_because, reason) }
 }

@@ -12,7 +12,7 @@ enum Role {
 }
 
 thread_local! {
-    /// The role of each node on display. Sentences all over the page name a node by its id alone.
+    /// The role of each node on display. It is global because most callers of `node_name` have only a node's id.
     static ROLES: RefCell<Vec<(i32, Role)>> = const { RefCell::new(Vec::new()) };
 }
 
@@ -37,7 +37,7 @@ pub fn node_name(id: i32) -> String {
     }
 }
 
-/// Whether a host's id stands for the laptop. That is 0 unless a node has that id.
+/// Whether an id means the laptop, the host on which the clients run. Both `LAPTOP` and 0 do, the latter only if no node has id 0.
 pub(super) fn is_laptop(id: i32) -> bool {
     id == LAPTOP || (id == 0 && role_of(0).is_none())
 }

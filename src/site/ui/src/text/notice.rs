@@ -17,11 +17,11 @@ pub const RECORDED_RUN: &str = msg!(notice_recorded_run);
 /// The replay of a recording diverged from the original.
 pub const REPLAY_DIVERGED: &str = msg!(notice_replay_diverged);
 pub const BACK: &str = msg!(notice_back);
-/// Safari evicts a site's storage.
+/// Warns that Safari deletes a site's storage after seven days without a visit.
 pub const STORAGE_EXPIRES: &str = msg!(notice_storage_expires);
 pub const UPDATE_READY: &str = msg!(notice_newer);
 pub const RELOAD: &str = msg!(notice_reload);
-/// The user acted after rewinding.
+/// Says that an input after a rewind has started a new run.
 pub const BRANCHED: &str = msg!(notice_second_run);
 pub const BACK_TO_ORIGINAL: &str = msg!(notice_first_run);
 pub const STORAGE_RESTORED: &str = msg!(notice_storage_restored);

@@ -47,7 +47,7 @@ pub fn accessible_description(title: &str, unit: &str, series: &[Series]) -> Str
     msg!(plot_spoken, title, unit, values = list(series.iter().map(latest)))
 }
 
-/// Series that are not drawn.
+/// The note that says how many series are not drawn.
 pub fn more(count: usize) -> String {
     msg!(plot_more, count)
 }

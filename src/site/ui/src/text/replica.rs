@@ -17,7 +17,7 @@ pub const OFFLINE: &str = msg!(replica_at_rest);
 pub const OFFLINE_TOOLTIP: &str = msg!(replica_at_rest_means);
 pub const TOMBSTONE: &str = msg!(replica_tombstone);
 pub const DIVERGENT: &str = msg!(replica_divergent);
-/// Abbreviations on the log.
+/// The abbreviations that mark the high watermark and the log end offset in a drawn log.
 pub const HIGH_WATERMARK_MARK: &str = msg!(replica_high_watermark_mark);
 pub const LOG_END_MARK: &str = msg!(replica_log_end_mark);
 
@@ -88,7 +88,7 @@ pub fn log_start(offset: i64) -> String {
     msg!(replica_log_start, offset)
 }
 
-/// Records that are not drawn.
+/// The tooltip that says how many older records are not drawn.
 pub fn older_records(count: i64) -> String {
     msg!(replica_older_records, count, records = with_separators(count))
 }

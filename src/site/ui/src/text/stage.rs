@@ -7,13 +7,13 @@ use crate::{
 };
 use ottla_view::{HostFaults, LAPTOP, UNAVAILABLE, ZnodeRow};
 
-/// The heading that replaces "Controllers" in clusters before Kafka 4.0.
+/// The heading that replaces "Controllers" in ZooKeeper mode.
 pub const ZOOKEEPER: &str = msg!(diagram_zookeeper);
 
 /// The id by which a link names the host of the clients.
 const CLIENTS: i32 = 0;
 
-/// Independent labels on one line.
+/// Joins the labels that are present with middle dots.
 fn joined(labels: impl IntoIterator<Item = Option<String>>) -> String {
     labels.into_iter().flatten().collect::<Vec<_>>().join(" \u{b7} ")
 }

@@ -114,7 +114,7 @@ pub fn sentence(text: &str) -> String {
     msg!(timeline_sentence, text = capitalized(text))
 }
 
-/// The default message of a link that ends with this mark. What a user typed stays as it is.
+/// The default message of a link that ends with this mark. A line that was typed in a terminal is not capitalized or punctuated.
 pub fn shared_mark(mark: &Mark) -> String {
     match (mark.kind, mark.row) {
         (Kind::Typed, Row::Terminal(_)) => msg!(timeline_last_input, input = mark.description),

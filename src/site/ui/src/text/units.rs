@@ -32,7 +32,7 @@ pub fn decimal_seconds(ms: u64) -> String {
     msg!(unit_decimal_seconds, whole = ms / 1_000, tenths = ms / 100 % 10)
 }
 
-/// A duration in the largest unit that divides it.
+/// A duration in whole hours if it is a multiple of an hour, or else in whole seconds, or else in milliseconds.
 pub fn short_time(ms: u64) -> String {
     match ms {
         3_600_000.. if ms.is_multiple_of(3_600_000) => hours(ms / 3_600_000),
@@ -52,7 +52,7 @@ pub fn number(count: u64) -> String {
     with_separators(i64::try_from(count).unwrap_or(i64::MAX))
 }
 
-/// Independent items, separated by commas.
+/// Items separated by commas.
 pub fn list(items: impl IntoIterator<Item = impl ToString>) -> String {
     items.into_iter().map(|item| item.to_string()).collect::<Vec<_>>().join(msg!(unit_list_separator))
 }

@@ -21,14 +21,14 @@ pub const OUTCOME: &str = msg!(what_if_outcome);
 pub const COMPUTING: &str = msg!(what_if_plays);
 pub const SAME_SO_FAR: &str = msg!(what_if_same);
 pub const SAME_OUTCOME: &str = msg!(what_if_always_same);
-/// The changes on offer for a fault, and for the whole run.
+/// The labels of two changes: omitting a fault, and using another random seed.
 pub const OMIT: &str = msg!(what_if_omit);
 pub const OTHER_SEED: &str = msg!(what_if_other_seed);
 
-/// Producer waits, and differences between them, are reported from this length.
+/// The shortest producer wait, or difference between two waits, that is reported, in milliseconds.
 const NOTABLE_WAIT_MS: u64 = 1_000;
 
-/// The offer to move a fault in time.
+/// The label of the change that moves a fault earlier or later.
 pub fn moved(by_ms: i64) -> String {
     let duration = seconds(by_ms.unsigned_abs() / 1000);
     if by_ms < 0 { msg!(what_if_earlier, duration) } else { msg!(what_if_later, duration) }
@@ -50,7 +50,8 @@ pub fn run_totals(outcome: &RunOutcome) -> Vec<(&'static str, String)> {
     totals.into_iter().flatten().collect()
 }
 
-/// One sentence for each total in which the two runs differ.
+/// One sentence for each total in which the two runs differ. Acknowledged records are mentioned only if the losses are
+/// equal, and waits only if they differ by at least `NOTABLE_WAIT_MS`.
 pub fn verdict(comparison: &Comparison) -> String {
     let compare = |total: fn(&RunOutcome) -> u64, sentence: fn(u64, u64) -> String| {
         let (this, other) = (total(&comparison.this), total(&comparison.other));

@@ -88,7 +88,7 @@ pub fn service_advice(cause: &EventKind) -> Option<&'static str> {
     }
 }
 
-/// Describes one cause, or returns `None` if another event already covers it.
+/// Describes one cause, or returns `None` if its event has no description for learners.
 pub fn cause(event: &EventLine, name: impl Fn(u32) -> String) -> Option<String> {
     let EventKind::Program(pid, client_event, subject, number) = &event.what else {
         return super::events::describe_event(event, &[], true);

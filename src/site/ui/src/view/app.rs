@@ -1,4 +1,4 @@
-//! The root component. It owns the UI's state, which changes only through actions.
+//! The root component. It owns the UI's state, applies actions to it and performs the resulting effects.
 
 use super::{
     bar::dialogs::dialogs,

@@ -13,7 +13,7 @@ use std::cell::{Cell, RefCell};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// Closes the innermost view. If there is none, it toggles shortcut mode.
+/// The key that closes the innermost view. If there is none, it toggles shortcut mode.
 pub const ESCAPE: &str = "Escape";
 
 /// The state that the window's `keydown` listener needs synchronously.
@@ -21,7 +21,7 @@ pub const ESCAPE: &str = "Escape";
 pub struct KeyRouter {
     /// Whether letters are shortcuts.
     shortcut_mode: Cell<bool>,
-    /// Whether Escape would toggle that.
+    /// Whether Escape would toggle `shortcut_mode`.
     escape_toggles: Cell<bool>,
     /// The number of Escape presses not yet processed.
     pending_escapes: Cell<usize>,

@@ -30,7 +30,7 @@ extern "C" {
 /// The properties of [`LazyView`].
 #[derive(Properties, PartialEq)]
 pub struct LazyViewProps {
-    /// For the console, a text whose change makes it reload its lists. `None` shows the Code view.
+    /// `Some` shows the console, which reloads its lists whenever this key changes. `None` shows the Code view.
     #[prop_or_default]
     pub console: Option<String>,
 }

@@ -1,5 +1,5 @@
-//! Mounts the views and scenes that are written in JavaScript. Each is a custom element that is downloaded on first use, so that it
-//! adds little to the window module.
+//! Mounts the views and scenes that are written in JavaScript. Each is a custom element that is downloaded on first
+//! use, so that it adds little to the page's initial download.
 
 use crate::dom::listen::Listener;
 use js_sys::{Promise, Reflect};

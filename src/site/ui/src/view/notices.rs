@@ -1,4 +1,4 @@
-//! The notices under the top bar. Each is one sentence with at most one action button.
+//! The notices under the top bar. Each has a short message, a Dismiss button and at most one other button.
 
 use super::kit::{Button, Glyph};
 use crate::{

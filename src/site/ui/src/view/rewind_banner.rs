@@ -1,5 +1,4 @@
-//! The bar above all panes while the history is shown: the displayed time, the next event and a button to return to the
-//! present.
+//! The bar above all panes while the timeline is rewound: the displayed time, the next event and a button to return to the present.
 
 use super::{
     challenge::check_run_banner,
@@ -15,7 +14,7 @@ use crate::{
 };
 use yew::prelude::*;
 
-/// The history bar.
+/// The bar for a rewind, or for a test run if one is shown. It is empty otherwise.
 pub fn rewind_banner(state: &State, dispatch: &Callback<Action>) -> Html {
     if let Some(seed) = state.test_run() {
         return check_run_banner(state, play_button(state, dispatch), dispatch)
@@ -40,7 +39,7 @@ pub fn rewind_banner(state: &State, dispatch: &Callback<Action>) -> Html {
     }
 }
 
-/// The bar while a run of Test under faults is shown.
+/// The bar while a run of "Test under faults" is shown.
 fn test_run(state: &State, seed: u32, dispatch: &Callback<Action>) -> Html {
     html! {
         <section class="past is-test-run" aria-label={strings::HISTORY}>

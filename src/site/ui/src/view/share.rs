@@ -55,7 +55,8 @@ struct ShareLinkProps {
     link: Option<String>,
 }
 
-/// The link and its Copy button. The link is shown once the run has no password or the user has accepted that.
+/// The link and its Copy button. The run is first checked for passwords. If it has one, the link is shown only after
+/// the user confirms.
 #[component]
 fn ShareLink(props: &ShareLinkProps) -> Html {
     let (dispatch, is_confirmed) = (use_dispatch(), use_state(|| false));

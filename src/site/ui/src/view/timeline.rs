@@ -74,7 +74,7 @@ fn start_wall_ms(snapshot: &ClusterSnapshot) -> i64 {
     (snapshot.wall_ms - i64::try_from(snapshot.now_us / 1_000).unwrap_or(0) + 50) / 100 * 100
 }
 
-/// A label for the playback state; empty at normal speed.
+/// A label for the playback state; empty at normal speed, and while paused after a rewind.
 fn playback_label(clock: Clock, is_rewound: bool) -> String {
     match clock {
         Clock { playing: false, .. } if is_rewound => String::new(),

@@ -65,7 +65,7 @@ fn DifferenceHighlighter(props: &DifferenceHighlighterProps) -> Html {
 fn highlight_differences(anchor: &NodeRef) -> Option<()> {
     let container = anchor.cast::<Element>()?.parent_element()?;
     let sides = query_all(&container, ".half").iter().map(|side| query_all(side, "[data-record]")).collect::<Vec<_>>();
-    // Each half is a landmark. The sections inside appear twice, so they must not be.
+    // Each half is an ARIA landmark. The sections inside have the same names in both halves, so they become plain groups.
     query_all(&container, ".half section").iter().for_each(|part| drop(part.set_attribute("role", "group")));
     let [left, right] = sides.as_slice() else { return None };
     for (records, others) in [(left, right), (right, left)] {

@@ -34,7 +34,7 @@ pub const BUTTON_SELECTOR: &str = ".ask-why";
 /// most are replaced sooner.
 const SETTLE_MS: u32 = 100;
 
-/// A button that asks why a problem occurred. It appears only if the engine knows.
+/// A button that asks why a problem occurred. It appears only if the engine knows the cause.
 pub fn why_button(dispatch: &Callback<Action>, symptom: Symptom, label: impl Into<AttrValue>) -> Html {
     html! { <WhyButton dispatch={dispatch.clone()} {symptom} label={label.into()} /> }
 }
@@ -98,7 +98,8 @@ pub fn why_service_button(dispatch: &Callback<Action>, events: &[EventLine]) -> 
         .unwrap_or_default()
 }
 
-/// The newest event that has a question. A rejection has none once a schema has been registered after it.
+/// The newest failed task, late record or rejected schema, with the label of its button. A rejection is ignored once
+/// any schema has been registered after it.
 fn open_problem(events: &[EventLine]) -> Option<(&EventLine, &'static str)> {
     let is = |event: &EventLine, kind| event.what == EventKind::Service(kind);
     let registered = events.iter().rposition(|event| is(event, ServiceEvent::SchemaRegistered));

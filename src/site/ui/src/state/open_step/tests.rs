@@ -1,4 +1,4 @@
-//! Tests of what the dock offers, with the first lesson.
+//! Tests of the open step's state: predictions, solutions, experiments and the choice of terminal.
 
 use super::*;
 use crate::{

@@ -9,7 +9,7 @@ use ottla_view::{Severity, TerminalChunk, TerminalStream};
 
 /// The number of lines per block.
 const BLOCK_LINES: usize = 50;
-/// The maximum number of blocks, which makes 5,000 lines.
+/// The maximum number of blocks, which hold up to 5,000 lines.
 const MAX_BLOCKS: usize = 100;
 /// The approximate number of characters per row in a half-width terminal.
 const HALF_WIDTH: usize = 64;
@@ -34,7 +34,8 @@ impl Block {
         before.map(|before| self.lines.split_off(before + 1)).unwrap_or_default()
     }
 
-    /// Whether a table with this many rows is certain not to continue in the next block.
+    /// Whether a table with this many rows is shorter than a block. Such a table is moved to the next block whole
+    /// instead of being split.
     pub fn fits_table(rows: usize) -> bool {
         rows < BLOCK_LINES
     }

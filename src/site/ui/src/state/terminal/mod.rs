@@ -23,7 +23,7 @@ pub struct Terminal {
     pub is_new: bool,
     /// The latest tab completions.
     pub completions: Shared<Completions>,
-    /// Whether a command is waiting for a response while time is paused.
+    /// Whether to show the hint that time is paused: the terminal was the last one used before the pause, or was used during it.
     pub waits_while_paused: bool,
     /// Whether it shows its contents at an earlier time.
     pub is_rewound: bool,
@@ -45,9 +45,9 @@ pub struct Terminals {
     pub all: Vec<Shared<Terminal>>,
     /// The selected terminal.
     pub current: usize,
-    /// The lines of all terminals, which are saved.
+    /// The combined command history of all terminals, which is saved in the browser.
     pub history: Shared<Lines>,
-    /// The saved lines from before the page loaded, and each terminal's own history, which starts with them as in bash.
+    /// The command history from earlier visits. As in bash, each terminal's own history in `histories` starts as a copy of it.
     inherited: Shared<Lines>,
     histories: Vec<Shared<Lines>>,
     /// The most recently used terminal.
@@ -254,7 +254,7 @@ pub fn find_free_terminal(all: &[Shared<Terminal>], from: usize) -> Option<usize
 
 /// The maximum number of terminals that the user can open.
 const MAX_TERMINALS: usize = 8;
-/// The run of a challenge's check adds terminals to the user's.
+/// The maximum number of terminals that can be shown. A run of a challenge's check can add two to the user's.
 const MAX_SHOWN_TERMINALS: usize = MAX_TERMINALS + 2;
 /// The maximum number of dropped lines that are reported.
 const MAX_DROPPED_LINES: usize = 20;

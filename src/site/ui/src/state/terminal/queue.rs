@@ -1,7 +1,7 @@
 //! The queue of input waiting to be typed in a terminal.
 //!
-//! Input stays in order and never reaches a lab that it was not meant for. A lesson's command always goes to the shell,
-//! never to the foreground program.
+//! A lesson's shell command waits until the foreground program has exited. Input is sent in order, except that the
+//! user's input to that program overtakes the waiting command. The queue is cleared when its lab closes.
 
 use ottla_view::{LabInput, Running};
 use std::collections::VecDeque;
@@ -94,7 +94,8 @@ impl Queue {
         }
     }
 
-    /// The queued lines in order, except the one being typed or waiting for the foreground program.
+    /// The queued lines in order, except the one being typed or waiting for the foreground program. Once the lab is
+    /// open, a lesson's lines of program input are left out too.
     pub fn waiting(&self) -> impl Iterator<Item = &str> {
         let first = usize::from(matches!(self.head(), QueueHead::Typing(_) | QueueHead::Blocked { .. }));
         let is_visible = |entry: &&Entry| !self.is_open || !matches!(entry, Entry::Input(_));
@@ -151,8 +152,8 @@ impl Queue {
         self.flush()
     }
 
-    /// Queues a lesson's command, which may have several lines. A line that is not a shell command goes to the
-    /// foreground program. A command that is already queued is not added again.
+    /// Queues a lesson's command, which may have several lines. If its first line is a shell command, it waits for the
+    /// prompt. All other lines go to whatever is reading input. A command that is already queued is not added again.
     pub fn push_command(&mut self, text: &str, is_command: impl Fn(&str) -> bool) {
         if self.is_queued(text) {
             return;

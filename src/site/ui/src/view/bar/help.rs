@@ -1,4 +1,4 @@
-//! The Help dialog. It must list every keyboard shortcut.
+//! The Help dialog: an introduction, keyboard shortcuts, links to the tools' manual pages and the diagram's legend.
 
 use crate::{
     messages::msg, model::route::Route, protocol::CommandName, shared::Shared, text::help as strings, view::kit::Dialog,

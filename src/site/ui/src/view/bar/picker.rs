@@ -60,7 +60,7 @@ fn chapter_html(props: &Picker, chapter: &Chapter) -> Html {
     }
 }
 
-/// These links leave the lab, so an embedded lab opens them in a new tab.
+/// The chapter of Java exercises. Its links leave the lab, so an embedded lab opens them in a new tab.
 fn exercises_html() -> Html {
     let (title, pages) = course::EXERCISES;
     let item = |page: &LessonInfo| {

@@ -1,4 +1,5 @@
-//! The left pane of a challenge. The requirements stay visible, and only the details scroll.
+//! The brief: the left pane of a challenge, with its requirements and instructions. The requirements stay visible, and
+//! only the details scroll.
 
 use super::{dashboard::time_of_day, help, on_click, requirements::requirements, statement};
 use crate::{
@@ -28,7 +29,7 @@ pub(super) struct PageTitleProps {
     pub(super) lesson: &'static str,
 }
 
-/// Names the browser tab.
+/// Sets the title of the browser tab.
 #[component]
 pub(super) fn PageTitle(props: &PageTitleProps) -> Html {
     use_effect_with(props.lesson, |id| dom::set_title(&text::page_title(&course::title(id))));
@@ -105,7 +106,7 @@ fn details(state: &State, brief: &ChallengeBrief, variant: &ChallengeVariant) ->
         }
         None => prose_with_excerpts(html),
     };
-    // A new key scrolls back to the top.
+    // The key changes when the challenge is solved, which recreates the element and so scrolls it to the top.
     html! {
         <section key={u32::from(variant.is_solved)} class="brief-details lesson" tabindex="0" aria-label={msg!(challenge_details)}>
             if variant.is_solved { { solved(state, brief, variant) } }
@@ -134,7 +135,7 @@ fn solved(state: &State, brief: &ChallengeBrief, variant: &ChallengeVariant) -> 
     });
     html! {
         <>
-            // An incident's verdict and explanation are in the debrief of its check. A lab of an earlier release has neither.
+            // An incident shows these in its debrief, unless its lab was saved by a release that stored no report or debrief.
             if !state.requires_cause() || (state.challenge.report.is_none() && state.challenge.incident.debrief.is_none()) {
                 <div id={VERDICT} class={classes!("challenge-verdict", result.is_solved().then_some("is-solved"))} tabindex="-1">
                     <h3>if result.is_solved() { { Glyph::Check } }{ result.label() }</h3>

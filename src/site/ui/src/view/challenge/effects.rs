@@ -1,4 +1,5 @@
-//! The debrief's chart and list of the learner's actions. Each harm is shown below the last change before it.
+//! The debrief's chart and list of the learner's actions. *Harm* is damage to an application, such as lost records or
+//! an outage. It is listed below the last action before it that changed the cluster.
 
 use super::dashboard::{amount, plot, time_of_day};
 use crate::{
@@ -9,10 +10,10 @@ use crate::{
 };
 use yew::prelude::*;
 
-/// Numbers that would be closer than this on the chart, in thousandths of its width, are left out.
+/// The minimum distance between two numbered action markers (pins) on the chart, in thousandths of its width.
 const MIN_PIN_DISTANCE: u64 = 38;
 
-/// The harm between an action and the next change.
+/// The harm that is attributed to the action at `index`. Harm that began before any change is attributed to the first change.
 fn harm_after(debrief: &Debrief, index: usize) -> impl Iterator<Item = &HarmRow> {
     let blamed = |harm: &HarmRow| {
         let earlier = debrief.actions.iter().rposition(|row| row.is_change && row.at_us <= harm.from_us);
@@ -98,7 +99,8 @@ fn chart(debrief: &Debrief, panel: &Panel) -> Html {
     }
 }
 
-/// The actions that have room on the chart. Those that were followed by harm come first, and then the latest changes.
+/// The indexes of the actions that get a pin. Where pins would overlap, harmful actions take priority, then other
+/// changes, then the rest, each newest first.
 fn pins(debrief: &Debrief, position: &dyn Fn(u64) -> u64) -> Vec<usize> {
     let (actions, mut chosen) = (&debrief.actions, Vec::new());
     let all = || (0..actions.len()).rev();

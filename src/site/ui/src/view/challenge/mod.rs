@@ -38,7 +38,7 @@ pub fn challenge_screen(state: &State, dispatch: &Callback<Action>) -> Html {
         return debrief::debrief(state, debrief, dispatch);
     }
     let layout = &state.layout;
-    // The dashboard is that of the learner's own run.
+    // The dashboard describes the learner's own run, so it is hidden while a run of the check is shown.
     let has_dashboard = state.shows_dashboard() && state.test_run().is_none();
     let class = classes!(
         "screen",
@@ -80,7 +80,7 @@ pub fn challenge_screen(state: &State, dispatch: &Callback<Action>) -> Html {
     }
 }
 
-/// The tabs of a narrow screen, which shows the brief or the workspace.
+/// The tabs of a narrow screen, which switch between the brief, the workspace and the terminals.
 fn pane_switch(state: &State, dispatch: &Callback<Action>) -> Html {
     let panes = [
         (Pane::Lesson, msg!(challenge_brief)),
@@ -100,7 +100,7 @@ fn on_click(dispatch: &Callback<Action>, action: ChallengeAction) -> Callback<Mo
     dispatch.reform(move |_| Action::Challenge(action))
 }
 
-/// A result as a shape and a colour.
+/// A status icon, such as passed or failed. `label` is its accessible name.
 fn mark(class: &'static str, glyph: Option<Glyph>, label: &'static str) -> Html {
     html! { <span class={classes!("check-mark", class)} role="img" aria-label={label}>{ glyph.map(Html::from) }</span> }
 }

@@ -1,4 +1,4 @@
-//! The requirements with the results of the last check, and the banner above one of its runs.
+//! A challenge's requirements with the results of the last check, and the banner shown while one of the check's runs is open.
 
 use super::{mark, on_click};
 use crate::{
@@ -27,7 +27,7 @@ fn failures(requirement: &RequirementReport) -> impl Iterator<Item = (u32, &str)
     })
 }
 
-/// `None` is a requirement that was not checked.
+/// The status icon of a requirement. `None` means that it has no result yet.
 fn status_mark(is_met: Option<bool>) -> Html {
     match is_met {
         Some(true) => mark("is-passed", Some(Glyph::Check), msg!(check_status_met)),
@@ -100,7 +100,7 @@ fn cause_row(state: &State) -> Html {
 /// What happened in the first failed run.
 fn failure(state: &State, index: usize, report: &RequirementReport, dispatch: &Callback<Action>) -> Option<Html> {
     let (run, reason) = failures(report).next()?;
-    // The requirement about harm is not in the file, and its run has nothing to show.
+    // An incident's "no application is harmed" requirement is not in the lesson file, and has no run to open.
     let link = state.staging.workspace.as_ref()?.requirements.get(index);
     let lesson = link.and_then(|link| LessonInfo::by_id(link.lesson.as_deref()?));
     let can_open = link.is_some() && !state.challenge.is_restored && !state.challenge.is_checking();

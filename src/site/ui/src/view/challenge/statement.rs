@@ -1,4 +1,5 @@
-//! The statement of an incident's cause: its two fields in the brief, and the picker that fills them.
+//! The form in which the learner states an incident's cause: fields for the component and the kind of fault, and the
+//! picker that fills them.
 
 use crate::{
     messages::msg,
@@ -13,14 +14,14 @@ use crate::{
 use ottla_prose::FAULT_KINDS;
 use yew::prelude::*;
 
-/// The first kind of fault that is about clients.
+/// The entry of `FAULT_KINDS` at which the cluster's faults end and the clients' faults begin.
 const FIRST_CLIENT_FAULT: &str = "access";
 
 fn on<E: 'static>(dispatch: &Callback<Action>, action: IncidentAction) -> Callback<E> {
     dispatch.reform(move |_| Action::Incident(action.clone()))
 }
 
-/// A topic or an application by its name, and a node as "Broker 2".
+/// A component's label: the bare name of a topic or an application, or "Broker 2" for a node.
 pub(super) fn component_label(component: &str) -> String {
     match component.split_once(' ') {
         Some(("topic" | "application", name)) => name.to_owned(),

@@ -30,7 +30,7 @@ pub(super) fn tabs(state: &State, dispatch: &Callback<Action>) -> Html {
             { view(Glyph::Table, msg!(console_view), is_console, || ConsoleAction::Show(true)) }
         </div>
     };
-    // An incident starts at its dashboard, and a build at its files.
+    // A diagnosis challenge lists its views first, and a build challenge its files.
     let (first, second) =
         if state.is_diagnosis() { (views, files(state, dispatch)) } else { (files(state, dispatch), views) };
     html! {
@@ -49,7 +49,7 @@ fn files(state: &State, dispatch: &Callback<Action>) -> Html {
     let files = &state.challenge.files;
     let tab = |(index, path): (usize, &String)| {
         let is_shown = state.shows_code() && files.shown.as_ref() == Some(path);
-        // The folder tells one application's file from another's.
+        // Include the parent directory, because applications can have files with the same name.
         let name = path.rmatch_indices('/').nth(1).map_or(path.as_str(), |(at, _)| &path[at + 1..]);
         html! {
             <span key={path.clone()} class="work-file">

@@ -1,6 +1,6 @@
 //! The fault menu of a broker or controller.
 //!
-//! Every button sends an input that is recorded in the journal. A toggle heals the fault that it injected.
+//! Each button sends an input to the lab. Pressing an active toggle heals its fault.
 
 use crate::{
     messages::msg,
@@ -13,7 +13,7 @@ use crate::{
 use ottla_view::{HostFaults, LAPTOP, LabInput, LinkAction, LinkRow, NodeAction, NodeState};
 use yew::prelude::*;
 
-/// The laptop's id as the end of a link. It is 0 unless a node has that id, as many do in Compose files.
+/// The id by which links refer to the laptop, the clients' host: 0, or `LAPTOP` if a node has id 0, as is common in Compose files.
 fn laptop_end(nodes: &[i32]) -> i32 {
     if nodes.contains(&0) { LAPTOP } else { 0 }
 }
@@ -34,7 +34,7 @@ pub struct FaultsProps {
     /// Whether the node's icon in the diagram acts as the menu's button.
     #[prop_or_default]
     pub uses_node_icon: bool,
-    /// Whether the button ends the node's row in the Faults menu.
+    /// Whether the menu is nested at the end of the node's row in the toolbar's Faults menu.
     #[prop_or_default]
     pub is_in_menu_row: bool,
 }

@@ -1,6 +1,6 @@
-//! Frames in flight, as markers over the cards and as a short list.
+//! Frames (requests and responses) in flight, as markers over the cards and as a short list.
 //!
-//! They are shown only while time is slow enough to follow them. The list's space stays reserved.
+//! They are shown only while time is paused or slow enough to follow them. The list's space stays reserved.
 
 use crate::model::decimal::round;
 use crate::{

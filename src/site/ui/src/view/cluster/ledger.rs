@@ -1,4 +1,5 @@
-//! The delivery ledger panel. Each anomaly expands to show the events that led to it.
+//! The delivery ledger panel, which counts acknowledged, lost, duplicated and reordered records. Each anomaly expands
+//! to show the events that led to it.
 
 use crate::{
     state::action::Action,

@@ -99,13 +99,13 @@ pub fn view_props(state: &State) -> ClusterViewProps {
     }
 }
 
-/// The elements of the causes that "Why?" lists. Each can be highlighted, so the diagram has to draw them.
+/// The diagram elements that the causes in the "Why?" panel refer to. They can be highlighted, so the diagram has to draw them.
 fn cause_places(state: &State) -> Vec<Place> {
     let Some(Inspected::Why(_, Some(answer))) = &state.inspected else { return Vec::new() };
     answer.causes.iter().filter_map(|cause| Place::parse(cause.place.as_ref()?).ok()).collect()
 }
 
-/// The speed of real time, in thousandths.
+/// The normal playback speed. Speeds are in thousandths of real time.
 const REAL_TIME: u32 = 1000;
 
 /// The diagram with its details panel, or the detailed view, or the tables.

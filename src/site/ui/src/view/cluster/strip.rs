@@ -1,5 +1,5 @@
-//! Renders replicas as a strip of records, a compact row or a per-topic summary. Leadership and ISR status have both a
-//! label and an icon.
+//! Renders replicas as a strip of records, a compact row or a per-topic summary. Leadership and ISR status are shown by
+//! icons, not by colour alone.
 
 use crate::{
     model::{

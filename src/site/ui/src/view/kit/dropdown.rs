@@ -21,7 +21,7 @@ pub struct DropdownProps {
     /// Additional classes of its button.
     #[prop_or_default]
     pub class: Classes,
-    /// The list. An element with the class `menu-item` closes it.
+    /// The list. A click on an element with the class `menu-item` closes it.
     pub children: Html,
 }
 
@@ -60,7 +60,7 @@ pub fn Dropdown(props: &DropdownProps) -> Html {
     }
 }
 
-/// Moves the list below its button, as far as the viewport allows.
+/// Positions the list below its button, or above it if it does not fit there, and keeps it inside the viewport.
 fn position_list(button: &NodeRef, list: &NodeRef) -> Option<()> {
     let (button, list) = (button.cast::<Element>()?.get_bounding_client_rect(), list.cast::<web_sys::HtmlElement>()?);
     let (root, size) = (dom::document()?.document_element()?, list.get_bounding_client_rect());
@@ -75,7 +75,7 @@ pub fn icon_label(glyph: Glyph, label: &str, has_arrow: bool) -> Html {
     html! { <>{ glyph }<span class="label">{ label }if has_arrow { { Glyph::Down } }</span></> }
 }
 
-/// An action in a list, with an optional remark. `is_on` marks the chosen view, or a part that is shown.
+/// An action in a list, with an optional remark. `is_on` is its state if it is a toggle.
 pub fn item(label: &str, remark: &str, is_on: Option<bool>, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <button type="button" class="menu-item" aria-label={label.to_owned()} aria-pressed={is_on.map(|on| on.to_string())} {onclick}>

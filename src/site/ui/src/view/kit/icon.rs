@@ -1,4 +1,4 @@
-//! Icons, drawn on a 16-unit grid. Each is used with a text label, so all are hidden from screen readers.
+//! Icons, drawn on a 16-unit grid. They are hidden from screen readers, so the surrounding element must provide a label.
 
 use yew::prelude::*;
 
@@ -9,7 +9,7 @@ pub enum Glyph {
     Play,
     /// Pause.
     Pause,
-    /// Step by one event.
+    /// Advance the simulation by one event.
     Step,
     /// Skip to the next notable event.
     Next,
@@ -25,69 +25,70 @@ pub enum Glyph {
     Close,
     /// Copy to the clipboard.
     Copy,
-    /// A fault.
+    /// A lightning bolt, for fault injection.
     Bolt,
-    /// The leader.
+    /// A crown, for a partition leader or the active controller.
     Crown,
-    /// Settings.
+    /// Three sliders, for settings.
     Gear,
-    /// Search.
+    /// A magnifying glass, for search and for diagnosis challenges.
     Search,
-    /// Completed.
+    /// A check mark, for something completed or correct.
     Check,
-    /// Not started.
+    /// An empty circle, for a lesson that is not started or a goal that is not met.
     Ring,
-    /// In progress.
+    /// A half-shaded circle, for a lesson in progress.
     Half,
-    /// Opens a dropdown.
+    /// A downward chevron, for something that opens or expands.
     Down,
-    /// Back, or the previous item.
+    /// A left chevron, for going back.
     Left,
-    /// The next item, or a separator in a breadcrumb.
+    /// A right chevron, for the next item and between the parts of a breadcrumb.
     Right,
-    /// A link to what comes next.
+    /// A right arrow, for continuing to the next lesson step or lesson.
     Arrow,
-    /// A warning.
+    /// A warning triangle.
     Warn,
-    /// A follower that is in sync.
+    /// Two parallel lines, for an in-sync follower or an eligible leader replica.
     Link,
-    /// A follower that is not in sync.
+    /// Two broken lines, for an out-of-sync replica or a faulty network link.
     BrokenLink,
-    /// Inspect.
+    /// A magnifying glass, for opening a command's trace.
     Inspect,
-    /// Files.
+    /// A folder.
     Folder,
     /// Download.
     Download,
-    /// A challenge.
+    /// A flag, for an unsolved challenge.
     Flag,
-    /// The subject of a sentence.
+    /// An eye, which links a lesson's sentence to the diagram element or output line that it describes. It also marks a
+    /// revealed solution.
     Eye,
-    /// The main menu.
+    /// Three lines, for the main menu.
     Menu,
-    /// More actions.
+    /// Three dots, for a menu of further actions.
     More,
-    /// The diagram.
+    /// Connected boxes, for the cluster diagram.
     Diagram,
-    /// The timeline.
+    /// A clock, for the timeline.
     Clock,
-    /// Stop a program.
+    /// A square, for stopping a program.
     Stop,
-    /// Watch again.
+    /// A circular arrow, for replaying, undoing, restarting or rebalancing.
     Replay,
-    /// A build challenge.
+    /// Building blocks, for a challenge in which the learner builds something.
     Blocks,
-    /// An alert.
+    /// A bell, for a monitoring alert.
     Bell,
-    /// A hint.
+    /// A light bulb, for hints.
     Bulb,
-    /// A lesson.
+    /// A book, for a link to a lesson.
     Book,
-    /// The dashboard.
+    /// A pulse line, for an incident's monitoring dashboard.
     Pulse,
-    /// The console.
+    /// A table, for the web console.
     Table,
-    /// Harm.
+    /// An exclamation mark, for an incident whose fix harmed an application.
     Exclamation,
 }
 

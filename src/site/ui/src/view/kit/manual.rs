@@ -1,17 +1,18 @@
-//! Turns the pointers in messages, such as "see docs/python.md", into links. `www/shared/manual-links.js` does the same in JavaScript.
+//! Turns references to the manual in messages, such as "see docs/python.md", into links. `www/shared/manual-links.js`
+//! does the same in JavaScript.
 //!
-//! The engine cannot print an address instead: its output is part of a run's hash, and a run must replay on any site.
+//! The engine cannot print a URL instead: its output is part of a run's hash, and a run must replay on any site.
 
 use yew::prelude::*;
 
-/// Only the pages that messages name, so that other paths in the user's text stay text.
+/// The manual pages that the engine's messages refer to. Other paths, such as those in the user's own text, are not linked.
 const PAGES: [&str; 8] =
     ["compatibility", "kafka-python", "metrics", "python", "python-clients", "python-schemas", "security", "streams"];
 
-/// A text with each pointer as a link. It opens in a new tab, so that the lab keeps running.
+/// Renders text with each reference as a link. The links open in a new tab, so that the lab keeps running.
 pub fn with_manual_links(mut text: &str) -> Html {
     let mut parts = Vec::new();
-    while let Some((before, page, after)) = split_at_pointer(text) {
+    while let Some((before, page, after)) = split_at_reference(text) {
         parts.push(Html::from(before));
         parts.push(html! { <a href={format!("./docs/{page}.html")} target="_blank">{ format!("docs/{page}.md") }</a> });
         text = after;
@@ -23,8 +24,8 @@ pub fn with_manual_links(mut text: &str) -> Html {
     parts.into_iter().collect()
 }
 
-/// The text before the first pointer, the name of its page, and the text after it.
-fn split_at_pointer(text: &str) -> Option<(&str, &str, &str)> {
+/// The text before the first reference, the name of its page, and the text after it.
+fn split_at_reference(text: &str) -> Option<(&str, &str, &str)> {
     text.match_indices(" docs/").find_map(|(space, prefix)| {
         let name = &text[space + prefix.len()..];
         let (page, after) =
@@ -38,11 +39,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_the_manuals_pages_are_pointers() {
+    fn only_known_manual_pages_are_linked() {
         let text = "é docs/own.md; see docs/python-clients.md.";
-        assert_eq!(split_at_pointer(text), Some(("é docs/own.md; see ", "python-clients", ".")));
+        assert_eq!(split_at_reference(text), Some(("é docs/own.md; see ", "python-clients", ".")));
         for text in ["", " docs/", "my/docs/python.md", "see docs/python.mdx", "see docs/../python.md"] {
-            assert_eq!(split_at_pointer(text), None, "{text}");
+            assert_eq!(split_at_reference(text), None, "{text}");
         }
     }
 }

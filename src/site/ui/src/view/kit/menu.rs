@@ -14,9 +14,9 @@ use yew::prelude::*;
 const MARGIN: f64 = 8.0;
 /// The panel's maximum width in CSS pixels, used to keep it inside the viewport.
 const MAX_WIDTH: f64 = 348.0;
-/// The height that is enough for a panel, in CSS pixels.
+/// With more space than this below the button, the panel opens there even if there is more above, in CSS pixels.
 const MIN_HEIGHT: f64 = 360.0;
-/// The height that is enough for a full-width panel below its target, in CSS pixels.
+/// The minimum space below the target element for the panel to open there, in CSS pixels.
 const MIN_HEIGHT_BELOW: f64 = 200.0;
 
 /// The properties of a menu.
@@ -31,7 +31,7 @@ pub struct MenuProps {
     pub glyph: Option<Glyph>,
     /// Renders the panel. It is called only while the menu is open.
     pub panel: Callback<(), Html>,
-    /// The id of the element that the panel acts on. The panel opens below it, so that both stay visible.
+    /// The id of the element that the panel acts on. The panel opens below it if there is space, so that both stay visible.
     #[prop_or_default]
     pub target_id: Option<&'static str>,
     /// A counter that the owner increments to close the panel after a choice.
@@ -170,8 +170,8 @@ fn style_below(id: &str) -> Option<String> {
     })
 }
 
-/// The style that places the panel below the button, or above it if there is more space. Viewport coordinates keep the
-/// card's container from clipping it.
+/// The style that places the panel below the button, or above it if space below is short and there is more above.
+/// Viewport coordinates keep the card's container from clipping it.
 fn style_near_button(button: &NodeRef) -> Option<String> {
     let button = button.cast::<HtmlElement>()?.get_bounding_client_rect();
     let root = dom::document()?.document_element()?;

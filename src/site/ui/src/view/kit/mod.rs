@@ -1,4 +1,4 @@
-//! Shared UI components. Every click target is at least 24 px high and has an accessible name.
+//! Shared UI components, such as buttons, dialogs, menus, icons and plots.
 
 mod confirm;
 mod copy;

@@ -1,5 +1,4 @@
-//! The hint that time is paused, with a Play button. It appears in terminals and questions, where the learner may be
-//! waiting for a result.
+//! The hint that time is paused, with a Play button. It appears in terminals, where the learner may be waiting for a result.
 
 use super::Button;
 use crate::{state::action::Action, text};

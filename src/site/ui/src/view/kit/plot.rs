@@ -1,7 +1,7 @@
 //! A line chart over virtual time.
 //!
-//! Each line has a letter, a dash pattern and a name as well as a colour, and a table gives the same data. The chart
-//! takes up its space even before it has data.
+//! Each line has a letter, a dash pattern and a name as well as a colour, and a table gives samples of the same data.
+//! The chart takes up its space even before it has data.
 
 use super::span::{DEFAULT_SPAN_MS, span_select};
 use crate::model::decimal::Decimal;

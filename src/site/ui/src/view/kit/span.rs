@@ -1,4 +1,4 @@
-//! The time range selector shared by all charts.
+//! The time range selector of the charts in the detailed cluster view.
 
 use crate::text::plot as strings;
 use web_sys::HtmlSelectElement;
@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 /// The selectable time ranges, in milliseconds; `None` is the whole run.
 const SPANS_MS: [Option<u64>; 5] = [Some(30_000), Some(120_000), Some(600_000), Some(3_600_000), None];
-/// The initial time range of every chart.
+/// The time range that is selected at first.
 pub const DEFAULT_SPAN_MS: Option<u64> = Some(120_000);
 
 /// The time range selector.

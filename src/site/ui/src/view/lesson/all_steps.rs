@@ -14,7 +14,7 @@ use crate::{
 use ottla_prose::{Block, CommandHint};
 use yew::prelude::*;
 
-/// All steps, with the values of this run where it has them.
+/// All steps. Placeholders in their text are filled in from the current run where its results are known.
 pub fn all_steps(state: &State, lesson: &LessonInfo, dispatch: &Callback<Action>) -> Html {
     let step = |(at, step): (usize, &Step)| {
         let number = u32::try_from(at).unwrap_or(0);
@@ -60,7 +60,7 @@ fn piece(state: &State, lesson: &LessonInfo, piece: &Piece, dispatch: &Callback<
     }
 }
 
-/// A block. `number` is its index among the questions, if it is one.
+/// Renders one block of the lesson. For a question, `number` is its index among the lesson's questions.
 fn block(state: &State, lesson: &LessonInfo, number: u32, block: &Block, dispatch: &Callback<Action>) -> Html {
     match block {
         Block::Prose(html) | Block::Look { text: html, .. } => {

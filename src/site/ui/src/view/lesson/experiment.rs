@@ -1,4 +1,5 @@
-//! The step that ends a lesson with its experiment. `www/experiment/element.js` draws its parts, and runs it in another worker.
+//! The step that ends a lesson with its experiment. `www/experiment/element.js` renders the experiment, and runs it in
+//! a separate worker.
 
 use super::super::{
     kit::use_dispatch,
@@ -18,7 +19,7 @@ pub struct LessonProps {
     pub lesson: AttrValue,
 }
 
-/// One part of the experiment: `text`, `goal` or `result`. It is empty until [`ExperimentText`] has loaded the view.
+/// One part of the experiment: `text`, `goal` or `result`. It is empty until [`ExperimentText`] has loaded the element's script.
 pub fn part(lesson: &str, name: &'static str) -> Html {
     html! { <ottla-experiment key={lesson} data-lesson={lesson.to_owned()} data-part={name}></ottla-experiment> }
 }

@@ -9,7 +9,8 @@ use crate::{
 };
 use yew::prelude::*;
 
-/// The checklist, and the feedback on anticipated mistakes. A goal gives its reason only once the learner has done something.
+/// The checklist, and the feedback on anticipated mistakes. An unmet goal says what is missing only after the learner
+/// has changed the lab.
 pub fn goals(state: &State, dispatch: &Callback<Action>) -> Html {
     let done: Vec<&str> = state.goals.iter().filter(|goal| goal.done).map(|goal| goal.text.as_str()).collect();
     let row = |goal: &GoalRow| {

@@ -49,7 +49,7 @@ pub fn verdict(state: &State, piece: &Piece, is_tested: bool) -> Html {
         return html! { <div {key} hidden=true /> };
     };
     let text = |index: u32| answers.get(index as usize).map(|answer| rich_html(state, answer));
-    // The correct answer is about the lesson's own run.
+    // The correct answer assumes the step's expected result, which this run may not have produced.
     let is_expected = !state.has_unexpected_result();
     let is_correct = is_tested && is_expected && guess == *correct;
     let result = if is_expected { msg!(guess_what_happened) } else { msg!(guess_expected) };

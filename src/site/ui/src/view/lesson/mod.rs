@@ -1,4 +1,4 @@
-//! The lesson pane: the stepper, the text of one step, and the dock with its action.
+//! The lesson pane: the step menu (stepper), the text of one step, and below it the panel with the current task (dock).
 
 mod all_steps;
 mod dock;
@@ -37,7 +37,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// The attribute of a text that has to be scrolled.
+/// The attribute that is set on the text pane while its content overflows.
 const OVERFLOW_ATTRIBUTE: &str = "data-crowded";
 /// The empty space below the text, in CSS pixels.
 const PADDING: i32 = 12;
@@ -102,7 +102,7 @@ fn TextPane(props: &TextPaneProps) -> Html {
         drop(
             pane.toggle_attribute_with_force(OVERFLOW_ATTRIBUTE, pane.scroll_height() > pane.client_height() + PADDING),
         );
-        // Until part of a step is done, the learner is reading its beginning.
+        // Scroll to the selected answer, and to the newest text once a task or question of the step is done.
         let newest =
             [".has-begun .step-parts > :last-child", ".has-begun .sentence.is-marked", ".answers label:has(:checked)"];
         newest
@@ -138,7 +138,7 @@ fn rich_html(state: &State, text: &str) -> Html {
     trusted_html(&rich_text(text, &state.staging.actors))
 }
 
-/// Sets the parts between backticks as code.
+/// Renders the parts between backticks as code, and references to the manual as links.
 pub fn with_code(text: &str) -> Html {
     let part = |(index, part): (usize, &str)| {
         if index % 2 == 1 {

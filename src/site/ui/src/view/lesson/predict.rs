@@ -1,5 +1,6 @@
-//! A question that is explained at once, outside the open step. The correct answer is revealed only after the learner has
-//! chosen, and the answers are shuffled so that its position is no clue.
+//! A multiple-choice question in the all-steps view, in a lesson without steps, or in the "What will happen?" panel.
+//! The correct answer is revealed only after the learner has chosen, and the answers are shuffled so that its position
+//! is no clue.
 
 use super::with_code;
 use crate::{model::shuffle::order, state::action::Action, text::lesson as strings, view::kit::Glyph};

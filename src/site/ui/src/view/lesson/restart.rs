@@ -1,4 +1,4 @@
-//! Restarts a lesson or resets the sandbox. The confirmation is shown only if something would be lost.
+//! Restarts a lesson or challenge, or resets the sandbox. The confirmation is shown only if something would be lost.
 
 use crate::{
     messages::msg,
@@ -17,12 +17,12 @@ fn label(lesson: Option<&str>) -> &'static str {
     }
 }
 
-/// The action in the stepper's menu.
+/// The menu item that restarts or resets the lab.
 pub fn restart_item(lesson: Option<&str>, dispatch: &Callback<Action>) -> Html {
     item(label(lesson), "", None, dispatch.reform(|_| Action::ConfirmReset))
 }
 
-/// The confirmation.
+/// The dialog that asks for confirmation.
 pub fn restart_dialog(lesson: Option<&str>, dispatch: &Callback<Action>) -> Html {
     let explanation = match lesson {
         None => msg!(sandbox_reset_about),

@@ -14,7 +14,7 @@ pub fn highlighted(command: &str) -> Html {
     spans(&parts(command))
 }
 
-/// The same for the text after a blank, whose first word is not a program.
+/// Like [`highlighted`], for the part of a command after a fill-in blank. Its first word is not coloured as a program.
 pub fn highlighted_rest(text: &str) -> Html {
     // The blank is inside a JSON object.
     if text.ends_with("}'") && !text.contains("'{") {

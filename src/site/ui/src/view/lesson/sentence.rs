@@ -1,5 +1,5 @@
-//! A `:::look` sentence, which refers to a [`Place`]: a diagram element or a line of output. The element is highlighted with a
-//! ring, and both get an eye icon.
+//! A `:::look` sentence, which refers to a [`Place`]: a diagram element or a line of output. The element is highlighted
+//! with a ring, and an eye icon appears on both the sentence and the element.
 
 use crate::{dom, messages::msg, model::decimal::round, state::DIAGRAM_ID, view::kit::Glyph};
 use gloo_timers::callback::{Interval, Timeout};
@@ -28,11 +28,11 @@ pub struct SentenceProps {
     pub place: Place,
     /// The sentence, as HTML from our own Markdown renderer.
     pub text: String,
-    /// A button that asks for the cause, or nothing.
+    /// The "Why?" button after the sentence; empty if it has none.
     pub why: Html,
     /// Whether its place gets the ring.
     pub is_marked: bool,
-    /// Whether a condition has proved it. Otherwise it is shown only while its place is drawn.
+    /// Whether it has a `:::when` condition that holds. It is then shown even if its place is not drawn.
     pub is_true: bool,
     /// Called when the learner asks to see its place.
     pub on_choose: Callback<()>,
@@ -79,7 +79,8 @@ pub fn Ring(props: &RingProps) -> Html {
     Html::default()
 }
 
-/// Returns whether a place is drawn. While another view replaces the diagram, the last answer holds.
+/// Polls the diagram for a place, and highlights it if `is_marked`. Returns whether the place is drawn. While another
+/// view replaces the diagram, the result does not change.
 #[hook]
 fn use_ring(place: Place, is_marked: bool) -> bool {
     let is_drawn = use_state_eq(|| false);
@@ -124,7 +125,7 @@ fn position(diagram: &HtmlElement, element: &Element) -> (f64, f64, f64) {
     (area.right() - frame.left(), area.top() - top, area.bottom() - top)
 }
 
-/// Draws a ring around each of `found`, and puts the eye icon on the widest. An element that has been reused loses its ring.
+/// Draws a ring around each of `found`, and puts the eye icon on the widest. Elements that no longer match `place` lose their ring.
 fn highlight(diagram: &HtmlElement, place: &Place, found: &[Element]) {
     for element in dom::query_all(diagram, &format!("[{HIGHLIGHT}=\"{}\"]", place.as_str()))
         .iter()

@@ -1,4 +1,4 @@
-//! The text of the open step, as far as the learner has come. Its tasks are in the dock.
+//! The text of the open step, up to its first unfinished task or question. The tasks themselves are rendered by the `dock` module.
 
 use super::{
     excerpt::prose_with_excerpts,
@@ -42,7 +42,7 @@ pub fn step(state: &State, lesson: &LessonInfo, step: &Step, dispatch: &Callback
     let (markable, marked) = (state.markable_sentences(), state.marked_sentence());
     let mut parts = Vec::new();
     let mut pending_question = carried;
-    // The guess that an earlier step recorded follows the step's introduction.
+    // A prediction carried over from an earlier step is shown after this step's introductory text.
     let introduction = visible.iter().position(|piece| piece.is_action() || piece.is_result()).unwrap_or(visible.len());
     for index in 0..=visible.len() {
         parts.extend(carried.filter(|_| index == introduction).map(|piece| verdict(state, piece, is_tested(piece))));

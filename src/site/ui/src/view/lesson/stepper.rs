@@ -1,4 +1,5 @@
-//! The row above the text: the learner's position in the lesson, which opens the list of steps and the actions for undo and restart.
+//! The stepper: a button above the lesson's text that shows the current step's number. It opens a menu with the steps,
+//! Undo and Restart.
 
 use super::{restart::restart_item, sandbox::cluster_menu};
 use crate::{

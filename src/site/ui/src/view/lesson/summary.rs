@@ -19,7 +19,7 @@ use crate::{
 use ottla_prose::{Block, Reference, counts_as_challenge};
 use yew::prelude::*;
 
-/// A finished lesson: its completion first, then its summary. The rest is collapsed.
+/// The page of a finished lesson: its result, its summary, and collapsed sections with production notes and references.
 pub fn completion(state: &State, lesson: &LessonInfo) -> Html {
     let progress = state.displayed_progress();
     let result = progress.lessons.get(lesson.id).and_then(|progress| progress.result);
@@ -107,8 +107,8 @@ fn reference_lists(reference: &Reference, commands: &[CommandName]) -> Html {
     }
 }
 
-/// The link to the lesson that follows on the learner's path. The end of a path offers the paths that build on it, or else
-/// the sandbox, and its optional lessons.
+/// The link to the lesson that follows on the learner's path. At the end of a path, it offers the follow-up paths (or
+/// the sandbox if there are none) and the path's next optional lesson.
 pub fn next_lesson(finished: &str, progress: &Progress) -> Html {
     let Some(at) = path::position(finished, progress) else { return Html::default() };
     let link = |lesson: Option<&str>, label: &str| html! { <a class="button is-main" href={Route::hash(lesson)}>{ label }{ Glyph::Arrow }</a> };
@@ -142,8 +142,8 @@ pub fn next_lesson(finished: &str, progress: &Progress) -> Html {
     }
 }
 
-/// The link to the progress page. An embedded lab has none: its frame must stay on the lesson, and a new tab may have
-/// another storage.
+/// The link to the progress page. An embedded lab has none: its frame must stay on the lesson, and a new tab may not
+/// share the frame's storage.
 pub fn progress_link() -> Html {
     html! { if !dom::is_embedded() { <a class="progress-link" href="#/progress">{ msg!(challenge_progress) }</a> } }
 }

@@ -1,4 +1,4 @@
-//! The details of a real client.
+//! The details panel for a real client: an external application that is connected to `ottla serve`.
 
 use super::{Message, faults::inject};
 use crate::{
@@ -9,7 +9,8 @@ use crate::{
 };
 use yew::prelude::*;
 
-/// Returns `None` for a program in the console's terminal.
+/// The client's properties and its Disconnect button. Returns `None` if `pid` is not a known real client, such as a
+/// program in the console's terminal.
 pub(super) fn details(snapshot: &ClusterSnapshot, pid: u32, send: &Callback<Message>) -> Option<Html> {
     let (client, card) = (snapshot.real_client(pid)?, snapshot.clients.iter().find(|card| card.pid == pid)?);
     let producer = card.producer.as_ref();

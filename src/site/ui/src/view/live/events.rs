@@ -14,7 +14,7 @@ use ottla_view::{
 use yew::prelude::*;
 
 const MAX_ROWS: usize = 100;
-/// The most partitions that one event names.
+/// The maximum number of partitions that are named for an event. More than that are summarized.
 const MAX_NAMED: usize = 2;
 /// The same sentence within this many microseconds is listed once.
 const REPEAT_US: u64 = 2_000_000;
@@ -28,7 +28,7 @@ struct Row {
     count: usize,
 }
 
-/// The problem that an event caused, if it persists.
+/// The problem that "Why?" can explain for an event. A missing leader or a shrunk ISR counts only while it persists.
 fn symptom(snapshot: &ClusterSnapshot, line: &EventLine) -> Option<Symptom> {
     match &line.what {
         EventKind::Rebalanced { group, .. } => Some(Symptom::SharedOut(group.clone())),
@@ -56,7 +56,7 @@ fn partitions(changes: &[Change]) -> impl Iterator<Item = &PartitionChange> {
     changes.iter().filter_map(|change| if let Change::Partition(change) = change { Some(change) } else { None })
 }
 
-/// Describes a metadata update. Its `summary` names only the most important change, and no partitions.
+/// Describes a metadata update. It names the affected partitions if they are few, and otherwise uses `summary` or a count.
 fn describe_changes(changes: &[Change], summary: String) -> String {
     let changed = || partitions(changes).filter(|change| change.leader != change.leader_before);
     let elected = changed().filter_map(|PartitionChange { leader, topic, partition, .. }| {
@@ -92,7 +92,8 @@ fn event_row(
         EventKind::Decided { ref changes, .. } => describe_changes(changes, describe_event(line, faults, false)?),
         _ => describe_event(line, faults, false)?,
     };
-    // Only the hits of request faults are counted. Other events are throttled, or logged for each direction of a link.
+    // Repeats are counted only for requests that hit an injected fault. For other events a count would mislead, because
+    // they are throttled, or logged once per direction of a link.
     let count = usize::from(*tone == Tone::Fault && line.what == EventKind::Other);
     Some(Row {
         key: line.id.to_string(),
@@ -137,7 +138,7 @@ fn rows(model: &LiveModel) -> Vec<Row> {
 pub(super) fn events(model: &LiveModel, dispatch: &Callback<Action>) -> Html {
     let row = |Row { key, at_us, text, tone, symptom, count }: Row| {
         let text = if count > 1 { msg!(live_repeated, text, count) } else { text };
-        // An update has several effects, so the link names the one that it explains.
+        // A metadata update has several effects, so the button names the one that it explains.
         let why = symptom.map(|symptom| match symptom {
             Symptom::OutOfSync(..) | Symptom::Leaderless(_) => {
                 why_button(dispatch, symptom.clone(), question(&model.snapshot, &symptom))

@@ -72,7 +72,7 @@ fn input() -> Option<HtmlInputElement> {
     dom::element(INPUT_ID)?.dyn_into().ok()
 }
 
-/// Lines for the topic and the group that are drawn, each with its name.
+/// Example `fault` commands for the displayed topic and group, each with its label.
 fn examples(model: &LiveModel) -> Vec<(&'static str, String)> {
     let mut all = Vec::new();
     if let Some(topic) = model.topic().map(|topic| &topic.name) {

@@ -19,7 +19,7 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
 
-/// The time between a response and the next poll, and the same after a failure.
+/// The delay before the next poll, in milliseconds: `POLL_MS` after a response, and `RETRY_MS` after a failure.
 const POLL_MS: u32 = 300;
 const RETRY_MS: u32 = 1000;
 
@@ -42,9 +42,9 @@ pub enum Message {
     Diagram(Box<Action>),
     Topic(String),
     Group(String),
-    /// A button's fault. Only an error is shown.
+    /// Injects the fault of a button. The server's reply is shown only if it is an error.
     Inject(String),
-    /// A fault that the user has typed.
+    /// Injects a fault that the user has typed, and shows the server's reply.
     Typed(String),
     Replied(Option<Result<String, String>>),
 }
@@ -102,7 +102,7 @@ impl Component for LiveApp {
                 }));
             }
             Message::Diagram(action) => {
-                // In both cases the button that had the focus disappears.
+                // Closing the details panel or opening "Why?" removes the focused button.
                 if matches!(*action, Action::Inspect(None | Some(Inspected::Why(..)))) {
                     dom::focus(DIAGRAM_ID);
                 }

@@ -5,5 +5,5 @@ mod separator;
 
 pub use self::{recovery::recovery_pane, separator::separator_bar};
 
-/// The id of the element that the separators measure.
+/// The id of the element that contains the panes. Pane sizes are percentages of its size.
 pub const PANES_ID: &str = "panes";

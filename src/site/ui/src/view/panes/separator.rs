@@ -14,9 +14,9 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The distance moved per arrow key press, in percent.
-const STEP: u32 = 2;
+const KEY_INCREMENT_PERCENT: u32 = 2;
 
-/// A separator. `percent` is the current size of its pane.
+/// Renders a separator. `percent` is the stored size of the pane that it resizes.
 pub fn separator_bar(separator: Separator, percent: u32, dispatch: &Callback<Action>) -> Html {
     let (min, max) = separator.bounds();
     let onpointerdown = Callback::from(|event: PointerEvent| {
@@ -30,7 +30,7 @@ pub fn separator_bar(separator: Separator, percent: u32, dispatch: &Callback<Act
         dragging.then(|| Some(Action::Resize(separator, percent_at_pointer(separator, &event)?)))?
     });
     let onpointerup = dispatch.reform(|_: PointerEvent| Action::Resized);
-    // The step sizes the panes in CSS, so the value is measured when a screen reader is about to announce it.
+    // The rendered size can differ from `percent`, so measure it on focus, before a screen reader announces it.
     let onfocus = Callback::from(move |event: FocusEvent| {
         if let Some((bar, percent)) = event.target_dyn_into::<Element>().zip(rendered_percent(separator)) {
             drop(bar.set_attribute("aria-valuenow", &percent.to_string()));
@@ -42,8 +42,12 @@ pub fn separator_bar(separator: Separator, percent: u32, dispatch: &Callback<Act
             let percent = rendered_percent(separator).unwrap_or(percent);
             // The terminals are below their separator, so they grow upwards.
             let new_percent = match (event.key().as_str(), separator) {
-                ("ArrowLeft", Separator::Lesson) | ("ArrowDown", Separator::Terminals) => percent.saturating_sub(STEP),
-                ("ArrowRight", Separator::Lesson) | ("ArrowUp", Separator::Terminals) => percent + STEP,
+                ("ArrowLeft", Separator::Lesson) | ("ArrowDown", Separator::Terminals) => {
+                    percent.saturating_sub(KEY_INCREMENT_PERCENT)
+                }
+                ("ArrowRight", Separator::Lesson) | ("ArrowUp", Separator::Terminals) => {
+                    percent + KEY_INCREMENT_PERCENT
+                }
                 ("Home", _) => min,
                 ("End", _) => max,
                 _ => return,
@@ -64,7 +68,8 @@ pub fn separator_bar(separator: Separator, percent: u32, dispatch: &Callback<Act
     }
 }
 
-/// The size of a pane on the lesson screen, in percent. There the step decides until the user has chosen a size.
+/// The measured size of a separator's pane, in percent. It can differ from the stored size, because CSS sizes the panes
+/// until the user resizes them.
 fn rendered_percent(separator: Separator) -> Option<u32> {
     let area = dom::element(PANES_ID).filter(|area| area.class_list().contains("screen"))?.get_bounding_client_rect();
     let size = |pane: Pane| Some(dom::element(pane.id())?.get_bounding_client_rect());

@@ -63,7 +63,7 @@ pub fn menu(state: &State, dispatch: &Callback<Action>) -> Html {
     }
 }
 
-/// The faults in effect, and the number of lost records.
+/// A summary of the node faults and cut links, and the number of lost records.
 pub fn summary(state: &State, dispatch: &Callback<Action>) -> Html {
     let snapshot = &state.snapshot;
     let (brokers, controllers) = nodes(snapshot);
@@ -87,7 +87,7 @@ pub fn summary(state: &State, dispatch: &Callback<Action>) -> Html {
                 </button>
                 { why_lost_button(dispatch, &snapshot.ledger) }
             }
-            // The answer could give a prediction away.
+            // An explanation from "Why?" could give away the answer to the open question.
             if !matches!(state.step_phase(), Some(StepPhase::Question(_))) { { why_service_button(dispatch, &state.events) } }
         </div>
     }

@@ -33,7 +33,7 @@ pub fn toolbar(state: &State, dispatch: &Callback<Action>) -> Html {
     }
 }
 
-/// The faults and the diagram's options, for a screen that has its views as tabs.
+/// The faults and the diagram's options, for the tab row of a challenge.
 pub fn diagram_tools(state: &State, dispatch: &Callback<Action>) -> Html {
     html! { <>{ faults::summary(state, dispatch) }{ faults::menu(state, dispatch) }{ views(state, dispatch) }</> }
 }

@@ -1,4 +1,5 @@
-//! The cards of a lesson's actors. An actor is drawn before its program starts, and stays after it exits.
+//! The cards of a lesson's actors: the named applications in its story. An actor can be drawn before its program
+//! starts, and stays after it exits.
 
 use super::{
     SceneContext,
@@ -21,7 +22,7 @@ use yew::prelude::*;
 /// The width of a character in a received record, and the padding and gap of such a record, in CSS pixels.
 const CHAR_WIDTH: f64 = 7.3;
 const PADDING: f64 = 11.0;
-/// The same on a phone.
+/// The character width and record padding on a narrow screen.
 const NARROW_CHAR_WIDTH: f64 = 6.7;
 const NARROW_PADDING: f64 = 7.0;
 /// The padding and gap of a card, and its largest width, in CSS pixels.
@@ -63,7 +64,7 @@ pub struct ActorView<'a> {
 }
 
 impl ActorView<'_> {
-    /// Its chip.
+    /// Its name as a label with its letter and colour.
     pub fn chip(&self) -> Html {
         Html::from_html_unchecked(chip(self.index, self.actor).into())
     }
@@ -86,7 +87,7 @@ impl<'a> SceneContext<'a> {
         both.map(|(index, (actor, card))| ActorView { index, actor, card })
     }
 
-    /// The actor that a process plays.
+    /// The actor that a process belongs to.
     pub fn actor_of(&self, pid: u32) -> Option<ActorView<'a>> {
         self.actor_views().find(|actor_view| actor_view.card.pids.contains(&pid))
     }
@@ -209,7 +210,7 @@ fn lacks_commit(cx: &SceneContext<'_>, actor_view: ActorView<'_>) -> bool {
     cx.shows_mark(ottla_prose::Mark::Bookmarks) && actor_view.group().is_some_and(|id| !has_commit(id))
 }
 
-/// The topic that the consumers of `topic` produce to, if the scene is a pipeline. That topic shows what they did.
+/// The topic that the consumers of `topic` produce to, if the scene is a pipeline. Their cards then omit the received records.
 fn output_topic<'a>(cx: &SceneContext<'a>, topic: &str) -> Option<&'a str> {
     match &cx.scene.topics[..] {
         [from, to, ..] if from == topic && cx.scene.show == ottla_prose::Show::Transactions => Some(to.as_str()),
@@ -226,7 +227,7 @@ fn inactive_label(actor_view: ActorView<'_>, has_run: bool) -> String {
     }
 }
 
-/// A producer's count, or the state of its last record if the step is about acknowledgements.
+/// The number of records that a producer has sent, or the state of its last record if the step is about acknowledgements.
 fn sent(cx: &SceneContext<'_>, actor_view: ActorView<'_>, is_waiting: bool) -> Html {
     let card = actor_view.card;
     let Some((value, is_acknowledged)) = card.last_sent.as_ref().filter(|_| cx.shows_term(Term::Acks)) else {

@@ -12,7 +12,8 @@ const MIN_LENGTH: f64 = 10.0;
 /// The properties of the arrow layer.
 #[derive(Properties, PartialEq)]
 pub struct ArrowsProps {
-    /// Counts the renders of the diagram. Each one can move its boxes, also while time is paused.
+    /// Counts the renders of the diagram. Any render can move elements, even while time is paused, so each one triggers
+    /// a new measurement.
     pub render: u64,
 }
 
@@ -48,7 +49,7 @@ fn measure_arrows(layer: &NodeRef) -> Option<Vec<Arrow>> {
         (area.left() + area.width() / 2.0 - corner.left(), area.top() - corner.top(), area.bottom() - corner.top())
     };
     let mut arrows = super::connections::arrows(&diagram, &layer);
-    // Consumers branch from one point, so that none seems to feed another or to belong to the producer above it.
+    // The arrows to consumers all start at one point, so that no consumer seems to feed another or to belong to one producer.
     let mut draw = |(x, y): (f64, f64), (to_x, to_y): (f64, f64), is_waiting: bool| {
         if to_y - y > MIN_LENGTH {
             let [x, from, bend, to_x, to] = [x, y, y + (to_y - y) * 0.4, to_x, to_y - 3.0].map(round);

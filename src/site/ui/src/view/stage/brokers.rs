@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 /// The number of record slots in a row, if the scene has one topic and if it has more.
 const SLOTS: [usize; 2] = [4, 1];
-/// The most partitions that get a box each in a row, and the most whose boxes have their full names.
+/// Up to `MAX_BOXES` partitions on a broker get a box each, and up to `MAX_NAMED` can have unabbreviated names.
 const MAX_BOXES: usize = 6;
 const MAX_NAMED: usize = 3;
 /// The width of the frame, in CSS pixels.

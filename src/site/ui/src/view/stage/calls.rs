@@ -8,7 +8,7 @@ use crate::messages::msg;
 use ottla_prose::ActorRole;
 use yew::prelude::*;
 
-/// The most requests that are listed per caller.
+/// The maximum number of requests that are listed per caller.
 const MAX_REQUESTS: usize = 4;
 
 fn card(cx: &SceneContext<'_>, actor_view: ActorView<'_>, caption: &str) -> Html {
@@ -29,7 +29,7 @@ fn card(cx: &SceneContext<'_>, actor_view: ActorView<'_>, caption: &str) -> Html
     }
 }
 
-/// A caller above the arrow with its requests.
+/// A caller's card, and below it an arrow that is labelled with the outcomes of its latest requests.
 fn caller(cx: &SceneContext<'_>, actor_view: ActorView<'_>) -> Html {
     let is_success = |status: &Option<u16>| status.is_some_and(|status| status < 400);
     let responses = &actor_view.card.responses;

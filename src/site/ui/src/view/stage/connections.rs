@@ -6,9 +6,9 @@ use super::arrows::Arrow;
 use crate::{dom::query_all, model::decimal::round};
 use web_sys::Element;
 
-/// The length of a connection that leads nowhere, in CSS pixels.
-const STUB: f64 = 22.0;
-/// How far a connection that runs beside the cards is from them, in CSS pixels.
+/// The length of the arrow from an address that has no listener, in CSS pixels.
+const DEAD_END_LENGTH: f64 = 22.0;
+/// The distance between the cards and the vertical part of an arrow, in CSS pixels.
 const DETOUR: f64 = 16.0;
 
 /// The arrows, relative to `layer`.
@@ -27,14 +27,14 @@ pub(super) fn arrows(diagram: &Element, layer: &Element) -> Vec<Arrow> {
         let target = endpoints.iter().find(|element| element.get_attribute("data-endpoint").is_some_and(is_named));
         let is_inside = address.closest(".is-docker").ok()?.is_some();
         let has_failed = address.class_list().contains("is-failed");
-        // `direction` is that of the arrow's end: 1 to the right.
+        // `direction` is 1 if the arrowhead points right, and -1 if it points left.
         let (x, turn, to_x, to_y, direction) = match target.and_then(measure) {
             Some((to, _, to_y)) if to > right => (right, to - DETOUR, to, to_y, 1.0),
             Some((_, to, to_y)) if to < left => (left, to + DETOUR, to, to_y, -1.0),
             Some((to, _, to_y)) if is_inside && !has_failed => (left, left.min(to) - DETOUR, to, to_y, 1.0),
             Some((_, to, to_y)) => (right, right.max(to) + DETOUR, to, to_y, -1.0),
-            None if is_inside => (left, left, left - STUB, y, -1.0),
-            None => (right, right, right + STUB, y, 1.0),
+            None if is_inside => (left, left, left - DEAD_END_LENGTH, y, -1.0),
+            None => (right, right, right + DEAD_END_LENGTH, y, 1.0),
         };
         let end = match (has_failed, direction > 0.0) {
             (true, _) => "m-4 -4l8 8m0 -8l-8 8",

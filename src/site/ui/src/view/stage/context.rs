@@ -30,7 +30,7 @@ pub struct SceneContext<'a> {
     pub dispatch: &'a Callback<Action>,
     /// The diagram's width, in CSS pixels.
     pub width: f64,
-    /// Whether the page has a single column. Names then move above their rows or are omitted.
+    /// Whether the diagram uses its narrow layout. Names then move above their rows or are omitted.
     pub is_narrow: bool,
     /// The elements that are hidden until a question is answered.
     pub hidden: &'a [Place],
@@ -38,14 +38,15 @@ pub struct SceneContext<'a> {
     pub mentioned: &'a [Place],
     /// Whether the fix for a problem is left for the learner to find.
     pub hides_solution: bool,
-    /// No lesson has chosen a scene.
+    /// Whether no lesson has chosen the scene, as in the sandbox and on the live page.
     pub is_overview: bool,
     /// The expanded partition in a large topic.
     pub open_lane: Option<&'a str>,
 }
 
 impl<'a> SceneContext<'a> {
-    /// The scene's topics in its order. The internal topics of Connect and the registry are drawn only if it names them.
+    /// The topics that the scene names, in that order, or all non-internal topics if it names none. Topics that start
+    /// with `__` are never drawn.
     pub fn topics(&self) -> Vec<&'a TopicRow> {
         if self.scene.topics.is_empty() {
             return self.snapshot.topics.iter().filter(|topic| !topic.internal).collect();
@@ -83,7 +84,7 @@ impl<'a> SceneContext<'a> {
         matches!(self.state(id), NodeState::Down | NodeState::NoPower)
     }
 
-    /// The text in place of the topics. A cluster that is down may have topics on its disks.
+    /// The message shown when there is no topic to draw. If all brokers are down, it says that the topics are unknown.
     pub fn no_topics_message(&self) -> String {
         let (brokers, has_others) = (&self.snapshot.brokers, self.snapshot.topics.iter().any(|topic| !topic.internal));
         if !brokers.is_empty() && brokers.iter().all(|broker| self.is_down(broker.id)) {
@@ -137,7 +138,7 @@ impl<'a> SceneContext<'a> {
         self.clients().filter(|client| is_consumer(client)).filter(reads).collect()
     }
 
-    /// All running clients. The live page leaves out the members of other groups than its scene's.
+    /// All running clients. The live page leaves out the members of groups that are not selected.
     pub fn clients(&self) -> impl Iterator<Item = &'a ClientCard> + use<'a> {
         let (is_live, groups) = (self.is_live(), &self.scene.groups);
         let is_drawn =
@@ -187,7 +188,8 @@ impl<'a> SceneContext<'a> {
         in_partition.map(|entry| entry.first_offset..entry.first_offset + i64::try_from(entry.records).unwrap_or(0))
     }
 
-    /// The number of lost records to show for a partition. A lesson's scene reveals losses in its own way.
+    /// The number of lost records to show for a partition. It is 0 in a lesson's scene, because the lesson decides when
+    /// to reveal a loss.
     pub fn lost_count(&self, topic: &str, partition: i32) -> u64 {
         let mut rows = self.snapshot.ledger.partitions.iter().filter(|_| self.is_overview);
         rows.find(|row| row.topic == topic && row.partition == partition).map_or(0, |row| row.lost)

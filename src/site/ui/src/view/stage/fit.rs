@@ -10,13 +10,13 @@ const NATURAL_SIZE: (f64, f64) = (920.0, 410.0);
 /// The limits of the scale, in percent. Below the lower one, the smallest labels would be hard to read.
 const MIN_PERCENT: u32 = 80;
 const MAX_PERCENT: u32 = 140;
-/// The largest width of a staged step, with its insets, as in `actors.css`.
+/// The maximum width of a simplified lesson diagram (see `SceneContext::is_staged`), including its padding, as in `actors.css`.
 pub const MAX_STAGED_WIDTH: f64 = 988.0;
 /// The assumed width until the diagram is measured.
 const INITIAL_WIDTH: i32 = 900;
 
-/// Scales the scene in `diagram`, and returns the width that it has. Within one step the scale only shrinks, so that it
-/// does not oscillate.
+/// Scales the scene in `diagram`, and returns the width available to it before scaling. Until the lesson step or the
+/// diagram's size changes, the scale only shrinks, so that it does not oscillate.
 #[hook]
 pub fn use_fit(diagram: &NodeRef, step: (Option<Scene>, StepStaging, usize), scales: bool) -> f64 {
     let size = use_state_eq(|| (INITIAL_WIDTH, 0));
@@ -26,7 +26,7 @@ pub fn use_fit(diagram: &NodeRef, step: (Option<Scene>, StepStaging, usize), sca
         let observer = diagram.cast::<HtmlElement>().and_then(|element| {
             let measured = element.clone();
             let measure = move || {
-                // A hidden tab has no width. A scroll bar must not count, or it would reset the scale that removes it.
+                // Ignore a hidden pane, whose width is 0. The size includes scroll bars, or else removing one would reset the scale.
                 if measured.offset_width() > 0 {
                     resize.set((measured.offset_width(), measured.offset_height()));
                 }

@@ -25,9 +25,9 @@ use yew::prelude::*;
 
 /// The visible time range, in microseconds.
 const SPAN_US: u64 = 40_000_000;
-/// The shortest time range in a staged step, in microseconds.
+/// The shortest time range in a simplified lesson diagram (see `SceneContext::is_staged`), in microseconds.
 const MIN_SPAN_US: u64 = 5_000_000;
-/// The shortest gap that is drawn, in percent of the time range.
+/// The shortest gap that is drawn unless the step is about revocations, in percent of the time range.
 const SHORTEST_GAP: f64 = 0.5;
 /// The shortest gap that gets a label, in percent of the time range.
 const SHORTEST_LABEL: f64 = 6.0;
@@ -36,13 +36,15 @@ const NAMED_BAR: f64 = 16.0;
 /// The number of distinguishable bar patterns.
 const PATTERNS: usize = 4;
 
-/// The visible time range in whole seconds. In a staged step, it starts at the first assignment.
+/// The visible time range in whole seconds. A simplified diagram shows the time since the first assignment, limited to
+/// between `MIN_SPAN_US` and `SPAN_US`.
 fn span_seconds(cx: &SceneContext<'_>) -> u64 {
     let first = cx.groups().flat_map(|group| &group.holds).map(|span| span.from_us).min().filter(|_| cx.is_staged());
     first.map_or(SPAN_US, |first| cx.snapshot.now_us.saturating_sub(first).clamp(MIN_SPAN_US, SPAN_US)) / 1_000_000
 }
 
-/// The member that has a partition now. Its bar is too short for a label right after a rebalance.
+/// The letter of the member that owns a partition now. It is shown separately, because the member's bar is too short
+/// for a label right after a rebalance.
 fn owner(cx: &SceneContext<'_>, lanes: &Lanes, name: &str) -> Html {
     let bars = lanes.lanes.iter().filter(|lane| lane.name == name).flat_map(|lane| &lane.bars);
     let pid = bars.filter(|bar| bar.is_open).find_map(|bar| lanes.members.get(bar.member));
@@ -136,7 +138,7 @@ fn track(cx: &SceneContext<'_>, (lanes, viewport): (&Lanes, &Viewport), name: &s
         let seconds = (next - end) / 100.0 * span_seconds(cx) as f64;
         // A member that gets its next assignment at once has still revoked the last one.
         let is_drawn = next - end > SHORTEST_GAP || (cx.shows_term(Term::Revocations) && at + 1 < bars.len());
-        // Unless the step is about revocations, a ring around every brief gap would hide the long one.
+        // Unless the step is about revocations, highlighting every brief gap would distract from the long one.
         let is_notable = !cx.is_staged() || cx.shows_term(Term::Revocations) || next - end > SHORTEST_LABEL;
         // A gap that is widened to be visible must still end at the next assignment.
         let style = format!("inset-inline-end: {}%; inline-size: {}%", Decimal(100.0 - next), Decimal(next - end));

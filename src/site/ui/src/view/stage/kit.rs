@@ -1,6 +1,6 @@
 //! The building blocks of all scenes: node icons, records and position flags.
 //!
-//! Each looks the same in every scene, and every state has a label or a shape as well as a colour.
+//! States are shown by a label or a shape as well as by colour.
 
 use super::SceneContext;
 use crate::{
@@ -41,7 +41,7 @@ pub fn inspect(cx: &SceneContext<'_>, subject: Inspected) -> Callback<MouseEvent
     cx.dispatch.reform(move |_: MouseEvent| Action::Inspect(Some(subject.clone())))
 }
 
-/// A record's size, if its label shows only a tiny part of it.
+/// The size of a record's value if it is at least 10 kB; empty otherwise.
 pub fn large_size(record: &RecordCell) -> String {
     const LARGE_BYTES: u64 = 10_000;
     if record.value_bytes >= LARGE_BYTES { strings::size(record.value_bytes) } else { String::new() }
@@ -79,9 +79,9 @@ pub fn color(cx: &SceneContext<'_>, record: &RecordCell) -> String {
     }
 }
 
-/// A record's text. If the colours tell several producers apart, so does a letter.
+/// A record's text. If records are coloured by producer, it can also have the producer's letter, so that colour is not the only cue.
 pub fn tile(cx: &SceneContext<'_>, record: &RecordCell) -> Tile {
-    // Real values are long, and often binary.
+    // The live page shows offsets, because the values of real clients are long and often binary.
     if cx.is_live() {
         return Tile { heading: None, text: record.offset.to_string(), is_field: false };
     }
@@ -160,7 +160,8 @@ pub fn flag(cx: &SceneContext<'_>, client: &ClientCard) -> Html {
     html! { <span class={classes!("flag", hue)} data-reader={client.pid.to_string()} title={msg!(diagram_position_of, name)}>{ letter }</span> }
 }
 
-/// A client's display name: its `group.instance.id` if it has one, or else its terminal or command.
+/// A client's display name: its `group.instance.id` if it has one, or else its terminal or command. A real client of
+/// `ottla serve` is named by its client ID.
 pub fn client_name(client: &ClientCard) -> String {
     if client.pid >= ottla_view::live::FIRST_OUTSIDE_PID {
         return client.command.clone();

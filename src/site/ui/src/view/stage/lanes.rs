@@ -29,18 +29,19 @@ use yew::prelude::*;
 /// The width of a lane's name, the log end marker and the paddings, in CSS pixels.
 const RESERVED_WIDTH: f64 = 340.0;
 const RESERVED_WIDTH_NARROW: f64 = 125.0;
-/// The part of those widths that the name takes, and the name's width without the brokers.
+/// The part of the reserved width that a lane's name takes, on a wide and on a narrow screen. `SHORT_NAME_WIDTH`
+/// applies if the name has no broker icons.
 const NAME_WIDTH: [f64; 2] = [200.0, 48.0];
 const SHORT_NAME_WIDTH: f64 = 96.0;
 /// The width of the count of records that do not fit, in CSS pixels, if it has one or two digits.
 const EARLIER_WIDTH: f64 = 65.0;
-/// The width of the outline of deleted records, and the same on a narrow screen, in CSS pixels.
+/// The width of the outline of deleted records, on a wide and on a narrow screen, in CSS pixels.
 const DELETED_WIDTH: [f64; 2] = [110.0, 70.0];
 /// By how much the label of the log end offset is wider than its marker on a narrow screen, in CSS pixels.
 const END_LABEL_WIDTH: f64 = 30.0;
 /// The width of a character, in CSS pixels.
 pub const CHAR_WIDTH: f64 = 7.9;
-/// The same when there is only one lane.
+/// The width of a character in the larger font that a diagram with a single lane uses.
 const LARGE_CHAR_WIDTH: f64 = 9.7;
 
 /// The brokers that hold a partition. The leader is filled, followers are outlined, and out-of-sync replicas are
@@ -74,7 +75,7 @@ struct Column {
     content: Html,
 }
 
-/// A partition as its leader's log. Outside lessons it opens into its replicas while one of them has a lost record.
+/// A partition as its leader's log. Outside lessons it is drawn with one row per replica while one of them has a lost record.
 pub fn partition(cx: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is_large: bool) -> Html {
     if cx.is_overview && has_lost_record(cx, &topic.name, row) {
         replicas(cx, topic, row, is_large)
@@ -83,7 +84,8 @@ pub fn partition(cx: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is
     }
 }
 
-/// Removes the columns that do not fit. Returns whether keys are drawn above their values, which is tried first.
+/// Removes the columns that do not fit. Returns whether keys are drawn above their values, which saves width and is
+/// tried before any column is removed.
 fn fit(cx: &SceneContext<'_>, columns: &mut Vec<Column>, omitted: u64, has_deleted: bool) -> bool {
     let saved = match (cx.shows_term(Term::Partitions), cx.shows_term(Term::Leaders)) {
         (false, _) => NAME_WIDTH[usize::from(cx.is_narrow)],
@@ -210,7 +212,7 @@ pub fn lane_name(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html
     }
 }
 
-/// The offset below a record. In a staged step, the first one has a prefix that names it.
+/// The offset below a record. In a simplified lesson diagram, the first one is preceded by the word "offset".
 pub fn offset_label(cx: &SceneContext<'_>, offset: i64, is_first: bool) -> Html {
     html! {
         if cx.shows_term(Term::Offsets) {
@@ -234,7 +236,7 @@ fn end_label(cx: &SceneContext<'_>, offset: i64) -> Html {
 fn columns(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow, log: &ReplicaStrip, is_large: bool) -> Vec<Column> {
     let (name, char_width) =
         (format!("{topic}-{}", row.partition), if is_large { LARGE_CHAR_WIDTH } else { CHAR_WIDTH });
-    // The newest records are drawn anyway, but aborted ones can be older than those.
+    // If the step mentions aborted records, pin the last one, which may be too old to be drawn otherwise.
     let aborted = log.cells.iter().rfind(|record| record.fate == Some(TransactionOutcome::Aborted));
     let aborted = aborted.filter(|_| cx.mentioned.iter().any(|place| place.as_str() == "mark:aborted"));
     let records = log.cells.iter().map(|record| {
@@ -386,7 +388,7 @@ pub fn topic_box(cx: &SceneContext<'_>, topic: &TopicRow, class: &'static str, b
 pub fn draw(cx: &SceneContext<'_>) -> Html {
     let topics = cx.topics();
     let goal = goal_topic(cx);
-    // A lesson on an empty machine explains how to start a server.
+    // If no broker has been started, say so. A simplified lesson diagram leaves that to the lesson's text.
     if cx.snapshot.brokers.is_empty() && !cx.snapshot.version.is_empty() && !cx.is_staged() && goal.is_none() {
         return html! { <div class="empty"><strong>{ msg!(diagram_no_brokers) }</strong><p>{ msg!(diagram_no_brokers_about) }</p></div> };
     }

@@ -1,4 +1,4 @@
-//! The latest value of each key of a topic, which is how a consumer reads a log of updates.
+//! The latest value of each key of a topic, as a consumer would compute it from a log of updates.
 
 use super::{SceneContext, kit::color};
 use crate::{
@@ -10,7 +10,8 @@ use ottla_view::{RecordCell, TopicRow, TransactionOutcome};
 use std::collections::BTreeMap;
 use yew::prelude::*;
 
-/// The row below the scene's last topic, if the step asks for it. It covers the records that the view has.
+/// The row below the scene's last topic, if the step asks for it. It is computed from the recent records in the
+/// snapshot, not from the whole log.
 pub fn row(cx: &SceneContext<'_>, topic: &TopicRow) -> Html {
     if !cx.shows_term(Term::Latest) || cx.scene.topics.last() != Some(&topic.name) {
         return Html::default();

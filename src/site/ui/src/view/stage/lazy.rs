@@ -107,7 +107,7 @@ pub fn bundle(cx: &SceneContext<'_>) -> Option<Bundle> {
     }
 }
 
-/// The state of the mount point.
+/// The state of a lazily loaded scene.
 pub struct Mount {
     download: Download,
     /// Whether the user chose the sandbox's topics instead of the scene.

@@ -95,7 +95,7 @@ pub struct StageProps {
 pub fn Stage(props: &StageProps) -> Html {
     let dispatch = use_dispatch();
     let (root, is_live) = (use_node_ref(), props.snapshot.live.is_some());
-    // The live page has no steps, so its scale is reset when a client comes or goes.
+    // The live page has no steps, so its scale is reset when the number of clients changes.
     let step =
         (props.scene.clone(), props.step_staging.clone(), if is_live { props.snapshot.clients.len() } else { 0 });
     let width = fit::use_fit(&root, step, !props.has_status_bar || is_live);
@@ -144,7 +144,7 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 }
 
-/// Whether the step refers to a node or to the totals, and its scene does not draw them.
+/// Whether the status bar is needed, because the step refers to a node or to lost records that its scene does not draw.
 fn needs_nodes(cx: &SceneContext<'_>) -> bool {
     let has_brokers = matches!(cx.scene.show, Show::Copies | Show::Homes);
     cx.mentioned.iter().any(|place| match place.as_str().split_once(':').unwrap_or_default() {

@@ -61,7 +61,8 @@ fn endpoint(card: &ContainerCard, listener: &ListenerRow) -> String {
     format!("{}/{}", card.name, listener.name)
 }
 
-/// The listener that is now behind an address that a client once reached.
+/// The endpoint name of the listener that is currently bound to an address's port, in the container `host` if there is
+/// one with that name.
 fn listener_at(view: &NetworkView, host: &str, port: &str) -> Option<String> {
     let is_name = view.brokers.iter().any(|card| card.name == host);
     view.brokers.iter().filter(|card| !is_name || card.name == host).find_map(|card| {

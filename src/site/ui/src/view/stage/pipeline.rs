@@ -1,7 +1,7 @@
 //! Pipeline scenes: from a topic through an application to another topic or an external service.
 //!
-//! Each effect is labelled with its record's text and offset, and is either drawn or counted, so duplicates and
-//! omissions are easy to see.
+//! The external services are an order ledger, in which consumers book orders, and a search index. Duplicated and
+//! skipped records are highlighted.
 
 use super::{
     SceneContext, actor,
@@ -76,10 +76,10 @@ pub fn transactions(cx: &SceneContext<'_>) -> Html {
     }
 }
 
-/// The order in a value such as `order=3 amount=10` or `{"id": "order-3", "amount": 10}`.
+/// The order ID in a value such as `order=3 amount=10` or `{"id": "order-3", "amount": 10}`.
 fn order_id(value: &str) -> Option<&str> {
     let in_json = || value.split_once("\"id\":")?.1.split([',', '}']).next().map(|id| id.trim().trim_matches('"'));
-    value.split([' ', ',']).find_map(|status| status.strip_prefix("order=")).or_else(in_json)
+    value.split([' ', ',']).find_map(|field| field.strip_prefix("order=")).or_else(in_json)
 }
 
 /// The number of times a record was booked; `None` if it was skipped.
@@ -97,7 +97,8 @@ fn bookings(ledger: &OrderLedgerCard, lane: &str, record: &RecordCell) -> Option
     (times > 0 || offsets().all(|offset| offset < record.offset) || is_known()).then_some(times)
 }
 
-/// The number of entries and of duplicated orders. They leave out other topics, unless only the latest entries are known.
+/// The number of ledger entries and of duplicated orders for a topic. If the snapshot has only the latest entries,
+/// these are the totals for all topics.
 fn totals(ledger: &OrderLedgerCard, topic: &str) -> (u64, u64) {
     let is_other = |entry: &OrderLedgerRow| entry.record.rsplit_once('-').is_some_and(|(other, _)| other != topic);
     if ledger.entries.len() as u64 != ledger.entry_count || !ledger.entries.iter().any(is_other) {
@@ -108,10 +109,10 @@ fn totals(ledger: &OrderLedgerCard, topic: &str) -> (u64, u64) {
     (orders.len() as u64, orders.iter().enumerate().filter(is_second).count() as u64)
 }
 
-/// The most entries that are drawn for one record. The last one has the count if there are more.
+/// The maximum number of entries that are drawn for one record. The last one has the count if there are more.
 const MAX_ENTRIES: usize = 3;
 
-/// A record's column in a staged step: one tile per ledger entry, so that a duplicate is a second tile.
+/// A record's column in a simplified lesson diagram: one tile per ledger entry, so that a duplicate is a second tile.
 fn entries(cx: &SceneContext<'_>, lane: &str, record: &RecordCell, times: Option<usize>) -> Html {
     let entry = |(number, times): (usize, usize)| {
         let status = match number {
@@ -172,7 +173,7 @@ fn bookings_lane(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html
 /// The maximum number of documents shown per index.
 const MAX_DOCUMENTS: usize = 6;
 
-/// A search index with its newest documents. One that is stored under several IDs is listed once, with their number.
+/// A search index with its newest documents. One that is stored under several IDs is listed once, with the number of copies.
 fn index(index: &IndexRow) -> Html {
     let is_first = |(at, document): &(usize, &DocumentRow)| {
         document.times <= 1 || index.newest[..*at].iter().all(|other| other.text != document.text)

@@ -117,7 +117,8 @@ fn group_of<'a>(cx: &SceneContext<'a>, client: &ClientCard) -> Option<&'a GroupR
     cx.snapshot.groups.iter().find(|group| Some(&group.id) == client.group.as_ref()).map(|group| &**group)
 }
 
-/// Whether a consumer is a member of a stable group, and has no partition.
+/// Whether a consumer has no partition although its group is stable and has other members. Members of share groups
+/// never count as idle.
 pub fn is_idle(cx: &SceneContext<'_>, client: &ClientCard) -> bool {
     let is_stable = |group: &GroupRow| group.kind != "share" && group.members.len() > 1 && group.state == "Stable";
     client.positions.is_empty() && group_of(cx, client).is_some_and(is_stable)
@@ -210,7 +211,7 @@ fn empty_group_note(group: &GroupRow, topic: &str) -> Option<Html> {
     Some(html! { <p key={group.id.clone()} class="nobody">{ msg!(diagram_group_empty, group = group.id, offset) }</p> })
 }
 
-/// A label shown while a group is rebalancing or has no coordinator.
+/// A label shown while a group is rebalancing or has no coordinator. The live page always shows the group's state instead.
 fn group_warning(cx: &SceneContext<'_>, group: &str) -> Html {
     let row = cx.snapshot.groups.iter().find(|row| row.id == group);
     if let Some(row) = row.filter(|_| cx.is_live()) {

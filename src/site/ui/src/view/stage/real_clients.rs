@@ -24,7 +24,7 @@ fn committed(cx: &SceneContext<'_>, topic: &str, partition: i32) -> Option<i64> 
         .map(|(.., offset)| *offset)
 }
 
-/// The room that these additions take from a lane's records.
+/// The width that the offset columns and flags take from a partition's row of records, in CSS pixels.
 pub fn width(cx: &SceneContext<'_>) -> f64 {
     match group(cx) {
         Some(_) if !cx.is_narrow => COLUMNS_WIDTH + FLAGS_WIDTH,

@@ -31,7 +31,7 @@ const GAP: f64 = 4.0;
 /// The space that the log end offset's label needs beyond its marker, in CSS pixels.
 const END_LABEL_WIDTH: f64 = 100.0;
 
-/// The smallest column in a staged step, which has room for a few words, in CSS pixels.
+/// The minimum column width in a simplified lesson diagram (see `SceneContext::is_staged`), in CSS pixels.
 const STAGED_COLUMN: f64 = 104.0;
 
 /// The extra width of a row's label that names the broker and explains its role, as in `replicas.css`.
@@ -89,7 +89,7 @@ impl<'a> Replicas<'a> {
             replaced.map_or_else(|| large_size(record), |value| msg!(diagram_record_replaced, value = label(value)));
         let is_pending = self.leader.is_some_and(|leader| offset >= leader.high_watermark);
         let is_acknowledged = self.row.leader == Some(id) && self.cx.shows_mark(Mark::Confirmed) && record.confirmed;
-        // Without the high watermark, only a record whose producer is still waiting looks different.
+        // If the step does not show the high watermark, a record above it looks uncommitted only until it is acknowledged.
         let looks_uncommitted = is_pending && (self.cx.shows_term(Term::HighWatermark) || !record.confirmed);
         let status = match looks_uncommitted && self.cx.is_staged() {
             true if self.cx.shows_term(Term::HighWatermark) => msg!(diagram_record_uncommitted).to_owned(),
@@ -178,7 +178,7 @@ impl<'a> Replicas<'a> {
         }
     }
 
-    /// A replica's `data-place` name. It refers to the whole row in a staged step, and otherwise the row's label.
+    /// A replica's `data-place` name. It refers to the whole row in a simplified lesson diagram, and otherwise to the row's label.
     fn place(&self, id: i32) -> String {
         format!("copy:{}/{id}", self.name)
     }
@@ -241,7 +241,7 @@ impl<'a> Replicas<'a> {
         }
     }
 
-    /// A box around each run of rows that are in the ISR. The first has the label.
+    /// A box around each group of adjacent rows that are in the ISR. The first box has the label.
     fn isr(&self) -> Html {
         let (mut boxes, mut line) = (Vec::new(), 1);
         for run in self.ids.chunk_by(|a, b| self.row.isr.contains(a) == self.row.isr.contains(b)) {

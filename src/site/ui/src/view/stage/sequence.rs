@@ -17,15 +17,16 @@ use yew::prelude::*;
 const RESERVED_WIDTH: [f64; 2] = [170.0, 90.0];
 /// The gap between two labelled records, in CSS pixels.
 const GAP: f64 = 4.0;
-/// Up to this many records, a narrow screen gives up the axis rather than their labels.
+/// If up to this many records do not fit on a narrow screen with their labels, ordinary lanes are drawn instead of the shared axis.
 const MAX_LABELLED_NARROW: usize = 16;
-/// The width that the count below a run needs with its noun, in CSS pixels.
+/// The width that a run (consecutive records in one partition) needs to be labelled "5 records" instead of "5", in CSS pixels.
 const COUNT_WIDTH: f64 = 56.0;
 
 /// A record and its partition.
 type Entry<'a> = (i32, &'a RecordCell);
 
-/// The records in the order of their timestamps. It starts where the view has the records of every partition.
+/// The records in the order of their timestamps. The snapshot has only each partition's latest records, so the list
+/// starts at the time from which none is missing.
 fn merged<'a>(cx: &SceneContext<'a>, topic: &TopicRow) -> Vec<Entry<'a>> {
     let logs = || topic.partitions.iter().filter_map(|row| cx.leader(&topic.name, row));
     let entries = logs().flat_map(|log| log.cells.iter().map(move |record| (log.partition, record)));
@@ -40,7 +41,7 @@ fn merged<'a>(cx: &SceneContext<'a>, topic: &TopicRow) -> Vec<Entry<'a>> {
     entries
 }
 
-/// One partition. `bar` is the width of a record if they are too many for labels; each run of them is then counted.
+/// One partition's row. If there are too many records to label, they are drawn as bars of width `bar`, and each run shows its count.
 fn lane(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow, entries: &[Entry<'_>], bar: Option<f64>) -> Html {
     let name = format!("{topic}-{}", row.partition);
     let (mut column, mut runs) = (1, Vec::new());
@@ -69,7 +70,7 @@ fn lane(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow, entries: &[Entry
     }
 }
 
-/// The topic's lanes and their axis, if the step marks the times of a topic that has several partitions.
+/// The topic's lanes and their axis, if the step shows timestamps and the topic has several partitions.
 pub fn draw(cx: &SceneContext<'_>, topic: &TopicRow) -> Option<Html> {
     if !cx.is_staged() || !cx.shows_mark(Mark::Times) || topic.partitions.len() < 2 {
         return None;

@@ -13,7 +13,7 @@ use crate::{
 use ottla_view::{ClientCard, GroupRow, OffsetHistory, PartitionRow, TopicRow};
 use yew::prelude::*;
 
-/// A topic with more partitions than this is drawn as tiles.
+/// A topic with more partitions than this is drawn as tiles, except on the live page.
 pub const MAX_LANES: usize = 6;
 /// The number of clients that a line names. The others are only counted.
 const MAX_NAMED: usize = 6;
@@ -63,7 +63,7 @@ fn tile(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow, scale: u64) -> H
     }
 }
 
-/// A heading and the first few clients that it counts.
+/// A heading, followed by a button for each of the first `MAX_NAMED` clients.
 fn client_line(cx: &SceneContext<'_>, heading: Html, clients: &[&ClientCard], has_flags: bool) -> Html {
     html! {
         <p class="crowd-line">{ heading }

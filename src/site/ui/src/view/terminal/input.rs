@@ -40,7 +40,7 @@ pub struct InputLineProps {
     pub terminal: Shared<Terminal>,
     /// The command history.
     pub history: Shared<Lines>,
-    /// The lab's names, for word suggestions.
+    /// The names of commands, topics, groups and brokers, for word suggestions.
     pub vocabulary: Shared<Vocabulary>,
     /// The engine's status.
     pub engine: Engine,
@@ -48,7 +48,7 @@ pub struct InputLineProps {
     pub free_terminal: Option<usize>,
     /// The placeholder of a terminal that is still empty.
     pub hint: Option<&'static str>,
-    /// Called when a line is sent.
+    /// Scrolls to the prompt. It is called when a line is sent, queued or being typed by the lesson.
     pub on_sent: Callback<()>,
     /// The scrolling container.
     pub screen: NodeRef,

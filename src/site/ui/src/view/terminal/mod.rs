@@ -119,7 +119,7 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
     }
 }
 
-/// A terminal's name and its buttons, for where two terminals are side by side.
+/// A terminal's name and its buttons, shown when two terminals are side by side.
 fn header(index: usize, terminal: &Terminal, dispatch: &Callback<Action>) -> Html {
     let key = |label: &'static str, action: fn(usize) -> Action| {
         html! { <Button {label} class="terminal-key" on={dispatch.reform(move |_| action(index))} /> }
@@ -136,7 +136,8 @@ fn header(index: usize, terminal: &Terminal, dispatch: &Callback<Action>) -> Htm
     }
 }
 
-/// The room after a quotation that is scrolled into view too, because a label such as `Isr:` is followed by its value.
+/// The extra width after quoted text that is scrolled into view, in CSS pixels, so that the value after a label such as
+/// `Isr:` is visible.
 const VALUE_WIDTH: f64 = 72.0;
 
 /// Selects the terminal that has a quoted line, and scrolls that line to its middle.
@@ -163,11 +164,11 @@ fn use_quote_in_view(
             screen.set_scroll_top(screen.scroll_top() + below_middle as i32);
             screen.set_scroll_left(screen.scroll_left() + beyond.max(0.0) as i32);
         }
-        // If the marked lines do not all fit, the quoted one stays.
+        // If the highlighted lines do not all fit, keep the quoted line visible.
         for row in dom::query_all(&screen, ".is-quoted mark") {
             let above = frame.top() + 4.0 - row.get_bounding_client_rect().top();
             screen.set_scroll_top(screen.scroll_top() - above.max(0.0) as i32);
-            // The pane may be resized before the scroll event arrives, which would return it to its end.
+            // Stop following the output now. A resize before the scroll event arrives would otherwise scroll back to the end.
             tail.scrolled();
         }
     });
@@ -184,8 +185,8 @@ fn use_prompt_after_quote(tail: &Rc<Tail>, has_quote: bool) {
     });
 }
 
-/// Selects a terminal when it gets the focus. That can widen it and move a button away from the pointer, so during a press
-/// it waits for the release.
+/// The `focusin` and `mouseup` handlers that select a terminal. Selecting can widen it and move a button away from the
+/// pointer, so a click selects it only on release.
 fn selection(dispatch: &Callback<Action>, index: usize) -> (Callback<FocusEvent>, Callback<MouseEvent>) {
     let select_if = |selector: &'static str| {
         let dispatch = dispatch.clone();

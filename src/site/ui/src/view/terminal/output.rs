@@ -66,7 +66,7 @@ fn BlockView(props: &BlockViewProps) -> Html {
     let past = props.block.predates_restart.then_some("is-past");
     let quote = props.quote.as_ref().and_then(|(index, text)| Quoted::new(&props.block.lines, *index, text));
     let runs = props.block.lines.chunk_by(|line, next| line.table_row().is_some() && next.table_row().is_some());
-    // Only the last log line can get a "Why?" button, so that a flood does not cost a query for each line.
+    // Only a block's last warning can get a "Why?" button, so that a flood does not cost a query for each line.
     let last_warning = props.block.lines.iter().rfind(|line| line.warning().is_some());
     html! { <div class={classes!("terminal-block", past)}>{ for runs.map(|lines| run_html(lines, quote, last_warning, &dispatch)) }</div> }
 }
@@ -99,7 +99,8 @@ impl<'a> Quoted<'a> {
         Some(start..start + marked.len())
     }
 
-    /// A row that has a marked part. Only the quoted line gets the ring.
+    /// Renders a line with its marked part highlighted; `None` if it has none. The quoted line itself also gets a ring
+    /// and an eye icon.
     fn row(self, line: &Line, padding: &[Range<usize>]) -> Option<Html> {
         let row: String = line.spans.iter().map(|(_, text)| text.as_str()).collect();
         let (part, is_quoted) = (self.part(line, &row)?, std::ptr::eq(self.line, line));
@@ -112,7 +113,7 @@ impl<'a> Quoted<'a> {
     }
 }
 
-/// Kafka's tools print the header of a table in capitals.
+/// Whether a row has no lowercase letters or digits. Kafka's tools print the header of a table in capitals.
 fn is_header(row: &str) -> bool {
     row.bytes().all(|byte| !byte.is_ascii_lowercase() && !byte.is_ascii_digit())
 }
@@ -142,7 +143,8 @@ fn run_html(
     html! { <div class={classes!("terminal-table", has_header.then_some("has-header"))}>{ for rows }</div> }
 }
 
-/// A part of a row, whose surplus padding has no width. The spaces stay in the text, so a copy is exactly what the tool printed.
+/// Renders a range of a row with its surplus padding at zero width. The spaces stay in the text, so copying gives
+/// exactly what the tool printed.
 fn dense(row: &str, part: Range<usize>, padding: &[Range<usize>]) -> Html {
     let (mut cells, mut from) = (Vec::new(), part.start);
     for range in padding.iter().filter(|range| range.start >= part.start && range.end <= part.end) {

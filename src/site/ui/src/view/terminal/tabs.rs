@@ -1,4 +1,4 @@
-//! The terminals pane: a tab for each one that is in use, and one menu for the selected one.
+//! The terminals pane: a tab for each terminal in use, and a menu for the selected terminal.
 
 use super::terminals;
 use crate::{
@@ -42,7 +42,7 @@ pub fn tabbed_terminals(state: &State, dispatch: &Callback<Action>) -> Html {
             </button>
         }
     };
-    // The neighbour is the terminal before the selected one, unless that one is the first.
+    // When two terminals are shown, the second is the one before the selected terminal, or else the one after it.
     let others = || (state.first_terminal()..state.terminals.all.len()).filter(|index| *index != current);
     let neighbour =
         others().rfind(|index| *index < current).or(others().next()).filter(|_| state.layout.second_terminal);

@@ -20,7 +20,7 @@ impl Tail {
         Self { screen, top: Cell::new(Some(0)) }
     }
 
-    /// Shows the last line after the output or the screen's size has changed.
+    /// Shows the last line after the output or the screen's size has changed, unless the user has scrolled up.
     pub fn follow(&self) {
         if let (Some(screen), Some(_)) = (self.screen.cast::<Element>(), self.top.get()) {
             screen.set_scroll_top(screen.scroll_height());

@@ -59,7 +59,7 @@ fn flatten<'f>(fields: &'f [FieldRow], depth: usize, into: &mut Vec<(usize, &'f 
     }
 }
 
-/// A field's bytes in hexadecimal, excluding those of its nested fields.
+/// A field's bytes in hexadecimal, up to its first nested field and limited to `MAX_BYTES`.
 fn own_bytes(hex: &str, field: &FieldRow) -> String {
     let end = field.fields.first().map_or(field.end, |first| first.start);
     let (start, end) = (field.start as usize, end as usize);

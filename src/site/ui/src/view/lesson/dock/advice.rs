@@ -1,4 +1,4 @@
-//! The dock's feedback after a failed attempt, and its buttons for hints, restarting and skipping.
+//! The feedback in the dock (the task panel) after a failed attempt, and its buttons for hints, restarting and skipping.
 
 use super::{DockContent, PrimaryButton, Purpose};
 use crate::{
@@ -27,7 +27,7 @@ fn open_goal<'s>(state: &'s State, step: &Step) -> Option<&'s GoalRow> {
     state.goals.iter().find(|goal| !goal.done && step.head.goals.contains(&goal.id))
 }
 
-/// The feedback on the open step. Before an attempt there is none.
+/// The feedback on the open step. It is empty if there is no problem to report.
 pub fn advice(state: &State) -> Html {
     let is_open = matches!(state.step_phase(), Some(StepPhase::Task(_) | StepPhase::Waiting));
     let text = if let Some(why) = state.missed_reason() {
@@ -126,7 +126,7 @@ pub fn add_secondary_buttons(state: &State, step: &Step, content: &mut DockConte
     }
 }
 
-/// Whether the learner has to work something out.
+/// Whether a task needs more than running a given command or sending a given line.
 fn is_puzzle(piece: &Piece) -> bool {
     !matches!(piece.block, Block::Run { .. } | Block::Type { .. })
 }

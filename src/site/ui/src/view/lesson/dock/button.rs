@@ -1,13 +1,15 @@
-//! The dock's one button. It is never replaced, so it keeps its position and the focus from one task to the next.
+//! The main button of the dock (the task panel). Its element is reused, so it keeps its position and the focus from one
+//! task to the next.
 
 use crate::{state::DOCK_BUTTON, view::kit::Glyph};
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-/// After its purpose has changed, the button ignores clicks for this many milliseconds: they were meant for the old one.
+/// After its label or busy state has changed, the button ignores clicks for this many milliseconds, because they were
+/// probably meant for its previous action.
 const GUARD_MS: u32 = 500;
 
-/// What the button does. The page's tests and the storyboard read these names from `data-purpose`.
+/// What the button does. The page's tests and the storyboard tool read these names from `data-purpose`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
     /// It focuses the answers, because none is selected.
@@ -24,7 +26,7 @@ pub enum Purpose {
     Stop,
     /// It skips to the result.
     Skip,
-    /// It undoes the refused attempts at a command that the learner has to type.
+    /// It undoes the wrong attempts at a command that the learner has to type.
     Undo,
     /// It restarts this step or an earlier one.
     Restart,
@@ -68,7 +70,7 @@ pub struct PrimaryButton {
 }
 
 impl PrimaryButton {
-    /// A button whose text is its name.
+    /// A button whose text is also its accessible name.
     pub fn new(purpose: Purpose, label: impl Into<String>, on: Callback<()>) -> PrimaryButton {
         PrimaryButton { purpose, label: label.into(), name: None, is_busy: false, on }
     }

@@ -16,7 +16,8 @@ use yew::prelude::*;
 /// The id of the blank's input.
 pub const BLANK: &str = "dock-blank";
 
-/// A complete command. With notes, its program and each option that has one end a line.
+/// A complete command. `notes` pairs options with explanations. If there are any, a line break follows the program and
+/// each explained option.
 pub fn card(command: &str, notes: &[(String, String)]) -> Html {
     let note = |part: &Part<'_>| match part {
         Part::Option(name, _) => notes.iter().find(|(option, _)| option == name).map(|(_, note)| note.clone()),
@@ -39,7 +40,7 @@ pub fn input_card(line: &str) -> Html {
     html! { <div class="command is-input"><pre><code>{ line }</code></pre></div> }
 }
 
-/// A command with a blank. `task` is its number, and `run` is called for Enter.
+/// A command with a blank. `task` is the task's number, and `run` is called for Enter.
 pub fn with_blank(task: u32, (before, after): (&str, &str), run: Callback<()>) -> Html {
     html! { <Blank key={task} before={before.to_owned()} after={after.to_owned()} {run} /> }
 }
@@ -51,7 +52,7 @@ struct BlankProps {
     run: Callback<()>,
 }
 
-/// If the command is too long for the dock, it scrolls to its blank.
+/// A command with an input for its missing part. If the command overflows its box, the input is scrolled into view.
 #[component]
 fn Blank(BlankProps { before, after, run }: &BlankProps) -> Html {
     let form = use_node_ref();

@@ -1,4 +1,4 @@
-//! The dock of a finished lesson, which leads to the next one on the learner's path.
+//! The dock (the panel below the text) of a finished lesson, which leads to the next one on the learner's path.
 
 use super::{DockContent, PrimaryButton, Purpose};
 use crate::{
@@ -22,7 +22,8 @@ fn lesson_card(next: &'static str, caption: String) -> DockContent {
     DockContent::new(body, navigation_button(msg!(dock_next_lesson).to_owned(), Some(next)))
 }
 
-/// The next lesson. The end of a path offers the paths that build on it, or else the sandbox, and its optional lessons.
+/// The dock's link to the next lesson. At the end of a learning path, it offers the follow-up paths (or the sandbox if
+/// there are none) and the path's next optional lesson.
 pub fn next_lesson(finished: &str, progress: &Progress) -> Option<DockContent> {
     let Some(at) = path::position(finished, progress) else {
         let next = path::successor(finished).and_then(LessonInfo::by_id)?;

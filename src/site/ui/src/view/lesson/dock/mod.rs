@@ -1,4 +1,4 @@
-//! The dock below the text. It holds one task and one button, and is always visible.
+//! The dock: the panel below the lesson's text, which does not scroll with it. It shows the current task and one main button.
 
 mod advice;
 mod button;
@@ -123,7 +123,8 @@ fn instruction(content: Html) -> Html {
     html! { <p class="dock-task">{ content }</p> }
 }
 
-/// A question is joined with a command that directly follows it. Any other task could give the answer away, so it waits.
+/// The dock during a question. If a given command or input line directly follows the question, it is shown too, and
+/// running it submits the answer. Any other task could give the answer away, so it stays hidden.
 fn question(state: &State, step: &Step, piece: &Piece, dispatch: &Callback<Action>) -> DockContent {
     let next = step.pieces.iter().skip_while(|other| *other != piece).nth(1);
     let test = next.filter(|next| {

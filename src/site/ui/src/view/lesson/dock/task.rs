@@ -1,4 +1,5 @@
-//! The open task in the dock: a command to run or to work out, a line to send, or work in the editor.
+//! The current task in the dock (the panel below the lesson's text): a command to run or to work out, a line to send,
+//! or work in the editor.
 
 use super::{
     DockContent, PrimaryButton, Purpose,
@@ -89,7 +90,7 @@ pub fn task(state: &State, piece: &Piece, dispatch: &Callback<Action>) -> DockCo
     content
 }
 
-/// A button that undoes the refused attempts before it does the task.
+/// A button that undoes the wrong attempts before it does the task.
 fn after_undo(label: &'static str, next: impl Fn() -> Retry + 'static, dispatch: &Callback<Action>) -> PrimaryButton {
     PrimaryButton::new(Purpose::Run, label, dispatch.reform(move |()| Action::UndoAttempts(Some(next()))))
 }
@@ -116,7 +117,8 @@ fn run_button(
     PrimaryButton::new(Purpose::Run, if stops { msg!(dock_stop_and_run_again) } else { msg!(command_run) }, on)
 }
 
-/// The button waits while the task's terminal has input to send, and offers to stop a program that is in its way.
+/// Disables the main button while the task's terminal has unsent input. If a running program blocks the task's command,
+/// the button offers to stop that program instead.
 fn adapt_to_terminal(state: &State, piece: &Piece, content: &mut DockContent, dispatch: &Callback<Action>) {
     let Some((index, terminal)) =
         state.task_terminal().and_then(|index| Some((index, state.terminals.all.get(index)?)))
@@ -184,7 +186,7 @@ fn find_task(
             let dispatch = dispatch.clone();
             let focus_terminal = move |()| {
                 dispatch.emit(Action::Terminal(terminal as usize));
-                // Elsewhere a touch screen's keyboard stays closed, but this button asks for it.
+                // On a touch screen, `FocusPane` avoids opening the keyboard. Here the learner wants to type, so focus the input.
                 match dom::element(&input_id(terminal as usize))
                     .filter(|input| dom::is_touch_screen() && dom::is_visible(input))
                 {
@@ -209,7 +211,8 @@ fn show_solution(number: u32, dispatch: &Callback<Action>) -> Html {
     html! { <Button label={msg!(dock_show_solution)} class="is-quiet" on={show} /> }
 }
 
-/// In a step that opens a file, the solution `EDIT; COMMAND` stands for an edit by hand, followed by the command.
+/// The `COMMAND` of a solution of the form `EDIT; COMMAND`, in a step that opens a file. The learner makes the edit in
+/// the editor instead of running `EDIT`.
 fn command_after_edit<'c>(state: &State, solution: &'c str, hint: &CommandHint) -> Option<&'c str> {
     let is_edit = matches!(hint, CommandHint::Words(_)) && state.step_staging().edit.is_some();
     solution.rsplit_once("; ").filter(|_| is_edit).map(|(_, command)| command)
@@ -234,13 +237,15 @@ fn perform(task: &'static str, file: &str, version: &str, dispatch: &Callback<Ac
     })
 }
 
-/// The last edit up to a task. An edit counts as done after the first keystroke, so its solution stays available.
+/// The step's last edit task at or before `piece`. An edit counts as done after the first keystroke, so its solution
+/// must stay available during later tasks.
 fn last_edit<'s>(state: &'s State, piece: &Piece) -> Option<&'s Block> {
     let tasks = state.open_step()?.pieces.iter().filter(|other| other.is_task() && other.number <= piece.number);
     tasks.map(|task| &task.block).rfind(|block| matches!(block, Block::Edit { .. }))
 }
 
-/// In a project, showing the solution decides the result, so it needs a second click.
+/// The button that shows an edit's solution. In a project it asks for confirmation, because the project then does not
+/// count as solved.
 fn solution_button(state: &State, edit: &Block, dispatch: &Callback<Action>) -> Html {
     let Block::Edit { file, version, .. } = edit else { return Html::default() };
     let (label, on) = (msg!(dock_show_solution), perform("solution", file, version, dispatch));
@@ -252,7 +257,7 @@ fn solution_button(state: &State, edit: &Block, dispatch: &Callback<Action>) -> 
     }
 }
 
-/// A task in the editor: an edit, whose instruction is in the step's text, or Test under faults.
+/// A task in the editor: an edit, whose instruction is in the step's text, or a run of "Test under faults".
 fn editor_task(block: &Block, dispatch: &Callback<Action>) -> DockContent {
     let (text, task, label) = match block {
         Block::Edit { file, version, .. } => {
