@@ -163,3 +163,17 @@ fn the_readme_lists_an_external_listener_as_a_difference() {
     let lab = ready_lab(LabConfig { brokers: 1, controllers: 1, external_listener, ..LabConfig::default() });
     assert!(file(&lab, "README.txt").contains("--external-listener host.docker.internal:29092"));
 }
+
+#[test]
+fn a_topics_retention_applies_without_a_live_leader() {
+    let mut lab = two_broker_lab();
+    SHELL.ok(
+        &mut lab,
+        &format!("kafka-topics.sh {SERVER} --create --topic t --replica-assignment 2 --config retention.ms=3600000"),
+    );
+    SHELL.ok(&mut lab, &format!("echo a | kafka-console-producer.sh {SERVER} --topic t"));
+    lab.apply(&LabInput::Node { node: 2, action: NodeAction::Kill });
+    let timestamp: i64 = file(&lab, "records.tsv").lines().last().unwrap().split('\t').nth(2).unwrap().parse().unwrap();
+    let expiry_and_newest = format!(" {} {timestamp}\n", timestamp + 3_600_000);
+    assert!(file(&lab, "load.sh").contains(&expiry_and_newest));
+}

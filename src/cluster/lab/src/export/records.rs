@@ -7,7 +7,10 @@
 use super::text::field;
 use crate::{Cluster, Lab};
 use ottla_broker::ReplicaMarks;
-use ottla_controller::image::PartitionState;
+use ottla_controller::{
+    MetadataImage,
+    image::{ConfigResource, PartitionState},
+};
 use ottla_log::{AbortedTransaction, LogConfig, LogStartOffsets, PartitionLog, Shutdown};
 use ottla_records::{Batch, BatchHeader, Batches, Limits};
 use ottla_world::{Disk, World};
@@ -75,7 +78,13 @@ pub(super) struct Replica<'w> {
 }
 
 impl<'w> Replica<'w> {
-    pub(super) fn find(lab: &'w Lab, topic: &str, partition: i32, state: &PartitionState) -> Option<Replica<'w>> {
+    pub(super) fn find(
+        lab: &'w Lab,
+        image: &MetadataImage,
+        topic: &str,
+        partition: i32,
+        state: &PartitionState,
+    ) -> Option<Replica<'w>> {
         let (world, cluster) = (&lab.world, &lab.cluster);
         let from_leader = |marks: ReplicaMarks<'_>, disk| Replica {
             disk: Cow::Borrowed(disk),
@@ -86,7 +95,11 @@ impl<'w> Replica<'w> {
         if let (Some(marks), Some(host)) = (leader, cluster.host(state.leader)) {
             return Some(from_leader(marks, world.disk(host)));
         }
-        let replicas = state.replicas.iter().filter_map(|node| open_from_disk(world, cluster, *node, topic, partition));
+        // Only a running broker knows its own defaults, so Kafka's apply here.
+        let overrides = image.configs(&ConfigResource::Topic(topic.to_owned()));
+        let config = overrides.and_then(|overrides| LogConfig::from_configs(overrides).ok()).unwrap_or_default();
+        let replicas =
+            state.replicas.iter().filter_map(|node| open_from_disk(world, cluster, *node, topic, partition, &config));
         replicas.max_by_key(|replica| (replica.log.latest_epoch(), replica.end))
     }
 
@@ -214,6 +227,7 @@ fn open_from_disk<'w>(
     node: i32,
     topic: &str,
     partition: i32,
+    config: &LogConfig,
 ) -> Option<Replica<'w>> {
     let log_dir = cluster.log_dir(node);
     let dir = format!("{log_dir}/{topic}-{partition}");
@@ -222,7 +236,7 @@ fn open_from_disk<'w>(
     // A broker that was killed early has written no checkpoint yet.
     let starts = LogStartOffsets::load(&disk, &log_dir).unwrap_or_default();
     let start = starts.get(&(topic.to_owned(), partition)).copied();
-    let (mut log, _) = PartitionLog::open(&mut disk, &dir, LogConfig::default(), Shutdown::Unclean, 0).ok()?;
+    let (mut log, _) = PartitionLog::open(&mut disk, &dir, config.clone(), Shutdown::Unclean, 0).ok()?;
     if let Some(start) = start.filter(|start| *start > log.log_start_offset()) {
         log.restore_log_start(&mut disk, start).ok()?;
     }

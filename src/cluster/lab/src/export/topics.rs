@@ -55,7 +55,7 @@ fn records(
     let mut replicas = Vec::new();
     for topic in image.topics_by_name().filter(|topic| !INTERNAL.contains(&topic.name.as_str())) {
         for (partition, state) in &topic.partitions {
-            match Replica::find(lab, &topic.name, *partition, state) {
+            match Replica::find(lab, image, &topic.name, *partition, state) {
                 Some(replica) => replicas.push((replica.size_bytes(), topic.name.as_str(), *partition, replica)),
                 None => differences.add_unreadable(&topic.name, *partition),
             }
