@@ -50,7 +50,6 @@ impl Lab {
             return Err(msg!(fault_concealed).to_owned());
         }
         let inputs = self.inputs_of(command)?;
-        let had_no_faults = inputs.contains(&LabInput::HealAll) && self.list_faults() == NO_FAULTS;
         // A lesson's setup runs before there are terminals, and its faults stay hidden.
         if let Some(input) = inputs.first().filter(|_| !self.shells.is_empty()) {
             self.mark_fault(input);
@@ -80,7 +79,6 @@ impl Lab {
             (_, Some(LabInput::Node { node, action })) => {
                 format!("{}: {}\n", self.node_name(*node), describe_node_action(*action))
             }
-            _ if had_no_faults => format!("{NO_FAULTS}\n"),
             _ => format!("{}\n", msg!(fault_all_healed)),
         })
     }
