@@ -13,8 +13,12 @@ pub fn shortcut_key(key: &str, code: &str) -> String {
 
 /// Removes the last word before the cursor, as Ctrl-W does.
 pub fn without_last_word(before: &str) -> &str {
-    let words = before.trim_end();
-    &words[..words.rfind(char::is_whitespace).map_or(0, |at| at + words[at..].chars().next().map_or(0, char::len_utf8))]
+    &before[..current_word_start(before.trim_end())]
+}
+
+/// The byte index after a line's last whitespace character, or 0 if it has none.
+pub fn current_word_start(line: &str) -> usize {
+    line.trim_end_matches(|letter: char| !letter.is_whitespace()).len()
 }
 
 #[cfg(test)]

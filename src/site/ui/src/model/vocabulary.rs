@@ -1,7 +1,7 @@
 //! The word suggestions on touch screens. They are the shell's commands, common options, and the cluster's topics,
 //! groups and broker addresses.
 
-use super::density::is_internal;
+use super::{density::is_internal, keys::current_word_start};
 use crate::{protocol::CommandName, shared::Shared};
 use ottla_view::LabView;
 
@@ -96,8 +96,7 @@ impl Vocabulary {
 
     /// Words to tap on a small screen, given the line so far.
     pub fn suggestions(&self, line: &str) -> Vec<&str> {
-        let start = line.rfind(char::is_whitespace).map_or(0, |at| at + 1);
-        let (before, word) = line.split_at(start.min(line.len()));
+        let (before, word) = line.split_at(current_word_start(line));
         let mut found: Vec<_> = self.candidates(before);
         found.retain(|candidate| candidate.starts_with(word) && *candidate != word);
         if line.is_empty() {
@@ -157,5 +156,12 @@ mod tests {
         assert_eq!(words.suggestions("").len(), INITIAL_SUGGESTIONS.len());
         assert_eq!(words.suggestions("kafka-topics.sh --li"), ["--list"]);
         assert!(words.suggestions("kafka-topics.sh --list").is_empty());
+    }
+
+    #[test]
+    fn a_pasted_multibyte_space_separates_words() {
+        for space in ['\u{a0}', '\u{3000}'] {
+            assert_eq!(vocabulary().suggestions(&format!("kafka-topics.sh{space}--li")), ["--list"]);
+        }
     }
 }

@@ -345,7 +345,7 @@ fn suggestion_buttons(handler: &Rc<KeyHandler>, line: &str) -> Html {
         let (handler, line, tapped) = (handler.clone(), line.to_owned(), word.to_owned());
         let onclick = Callback::from(move |event: MouseEvent| {
             event.stop_propagation();
-            let start = line.rfind(char::is_whitespace).map_or(0, |at| at + 1);
+            let start = crate::model::keys::current_word_start(&line);
             handler.line.set(format!("{}{tapped} ", &line[..start]));
             handler.choices.set(Vec::new());
         });
