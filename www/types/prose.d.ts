@@ -42,7 +42,7 @@ text: string,
  */
 lab: unknown,
 /**
- * The lines that are typed into one terminal. A comment marks its moment in the figure.
+ * The lines that are typed into one terminal. A comment line labels that point in time in the figure.
  */
 script: string,
 /**
@@ -70,7 +70,7 @@ measure: Array<ExperimentMeasure>,
  */
 sentence: Array<ExperimentSentence>,
 /**
- * An optional challenge.
+ * An optional result for the learner to reach.
  */
 goal: ExperimentGoal | null, };
 
@@ -149,7 +149,7 @@ note: string | null,
  */
 unit: string | null,
 /**
- * Whether a value above 0 is a harm or a cost.
+ * Whether a value above 0 is undesirable, as for lost records.
  */
 is_cost: boolean,
 /**

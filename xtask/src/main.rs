@@ -1,6 +1,6 @@
 //! The project's build and test commands: `cargo xtask serve`, `cargo xtask test` and their parts.
 //!
-//! A fresh clone needs only cargo, and npm for the end-to-end tests. Each command installs whatever else it needs.
+//! Building the site needs only Rust, and the tests also need npm. The test commands install their other prerequisites.
 mod bench;
 mod clients;
 mod examples;

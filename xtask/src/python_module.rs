@@ -14,9 +14,10 @@ use crate::{
     site::{self, Profile},
 };
 
-/// The module and its loader in the site, and the loader's line that describes the module.
+/// The module's path in the site.
 const MODULE: &str = "interpreter/module.wasm";
 const LOADER: &str = "interpreter/python.js";
+/// The line of the loader that receives the module's build id and size.
 const PLACEHOLDER: &str = "const MODULE = { build: '', bytes: 0 };";
 const STACK_BYTES: usize = 8 << 20;
 /// The limit of an instance's memory. The allocator's ceiling is lower, but does not count fragmentation.
@@ -59,7 +60,8 @@ pub fn add_to_site() -> Result<()> {
     Ok(fs::rename(partial, module)?)
 }
 
-/// Runs `tools/src/seal` on the compiled module, unless its output is up to date, and returns the output's path.
+/// Runs `tools/src/seal`, which removes the module's imports and bounds the work of each call, unless its output is up to
+/// date. Returns the output's path.
 fn seal(profile: Profile) -> Result<PathBuf> {
     let (dir, tool) = (output_dir(profile), executable("xtask", "seal"));
     let (compiled, sealed, partial) = (dir.join("interpreter.wasm"), dir.join("sealed.wasm"), dir.join("sealed.part"));

@@ -8,7 +8,7 @@ use crate::{
 };
 
 const CONFIG: &str = "tests/lint/pyproject.toml";
-/// The folders with Python.
+/// The folders that ruff checks.
 const PYTHON: [&str; 6] =
     ["tests", "packages/python", "examples/pytest", "lessons/code", "src/runtime/monty/python", "www/python"];
 
@@ -26,8 +26,9 @@ pub fn install_linters() -> Result<()> {
     Ok(())
 }
 
-/// Runs ruff on all Python, mypy on the test tools, `www/python`, the wheel and the pytest example, and ShellCheck on all shell
-/// scripts. mypy reads the types of confluent-kafka from the installed clients.
+/// Runs ruff on the folders in [`PYTHON`], mypy on the test tools, `www/python`, the wheel and the pytest example, and
+/// ShellCheck on the shell scripts in the folders listed below. mypy reads the types of confluent-kafka from the installed
+/// clients.
 pub fn lint() -> Result<()> {
     let folder = target_dir().join("lint");
     let check = |tool: &str, args: &[&str]| {
@@ -42,7 +43,7 @@ pub fn lint() -> Result<()> {
     for suite in ["tests/exercises", "tests/applications/run.py"] {
         check("mypy", &["--config-file", CONFIG, &python, suite])?;
     }
-    // The scripts in `tests/options` and `tests/settings` are test input for Ottla's own shell.
+    // The scripts in `tests/options` and `tests/settings` are left out, because they are test input for Ottla's own shell.
     let mut find = Command::new("find");
     find.args([
         ".ci/run",

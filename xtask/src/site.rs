@@ -16,7 +16,7 @@ use crate::{
     tools::{self, Purpose},
 };
 
-/// The page's programs: package and binary.
+/// The package and the binary name of each wasm program of the page.
 const PROGRAMS: [(&str, &str); 2] = [("ottla-window", "window"), ("ottla-worker", ENGINE)];
 const ENGINE: &str = "engine";
 /// The rules that choose the engine's lazily loaded functions.
@@ -136,8 +136,8 @@ pub fn fill_in(script: &Path, placeholder: &str, value: &str) -> Result<()> {
     Ok(fs::write(script, text.replace(placeholder, value))?)
 }
 
-/// Runs wasm-bindgen on a program, and splits it if it is the engine. Returns the output folder, which is reused while its inputs are
-/// unchanged.
+/// Runs wasm-bindgen on a program, and splits it if it is the release build of the engine. Returns the output folder, which
+/// is reused while its inputs are unchanged.
 fn bindings(profile: Profile, bin: &str) -> Result<PathBuf> {
     let compiled = target_dir().join(WASM).join(profile.name()).join(format!("{bin}.wasm"));
     let (bindgen, split, rules) =
@@ -159,7 +159,7 @@ fn bindings(profile: Profile, bin: &str) -> Result<PathBuf> {
     run(&format!("wasm-bindgen {bin}"), Command::new(bindgen).arg(compiled).arg(&dir).args(keep_names))?;
     let mut modules = vec![dir.join(format!("{bin}_bg.wasm"))];
     if bin == ENGINE {
-        // A development build is not split, but loads a chunk without functions the same way.
+        // A development build is not split. It gets a chunk without functions, so that both builds load in the same way.
         let chunk = dir.join("engine_lazy.wasm");
         fs::write(&chunk, EMPTY_MODULE)?;
         modules.push(chunk);
@@ -216,7 +216,7 @@ fn leb128(number: usize) -> Vec<u8> {
     bytes
 }
 
-/// Copies a folder without its TypeScript declarations.
+/// Copies a folder recursively, without its `.ts` files, which are only type declarations.
 pub fn copy_tree(from: &Path, to: &Path) -> Result<()> {
     for entry in fs::read_dir(from)? {
         let entry = entry?;

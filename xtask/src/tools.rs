@@ -5,7 +5,7 @@ use crate::process::{Result, cargo, executable, is_on_path, run, target_dir};
 
 /// What the tools are needed for. Each purpose includes the ones before it.
 ///
-/// Cargo rebuilds shared dependencies when features change, so a command changes its purpose as seldom as it can.
+/// Cargo rebuilds shared dependencies when features change, so switching between purposes is slow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
     /// A development build of the site.

@@ -43,7 +43,7 @@ struct Client {
     /// The value of `ottla serve --version`.
     kafka_version: &'static str,
     capabilities: &'static [&'static str],
-    /// The capabilities that the client does not support.
+    /// The capabilities for which the client's suite need not report a verdict.
     skipped: &'static [&'static str],
     /// The suite's program and arguments, to which the server's addresses are appended.
     command: fn() -> Vec<OsString>,
@@ -96,7 +96,8 @@ fn build_server(profile: &str) -> Result<()> {
     run("the server", build.args(["--package", "ottla-native", "--bin", "ottla"]))
 }
 
-/// Runs the clients' suites, the Schema Registry clients, the clients of a secured cluster and the lessons' Python solutions in parallel.
+/// Runs the clients' suites, the Schema Registry clients, the clients of a secured cluster and the lessons' Python
+/// solutions in parallel. The Compose files are checked after the solutions.
 ///
 /// # Errors
 /// A program cannot be started, a capability fails, or a solution's result differs from the lab's.
@@ -105,7 +106,7 @@ pub fn run_suites() -> Result<()> {
         Box::new(check_capabilities),
         Box::new(registry::check),
         Box::new(security::check),
-        // Both need port 9092.
+        // These two checks run in sequence, because both need port 9092.
         Box::new(|| solutions::check_with_cpython().and_then(|()| compose::check())),
     ])
 }

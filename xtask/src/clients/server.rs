@@ -40,7 +40,7 @@ impl Server {
         Server::spawn_without_base_port(command, port)
     }
 
-    /// Like [`Server::spawn`], for a command that puts the first broker on `port` by itself.
+    /// Like [`Server::spawn`], but adds no `--base-port`. The command must already put the first broker on `port`.
     ///
     /// # Errors
     /// The server cannot be started, or ends before it is ready.

@@ -23,7 +23,7 @@ pub fn check_on_ottla_and_kafka() -> Result<()> {
     run("lesson solutions on the rig", with_harness(rig.args(["run", "--"]).arg(python)).args(["--java", "--rig"]))
 }
 
-/// Adds the harness and its paths to a command that ends in a Python interpreter.
+/// Appends `tests/python/solutions.py` and its arguments to a command that ends in a Python interpreter.
 fn with_harness(python: &mut Command) -> &mut Command {
     python.arg("-B").arg(root().join("tests/python/solutions.py"));
     python.arg("--ottla").arg(executable("debug", "ottla")).arg("--libs").arg(installed_path("java/libs"))

@@ -59,7 +59,8 @@ fn pytest(manual: &str, project: &Path) -> Result<()> {
     run("new virtual environment", script.env("PIP_CONSTRAINT", "pins.txt").env("PIP_QUIET", "1"))
 }
 
-/// A script that can find neither Rust, nor another `ottla`, nor another cluster.
+/// A bash command that runs `lines` in `folder`, without Rust or `ottla` on `PATH` and without the variables that would
+/// select another binary or cluster.
 fn shell(folder: &Path, lines: &[&str]) -> Result<Command> {
     let path = env::var_os("PATH").unwrap_or_default();
     let path =

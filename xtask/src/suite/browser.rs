@@ -9,7 +9,7 @@ use crate::{
     tools,
 };
 
-/// The whole course is one test. This timeout overrides the one in package.json.
+/// Overrides the timeout in `package.json` for runs that may play every lesson in one test.
 const WHOLE_COURSE_TIMEOUT: &str = "--test-timeout=7200000";
 
 /// Provides the tools and runs the root package's tests in Chromium. `options` are passed to cargo.

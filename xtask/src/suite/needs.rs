@@ -31,7 +31,7 @@ pub enum Need {
     TestTools,
     /// The release site in `dist/`.
     Site,
-    /// The same without the Python interpreter, which is a third of the build time.
+    /// The release site without the Python interpreter, which takes a third of the build time.
     SiteWithoutPython,
 }
 

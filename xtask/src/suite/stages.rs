@@ -226,9 +226,9 @@ fn simulation() -> Result<()> {
     ottla("debug", "simulate --streams exactly_once_v2 --runs 4")?;
     ottla("debug", "simulate --streams at_least_once --runs 6")?;
     ottla("debug", "simulate --connect --runs 4")?;
-    // A paused ZooKeeper server takes over the controller's session while a broker loses power and restarts.
+    // Regression seed: a paused ZooKeeper server takes over the controller's session while a broker loses power and restarts.
     ottla("debug", "simulate --version 3.9 --runs 1 --seed 2006984")?;
-    // A group leader waits for metadata until the coordinator removes it from the group.
+    // Regression seed: a group leader waits for metadata until the coordinator removes it from the group.
     ottla("debug", "simulate --version 3.9 --runs 1 --seed 12174")?;
     ottla("debug", "simulate --version 2.8 --plain --runs 10")
 }

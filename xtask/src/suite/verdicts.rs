@@ -1,4 +1,5 @@
-//! Checks that Test under faults passes correct programs and fails wrong ones, with more seeds than CI has time for.
+//! Checks that the code lessons' "Test under faults" (`ottla lesson test`) passes correct programs and fails wrong ones,
+//! with more seeds than CI has time for.
 use std::{
     fs,
     path::{Path, PathBuf},
@@ -7,7 +8,7 @@ use std::{
 
 use crate::process::{Result, executable, root, run, timed};
 
-/// A solution must not pass its lesson's seeds by luck.
+/// Each solution runs with this multiple of its lesson's number of seeds, to show that it does not pass by luck.
 const SEED_FACTOR: u32 = 10;
 
 /// Tests each lesson's solution, and its cases in `tests/fault-test`.

@@ -5,7 +5,7 @@ use super::{Finding, Source};
 const LAYERS: [&str; 10] =
     ["support", "simulation", "kafka", "runtime", "services", "terminal", "cluster", "course", "site", "native"];
 
-/// Dependencies that the layers would allow. Each name is a layer or a crate.
+/// Forbids dependencies of `from` on `on`, even where the order of the layers allows them. Each name is a layer or a crate.
 struct Ban {
     from: &'static [&'static str],
     on: &'static [&'static str],
@@ -74,7 +74,7 @@ impl<'a> Crate<'a> {
         names.contains(&self.layer) || names.contains(&self.name)
     }
 
-    /// Why this crate may not depend on `other`.
+    /// Why this crate may not depend on `other`, or `None` if it may.
     fn objection_to(self, other: Self) -> Option<&'static str> {
         if other.level() > self.level() {
             return Some("it is in a higher layer");

@@ -1,5 +1,6 @@
-//! Checks that every integration test runs exactly once. Each file in a `tests` folder is either a module of `all.rs` with
-//! `test = false` in the manifest, or a separate test binary with `test = true`. A crate's only test file needs neither.
+//! Checks that integration test files run exactly once. Each Rust file directly in a `tests` folder is either a module of
+//! `all.rs` with `test = false` in the manifest, or a separate test binary with `test = true`. A crate's only test file
+//! needs neither.
 use super::{Finding, Source};
 
 const ALL: &str = "all.rs";

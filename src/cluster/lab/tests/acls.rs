@@ -28,7 +28,7 @@ fn add(lab: &mut Lab, connection: &str, resources: &str) {
     kafka_acls(lab, &format!("{connection} --add --allow-principal User:ada --operation Read {resources}"));
 }
 
-fn apply(lab: &mut Lab, nodes: &[i32], action: NodeAction, wait_ms: u64) {
+fn change_nodes(lab: &mut Lab, nodes: &[i32], action: NodeAction, wait_ms: u64) {
     nodes.iter().for_each(|&node| _ = lab.apply(&LabInput::Node { node, action }));
     lab.run_for_ms(wait_ms);
 }
@@ -36,7 +36,7 @@ fn apply(lab: &mut Lab, nodes: &[i32], action: NodeAction, wait_ms: u64) {
 /// Checks the resource names in the ACLs that each broker lists.
 fn assert_listed(lab: &mut Lab, expected: &[&str]) {
     for port in [9092, 9093] {
-        // Any broker may answer, so its own image is checked as well.
+        // The tool may ask any broker, so each broker's metadata image is checked as well.
         let output = kafka_acls(lab, &format!("--bootstrap-server localhost:{port} --list"));
         let listed: Vec<_> = output.split("name=").skip(1).filter_map(|rest| rest.split(',').next()).collect();
         assert_eq!(listed, expected);
@@ -54,11 +54,11 @@ fn acls_survive_a_failover_and_a_restart_from_snapshots() {
         lab_with_authorizer(KafkaVersion::V4_3, 3, &[("metadata.log.max.record.bytes.between.snapshots", "1000")]);
     let controllers: Vec<i32> = lab.cluster().ids(NodeKind::Controller).collect();
     add(&mut lab, BROKER, "--topic a --topic b");
-    // One of the three is the active controller.
+    // Killing each controller in turn forces at least one failover.
     for &id in &controllers {
-        apply(&mut lab, &[id], NodeAction::Kill, 0);
+        change_nodes(&mut lab, &[id], NodeAction::Kill, 0);
         add(&mut lab, BROKER, &format!("--topic c{id}"));
-        apply(&mut lab, &[id], NodeAction::Start, 3000);
+        change_nodes(&mut lab, &[id], NodeAction::Start, 3000);
     }
     kafka_acls(&mut lab, "--bootstrap-controller localhost:9192 --remove --force --topic a --topic c12");
     lab.run_for_ms(10_000);
@@ -67,8 +67,8 @@ fn acls_survive_a_failover_and_a_restart_from_snapshots() {
         |path: &str| lab.world().disk(host).read_all(path).unwrap().windows(8).any(|bytes| bytes == b"User:ada");
     assert!(lab.world().disk(host).list("").any(|path| path.ends_with(".checkpoint") && has_acl(path)));
     let nodes = [&controllers[..], &[1, 2]].concat();
-    apply(&mut lab, &nodes, NodeAction::Kill, 100);
-    apply(&mut lab, &nodes, NodeAction::Start, 20_000);
+    change_nodes(&mut lab, &nodes, NodeAction::Kill, 100);
+    change_nodes(&mut lab, &nodes, NodeAction::Start, 20_000);
     assert_listed(&mut lab, &["b", "c11", "c13"]);
 }
 
@@ -78,12 +78,12 @@ fn brokers_follow_zookeeper_across_restarts_and_expired_sessions() {
     add(&mut lab, BROKER, "--topic a --topic b");
     add(&mut lab, ZOOKEEPER, "--topic c --resource-pattern-type prefixed");
     assert_listed(&mut lab, &["a", "b", "c"]);
-    apply(&mut lab, &[1], NodeAction::Kill, 0);
-    apply(&mut lab, &[2], NodeAction::Pause, 25_000);
+    change_nodes(&mut lab, &[1], NodeAction::Kill, 0);
+    change_nodes(&mut lab, &[2], NodeAction::Pause, 25_000);
     kafka_acls(&mut lab, &format!("{ZOOKEEPER} --remove --force --topic a"));
     add(&mut lab, ZOOKEEPER, "--group d");
-    apply(&mut lab, &[1], NodeAction::Start, 0);
-    apply(&mut lab, &[2], NodeAction::Resume, 10_000);
+    change_nodes(&mut lab, &[1], NodeAction::Start, 0);
+    change_nodes(&mut lab, &[2], NodeAction::Resume, 10_000);
     assert_listed(&mut lab, &["b", "c", "d"]);
     kafka_acls(&mut lab, &format!("{BROKER} --remove --force --topic cat --resource-pattern-type match"));
     assert_listed(&mut lab, &["b", "d"]);

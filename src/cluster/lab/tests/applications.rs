@@ -1,5 +1,6 @@
-//! Tests of the sample applications on a full cluster: how a crash between processing and committing affects the
-//! systems outside Kafka. They back the lessons on delivery guarantees and use only commands that a user could type.
+//! Tests of the sample applications and `curl` on a full cluster, mainly how a crash between processing and committing
+//! affects the systems outside Kafka. They back the lessons on delivery guarantees and use only commands that a user could
+//! type.
 
 mod common;
 
@@ -18,7 +19,7 @@ fn lab_with_orders() -> Lab {
     lab
 }
 
-/// How often each order is in the ledger.
+/// How often each of the six orders is in the ledger, as one digit per order.
 fn ledger_counts(lab: &Lab) -> String {
     let pids = lab.world().processes().map(|info| info.pid);
     let ledger = pids.filter_map(|pid| lab.world().process::<LedgerServer>(pid)).next().expect("a ledger");
@@ -93,8 +94,8 @@ fn a_malformed_order_stops_the_processor_or_goes_to_the_dead_letter_topic() {
     );
 }
 
-/// Crashes the processor before it commits, and returns how often a `read_committed` consumer finds each of the six
-/// orders in the output.
+/// Runs the stream processor until the `--crash-at` point in `options`, and restarts it. Returns how often a
+/// `read_committed` consumer finds each of the six orders in the output.
 fn output_counts_after_crash(lab: &mut Lab, options: &str) -> String {
     let processor = "stream-processor --from orders --to copies";
     let (code, output) = SHELL.run_with_code(lab, &format!("{processor} {options}"));

@@ -88,7 +88,7 @@ fn the_producer_stops_at_the_first_line_that_it_cannot_serialize() {
 }
 
 #[test]
-fn the_consumer_fails_on_other_formats_and_waits_for_the_registry() {
+fn the_consumer_fails_on_non_avro_records_and_waits_for_the_registry() {
     let lab = &mut lab_with_registry(KafkaVersion::V4_3);
     SHELL.run(
         lab,
@@ -100,11 +100,11 @@ fn the_consumer_fails_on_other_formats_and_waits_for_the_registry() {
     let skipping = "$CONSUME a --skip-message-on-error --max-messages 2";
     prints(lab, skipping, &format!("{ORDER}\n"));
 
-    // The registry returns while the consumer retries. Neither its timeout nor its session ends meanwhile.
-    let patient = "--timeout-ms 8000 --group g $F max.retries=30 --command-property session.timeout.ms=6000";
+    // The registry restarts while the consumer retries. Neither `--timeout-ms` nor the session timeout expires meanwhile.
+    let retry_options = "--timeout-ms 8000 --group g $F max.retries=30 --command-property session.timeout.ms=6000";
     prints(
         lab,
-        &format!("schema-registry-stop; {skipping} {patient} & sleep 20; {START}; wait"),
+        &format!("schema-registry-stop; {skipping} {retry_options} & sleep 20; {START}; wait"),
         &format!("{ORDER}\n"),
     );
     let offset = "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group g | awk '$1 == \"g\" { print $4 }'";

@@ -1,4 +1,4 @@
-//! Tests of cluster startup: the controllers elect a leader, and the brokers register and are unfenced.
+//! Tests of cluster startup: the controller election, the first replicated records, and reopening a saved lab.
 
 mod common;
 

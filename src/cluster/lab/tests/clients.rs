@@ -1,4 +1,4 @@
-//! End-to-end tests of the producer, consumer and admin client against the real broker and controller: the path of a
+//! End-to-end tests of the producer, consumer and admin client against the engine's brokers and controller: the path of a
 //! record, and how clients behave when brokers die.
 
 use bytes::Bytes;
@@ -98,7 +98,7 @@ impl Tool {
     }
 }
 
-/// Three brokers, one controller, a laptop.
+/// Three brokers, one controller, and the host `laptop` on which the clients run.
 struct Cluster {
     world: World,
     brokers: BTreeMap<i32, Pid>,
@@ -167,7 +167,7 @@ impl Cluster {
         self.world.cause(&Fault::Signal { pid: self.brokers[&broker], signal: Signal::Kill });
     }
 
-    /// Sends an admin request and waits for the response.
+    /// Sends an admin request, runs the cluster for `seconds`, and returns the response.
     fn admin_call(&mut self, request: AdminRequest, seconds: u64) -> Result<AdminResponse, JavaError> {
         let admin = Some(Admin::new(&settings(&[])).unwrap());
         let pid = self.run(Tool { admin, admin_requests: vec![request], ..Tool::default() });

@@ -13,7 +13,7 @@ fn spec(version: &str, settings: &str, racks: &str) -> ClusterSpec {
 }
 
 #[test]
-fn settings_are_read_as_people_paste_them() {
+fn settings_may_have_a_bom_crlf_comments_and_continued_lines() {
     let text = "\u{feff}num.partitions = 4 \r\n\r\n# größer\r\n\u{a0} min.insync.replicas:\u{a0}2\r\nlog.cleanup.policy=compact,\\\r\n  delete";
     let settings = config_from_spec(&spec("", text, "")).unwrap().settings;
     let lines: Vec<String> = settings.iter().map(|(key, value)| format!("{key}={value}")).collect();
@@ -74,7 +74,7 @@ fn a_cluster_that_cannot_start_is_refused() {
 }
 
 #[test]
-fn the_diagram_has_each_topics_effective_min_isr() {
+fn the_diagram_lists_each_effective_min_isr_above_one() {
     let mut lab = ready_lab(config_from_spec(&spec("", "min.insync.replicas=2", "")).unwrap());
     for options in [
         "--topic inherits --replication-factor 3",

@@ -7,8 +7,8 @@ use ottla_lab::Lab;
 
 const SHELL: Shell = Shell::new(Wait::UntilExit, 120_000).with_prelude(FUNCTIONS);
 
-/// `start PORT [SETTING…]` starts a worker, `rest METHOD PATH [BODY]` prints a response's body and status, and `where` prints the
-/// state and port of each connector and its tasks.
+/// `start PORT [SETTING…]` starts a worker, `rest METHOD PATH [BODY]` prints a response's body and status, and `where`
+/// prints the state and worker of each connector and its tasks: `R3` means RUNNING on port 8083.
 const FUNCTIONS: &str = r#"
 start() {
   port=$1; shift
@@ -83,7 +83,7 @@ impl Cluster {
 }
 
 #[test]
-fn a_followers_jobs_wait_for_the_delay_and_a_leaders_do_not() {
+fn a_lost_followers_tasks_move_after_the_rebalance_delay_and_a_lost_leaders_without_it() {
     let cluster = Cluster::balanced();
     for (action, probe, expected, seconds) in [
         ("signal TERM 8084", "where", ALL_ON_FIRST, 20..26),
@@ -95,14 +95,14 @@ fn a_followers_jobs_wait_for_the_delay_and_a_leaders_do_not() {
         let elapsed = lab.until(action, probe, expected);
         assert!(seconds.contains(&elapsed), "{action}: {elapsed} s");
         lab.assert_copies("second");
-        // A worker that is killed has not stored its offsets.
+        // A worker that is killed may not have committed its offsets, so it may cause duplicates.
         let copies = lab.run("grep -c first out.txt");
         assert!(action.contains("KILL") || copies == "1\n", "{action}: {copies}");
     }
 }
 
 #[test]
-fn a_follower_that_restarts_gets_its_jobs_back_after_the_delay() {
+fn a_restarted_follower_gets_its_tasks_back_after_the_rebalance_delay() {
     let mut lab = Cluster::balanced();
     lab.expect("signal TERM 8084; sleep 4; where", "U4,R4 R3,R3");
     assert!(lab.until("start 8084", "where", BALANCED) >= 15);
@@ -110,7 +110,7 @@ fn a_follower_that_restarts_gets_its_jobs_back_after_the_delay() {
 }
 
 #[test]
-fn a_paused_worker_loses_its_jobs_and_rejoins() {
+fn a_paused_worker_loses_its_tasks_and_rejoins() {
     let cluster = Cluster::balanced();
     for (paused, other, alone) in [(8083, 8084, ALL_ON_SECOND), (8084, 8083, ALL_ON_FIRST)] {
         let mut lab = cluster.clone();

@@ -1,5 +1,5 @@
 //! Connect's tasks with the lab's own connectors, the Schema Registry, failures and unusual files. The recordings in
-//! `tests/transcripts/connect` cover what Kafka itself has.
+//! `tests/transcripts/connect` cover the connectors that ship with Kafka.
 
 mod common;
 
@@ -37,7 +37,7 @@ fn connect_lab(version: KafkaVersion) -> Lab {
     lab
 }
 
-/// Compares the output's words.
+/// Runs a script and checks that it prints `expected`, with each run of whitespace read as one space.
 #[track_caller]
 fn prints(lab: &mut Lab, script: &str, expected: &str) {
     let words = SHELL.run(lab, script).split_whitespace().collect::<Vec<_>>().join(" ");
@@ -181,7 +181,7 @@ fn avro_goes_through_the_registry_and_plain_json_becomes_a_dead_letter() {
 }
 
 #[test]
-fn a_task_outlasts_a_frozen_registry_only_with_errors_retry_timeout() {
+fn a_task_survives_a_paused_registry_only_with_errors_retry_timeout() {
     let lab = &mut connect_lab(KafkaVersion::V4_3);
     let avro = r#""$TWEETS,$AVRO"',"value.converter.http.read.timeout.ms":"500","value.converter.max.retries":"0"'"#;
     let retries = r#"',"count":"5","errors.retry.timeout":"-1","errors.retry.delay.max.ms":"2000"'"#;

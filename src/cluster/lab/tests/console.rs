@@ -30,7 +30,7 @@ fn query(lab: &Lab, request: &Value) -> Value {
     response["ok"].take()
 }
 
-/// All matching rows, and the number of slices that it took.
+/// Scans partitions 0 to 2 of a topic. Returns the matching rows and the number of slices, each of which is one query.
 fn scan(lab: &Lab, topic: &str, newest_first: bool, filter: &Value, limit: usize) -> (Vec<Value>, usize) {
     let mut ranges: Value =
         (0..3).map(|partition| json!({ "partition": partition, "from": 0, "to": 1 << 30 })).collect();

@@ -1,4 +1,4 @@
-//! Tests of exceeding the disk budget: how brokers behave, and how the user recovers.
+//! Tests of exceeding the disk budget: how brokers behave, and how deleting a topic frees its storage.
 
 mod common;
 

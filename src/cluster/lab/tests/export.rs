@@ -1,5 +1,5 @@
-//! Tests of exports: `records.tsv` contains exactly what a `read_committed` consumer reads, whatever the log's history,
-//! and committed offsets point to the same records.
+//! Tests of exports: `records.tsv` contains what a `read_committed` consumer reads, up to the size limit, and committed
+//! offsets point to the same records.
 
 mod common;
 

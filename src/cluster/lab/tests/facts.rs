@@ -17,8 +17,8 @@ fn create(lab: &mut Lab, topic: &str, options: &str) {
 /// An event's time, node, `interesting` flag and content.
 type EventSummary = (u64, Option<i32>, bool, EventKind);
 
-/// Runs a scenario that loses records on a topic with this name. Returns the events with the name removed, and
-/// the numbers of lost records, truncations and partition changes.
+/// Runs a scenario that loses records on a topic with this name. Returns the events with the name replaced by `it`, and the
+/// numbers of lost records, truncations and partition changes.
 fn run_loss_scenario(name: &str) -> (Vec<EventSummary>, [u64; 3]) {
     let mut lab = ready_lab(LabConfig::default());
     create(&mut lab, name, "--replica-assignment 2:3:1");

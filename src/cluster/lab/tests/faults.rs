@@ -1,5 +1,5 @@
 //! Tests that faults have the same consequences as in Kafka: a full or failing disk stops its node, clock skew shows in
-//! timestamps, a lossy link is slow but loses no data, and every fault can be healed.
+//! timestamps, a lossy link is slow but loses no data, and healing restores the cluster.
 
 mod common;
 

@@ -64,7 +64,7 @@ impl Fixture {
         self.lab.view().groups.into_iter().find(|group| group.id == "g").expect("a group")
     }
 
-    /// Waits up to two minutes until this many members own all partitions and all records are consumed.
+    /// Waits up to two minutes until this many members own all partitions and all records are consumed and committed.
     fn wait_until_stable(&mut self, members: usize, partitions: usize) {
         for _ in 0..120 {
             self.lab.run_for_ms(1000);

@@ -1,4 +1,4 @@
-//! The lab names the cause of a mistake for which Kafka's own message misleads, and says what to use in place of a missing program.
+//! Tests of the `[ottla]` hints, which explain misleading errors and say what to use in place of a missing program.
 
 mod common;
 
@@ -41,7 +41,7 @@ fn missing_programs_and_services_say_what_to_use() {
 }
 
 #[test]
-fn a_properties_file_in_another_encoding_gets_its_cause() {
+fn a_properties_file_in_another_encoding_gets_a_hint() {
     let list = "kafka-topics.sh SERVER --list --command-config c.properties";
     assert_prints(&[
         (&format!(r"printf '\xff\xfea\0=\0b\0' > c.properties; {list}"), "c.properties is encoded as UTF-16"),
@@ -52,7 +52,7 @@ fn a_properties_file_in_another_encoding_gets_its_cause() {
 }
 
 #[test]
-fn every_tool_takes_look_around_and_limits_backtracking() {
+fn topic_patterns_support_lookaround_and_limit_backtracking() {
     let slow = "'(?=a)(a*)*\\1b'";
     assert_prints(&[
         ("for t in orders orders-dlq; do echo $t | kafka-console-producer.sh SERVER --topic $t; done; echo ok", "ok"),

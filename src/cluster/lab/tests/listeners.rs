@@ -84,7 +84,7 @@ fn the_host_reaches_neither_an_unpublished_port_nor_a_loopback_listener() {
     }
 }
 
-/// Appends lines to a broker's file and restarts the broker.
+/// Appends lines to a broker's properties file, restarts the broker, and returns the commands' output.
 fn reconfigure(lab: &mut Lab, id: i32, lines: &str) -> String {
     let file = if id == 1 { "server".to_owned() } else { format!("server-{id}") };
     let restart = format!("fault stop {id}; sleep 17; fault start {id}");

@@ -84,7 +84,7 @@ fn two_instances_are_two_producers_and_a_new_connection_is_not_a_third() {
 }
 
 #[test]
-fn only_a_retry_is_a_duplicate() {
+fn an_identical_batch_counts_as_a_duplicate_only_after_a_lost_response() {
     let mut lab = lab_with_topic();
     for (value, acks) in [("a", 0), ("b", -1)] {
         send(&mut lab, &[produce(value, acks), produce(value, acks)]);

@@ -1,4 +1,4 @@
-//! Tests of servers that the user starts from configuration files on an empty machine.
+//! Tests of servers that the user starts from configuration files in a lab without nodes.
 
 mod common;
 
@@ -342,7 +342,7 @@ fn a_broker_does_not_start_after_zookeeper_has_lost_its_data() {
     SHELL.run(&mut lab, &format!("rm -r /tmp/zookeeper; {zookeeper}"));
     let (code, log, _) = SHELL.capture(&mut lab, "kafka-server-start.sh config/server.properties");
     assert!(code == Some(1) && log.contains("InconsistentClusterIdException: The Cluster ID"), "{log}");
-    // Without `meta.properties`, the broker adopts the new ID and has it at the next start.
+    // Without `meta.properties`, the broker adopts ZooKeeper's new cluster ID, so later starts succeed too.
     SHELL.run(&mut lab, "rm /tmp/kafka-logs/meta.properties");
     for _ in 0..2 {
         start_server(&mut lab, "config/server.properties");

@@ -65,9 +65,9 @@ fn unclean_elections_and_offline_partitions_are_counted_by_controllers() {
 }
 
 #[test]
-fn the_history_shows_a_fault_and_is_the_same_in_a_replay_and_when_quiet() {
+fn the_history_shows_a_fault_and_is_the_same_in_a_replay_and_without_tracing() {
     let mut lab = lab_with_topic(KafkaVersion::V4_3, "--replica-assignment 1:2:3");
-    // Long enough for the sampling to slow down.
+    // Run long enough for the lab to increase its sampling interval.
     lab.run_for_ms(100_000);
     let (checkpoint, stopped_us) = (lab.clone(), lab.now().as_micros());
     let mut quiet = lab.clone();
@@ -113,7 +113,7 @@ fn clients_are_sampled_while_they_run_and_every_command_reads_its_metric() {
         assert_eq!((values(&lab, "compression-rate-avg"), values(&lab, "records-lag-max")), (vec![1.0], vec![0.0]));
         let mut all = lab.metrics();
         all.dedup_by_key(|series| series.info.name);
-        // The tool of 2.8 has no wildcards, which `Size` needs.
+        // Kafka 2.8's JMX tool has no wildcards, which `Size` needs.
         for series in all.iter().filter(|series| series.info.name != "Size" || version != KafkaVersion::V2_8) {
             let output = SHELL.run(&mut lab, series.command.as_ref().unwrap());
             assert!(output.contains(&format!(":{}=", series.info.attribute)), "{}: {output}", series.info.name);
@@ -142,7 +142,7 @@ fn prometheus_text_has_one_family_per_metric() {
     assert!(!lab.prometheus_metrics().contains("topic=\"t\""));
 }
 
-/// `UPDATE_DOCS=1` rewrites the two files.
+/// `UPDATE_DOCS=1` regenerates `lessons/metrics.toml` and the table in `docs/reference/monitoring.md`.
 #[test]
 fn the_search_data_and_the_manual_list_the_catalog() {
     let mut data = "# The metrics that search finds. Generated from the catalog by `UPDATE_DOCS=1 cargo test -p ottla-lab metrics`.\n"

@@ -1,4 +1,5 @@
-//! Tests that request faults leave the state that their responses claim, and the other faults for clients.
+//! Tests of `fault request`: the broker's state must be consistent with each injected error, delay or lost response. Also
+//! covers `fault rebalance`, `fault wait`, and naming a node by its role.
 
 mod common;
 

@@ -1,4 +1,4 @@
-//! What the lab shows about TLS, SASL and ACLs: the scene's view, events, Why and the X-ray.
+//! What the lab shows about TLS, SASL and ACLs: the diagram, events, the causes that *Why?* lists, and command traces (X-ray).
 
 mod common;
 
@@ -60,7 +60,7 @@ fn secured() -> Lab {
     lab
 }
 
-/// Types a command and waits for it to end. Returns the number of its line.
+/// Types a command and waits for it to end. Returns the line number that identifies it in `Lab::xray`.
 #[track_caller]
 fn type_command(lab: &mut Lab, command: &str) -> u64 {
     lab.take_chunks();
@@ -307,7 +307,7 @@ fn an_attempt_names_the_check_that_the_client_turned_off() {
 fn a_client_that_never_connects_is_shown_until_the_next_one_does() {
     let lab = &mut secured();
     let unconnected = |lab: &Lab| lab.view().security.get().unwrap().unconnected.clone().map(|own| own.is_running);
-    // The first has no semicolon after its JAAS entry. The second has a port on which nothing listens.
+    // The first client has no semicolon after its JAAS entry. The second uses a port on which nothing listens.
     for (port, script) in [(9092, "s/;$//"), (9, "")] {
         list(lab, port, script);
         type_command(lab, "cat nothing");

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 const SHELL: Shell = Shell::new(Wait::PollMs(100), 300_000);
 
-/// Lines that Apache Kafka 4.3.1 logged on the rig, with the rig's folder removed from paths.
+/// Lines that Apache Kafka 4.3.1 logged in a cluster of `tests/rig`, with that cluster's folder removed from paths.
 const RECORDED: &str = include_str!("data/server-4.3.1.txt");
 
 const INCIDENTS: &str = r"
@@ -59,7 +59,7 @@ fn shape(line: &str) -> String {
     }
 }
 
-/// Whether `ours` is `recorded`, where `...` stands for any text.
+/// Whether `ours` matches `recorded`. In `ours`, `...` stands for any text.
 fn abbreviates(ours: &str, recorded: &str) -> bool {
     let mut parts = ours.split("...");
     let rest = parts.next().and_then(|first| recorded.strip_prefix(first));
@@ -110,7 +110,7 @@ fn a_killed_broker_logs_nothing_and_a_failed_start_logs_why() {
 }
 
 #[test]
-fn a_full_disk_that_the_metadata_log_finds_first_is_a_fault_of_the_raft_thread() {
+fn a_metadata_write_to_a_full_disk_logs_a_fatal_fault_of_the_raft_thread() {
     let mut lab = lab_with_topic();
     let log = SHELL.run(&mut lab, "fault disk 2 full; sleep 5; tail -2 logs/2/server.log");
     assert!(log.contains("ERROR Encountered fatal fault: Unexpected error in raft IO thread"), "{log}");
@@ -138,7 +138,7 @@ fn a_log_continues_after_it_is_emptied_but_never_changes_a_file_of_the_user() {
 }
 
 #[test]
-fn tail_follows_a_log_beyond_its_bound() {
+fn tail_follows_a_log_beyond_its_size_limit() {
     let mut lab = lab_with_topic();
     let output = SHELL.run(
         &mut lab,

@@ -124,7 +124,7 @@ fn a_bad_file_survives_a_reload_and_deleting_it_restores_the_original() {
 }
 
 #[test]
-fn a_saved_lab_with_an_unrelated_file_of_that_name_still_opens() {
+fn a_saved_lab_with_a_user_file_named_server_properties_still_opens() {
     let mut lab = lab_with_records(KafkaVersion::V4_3);
     SHELL.ok(&mut lab, "mkdir config && echo notes > config/server.properties");
     assert_eq!(running(&reload(&mut lab)), [1, 2]);

@@ -81,7 +81,7 @@ fn the_view_follows_a_task_to_another_worker() {
     assert_eq!(diagram.changed, ["connector:lines"]);
 }
 
-/// The causes of a line or an event, newest first.
+/// The causes that `Lab::why` gives for the text of an error line or an event, newest first.
 fn causes(lab: &Lab, text: &str) -> Vec<String> {
     let chain = lab.why(&ottla_lab::protocol::Symptom::Complaint(text.to_owned())).map(|why| why.chain);
     chain.into_iter().flatten().map(|cause| cause.event.text).collect()

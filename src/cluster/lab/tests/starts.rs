@@ -10,14 +10,14 @@ use ottla_lab::{
 
 const DATA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../site/ui/src/state/starts.txt");
 
-/// A lab in which a starting point runs. Terminals are numbered from 1, as in the data.
+/// A lab in which a starting point runs. Terminals are numbered from 1, as in `starts.txt`.
 struct Sandbox {
     lab: Lab,
     entries: Vec<(String, String)>,
 }
 
 impl Sandbox {
-    /// Types the commands as the window does, and lets the clients run for ten seconds.
+    /// Types the starting point's commands as the sandbox page does, and lets the clients run for ten seconds.
     fn start(id: &str) -> Sandbox {
         let data = std::fs::read_to_string(DATA).unwrap();
         let lines = data.lines().skip_while(|line| line.strip_prefix("== ") != Some(id)).skip(1);
@@ -88,7 +88,7 @@ impl Sandbox {
         outputs
     }
 
-    /// Checks the output since the start, which must have no error.
+    /// Like `expect` without waiting, and also checks that the new output has no error or exception.
     #[track_caller]
     fn expect_healthy(&mut self, expected: &[(usize, &str)]) {
         let output = self.expect(0, expected).concat();
@@ -156,7 +156,7 @@ fn connectors_copy_the_file_until_the_sink_is_paused() {
 }
 
 #[test]
-fn the_registry_accepts_the_new_field_only_at_the_other_level() {
+fn the_registry_accepts_the_new_field_after_a_change_to_forward_compatibility() {
     let mut sandbox = Sandbox::start("schemas");
     sandbox.expect_healthy(&[(4, r#"{"id":2,"price":"#)]);
     for (key, answer) in [("try1", "409"), ("try2", "FORWARD"), ("try1", r#""id": 2"#)] {

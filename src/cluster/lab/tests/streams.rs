@@ -36,7 +36,8 @@ fn wait_until(lab: &mut Lab, is_done: impl Fn(&Lab) -> bool) {
     }
 }
 
-/// Starts the only instance, waits until it has committed, and returns its process id.
+/// Starts a sample, waits until it runs its tasks, and gives it three seconds to commit. Returns its process id. No other
+/// instance may be running.
 fn start(lab: &mut Lab, sample: &str) -> u32 {
     SHELL.ok(lab, &format!("JMX_PORT=9990 kafka-run-class.sh samples.{sample} &"));
     wait_until(lab, |lab| {
@@ -59,7 +60,7 @@ fn events(lab: &mut Lab) -> Vec<StreamsEvent> {
 }
 
 #[test]
-fn a_killed_instance_leaves_decoded_cells_and_its_successor_reports_the_restoration() {
+fn changelog_records_stay_decoded_after_a_kill_and_the_next_instance_reports_its_restoration() {
     let mut lab = word_count_lab(1);
     let pid = start(&mut lab, "WordCount");
     assert_eq!(events(&mut lab), [StreamsEvent::TasksAssigned(["0_0", "0_1", "1_0", "1_1"].map(Into::into).into())]);

@@ -1,7 +1,7 @@
 //! A table test of how long operations take in virtual time. Each must be within 10% of what the configuration implies.
 //! Lessons rely on these durations when they ask the learner to wait.
 //!
-//! Measurements from real machines are used without the process startup time.
+//! The expected durations exclude the startup time of a node's process.
 
 mod common;
 

@@ -38,7 +38,7 @@ impl Terminal {
         self.output()
     }
 
-    /// What appears within the next seconds, without the final prompt.
+    /// The output of the next four seconds, without the final prompt.
     fn output(&mut self) -> String {
         self.0.run_for_ms(4000);
         let printed = self.0.take_chunks().into_iter().filter(|chunk| chunk.stream != TerminalStream::Typed);
@@ -47,7 +47,7 @@ impl Terminal {
     }
 }
 
-/// Steps 2 to 8 of <https://kafka.apache.org/quickstart>.
+/// Follows <https://kafka.apache.org/quickstart>, except for the download and the Kafka Streams step.
 #[test]
 fn the_quickstart_can_be_pasted_into_the_default_sandbox() {
     for prefix in ["", "docker exec -it kafka ", "docker exec --workdir /opt/kafka/ -it broker "] {
@@ -78,7 +78,7 @@ fn the_quickstart_can_be_pasted_into_the_default_sandbox() {
         let consumed = terminal.enter(&format!("$ {prefix}bin/kafka-console-consumer.sh --from-beginning {topic}"));
         assert!(consumed.ends_with("This is my first event\nThis is my second event\n"), "{consumed}");
         assert!(terminal.interrupt().contains("Processed a total of 2 messages"));
-        // The quickstart has Connect's files where its scripts run.
+        // The Connect step uses files in the working directory, so it runs only without `docker exec`.
         if prefix.is_empty() {
             paste_the_connect_step(&mut terminal);
         }
@@ -87,7 +87,7 @@ fn the_quickstart_can_be_pasted_into_the_default_sandbox() {
     }
 }
 
-/// The worker keeps running in a second terminal.
+/// Runs the quickstart's Connect step with the worker in a second terminal, and then stops the worker.
 fn paste_the_connect_step(terminal: &mut Terminal) {
     assert_eq!(
         terminal.enter(r#"$ echo "plugin.path=libs/connect-file-4.3.1.jar" >> config/connect-standalone.properties"#),

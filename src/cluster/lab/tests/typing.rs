@@ -34,7 +34,7 @@ fn thousands_of_lines_are_typed_ahead() {
     assert!(output.contains("still here\n"), "{}", &output[output.len().saturating_sub(300)..]);
 }
 
-/// A column is as wide as its typed content, but `format!` supports widths only up to 65,535.
+/// User input determines a column's width, but `format!` supports widths only up to 65,535.
 #[test]
 fn tools_print_very_wide_columns() {
     let mut lab = single_broker_lab();

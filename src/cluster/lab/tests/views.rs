@@ -114,7 +114,7 @@ fn a_batch_that_the_broker_rewrites_is_still_shown_as_acknowledged() {
     let cells = replica(&lab, 2, 0).unwrap().cells;
     assert_eq!(acknowledgements(&cells), [("1", true), ("2", true), ("3", true)]);
     assert!(cells.iter().all(|cell| cell.writer.is_some()));
-    // The next leader's copy is recognized as the same batch.
+    // The batch on the next leader is recognized as the acknowledged one.
     lab.run_for_ms(2000);
     lab.apply(&LabInput::Node { node: 2, action: NodeAction::Kill });
     lab.run_for_ms(15_000);

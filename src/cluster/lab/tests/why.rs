@@ -1,5 +1,5 @@
-//! Tests of *Why?* for each kind of problem that lessons cause, using real commands and faults. The chain of causes
-//! must lead back to the injected fault.
+//! Tests of *Why?* for each kind of problem that lessons cause, using real commands and faults. The chain of causes must
+//! lead back to the fault, command or load that caused the problem.
 
 mod common;
 
@@ -18,8 +18,8 @@ struct Case {
     /// `--bootstrap-server` added.
     steps: &'static str,
     symptom: fn(&Lab) -> Symptom,
-    /// The expected causes as event log text, newest first. `*` matches any number of other causes, and `N` a process
-    /// id.
+    /// The expected causes as event log text, newest first. An entry `*` matches any number of causes. Other entries are
+    /// patterns for `matches_pattern`.
     chain: &'static [&'static str],
 }
 
@@ -368,7 +368,7 @@ fn idle_consumer(lab: &Lab) -> u32 {
     view.clients.iter().find(|client| client.group.is_some() && client.positions.is_empty()).unwrap().pid
 }
 
-/// Whether a text matches a pattern in which `*` is anything and `N` is a number.
+/// Whether a text matches a pattern in which `*` is any text. A word that is `N` or a number matches any number.
 fn matches_pattern(text: &str, pattern: &str) -> bool {
     let text: Vec<&str> = text.split(' ').map(|word| if word.parse::<u32>().is_ok() { "N" } else { word }).collect();
     let pattern: Vec<&str> =
@@ -401,7 +401,7 @@ fn texts(why: &Explanation) -> Vec<&str> {
 }
 
 #[test]
-fn each_symptom_is_traced_to_an_input() {
+fn each_symptom_is_traced_to_its_cause() {
     let mut failures = Vec::new();
     for case in CASES {
         let mut lab = ready_lab(LabConfig::default());

@@ -100,7 +100,7 @@ fn the_effects_of_a_fault_are_listed_as_later_changes() {
     );
 }
 
-/// Every response to every tool can be decoded completely.
+/// The requests and responses of these commands, which use at least 25 APIs, are all decoded without an error.
 #[test]
 fn every_frame_of_the_tools_is_decoded() {
     let mut lab = lab_with_terminals();

@@ -1,4 +1,4 @@
-//! The blocks that make up a lesson's text. All HTML in them is generated from markdown.
+//! The blocks that make up a lesson's text. Their HTML is generated, never copied from the lesson file.
 
 use crate::{ChallengeBrief, CodeFile, Condition, Place, Scene, TaskCheck, TestTask};
 use serde::{Deserialize, Serialize};
@@ -72,7 +72,7 @@ pub enum Block {
     Edit {
         /// The file's path in the lab.
         file: String,
-        /// The folder with the lesson's own edit, such as `solution`.
+        /// The folder with the version of the file that completes the task, such as `solution`.
         version: String,
         /// The instruction, as HTML.
         instruction: String,
@@ -93,7 +93,7 @@ pub enum Block {
         /// Its text.
         text: String,
     },
-    /// The files of the Code view. This is the last block of a [`Prose`](crate::Prose) that has any.
+    /// The files of the Code view. In a [`Prose`](crate::Prose), only a [`Block::Challenge`] can follow this block.
     Code(Vec<CodeFile>),
     /// The requirements and values of a challenge. This is the last block of its [`Prose`](crate::Prose).
     Challenge(ChallengeBrief),

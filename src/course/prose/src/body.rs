@@ -54,7 +54,8 @@ pub(crate) fn parse(body: &str) -> Result<(Vec<Block>, Staging), String> {
             match lines.next() {
                 Some(line) if line.trim_end() == ":::" => break,
                 Some(line) => {
-                    // Trailing spaces matter only in markdown and files. In a command they would break a backslash continuation.
+                    // Trailing spaces are preserved only in `:::production` and `:::file` blocks. In a command they would
+                    // break a backslash continuation.
                     let is_verbatim = name.trim() == "production" || name.starts_with("file ");
                     inner.push_str(if is_verbatim { line } else { line.trim_end() });
                     inner.push('\n');
@@ -75,7 +76,8 @@ pub(crate) fn parse(body: &str) -> Result<(Vec<Block>, Staging), String> {
 struct BodyParser {
     blocks: Vec<Block>,
     staging: Staging,
-    /// The template of the last `:::look`'s place and its placeholders, until a `:::when` takes them.
+    /// If the place of the last `:::look` has placeholders: its template, and each placeholder's value and measure. The
+    /// `:::when` block that must follow consumes them.
     pending_place: Option<(String, Vec<(String, String)>)>,
 }
 
@@ -212,7 +214,7 @@ fn parse_find(name: &str, rest: &str, inner: &str) -> Result<Block, String> {
     let terminal = parse_terminal(name, number)?;
     let instruction = words.trim().to_owned();
     let blank = inner.split_once("[[").and_then(|(before, rest)| Some((before, rest.split_once("]]")?)));
-    // With an instruction the blank is optional, so `[[ -f file ]]` is bash's test.
+    // With an instruction the blank is optional, so `[[` followed by a space is read as bash's `[[ -f file ]]`.
     let blank = blank.filter(|(_, (answer, _))| instruction.is_empty() || !answer.starts_with(' '));
     let Some((before, (answer, after))) = blank else {
         if instruction.is_empty() {

@@ -13,7 +13,7 @@ pub const MAX_VARIANT: u32 = 999;
 pub enum ChallengeKind {
     /// Set something up so that it meets the requirements.
     Build,
-    /// Find and fix the cause of a symptom. The lab conceals it until then.
+    /// Find and fix the cause of a symptom. The lab conceals the cause meanwhile.
     Diagnose,
 }
 
@@ -60,8 +60,8 @@ impl ChallengeBrief {
     }
 }
 
-/// A variant's choice among `count` alternatives. Variant 1 gets the first, and no variant repeats the choice of the one
-/// before it. Links to variants depend on this sequence, so it must not change.
+/// A variant's choice among `count` alternatives. Variant 1 gets the first. Given two or more, no variant repeats the
+/// choice of the one before it. Links to variants depend on this sequence, so it must not change.
 pub fn choose(variant: u32, count: usize, purpose: &str) -> usize {
     if count < 2 {
         return 0;

@@ -6,11 +6,11 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct TaskCheck {
-    /// The outcome that completes the task, if it is not the usual one for the program.
+    /// The outcome that completes the task, if it differs from the default for the program.
     pub expect: Option<Outcome>,
     /// An option, such as `--group`, that takes any name that the lesson has not used yet.
     pub free: Option<String>,
-    /// The bootstrap address of a command, or the text of typed records, must be as given.
+    /// Whether the bootstrap address of a command, or the text of typed records, must equal the task's.
     pub exact: bool,
     /// For `kill` and `pkill`: words in the command line of the process that must get the signal.
     pub process: Option<String>,
@@ -22,17 +22,17 @@ pub struct TaskCheck {
     pub consumer: Vec<String>,
     /// Comparisons that a program of any kind must meet.
     pub program: Vec<String>,
-    /// Information that the learner must be given, such as `partitions orders`.
+    /// Information that the learner's command must display, such as `partitions orders`.
     pub shown: Option<String>,
     /// Regular expressions that the output in the terminal must match.
     pub prints: Vec<String>,
-    /// The advice that follows a refusal, if the default advice does not fit.
+    /// The advice to show when the learner's command is not accepted, in place of the default advice.
     pub advice: Option<String>,
-    /// Anticipated mistakes: a regular expression for the typed line, and the explanation that replaces the refusal.
+    /// Anticipated mistakes: a regular expression for the typed line, and the explanation to show in place of the default feedback.
     pub mistakes: Vec<(String, String)>,
-    /// Other commands that must complete the task.
+    /// Alternative commands, which `ottla lesson check` expects to complete the task.
     pub accepts: Vec<String>,
-    /// Commands that must be refused.
+    /// Wrong commands, which `ottla lesson check` expects not to complete the task.
     pub refuses: Vec<String>,
 }
 
@@ -42,7 +42,7 @@ impl TaskCheck {
     }
 }
 
-/// Parses a TOML table and turns one value into JSON text. Only the engine knows the predicates.
+/// Parses a TOML table and turns the predicate under `key` into JSON text, because its type is defined in `ottla-lesson`.
 pub(crate) fn with_predicate_as_json(text: &str, key: &str) -> Result<toml::Table, toml::de::Error> {
     let mut table: toml::Table = toml::from_str(text)?;
     if let Some(value) = table.get_mut(key) {

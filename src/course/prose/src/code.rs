@@ -139,7 +139,8 @@ pub fn code_folder(path: &Path) -> PathBuf {
 /// Reads a lesson file with what its header includes, and appends the files of its [`code_folder`] as `:::file` blocks.
 ///
 /// # Errors
-/// Fails if a file cannot be read or is not text. The message names a source file, but not the lesson.
+/// Fails if a file cannot be read or is not text, the `include` is invalid, or a source file has a line of only `:::`. The
+/// caller must add the lesson's path to the message.
 pub fn read_lesson(path: &Path) -> io::Result<String> {
     let mut text = crate::include::resolve(read_text(path)?, path)?;
     let folder = code_folder(path);

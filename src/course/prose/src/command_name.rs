@@ -9,8 +9,8 @@ pub fn tool(line: &str) -> &str {
 /// The options that identify a command's topic or group.
 const TARGET_OPTIONS: [&str; 3] = ["--topic", "-t", "--group"];
 
-/// Whether a typed line is equivalent to `wanted`: the same tool, topic and group, with all of its flags (`--create`,
-/// `--from-beginning`). For `fault`, the subcommand must match.
+/// Whether a typed line is equivalent to `wanted`: the same tool, topic and group, with all of its long options that take
+/// no value (`--create`, `--from-beginning`). For `fault`, the subcommand must match.
 #[deprecated(note = "a task is judged by its effect: use `ottla_lesson::Session::status`")]
 pub fn does(typed: &str, wanted: &str) -> bool {
     let (tool, wanted) = (tool(wanted), wanted.lines().next().unwrap_or_default());

@@ -1,4 +1,6 @@
-//! The `:::when` block, which ties the text before it to the run: a condition, and placeholders such as `{{3: records orders}}`.
+//! The `:::when` block, which makes the text before it depend on the learner's run. It gives a condition for showing the
+//! text, and enables placeholders such as `{{3: records orders}}`. There, `records orders` is the measure to read from the
+//! lab, and 3 is its usual value: the one that results from following the lesson exactly.
 
 use crate::{Block, check::with_predicate_as_json};
 use serde::{Deserialize, Serialize};
@@ -12,9 +14,9 @@ const VALUE_END: &str = "</span>";
 pub struct Condition {
     /// A predicate, as JSON.
     pub holds: Option<String>,
-    /// The text describes a run that went differently from the lesson's own.
+    /// Whether the text describes a result that does not occur when the lesson is followed exactly.
     pub unusual: bool,
-    /// For each placeholder, its value in the lesson's own run and its measure.
+    /// The usual value and the measure of each placeholder.
     pub values: Vec<(String, String)>,
 }
 

@@ -42,7 +42,7 @@ pub fn is_challenge(id: &str) -> bool {
     id.starts_with("challenge-")
 }
 
-/// Whether a lesson's result is recorded as a challenge's. That includes the projects of `lessons/course.toml`.
+/// Whether a lesson counts as a challenge in the learner's progress: it is one, or `lessons/course.toml` lists it as a project.
 pub fn counts_as_challenge(id: &str) -> bool {
     is_challenge(id) || PROJECTS.contains(&id)
 }

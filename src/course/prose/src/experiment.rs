@@ -19,7 +19,7 @@ pub struct Experiment {
     /// Its cluster, with the keys of a lesson's `lab`.
     #[cfg_attr(test, ts(type = "unknown"))]
     pub lab: serde_json::Value,
-    /// The lines that are typed into one terminal. A comment marks its moment in the figure.
+    /// The lines that are typed into one terminal. A comment line labels that point in time in the figure.
     pub script: String,
     /// The kind of figure and its arguments, such as `batches clicks`.
     pub figure: String,
@@ -34,7 +34,7 @@ pub struct Experiment {
     pub measure: Vec<ExperimentMeasure>,
     /// The explanations, of which exactly one fits each run.
     pub sentence: Vec<ExperimentSentence>,
-    /// An optional challenge.
+    /// An optional result for the learner to reach.
     pub goal: Option<ExperimentGoal>,
 }
 
@@ -77,7 +77,7 @@ pub struct ExperimentMeasure {
     pub note: Option<String>,
     /// Its unit, such as `ms`.
     pub unit: Option<String>,
-    /// Whether a value above 0 is a harm or a cost.
+    /// Whether a value above 0 is undesirable, as for lost records.
     #[serde(default)]
     pub is_cost: bool,
     /// Shows it as a plot whose axis ends at this value.

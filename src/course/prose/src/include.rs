@@ -4,7 +4,8 @@ use crate::{code::read_text, split_front_matter};
 use std::{io, path::Path};
 use toml::{Table, Value};
 
-/// Merges the TOML file that the header includes into the header. Any other text is returned unchanged.
+/// Merges the TOML file that the header includes into the header. A lesson without `include`, or with a malformed header,
+/// is returned unchanged.
 pub(crate) fn resolve(text: String, lesson: &Path) -> io::Result<String> {
     let plain = ottla_text::plain(&text);
     // A malformed header is reported by its parser.

@@ -16,7 +16,7 @@ pub fn lab_part(text: &str) -> Result<String, String> {
     let blocks = blocks(body)?;
     let revision = toml::Value::try_from(Revision::from_parts(&head, &blocks)?).map_err(|error| error.to_string())?;
     head.insert("revision".to_owned(), revision);
-    // Only the check needs these, and it reads the original file.
+    // Only `ottla lesson check` needs the solutions and wrong solutions, and it reads the original file.
     for key in ["wrong", "solution"] {
         head.insert(key.to_owned(), toml::Value::Array(Vec::new()));
     }
@@ -40,7 +40,7 @@ pub fn lab_part(text: &str) -> Result<String, String> {
     serde_json::to_string(&(head, steps)).map_err(|error| error.to_string())
 }
 
-/// Drops the text that only the window shows.
+/// Removes the texts and the scene of a block, which the page displays but the engine does not need.
 fn without_prose(mut block: Block) -> Block {
     match &mut block {
         Block::Predict { question, answers, because, .. } => (*question, *answers, *because) = Default::default(),

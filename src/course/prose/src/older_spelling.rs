@@ -16,7 +16,7 @@ const RENAMED: [(&str, &str, &str); 11] = [
     (PERF_TEST, "--command-config", "--producer.config"),
 ];
 
-/// The command as the tools before Kafka 4.2 need it, or `None` if they accept it as it is.
+/// The command as the tools before Kafka 4.2 need it, or `None` if no rewriting rule applies to it.
 pub fn older_spelling(command: &str) -> Option<String> {
     // A host or a topic may be named `kafka-1`.
     let is_tool = |at: &usize| command[*at..].split_whitespace().next().is_some_and(|word| word.ends_with(".sh"));
@@ -31,7 +31,7 @@ pub fn older_spelling(command: &str) -> Option<String> {
 fn rewrite(text: &str) -> String {
     let renamed = RENAMED.iter().filter(|(tool, ..)| text.starts_with(tool));
     let text = renamed.fold(text.to_owned(), |text, (_, new, old)| text.replace(new, old));
-    // This tool took the address only as a property.
+    // Before 4.2, the producer performance test had no `--bootstrap-server`, so the address becomes a producer property.
     let Some((before, rest)) = text.split_once(" --bootstrap-server ").filter(|_| text.starts_with(PERF_TEST)) else {
         return text;
     };

@@ -1,7 +1,8 @@
 //! Identifies the version of a lesson that stored progress belongs to. The digests are stored, so how they are computed is frozen.
 //!
-//! Releases up to b91c27ce stored no revision. `revision/b91c27ce.txt` has the digests of that release's lessons, and whatever
-//! still has the same digest keeps the number that those releases implied: 0, or a question's position.
+//! Releases up to b91c27ce stored no revision. `revision/b91c27ce.txt` has the digests of that release's lessons, so that
+//! their progress stays valid: unchanged steps and sentences have the revision 0, and an unchanged question has its old
+//! position as its key.
 
 use crate::{Block, TestTask, blocks, code_digest, split_front_matter};
 use serde::{Deserialize, Serialize};
@@ -10,16 +11,18 @@ use toml::{Table, Value};
 
 /// One line per lesson: its id, and the digests of its steps, its sentences and each question. It is never regenerated.
 const UNVERSIONED: &str = include_str!("revision/b91c27ce.txt");
-/// Set in every digest, so that none is 0 or a question's position.
+/// A bit that is set in every digest, so that no digest equals 0 or a question's position.
 const DIGEST_BIT: u32 = 1 << 31;
 
-/// The version of each part of a lesson that progress refers to by position. Wording and presentation are in none of them.
+/// The version of each part of a lesson that progress refers to by position. Rewording changes none of them, except in a
+/// prediction's question or answers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Revision {
     /// Covers the lab, its setup, and the steps with their tasks and goals. A lab of another revision cannot continue the lesson.
     pub steps: u32,
-    /// Covers the conditions of the result sentences and of the feedback for mistakes.
+    /// Covers the conditions, measures and positions of the sentences that have a `:::when` block, and the conditions of
+    /// the feedback for mistakes.
     pub sentences: u32,
     /// The key under which the answer to each prediction is stored. It covers the question, its answers and the correct one.
     pub questions: Vec<u32>,
@@ -119,7 +122,7 @@ fn setup_parts(head: &Table) -> Vec<String> {
         let values = table.get("values").and_then(Value::as_table).into_iter().flatten();
         unused.extend(values.map(|(name, value)| ((index, format!("%{{{name}}}")), canonical(Some(value)))));
     }
-    // A value may use another one.
+    // A value may contain the placeholder of another value, so repeat until no more are found.
     while let Some(key) = unused.keys().find(|(_, name)| parts.iter().any(|part| part.contains(name))).cloned() {
         parts.extend(unused.remove(&key).map(|value| format!("{} {} {value}", key.0, key.1)));
     }

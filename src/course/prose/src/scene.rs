@@ -1,5 +1,5 @@
-//! The scene that the diagram shows in a step, and the diagram elements that a lesson can refer to. Both are parsed
-//! strictly, so a lesson cannot name an element that no diagram could have.
+//! The scene that the diagram shows in a step, and the diagram elements that a lesson can refer to. Parsing rejects unknown
+//! scenes, element kinds and marks, but does not check that an element exists.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;

@@ -1,9 +1,9 @@
-//! How a lesson is presented: its actors, what each step draws, and the captions of its tasks. None of it changes a verdict.
+//! How a lesson is presented: its actors, what each step draws, and the captions of its tasks. None of it affects how tasks are judged.
 
 use crate::{Place, Workspace, body, split_front_matter};
 use serde::{Deserialize, Serialize, de::IgnoredAny};
 
-/// The parts of a lesson file that a [`Block`](crate::Block) cannot hold.
+/// The presentation settings of a lesson. They are separate because [`Block`](crate::Block) is exhaustive and cannot gain fields.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Staging {
@@ -19,11 +19,12 @@ pub struct Staging {
     /// The screen of a challenge.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub workspace: Option<Workspace>,
-    /// The places that depend on the run, each with the number of its `:::when` block. See [`Staging::place_in_run`].
+    /// The templates of the `:::look` places that have placeholders, each with the index of its `:::when` block. See
+    /// [`Staging::place_in_run`].
     pub(crate) places: Vec<(u32, String)>,
 }
 
-/// An application in a lesson's story. The program that plays it is drawn with its name, letter and colour.
+/// An application in a lesson's story. The diagram draws the programs that represent it with its name, letter and colour.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
@@ -34,9 +35,9 @@ pub struct Actor {
     pub role: ActorRole,
     /// The terminal of its tasks, from 1.
     pub terminal: Option<u32>,
-    /// Words in the command line of other programs that play it, such as one that the setup starts.
+    /// Words that identify, by their command line, other programs that represent it, such as one that the setup starts.
     pub runs: Option<String>,
-    /// The topic beside which it is drawn until it has used one.
+    /// The topic beside which it is drawn before it has produced or consumed anything.
     pub topic: Option<String>,
 }
 
@@ -78,13 +79,13 @@ pub struct StepStaging {
     pub color: Coloring,
     /// The terms that the diagram labels. `None` labels all but [`Term::MinIsr`] and those from [`Term::Latest`] on.
     pub terms: Option<Vec<Term>>,
-    /// The step's goal, which is drawn as a dashed outline until it exists.
+    /// The element that the step creates, which is drawn as a dashed outline until it exists.
     pub outline: Option<Place>,
-    /// The pane that the step is about.
+    /// The pane that gets most of the space during the step.
     pub space: Option<Space>,
     /// The file that the step opens in the editor.
     pub edit: Option<String>,
-    /// What the learner waits for after the last task.
+    /// The text that is shown between the step's last task and its result.
     pub waiting: Option<String>,
 }
 

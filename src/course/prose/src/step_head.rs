@@ -27,7 +27,8 @@ struct Keys {
 const FIGURES: [(&str, Figure, &str); 3] =
     [("brokers", Figure::Brokers, "placement"), ("calls", Figure::Calls, "lanes"), ("rates", Figure::Rates, "lanes")];
 
-/// Parses a step. If it omits a key for the diagram's contents, it inherits that key from `previous`.
+/// Parses a step. It inherits `actors`, `tiles`, `color` and `terms` from `previous` if it omits them, and the figure if it
+/// omits `scene`.
 pub(crate) fn parse(name: &str, text: &str, previous: StepStaging) -> Result<(StepHead, StepStaging), String> {
     if name.is_empty() {
         return Err(":::step: it has no name".to_owned());

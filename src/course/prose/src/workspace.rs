@@ -1,4 +1,5 @@
-//! The displayed keys of a `[challenge]` table that [`ChallengeBrief`](crate::ChallengeBrief) cannot hold, and the statement of a cause.
+//! The keys of a `[challenge]` table that configure its screen, in addition to [`ChallengeBrief`](crate::ChallengeBrief).
+//! In an incident, the learner also submits a statement of the cause: a component and a kind of fault.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,7 +10,7 @@ use serde::{Deserialize, Serialize};
 pub struct Workspace {
     /// Its difficulty.
     pub level: Level,
-    /// One for each requirement, in order.
+    /// The lesson link of each requirement, in order.
     #[serde(rename = "requirement")]
     pub requirements: Vec<RequirementLink>,
     /// The alert that starts an incident.
@@ -50,7 +51,7 @@ pub struct Alert {
     pub name: String,
     /// The symptom, with code between backticks.
     pub text: String,
-    /// The value of the first panel above which it fires. An alert without it is a person's report.
+    /// The alert fires while the first dashboard panel exceeds this threshold. If `None`, it is shown as a person's report.
     pub above: Option<i64>,
 }
 

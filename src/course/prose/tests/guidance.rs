@@ -17,8 +17,8 @@ fn lessons() -> Result<BTreeMap<&'static str, Vec<Block>>, String> {
     course().iter().flat_map(Chapter::ids).filter(|id| !is_challenge(id)).map(read).collect()
 }
 
-/// For each path that has the lesson, the lessons before it. An optional lesson can be taken at any point of its path,
-/// so only the path to take first comes before it.
+/// For each path that has the lesson, the lessons before it. An optional lesson can be taken at any point of its path, so
+/// only the lessons of the prerequisite path count as earlier.
 fn earlier_lessons(id: &str) -> Vec<Vec<&'static str>> {
     let mut routes = Vec::new();
     for path in paths().iter().filter(|path| path.all_ids().any(|other| other == id)) {

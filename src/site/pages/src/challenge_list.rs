@@ -4,7 +4,7 @@ use crate::course::{Course, Kind, Lesson};
 use ottla_prose::{Block, ChallengeKind, Level};
 use serde::Serialize;
 
-/// A challenge, or a project, which has neither a level nor a kind.
+/// The row of a challenge or a project. A project has neither a level nor a kind.
 #[derive(Debug, Serialize)]
 pub struct Row<'a> {
     id: &'a str,
@@ -13,7 +13,8 @@ pub struct Row<'a> {
     level: Option<Level>,
     kind: Option<ChallengeKind>,
     chapter: &'static str,
-    /// The title of the path that it ends, which is shown instead of a chapter that has only challenges.
+    /// The title of the learning path that ends with this challenge, to show instead of the chapter. `None` if there is no
+    /// such path, or if the chapter has ordinary lessons.
     final_of: Option<&'static str>,
 }
 
@@ -28,9 +29,10 @@ fn row<'a>(course: &Course, lesson: &'a Lesson) -> Row<'a> {
         Block::Challenge(brief) => Some(brief.kind),
         _ => None,
     });
-    let has_subject = course.lessons.iter().any(|other| other.chapter == *chapter && other.kind == Kind::Lesson);
+    let chapter_has_lessons =
+        course.lessons.iter().any(|other| other.chapter == *chapter && other.kind == Kind::Lesson);
     let ended = ottla_prose::paths().iter().find(|path| path.ids().last() == Some(id));
-    let final_of = ended.filter(|_| !has_subject).map(|path| path.title);
+    let final_of = ended.filter(|_| !chapter_has_lessons).map(|path| path.title);
     Row { id, title, minutes: *minutes, level: *level, kind, chapter, final_of }
 }
 
@@ -45,7 +47,7 @@ mod tests {
         let rows = rows(&course);
         let row = |id| rows.iter().find(|row| row.id == id).map(|row| (row.level, row.kind, row.final_of));
         assert_eq!(row("challenge-basics"), Some((Some(Level::Easy), Some(ChallengeKind::Build), Some("Basics"))));
-        // It ends the Data engineer path, but its chapter says more.
+        // This challenge ends the Data engineer path, but its chapter has ordinary lessons, so the row shows the chapter.
         assert_eq!(row("challenge-troubleshooting"), Some((Some(Level::Easy), Some(ChallengeKind::Diagnose), None)));
         assert_eq!(row("python-payments"), Some((None, None, None)));
         assert_eq!(row("acks"), None);

@@ -11,7 +11,7 @@ use ottla_prose::{Block, Experiment, Level, Prose, Reference, Staging};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use std::path::Path;
 
-/// Everything in `lessons/` and `exercises/`.
+/// The lessons, exercises and reference data, loaded from `lessons/` and `exercises/`.
 #[derive(Debug)]
 pub struct Course {
     /// The lessons in course order.
@@ -49,11 +49,11 @@ pub struct Lesson {
     pub kind: Kind,
     /// How hard it is, if it is a challenge.
     pub level: Option<Level>,
-    /// Its text names a cause that the learner is meant to find.
+    /// Whether its text names a cause that the learner is meant to find.
     pub concealed: bool,
     /// The name of its chapter.
     pub chapter: &'static str,
-    /// Its objective as plain text, or its first paragraph if it has no objective.
+    /// Its objective or its first paragraph, whichever comes first, as plain text.
     pub description: String,
     pub reference: Reference,
     pub blocks: Vec<Block>,
@@ -136,7 +136,7 @@ impl Lesson {
         let experiment = Experiment::parse(&source).map_err(malformed)?;
         let level = Staging::parse(&source).map_err(malformed)?.workspace.map(|workspace| workspace.level);
         let mut blocks = spoilers::public_blocks(blocks);
-        // A static page describes the lesson's own run.
+        // A static page describes the expected run, so remove each text that is marked `unusual`, and its `:::when` block.
         while let Some(at) = blocks.iter().position(|block| matches!(block, Block::When(when) if when.unusual)) {
             blocks.drain(at - 1..=at);
         }

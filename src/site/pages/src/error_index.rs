@@ -29,7 +29,7 @@ pub enum Area {
     Starting,
 }
 
-/// An entry of `errors.toml`, which describes the keys.
+/// An entry of `errors.toml`. The comment at the top of that file describes the keys.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct KnownError {
@@ -130,7 +130,7 @@ mod tests {
         }
     }
 
-    /// `ottla lesson check --errors` does the same for the links to lessons.
+    /// This covers only the `run` links. `ottla lesson check --errors` checks that the linked lessons print their errors.
     #[test]
     fn every_link_to_a_run_prints_its_error() {
         let (course, page) = page();

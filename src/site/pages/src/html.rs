@@ -58,7 +58,7 @@ mod tests {
     }
 
     #[test]
-    fn text_stays_text() {
+    fn inline_code_escapes_html() {
         assert_eq!(inline_code("Set `a<b` & <go>"), "Set <code>a&lt;b</code> &amp; &lt;go&gt;");
     }
 

@@ -131,7 +131,7 @@ fn environment(root: &Path, course: &Course) -> Environment<'static> {
     templates.add_filter("tool", |command: &str| ottla_prose::tool(command).to_owned());
     templates.add_filter("older_spelling", |command: &str| ottla_prose::older_spelling(command));
     let terms = course.terms.clone();
-    // Lesson text as HTML for a page in `lesson/` or `java/`: terms link to the glossary, and routes to the live page.
+    // Lesson text as HTML for a page in `lesson/` or `java/`: terms link to the glossary, and `#/` routes to `index.html`.
     templates.add_filter("prose", move |text: &str| {
         let href = |text: &str| {
             terms.iter().find(|term| term.matches(text)).map(|term| format!("../glossary.html#{}", term.anchor))

@@ -24,7 +24,7 @@ pub struct Run {
     #[serde(default)]
     pub lab: toml::Table,
     pub commands: Vec<String>,
-    /// The virtual time after each command.
+    /// The virtual seconds to wait after typing each command.
     #[serde(default = "default_seconds")]
     pub seconds: u64,
 }

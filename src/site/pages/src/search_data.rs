@@ -1,4 +1,4 @@
-//! The synonyms, questions and notes of `lessons/search.toml`, which describes the keys.
+//! The synonyms, questions and notes of `lessons/search.toml`. The comment at the top of that file describes the keys.
 
 use crate::{
     course::{Lesson, Tool, read_toml},
@@ -9,7 +9,7 @@ use std::{collections::BTreeMap, path::Path};
 
 type Lists = BTreeMap<String, Vec<String>>;
 
-/// What search knows beyond the text of the course.
+/// The search data that supplements the text of the course.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SearchData {
@@ -67,7 +67,7 @@ mod tests {
     }
 
     #[test]
-    fn every_lesson_has_questions() {
+    fn every_lesson_except_the_challenges_has_questions() {
         let course = Course::load(&folder()).unwrap();
         for Lesson { id, .. } in course.lessons.iter().filter(|lesson| lesson.kind != Kind::Challenge) {
             let count = course.search.questions.lesson.get(id).map_or(0, Vec::len);

@@ -1,4 +1,4 @@
-//! Keeps the solutions of challenges and incidents out of static pages and search results.
+//! Keeps the solutions of challenges out of static pages and search results, and identifies lessons whose text reveals a cause.
 
 use ottla_prose::{Block, split_front_matter};
 
@@ -44,7 +44,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_header_conceals_a_cause() {
+    fn conceal_until_counts_only_in_the_header() {
         assert!(conceals_cause("+++\nconceal_until = 'found'\n+++\n"));
         assert!(!conceals_cause("+++\nid = 'a'\n+++\nconceal_until = 'found'\n"));
     }

@@ -1,7 +1,7 @@
 //! The tables of `docs/reference/supported.md`, from the TOML files that tests compare with the engine.
 use super::{Source, code_list, strings, table, text_of};
 
-/// The files of `tests/settings`, and what their settings configure.
+/// The files of `tests/settings` that the table of refused settings covers, each with its label in the Scope column.
 const SETTINGS: [(&str, &str); 7] = [
     ("server", "Broker, controller"),
     ("former", "2.8 and 3.9 only"),

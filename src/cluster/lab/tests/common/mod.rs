@@ -1,4 +1,4 @@
-//! The harness of all suites in this folder: starts labs, applies inputs and runs scripts.
+//! The harness that the suites in this folder share: starts labs, applies inputs and runs scripts.
 #![allow(dead_code, reason = "each suite uses only some of the helpers")]
 
 use ottla_lab::{

@@ -1,4 +1,4 @@
-//! The diagnosis of working and broken files.
+//! Tests of `check_compose`: its verdicts, explanations and fixes for working and broken Compose files.
 
 use super::{APACHE, BITNAMI, CONFLUENT, CONFLUENT_LOCAL, WURSTMEISTER, changed};
 use ottla_lab::{
@@ -82,7 +82,7 @@ fn the_published_listener_advertises_the_containers_name() {
 }
 
 #[test]
-fn a_container_is_sent_to_localhost() {
+fn a_client_container_that_cannot_reach_the_broker_is_diagnosed() {
     let ui = "  ui:\n    image: provectuslabs/kafka-ui\n    environment:\n      KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: kafka:9092\n";
     let file = WURSTMEISTER.to_owned() + ui;
     let report = assert_diagnosis(&file, &[], Fails, "HOST_NAME", "that container itself");
@@ -126,7 +126,7 @@ fn the_minimum_isr_is_capped_only_since_kafka_3_7() {
 }
 
 #[test]
-fn latest_has_no_zookeeper_mode() {
+fn the_latest_image_has_no_zookeeper_mode() {
     let lines = assert_fixable(CONFLUENT, &[("cp-kafka:7.6.1", "cp-kafka:latest")], "cp-kafka", "KAFKA_PROCESS_ROLES");
     assert!(matches!(&lines[..], [line] if line.contains("cp-kafka:7.9")), "{lines:?}");
 }
@@ -300,7 +300,7 @@ fn several_mistakes_are_fixed_together() {
 }
 
 #[test]
-fn files_that_are_not_run_name_their_line() {
+fn invalid_and_unsupported_files_are_reported_with_a_line() {
     assert_diagnosis(APACHE, &[("      KAFKA_NODE_ID", "\tKAFKA_NODE_ID")], Invalid, "NODE_ID", "tab");
     assert_diagnosis(
         APACHE,
@@ -314,7 +314,7 @@ fn files_that_are_not_run_name_their_line() {
 }
 
 #[test]
-fn the_way_a_file_is_saved_changes_nothing() {
+fn encoding_line_endings_and_list_syntax_do_not_change_the_diagnosis() {
     let file = changed(APACHE, &[("HOST://localhost", "HOST://kafka")]);
     let report = check(&file);
     assert_eq!(check(&format!("\u{feff}{}", file.replace('\n', "\r\n"))), report);
@@ -347,7 +347,7 @@ fn a_missing_variable_makes_the_result_depend_on_the_machine() {
 }
 
 #[test]
-fn a_fix_leaves_the_listeners_of_a_file_without_ports_to_its_containers() {
+fn the_fix_for_a_file_without_ports_keeps_its_listeners_and_adds_one() {
     let changes = [("HOST://localhost", "HOST://kafka"), ("    ports:\n      - \"9092:9092\"\n", "")];
     let lines = assert_fixable(APACHE, &changes, "kafka:", "ports").join("\n");
     assert!(lines.contains("HOST://kafka:9092,HOST2://localhost:9092"), "{lines}");

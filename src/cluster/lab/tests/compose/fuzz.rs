@@ -1,10 +1,10 @@
-//! Files with random mistakes. Set `OTTLA_COMPOSE_CASES` for a longer run.
+//! Diagnoses Compose files with random mistakes. Set `OTTLA_COMPOSE_CASES` for a longer run.
 
 use super::{APACHE, BITNAMI, CONFLUENT, WURSTMEISTER};
 use ottla_lab::{ComposeInputs, ComposeVerdict, check_compose};
 use ottla_world::Rng;
 
-/// Words that are mistaken for each other.
+/// Groups of words that are easily confused. A mutation replaces a word with one from its group.
 const GROUPS: [&[&str]; 4] = [
     &["localhost", "kafka-1", "kafka", "broker", "zookeeper", "0.0.0.0", "host.docker.internal"],
     &["19092", "29092", "9092", "9093", "9193", "2181", "0", "65535"],

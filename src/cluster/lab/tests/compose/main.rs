@@ -18,14 +18,14 @@ const CONFLUENT: &str = include_str!("../../../../../tests/compose/confluent.yam
 const CONFLUENT_LOCAL: &str = include_str!("../../../../../tests/compose/confluent-local.yaml");
 const WURSTMEISTER: &str = include_str!("../../../../../tests/compose/wurstmeister.yaml");
 
-/// An empty machine that has this `compose.yaml`.
+/// A lab without nodes, with `file` as its `compose.yaml`.
 fn machine(file: &str) -> Lab {
     let mut lab = Lab::new(LabConfig { brokers: 0, controllers: 0, ..LabConfig::default() }).unwrap();
     SHELL.with_stdin(file).run(&mut lab, "cat > compose.yaml");
     lab
 }
 
-/// Replaces text that the file must have.
+/// Applies each replacement to `file`. Panics if the old text is missing.
 #[track_caller]
 fn changed(file: &str, changes: &[(&str, &str)]) -> String {
     changes.iter().fold(file.to_owned(), |file, (old, new)| {

@@ -1,4 +1,4 @@
-//! `docker` and `docker compose` on an empty machine.
+//! `docker` and `docker compose` in a lab that starts without nodes.
 
 use super::{APACHE, BITNAMI, CONFLUENT, SHELL, WURSTMEISTER, changed, common::take_terminal_text, machine};
 use ottla_lab::{KafkaVersion, Lab, NodeKind, protocol::LabInput};
@@ -190,7 +190,7 @@ fn a_reopened_lab_has_its_containers() {
 }
 
 #[test]
-fn mistakes_start_nothing_and_say_why() {
+fn invalid_files_and_commands_are_explained() {
     let mut lab = machine(&changed(APACHE, &[("      KAFKA_NODE_ID", "\tKAFKA_NODE_ID")]));
     for (script, wanted) in [
         ("docker compose up -d", "compose.yaml, line 7"),
@@ -210,7 +210,7 @@ fn mistakes_start_nothing_and_say_why() {
 }
 
 #[test]
-fn an_export_keeps_the_published_ports_and_separates_the_others() {
+fn an_export_keeps_the_published_ports_and_gives_each_controller_its_own() {
     let mut lab = machine(BITNAMI);
     SHELL.run(&mut lab, "docker compose up -d; sleep 10");
     let file = lab.export().unwrap().into_iter().find(|file| file.name == "docker-compose.yml").unwrap();

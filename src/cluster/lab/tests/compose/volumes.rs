@@ -1,11 +1,11 @@
-//! Which commands keep data, and which delete it.
+//! Volumes and cleanup: which `docker compose` commands preserve a broker's data, and what `down` removes.
 
 use super::{APACHE, BITNAMI, CONFLUENT, SHELL, changed, machine};
 use ottla_lab::{ComposeInputs, Lab, check_compose};
 
 const CREATE: &str = "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic kept";
 
-/// The broker of [`APACHE`] with this data directory and this `volumes`.
+/// The file [`APACHE`], with this `KAFKA_LOG_DIRS` and these `volumes` for its broker.
 fn file(directory: &str, volumes: &str) -> String {
     let settings =
         format!("    volumes: [{volumes}]\n    environment:\n      KAFKA_LOG_DIRS: {directory}\n      KAFKA_NODE_ID");
@@ -23,7 +23,7 @@ fn with_topic(file: &str) -> Lab {
     lab
 }
 
-/// Replaces the file, runs a script and `up`, and returns whether the topic exists.
+/// Replaces `compose.yaml`, runs `script` and `up`, and tries to create the topic. Returns whether it already existed.
 fn has_topic_after(lab: &mut Lab, file: &str, script: &str) -> bool {
     SHELL.with_stdin(file).run(lab, "cat > compose.yaml");
     let output = SHELL.run(lab, &format!("{script}; docker compose up -d && {CREATE}"));
@@ -99,7 +99,7 @@ fn down_leaves_no_fault_and_no_other_version_behind() {
 }
 
 #[test]
-fn a_served_file_cannot_abandon_stored_data() {
+fn start_compose_refuses_a_file_that_does_not_match_the_stored_data() {
     let mut lab = machine("");
     let start = |lab: &mut Lab, file: &str| lab.start_compose(file.as_bytes(), &ComposeInputs::default());
     start(&mut lab, CONFLUENT).unwrap();

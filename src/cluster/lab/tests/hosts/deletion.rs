@@ -98,7 +98,7 @@ const FREQUENT_SNAPSHOTS: [(&str, &str); 3] = [
     ("metadata.max.retention.bytes", "1"),
 ];
 
-/// One random change to the files of some nodes, while they run or while they are down.
+/// A script that deletes or truncates random files of up to three nodes, while they run or while they are down.
 fn damage(rng: &mut Rng, nodes: &[i32]) -> String {
     let mut pick = |count: usize| rng.below(count as u64) as usize;
     let (first, path) = (pick(nodes.len()), PATHS[pick(PATHS.len())]);

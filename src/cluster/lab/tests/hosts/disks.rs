@@ -1,4 +1,4 @@
-//! A disk that is full of large files.
+//! Filling a node's disk with large files, and removing files from it.
 
 use super::{SHELL, TOPICS, expect, three_broker_lab};
 

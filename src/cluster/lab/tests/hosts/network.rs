@@ -39,7 +39,7 @@ fn a_rule_is_shown_only_where_it_was_added() {
 }
 
 #[test]
-fn faults_and_rules_are_the_same_links() {
+fn link_faults_and_iptables_rules_share_their_state() {
     let lab = &mut three_broker_lab();
     let rules = "for n in 2 3; do ssh $n iptables -S | grep -e -A; done";
     SHELL.run(lab, "fault link 2 3 cut; fault link 2 3 slow 5ms");

@@ -47,7 +47,7 @@ fn an_interrupt_ends_the_remote_processes() {
 }
 
 #[test]
-fn systemctl_is_a_fault_in_the_history_even_while_concealed() {
+fn systemctl_restart_is_recorded_as_node_actions_even_while_faults_are_concealed() {
     let lab = &mut three_broker_lab();
     lab.apply(&LabInput::OpenTerminal);
     lab.apply(&LabInput::Conceal(true));

@@ -1,4 +1,4 @@
-//! `systemctl` on the terminals' machine.
+//! `systemctl` with the user's own unit files, on the host where the terminals run.
 
 use super::{SHELL, TOPICS, expect, three_broker_lab};
 use ottla_lab::Lab;
@@ -32,7 +32,7 @@ fn a_service_runs_and_restarts_as_its_unit_file_says() {
     assert_eq!(SHELL.run(lab, "ls; journalctl -u app | grep -c first"), "1\n");
     assert_eq!(lab.restart_commands(), [(0, "systemctl start app".to_owned())]);
     expect(lab, "pkill -9 kcat; sleep 4; systemctl status app", &["activating (auto-restart) (Result: signal)"]);
-    // A clone restarts it at the same moment, whether or not it is traced.
+    // The service restarts at the same moment with and without tracing.
     let mut quiet = lab.clone();
     quiet.be_quiet();
     [&mut *lab, &mut quiet].into_iter().for_each(|lab| lab.run_for_ms(3000));

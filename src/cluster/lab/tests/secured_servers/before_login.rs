@@ -1,4 +1,4 @@
-//! What a connection gets before it has logged in.
+//! How servers handle a connection's requests before SASL authentication has succeeded.
 
 use super::*;
 use bytes::Bytes;

@@ -1,4 +1,4 @@
-//! Servers log in to each other.
+//! TLS and SASL on the connections between brokers and controllers.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Where SCRAM credentials come from, and how long they last.
+//! Creating, storing and deleting SCRAM credentials and user quotas, with KRaft and with ZooKeeper.
 
 use super::*;
 
@@ -45,7 +45,7 @@ fn credentials_survive_failover_and_restarts() {
 }
 
 #[test]
-fn zookeeper_takes_a_user_without_a_login() {
+fn a_credential_can_be_added_through_zookeeper_without_authentication() {
     for version in [KafkaVersion::V3_9, KafkaVersion::V2_8] {
         let mut lab = start(config(version, 1, &one_listener("SASL_PLAINTEXT", MECHANISM)));
         let tool = "kafka-configs.sh --zookeeper localhost:2181 --entity-type users --entity-name mara";

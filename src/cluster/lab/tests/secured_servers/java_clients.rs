@@ -1,8 +1,9 @@
-//! Kafka's Java clients on a secured cluster, in the tools, the sample applications and the Schema Registry.
+//! Kafka's Java clients on a secured cluster, in the command-line tools and the Schema Registry.
 
 use super::{common::SERVER, *};
 
-/// A cluster with an authorizer and the SCRAM users `admin`, who is a super user, and `shop`. The servers use PLAINTEXT.
+/// A cluster with an authorizer and the SCRAM users `admin`, who is a super user, and `shop`. The servers connect to each
+/// other with PLAINTEXT. The files `admin`, `shop` and `nobody` hold client settings.
 fn cluster(version: KafkaVersion) -> Lab {
     let authorizer = match version {
         KafkaVersion::V4_3 => "org.apache.kafka.metadata.authorizer.StandardAuthorizer",

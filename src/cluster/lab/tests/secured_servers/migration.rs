@@ -2,7 +2,8 @@
 
 use super::*;
 
-/// Edits each broker's file with `sed`, in which `PORT` is the broker's new port, and restarts it.
+/// A rolling restart that first edits each broker's properties with `sed` and adds `appended`. `PORT` in `sed` stands for
+/// the broker's SASL_SSL port.
 fn roll(lab: &mut Lab, sed: &str, appended: &str) {
     write(lab, "appended", appended);
     for (id, file) in [(1, "server"), (2, "server-2"), (3, "server-3")] {

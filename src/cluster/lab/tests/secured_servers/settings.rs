@@ -1,9 +1,10 @@
-//! Each security setting of a server has an effect.
+//! The effects of a server's TLS and SASL settings.
 
 use super::*;
 use ottla_security::ready_made;
 
-/// What `kafka-topics.sh --list` or the server's start prints, with a broker that has these further settings.
+/// Starts a broker with the additional settings `server`, and creates a topic with the settings `client`. Returns the
+/// broker's startup error, or else the tool's output and the broker's log.
 fn outcome(server: &str, client: &str) -> String {
     let base = "listeners=SECURE://:9092,PLAINTEXT://:9292\nlistener.security.protocol.map=SECURE:SSL\n";
     let mut lab = Lab::new(config(KafkaVersion::V4_3, 1, &format!("{base}{server}"))).unwrap();

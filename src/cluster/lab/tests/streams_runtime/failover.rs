@@ -22,7 +22,7 @@ fn local_state_survives_unless_an_exactly_once_instance_is_killed() {
 }
 
 #[test]
-fn a_damaged_snapshot_is_restored_one_poll_at_a_time() {
+fn a_store_with_a_damaged_snapshot_is_rebuilt_from_its_changelog_one_poll_at_a_time() {
     let mut lab = Fixture::new("payments balances", 1);
     lab.produce("payments", "{a..e}:1");
     let pid = lab.start("one", "Balances");

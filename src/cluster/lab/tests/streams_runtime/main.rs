@@ -64,7 +64,7 @@ impl Fixture {
         ottla_shell::streams::instance_of(self.0.world(), pid).unwrap_or_default()
     }
 
-    /// An instance's first task.
+    /// An instance's first task, or a default row if it has none.
     fn task(&self, pid: Pid) -> TaskRow {
         self.instance(pid).tasks.into_iter().next().unwrap_or_default()
     }

@@ -1,4 +1,4 @@
-//! Failed sends, failed joins, deleted topics and copied state.
+//! Failed sends, rebalance timeouts, deleted topics and copied state.
 
 use super::{Fixture, common::SERVER};
 

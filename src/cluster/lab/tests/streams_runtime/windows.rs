@@ -29,7 +29,8 @@ fn many_outputs_end_a_batch_early() {
     lab.produce("ride-requests", "a:{201..220}");
     let pid = lab.spawn("one", &format!("{HOPPING} window.size.seconds=100"));
     lab.until(|lab| lab.task(pid).processed > 0);
-    // Each record has 300 outputs: a changelog record, a line and a result for each window.
+    // Each record has 300 outputs: a changelog record, a printed line and a result for each of its 100 windows. A batch
+    // ends once it has 5,000 outputs.
     assert_eq!(lab.task(pid).processed, 17);
     lab.0.run_for_ms(2000);
     assert_eq!(lab.task(pid).processed, 20);

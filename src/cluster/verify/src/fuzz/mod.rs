@@ -1,6 +1,6 @@
 //! `ottla fuzz-lines`: runs random command lines against the shell and every tool.
 //!
-//! A line depends only on the seed and its number, so a failing line can be rerun alone.
+//! A line depends only on the seed, its number and `--lab-every`, so a failing line can be rerun alone.
 
 mod lines;
 mod run;

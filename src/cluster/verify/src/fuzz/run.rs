@@ -193,7 +193,7 @@ mod tests {
     use super::*;
     use ottla_world::{Context, Input, Process, WorldConfig};
 
-    /// Wakes up again and again, after this many microseconds.
+    /// A process that never exits. It holds its next wakeup and the microseconds between wakeups.
     #[derive(Clone, Debug)]
     struct Spinner(Time, u64);
 
@@ -220,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn an_endless_loop_fails_only_if_time_stands_still() {
+    fn an_endless_loop_fails_only_if_virtual_time_does_not_advance() {
         for (interval_us, passes) in [(0, false), (1, true)] {
             let mut world = World::new(WorldConfig::default());
             let (process, host) = (Box::new(Spinner(Time::ZERO, interval_us)), world.add_host("laptop"));

@@ -131,7 +131,7 @@ pub(super) fn create_topic(knobs: &Knobs) -> LabInput {
     run(tool("topics", &arguments))
 }
 
-/// Returns the input that creates the copiers' output topic.
+/// Returns the input that creates the output topic of the copiers, which are consume-transform-produce clients.
 pub(super) fn create_output_topic(knobs: &Knobs) -> LabInput {
     let min_isr = format!("min.insync.replicas={}", knobs.min_isr().min(2));
     let arguments = format!("--create --topic {OUTPUT_TOPIC} --partitions 2 --replication-factor 3 --config {min_isr}");

@@ -169,7 +169,7 @@ pub(super) fn capture_panics() {
     panic::set_hook(Box::new(|info| PANIC.with_borrow_mut(|text| *text = info.to_string())));
 }
 
-/// Runs one seed. Also returns the journal if a check fails.
+/// Runs one seed of the default workload. Also returns the journal if a check fails after the cluster has booted.
 pub(super) fn run_seed(seed: u64, verbose: bool) -> (Result<RunStats, Violation>, Option<LabJournal>) {
     let tail = RefCell::new(EventLogTail { verbose: true, ..EventLogTail::default() });
     catch_panic(|| Run::execute(Knobs::draw(seed), verbose.then_some(&tail)))

@@ -32,7 +32,7 @@ pub(crate) fn check(journal: &LabJournal) -> Result<Option<Detection>, String> {
 }
 
 fn run(harness: &mut Harness<'_>, journal: &LabJournal) -> Result<(), Violation> {
-    // Marks only record the length of the run.
+    // `Mark` and `End` entries do not act on the cluster, so they are skipped.
     for entry in journal.entries.iter().filter(|entry| !matches!(entry.input, LabInput::Mark | LabInput::End { .. })) {
         harness.advance(entry.at)?;
         harness.apply(entry.input.clone())?;

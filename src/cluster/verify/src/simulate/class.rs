@@ -43,7 +43,7 @@ pub(super) fn config(class: u64) -> LabConfig {
     let brokers = *pick(rng, &[3, 3, 3, 4]);
     let mut settings = settings(rng);
     if version().has_zookeeper() {
-        // Use ZooKeeper's minimum session timeout.
+        // A short session timeout lets the controller notice a failed broker within the run.
         settings.insert("zookeeper.session.timeout.ms".to_owned(), "6000".to_owned());
     }
     LabConfig { brokers, controllers, seed: class, settings, ..LabConfig::for_version(version()) }

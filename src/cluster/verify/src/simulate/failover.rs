@@ -1,6 +1,7 @@
 //! Checks that admin calls find the new leader or coordinator when a broker fails just before them.
 //!
-//! This is a run's last phase, in a healthy cluster, so every call must succeed. The clients of 2.8 and 3.9 would time out.
+//! This is a run's last phase, in a healthy cluster, so every call must succeed. It is skipped for Kafka 2.8 and 3.9, whose
+//! clients would time out.
 
 use super::{
     actions::tool,
@@ -16,17 +17,17 @@ use ottla_world::Rng;
 
 /// Short timeouts, so that a broker that does not answer costs a run seconds instead of a minute.
 const PROPERTIES: &str = "request.timeout.ms=1500\nsocket.connection.setup.timeout.ms=1500\n";
-/// Longer than the calls' own timeout of a minute.
+/// The time limit for the cluster to get in sync and for the calls to finish. It exceeds their own timeout of a minute.
 const LIMIT_MS: u64 = 70_000;
 const POLL_MS: u64 = 100;
 
-/// Fails a random broker, and at once asks partition leaders and a group's coordinator.
+/// Fails a random broker, and immediately runs tools that must reach the partition leaders and a group coordinator.
 pub(super) fn check_admin_calls(harness: &mut Harness<'_>, seed: u64) -> Result<(), Violation> {
     if harness.lab.config().version.has_zookeeper() {
         return Ok(());
     }
     harness.wait(LIMIT_MS, |harness| Ok(inspect::why_not_in_sync(&harness.lab)))?;
-    // The other checks are over, so the lab runs without them and without its load.
+    // The other checks are over, so this phase drives the lab directly and first kills the workload's clients.
     let (lab, mut rng) = (&mut harness.lab, Rng::stream(seed, "simulate-failover", 0));
     let load = lab.world().processes().filter(|info| info.name.starts_with("Load")).map(|info| info.pid.0);
     for pid in load.collect::<Vec<_>>() {
@@ -36,7 +37,8 @@ pub(super) fn check_admin_calls(harness: &mut Harness<'_>, seed: u64) -> Result<
     let node = brokers[rng.below(brokers.len() as u64) as usize];
     let action = [NodeAction::Kill, NodeAction::Stop, NodeAction::Pause, NodeAction::PowerCut][rng.below(4) as usize];
     let partition = rng.below(inspect::partitions(lab).max(1) as u64);
-    // Each command, and a part of its output. The earliest offset does not wait for a new leader's high watermark.
+    // Each tool, its arguments, and text that its output must contain. The earliest offset does not wait for a new leader's
+    // high watermark.
     let mut calls = vec![
         ("get-offsets", format!("--topic {TOPIC} --time earliest"), format!("{TOPIC}:{partition}:")),
         ("transactions", format!("describe-producers --topic {TOPIC} --partition {partition}"), "ProducerId".into()),

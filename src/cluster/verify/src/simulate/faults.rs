@@ -251,7 +251,7 @@ impl Faults {
         inputs
     }
 
-    /// Picks the links that a fault affects. Node 0 is the laptop.
+    /// Picks the links that a fault affects. Node 0 is the clients' host.
     fn choose_links(&self, lab: &Lab, kind: FaultKind, random_target: u64, random_bits: u64) -> Vec<(i32, i32)> {
         let mut ids = inspect::nodes(lab);
         let target = ids.remove((random_target % ids.len() as u64) as usize);

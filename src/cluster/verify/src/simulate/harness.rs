@@ -45,7 +45,8 @@ impl<'a> Harness<'a> {
 
     /// Applies an input and checks the invariants.
     pub(super) fn apply(&mut self, input: LabInput) -> Result<(), Violation> {
-        // First run and check the events of earlier inputs at this instant. A process that they woke may never run again.
+        // First run and check the events of earlier inputs at this instant. Otherwise their effects could go unchecked,
+        // because a process is checked only after it runs.
         self.advance(self.lab.now())?;
         if let Some(tail) = self.tail {
             let line = format!("{:>11.6} > {input:?}", self.lab.now().as_micros() as f64 / 1e6);

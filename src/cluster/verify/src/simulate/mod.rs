@@ -74,7 +74,8 @@ pub struct Options {
     verbose: bool,
 }
 
-/// Runs the command. It fails if a run violates a guarantee, or a mutation goes undetected.
+/// Runs the command. It fails if a run violates a guarantee, too many runs cannot be judged, a mutation goes undetected, or
+/// a batch of `at_least_once` runs has no duplicate.
 pub fn main(options: Options) -> ExitCode {
     batch::capture_panics();
     match simulate(options) {
@@ -161,8 +162,8 @@ fn length(journal: &ottla_lab::LabJournal) -> String {
     format!("{ms} ms of virtual time")
 }
 
-/// Prints the results of Streams runs, and returns whether they pass. Runs without transactions must find a duplicate, which shows
-/// that the faults are severe enough to test exactly-once processing.
+/// Prints the results of Streams runs, and returns whether they pass. A batch of several `at_least_once` runs must have a
+/// duplicate, which shows that the faults are severe enough to test exactly-once processing.
 fn report_streams(summary: &Summary, guarantee: Guarantee) -> bool {
     let totals = &summary.totals;
     let (seconds, hash) = (totals.virtual_ms / 1000, format!("{:016x}", totals.hash));

@@ -26,7 +26,8 @@ pub(super) fn why_not_drained(lab: &Lab) -> Option<String> {
         .or_else(|| open.map(|program| format!("{} has not ended its transaction", program.load_name())))
 }
 
-/// Describes why the high watermarks, consumers or copiers have not reached the log end offsets. Returns `None` if they have.
+/// Describes why the high watermarks, consumers or copiers (consume-transform-produce clients) have not reached the log end
+/// offsets. Returns `None` if they have.
 ///
 /// With `allows_loss`, a position may be beyond the end. With `may_be_stuck`, copiers, `read_committed` consumers and members that
 /// lost their group are exempt.
@@ -110,7 +111,8 @@ pub(super) fn wait_for_quiescence(harness: &mut Harness<'_>, limit_ms: u64) -> R
     Err(Violation::Liveness("the cluster does not stay stable".to_owned()))
 }
 
-/// Keeps `nodes` down, and restarts any other node that is down, such as one whose shutdown has just finished.
+/// Keeps `nodes` down, and restarts any other node that is down, such as one whose shutdown has just finished. If it has to
+/// kill one of `nodes`, it stops there and returns that as a reason to keep waiting.
 pub(super) fn keep_down(harness: &mut Harness<'_>, nodes: &[Option<i32>]) -> Result<Option<String>, Violation> {
     for node in inspect::nodes(&harness.lab) {
         let should_be_down = nodes.contains(&Some(node));

@@ -234,7 +234,7 @@ impl<'a> Run<'a> {
         why_not(&Partitions::new()).is_some() && why_not(self.harness.watch.may_diverge()).is_none()
     }
 
-    /// Whether replicas differ only in partitions that may diverge.
+    /// Whether replicas differ, and only in partitions that may diverge.
     fn only_exempt_logs_differ(&self) -> bool {
         let lab = &self.harness.lab;
         let Some(topic) = inspect::metadata(lab).and_then(|image| image.topic(TOPIC)) else { return false };
@@ -246,6 +246,8 @@ impl<'a> Run<'a> {
     }
 
     /// Picks a broker and a controller that can stay down without losing the quorum or a partition's last in-sync replica.
+    /// Returns `None` if records may be lost, a broker has not registered since a power cut, or `min.insync.replicas`
+    /// exceeds 2.
     fn nodes_to_keep_down(&self) -> Option<(Option<i32>, Option<i32>)> {
         let lab = &self.harness.lab;
         if self.knobs.allows_risky_faults

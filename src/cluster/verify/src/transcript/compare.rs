@@ -1,5 +1,6 @@
-//! Compares a step's output with the recording, after applying the masks and removing colours and help descriptions. Text, line
-//! order, stream and exit code must match, unless the step's flags relax that.
+//! Compares a step's output with the recording, after applying the masks and removing colours and help descriptions. Text,
+//! line order, stream and exit code must match, unless the step's flags relax that. If a mask changes any line, repeated
+//! and trailing spaces are ignored in the whole step.
 
 use super::{
     Masks,

@@ -42,7 +42,9 @@ pub enum Action {
 /// The flags of a `#~` line, which control how a step's output is collected and compared.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Flags {
+    /// Whether the order of the lines is ignored.
     pub unordered: bool,
+    /// Whether repetitions of a line are ignored.
     pub partial: bool,
     /// Whether only the exit status is compared.
     pub skip: bool,

@@ -76,7 +76,7 @@ fn source_line(path: &str, change: Change, line: &str) -> Line {
     Line { change, tokens: if path.ends_with(".java") { java_tokens(line) } else { vec![(class, line.into())] } }
 }
 
-/// Comments and strings must end on their line.
+/// Splits a line of Java into tokens. Multi-line comments, text blocks and escaped quotes are not supported.
 fn java_tokens(mut rest: &str) -> Vec<Token> {
     let mut tokens = Vec::new();
     while let Some(first) = rest.chars().next() {

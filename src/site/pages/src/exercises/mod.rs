@@ -42,13 +42,13 @@ pub struct Page {
 #[serde(deny_unknown_fields)]
 pub struct Head {
     pub description: String,
-    /// What someone types into search who is looking for the page.
+    /// Search queries that should find the page.
     pub questions: Vec<String>,
     /// The lessons that teach its concepts.
     pub lessons: Vec<String>,
 }
 
-/// A run of Markdown as HTML, or what a `::` line includes.
+/// A part of a page: rendered Markdown, or the listing of a `::code`, `::fix` or `::output` line.
 #[derive(Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum Part {
@@ -83,7 +83,7 @@ pub fn archive(folder: &Path) -> Result<Vec<u8>, Error> {
     pack(&maven_project::files(&path)?).map_err(|source| Error::Io { path, source })
 }
 
-/// A fixed date keeps the build reproducible.
+/// Writes the files into a ZIP archive, with a fixed date so that the build is reproducible.
 fn pack(files: &crate::Files) -> io::Result<Vec<u8>> {
     let mut archive = ZipWriter::new(io::Cursor::new(Vec::new()));
     let options = SimpleFileOptions::default().last_modified_time(DateTime::default());

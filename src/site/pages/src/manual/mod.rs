@@ -11,7 +11,8 @@ use serde::Serialize;
 use std::path::Path;
 
 const INDEX: &str = "docs/README.md";
-/// Not `docs/index.html`, which some hosts redirect to an address that the service worker has not cached.
+/// The index's path in the site. It is not `docs/index.html`, which some hosts redirect to an address that the service
+/// worker has not cached.
 const INDEX_ADDRESS: &str = "manual.html";
 
 /// All pages of the manual.
@@ -37,7 +38,7 @@ pub struct Page {
     pub title: String,
     /// Its first sentence.
     pub description: String,
-    /// The first section has the title as its heading.
+    /// Its sections. The first has the title as its heading.
     pub sections: Vec<Section>,
 }
 

@@ -15,7 +15,7 @@ const BUNDLES: [&str; 2] = ["www/code/codemirror.js", "www/search/libraries.js"]
 pub enum Product {
     /// The site: three wasm modules and the JavaScript bundles.
     Site,
-    /// The `ottla` binary for this machine. A site that it embeds has its own notices.
+    /// The `ottla` binary for the host platform. A site that it embeds has its own notices.
     Binary,
 }
 

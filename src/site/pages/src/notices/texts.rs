@@ -27,7 +27,7 @@ pub fn of_package(root: &Path, package: &Package) -> Result<Vec<String>, Error> 
     }
     let text = |path: &PathBuf| Ok(read(path)?.replace("\r\n", "\n").trim_matches('\n').to_owned());
     let mut texts = files.iter().map(text).collect::<Result<Vec<_>, Error>>()?;
-    // The short texts are the ones that name the copyright holders.
+    // Put short texts first, because they usually name the copyright holders.
     texts.sort_by(|a, b| (a.len(), a).cmp(&(b.len(), b)));
     texts.dedup();
     Ok(texts)

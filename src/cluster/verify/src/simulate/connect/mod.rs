@@ -18,7 +18,7 @@ pub(super) fn execute(seed: u64, verbose: bool) -> Result<RunStats, Violation> {
         plan.partitions, plan.properties, plan.connectors, plan.requests
     ));
     start(&mut deployment, &plan)?;
-    // The source must wait for the second half of each line.
+    // Each line is written in two parts, to check that the source connector waits for the newline.
     let writer = format!(
         "for n in $(seq 2 {}); do printf line- >> in.txt; sleep 0.{LINE_INTERVAL_MS:03}; echo $n >> in.txt; done",
         LINES - 1
@@ -45,7 +45,7 @@ fn start(deployment: &mut Deployment, plan: &Plan) -> Result<(), Violation> {
     deployment.command("echo line-1 >> in.txt; until test -s out.txt; do sleep 0.5; done").map(drop)
 }
 
-/// Waits until the sink has every line and every task runs once. Returns the number of lines that the sink wrote.
+/// Waits until the sink has every line and each task runs on exactly one worker. Returns the number of lines that the sink wrote.
 fn await_output(deployment: &mut Deployment) -> Result<u64, Violation> {
     let deadline = deployment.lab.now().plus_millis(TIMEOUT_MS);
     loop {

@@ -23,7 +23,7 @@ pub(super) struct Plan {
     pub(super) connectors: [(&'static str, String); 2],
     /// A script that sends REST requests during the faults.
     pub(super) requests: String,
-    /// The actions, sorted by their milliseconds since the first line.
+    /// The starts and ends of the faults in order, each with its time in milliseconds since the fault phase began.
     pub(super) actions: Vec<(u64, Action)>,
 }
 

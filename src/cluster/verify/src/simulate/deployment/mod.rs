@@ -22,7 +22,7 @@ struct Instance {
     pid: Pid,
     /// The shell that started it, whose standard error receives its output.
     shell: Spawned,
-    /// Whether its exit is expected.
+    /// Whether it was sent a signal to stop or is being restarted, so that its exit is not a failure.
     is_stopped: bool,
     output: String,
 }
@@ -30,7 +30,7 @@ struct Instance {
 pub(super) struct Deployment {
     pub(super) lab: Lab,
     instances: Vec<Instance>,
-    /// Whether the real program would also exit after this output.
+    /// Given the output of an instance that exited by itself, whether the program would also exit on Apache Kafka.
     is_expected_exit: fn(&str) -> bool,
     events: u64,
     faults: u64,

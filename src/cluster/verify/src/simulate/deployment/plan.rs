@@ -39,7 +39,8 @@ pub(in crate::simulate) fn cluster(seed: u64, more_settings: &[(&str, u64)]) -> 
     LabConfig { brokers: BROKERS, controllers: 1, seed, settings, ..LabConfig::default() }
 }
 
-/// Crashes one broker at a time, so that no acknowledged record may be lost. A crash is a kill or `worst`.
+/// Schedules crashes of one broker at a time, so that no acknowledged record may be lost. Each crash is either
+/// `NodeAction::Kill` or the action `worst`.
 pub(in crate::simulate) fn broker_faults(rng: &mut Rng, worst: NodeAction) -> Vec<(u64, Action)> {
     schedule(rng, |rng, _| {
         let (broker, crash) = (*pick(rng, &[1, 2, 3]), *pick(rng, &[NodeAction::Kill, worst]));
@@ -47,8 +48,8 @@ pub(in crate::simulate) fn broker_faults(rng: &mut Rng, worst: NodeAction) -> Ve
     })
 }
 
-/// Fills the fault phase with faults that do not overlap. `draw` is told whether a fault is the first, and returns its start, its
-/// duration and its end.
+/// Fills the fault phase with faults that do not overlap. The second argument of `draw` is true for the first fault. It
+/// returns the action that starts a fault, the duration in milliseconds, and the action that ends it.
 pub(in crate::simulate) fn schedule(
     rng: &mut Rng,
     draw: impl Fn(&mut Rng, bool) -> (Action, u64, Action),

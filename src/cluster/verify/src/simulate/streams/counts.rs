@@ -38,7 +38,8 @@ impl Counts {
         self.check(|occurrences, updates| updates.last() >= Some(&occurrences)).map_err(Violation::Skipped)
     }
 
-    /// Fails unless each word's counts increase and end at its occurrences. Only a cache may leave counts out.
+    /// Fails unless each word's counts strictly increase and end at its number of occurrences in the input. Intermediate
+    /// counts may be missing only if the state store has a cache.
     pub(super) fn check_exact(&self, has_cache: bool) -> Result<(), Violation> {
         let is_exact = |occurrences, updates: &[u64]| {
             updates.is_sorted_by(|a, b| a < b)

@@ -20,7 +20,7 @@ pub(super) struct Plan {
     /// The application's `key=value` arguments.
     pub(super) properties: String,
     pub(super) lines: Vec<String>,
-    /// The actions, sorted by their milliseconds since the first line.
+    /// The starts and ends of the faults in order, each with its time in milliseconds since the fault phase began.
     pub(super) actions: Vec<(u64, Action)>,
 }
 
@@ -48,6 +48,7 @@ impl Plan {
         let draw_line = |_| [*pick(rng, &WORDS), *pick(rng, &WORDS)].join(" ");
         let lines = (0..FAULT_PHASE_MS / LINE_INTERVAL_MS).map(draw_line).collect();
         // A power cut leaves heartbeats unanswered, so the session of a running instance can expire, as in a long pause.
+        // That can lose counts under `at_least_once` (see `instance_faults`), so those runs have no power cuts.
         let worst = if guarantee == Guarantee::AtLeastOnce { NodeAction::Kill } else { NodeAction::PowerCut };
         let mut actions = broker_faults(rng, worst);
         for instance in 0..instances {

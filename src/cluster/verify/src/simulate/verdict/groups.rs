@@ -1,4 +1,5 @@
-//! Checks that committed offsets are not lost and do not decrease, by reading `__consumer_offsets` from the leaders' disks.
+//! Checks that committed offsets are not lost and do not decrease across a rebalance, by reading `__consumer_offsets` from
+//! the leaders' disks.
 //!
 //! In a new generation, no commit may be lower than the last one before it. With the consumer protocol, the same holds once a
 //! partition has a new owner. Until then a delayed request may overwrite a later commit of the same member, as in Kafka.
@@ -68,8 +69,8 @@ struct Record {
     value: Option<Fields>,
 }
 
-/// Checks that each coordinator's offsets match its log, and that no committed offset decreased unless a consumer reset its
-/// position.
+/// Checks that each coordinator's offsets match its log, and that no committed offset decreased across a rebalance. The
+/// second check is skipped if any group member reset its position.
 pub(super) fn check_offsets(lab: &Lab, clients: &Clients) -> Result<(), Violation> {
     let Some(topic) = inspect::metadata(lab).and_then(|image| image.topic(OFFSETS)) else { return Ok(()) };
     let was_reset = clients.consumers.values().any(|consumer| consumer.grouped && consumer.was_reset);

@@ -1,4 +1,5 @@
-//! The final checks of a run. They compare what the clients observed with the logs on disk.
+//! The final checks of a run. They compare what the clients observed with the logs on disk. A check is skipped where
+//! retention, compaction or permitted data loss would make it fail.
 //!
 //! - A record acknowledged with `acks=all` is at its reported offset, unless the faults exceeded Kafka's guarantees
 //!   (`risk.rs`).

@@ -33,7 +33,7 @@ pub(in crate::simulate) struct ConsumerHistory {
     pub(in crate::simulate) grouped: bool,
     /// The consumer's `group.id`.
     pub(in crate::simulate) group: Option<String>,
-    /// Whether the consumer started in a healthy cluster, with no fault since.
+    /// Whether the consumer started in a healthy cluster, with no node fault, link fault or `kill` command since.
     is_fault_free: bool,
     /// Whether the consumer uses `read_committed`.
     pub(in crate::simulate) committed: bool,

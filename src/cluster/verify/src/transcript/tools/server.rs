@@ -1,5 +1,5 @@
-//! Runs `ottla serve` for one transcript, in a temporary directory with the recording rig's layout. Dropping the server kills
-//! it and removes the directory.
+//! Runs `ottla serve` for one transcript, in a temporary directory laid out like those of `tests/rig`, which records the
+//! transcripts. Dropping the server kills it and removes the directory.
 
 use super::super::script::Script;
 use std::{
