@@ -13,7 +13,7 @@ const SHELL: Shell = Shell::new(Wait::UntilExit, 200_000).without_journal();
 fn slow_down(lab: &mut Lab, node: i32, ms: u64) {
     let others: Vec<i32> = lab.cluster().ids(NodeKind::Broker).chain(lab.cluster().ids(NodeKind::Controller)).collect();
     for (from, to) in others.into_iter().filter(|id| *id != node).flat_map(|other| [(node, other), (other, node)]) {
-        lab.apply(&LabInput::Link { from, to, action: LinkAction::Slow(ms * 1000) });
+        lab.apply(&LabInput::Link { from, to, action: LinkAction::Slow(ms) });
     }
 }
 
@@ -58,6 +58,7 @@ fn a_broker_joins_over_a_slow_link() {
     slow_down(&mut lab, 3, 500);
     change_node(&mut lab, 3, NodeAction::Start);
     lab.run_for_ms(40_000);
+    assert!(lab.view().brokers.iter().all(|card| card.unfenced));
     let (code, output) =
         SHELL.run_with_code(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic t --replication-factor 3"));
     assert_eq!(code, Some(0), "{output}");

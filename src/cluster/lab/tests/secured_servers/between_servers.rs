@@ -133,7 +133,7 @@ fn a_controller_that_restarts_behind_slow_links_catches_up_and_applies_no_revoke
         &mut lab,
         &format!("kafka-acls.sh {CLIENT} --add {acl}; sed s/admin/ada/g client.properties > ada.properties; sleep 3"),
     );
-    let standby = lab.view().controllers.into_iter().find(|card| card.role != "leader").unwrap();
+    let standby = lab.view().controllers.into_iter().find(|card| card.role != "Leader").unwrap();
     let (id, port) = (standby.id, standby.port);
     let list = format!("kafka-acls.sh --bootstrap-controller localhost:{port} --command-config ada.properties --list");
     assert_contains(&SHELL.ok(&mut lab, &list), "User:ada");
