@@ -225,7 +225,7 @@ fix: ComposeFix | null,
  */
 usage: string | null,
 /**
- * What limits the result, such as another Kafka version than the tag's.
+ * What limits the result, such as a Kafka version that differs from the tag's.
  */
 notes: Array<ComposeNote>, };
 

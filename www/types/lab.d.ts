@@ -170,7 +170,7 @@ is_lag_partial: boolean, history: Array<[number, number]>, };
  */
 export type LastCommand = { number: number, terminal: number, prefix: string, is_running: boolean,
 /**
- * The first nonzero exit status of the programs that it started.
+ * The exit status of the most recently started of its programs that failed.
  */
 failure: number | null, };
 

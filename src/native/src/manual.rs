@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_page_is_found_as_messages_and_links_spell_it() {
+    fn a_page_is_found_by_the_names_that_messages_and_links_use() {
         for page in ["Compatibility", "docs/compatibility.md.", "../compatibility.md#docker"] {
             assert!(find(page).unwrap().starts_with(b"# Differences from Kafka"), "{page}");
         }

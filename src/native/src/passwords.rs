@@ -5,7 +5,7 @@ use fancy_regex::Regex;
 use std::path::Path;
 
 const PATTERNS: &str = include_str!("../../../www/passwords/patterns.js");
-/// The maximum number of places that are listed for one file.
+/// The maximum number of locations that are listed for one file.
 const MAX_LISTED: usize = 8;
 
 /// The compiled patterns. `patterns.js` describes each.
@@ -72,7 +72,7 @@ impl Detector {
         Some(places.take(MAX_LISTED).collect::<Vec<_>>().join(", ")).filter(|places| !places.is_empty())
     }
 
-    /// Prints a warning with the places of the secrets in `content`, which was written to `file`.
+    /// Prints a warning with the locations of the secrets in `content`, which was written to `file`.
     pub fn warn(&self, file: &Path, content: &[u8]) {
         if let Some(places) = self.places(&String::from_utf8_lossy(content)) {
             eprintln!("{}", msg!(cli_password_warning, file = file.display(), places));

@@ -46,7 +46,7 @@ fn nothing_runs_if_the_port_is_taken() {
 }
 
 #[test]
-fn a_command_that_does_not_consume_gets_its_likely_cause() {
+fn a_command_that_does_not_consume_is_reported_with_the_likely_cause() {
     let folder = folder("causes");
     for (options, script, reason) in [
         (&["--timeout", "1"][..], "sleep 100", "from the variable BOOTSTRAP_SERVERS"),

@@ -1,14 +1,13 @@
 //! Checks the tables in `tests/settings`, which classify each setting as effective, not applicable, or rejected.
 //!
-//! An effective setting has either a named test, or a value that changes the trace of a small cluster (`settings/life.rs`).
+//! An effective setting has either a named test, or a value that changes the trace of a small cluster (`settings/scenario.rs`).
 //! `SETTING=linger.ms` checks the trace for one setting.
 
-#[path = "settings/life.rs"]
-mod life;
+#[path = "settings/scenario.rs"]
+mod scenario;
 #[path = "settings/versions.rs"]
 mod versions;
 
-use life::{NO_FAULTS, Scenario, WITH_FAULTS};
 use ottla_client::{Admin, Consumer, JavaError, Producer};
 use ottla_controller::{ControllerConfig, MetadataImage, controller::Controller};
 use ottla_wire::{
@@ -23,6 +22,7 @@ use ottla_wire::{
     str_bytes,
 };
 use ottla_world::Time;
+use scenario::{NO_FAULTS, Scenario, WITH_FAULTS};
 use serde::Deserialize;
 use std::{
     collections::{BTreeMap, BTreeSet},

@@ -94,7 +94,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn comments_and_literals_are_blank() {
+    fn comments_and_literals_are_replaced_with_spaces() {
         let cases = [
             ("a // b\nc", "a     \nc"),
             ("a /* b /* c */ d */ e", "a                   e"),

@@ -107,7 +107,7 @@ pub struct Cluster {
     cluster_id: String,
     laptop: HostId,
     pub(crate) nodes: OrderedMap<i32, Node>,
-    /// The nodes that were healed while they were stopping. Each starts again when it has exited.
+    /// The nodes that were healed while they were stopping. Each restarts when it has exited.
     pub(crate) restarting: Vec<i32>,
 }
 

@@ -36,7 +36,7 @@ fn fails(lab: &mut Lab, script: &str, expected: &str) {
 }
 
 #[test]
-fn records_make_the_round_trip_in_the_wire_format() {
+fn records_round_trip_in_the_wire_format() {
     let lab = &mut lab_with_registry(KafkaVersion::V4_3);
     prints(lab, &format!("echo '{ORDER}' | $PRODUCE a $R value.schema=$SCHEMA"), "");
     prints(lab, "kcat -C -b localhost:9092 -t a -e -q -f %s | base64", "AAAAAAEOAgRoaQ==\n");

@@ -83,7 +83,7 @@ impl Cluster {
 }
 
 #[test]
-fn a_lost_followers_tasks_move_after_the_rebalance_delay_and_a_lost_leaders_without_it() {
+fn the_rebalance_delay_applies_to_a_lost_follower_but_not_to_a_lost_leader() {
     let cluster = Cluster::balanced();
     for (action, probe, expected, seconds) in [
         ("signal TERM 8084", "where", ALL_ON_FIRST, 20..26),
@@ -122,7 +122,7 @@ fn a_paused_worker_loses_its_tasks_and_rejoins() {
 }
 
 #[test]
-fn workers_outlast_a_broker_outage() {
+fn workers_survive_a_broker_outage() {
     let mut lab = Cluster::balanced();
     lab.expect("kafka-server-stop.sh; sleep 20; echo second >> in.txt; rest GET /connectors", r#"["in","out"] 200"#);
     lab.expect("rest GET /health", r#"{"status":"unhealthy","#);

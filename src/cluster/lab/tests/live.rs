@@ -101,7 +101,7 @@ fn an_identical_batch_counts_as_a_duplicate_only_after_a_lost_response() {
 }
 
 #[test]
-fn a_batch_that_is_taken_for_another_producers_retry_is_lost() {
+fn a_batch_that_is_mistaken_for_another_producers_retry_is_lost() {
     for (second, lost, event) in [("a", 0, "Producer 7 retried"), ("b", 1, "Two producers use producer ID 7")] {
         let mut lab = lab_with_topic();
         for value in ["a", second] {

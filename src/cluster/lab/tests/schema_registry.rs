@@ -13,7 +13,7 @@ const REGISTER: &str = r#"register() { curl -s -H 'Content-Type: application/jso
 "#;
 
 #[test]
-fn schemas_outlast_junk_an_outage_and_a_restart() {
+fn schemas_survive_invalid_records_an_outage_and_a_restart() {
     let lab = &mut single_broker_lab();
     SHELL.expect(lab, &format!("{START}; register 8081 a 1"), r#"{"id":1,"version":1,"#);
     let key = r#"{"keytype":"SCHEMA","subject":"a","version":1,"magic":1}"#;
@@ -44,7 +44,7 @@ fn a_write_waits_for_the_broker_while_reads_are_answered() {
 }
 
 #[test]
-fn two_registries_never_give_out_one_id_twice() {
+fn two_registries_never_assign_the_same_id_twice() {
     let lab = &mut single_broker_lab();
     let second =
         "sed s/8081/8082/ config/schema-registry.properties | schema-registry-start /dev/stdin > second.log 2>&1 &";

@@ -1,4 +1,4 @@
-//! Tries other commands than a task's own: the hints, and the `accepts` and `refuses` of its `:::check` block.
+//! Tries commands other than a task's own: the hints, and the `accepts` and `refuses` of its `:::check` block.
 
 use crate::{
     Finding, Step,

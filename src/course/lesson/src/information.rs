@@ -78,7 +78,7 @@ impl Information {
         msg!(information_name, kind = self.kind, subject)
     }
 
-    /// The first program run since `cursor` by which all of the information had been shown. Returns `cursor` itself if
+    /// The program run since `cursor` that showed the last missing part of the information. Returns `cursor` itself if
     /// only the console showed it.
     pub(crate) fn find(&self, facts: &Facts<'_>, cursor: ActionId) -> Option<ActionId> {
         let with_port = |last: ActionId, port: &u16| Some(last.max(self.first_source(facts, cursor, Some(*port))?));

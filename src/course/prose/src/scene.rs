@@ -314,7 +314,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn standard_names_and_older_ones_mean_the_same() {
+    fn older_names_are_aliases_of_the_standard_ones() {
         for (standard, older) in [
             ("replica:t-0/2", "copy:t-0/2"),
             ("producer:consumer", "writer:consumer"),

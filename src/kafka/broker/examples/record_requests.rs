@@ -8,8 +8,8 @@ mod raw;
 
 use raw::{
     Session,
-    place::Real,
     script::{Script, Step},
+    target::Real,
 };
 use std::{collections::BTreeMap, env, process::ExitCode};
 

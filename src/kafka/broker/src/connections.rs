@@ -102,7 +102,7 @@ impl Connections {
         Some(self.peers.get(&connection)?.other_port.unwrap_or(main_port))
     }
 
-    /// Records who the client of a connection is, once it has passed its listener's TLS and SASL.
+    /// Records the identity of a connection's client, once it has passed its listener's TLS and SASL.
     pub(crate) fn authenticated(&mut self, connection: ConnectionId, principal: KafkaPrincipal) {
         if let Some(peer) = self.peers.get_mut(&connection) {
             peer.principal = Some(principal);

@@ -542,7 +542,7 @@ impl Broker {
     fn fetch_from_leaders(&mut self, cx: &mut Context<'_>) {
         let epoch = match self.observer.zookeeper() {
             // In ZooKeeper mode, brokers do not know each other's epochs.
-            Some(zk_broker) if zk_broker.is_stopped() => return,
+            Some(zk_broker) if zk_broker.has_stopped_fetching() => return,
             Some(_) => -1,
             None => self.lifecycle.epoch,
         };

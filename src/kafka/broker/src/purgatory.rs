@@ -40,10 +40,10 @@ pub(crate) struct DelayedDelete {
 
 impl DelayedFetch {
     /// Whether any of the fetch's partitions changed.
-    fn is_woken(&self, moved: &OrderedSet<TopicIdPartition>, sessions: &FetchSessions) -> bool {
+    fn is_woken(&self, changed: &OrderedSet<TopicIdPartition>, sessions: &FetchSessions) -> bool {
         match &self.scope {
             FetchScope::Session(id) => sessions.is_woken(*id),
-            FetchScope::Sessionless(_) => self.scope.topic_partitions().any(|partition| moved.contains(&partition)),
+            FetchScope::Sessionless(_) => self.scope.topic_partitions().any(|partition| changed.contains(&partition)),
         }
     }
 }
@@ -82,21 +82,26 @@ impl Purgatory {
         self.markers.retain(|id, _| is_waiting(*id));
     }
 
-    /// The requests that wait for a partition in `moved` or have timed out.
-    pub(crate) fn due(&self, moved: &OrderedSet<TopicIdPartition>, sessions: &FetchSessions, now: Time) -> DueRequests {
+    /// The requests that wait for a partition in `changed` or have timed out.
+    pub(crate) fn due(
+        &self,
+        changed: &OrderedSet<TopicIdPartition>,
+        sessions: &FetchSessions,
+        now: Time,
+    ) -> DueRequests {
         let produces = self.produces.iter();
         let produces = produces.filter(|(_, p)| {
-            p.deadline <= now || p.pending_partitions.keys().any(|partition| moved.contains(partition))
+            p.deadline <= now || p.pending_partitions.keys().any(|partition| changed.contains(partition))
         });
         let fetches = self.fetches.iter();
-        let fetches = fetches.filter(|(_, f)| f.deadline <= now || f.is_woken(moved, sessions));
+        let fetches = fetches.filter(|(_, f)| f.deadline <= now || f.is_woken(changed, sessions));
         let deletes = self.deletes.iter();
         let deletes = deletes.filter(|(_, d)| {
-            d.deadline <= now || d.pending_partitions.keys().any(|partition| moved.contains(partition))
+            d.deadline <= now || d.pending_partitions.keys().any(|partition| changed.contains(partition))
         });
         let markers = self.markers.iter();
         let markers = markers.filter(|(_, m)| {
-            m.deadline <= now || m.pending_partitions.iter().any(|(partition, ..)| moved.contains(partition))
+            m.deadline <= now || m.pending_partitions.iter().any(|(partition, ..)| changed.contains(partition))
         });
         DueRequests {
             produces: produces.map(|(id, _)| *id).collect(),

@@ -4,7 +4,7 @@ use ottla_controller::Meter;
 use ottla_wire::{ApiKey, RequestKind};
 use ottla_world::Time;
 
-/// The number of samples kept for percentiles. It is small because every checkpoint of the simulation copies them.
+/// The number of samples stored for percentiles. It is small because every checkpoint of the simulation copies them.
 const MAX_SAMPLES: usize = 128;
 
 /// The `request` tag of a metric. A fetch is counted under `Fetch` and also under `FetchConsumer` or `FetchFollower`.

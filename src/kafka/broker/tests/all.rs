@@ -1,17 +1,15 @@
-//! Builds all suites in this folder as one binary, to link only once. Each also runs alone, such as `--test compaction_storm`.
+//! Builds all suites in this folder as one binary, to link only once. Each also runs alone, such as `--test compaction_under_faults`.
 
 #![allow(clippy::duplicate_mod, reason = "each suite declares the shared modules")]
 
 #[path = "authorization.rs"]
 mod authorization;
-#[path = "beside_zookeeper.rs"]
-mod beside_zookeeper;
-#[path = "compaction_storm.rs"]
-mod compaction_storm;
+#[path = "compaction_under_faults.rs"]
+mod compaction_under_faults;
 #[path = "hostile.rs"]
 mod hostile;
-#[path = "log_life.rs"]
-mod log_life;
+#[path = "log_cleanup.rs"]
+mod log_cleanup;
 #[path = "quotas.rs"]
 mod quotas;
 #[path = "raw_requests.rs"]
@@ -32,3 +30,5 @@ mod throttle;
 mod transactions;
 #[path = "versions.rs"]
 mod versions;
+#[path = "zookeeper_mode.rs"]
+mod zookeeper_mode;

@@ -14,8 +14,8 @@ use ottla_wire::{
 use raw::{
     Session,
     compare::Comparison,
-    place::Simulated,
     script::{Script, Step, names},
+    target::Simulated,
 };
 
 /// The settings of the recorded clusters.

@@ -131,7 +131,7 @@ proptest! {
     }
 
     #[test]
-    fn concatenated_batches(
+    fn concatenated_batches_are_parsed_in_order(
         batches in proptest::collection::vec((compression(), proptest::collection::vec(simple_record(), 1..4)), 0..5),
         cut in 0_usize..40,
     ) {

@@ -61,7 +61,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_own_page_and_local_tools_are_allowed() {
+    fn only_same_origin_pages_and_local_tools_are_allowed() {
         for (method, headers, expected) in [
             ("GET", "Host: localhost:8080", true),
             ("GET", "Host: 127.0.0.1:8080", true),

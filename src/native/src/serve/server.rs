@@ -125,7 +125,7 @@ impl Server {
         }
     }
 
-    /// Starts the cluster, and serves it until it is told to shut down.
+    /// Starts the cluster, and serves it until a shutdown is requested.
     pub(super) async fn run(mut self, options: &Options, parent: Option<Parent>) -> Result<(), ServeError> {
         let events = self.sender.clone();
         process::watch(parent, move |event| drop(events.send(Event::Process(event))))?;

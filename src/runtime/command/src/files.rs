@@ -348,7 +348,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_and_directories() {
+    fn resolves_paths_and_manages_directories() {
         assert_eq!(resolve("home/you", "a.txt"), "home/you/a.txt");
         assert_eq!(resolve("/home/you", "../x/./y"), "home/x/y");
         assert_eq!(resolve("home", "/../../etc"), "etc");

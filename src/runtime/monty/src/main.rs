@@ -21,7 +21,7 @@ mod exports {
         start_counting();
     }
 
-    /// Makes room for a request of `length` bytes.
+    /// Allocates a buffer for a request of `length` bytes.
     #[unsafe(no_mangle)]
     extern "C" fn reserve(length: usize) {
         BUFFER.set(Vec::new());

@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_is_split_into_fields_or_has_a_reason_why_not() {
+    fn a_value_is_split_into_fields_or_the_failure_is_explained() {
         let split = |bytes: &[u8]| layout(Some(bytes), &|id| Schema::parse(ORDER).ok().filter(|_| id == 5));
         let field = |name: &str, length, value: &str| WireField { name: name.into(), length, value: value.into() };
         let fields = vec![field("price", 1, "7"), field("note", 4, "\"hi\"")];

@@ -146,7 +146,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn text_round_trip_and_order() {
+    fn text_round_trips_and_order_is_checked() {
         let header =
             JournalHeader { engine: "0.1.0".into(), seed: 7, start_ms: 1, lab: serde_json::json!({"brokers": 3}) };
         let entry = |at| JournalEntry { at: Time::from_micros(at), input: format!("line {at}") };

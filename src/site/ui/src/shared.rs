@@ -65,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_handle_changes_with_its_value_only() {
+    fn a_handle_changes_only_when_its_value_does() {
         let mut shared = Shared::new(1);
         let before = shared.clone();
         shared.update(1);

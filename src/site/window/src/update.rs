@@ -23,7 +23,7 @@ pub fn watch(on_ready: impl Fn() + 'static) {
     listener.forget();
 }
 
-/// Reloads the page with the newer build. The caller has already told the engine to save.
+/// Reloads the page with the newer build. The caller has already asked the engine to save.
 pub async fn switch() {
     TimeoutFuture::new(SAVE_WAIT_MS).await;
     if let (Some(window), Ok(event)) = (web_sys::window(), Event::new(ACTIVATE_EVENT)) {

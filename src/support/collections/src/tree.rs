@@ -15,7 +15,7 @@ struct Node {
     height: u8,
 }
 
-/// The place for a key that the tree does not have.
+/// The insertion point for a key that the tree does not have.
 #[derive(Clone, Copy)]
 pub(crate) struct Gap {
     parent: u32,

@@ -67,7 +67,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn however_it_was_saved_it_is_the_same_text() {
+    fn every_supported_encoding_decodes_to_the_same_text() {
         let text = "{\"a\": 1}\n\nZo\u{eb} \u{1f980}\n";
         let wide = |to: fn(u16) -> [u8; 2], mark: &str| {
             format!("{mark}{text}").encode_utf16().flat_map(to).collect::<Vec<u8>>()
@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_text_is_told_with_its_line() {
+    fn invalid_text_is_reported_with_its_line_number() {
         assert_eq!(text_of(b"one\ntwo\nZo\xeb\n"), Err(TextError::Encoding { line: 3 }));
         assert_eq!(text_of(b"\xff\xfe{\0\x00"), Err(TextError::Encoding { line: 1 }));
         assert_eq!(text_of(b"\xff\xfe\x00\xd8"), Err(TextError::Encoding { line: 1 }));

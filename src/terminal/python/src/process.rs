@@ -41,7 +41,7 @@ pub struct PythonProcess {
     handled: BTreeSet<u8>,
     /// Signals that wait for an uninterruptible call to return.
     deferred: BTreeSet<u8>,
-    /// The call that a signal handler interrupted and when it was made, so that its timeout does not start again.
+    /// The call that a signal handler interrupted and when it was made, so that its timeout does not restart.
     interrupted: Option<PendingCall>,
 }
 

@@ -1,6 +1,6 @@
 //! Decides which services run, and checks that they form a cluster that is supported.
 
-mod likeness;
+mod broker_detection;
 mod quorum;
 mod roles;
 
@@ -27,7 +27,7 @@ pub(crate) fn assemble(file: File<'_>) -> Result<Project, ComposeError> {
         obstacles.push(obstacle);
     }
     if !kafka_nodes(&definitions).any(|(_, server)| server.is_broker()) {
-        return Err(likeness::explain_missing_broker(&definitions));
+        return Err(broker_detection::explain_missing_broker(&definitions));
     }
     check_size(&definitions)?;
     check_modes(&definitions)?;

@@ -1,6 +1,6 @@
 //! Decides what one service runs.
 
-use super::likeness;
+use super::broker_detection;
 use crate::{
     ComposeError, Role, SkipReason,
     file::Definition,
@@ -30,19 +30,19 @@ pub(super) fn decide(
     let obstacle = obstacle(definition);
     let has_build = definition.node.get("build").is_some();
     let Some(image) = ImageName::recognize(&definition.service.image) else {
-        if likeness::is_foreign_broker(definition, all) {
-            return Err(likeness::explain_unsupported(definition));
+        if broker_detection::is_foreign_broker(definition, all) {
+            return Err(broker_detection::explain_unsupported(definition));
         }
         let reason = match has_build {
             true => SkipReason::OwnCode,
-            false if likeness::is_connect(definition) => SkipReason::Connect,
+            false if broker_detection::is_connect(definition) => SkipReason::Connect,
             false => SkipReason::OtherImage,
         };
         let is_cause = has_build || definition.service.image.is_empty();
         return Ok((Role::Skipped(reason), obstacle.or_else(|| definition.error.clone()).filter(|_| is_cause)));
     };
     let is_kafka = image.program == Program::Kafka;
-    if own_command(definition).is_some() && !(is_kafka && likeness::starts_broker(definition)) {
+    if own_command(definition).is_some() && !(is_kafka && broker_detection::starts_broker(definition)) {
         return Ok((Role::Skipped(if has_build { SkipReason::OwnCode } else { SkipReason::OwnCommand }), obstacle));
     }
     match obstacle.map_or_else(|| configure(definition, image, context, notices), Err) {

@@ -75,7 +75,7 @@ fn a_new_variable_is_appended_in_the_form_of_the_others() {
 }
 
 #[test]
-fn a_value_on_several_lines_keeps_them() {
+fn a_multiline_value_keeps_its_line_breaks() {
     let with = |value: &str| STACK.replace(" INSIDE://kafka:29092,OUTSIDE://localhost:9092 # two", value);
     let change = [set("kafka", "advertised.listeners", "A://a:1, B://localhost:2")];
     for start in [" >-", " >", ""] {

@@ -14,7 +14,7 @@ fn assert_properties(server: &Server, expected: &str) {
 }
 
 #[test]
-fn tags_stand_for_releases() {
+fn image_tags_map_to_kafka_releases() {
     let cases = [
         ("apache/kafka-native:3.8.1", Image::Apache, Some((3, Some(8))), false),
         ("docker.io/apache/kafka", Image::Apache, Some((4, None)), true),
@@ -76,7 +76,7 @@ fn confluent_derives_listeners_and_has_no_base_file() {
 }
 
 #[test]
-fn what_cannot_be_modelled_is_dropped_with_a_notice() {
+fn unsupported_configuration_is_dropped_with_a_notice() {
     let extra = "KAFKA_METRIC_REPORTERS=io.confluent.metrics.Reporter KAFKA_LOG_DIRS=/a,/b KAFKA_CONFLUENT_X=1";
     let text = broker("confluentinc/cp-server:7.6.1", &format!("{KRAFT} {extra}"));
     assert_properties(&server(&text, "kafka"), "metric.reporters log.dirs=/a confluent.x=1");

@@ -46,7 +46,7 @@ fn kafka_4_has_no_zookeeper_mode() {
 }
 
 #[test]
-fn apache_refuses() {
+fn the_apache_image_rejects_invalid_settings() {
     assert_refused("apache/kafka", WITH_ZOOKEEPER, "image", "other", "configuration \"process.roles\"");
     assert_refused("apache/kafka:3.9.1", WITH_ZOOKEEPER, "image", "other", "legacy cluster");
     assert_refused("apache/kafka:3.8.0", "KAFKA_NUM_PARTITIONS=3", "PARTITIONS", "other", "`zookeeper.connect`");
@@ -70,7 +70,7 @@ fn apache_refuses() {
 }
 
 #[test]
-fn confluent_refuses() {
+fn the_confluent_image_rejects_invalid_settings() {
     let missing =
         |variables, name, cause| assert_refused(CP_7, &without(variables, name), "environment", cause, "FAILED !");
     missing(WITH_ZOOKEEPER, "CONNECT", "KAFKA_ZOOKEEPER_CONNECT=zk:2181");
@@ -121,7 +121,7 @@ fn older_releases_refuse_what_kafka_4_accepts() {
 }
 
 #[test]
-fn bitnami_refuses() {
+fn the_bitnami_image_rejects_invalid_settings() {
     let (image, kraft) = ("bitnami/kafka:3.7", for_bitnami(KRAFT));
     assert_refused("bitnami/kafka:2", WITH_ZOOKEEPER, "environment", "ALLOW_PLAINTEXT_LISTENER=yes", "secure listener");
     assert_refused("bitnami/kafka:2", "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=SSL:SSL", "SSL", "other", "JKS certs");
@@ -143,7 +143,7 @@ fn bitnami_refuses() {
 }
 
 #[test]
-fn wurstmeister_refuses() {
+fn the_wurstmeister_image_rejects_invalid_settings() {
     let image = "wurstmeister/kafka";
     assert_refused(image, "", "it:", "KAFKA_ZOOKEEPER_CONNECT=zk:2181", "missing mandatory config");
     assert_refused(
@@ -163,7 +163,7 @@ fn wurstmeister_refuses() {
 }
 
 #[test]
-fn zookeeper_and_the_registry_refuse() {
+fn the_zookeeper_and_registry_images_reject_invalid_settings() {
     let image = "confluentinc/cp-zookeeper";
     assert_refused(image, "", "it:", "ZOOKEEPER_CLIENT_PORT=2181", "ensure-atleast-one");
     let servers = "ZOOKEEPER_CLIENT_PORT=2181 ZOOKEEPER_SERVERS=a:1:2;it:1:2";

@@ -34,7 +34,7 @@ fn merged_variables_have_the_line_of_their_anchor() {
 }
 
 #[test]
-fn own_keys_win_and_then_the_first_merged_mapping() {
+fn explicit_keys_take_precedence_and_then_the_first_merged_mapping() {
     let text =
         format!("x-a: &a {{A: a, B: a}}\nx-b: &b {{B: b, C: b}}\n{MINIMAL}    environment: {{A: own, <<: [*a, *b]}}\n");
     let kafka = named(&project(&text), "kafka");

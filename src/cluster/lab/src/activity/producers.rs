@@ -84,7 +84,7 @@ impl ProducerSamples {
     fn sample(&mut self, now: Time, elapsed_ms: u64, counters: ProducerMetrics) {
         let before = std::mem::replace(&mut self.counters, counters);
         let per_second = |delta: u64| i64::try_from(delta.saturating_mul(1000) / elapsed_ms).ok();
-        // The counters start again when a Python program closes its producer and opens another.
+        // The counters reset when a Python program closes its producer and opens another.
         let growth = |read: fn(&ProducerMetrics) -> u64| read(&counters).saturating_sub(read(&before));
         self.requests.push(now, per_second(growth(|metrics| metrics.produce_requests)));
         self.bytes.push(now, per_second(growth(|metrics| metrics.batch_bytes)));

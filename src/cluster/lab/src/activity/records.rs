@@ -91,7 +91,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_record_counts_once_in_whatever_order_it_comes() {
+    fn each_record_counts_once_regardless_of_order() {
         let (mut delivered, topic_partition) = (DeliveredRecords::default(), ("t".to_owned(), 0));
         let new: Vec<bool> =
             [3, 5, 4, 4, 0, 3, 1, 2].map(|offset| delivered.insert(Pid(7), &topic_partition, offset)).into();

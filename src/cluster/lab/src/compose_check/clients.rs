@@ -81,9 +81,9 @@ pub(super) fn servers_in(project: &Project, variable: &Variable) -> Option<Vec<A
         || has(&["BOOTSTRAPSERVER"])
         || (has(&["KAFKA"]) && has(&["BROKER"]))
         || ends.iter().any(|end| name.ends_with(end));
-    let has_protocol =
+    let is_not_http =
         |entry: &str| entry.split_once("://").is_none_or(|(it, _)| !it.to_ascii_lowercase().starts_with("http"));
-    let items = servers_text(variable).split(',').map(|entry| Address::parse(entry).filter(|_| has_protocol(entry)));
+    let items = servers_text(variable).split(',').map(|entry| Address::parse(entry).filter(|_| is_not_http(entry)));
     let servers: Vec<Address> = items.collect::<Option<_>>().filter(|_| is_named && !has(&["JMX", "ADVERTISED"]))?;
     let is_other_service = |address: &Address| {
         let mut others = project.services.iter().filter(|it| !matches!(it.role, Role::Kafka(_)));

@@ -29,7 +29,7 @@ pub struct ComposeReport {
     pub fix: Option<ComposeFix>,
     /// If everything works: which `bootstrap.servers` to use where.
     pub usage: Option<String>,
-    /// What limits the result, such as another Kafka version than the tag's.
+    /// What limits the result, such as a Kafka version that differs from the tag's.
     pub notes: Vec<ComposeNote>,
 }
 

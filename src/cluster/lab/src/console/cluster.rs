@@ -78,7 +78,7 @@ struct LastCommand {
     terminal: u32,
     prefix: String,
     is_running: bool,
-    /// The first nonzero exit status of the programs that it started.
+    /// The exit status of the most recently started of its programs that failed.
     failure: Option<u8>,
 }
 

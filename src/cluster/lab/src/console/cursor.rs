@@ -4,7 +4,7 @@ use super::{QueryError, topics::LeaderLog};
 use ottla_records::{Batch, Batches, Limits, Record, TimestampType};
 use serde::{Deserialize, Serialize};
 
-/// The first guess of how many offsets fit in a chunk, and the limit to which it grows.
+/// The initial estimate of how many offsets fit in a chunk, and the limit to which it grows.
 const FIRST_SPAN: i64 = 64;
 const MAX_SPAN: i64 = 4096;
 

@@ -83,7 +83,7 @@ impl<'a> Call<'a> {
         Ok(Call { pid, cwd, variables, is_compose, compose, verb, args: words })
     }
 
-    /// Returns `false` if a Compose command addresses another project than the loaded one. Projects are compared by name.
+    /// Returns `false` if a Compose command addresses a project other than the loaded one. Projects are compared by name.
     pub(super) fn is_about_loaded(&self, lab: &Lab) -> Result<bool, String> {
         let Some(loaded) = lab.project().filter(|_| self.is_compose) else { return Ok(true) };
         let named = self.compose.value('p').or(self.variables.get("COMPOSE_PROJECT_NAME").map(String::as_str));

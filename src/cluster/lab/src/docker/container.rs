@@ -38,7 +38,7 @@ pub(crate) struct Container {
     /// Its node, once its server has started with an ID of its own.
     pub(crate) node: Option<i32>,
     pub(crate) pid: Option<Pid>,
-    /// How its latest process ended. It is kept during an automatic restart.
+    /// How its latest process ended. It is retained during an automatic restart.
     pub(crate) exit_code: Option<u8>,
     /// Its published ports, each as the port on the host and its own port.
     pub(crate) ports: Vec<(u16, u16)>,

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::Lab;
 
-/// Prints what containers have logged since the last time.
+/// Prints what containers have logged since the previous poll.
 #[derive(Clone, Debug)]
 pub(super) struct LogFollower {
     readers: Vec<Reader>,

@@ -115,7 +115,7 @@ impl Director {
             Step::CheckWritable(broker) => {
                 self.finding = unwritable(cx.lab, broker).map(|reason| (Violation::Unavailable, now, reason));
             }
-            Step::CheckShared => {
+            Step::CheckLoadDistribution => {
                 let reason = unassigned(cx.cluster).or_else(|| single_partition(cx.lab, cx.cluster, spec));
                 self.finding = reason.map(|reason| (Violation::NotShared, now, reason));
             }
@@ -161,7 +161,7 @@ impl ScenarioContext<'_> {
             Condition::Processing => !self.processing().is_empty(),
             Condition::Committed => self.cluster.committed().values().any(|offset| *offset > 0),
             Condition::Produced => self.produce_requests > earlier_requests,
-            Condition::Written => are_jobs_finished || self.cluster.ends.values().any(|end| *end > 0),
+            Condition::RecordCommitted => are_jobs_finished || self.cluster.ends.values().any(|end| *end > 0),
             Condition::JobsFinished => are_jobs_finished,
             Condition::Stopped => {
                 lab.config().broker_ids().all(|id| lab.cluster.state(&lab.world, id) != NodeState::Stopping)
@@ -170,7 +170,7 @@ impl ScenarioContext<'_> {
                 let mut partitions = image.topics_by_name().flat_map(|topic| topic.partitions.values());
                 partitions.all(|partition| partition.isr.contains(&broker) || !partition.replicas.contains(&broker))
             }),
-            Condition::Shared => unassigned(self.cluster).is_none(),
+            Condition::AllAssigned => unassigned(self.cluster).is_none(),
         }
     }
 

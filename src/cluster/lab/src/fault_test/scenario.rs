@@ -66,7 +66,8 @@ pub(super) enum Step {
     RejectDeadLetters(bool),
     RejectOutput(bool),
     CheckWritable(i32),
-    CheckShared,
+    /// Reports a violation if a consumer has no partition, or if all records have the same key and partition.
+    CheckLoadDistribution,
     Heal,
     Sleep(u64),
     /// Waits for the producer's delivery timeout, and this many milliseconds more.
@@ -85,14 +86,14 @@ pub(super) enum Condition {
     /// A program has sent a produce request since the wait began.
     Produced,
     /// A record is committed, or the jobs have finished.
-    Written,
+    RecordCommitted,
     JobsFinished,
     /// No broker is still shutting down.
     Stopped,
     /// This broker is in the ISR of all its partitions.
     InSync(i32),
     /// The consumers are in one group, and each has a partition.
-    Shared,
+    AllAssigned,
 }
 
 /// The steps of a seed; empty if it has random faults.
@@ -133,7 +134,7 @@ impl Scenario {
             Scenario::ShrunkenIsr => stop_followers
                 // The page cache is flushed once a second, so each round starts at another point of that cycle.
                 .chain([Sleep(u64::from(round % 4) * 250)])
-                .chain([StartJobs(0), Await(Written, 5_000), CutPower(leader), Sleep(1_000)])
+                .chain([StartJobs(0), Await(RecordCommitted, 5_000), CutPower(leader), Sleep(1_000)])
                 .collect(),
             Scenario::FailedRequest => {
                 const RECORD_MS: u64 = 3_000;
@@ -152,13 +153,13 @@ impl Scenario {
             // The second record times out, and the next one with its key does not.
             Scenario::LongOutage => {
                 const RECORD_MS: u64 = 8_000;
-                vec![StartJobs(RECORD_MS), wait(Written), StopAllBrokers, OutlastDelivery(RECORD_MS + 1_000)]
+                vec![StartJobs(RECORD_MS), wait(RecordCommitted), StopAllBrokers, OutlastDelivery(RECORD_MS + 1_000)]
             }
             Scenario::LateResponse => {
                 const RECORD_MS: u64 = 300;
                 let held = brokers.iter().map(|broker| HoldResponses(*broker));
                 let all_time_out = OutlastDelivery(u64::from(input.records) * RECORD_MS);
-                [StartJobs(RECORD_MS), wait(Written)].into_iter().chain(held).chain([all_time_out]).collect()
+                [StartJobs(RECORD_MS), wait(RecordCommitted)].into_iter().chain(held).chain([all_time_out]).collect()
             }
             Scenario::LedgerDown => {
                 vec![StopLedger, StartJobs(0), StartServices(0), Await(Committed, commit_ms), StartLedger, Sleep(500)]
@@ -177,18 +178,18 @@ impl Scenario {
                 vec![
                     StartServices(0),
                     AddConsumers,
-                    wait(Shared),
+                    wait(AllAssigned),
                     StartJobs(0),
                     wait(JobsFinished),
-                    wait(Shared),
-                    CheckShared,
+                    wait(AllAssigned),
+                    CheckLoadDistribution,
                 ]
             }
         }
     }
 
     /// Whether a test meets the scenario's requirement, and the error message if it does not.
-    pub(super) fn rule(self, spec: &TestSpec, brokers: u32) -> (bool, &'static str) {
+    pub(super) fn check_precondition(self, spec: &TestSpec, brokers: u32) -> (bool, &'static str) {
         let count = |once: bool| -> u32 {
             spec.programs.iter().filter(|program| program.once == once).map(|program| program.instances).sum()
         };

@@ -182,7 +182,7 @@ impl TestSpec {
                 return Err(TestSpecError(format!("{key} is {value}, and must be from 1 to {max}")));
             }
         }
-        let of_scenarios = self.scenarios.iter().map(|scenario| scenario.rule(self, config.brokers));
+        let of_scenarios = self.scenarios.iter().map(|scenario| scenario.check_precondition(self, config.brokers));
         let broken = self.rules(&config).into_iter().chain(input.rules()).chain(of_scenarios).find(|(holds, _)| !holds);
         broken.map_or(Ok(()), |(_, rule)| Err(TestSpecError(rule.to_owned())))
     }

@@ -12,7 +12,7 @@ pub(super) const RESTART_DELAY_MS: u64 = 500;
 const GRACE_PERIOD_MS: u64 = 30_000;
 /// A consumer counts as idle, and not as hanging, if it has polled this recently.
 const POLL_INTERVAL_MS: u64 = 5_000;
-/// How much of the end of a process's standard error is kept.
+/// How much of the end of a process's standard error is stored.
 const MAX_STDERR_BYTES: usize = 4_000;
 
 /// One process of a program, from its start to its end.

@@ -1,4 +1,4 @@
-//! Parses the listeners in a configuration file. Only their names and ports are kept.
+//! Parses the listeners in a configuration file. Only their names and ports are stored.
 
 use std::collections::BTreeMap;
 

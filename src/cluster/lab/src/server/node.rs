@@ -250,7 +250,7 @@ impl ServerNode {
         }
     }
 
-    /// The bind addresses that the log names: the broker's first, or in a container all of them.
+    /// The bind addresses that the log names: that of the broker's first listener, or in a container all of them.
     fn broker_addresses(&self, cx: &Context<'_>) -> String {
         let listeners =
             self.broker.as_ref().filter(|_| cx.resolver().container_host().is_some()).map(|it| it.config().listeners());

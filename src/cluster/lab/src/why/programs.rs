@@ -17,7 +17,7 @@ const MAX_LINE_CHARS: usize = 400;
 const CLIENT_LOGGERS: &str = "(org.apache.kafka.clients.";
 
 impl Chain<'_> {
-    /// Explains why a producer's oldest records are not acknowledged.
+    /// Explains why a producer's records are not acknowledged, for one partition: the first with a batch in flight, or else queued.
     pub(super) fn explain_waiting_producer(&mut self, pid: Pid) -> Option<()> {
         if self.add_failed_checks(pid, self.lab.now()).is_some() {
             return Some(());
@@ -31,8 +31,8 @@ impl Chain<'_> {
             .map(|(partition, _)| partition);
         let queued =
             views.iter().flat_map(|view| &view.queues).filter(|queue| queue.waiting > 0).map(|queue| &queue.partition);
-        let oldest = sent.chain(queued).next()?;
-        let topic_partition: PartitionKey = (oldest.topic.clone(), oldest.partition);
+        let waiting_partition = sent.chain(queued).next()?;
+        let topic_partition: PartitionKey = (waiting_partition.topic.clone(), waiting_partition.partition);
         let image = views::metadata(self.lab)?;
         let state = image.partition(&topic_partition.0, topic_partition.1)?;
         if !state.has_leader() {

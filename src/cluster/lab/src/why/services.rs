@@ -35,10 +35,10 @@ impl<'a> Chain<'a> {
     pub(super) fn explain_service_event(&mut self, text: &str) -> Option<()> {
         let event = self.log.newest(self.now_us(), |line| line.text == text)?;
         match event.what {
-            EventKind::Service(ServiceEvent::TaskFailed) => self.failed_task(event),
-            EventKind::Service(ServiceEvent::SchemaRejected) => self.rejected_schema(event),
+            EventKind::Service(ServiceEvent::TaskFailed) => self.explain_failed_task(event),
+            EventKind::Service(ServiceEvent::SchemaRejected) => self.explain_rejected_schema(event),
             EventKind::Streams { pid, event: StreamsEvent::LateRecordDropped(_), .. } => {
-                self.late_record(Pid(pid), event.at_us, None)
+                self.explain_late_record(Pid(pid), event.at_us, None)
             }
             _ => None,
         }
@@ -52,13 +52,13 @@ impl<'a> Chain<'a> {
             line.filter(|line| at_us - line.at_us <= REPORT_DELAY_US)
         };
         if diagnostic.line.contains(LATE_WARNING) {
-            self.late_record(diagnostic.pid, at_us, Some(&diagnostic.line))
+            self.explain_late_record(diagnostic.pid, at_us, Some(&diagnostic.line))
         } else if self.lab.activity.is_service(diagnostic.pid) {
-            self.failed_task(recent(ServiceEvent::TaskFailed).filter(|line| line.at_us == at_us)?)
+            self.explain_failed_task(recent(ServiceEvent::TaskFailed).filter(|line| line.at_us == at_us)?)
         } else if is_schema_error(diagnostic) {
             match recent(ServiceEvent::SchemaRejected) {
-                Some(event) => self.rejected_schema(event),
-                None => self.unreadable_value(diagnostic.pid, at_us),
+                Some(event) => self.explain_rejected_schema(event),
+                None => self.explain_unknown_magic_byte(diagnostic.pid, at_us),
             }
         } else {
             None
@@ -69,7 +69,7 @@ impl<'a> Chain<'a> {
         self.lab.world.processes().map(|info| info.pid)
     }
 
-    fn failed_task(&mut self, event: &EventLine) -> Option<()> {
+    fn explain_failed_task(&mut self, event: &EventLine) -> Option<()> {
         let is_reported = |task: &ConnectTask| {
             let Some(class) = task.error.as_ref().and_then(|error| error.class.rsplit('.').next()) else {
                 return false;
@@ -100,13 +100,13 @@ impl<'a> Chain<'a> {
         }
         self.add_state(event.at_us, kind, msg!(why_stage_failed, stage, message));
         if let Some((partition, offset)) = record.position {
-            self.produced(kind, &record.topic, partition, offset);
+            self.add_produce_event(kind, &record.topic, partition, offset);
         }
         Some(())
     }
 
     /// Adds the moment at which a record was acknowledged, if that is known.
-    fn produced(&mut self, kind: ServiceEvent, topic: &str, partition: i32, offset: i64) {
+    fn add_produce_event(&mut self, kind: ServiceEvent, topic: &str, partition: i32, offset: i64) {
         let mut written = self.lab.activity.story().written().iter();
         if let Some(entry) =
             written.rfind(|entry| (entry.topic.as_str(), entry.partition, entry.offset) == (topic, partition, offset))
@@ -120,7 +120,7 @@ impl<'a> Chain<'a> {
     }
 
     /// Explains the record that `warning` is about, or else the newest late one.
-    fn late_record(&mut self, pid: Pid, at_us: u64, warning: Option<&str>) -> Option<()> {
+    fn explain_late_record(&mut self, pid: Pid, at_us: u64, warning: Option<&str>) -> Option<()> {
         let instance = self.lab.streams_instance(pid)?;
         let (view, arrival, window) = instance.tasks.iter().flat_map(|task| &task.windows).find_map(|view| {
             let mut late = view.arrivals.iter().rev().filter(|arrival| arrival.late > 0);
@@ -148,7 +148,7 @@ impl<'a> Chain<'a> {
         Some(())
     }
 
-    fn rejected_schema(&mut self, event: &EventLine) -> Option<()> {
+    fn explain_rejected_schema(&mut self, event: &EventLine) -> Option<()> {
         let is_reported =
             |row: &SubjectRow| SchemaFact::Rejected { subject: row.name.clone() }.to_string() == event.text;
         let registries = self.pids().filter_map(|pid| registry_of(&self.lab.world, pid));
@@ -172,7 +172,7 @@ impl<'a> Chain<'a> {
         Some(())
     }
 
-    fn unreadable_value(&mut self, pid: Pid, at_us: u64) -> Option<()> {
+    fn explain_unknown_magic_byte(&mut self, pid: Pid, at_us: u64) -> Option<()> {
         let used = self.lab.activity.schema_uses().iter().rfind(|entry| entry.pid == pid.0 && !entry.is_writer)?;
         // Any other error already says all that is known.
         used.error.as_ref().filter(|error| error.contains("magic byte"))?;
@@ -182,7 +182,7 @@ impl<'a> Chain<'a> {
         let (topic, partition, offset, kind) =
             (&used.topic, record.partition, record.offset, ServiceEvent::SchemaRegistered);
         self.add_state(at_us, kind, msg!(why_unframed, topic, partition, offset));
-        self.produced(kind, topic, partition, offset);
+        self.add_produce_event(kind, topic, partition, offset);
         Some(())
     }
 }

@@ -62,7 +62,7 @@ pub enum ElectionPredicate {
     },
     /// The active controller was killed or lost power.
     ActiveControllerKilled {},
-    /// Another controller became active after the active one was killed.
+    /// The active controller was killed, and a controller, possibly the same one, is active in a later epoch.
     ControllerMoved {},
     /// At most half of the controllers are running, so the quorum has no majority.
     ControllerMajorityDown {},

@@ -342,7 +342,7 @@ mod tests {
     }
 
     #[test]
-    fn an_older_name_means_the_same_as_the_standard_one() {
+    fn an_older_name_is_an_alias_of_the_standard_one() {
         let named = |name| read(&format!("{{ {name} = {{ topic = 't', at_least = 1 }} }}")).unwrap();
         assert_eq!(named("survived_failover"), named("kept_through_failover"));
     }

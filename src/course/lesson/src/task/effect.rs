@@ -79,7 +79,8 @@ impl Effect {
         }
     }
 
-    /// Judges the client or the information, and ignores the cluster's state.
+    /// Judges whether the required client ran, or else whether the learner was shown the required information. Succeeds if the
+    /// task requires neither. The cluster's state is judged separately.
     fn judge_action(&self, attempts: Attempts<'_>) -> Judgement {
         match (&self.client, &self.information) {
             (Some(client), _) => client.judge(attempts, &self.task_tools),
@@ -131,7 +132,8 @@ impl Effect {
         })
     }
 
-    /// Reports the difference once the last attempt has had time to take effect.
+    /// The judgement of a task whose effect is missing. A failed attempt is usually reported with its own error. Otherwise
+    /// `difference`, which says what is missing, is reported once the last attempt has had time to take effect.
     fn refuse(&self, attempts: Attempts<'_>, difference: String) -> Judgement {
         let lab = attempts.lab;
         let Some((id, action)) = self.last_attempt(attempts).filter(|(id, _)| attempts.is_new(*id)) else {

@@ -19,7 +19,7 @@ pub(super) fn is_started_by(run: &ProgramRun) -> bool {
     is_service(ottla_prose::tool(&run.command))
 }
 
-/// Why a service exited, if another process has its port.
+/// The feedback for a service that exited because its port was in use.
 pub(super) fn failure(lab: &Lab, run: &ProgramRun) -> Option<String> {
     let behavior = lab.activity().behavior(run.pid).filter(|_| run.exit.is_some() && is_started_by(run))?;
     behavior.displayed.contains("BindException").then(|| msg!(service_port_in_use).to_owned())

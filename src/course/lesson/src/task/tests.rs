@@ -214,7 +214,7 @@ fn an_expected_mistake_is_found_in_any_line_of_a_command() {
 }
 
 #[test]
-fn python_is_another_name_of_python3() {
+fn python_is_an_alias_of_python3() {
     let parse = |command| super::Arguments::parse(command);
     assert_eq!(parse("python consumer.py"), parse("/usr/bin/python3 consumer.py"));
 }

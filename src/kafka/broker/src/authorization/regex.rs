@@ -7,7 +7,7 @@ use ottla_controller::MetadataImage;
 use ottla_security::acl::ResourceType;
 use ottla_wire::{ApiKey, RequestKind, Uuid};
 
-/// Remembers who sent a heartbeat, because the coordinator resolves regexes in a timer.
+/// Stores the identity of a heartbeat's sender, because the coordinator resolves regexes in a timer.
 pub(super) fn record_subscriber(broker: &mut Broker, id: RequestId, body: &RequestKind) {
     let RequestKind::ConsumerGroupHeartbeat(request) = body else { return };
     let Some(connection) = broker.connections.connection_of(id) else { return };

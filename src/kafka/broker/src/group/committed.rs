@@ -9,9 +9,9 @@ use ottla_collections::OrderedMap;
 use ottla_wire::Uuid;
 
 /// The `OffsetCommitValue` version that includes the topic ID.
-const OFFSET_VALUE: i16 = 4;
+const OFFSET_VALUE_VERSION: i16 = 4;
 /// The only `OffsetCommitValue` version that includes an expiry timestamp.
-const EXPIRING_OFFSET_VALUE: i16 = 1;
+const EXPIRING_OFFSET_VALUE_VERSION: i16 = 1;
 
 /// A committed offset (`OffsetCommitValue`).
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,14 +64,14 @@ impl Committed {
     pub(crate) fn encode(&self) -> Bytes {
         let mut out = BytesMut::new();
         if let Some(expires) = self.expire_timestamp_ms {
-            out.put_i16(EXPIRING_OFFSET_VALUE);
+            out.put_i16(EXPIRING_OFFSET_VALUE_VERSION);
             out.put_i64(self.offset);
             put_string(&mut out, &self.metadata);
             out.put_i64(self.timestamp_ms);
             out.put_i64(expires);
             return out.freeze();
         }
-        out.put_i16(OFFSET_VALUE);
+        out.put_i16(OFFSET_VALUE_VERSION);
         out.put_i64(self.offset);
         out.put_i32(self.leader_epoch);
         put_compact_string(&mut out, &self.metadata);
@@ -90,14 +90,14 @@ impl Committed {
     pub(crate) fn decode(value: &Bytes) -> Result<Committed, RecordError> {
         let from = &mut value.clone();
         let version = get_i16(from)?;
-        if !(0..=OFFSET_VALUE).contains(&version) {
+        if !(0..=OFFSET_VALUE_VERSION).contains(&version) {
             return Err(RecordError::UnknownVersion(version));
         }
         let offset = get_i64(from)?;
         let leader_epoch = if version >= 3 { get_i32(from)? } else { -1 };
         let metadata = if version >= 4 { get_compact_string(from)? } else { get_string(from)? };
         let timestamp_ms = get_i64(from)?;
-        let expires = if version == EXPIRING_OFFSET_VALUE { get_i64(from)? } else { -1 };
+        let expires = if version == EXPIRING_OFFSET_VALUE_VERSION { get_i64(from)? } else { -1 };
         let topic_id = if version >= 4 { get_tag_0(from)?.map(|field| uuid_of(&field)).transpose()? } else { None };
         Ok(Committed {
             offset,

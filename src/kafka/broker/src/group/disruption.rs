@@ -1,7 +1,8 @@
 //! Injected faults in classic and consumer groups. Each has the effect of a request that a member or an admin client could send.
 
 use super::{
-    Clock, Decision, GroupCoordinator, Outcome, TopicLookup, UpdateContext, consumer::step::GroupUpdate, kinds::Group,
+    Clock, Decision, GroupCoordinator, Outcome, TopicLookup, UpdateContext, consumer::group_update::GroupUpdate,
+    kinds::Group,
 };
 use ottla_world::Time;
 

@@ -1,9 +1,9 @@
 //! Runs group timers and removes expired offsets.
 
 use super::{
-    Clock, Decision, GroupCoordinator, TopicLookup, UpdateContext, config::GroupConfig, consumer::step::GroupUpdate,
-    decision::Outcome, kinds::Group, record::GroupRecord, shard::Shard, share::ShareGroupUpdate,
-    streams::StreamsUpdate, timers::TimerKind,
+    Clock, Decision, GroupCoordinator, TopicLookup, UpdateContext, config::GroupConfig,
+    consumer::group_update::GroupUpdate, decision::Outcome, kinds::Group, record::GroupRecord, shard::Shard,
+    share::ShareGroupUpdate, streams::StreamsUpdate, timers::TimerKind,
 };
 use ottla_fact::MemberFact;
 use ottla_world::Time;

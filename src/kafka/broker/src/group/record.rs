@@ -26,8 +26,8 @@ pub(crate) enum GroupRecord {
     Streams { group: String, record: StreamsRecord },
 }
 
-const OFFSET_KEY: i16 = 1;
-const CLASSIC_KEY: i16 = 2;
+const OFFSET_KEY_VERSION: i16 = 1;
+const CLASSIC_KEY_VERSION: i16 = 2;
 
 impl GroupRecord {
     /// The tombstone for an offset.
@@ -40,14 +40,14 @@ impl GroupRecord {
         let mut key = BytesMut::new();
         let value = match self {
             GroupRecord::Offset { group, topic, partition, value } => {
-                key.put_i16(OFFSET_KEY);
+                key.put_i16(OFFSET_KEY_VERSION);
                 put_string(&mut key, group);
                 put_string(&mut key, topic);
                 key.put_i32(*partition);
                 value.as_ref().map(Committed::encode)
             }
             GroupRecord::Classic { group, value } => {
-                key.put_i16(CLASSIC_KEY);
+                key.put_i16(CLASSIC_KEY_VERSION);
                 put_string(&mut key, group);
                 value.as_ref().map(StoredGroup::encode)
             }
@@ -74,13 +74,13 @@ impl GroupRecord {
     pub(crate) fn decode(key: &Bytes, value: Option<&Bytes>) -> Result<GroupRecord, RecordError> {
         let mut key = key.clone();
         match get_i16(&mut key)? {
-            0 | OFFSET_KEY => {
+            0 | OFFSET_KEY_VERSION => {
                 let (group, topic) = (get_string(&mut key)?, get_string(&mut key)?);
                 let partition = get_i32(&mut key)?;
                 let value = value.map(Committed::decode).transpose()?;
                 Ok(GroupRecord::Offset { group, topic, partition, value })
             }
-            CLASSIC_KEY => {
+            CLASSIC_KEY_VERSION => {
                 let group = get_string(&mut key)?;
                 let value = value.map(StoredGroup::decode).transpose()?;
                 Ok(GroupRecord::Classic { group, value })

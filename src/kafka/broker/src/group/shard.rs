@@ -6,7 +6,7 @@ use super::{
     RequestError, UpdateContext,
     classic::ClassicGroup,
     committed::Offsets,
-    consumer::{ConsumerGroup, migration::check_upgrade, record::ConsumerRecord, step::GroupUpdate},
+    consumer::{ConsumerGroup, group_update::GroupUpdate, migration::check_upgrade, record::ConsumerRecord},
     decision::Outcome,
     kinds::Group,
     pending::PendingOffsets,

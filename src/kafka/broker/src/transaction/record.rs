@@ -11,10 +11,10 @@ use ottla_collections::OrderedMap;
 use ottla_wire::TopicPartition;
 use std::collections::BTreeSet;
 
-const KEY: i16 = 0;
+const KEY_VERSION: i16 = 0;
 /// The value version without tagged fields, used by `transaction.version` 0.
-const OLD_VALUE: i16 = 0;
-const VALUE: i16 = 1;
+const OLD_VALUE_VERSION: i16 = 0;
+const FLEXIBLE_VALUE_VERSION: i16 = 1;
 const PREVIOUS_PRODUCER_ID: u32 = 0;
 const NEXT_PRODUCER_ID: u32 = 1;
 const CLIENT_VERSION: u32 = 2;
@@ -26,7 +26,7 @@ pub(crate) fn encode(
     version: TransactionVersion,
 ) -> (Bytes, Option<Bytes>) {
     let mut key = BytesMut::new();
-    key.put_i16(KEY);
+    key.put_i16(KEY_VERSION);
     put_string(&mut key, transactional_id);
     let flexible = version >= TransactionVersion::V1;
     (key.freeze(), state.map(|state| value(state, flexible)))
@@ -34,7 +34,7 @@ pub(crate) fn encode(
 
 fn value(state: &Metadata, flexible: bool) -> Bytes {
     let mut out = BytesMut::new();
-    out.put_i16(if flexible { VALUE } else { OLD_VALUE });
+    out.put_i16(if flexible { FLEXIBLE_VALUE_VERSION } else { OLD_VALUE_VERSION });
     out.put_i64(state.producer.id);
     out.put_i16(state.producer.epoch);
     out.put_i32(state.timeout_ms);
@@ -93,7 +93,7 @@ fn put_tags(out: &mut BytesMut, state: &Metadata) {
 pub(crate) fn decode(key: &Bytes, value: Option<&Bytes>) -> Result<(String, Option<Metadata>), RecordError> {
     let mut key = key.clone();
     match get_i16(&mut key)? {
-        KEY => {}
+        KEY_VERSION => {}
         other => return Err(RecordError::UnknownKey(other)),
     }
     Ok((get_string(&mut key)?, value.map(read_value).transpose()?))
@@ -102,8 +102,8 @@ pub(crate) fn decode(key: &Bytes, value: Option<&Bytes>) -> Result<(String, Opti
 fn read_value(value: &Bytes) -> Result<Metadata, RecordError> {
     let from = &mut value.clone();
     let flexible = match get_i16(from)? {
-        OLD_VALUE => false,
-        VALUE => true,
+        OLD_VALUE_VERSION => false,
+        FLEXIBLE_VALUE_VERSION => true,
         other => return Err(RecordError::UnknownVersion(other)),
     };
     let producer = Producer { id: get_i64(from)?, epoch: get_i16(from)? };

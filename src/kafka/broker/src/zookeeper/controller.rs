@@ -96,7 +96,7 @@ pub(super) struct ZkController {
     pub(super) channels: Channels<()>,
     /// Pending requests from the controller to the broker in which it runs.
     local_requests: Vec<zk::Request>,
-    /// Topics that brokers were told are deleted but that are still in ZooKeeper.
+    /// Topics whose deletion was sent to the brokers, but that are still in ZooKeeper.
     pending_deletions: OrderedSet<Uuid>,
     /// The time of the next preferred leader rebalance, and the interval in milliseconds.
     next_rebalance: Option<(Time, u64)>,

@@ -257,7 +257,7 @@ impl Broker {
         let Some(zk_broker) = self.zk_broker() else { return StopReplicaResponse::default() };
         let error = zk_broker.check(request.controller_epoch, request.broker_epoch);
         let stops = request.topics.iter().flat_map(|topic| &topic.partitions).any(|partition| !partition.delete);
-        zk_broker.controller_client.is_stopped |= error == ErrorCode::None && stops;
+        zk_broker.controller_client.has_stopped_fetching |= error == ErrorCode::None && stops;
         let partitions = request.topics.iter().flat_map(|topic| {
             let entity = |partition: &zk::StopReplicaPartition| StopReplicaError {
                 topic: topic.name.clone(),

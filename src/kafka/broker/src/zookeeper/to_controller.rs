@@ -41,8 +41,8 @@ pub(super) struct ControllerClient {
     attempts_left: u64,
     next_shutdown_attempt: Option<Time>,
     backoff_ms: u64,
-    /// Whether the controller has told this broker to stop fetching.
-    pub(super) is_stopped: bool,
+    /// Whether the controller has instructed this broker to stop fetching.
+    pub(super) has_stopped_fetching: bool,
 }
 
 impl ControllerClient {
@@ -55,7 +55,7 @@ impl ControllerClient {
             attempts_left: number("controlled.shutdown.max.retries", 3),
             next_shutdown_attempt: None,
             backoff_ms: number("controlled.shutdown.retry.backoff.ms", 5000),
-            is_stopped: false,
+            has_stopped_fetching: false,
         }
     }
 
@@ -66,8 +66,8 @@ impl ControllerClient {
 
 impl ZkBroker {
     /// Whether this broker is shutting down and has stopped fetching.
-    pub(crate) fn is_stopped(&self) -> bool {
-        self.controller_client.is_stopped
+    pub(crate) fn has_stopped_fetching(&self) -> bool {
+        self.controller_client.has_stopped_fetching
     }
 }
 
@@ -139,8 +139,8 @@ impl Broker {
         }
         self.zk_broker().into_iter().for_each(|zk_broker| zk_broker.controller_client.channels.poll(cx));
         for purpose in dropped {
-            if let ControllerCall::Isr(topic_partition, at) = purpose {
-                self.schedule_isr_retry(now, topic_partition, at);
+            if let ControllerCall::Isr(topic_partition, partition_epoch) = purpose {
+                self.schedule_isr_retry(now, topic_partition, partition_epoch);
             }
         }
     }
@@ -152,9 +152,9 @@ impl Broker {
         response: Response,
     ) {
         match (purpose, response) {
-            (ControllerCall::Isr(topic_partition, at), Response::AlterIsr(response)) => {
+            (ControllerCall::Isr(topic_partition, partition_epoch), Response::AlterIsr(response)) => {
                 let response = to_alter_partition_response(&self.image, &response);
-                self.handle_alter_partition_response(cx, (topic_partition, at), &response);
+                self.handle_alter_partition_response(cx, (topic_partition, partition_epoch), &response);
             }
             (ControllerCall::Shutdown, Response::ControlledShutdown(response))
                 if response.error_code == 0 && response.remaining.is_empty() =>

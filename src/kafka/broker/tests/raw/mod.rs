@@ -3,16 +3,16 @@
 
 pub mod compare;
 pub mod layout;
-pub mod place;
 pub mod read;
 pub mod records;
 pub mod script;
+pub mod target;
 pub mod value;
 pub mod write;
 
-use place::{Destination, Outcome, Target};
 use script::{Request, Script, Step};
 use std::collections::BTreeMap;
+use target::{Destination, Outcome, Target};
 use value::Value;
 
 /// The response timeout in milliseconds.

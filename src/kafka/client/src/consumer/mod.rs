@@ -22,12 +22,12 @@ mod protocol;
 mod rdkafka;
 mod record;
 mod session;
+#[cfg(test)]
+mod slow_processing_tests;
 mod streams;
 mod subscription;
 #[cfg(test)]
 mod tests;
-#[cfg(test)]
-mod work_tests;
 
 pub use group_member::{GroupMember, GroupStep};
 pub(crate) use heartbeat::leave_skipped_warning;
@@ -347,7 +347,7 @@ impl Consumer {
             self.schedule_auto_commit(cx.now());
         }
         self.maybe_auto_commit(cx);
-        // Java's `poll` updates the assignment first, so it returns no records of a partition that it gives up.
+        // Java's `poll` updates the assignment first, so it returns no records of a revoked or lost partition.
         let is_classic = !self.config.is_consumer_protocol && self.streams.is_none() && self.custom.is_none();
         if is_classic && self.subscription.is_group_managed() && self.coordinator.rejoin_needed {
             self.advance_join(cx);

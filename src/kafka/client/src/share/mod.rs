@@ -8,9 +8,9 @@ mod in_flight;
 mod membership;
 mod session;
 #[cfg(test)]
-mod tests;
+mod slow_processing_tests;
 #[cfg(test)]
-mod work_tests;
+mod tests;
 
 pub use in_flight::AcknowledgeType;
 

@@ -26,7 +26,7 @@ pub(super) struct Setup {
     /// When the step is given up. It is set by the first request.
     deadline: Option<Time>,
     info: TopicLogInfo,
-    /// Whether a missing ACL is an error at once, as in the Schema Registry. Connect goes on without creating or checking.
+    /// Whether a missing ACL is an error at once, as in the Schema Registry. Connect continues without creating or checking.
     is_strict: bool,
     /// The error of a refused CreateTopics request. The topic may exist nevertheless.
     refusal: Option<JavaError>,

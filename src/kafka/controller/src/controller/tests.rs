@@ -66,7 +66,7 @@ fn case(
 }
 
 #[test]
-fn partition_changes() {
+fn partition_changes_give_the_expected_state() {
     use Election::{Preferred, Unclean};
     let unclean = |case: Case| Case { election: Unclean, ..case };
     let preferred = |case: Case| Case { election: Preferred, ..case };

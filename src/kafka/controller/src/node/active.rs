@@ -4,7 +4,7 @@
 //! A submitted response is deferred until every record that its operation read or wrote is committed. Records are replayed at
 //! the offsets that they will get in the log.
 
-use super::notes;
+use super::facts;
 use super::reply::Reply;
 use crate::config::ControllerConfig;
 use crate::controller::{Controller, ControllerResult};
@@ -105,7 +105,7 @@ impl Active {
             return;
         }
         let now = cx.now();
-        if let Some(decision) = notes::of_records(self.controller.image(), reason, &records) {
+        if let Some(decision) = facts::of_records(self.controller.image(), reason, &records) {
             cx.note(Fact::Decided(decision));
         }
         for record in &records {
@@ -125,7 +125,7 @@ impl Active {
         reply: Reply,
         request: RequestKind,
     ) {
-        self.schedule(cx, notes::reason_of(&request), result.records);
+        self.schedule(cx, facts::reason_of(&request), result.records);
         self.deferred.push(DeferredResponse {
             end_offset: self.next_offset,
             reply,

@@ -4,7 +4,7 @@ mod active;
 mod authorization;
 pub(crate) mod describe;
 mod errors;
-mod notes;
+mod facts;
 mod reply;
 mod requests;
 mod running;
@@ -18,7 +18,7 @@ mod tests;
 
 pub use describe::{api_versions, api_versions_beside_zookeeper, wrong_endpoint};
 pub use errors::error_response;
-pub use notes::of_records as decision_of;
+pub use facts::of_records as decision_of;
 
 use crate::config::ControllerConfig;
 use crate::has_secured_listener;

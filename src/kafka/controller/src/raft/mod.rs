@@ -195,7 +195,7 @@ impl Raft {
         store::path(&self.config.dir)
     }
 
-    /// The offset below which the quorum is known to have committed records, once a leader has told since the start.
+    /// The offset below which the quorum is known to have committed records, if a leader has reported it since this node started.
     pub(crate) fn leader_high_watermark(&self) -> Option<i64> {
         self.leader().map_or(self.leader_high_watermark, |leader| leader.high_watermark)
     }

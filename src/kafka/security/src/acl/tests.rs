@@ -144,7 +144,7 @@ fn filters_select_by_pattern_type() {
 }
 
 #[test]
-fn names_and_codes_are_kafkas() {
+fn names_and_codes_match_kafka() {
     assert_eq!(AclOperation::from_pascal_name("describeCONFIGS").code(), 10);
     assert_eq!(AclOperation::from_pascal_name("DESCRIBE_CONFIGS"), AclOperation::Unknown);
     assert_eq!([-1, 16].map(AclOperation::from_code), [AclOperation::Unknown; 2]);

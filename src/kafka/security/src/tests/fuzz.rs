@@ -29,7 +29,7 @@ fn fuzz(input: &[u8], mut is_accepted: impl FnMut(&[u8]) -> bool) {
 }
 
 #[test]
-fn jaas_text() {
+fn mutated_jaas_text_does_not_panic() {
     let sasl = "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN";
     let entry = format!(r#"{PLAIN_MODULE} /* c */ username=mara password="a\"\101\7é" x='${{';"#);
     fuzz(entry.as_bytes(), |text| {
@@ -40,21 +40,21 @@ fn jaas_text() {
 }
 
 #[test]
-fn pem_and_certificates() {
+fn mutated_pem_and_certificates_do_not_panic() {
     fuzz(pem("mara.pem").as_bytes(), |file| KeyStore::from_pem(file, file).map(|store| store.key_matches()).is_ok());
     let certificate = Certificate::from_pem(pem("broker.pem").as_bytes()).unwrap().remove(0);
     fuzz(certificate.der(), |der| Certificate::from_der(der).is_some());
 }
 
 #[test]
-fn mapping_rules() {
+fn mutated_mapping_rules_do_not_panic() {
     fuzz(br"RULE:(C)N=a\//$1$12\x/L, DEFAULT", |text| {
         crate::tls::PrincipalMapper::parse(&String::from_utf8_lossy(text)).map(|mapper| mapper.name_of("CN=a/")).is_ok()
     });
 }
 
 #[test]
-fn scram_messages() {
+fn mutated_scram_messages_do_not_panic() {
     let login = ServerLogin { mechanisms: Vec::new(), plain_users: BTreeMap::new(), max_receive_bytes: 0 };
     let verifier = Verifier { login: &login, version: KafkaVersion::V4_3, scram_credential: &scram_credential };
     let mechanism = SaslMechanism::Scram(ScramMechanism::Sha256);
@@ -83,7 +83,7 @@ fn scram_messages() {
 }
 
 #[test]
-fn frames_of_both_sides() {
+fn mutated_client_and_server_frames_do_not_panic() {
     let listener = listener(SecurityProtocol::SaslSsl, "listener.name.l.ssl.client.auth=required");
     for (password, can_log_in) in [("secret", true), ("guess", false)] {
         let client = try_client(&format!(

@@ -22,7 +22,7 @@ fn values_can_be_quoted_and_escaped() {
 }
 
 #[test]
-fn a_property_has_kafkas_errors() {
+fn property_errors_match_kafka() {
     for (value, expected) in [
         ("", "Login module not specified in JAAS config"),
         ("M", "Login module control flag not specified in JAAS config"),
@@ -37,7 +37,7 @@ fn a_property_has_kafkas_errors() {
 }
 
 #[test]
-fn a_file_has_the_jdks_errors() {
+fn file_errors_match_the_jdk() {
     for (file, expected) in [
         ("A {\nM required\n};", "Line 3: expected [option key]"),
         ("A { M required; }", "expected [;], read [end of file]"),

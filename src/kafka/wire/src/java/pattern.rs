@@ -253,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn syntax_errors_are_javas() {
+    fn syntax_errors_match_java() {
         for (pattern, message) in [
             ("*", "Dangling meta character '*' near index 0\n*\n^"),
             ("(?!a", "Unclosed group near index 4\n(?!a"),

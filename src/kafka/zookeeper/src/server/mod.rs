@@ -1,6 +1,5 @@
 //! The ZooKeeper server process. Its state comes only from its connections and its own disk.
 
-mod answer;
 mod client;
 mod config;
 mod connect;
@@ -9,6 +8,7 @@ mod following;
 mod four_letter_words;
 mod leading;
 mod primary;
+mod requests;
 mod role;
 mod running;
 mod view;

@@ -4,11 +4,11 @@
 //! deterministic, so servers that apply the same transactions have the same tree.
 
 mod apply;
-mod decide;
+mod prepare;
 #[cfg(test)]
 mod tests;
 
-pub use decide::Requester;
+pub use prepare::Requester;
 
 use crate::acl::{Acl, perms};
 use crate::path::{child_of, name_of, parent_of};

@@ -32,7 +32,7 @@ const READ_INTERVAL: Duration = Duration::from_millis(100);
 const MAX_WAIT_TIMEOUTS: u32 = 10;
 /// The test stops waiting for an application that exits this often without progress.
 const MAX_CRASHES: usize = 3;
-/// This share of the input is kept for the end. Its commits show whether earlier records were skipped.
+/// This share of the input is held back until the end. Its commits show whether earlier records were skipped.
 const RESERVE_PERCENT: usize = 10;
 
 pub struct Run<'a> {

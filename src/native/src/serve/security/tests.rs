@@ -108,7 +108,7 @@ fn key_stores_are_checked_and_examples_replace_no_file() {
 }
 
 #[test]
-fn a_stored_cluster_stays_secured_until_it_is_told_otherwise() {
+fn a_stored_cluster_stays_secured_unless_options_override_it() {
     let dir = directory("profile");
     let start = |options: &str| {
         let security = security(&format!("--data {} {options}", dir.display()))?;
@@ -137,7 +137,7 @@ fn no_super_user_is_needed_while_everyone_is_allowed() {
 }
 
 #[test]
-fn a_key_store_that_only_java_accepts_gets_its_cause_and_a_command() {
+fn a_java_only_key_store_is_reported_with_the_cause_and_a_command() {
     let dir = PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/serve/certificates"));
     for (file, cause, command) in [
         ("version-1.pem", "X.509 version 1", "-extfile"),

@@ -59,7 +59,7 @@ fn a_response_does_not_overtake_one_that_waits_for_a_flush() {
 }
 
 #[test]
-fn nothing_is_sent_to_a_client_that_has_gone() {
+fn nothing_is_sent_to_a_disconnected_client() {
     let statuses = sent(|server, cx| {
         let id = receive(server, cx, GET).unwrap();
         server.handle(cx, &Input::Closed { connection: CLIENT });

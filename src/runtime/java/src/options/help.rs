@@ -87,7 +87,7 @@ mod tests {
     use crate::options::{Kind, flag, required_arg};
 
     #[test]
-    fn two_columns() {
+    fn help_has_two_columns() {
         const TABLE: &[OptionSpec] = &[
             flag("zero", "A flag."),
             required_arg(

@@ -133,7 +133,7 @@ assert hash(Key()) == hash('k') and Key() in {'k': 1}
 }
 
 #[test]
-fn other_bytes_are_not_loaded() {
+fn an_invalid_dump_is_not_loaded() {
     assert!(Session::load(b"").is_err());
     assert!(Session::load(b"not a dump").is_err());
 }

@@ -30,7 +30,7 @@ pub(crate) fn mutate(rng: &mut Rng, text: &str) -> String {
 }
 
 #[test]
-fn changed_cases_give_a_result_or_an_exception() {
+fn mutated_cases_give_a_result_or_an_exception() {
     let cases = cases();
     let (runs, mut accepted) = (3000, 0);
     for seed in 0..runs {

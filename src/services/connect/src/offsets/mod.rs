@@ -43,7 +43,7 @@ pub(crate) struct OffsetStore {
     entries: Entries,
     started: Poll<Result<(), JavaError>>,
     last_read: ReadId,
-    /// The writes whose result nobody has taken yet.
+    /// The writes whose results have not been taken yet.
     writes: BTreeMap<WriteId, Write>,
     write_count: u64,
 }

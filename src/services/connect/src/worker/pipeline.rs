@@ -1,6 +1,6 @@
 //! Passes a record through a task's converters and transforms, and retries as `errors.retry.timeout` allows.
 //!
-//! No stage has side effects, so a record that has to wait starts again from the first stage.
+//! No stage has side effects, so a record that has to wait restarts from the first stage.
 
 use super::{error_handler::Failure, settings::ConnectorSettings};
 use ottla_client::{ConsumerRecord, JavaError, ProducerRecord};

@@ -14,7 +14,7 @@ const LOGGER: &str = "io.confluent.kafka.schemaregistry.storage.KafkaStore";
 /// Only this many skipped records are logged.
 const MAX_WARNINGS: u32 = 100;
 
-/// What the writer needs to know.
+/// An event for the `writer` module, which serves the requests that write.
 #[derive(Clone, Debug)]
 pub(super) enum StoreEvent {
     /// The record at this offset was not applied.

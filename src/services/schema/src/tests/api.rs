@@ -32,7 +32,7 @@ fn encoding_uses_defaults_and_names_the_field_that_is_wrong() {
 }
 
 #[test]
-fn a_block_may_have_its_size_and_bad_data_says_why() {
+fn blocks_with_a_byte_size_are_decoded_and_malformed_data_is_reported() {
     let numbers = schema(r#"{"type":"array","items":"int"}"#);
     let items = Value::Array(vec![Value::Int(1), Value::Int(2), Value::Int(3)]);
     assert_eq!(decode(&numbers, &[3, 4, 2, 4, 2, 6, 0]).unwrap(), items);
@@ -46,7 +46,7 @@ fn a_block_may_have_its_size_and_bad_data_says_why() {
 }
 
 #[test]
-fn the_model_leads_through_a_recursive_type_and_keeps_properties() {
+fn the_model_resolves_a_recursive_type_and_keeps_properties() {
     let list = record(
         r#"{"name":"next","type":["null","R"],"default":null},{"name":"at","type":{"type":"int","logicalType":"date"}}"#,
     );

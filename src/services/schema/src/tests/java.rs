@@ -66,7 +66,7 @@ fn incompatibilities_have_the_types_paths_and_messages_of_java() {
 }
 
 #[test]
-fn a_reader_schema_reads_what_it_reads_in_java() {
+fn schema_resolution_matches_java() {
     let mut differences = Vec::new();
     for case in cases("reader") {
         let (reader, writer, data) = (member_schema(&case, "reader"), member_schema(&case, "writer"), data(&case));
@@ -84,7 +84,7 @@ fn a_reader_schema_reads_what_it_reads_in_java() {
 }
 
 #[test]
-fn the_named_pairs_have_the_verdicts_of_java() {
+fn compatibility_of_the_named_schema_pairs_matches_java() {
     let pairs = Json::parse(include_str!("../../../../../tests/avro/compatibility.json")).unwrap();
     assert_eq!(pairs.as_array().unwrap().len(), 40);
     for pair in pairs.as_array().unwrap() {

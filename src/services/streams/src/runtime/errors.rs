@@ -10,9 +10,9 @@ use ottla_client::JavaError;
 pub(super) enum ThreadError {
     /// Another thread may own the tasks. This one drops them and rejoins the group.
     Migrated(JavaError),
-    /// The transaction has failed. The running tasks start again from their committed offsets and changelogs.
+    /// The transaction has failed. The running tasks restart from their committed offsets and changelogs.
     Corrupted,
-    /// With at-least-once, output of these tasks may be missing. Only they start again.
+    /// With at-least-once, output of these tasks may be missing. Only they restart.
     SendsFailed(Vec<TaskId>),
     /// An output topic's metadata is unavailable. The thread retries until `task.timeout.ms` has passed.
     /// With exactly-once, it first recovers as from `Corrupted`.

@@ -70,7 +70,7 @@ pub enum HistoryUpdate {
     },
     /// The lab is back at the present. Its terminals are as they were before rewinding.
     BackNow,
-    /// An input in the past started a new run. The terminals and the diagram are unchanged, and now show that run's
+    /// An input after a rewind started a new run. The terminals and the diagram are unchanged, and now show that run's
     /// present.
     Begun,
     /// Another run became current, at its present time. The terminals are cleared, and their contents follow.

@@ -245,7 +245,7 @@ fn events_are_bounded() {
 }
 
 #[test]
-fn the_address_opens_a_lesson_once() {
+fn the_url_opens_a_lesson_once() {
     let mut state = state();
     assert_eq!(state.apply(Action::Route(Route::Lesson("first-records".into()))), []);
     let effects = state.apply(Action::Route(Route::Sandbox));

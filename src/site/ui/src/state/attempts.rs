@@ -181,7 +181,7 @@ mod tests {
     use super::{builds_on_earlier, purpose};
 
     #[test]
-    fn a_corrected_command_has_the_same_purpose_and_a_repair_has_another() {
+    fn a_corrected_command_has_the_same_purpose_but_a_repair_does_not() {
         let create = purpose("kafka-topics.sh --create --topic a");
         assert_eq!(purpose("bin/kafka-topics.sh --topic b --partitions 2 --create"), create);
         for other in ["kafka-topics.sh --delete --topic a", "kafka-topics.sh --list", "kafka-configs.sh --create", "ls"]

@@ -48,7 +48,7 @@ fn result(state: &State) -> (Option<ChallengeResult>, bool) {
 }
 
 #[test]
-fn queued_input_waits_for_the_variant_in_the_address() {
+fn queued_input_waits_for_the_variant_in_the_url() {
     let mut state = with_lesson_text(ID);
     state.apply(Action::Route(Route::Variant(ID.into(), "7".into())));
     state.apply(Action::Line { terminal: 0, text: "ls".into() });

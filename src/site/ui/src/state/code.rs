@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_new_command_leaves_nano() {
+    fn only_a_new_command_exits_nano() {
         let (mut state, leave) = (sandbox(), engine(EditorRequest::LeaveEditor { terminal: 0 }));
         assert!(!state.apply(Action::Paste { terminal: 0, text: "nano a\ncat a".into() }).contains(&leave));
         receive(&mut state, TerminalUpdate::Running(vec![Some(Running { command: "nano a".into(), reads: false })]));

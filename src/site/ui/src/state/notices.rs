@@ -83,13 +83,14 @@ impl PageNotice {
 
     /// Whether two notices are of the same kind, so that one replaces the other.
     fn is_same_kind(&self, other: &Self) -> bool {
-        let storage = |page_notice: &Self| matches!(page_notice, Self::Engine(Notice::SecondTab) | Self::TakenOver);
+        let is_about_ownership =
+            |page_notice: &Self| matches!(page_notice, Self::Engine(Notice::SecondTab) | Self::TakenOver);
         std::mem::discriminant(self) == std::mem::discriminant(other)
             && match (self, other) {
                 (Self::Engine(one), Self::Engine(two)) => std::mem::discriminant(one) == std::mem::discriminant(two),
                 _ => true,
             }
-            || (storage(self) && storage(other))
+            || (is_about_ownership(self) && is_about_ownership(other))
     }
 }
 

@@ -97,7 +97,7 @@ mod tests {
     use crate::state::{SavedState, action::Action};
 
     #[test]
-    fn a_problem_is_offered_only_while_the_engine_can_explain_it() {
+    fn why_is_offered_only_while_the_engine_can_explain_the_problem() {
         let mut state = State::new(None, SavedState::default());
         let (down, warning) = (Symptom::Down(1), Symptom::Complaint("WARN".into()));
         let check = |all: &[&Symptom]| engine(WhyRequest::CheckCauses(all.iter().copied().cloned().collect()));

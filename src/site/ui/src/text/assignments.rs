@@ -1,4 +1,4 @@
-//! The chart of a group's partition assignments over time.
+//! The text for the chart of a group's partition assignments over time.
 
 use super::{
     plot::NO_VALUE,

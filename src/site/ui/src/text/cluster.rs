@@ -1,4 +1,4 @@
-//! The detailed cluster view: nodes, clients, groups and requests in flight.
+//! The text for the detailed cluster view: nodes, clients, groups and requests in flight.
 
 pub use super::replica::*;
 

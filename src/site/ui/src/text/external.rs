@@ -1,4 +1,4 @@
-//! The external systems that example applications write to: an order ledger and a search index.
+//! The text for the external systems that example applications write to: an order ledger and a search index.
 
 use super::units::number;
 use crate::messages::msg;

@@ -1,4 +1,4 @@
-//! The fault menu, and the state of links, disks and clocks.
+//! The text for the fault menu, and the state of links, disks and clocks.
 
 use super::{
     node_name,

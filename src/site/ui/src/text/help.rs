@@ -1,4 +1,4 @@
-//! The Help dialog and the bar of keyboard shortcuts.
+//! The text for the Help dialog and the bar of keyboard shortcuts.
 
 use crate::messages::msg;
 

@@ -1,4 +1,4 @@
-//! The list of saved labs in Settings.
+//! The text for the list of saved labs in Settings.
 
 use crate::messages::msg;
 

@@ -1,4 +1,4 @@
-//! The delivery guarantees panel: acknowledged, lost, duplicated and reordered records.
+//! The text for the delivery guarantees panel: acknowledged, lost, duplicated and reordered records.
 
 use super::{names::logged_by, units::number};
 use crate::{messages::msg, model::time::elapsed};

@@ -1,4 +1,4 @@
-//! The lesson pane: commands, predictions, goals and the sandbox's form. Terminal indexes count from 0.
+//! The text for the lesson pane: commands, predictions, goals and the sandbox's form. Terminal indexes count from 0.
 
 use crate::messages::msg;
 

@@ -1,4 +1,4 @@
-//! Notices below the top bar, and their buttons.
+//! The text for notices below the top bar, and their buttons.
 
 use crate::messages::msg;
 

@@ -1,4 +1,4 @@
-//! Why the simulation is paused, and restarting a lesson.
+//! The text that says why the simulation is paused, and the text for restarting a lesson.
 
 use super::node_name;
 use crate::{messages::msg, protocol::LeaderChange};

@@ -1,4 +1,4 @@
-//! Charts of metrics over time. The time axis counts back from now.
+//! The text for charts of metrics over time. The time axis counts back from now.
 
 use super::units::{self, hours, list, minutes, seconds, short_time};
 use crate::{messages::msg, model::time::with_separators};

@@ -1,4 +1,4 @@
-//! A producer's card and charts in the detailed cluster view.
+//! The text for a producer's card and charts in the detailed cluster view.
 
 pub use super::units::number;
 

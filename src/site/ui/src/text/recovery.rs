@@ -1,4 +1,4 @@
-//! The pane that replaces the cluster after the engine has crashed repeatedly.
+//! The text for the pane that replaces the cluster after the engine has crashed repeatedly.
 
 use crate::messages::msg;
 

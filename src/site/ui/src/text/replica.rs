@@ -1,4 +1,4 @@
-//! A replica and its log in the detailed cluster view.
+//! The text for a replica and its log in the detailed cluster view.
 
 use super::units::list;
 use crate::{

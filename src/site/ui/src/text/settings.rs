@@ -1,4 +1,4 @@
-//! The Settings dialog.
+//! The text for the Settings dialog.
 
 use crate::messages::msg;
 

@@ -1,4 +1,4 @@
-//! Sharing a run as a link, and opening such a link.
+//! The text for sharing a run as a link, and opening such a link.
 
 use crate::{messages::msg, protocol::LinkRefusal};
 

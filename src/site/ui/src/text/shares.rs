@@ -1,4 +1,4 @@
-//! The state of records in share groups.
+//! The text for the state of records in share groups.
 
 use crate::{messages::msg, model::time::with_separators};
 use ottla_view::{ShareDeliveryState, SharePartitionRow, ShareRecordRange};

@@ -1,4 +1,4 @@
-//! Terminals and the clipboard. Terminal indexes count from 0 and are shown from 1.
+//! The text for terminals and the clipboard. Terminal indexes count from 0 and are shown from 1.
 
 use crate::messages::msg;
 

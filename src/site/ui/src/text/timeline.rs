@@ -1,4 +1,4 @@
-//! The timeline: its labels, the names of runs, and the marks for user input and events.
+//! The text for the timeline: its labels, the names of runs, and the marks for user input and events.
 
 use super::{events::describe_event, faults, host_name, node_name, units::capitalized, what_if::OTHER_SEED};
 use crate::{

@@ -1,4 +1,4 @@
-//! What-if runs: choosing a change and comparing the outcomes.
+//! The text for what-if runs: choosing a change and comparing the outcomes.
 
 use super::units::seconds;
 use crate::{messages::msg, model::time::format_duration};

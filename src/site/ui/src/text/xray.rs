@@ -1,4 +1,4 @@
-//! The X-ray dialog, which shows a command's requests and effects, and the session as a script.
+//! The text for the X-ray dialog, which shows a command's requests and effects, and the session as a script.
 
 pub use super::{node_name as node, units::decimal_millis as latency};
 

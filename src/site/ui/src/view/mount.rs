@@ -54,7 +54,7 @@ pub enum Download {
 /// Downloads the bundle that a component shows, and renders the component again when the download ends.
 #[hook]
 pub fn use_bundle(bundle: Option<Bundle>) -> Download {
-    // Earlier results are kept, so that returning to a scene does not flash its loading message.
+    // Earlier results are cached, so that returning to a scene does not flash its loading message.
     let results = use_mut_ref(Vec::<(Bundle, Download)>::new);
     let render = use_force_update();
     let result = results.borrow().iter().find(|(other, _)| Some(*other) == bundle).map(|&(_, result)| result);

@@ -39,7 +39,7 @@ fn output_arrives_at_its_time_and_the_run_replays() {
 }
 
 #[test]
-fn the_history_advances_no_further_than_the_present() {
+fn a_rewound_run_advances_no_further_than_the_present() {
     let mut engine = Engine::open(None, None).unwrap();
     engine.initial_updates();
     advance(&mut engine, 3_000);

@@ -1,4 +1,4 @@
-//! Pauses a lab that nobody uses. A reload replays the whole run, so a tab that is left open must not prolong it.
+//! Pauses an idle lab. A reload replays the whole run, so a tab that is left open must not prolong it.
 
 use ottla_view::messages::WorkerRequest;
 

@@ -17,7 +17,7 @@ pub(super) struct Playback {
     entries: VecDeque<JournalEntry<LabInput>>,
     /// The engine version that recorded the run, if it is not this one. The run may then diverge.
     pub(super) other_version: Option<String>,
-    /// Whether the playback has ended with another history hash than the recording, until the page is notified.
+    /// Whether the playback has ended with a history hash that differs from the recording's, until the page is notified.
     pub(super) has_diverged: bool,
 }
 

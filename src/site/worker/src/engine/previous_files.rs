@@ -1,6 +1,6 @@
 //! Carries the learner's files over to the lab that restarts an interrupted incident.
 //!
-//! They go into a folder of their own. In their old places, offsets files and outputs would not fit the new cluster.
+//! They go into a folder of their own. At their old paths, offsets files and outputs would not fit the new cluster.
 
 use super::Engine;
 use bytes::Bytes;

@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_lines_are_kept_for_the_same_lab() {
+    fn the_last_lines_are_saved_for_the_same_lab() {
         let slot = StorageSlot::fresh(3, "acks");
         let mut screen = Screen::default();
         assert_eq!(screen.take_op(&slot, 5000), None);

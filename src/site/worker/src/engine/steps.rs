@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn the_history_shows_the_progress_of_its_moment() {
+    fn a_rewind_shows_the_progress_at_that_time() {
         let (mut engine, start_us) = second_step();
         assert_eq!(
             verdict(engine.handle_request(&HistoryRequest::Visit { at_us: start_us + 1_000_000 }.into())),
@@ -250,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn the_engines_progress_wins_over_the_windows() {
+    fn engine_progress_overrides_window_progress() {
         let (mut engine, _) = second_step();
         let import = LessonRequest::ImportProgress { step: 3, tasks: vec![0, 1, 2] }.into();
         assert_eq!(verdict(engine.handle_request(&import)), Some((1, vec![0])));

@@ -282,7 +282,7 @@ fn a_terminals_foreground_command_is_reported() {
 }
 
 #[test]
-fn groups_keep_their_partitions_while_nobody_types() {
+fn groups_keep_their_partitions_without_user_input() {
     let mut engine = Engine::open(Some("rebalance"), None).unwrap();
     engine.handle_request(&ClockRequest::Speed(100_000).into());
     let until = engine.lab().now().plus_millis(180_000);

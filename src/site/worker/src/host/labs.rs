@@ -91,7 +91,7 @@ async fn reopen_archived(shared: &Shared, key: &str) -> Result<(), StoreError> {
     Ok(())
 }
 
-/// Opens a lab that may belong to another lesson than the one the window shows.
+/// Opens a lab that may belong to a lesson other than the one the window shows.
 fn navigate_and_open(shared: &Shared, open_request: OpenRequest) {
     shared.borrow().port.post(&SessionUpdate::GoesTo { lesson: open_request.lesson.clone() }.into());
     opening::open(shared, open_request);

@@ -119,7 +119,7 @@ pub(super) fn disconnect(host: &Shared) {
     host.borrow_mut().save_queue.store = None;
 }
 
-/// Gives up the storage to another tab. This tab's lab continues in memory.
+/// Releases the storage to another tab. This tab's lab continues in memory.
 pub(super) fn release(shared: &Shared) {
     handover::storage_released();
     let mut host = shared.borrow_mut();

@@ -1,9 +1,9 @@
-//! The place of one key in a map.
+//! The entry API of a map.
 
 use super::OrderedMap;
 use crate::tree::Gap;
 
-/// The place of a key, which may have a value.
+/// The entry for a key, which may have a value.
 pub struct Entry<'a, K, V> {
     map: &'a mut OrderedMap<K, V>,
     key: K,
@@ -11,7 +11,7 @@ pub struct Entry<'a, K, V> {
 }
 
 impl<K: Ord, V> OrderedMap<K, V> {
-    /// The place of a key, to insert or change its value.
+    /// The entry for a key, to insert or change its value.
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
         Entry { found: self.find(&key), map: self, key }
     }

@@ -26,7 +26,7 @@ fn text_of(part: &Part) -> String {
 }
 
 #[test]
-fn words_and_quotes() {
+fn parses_words_and_quotes() {
     let cases: &[(&str, &[&[&str]])] = &[
         ("echo a  b # rest", &[&["echo", "a", "b"]]),
         (r#"echo 'a b' "c $X" d\ e"#, &[&["echo", "a b", "c $X", "d e"]]),
@@ -81,7 +81,7 @@ fn errors_match_bash() {
 }
 
 #[test]
-fn braces_globs_and_arithmetic() {
+fn evaluates_braces_globs_and_arithmetic() {
     let expand = |text: &str| {
         let words = expand_braces(&Word::literal(text, false));
         words.iter().map(|w| w.plain().unwrap().to_owned()).collect::<Vec<_>>().join(" ")

@@ -177,7 +177,7 @@ const SCRIPTS: &[(&str, &str, u8)] = &[
 ];
 
 #[test]
-fn scripts() {
+fn scripts_give_the_expected_results() {
     let mut failures = String::new();
     for (script, stdout, code) in SCRIPTS {
         let (out, err, status) = Fixture::new().script(script, "");

@@ -56,7 +56,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn options() {
+    fn parses_options() {
         let words = |text: &str| text.split(' ').map(str::to_owned).collect::<Vec<_>>();
         let args = parse("grep", &words("-vm5 x -e a --count --max-count=3 --after 2 -- -z")).unwrap();
         assert!(args.has('v') && args.has('c') && args.value('m') == Some("3") && args.value('e') == Some("a"));
@@ -79,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn durations() {
+    fn parses_durations() {
         let cases = [
             ("1", Some(1_000_000)),
             ("0.25", Some(250_000)),

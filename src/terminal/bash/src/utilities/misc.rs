@@ -19,8 +19,8 @@ use ottla_command::{
 
 /// Runs `date` and returns its exit code.
 pub fn date(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
-    let is_iso = |a: &String| a.strip_prefix("-I").map(|spec| format!("--iso-8601={spec}"));
-    let words = invocation.args.iter().map(|a| is_iso(a).unwrap_or_else(|| a.clone())).collect();
+    let expand_iso_option = |a: &String| a.strip_prefix("-I").map(|spec| format!("--iso-8601={spec}"));
+    let words = invocation.args.iter().map(|a| expand_iso_option(a).unwrap_or_else(|| a.clone())).collect();
     let args = match args(io, &Invocation { args: words, ..invocation.clone() }) {
         Ok(args) => args,
         Err(code) => return code,

@@ -226,7 +226,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn echo_and_printf() {
+    fn echo_and_printf_format_their_arguments() {
         let words = |list: &[&str]| list.iter().map(|w| (*w).to_owned()).collect::<Vec<_>>();
         let printed = |format: &str, args: &[&str]| printf(format, &words(args), 0);
         assert_eq!(echo(&words(&["-n", "a", "b"])), b"a b");

@@ -11,17 +11,17 @@ const COMMIT: &str = "26b251a451ce941d";
 /// Parses the command line. If parsing stops early, prints the help, version or usage error.
 ///
 /// # Errors
-/// The exit code: the `help` argument for `--help`, 0 for `--version`, and 1 for a usage error.
-pub fn read(tool: &mut Tool<'_, '_>, spec: &'static CommandSpec, help: u8) -> Result<Arguments, u8> {
-    parse(spec, &tool.invocation.args).map_err(|early_exit| report_early_exit(tool, early_exit, help))
+/// The exit code: `help_exit_code` for `--help`, 0 for `--version`, and 1 for a usage error.
+pub fn read(tool: &mut Tool<'_, '_>, spec: &'static CommandSpec, help_exit_code: u8) -> Result<Arguments, u8> {
+    parse(spec, &tool.invocation.args).map_err(|early_exit| report_early_exit(tool, early_exit, help_exit_code))
 }
 
 /// Prints the help, version or error, and returns the exit code.
-pub fn report_early_exit(tool: &mut Tool<'_, '_>, early_exit: EarlyExit, help: u8) -> u8 {
+pub fn report_early_exit(tool: &mut Tool<'_, '_>, early_exit: EarlyExit, help_exit_code: u8) -> u8 {
     match early_exit {
         EarlyExit::Help(text) => {
             tool.print(text.as_bytes());
-            help
+            help_exit_code
         }
         EarlyExit::Version => {
             tool.println(format!("{VERSION} (Commit:{COMMIT})"));

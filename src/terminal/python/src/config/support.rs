@@ -3,7 +3,7 @@
 use crate::call::Exception;
 use ottla_kafkatools::librdkafka::Property;
 
-/// Properties of all clients that Ottla's clients have under the same name.
+/// librdkafka properties that have the same name in the Java clients. They are passed unchanged to Ottla's Java-style clients.
 pub const SAME_IN_JAVA: &[&str] = &[
     "metadata.recovery.rebootstrap.trigger.ms",
     "metadata.recovery.strategy",

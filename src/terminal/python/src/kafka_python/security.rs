@@ -1,4 +1,4 @@
-//! kafka-python's TLS and SASL: its arguments, and its words for a failed login.
+//! kafka-python's TLS and SASL: its arguments, and its error messages for a failed login.
 
 use super::convert::text;
 use crate::call::{Args, Exception};

@@ -141,7 +141,7 @@ pub(super) fn run_final_checks(harness: &Harness<'_>) -> Result<u64, Violation> 
     }
     if !harness.watch.may_lose_any_data() {
         groups::check_offsets(&harness.lab, clients)?;
-        let reversed = harness.watch.has_reversed_decision() || decisions::were_reversed(&harness.lab);
+        let reversed = harness.watch.may_have_lost_transaction_state() || decisions::were_reversed(&harness.lab);
         if retention == Retention::Forever && !reversed {
             transactions::check_atomicity(&logs, clients)?;
             transactions::check_exactly_once(&harness.lab, &logs)?;

@@ -109,13 +109,13 @@ impl Watch {
 
     /// Whether a transaction coordinator may have loaded records that were later truncated. A coordinator also loads
     /// uncommitted records (`TransactionStateManager.loadTransactionMetadata`).
-    pub(super) fn has_reversed_decision(&self) -> bool {
+    pub(super) fn may_have_lost_transaction_state(&self) -> bool {
         self.partition_watches.values().any(|watched| watched.topic == inspect::TRANSACTIONS && watched.lost_inherited)
     }
 
     /// Whether a transaction may hang because its coordinator's state or its marker was lost.
     pub(super) fn may_hang(&self) -> bool {
-        self.may_lose_any_data() || self.has_reversed_decision()
+        self.may_lose_any_data() || self.may_have_lost_transaction_state()
     }
 
     /// The newest committed metadata that any node has replayed.
@@ -147,28 +147,29 @@ impl Watch {
                 ProcessRole::Producer => {
                     if let Some(process) = lab.world().process(*pid) {
                         self.clients.producer(*pid, process, |topic, n| {
-                            committed(&self.image, &self.partition_watches, topic, n)
+                            high_watermark(&self.image, &self.partition_watches, topic, n)
                         })?;
                     }
                 }
                 ProcessRole::Transactor => {
                     if let Some(process) = lab.world().process(*pid) {
                         self.clients.transactor(*pid, process, |topic, n| {
-                            committed(&self.image, &self.partition_watches, topic, n)
+                            high_watermark(&self.image, &self.partition_watches, topic, n)
                         })?;
                     }
                 }
                 ProcessRole::Consumer => {
                     if let Some(process) = lab.world().process::<LoadConsumer>(*pid) {
                         let is_healthy = || inspect::why_not_in_sync(lab).is_none();
-                        let committed = |topic: &str, n| committed(&self.image, &self.partition_watches, topic, n);
-                        self.clients.consumer(*pid, process, is_healthy, committed)?;
-                        self.member(*pid, process.load_name(), process.membership())?;
+                        let high_watermark_of =
+                            |topic: &str, n| high_watermark(&self.image, &self.partition_watches, topic, n);
+                        self.clients.consumer(*pid, process, is_healthy, high_watermark_of)?;
+                        self.check_membership(*pid, process.load_name(), process.membership())?;
                     }
                 }
                 ProcessRole::Copier => {
                     if let Some(process) = lab.world().process::<LoadCopier>(*pid) {
-                        self.member(*pid, process.load_name(), process.membership())?;
+                        self.check_membership(*pid, process.load_name(), process.membership())?;
                     }
                 }
                 ProcessRole::Other => {}
@@ -177,7 +178,7 @@ impl Watch {
         Ok(())
     }
 
-    fn member(&mut self, pid: Pid, name: &str, membership: Option<Membership>) -> Result<(), Violation> {
+    fn check_membership(&mut self, pid: Pid, name: &str, membership: Option<Membership>) -> Result<(), Violation> {
         // A group that has lost its state may reuse a generation.
         if self.may_lose_any_data() { Ok(()) } else { self.clients.member(pid, name, membership) }
     }
@@ -332,7 +333,7 @@ fn eligible_replicas(state: &PartitionState) -> impl Iterator<Item = &i32> {
 }
 
 /// A partition's high watermark, or `None` if it is unknown or the partition may have lost data.
-fn committed(
+fn high_watermark(
     image: &Option<Arc<MetadataImage>>,
     partition_watches: &BTreeMap<TopicIdPartition, PartitionWatch>,
     topic: &str,

@@ -51,7 +51,7 @@ fn check(assignor: &str, counts: &str, members: &[&str], expected: &[&str]) {
 }
 
 #[test]
-fn ranges_of_each_topic() {
+fn range_assigns_contiguous_partitions_per_topic() {
     check("range", "a3b3", &["ab", "ab"], &["a01b01", "a2b2"]);
     check("range", "a3b3", &["ab", "b"], &["a012b01", "b2"]);
     check("range", "a2", &["a", "a", "a"], &["a0", "a1", ""]);
@@ -73,7 +73,7 @@ fn uniform_is_balanced_and_sticky() {
 }
 
 #[test]
-fn uneven_subscriptions() {
+fn uniform_balances_heterogeneous_subscriptions() {
     check("uniform", "a3b3", &["ab", "b"], &["a012", "b012"]);
     check("uniform", "a4b2", &["a:a0123", "ab:b01"], &["a012", "a3b01"]);
     check("uniform", "a2b4", &["a", "ab", "b"], &["a01", "b02", "b13"]);

@@ -74,7 +74,7 @@ impl GroupCoordinator {
         let (delay_ms, max_size) = (self.config.initial_rebalance_delay_ms, self.config.max_size);
         let Some(shard) = self.shards.get_mut(&partition) else { return reject(ErrorCode::NotCoordinator) };
         let name = r.group_id.to_string();
-        let mut before = Vec::new();
+        let mut creation_records = Vec::new();
         match shard.groups.get(&name) {
             Some(Group::Consumer(group)) if !group.members.is_empty() => return self.join_consumer_group(ctx, r),
             Some(Group::Streams(group)) if !group.is_empty() => {
@@ -82,7 +82,7 @@ impl GroupCoordinator {
             }
             // An empty consumer or streams group is replaced by a classic group.
             Some(group @ (Group::Consumer(_) | Group::Streams(_))) if r.member_id.is_empty() => {
-                before = group.tombstones();
+                creation_records = group.tombstones();
                 shard.groups.remove(&name);
             }
             _ => {}
@@ -95,8 +95,8 @@ impl GroupCoordinator {
         let group = shard.groups.entry(name).or_insert_with(|| Group::Classic(ClassicGroup::new(&r.group_id, wall_ms)));
         let Group::Classic(group) = group else { return reject(ErrorCode::UnknownMemberId) };
         // A new group is written to the log as empty, before its first member joins.
-        before.push(group.record(&OrderedMap::new()));
-        let creation = Outcome { records: before, ..Outcome::default() };
+        creation_records.push(group.record(&OrderedMap::new()));
+        let creation = Outcome { records: creation_records, ..Outcome::default() };
         let mut out = Outcome::default();
         let joining = JoinParams::new(ctx.version, r);
         if !group.accepts_member(&r.member_id, max_size) {
@@ -260,7 +260,7 @@ impl ClassicGroup {
         }
         let assignments = self.members.values().map(|m| (m.id.clone(), m.assignment.clone())).collect();
         out.records.push(self.record(&assignments));
-        let mut response = self.joined(id);
+        let mut response = self.build_join_response(id);
         if ctx.version >= SKIP_ASSIGNMENT_VERSION {
             response.skip_assignment = self.leader.as_deref() == Some(id);
         } else {
@@ -271,11 +271,11 @@ impl ClassicGroup {
     }
 
     pub(super) fn join_response(&self, id: &str) -> ResponseKind {
-        ResponseKind::JoinGroup(self.joined(id))
+        ResponseKind::JoinGroup(self.build_join_response(id))
     }
 
     /// The JoinGroup response for the current generation. Only the leader receives the member list.
-    fn joined(&self, id: &str) -> JoinGroupResponse {
+    fn build_join_response(&self, id: &str) -> JoinGroupResponse {
         let protocol = self.protocol.as_deref();
         let row = |m: &Member| {
             JoinGroupResponseMember::default()

@@ -6,7 +6,7 @@ use super::super::codec::{
 };
 use bytes::{BufMut, Bytes, BytesMut};
 
-const GROUP_VALUE: i16 = 3;
+const GROUP_VALUE_VERSION: i16 = 3;
 
 /// A member as it is stored (`GroupMetadataValue.MemberMetadata`).
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,7 +36,7 @@ pub(crate) struct StoredGroup {
 impl StoredGroup {
     pub(crate) fn encode(&self) -> Bytes {
         let mut out = BytesMut::new();
-        out.put_i16(GROUP_VALUE);
+        out.put_i16(GROUP_VALUE_VERSION);
         put_string(&mut out, &self.protocol_type);
         out.put_i32(self.generation);
         put_nullable(&mut out, self.protocol.as_deref());

@@ -3,7 +3,7 @@
 use super::{
     super::assignor::{self, BUILT_IN, GroupSpec, MemberSubscription},
     ConsumerRecord,
-    step::GroupUpdate,
+    group_update::GroupUpdate,
 };
 
 impl GroupUpdate<'_> {

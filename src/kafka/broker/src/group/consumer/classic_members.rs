@@ -13,8 +13,8 @@ use super::{
         timers::{TimerChange, TimerKind},
     },
     ConsumerGroup, ConsumerMember,
+    group_update::GroupUpdate,
     record::{ClassicMetadata, MemberState, Subscription},
-    step::GroupUpdate,
 };
 use ottla_wire::{
     ErrorCode, ResponseKind, Uuid, java,

@@ -7,9 +7,9 @@ use super::{
         kinds::Group, partitions::Partitions, record::GroupRecord,
     },
     ConsumerMember, LEAVE_EPOCH, STATIC_LEAVE_EPOCH,
+    group_update::GroupUpdate,
     patterns::PatternChange,
     record::{Owned, Subscription},
-    step::GroupUpdate,
 };
 use ottla_collections::OrderedMap;
 use ottla_wire::{

@@ -6,8 +6,8 @@ use super::{
         timers::{TimerChange, TimerKind},
     },
     ConsumerRecord, STATIC_LEAVE_EPOCH,
+    group_update::GroupUpdate,
     record::{CurrentAssignment, MemberState, Owned},
-    step::GroupUpdate,
 };
 use ottla_fact::MissedDeadline;
 use ottla_wire::{

@@ -10,8 +10,8 @@ use super::{
         record::GroupRecord,
     },
     ConsumerRecord,
+    group_update::GroupUpdate,
     record::{ClassicMetadata, CurrentAssignment, MemberState, Owned, StoredEpoch, Subscription},
-    step::GroupUpdate,
 };
 use bytes::Bytes;
 use ottla_collections::OrderedMap;

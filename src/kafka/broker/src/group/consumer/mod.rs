@@ -6,13 +6,13 @@ mod assign;
 mod classic_members;
 mod commit;
 mod describe;
+pub(super) mod group_update;
 mod heartbeat;
 mod leave;
 pub(super) mod migration;
 mod patterns;
 mod reconcile;
 pub(crate) mod record;
-pub(super) mod step;
 
 pub(crate) use commit::{CommitCheck, MEMBER_EPOCH_VERSION};
 

@@ -7,8 +7,8 @@ use super::{
         timers::{TimerChange, TimerKind},
     },
     ConsumerRecord,
+    group_update::GroupUpdate,
     record::Resolved,
-    step::GroupUpdate,
 };
 use ottla_wire::{ErrorCode, java};
 use regex::Regex;

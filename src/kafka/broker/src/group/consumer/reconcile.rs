@@ -8,8 +8,8 @@ use super::{
         timers::{TimerChange, TimerKind},
     },
     ConsumerRecord,
+    group_update::GroupUpdate,
     record::{CurrentAssignment, MemberState, Owned},
-    step::GroupUpdate,
 };
 use ottla_collections::OrderedSet;
 use ottla_wire::Uuid;

@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn partitions_are_shared_evenly() {
+    fn partitions_are_assigned_evenly() {
         let expected = |rows: &[(&str, &[i32])]| -> Vec<(String, Vec<i32>)> {
             rows.iter().map(|(id, partitions)| ((*id).to_owned(), partitions.to_vec())).collect()
         };

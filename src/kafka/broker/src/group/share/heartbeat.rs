@@ -1,7 +1,7 @@
 //! Handles ShareGroupHeartbeat (`shareGroupHeartbeat`), which members use to join, subscribe and leave. A rejected request
 //! changes nothing.
 
-use super::{MemberMetadata, ShareGroupRecord, ShareMember, step::ShareGroupUpdate};
+use super::{MemberMetadata, ShareGroupRecord, ShareMember, group_update::ShareGroupUpdate};
 use crate::group::{
     CLIENT_HOST, Decision, GroupCoordinator, RequestContext, RequestError, UpdateContext,
     decision::Outcome,

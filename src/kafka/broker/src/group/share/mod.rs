@@ -6,16 +6,16 @@
 mod assign;
 mod config;
 mod describe;
+mod group_update;
 mod heartbeat;
 mod offsets;
 pub(crate) mod record;
+mod state_operations;
 mod states;
-mod step;
-mod work;
 
 pub(crate) use config::ShareGroupConfig;
-pub(in crate::group) use step::ShareGroupUpdate;
-pub(crate) use work::{Continuation, StateWork};
+pub(in crate::group) use group_update::ShareGroupUpdate;
+pub(crate) use state_operations::{Continuation, StateWork};
 
 use super::{record::GroupRecord, target_assignment::TargetAssignment};
 use ottla_collections::OrderedMap;

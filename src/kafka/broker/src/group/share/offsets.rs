@@ -4,8 +4,8 @@
 
 use super::{
     Continuation, ShareGroupRecord, StateWork,
+    group_update::ShareGroupUpdate,
     states::{Topic, Topics, topic_partitions},
-    step::ShareGroupUpdate,
 };
 use crate::{
     connections::RequestId,

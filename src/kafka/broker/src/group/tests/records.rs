@@ -70,7 +70,7 @@ fn offset_encoding_matches_kafka() {
 }
 
 #[test]
-fn older_and_unknown_values() {
+fn older_values_are_decoded_and_invalid_ones_are_rejected() {
     let (key, _) = offset(None).encode();
     let old = Bytes::from_static(b"\0\x03\0\0\0\0\0\0\0\x07\0\0\0\x02\0\x01m\0\0\0\0\0\0\0\x05");
     let expected = Committed { topic_id: Uuid::nil(), ..committed() };

@@ -54,7 +54,7 @@ fn partitions_are_assigned_once_they_have_a_state() {
 }
 
 #[test]
-fn more_members_than_partitions_share_them() {
+fn members_share_partitions_when_they_outnumber_them() {
     let mut bench = Harness::new(&[]);
     let members = ["a", "b", "c", "d", "e"];
     let mut epochs = [0; 5];

@@ -1,7 +1,7 @@
 //! Handles the acknowledgements in ShareAcknowledge and ShareFetch (`KafkaApis.handleAcknowledgements`). Each partition's
 //! acknowledgements succeed or fail together, independently of other partitions.
 
-use super::waiting::{AcknowledgeStatus, Kind, ShareRequest};
+use super::delayed::{AcknowledgeStatus, Kind, ShareRequest};
 use crate::{
     authorization,
     connections::RequestId,

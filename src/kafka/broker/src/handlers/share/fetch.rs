@@ -3,7 +3,7 @@
 
 use super::{
     acknowledge::{Acknowledgements, member_of},
-    waiting::{Fetch, Kind, PartitionResult, ShareRequest},
+    delayed::{Fetch, Kind, PartitionResult, ShareRequest},
 };
 use crate::{
     connections::RequestId,

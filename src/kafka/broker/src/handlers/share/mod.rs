@@ -1,7 +1,7 @@
 //! The ShareFetch and ShareAcknowledge handlers.
 
 mod acknowledge;
+mod delayed;
 mod fetch;
-mod waiting;
 
-pub(crate) use waiting::{AcknowledgeStatus, ShareRequest};
+pub(crate) use delayed::{AcknowledgeStatus, ShareRequest};

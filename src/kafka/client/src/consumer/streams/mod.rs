@@ -83,7 +83,7 @@ impl Consumer {
         self.events.push(ConsumerEvent::Assigned { partitions: added });
     }
 
-    /// Gives up all partitions and leaves the group. The member joins again at the next poll.
+    /// Releases all partitions and leaves the group. The member joins again at the next poll.
     pub fn leave_and_rejoin(&mut self, cx: &mut Context<'_>) {
         self.lose_assignment();
         self.pending_requests.retain(|_, request| !matches!(request, PendingRequest::Join | PendingRequest::Sync(_)));

@@ -216,7 +216,7 @@ fn eligible_leader_replicas_after_crashes() {
 }
 
 #[test]
-fn offline_until_an_unclean_election() {
+fn a_partition_stays_offline_until_an_unclean_election() {
     let mut c = Cluster::new(1, 3);
     create_one(&mut c, assigned_topic("t", &[&[2, 3]], &[]));
     for id in [2, 3] {

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 /// Avro schema can expand exponentially.
 const MAX_WEIGHT: usize = 100_000;
 
-/// What the place where a type is used adds to its schema.
+/// The schema properties that come from where a type is used, rather than from its definition.
 #[derive(Default)]
 struct Usage<'a> {
     is_optional: bool,

@@ -176,7 +176,7 @@ fn only_timeouts_and_connection_failures_are_retriable() {
 }
 
 #[test]
-fn changed_schemas_and_records_give_a_result_or_an_exception() {
+fn mutated_schemas_and_records_give_a_result_or_an_exception() {
     let typed = to_avro(settings(&[]), &value(Some(TYPED)).unwrap()).unwrap();
     let parcel = AvroSchema::parse(PARCEL).unwrap();
     let originals = [typed, (parcel.clone(), from_json(&parcel, A_PARCEL).unwrap())];

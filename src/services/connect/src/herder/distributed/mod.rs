@@ -224,7 +224,7 @@ impl DistributedHerder {
         }
     }
 
-    /// Applies a changed configuration or target state. An outdated task stops now, and starts again after the rebalance.
+    /// Applies a changed configuration or target state. An outdated task stops now, and restarts after the rebalance.
     fn apply_update(&mut self, tool: &mut Tool<'_, '_>, base: &mut AbstractHerder) -> bool {
         if !self.updates.outdated.is_empty() {
             let mut jobs = std::mem::take(&mut self.updates.outdated);

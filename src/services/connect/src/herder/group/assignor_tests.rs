@@ -103,7 +103,7 @@ fn a_duplicated_job_is_revoked_everywhere_and_assigned_once() {
 }
 
 #[test]
-fn the_eager_assignor_continues_with_the_tasks() {
+fn the_eager_assignor_continues_its_round_robin_from_connectors_to_tasks() {
     let mut cluster = Cluster::new(0, &["a", "b"], 1);
     cluster.loads = assign_eagerly(&cluster.configured, &cluster.loads).loads;
     assert_eq!((cluster.counts(false), cluster.counts(true)), (vec![1, 0], vec![0, 1]));

@@ -115,7 +115,7 @@ impl WorkerCoordinator {
         self.owners.get(job).map(String::as_str)
     }
 
-    /// Gives up the assignment, so that the worker joins without jobs. Returns the jobs to stop.
+    /// Revokes the assignment, so that the worker joins without jobs. Returns the jobs to stop.
     pub fn abandon_assignment(&mut self) -> Vec<Job> {
         self.member.request_rejoin("the assignment was revoked");
         self.assignment.take().map(|assignment| assignment.jobs).unwrap_or_default()

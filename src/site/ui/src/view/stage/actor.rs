@@ -107,7 +107,7 @@ impl<'a> SceneContext<'a> {
             .is_none_or(|actor_view| self.drawn_actors().iter().any(|drawn| drawn.index == actor_view.index))
     }
 
-    /// Whether a client gets a card of its own. It does unless it is an actor's newest program, or its actor is not drawn.
+    /// Whether a client gets a card of its own. It does if it is drawn and is not an actor's newest program.
     pub fn needs_own_card(&self, client: &ClientCard) -> bool {
         self.draws(client.pid)
             && self.actor_of(client.pid).is_none_or(|actor_view| actor_view.card.pids.last() != Some(&client.pid))

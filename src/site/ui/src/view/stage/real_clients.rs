@@ -81,7 +81,7 @@ fn join_labels(parts: impl IntoIterator<Item = Option<String>>) -> String {
     Vec::from_iter(parts.into_iter().flatten().filter(|part| !part.is_empty())).join(" · ")
 }
 
-/// A client's library, and the ID that tells it from another instance.
+/// A client's library, and the ID that distinguishes it from another instance.
 pub fn identity(card: &ClientCard, client: &OutsideClient) -> Html {
     let suffix = |id: &String| String::from_iter(id.chars().skip(id.chars().count().saturating_sub(ID_SUFFIX)));
     let producer =

@@ -30,7 +30,7 @@ pub(super) struct CodeState {
     /// The lesson or sandbox whose files these are; `None` in a shared or recorded run.
     lab: Option<String>,
     workspace: Workspace,
-    /// The name and first text of each of the lesson's files.
+    /// The name and initial text of each of the lesson's files.
     starters: Vec<(String, String)>,
     /// The file to select, until it is sent with the Code view's next state.
     selection: Option<Selection>,
@@ -123,7 +123,7 @@ impl Engine {
         path.ends_with(".py") || self.lesson_files().iter().any(|name| name == path)
     }
 
-    /// Lets the workspace adopt what terminals have changed at the newest moment of the open run.
+    /// Updates the workspace with the files that terminals have changed, as of the newest moment of the open run.
     pub(super) fn sync_workspace(&mut self) {
         let names = self.lesson_files();
         let lab = self.history.newest().map_or(&self.lab, |newest| &newest.lab);

@@ -160,7 +160,7 @@ fn a_lesson_judges_an_edit_when_it_is_saved() {
 }
 
 #[test]
-fn saving_in_the_history_does_not_branch_and_the_run_replays() {
+fn saving_while_rewound_does_not_branch_and_the_run_replays() {
     let mut engine = open(None);
     let start_us = engine.lab().now().as_micros();
     run(&mut engine, "nano a");

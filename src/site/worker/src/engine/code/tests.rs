@@ -71,7 +71,7 @@ fn typing_reaches_the_disk_once_before_the_next_command() {
 }
 
 #[test]
-fn the_editor_follows_the_terminal() {
+fn the_editor_shows_file_changes_made_in_a_terminal() {
     let mut engine = open(None);
     edit(&mut engine, "a.py", "one\n");
     run(
@@ -85,7 +85,7 @@ fn the_editor_follows_the_terminal() {
 }
 
 #[test]
-fn typing_in_the_past_does_not_branch_and_is_shared() {
+fn an_edit_while_rewound_creates_no_branch_and_is_included_in_a_share_link() {
     let mut engine = open(None);
     let start_us = engine.lab().now().as_micros();
     run(&mut engine, "echo old > a.py");
@@ -136,7 +136,7 @@ fn invalid_edits_are_refused_and_change_nothing() {
 }
 
 #[test]
-fn a_test_and_its_failing_run_leave_the_own_run_untouched() {
+fn a_fault_test_and_its_failing_run_leave_the_learners_lab_unchanged() {
     let mut engine = open(Some(LESSON));
     edit(&mut engine, "consumer.py", "print(1)\n");
     let (hash, entries) = (engine.lab().state_hash(), engine.lab().entries().len());

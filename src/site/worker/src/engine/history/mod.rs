@@ -281,7 +281,7 @@ impl Engine {
         updates
     }
 
-    /// Starts a new branch if an input is about to be applied in the past.
+    /// Starts a new branch if an input is about to be applied while the run is rewound.
     pub(super) fn branch_if_rewound(&mut self) -> Vec<WorkerUpdate> {
         let Some(rewound) = self.history.rewound.take() else { return Vec::new() };
         self.playback.stop();

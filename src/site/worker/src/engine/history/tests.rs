@@ -76,7 +76,7 @@ fn rewinding_and_playing_forward_reproduce_each_state() {
 }
 
 #[test]
-fn an_input_in_the_past_starts_a_branch_and_preserves_the_original_run() {
+fn an_input_after_a_rewind_starts_a_branch_and_preserves_the_original_run() {
     let (mut engine, samples) = play(5);
     let mut store = MemoryStore::default();
     engine.start_saving(store.fresh("sandbox"));

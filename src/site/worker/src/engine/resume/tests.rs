@@ -173,7 +173,7 @@ fn a_paused_run_resumes_paused_even_between_two_events_of_one_instant() {
 }
 
 #[test]
-fn a_reload_while_the_history_is_shown_resumes_at_the_newest_moment() {
+fn a_reload_while_rewound_resumes_at_the_present() {
     let mut tab = sandbox();
     let hash = tab.hash();
     let visit = tab.send(HistoryRequest::Visit { at_us: tab.engine.lab().now().as_micros() - 2_000_000 }.into(), 0);
@@ -199,14 +199,14 @@ fn an_open_editor_opens_again_and_a_closed_one_does_not() {
 }
 
 #[test]
-fn the_journal_and_the_progress_are_written_with_the_record() {
+fn the_journal_and_the_progress_are_stored_atomically_with_the_lab_metadata() {
     let mut tab = acks();
     tab.engine.handle_request(&InputRequest::Apply(LabInput::Type { terminal: 0, text: "more".into() }).into());
     (0..20).for_each(|_| drop(tab.engine.advance(100_000)));
     let lists = tab.engine.take_batch(0).unwrap().lists;
-    let with_record = lists.iter().find(|list| list.iter().any(|op| matches!(op, StoreOp::Record(_)))).unwrap();
+    let with_metadata = lists.iter().find(|list| list.iter().any(|op| matches!(op, StoreOp::Record(_)))).unwrap();
     for name in ["run:acks", "resume:acks"] {
-        assert!(with_record.iter().any(|op| matches!(op, StoreOp::Put { key, .. } if key == name)), "{name}");
+        assert!(with_metadata.iter().any(|op| matches!(op, StoreOp::Put { key, .. } if key == name)), "{name}");
     }
     // That batch never reaches the store, so the next one has to include its changes.
     tab.engine.writes_failed(lists.iter().flatten(), false);
@@ -296,7 +296,7 @@ fn a_recovered_run_resumes_without_replaying_what_came_before() {
 }
 
 #[test]
-fn damaged_values_lose_no_record() {
+fn corrupt_stored_run_data_loses_no_kafka_record() {
     type Damage = fn(&str) -> String;
     let damages: [(&str, Damage, Option<RecoveryReason>); 7] = [
         ("run", |_| "1\n{".into(), Some(RecoveryReason::NoJournal)),
@@ -363,7 +363,7 @@ fn a_link_to_a_comparison_opens_both_runs() {
 }
 
 #[test]
-fn a_lesson_is_won_after_a_recovery_and_a_restart_of_the_step() {
+fn a_lesson_can_be_completed_after_a_recovery_and_a_step_restart() {
     let mut tab = acks();
     tab.type_line(2, "fault link 1 2 cut; fault link 1 3 cut", 1_000);
     assert!(recovered(&tab.reload_with(Replay::Until(&mut || true))).is_some());
@@ -438,7 +438,7 @@ impl Tab {
 }
 
 #[test]
-fn a_replay_in_slices_reports_its_progress_and_ends_like_one_without() {
+fn a_sliced_replay_reports_its_progress_and_restores_the_same_state() {
     let mut tab = acks();
     let before = (tab.hash(), tab.programs(), tab.step(), tab.goals());
     for checks in [1, 7] {
@@ -450,7 +450,7 @@ fn a_replay_in_slices_reports_its_progress_and_ends_like_one_without() {
 }
 
 #[test]
-fn a_recovery_offers_the_programs_that_it_ended() {
+fn a_recovery_offers_to_restart_the_programs_that_it_ended() {
     let mut tab = sandbox();
     let worker = "connect-distributed.sh -daemon config/connect-distributed.properties";
     let in_loop = "while true; do echo a | kcat -P -b localhost:9092 -t t; sleep 30; done";
@@ -470,7 +470,7 @@ fn a_recovery_offers_the_programs_that_it_ended() {
 }
 
 #[test]
-fn a_program_of_the_lessons_setup_is_offered_too() {
+fn a_recovery_offers_to_restart_a_program_from_the_lesson_setup() {
     let mut tab = Tab::open(Some("challenge-connect"));
     tab.send(ClockRequest::Play.into(), 4_000);
     let workers = |tab: &Tab| tab.engine.lab().view().workers().len();
@@ -482,7 +482,7 @@ fn a_program_of_the_lessons_setup_is_offered_too() {
 }
 
 #[test]
-fn the_restart_of_an_interrupted_incident_has_the_learners_files() {
+fn restarting_an_interrupted_incident_preserves_the_learners_files() {
     let mut tab = Tab::open(Some("challenge-consumers"));
     tab.type_line(0, "mkdir notes; echo lag > notes/today.txt; echo a=b >> config/server.properties", 1_000);
     tab.engine.sync();
@@ -520,7 +520,7 @@ fn check_results_survive_a_reload_and_a_recovery() {
 }
 
 #[test]
-fn a_lab_that_nobody_uses_pauses_until_the_next_input() {
+fn an_idle_lab_pauses_until_the_next_input() {
     let mut tab = Tab::open(None);
     let minutes_after_an_hour = |tab: &mut Tab| {
         let start = tab.engine.lab().now();

@@ -1,5 +1,5 @@
-//! Character sets for regexes and `tr`: `[a-z_]`, `[[:digit:]]`, `\w`. Letter classes are Unicode-aware, but digits are ASCII
-//! only.
+//! Character sets for regexes and `tr`: `[a-z_]`, `[[:digit:]]`, `\w`. `[:digit:]`, `[:xdigit:]` and `[:blank:]` match only
+//! ASCII. The other classes are Unicode-aware.
 
 /// A class of characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

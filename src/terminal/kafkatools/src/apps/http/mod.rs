@@ -1,8 +1,8 @@
 //! HTTP for the ledger, the search index and their clients.
 
-mod caller;
+mod client;
 mod server;
 
-pub use caller::{AttemptResult, RetryingClient};
+pub use client::{AttemptResult, RetryingClient};
 pub use ottla_http::{Address, Exchange, Failure, Request, Response};
 pub use server::{Resource, Server};

@@ -5,11 +5,11 @@
 
 mod dead_letters;
 mod job;
+mod main_loop;
 mod options;
 mod orders;
 mod posts;
-mod work;
 
+pub use main_loop::Processor;
 pub use orders::Orders;
 pub use posts::Posts;
-pub use work::Processor;

@@ -2,9 +2,9 @@
 //!
 //! Its state is stored in a changelog topic, so another instance can take over.
 
+mod main_loop;
 mod options;
 mod restore;
 mod transform;
-mod work;
 
-pub use work::StreamProcessor;
+pub use main_loop::StreamProcessor;

@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn filters_and_fields() {
+    fn filters_records_and_selects_fields() {
         type Case = (&'static [&'static str], &'static str, &'static [u8], Option<&'static str>);
         let cases: [Case; 9] = [
             (&[], "", b"any text", Some("any text")),

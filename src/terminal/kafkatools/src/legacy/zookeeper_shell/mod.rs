@@ -2,8 +2,8 @@
 //!
 //! Commands run sequentially. Watch events are printed as they arrive.
 
-mod answers;
 mod command;
+mod responses;
 mod table;
 
 use command::{Failure, Next, PendingCommand};

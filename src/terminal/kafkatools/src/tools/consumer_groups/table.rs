@@ -44,7 +44,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn columns_grow() {
+    fn a_growing_column_widens_to_fit_its_content() {
         let columns = [growing("A", 3), fixed("B", 2), fixed("C", 0)];
         let rows = vec![vec!["four".to_owned(), "x".to_owned(), "last".to_owned()]];
         assert_eq!(lines(&columns, &rows, ""), ["", "A    B  C", "four x  last"]);

@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn positional_and_named_arguments() {
+    fn parses_positional_and_named_arguments() {
         let old = read("localhost:9092 t 10 all 100").unwrap();
         assert_eq!((old.topic.as_str(), old.records, old.value_bytes, old.headers), ("t", 10, 100, (0, 0, Some(0))));
         assert!(read("localhost:9092 t 10").unwrap_err().starts_with("Invalid number of arguments."));

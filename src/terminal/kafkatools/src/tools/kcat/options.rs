@@ -487,7 +487,7 @@ mod tests {
     }
 
     #[test]
-    fn offsets_and_delimiters() {
+    fn parses_offsets_and_delimiters() {
         let from = |text: &str| read(&format!("-b h:1 -C -t x -o {text}")).unwrap().from;
         let rows = [
             ("end", StartOffset::End),

@@ -140,7 +140,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn round_trip_and_invalid_plans() {
+    fn plans_round_trip_and_invalid_ones_are_rejected() {
         let text =
             r#"{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[1,2],"log_dirs":["any","any"]}]}"#;
         let plan = |text: &str| {

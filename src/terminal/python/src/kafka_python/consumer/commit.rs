@@ -16,7 +16,7 @@ use std::collections::VecDeque;
 /// The shortest auto-commit interval. The library's loop is paced by the network, but a timer of zero would stop virtual time.
 const MIN_INTERVAL_MS: u64 = 10;
 
-/// Who gets the result of a commit.
+/// The recipient of a commit's result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Recipient {
     Nobody,

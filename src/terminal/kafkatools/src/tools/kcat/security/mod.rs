@@ -1,4 +1,4 @@
-//! librdkafka's TLS and SASL: its properties, and its words for a failed login.
+//! librdkafka's TLS and SASL: its properties, and its error messages for a failed login.
 
 mod config;
 mod failure;
