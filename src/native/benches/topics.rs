@@ -17,7 +17,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 /// The seconds that a cluster, set up as in `ottla serve`, takes to create topics with 3 partitions and 3 replicas.
 fn create(topics: usize) -> f64 {
     let mut lab = Lab::new(LabConfig::default()).expect("the default lab is within bounds");
-    lab.be_quiet();
+    lab.disable_tracing();
     lab.stop_hashing_inputs();
     lab.use_loopback_latency();
     assert!(lab.settle(), "the cluster comes up");

@@ -274,12 +274,12 @@ impl Activity {
     }
 
     /// The history of individual records.
-    pub fn story(&self) -> &RecordHistory {
+    pub fn record_history(&self) -> &RecordHistory {
         &self.record_history
     }
 
     /// The history of records in share groups.
-    pub fn sharing(&self) -> &ShareHistory {
+    pub fn share_history(&self) -> &ShareHistory {
         &self.share_history
     }
 

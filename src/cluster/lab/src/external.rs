@@ -69,14 +69,14 @@ impl Lab {
     }
 
     /// Whether the node at a port is a ZooKeeper server, which accepts four-letter commands as well as frames.
-    pub fn takes_words_at(&self, port: u16) -> bool {
+    pub fn is_zookeeper_port(&self, port: u16) -> bool {
         self.nodes_at_port(port).any(|(_, node, port)| node.port == port && node.kind == NodeKind::ZooKeeper)
     }
 
     /// The maximum request size of the node at a port, in bytes (`socket.request.max.bytes`, or ZooKeeper's
     /// `jute.maxbuffer`). A client that announces a larger request is disconnected.
     pub fn largest_request_at(&self, port: u16) -> i32 {
-        if self.takes_words_at(port) {
+        if self.is_zookeeper_port(port) {
             return MAX_ZOOKEEPER_REQUEST_BYTES;
         }
         let node = self.listening_nodes().find(|(_, at)| *at == port).map(|(id, _)| id);

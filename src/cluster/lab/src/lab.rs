@@ -181,7 +181,7 @@ impl Lab {
     }
 
     /// Whether a replay has diverged from the recorded run. That is known at a recovery and at the end of the journal.
-    pub fn is_astray(&self) -> bool {
+    pub fn has_diverged(&self) -> bool {
         self.has_diverged
     }
 

@@ -133,7 +133,7 @@ impl Lab {
     ///
     /// # Errors
     /// Fails if the changed configuration is invalid, or if the initial disks were too large to retain.
-    pub fn again(&self, change: impl FnOnce(&mut LabConfig)) -> Result<Lab, LabError> {
+    pub fn recreate(&self, change: impl FnOnce(&mut LabConfig)) -> Result<Lab, LabError> {
         let Origin { config, start, disks, .. } = self.origin();
         let disks = disks.clone().ok_or_else(|| LabError::Journal(TOO_LARGE.to_owned()))?;
         let mut config = config.clone();
@@ -144,7 +144,7 @@ impl Lab {
     /// Makes a reopened lab continue the saved journal `run`, so that the disks need not be embedded in its journal. If
     /// `run` is unreadable or belongs to another lab or version, it is ignored and the journal starts where the lab was
     /// reopened.
-    pub fn went_on_from(&mut self, run: &str) {
+    pub fn continue_journal(&mut self, run: &str) {
         let Ok(mut run) = LabJournal::parse(run) else { return };
         let Ok(before) = serde_json::from_value::<StoredOrigin>(run.header.lab.clone()) else { return };
         let Ok(disks) = before.disk_contents() else { return };

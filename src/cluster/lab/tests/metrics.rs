@@ -71,7 +71,7 @@ fn the_history_shows_a_fault_and_is_the_same_in_a_replay_and_without_tracing() {
     lab.run_for_ms(100_000);
     let (checkpoint, stopped_us) = (lab.clone(), lab.now().as_micros());
     let mut quiet = lab.clone();
-    quiet.be_quiet();
+    quiet.disable_tracing();
     for lab in [&mut lab, &mut quiet] {
         change_node_and_wait(lab, 3, NodeAction::Stop, 5_000);
         change_node_and_wait(lab, 3, NodeAction::Start, 10_000);

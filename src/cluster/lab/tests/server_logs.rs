@@ -121,7 +121,7 @@ fn a_metadata_write_to_a_full_disk_logs_a_fatal_fault_of_the_raft_thread() {
 fn logs_are_not_stored_and_do_not_depend_on_tracing() {
     let mut labs = [lab_with_topic(), lab_with_topic()];
     assert!(!labs[0].disk_contents().contains_key("laptop"));
-    labs[1].be_quiet();
+    labs[1].disable_tracing();
     for lab in &mut labs {
         spawn(lab, "fault stop 2; sleep 3; cat logs/*/server.log > copy");
         lab.run_for_ms(5000);

@@ -146,7 +146,7 @@ fn a_lab_has_the_scripts_of_its_version() {
         let mut terminal = Terminal::small(version);
         let (files, help) = (terminal.enter("ls /opt/kafka/bin"), terminal.enter("help --all"));
         for (script, exists) in scripts.into_iter().zip(expected) {
-            let offers = terminal.0.offers(0, script, &terminal.0.view()).words;
+            let offers = terminal.0.completions(0, script, &terminal.0.view()).words;
             let runs = !terminal.enter(&format!("{script}.sh < /dev/null")).contains("command not found");
             let found = [files.contains(script), help.contains(script), !offers.is_empty(), runs];
             assert_eq!(found, [exists; 4], "{script} in {version}");

@@ -226,7 +226,7 @@ fn with_many_replicas_only_watched_partitions_show_all_records() {
         ),
     );
     let records = |watched: &[&str], partition| {
-        let view = lab.picture(&watched.iter().map(|name| (*name).to_owned()).collect());
+        let view = lab.focused_view(&watched.iter().map(|name| (*name).to_owned()).collect());
         let replicas = view.brokers.into_iter().flat_map(|broker| broker.replicas);
         let matching = replicas.filter(|replica| replica.topic == "t" && replica.partition == partition);
         matching.map(|replica| replica.cells.len()).collect::<Vec<_>>()

@@ -56,7 +56,7 @@ fn run(path: &Path) -> Result<bool, String> {
         eprintln!("{}", msg!(cli_replay_other_version, path = path.display(), version));
     }
     let lab = Lab::replay(&journal).map_err(|e| e.to_string())?;
-    if lab.is_astray() {
+    if lab.has_diverged() {
         eprintln!("{}", msg!(cli_replay_diverged));
     }
     println!("{:016x}", lab.state_hash());

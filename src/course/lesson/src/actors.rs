@@ -152,7 +152,7 @@ fn add_sent(card: &mut ActorCard, newest: &Player<'_>, lab: &Lab) {
     let partitions = lab.activity().acknowledged().iter().filter(|((topic, _), _)| card.topics.contains(topic));
     let batches = partitions.flat_map(|(_, batches)| batches).filter(|batch| card.pids.contains(&batch.pid.0));
     card.records = batches.map(|batch| u64::from(batch.records)).sum();
-    let acknowledged = lab.activity().story().written().iter().rfind(|record| record.pid == newest.pid);
+    let acknowledged = lab.activity().record_history().written().iter().rfind(|record| record.pid == newest.pid);
     card.last_sent = newest.behavior.sent.last().map(|sent| match acknowledged.filter(|record| record.at >= sent.at) {
         Some(record) => (record.value.clone(), true),
         None => (sent.value.clone().unwrap_or_default(), false),
@@ -185,8 +185,14 @@ fn add_received(card: &mut ActorCard, newest: &Player<'_>, lab: &Lab) {
     let batches = lab.activity().acknowledged().values().flatten().filter(|batch| batch.pid == newest.pid);
     let produced: u64 = batches.map(|batch| u64::from(batch.records)).sum();
     card.records = lab.activity().records_of(newest.pid).saturating_sub(produced).min(limit as u64);
-    let received: Vec<_> =
-        lab.activity().story().handed().iter().filter(|record| record.pid == newest.pid).take(limit).collect();
+    let received: Vec<_> = lab
+        .activity()
+        .record_history()
+        .delivered()
+        .iter()
+        .filter(|record| record.pid == newest.pid)
+        .take(limit)
+        .collect();
     for record in &received[received.len().saturating_sub(MAX_RECEIVED)..] {
         let batches = lab.activity().acknowledged().get(&(record.topic.clone(), record.partition));
         let batch = batches.and_then(|batches| batches.iter().rfind(|batch| batch.base_offset <= record.offset));

@@ -194,7 +194,7 @@ fn has_printed(behavior: &Behavior, word: &str) -> bool {
 fn shows_ledger(facts: &Facts<'_>, behavior: &Behavior) -> bool {
     facts
         .lab
-        .book()
+        .order_ledger()
         .is_some_and(|ledger| ledger.entries().first().is_none_or(|entry| has_printed(behavior, &entry.record)))
 }
 

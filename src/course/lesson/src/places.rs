@@ -28,7 +28,7 @@ const MAX_DOCUMENTS: usize = 6;
 
 /// Whether the diagram of `scene` has `place` in the lab's current state.
 pub(crate) fn is_drawn(place: &Place, scene: &Scene, lab: &Lab) -> bool {
-    let view = lab.picture(&BTreeSet::new());
+    let view = lab.focused_view(&BTreeSet::new());
     let mut diagram = Diagram { view: &view, scene, places: BTreeSet::new() };
     diagram.draw();
     diagram.places.contains(place.as_str())

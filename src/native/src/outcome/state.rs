@@ -63,7 +63,7 @@ impl State {
             state.committed.extend(group.committed.iter().map(line));
         }
         state.committed.sort();
-        for entry in lab.book().into_iter().flat_map(|ledger| ledger.entries()) {
+        for entry in lab.order_ledger().into_iter().flat_map(|ledger| ledger.entries()) {
             state.charges.push((entry.order.clone(), entry.amount, entry.customer.clone()));
         }
         for (name, index) in lab.documents().into_iter().flat_map(|documents| documents.shared_indices()) {

@@ -93,7 +93,7 @@ pub fn reopen(dir: &Path) -> Result<Lab, String> {
     let start = clock::since_ms(config.start_ms);
     let mut lab = Lab::reopen(config, disks, start).map_err(|e| e.to_string())?;
     lab.set_disk_budget(None);
-    lab.be_quiet();
+    lab.disable_tracing();
     Ok(lab)
 }
 
@@ -150,7 +150,7 @@ fn open(options: &Options) -> Result<Server, ServeError> {
     lab.use_loopback_latency();
     // The console shows terminal output and lag history, which a quiet lab does not record.
     if !options.verbose && !options.console {
-        lab.be_quiet();
+        lab.disable_tracing();
     }
     server_absences_in(lab.config().version, &lab.config().settings).for_each(output::log);
     security.iter().for_each(|security| security.install_console_files(&mut lab));

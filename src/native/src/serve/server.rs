@@ -388,7 +388,7 @@ impl Server {
     ) -> ConnectionId {
         let limits = Port {
             max_bytes: self.lab.largest_request_at(port),
-            allows_four_letter_words: self.lab.takes_words_at(port),
+            allows_four_letter_words: self.lab.is_zookeeper_port(port),
             needs_login: self.protocol().has_sasl(),
         };
         let connection = self.lab.connect_outside(port);

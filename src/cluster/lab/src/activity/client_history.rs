@@ -86,7 +86,7 @@ impl ClientHistory {
     }
 
     /// The last empty fetch for each partition and high watermark.
-    pub fn waits(&self) -> &BTreeMap<PartitionKey, BTreeMap<i64, EmptyFetch>> {
+    pub fn empty_fetches(&self) -> &BTreeMap<PartitionKey, BTreeMap<i64, EmptyFetch>> {
         self.all_empty_fetches.get(|| {
             let mut all = BTreeMap::<_, BTreeMap<_, _>>::new();
             for (topic_partition, fetches) in &self.empty_fetches {

@@ -171,7 +171,7 @@ impl Members {
     }
 
     /// The ownership periods, ordered by start time.
-    pub fn holds(&self) -> &[AssignmentSpan] {
+    pub fn assignment_spans(&self) -> &[AssignmentSpan] {
         &self.spans
     }
 
@@ -422,7 +422,7 @@ mod tests {
         members.set_process_assignment(at(6), a, partitions(&[0]));
         members.set_process_assignment(at(9), b, partitions(&[1]));
         members.record_exit(at(12), b, 137);
-        let found: Vec<_> = members.holds().iter().map(|h| (h.pid, h.partition, h.from, h.to)).collect();
+        let found: Vec<_> = members.assignment_spans().iter().map(|h| (h.pid, h.partition, h.from, h.to)).collect();
         let expected = [(a, 0, at(2), None), (a, 1, at(2), Some(at(6))), (b, 1, at(9), Some(at(12)))];
         assert_eq!(found, expected);
         let numbers: Vec<i32> = members.generations().iter().map(|g| g.number).collect();
@@ -437,7 +437,7 @@ mod tests {
             members.record_join_request((Time::ZERO, pid), "g", (None, 0), BTreeSet::new());
             members.set_process_assignment(Time::from_micros(u64::from(pid.0)), pid, partitions(&[0]));
         }
-        assert_eq!(members.holds()[0].to, Some(Time::from_micros(2)));
+        assert_eq!(members.assignment_spans()[0].to, Some(Time::from_micros(2)));
         assert!(members.get(Pid(1)).unwrap().held.is_empty() && !members.get(Pid(2)).unwrap().held.is_empty());
     }
 }

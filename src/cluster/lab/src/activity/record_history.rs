@@ -126,17 +126,17 @@ impl RecordHistory {
     }
 
     /// The records delivered to consumers, once per consumer, in order.
-    pub fn handed(&self) -> &BoundedLog<ObservedRecord> {
+    pub fn delivered(&self) -> &BoundedLog<ObservedRecord> {
         &self.delivered
     }
 
     /// Each consumer's first fetch offset in each partition that it received records from.
-    pub fn began(&self) -> &BTreeMap<(Pid, String, i32), i64> {
+    pub fn start_offsets(&self) -> &BTreeMap<(Pid, String, i32), i64> {
         &self.start_offsets
     }
 
     /// The lookups by timestamp, in order.
-    pub fn times(&self) -> &BoundedLog<TimestampLookup> {
+    pub fn timestamp_lookups(&self) -> &BoundedLog<TimestampLookup> {
         &self.timestamp_lookups
     }
 
@@ -146,7 +146,7 @@ impl RecordHistory {
     }
 
     /// The deleted segments. Each replica deletes its own, so a segment appears once per replica.
-    pub fn retired(&self) -> &BoundedLog<SegmentDeletion> {
+    pub fn deleted_segments(&self) -> &BoundedLog<SegmentDeletion> {
         &self.deleted_segments
     }
 

@@ -103,18 +103,13 @@ impl ShareHistory {
         &self.acknowledged
     }
 
-    /// An alias of [`ShareHistory::acquired`].
-    pub fn lent(&self) -> &BoundedLog<AcquiredRecord> {
-        self.acquired()
-    }
-
-    /// An alias of [`ShareHistory::acknowledged`].
-    pub fn judged(&self) -> &BoundedLog<AcknowledgedRecord> {
-        self.acknowledged()
-    }
-
     /// The last delivery of each of a partition's newest records, by offset.
-    pub fn dealt(&self, group: &str, topic: &str, partition: i32) -> impl Iterator<Item = (i64, LastDelivery)> {
+    pub fn last_deliveries(
+        &self,
+        group: &str,
+        topic: &str,
+        partition: i32,
+    ) -> impl Iterator<Item = (i64, LastDelivery)> {
         let key = (group.to_owned(), topic.to_owned(), partition);
         self.last_deliveries.get(&key).into_iter().flatten().map(|(offset, delivery)| (*offset, *delivery))
     }

@@ -46,7 +46,7 @@ impl Trial {
         let project = ottla_compose::parse(file, inputs)?;
         let config = LabConfig { brokers: 0, controllers: 0, version: version_for(&project), ..LabConfig::default() };
         let mut lab = Lab::new(config).expect("an empty machine is valid");
-        lab.be_quiet();
+        lab.disable_tracing();
         lab.stop_hashing_inputs();
         // A port that is published twice stops the start, and the diagnosis finds it in the file.
         let has_started = lab.start_compose(file, inputs).is_ok();

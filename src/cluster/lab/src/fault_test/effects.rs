@@ -83,7 +83,7 @@ impl Effects {
         };
         match &spec.output {
             TestOutput::Ledger => {
-                for (offset, entry) in (0..).zip(lab.book().into_iter().flat_map(crate::OrderLedger::entries)) {
+                for (offset, entry) in (0..).zip(lab.order_ledger().into_iter().flat_map(crate::OrderLedger::entries)) {
                     let effect = identify(records, &entry.order).map(|record| {
                         let amount = json(&records[record].value).and_then(|order| order["amount"].as_i64());
                         let altered = amount.filter(|amount| *amount != entry.amount).map(|_| Part::Amount);
@@ -123,7 +123,7 @@ impl Effects {
 pub(super) fn writes_outside_kafka(lab: &Lab, spec: &TestSpec) -> u64 {
     let reported = spec.failure_file.as_ref().and_then(|path| lab.download(path).ok()).map_or(0, |bytes| bytes.len());
     let written = match &spec.output {
-        TestOutput::Ledger => lab.book().map_or(0, |ledger| ledger.entries().len() as u64),
+        TestOutput::Ledger => lab.order_ledger().map_or(0, |ledger| ledger.entries().len() as u64),
         TestOutput::Index(name) => {
             let index = lab.documents().and_then(|all| all.shared_indices().get(name));
             index.and_then(|index| index.values().map(|document| document.sequence).max()).unwrap_or(0)

@@ -15,7 +15,7 @@ use ottla_world::{Fd, Note, Pid, Sink, TraceEvent};
 impl Lab {
     /// Disables tracing, and with it the event log, the ledger and terminal output. The simulation behaves the same but
     /// runs faster.
-    pub fn be_quiet(&mut self) {
+    pub fn disable_tracing(&mut self) {
         self.world.unwatch();
         self.activity = Activity::default();
         self.xray = Xray::default();
@@ -26,13 +26,13 @@ impl Lab {
     }
 
     /// Enables tracing again. A new lab has it enabled.
-    pub fn be_loud(&mut self) {
+    pub fn enable_tracing(&mut self) {
         self.world.watch();
     }
 
     /// From now on, collects the trace for [`Lab::take_tapped`] and builds no views from it. The simulation behaves the same.
     pub(crate) fn start_tap(&mut self) {
-        self.be_quiet();
+        self.disable_tracing();
         self.world.watch();
         self.chunks.clear();
         self.tap = Some(Vec::new());

@@ -101,7 +101,7 @@ impl Lab {
     }
 
     /// The tab completions for the text `before` in a terminal. Topic, group and server names come from `view`.
-    pub fn offers(&self, terminal: u32, before: &str, view: &LabView) -> Completions {
+    pub fn completions(&self, terminal: u32, before: &str, view: &LabView) -> Completions {
         let shell = self.shells.get(terminal as usize).and_then(|pid| self.world.process::<Shell>(*pid));
         let candidates = Candidates {
             files: Files::seen_from(&self.world, self.cluster.laptop()),

@@ -135,7 +135,7 @@ impl Ledger {
     }
 
     /// A topic's batches that were first sent to one broker, were acknowledged by another, and are not lost.
-    pub fn handed_over(&self, topic: &str) -> impl Iterator<Item = FailoverBatch> {
+    pub fn failover_batches(&self, topic: &str) -> impl Iterator<Item = FailoverBatch> {
         let acked_batches = self.partitions_of(topic).flat_map(|ledger| ledger.acked_batches.values());
         acked_batches.filter(|batch| !batch.lost && batch.first_node != batch.node).filter_map(|batch| {
             Some(FailoverBatch {

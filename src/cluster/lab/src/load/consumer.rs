@@ -110,7 +110,7 @@ impl LoadConsumer {
     }
 
     /// Whether it lost its partitions although it polls within `max.poll.interval.ms`.
-    pub fn was_thrown_out(&self) -> bool {
+    pub fn lost_partitions_unexpectedly(&self) -> bool {
         self.lost_partitions && self.work.duration_us < self.consumer.max_poll_interval_ms() * 1000
     }
 

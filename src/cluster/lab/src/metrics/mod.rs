@@ -1,6 +1,6 @@
 //! Kafka's metrics under their JMX names: a catalog, current values, a bounded history, and the JMX and Prometheus views.
 //!
-//! Reading metrics never changes a run. They do not depend on the trace, so they are also available after [`Lab::be_quiet`].
+//! Reading metrics never changes a run. They do not depend on the trace, so they work without tracing.
 
 mod catalog;
 mod cluster;

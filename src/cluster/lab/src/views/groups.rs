@@ -45,7 +45,8 @@ fn group_member(member: MemberView) -> GroupMemberRow {
 }
 
 fn assignment_spans(lab: &Lab, group: &str) -> Vec<AssignmentSpanRow> {
-    let newest = lab.activity.members().holds().iter().rev().filter(|span| span.group == group).take(MAX_SHOWN);
+    let newest =
+        lab.activity.members().assignment_spans().iter().rev().filter(|span| span.group == group).take(MAX_SHOWN);
     let mut rows: Vec<AssignmentSpanRow> = newest
         .map(|span| AssignmentSpanRow {
             topic: span.topic.clone(),

@@ -41,13 +41,13 @@ impl Lab {
 
     /// A view for the diagram. With more than [`crate::protocol::MAX_STRIPS`] replicas, each has only its last record
     /// and divergence is not computed. The partitions in `focused`, such as `orders-7`, always have full detail.
-    pub fn picture(&self, focused: &BTreeSet<String>) -> LabView {
+    pub fn focused_view(&self, focused: &BTreeSet<String>) -> LabView {
         self.view_with(|topics| Detail::for_topics(topics, focused))
     }
 
     /// The view that the page receives: a [`LabView`] with reduced detail, and the remaining parts of the diagram.
     pub fn diagram(&self, focused: &BTreeSet<String>) -> DiagramView {
-        self.diagram_of(self.picture(focused))
+        self.diagram_of(self.focused_view(focused))
     }
 
     /// Like [`Lab::diagram`], but without what the live page does not draw.

@@ -14,7 +14,7 @@ const MAX_SHOWN: usize = 30;
 
 impl Lab {
     /// The contents of the ledger service, if it is running.
-    pub fn book(&self) -> Option<&OrderLedger> {
+    pub fn order_ledger(&self) -> Option<&OrderLedger> {
         self.ledger_server().map(|(_, server)| server.resource())
     }
 

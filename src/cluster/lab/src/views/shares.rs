@@ -27,7 +27,8 @@ pub(super) fn by_group(lab: &Lab) -> OrderedMap<String, Vec<SharePartitionRow>> 
             deliveries: run.deliveries,
             member: run.member.map(|id| names.get(&id).cloned().unwrap_or(id)),
         };
-        let deliveries = lab.activity.sharing().dealt(&partition.group, &partition.topic, partition.partition);
+        let deliveries =
+            lab.activity.share_history().last_deliveries(&partition.group, &partition.topic, partition.partition);
         let deliveries = deliveries.map(|(offset, delivery)| ShareDeliveryRow {
             offset,
             pid: delivery.pid.0,

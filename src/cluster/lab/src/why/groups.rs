@@ -173,7 +173,7 @@ impl<'a> Chain<'a> {
             |history: &OffsetHistory| history.points.last().map_or(0, |(_, offsets)| offsets.end - progress(offsets));
         let worst = history.iter().filter(|history| lag(history) > 0).max_by_key(|history| lag(history))?;
         let topic_partition: PartitionKey = (worst.topic.clone(), worst.partition);
-        let spans = self.lab.activity.members().holds().iter().rev();
+        let spans = self.lab.activity.members().assignment_spans().iter().rev();
         let mut spans = spans.filter(|span| {
             span.group == group && (&span.topic, span.partition) == (&topic_partition.0, topic_partition.1)
         });
@@ -243,7 +243,7 @@ impl<'a> Chain<'a> {
     pub(super) fn explain_redelivery(&mut self, group: &str) -> Option<()> {
         let activity = &self.lab.activity;
         let spans: Vec<&AssignmentSpan> =
-            activity.members().holds().iter().filter(|span| span.group == group).collect();
+            activity.members().assignment_spans().iter().filter(|span| span.group == group).collect();
         let last_delivered = |span: &AssignmentSpan| {
             let delivered = activity.reads().iter().filter(|read| read.pid == span.pid);
             delivered
@@ -256,7 +256,8 @@ impl<'a> Chain<'a> {
                 span.pid != next.pid && (&span.topic, span.partition) == (&next.topic, next.partition)
             };
             let previous = spans[..n].iter().rev().find(is_predecessor)?;
-            let start_offset = *activity.story().began().get(&(next.pid, next.topic.clone(), next.partition))?;
+            let start_offset =
+                *activity.record_history().start_offsets().get(&(next.pid, next.topic.clone(), next.partition))?;
             (last_delivered(previous)? >= start_offset).then_some((*previous, *next, start_offset))
         });
         let (previous, next, start_offset) = redelivery?;

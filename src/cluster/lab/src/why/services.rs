@@ -107,7 +107,7 @@ impl<'a> Chain<'a> {
 
     /// Adds the moment at which a record was acknowledged, if that is known.
     fn add_produce_event(&mut self, kind: ServiceEvent, topic: &str, partition: i32, offset: i64) {
-        let mut written = self.lab.activity.story().written().iter();
+        let mut written = self.lab.activity.record_history().written().iter();
         if let Some(entry) =
             written.rfind(|entry| (entry.topic.as_str(), entry.partition, entry.offset) == (topic, partition, offset))
         {
@@ -176,8 +176,13 @@ impl<'a> Chain<'a> {
         let used = self.lab.activity.schema_uses().iter().rfind(|entry| entry.pid == pid.0 && !entry.is_writer)?;
         // Any other error already says all that is known.
         used.error.as_ref().filter(|error| error.contains("magic byte"))?;
-        let mut fetched =
-            self.lab.activity.story().handed().iter().filter(|entry| entry.pid == pid && entry.topic == used.topic);
+        let mut fetched = self
+            .lab
+            .activity
+            .record_history()
+            .delivered()
+            .iter()
+            .filter(|entry| entry.pid == pid && entry.topic == used.topic);
         let record = fetched.find(|entry| !entry.is_tombstone && !entry.value.starts_with('\0'))?;
         let (topic, partition, offset, kind) =
             (&used.topic, record.partition, record.offset, ServiceEvent::SchemaRegistered);

@@ -34,7 +34,7 @@ fn a_service_runs_and_restarts_as_its_unit_file_says() {
     expect(lab, "pkill -9 kcat; sleep 4; systemctl status app", &["activating (auto-restart) (Result: signal)"]);
     // The service restarts at the same moment with and without tracing.
     let mut quiet = lab.clone();
-    quiet.be_quiet();
+    quiet.disable_tracing();
     [&mut *lab, &mut quiet].into_iter().for_each(|lab| lab.run_for_ms(3000));
     assert_eq!(lab.state_hash(), quiet.state_hash());
     expect(lab, "systemctl status app", &["active (running)", "Restarts: 1", "Last exit: code=killed, signal=KILL"]);

@@ -25,7 +25,7 @@ pub(crate) struct Detection {
 pub(crate) fn check(journal: &LabJournal) -> Result<Option<Detection>, String> {
     let start = LabJournal { header: journal.header.clone(), entries: Vec::new() };
     let mut lab = Lab::replay(&start).map_err(|error| error.to_string())?;
-    lab.be_quiet();
+    lab.disable_tracing();
     let mut harness = Harness::new(lab, None);
     let outcome = run(&mut harness, journal);
     Ok(outcome.err().map(|violation| Detection { at: harness.lab.now(), violation }))

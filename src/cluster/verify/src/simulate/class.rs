@@ -94,7 +94,7 @@ pub(super) fn booted(class: u64) -> Result<Lab, Violation> {
         return Ok(lab);
     }
     let mut lab = Lab::new(config(class)).map_err(|error| Violation::Liveness(error.to_string()))?;
-    lab.be_quiet();
+    lab.disable_tracing();
     while let Some(reason) = inspect::why_not_in_sync(&lab) {
         if lab.now().as_millis() >= BOOT_LIMIT_MS {
             return Err(Violation::Liveness(format!("it does not come up: {reason}")));

@@ -38,7 +38,7 @@ impl<'a> Harness<'a> {
     /// Creates a harness. A `tail` enables the event log, which slows the run.
     pub(super) fn new(mut lab: Lab, tail: Option<&'a RefCell<EventLogTail>>) -> Harness<'a> {
         if tail.is_some() {
-            lab.be_loud();
+            lab.enable_tracing();
         }
         Harness { lab, watch: Watch::default(), events: 0, tail }
     }

@@ -81,7 +81,7 @@ fn each_figure_shows_what_its_totals_count() {
 fn the_link_replays_the_run_and_the_lab_counts_the_same_loss() {
     let link = Link::parse(&outcome("acks", &["1", "2", "7"]).link).unwrap();
     let lab = Lab::replay(&link.journal).unwrap();
-    assert!(!lab.is_astray() && lab.now().as_micros() == link.at_us);
+    assert!(!lab.has_diverged() && lab.now().as_micros() == link.at_us);
     assert_eq!(Measure::parse("lost tips").unwrap().read(&Facts::from_lab(&lab)).as_deref(), Some("3"));
     assert!(link.says.ends_with("acks=1, min_isr=2, crash=7."), "{}", link.says);
 }

@@ -70,7 +70,7 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
         excerpt(sent.get(r.args.number.parse::<usize>().ok()?.checked_sub(1)?)?.value.as_ref()?.as_bytes())
     }),
     ("partitions_of_key TOPIC KEY", |r| {
-        let written = r.facts.activity.story().written().iter();
+        let written = r.facts.activity.record_history().written().iter();
         list(
             written
                 .filter(|record| record.topic == r.args.topic && record.key.as_deref() == Some(r.args.key))
@@ -82,7 +82,7 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     }),
     ("newest TOPIC [KEY]", |r| {
         let has_key = |key: Option<&str>| r.args.key.is_empty() || key == Some(r.args.key);
-        let mut written = r.facts.activity.story().written().iter();
+        let mut written = r.facts.activity.record_history().written().iter();
         let record = written.rfind(|record| record.topic == r.args.topic && has_key(record.key.as_deref()))?;
         Some(format!("{}-{}@{}", record.topic, record.partition, record.offset))
     }),
@@ -175,7 +175,7 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
         text(
             r.facts
                 .lab
-                .book()?
+                .order_ledger()?
                 .entries()
                 .iter()
                 .filter(|entry| r.args.order.is_empty() || entry.order == r.args.order)

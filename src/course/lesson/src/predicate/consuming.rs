@@ -138,7 +138,8 @@ impl Facts<'_> {
 
     fn duplicates_in_ledger(&self, topic: &str, orders: u32, wanted: std::ops::RangeInclusive<u32>) -> Verdict {
         let mut counts: OrderedMap<&str, u32> = OrderedMap::new();
-        for record in self.lab.book().into_iter().flat_map(|ledger| ledger.entries()).map(|entry| entry.record.as_str())
+        for record in
+            self.lab.order_ledger().into_iter().flat_map(|ledger| ledger.entries()).map(|entry| entry.record.as_str())
         {
             if record.rsplit_once('-').is_some_and(|(name, _)| name == topic) {
                 *counts.entry(record).or_default() += 1;

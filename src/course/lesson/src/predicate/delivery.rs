@@ -123,7 +123,7 @@ impl Facts<'_> {
                 is_crash && fault.node == batch.first_asked && (batch.asked_at..=batch.told_at).contains(&fault.at)
             })
         };
-        let batches = self.ledger.handed_over(topic).filter(|batch| batch.acks == -1);
+        let batches = self.ledger.failover_batches(topic).filter(|batch| batch.acks == -1);
         batches.filter(leader_died_in_flight).map(|batch| batch.records).sum()
     }
 }

@@ -67,7 +67,9 @@ impl EffectPredicate {
     }
 
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
-        let Some(ledger) = facts.lab.book() else { return Verdict::Missing(msg!(goal_ledger_not_running).to_owned()) };
+        let Some(ledger) = facts.lab.order_ledger() else {
+            return Verdict::Missing(msg!(goal_ledger_not_running).to_owned());
+        };
         match self {
             EffectPredicate::AllBooked { topic, at_least } => facts.all_in_ledger(topic, *at_least),
             EffectPredicate::BookedTwice { at_least } => {
@@ -109,7 +111,7 @@ const KILLED: u8 = 137;
 impl Facts<'_> {
     /// The partitions and offsets of a topic's records in the ledger, optionally only those that one group entered.
     fn offsets_in_ledger(&self, topic: &str, group: Option<&str>) -> OrderedSet<(i32, i64)> {
-        let entries = self.lab.book().map_or(&[][..], |ledger| ledger.entries());
+        let entries = self.lab.order_ledger().map_or(&[][..], |ledger| ledger.entries());
         let group_entries = entries.iter().filter(|entry| group.is_none_or(|group| entry.by == group));
         let records =
             group_entries.filter_map(|entry| parse_record_id(&entry.record)).filter(|(name, ..)| *name == topic);
@@ -145,7 +147,7 @@ impl Facts<'_> {
         if !killed {
             return Verdict::Missing(msg!(goal_processor_not_killed).to_owned());
         }
-        let entries = self.lab.book().map_or(&[][..], |ledger| ledger.entries());
+        let entries = self.lab.order_ledger().map_or(&[][..], |ledger| ledger.entries());
         let records =
             entries.iter().filter(|entry| entry.by == group).filter_map(|entry| parse_record_id(&entry.record));
         let mut uncommitted =

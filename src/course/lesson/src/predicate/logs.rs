@@ -89,7 +89,7 @@ impl Facts<'_> {
     fn deleted_up_to(&self, topic: &str, partition: i32) -> i64 {
         let deletions = self
             .activity
-            .story()
+            .record_history()
             .deletions()
             .iter()
             .filter(|deletion| deletion.topic == topic && deletion.partition == partition);
@@ -124,7 +124,7 @@ impl Facts<'_> {
         let mut missing = no_topic(topic);
         for log in self.leaders(topic) {
             let (partition, start) = (log.partition, log.log_start_offset);
-            let deleted_segments = self.activity.story().retired().iter();
+            let deleted_segments = self.activity.record_history().deleted_segments().iter();
             let deleted_segments =
                 deleted_segments.filter(|segment| (segment.topic.as_str(), segment.partition) == (topic, partition));
             let mut deleted_segments =

@@ -135,7 +135,7 @@ impl<'a> Facts<'a> {
 
     /// The ownership periods of a group's partitions.
     pub(super) fn assignment_spans(&self, group: &str) -> Vec<&'a AssignmentSpan> {
-        self.activity.members().holds().iter().filter(|span| span.group == group).collect()
+        self.activity.members().assignment_spans().iter().filter(|span| span.group == group).collect()
     }
 
     /// A process's exit time and exit code.

@@ -208,7 +208,9 @@ impl Facts<'_> {
 
     fn booked_or_dead_lettered(&self, topic: &str, dead_letters: &str) -> Verdict {
         let Some(records) = self.records_of(topic) else { return Verdict::Missing(no_topic(topic)) };
-        let Some(ledger) = self.lab.book() else { return Verdict::Missing(msg!(goal_ledger_not_running).to_owned()) };
+        let Some(ledger) = self.lab.order_ledger() else {
+            return Verdict::Missing(msg!(goal_ledger_not_running).to_owned());
+        };
         let dead_letter_records = self.records_of(dead_letters).unwrap_or_default();
         let is_in_ledger = |record_id: &str| ledger.entries().iter().any(|entry| entry.record == record_id);
         let is_dead_letter =

@@ -216,7 +216,7 @@ impl Facts<'_> {
             true => msg!(goal_not_resumed, group),
             false => msg!(goal_no_commit, group),
         };
-        for ((pid, topic, partition), offset) in self.activity.story().began() {
+        for ((pid, topic, partition), offset) in self.activity.record_history().start_offsets() {
             let Some(joined) = self.joined_at(*pid).filter(|_| self.group_of(*pid) == Some(group)) else { continue };
             let Some((committer, committed)) = self.committed_before(group, (topic, *partition), joined) else {
                 continue;
@@ -315,12 +315,13 @@ impl Facts<'_> {
                 partition = topic_partition.1
             ));
         };
-        let has_started = self.activity.story().began().iter().any(|((pid, topic, partition), from)| {
-            let after = |at: Time| resets.iter().any(|(reset, to)| *reset < at && *to == offset);
-            (topic.as_str(), *partition, *from) == (topic_partition.0, topic_partition.1, offset)
-                && self.group_of(*pid) == Some(group)
-                && self.joined_at(*pid).is_some_and(after)
-        });
+        let has_started =
+            self.activity.record_history().start_offsets().iter().any(|((pid, topic, partition), from)| {
+                let after = |at: Time| resets.iter().any(|(reset, to)| *reset < at && *to == offset);
+                (topic.as_str(), *partition, *from) == (topic_partition.0, topic_partition.1, offset)
+                    && self.group_of(*pid) == Some(group)
+                    && self.joined_at(*pid).is_some_and(after)
+            });
         done_if(has_started, || match *last == offset {
             true => msg!(goal_not_read_from_reset, group, offset),
             false => msg!(goal_reset_elsewhere, group, topic = topic_partition.0, partition = topic_partition.1, last),
@@ -329,7 +330,9 @@ impl Facts<'_> {
 
     fn redelivered_count(&self, group: &str) -> u64 {
         let mut consumers_by_record: OrderedMap<(&str, i32, i64), OrderedSet<Pid>> = OrderedMap::new();
-        for record in self.activity.story().handed().iter().filter(|record| self.group_of(record.pid) == Some(group)) {
+        for record in
+            self.activity.record_history().delivered().iter().filter(|record| self.group_of(record.pid) == Some(group))
+        {
             consumers_by_record.entry((&record.topic, record.partition, record.offset)).or_default().insert(record.pid);
         }
         consumers_by_record.values().filter(|pids| pids.len() > 1).count() as u64

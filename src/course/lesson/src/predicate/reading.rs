@@ -144,12 +144,12 @@ impl<'a> Facts<'a> {
     /// The records of a topic that were delivered to consumers, in order.
     pub(super) fn delivered_records(&self, topic: &str) -> impl Iterator<Item = &'a ObservedRecord> {
         let topic = topic.to_owned();
-        self.activity.story().handed().iter().filter(move |record| record.topic == topic)
+        self.activity.record_history().delivered().iter().filter(move |record| record.topic == topic)
     }
 
     /// Whether a consumer started at a partition and offset that match `is_wanted`, and received the record there.
     fn read_from(&self, topic: &str, is_wanted: impl Fn(i32, i64) -> bool) -> Verdict {
-        let starts = self.activity.story().began().iter().filter(|((_, name, _), _)| name == topic);
+        let starts = self.activity.record_history().start_offsets().iter().filter(|((_, name, _), _)| name == topic);
         let mut last = None;
         for ((pid, _, partition), offset) in starts {
             let is_first_record = |record: &ObservedRecord| {
@@ -235,7 +235,8 @@ impl<'a> Facts<'a> {
 
     /// The partitions and offsets that lookups by timestamp returned, excluding log start offsets.
     fn found_by_time(&self, topic: &str) -> impl Iterator<Item = (i32, i64)> {
-        let lookups = self.activity.story().times().iter().filter(move |lookup| lookup.topic == topic);
+        let lookups =
+            self.activity.record_history().timestamp_lookups().iter().filter(move |lookup| lookup.topic == topic);
         let start = |partition| {
             self.leaders(topic).find(|log| log.partition == partition).map_or(0, |log| log.log_start_offset)
         };
@@ -245,7 +246,8 @@ impl<'a> Facts<'a> {
     }
 
     fn offset_for_time(&self, topic: &str) -> Verdict {
-        let lookups = || self.activity.story().times().iter().filter(|lookup| lookup.topic == topic);
+        let lookups =
+            || self.activity.record_history().timestamp_lookups().iter().filter(|lookup| lookup.topic == topic);
         // Take the last requested timestamp, preferring a response that has an offset.
         let last = lookups().map(|lookup| lookup.timestamp_ms).next_back();
         let last = lookups().filter(|lookup| Some(lookup.timestamp_ms) == last).max_by_key(|lookup| lookup.offset);

@@ -283,7 +283,7 @@ impl Facts<'_> {
 
     /// Each empty fetch for a record that was already in the leader's log, with its partition and the high watermark at that time.
     fn high_watermark_waits(&self, topic: &str) -> Vec<(i32, i64, &EmptyFetch)> {
-        let partitions = self.activity.client_history().waits().iter().filter(|((name, _), _)| name == topic);
+        let partitions = self.activity.client_history().empty_fetches().iter().filter(|((name, _), _)| name == topic);
         let all = partitions.flat_map(|(partition, waits)| {
             waits.iter().map(move |(high_watermark, fetch)| (partition, *high_watermark, fetch))
         });

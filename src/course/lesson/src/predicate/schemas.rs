@@ -94,7 +94,7 @@ impl Facts<'_> {
             P::SubjectEnforced { topic } => self.why_not_enforced(topic),
             P::AvroCharged { topic } => {
                 let records = self.avro_records(topic);
-                let entries = self.lab.book().map_or(&[][..], |ledger| ledger.entries());
+                let entries = self.lab.order_ledger().map_or(&[][..], |ledger| ledger.entries());
                 let mut orders = records.iter().filter_map(|record| Some((record.id()?, record.offset)));
                 match orders.find(|(id, _)| entries.iter().all(|entry| entry.order != *id)) {
                     Some((id, offset)) => Some(msg!(goal_order_not_charged, topic, id, offset)),

@@ -118,7 +118,11 @@ impl<'a> Facts<'a> {
     /// The records acknowledged since the newest topic of this name was created.
     pub(super) fn acknowledged_since_created(&self, topic: &str) -> impl Iterator<Item = &'a ObservedRecord> {
         let (topic, created) = (topic.to_owned(), self.created_at(topic));
-        self.activity.story().written().iter().filter(move |record| record.topic == topic && record.at >= created)
+        self.activity
+            .record_history()
+            .written()
+            .iter()
+            .filter(move |record| record.topic == topic && record.at >= created)
     }
 
     fn segment_dumped(&self, topic: &str, file: &str) -> bool {

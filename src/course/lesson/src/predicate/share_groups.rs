@@ -93,7 +93,7 @@ fn is_same_record(acquired: &AcquiredRecord, ack: &AcknowledgedRecord) -> bool {
 impl<'a> Facts<'a> {
     fn acquired(&self, topic: &str) -> impl Iterator<Item = &'a AcquiredRecord> {
         let topic = topic.to_owned();
-        self.activity.sharing().acquired().iter().filter(move |acquired| acquired.topic == topic)
+        self.activity.share_history().acquired().iter().filter(move |acquired| acquired.topic == topic)
     }
 
     fn acknowledged(
@@ -102,7 +102,7 @@ impl<'a> Facts<'a> {
         acknowledge_type: AcknowledgeType,
     ) -> impl Iterator<Item = &'a AcknowledgedRecord> {
         let topic = topic.to_owned();
-        let all = self.activity.sharing().acknowledged().iter();
+        let all = self.activity.share_history().acknowledged().iter();
         all.filter(move |ack| ack.topic == topic && ack.acknowledge_type == acknowledge_type)
     }
 

@@ -68,6 +68,6 @@ fn a_journal_is_reported_once_when_its_playback_ends() {
 #[test]
 fn a_diverged_run_that_is_shared_again_replays_faithfully() {
     let replay = Lab::replay(&diverging()).unwrap();
-    assert!(replay.is_astray());
+    assert!(replay.has_diverged());
     assert_eq!(link_notices(&link(replay.journal())), []);
 }

@@ -56,7 +56,7 @@ impl Engine {
         let mut updates = vec![HistoryUpdate::Linked { says, lesson }.into()];
         updates.extend(self.variant_update());
         updates.extend(self.screen.messages());
-        if self.newest().is_astray() {
+        if self.newest().has_diverged() {
             updates.push(SessionUpdate::Notice(Notice::Astray).into());
         }
         updates.extend(compared.map(|journal| self.compare_with(&journal)).unwrap_or_default());

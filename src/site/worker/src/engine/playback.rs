@@ -61,7 +61,7 @@ impl Playback {
         while let Some(entry) = self.entries.pop_front_if(|entry| entry.at <= lab.now()) {
             on_input(lab, &entry.input);
             lab.apply(&entry.input);
-            self.has_diverged |= matches!(entry.input, LabInput::End { .. }) && lab.is_astray();
+            self.has_diverged |= matches!(entry.input, LabInput::End { .. }) && lab.has_diverged();
         }
     }
 

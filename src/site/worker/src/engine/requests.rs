@@ -51,7 +51,7 @@ impl Engine {
         match request {
             InputRequest::Apply(input) => self.input(input),
             InputRequest::Complete { terminal, before } => {
-                vec![TerminalUpdate::Offers(self.lab.offers(*terminal, before, &self.last_view)).into()]
+                vec![TerminalUpdate::Offers(self.lab.completions(*terminal, before, &self.last_view)).into()]
             }
         }
     }

@@ -18,7 +18,7 @@ impl Engine {
     pub fn restore_screen_and_journal(&mut self, screen: Option<&str>, run: Option<&str>) {
         let slot = self.lab_writer.as_ref().map(|lab_writer| lab_writer.slot().clone());
         if let Some(run) = run.zip(slot.as_ref()).and_then(|(text, slot)| run::read(text, slot)) {
-            self.lab.went_on_from(run);
+            self.lab.continue_journal(run);
         }
         let screen = screen.zip(slot).and_then(|(text, slot)| Screen::read(text, &slot)).unwrap_or_default();
         elect_preferred_leaders(&mut self.lab, &screen);

@@ -235,7 +235,7 @@ impl StoredRun<'_> {
         let mut lab = Lab::begin(&LabJournal { header, entries: Vec::new() }).or(Err(RecoveryReason::NoJournal))?;
         if let (Some(index), Some(_)) = (index, &recovery) {
             let before = LabJournal { header: journal.header.clone(), entries: journal.entries[..index].to_vec() };
-            lab.went_on_from(&before.to_text());
+            lab.continue_journal(&before.to_text());
         }
         let is_same_run = *lab.config() == self.saved.meta.config && journal.entries.starts_with(lab.entries());
         if is_same_run { Ok((lab, recovery)) } else { Err(RecoveryReason::NoJournal) }

@@ -69,7 +69,7 @@ fn records_survive_a_reload_of_the_page() {
     let journal = engine.lab().journal();
     assert!(journal.header.lab.get("disks").is_none(), "{}", journal.header.lab);
     let reopened = Lab::replay(&journal).unwrap();
-    assert!(!reopened.is_astray() && reopened.state_hash() == engine.lab().state_hash());
+    assert!(!reopened.has_diverged() && reopened.state_hash() == engine.lab().state_hash());
     let updates = engine.handle_request(&HistoryRequest::Share { says: String::new(), with_lesson: false }.into());
     assert!(matches!(updates.as_slice(), [Update::History(HistoryUpdate::Link(Ok(_)))]), "{updates:?}");
 }

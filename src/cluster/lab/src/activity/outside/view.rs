@@ -31,8 +31,7 @@ const DISCONNECTED_MS: u64 = 60_000;
 const MAX_DISCONNECTED: usize = 2;
 
 impl Lab {
-    /// Starts tracking real clients for [`Lab::live_state`]. This has no effect in a quiet lab, which records no
-    /// activity.
+    /// Starts tracking real clients for [`Lab::live_state`]. Tracing must be enabled.
     pub fn watch_outside_clients(&mut self) {
         self.activity.outside.get_or_insert_default();
     }

@@ -139,7 +139,7 @@ impl Clients {
             lost_group: false,
             received: Vec::new(),
         });
-        if history.is_fault_free && process.was_thrown_out() {
+        if history.is_fault_free && process.lost_partitions_unexpectedly() {
             return Err(Violation::MemberEvicted(format!("{} of {:?}", history.name, history.group)));
         }
         history.was_reset = process.was_reset();

@@ -90,7 +90,7 @@ fn replica(input: FigureInput<'_>, partition: &PartitionRow, broker: i32, lost: 
 
 /// How often each record of the first partition is in the ledger, and the offset at which each restarted consumer resumed.
 pub(super) fn deliveries(input: FigureInput<'_>) -> Option<Figure> {
-    let (ledger, length) = (input.facts.lab.book()?, (input.acknowledged().count() as u32).min(MAX_COLUMNS));
+    let (ledger, length) = (input.facts.lab.order_ledger()?, (input.acknowledged().count() as u32).min(MAX_COLUMNS));
     let consumers: OrderedSet<_> = input.fetched().map(|record| record.pid).collect();
     let consumer = |(index, pid): (usize, _)| {
         let offsets = input.fetched().filter(|record| record.pid == pid).map(|record| record.offset);

@@ -165,12 +165,12 @@ impl<'a> FigureInput<'a> {
 
     /// The acknowledged records of the topic, in order.
     fn acknowledged(self) -> impl Iterator<Item = &'a ObservedRecord> {
-        self.facts.activity.story().written().iter().filter(move |record| record.topic == self.name)
+        self.facts.activity.record_history().written().iter().filter(move |record| record.topic == self.name)
     }
 
     /// The records of the topic that consumers fetched, in order.
     fn fetched(self) -> impl Iterator<Item = &'a ObservedRecord> {
-        self.facts.activity.story().handed().iter().filter(move |record| record.topic == self.name)
+        self.facts.activity.record_history().delivered().iter().filter(move |record| record.topic == self.name)
     }
 
     /// The wall-clock time of a moment in the run.

@@ -104,7 +104,7 @@ fn fill_gaps(cells: &[FigureCell], axis: Axis, tone: Tone, text: &str) -> Vec<Fi
 /// Which member of a group owned each partition, and when none did.
 pub(super) fn assignments(input: FigureInput<'_>) -> Option<Figure> {
     let (axis, members) = (Axis::new(input)?, input.facts.activity.members());
-    let spans = || members.holds().iter().filter(|span| span.group == input.name);
+    let spans = || members.assignment_spans().iter().filter(|span| span.group == input.name);
     let pids: OrderedSet<_> = spans().map(|span| span.pid).collect();
     let partitions: OrderedSet<_> = spans().map(|span| (&span.topic, span.partition)).collect();
     let row = |(topic, partition): &(&String, i32)| {

@@ -156,5 +156,5 @@ impl Engine {
 /// A notice that the replay differs from the recorded run, if the journal has a history hash. Disk digests alone prove
 /// nothing, because a what-if run inherits them from the run that it changes.
 fn divergence_notice(journal: &LabJournal, replay: &Lab) -> Option<WorkerUpdate> {
-    (recorded_hash(journal).is_some() && replay.is_astray()).then(|| SessionUpdate::Notice(Notice::Astray).into())
+    (recorded_hash(journal).is_some() && replay.has_diverged()).then(|| SessionUpdate::Notice(Notice::Astray).into())
 }

@@ -394,7 +394,7 @@ fn checked_prediction(typed_lines: &[(u32, &str, u64)]) -> Question {
         }
         // The first fetch offset of the newest consumer, taken from its own frames.
         PredictionKind::Again => {
-            let mut began = engine.lab().activity().story().began().iter();
+            let mut began = engine.lab().activity().record_history().start_offsets().iter();
             began.rfind(|((_, topic, _), _)| *topic == question.topic).map(|(_, offset)| *offset)
         }
     };

@@ -70,12 +70,12 @@ impl Engine {
                 index.min(new_index)
             }
             Variation::Setting { key, value } => {
-                let lab = newest.again(|config| drop(config.settings.insert(key.clone(), value.clone())));
+                let lab = newest.recreate(|config| drop(config.settings.insert(key.clone(), value.clone())));
                 entries.iter_mut().for_each(|entry| replace_config_value(&mut entry.input, key, value));
                 return self.replay_on(lab.ok()?, &entries);
             }
             Variation::Chance { seed } => {
-                return self.replay_on(newest.again(|config| config.seed = *seed).ok()?, &entries);
+                return self.replay_on(newest.recreate(|config| config.seed = *seed).ok()?, &entries);
             }
         };
         let at = entries.get(from).map_or(newest.now(), |entry| entry.at);
@@ -205,7 +205,7 @@ impl OutcomeTracker {
             out_of_order: view.ledger.out_of_order,
             refused: lab.ledger().refused_records(),
             fetched_again: activity.fetched_again(),
-            revoked: activity.members().holds().iter().filter(|hold| hold.to.is_some()).count() as u64,
+            revoked: activity.members().assignment_spans().iter().filter(|hold| hold.to.is_some()).count() as u64,
             waited_ms: self.outcome.waited_ms,
         };
         let mut partitions =
