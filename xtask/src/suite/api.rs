@@ -29,8 +29,11 @@ pub fn install_checker() -> Result<()> {
 /// Fails if a library of the baseline has changed incompatibly, or is gone.
 pub fn check() -> Result<()> {
     setup::wasm_target()?;
-    let (old, new) = (baseline()?, work_dir().join("current"));
-    document(&root(), &new)?;
+    let (baseline, current) = (baseline()?, work_dir().join("current"));
+    document(&root(), &current)?;
+    let (old, new) = (work_dir().join("baseline-inlined"), work_dir().join("current-inlined"));
+    inline_reexports(&baseline, &old)?;
+    inline_reexports(&current, &new)?;
     let mut broken = Vec::new();
     for name in json_files(&old)? {
         let mut checker = Command::new(executable("api/bin", "cargo-semver-checks"));
@@ -42,6 +45,12 @@ pub fn check() -> Result<()> {
         }
     }
     if broken.is_empty() { Ok(()) } else { Err(format!("incompatible with {BASELINE}: {}", broken.join(", ")).into()) }
+}
+
+/// Adds to each library the items that it re-exports from the others, because the checker reads one crate at a time.
+fn inline_reexports(input: &Path, output: &Path) -> Result<()> {
+    clear(output)?;
+    run("inline-reexports", Command::new(executable("xtask", "inline-reexports")).arg(input).arg(output))
 }
 
 fn work_dir() -> PathBuf {
