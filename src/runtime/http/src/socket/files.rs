@@ -76,7 +76,7 @@ fn content_type(path: &str) -> &'static str {
         Some("js" | "mjs") => "text/javascript; charset=utf-8",
         Some("css") => "text/css; charset=utf-8",
         Some("md") => "text/plain; charset=utf-8", // Some browsers would download `text/markdown`.
-        Some("wasm") => "application/wasm", // Required for streaming compilation.
+        Some("wasm") => "application/wasm",        // Required for streaming compilation.
         Some("json") => "application/json",
         Some("webmanifest") => "application/manifest+json",
         Some("svg") => "image/svg+xml",
