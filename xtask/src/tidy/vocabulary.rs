@@ -193,13 +193,13 @@ echo the writer
 Fine.
 :::
 "#;
-        assert_eq!(lines(LESSON, lesson), []);
+        assert_eq!(lines(LESSON, lesson), [0_usize; 0]);
         assert_eq!(
             lines(CATALOGUE, "# A reader\nreader = Hello { $reader }, {$writer}\nb = { $x ->\n *[twin] X\n }"),
             []
         );
         for path in ["README.md", "lessons/README.md", "messages/de/ui/a.ftl", "src/a.rs"] {
-            assert_eq!(lines(path, "a = \"The reader\""), [], "{path}");
+            assert_eq!(lines(path, "a = \"The reader\""), [0_usize; 0], "{path}");
         }
     }
 
@@ -215,16 +215,16 @@ Fine.
             "Press Start. Again, nothing happens.",
             "We recommend the command.",
         ] {
-            assert_eq!(lines(CATALOGUE, &format!("a = {text}")), [], "{text}");
+            assert_eq!(lines(CATALOGUE, &format!("a = {text}")), [0_usize; 0], "{text}");
         }
-        assert_eq!(lines(CATALOGUE, "a = Start\nb = Again"), []);
+        assert_eq!(lines(CATALOGUE, "a = Start\nb = Again"), [0_usize; 0]);
     }
 
     #[test]
     fn an_allowance_permits_exactly_one_use() {
         let lesson = |head: &str, body: &str| lines(LESSON, &format!("+++\n{head}\n+++\n{body}\n"));
         let allow = "# allow-analogy: bookmark";
-        assert_eq!(lesson(allow, "It is like a bookmark."), []);
+        assert_eq!(lesson(allow, "It is like a bookmark."), [0_usize; 0]);
         assert_eq!(lesson(allow, "It is like a bookmark.\nMove the bookmark."), [5]);
         assert_eq!(lesson(allow, "A reader has a bookmark."), [4]);
         assert_eq!(lesson(allow, "No analogy."), [2]);
