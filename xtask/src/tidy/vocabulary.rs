@@ -196,7 +196,7 @@ Fine.
         assert_eq!(lines(LESSON, lesson), [0_usize; 0]);
         assert_eq!(
             lines(CATALOGUE, "# A reader\nreader = Hello { $reader }, {$writer}\nb = { $x ->\n *[twin] X\n }"),
-            []
+            [0_usize; 0]
         );
         for path in ["README.md", "lessons/README.md", "messages/de/ui/a.ftl", "src/a.rs"] {
             assert_eq!(lines(path, "a = \"The reader\""), [0_usize; 0], "{path}");
