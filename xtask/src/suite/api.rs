@@ -10,6 +10,7 @@ use std::{
 use crate::{
     process::{Result, WASM, cargo, executable, root, run, target_dir},
     setup,
+    tools::{self, Purpose},
 };
 
 /// The commit whose public items must keep working.
@@ -29,6 +30,7 @@ pub fn install_checker() -> Result<()> {
 /// Fails if a library of the baseline has changed incompatibly, or is gone.
 pub fn check() -> Result<()> {
     setup::wasm_target()?;
+    tools::build(Purpose::Release)?;
     let (baseline, current) = (baseline()?, work_dir().join("current"));
     document(&root(), &current)?;
     let (old, new) = (work_dir().join("baseline-inlined"), work_dir().join("current-inlined"));

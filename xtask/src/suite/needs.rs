@@ -27,7 +27,7 @@ pub enum Need {
     Binary,
     /// The `ottla` binary as `cargo install` builds it.
     ReleaseBinary,
-    /// The programs of the `tools` crate, including those that run the wasm tests.
+    /// The programs that run the wasm tests.
     TestTools,
     /// The release site in `dist/`.
     Site,

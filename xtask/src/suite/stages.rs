@@ -81,7 +81,7 @@ pub const SLOW: &[Stage] = &[
     Stage {
         name: "api",
         about: "The public Rust items of the last release still work",
-        needs: &[SemverChecks, TestTools],
+        needs: &[SemverChecks],
         check: api::check,
     },
     Stage {
