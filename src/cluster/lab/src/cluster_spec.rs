@@ -164,7 +164,7 @@ fn setting_problem(config: &LabConfig, key: &str, value: &str) -> Option<String>
         return Some(unsupported.trim_start_matches("[ottla] ").to_owned());
     }
     let known = config_key_in(version, ConfigKind::Broker, name).filter(|_| name == key || is_security_setting(name));
-    let Some(known) = known else { return Some(unknown(version, key)) };
+    let Some(known) = known else { return Some(unknown_key_problem(version, key)) };
     let describes_listeners = config.has_secured_listener() && LISTENER_SETTINGS.contains(&key);
     if (MANAGED_SETTINGS.contains(&key) && !describes_listeners) || key == "advertised.listeners" {
         return Some(msg!(spec_managed, key));
@@ -173,7 +173,7 @@ fn setting_problem(config: &LabConfig, key: &str, value: &str) -> Option<String>
 }
 
 /// Explains a key that is not a broker setting of this version.
-fn unknown(version: KafkaVersion, key: &str) -> String {
+fn unknown_key_problem(version: KafkaVersion, key: &str) -> String {
     let is_broker_key = |version, name: &str| config_key_in(version, ConfigKind::Broker, name).is_some();
     let from_variable = key.trim_start_matches("KAFKA_").trim_start_matches("CFG_").to_lowercase().replace('_', ".");
     let from_topic = config_key_in(version, ConfigKind::Topic, key).and_then(|topic_key| topic_key.synonym());

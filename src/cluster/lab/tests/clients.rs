@@ -199,7 +199,7 @@ fn settings(pairs: &[(&str, &str)]) -> BTreeMap<String, String> {
     map
 }
 
-fn producing(topic: &str, script: &[(u64, &str)]) -> Tool {
+fn producer_tool(topic: &str, script: &[(u64, &str)]) -> Tool {
     let record = |(at, value): &(u64, &str)| {
         let bytes = Some(Bytes::copy_from_slice(value.as_bytes()));
         (*at, ProducerRecord { topic: topic.into(), key: bytes.clone(), value: bytes, ..ProducerRecord::default() })
@@ -208,7 +208,7 @@ fn producing(topic: &str, script: &[(u64, &str)]) -> Tool {
     Tool { producer, script: script.iter().map(record).collect(), ..Tool::default() }
 }
 
-fn consuming(topic: &str, group: &str) -> Tool {
+fn consumer_tool(topic: &str, group: &str) -> Tool {
     let pairs = [("group.id", group), ("auto.offset.reset", "earliest"), ("client.id", "console-consumer")];
     let mut consumer = Consumer::new(&settings(&pairs)).unwrap();
     consumer.subscribe(&[topic.to_owned()]).unwrap();
@@ -219,8 +219,8 @@ fn consuming(topic: &str, group: &str) -> Tool {
 fn records_are_produced_and_consumed_and_their_offsets_committed() {
     let mut cluster = Cluster::start();
     cluster.create("orders", 3);
-    let producer = cluster.run(producing("orders", &[(0, "a"), (0, "b"), (0, "c"), (15_000, "d")]));
-    let mut tool = consuming("orders", "billing");
+    let producer = cluster.run(producer_tool("orders", &[(0, "a"), (0, "b"), (0, "c"), (15_000, "d")]));
+    let mut tool = consumer_tool("orders", "billing");
     tool.close_at_ms = Some(25_000);
     let consumer = cluster.run(tool);
     cluster.run_until_s(20);
@@ -241,7 +241,7 @@ fn records_are_produced_and_consumed_and_their_offsets_committed() {
 #[test]
 fn the_first_record_auto_creates_a_missing_topic() {
     let mut cluster = Cluster::start();
-    let producer = cluster.run(producing("new_topic", &[(0, "hello")]));
+    let producer = cluster.run(producer_tool("new_topic", &[(0, "hello")]));
     cluster.run_until_s(15);
     let tool = cluster.tool(producer);
     assert!(matches!(tool.delivered[..], [ProducerEvent::Delivered { offset: 0, .. }]), "{:?}", tool.delivered);
@@ -253,9 +253,9 @@ fn the_first_record_auto_creates_a_missing_topic() {
 fn two_members_split_the_partitions_until_one_leaves() {
     let mut cluster = Cluster::start();
     cluster.create("orders", 3);
-    let first = cluster.run(consuming("orders", "billing"));
+    let first = cluster.run(consumer_tool("orders", "billing"));
     cluster.run_until_s(20);
-    let mut tool = consuming("orders", "billing");
+    let mut tool = consumer_tool("orders", "billing");
     tool.close_at_ms = Some(40_000);
     let second = cluster.run(tool);
     cluster.run_until_s(35);
@@ -279,8 +279,8 @@ fn clients_survive_the_death_of_a_leader() {
     cluster.create("orders", 3);
     let script: Vec<(u64, String)> = (0..40).map(|i| (13_000 + i * 500, format!("{i:02}"))).collect();
     let script: Vec<(u64, &str)> = script.iter().map(|(at, value)| (*at, value.as_str())).collect();
-    let producer = cluster.run(producing("orders", &script));
-    let consumer = cluster.run(consuming("orders", "billing"));
+    let producer = cluster.run(producer_tool("orders", &script));
+    let consumer = cluster.run(consumer_tool("orders", "billing"));
     cluster.run_until_s(20);
     cluster.kill(2);
     cluster.run_until_s(80);
@@ -308,7 +308,7 @@ fn clients_survive_the_death_of_a_leader() {
 fn the_admin_client_lists_describes_and_deletes() {
     let mut cluster = Cluster::start();
     cluster.create("orders", 3);
-    cluster.run(producing("orders", &[(0, "a"), (0, "b")]));
+    cluster.run(producer_tool("orders", &[(0, "a"), (0, "b")]));
     cluster.run_until_s(15);
     let partitions: BTreeMap<TopicPartition, OffsetSpec> =
         (0..3).map(|p| (TopicPartition::new("orders", p), OffsetSpec::Latest)).collect();
@@ -337,8 +337,8 @@ fn the_admin_client_lists_describes_and_deletes() {
 fn a_coordinator_failover_causes_no_rebalance() {
     let mut cluster = Cluster::start();
     cluster.create("orders", 3);
-    let consumer = cluster.run(consuming("orders", "billing"));
-    cluster.run(producing("orders", &[(0, "a"), (45_000, "b")]));
+    let consumer = cluster.run(consumer_tool("orders", "billing"));
+    cluster.run(producer_tool("orders", &[(0, "a"), (45_000, "b")]));
     cluster.run_until_s(20);
     let request = AdminRequest::DescribeConsumerGroups { groups: vec!["billing".into()] };
     let Ok(AdminResponse::GroupDescriptions(results)) = cluster.admin_call(request, 2) else { panic!() };

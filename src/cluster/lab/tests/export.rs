@@ -22,13 +22,13 @@ fn file(lab: &Lab, name: &str) -> String {
 }
 
 /// The exported values of a topic.
-fn exported(lab: &Lab, topic: &str) -> Vec<String> {
+fn exported_values(lab: &Lab, topic: &str) -> Vec<String> {
     let records = file(lab, "records.tsv");
     let lines = records.lines().map(|line| line.split('\t').collect::<Vec<_>>());
     lines.filter(|fields| fields[0] == topic).map(|fields| fields[4].to_owned()).collect()
 }
 
-fn consumed(lab: &mut Lab, topic: &str) -> Vec<String> {
+fn consumed_values(lab: &mut Lab, topic: &str) -> Vec<String> {
     let read =
         format!("kafka-console-consumer.sh {SERVER} --topic {topic} --partition 0 --offset earliest --timeout-ms 3000");
     let (_, printed, _) = SHELL.capture(lab, &format!("{read} --isolation-level read_committed"));
@@ -46,9 +46,9 @@ fn aborted_records_are_not_exported() {
     let load = Load::Transact { name, settings, topic, interval_us: 20_000, until_us, size: 4, abort_every: 3 };
     lab.apply(&LabInput::Load(load));
     lab.run_for_ms(6_000);
-    let read = consumed(&mut lab, "t");
+    let read = consumed_values(&mut lab, "t");
     assert!(read.len() > 20 && !read.contains(&"w:8".to_owned()), "{read:?}");
-    assert_eq!(exported(&lab, "t"), read);
+    assert_eq!(exported_values(&lab, "t"), read);
     assert!(file(&lab, "README.txt").contains("Offsets differ in these partitions"));
 }
 
@@ -66,7 +66,7 @@ fn committed_offsets_point_to_the_same_records_after_a_deletion() {
     let delete = r#"{"partitions":[{"topic":"t","partition":0,"offset":4}],"version":1}"#;
     let script = format!("cat > d.json; kafka-delete-records.sh {SERVER} --offset-json-file d.json");
     SHELL.with_stdin(delete).run(&mut lab, &script);
-    assert_eq!(exported(&lab, "t"), ["4", "5", "6", "7", "8", "9"]);
+    assert_eq!(exported_values(&lab, "t"), ["4", "5", "6", "7", "8", "9"]);
     assert!(file(&lab, "load.sh").contains("committed g <<'THE END'\nt,0,3\n"));
 }
 
@@ -105,7 +105,7 @@ fn records_are_exported_from_the_disks_of_dead_brokers() {
         lab.apply(&LabInput::Node { node, action: NodeAction::Kill });
     }
     lab.run_for_ms(1_000);
-    assert_eq!(exported(&lab, "t"), ["a", "b"]);
+    assert_eq!(exported_values(&lab, "t"), ["a", "b"]);
     lab.apply(&LabInput::Node { node: 11, action: NodeAction::Kill });
     lab.run_for_ms(1_000);
     assert!(lab.export().is_err());

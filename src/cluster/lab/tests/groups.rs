@@ -101,7 +101,7 @@ fn with_each_protocol(members: usize, scenario: impl Fn(&mut Fixture)) {
 }
 
 #[test]
-fn the_coordinator_dies_during_a_rebalance() {
+fn the_group_recovers_if_the_coordinator_dies_during_a_rebalance() {
     with_each_protocol(2, |fixture| {
         fixture.join();
         fixture.lab.run_for_ms(700);
@@ -130,7 +130,7 @@ fn a_member_that_is_paused_beyond_its_session_timeout_rejoins() {
 }
 
 #[test]
-fn a_topic_gains_partitions_while_members_join_and_leave() {
+fn new_partitions_are_assigned_while_members_join_and_leave() {
     with_each_protocol(2, |fixture| {
         fixture.run(&format!("kafka-topics.sh {ALL_SERVERS} --alter --topic t --partitions 9"));
         fixture.join();

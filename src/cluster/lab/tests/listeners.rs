@@ -8,23 +8,23 @@ use ottla_wire::KafkaVersion;
 
 const SHELL: Shell = Shell::new(Wait::UntilEndOfInstant, 20_000).allow_timeout();
 
-fn started(config: LabConfig) -> Lab {
+fn start_lab(config: LabConfig) -> Lab {
     let mut lab = Lab::new(LabConfig { controllers: 1, ..config }).unwrap();
     lab.run_for_ms(5000);
     assert!(lab.is_ready());
     lab
 }
 
-fn docker(brokers: u32, settings: &[(&str, &str)]) -> Lab {
+fn docker_lab(brokers: u32, settings: &[(&str, &str)]) -> Lab {
     let settings = settings.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect();
-    started(LabConfig { brokers, docker: true, settings, ..LabConfig::default() })
+    start_lab(LabConfig { brokers, docker: true, settings, ..LabConfig::default() })
 }
 
 #[test]
 fn clients_stay_on_the_listener_that_they_bootstrapped_from() {
     for version in KafkaVersion::ALL {
         let external_listener = Some("127.0.0.1:29092".parse().unwrap());
-        let mut lab = started(LabConfig { brokers: 2, external_listener, ..LabConfig::for_version(version) });
+        let mut lab = start_lab(LabConfig { brokers: 2, external_listener, ..LabConfig::for_version(version) });
         let server = "--bootstrap-server localhost:29092";
         SHELL.run(
             &mut lab,
@@ -56,7 +56,7 @@ fn clients_stay_on_the_listener_that_they_bootstrapped_from() {
 
 #[test]
 fn the_host_reaches_a_published_port_and_no_container_name() {
-    let mut lab = docker(1, &[]);
+    let mut lab = docker_lab(1, &[]);
     assert!(SHELL.run(&mut lab, "kcat -b localhost:9092 -L").contains("broker 1 at kafka:9092"));
     let output = SHELL.run(&mut lab, "timeout 3 kafka-topics.sh --bootstrap-server localhost:9092 --list");
     assert!(output.contains("java.net.UnknownHostException: kafka"), "{output}");
@@ -77,7 +77,7 @@ fn the_host_reaches_a_published_port_and_no_container_name() {
 #[test]
 fn the_host_reaches_neither_an_unpublished_port_nor_a_loopback_listener() {
     for (listeners, port) in [("PLAINTEXT://:19092", 19_092), ("PLAINTEXT://localhost:9092", 9092)] {
-        let mut lab = docker(1, &[("listeners", listeners)]);
+        let mut lab = docker_lab(1, &[("listeners", listeners)]);
         let output =
             SHELL.run(&mut lab, &format!("timeout 3 kafka-topics.sh --bootstrap-server localhost:{port} --list"));
         assert!(output.contains("Connection to node -1"), "{listeners}: {output}");
@@ -95,7 +95,7 @@ fn reconfigure(lab: &mut Lab, id: i32, lines: &str) -> String {
 
 #[test]
 fn localhost_in_a_container_is_that_container() {
-    let mut lab = docker(1, &[("advertised.listeners", "PLAINTEXT://localhost:9092")]);
+    let mut lab = docker_lab(1, &[("advertised.listeners", "PLAINTEXT://localhost:9092")]);
     let list = |server: &str| format!("timeout 3 kafka-topics.sh --bootstrap-server {server} --list");
     for (container, server, wanted) in [
         ("kafka", "localhost:9092", ""),
@@ -116,7 +116,7 @@ fn localhost_in_a_container_is_that_container() {
 #[test]
 fn brokers_in_containers_replicate_over_the_inter_broker_listener() {
     for version in KafkaVersion::ALL {
-        let mut lab = started(LabConfig { brokers: 2, docker: true, ..LabConfig::for_version(version) });
+        let mut lab = start_lab(LabConfig { brokers: 2, docker: true, ..LabConfig::for_version(version) });
         for (id, port) in [(1, 9092), (2, 9093)] {
             let lines = format!(
                 "listeners=HOST://:{port},DOCKER://:19092 inter.broker.listener.name=DOCKER \
@@ -138,7 +138,7 @@ fn brokers_in_containers_replicate_over_the_inter_broker_listener() {
 
 #[test]
 fn a_second_listener_needs_a_free_port() {
-    let mut lab = started(LabConfig { brokers: 2, ..LabConfig::default() });
+    let mut lab = start_lab(LabConfig { brokers: 2, ..LabConfig::default() });
     let lines = "listeners=PLAINTEXT://:9092,OTHER://:9093 \
                  listener.security.protocol.map=PLAINTEXT:PLAINTEXT,OTHER:PLAINTEXT,CONTROLLER:PLAINTEXT";
     assert!(reconfigure(&mut lab, 1, lines).contains("0.0.0.0:9093: Address already in use"));
@@ -146,7 +146,7 @@ fn a_second_listener_needs_a_free_port() {
 
 #[test]
 fn docker_restarts_stops_and_starts_a_broker() {
-    let mut lab = docker(1, &[]);
+    let mut lab = docker_lab(1, &[]);
     SHELL.run(&mut lab, "sed -i 's/kafka:9092/localhost:9092/' config/server.properties");
     assert_eq!(SHELL.run(&mut lab, "docker restart kafka"), "kafka\n");
     assert!(SHELL.run(&mut lab, "sleep 12; kcat -b localhost:9092 -L").contains("broker 1 at localhost:9092"));

@@ -29,7 +29,7 @@ fn lab_with_terminal(settings: &[(&str, &str)]) -> Lab {
 }
 
 /// A broker with an authorizer and three listeners, a topic, and a file of client settings for each user.
-fn secured() -> Lab {
+fn secured_lab() -> Lab {
     let mut lab = lab_with_terminal(&[
         ("listeners", "SASL_SSL://:9092,SASL_PLAINTEXT://:19092,PLAINTEXT://:9292"),
         ("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-512"),
@@ -93,10 +93,10 @@ fn acls(lab: &mut Lab, options: &str) -> u64 {
 fn consume(lab: &mut Lab) -> ClientChecks {
     let options = "--command-config billing --topic orders --group invoices --timeout-ms 3000";
     type_command(lab, &format!("kafka-console-consumer.sh {SERVER} {options}"));
-    latest(lab)
+    latest_client(lab)
 }
 
-fn latest(lab: &Lab) -> ClientChecks {
+fn latest_client(lab: &Lab) -> ClientChecks {
     lab.view().security.get().unwrap().clients.last().unwrap().clone()
 }
 
@@ -113,7 +113,7 @@ fn events(lab: &mut Lab) -> Vec<String> {
 #[track_caller]
 fn why(lab: &Lab) -> Vec<String> {
     let error = lab.activity().diagnostics().last().unwrap();
-    assert_eq!(error.pid.0, latest(lab).attempt.pid, "{error:?}");
+    assert_eq!(error.pid.0, latest_client(lab).attempt.pid, "{error:?}");
     let explanation = lab.why(&Symptom::Complaint(error.line.clone())).unwrap_or_default();
     explanation.chain.into_iter().map(|cause| cause.event.text).collect()
 }
@@ -130,12 +130,12 @@ fn request_fields(lab: &Lab, line: u64, api: &str) -> Vec<String> {
 
 #[test]
 fn a_denied_consumer_gets_the_acl_to_add_and_then_those_that_allow_it() {
-    let lab = &mut secured();
+    let lab = &mut secured_lab();
     acls(lab, "--allow-principal User:audit --operation Read --group invoices");
     let line = acls(lab, "--allow-principal User:billing --operation Read --topic orders");
     let change = lab.xray(line).unwrap().changes.into_iter().find(|row| row.what == ChangeKind::Acl).unwrap();
     assert_eq!(change.after.unwrap(), "Allow User:billing Read on Topic orders");
-    assert_eq!((checks(&latest(lab)), latest(lab).rule_now), ([Passed; 3], Some(Rule::SuperUser)));
+    assert_eq!((checks(&latest_client(lab)), latest_client(lab).rule_now), ([Passed; 3], Some(Rule::SuperUser)));
 
     let client = consume(lab);
     assert_eq!(
@@ -170,20 +170,20 @@ fn a_denied_consumer_gets_the_acl_to_add_and_then_those_that_allow_it() {
 
 #[test]
 fn silent_forwarded_and_repeated_denials_belong_to_their_client() {
-    let lab = &mut secured();
+    let lab = &mut secured_lab();
     type_command(lab, &format!("kafka-topics.sh {SERVER} --command-config billing --describe --topic orders"));
-    assert_eq!(latest(lab).attempt.denied_requests, 0);
+    assert_eq!(latest_client(lab).attempt.denied_requests, 0);
     assert_eq!(why(lab)[0], "broker 1 left Topic orders out of a list, because User:billing may not describe it");
     type_command(lab, &format!("kafka-topics.sh {SERVER} --command-config billing --describe --topic absent"));
-    assert_eq!(latest(lab).attempt.authorizer, Pending);
+    assert_eq!(latest_client(lab).attempt.authorizer, Pending);
 
     type_command(lab, &format!("kafka-topics.sh {SERVER} --command-config billing --create --topic drafts"));
-    assert_eq!(latest(lab).missing.unwrap().operation, "Create");
+    assert_eq!(latest_client(lab).missing.unwrap().operation, "Create");
     assert_eq!(events(lab), ["controller 11 denied User:billing Create on Topic drafts"]);
     assert!(why(lab)[0].starts_with("controller 11 denied"));
 
     type_command(lab, &format!("seq 20 | kafka-console-producer.sh {SERVER} --command-config billing --topic orders"));
-    let missing = latest(lab).missing.unwrap();
+    let missing = latest_client(lab).missing.unwrap();
     assert_eq!([missing.operation, missing.name], ["Write", "orders"]);
     assert_eq!(events(lab).len(), 1);
     assert_eq!((lab.activity().acknowledged_records(), lab.view().ledger.lost), (0, 0));
@@ -199,7 +199,7 @@ fn silent_forwarded_and_repeated_denials_belong_to_their_client() {
 
 #[test]
 fn a_failed_handshake_names_its_layer_and_has_one_event() {
-    let lab = &mut secured();
+    let lab = &mut secured_lab();
     let (at_tls, at_sasl) = ([Failed, NotReached, NotReached], [Passed, Failed, NotReached]);
     for (port, script, failure, expected, cause) in [
         (9092, "s/ca.crt/other-ca.crt/", Failure::UntrustedIssuer, at_tls, "does not trust CN=Ottla Lab CA"),
@@ -218,7 +218,7 @@ fn a_failed_handshake_names_its_layer_and_has_one_event() {
         ),
     ] {
         list(lab, port, script);
-        let client = latest(lab);
+        let client = latest_client(lab);
         assert_eq!((client.attempt.failure, checks(&client)), (Some(failure), expected), "{script}");
         assert_eq!(events(lab).len(), 1, "{script}");
         assert!(why(lab).last().is_some_and(|text| text.contains(cause)), "{script}: {:?}", why(lab));
@@ -227,7 +227,7 @@ fn a_failed_handshake_names_its_layer_and_has_one_event() {
 
 #[test]
 fn the_xray_shows_the_handshakes_and_what_a_network_would_see() {
-    let lab = &mut secured();
+    let lab = &mut secured_lab();
     let has = |fields: &[String], start: &str| fields.iter().any(|field| field.starts_with(start));
     let line = list(lab, SASL_PORT, "s/SASL_SSL/SASL_PLAINTEXT/");
     let fields = request_fields(lab, line, "SaslAuthenticate");
@@ -251,12 +251,12 @@ fn the_xray_shows_the_handshakes_and_what_a_network_would_see() {
 
 #[test]
 fn listeners_list_their_clients() {
-    let lab = &mut secured();
+    let lab = &mut secured_lab();
     type_command(
         lab,
         &format!("kafka-console-consumer.sh --bootstrap-server localhost:{PLAINTEXT_PORT} --topic orders & sleep 2"),
     );
-    let client = latest(lab);
+    let client = latest_client(lab);
     assert_eq!(
         (checks(&client), client.attempt.principal.as_deref()),
         ([Absent, Absent, Passed], Some("User:ANONYMOUS"))
@@ -286,26 +286,33 @@ fn a_plaintext_cluster_has_no_view_until_a_client_tries_tls() {
         "printf '%s\\n' security.protocol=SSL request.timeout.ms=2000 default.api.timeout.ms=3000 > billing",
     );
     list(lab, 9092, "");
-    assert_eq!(latest(lab).attempt.failure, Some(Failure::UnexpectedTls));
+    assert_eq!(latest_client(lab).attempt.failure, Some(Failure::UnexpectedTls));
 }
 
 #[test]
 fn an_attempt_names_the_check_that_the_client_turned_off() {
-    let lab = &mut secured();
+    let lab = &mut secured_lab();
     for (script, skipped) in [("", None), ("$a ssl.endpoint.identification.algorithm=", Some(SkippedCheck::HostName))] {
         list(lab, 9092, script);
-        assert_eq!((latest(lab).attempt.tls, latest(lab).attempt.skipped_check), (Passed, skipped), "{script}");
+        assert_eq!(
+            (latest_client(lab).attempt.tls, latest_client(lab).attempt.skipped_check),
+            (Passed, skipped),
+            "{script}"
+        );
     }
     let login = "security.protocol=SASL_SSL sasl.mechanism=PLAIN sasl.username=admin sasl.password=admin-secret";
     type_command(lab, &format!("printf '%s\\n' {login} enable.ssl.certificate.verification=false > k"));
     type_command(lab, "kcat -F k -b localhost:9092 -L");
-    assert_eq!((latest(lab).attempt.tls, latest(lab).attempt.skipped_check), (Passed, Some(SkippedCheck::Certificate)));
+    assert_eq!(
+        (latest_client(lab).attempt.tls, latest_client(lab).attempt.skipped_check),
+        (Passed, Some(SkippedCheck::Certificate))
+    );
     assert_eq!(events(lab), [""; 0]);
 }
 
 #[test]
 fn a_client_that_never_connects_is_shown_until_the_next_one_does() {
-    let lab = &mut secured();
+    let lab = &mut secured_lab();
     let unconnected = |lab: &Lab| lab.view().security.get().unwrap().unconnected.clone().map(|own| own.is_running);
     // The first client has no semicolon after its JAAS entry. The second uses a port on which nothing listens.
     for (port, script) in [(9092, "s/;$//"), (9, "")] {

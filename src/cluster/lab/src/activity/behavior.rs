@@ -106,7 +106,7 @@ impl Behaviors {
 
     pub(super) fn observe(&mut self, world: &World, laptop: HostId, event: &TraceEvent) {
         match event {
-            TraceEvent::Started { pid, host, .. } if *host == laptop => self.started(world, *pid),
+            TraceEvent::Started { pid, host, .. } if *host == laptop => self.record_start(world, *pid),
             TraceEvent::Sent { from, frame, .. } => match HttpCall::from_request(frame) {
                 Some(call) => self.record_http_request(*from, call),
                 None => self.inspect_clients(world, *from),
@@ -114,12 +114,12 @@ impl Behaviors {
             TraceEvent::Delivered { to, frame, .. } if frame.starts_with(b"HTTP/") => {
                 self.record_http_response(*to, frame)
             }
-            TraceEvent::Printed { pid, sink, data, .. } => self.printed(*pid, sink, data),
+            TraceEvent::Printed { pid, sink, data, .. } => self.record_output(*pid, sink, data),
             _ => {}
         }
     }
 
-    fn started(&mut self, world: &World, pid: Pid) {
+    fn record_start(&mut self, world: &World, pid: Pid) {
         let all = Arc::make_mut(&mut self.0);
         if all.len() >= MAX_PROGRAMS
             && let Some(oldest) = all.keys().copied().find(|pid| world.process_info(*pid).is_none())
@@ -173,13 +173,19 @@ impl Behaviors {
         }
     }
 
-    pub(super) fn requested(&mut self, pid: Pid, api_key: i16) {
+    pub(super) fn record_request(&mut self, pid: Pid, api_key: i16) {
         if let Some(behavior) = self.get_mut_if(pid, |behavior| !behavior.apis.contains(&api_key)) {
             behavior.apis.insert(api_key);
         }
     }
 
-    pub(super) fn looked_up(&mut self, pid: Pid, topic_partition: &PartitionKey, timestamp: i64, offset: i64) {
+    pub(super) fn record_offset_lookup(
+        &mut self,
+        pid: Pid,
+        topic_partition: &PartitionKey,
+        timestamp: i64,
+        offset: i64,
+    ) {
         if let Some(behavior) = self.get_mut_if(pid, |behavior| behavior.lookups.len() < 4 * MAX_ITEMS) {
             behavior.lookups.push((topic_partition.clone(), timestamp, offset));
         }
@@ -193,7 +199,7 @@ impl Behaviors {
         }
     }
 
-    pub(super) fn produced(&mut self, at: Time, pid: Pid, topic: &str, batch: &Batch) {
+    pub(super) fn record_produced(&mut self, at: Time, pid: Pid, topic: &str, batch: &Batch) {
         // A retry has the CRC of its first attempt.
         let is_new =
             |behavior: &Behavior| behavior.sent.len() < MAX_ITEMS && !behavior.batch_crcs.contains(&batch.header.crc);
@@ -206,7 +212,7 @@ impl Behaviors {
         }
     }
 
-    fn printed(&mut self, pid: Pid, sink: &Sink, data: &[u8]) {
+    fn record_output(&mut self, pid: Pid, sink: &Sink, data: &[u8]) {
         let remaining_bytes = |behavior: &Behavior| {
             let is_client = behavior.producer.is_some() || behavior.consumer.is_some();
             let limit = if is_client { MAX_CLIENT_OUTPUT_BYTES } else { MAX_OUTPUT_BYTES };

@@ -221,7 +221,7 @@ impl Activity {
         self.share_request(at, pid, &request.body);
         let Some(pending) = observed.pending_mut(request.correlation_id) else { return };
         (pending.at, pending.commit) = (at, commit);
-        self.behaviors.requested(pid, pending.api_key);
+        self.behaviors.record_request(pid, pending.api_key);
         match request.body {
             RequestKind::Produce(produce) => {
                 pending.acks = produce.acks;
@@ -233,7 +233,7 @@ impl Activity {
                     {
                         for batch in Batches::new(records.clone()).map_while(Result::ok) {
                             self.ledger.record_sent(exchange, (&name, index), &batch.header);
-                            self.behaviors.produced(at, pid, &name, &batch);
+                            self.behaviors.record_produced(at, pid, &name, &batch);
                         }
                         pending.produced.push((name.clone(), index, records));
                     }
@@ -330,7 +330,7 @@ impl Activity {
                         let topic_partition = (topic.name.to_string(), p.partition_index);
                         if let Some(time) = pending.timestamps.get(&topic_partition) {
                             self.members.record_offset_reset((at, client), &topic_partition, *time);
-                            self.behaviors.looked_up(client, &topic_partition, *time, p.offset);
+                            self.behaviors.record_offset_lookup(client, &topic_partition, *time, p.offset);
                             self.record_history.record_timestamp_lookup(
                                 at,
                                 (&topic_partition.0, topic_partition.1),

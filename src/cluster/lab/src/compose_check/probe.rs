@@ -13,9 +13,9 @@ use std::{any::Any, collections::BTreeMap};
 /// The Metadata version, which Kafka 2.8 and later support.
 const METADATA_VERSION: i16 = 8;
 /// How long a connection may take.
-const CONNECT_MS: u64 = 2_000;
-/// How long each of the later steps may take, in addition to the group's initial delay.
-const STEP_MS: u64 = 8_000;
+const CONNECT_TIMEOUT_MS: u64 = 2_000;
+/// The timeout for each of topic creation, producing and consuming. Consuming also gets the initial rebalance delay.
+const STEP_TIMEOUT_MS: u64 = 8_000;
 
 /// The reason that a connection to a broker failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -91,7 +91,7 @@ impl Probe {
     }
 
     fn connect(&mut self, cx: &mut Context<'_>, address: &Address) -> ConnectionId {
-        self.deadline = cx.now().plus_millis(CONNECT_MS);
+        self.deadline = cx.now().plus_millis(CONNECT_TIMEOUT_MS);
         cx.connect(&address.host, address.port)
     }
 
@@ -133,7 +133,7 @@ impl Probe {
                     let brokers = brokers.map(|it| (it.node_id.0, Address::new(&it.host, it.port as u16)));
                     let mut brokers: Vec<(i32, Address)> = brokers.collect();
                     brokers.stable_sort_by(|a, b| a.0.cmp(&b.0));
-                    return self.visit(cx, brokers);
+                    return self.connect_to_next_broker(cx, brokers);
                 }
                 failure = Some(ConnectFailure::NoBroker);
             }
@@ -147,14 +147,14 @@ impl Probe {
     }
 
     /// Connects to the next broker, or creates the topic after the last.
-    fn visit(&mut self, cx: &mut Context<'_>, brokers: Vec<(i32, Address)>) -> Stage {
+    fn connect_to_next_broker(&mut self, cx: &mut Context<'_>, brokers: Vec<(i32, Address)>) -> Stage {
         if let Some((_, address)) = brokers.first().cloned() {
             return Stage::Advertised(brokers, self.connect(cx, &address));
         }
         if self.observed.advertised.is_empty() {
             return Stage::Done;
         }
-        self.deadline = cx.now().plus_millis(STEP_MS);
+        self.deadline = cx.now().plus_millis(STEP_TIMEOUT_MS);
         let (name, partitions) = (self.task.name.clone(), Some(self.observed.advertised.len() as i32));
         let topic =
             NewTopic { name, partitions, replication_factor: self.task.replication_factor, ..NewTopic::default() };
@@ -181,7 +181,7 @@ impl Probe {
         }
         let (id, address) = brokers.remove(0);
         self.observed.advertised.push((id, address, failure));
-        if failure.is_some() { Stage::Done } else { self.visit(cx, brokers) }
+        if failure.is_some() { Stage::Done } else { self.connect_to_next_broker(cx, brokers) }
     }
 
     fn fail_to_produce(&mut self, error: JavaError) -> Stage {
@@ -189,7 +189,7 @@ impl Probe {
         Stage::Done
     }
 
-    fn timeout(&self, cx: &Context<'_>) -> Option<JavaError> {
+    fn timeout_error(&self, cx: &Context<'_>) -> Option<JavaError> {
         (self.deadline <= cx.now()).then(|| JavaError::timeout(""))
     }
 
@@ -197,12 +197,12 @@ impl Probe {
         admin.handle(cx, input);
         admin.poll(cx);
         let Some(event) = admin.take_events().pop() else {
-            return self.timeout(cx).map_or(Ok(Stage::Create(admin)), Err);
+            return self.timeout_error(cx).map_or(Ok(Stage::Create(admin)), Err);
         };
         if let AdminResponse::TopicsCreated(results) = event.result? {
             results.into_values().try_for_each(|result| result.map(drop))?;
         }
-        self.deadline = cx.now().plus_millis(STEP_MS);
+        self.deadline = cx.now().plus_millis(STEP_TIMEOUT_MS);
         let mut producer = Producer::with_resolver(&self.settings(&[("retries", "5")]), cx.resolver())?;
         for partition in (0..).take(self.observed.advertised.len()) {
             let (topic, value) = (self.task.name.clone(), Some("test".into()));
@@ -227,10 +227,10 @@ impl Probe {
             }
         }
         if self.records < self.observed.advertised.len() {
-            return self.timeout(cx).map_or(Ok(Stage::Produce(producer)), Err);
+            return self.timeout_error(cx).map_or(Ok(Stage::Produce(producer)), Err);
         }
         self.observed.produced = Some(Ok(std::mem::take(&mut self.records)));
-        self.deadline = cx.now().plus_millis(STEP_MS + self.task.group_delay_ms);
+        self.deadline = cx.now().plus_millis(STEP_TIMEOUT_MS + self.task.group_delay_ms);
         let settings = self.settings(&[("group.id", &self.task.name), ("auto.offset.reset", "earliest")]);
         let mut consumer = Consumer::with_resolver(&settings, cx.resolver())?;
         consumer.subscribe(std::slice::from_ref(&self.task.name))?;
@@ -247,7 +247,7 @@ impl Probe {
             _ => None,
         });
         let success = (self.records >= self.observed.advertised.len()).then_some(Ok(self.records));
-        self.observed.consumed = success.or(failure.or(self.timeout(cx)).map(Err));
+        self.observed.consumed = success.or(failure.or(self.timeout_error(cx)).map(Err));
         if self.observed.consumed.is_some() { Stage::Done } else { Stage::Consume(consumer) }
     }
 }
@@ -259,7 +259,7 @@ impl Process for Probe {
 
     fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
         self.stage = match std::mem::take(&mut self.stage) {
-            // EnterContainer the container takes effect after this input is handled, so the probe bootstraps on its next wakeup.
+            // Entering the container takes effect after this input is handled, so the probe bootstraps on its next wakeup.
             Stage::EnterContainer if input == Input::Start => {
                 self.task.container.iter().for_each(|name| cx.enter_container(cx.pid(), name));
                 Stage::EnterContainer

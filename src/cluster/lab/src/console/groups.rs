@@ -132,14 +132,15 @@ fn offsets(lab: &Lab, group: &GroupView, shares: &[SharePartitionView]) -> Vec<O
         let share = shares().find(|share| share.topic == key.0 && share.partition == key.1);
         let committed = share.map(|share| share.start_offset).or_else(|| group.offsets.get(&key).copied());
         let bounds = LeaderLog::find(lab, &key.0, key.1).map(LeaderLog::bounds);
-        let lag = bounds.zip(committed).map(|(bounds, at)| (bounds.end - at - share.map_or(0, completed)).max(0));
+        let lag =
+            bounds.zip(committed).map(|(bounds, at)| (bounds.end - at - share.map_or(0, completed_records)).max(0));
         Offset { topic: key.0, partition: key.1, committed, bounds, lag, history: Vec::new() }
     };
     partitions.into_iter().map(row).collect()
 }
 
 /// The records after a share partition's start offset that will not be delivered again.
-fn completed(share: &SharePartitionView) -> i64 {
+fn completed_records(share: &SharePartitionView) -> i64 {
     let is_done = |state| matches!(state, ShareRecordState::Acknowledged | ShareRecordState::Archived);
     share.runs.iter().filter(|run| is_done(run.state)).map(|run| run.last - run.first + 1).sum()
 }

@@ -6,7 +6,7 @@ use super::{
     listing::{self, ContainerInfo},
     logs::LogFollower,
     options, status, up,
-    volumes::Wipe,
+    volumes::WipeScope,
 };
 use crate::{Lab, messages::msg, protocol::NodeAction};
 use ottla_collections::StableSort;
@@ -161,7 +161,7 @@ fn lifecycle(lab: &Lab, call: &Call<'_>, args: &Args) -> Result<Vec<Step>, Strin
     let act = |targets: &[ContainerInfo], action, state: &str| -> Vec<Step> {
         targets.iter().flat_map(|it| [Step::Act(it.name.clone(), action), call.done(it, state)]).collect()
     };
-    let wipe = if args.has('v') && call.verb == "down" { Wipe::Volumes } else { Wipe::Container };
+    let wipe = if args.has('v') && call.verb == "down" { WipeScope::Volumes } else { WipeScope::Container };
     let remove = |it: &ContainerInfo| vec![Step::Remove(it.name.clone(), wipe), call.done(it, "Removed")];
     Ok(match call.verb.as_str() {
         "stop" => stop_steps(targets, timeout_ms, |it| vec![call.done(it, "Stopped")]),
@@ -179,7 +179,7 @@ fn lifecycle(lab: &Lab, call: &Call<'_>, args: &Args) -> Result<Vec<Step>, Strin
         "down" => {
             let mut steps = stop_steps(targets, timeout_ms, remove);
             steps.extend(args.operands.is_empty().then_some(Step::Unload));
-            let is_complete = wipe == Wipe::Volumes && args.operands.is_empty();
+            let is_complete = wipe == WipeScope::Volumes && args.operands.is_empty();
             steps.extend(up::read(lab, call).ok().filter(|_| is_complete).map(Step::RemoveVolumes));
             steps
         }

@@ -4,7 +4,7 @@ use super::{
     DockerError, launch,
     project::save,
     source::Source,
-    volumes::{self, Wipe, disk_name},
+    volumes::{self, WipeScope, disk_name},
 };
 use crate::{
     Lab,
@@ -257,7 +257,7 @@ pub(crate) fn exited(lab: &mut Lab, pid: Pid, status: Option<ExitStatus>) {
 }
 
 /// Removes a container, killing it if it runs.
-pub(super) fn remove(lab: &mut Lab, name: &str, wipe: Wipe) {
+pub(super) fn remove(lab: &mut Lab, name: &str, wipe: WipeScope) {
     let Some(index) = index_of(lab, name) else { return };
     let container = lab.docker_mut().containers.remove(index);
     kill_processes(lab, name);
@@ -268,7 +268,7 @@ pub(super) fn remove(lab: &mut Lab, name: &str, wipe: Wipe) {
         lab.cluster.restarting.retain(|other| *other != id);
     }
     lab.heal_host(container.host);
-    volumes::release(lab, &container, wipe);
+    volumes::delete_container_files(lab, &container, wipe);
     save(lab);
 }
 

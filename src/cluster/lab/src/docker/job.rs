@@ -6,7 +6,7 @@ use super::{
     logs::LogFollower,
     project,
     source::Source,
-    volumes::{self, Wipe},
+    volumes::{self, WipeScope},
 };
 use crate::{Lab, protocol::NodeAction};
 use ottla_collections::StableSort;
@@ -32,7 +32,7 @@ pub(super) enum Step {
     AwaitHealthy(String),
     /// Creates the container of a service of the loaded project.
     Create(String),
-    Remove(String, Wipe),
+    Remove(String, WipeScope),
     /// Removes what is left of the project once its servers are gone.
     Unload,
     /// Removes the volumes that earlier containers of a project have left.

@@ -134,7 +134,7 @@ fn plan(lab: &mut Lab, container: &Container, server: &Server, spec: &mut NodeSp
     let (file, properties) = (server.config_path.as_str(), spec.properties.clone());
     let launch = Launch { is_zookeeper, file, properties, cluster_id: Some(&cluster_id) };
     let plan = launch.plan(&lab.cluster, &lab.world, container.host)?;
-    match unbindable(spec, server).filter(|_| !is_zookeeper) {
+    match unbindable_address(spec, server).filter(|_| !is_zookeeper) {
         None => Ok(plan),
         Some((host, port)) => {
             let is_known = host.parse::<std::net::IpAddr>().is_ok()
@@ -149,7 +149,7 @@ fn plan(lab: &mut Lab, container: &Container, server: &Server, spec: &mut NodeSp
 }
 
 /// The first address in `listeners` that is not one of the container's own.
-fn unbindable<'a>(spec: &NodeSpec, server: &'a Server) -> Option<(&'a str, u16)> {
+fn unbindable_address<'a>(spec: &NodeSpec, server: &'a Server) -> Option<(&'a str, u16)> {
     let is_own = |host: &str| {
         ["", "0.0.0.0", "localhost", "127.0.0.1", "[::]", "[::1]"].contains(&host)
             || spec.container.as_ref().is_some_and(|container| container.has_name(host))

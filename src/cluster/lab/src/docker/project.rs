@@ -4,7 +4,7 @@ use super::{
     PROJECT_FILE, container,
     source::{Source, StoredContainer, StoredProject},
     version_for,
-    volumes::{Wipe, disk_name},
+    volumes::{WipeScope, disk_name},
 };
 use crate::{
     Lab,
@@ -63,9 +63,9 @@ impl Lab {
         let loaded = Arc::new(Source::parse(file, inputs, true)?);
         check_stored_data(self, &loaded)?;
         for name in self.containers().iter().map(|container| container.name().to_owned()).collect::<Vec<_>>() {
-            container::remove(self, &name, Wipe::Nothing);
+            container::remove(self, &name, WipeScope::Nothing);
         }
-        admit(self, &loaded.1)?;
+        prepare_lab(self, &loaded.1)?;
         load(self, &loaded);
         let result = in_start_order(&loaded.1).into_iter().try_for_each(|(_, service)| {
             container::create(self, &loaded, service, self.world.true_wall_ms());
@@ -116,7 +116,7 @@ fn check_stored_data(lab: &Lab, loaded: &(Source, Project)) -> Result<(), Docker
 }
 
 /// Checks that a project can run in the lab, and forgets the servers that were started by hand and have exited.
-pub(super) fn admit(lab: &mut Lab, project: &Project) -> Result<(), DockerError> {
+pub(super) fn prepare_lab(lab: &mut Lab, project: &Project) -> Result<(), DockerError> {
     let laptop = lab.cluster.laptop();
     let was_started_by_hand = |id: &i32| lab.cluster.nodes[id].host == laptop;
     if !lab.config().is_bare() || lab.cluster.nodes.keys().any(|id| was_started_by_hand(id) && lab.node_is_alive(*id)) {

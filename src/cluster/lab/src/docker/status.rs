@@ -40,8 +40,8 @@ pub(super) fn ps(
         format => format.map_or(default, |format| format.replace("\\t", "\t")),
     };
     let row = template.strip_prefix("table").map_or(template.as_str(), str::trim_start);
-    let mut rows = Vec::from_iter((row.len() < template.len()).then(|| fill(row, heading)));
-    rows.extend(containers.iter().map(|it| fill(row, |name| field(lab, it, name))));
+    let mut rows = Vec::from_iter((row.len() < template.len()).then(|| fill_template(row, heading)));
+    rows.extend(containers.iter().map(|it| fill_template(row, |name| field(lab, it, name))));
     let rows: Vec<String> = rows.into_iter().collect::<Option<_>>().ok_or(msg!(docker_format))?;
     if row.len() < template.len() {
         print_table(&rows, out)
@@ -52,7 +52,7 @@ pub(super) fn ps(
 }
 
 /// Replaces each `{{.Field}}` of a Go template. Returns `None` for anything else in braces.
-fn fill(template: &str, value: impl Fn(&str) -> Option<String>) -> Option<String> {
+fn fill_template(template: &str, value: impl Fn(&str) -> Option<String>) -> Option<String> {
     let mut parts = template.split("{{");
     let first = parts.next()?.to_owned();
     parts.try_fold(first, |text, part| {

@@ -9,7 +9,7 @@ use super::{
     project::{self, in_start_order},
     source::Source,
     version_for,
-    volumes::{Wipe, disk_name},
+    volumes::{WipeScope, disk_name},
 };
 use crate::{Lab, messages::msg, protocol::NodeAction};
 use ottla_compose::{ComposeError, Inputs, MAX_FILE_BYTES, Project, Role, Service};
@@ -106,14 +106,15 @@ pub(super) fn up(
         }
     };
     let (outdated, kept): (Vec<_>, Vec<_>) = listing::all(lab).into_iter().partition(|it| is_outdated(&it.name));
-    project::admit(lab, project).map_err(|error| error.to_string())?;
+    project::prepare_lab(lab, project).map_err(|error| error.to_string())?;
     check_kept(lab, &loaded, &order, &kept)?;
     project::load(lab, &loaded);
-    remarks(project, &wanted).for_each(|line| out.line(&line));
+    skipped_and_notice_lines(project, &wanted).for_each(|line| out.line(&line));
     let mut steps = stop_steps(outdated, STOP_TIMEOUT_MS, |old| {
         let is_replaced = order.iter().any(|new| new.name == old.service);
-        let (wipe, state) = if is_replaced { (Wipe::ForRecreation, "Recreated") } else { (Wipe::Container, "Removed") };
-        let wipe = if args.has('V') { Wipe::Container } else { wipe };
+        let (wipe, state) =
+            if is_replaced { (WipeScope::ForRecreation, "Recreated") } else { (WipeScope::Container, "Removed") };
+        let wipe = if args.has('V') { WipeScope::Container } else { wipe };
         vec![Step::Remove(old.name.clone(), wipe), progress(&old.name, state)]
     });
     steps.extend(order.iter().map(|service| Step::Create(service.container_name.clone())));
@@ -133,7 +134,7 @@ pub(super) fn up(
 }
 
 /// The skipped services and the notices.
-fn remarks<'a>(project: &'a Project, wanted: &'a [String]) -> impl Iterator<Item = String> {
+fn skipped_and_notice_lines<'a>(project: &'a Project, wanted: &'a [String]) -> impl Iterator<Item = String> {
     let skipped = project.services.iter().filter(|it| wanted.contains(&it.name)).filter_map(skipped_line);
     let notes = project.notices.iter().map(|it| it.text.clone()).chain(crate::compose_check::version_note(project));
     skipped.chain(notes.map(|note| format!("[ottla] {}", note.replace('`', ""))))

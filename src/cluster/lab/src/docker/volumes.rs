@@ -1,4 +1,4 @@
-//! Where a container's data is, and when it is deleted. A volume is the disk of a host that is named after it.
+//! Where a container's data is, and when it is deleted. Each volume is modelled as the disk of a simulated host.
 
 use super::{CONTAINER_HOST_PREFIX, Container, source::Source};
 use crate::Lab;
@@ -6,13 +6,14 @@ use ottla_compose::{Persistence, Project, Role, Service};
 use ottla_world::HostId;
 
 /// The maximum length of a volume's name within a host name, which `ottla serve --data` uses as a directory name.
-const MAX_PART_CHARS: usize = 80;
+const MAX_VOLUME_NAME_CHARS: usize = 80;
 
 /// Which of a service's data is deleted with its container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Wipe {
+pub(super) enum WipeScope {
+    /// Keeps all data.
     Nothing,
-    /// `up` replaces the container, and passes on its anonymous volumes.
+    /// Like `Container`, but also keeps anonymous volumes, which `up` passes on to the replacement container.
     ForRecreation,
     /// Deletes the data unless it is in a volume that the file declares.
     Container,
@@ -22,32 +23,32 @@ pub(super) enum Wipe {
 
 /// The name of the host whose disk has a service's data. This is a stored format.
 pub(super) fn disk_name((source, project): &(Source, Project), service: &Service) -> String {
-    let plain = |text: &str| text.replace(|c: char| !c.is_ascii_alphanumeric() && !"._-".contains(c), "_");
+    let sanitize = |text: &str| text.replace(|c: char| !c.is_ascii_alphanumeric() && !"._-".contains(c), "_");
     let storage_of = |it: &Service| {
-        let whole = plain(it.server()?.storage.as_ref()?);
-        Some(whole[whole.len().saturating_sub(MAX_PART_CHARS)..].to_owned())
+        let full_name = sanitize(it.server()?.storage.as_ref()?);
+        Some(full_name[full_name.len().saturating_sub(MAX_VOLUME_NAME_CHARS)..].to_owned())
     };
     let mut earlier = project.services.iter().take_while(|other| other.name != service.name);
     let storage = storage_of(service).filter(|own| earlier.all(|other| storage_of(other).as_ref() != Some(own)));
     let name = match storage {
-        _ if source.keeps_data => plain(&service.name),
-        Some(storage) => format!("{}_{storage}", plain(&project.name)),
-        None => format!("{}-{}", plain(&project.name), plain(&service.name)),
+        _ if source.keeps_data => sanitize(&service.name),
+        Some(storage) => format!("{}_{storage}", sanitize(&project.name)),
+        None => format!("{}-{}", sanitize(&project.name), sanitize(&service.name)),
     };
     format!("{CONTAINER_HOST_PREFIX}{name}")
 }
 
-/// Deletes the files of a container that was removed, and its data unless that outlives it.
-pub(super) fn release(lab: &mut Lab, container: &Container, wipe: Wipe) {
+/// Deletes the files of a container that was removed, and also its data if `wipe` covers it.
+pub(super) fn delete_container_files(lab: &mut Lab, container: &Container, wipe: WipeScope) {
     let Some(server) = container.service().server() else { return };
-    let is_lost = match wipe {
-        Wipe::Nothing => false,
-        Wipe::Volumes => server.persistence != Persistence::BindMount,
+    let is_data_lost = match wipe {
+        WipeScope::Nothing => false,
+        WipeScope::Volumes => server.persistence != Persistence::BindMount,
         _ if container.origin.0.keeps_data || server.persistence != Persistence::Container => false,
-        Wipe::ForRecreation => !server.has_anonymous_volume,
-        Wipe::Container => true,
+        WipeScope::ForRecreation => !server.has_anonymous_volume,
+        WipeScope::Container => true,
     };
-    clear(lab, container.host, container.service(), is_lost);
+    delete_files(lab, container.host, container.service(), is_data_lost);
 }
 
 /// Deletes the named volumes of a project that no container uses.
@@ -57,12 +58,13 @@ pub(super) fn remove_unused(lab: &mut Lab, origin: &(Source, Project)) {
         let name = disk_name(origin, service);
         let host = lab.world.hosts().find(|host| is_removable && lab.world.host_name(*host) == name);
         if let Some(host) = host.filter(|host| lab.containers().iter().all(|container| container.host != *host)) {
-            clear(lab, host, service, true);
+            delete_files(lab, host, service, true);
         }
     }
 }
 
-fn clear(lab: &mut Lab, host: HostId, service: &Service, is_data_lost: bool) {
+/// Deletes the files that the image installed on a disk, or all files if `is_data_lost`.
+fn delete_files(lab: &mut Lab, host: HostId, service: &Service, is_data_lost: bool) {
     let disk = lab.world.disk_mut(host);
     let is_removed = |path: &&str| is_data_lost || disk.is_preinstalled(path);
     for path in disk.list("").filter(is_removed).map(str::to_owned).collect::<Vec<_>>() {

@@ -45,7 +45,7 @@ impl<'a> Checker<'a> {
 
     /// Whether a record has yet to reach the output or the dead-letter topic.
     pub(super) fn is_outstanding(self, record: usize) -> bool {
-        self.has(record, Violation::Lost) || self.has(record, Violation::NotDeadLettered)
+        self.has_violation(record, Violation::Lost) || self.has_violation(record, Violation::NotDeadLettered)
     }
 
     /// The number of records that have yet to reach the output or the dead-letter topic.
@@ -54,7 +54,7 @@ impl<'a> Checker<'a> {
     }
 
     /// The part of one of a record's effects that differs from the record.
-    pub(super) fn altered(self, record: usize) -> Option<Part> {
+    pub(super) fn altered_part(self, record: usize) -> Option<Part> {
         let dead_letters = self.effects.dead_letters.iter().filter(|effect| effect.record == record);
         self.outputs(record).chain(dead_letters).find_map(|effect| effect.altered)
     }
@@ -70,7 +70,7 @@ impl<'a> Checker<'a> {
         )
     }
 
-    fn has(self, record: usize, violation: Violation) -> bool {
+    fn has_violation(self, record: usize, violation: Violation) -> bool {
         let is_excused = self.accepts_reports && self.effects.reported.contains(&record);
         match (violation, self.records[record].kind) {
             (Violation::Lost, RecordKind::Valid) => {
@@ -81,7 +81,7 @@ impl<'a> Checker<'a> {
             (Violation::NotDeadLettered, RecordKind::Poison) => !self.is_dead_lettered(record),
             (Violation::Unexpected, RecordKind::Valid) => self.is_dead_lettered(record),
             (Violation::Unexpected, RecordKind::Poison | RecordKind::Filtered) => self.is_output(record),
-            (Violation::Altered, _) => self.altered(record).is_some(),
+            (Violation::Altered, _) => self.altered_part(record).is_some(),
             _ => false,
         }
     }
@@ -91,7 +91,7 @@ impl<'a> Checker<'a> {
         let always = [Violation::NotDeadLettered, Violation::Unexpected];
         let breach = |violation| Breach {
             violation,
-            records: (0..self.records.len()).filter(|record| self.has(*record, violation)).collect(),
+            records: (0..self.records.len()).filter(|record| self.has_violation(*record, violation)).collect(),
         };
         let all = guarantees.iter().map(|guarantee| guarantee.violation()).chain(always).map(breach);
         all.filter(|breach| !breach.records.is_empty()).collect()

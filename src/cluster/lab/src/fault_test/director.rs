@@ -4,7 +4,7 @@ use super::{
     TestOutput, TestSpec,
     cluster_state::{ClusterState, metadata},
     injector::{CLIENTS, cut, signal_ledger},
-    requirements::{single_partition, unassigned, unwritable},
+    requirements::{single_partition, why_unassigned, why_unwritable},
     scenario::{CONSUMERS, Condition, Step},
     setup::bootstrap,
     supervisor::{RESTART_DELAY_MS, Supervisor},
@@ -106,17 +106,17 @@ impl Director {
                 return Some(msg!(test_scales_out, command = &spec.programs[program].run));
             }
             Step::KillProcessing => {
-                for (execution, call) in cx.processing() {
+                for (execution, call) in cx.processing_calls() {
                     cx.supervisor.kill(cx.lab, execution, RESTART_DELAY_MS);
                     self.kills.push((now, execution, call));
                     self.faults += 1;
                 }
             }
             Step::CheckWritable(broker) => {
-                self.finding = unwritable(cx.lab, broker).map(|reason| (Violation::Unavailable, now, reason));
+                self.finding = why_unwritable(cx.lab, broker).map(|reason| (Violation::Unavailable, now, reason));
             }
             Step::CheckLoadDistribution => {
-                let reason = unassigned(cx.cluster).or_else(|| single_partition(cx.lab, cx.cluster, spec));
+                let reason = why_unassigned(cx.cluster).or_else(|| single_partition(cx.lab, cx.cluster, spec));
                 self.finding = reason.map(|reason| (Violation::NotShared, now, reason));
             }
             Step::Heal if cx.lab.has_faults() => {
@@ -158,7 +158,7 @@ impl ScenarioContext<'_> {
     fn holds(&self, condition: Condition, earlier_requests: u64) -> bool {
         let (lab, are_jobs_finished) = (&*self.lab, self.supervisor.are_jobs_finished(self.spec));
         match condition {
-            Condition::Processing => !self.processing().is_empty(),
+            Condition::Processing => !self.processing_calls().is_empty(),
             Condition::Committed => self.cluster.committed().values().any(|offset| *offset > 0),
             Condition::Produced => self.produce_requests > earlier_requests,
             Condition::RecordCommitted => are_jobs_finished || self.cluster.ends.values().any(|end| *end > 0),
@@ -170,12 +170,12 @@ impl ScenarioContext<'_> {
                 let mut partitions = image.topics_by_name().flat_map(|topic| topic.partitions.values());
                 partitions.all(|partition| partition.isr.contains(&broker) || !partition.replicas.contains(&broker))
             }),
-            Condition::AllAssigned => unassigned(self.cluster).is_none(),
+            Condition::AllAssigned => why_unassigned(self.cluster).is_none(),
         }
     }
 
     /// The long-running programs that are processing a record, and their calls.
-    fn processing(&self) -> Vec<(usize, Blocked)> {
+    fn processing_calls(&self) -> Vec<(usize, Blocked)> {
         let call_of = |index: usize| {
             let execution = &self.supervisor.executions[index];
             let call = status_of(&self.lab.world, execution.pid)?.blocked.as_ref()?;

@@ -133,7 +133,7 @@ fn about_record(timeline: Timeline<'_>, violation: Violation, record: usize) -> 
             vec![msg!(test_valid_dead_lettered, id, topic)]
         }
         Violation::Unexpected => vec![msg!(test_unexpected_output, id, output)],
-        Violation::Altered => vec![match checker.altered(record) {
+        Violation::Altered => vec![match checker.altered_part(record) {
             Some(Part::Amount) => msg!(test_altered_amount, id, value = &records[record].value),
             Some(Part::Key) => msg!(test_altered_key, id, key = records[record].key.as_deref().unwrap_or_default()),
             Some(Part::Headers) => msg!(test_no_header, id),

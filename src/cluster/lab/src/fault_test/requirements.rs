@@ -11,7 +11,7 @@ use crate::{Lab, messages::msg};
 use std::collections::BTreeSet;
 
 /// Checks that every partition accepts writes with `acks=all`, although `broker` is down.
-pub(super) fn unwritable(lab: &Lab, broker: i32) -> Option<String> {
+pub(super) fn why_unwritable(lab: &Lab, broker: i32) -> Option<String> {
     let image = metadata(lab)?;
     image.topics_by_name().filter(|topic| !topic.name.starts_with("__")).find_map(|row| {
         let (topic, min_isr) = (&row.name, image.effective_min_isr(&row.name));
@@ -23,7 +23,7 @@ pub(super) fn unwritable(lab: &Lab, broker: i32) -> Option<String> {
 }
 
 /// Checks that the consumers are in one group, and that each has a partition.
-pub(super) fn unassigned(cluster: &ClusterState) -> Option<String> {
+pub(super) fn why_unassigned(cluster: &ClusterState) -> Option<String> {
     let Some(group) = cluster.groups.iter().find(|group| group.members.len() >= CONSUMERS as usize) else {
         return Some(msg!(test_not_one_group).to_owned());
     };

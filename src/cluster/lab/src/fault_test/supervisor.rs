@@ -169,13 +169,13 @@ impl Supervisor {
     }
 
     pub(super) fn kill(&mut self, lab: &mut Lab, execution: usize, down_ms: u64) {
-        let pid = self.signalled(lab, execution, down_ms).pid.0;
+        let pid = self.mark_signalled(lab, execution, down_ms).pid.0;
         lab.apply(&LabInput::KillClient { pid });
     }
 
     /// Asks an execution to stop.
     pub(super) fn stop(&mut self, lab: &mut Lab, spec: &TestSpec, execution: usize, down_ms: u64) {
-        let Execution { terminal, program, pid, .. } = *self.signalled(lab, execution, down_ms);
+        let Execution { terminal, program, pid, .. } = *self.mark_signalled(lab, execution, down_ms);
         self.instances[terminal as usize].kill_at = Some(lab.now().plus_millis(GRACE_PERIOD_MS));
         lab.apply(&match spec.programs[program].stop {
             StopSignal::CtrlC => LabInput::Interrupt { terminal },
@@ -183,7 +183,7 @@ impl Supervisor {
         });
     }
 
-    fn signalled(&mut self, lab: &Lab, execution: usize, down_ms: u64) -> &Execution {
+    fn mark_signalled(&mut self, lab: &Lab, execution: usize, down_ms: u64) -> &Execution {
         self.save_status(lab);
         let execution = &mut self.executions[execution];
         execution.was_signalled = true;
@@ -216,7 +216,7 @@ impl Supervisor {
 
     pub(super) fn observe(&mut self, lab: &Lab, spec: &TestSpec, event: &TraceEvent) {
         match event {
-            TraceEvent::Started { pid, .. } => self.started(lab, *pid),
+            TraceEvent::Started { pid, .. } => self.record_start(lab, *pid),
             TraceEvent::Note { pid, note, .. } => {
                 if let (Some(Exited(status)), Some(index)) = (note.fact::<Exited>(), self.execution_of(*pid)) {
                     self.executions[index].status = Some(status.clone());
@@ -230,14 +230,14 @@ impl Supervisor {
             }
             TraceEvent::Exited { at, pid, status } => {
                 if let Some(index) = self.execution_of(*pid) {
-                    self.exited(spec, index, *at, status.map_or(137, ExitStatus::shell_code));
+                    self.record_exit(spec, index, *at, status.map_or(137, ExitStatus::shell_code));
                 }
             }
             _ => {}
         }
     }
 
-    fn started(&mut self, lab: &Lab, pid: Pid) {
+    fn record_start(&mut self, lab: &Lab, pid: Pid) {
         let terminal = lab.world.process_info(pid).and_then(|info| terminal_of(&lab.world, &lab.shells, info));
         let Some((terminal, instance)) = terminal.and_then(|n| Some((n, self.instances.get_mut(n as usize)?))) else {
             return;
@@ -258,7 +258,7 @@ impl Supervisor {
         }
     }
 
-    fn exited(&mut self, spec: &TestSpec, index: usize, at: Time, code: u8) {
+    fn record_exit(&mut self, spec: &TestSpec, index: usize, at: Time, code: u8) {
         let execution = &mut self.executions[index];
         let (instance, program) = (&mut self.instances[execution.terminal as usize], &spec.programs[execution.program]);
         execution.exit = Some((at, code));

@@ -47,7 +47,7 @@ fn run(lab: &mut Lab, index: usize) {
     let file = UnitFile::parse(&service.text);
     let (Program { process, reads_stdin, startup_us }, command) = match program(lab, &file) {
         Ok(found) => found,
-        Err(code) => return ended(lab, index, Exit::new(None, lab.now(), Some(ExitStatus::Code(code)))),
+        Err(code) => return record_exit(lab, index, Exit::new(None, lab.now(), Some(ExitStatus::Code(code)))),
     };
     let (host, log) = (lab.cluster.laptop(), Sink::File(unit::log_path_in(&unit_of(service), &file)));
     let stdio = Stdio { stdin: Source::Null, stdout: log.clone(), stderr: log };
@@ -77,10 +77,10 @@ fn program(lab: &Lab, file: &UnitFile) -> Result<(Program, String), u8> {
 pub(super) fn exited(lab: &mut Lab, pid: Pid, exit: Exit) {
     let Some(index) = lab.hosts.services.iter().position(|service| service.pid == Some(pid)) else { return };
     unit::processes(lab, pid).into_iter().for_each(|child| lab.world.signal(child, Signal::Kill));
-    ended(lab, index, exit);
+    record_exit(lab, index, exit);
 }
 
-fn ended(lab: &mut Lab, index: usize, exit: Exit) {
+fn record_exit(lab: &mut Lab, index: usize, exit: Exit) {
     let is_stopped = lab.hosts.jobs.iter().any(|job| Some(job.pid) == exit.pid);
     let service = &mut lab.hosts.services[index];
     let file = UnitFile::parse(&service.text);

@@ -4,7 +4,7 @@ use super::{
     Reply,
     services::{EXIT_CHDIR, EXIT_EXEC},
     state::{Exit, Unit},
-    systemctl::{named, other_machine_hint},
+    systemctl::{named_units, other_machine_hint},
     unit,
 };
 use crate::{Lab, messages::msg};
@@ -140,7 +140,8 @@ pub(super) fn list_files(lab: &Lab, units: &[Unit]) -> String {
 /// Responds to `journalctl` with the arguments of the `tail` command that prints the unit's log.
 pub(super) fn journalctl(lab: &Lab, machine: i32, args: &Args) -> (u8, String) {
     let names: Vec<String> = args.values('u').map(str::to_owned).collect();
-    let units = if names.is_empty() && machine != 0 { unit::all(lab, machine) } else { named(lab, machine, &names) };
+    let units =
+        if names.is_empty() && machine != 0 { unit::all(lab, machine) } else { named_units(lab, machine, &names) };
     let ([unit], []) = (units.as_slice(), args.operands.as_slice()) else {
         return Reply::error(1, msg!(host_journal_usage)).encode();
     };

@@ -13,7 +13,7 @@ use ottla_world::{Pid, Signal};
 pub(super) fn systemctl(lab: &mut Lab, (client, machine): (Pid, i32), args: &Args) -> Reply {
     let (verb, names) = args.operands.split_first().map_or(("list-units", &[][..]), |(verb, names)| (verb, names));
     let is_about_all = names.is_empty() && matches!(verb, "list-units" | "list-unit-files" | "status" | "reset-failed");
-    let units = if is_about_all { unit::all(lab, machine) } else { named(lab, machine, names) };
+    let units = if is_about_all { unit::all(lab, machine) } else { named_units(lab, machine, names) };
     let mut reply = Reply::default();
     match verb {
         _ if !SYSTEMCTL_VERBS.contains(&verb) => {
@@ -47,7 +47,7 @@ pub(super) fn systemctl(lab: &mut Lab, (client, machine): (Pid, i32), args: &Arg
 }
 
 /// The units that these operands name. A pattern matches only units that exist.
-pub(super) fn named(lab: &Lab, machine: i32, names: &[String]) -> Vec<Unit> {
+pub(super) fn named_units(lab: &Lab, machine: i32, names: &[String]) -> Vec<Unit> {
     let mut units = Vec::new();
     for name in names.iter().map(|name| name.strip_suffix(".service").unwrap_or(name)) {
         let pattern: Vec<(char, bool)> = name.chars().map(|c| (c, false)).collect();

@@ -51,7 +51,7 @@ impl LoadCopier {
         }
         Ok(LoadCopier {
             name: name.to_owned(),
-            consumer: subscribed(&consumer_settings, from)?,
+            consumer: subscribed_consumer(&consumer_settings, from)?,
             producer: Producer::new(&producer_settings)?,
             consumer_settings,
             producer_settings,
@@ -105,7 +105,7 @@ impl LoadCopier {
         self.producer.close_now(cx);
         self.consumer.close(cx);
         if let (Ok(consumer), Ok(producer)) =
-            (subscribed(&self.consumer_settings, &self.from), Producer::new(&self.producer_settings))
+            (subscribed_consumer(&self.consumer_settings, &self.from), Producer::new(&self.producer_settings))
         {
             (self.consumer, self.producer) = (consumer, producer);
         }
@@ -159,7 +159,7 @@ impl LoadCopier {
     }
 }
 
-fn subscribed(settings: &BTreeMap<String, String>, topic: &str) -> Result<Consumer, JavaError> {
+fn subscribed_consumer(settings: &BTreeMap<String, String>, topic: &str) -> Result<Consumer, JavaError> {
     let mut consumer = Consumer::new(settings)?;
     consumer.subscribe(&[topic.to_owned()])?;
     Ok(consumer)

@@ -200,7 +200,7 @@ impl LoadTransactor {
         let mut events = VecDeque::from(self.producer.take_transaction_events());
         while let Some(TransactionEvent { call, result }) = events.pop_front() {
             match result {
-                Ok(()) => self.succeeded(call),
+                Ok(()) => self.handle_success(call),
                 Err(error) => {
                     let is_recoverable = self.handle_error(cx, call, &error);
                     self.errors.push(error);
@@ -215,7 +215,7 @@ impl LoadTransactor {
         }
     }
 
-    fn succeeded(&mut self, call: TransactionCall) {
+    fn handle_success(&mut self, call: TransactionCall) {
         let outcome = match call {
             TransactionCall::Begin | TransactionCall::SendOffsets => return,
             TransactionCall::Init => None,

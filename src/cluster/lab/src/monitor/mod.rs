@@ -112,7 +112,7 @@ fn group_lags(world: &World, cluster: &Cluster) -> OrderedMap<String, i64> {
 }
 
 impl Lab {
-    fn monitored(&self) -> impl Iterator<Item = (&String, &Application)> {
+    fn monitored_applications(&self) -> impl Iterator<Item = (&String, &Application)> {
         self.monitor.iter().flat_map(|monitor| &monitor.applications)
     }
 
@@ -124,7 +124,7 @@ impl Lab {
                 (name.clone(), application.team.clone(), application.status(&self.world));
             row
         };
-        self.monitored().map(row).collect()
+        self.monitored_applications().map(row).collect()
     }
 
     /// The current value of one of an application's metrics, which `docs/reference/challenge-format.md` lists.
@@ -148,6 +148,6 @@ impl Lab {
 
     /// All harm to the applications, whatever caused it.
     pub fn harm(&self) -> Vec<Harm> {
-        self.monitored().flat_map(|(name, application)| application.harm(name)).collect()
+        self.monitored_applications().flat_map(|(name, application)| application.harm(name)).collect()
     }
 }

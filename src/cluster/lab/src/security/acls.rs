@@ -65,7 +65,7 @@ pub(super) fn is_same_access(a: &AccessRow, b: &AccessRow) -> bool {
 
 /// The ACL that a client needs for an access. Describe is only the first step of a producer or consumer, so it gets the
 /// operation that it needs next, which implies Describe.
-pub(super) fn missing(role: &Role, access: &Access<'_>) -> AclRow {
+pub(super) fn missing_acl(role: &Role, access: &Access<'_>) -> AclRow {
     let operation = match (access.operation, access.resource_type) {
         (AclOperation::Describe, ResourceType::Group) if role.is_consumer => AclOperation::Read,
         (AclOperation::Describe, ResourceType::TransactionalId) if role.is_producer => AclOperation::Write,
@@ -87,7 +87,7 @@ pub(super) fn missing(role: &Role, access: &Access<'_>) -> AclRow {
 }
 
 /// The ACLs that are closest to an access, and the number that match it. `accesses` are all of the client's.
-pub(super) fn closest(acls: &Acls, access: &Access<'_>, accesses: &[AccessRow]) -> (Vec<AclMatch>, u32) {
+pub(super) fn closest_acls(acls: &Acls, access: &Access<'_>, accesses: &[AccessRow]) -> (Vec<AclMatch>, u32) {
     let mut ranked: Vec<_> = acls.iter().map(|acl| (rank(acl, &access.mismatches(acl)), acl)).collect();
     let matching = ranked.iter().filter(|((differs, ..), _)| !differs).count();
     ranked.stable_sort_by_key(|(rank, _)| *rank);

@@ -49,7 +49,8 @@ impl SecurityHistory {
             Some(alternative.filter(|other| other.is_allowed).unwrap_or(row))
         };
         let body = ottla_wire::decode_request(frame).ok()?.body;
-        let mut rows: Vec<AccessRow> = resources::named(&body, image).iter().filter_map(on_resource).collect();
+        let mut rows: Vec<AccessRow> =
+            resources::named_in_request(&body, image).iter().filter_map(on_resource).collect();
         rows.extend(requirement.cluster_operation().map(on_cluster));
         // A first denial comes from the server's own report. The server throttles reports of repeats, so those are counted here.
         let attempt = client.attempts.iter().find(|attempt| is_for_listener(attempt, &to))?;
@@ -58,7 +59,7 @@ impl SecurityHistory {
         };
         rows.retain(|row| row.is_allowed || was_denied(row));
         let is_denied = !requirement.is_forwarded && rows.iter().any(|row| !row.is_allowed);
-        let listed = resources::listed(&body, broker, image);
+        let listed = resources::covered_by_listing(&body, broker, image);
         let listed = listed.iter().filter(|resource| is_wanted(client, resource)).filter_map(on_resource);
         rows.extend(listed.take(MAX_ACCESSES).map(|row| AccessRow { is_silent: !row.is_allowed, ..row }));
         // Most requests change nothing, and must not copy what checkpoints share.

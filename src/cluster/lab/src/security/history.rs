@@ -127,7 +127,7 @@ impl SecurityHistory {
                     return self.login(lab, *at, login);
                 }
                 if let Some(unverified) = note.fact::<UnverifiedServer>() {
-                    self.unverified(*unverified);
+                    self.record_skipped_check(*unverified);
                 }
                 return self.denial(lab, *at, note.fact::<Denial>()?);
             }

@@ -32,7 +32,10 @@ impl SecurityHistory {
     }
 
     /// Records that a client skipped a check of the server's certificate.
-    pub(super) fn unverified(&mut self, UnverifiedServer { connection, has_checked_issuer }: UnverifiedServer) {
+    pub(super) fn record_skipped_check(
+        &mut self,
+        UnverifiedServer { connection, has_checked_issuer }: UnverifiedServer,
+    ) {
         if let Some(connection) = self.connections.get(&connection)
             && let Some(client) = self.clients.get_mut(&connection.client).map(Arc::make_mut)
             && let Some(attempt) = client.attempt(&connection.to)

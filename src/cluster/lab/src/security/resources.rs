@@ -16,7 +16,7 @@ const GROUP_CONFIG: i8 = 32;
 pub(super) type Resource = (ResourceType, String);
 
 /// The resources that a request names.
-pub(super) fn named(body: &RequestKind, image: &MetadataImage) -> Vec<Resource> {
+pub(super) fn named_in_request(body: &RequestKind, image: &MetadataImage) -> Vec<Resource> {
     let mut all = Vec::new();
     let mut add = |resource_type, name: &str| all.push((resource_type, name.to_owned()));
     let topic = |name: &str, id: Uuid| image.topic_by_id(id).map_or(name, |topic| &topic.name).to_owned();
@@ -67,7 +67,7 @@ pub(super) fn named(body: &RequestKind, image: &MetadataImage) -> Vec<Resource> 
 
 /// The non-internal topics or the groups that a request for a full list covers, including those that the broker
 /// silently omits because the client may not describe them.
-pub(super) fn listed(body: &RequestKind, broker: &BrokerNode, image: &MetadataImage) -> Vec<Resource> {
+pub(super) fn covered_by_listing(body: &RequestKind, broker: &BrokerNode, image: &MetadataImage) -> Vec<Resource> {
     let topics = || {
         let names = image.topics().map(|topic| &topic.name).filter(|name| !name.starts_with("__"));
         names.map(|name| (Topic, name.clone())).collect()

@@ -1,7 +1,7 @@
 //! Builds the view for the scene `security`.
 
 use super::{
-    acls::{access_of, acl_row, closest, is_same_access, missing, rule_name},
+    acls::{access_of, acl_row, closest_acls, is_same_access, missing_acl, rule_name},
     history::Client,
 };
 use crate::{
@@ -43,7 +43,7 @@ pub(crate) fn view(lab: &Lab) -> SecurityView {
     SecurityView {
         brokers: lab.cluster.ids(NodeKind::Broker).map(broker).collect(),
         clients: clients.into_iter().filter_map(|(pid, client)| checks(lab, &acls, *pid, client)).collect(),
-        unconnected: unconnected(lab),
+        unconnected: unconnected_client(lab),
         acls: listed.into_iter().take(MAX_ACLS).map(|acl| acl_row(acl)).collect(),
         acl_count: acls.len() as u32,
     }
@@ -51,7 +51,7 @@ pub(crate) fn view(lab: &Lab) -> SecurityView {
 
 /// The latest client program, if it failed to connect to any server. Without this, an earlier program's result would
 /// appear to be the latest one's.
-fn unconnected(lab: &Lab) -> Option<UnconnectedClient> {
+fn unconnected_client(lab: &Lab) -> Option<UnconnectedClient> {
     let has_attempt = |pid| lab.security.as_ref().is_some_and(|history| history.clients.contains_key(&pid));
     let (id, run) = lab.actions_after(ActionId::default()).rev().find_map(|(id, action)| match action {
         Action::Program(run) if has_attempt(run.pid) || is_client(&run.command) => Some((id, run)),
@@ -100,8 +100,8 @@ fn checks(lab: &Lab, acls: &Acls, pid: Pid, client: &Client) -> Option<ClientChe
         let rule = authorizer.map(|authorizer| authorizer.authorize(acls, &access));
         checks.shown = Some(index as u32);
         checks.rule_now = Some(rule.as_ref().map_or(row.rule, rule_name));
-        checks.missing = (!row.is_allowed && rule == Some(Rule::DefaultDeny)).then(|| missing(role, &access));
-        (checks.acls, checks.matching_acls) = closest(acls, &access, accesses);
+        checks.missing = (!row.is_allowed && rule == Some(Rule::DefaultDeny)).then(|| missing_acl(role, &access));
+        (checks.acls, checks.matching_acls) = closest_acls(acls, &access, accesses);
     }
     Some(checks)
 }

@@ -1,7 +1,7 @@
 //! Describes failed checks for the event log, and their causes for the *Why?* explanations.
 
 use super::{
-    acls::{access_of, missing},
+    acls::{access_of, missing_acl},
     history::{Client, Report},
     logins::is_tls_failure,
     resources::in_command,
@@ -47,7 +47,7 @@ pub(crate) fn causes(lab: &Lab, pid: Pid, at: Time) -> Option<Vec<Report>> {
     let denied = attempt.accesses.iter().filter(|row| !row.is_allowed && row.at_us <= until_us);
     let mut named: Vec<AclRow> = Vec::new();
     for row in denied.filter(|row| is_noticed(client, access_of(&principal, row), row)).take(MAX_DENIALS) {
-        let acl = row.acl.clone().unwrap_or_else(|| missing(&client.role, &access_of(&principal, row)));
+        let acl = row.acl.clone().unwrap_or_else(|| missing_acl(&client.role, &access_of(&principal, row)));
         if named.contains(&acl) {
             continue;
         }

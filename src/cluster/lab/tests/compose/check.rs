@@ -61,7 +61,7 @@ fn each_image_family_works() {
 }
 
 #[test]
-fn the_published_listener_advertises_the_containers_name() {
+fn advertising_the_container_name_to_the_host_is_diagnosed() {
     let changes = [("HOST://localhost", "HOST://kafka")];
     let report = assert_diagnosis(APACHE, &changes, Fails, "ADVERTISED", "UnknownHostException: kafka");
     let steps = |index: usize| report.attempts[index].steps.clone().map(|step| step.passed);
@@ -105,7 +105,7 @@ fn a_client_container_that_cannot_reach_the_broker_is_diagnosed() {
 }
 
 #[test]
-fn internal_topics_need_more_brokers_than_there_are() {
+fn a_replication_factor_above_the_broker_count_is_diagnosed() {
     let missing = [("      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1\n", "")];
     assert_eq!(assert_fixable(APACHE, &missing, "environment:", "INVALID_REPLICATION_FACTOR").len(), 1);
     assert_fixable(CONFLUENT, &[("FACTOR: 1", "FACTOR: 2")], "OFFSETS", "2 replicas");
@@ -126,7 +126,7 @@ fn the_minimum_isr_is_capped_only_since_kafka_3_7() {
 }
 
 #[test]
-fn the_latest_image_has_no_zookeeper_mode() {
+fn zookeeper_mode_on_the_latest_image_is_fixed_with_an_older_tag() {
     let lines = assert_fixable(CONFLUENT, &[("cp-kafka:7.6.1", "cp-kafka:latest")], "cp-kafka", "KAFKA_PROCESS_ROLES");
     assert!(matches!(&lines[..], [line] if line.contains("cp-kafka:7.9")), "{lines:?}");
 }
@@ -177,7 +177,7 @@ fn wrong_addresses_between_servers_are_diagnosed() {
 }
 
 #[test]
-fn kafka_rejects_a_property() {
+fn properties_that_kafka_rejects_are_diagnosed() {
     assert_fixable(
         APACHE,
         &[(",HOST:PLAINTEXT", "")],
@@ -204,7 +204,7 @@ fn an_address_outside_the_file_depends_on_the_machine() {
 }
 
 #[test]
-fn a_container_has_its_static_address() {
+fn a_listener_on_a_static_container_address_works() {
     let network = "    networks:\n      default:\n        ipv4_address: 172.30.0.5\n    ports:";
     let file = changed(
         APACHE,

@@ -13,7 +13,7 @@ fn file(directory: &str, volumes: &str) -> String {
         + "volumes:\n  one:\n  two:\n  outside:\n    external: true\n"
 }
 
-fn mounting(source: &str) -> String {
+fn file_with_mount(source: &str) -> String {
     file("/var/lib/kafka/data", &format!("'{source}:/var/lib/kafka/data'"))
 }
 
@@ -33,8 +33,8 @@ fn has_topic_after(lab: &mut Lab, file: &str, script: &str) -> bool {
 
 #[test]
 fn data_belongs_to_the_volume() {
-    let (one, mut lab) = (mounting("one"), with_topic(&mounting("one")));
-    assert!(!has_topic_after(&mut lab, &mounting("two"), "true"));
+    let (one, mut lab) = (file_with_mount("one"), with_topic(&file_with_mount("one")));
+    assert!(!has_topic_after(&mut lab, &file_with_mount("two"), "true"));
     assert!(!has_topic_after(&mut lab, &file("/var/lib/kafka/data", ""), "true"));
     assert!(has_topic_after(&mut lab, &one, "docker compose down"));
 
@@ -50,8 +50,8 @@ fn data_belongs_to_the_volume() {
 fn each_kind_of_volume_has_dockers_lifetime() {
     const RECREATE: &str = "docker compose up -d --force-recreate";
     for (file, script, is_kept) in [
-        (mounting("outside"), "docker compose down -v", true),
-        (mounting("./data"), "docker compose down -v", true),
+        (file_with_mount("outside"), "docker compose down -v", true),
+        (file_with_mount("./data"), "docker compose down -v", true),
         (file("/var/lib/kafka/data", ""), RECREATE, true),
         (file("/home/appuser/data", "/home/appuser/data"), RECREATE, true),
         (file("/home/appuser/data", ""), RECREATE, false),

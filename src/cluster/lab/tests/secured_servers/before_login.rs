@@ -13,7 +13,7 @@ use ottla_world::{ConnectionId, Input};
 
 const CONTROLLER_PORT: u16 = 9192;
 
-fn secured(version: KafkaVersion) -> Lab {
+fn secured_lab(version: KafkaVersion) -> Lab {
     let controller =
         "listener.security.protocol.map=CONTROLLER:SASL_PLAINTEXT\nsasl.mechanism.controller.protocol=PLAIN\n";
     let settings = one_listener("SASL_PLAINTEXT", "PLAIN") + controller + &sasl_listener("CONTROLLER", "PLAIN");
@@ -53,7 +53,7 @@ fn blank_request(api_key: i16, version: i16) -> Bytes {
 fn only_api_versions_and_the_sasl_exchange_are_answered() {
     let open = [ApiKey::ApiVersions as i16, ApiKey::SaslHandshake as i16];
     for version in VERSIONS {
-        let mut lab = secured(version);
+        let mut lab = secured_lab(version);
         let servers: Vec<(u16, Vec<_>)> = match version.has_zookeeper() {
             true => vec![(9092, advertised_beside_zookeeper(version).collect())],
             false => vec![
@@ -97,7 +97,7 @@ fn only_api_versions_and_the_sasl_exchange_are_answered() {
 
 #[test]
 fn a_request_behind_a_failed_login_is_dropped() {
-    let mut lab = secured(KafkaVersion::V4_3);
+    let mut lab = secured_lab(KafkaVersion::V4_3);
     let metadata = encode_message(1, 3, None, &MetadataRequest::default()).unwrap();
     for (port, request) in [(9092, metadata), (CONTROLLER_PORT, api_versions())] {
         for (password, expected) in [("admin-secret", (3, false)), ("wrong", (2, true))] {

@@ -53,7 +53,7 @@ impl Fixture {
     pub fn run(&mut self, case: &Case, verbose: bool) -> Result<(), String> {
         match case {
             Case::Script(script, stdin) => self.script(script, stdin, verbose),
-            Case::Typed(keys) => self.typed(keys, verbose),
+            Case::Typed(keys) => self.run_in_terminal(keys, verbose),
         }
     }
 
@@ -79,7 +79,7 @@ impl Fixture {
         })
     }
 
-    fn typed(&mut self, keys: &[Key], verbose: bool) -> Result<(), String> {
+    fn run_in_terminal(&mut self, keys: &[Key], verbose: bool) -> Result<(), String> {
         let mut lab = self.lab.get_or_insert_with(small_lab).clone();
         for key in keys {
             match key {
@@ -112,7 +112,7 @@ impl Fixture {
         let stopped = lab.world().processes().any(|info| info.name == "bash" && info.state == ProcessState::Stopped);
         match output.contains(MARKER) || is_silenced || stopped {
             true => Ok(()),
-            false => Err(format!("the terminal is dead; it shows {output:?}; {}", running(&lab))),
+            false => Err(format!("the terminal is dead; it shows {output:?}; {}", running_processes(&lab))),
         }
     }
 }
@@ -146,7 +146,7 @@ fn probe_shell(lab: &mut Lab) -> Result<String, String> {
 }
 
 /// Lists the running processes, for an error message.
-fn running(lab: &Lab) -> String {
+fn running_processes(lab: &Lab) -> String {
     let rows = lab
         .world()
         .processes()
@@ -161,7 +161,7 @@ fn advance(lab: &mut Lab, ms: u64) -> Result<(), String> {
         events_at_instant = if lab.now() == instant { events_at_instant + 1 } else { 0 };
         instant = lab.now();
         if events_at_instant > 10 * MAX_EVENTS_PER_INSTANT {
-            return Err(format!("virtual time does not advance; {}", running(lab)));
+            return Err(format!("virtual time does not advance; {}", running_processes(lab)));
         }
     }
     lab.run_until(end);

@@ -110,7 +110,7 @@ impl Outside {
         let decode = |api| ottla_wire::decode_response(api, version, frame).ok().map(|(_, response)| response);
         match pending {
             Pending::Produce(pid, batches) if let ResponseKind::Produce(response) = decode(ApiKey::Produce)? => {
-                self.produced(activity, (at, pid, connection.node), &batches, &response)
+                self.record_produce_response(activity, (at, pid, connection.node), &batches, &response)
             }
             Pending::JoinGroup(group) if let ResponseKind::JoinGroup(response) = decode(ApiKey::JoinGroup)? => {
                 self.register_member(at, connection, &group, &response.member_id)?;

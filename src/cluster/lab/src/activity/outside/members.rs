@@ -51,7 +51,7 @@ pub(super) struct GroupHistory {
     cause: Option<(Time, u64)>,
 }
 
-pub(super) fn assigned(member: &MemberView) -> impl Iterator<Item = PartitionKey> {
+pub(super) fn assigned_partitions(member: &MemberView) -> impl Iterator<Item = PartitionKey> {
     member.assignment.iter().flat_map(|(topic, partitions)| partitions.iter().map(|index| (topic.clone(), *index)))
 }
 
@@ -170,7 +170,7 @@ impl Outside {
         let letter = |member: &MemberView| self.member(id, &member.member_id).map(|(_, consumer)| consumer.letter);
         let mut owners = OrderedMap::new();
         for (member, letter) in group.members.iter().filter_map(|member| Some((member, letter(member)?))) {
-            owners.extend(assigned(member).map(|topic_partition| (topic_partition, letter)));
+            owners.extend(assigned_partitions(member).map(|topic_partition| (topic_partition, letter)));
         }
         let history = self.groups.get_mut(id)?;
         let sentences = [msg!(event_group_rebalanced, group = id)].into_iter().chain(moves(&history.owners, &owners));

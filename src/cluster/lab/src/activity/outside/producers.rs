@@ -127,7 +127,7 @@ impl Outside {
         (acks != 0).then_some(Pending::Produce(pid, batches))
     }
 
-    pub(super) fn produced(
+    pub(super) fn record_produce_response(
         &mut self,
         activity: &mut Activity,
         (at, pid, node): (Time, Pid, i32),

@@ -3,7 +3,7 @@
 use super::{
     Outside,
     connection::{ClientName, Connection},
-    members::{Consumer, assigned},
+    members::{Consumer, assigned_partitions},
     producers::Producer,
 };
 use crate::{
@@ -40,7 +40,7 @@ impl Lab {
     pub fn live_state(&self, poll: &LivePoll) -> LiveState {
         let mut state = LiveState::default();
         state.diagram = self.brief_diagram(&poll.partitions.iter().take(MAX_POLL_ITEMS).cloned().collect());
-        state.faults = self.request_faults().iter().filter(|fault| fault.is_armed()).map(armed).collect();
+        state.faults = self.request_faults().iter().filter(|fault| fault.is_armed()).map(armed_fault_row).collect();
         state.has_faults = self.has_faults();
         state.explanations = poll.symptoms.iter().take(MAX_POLL_ITEMS).map(|it| (it.clone(), self.why(it))).collect();
         let Some(outside) = &self.activity.outside else { return state };
@@ -63,7 +63,7 @@ impl Lab {
     }
 }
 
-fn armed(fault: &RequestFault) -> ArmedFault {
+fn armed_fault_row(fault: &RequestFault) -> ArmedFault {
     let mut row = ArmedFault::default();
     (row.id, row.text, row.hits) = (fault.id, describe(fault), fault.hits);
     let loses_one = (fault.api, fault.effect, fault.count) == (ApiKey::Produce, RequestEffect::LoseResponse, Some(1));
@@ -131,7 +131,10 @@ impl Outside {
             let own = self.connections.values().filter(|connection| connection.name == consumer.name);
             return Some(own.flat_map(|connection| connection.fetches.partitions.keys().cloned()).collect());
         };
-        Some(assigned(groups.get(group)?.group.members.iter().find(|member| member.member_id == *id)?).collect())
+        Some(
+            assigned_partitions(groups.get(group)?.group.members.iter().find(|member| member.member_id == *id)?)
+                .collect(),
+        )
     }
 
     fn consumer_cards(&self, lab: &Lab) -> Vec<Card> {

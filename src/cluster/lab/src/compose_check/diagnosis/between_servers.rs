@@ -104,7 +104,7 @@ fn wrong_zookeeper_connect(trial: &Trial, nodes: &[KafkaNode<'_>]) -> Option<Fin
     let mut finding =
         Finding::new(node.service, line, msg!(check_zookeeper, connect), explanation).mark(connect).lesson("zookeeper");
     if let Some(address) = Address::parse(connect) {
-        finding = finding.depending_on(trial, &address);
+        finding = finding.depends_on_machine_if_external(trial, &address);
     }
     let edits = nodes.iter().filter(|_| !servers.is_empty()).filter_map(|node| set(node, ZOOKEEPER_CONNECT, &correct));
     Some(finding.log(problem_lines(&trial.log(node.container))).edits(edits))
@@ -215,6 +215,6 @@ pub(super) fn unreachable_broker(trial: &Trial) -> Option<Finding> {
             _ => msg!(check_replication_why, name, service, address, from = from.service.name),
         };
         let finding = Finding::new(to.service, to.advertised_line(), msg!(check_replication, address), explanation);
-        Some(finding.mark(address).depending_on(trial, address).of_listener(trial, Some(name)))
+        Some(finding.mark(address).depends_on_machine_if_external(trial, address).blame_listener(trial, Some(name)))
     })
 }

@@ -38,7 +38,7 @@ pub(super) fn diagnose(trial: &Trial, attempt: &Attempt) -> Option<Finding> {
             ),
             _ => new_finding(msg!(check_closed, server), msg!(check_closed_why, service, server)),
         };
-        return Some(finding.of_listener(trial, None));
+        return Some(finding.blame_listener(trial, None));
     }
     let (id, address, _) = trial.bad_advertised(attempt)?;
     let (broker, listener) = advertiser(trial, *id, address)?;
@@ -64,9 +64,9 @@ pub(super) fn diagnose(trial: &Trial, attempt: &Attempt) -> Option<Finding> {
             msg!(check_unreachable, service, address),
             msg!(check_unreachable_why, service, server, address),
         )
-        .depending_on(trial, address),
+        .depends_on_machine_if_external(trial, address),
     };
-    let mut finding = finding.of_listener(trial, Some(name));
+    let mut finding = finding.blame_listener(trial, Some(name));
     finding.problem.service = Some(broker.service.name.clone());
     Some(finding)
 }

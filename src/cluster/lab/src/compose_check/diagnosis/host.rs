@@ -21,7 +21,7 @@ pub(super) fn diagnose(trial: &Trial, attempt: &Attempt) -> Option<Finding> {
         Some(ConnectFailure::UnknownHost) => unknown_host(trial, &broker, &listener, address),
         _ => wrong_port(trial, attempt, &broker, &listener, address),
     };
-    Some(finding.of_listener(trial, Some(&listener.name)))
+    Some(finding.blame_listener(trial, Some(&listener.name)))
 }
 
 /// Finds the `ports` entry that publishes the container port `inside`. Returns its line and its port on the host.
@@ -50,7 +50,7 @@ fn bootstrap(trial: &Trial, attempt: &Attempt, address: &Address) -> Option<Find
             if broker.service.ports.is_empty() { msg!(check_no_ports, service) } else { msg!(check_unpublished, port) };
         return Some(
             Finding::new(broker.service, line, summary, msg!(check_no_ports_why, service, address))
-                .of_listener(trial, None),
+                .blame_listener(trial, None),
         );
     };
     let listener = broker.listener_at(inside);
@@ -64,7 +64,7 @@ fn bootstrap(trial: &Trial, attempt: &Attempt, address: &Address) -> Option<Find
             explanation,
         ))
     });
-    Some(finding?.of_listener(trial, listener.map(|it| it.name.as_str())))
+    Some(finding?.blame_listener(trial, listener.map(|it| it.name.as_str())))
 }
 
 /// Explains an advertised host name that does not resolve outside the containers.

@@ -59,14 +59,14 @@ impl Finding {
     }
 
     /// Attributes the problem to a listener, and proposes the edits that repair the listeners.
-    fn of_listener(mut self, trial: &Trial, name: Option<&str>) -> Finding {
+    fn blame_listener(mut self, trial: &Trial, name: Option<&str>) -> Finding {
         self.problem.listener = name.map(str::to_owned);
         self.lesson(LISTENERS_LESSON).edits(super::repair::listeners(trial))
     }
 
     /// Changes the verdict to `DependsOnMachine` if the unreachable address looks like an external host, which may
     /// exist on the user's real network.
-    fn depending_on(mut self, trial: &Trial, address: &Address) -> Finding {
+    fn depends_on_machine_if_external(mut self, trial: &Trial, address: &Address) -> Finding {
         if address.host.contains('.') && !address.is_loopback() && !trial.is_container_name(&address.host) {
             self.verdict = ComposeVerdict::DependsOnMachine;
             self.problem.explanation = msg!(check_in_the_lab, host = address.host, result = self.problem.explanation);

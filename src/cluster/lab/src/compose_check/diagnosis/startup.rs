@@ -137,21 +137,21 @@ fn config_error(trial: &Trial, node: &KafkaNode<'_>, error: &str, mentioned_line
             }
             None => at(line, msg!(check_inter_broker_unset).to_owned(), msg!(check_inter_broker_unset_why, variable)),
         };
-        return Some(finding.of_listener(trial, None));
+        return Some(finding.blame_listener(trial, None));
     }
     if let Some(name) =
         error.split("No security protocol defined for listener ").nth(1).and_then(|rest| rest.split_whitespace().next())
     {
         let explanation = msg!(check_no_protocol_why, name, variable = variable(PROTOCOLS));
         let finding = at(line(&[PROTOCOLS, ADVERTISED, LISTENERS]), msg!(check_no_protocol, name), explanation);
-        return Some(finding.of_listener(trial, Some(name)).edits(protocol_map_edits(trial)));
+        return Some(finding.blame_listener(trial, Some(name)).edits(protocol_map_edits(trial)));
     }
     if error.contains("nonroutable meta-address") {
         let explanation = msg!(check_advertises_all_why, variable = variable(ADVERTISED));
         return Some(
             at(node.advertised_line(), msg!(check_advertises_all).to_owned(), explanation)
                 .mark("0.0.0.0")
-                .of_listener(trial, None),
+                .blame_listener(trial, None),
         );
     }
     if let Some(address) = error.split("failed to bind to ").nth(1).and_then(|rest| rest.split(": ").next()) {
@@ -159,7 +159,7 @@ fn config_error(trial: &Trial, node: &KafkaNode<'_>, error: &str, mentioned_line
         return Some(
             at(line(&[LISTENERS]), msg!(check_cannot_bind, address), explanation)
                 .mark(address)
-                .of_listener(trial, None),
+                .blame_listener(trial, None),
         );
     }
     if let Some(entry) = error.split("Unable to parse ").nth(1).and_then(|rest| rest.split(" to a broker").next()) {

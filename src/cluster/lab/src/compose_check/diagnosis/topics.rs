@@ -94,6 +94,6 @@ fn missing_listener(trial: &Trial, attempt: &Attempt, brokers: &[KafkaNode<'_>])
     let explanation = msg!(check_missing_listener_why, service, name, variable = broker.server.variable_for(LISTENERS));
     Some(
         Finding::new(broker.service, line, msg!(check_missing_listener, service, name), explanation)
-            .of_listener(trial, Some(&name)),
+            .blame_listener(trial, Some(&name)),
     )
 }

@@ -43,7 +43,7 @@ impl SecuredListeners<'_> {
         if let Some(entry) = entries.flat_map(|list| list.split(',')).find(|entry| Listener::parse(entry).is_none()) {
             return Err(invalid(msg!(error_listener_syntax, entry = entry.trim())));
         }
-        let listeners = self.bound();
+        let listeners = self.bound_listeners();
         if listeners.first().is_none_or(|first| first.port != config.base_port) {
             return Err(invalid(msg!(error_listener_first_port, port = config.base_port)));
         }
@@ -65,7 +65,7 @@ impl SecuredListeners<'_> {
 
     /// Turns the lab's settings into those of node `id`.
     pub(crate) fn apply(self, id: i32, settings: &mut BTreeMap<String, String>) {
-        let (config, bound) = (self.0, self.bound());
+        let (config, bound) = (self.0, self.bound_listeners());
         settings.insert(MAP.to_owned(), self.protocol_map(&bound));
         let is_chosen = settings.contains_key("security.inter.broker.protocol")
             || bound.iter().any(|listener| listener.name == "PLAINTEXT");
@@ -77,21 +77,22 @@ impl SecuredListeners<'_> {
         };
         let host = config.container_name(id).unwrap_or_else(|| "localhost".to_owned());
         let on_host = |listener: Listener| Listener { host: host.clone(), ..listener };
-        let mut advertised =
-            self.parsed(ADVERTISED).unwrap_or_else(|| self.configured().into_iter().map(on_host).collect());
+        let mut advertised = self
+            .parse_setting(ADVERTISED)
+            .unwrap_or_else(|| self.configured_listeners().into_iter().map(on_host).collect());
         advertised.extend(self.external());
         settings.insert("listeners".to_owned(), join(&bound, index));
         settings.insert(ADVERTISED.to_owned(), join(&advertised, index));
     }
 
-    fn parsed(self, key: &str) -> Option<Vec<Listener>> {
+    fn parse_setting(self, key: &str) -> Option<Vec<Listener>> {
         Some(self.0.settings.get(key)?.split(',').filter_map(Listener::parse).collect())
     }
 
     /// The first broker's listeners, without the external one.
-    fn configured(self) -> Vec<Listener> {
+    fn configured_listeners(self) -> Vec<Listener> {
         let default = Listener { name: "PLAINTEXT".to_owned(), host: String::new(), port: self.0.base_port };
-        self.parsed("listeners").unwrap_or_else(|| vec![default])
+        self.parse_setting("listeners").unwrap_or_else(|| vec![default])
     }
 
     fn external(self) -> Option<Listener> {
@@ -99,9 +100,9 @@ impl SecuredListeners<'_> {
         Some(Listener { name: "EXTERNAL".to_owned(), host: external.host.clone(), port: external.base_port })
     }
 
-    fn bound(self) -> Vec<Listener> {
+    fn bound_listeners(self) -> Vec<Listener> {
         let external = self.external().map(|listener| Listener { host: String::new(), ..listener });
-        self.configured().into_iter().chain(external).collect()
+        self.configured_listeners().into_iter().chain(external).collect()
     }
 
     /// The lab's protocol map, completed with the listeners that are named after a protocol or that the lab adds. Any other
