@@ -201,7 +201,7 @@ impl Lifecycle {
         cx.note(Fact::Broker(BrokerFact::Registered { epoch }));
     }
 
-    pub(crate) fn registered(&mut self, cx: &mut Context<'_>, response: &BrokerRegistrationResponse) {
+    pub(crate) fn handle_registration_response(&mut self, cx: &mut Context<'_>, response: &BrokerRegistrationResponse) {
         match ErrorCode::from_code(response.error_code) {
             ErrorCode::None => {
                 self.epoch = response.broker_epoch;

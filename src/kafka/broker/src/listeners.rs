@@ -38,7 +38,7 @@ impl BrokerConfig {
         host.filter(|host| !host.is_empty()).unwrap_or_else(|| "localhost".to_owned())
     }
 
-    /// Whether the advertised address of the inter-broker listener leads back to this broker. Only a container can miss it.
+    /// Whether the advertised address of the inter-broker listener leads back to this broker. This can be false only in a container.
     pub(crate) fn reaches_itself(&self, resolver: Resolver<'_>) -> bool {
         let is_own = |advertised: &Endpoint| {
             let is_at = |own: &Endpoint| {

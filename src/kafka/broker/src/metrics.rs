@@ -186,7 +186,7 @@ impl Broker {
     }
 
     pub(crate) fn controller_metrics(&self) -> Option<ControllerMetrics> {
-        let image = self.observer.zookeeper()?.decided().map(|(_, image)| &**image);
+        let image = self.observer.zookeeper()?.zk_controller_metadata().map(|(_, image)| &**image);
         Some(ControllerMetrics::new(image.is_some(), image, self.replicas.meters.unclean_elections))
     }
 }

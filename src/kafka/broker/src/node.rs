@@ -42,7 +42,7 @@ use std::{any::Any, collections::BTreeSet, ops::Range, sync::Arc};
 pub struct BrokerNode {
     config: BrokerConfig,
     pub(crate) security: Option<Arc<ServerSecurity>>,
-    /// The handshakes in front of `running`, if there is `security`.
+    /// The TLS and SASL handshakes that connections complete before they reach `running`, if `security` is set.
     pub(crate) secure_connections: Option<Box<SecureConnections>>,
     pub(crate) running: Option<Box<Broker>>,
 }
@@ -169,8 +169,8 @@ impl BrokerNode {
     }
 
     /// The controller epoch and the controller's metadata, if this broker is the ZooKeeper-mode controller.
-    pub fn decided(&self) -> Option<(i32, &Arc<MetadataImage>)> {
-        self.running.as_ref()?.observer.zookeeper()?.decided()
+    pub fn zk_controller_metadata(&self) -> Option<(i32, &Arc<MetadataImage>)> {
+        self.running.as_ref()?.observer.zookeeper()?.zk_controller_metadata()
     }
 
     /// Whether this broker, as the ZooKeeper-mode controller, is waiting for offline replicas to finish deleting a topic.
@@ -399,7 +399,9 @@ impl Broker {
 
     fn on_channel_response(&mut self, cx: &mut Context<'_>, purpose: Purpose, response: ResponseKind) {
         match (purpose, response) {
-            (Purpose::Register, ResponseKind::BrokerRegistration(r)) => self.lifecycle.registered(cx, &r),
+            (Purpose::Register, ResponseKind::BrokerRegistration(r)) => {
+                self.lifecycle.handle_registration_response(cx, &r);
+            }
             (Purpose::Heartbeat, ResponseKind::BrokerHeartbeat(r)) => {
                 if self.lifecycle.handle_heartbeat_response(cx, &r) {
                     self.shut_down(cx);

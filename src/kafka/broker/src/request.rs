@@ -29,7 +29,7 @@ impl Broker {
                     fetch_type: crate::RequestType::for_fetch(&request.body),
                 };
                 let id = self.connections.begin(waiting);
-                if self.authorization.is_none() || authorization::admit(self, cx, id, &mut request) {
+                if self.authorization.is_none() || authorization::authorize_request(self, cx, id, &mut request) {
                     match faults::pending::has_faults(cx) {
                         true => faults::apply::dispatch(self, cx, id, request),
                         false => self.dispatch(cx, id, request),

@@ -120,7 +120,7 @@ pub(crate) fn isr_updated(cx: &mut Context<'_>, config: &BrokerConfig, partition
 }
 
 /// Logs a segment roll. `base_offset` is the new segment's base offset, or `None` if the log did not roll.
-pub(crate) fn rolled(cx: &mut Context<'_>, log: &PartitionLog, base_offset: Option<i64>) {
+pub(crate) fn segment_rolled(cx: &mut Context<'_>, log: &PartitionLog, base_offset: Option<i64>) {
     let Some(offset) = base_offset else { return };
     let (name, dir) = (log.name(), log.dir());
     let text = format!("[LocalLog partition={name}, dir=/{dir}] Rolled new log segment at offset {offset} in 0 ms.");

@@ -17,7 +17,7 @@ fn keyed_batch(cluster: &Cluster, key: u64, value: u64) -> Bytes {
 }
 
 /// The latest value of each key in a replica's segments, and the total record count.
-fn table(cluster: &Cluster, id: i32) -> (BTreeMap<String, u64>, u64) {
+fn latest_values(cluster: &Cluster, id: i32) -> (BTreeMap<String, u64>, u64) {
     let disk = cluster.world.disk(cluster.host(id));
     let prefix = format!("node-{id}/salaries-0/");
     let (mut table, mut count, mut offset) = (BTreeMap::new(), 0, -1);
@@ -47,7 +47,7 @@ fn leader(cluster: &Cluster) -> Option<i32> {
     (1..=3).find(leads)
 }
 
-fn storm(seed: u64) {
+fn check_under_power_cuts(seed: u64) {
     let settings = [("log.cleaner.backoff.ms", "700"), ("log.flush.offset.checkpoint.interval.ms", "1000")];
     let mut cluster = Cluster::start(1, 3, &settings);
     let configs = [("cleanup.policy", "compact"), ("segment.ms", "900"), ("min.cleanable.dirty.ratio", "0.01")];
@@ -84,17 +84,17 @@ fn storm(seed: u64) {
     }
     cluster.run_ms(3000);
     for id in 1..=3 {
-        let (found, count) = table(&cluster, id);
+        let (found, count) = latest_values(&cluster, id);
         for (key, value) in &acknowledged {
             // Unacknowledged records may also be present.
             assert!(found.get(key).is_some_and(|last| last >= value), "seed {seed}, broker {id}: {key} in {found:?}");
         }
         assert!(count < written, "seed {seed}, broker {id}: none of {written} records was compacted");
-        assert_eq!(found, table(&cluster, 1).0, "seed {seed}, broker {id}");
+        assert_eq!(found, latest_values(&cluster, 1).0, "seed {seed}, broker {id}");
     }
 }
 
 #[test]
 fn replicas_keep_the_last_value_of_each_key() {
-    (0..6).for_each(storm);
+    (0..6).for_each(check_under_power_cuts);
 }

@@ -32,7 +32,8 @@ fn cluster(brokers: i32) -> Cluster {
     Cluster::start(1, brokers, &settings)
 }
 
-fn committed(cluster: &mut Cluster, topic: &str) -> (i64, i64, usize) {
+/// The last stable offset, high watermark and number of aborted transactions in a `read_committed` fetch of partition 0.
+fn read_committed_summary(cluster: &mut Cluster, topic: &str) -> (i64, i64, usize) {
     let broker = cluster.leader(topic, 0);
     let data = fetch_committed(cluster, broker, topic, 0);
     assert_eq!(data.error_code, 0);
@@ -47,16 +48,16 @@ fn a_transaction_is_stable_once_its_marker_is_written() {
     assert_eq!((producer.epoch, producer.sequence), (0, 0));
     assert_eq!(producer.send(&mut cluster, (1, 12), ("payments", 0), &["a", "b"]), Ok(0));
     assert_eq!(producer.send(&mut cluster, (1, 12), ("payments", 0), &["c"]), Ok(2));
-    assert_eq!(committed(&mut cluster, "payments"), (0, 3, 0));
+    assert_eq!(read_committed_summary(&mut cluster, "payments"), (0, 3, 0));
     producer.end(&mut cluster, true).unwrap();
     assert_eq!(producer.epoch, 1);
     cluster.run_ms(50);
-    assert_eq!(committed(&mut cluster, "payments"), (4, 4, 0));
+    assert_eq!(read_committed_summary(&mut cluster, "payments"), (4, 4, 0));
     // The next transaction is aborted.
     assert_eq!(producer.send(&mut cluster, (1, 12), ("payments", 0), &["d"]), Ok(4));
     producer.end(&mut cluster, false).unwrap();
     cluster.run_ms(50);
-    assert_eq!(committed(&mut cluster, "payments"), (6, 6, 1));
+    assert_eq!(read_committed_summary(&mut cluster, "payments"), (6, 6, 1));
 }
 
 #[test]
@@ -69,7 +70,7 @@ fn a_new_producer_fences_the_old_one_and_aborts_its_transaction() {
     assert_eq!(concurrent, ErrorCode::ConcurrentTransactions);
     let mut new = TransactionalProducer::begin(&mut cluster, "bank", 60_000);
     assert_eq!((new.id, new.epoch), (old.id, 2));
-    assert_eq!(committed(&mut cluster, "payments"), (2, 2, 1));
+    assert_eq!(read_committed_summary(&mut cluster, "payments"), (2, 2, 1));
     assert_eq!(old.send(&mut cluster, (1, 12), ("payments", 0), &["b"]), Err(ErrorCode::InvalidProducerEpoch));
     assert_eq!(old.end(&mut cluster, true), Err(ErrorCode::ProducerFenced));
     assert_eq!(new.send(&mut cluster, (1, 12), ("payments", 0), &["c"]), Ok(2));
@@ -83,9 +84,9 @@ fn a_transaction_that_takes_too_long_is_aborted() {
     let mut producer = TransactionalProducer::begin(&mut cluster, "bank", 5000);
     producer.send(&mut cluster, (1, 12), ("payments", 0), &["a"]).unwrap();
     cluster.run_ms(4000);
-    assert_eq!(committed(&mut cluster, "payments").0, 0);
+    assert_eq!(read_committed_summary(&mut cluster, "payments").0, 0);
     cluster.run_ms(12_000);
-    assert_eq!(committed(&mut cluster, "payments"), (2, 2, 1));
+    assert_eq!(read_committed_summary(&mut cluster, "payments"), (2, 2, 1));
     // The producer can no longer commit, but it can repeat the abort and continue in the next epoch.
     assert_eq!(producer.end(&mut cluster, true), Err(ErrorCode::InvalidTxnState));
     producer.end(&mut cluster, false).unwrap();

@@ -38,3 +38,19 @@ impl crate::znodes::TopicNode {
         Self::from_partitions(id, partitions)
     }
 }
+
+/// The former name of [`admin_writes`](crate::znodes::admin_writes()).
+#[deprecated(note = "renamed to `admin_writes`")]
+pub fn administered(image: &crate::MetadataImage, records: &[crate::MetadataRecord]) -> Vec<crate::znodes::Write> {
+    crate::znodes::admin_writes(image, records)
+}
+
+/// The former name of [`controller_writes`](crate::znodes::controller_writes()).
+#[deprecated(note = "renamed to `controller_writes`")]
+pub fn decided(
+    image: &crate::MetadataImage,
+    controller_epoch: i32,
+    records: &[crate::MetadataRecord],
+) -> Vec<crate::znodes::Write> {
+    crate::znodes::controller_writes(image, controller_epoch, records)
+}

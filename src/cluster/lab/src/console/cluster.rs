@@ -144,7 +144,7 @@ fn broker(lab: &Lab, image: &MetadataImage, id: i32) -> Broker {
         state: lab.cluster.state(&lab.world, id),
         faults: lab.host_faults(id),
         is_ready: image.is_alive(id) && process.is_some_and(ottla_broker::BrokerNode::is_ready),
-        is_controller: process.is_some_and(|broker| broker.decided().is_some()),
+        is_controller: process.is_some_and(|broker| broker.zk_controller_metadata().is_some()),
         leaders: partitions().filter(|state| state.leader == id).count(),
         replicas: partitions().filter(|state| state.replicas.contains(&id)).count(),
         in_sync: partitions().filter(|state| state.isr.contains(&id)).count(),

@@ -40,7 +40,10 @@ pub(super) fn nodes(lab: &Lab) -> Vec<i32> {
 pub(super) fn metadata(lab: &Lab) -> Option<&Arc<MetadataImage>> {
     if lab.cluster().version().has_zookeeper() {
         let brokers = lab.cluster().ids(NodeKind::Broker).filter_map(|id| lab.cluster().broker(lab.world(), id));
-        return brokers.filter_map(|broker| broker.decided()).max_by_key(|(epoch, _)| *epoch).map(|(_, image)| image);
+        return brokers
+            .filter_map(|broker| broker.zk_controller_metadata())
+            .max_by_key(|(epoch, _)| *epoch)
+            .map(|(_, image)| image);
     }
     controllers(lab).filter_map(|(_, node)| node.committed()).max_by_key(|image| image.offset())
 }

@@ -15,7 +15,7 @@ use ottla_world::Context;
 
 /// Records in `params` the topics that a fetch may not read. A waiting fetch is checked again if its session has changed,
 /// because a request on another connection can add topics to it.
-pub(crate) fn restrict(
+pub(crate) fn authorize_topics(
     broker: &mut Broker,
     cx: &mut Context<'_>,
     id: RequestId,

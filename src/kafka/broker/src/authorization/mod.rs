@@ -65,7 +65,12 @@ fn check<T>(
 }
 
 /// Screens a request from the network. Returns whether a handler must serve what remains of it.
-pub(crate) fn admit(broker: &mut Broker, cx: &mut Context<'_>, id: RequestId, request: &mut Request) -> bool {
+pub(crate) fn authorize_request(
+    broker: &mut Broker,
+    cx: &mut Context<'_>,
+    id: RequestId,
+    request: &mut Request,
+) -> bool {
     let changes_topics =
         matches!(request.api_key, ApiKey::CreateTopics | ApiKey::DeleteTopics | ApiKey::CreatePartitions);
     if changes_topics && broker.observer.zookeeper().is_some() && !broker.is_controller() {

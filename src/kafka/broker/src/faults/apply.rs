@@ -38,7 +38,7 @@ fn matches(fault: &RequestFault, image: &MetadataImage, request: &Request) -> bo
 }
 
 /// Counts and reports a hit. Returns `false` if the fault has ended.
-fn hit(
+fn record_hit(
     cx: &mut Context<'_>,
     id: u32,
     (connection, client_id): (ConnectionId, &str),
@@ -72,7 +72,7 @@ pub(crate) fn dispatch(broker: &mut Broker, cx: &mut Context<'_>, id: RequestId,
             },
             _ => continue,
         };
-        hit(cx, fault.id, (connection, &client_id), None);
+        record_hit(cx, fault.id, (connection, &client_id), None);
         let is_held = pending.as_ref().and_then(Pending::due).is_some();
         broker.faults.0.extend(pending.map(|pending| (id, pending)));
         if !is_held {
@@ -109,7 +109,9 @@ pub(crate) fn respond(broker: &mut Broker, cx: &mut Context<'_>, id: RequestId, 
     };
     for fault in faults {
         let topics = Topics { image: &broker.image, only: fault.topic.as_deref() };
-        if !topics.has_result(&response) || !hit(cx, fault.id, (connection, &client_id), topics.stored(&response)) {
+        if !topics.has_result(&response)
+            || !record_hit(cx, fault.id, (connection, &client_id), topics.first_stored_batch(&response))
+        {
             continue;
         }
         let pending = match fault.effect {

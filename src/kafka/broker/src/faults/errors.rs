@@ -2,7 +2,7 @@
 
 use ottla_wire::{ApiKey, ErrorCode, RequestKind};
 
-/// How an error comes about.
+/// How the broker produces an injected error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Injection {
     /// The request is not handled.

@@ -61,12 +61,12 @@ fn name_of<'a>(image: &'a MetadataImage, name: &'a str, id: Uuid) -> &'a str {
 }
 
 pub(super) fn has_topic(image: &MetadataImage, request: &RequestKind, topic: &str) -> bool {
-    let is_it = |name: &str, id| name_of(image, name, id) == topic;
+    let is_match = |name: &str, id| name_of(image, name, id) == topic;
     match request {
-        RequestKind::Produce(r) => r.topic_data.iter().any(|row| is_it(&row.name, row.topic_id)),
-        RequestKind::Fetch(r) => r.topics.iter().any(|row| is_it(&row.topic, row.topic_id)),
+        RequestKind::Produce(r) => r.topic_data.iter().any(|row| is_match(&row.name, row.topic_id)),
+        RequestKind::Fetch(r) => r.topics.iter().any(|row| is_match(&row.topic, row.topic_id)),
         RequestKind::Metadata(r) => {
-            r.topics.iter().flatten().any(|row| is_it(row.name.as_ref().map_or("", |name| name), row.topic_id))
+            r.topics.iter().flatten().any(|row| is_match(row.name.as_ref().map_or("", |name| name), row.topic_id))
         }
         RequestKind::ListOffsets(r) => r.topics.iter().any(|row| row.name.as_str() == topic),
         RequestKind::OffsetCommit(r) => r.topics.iter().any(|row| row.name.as_str() == topic),
@@ -77,18 +77,20 @@ pub(super) fn has_topic(image: &MetadataImage, request: &RequestKind, topic: &st
 }
 
 pub(super) fn has_group(request: &RequestKind, group: &str) -> bool {
-    let is_it = |id: &StrBytes| id.as_str() == group;
+    let is_match = |id: &StrBytes| id.as_str() == group;
     match request {
-        RequestKind::FindCoordinator(r) => r.key_type == 0 && (is_it(&r.key) || r.coordinator_keys.iter().any(is_it)),
-        RequestKind::OffsetFetch(r) => is_it(&r.group_id) || r.groups.iter().any(|row| is_it(&row.group_id)),
-        RequestKind::ShareFetch(r) => r.group_id.as_deref().is_some_and(is_it),
-        RequestKind::ShareAcknowledge(r) => r.group_id.as_deref().is_some_and(is_it),
-        RequestKind::ShareGroupHeartbeat(r) => is_it(&r.group_id),
-        RequestKind::JoinGroup(r) => is_it(&r.group_id),
-        RequestKind::LeaveGroup(r) => is_it(&r.group_id),
-        RequestKind::AddOffsetsToTxn(r) => is_it(&r.group_id),
-        RequestKind::TxnOffsetCommit(r) => is_it(&r.group_id),
-        RequestKind::ConsumerGroupHeartbeat(r) => is_it(&r.group_id),
+        RequestKind::FindCoordinator(r) => {
+            r.key_type == 0 && (is_match(&r.key) || r.coordinator_keys.iter().any(is_match))
+        }
+        RequestKind::OffsetFetch(r) => is_match(&r.group_id) || r.groups.iter().any(|row| is_match(&row.group_id)),
+        RequestKind::ShareFetch(r) => r.group_id.as_deref().is_some_and(is_match),
+        RequestKind::ShareAcknowledge(r) => r.group_id.as_deref().is_some_and(is_match),
+        RequestKind::ShareGroupHeartbeat(r) => is_match(&r.group_id),
+        RequestKind::JoinGroup(r) => is_match(&r.group_id),
+        RequestKind::LeaveGroup(r) => is_match(&r.group_id),
+        RequestKind::AddOffsetsToTxn(r) => is_match(&r.group_id),
+        RequestKind::TxnOffsetCommit(r) => is_match(&r.group_id),
+        RequestKind::ConsumerGroupHeartbeat(r) => is_match(&r.group_id),
         _ => member(request).is_some_and(|(id, _)| id == group),
     }
 }
@@ -117,7 +119,7 @@ impl Topics<'_> {
     }
 
     /// The topic, partition and base offset of the first acknowledged batch.
-    pub(super) fn stored(self, response: &ResponseKind) -> Option<(String, i32, i64)> {
+    pub(super) fn first_stored_batch(self, response: &ResponseKind) -> Option<(String, i32, i64)> {
         let ResponseKind::Produce(response) = response else { return None };
         response.responses.iter().filter(|topic| self.has(&topic.name, topic.topic_id)).find_map(|topic| {
             let row = topic.partition_responses.iter().find(|row| row.error_code == 0)?;
@@ -128,7 +130,7 @@ impl Topics<'_> {
     /// Whether a response has a result to lose. A rejected batch and an idle fetch would use up a fault to no effect.
     pub(super) fn has_result(self, response: &ResponseKind) -> bool {
         match response {
-            ResponseKind::Produce(_) => self.stored(response).is_some(),
+            ResponseKind::Produce(_) => self.first_stored_batch(response).is_some(),
             ResponseKind::Fetch(r) => {
                 let topics = r.responses.iter().filter(|topic| self.has(&topic.topic, topic.topic_id));
                 topics

@@ -57,14 +57,14 @@ pub(crate) fn version(metadata: Option<&Bytes>) -> i16 {
 }
 
 /// Reads only the topics of a subscription, which come first in every version.
-pub(crate) fn subscribed(bytes: &Bytes) -> Result<Vec<String>, RecordError> {
+pub(crate) fn subscribed_topics(bytes: &Bytes) -> Result<Vec<String>, RecordError> {
     let from = &mut bytes.clone();
     get_i16(from)?;
     list(from, get_string)
 }
 
 /// The partitions of an assignment (`ConsumerProtocolAssignment`); empty if it is malformed.
-pub(crate) fn assigned(bytes: &Bytes) -> TopicPartitions {
+pub(crate) fn assigned_partitions(bytes: &Bytes) -> TopicPartitions {
     let from = &mut bytes.clone();
     get_i16(from).and_then(|_| get_topic_partitions(from)).unwrap_or_default()
 }

@@ -78,7 +78,7 @@ impl GroupCoordinator {
             let text = match self.group(id) {
                 Ok((_, Group::Classic(group))) => {
                     let operations = acl_ops::if_asked(r.include_authorized_operations, acl_ops::ON_GROUP);
-                    return described(row, group).with_authorized_operations(operations);
+                    return to_described_group(row, group).with_authorized_operations(operations);
                 }
                 Ok(_) => format!("Group {} is not a classic group.", &**id),
                 Err(ErrorCode::GroupIdNotFound) => format!("Group {} not found.", &**id),
@@ -106,7 +106,7 @@ impl GroupCoordinator {
                 _ if id.is_empty() => (ErrorCode::InvalidGroupId, None),
                 Ok((_, Group::Consumer(group))) => {
                     let operations = acl_ops::if_asked(r.include_authorized_operations, acl_ops::ON_GROUP);
-                    return group.described(assignor, ctx.topics).with_authorized_operations(operations);
+                    return group.to_described_group(assignor, ctx.topics).with_authorized_operations(operations);
                 }
                 Ok(_) => (ErrorCode::GroupIdNotFound, Some(format!("Group {} is not a consumer group.", &**id))),
                 Err(ErrorCode::GroupIdNotFound) => {
@@ -177,7 +177,7 @@ impl GroupCoordinator {
     }
 }
 
-fn described(row: DescribedGroup, group: &ClassicGroup) -> DescribedGroup {
+fn to_described_group(row: DescribedGroup, group: &ClassicGroup) -> DescribedGroup {
     let stable = group.state == ClassicGroupState::Stable;
     let protocol = group.protocol.as_deref().filter(|_| stable);
     let member = |m: &Member| {

@@ -109,16 +109,16 @@ impl GroupCoordinator {
         java::partition_for(group, self.config.offsets_topic_partitions)
     }
 
-    /// Starts loading a partition. The caller then replays its records and calls `loaded`.
+    /// Starts loading a partition. The caller then replays its records and calls `finish_loading`.
     pub(crate) fn load(&mut self, partition: i32) {
         self.shards.insert(partition, Shard::default());
     }
 
     /// Finishes loading a partition and starts its session timers.
-    pub(crate) fn loaded(&mut self, partition: i32, now: Time, wall_ms: i64, topics: &dyn TopicLookup) {
+    pub(crate) fn finish_loading(&mut self, partition: i32, now: Time, wall_ms: i64, topics: &dyn TopicLookup) {
         let Some(shard) = self.shards.get_mut(&partition) else { return };
         shard.next_cleanup = Some(now.plus_millis(self.config.retention_check_interval_ms));
-        shard.loaded(UpdateContext { clock: Clock { now, wall_ms }, topics, config: &self.config });
+        shard.finish_loading(UpdateContext { clock: Clock { now, wall_ms }, topics, config: &self.config });
     }
 
     /// Unloads a partition and returns error responses for its pending requests.

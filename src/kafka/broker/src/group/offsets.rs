@@ -49,7 +49,7 @@ impl GroupCoordinator {
                         group: r.group_id.to_string(),
                         topic: topic.name.to_string(),
                         partition: p.partition_index,
-                        value: Some(committed(ctx, r.retention_time_ms, &topic.name, p)),
+                        value: Some(to_committed_offset(ctx, r.retention_time_ms, &topic.name, p)),
                     });
                 }
                 let code = checked.err().unwrap_or(ErrorCode::None).code();
@@ -152,7 +152,7 @@ pub(super) fn is_missing(code: i16) -> bool {
     [ErrorCode::UnknownTopicOrPartition, ErrorCode::UnknownTopicId].iter().any(|error| error.code() == code)
 }
 
-pub(super) fn committed(
+pub(super) fn to_committed_offset(
     ctx: &RequestContext<'_>,
     retention_ms: i64,
     topic: &str,

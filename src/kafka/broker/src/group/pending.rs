@@ -110,7 +110,7 @@ impl GroupCoordinator {
                         group: r.group_id.to_string(),
                         topic: topic.name.to_string(),
                         partition: p.partition_index,
-                        value: Some(super::offsets::committed(ctx, -1, &topic.name, &plain)),
+                        value: Some(super::offsets::to_committed_offset(ctx, -1, &topic.name, &plain)),
                     });
                 }
                 let code = checked.err().unwrap_or(ErrorCode::None).code();

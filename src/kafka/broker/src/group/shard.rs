@@ -56,7 +56,7 @@ impl Shard {
     }
 
     /// Starts the members' timers after loading.
-    pub(super) fn loaded(&mut self, env: UpdateContext<'_>) {
+    pub(super) fn finish_loading(&mut self, env: UpdateContext<'_>) {
         for (id, group) in &mut self.groups {
             match group {
                 Group::Classic(group) => group.members.values_mut().for_each(|member| member.renew(env.clock)),

@@ -231,7 +231,7 @@ impl Broker {
                 for (id, reply) in replies {
                     self.respond(cx, id, with_error(reply, error));
                 }
-                self.written(cx, after_write, Err(error));
+                self.complete_write(cx, after_write, Err(error));
             }
         }
     }
@@ -245,13 +245,13 @@ impl Broker {
                 let (deadline, replies) = (cx.now().plus_millis(COMMIT_TIMEOUT_MS), Vec::new());
                 self.pending_replies.push(PendingReplies { topic_partition, required, deadline, replies, after_write });
             } else {
-                self.written(cx, after_write, Ok(()));
+                self.complete_write(cx, after_write, Ok(()));
             }
         }
         self.apply_decision(cx, decision);
     }
 
-    fn written(&mut self, cx: &mut Context<'_>, after_write: Option<AfterWrite>, result: Result<(), ErrorCode>) {
+    fn complete_write(&mut self, cx: &mut Context<'_>, after_write: Option<AfterWrite>, result: Result<(), ErrorCode>) {
         let after_write = match after_write {
             Some(AfterWrite::States(work)) => return self.send_group_state_ops(cx, work, result),
             Some(AfterWrite::StreamsHeartbeat(id, heartbeat)) => {
@@ -260,7 +260,7 @@ impl Broker {
             Some(after_write) => after_write,
             None => return,
         };
-        for decision in self.groups.written(&after_write, cx.now(), cx.wall_ms(), result) {
+        for decision in self.groups.complete_write(&after_write, cx.now(), cx.wall_ms(), result) {
             self.apply_decision(cx, decision);
         }
     }
@@ -289,7 +289,7 @@ impl Broker {
         remaining.append(&mut self.pending_replies);
         self.pending_replies = remaining;
         for (after_write, result) in after_writes {
-            self.written(cx, after_write, result);
+            self.complete_write(cx, after_write, result);
         }
     }
 
@@ -366,7 +366,7 @@ impl Broker {
                 }
             }
         });
-        self.groups.loaded(index, cx.now(), cx.wall_ms(), self.image.as_ref());
+        self.groups.finish_loading(index, cx.now(), cx.wall_ms(), self.image.as_ref());
         cx.note(Fact::Log(PartitionName::new(OFFSETS_TOPIC, index), LogFact::Loaded(CoordinatorState::Groups)));
     }
 }

@@ -232,7 +232,7 @@ impl Broker {
             let (topic, partition, producer_id) = (partition.topic.clone(), partition.index, header.producer_id);
             cx.note(crate::DuplicateBatch { topic, partition, base_offset: info.first_offset, producer_id });
         }
-        server_log::rolled(cx, &partition.log, info.rolled_segment);
+        server_log::segment_rolled(cx, &partition.log, info.rolled_segment);
         let row = PartitionProduceResponse::default()
             .with_base_offset(info.first_offset)
             .with_log_append_time_ms(info.log_append_time_ms)

@@ -32,7 +32,7 @@ impl Broker {
         let max_keys = self.max_keys();
         let mut cleaned = false;
         for _ in 0..self.replicas.partitions.len() {
-            let Some(topic_partition) = self.filthiest(wall_ms) else { break };
+            let Some(topic_partition) = self.dirtiest_log(wall_ms) else { break };
             cleaned |= self.clean_log(cx, topic_partition, wall_ms, max_keys);
         }
         if cleaned {
@@ -41,7 +41,7 @@ impl Broker {
     }
 
     /// The cleanable log with the highest dirty ratio.
-    fn filthiest(&self, wall_ms: i64) -> Option<TopicIdPartition> {
+    fn dirtiest_log(&self, wall_ms: i64) -> Option<TopicIdPartition> {
         let is_cleanable = |topic_partition: &TopicIdPartition| !self.log_tasks.uncleanable.contains(topic_partition);
         let logs = self.replicas.partitions.iter().filter(|(topic_partition, _)| is_cleanable(topic_partition));
         let candidates = logs.filter_map(|(topic_partition, p)| Some((*topic_partition, p.log.cleanable(wall_ms)?)));

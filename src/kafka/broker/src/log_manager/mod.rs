@@ -64,12 +64,12 @@ impl Broker {
         if self.log_tasks.next_retention <= now {
             let interval_ms = self.config.number("log.retention.check.interval.ms").max(1);
             self.log_tasks.next_retention = now.plus_millis(interval_ms);
-            self.retain(cx, |config| !config.cleanup_policy.compact);
+            self.apply_retention(cx, |config| !config.cleanup_policy.compact);
         }
         if self.log_tasks.next_cleaning.is_some_and(|at| at <= now) {
             self.log_tasks.next_cleaning = Some(now.plus_millis(self.log_tasks.backoff_ms));
             self.clean_logs(cx);
-            self.retain(cx, |config| config.cleanup_policy.compact);
+            self.apply_retention(cx, |config| config.cleanup_policy.compact);
         }
         if self.log_tasks.next_checkpoint <= now {
             let interval_ms = self.config.number("log.flush.offset.checkpoint.interval.ms").max(1);

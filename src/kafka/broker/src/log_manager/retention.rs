@@ -8,7 +8,7 @@ use ottla_world::Context;
 
 impl Broker {
     /// Deletes old segments from the logs whose configuration satisfies `applies_to`.
-    pub(super) fn retain(&mut self, cx: &mut Context<'_>, applies_to: impl Fn(&LogConfig) -> bool) {
+    pub(super) fn apply_retention(&mut self, cx: &mut Context<'_>, applies_to: impl Fn(&LogConfig) -> bool) {
         let (now, wall_ms) = (cx.now(), cx.wall_ms());
         let mut failures = Vec::new();
         for (topic_partition, partition) in &mut self.replicas.partitions {
@@ -19,7 +19,7 @@ impl Broker {
             match log.delete_old_segments(cx.disk(), wall_ms) {
                 Ok(deleted) if deleted.segments.is_empty() => {}
                 Ok(deleted) => {
-                    server_log::rolled(cx, log, deleted.rolled.then(|| log.log_end_offset()));
+                    server_log::segment_rolled(cx, log, deleted.rolled.then(|| log.log_end_offset()));
                     let fact = to_fact(&deleted, log.config(), log.log_start_offset());
                     cx.note(Fact::Log(name(), fact));
                     self.replicas.moved.insert(*topic_partition);

@@ -135,7 +135,7 @@ impl Broker {
         let (now, limits) = (cx.now(), self.share_config(&key.group).limits());
         let result = result.map_err(to_client_error);
         if let Some(partition) = self.shares.partitions.ready(key) {
-            partition.written(write, result.is_ok(), now, &limits);
+            partition.complete_write(write, result.is_ok(), now, &limits);
         }
         let err = result.err();
         if err.as_ref().is_some_and(|err| is_fenced(err.error)) {

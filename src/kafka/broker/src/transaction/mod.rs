@@ -146,11 +146,11 @@ impl TransactionCoordinator {
     }
 
     /// The loaded partitions with their coordinator epochs.
-    pub(crate) fn led(&self) -> OrderedMap<i32, i32> {
+    pub(crate) fn coordinator_epochs(&self) -> OrderedMap<i32, i32> {
         self.shards.iter().map(|(partition, shard)| (*partition, shard.epoch)).collect()
     }
 
-    /// Starts loading a partition. The caller then replays its records and calls `loaded`.
+    /// Starts loading a partition. The caller then replays its records and calls `finish_loading`.
     pub(crate) fn load(&mut self, partition: i32, epoch: i32) {
         self.unload(partition);
         self.shards.insert(partition, Shard { epoch, transactions: OrderedMap::new() });
@@ -175,7 +175,7 @@ impl TransactionCoordinator {
     }
 
     /// Finishes loading a partition, and resumes its prepared transactions.
-    pub(crate) fn loaded(&mut self, partition: i32, now: Time) {
+    pub(crate) fn finish_loading(&mut self, partition: i32, now: Time) {
         let Some(shard) = self.shards.get_mut(&partition) else { return };
         if mutation::is(Mutation::DecisionForgotten) {
             let decided =
@@ -187,7 +187,7 @@ impl TransactionCoordinator {
     }
 
     /// Completes a write that committed or failed. Returns the producer ID and epoch for the response.
-    pub(crate) fn written(
+    pub(crate) fn complete_write(
         &mut self,
         write: Write,
         result: Result<(), ErrorCode>,

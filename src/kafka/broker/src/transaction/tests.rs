@@ -31,7 +31,7 @@ impl Fixture {
             BrokerConfig { version, node_id: 1, port: 9092, cluster_id, voters: Vec::new(), log_dir, settings };
         let mut coordinator = TransactionCoordinator::new(&config);
         coordinator.load(0, 7);
-        coordinator.loaded(0, NOW);
+        coordinator.finish_loading(0, NOW);
         Fixture { coordinator, producer_ids: 1000..2000, wall_ms: 5000 }
     }
 
@@ -45,7 +45,7 @@ impl Fixture {
         let known = Metadata::new(1, 60_000, 4000);
         let known = Metadata { producer: Producer { id: 1, epoch }, state, start_ms, partitions, ..known };
         fixture.coordinator.replay(0, "bank", Some(known));
-        fixture.coordinator.loaded(0, NOW);
+        fixture.coordinator.finish_loading(0, NOW);
         fixture
     }
 
@@ -72,9 +72,9 @@ impl Fixture {
     /// Sends InitProducerId for `bank` and commits the record immediately.
     fn begin(&mut self, expected: Option<Producer>) -> Result<Producer, ErrorCode> {
         match self.run(|coordinator, context| coordinator.init_producer(context, "bank", 60_000, expected))? {
-            InitOutcome::Write(write) => self.coordinator.written(write, Ok(()), NOW),
+            InitOutcome::Write(write) => self.coordinator.complete_write(write, Ok(()), NOW),
             InitOutcome::AbortFirst(write) => {
-                self.coordinator.written(write, Ok(()), NOW).unwrap();
+                self.coordinator.complete_write(write, Ok(()), NOW).unwrap();
                 Err(ErrorCode::ConcurrentTransactions)
             }
         }
@@ -125,14 +125,14 @@ fn epoch_exhaustion_rotates_the_producer_id() {
     assert_eq!((next.producer.epoch, next.next_producer_id), (i16::MAX, 1000));
     // The client receives the producer ID and epoch that apply after completion.
     let new = Producer { id: 1000, epoch: 0 };
-    assert_eq!(fixture.coordinator.written(write, Ok(()), NOW), Ok(new));
+    assert_eq!(fixture.coordinator.complete_write(write, Ok(()), NOW), Ok(new));
     let (txn_markers, writes) = fixture.coordinator.poll_prepared(NOW, 5000, |_| MarkerDestination::Leader(3));
     let pending_markers = &txn_markers[&3][0];
     assert!(writes.is_empty() && pending_markers.commit);
     assert_eq!(pending_markers.producer, Producer { id: 1, epoch: i16::MAX });
     fixture.coordinator.handle_marker_results(pending_markers, NOW, |_| MarkerResult::Done);
     let (_, writes) = fixture.coordinator.poll_prepared(NOW, 5000, |_| MarkerDestination::Leader(3));
-    fixture.coordinator.written(writes[0].clone(), Ok(()), NOW).unwrap();
+    fixture.coordinator.complete_write(writes[0].clone(), Ok(()), NOW).unwrap();
     assert_eq!(fixture.coordinator.describe("bank").unwrap().producer, new);
     // A retry is recognized by the previous producer ID.
     assert_eq!(fixture.end(LAST_EPOCH, true, TransactionVersion::V2), Ok(None));
@@ -178,7 +178,7 @@ fn unused_transactional_ids_expire() {
     let later = fixture.coordinator.next_deadline().unwrap();
     let writes = fixture.run(|coordinator, context| coordinator.on_timer(later, context));
     assert_eq!((writes.len(), &writes[0].next), (1, &None));
-    fixture.coordinator.written(writes[0].clone(), Ok(()), later).unwrap();
+    fixture.coordinator.complete_write(writes[0].clone(), Ok(()), later).unwrap();
     assert_eq!(fixture.coordinator.describe("bank"), Err(ErrorCode::TransactionalIdNotFound));
 }
 

@@ -14,7 +14,7 @@ use ottla_controller::{
     controller::{ApiError, Controller, ControllerResult},
     error_response,
     image::ConfigResource,
-    znodes::{DELETED_TOPICS, Entity, administered, config_writes},
+    znodes::{DELETED_TOPICS, Entity, admin_writes, config_writes},
 };
 use ottla_wire::{ApiKey, ErrorCode, Request, RequestKind, ResponseKind, messages::AlterPartitionResponse};
 use ottla_world::{ConnectionId, Context, Time};
@@ -132,8 +132,8 @@ impl Broker {
             RequestKind::CreateTopics(_) | RequestKind::DeleteTopics(_) | RequestKind::CreatePartitions(_)
         );
         let writes = match is_topics {
-            true => administered(image, &records),
-            false => config_writes(image, &records, &altered(&body, &response)),
+            true => admin_writes(image, &records),
+            false => config_writes(image, &records, &altered_entities(&body, &response)),
         };
         let timeout_ms = match &body {
             RequestKind::CreateTopics(r) => r.timeout_ms,
@@ -141,7 +141,7 @@ impl Broker {
             RequestKind::CreatePartitions(r) => r.timeout_ms,
             _ => DEFAULT_TIMEOUT_MS as i32,
         };
-        let awaited = if requester.is_some() { self.awaited(&records) } else { Vec::new() };
+        let awaited = if requester.is_some() { self.topics_to_await(&records) } else { Vec::new() };
         let deadline = cx.now().plus_millis(u64::try_from(timeout_ms).unwrap_or(0));
         self.begin_task(
             (requester, body),
@@ -183,7 +183,7 @@ impl Broker {
     }
 
     /// The topics that these records create, extend or delete, with their resulting partition counts.
-    fn awaited(&self, records: &[MetadataRecord]) -> Vec<(String, usize)> {
+    fn topics_to_await(&self, records: &[MetadataRecord]) -> Vec<(String, usize)> {
         let mut after = self.image.as_ref().clone();
         records.iter().for_each(|record| after.replay(after.offset(), record));
         let mut awaited: Vec<(String, usize)> = Vec::new();
@@ -312,7 +312,7 @@ impl Broker {
 
 /// The resources that an IncrementalAlterConfigs request altered, including those whose values are unchanged. Brokers are
 /// notified in either case. The list is empty for other requests.
-fn altered(request: &RequestKind, response: &ResponseKind) -> Vec<Entity> {
+fn altered_entities(request: &RequestKind, response: &ResponseKind) -> Vec<Entity> {
     let done: Vec<(i8, &str)> = match (request, response) {
         (RequestKind::IncrementalAlterConfigs(request), ResponseKind::IncrementalAlterConfigs(response))
             if !request.validate_only =>

@@ -20,7 +20,10 @@ use ottla_controller::{
     controller::Controller,
     decision_of,
     record::{Config, Partition, Topic},
-    znodes::{BROKER_IDS, BrokerNode, CONTROLLER_EPOCH, PartitionNode, TOPICS, TopicNode, Write, decided, state_path},
+    znodes::{
+        BROKER_IDS, BrokerNode, CONTROLLER_EPOCH, PartitionNode, TOPICS, TopicNode, Write, controller_writes,
+        state_path,
+    },
 };
 use ottla_fact::{ControllerFact, Fact, Reason};
 use ottla_wire::{
@@ -125,7 +128,7 @@ impl ZkController {
     }
 
     /// The controller epoch and metadata image, once initialization is complete.
-    pub(super) fn decided(&self) -> Option<(i32, &Arc<MetadataImage>)> {
+    pub(super) fn zk_controller_metadata(&self) -> Option<(i32, &Arc<MetadataImage>)> {
         match &self.stage {
             Stage::Ready(controller) => Some((self.epoch, controller.image())),
             Stage::Nodes | Stage::States { .. } => None,
@@ -373,17 +376,17 @@ impl Broker {
                 Err(error) => return self.reject_request(cx, requester, error.code),
             },
             ControllerRequest::Kafka(body) => {
-                let decided = match &**body {
+                let result = match &**body {
                     RequestKind::AlterPartition(request) => {
-                        let decided = controller.alter_partition(request, 3);
-                        decided.map(|decided| decided.map(ResponseKind::AlterPartition))
+                        let result = controller.alter_partition(request, 3);
+                        result.map(|result| result.map(ResponseKind::AlterPartition))
                     }
                     RequestKind::ElectLeaders(request) => controller
                         .elect_leaders(request)
-                        .map(|decided| decided.map(error_messages::rewrite_election_errors)),
+                        .map(|result| result.map(error_messages::rewrite_election_errors)),
                     RequestKind::AlterPartitionReassignments(request) => {
-                        let decided = controller.alter_reassignments(request);
-                        Ok(decided.map(ResponseKind::AlterPartitionReassignments))
+                        let result = controller.alter_reassignments(request);
+                        Ok(result.map(ResponseKind::AlterPartitionReassignments))
                     }
                     RequestKind::ListPartitionReassignments(request) => {
                         let response = controller.list_reassignments(request);
@@ -392,10 +395,10 @@ impl Broker {
                     _ => return self.reject_request(cx, requester, ErrorCode::UnsupportedVersion),
                 };
                 let is_isr = matches!(**body, RequestKind::AlterPartition(_));
-                match decided {
-                    Ok(decided) => {
+                match result {
+                    Ok(result) => {
                         let reason = if is_isr { Reason::Leader } else { Reason::Client };
-                        (reason, controller.with_moves(decided.records), Reply::Kafka(Box::new(decided.response)))
+                        (reason, controller.with_moves(result.records), Reply::Kafka(Box::new(result.response)))
                     }
                     Err(error) => return self.reject_request(cx, requester, error.code),
                 }
@@ -413,7 +416,7 @@ impl Broker {
         reply: Option<(Requester, Reply)>,
     ) {
         let Stage::Ready(controller) = &zk_controller.stage else { return };
-        let mut writes = decided(controller.image(), zk_controller.epoch, &plan.records);
+        let mut writes = controller_writes(controller.image(), zk_controller.epoch, &plan.records);
         writes.extend(plan.writes);
         let paths: Vec<String> = writes.iter().map(|write| write.path().to_owned()).collect();
         let requests: Vec<Request> = writes.into_iter().map(|write| zk_controller.request(write)).collect();

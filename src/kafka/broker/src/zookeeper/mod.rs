@@ -168,8 +168,8 @@ impl ZkBroker {
     }
 
     /// The controller epoch and the controller's metadata image, if this broker is the controller.
-    pub(crate) fn decided(&self) -> Option<(i32, &Arc<MetadataImage>)> {
-        self.zk_controller.as_ref()?.decided()
+    pub(crate) fn zk_controller_metadata(&self) -> Option<(i32, &Arc<MetadataImage>)> {
+        self.zk_controller.as_ref()?.zk_controller_metadata()
     }
 
     /// Whether this controller has a pending deletion of the topic that is waiting for offline brokers.

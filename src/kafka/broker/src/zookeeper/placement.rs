@@ -17,7 +17,7 @@ pub(super) fn assign(image: &MetadataImage, request: &mut CreatePartitionsReques
         // Leave an impossible request unassigned, so that it fails with its own error and not as an invalid
         // assignment.
         if count > existing && first.len() <= brokers.len() {
-            let added = added(&brokers, first, existing..count).into_iter().map(|replicas| {
+            let added = replicas_for_new_partitions(&brokers, first, existing..count).into_iter().map(|replicas| {
                 let ids = replicas.into_iter().map(BrokerId).collect();
                 CreatePartitionsAssignment::default().with_broker_ids(ids)
             });
@@ -27,7 +27,7 @@ pub(super) fn assign(image: &MetadataImage, request: &mut CreatePartitionsReques
 }
 
 /// Computes the replicas of each new partition. `first` holds the replicas of partition 0.
-fn added(brokers: &[i32], first: &[i32], partitions: std::ops::Range<usize>) -> Vec<Vec<i32>> {
+fn replicas_for_new_partitions(brokers: &[i32], first: &[i32], partitions: std::ops::Range<usize>) -> Vec<Vec<i32>> {
     let size = brokers.len();
     let start = brokers.iter().position(|id| first.first().is_some_and(|first| id >= first)).unwrap_or(0);
     let mut shift = start;
@@ -48,7 +48,7 @@ mod tests {
 
     #[test]
     fn placement_matches_kafka_2_8() {
-        assert_eq!(added(&[1, 2, 3], &[2, 3], 1..3), [[3, 2], [1, 3]]);
-        assert_eq!(added(&[1], &[1], 1..3), [[1], [1]]);
+        assert_eq!(replicas_for_new_partitions(&[1, 2, 3], &[2, 3], 1..3), [[3, 2], [1, 3]]);
+        assert_eq!(replicas_for_new_partitions(&[1], &[1], 1..3), [[1], [1]]);
     }
 }

@@ -157,7 +157,7 @@ fn election(controller: &Controller, cache: &ZnodeCache) -> Option<Plan> {
         TopicPartitions::default().with_topic(topic_name(&topic)).with_partitions(vec![partition])
     });
     let request = ElectLeadersRequest::default().with_topic_partitions(Some(requested.collect()));
-    let records = controller.elect_leaders(&request).map(|decided| decided.records).unwrap_or_default();
+    let records = controller.elect_leaders(&request).map(|result| result.records).unwrap_or_default();
     let writes = vec![Write::Delete { path: PREFERRED_ELECTION.to_owned() }];
     Some(Plan { reason: Reason::Client, records, writes })
 }

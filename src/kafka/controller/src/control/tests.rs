@@ -63,7 +63,7 @@ fn partition(partition_id: i32, replicas: &[i32]) -> MetadataRecord {
     })
 }
 
-fn replayed(image: &MetadataImage, records: &[MetadataRecord]) -> MetadataImage {
+fn image_after(image: &MetadataImage, records: &[MetadataRecord]) -> MetadataImage {
     let mut image = image.clone();
     records.iter().for_each(|record| image.replay(0, record));
     image
@@ -71,7 +71,7 @@ fn replayed(image: &MetadataImage, records: &[MetadataRecord]) -> MetadataImage 
 
 /// The cluster's initial image, and the records that create `orders`.
 fn cluster() -> (MetadataImage, Vec<MetadataRecord>) {
-    let image = replayed(&MetadataImage::default(), &[broker(1, 0x19), broker(2, 0x3f), broker(3, 0x3d)]);
+    let image = image_after(&MetadataImage::default(), &[broker(1, 0x19), broker(2, 0x3f), broker(3, 0x3d)]);
     let topic = MetadataRecord::Topic(Topic { name: "orders".to_owned(), topic_id: id() });
     let partitions = [partition(0, &[1, 2, 3]), partition(1, &[2, 3, 1]), partition(2, &[3, 1, 2])];
     (image, [topic].into_iter().chain(partitions).collect())
@@ -84,7 +84,7 @@ fn requests_for(broker: i32, requests: &BrokerRequests) -> Vec<Request> {
 #[test]
 fn new_topic_requests_match_kafka() {
     let (before, records) = cluster();
-    let requests = orders(&before, &replayed(&before, &records), (1, 1), &records);
+    let requests = orders(&before, &image_after(&before, &records), (1, 1), &records);
     let Request::LeaderAndIsr(mut leaders) = decode_captured(LEADER_AND_ISR) else { panic!("not LeaderAndIsr") };
     // Kafka sends a Scala set, in hash order.
     leaders.live_leaders.sort_by_key(|leader| leader.broker_id);
@@ -100,7 +100,7 @@ fn apply_requests(mut image: MetadataImage, broker: i32, requests: &BrokerReques
             Request::UpdateMetadata(request) => heard_metadata(&image, request),
             _ => Vec::new(),
         };
-        image = replayed(&image, &records);
+        image = image_after(&image, &records);
     }
     image
 }
@@ -113,7 +113,7 @@ fn assert_same_metadata(actual: &MetadataImage, expected: &MetadataImage) {
 #[test]
 fn broker_image_converges_to_controller_image() {
     let (before, records) = cluster();
-    let controller = replayed(&before, &records);
+    let controller = image_after(&before, &records);
     let broker_image = apply_requests(MetadataImage::default(), 3, &greetings(&controller, (1, 1), &[1, 2, 3]));
     assert_same_metadata(&broker_image, &controller);
 
@@ -134,7 +134,7 @@ fn broker_image_converges_to_controller_image() {
     ];
     let (mut controller, mut broker_image) = (controller, broker_image);
     for records in steps {
-        let after = replayed(&controller, &records);
+        let after = image_after(&controller, &records);
         broker_image = apply_requests(broker_image, 3, &orders(&controller, &after, (1, 1), &records));
         assert_same_metadata(&broker_image, &after);
         controller = after;
@@ -145,9 +145,9 @@ fn broker_image_converges_to_controller_image() {
 #[test]
 fn isr_shrink_sends_no_leader_and_isr() {
     let (before, records) = cluster();
-    let before = replayed(&before, &records);
+    let before = image_after(&before, &records);
     let change = PartitionChange { isr: Some(vec![1, 2]), ..PartitionChange::new(id(), 0) };
     let records = [MetadataRecord::PartitionChange(change)];
-    let requests = orders(&before, &replayed(&before, &records), (1, 1), &records);
+    let requests = orders(&before, &image_after(&before, &records), (1, 1), &records);
     assert!(requests.len() == 3 && requests.iter().all(|(_, request)| matches!(request, Request::UpdateMetadata(_))));
 }

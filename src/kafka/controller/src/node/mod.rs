@@ -34,7 +34,7 @@ use std::{any::Any, sync::Arc};
 pub struct ControllerNode {
     config: ControllerConfig,
     security: Option<Arc<ServerSecurity>>,
-    /// The handshakes in front of `running`, if there is `security`.
+    /// The TLS and SASL handshakes that connections complete before they reach `running`, if `security` is set.
     secure_connections: Option<Box<SecureConnections>>,
     running: Option<Running>,
 }

@@ -76,7 +76,7 @@ impl Running {
         }
         let to = ReplyTo::new(connection, &request);
         let reply = Reply { to, inner: None };
-        let Some(client) = self.admit(cx, reply, caller, &mut request) else { return };
+        let Some(client) = self.authorize_request(cx, reply, caller, &mut request) else { return };
         if let Some(inbound) = raft_request_from(&request.body) {
             return self.quorum.handle_request(cx, to, inbound);
         }
@@ -87,9 +87,16 @@ impl Running {
     }
 
     /// Applies the authorizer to a request. Returns `None` if it refused the whole request.
-    fn admit(&mut self, cx: &mut Context<'_>, reply: Reply, caller: Caller, request: &mut Request) -> Option<Client> {
+    fn authorize_request(
+        &mut self,
+        cx: &mut Context<'_>,
+        reply: Reply,
+        caller: Caller,
+        request: &mut Request,
+    ) -> Option<Client> {
         let caller = Caller { api_key: request.api_key as i16, ..caller };
-        // In Kafka the roles of a combined node share the metadata log, so its broker's fetches are no requests.
+        // In Kafka, the broker and controller of a combined node share one metadata log, so the broker sends no fetch
+        // requests for it. Here it does send them, and they are exempt from authorization.
         let is_fetch = matches!(request.body, RequestKind::Fetch(_) | RequestKind::FetchSnapshot(_));
         let is_checked = self.authorization.is_some() && !(is_fetch && self.own_broker.contains(&caller.connection));
         let screening = is_checked.then(|| authorization::screen(self, cx, &caller, request));
@@ -130,7 +137,7 @@ impl Running {
                 let reply = Reply { to, inner: Some((request.version, request.correlation_id)) };
                 let api_key = request.api_key as i16;
                 let caller = Caller { connection: to.connection, principal, is_forwarded: true, api_key };
-                if let Some(client) = self.admit(cx, reply, caller, &mut request) {
+                if let Some(client) = self.authorize_request(cx, reply, caller, &mut request) {
                     self.handle_body(cx, reply, client, request.body);
                 }
             }

@@ -55,7 +55,7 @@ impl Member {
         self.raft.handle_begin_quorum(&mut self.disk, NOW, epoch, leader).unwrap().error
     }
 
-    fn granted(&mut self, request: VoteRequest) -> bool {
+    fn grants_vote(&mut self, request: VoteRequest) -> bool {
         let response = self.raft.handle_vote(&mut self.disk, NOW, request).unwrap();
         response.body == ResponseBody::Vote { granted: true }
     }
@@ -132,13 +132,13 @@ fn restarted_leader_resigns() {
 #[test]
 fn one_vote_per_epoch_across_restarts() {
     let mut m = member(11, &[11, 12, 13]);
-    assert!(m.granted(vote(1, 12, false)) && m.granted(vote(1, 12, false)));
-    assert!(!m.granted(vote(1, 13, false)));
-    assert!(m.granted(vote(1, 13, true)), "a pre-vote is not binding");
+    assert!(m.grants_vote(vote(1, 12, false)) && m.grants_vote(vote(1, 12, false)));
+    assert!(!m.grants_vote(vote(1, 13, false)));
+    assert!(m.grants_vote(vote(1, 13, true)), "a pre-vote is not binding");
     m.raft = Raft::open(&mut m.disk, m.raft.config().clone(), 8, NOW).unwrap();
-    assert!(!m.granted(vote(1, 13, false)) && m.granted(vote(2, 13, false)));
-    assert!(!m.granted(vote(1, 12, false)), "stale epoch");
-    assert!(!m.granted(vote(3, 99, false)), "not a voter");
+    assert!(!m.grants_vote(vote(1, 13, false)) && m.grants_vote(vote(2, 13, false)));
+    assert!(!m.grants_vote(vote(1, 12, false)), "stale epoch");
+    assert!(!m.grants_vote(vote(3, 99, false)), "not a voter");
 }
 
 #[test]
@@ -146,18 +146,18 @@ fn votes_are_rejected_for_a_stale_log_or_a_live_leader() {
     let mut m = member(11, &[11, 12, 13]);
     m.win_election();
     m.append();
-    assert!(!m.granted(vote(1, 13, true)), "a leader rejects pre-votes");
-    assert!(!m.granted(vote(2, 12, false)), "the candidate's log is behind");
+    assert!(!m.grants_vote(vote(1, 13, true)), "a leader rejects pre-votes");
+    assert!(!m.grants_vote(vote(2, 12, false)), "the candidate's log is behind");
     assert_eq!(m.role(), (RoleName::Unattached, 2, None), "the higher epoch is adopted");
-    assert!(m.granted(VoteRequest { last_epoch: 1, last_offset: 1, ..vote(2, 12, false) }));
+    assert!(m.grants_vote(VoteRequest { last_epoch: 1, last_offset: 1, ..vote(2, 12, false) }));
     assert_eq!(m.begin_quorum_epoch(2, 12), RaftError::None);
     let ahead = |pre_vote| VoteRequest { last_epoch: 1, last_offset: 5, ..vote(2, 13, pre_vote) };
-    assert!(m.granted(ahead(true)), "no successful fetch yet");
+    assert!(m.grants_vote(ahead(true)), "no successful fetch yet");
     let sent_request = m.raft.fetch_request(1 << 20, 500);
     let empty = FetchedData { high_watermark: -1, ..FetchedData::default() };
     let response = raft_response(RaftError::None, 2, Some(12), ResponseBody::Fetch(empty));
     m.raft.handle_fetch_response(&mut m.disk, NOW, 12, &sent_request, response).unwrap();
-    assert!(!m.granted(ahead(true)) && !m.granted(ahead(false)));
+    assert!(!m.grants_vote(ahead(true)) && !m.grants_vote(ahead(false)));
 }
 
 #[test]
@@ -230,7 +230,7 @@ fn observer_discovers_the_leader_and_does_not_vote() {
         raft_response(RaftError::FencedLeaderEpoch, 5, Some(11), ResponseBody::Fetch(FetchedData::default()));
     m.raft.handle_fetch_response(&mut m.disk, NOW, 11, &sent_request, response).unwrap();
     assert_eq!((m.raft.epoch(), m.raft.leader_id()), (5, Some(11)));
-    assert!(!m.granted(vote(6, 11, false)));
+    assert!(!m.grants_vote(vote(6, 11, false)));
     m.expire_timer();
     assert_eq!(m.raft.leader_id(), None);
 }

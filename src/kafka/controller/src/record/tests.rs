@@ -79,7 +79,7 @@ fn level(name: &str, feature_level: i16) -> MetadataRecord {
 }
 
 /// Sample record batches, each with its size in bytes as recorded from Kafka 4.3.1.
-fn recorded() -> Vec<(Vec<MetadataRecord>, usize)> {
+fn batches_with_kafka_sizes() -> Vec<(Vec<MetadataRecord>, usize)> {
     let bootstrap = vec![
         MetadataRecord::BeginTransaction { name: Some("Bootstrap records".into()) },
         level("metadata.version", 30),
@@ -122,7 +122,7 @@ fn recorded() -> Vec<(Vec<MetadataRecord>, usize)> {
 
 #[test]
 fn batch_sizes_match_kafka() {
-    for (records, size) in recorded() {
+    for (records, size) in batches_with_kafka_sizes() {
         let bytes = records_batch(&records, 7, 3, 1000);
         assert_eq!(bytes.len(), size, "{records:?}");
     }
@@ -147,7 +147,7 @@ fn credential_sizes_match_kafka() {
 
 #[test]
 fn batches_round_trip() {
-    for (records, _) in recorded() {
+    for (records, _) in batches_with_kafka_sizes() {
         let batch = Batch::parse(records_batch(&records, 7, 3, 1000)).unwrap();
         assert_eq!((batch.header.base_offset, batch.header.partition_leader_epoch), (7, 3));
         let expected = (7..).zip(records).collect();

@@ -77,7 +77,7 @@ struct Peer<T> {
     port: u16,
     connection: Option<ConnectionId>,
     connected: bool,
-    /// When a connection that is still being set up may be given up.
+    /// The deadline for setting up the connection.
     setup_deadline: Time,
     in_flight: Option<InFlight<T>>,
     retry_at: Option<Time>,

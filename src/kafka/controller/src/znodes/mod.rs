@@ -21,4 +21,7 @@ pub use paths::{
     BROKER_IDS, CLUSTER_ID, CONFIG_CHANGES, CONFIGURED, CONTROLLER, CONTROLLER_EPOCH, DELETED_TOPICS, FEATURE,
     PERSISTENT, PREFERRED_ELECTION, PRODUCER_IDS, REASSIGNMENT, TOPICS, state_path, topic_path,
 };
-pub use writes::{Write, administered, decided};
+pub use writes::{Write, admin_writes, controller_writes};
+
+#[allow(deprecated)]
+pub use crate::compat::{administered, decided};

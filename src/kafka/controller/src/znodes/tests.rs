@@ -111,11 +111,11 @@ fn records_convert_to_znode_writes() {
     let records = [topic, partition(0, &[1, 2, 3]), partition(1, &[2, 3, 1]), partition(2, &[3, 1, 2])];
     let mut image = MetadataImage::default();
     let paths = |writes: &[Write]| writes.iter().map(|write| write.path().to_owned()).collect::<Vec<_>>();
-    let created = administered(&image, &records);
+    let created = admin_writes(&image, &records);
     assert_eq!(paths(&created), ["/config/topics/orders", "/brokers/topics/orders"]);
     assert_eq!(created[1], Write::Create { path: "/brokers/topics/orders".into(), data: Some(TOPIC.into()) });
 
-    let writes = decided(&image, 1, &records);
+    let writes = controller_writes(&image, 1, &records);
     let partition_path = |rest: &str| format!("/brokers/topics/orders/partitions{rest}");
     assert_eq!(paths(&writes), ["", "/0", "/1", "/2", "/0/state", "/1/state", "/2/state"].map(partition_path));
     records.iter().for_each(|record| image.replay(0, record));
@@ -123,12 +123,12 @@ fn records_convert_to_znode_writes() {
     let change = PartitionChange { leader: 2, isr: Some(vec![2, 3]), ..PartitionChange::new(id, 0) };
     let data = r#"{"controller_epoch":4,"leader":2,"version":1,"leader_epoch":1,"isr":[2,3]}"#.to_owned();
     let set = Write::Set { path: partition_path("/0/state"), data, version: 0 };
-    assert_eq!(decided(&image, 4, &[MetadataRecord::PartitionChange(change)]), [set]);
+    assert_eq!(controller_writes(&image, 4, &[MetadataRecord::PartitionChange(change)]), [set]);
 
     let removal = MetadataRecord::RemoveTopic { topic_id: id };
     let delete_marker = Write::Create { path: "/admin/delete_topics/orders".into(), data: None };
-    assert_eq!(administered(&image, std::slice::from_ref(&removal)), [delete_marker]);
-    let deleted = paths(&decided(&image, 1, &[removal]));
+    assert_eq!(admin_writes(&image, std::slice::from_ref(&removal)), [delete_marker]);
+    let deleted = paths(&controller_writes(&image, 1, &[removal]));
     assert_eq!((deleted.len(), deleted[0].as_str()), (10, "/brokers/topics/orders/partitions/0/state"));
-    assert_eq!(administered(&image, &[partition(3, &[1])]).len(), 1);
+    assert_eq!(admin_writes(&image, &[partition(3, &[1])]).len(), 1);
 }

@@ -40,7 +40,7 @@ impl Write {
 
 /// The writes with which a broker creates topics, adds partitions or requests deletions (`AdminZkClient`). The controller
 /// completes these operations. `image` is the state before `records`.
-pub fn administered(image: &MetadataImage, records: &[MetadataRecord]) -> Vec<Write> {
+pub fn admin_writes(image: &MetadataImage, records: &[MetadataRecord]) -> Vec<Write> {
     let mut after = image.clone();
     records.iter().for_each(|record| after.replay(image.offset(), record));
     let mut writes = Vec::new();
@@ -77,7 +77,7 @@ fn set_topic(topic: &TopicImage) -> Write {
 }
 
 /// The writes that persist the controller's changes. `image` is the state before `records`.
-pub fn decided(image: &MetadataImage, controller_epoch: i32, records: &[MetadataRecord]) -> Vec<Write> {
+pub fn controller_writes(image: &MetadataImage, controller_epoch: i32, records: &[MetadataRecord]) -> Vec<Write> {
     let mut with_new_topics = image.clone();
     let is_topic = |record: &&MetadataRecord| matches!(record, MetadataRecord::Topic(_));
     records.iter().filter(is_topic).for_each(|record| with_new_topics.replay(image.offset(), record));

@@ -292,7 +292,7 @@ impl Watch {
         }
         // A controller may exit in the same event in which it commits, so a broker can have the newest metadata.
         if lab.cluster().version().has_zookeeper() {
-            node.decided().map_or(Ok(()), |(epoch, image)| self.update_zk_image(epoch, image))?;
+            node.zk_controller_metadata().map_or(Ok(()), |(epoch, image)| self.update_zk_image(epoch, image))?;
         } else if let Some(image) = node.metadata() {
             self.update_image_if_newer(image)?;
         }

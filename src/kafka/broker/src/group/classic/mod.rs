@@ -287,20 +287,20 @@ impl ClassicGroup {
     }
 
     /// The subscribed topics (`computeSubscribedTopics`), or `None` if unknown.
-    pub(in crate::group) fn subscribed(&self) -> Option<BTreeSet<String>> {
+    pub(in crate::group) fn subscribed_topics(&self) -> Option<BTreeSet<String>> {
         if !self.is_consumer_type() {
             return None;
         }
         let mut topics = BTreeSet::new();
         for member in self.members.values() {
-            topics.extend(consumer_protocol::subscribed(&member.metadata(self.protocol.as_deref())).ok()?);
+            topics.extend(consumer_protocol::subscribed_topics(&member.metadata(self.protocol.as_deref())).ok()?);
         }
         Some(topics)
     }
 
     /// Whether the group subscribes to a topic. Consumers with unknown subscriptions count as subscribed to every topic.
     pub(in crate::group) fn is_subscribed(&self, topic: &str) -> bool {
-        self.subscribed().map_or(self.is_consumer_type(), |topics| topics.contains(topic))
+        self.subscribed_topics().map_or(self.is_consumer_type(), |topics| topics.contains(topic))
     }
 
     /// Builds the group's metadata record with the given assignments.
@@ -367,7 +367,7 @@ impl ClassicGroup {
             _ if standalone => Some(committed.timestamp_ms),
             ClassicGroupState::Empty if self.state_since_ms >= 0 => Some(self.state_since_ms),
             ClassicGroupState::Empty => Some(committed.timestamp_ms),
-            ClassicGroupState::Stable if self.subscribed().is_some() => Some(committed.timestamp_ms),
+            ClassicGroupState::Stable if self.subscribed_topics().is_some() => Some(committed.timestamp_ms),
             _ => None,
         }
     }
@@ -379,7 +379,7 @@ impl ClassicGroup {
             client_id: m.client_id.clone(),
             instance_id: m.instance_id.clone(),
             epoch: None,
-            assignment: consumer_protocol::assigned(&m.assignment).into_iter().collect(),
+            assignment: consumer_protocol::assigned_partitions(&m.assignment).into_iter().collect(),
             target: BTreeMap::new(),
         };
         GroupView {

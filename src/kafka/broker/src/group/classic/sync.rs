@@ -61,7 +61,7 @@ impl GroupCoordinator {
     }
 
     /// Runs a decision's follow-up action after its write has committed or failed.
-    pub(crate) fn written(
+    pub(crate) fn complete_write(
         &mut self,
         after_write: &AfterWrite,
         now: ottla_world::Time,

@@ -39,7 +39,7 @@ fn assignment(by_topic: &Partitions, topics: &dyn TopicLookup) -> Assignment {
     Assignment::default().with_topic_partitions(by_topic.iter().filter_map(row).collect())
 }
 
-fn named(by_topic: &Partitions, topics: &dyn TopicLookup) -> BTreeMap<String, Vec<i32>> {
+fn with_topic_names(by_topic: &Partitions, topics: &dyn TopicLookup) -> BTreeMap<String, Vec<i32>> {
     let row = |(id, partitions): (&Uuid, &std::collections::BTreeSet<i32>)| {
         topics.topic_name(*id).map(|name| (name, partitions.iter().copied().collect()))
     };
@@ -48,7 +48,11 @@ fn named(by_topic: &Partitions, topics: &dyn TopicLookup) -> BTreeMap<String, Ve
 
 impl ConsumerGroup {
     /// The group's entry in a ConsumerGroupDescribe response.
-    pub(in crate::group) fn described(&self, default_assignor: &str, topics: &dyn TopicLookup) -> DescribedGroup {
+    pub(in crate::group) fn to_described_group(
+        &self,
+        default_assignor: &str,
+        topics: &dyn TopicLookup,
+    ) -> DescribedGroup {
         let member = |(id, m): (&String, &ConsumerMember)| {
             let s = &m.subscription;
             let target = self.target.members.get(id).map(|target| assignment(target, topics));
@@ -84,8 +88,8 @@ impl ConsumerGroup {
             client_id: m.subscription.client_id.clone(),
             instance_id: m.subscription.instance_id.clone(),
             epoch: Some(m.current.epoch),
-            assignment: named(&m.owned(), topics),
-            target: self.target.members.get(id).map(|target| named(target, topics)).unwrap_or_default(),
+            assignment: with_topic_names(&m.owned(), topics),
+            target: self.target.members.get(id).map(|target| with_topic_names(target, topics)).unwrap_or_default(),
         };
         GroupView {
             group_id: self.id.clone(),

@@ -60,7 +60,7 @@ impl GroupCoordinator {
                 let before = vec![GroupRecord::Classic { group: group.id.clone(), value: None }];
                 GroupUpdate::first(env, &r.group_id, before)
             }
-            Some(Group::Classic(group)) if is_joining => GroupUpdate::upgraded(env, group)?,
+            Some(Group::Classic(group)) if is_joining => GroupUpdate::from_classic_group(env, group)?,
             None if is_joining => GroupUpdate::first(env, &r.group_id, Vec::new()),
             Some(_) => return Err(not_found(format!("Group {} is not a consumer group.", &*r.group_id.0))),
             None if r.member_epoch > 0 => {

@@ -84,7 +84,10 @@ fn with_epoch(previous_assignment: &Partitions, epoch: i32) -> Owned {
 
 impl<'a> GroupUpdate<'a> {
     /// Converts a non-empty classic group into a consumer group. Its members keep their assignments.
-    pub(super) fn upgraded(env: UpdateContext<'a>, group: &ClassicGroup) -> Result<GroupUpdate<'a>, RequestError> {
+    pub(super) fn from_classic_group(
+        env: UpdateContext<'a>,
+        group: &ClassicGroup,
+    ) -> Result<GroupUpdate<'a>, RequestError> {
         let epoch = group.generation;
         let mut members = OrderedMap::new();
         for (id, member) in &group.members {

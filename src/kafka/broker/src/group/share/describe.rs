@@ -32,7 +32,7 @@ impl GroupCoordinator {
                 _ if id.is_empty() => (ErrorCode::InvalidGroupId, None),
                 Ok((_, Group::Share(group))) => {
                     let operations = acl_ops::if_asked(r.include_authorized_operations, acl_ops::ON_GROUP);
-                    return group.described(ctx.topics).with_authorized_operations(operations);
+                    return group.to_described_group(ctx.topics).with_authorized_operations(operations);
                 }
                 Ok(_) => (ErrorCode::GroupIdNotFound, Some(format!("Group {} is not a share group.", &**id))),
                 Err(ErrorCode::GroupIdNotFound) => {
@@ -52,7 +52,7 @@ impl GroupCoordinator {
     }
 }
 
-fn named<'a>(
+fn with_topic_names<'a>(
     entries: &'a Partitions,
     topics: &'a dyn TopicLookup,
 ) -> impl Iterator<Item = (Uuid, String, Vec<i32>)> + 'a {
@@ -63,14 +63,14 @@ fn named<'a>(
 }
 
 fn by_name(entries: &Partitions, topics: &dyn TopicLookup) -> BTreeMap<String, Vec<i32>> {
-    named(entries, topics).map(|(_, name, partitions)| (name, partitions)).collect()
+    with_topic_names(entries, topics).map(|(_, name, partitions)| (name, partitions)).collect()
 }
 
 impl ShareGroup {
     /// The group's entry in a ShareGroupDescribe response.
-    fn described(&self, topics: &dyn TopicLookup) -> DescribedGroup {
+    fn to_described_group(&self, topics: &dyn TopicLookup) -> DescribedGroup {
         let member = |(id, m): (&String, &ShareMember)| {
-            let assigned = named(&m.current.assigned, topics).map(|(id, name, partitions)| {
+            let assigned = with_topic_names(&m.current.assigned, topics).map(|(id, name, partitions)| {
                 TopicPartitions::default()
                     .with_topic_id(id)
                     .with_topic_name(topic_name(&name))

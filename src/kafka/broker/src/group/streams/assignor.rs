@@ -1,4 +1,4 @@
-//! The `sticky` task assignor. A task stays with a member that has its state, as long as that member is below its share.
+//! The `sticky` task assignor. A task stays with a member that has its state, as long as that member is below its quota.
 //! The other tasks go to the least loaded process. Ties go to the first member.
 
 use super::{
@@ -33,14 +33,15 @@ pub(super) fn assign(
     }
     let (active_count, total_count) = (active.len(), active.len() + standby.len());
     for role in [Role::Active, Role::Standby] {
-        active.retain(|task| !placement.keep(task, role, active_count));
+        active.retain(|task| !placement.assign_to_previous_owner(task, role, active_count));
     }
     active.stable_sort();
     active.iter().for_each(|task| placement.spread(task));
     // The active tasks that moved are the last ones, so their previous owners get the first standby tasks.
     standby.reverse();
     standby.retain(|task| {
-        !placement.keep(task, Role::Active, total_count) && !placement.keep(task, Role::Standby, total_count)
+        !placement.assign_to_previous_owner(task, Role::Active, total_count)
+            && !placement.assign_to_previous_owner(task, Role::Standby, total_count)
     });
     standby.stable_sort();
     standby.iter().rev().for_each(|task| placement.spread(task));
@@ -69,24 +70,24 @@ impl<'a> Placement<'a> {
     }
 
     /// The number of tasks that a member may reach, if `total` tasks are to be spread evenly.
-    fn share(&self, total: usize) -> usize {
+    fn task_quota(&self, total: usize) -> usize {
         let members = self.members.len().max(1);
         let (even, remainder) = (total / members, total % members);
         even + usize::from(self.tasks.iter().filter(|tasks| tasks.len() > even).count() < remainder)
     }
 
-    /// Gives a task to a member that had it in `previous_role` and is below its share. Returns whether there is one.
-    fn keep(&mut self, task: &Task, previous_role: Role, total: usize) -> bool {
-        let (previous, share) = (task.with_role(previous_role), self.share(total));
-        self.place(task, |member, count| count < share && member.previous.contains(&previous))
+    /// Gives a task to a member that had it in `previous_role` and is below its quota. Returns whether there is one.
+    fn assign_to_previous_owner(&mut self, task: &Task, previous_role: Role, total: usize) -> bool {
+        let (previous, quota) = (task.with_role(previous_role), self.task_quota(total));
+        self.assign_to_least_loaded(task, |member, count| count < quota && member.previous.contains(&previous))
     }
 
     fn spread(&mut self, task: &Task) {
-        self.place(task, |_, _| true);
+        self.assign_to_least_loaded(task, |_, _| true);
     }
 
     /// Gives a task to the least loaded eligible member whose process lacks it. Returns whether there is one.
-    fn place(&mut self, task: &Task, is_eligible: impl Fn(&MemberSpec<'_>, usize) -> bool) -> bool {
+    fn assign_to_least_loaded(&mut self, task: &Task, is_eligible: impl Fn(&MemberSpec<'_>, usize) -> bool) -> bool {
         let key = task.with_role(Role::Active);
         let process = |member: usize| &self.processes[self.members[member].process_id];
         // Multiplying by the other process's thread count compares tasks per thread without a division.
@@ -143,8 +144,8 @@ mod tests {
                 assert_eq!(result.iter().flat_map(active).collect::<Tasks>().len(), 2 * count, "seed {seed}");
                 let total = count * (2 + replicas.min(by_process.len() - 1));
                 assert_eq!(result.iter().flatten().count(), total, "seed {seed}");
-                let share = (2 * count).div_ceil(members.len());
-                assert!(result.iter().all(|tasks| active(tasks).len() <= share), "seed {seed}");
+                let quota = (2 * count).div_ceil(members.len());
+                assert!(result.iter().all(|tasks| active(tasks).len() <= quota), "seed {seed}");
             }
         }
     }

@@ -31,7 +31,7 @@ impl GroupCoordinator {
             let not_found = |text| DescribedGroup::error(id, ErrorCode::GroupIdNotFound, Some(text));
             match self.group(id) {
                 _ if id.is_empty() => DescribedGroup::error(id, ErrorCode::InvalidGroupId, None),
-                Ok((_, Group::Streams(group))) => group.described(operations, topics),
+                Ok((_, Group::Streams(group))) => group.to_described_group(operations, topics),
                 Ok(_) => not_found(format!("Group {id} is not a streams group.")),
                 Err(ErrorCode::GroupIdNotFound) => not_found(format!("Group {id} not found.")),
                 Err(error) => DescribedGroup::error(id, error, None),
@@ -43,7 +43,7 @@ impl GroupCoordinator {
 }
 
 impl StreamsGroup {
-    fn described(&self, authorized_operations: i32, topics: &dyn TopicLookup) -> DescribedGroup {
+    fn to_described_group(&self, authorized_operations: i32, topics: &dyn TopicLookup) -> DescribedGroup {
         let mut members: Vec<_> = self.members.iter().collect();
         order_as_timeline(&mut members, |(id, _)| string_hash(id));
         let subtopologies =

@@ -139,7 +139,7 @@ impl Harness {
         };
         let partition = bench.coordinator.partition_for(GROUP);
         bench.coordinator.load(partition);
-        bench.coordinator.loaded(partition, bench.now, WALL_MS, &bench.topics);
+        bench.coordinator.finish_loading(partition, bench.now, WALL_MS, &bench.topics);
         bench
     }
 
@@ -166,7 +166,7 @@ impl Harness {
                         let env = (self.now, self.wall_ms(), &self.topics as &dyn TopicLookup);
                         self.coordinator.handle_state_results(env, work.then, responses)
                     }
-                    after_write => self.coordinator.written(&after_write, self.now, self.wall_ms(), result),
+                    after_write => self.coordinator.complete_write(&after_write, self.now, self.wall_ms(), result),
                 };
                 self.apply_decisions(follow_ups);
             }
@@ -213,7 +213,7 @@ impl Harness {
         self.send(client_id, version, RequestKind::JoinGroup(request))
     }
 
-    pub(super) fn joined(&mut self, id: u64) -> JoinGroupResponse {
+    pub(super) fn take_join_response(&mut self, id: u64) -> JoinGroupResponse {
         match self.responses.remove(&id) {
             Some(ResponseKind::JoinGroup(response)) => response,
             other => panic!("expected a JoinGroup response, got {other:?}"),
@@ -223,7 +223,7 @@ impl Harness {
     /// Sends both JoinGroup requests of a new member. Returns the member ID and the pending request's ID.
     pub(super) fn join_new_member(&mut self, client_id: &str) -> (String, u64) {
         let first = self.send_join(client_id, 9, join(""));
-        let response = self.joined(first);
+        let response = self.take_join_response(first);
         assert_eq!(ErrorCode::from_code(response.error_code), ErrorCode::MemberIdRequired);
         let id = response.member_id.to_string();
         let pending = self.send_join(client_id, 9, join(&id));
@@ -242,7 +242,7 @@ impl Harness {
         self.send("c", 4, RequestKind::SyncGroup(request))
     }
 
-    pub(super) fn synced(&mut self, id: u64) -> SyncGroupResponse {
+    pub(super) fn take_sync_response(&mut self, id: u64) -> SyncGroupResponse {
         match self.responses.remove(&id) {
             Some(ResponseKind::SyncGroup(response)) => response,
             other => panic!("expected a SyncGroup response, got {other:?}"),
@@ -294,12 +294,12 @@ impl Harness {
         let (first, first_join) = self.join_new_member("c1");
         let (second, second_join) = self.join_new_member("c2");
         self.advance_ms(10_000);
-        assert_eq!(self.joined(first_join).members.len(), 2);
-        assert!(self.joined(second_join).members.is_empty());
+        assert_eq!(self.take_join_response(first_join).members.len(), 2);
+        assert!(self.take_join_response(second_join).members.is_empty());
         let waiting = self.send_sync(&second, 1, &[]);
         let leader_sync = self.send_sync(&first, 1, &[(&first, &[0, 1]), (&second, &[2, 3])]);
-        assert_eq!(self.synced(leader_sync).assignment, assignment(&[0, 1]));
-        assert_eq!(self.synced(waiting).assignment, assignment(&[2, 3]));
+        assert_eq!(self.take_sync_response(leader_sync).assignment, assignment(&[0, 1]));
+        assert_eq!(self.take_sync_response(waiting).assignment, assignment(&[2, 3]));
         (first, second)
     }
 
@@ -322,7 +322,7 @@ impl Harness {
         other.log.clone_from(&self.log);
         other.now = self.now;
         other.topics = self.topics.clone();
-        other.coordinator.loaded(partition, other.now, other.wall_ms(), &other.topics);
+        other.coordinator.finish_loading(partition, other.now, other.wall_ms(), &other.topics);
         other
     }
 }

@@ -12,7 +12,7 @@ fn new_member_extends_the_initial_rebalance_delay() {
     bench.advance_ms(3999);
     assert_eq!((bench.state().as_str(), bench.responses.len()), ("PreparingRebalance", 0));
     bench.advance_ms(1);
-    let (leader, follower) = (bench.joined(first_join), bench.joined(second_join));
+    let (leader, follower) = (bench.take_join_response(first_join), bench.take_join_response(second_join));
     assert_eq!((leader.generation_id, leader.members.len(), &*leader.leader), (1, 2, first.as_str()));
     assert_eq!((follower.generation_id, follower.members.len(), &*follower.leader), (1, 0, first.as_str()));
     assert_eq!(leader.protocol_name.as_deref(), Some("range"));
@@ -26,7 +26,7 @@ fn single_member_waits_for_one_initial_delay() {
     bench.advance_ms(2999);
     assert!(bench.responses.is_empty());
     bench.advance_ms(1);
-    assert_eq!(bench.joined(pending).generation_id, 1);
+    assert_eq!(bench.take_join_response(pending).generation_id, 1);
     assert_eq!(bench.state(), "CompletingRebalance");
     assert_eq!(bench.classic_heartbeat(&id, 1), ErrorCode::None);
     // So far the log holds only the record that created the empty group.
@@ -42,10 +42,10 @@ fn third_member_triggers_a_rebalance() {
     assert_eq!(bench.classic_heartbeat(&first, 1), ErrorCode::RebalanceInProgress);
     let first_join = bench.send_join("c1", 9, join(&first));
     let second_join = bench.send_join("c2", 9, join(&second));
-    let leader = bench.joined(first_join);
+    let leader = bench.take_join_response(first_join);
     assert_eq!((leader.generation_id, leader.members.len()), (2, 3));
-    assert_eq!(bench.joined(second_join).generation_id, 2);
-    assert_eq!(&*bench.joined(third_join).member_id, third.as_str());
+    assert_eq!(bench.take_join_response(second_join).generation_id, 2);
+    assert_eq!(&*bench.take_join_response(third_join).member_id, third.as_str());
     assert_eq!(bench.classic_heartbeat(&second, 1), ErrorCode::IllegalGeneration);
     assert_eq!(bench.commit(8, &second, 2, "orders", 1), ErrorCode::RebalanceInProgress);
 }
@@ -61,9 +61,9 @@ fn leaving_rebalances_and_the_last_leave_empties_the_group() {
         ("PreparingRebalance", ErrorCode::UnknownMemberId)
     );
     let pending = bench.send_join("c1", 9, join(&first));
-    assert_eq!(bench.joined(pending).generation_id, 2);
+    assert_eq!(bench.take_join_response(pending).generation_id, 2);
     let synced = bench.send_sync(&first, 2, &[(&first, &[0, 1, 2, 3])]);
-    assert_eq!(bench.synced(synced).error_code, 0);
+    assert_eq!(bench.take_sync_response(synced).error_code, 0);
     let left = bench.leave(&[(&first, None), ("nobody", None)]);
     assert_eq!(left.members[1].error_code, ErrorCode::UnknownMemberId.code());
     let view = &bench.views()[0];
@@ -84,7 +84,7 @@ fn member_is_removed_when_its_session_expires() {
     assert_eq!(bench.state(), "PreparingRebalance");
     assert_eq!(bench.classic_heartbeat(&second, 1), ErrorCode::UnknownMemberId);
     let pending = bench.send_join("c1", 9, join(&first));
-    assert_eq!(bench.joined(pending).members.len(), 1);
+    assert_eq!(bench.take_join_response(pending).members.len(), 1);
     // The remaining leader sends nothing more, so the group eventually becomes empty.
     bench.advance_ms(200_000);
     assert_eq!(bench.state(), "Empty");
@@ -101,7 +101,7 @@ fn rebalance_timeout_removes_members_that_did_not_rejoin() {
     }
     assert!(bench.responses.is_empty());
     bench.advance_ms(3000);
-    let response = bench.joined(pending);
+    let response = bench.take_join_response(pending);
     assert_eq!((response.generation_id, response.members.len()), (2, 1));
     assert_eq!(bench.classic_heartbeat(&second, 1), ErrorCode::UnknownMemberId);
 }
@@ -117,7 +117,7 @@ fn member_that_never_syncs_is_removed_after_the_rebalance_timeout() {
         bench.advance_ms(3000);
         bench.classic_heartbeat(&first, 1);
     }
-    assert_eq!(ErrorCode::from_code(bench.synced(pending).error_code), ErrorCode::RebalanceInProgress);
+    assert_eq!(ErrorCode::from_code(bench.take_sync_response(pending).error_code), ErrorCode::RebalanceInProgress);
     assert_eq!(bench.classic_heartbeat(&first, 1), ErrorCode::UnknownMemberId);
     assert_eq!(bench.classic_heartbeat(&second, 1), ErrorCode::RebalanceInProgress);
 }
@@ -129,7 +129,7 @@ fn an_assignment_that_cannot_be_written_is_not_sent() {
     bench.advance_ms(3000);
     bench.append = Err(ErrorCode::CoordinatorNotAvailable);
     let sync = bench.send_sync(&first, 1, &[(&first, &[0])]);
-    let response = bench.synced(sync);
+    let response = bench.take_sync_response(sync);
     assert_eq!(ErrorCode::from_code(response.error_code), ErrorCode::CoordinatorNotAvailable);
     assert!(response.assignment.is_empty());
     assert_eq!(bench.state(), "PreparingRebalance");
@@ -151,7 +151,7 @@ fn invalid_requests_are_rejected() {
     for (request, error) in rows {
         let text = format!("{request:?}");
         let id = bench.send_join("c", 9, request);
-        assert_eq!(ErrorCode::from_code(bench.joined(id).error_code), error, "{text}");
+        assert_eq!(ErrorCode::from_code(bench.take_join_response(id).error_code), error, "{text}");
     }
 }
 
@@ -160,12 +160,12 @@ fn follower_rejoin_rebalances_only_if_its_metadata_changed() {
     let mut bench = Harness::new(&[]);
     let (first, second) = bench.two_members();
     let retry = bench.send_join("c2", 9, join(&second));
-    assert_eq!((bench.joined(retry).generation_id, bench.state().as_str()), (1, "Stable"));
+    assert_eq!((bench.take_join_response(retry).generation_id, bench.state().as_str()), (1, "Stable"));
     let changed = join(&second).with_protocols(protocols(&["range"], &["payments"]));
     bench.send_join("c2", 9, changed);
     assert_eq!(bench.state(), "PreparingRebalance");
     let pending = bench.send_join("c1", 9, join(&first));
-    assert_eq!(bench.joined(pending).generation_id, 2);
+    assert_eq!(bench.take_join_response(pending).generation_id, 2);
 }
 
 #[test]
@@ -176,7 +176,7 @@ fn protocol_with_most_votes_is_selected() {
         pending = bench.send_join("c", 1, join("").with_protocols(protocols(&names, &["orders"])));
     }
     bench.advance_ms(10_000);
-    assert_eq!(bench.joined(pending).protocol_name.as_deref(), Some("sticky"));
+    assert_eq!(bench.take_join_response(pending).protocol_name.as_deref(), Some("sticky"));
 }
 
 #[test]

@@ -18,11 +18,11 @@ fn first_consumer_protocol_member_upgrades_a_classic_group() {
     // Classic members get REBALANCE_IN_PROGRESS, rejoin, and still receive their assignments through SyncGroup.
     assert_eq!(bench.classic_heartbeat(&old, 1), ErrorCode::RebalanceInProgress);
     let pending = bench.send_join("c1", 9, join(&old));
-    let joined = bench.joined(pending);
+    let joined = bench.take_join_response(pending);
     assert_eq!((joined.error_code, joined.generation_id, joined.members.len()), (0, 2, 0));
     assert_eq!(joined.protocol_name.as_deref(), Some("range"));
     let pending = bench.send_sync(&old, 2, &[]);
-    let assigned = bench.synced(pending).assignment;
+    let assigned = bench.take_sync_response(pending).assignment;
     assert!(assigned == assignment(&[0, 1]) || assigned == assignment(&[0]), "{assigned:?}");
     assert_eq!(
         (bench.classic_heartbeat(&old, 2), bench.classic_heartbeat(&old, 1)),
@@ -41,15 +41,15 @@ fn group_downgrades_when_the_last_consumer_protocol_member_leaves() {
     bench.join_consumer("n", None);
     bench.advance_ms(1000);
     let id = bench.send_join("c1", 9, join(""));
-    let id = bench.joined(id).member_id.to_string();
+    let id = bench.take_join_response(id).member_id.to_string();
     let pending = bench.send_join("c1", 9, join(&id));
-    assert_eq!(bench.joined(pending).error_code, 0);
+    assert_eq!(bench.take_join_response(pending).error_code, 0);
     bench.heartbeat(heartbeat_request("n", -1));
     let view = &bench.views()[0];
     assert_eq!((view.kind, view.state.as_str(), view.members.len()), (GroupKind::Classic, "PreparingRebalance", 1));
     assert_eq!(bench.failover().views()[0].kind, GroupKind::Classic);
     let pending = bench.send_join("c1", 9, join(&id));
-    let joined = bench.joined(pending);
+    let joined = bench.take_join_response(pending);
     assert_eq!((joined.generation_id, joined.members.len()), (4, 1));
 }
 
@@ -59,7 +59,10 @@ fn empty_groups_change_type_even_if_migration_is_disabled() {
     bench.commit(8, "", -1, "orders", 5);
     bench.join_consumer("n", None);
     let pending = bench.send_join("c", 9, join(""));
-    assert_eq!(ErrorCode::from_code(bench.joined(pending).error_code), ErrorCode::InconsistentGroupProtocol);
+    assert_eq!(
+        ErrorCode::from_code(bench.take_join_response(pending).error_code),
+        ErrorCode::InconsistentGroupProtocol
+    );
     bench.heartbeat(heartbeat_request("n", -1));
     bench.join_new_member("c");
     let view = &bench.views()[0];
@@ -79,12 +82,12 @@ fn static_member_keeps_its_assignment_across_protocols() {
     let mut new = bench.join_consumer("n", Some("till-1"));
     assert_eq!(bench.reconcile(&mut new).len(), 4);
     let pending = bench.send_join("c", 9, static_join("", "till-1"));
-    let joined = bench.joined(pending);
+    let joined = bench.take_join_response(pending);
     assert_eq!(joined.error_code, 0);
     let view = &bench.views()[0];
     assert_eq!((view.kind, view.members.len()), (GroupKind::Classic, 1));
     let pending = bench.send_sync(&joined.member_id, joined.generation_id, &[]);
-    assert_eq!(bench.synced(pending).assignment, assignment(&[0, 1, 2, 3]));
+    assert_eq!(bench.take_sync_response(pending).assignment, assignment(&[0, 1, 2, 3]));
     let rejoin = bench.heartbeat(join_request("m", &["orders"]).with_instance_id(Some(str_bytes("till-1"))));
     assert_eq!((rejoin.error_code, bench.views()[0].kind, bench.views()[0].members.len()), (0, GroupKind::Consumer, 1));
 }

@@ -15,7 +15,7 @@ use ottla_wire::Uuid;
 use proptest::prelude::*;
 use std::collections::BTreeSet;
 
-fn committed() -> Committed {
+fn committed_offset() -> Committed {
     Committed {
         offset: 7,
         leader_epoch: 2,
@@ -50,10 +50,11 @@ fn records_round_trip() {
         timestamp_ms: 9,
         members: vec![member],
     };
-    let expiring = Committed { leader_epoch: -1, expire_timestamp_ms: Some(6), topic_id: Uuid::nil(), ..committed() };
+    let expiring =
+        Committed { leader_epoch: -1, expire_timestamp_ms: Some(6), topic_id: Uuid::nil(), ..committed_offset() };
     let group_record = |value| GroupRecord::Classic { group: "g".into(), value };
-    let unknown_topic = Committed { topic_id: Uuid::nil(), ..committed() };
-    let offsets = [Some(committed()), Some(expiring), Some(unknown_topic), None].map(offset);
+    let unknown_topic = Committed { topic_id: Uuid::nil(), ..committed_offset() };
+    let offsets = [Some(committed_offset()), Some(expiring), Some(unknown_topic), None].map(offset);
     for record in offsets.into_iter().chain([group_record(Some(group)), group_record(None)]) {
         let (key, value) = record.encode();
         assert_eq!(GroupRecord::decode(&key, value.as_ref()), Ok(record));
@@ -62,7 +63,7 @@ fn records_round_trip() {
 
 #[test]
 fn offset_encoding_matches_kafka() {
-    let (key, value) = offset(Some(committed())).encode();
+    let (key, value) = offset(Some(committed_offset())).encode();
     assert_eq!(&key[..], b"\0\x01\0\x01g\0\x01t\0\0\0\x01");
     let expected =
         b"\0\x04\0\0\0\0\0\0\0\x07\0\0\0\x02\x02m\0\0\0\0\0\0\0\x05\x01\0\x10\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\x09";
@@ -73,7 +74,7 @@ fn offset_encoding_matches_kafka() {
 fn older_values_are_decoded_and_invalid_ones_are_rejected() {
     let (key, _) = offset(None).encode();
     let old = Bytes::from_static(b"\0\x03\0\0\0\0\0\0\0\x07\0\0\0\x02\0\x01m\0\0\0\0\0\0\0\x05");
-    let expected = Committed { topic_id: Uuid::nil(), ..committed() };
+    let expected = Committed { topic_id: Uuid::nil(), ..committed_offset() };
     assert_eq!(GroupRecord::decode(&key, Some(&old)), Ok(offset(Some(expected))));
     let rows: [(&'static [u8], RecordError); 3] = [
         (b"\0\x05", RecordError::UnknownVersion(5)),
@@ -159,13 +160,13 @@ proptest! {
         let _ = GroupRecord::decode(&key, Some(&value));
         let short = Bytes::from_static(b"\0\x02\0\x01g");
         let _ = GroupRecord::decode(&short, Some(&value));
-        consumer_protocol::assigned(&value);
-        let _ = consumer_protocol::subscribed(&value);
+        consumer_protocol::assigned_partitions(&value);
+        let _ = consumer_protocol::subscribed_topics(&value);
     }
 
     #[test]
     fn truncated_value_is_an_error(len in 0usize..41) {
-        let (key, value) = offset(Some(committed())).encode();
+        let (key, value) = offset(Some(committed_offset())).encode();
         let value = value.expect("not a tombstone");
         prop_assume!(len < value.len());
         prop_assert!(GroupRecord::decode(&key, Some(&value.slice(..len))).is_err());

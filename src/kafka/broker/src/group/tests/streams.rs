@@ -18,7 +18,7 @@ use ottla_world::Rng;
 use std::collections::BTreeSet;
 
 /// A group in which the coordinator has asked `a` to revoke tasks 2 and 3 for `b`.
-fn revoking() -> (Harness, [StreamsGroupHeartbeatRequest; 2]) {
+fn group_with_pending_revocation() -> (Harness, [StreamsGroupHeartbeatRequest; 2]) {
     let (mut bench, mut members) = (Harness::new(&[]), ["a", "b"].map(join_request));
     bench.stabilize(&mut members[..1]);
     bench.advance_ms(1000);
@@ -29,7 +29,7 @@ fn revoking() -> (Harness, [StreamsGroupHeartbeatRequest; 2]) {
 
 #[test]
 fn timeouts_restart_after_a_failover() {
-    let (old, mut members) = revoking();
+    let (old, mut members) = group_with_pending_revocation();
     let mut bench = old.failover();
     assert_eq!(bench.describe_streams(), old.describe_streams());
     bench.advance_ms(20_000);
@@ -92,7 +92,7 @@ fn tasks_have_one_owner_despite_failovers_and_lost_responses() {
 
 #[test]
 fn transactional_commit_needs_the_task_or_the_current_epoch() {
-    let (mut bench, mut members) = revoking();
+    let (mut bench, mut members) = group_with_pending_revocation();
     let old = members[0].member_epoch;
     bench.stabilize(&mut members);
     let rows = [
@@ -130,7 +130,7 @@ fn offsets_and_group_expire_only_without_members() {
 
 #[test]
 fn records_match_their_schemas_and_survive_compaction() {
-    let (mut bench, _) = revoking();
+    let (mut bench, _) = group_with_pending_revocation();
     let mut printed = String::new();
     for (_, key, value) in &bench.log {
         let (key_type, _) = coordinator_key(CoordinatorLog::Groups, key).unwrap();

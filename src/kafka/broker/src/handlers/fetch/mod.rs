@@ -74,7 +74,7 @@ impl Broker {
             self.attach_session(connection, *session);
         }
         if self.authorization.is_some() {
-            authorization::fetch::restrict(self, cx, id, &mut params, &mut scope);
+            authorization::fetch::authorize_topics(self, cx, id, &mut params, &mut scope);
         }
         let results = self.read_partitions(cx, &params, &scope, true);
         if results.respond_now || results.bytes >= params.min_bytes || max_wait_ms == 0 || scope.is_empty() {
@@ -89,7 +89,7 @@ impl Broker {
     pub(crate) fn try_fetch(&mut self, cx: &mut Context<'_>, id: RequestId) {
         let Some(mut delayed) = self.purgatory.fetches.remove(&id) else { return };
         if self.authorization.is_some() && matches!(delayed.scope, FetchScope::Session(_)) {
-            authorization::fetch::restrict(self, cx, id, &mut delayed.params, &mut delayed.scope);
+            authorization::fetch::authorize_topics(self, cx, id, &mut delayed.params, &mut delayed.scope);
         }
         let results = self.read_partitions(cx, &delayed.params, &delayed.scope, false);
         if results.respond_now || results.bytes >= delayed.params.min_bytes || delayed.deadline <= cx.now() {

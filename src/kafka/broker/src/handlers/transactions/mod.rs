@@ -159,7 +159,8 @@ impl Broker {
                 self.transactions.writes.push(PendingWrite { topic_partition, required, deadline, write, waiter });
             }
             Err(error) => {
-                let outcome = self.transactions.coordinator.written(write, Err(coordinator_error(error)), cx.now());
+                let outcome =
+                    self.transactions.coordinator.complete_write(write, Err(coordinator_error(error)), cx.now());
                 self.notify_waiter(cx, waiter, outcome);
             }
         }
@@ -184,7 +185,7 @@ impl Broker {
         self.transactions.writes = remaining;
         let made_progress = !done.is_empty();
         for (pending, result) in done {
-            let outcome = self.transactions.coordinator.written(pending.write, result, now);
+            let outcome = self.transactions.coordinator.complete_write(pending.write, result, now);
             self.notify_waiter(cx, pending.waiter, outcome);
         }
         made_progress
@@ -222,7 +223,7 @@ impl Broker {
                 leader_state.map(|(topic_partition, p)| (topic_partition.1, (*topic_partition, p.state.leader_epoch))),
             );
         }
-        let before = self.transactions.coordinator.led();
+        let before = self.transactions.coordinator.coordinator_epochs();
         for partition in before.keys().filter(|partition| !led.contains_key(partition)) {
             self.transactions.coordinator.unload(*partition);
         }
@@ -245,7 +246,7 @@ impl Broker {
                 }
             }
         });
-        coordinator.loaded(topic_partition.1, cx.now());
+        coordinator.finish_loading(topic_partition.1, cx.now());
         let fact = LogFact::Loaded(CoordinatorState::Transactions(epoch));
         cx.note(Fact::Log(PartitionName::new(TRANSACTION_TOPIC, topic_partition.1), fact));
     }

@@ -57,7 +57,7 @@ pub(super) fn process_partition(
     let records = data.records.unwrap_or_default();
     if !records.is_empty() {
         let appended = partition.log.append_as_follower(cx.disk(), records)?;
-        server_log::rolled(cx, &partition.log, appended.rolled_segment);
+        server_log::segment_rolled(cx, &partition.log, appended.rolled_segment);
     }
     // The high watermark can decrease, because a new leader's may still lag (`maybeUpdateHighWatermark`).
     partition.log.set_high_watermark(data.high_watermark);

@@ -37,7 +37,7 @@ impl SharePartition {
     }
 
     /// Completes a state write. If it failed, the member keeps the records unless its lock has expired.
-    pub(crate) fn written(&mut self, write: u64, succeeded: bool, now: Time, limits: &DeliveryLimits) {
+    pub(crate) fn complete_write(&mut self, write: u64, succeeded: bool, now: Time, limits: &DeliveryLimits) {
         for run in self.runs.values_mut() {
             let returned = run.state_after_release(limits.deliveries);
             if let RecordState::Changing { to, lock, write: write_id } = &run.state
