@@ -4,7 +4,7 @@ use bytes::Bytes;
 use ottla_wire::KafkaVersion;
 use ottla_world::Resolver;
 
-/// The surroundings of a Java client: name resolution, and the files and JVM options for its security settings.
+/// The environment of a Java client: name resolution, and the files and JVM options for its security settings.
 pub trait Jvm {
     /// Resolves the host names in `bootstrap.servers`.
     fn resolver(&self) -> Resolver<'_>;

@@ -18,12 +18,13 @@ pub struct Limits {
 }
 
 impl Limits {
-    /// Decompresses `data`, and deducts its size from what is left. A failure may have cost as much, so it leaves nothing.
+    /// Decompresses `data`, and deducts the output size from `max_decompressed_bytes`. A failure sets that limit to 0, because
+    /// the codec may have decompressed up to the limit before it failed.
     pub(crate) fn decompress(&mut self, compression: Compression, data: &[u8]) -> Result<Bytes, RecordError> {
-        let left = std::mem::take(&mut self.max_decompressed_bytes);
-        let plain = compression.codec().decompress(data, left)?;
-        self.max_decompressed_bytes = left.saturating_sub(plain.len() as u64);
-        Ok(plain.into())
+        let remaining_bytes = std::mem::take(&mut self.max_decompressed_bytes);
+        let decompressed = compression.codec().decompress(data, remaining_bytes)?;
+        self.max_decompressed_bytes = remaining_bytes.saturating_sub(decompressed.len() as u64);
+        Ok(decompressed.into())
     }
 }
 

@@ -22,7 +22,7 @@ pub(crate) struct Scope<'a> {
 }
 
 impl Scope<'_> {
-    /// The value with the listener's prefix, or else the one without.
+    /// The value of `listener.name.<listener>.<key>` if that is set, and otherwise the value of `key`.
     pub fn get(&self, key: &str) -> Option<String> {
         self.prefixed(key).or_else(|| (self.settings.get)(key).map(|value| value.trim().to_owned()))
     }
@@ -34,7 +34,7 @@ impl Scope<'_> {
     }
 
     /// Fails if one of the settings has a value.
-    pub fn refuse(&self, keys: &[&str]) -> Result<(), SecurityConfigError> {
+    pub fn reject_if_set(&self, keys: &[&str]) -> Result<(), SecurityConfigError> {
         let set = keys.iter().find(|key| self.get(key).is_some_and(|value| !value.is_empty()));
         set.map_or(Ok(()), |key| Err(SecurityConfigError::unsupported_setting(key)))
     }

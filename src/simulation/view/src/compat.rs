@@ -20,6 +20,7 @@ pub enum ToEngine {
     Open {
         lesson: Option<String>,
         owns_storage: bool,
+        /// Whether to replace the saved lab with a new one.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         afresh: bool,
     },
@@ -136,6 +137,7 @@ pub enum FromEngine {
     Clock {
         playing: bool,
         speed: u32,
+        /// The reason why virtual time is paused automatically, if it is.
         #[serde(default)]
         waits: Option<PauseReason>,
     },
@@ -180,6 +182,7 @@ pub enum FromEngine {
         terminals: u32,
     },
     Line {
+        /// Whether these entries replace the page's timeline instead of extending it.
         anew: bool,
         moments: Vec<TimelineEntry>,
     },

@@ -1,4 +1,4 @@
-//! The progress and the report of Test under faults.
+//! The progress and the report of the "Test under faults" feature.
 
 use serde::{Deserialize, Serialize};
 

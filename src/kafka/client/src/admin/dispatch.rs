@@ -87,7 +87,7 @@ impl Admin {
             return false;
         }
         let remaining_ms = call.deadline.millis_since(cx.now()).max(1);
-        // A leader or coordinator that does not answer may have been replaced. Other calls make one attempt, as recorded.
+        // A leader or coordinator that does not answer may have been replaced. Other calls make one attempt, as in Kafka.
         let can_move = matches!(call.kind, CallKind::OnLeader(_) | CallKind::OnCoordinator(..));
         let timeout_ms = match can_move && self.request_timeout_ms < remaining_ms {
             true => self.request_timeout_ms,

@@ -113,7 +113,7 @@ impl NodeConnection {
     }
 
     /// Records the start of a connection attempt.
-    pub(crate) fn connecting(&mut self, connection: ConnectionId, now: Time, setup: Backoff, rng: &mut Rng) {
+    pub(crate) fn mark_connecting(&mut self, connection: ConnectionId, now: Time, setup: Backoff, rng: &mut Rng) {
         let deadline = now.plus_millis(setup.delay_ms(rng, self.failed_setups));
         self.state = State::Connecting { deadline };
         self.connection = Some(connection);
@@ -122,7 +122,7 @@ impl NodeConnection {
     }
 
     /// Records that the connection is established, and that the client has logged in if it must.
-    pub(crate) fn opened(&mut self) {
+    pub(crate) fn mark_connected(&mut self) {
         self.state = State::CheckingVersions;
         self.failed_setups = 0;
         self.authentication_error = None;
@@ -138,7 +138,7 @@ impl NodeConnection {
     }
 
     /// Records a disconnect and returns the requests that were in flight.
-    pub(crate) fn disconnected(&mut self, reconnect: Backoff, rng: &mut Rng) -> VecDeque<InFlight> {
+    pub(crate) fn mark_disconnected(&mut self, reconnect: Backoff, rng: &mut Rng) -> VecDeque<InFlight> {
         if matches!(self.state, State::Connecting { .. }) {
             self.failed_setups += 1;
         }

@@ -76,7 +76,7 @@ impl NetworkClient {
     /// Sends the first request on a connection.
     pub(super) fn check_versions(&mut self, cx: &mut Context<'_>, node: i32) {
         if let Some(state) = self.nodes.get_mut(&node) {
-            state.opened();
+            state.mark_connected();
         }
         self.send_api_versions(cx, node, API_VERSIONS_VERSION);
     }
@@ -265,7 +265,7 @@ impl NetworkClient {
         self.sensors.record(Sensor::ConnectionClosed, 1.0);
         let reconnect = self.config.reconnect;
         let Some(state) = self.nodes.get_mut(&node) else { return };
-        let requests = state.disconnected(reconnect, cx.rng());
+        let requests = state.mark_disconnected(reconnect, cx.rng());
         for request in requests {
             self.cancel(cx, node, request, timed_out);
         }

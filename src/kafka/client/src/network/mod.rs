@@ -329,7 +329,7 @@ impl NetworkClient {
         let state = self.nodes.entry(node.id).or_insert_with(|| NodeConnection::new(node.clone()));
         state.node = node.clone();
         let now = cx.now();
-        state.connecting(connection, now, setup, cx.rng());
+        state.mark_connecting(connection, now, setup, cx.rng());
         self.by_connection.insert(connection, node.id);
         self.wakeup = [self.wakeup, state.deadline()].into_iter().flatten().min();
     }

@@ -402,6 +402,6 @@ impl Accumulator {
     ) {
         let may_switch = self.is_tail_full(partition);
         let Some(info) = metadata.topics.get(&partition.topic) else { return };
-        self.sticky_partitioner(&partition.topic).produced(bytes, config.batch_size, may_switch, info, rng);
+        self.sticky_partitioner(&partition.topic).count_appended_bytes(bytes, config.batch_size, may_switch, info, rng);
     }
 }

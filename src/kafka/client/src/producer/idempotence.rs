@@ -75,7 +75,7 @@ impl IdempotenceState {
     }
 
     /// Records an acknowledged batch. `base_offset` is negative if unknown.
-    pub(crate) fn completed(&mut self, batch_id: BatchId, batch: &ProducerBatch, base_offset: i64) {
+    pub(crate) fn on_batch_completed(&mut self, batch_id: BatchId, batch: &ProducerBatch, base_offset: i64) {
         let Some(entry) = self.partitions.get_mut(&batch.partition) else { return };
         if let (Some((id, epoch, _)), Some(next)) = (batch.producer, batch.next_sequence())
             && (id, epoch) == entry.producer
@@ -91,7 +91,13 @@ impl IdempotenceState {
 
     /// Records a failed batch. `adjust` means that the batch was not written and left a sequence gap. A transactional producer
     /// then reuses its sequence numbers, and an idempotent producer bumps its epoch.
-    pub(crate) fn failed(&mut self, batch_id: BatchId, batch: &ProducerBatch, adjust: bool, batches: &mut Batches) {
+    pub(crate) fn on_batch_failed(
+        &mut self,
+        batch_id: BatchId,
+        batch: &ProducerBatch,
+        adjust: bool,
+        batches: &mut Batches,
+    ) {
         self.remove_in_flight(batch_id, batch);
         match self.is_transactional {
             _ if !adjust || batch.producer.is_none() => {}

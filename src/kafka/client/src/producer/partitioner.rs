@@ -42,7 +42,14 @@ impl StickyPartitioner {
 
     /// Counts bytes appended to the current partition. Switches after `batch_size` bytes if no batch is partially filled
     /// (`may_switch`), and always after twice that many.
-    pub(crate) fn produced(&mut self, bytes: u64, batch_size: u64, may_switch: bool, topic: &TopicInfo, rng: &mut Rng) {
+    pub(crate) fn count_appended_bytes(
+        &mut self,
+        bytes: u64,
+        batch_size: u64,
+        may_switch: bool,
+        topic: &TopicInfo,
+        rng: &mut Rng,
+    ) {
         self.produced_bytes += bytes;
         let full = self.produced_bytes >= batch_size && may_switch;
         if full || self.produced_bytes >= batch_size.saturating_mul(2) {
@@ -150,11 +157,11 @@ mod tests {
         let (topic, mut rng) = (topic(100), Rng::new(3));
         let mut sticky = StickyPartitioner::default();
         let first = sticky.current(&topic, &mut rng);
-        sticky.produced(99, 100, true, &topic, &mut rng);
+        sticky.count_appended_bytes(99, 100, true, &topic, &mut rng);
         assert_eq!(sticky.current(&topic, &mut rng), first);
-        sticky.produced(50, 100, false, &topic, &mut rng);
+        sticky.count_appended_bytes(50, 100, false, &topic, &mut rng);
         assert_eq!(sticky.current(&topic, &mut rng), first, "a partial batch defers the switch");
-        sticky.produced(51, 100, false, &topic, &mut rng);
+        sticky.count_appended_bytes(51, 100, false, &topic, &mut rng);
         assert_ne!(sticky.current(&topic, &mut rng), first, "switches at twice the batch size");
     }
 

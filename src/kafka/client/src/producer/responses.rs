@@ -197,7 +197,7 @@ impl Producer {
     fn deliver_batch(&mut self, id: BatchId, batch_response: &BatchResponse<'_>) {
         let Some(batch) = self.accumulator.remove(id) else { return };
         if let Some(idempotence) = &mut self.idempotence {
-            idempotence.completed(id, &batch, batch_response.base_offset);
+            idempotence.on_batch_completed(id, &batch, batch_response.base_offset);
         }
         let ProducerBatch { partition, records, .. } = batch;
         self.metrics.records_delivered += records.len() as u64;
@@ -249,7 +249,7 @@ impl Producer {
             transaction.record_failed(&record_error(0));
         }
         if let Some(idempotence) = &mut self.idempotence {
-            idempotence.failed(id, &batch, adjust, &mut self.accumulator.batches);
+            idempotence.on_batch_failed(id, &batch, adjust, &mut self.accumulator.batches);
         }
         self.emit_failures(&batch, record_error);
     }

@@ -131,7 +131,7 @@ impl Producer {
             (uses_partitioner(PartitionerKind::BuiltIn), uses_partitioner(PartitionerKind::StickyPerBatch));
         let mut partition = TopicPartition::new(record.topic.as_str(), self.choose_partition(cx, record, count));
         if is_sticky {
-            // A switch that waited for a partly filled batch happens once that batch has left (`partitionChanged`).
+            // The sticky partitioner defers a partition switch until the partly filled batch has been sent (`partitionChanged`).
             self.accumulator.update_sticky_partition(&self.config, &self.network.metadata, &partition, 0, cx.rng());
             partition.partition = self.choose_partition(cx, record, count);
         }

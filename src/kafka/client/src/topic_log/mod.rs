@@ -83,7 +83,7 @@ pub enum TopicLogEvent {
 /// Creates a topic if necessary, consumes all its partitions from the beginning, and appends to it.
 ///
 /// The owning process passes every [`Input`] to `handle`, calls `poll`, and then drains the events and log lines. The first
-/// `poll` starts the log. Once it is open, it outlasts broker failures: reads are retried without a time limit, and sends as the
+/// `poll` starts the log. Once it is open, it survives broker failures: reads are retried without a time limit, and sends as the
 /// producer's properties say.
 #[derive(Clone, Debug)]
 pub struct TopicLog {

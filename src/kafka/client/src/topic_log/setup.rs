@@ -23,7 +23,7 @@ pub(super) struct Setup {
     step: Step,
     /// When to send the step's request. `None` while it is in flight.
     send_at: Option<Time>,
-    /// When the step is given up. It is set by the first request.
+    /// When the step times out. It is set by the first request.
     deadline: Option<Time>,
     info: TopicLogInfo,
     /// Whether a missing ACL is an error at once, as in the Schema Registry. Connect continues without creating or checking.
@@ -97,7 +97,7 @@ impl Setup {
                 Ok(Some(Step::Create))
             }
             AdminResponse::TopicsCreated(results) => {
-                match only(results) {
+                match single_result(results) {
                     Ok(_) => self.info.created = true,
                     Err(error) if error.is("TopicExistsException") => {}
                     Err(error) if error.is_authorization_error() => self.refusal = Some(error),
@@ -107,13 +107,13 @@ impl Setup {
             }
             AdminResponse::TopicDescriptions(results) => {
                 let refusal = self.refusal.clone().filter(|_| self.is_strict);
-                let partitions = only(results).map_err(|error| refusal.unwrap_or(error))?.partitions;
+                let partitions = single_result(results).map_err(|error| refusal.unwrap_or(error))?.partitions;
                 self.info.partitions = partitions.len();
                 self.info.replication_factor = partitions.first().map_or(0, |partition| partition.replicas.len());
                 Ok((!self.info.created).then_some(Step::DescribeConfigs))
             }
             AdminResponse::Configs(results) => {
-                let entries = match only(results) {
+                let entries = match single_result(results) {
                     Err(error) if error.is_authorization_error() && !self.is_strict => return Ok(None),
                     result => result?,
                 };
@@ -150,7 +150,7 @@ impl Setup {
 }
 
 /// The result of a request about one topic.
-fn only<K: Ord, V>(mut results: ResultMap<K, V>) -> Result<V, JavaError> {
+fn single_result<K: Ord, V>(mut results: ResultMap<K, V>) -> Result<V, JavaError> {
     let missing = || Err(JavaError::kafka("UnknownTopicOrPartitionException", "The response has no result."));
     results.pop_first().map_or_else(missing, |(_, result)| result)
 }

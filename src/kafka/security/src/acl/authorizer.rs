@@ -2,7 +2,7 @@
 
 use super::{
     Access, AclBinding, AclOperation, Acls, PatternType, ResourceType, Rule, WILDCARD, WILDCARD_PRINCIPAL,
-    index::{PatternAcls, of_principal},
+    index::{PatternAcls, acls_for_principal},
 };
 use crate::{KafkaPrincipal, messages::msg};
 use ottla_wire::KafkaVersion;
@@ -57,7 +57,7 @@ pub enum AuthorizerError {
 }
 
 impl AuthorizerError {
-    /// What to change, in the lab's own words.
+    /// Ottla's hint on how to fix the setting.
     pub fn hint(&self) -> String {
         match self {
             Self::ClassNotFound { available, .. } => msg!(acl_hint_class, class = available.class_name()),
@@ -131,7 +131,7 @@ impl Authorizer {
         let (mut has_acls, mut allow) = (false, None);
         for pattern in acls.applying_to(access.resource_type, access.name) {
             has_acls = true;
-            let applying = || of_client(pattern, access).filter(|acl| access.has_operation_of(&acl.entry));
+            let applying = || acls_for_client(pattern, access).filter(|acl| access.has_operation_of(&acl.entry));
             // Kafka's log names the first Deny in this order.
             let denials = applying().filter(|acl| !acl.is_allow());
             if let Some(deny) = denials.min_by_key(|acl| (acl.entry.operation, &acl.entry.principal)) {
@@ -162,8 +162,11 @@ impl Authorizer {
             return true;
         }
         let has_operation = |acl: &&Arc<AclBinding>| [AclOperation::All, operation].contains(&acl.entry.operation);
-        let own = acls.of_type(resource_type).flat_map(|pattern| of_client(pattern, &access)).filter(has_operation);
-        let (allows, denials): (Vec<_>, Vec<_>) = own.partition(|acl| acl.is_allow());
+        let client_acls = acls
+            .for_resource_type(resource_type)
+            .flat_map(|pattern| acls_for_client(pattern, &access))
+            .filter(has_operation);
+        let (allows, denials): (Vec<_>, Vec<_>) = client_acls.partition(|acl| acl.is_allow());
         let is_wildcard =
             |acl: &AclBinding| acl.pattern.pattern_type == PatternType::Literal && acl.pattern.name == WILDCARD;
         if denials.iter().any(|deny| is_wildcard(deny)) {
@@ -180,7 +183,8 @@ impl Authorizer {
 }
 
 /// The ACLs of one pattern that apply to a request's principal and host.
-fn of_client<'a>(pattern: &'a PatternAcls, access: &Access<'_>) -> impl Iterator<Item = &'a Arc<AclBinding>> {
-    let (own, everyone) = (of_principal(pattern, access.principal.as_str()), of_principal(pattern, WILDCARD_PRINCIPAL));
-    own.iter().chain(everyone).filter(|acl| access.is_from_host_of(&acl.entry))
+fn acls_for_client<'a>(pattern: &'a PatternAcls, access: &Access<'_>) -> impl Iterator<Item = &'a Arc<AclBinding>> {
+    let (for_principal, for_wildcard) =
+        (acls_for_principal(pattern, access.principal.as_str()), acls_for_principal(pattern, WILDCARD_PRINCIPAL));
+    for_principal.iter().chain(for_wildcard).filter(|acl| access.is_from_host_of(&acl.entry))
 }

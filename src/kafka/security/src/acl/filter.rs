@@ -29,8 +29,9 @@ impl ResourcePatternFilter {
         let name = self.name.as_deref();
         match self.pattern_type {
             PatternType::Match => name.is_none_or(|name| pattern.matches(pattern.resource_type, name)),
-            own => {
-                [PatternType::Any, pattern.pattern_type].contains(&own) && name.is_none_or(|name| name == pattern.name)
+            filter_type => {
+                [PatternType::Any, pattern.pattern_type].contains(&filter_type)
+                    && name.is_none_or(|name| name == pattern.name)
             }
         }
     }

@@ -46,7 +46,7 @@ impl Acls {
 
     /// The ACLs that have exactly this pattern.
     pub fn with_pattern(&self, pattern: &ResourcePattern) -> &[Arc<AclBinding>] {
-        self.named(pattern.resource_type, pattern.pattern_type, &pattern.name).unwrap_or_default()
+        self.find_pattern(pattern.resource_type, pattern.pattern_type, &pattern.name).unwrap_or_default()
     }
 
     /// Whether the set contains an ACL.
@@ -79,7 +79,7 @@ impl Acls {
         self.len -= 1;
     }
 
-    fn named(&self, resource_type: ResourceType, pattern_type: PatternType, name: &str) -> Option<&PatternAcls> {
+    fn find_pattern(&self, resource_type: ResourceType, pattern_type: PatternType, name: &str) -> Option<&PatternAcls> {
         Some(self.sections.get(&(resource_type, pattern_type))?.get(name)?.as_slice())
     }
 
@@ -89,15 +89,15 @@ impl Acls {
         resource_type: ResourceType,
         name: &'a str,
     ) -> impl Iterator<Item = &'a PatternAcls> {
-        let literal = move |name| self.named(resource_type, PatternType::Literal, name);
+        let literal = move |name| self.find_pattern(resource_type, PatternType::Literal, name);
         let prefixed = self.sections.get(&(resource_type, PatternType::Prefixed));
         let prefixed = prefixed.into_iter().flat_map(move |names| prefixes_of(names, name));
         literal(name).into_iter().chain(prefixed).chain(literal(WILDCARD))
     }
 
     /// The ACLs of each pattern of a resource type.
-    pub(super) fn of_type(&self, resource_type: ResourceType) -> impl Iterator<Item = &PatternAcls> {
-        let sections = self.sections.iter().filter(move |((own, _), _)| *own == resource_type);
+    pub(super) fn for_resource_type(&self, resource_type: ResourceType) -> impl Iterator<Item = &PatternAcls> {
+        let sections = self.sections.iter().filter(move |((section_type, _), _)| *section_type == resource_type);
         sections.flat_map(|(_, names)| names.values()).map(|acls| acls.as_slice())
     }
 }
@@ -115,7 +115,7 @@ fn position(acls: &PatternAcls, acl: &AclBinding) -> Result<usize, usize> {
 }
 
 /// The ACLs of one pattern that name exactly this principal.
-pub(super) fn of_principal<'a>(acls: &'a PatternAcls, principal: &str) -> &'a PatternAcls {
+pub(super) fn acls_for_principal<'a>(acls: &'a PatternAcls, principal: &str) -> &'a PatternAcls {
     let rest = &acls[acls.partition_point(|acl| acl.entry.principal.as_str() < principal)..];
     &rest[..rest.partition_point(|acl| acl.entry.principal == principal)]
 }

@@ -5,7 +5,7 @@ use crate::{
     exception::{ILLEGAL_SASL_STATE, IO, KAFKA, SASL_AUTHENTICATION, SSL_AUTHENTICATION, UNSUPPORTED_MECHANISM},
 };
 
-/// Why a client could not open a secured connection. Each client library has its own words for it.
+/// Why a client could not open a secured connection. Each client library has its own error messages.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AuthenticationFailure {
     /// The client rejected the server's certificate.

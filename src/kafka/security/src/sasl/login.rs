@@ -117,7 +117,7 @@ fn load_modules(scope: Scope<'_>, mechanism: Option<&str>) -> Result<Vec<LoginMo
             return Err(unsupported_mechanism(name));
         }
     }
-    scope.refuse(&CLASS_SETTINGS)?;
+    scope.reject_if_set(&CLASS_SETTINGS)?;
     let has_prefixed = |key: &&str| scope.prefixed(&format!("{}.{key}", mechanism.to_ascii_lowercase())).is_some();
     if let Some(key) = CLASS_SETTINGS.into_iter().find(has_prefixed) {
         return Err(SecurityConfigError::unsupported_setting(key));

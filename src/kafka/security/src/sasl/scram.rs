@@ -31,7 +31,7 @@ impl ScramClient {
         (ScramClient { mechanism, nonce, first_bare, server_signature: None }, message)
     }
 
-    /// Returns the client's final message for the server's first, and `None` for the server's valid final message.
+    /// Responds to the server-first message with the client-final message. Returns `None` after a valid server-final message.
     pub fn evaluate(&mut self, credentials: &SaslCredentials, message: &[u8]) -> Result<Option<String>, &'static str> {
         if let Some(expected) = &self.server_signature {
             let is_valid = parse_server_final(message).is_some_and(|signature| is_same_secret(&signature, expected));
@@ -74,12 +74,12 @@ impl ScramServer {
         server_nonce: &str,
         user: &mut Option<String>,
     ) -> Result<(ScramServer, String), SaslError> {
-        let first = ClientFirst::parse(message).ok_or(refused(RefusalReason::Malformed))?;
+        let first = ClientFirst::parse(message).ok_or(sasl_error(RefusalReason::Malformed))?;
         *user = Some(first.user.clone());
         // Ottla has no delegation tokens, so a login with one fails like that of an unknown user.
         let credential = (verifier.scram_credential)(&first.user, mechanism)
             .filter(|credential| !first.is_token && credential.iterations >= MIN_ITERATIONS)
-            .ok_or(refused(RefusalReason::UnknownUser))?;
+            .ok_or(sasl_error(RefusalReason::UnknownUser))?;
         if first.authorization_id.is_some_and(|id| id != first.user) {
             return Err(SaslError::other_authorization_id());
         }
@@ -95,7 +95,7 @@ impl ScramServer {
         let has_nonce = |last: &ClientFinal<'_>| {
             last.nonce == self.nonce || version.has_zookeeper() && last.nonce.ends_with(&self.nonce)
         };
-        let last = ClientFinal::parse(message).filter(has_nonce).ok_or(refused(RefusalReason::Malformed))?;
+        let last = ClientFinal::parse(message).filter(has_nonce).ok_or(sasl_error(RefusalReason::Malformed))?;
         let (keys, signed) = (&self.credential.keys, format!("{},{}", self.first_messages, last.without_proof));
         let signature = hmac(self.mechanism, &keys.stored, &signed);
         let client_key = xor(&last.proof, &signature);
@@ -104,13 +104,13 @@ impl ScramServer {
             ScramMechanism::Sha512 => Sha512::digest(client_key).to_vec(),
         };
         if last.proof.len() != signature.len() || !is_same_secret(&stored_key, &keys.stored) {
-            return Err(refused(RefusalReason::WrongPassword));
+            return Err(sasl_error(RefusalReason::WrongPassword));
         }
         Ok(format!("v={}", STANDARD.encode(hmac(self.mechanism, &keys.server, &signed))))
     }
 }
 
-fn refused(reason: RefusalReason) -> SaslError {
+fn sasl_error(reason: RefusalReason) -> SaslError {
     SaslError { reason, message: None }
 }
 

@@ -83,11 +83,11 @@ impl SaslRequests {
             let message = "Unexpected ApiVersions request received during SASL authentication state HANDSHAKE_REQUEST";
             return refuse(None, RefusalReason::Malformed, "java.lang.IllegalStateException", message);
         }
-        let mut own = (server.api_versions)(0).api_keys;
-        own.retain(|api| api.api_key == ApiKey::ApiVersions as i16);
+        let mut supported_apis = (server.api_versions)(0).api_keys;
+        supported_apis.retain(|api| api.api_key == ApiKey::ApiVersions as i16);
         let error = |code: ErrorCode| ApiVersionsResponse::default().with_error_code(code.code());
-        if !own.iter().any(|api| (api.min_version..=api.max_version).contains(&version)) {
-            let response = error(ErrorCode::UnsupportedVersion).with_api_keys(own);
+        if !supported_apis.iter().any(|api| (api.min_version..=api.max_version).contains(&version)) {
+            let response = error(ErrorCode::UnsupportedVersion).with_api_keys(supported_apis);
             return respond(0, correlation_id, ResponseKind::ApiVersions(response));
         }
         let Ok(Request { body: RequestKind::ApiVersions(body), .. }) = decode_request(frame) else {

@@ -19,7 +19,7 @@ pub(crate) struct Stores {
 
 impl Stores {
     pub fn read(scope: Scope<'_>) -> Result<Stores, SecurityConfigError> {
-        scope.refuse(&UNSUPPORTED)?;
+        scope.reject_if_set(&UNSUPPORTED)?;
         let enabled = scope.get("ssl.enabled.protocols").filter(|list| !list.is_empty());
         let has = |version| enabled.as_ref().is_none_or(|list| list.split(',').any(|name| name.trim() == version));
         let versions = TlsVersions { has_1_2: has("TLSv1.2"), has_1_3: has("TLSv1.3") };

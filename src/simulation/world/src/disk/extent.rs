@@ -78,7 +78,7 @@ impl Pool {
 }
 
 /// Records that this many extents were removed from files.
-pub(super) fn released(extents: usize) {
+pub(super) fn count_released(extents: usize) {
     if extents > 0 {
         POOL.with_borrow_mut(|pool| pool.count_changes(extents));
     }
@@ -106,7 +106,7 @@ mod tests {
         assert_ne!(one.hash(), other.hash());
         assert_eq!(pool_size(), 2);
         drop((one, same));
-        released(MIN_CHANGES);
+        count_released(MIN_CHANGES);
         assert_eq!(pool_size(), 1);
         drop(other);
         free_unused();

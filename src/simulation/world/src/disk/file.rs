@@ -75,7 +75,7 @@ impl File {
             self.mark_dirty(len);
             let extents = self.data.extents().len();
             self.data.truncate(len);
-            extent::released(extents - self.data.extents().len());
+            extent::count_released(extents - self.data.extents().len());
         }
     }
 

@@ -23,7 +23,7 @@ impl Disk {
             let start = newest.iter().position(|byte| *byte == b'\n').map_or(0, |end| end + 1);
             file.data = newest[start..].into();
             file.dropped_bytes += len - file.data.len();
-            extent::released(extents);
+            extent::count_released(extents);
         }
     }
 

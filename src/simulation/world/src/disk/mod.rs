@@ -461,7 +461,7 @@ impl Disk {
         self.used_bytes -= file.data.len();
         self.reserved_bytes -= file.reserved_bytes;
         self.dirty_files -= u64::from(file.dirty_from.is_some());
-        extent::released(file.data.extents().len());
+        extent::count_released(file.data.extents().len());
         Some(file)
     }
 

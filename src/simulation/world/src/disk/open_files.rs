@@ -109,7 +109,7 @@ impl Disk {
         let open = self.open.as_mut().filter(|_| !self.is_other_process);
         if let Some(file) = open.and_then(|open| open.unlinked.remove(path)) {
             self.used_bytes -= file.data.len();
-            extent::released(file.data.extents().len());
+            extent::count_released(file.data.extents().len());
         }
     }
 

@@ -12,7 +12,7 @@ use ottla_collections::OrderedMap;
 const EXTERNAL_PID: Pid = Pid(0);
 
 impl Pid {
-    /// Whether this stands for the clients outside the world.
+    /// Whether this is the pseudo-PID of the external clients.
     pub fn is_outside(self) -> bool {
         self == EXTERNAL_PID
     }

@@ -1,4 +1,4 @@
-//! What the program that runs the world needs in order to manage servers: their exit statuses and a timer.
+//! Server supervision for the program that runs the world: exit statuses, open files, output limits and alarms.
 //!
 //! Unlike the trace, these do not depend on [`World::watch`].
 
@@ -26,7 +26,7 @@ impl World {
         }
     }
 
-    /// Makes the files that a process prints to into [log files](crate::Disk::append_log) of at most this size.
+    /// Treats the files that a process prints to as [log files](crate::Disk::append_log) of at most this size.
     pub fn limit_output_files(&mut self, pid: Pid, max_bytes: u64) {
         if let Some(slot) = self.slots.get_mut(&pid) {
             slot.max_output_bytes = Some(max_bytes);

@@ -163,7 +163,7 @@ impl ZkAclStore {
             Step::ReadPattern(pattern) => self.cache(pattern, znodes::decode_entries(&data)),
             Step::ListNotifications(parent) => self.read_notifications(parent, names.into_iter().collect()),
             Step::ReadNotification => {
-                znodes::notified(&data).into_iter().for_each(|pattern| self.read_pattern(pattern))
+                znodes::parse_notification(&data).into_iter().for_each(|pattern| self.read_pattern(pattern))
             }
         }
         self.pending_reads -= 1;
@@ -254,7 +254,7 @@ impl ZkAclStore {
             None => Request::create(path, Some(data.into()), CreateMode::Persistent),
         };
         // One transaction, so that a writer that dies cannot leave a change without its notification.
-        let request = Request::Multi(vec![write, znodes::notify(&pattern)]);
+        let request = Request::Multi(vec![write, znodes::notification_request(&pattern)]);
         self.requests.push((Purpose(Step::Write(pattern, entries)), request));
     }
 

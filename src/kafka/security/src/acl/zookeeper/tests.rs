@@ -37,8 +37,8 @@ fn znodes_round_trip() {
     for new in [ResourcePattern::literal, ResourcePattern::prefixed] {
         let pattern = new(ResourceType::TransactionalId, "a:\"b");
         assert_eq!(pattern_at(&path_of(&pattern)).as_ref(), Some(&pattern));
-        let Request::Create { data: Some(data), .. } = notify(&pattern) else { panic!("not a creation") };
-        assert_eq!(notified(&data), Some(pattern));
+        let Request::Create { data: Some(data), .. } = notification_request(&pattern) else { panic!("not a creation") };
+        assert_eq!(parse_notification(&data), Some(pattern));
     }
 }
 

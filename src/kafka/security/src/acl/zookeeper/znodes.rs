@@ -88,7 +88,7 @@ pub(super) fn decode_entries(data: &[u8]) -> BTreeSet<AccessControlEntry> {
 }
 
 /// The request that creates a change notification, so that brokers reload the ACLs of a pattern.
-pub(super) fn notify(pattern: &ResourcePattern) -> Request {
+pub(super) fn notification_request(pattern: &ResourcePattern) -> Request {
     let ResourcePattern { resource_type, name, pattern_type } = pattern;
     let data = match pattern_type {
         PatternType::Literal => format!("{resource_type}:{name}"),
@@ -101,7 +101,7 @@ pub(super) fn notify(pattern: &ResourcePattern) -> Request {
 }
 
 /// The pattern that a change notification of either format names.
-pub(super) fn notified(data: &[u8]) -> Option<ResourcePattern> {
+pub(super) fn parse_notification(data: &[u8]) -> Option<ResourcePattern> {
     if let Ok(json) = serde_json::from_slice::<Value>(data) {
         let resource_type = ResourceType::from_name(json["resourceType"].as_str()?);
         return Some(ResourcePattern::prefixed(resource_type, json["name"].as_str()?));

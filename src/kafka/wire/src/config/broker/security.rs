@@ -1,5 +1,4 @@
-//! Broker configs for TLS and SASL. Ottla's listeners are plaintext, so non-default values are rejected. Configs that clients
-//! also have are defined once, in the client table.
+//! Broker configs for TLS and SASL. Configs that clients also have are defined once, in the client table.
 
 use super::{from_client, key};
 use crate::config::{ConfigKey, ConfigType, Importance, UpdateMode, Validator};

@@ -75,8 +75,8 @@ fn read_request(api: StreamsApi, cursor: &mut Cursor<'_>) -> DecodeResult<Reques
     let body = match api {
         StreamsApi::Heartbeat => StreamsRequest::Heartbeat(Box::new(WireFormat::read(cursor, VERSION)?)),
         StreamsApi::Describe => {
-            let mut ahead = *cursor;
-            if ahead.length(true, false)? > Some(MAX_GROUPS) {
+            let mut lookahead = *cursor;
+            if lookahead.length(true, false)? > Some(MAX_GROUPS) {
                 return Err(SchemaError::BadLength);
             }
             StreamsRequest::Describe(WireFormat::read(cursor, VERSION)?)
