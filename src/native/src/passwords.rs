@@ -63,7 +63,7 @@ impl Detector {
     }
 
     /// Lists the line and the setting of each secret in a text, if it has any.
-    pub fn places(&self, text: &str) -> Option<String> {
+    pub fn secret_locations(&self, text: &str) -> Option<String> {
         let places = text.lines().zip(1..).filter_map(|(text, line): (_, u64)| {
             // In a journal, a file is one JSON string.
             let name = text.split("\\n").find_map(|part| self.secret_name(part))?;
@@ -74,7 +74,7 @@ impl Detector {
 
     /// Prints a warning with the locations of the secrets in `content`, which was written to `file`.
     pub fn warn(&self, file: &Path, content: &[u8]) {
-        if let Some(places) = self.places(&String::from_utf8_lossy(content)) {
+        if let Some(places) = self.secret_locations(&String::from_utf8_lossy(content)) {
             eprintln!("{}", msg!(cli_password_warning, file = file.display(), places));
         }
     }

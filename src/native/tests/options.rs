@@ -128,11 +128,11 @@ fn prepare_lab(words: &Abbreviations, extra: &BTreeMap<String, String>) -> Lab {
         settings.map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).chain(extra.clone()).collect();
     let mut lab = Lab::new(LabConfig { controllers: 1, settings, ..LabConfig::default() }).unwrap();
     lab.settle();
-    prepared(lab, words, &read("prepare.sh"))
+    run_setup_script(lab, words, &read("prepare.sh"))
 }
 
 /// Runs each line of a script, which must succeed.
-fn prepared(mut lab: Lab, words: &Abbreviations, script: &str) -> Lab {
+fn run_setup_script(mut lab: Lab, words: &Abbreviations, script: &str) -> Lab {
     for line in script.lines() {
         let line = words.line("", line);
         let Outcome { code, stdout, stderr } = finish(&mut lab, &line);
@@ -218,7 +218,7 @@ fn cases_of(lab: &Lab, words: &Abbreviations, tool: &str) -> (ToolCases, Lab) {
 
 fn check_tool(lab: &Lab, words: &Abbreviations, page: &manual::Page) -> Vec<String> {
     let (cases, lab) = cases_of(lab, words, page.name);
-    let lab = &prepared(lab, words, &cases.prepare);
+    let lab = &run_setup_script(lab, words, &cases.prepare);
     let mut failures = Vec::new();
     let mut known: BTreeMap<String, bool> = BTreeMap::new();
     for section in &page.sections {

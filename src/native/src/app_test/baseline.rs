@@ -119,7 +119,7 @@ impl Baseline {
     }
 
     /// A topic that a record has reached, although it did not without faults.
-    pub fn diversion<'t>(&self, tally: &'t Tally, record: usize) -> Option<&'t str> {
+    pub fn unexpected_topic<'t>(&self, tally: &'t Tally, record: usize) -> Option<&'t str> {
         tally.topics(record).find(|topic| self.tally.count(record, topic) + self.required.count(record, topic) == 0)
     }
 
@@ -129,8 +129,8 @@ impl Baseline {
     }
 
     /// Like [`Baseline::shortfall`], but `None` if the record went to an unexpected topic, such as a dead-letter topic.
-    pub fn lacks(&self, tally: &Tally, record: usize) -> Option<&str> {
-        self.shortfall(tally, record).filter(|_| self.diversion(tally, record).is_none())
+    pub fn missing_output_topic(&self, tally: &Tally, record: usize) -> Option<&str> {
+        self.shortfall(tally, record).filter(|_| self.unexpected_topic(tally, record).is_none())
     }
 
     /// Fails if records lack output because the application got stuck, and not because it filters them.

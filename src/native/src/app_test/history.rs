@@ -37,7 +37,7 @@ pub enum CommitKind {
 pub struct Write {
     pub topic: String,
     pub partition: i32,
-    /// The input records whose output it has.
+    /// The input records whose output this write contains.
     pub records: BTreeSet<usize>,
     pub acks: i16,
     pub is_idempotent: bool,

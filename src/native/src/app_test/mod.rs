@@ -148,7 +148,7 @@ impl Test {
     }
 
     fn run_scenario(&self, scenario: Scenario, baseline: &Baseline) -> Result<Outcome, TestError> {
-        if let Some(reason) = faults::obstacle(scenario, &baseline.behavior) {
+        if let Some(reason) = faults::why_not_applicable(scenario, &baseline.behavior) {
             return Ok(Outcome::not_tested(self, scenario, reason));
         }
         let mut run = Run::new(self, baseline, scenario)?;

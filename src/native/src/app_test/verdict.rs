@@ -66,7 +66,7 @@ impl Verdict {
         }
         for record in records.filter(|record| Some(*record) != recording.bad_record) {
             let is_passed = seen.offsets.is_passed(record) && !recording.in_transit.contains(&record);
-            match (baseline.shortfall(&tally, record), baseline.diversion(&tally, record)) {
+            match (baseline.shortfall(&tally, record), baseline.unexpected_topic(&tally, record)) {
                 (Some(_), Some(topic)) => _ = verdict.dead_letters.insert(record, topic.to_owned()),
                 (Some(topic), None) if is_passed => _ = verdict.lost.insert(record, topic.to_owned()),
                 (Some(topic), None) => _ = verdict.waiting.insert(record, topic.to_owned()),

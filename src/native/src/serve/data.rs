@@ -193,7 +193,7 @@ fn read_tree(
     for entry in with_path(dir, fs::read_dir(dir))? {
         let path = with_path(dir, entry)?.path();
         let Some(name) = path.file_name().and_then(|name| name.to_str()) else { continue };
-        let name = spellings.found(dir, name);
+        let name = spellings.register_existing(dir, name);
         if path.is_dir() {
             read_tree(&path, &format!("{prefix}{name}/"), files, spellings)?;
         } else if !name.ends_with(TEMP_SUFFIX) {

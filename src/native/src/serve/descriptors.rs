@@ -46,7 +46,7 @@ pub(super) fn max_open_files() -> u64 {
 
 /// Whether an accepted connection may stay open. A refusal is logged.
 #[cfg(unix)]
-pub(super) fn admits(connection: &impl std::os::fd::AsRawFd) -> bool {
+pub(super) fn has_room_for(connection: &impl std::os::fd::AsRawFd) -> bool {
     let has_room = u64::from(connection.as_raw_fd().unsigned_abs()) + max_open_files() + SPARE < limit();
     if !has_room {
         log_rarely(msg!(cli_serve_too_many_connections, limit = limit()));
@@ -55,7 +55,7 @@ pub(super) fn admits(connection: &impl std::os::fd::AsRawFd) -> bool {
 }
 
 #[cfg(not(unix))]
-pub(super) fn admits<T>(_: &T) -> bool {
+pub(super) fn has_room_for<T>(_: &T) -> bool {
     true
 }
 

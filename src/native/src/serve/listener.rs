@@ -71,7 +71,7 @@ fn available<T>(v4: io::Result<T>, v6: io::Result<T>) -> io::Result<impl Iterato
 async fn accept(socket: TcpListener, on_accept: impl Fn(TcpStream)) {
     loop {
         match socket.accept().await {
-            Ok((stream, _)) if !descriptors::admits(&stream) => {}
+            Ok((stream, _)) if !descriptors::has_room_for(&stream) => {}
             Ok((stream, _)) => {
                 // Disable Nagle's algorithm: messages are small, and the client waits for them.
                 stream.set_nodelay(true).ok();

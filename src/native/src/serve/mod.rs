@@ -113,7 +113,7 @@ fn open(options: &Options) -> Result<Server, ServeError> {
     descriptors::limit();
     let (mut reservation, mut security) = (Reservation::default(), None);
     let compose = options.compose.as_deref().map(ComposeFile::read).transpose()?;
-    compose.iter().try_for_each(|file| file.admit(options))?;
+    compose.iter().try_for_each(|file| file.check_before_serving(options))?;
     let mut configure = |stored| {
         let mut config = match stored {
             _ if compose.is_some() => compose::config(stored, clock::random_seed(), clock::wall_ms())?,

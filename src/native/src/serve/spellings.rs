@@ -20,9 +20,9 @@ pub(super) struct Spellings {
 
 impl Spellings {
     /// Records an existing entry of a directory, and returns its simulated name.
-    pub(super) fn found<'a>(&mut self, parent: &Path, real_name: &'a str) -> &'a str {
+    pub(super) fn register_existing<'a>(&mut self, parent: &Path, real_name: &'a str) -> &'a str {
         let (name, path) = (simulated_name(real_name), parent.join(real_name));
-        self.taken.insert(folded(&path));
+        self.taken.insert(lowercase_path(&path));
         self.real.insert((parent.to_owned(), name.to_owned()), path);
         name
     }
@@ -31,13 +31,13 @@ impl Spellings {
     pub(super) fn resolve(&mut self, parent: &Path, name: &str) -> PathBuf {
         let choose = || {
             let mut path = parent.join(name);
-            let mut is_free = simulated_name(name) == name && self.taken.insert(folded(&path));
+            let mut is_free = simulated_name(name) == name && self.taken.insert(lowercase_path(&path));
             for number in 1_u64.. {
                 if is_free {
                     break;
                 }
                 path = parent.join(format!("{name}{MARK}{number}"));
-                is_free = self.taken.insert(folded(&path));
+                is_free = self.taken.insert(lowercase_path(&path));
             }
             path
         };
@@ -48,7 +48,7 @@ impl Spellings {
     pub(super) fn forget(&mut self, path: &Path) {
         if let (Some(parent), Some(name)) = (path.parent(), path.file_name().and_then(|name| name.to_str())) {
             self.real.remove(&(parent.to_owned(), simulated_name(name).to_owned()));
-            self.taken.remove(&folded(path));
+            self.taken.remove(&lowercase_path(path));
         }
     }
 }
@@ -58,6 +58,6 @@ fn simulated_name(real_name: &str) -> &str {
     marked.map_or(real_name, |(name, _)| name)
 }
 
-fn folded(path: &Path) -> String {
+fn lowercase_path(path: &Path) -> String {
     path.to_string_lossy().to_lowercase()
 }

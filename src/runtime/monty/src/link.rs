@@ -116,7 +116,7 @@ impl Linker {
         let (name, source) = (project::display_path(project, path), project.files[path].as_deref().unwrap_or_default());
         let mut fields = vec![("name", text(name)), ("source", text(source))];
         fields.push(("is_named_like_library", Value::Bool(project::is_named_like_library(path))));
-        match item.and_then(compilable) {
+        match item.and_then(check_compiles) {
             Ok(item) => {
                 self.keep_all |= item.uses.computed_attributes;
                 let bindings = self.add(None, &item.uses)?.into_values().collect();
@@ -195,7 +195,7 @@ impl Linker {
 }
 
 /// Finds the errors of Monty's compiler in advance, because `exec` would raise them without their line.
-fn compilable(item: Item) -> Result<Item, Rejection> {
+fn check_compiles(item: Item) -> Result<Item, Rejection> {
     let options = CompileOptions { source_scan_threshold: usize::MAX, ..CompileOptions::default() };
     let error = MontyRun::new(item.code.clone(), "", Vec::new(), options).err();
     error.as_ref().and_then(Rejection::from_compiler).map_or(Ok(item), Err)

@@ -19,8 +19,10 @@ impl ExampleRecord<'_> {
         let is_retried =
             writes.iter().any(|(_, write)| !write.is_idempotent && write.outcome != WriteOutcome::Acknowledged);
         let commit_of = |wanted, from| {
-            let is_it = |event: &Event| matches!(*event, Event::Committed { kind, .. } if kind == wanted);
-            self.commits().map(|(at, _)| at).find(|at| *at > from && is_it(&self.recording.seen.history[*at]))
+            let is_wanted_commit = |event: &Event| matches!(*event, Event::Committed { kind, .. } if kind == wanted);
+            self.commits()
+                .map(|(at, _)| at)
+                .find(|at| *at > from && is_wanted_commit(&self.recording.seen.history[*at]))
         };
         let continued = self.incidents().find(|(_, incident)| **incident == Incident::Continued);
         let zombie_commit = continued.and_then(|(at, _)| commit_of(CommitKind::Unfenced, at));

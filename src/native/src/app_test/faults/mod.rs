@@ -30,7 +30,7 @@ fn missed(reason: &str) -> Result<Trigger, TestError> {
 }
 
 /// Why a scenario cannot happen to this application at all.
-pub fn obstacle(scenario: Scenario, behavior: &Behavior) -> Option<&'static str> {
+pub fn why_not_applicable(scenario: Scenario, behavior: &Behavior) -> Option<&'static str> {
     use Scenario::*;
     match scenario {
         WritesRefused | AcknowledgementLost if !behavior.writes => Some(msg!(test_missed_no_producer)),

@@ -22,30 +22,37 @@ pub struct Row {
 
 #[derive(Clone, Copy, Debug, Serialize)]
 #[serde(rename_all = "kebab-case")]
-enum Fate {
+enum RecordStatus {
+    /// The record has output, and is neither lost nor duplicated.
     Done,
     Lost,
     Duplicated,
+    /// The poison pill: the record that the test produced without its value.
     Bad,
     /// Filtered, or still waiting.
     NoOutput,
-    /// Stands for the offsets that are left out.
+    /// A placeholder for the offsets that are left out.
     Gap,
 }
 
+/// One offset in the report's diagram of a partition.
 #[derive(Debug, Serialize)]
 struct Cell {
     offset: i64,
-    fate: Fate,
+    /// What happened to the record at this offset.
+    fate: RecordStatus,
+    /// The number of the record's outputs in the affected topic.
     outputs: usize,
 }
 
 #[derive(Debug, Serialize)]
 pub struct Records {
+    /// Whether the records were lost. Otherwise they were duplicated.
     pub are_lost: bool,
     /// The affected records. Those of `partition` come first.
     pub rows: Vec<Row>,
     pub partition: String,
+    /// The names of the affected output topics, joined as in "a, b and c".
     output: String,
     cells: Vec<Cell>,
     /// The committed offset that skipped the records.
@@ -63,14 +70,14 @@ impl Records {
         let mut rows: Vec<Row> = affected.keys().map(row).collect();
         rows.sort_by_key(|row| (row.partition != example.partition, row.partition));
         let cell = |(record, offset)| {
-            let fate = match () {
-                () if verdict.lost.contains_key(&record) => Fate::Lost,
-                () if verdict.duplicated.contains_key(&record) => Fate::Duplicated,
-                () if recording.bad_record == Some(record) => Fate::Bad,
-                () if verdict.tally.counts.contains_key(&record) => Fate::Done,
-                () => Fate::NoOutput,
+            let status = match () {
+                () if verdict.lost.contains_key(&record) => RecordStatus::Lost,
+                () if verdict.duplicated.contains_key(&record) => RecordStatus::Duplicated,
+                () if recording.bad_record == Some(record) => RecordStatus::Bad,
+                () if verdict.tally.counts.contains_key(&record) => RecordStatus::Done,
+                () => RecordStatus::NoOutput,
             };
-            Cell { offset, fate, outputs: verdict.tally.count(record, example.topic()) }
+            Cell { offset, fate: status, outputs: verdict.tally.count(record, example.topic()) }
         };
         let committed = example.commits().next().map(|(_, offset)| offset).filter(|_| are_lost);
         let first = (example.offset - 2).max(0);
@@ -79,7 +86,7 @@ impl Records {
             offsets.in_partition(example.partition).filter(|it| shown.contains(&it.1)).map(cell).collect();
         if cells.len() > MAX_CELLS {
             cells.drain(MAX_CELLS - 2..cells.len() - 2);
-            cells[MAX_CELLS - 3].fate = Fate::Gap;
+            cells[MAX_CELLS - 3].fate = RecordStatus::Gap;
         }
         Records {
             are_lost,

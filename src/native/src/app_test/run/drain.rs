@@ -17,9 +17,9 @@ const MAX_RESTARTS: usize = 2;
 impl Run<'_> {
     /// The produced records that lack some of their output.
     pub fn missing(&self) -> impl Iterator<Item = usize> {
-        self.sent()
-            .rev()
-            .filter(|record| Some(*record) != self.bad_record && self.baseline.lacks(&self.tally, *record).is_some())
+        self.sent().rev().filter(|record| {
+            Some(*record) != self.bad_record && self.baseline.missing_output_topic(&self.tally, *record).is_some()
+        })
     }
 
     /// The records that wait in a topic that the application both writes and consumes, such as a repartition topic. If a record

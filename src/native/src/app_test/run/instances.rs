@@ -33,7 +33,7 @@ impl Run<'_> {
         match self.application.ended_at.map(|at| at.elapsed()) {
             Some(elapsed) if running == 0 && self.seen.offsets.has_consumer() => match elapsed < DISCONNECT_TIMEOUT {
                 true => Ok(()),
-                false => Err(self.survivor()),
+                false => Err(self.still_connected_error()),
             },
             Some(elapsed) if elapsed >= RESTART_DELAY => self.clean_up(running == 0),
             None if running < self.application.wanted => {
@@ -48,7 +48,7 @@ impl Run<'_> {
         }
     }
 
-    fn survivor(&self) -> TestError {
+    fn still_connected_error(&self) -> TestError {
         TestError::Options(msg!(test_survivor, topic = self.test.options.input()))
     }
 
@@ -73,7 +73,7 @@ impl Run<'_> {
         self.gate.hold(|_, _, _| true);
         let is_down = self.wait(GRACE_PERIOD, |run| run.application.is_down())?;
         self.gate.open();
-        if is_down { Ok(()) } else { Err(self.survivor()) }
+        if is_down { Ok(()) } else { Err(self.still_connected_error()) }
     }
 
     /// Sends SIGTERM to every instance, and starts none.

@@ -29,14 +29,14 @@ impl Clients {
     pub fn on_request(&mut self, connection: ConnectionId, call: &Call) {
         self.open.insert(connection);
         self.has_sent_request = true;
-        let is_rival = |other: &ConnectionId| *other != connection && self.open.contains(other);
+        let is_other_open_connection = |other: &ConnectionId| *other != connection && self.open.contains(other);
         match call {
             Call::Join(member) => {
                 let is_same = |other: &Member| {
                     (&other.group, &other.instance_id) == (&member.group, &member.instance_id) && other.id != member.id
                 };
                 if let Some(id) = &member.instance_id
-                    && self.members.values().any(|(other, at)| is_same(other) && is_rival(at))
+                    && self.members.values().any(|(other, at)| is_same(other) && is_other_open_connection(at))
                 {
                     self.shared_id = Some(("group.instance.id", id.clone()));
                 }
@@ -46,8 +46,10 @@ impl Clients {
             Call::Heartbeat(member) => self.add(member.clone(), connection),
             Call::InitTransactions(id) => {
                 let previous = self.producers.insert(id.clone(), connection);
-                self.shared_id =
-                    previous.filter(is_rival).map(|_| ("transactional.id", id.clone())).or(self.shared_id.take());
+                self.shared_id = previous
+                    .filter(is_other_open_connection)
+                    .map(|_| ("transactional.id", id.clone()))
+                    .or(self.shared_id.take());
             }
             Call::Metadata(topics) => self.topics.extend(topics.iter().cloned()),
             Call::Login => self.has_tried_login = true,

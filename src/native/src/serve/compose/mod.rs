@@ -68,7 +68,7 @@ impl ComposeFile {
     }
 
     /// Checks the file before it is served. One whose brokers start is served even if clients would fail, as under Docker.
-    pub(super) fn admit(&self, options: &Options) -> Result<(), ServeError> {
+    pub(super) fn check_before_serving(&self, options: &Options) -> Result<(), ServeError> {
         let report = check_compose(&self.bytes, &self.inputs);
         if report.attempts.is_empty() {
             return Err(ServeError::Options(self.describe(&report).trim_end().to_owned()));
@@ -84,7 +84,7 @@ impl ComposeFile {
             }
             let others = self.inputs.files.iter().map(|(name, bytes)| (self.path.with_file_name(name), bytes));
             for (path, bytes) in [(self.path.clone(), &self.bytes)].into_iter().chain(others) {
-                if let Some(places) = detector.places(&ottla_text::text_of(bytes).unwrap_or_default()) {
+                if let Some(places) = detector.secret_locations(&ottla_text::text_of(bytes).unwrap_or_default()) {
                     output::log(msg!(
                         cli_compose_password,
                         file = path.display(),

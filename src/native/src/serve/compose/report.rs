@@ -22,7 +22,7 @@ pub(super) fn text(report: &ComposeReport, path: &str, file: &str) -> String {
     let detector = Detector::new();
     parts.extend(report.problem.iter().map(|it| problem(it, path, file, &detector)));
     parts.extend(report.fix.iter().map(|it| fix(it, &detector)));
-    parts.extend(report.usage.iter().map(|usage| wrapped(usage, "")));
+    parts.extend(report.usage.iter().map(|usage| wrap_text(usage, "")));
     parts.extend(Some(remarks(report)).filter(|text| !text.is_empty()));
     printable(&parts.join("\n"))
 }
@@ -31,7 +31,7 @@ pub(super) fn text(report: &ComposeReport, path: &str, file: &str) -> String {
 pub(super) fn json(mut report: ComposeReport) -> String {
     let detector = Detector::new();
     let hide = |text: &mut String| {
-        let lines = text.split('\n').map(|line| shown(line, &detector));
+        let lines = text.split('\n').map(|line| redact_password(line, &detector));
         *text = lines.collect::<Vec<_>>().join("\n");
     };
     if let Some(fix) = &mut report.fix {
@@ -49,7 +49,7 @@ pub(super) fn remarks(report: &ComposeReport) -> String {
         Some(line) => msg!(cli_compose_note_at, line, text = note.text),
         None => msg!(cli_compose_note, text = note.text),
     });
-    printable(&skipped.chain(notes).map(|line| wrapped(&line, "  ")).collect::<String>())
+    printable(&skipped.chain(notes).map(|line| wrap_text(&line, "  ")).collect::<String>())
 }
 
 fn outcome(step: &AttemptStep) -> String {
@@ -65,12 +65,12 @@ fn problem(problem: &ComposeProblem, path: &str, file: &str, detector: &Detector
     if let Some(number) = problem.line {
         _ = writeln!(text, "{path}:{number}: {}", problem.summary);
         let line = file.lines().nth(number.saturating_sub(1) as usize).unwrap_or_default();
-        _ = writeln!(text, "  {number} | {}\n", shown(line, detector));
+        _ = writeln!(text, "  {number} | {}\n", redact_password(line, detector));
     }
-    text += &wrapped(&problem.explanation, "");
+    text += &wrap_text(&problem.explanation, "");
     if let Some(log) = &problem.log {
         text.push('\n');
-        log.lines().for_each(|line| _ = writeln!(text, "  {}", shown(line, detector)));
+        log.lines().for_each(|line| _ = writeln!(text, "  {}", redact_password(line, detector)));
     }
     text
 }
@@ -81,7 +81,7 @@ fn fix(fix: &ComposeFix, detector: &Detector) -> String {
         let lines = [('-', Some(change.line), &change.before), ('+', change.new_line, &change.after)];
         for (sign, number, line) in lines {
             if let Some((number, line)) = number.zip(line.as_ref()) {
-                _ = writeln!(text, "{sign} {number} | {}", shown(line, detector));
+                _ = writeln!(text, "{sign} {number} | {}", redact_password(line, detector));
             }
         }
     }
@@ -89,11 +89,11 @@ fn fix(fix: &ComposeFix, detector: &Detector) -> String {
 }
 
 /// A line of the file, unless it has a password. Reports end up in build logs.
-fn shown<'a>(line: &'a str, detector: &Detector) -> &'a str {
+fn redact_password<'a>(line: &'a str, detector: &Detector) -> &'a str {
     if detector.secret_name(line).is_some() { msg!(cli_compose_hidden) } else { line }
 }
 
-fn wrapped(text: &str, indent: &str) -> String {
+fn wrap_text(text: &str, indent: &str) -> String {
     let options = textwrap::Options::new(WIDTH).subsequent_indent(indent).break_words(false);
     textwrap::fill(&text.replace('`', ""), options.word_splitter(textwrap::WordSplitter::NoHyphenation)) + "\n"
 }

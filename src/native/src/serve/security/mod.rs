@@ -43,7 +43,7 @@ pub(super) const JDK_SETTINGS: [&str; 3] =
 /// The offset of the internal listener's ports from the client listener's. The controllers and ZooKeeper are below it.
 const INTERNAL_ABOVE: u16 = 200;
 
-/// The security of a cluster. Its `Debug` text would have passwords, so it has none.
+/// The security of a cluster. It does not implement `Debug`, which would print passwords.
 pub(super) struct Security {
     profile: Profile,
     /// The users whose passwords are known in this run.

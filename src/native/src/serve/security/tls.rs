@@ -1,4 +1,4 @@
-//! Ends real TLS at the socket. The broker then sees the lab's modelled handshake, with the client's real certificate.
+//! Terminates real TLS at the socket. The broker then sees the lab's modelled handshake, with the client's real certificate.
 
 use super::{certificate_problems::key_store_problem, options::ClientAuth, profile::Profile};
 use crate::{messages::msg, serve::connection::HANDSHAKE_TIMEOUT};

@@ -81,14 +81,15 @@ struct Web {
 
 impl Web {
     fn handle(&self, stream: &TcpStream) -> io::Result<()> {
-        if !descriptors::admits(stream) {
+        if !descriptors::has_room_for(stream) {
             return Ok(());
         }
         stream.set_read_timeout(Some(IDLE_TIMEOUT))?;
         stream.set_write_timeout(Some(IDLE_TIMEOUT))?;
         let mut reader = BufReader::new(stream);
         let request = Request::read_head(&mut reader)?;
-        // The body is always read: closing a connection with unread data would reset it, and lose the response.
+        // Closing a connection with unread data would reset it and lose the response. The body is therefore read even if the
+        // request is refused. If `read_body` fails, the remaining input is discarded after the response is sent.
         let body = read_body(&request, &mut reader);
         let is_unread = body.is_err();
         let mut response = match body {

@@ -101,7 +101,7 @@ pub fn build(url: &Url, options: &Options, body: Option<&Bytes>) -> Request {
         ("Host", Some(url.authority())),
         ("Authorization", credentials),
         ("User-Agent", Some(options.user_agent.as_deref().unwrap_or(USER_AGENT).to_owned())),
-        // No service tells this header from its absence. It is sent only where it can be seen, so that stored runs replay.
+        // This header changes no response. It is sent only with `-v`, which prints it, so that stored runs replay unchanged.
         ("Accept", options.is_verbose.then(|| if is_json { media_type } else { "*/*" }.to_owned())),
         ("Content-Type", (body.is_some() && !options.data.is_empty()).then(|| media_type.to_owned())),
     ];

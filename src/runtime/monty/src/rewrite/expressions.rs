@@ -275,7 +275,7 @@ impl Rewriter<'_> {
                 this.comprehension(child.into(), &generator.generators)
             }
             Expr::Name(_) | Expr::Attribute(_) | Expr::Call(_) if exhausted == Some(child.range()) => {
-                this.drained(child)
+                this.drain_iterable(child)
             }
             _ => this.expression(child),
         })
@@ -295,7 +295,7 @@ impl Rewriter<'_> {
     }
 
     /// Reads an iterator in advance with `next()`, since only there can its `__next__` block.
-    pub(super) fn drained(&mut self, iterable: &Expr) -> String {
+    pub(super) fn drain_iterable(&mut self, iterable: &Expr) -> String {
         format!("{}(({}))", self.helper("_ot_drain"), self.expression(iterable))
     }
 
@@ -340,7 +340,7 @@ impl Rewriter<'_> {
             } else if clauses.iter().any(|clause| is_child(&clause.iter))
                 && this.source[child.range()].contains("stdin")
             {
-                this.drained(child)
+                this.drain_iterable(child)
             } else {
                 this.expression(child)
             }

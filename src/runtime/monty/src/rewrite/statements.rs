@@ -36,7 +36,7 @@ impl Rewriter<'_> {
             Stmt::AugAssign(assign) if assign.op == Operator::Pow && self.is_program() => self.power_assignment(assign),
             // Monty's `+=` extends a list only with its own iterables.
             Stmt::AugAssign(assign) if assign.op == Operator::Add && self.is_program() && is_lazy(&assign.value) => {
-                let text = format!("({})+={}", self.expression(&assign.target), self.drained(&assign.value));
+                let text = format!("({})+={}", self.expression(&assign.target), self.drain_iterable(&assign.value));
                 self.emit(&text);
             }
             Stmt::If(statement) => self.if_statement(statement),

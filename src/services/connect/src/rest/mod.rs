@@ -23,7 +23,7 @@ use std::collections::BTreeMap;
 const REQUEST_TIMEOUT_MS: u64 = 90_000;
 const HEALTH_CHECK_TIMEOUT_MS: u64 = 10_000;
 
-/// What a route makes of a request.
+/// The result of routing a request.
 enum Action {
     Reply(Reply),
     Submit(HerderRequest),
@@ -45,7 +45,7 @@ pub(crate) struct RestServer {
     /// The advertised host and port.
     worker_id: String,
     pending: BTreeMap<RequestId, (Request, Wait)>,
-    /// What the herder is waiting for, and the wall-clock time at which it began to.
+    /// What the herder is waiting for, and the wall-clock time at which the wait began.
     stage: Option<(&'static str, i64)>,
 }
 

@@ -23,7 +23,7 @@ pub(super) struct Monitor {
     /// The events that the worker has yet to take.
     pub events: VecDeque<WorkerEvent>,
     worker_id: String,
-    /// Its `records` are in `passed` and `dropped`, and its `topics` are those of the configuration.
+    /// The task's view. It lists only the configured topics, and its records are stored separately, in `passed` and `dropped`.
     view: ConnectTask,
     passed: VecDeque<TracedRecord>,
     dropped: VecDeque<TracedRecord>,
@@ -77,11 +77,13 @@ impl Monitor {
         self.events.push_back(WorkerEvent::Task { id: self.id.clone(), change });
     }
 
+    /// Reports that the task has started.
     pub fn started(&mut self, cx: &mut Context<'_>) {
         self.report(StatusChange::Startup);
         self.note(cx, ConnectFactKind::TaskStarted);
     }
 
+    /// Reports that the task has failed, and discards the traces of its pending records.
     pub fn failed(&mut self, cx: &mut Context<'_>, error: &JavaError) {
         self.report(StatusChange::Failure(stack_trace(error)));
         let culprit = self.dropped.back().filter(|record| record.outcome == RecordOutcome::Failed);
@@ -146,6 +148,7 @@ impl Monitor {
         self.passed.iter_mut().for_each(|record| record.outcome = RecordOutcome::Delivered);
     }
 
+    /// Counts and traces a record that was filtered out.
     pub fn filtered(&mut self, record: TracedRecord) {
         self.view.counters.filtered += 1;
         push_bounded(&mut self.dropped, TracedRecord { outcome: RecordOutcome::Filtered, ..record });

@@ -65,15 +65,16 @@ impl Pipeline {
         values: &mut Vec<TracedValue>,
     ) -> Result<ProducerRecord, Halt> {
         self.with_retries(cx, |pipeline, cx| {
-            values.push(traced(&record.value.value));
+            values.push(to_traced_value(&record.value.value));
             let record = pipeline.transform(record.clone(), values)?;
             let Pipeline { key, value, header, .. } = pipeline;
             let convert = |it: Header| Ok((it.key, header.from_connect(&it.data)?));
             let headers = record.headers.into_iter().map(convert).collect::<Result<_, JavaError>>();
-            let headers = outcome(headers.into(), "HEADER_CONVERTER", &header.plugin().class)?;
-            let key = outcome(key.from_connect(cx, &record.topic, &record.key), "KEY_CONVERTER", &key.plugin().class)?;
+            let headers = stage_result(headers.into(), "HEADER_CONVERTER", &header.plugin().class)?;
+            let key =
+                stage_result(key.from_connect(cx, &record.topic, &record.key), "KEY_CONVERTER", &key.plugin().class)?;
             let bytes = value.from_connect(cx, &record.topic, &record.value);
-            let value = outcome(bytes, "VALUE_CONVERTER", &value.plugin().class)?;
+            let value = stage_result(bytes, "VALUE_CONVERTER", &value.plugin().class)?;
             values.push(TracedValue::from_bytes(value.as_deref()));
             let ConnectRecord { topic, partition, timestamp_ms, .. } = record;
             Ok(ProducerRecord { topic, partition, timestamp_ms, key, value, headers })
@@ -91,16 +92,16 @@ impl Pipeline {
             values.push(TracedValue::from_bytes(record.value.as_deref()));
             let Pipeline { key, value, header, .. } = &mut *pipeline;
             let data = key.to_connect(cx, &record.topic, &record.headers, record.key.as_ref());
-            let key = outcome(data, "KEY_CONVERTER", &key.plugin().class)?;
+            let key = stage_result(data, "KEY_CONVERTER", &key.plugin().class)?;
             let data = value.to_connect(cx, &record.topic, &record.headers, record.value.as_ref());
-            let value = outcome(data, "VALUE_CONVERTER", &value.plugin().class)?;
+            let value = stage_result(data, "VALUE_CONVERTER", &value.plugin().class)?;
             let headers = record
                 .headers
                 .iter()
                 .map(|(name, bytes)| header.to_connect(bytes.as_ref()).map(|data| Header { key: name.clone(), data }));
             let headers = headers.collect::<Result<_, _>>();
-            let headers = outcome(headers.into(), "HEADER_CONVERTER", &header.plugin().class)?;
-            values.push(traced(&value.value));
+            let headers = stage_result(headers.into(), "HEADER_CONVERTER", &header.plugin().class)?;
+            values.push(to_traced_value(&value.value));
             let (topic, partition, offset) = (record.topic.clone(), Some(record.partition), Some(record.offset));
             let timestamp_ms = Some(record.timestamp_ms).filter(|ms| *ms >= 0);
             pipeline.transform(ConnectRecord { topic, partition, offset, timestamp_ms, key, value, headers }, values)
@@ -109,9 +110,9 @@ impl Pipeline {
 
     fn transform(&self, mut record: ConnectRecord, values: &mut Vec<TracedValue>) -> Result<ConnectRecord, Halt> {
         for stage in self.transforms.stages() {
-            let result = outcome(stage.apply(record).into(), "TRANSFORMATION", &stage.plugin().class)?;
+            let result = stage_result(stage.apply(record).into(), "TRANSFORMATION", &stage.plugin().class)?;
             record = result.ok_or(Halt::Filtered)?;
-            values.push(traced(&record.value.value));
+            values.push(to_traced_value(&record.value.value));
         }
         Ok(record)
     }
@@ -187,12 +188,12 @@ impl Pipeline {
     }
 }
 
-fn outcome<T>(result: Poll<Result<T, JavaError>>, stage: &'static str, class: &str) -> Result<T, Halt> {
+fn stage_result<T>(result: Poll<Result<T, JavaError>>, stage: &'static str, class: &str) -> Result<T, Halt> {
     let Poll::Ready(result) = result else { return Err(Halt::Waiting) };
     result.map_err(|error| Halt::Failed(Box::new(Failure { stage, class: class.to_owned(), error })))
 }
 
-fn traced(value: &Value) -> TracedValue {
+fn to_traced_value(value: &Value) -> TracedValue {
     match value {
         Value::Null => TracedValue::Null,
         Value::String(text) => TracedValue::from_data("String", text),

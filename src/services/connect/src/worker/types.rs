@@ -79,7 +79,7 @@ pub(crate) enum WorkerEvent {
     Connector { name: String, change: StatusChange },
     /// A task's status changed.
     Task { id: ConnectorTaskId, change: StatusChange },
-    /// A task used a topic. It is reported once a task, and again after `Worker::reset_active_topics`.
+    /// A task used a topic. It is reported once per task, and again after `Worker::reset_active_topics`.
     ActiveTopic { id: ConnectorTaskId, topic: String },
     /// An offsets request completed. A malformed request fails with a `BadRequestException`.
     Offsets { request: OffsetsRequestId, result: Result<OffsetsResponse, JavaError> },

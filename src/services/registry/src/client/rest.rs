@@ -91,9 +91,9 @@ impl Rest {
                 State::Sent(exchange) => {
                     let Some(outcome) = exchange.handle(cx, input) else { continue };
                     let url = &self.settings.urls[progress.url_index];
-                    let is_news =
+                    let needs_advice =
                         outcome.as_ref().is_err_and(|failure| *failure == Failure::Refused) && !self.has_advised;
-                    if let Some(url) = Url::parse(url).ok().filter(|_| is_news) {
+                    if let Some(url) = Url::parse(url).ok().filter(|_| needs_advice) {
                         self.has_advised = true;
                         ottla_http::advise_on_refusal(cx, url.address.port);
                     }

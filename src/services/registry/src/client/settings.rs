@@ -41,7 +41,7 @@ impl Subjects {
         let name = if is_key { "key.subject.name.strategy" } else { "value.subject.name.strategy" };
         let Some(class) = properties.get(name) else { return Ok(Subjects { strategy: Strategy::Topic, is_key }) };
         let strategy = match class.trim().strip_prefix(STRATEGY_PACKAGE) {
-            // Without associations, which the lab's registry lacks, the second falls back to the first.
+            // The lab's registry has no associations, so `AssociatedNameStrategy` falls back to `TopicNameStrategy`.
             Some("TopicNameStrategy" | "AssociatedNameStrategy") => Strategy::Topic,
             Some("RecordNameStrategy") => Strategy::Record,
             Some("TopicRecordNameStrategy") => Strategy::TopicRecord,

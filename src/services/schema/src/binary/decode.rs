@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::input::Input;
-use super::resolve::{Resolver, found};
+use super::resolve::{Resolver, type_mismatch};
 use crate::schema::{Graph, Node};
 use crate::value::Budget;
 use crate::{Error, Schema, Type, Value};
@@ -146,7 +146,7 @@ impl<'a> Decoder<'a> {
 
     fn scalar(&mut self, written: &Node, wanted: &Node) -> Result<Value, Error> {
         if !wanted.can_hold(written) {
-            return Err(found(written, wanted));
+            return Err(type_mismatch(written, wanted));
         }
         let start = self.input.position;
         let input = &mut self.input;

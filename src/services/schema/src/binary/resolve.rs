@@ -53,7 +53,7 @@ impl<'a> Resolver<'a> {
             }
         }
         if let Some(name) = missing {
-            return Err(Error::mismatch(format!("{}, missing required field {name}", found(written, wanted))));
+            return Err(Error::mismatch(format!("{}, missing required field {name}", type_mismatch(written, wanted))));
         }
         self.fields.insert((writer, reader), targets.clone());
         Ok(targets)
@@ -68,7 +68,7 @@ impl<'a> Resolver<'a> {
         let branches = &readers[reader].children;
         budget.items(branches.len())?;
         let position = |test: &dyn Fn(&Node) -> bool| branches.iter().position(|&id| test(&readers[id]));
-        let mut index = position(&|branch| branch.kind == written.kind && branch.answers_to(written));
+        let mut index = position(&|branch| branch.kind == written.kind && branch.has_name_or_alias_of(written));
         if index.is_none() && written.kind == Type::Record {
             index = self.similar_record(writer, branches, budget)?;
         }
@@ -120,14 +120,15 @@ impl Node {
         match self.kind {
             kind if kind != written.kind => kind.promotes(written.kind),
             Type::Enum | Type::Fixed => {
-                self.size == written.size && (self.simple_name() == written.simple_name() || self.answers_to(written))
+                self.size == written.size
+                    && (self.simple_name() == written.simple_name() || self.has_name_or_alias_of(written))
             }
             _ => true,
         }
     }
 
     /// Whether this type has the full name of `written`, as its own or as an alias.
-    fn answers_to(&self, written: &Node) -> bool {
+    fn has_name_or_alias_of(&self, written: &Node) -> bool {
         self.name == written.name || written.name.as_ref().is_some_and(|name| self.aliases.contains(name))
     }
 
@@ -136,8 +137,9 @@ impl Node {
     }
 }
 
-pub(super) fn found(written: &Node, wanted: &Node) -> Error {
+pub(super) fn type_mismatch(written: &Node, wanted: &Node) -> Error {
     // Java first renames the writer's types to the reader's, where an alias matches.
-    let name = if written.kind == wanted.kind && wanted.answers_to(written) { wanted } else { written }.full_name();
+    let name =
+        if written.kind == wanted.kind && wanted.has_name_or_alias_of(written) { wanted } else { written }.full_name();
     Error::mismatch(format!("Found {name}, expecting {}", wanted.full_name()))
 }

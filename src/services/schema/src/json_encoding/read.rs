@@ -18,7 +18,7 @@ pub fn from_json(schema: &Schema, text: &str) -> Result<Value, Error> {
 struct Reader<'a> {
     graph: &'a Graph,
     budget: Budget,
-    /// Java reports a record's unknown fields only when it reads on, so never for the outermost record.
+    /// Java reports a record's unknown fields only when it reads the next token, so never for the outermost record.
     deferred: Option<Error>,
 }
 
@@ -26,7 +26,7 @@ impl Reader<'_> {
     /// `json` is `None` where the enclosing object has ended.
     fn read(&mut self, id: usize, json: Option<&Json>, depth: usize) -> Result<Value, Error> {
         self.budget.item(depth)?;
-        self.read_on()?;
+        self.check_unknown_fields()?;
         let node = &self.graph[id];
         match (node.kind, json) {
             (Type::Record, Some(Json::Object(members))) => self.record(node, members, depth),
@@ -34,20 +34,20 @@ impl Reader<'_> {
             (Type::Array, Some(Json::Array(items))) => {
                 let items = items.iter().map(|item| self.read(node.children[0], Some(item), depth + 1));
                 let items = items.collect::<Result<_, _>>()?;
-                self.read_on().map(|()| Value::Array(items))
+                self.check_unknown_fields().map(|()| Value::Array(items))
             }
             (Type::Map, Some(Json::Object(entries))) => {
                 let mut values = Vec::new();
                 for (key, json) in entries {
                     values.push((key.clone(), self.read(node.children[0], Some(json), depth + 1)?));
                 }
-                self.read_on().map(|()| Value::Map(values))
+                self.check_unknown_fields().map(|()| Value::Map(values))
             }
             _ => scalar(node, json),
         }
     }
 
-    fn read_on(&mut self) -> Result<(), Error> {
+    fn check_unknown_fields(&mut self) -> Result<(), Error> {
         self.deferred.take().map_or(Ok(()), Err)
     }
 
@@ -55,7 +55,7 @@ impl Reader<'_> {
         let (mut ahead, mut skipped) = (members.iter(), BTreeMap::new());
         let mut fields = Vec::new();
         for field in &node.fields {
-            self.read_on()?;
+            self.check_unknown_fields()?;
             let mut json = skipped.remove(field.name.as_str());
             let has_ended = ahead.len() == 0;
             while json.is_none() && !has_ended {

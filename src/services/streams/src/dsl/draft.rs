@@ -205,10 +205,10 @@ impl Draft {
     fn existing_repartition(&self, parent: NodeId, endpoint: &Endpoint) -> Option<NodeId> {
         let (source, _) = self.graph.source(&endpoint.topic)?;
         let chain = std::iter::successors(Some(source), |node| self.upstream(*node).first().copied());
-        let is_plumbing = |node: &NodeId| {
+        let is_repartition_node = |node: &NodeId| {
             matches!(self.graph.nodes[*node].operator, Operator::Sink(_) | Operator::RepartitionFilter { .. })
         };
-        (chain.skip(1).find(|node| !is_plumbing(node)) == Some(parent)).then_some(source)
+        (chain.skip(1).find(|node| !is_repartition_node(node)) == Some(parent)).then_some(source)
     }
 }
 

@@ -66,10 +66,10 @@ pub(super) struct Run<'a, 'cx> {
 impl Run<'_, '_> {
     /// Gives a record to each child of a node.
     pub fn forward(&mut self, node: NodeId, record: &Record) -> Step {
-        self.graph.nodes[node].children.iter().try_for_each(|child| self.visit(*child, record))
+        self.graph.nodes[node].children.iter().try_for_each(|child| self.run_node(*child, record))
     }
 
-    fn visit(&mut self, node: NodeId, record: &Record) -> Step {
+    fn run_node(&mut self, node: NodeId, record: &Record) -> Step {
         self.apply(node, record).map_err(|failure| Failure { node: failure.node.or(Some(node)), ..failure })
     }
 
@@ -108,7 +108,7 @@ impl Run<'_, '_> {
     fn branch(&mut self, node: NodeId, predicates: &[Predicate], record: &Record) -> Step {
         for (predicate, child) in predicates.iter().zip(&self.graph.nodes[node].children) {
             if predicate(&record.key, &record.value)? {
-                return self.visit(*child, record);
+                return self.run_node(*child, record);
             }
         }
         Ok(())

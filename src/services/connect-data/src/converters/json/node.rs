@@ -17,28 +17,28 @@ pub(super) enum Node {
     Object(BTreeMap<String, usize>, Vec<Node>),
 }
 
-/// A node and the depth of its nesting. Below the limit it is dropped, so that no recursion can go deeper.
-struct Measured(Node, usize);
+/// A node and the depth of its nesting. A node that is deeper than `MAX_DEPTH` is dropped, which bounds recursion.
+struct NodeWithDepth(Node, usize);
 
-impl Measured {
-    fn nested(node: Node, child_depth: usize) -> Measured {
-        Measured(if child_depth < MAX_DEPTH { node } else { Node::Missing }, child_depth + 1)
+impl NodeWithDepth {
+    fn nested(node: Node, child_depth: usize) -> NodeWithDepth {
+        NodeWithDepth(if child_depth < MAX_DEPTH { node } else { Node::Missing }, child_depth + 1)
     }
 }
 
-impl Tree for Measured {
-    fn scalar(scalar: Scalar) -> Measured {
-        Measured(Node::Scalar(scalar), 0)
+impl Tree for NodeWithDepth {
+    fn scalar(scalar: Scalar) -> NodeWithDepth {
+        NodeWithDepth(Node::Scalar(scalar), 0)
     }
 
-    fn array(items: Vec<Measured>) -> Measured {
+    fn array(items: Vec<NodeWithDepth>) -> NodeWithDepth {
         let depth = items.iter().map(|item| item.1).max().unwrap_or(0);
-        Measured::nested(Node::Array(items.into_iter().map(|item| item.0).collect()), depth)
+        NodeWithDepth::nested(Node::Array(items.into_iter().map(|item| item.0).collect()), depth)
     }
 
-    fn object(fields: Vec<(String, Measured)>) -> Measured {
+    fn object(fields: Vec<(String, NodeWithDepth)>) -> NodeWithDepth {
         let (mut names, mut values, mut depth) = (BTreeMap::new(), Vec::new(), 0);
-        for (name, Measured(value, value_depth)) in fields {
+        for (name, NodeWithDepth(value, value_depth)) in fields {
             depth = depth.max(value_depth);
             let position = *names.entry(name).or_insert(values.len());
             match values.get_mut(position) {
@@ -46,7 +46,7 @@ impl Tree for Measured {
                 None => values.push(value),
             }
         }
-        Measured::nested(Node::Object(names, values), depth)
+        NodeWithDepth::nested(Node::Object(names, values), depth)
     }
 }
 
@@ -57,8 +57,8 @@ impl Node {
     pub(super) fn parse(bytes: &[u8]) -> Result<Node> {
         let cause = match jackson::parse_bytes(bytes, true) {
             Ok(None) => return Ok(Node::Missing),
-            Ok(Some(Measured(node, ..=MAX_DEPTH))) => return Ok(node),
-            Ok(Some(Measured(_, depth))) => JavaError::new(
+            Ok(Some(NodeWithDepth(node, ..=MAX_DEPTH))) => return Ok(node),
+            Ok(Some(NodeWithDepth(_, depth))) => JavaError::new(
                 "com.fasterxml.jackson.core.exc.StreamConstraintsException",
                 format!("Document nesting depth ({depth}) exceeds the maximum allowed ({MAX_DEPTH})"),
             ),

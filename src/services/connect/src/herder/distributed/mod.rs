@@ -28,7 +28,7 @@ const WRITE_TIMEOUT_MS: u64 = 30_000;
 /// The rest of an operation. A step runs once no task is stopping and no blocking write is pending.
 #[derive(Clone)]
 enum Step {
-    /// Waits until the statuses are written or the deadline passes, so that a job's next worker has the last word.
+    /// Waits until the statuses are written or the deadline passes, so that they do not overwrite those of a job's next worker.
     FlushStatuses(Time),
     /// Starts the work of a new assignment, or rejoins.
     CompleteRebalance { must_rejoin: bool },

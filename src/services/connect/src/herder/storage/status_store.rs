@@ -142,9 +142,10 @@ impl StatusStore {
     /// Whether a task's `UNASSIGNED` status is not newer than its `RUNNING` status. This rule also keeps the task of a worker
     /// that shuts down `RUNNING`, if no rebalance has happened since the task started.
     fn is_stale(&self, job: &Job, status: &Status) -> bool {
-        let is_as_new = |other: &Status| other.state == ConnectState::Running && other.generation >= status.generation;
+        let supersedes_status =
+            |other: &Status| other.state == ConnectState::Running && other.generation >= status.generation;
         let is_unassigned_task = job.is_task() && status.state == ConnectState::Unassigned;
-        self.log.is_some() && is_unassigned_task && self.get(job).is_some_and(is_as_new)
+        self.log.is_some() && is_unassigned_task && self.get(job).is_some_and(supersedes_status)
     }
 
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) {

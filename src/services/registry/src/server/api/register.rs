@@ -132,7 +132,7 @@ pub(super) fn register(call: &Call<'_>) -> RestResult<Reply> {
         given_id.is_none_or(|id| id == version.id) && (given_version <= 0 || given_version == version.number)
     };
     if let Some(version) = searched.find(|version| is_wanted(version) && candidate.matches(call, *version)) {
-        return Ok(registered(version.id, version.number, &store.schema_of(version).source));
+        return Ok(registration_reply(version.id, version.number, &store.schema_of(version).source));
     }
 
     let is_import = check_mode(call, given_id)?;
@@ -153,7 +153,7 @@ pub(super) fn register(call: &Call<'_>) -> RestResult<Reply> {
         return Err(RestError::not_permitted(msg!(server_id_taken, id)));
     }
 
-    let reply = registered(id, number, &source);
+    let reply = registration_reply(id, number, &source);
     let mut records = replaced_versions(call, id, number)?;
     records.push((Key::Schema(subject.to_owned(), number), Some(Value::Schema { id, source, is_deleted: false })));
     // Older versions go last, so that the ID has a schema at all times.
@@ -191,7 +191,7 @@ fn superseded_versions<'a>(call: &Call<'a>, id: i32, number: i32) -> impl Iterat
     unreferenced.map(move |old| (Key::Schema(subject.to_owned(), old.number), None))
 }
 
-fn registered(id: i32, version: i32, source: &SchemaSource) -> Reply {
+fn registration_reply(id: i32, version: i32, source: &SchemaSource) -> Reply {
     let members = [("id", int(id)), ("version", int(version)), ("guid", Json::String(source.guid().to_string()))];
     Reply::new(object(members.into_iter().chain(source.members())))
 }

@@ -33,7 +33,7 @@ pub(super) struct ClassicProtocol {
     /// The preparation of the topics, while this member computes an assignment.
     setup: Option<TopicSetup>,
     join_count: u8,
-    /// The time of the follow-up or probing rebalance that this member must start, also as the leader sent it.
+    /// When this member must start a follow-up or probing rebalance: the virtual time, and the wall-clock time that the leader sent.
     scheduled_rebalance: Option<(Time, i64)>,
 }
 

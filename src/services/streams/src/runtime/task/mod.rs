@@ -20,7 +20,7 @@ use ottla_view::streams::{RestoreProgress, TaskRow, TaskState};
 use ottla_world::Time;
 use std::rc::Rc;
 
-/// The fate of a closing task's stores.
+/// What to do with a closing task's stores.
 #[derive(Clone, Copy)]
 pub(super) enum LocalState {
     Save,
