@@ -7,7 +7,7 @@ mod results;
 use crate::{
     Outcome,
     call::{Exception, Progress, Request, is_due},
-    config::{Config, rejected},
+    config::{Config, client_config_error},
     error::{KafkaError, Local},
 };
 use operation::{Operation, Step};
@@ -34,7 +34,7 @@ impl PyAdmin {
     /// A client that connects with its first request.
     pub fn new(cx: &mut Context<'_>, config: &Config) -> Result<PyAdmin, Exception> {
         let client = Admin::with_resolver(&config.client_settings(), cx.resolver())
-            .map_err(|error| rejected(&error))?
+            .map_err(|error| client_config_error(&error))?
             .with_security(config.security());
         let (pending, responses) = Default::default();
         Ok(PyAdmin { client, timeout_ms: config.millis("socket.timeout.ms"), started: 0, pending, responses })
@@ -67,7 +67,7 @@ impl PyAdmin {
         self.responses.extend(pending.map(|(number, _)| (number, results::failure(&error))));
     }
 
-    /// Takes any input of the process.
+    /// Handles a process input.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) {
         self.client.handle(cx, input);
         self.client.poll(cx);
@@ -109,9 +109,10 @@ impl PyAdmin {
             "poll" if request.follows_error => Progress::Done(Value::Int(1), Outcome::Returned),
             "poll" => wait(request.deadline(0)?, Value::Int(0)),
             method => {
-                let asked = requests::read(method, request.args)?;
+                let admin_request = requests::read(method, request.args)?;
                 let timeout_ms = request.deadline(1)?.map_or(self.timeout_ms, |at| at.millis_since(request.since));
-                let (operation, step) = Operation::start(asked, method == "alter_configs", now.plus_millis(timeout_ms));
+                let (operation, step) =
+                    Operation::start(admin_request, method == "alter_configs", now.plus_millis(timeout_ms));
                 self.started += 1;
                 self.take_step(cx, self.started, operation, step);
                 Progress::Done(Value::Int(self.started), Outcome::Returned)

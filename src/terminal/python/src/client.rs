@@ -181,7 +181,7 @@ impl ClientTable {
         self.discarded + self.open.values().map(unsent).sum::<u64>()
     }
 
-    /// When a client has something to do.
+    /// The earliest wakeup time of any client.
     pub fn next_wakeup(&self) -> Option<Time> {
         let wakeups = |client: &Client| {
             let own = match &client.kind {

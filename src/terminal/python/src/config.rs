@@ -80,7 +80,7 @@ impl Config {
             return Err(invalid(format!("Failed to create {}: {conflict}", role.name())));
         }
         for property in &config.named {
-            config.given(property).map_or(Ok(()), |value| support::check(property, value))?;
+            config.explicit_value(property).map_or(Ok(()), |value| support::check(property, value))?;
         }
         if config.settings.is_secured() {
             config.security = security::read(&config, Files::new(cx), cwd)?;
@@ -142,10 +142,10 @@ impl Config {
             (exceeds("message.timeout.ms", 0), "`message.timeout.ms` must be set <= `transaction.timeout.ms`"),
         ];
         // librdkafka shortens the default `linger.ms` to fit `message.timeout.ms`.
-        let of_topic =
+        let topic_conflict =
             self.settings.topic_refusal().filter(|text| self.is_set("linger.ms") || !text.contains("linger.ms"));
-        let own = rules.into_iter().find_map(|(applies, text)| applies.then_some(text));
-        own.map(str::to_owned).or_else(|| self.settings.refusal(false)).or(of_topic.map(str::to_owned))
+        let rule_conflict = rules.into_iter().find_map(|(applies, text)| applies.then_some(text));
+        rule_conflict.map(str::to_owned).or_else(|| self.settings.refusal(false)).or(topic_conflict.map(str::to_owned))
     }
 
     /// librdkafka's error for conflicting key store, idempotence or reconnection properties, if there is one.
@@ -177,20 +177,20 @@ impl Config {
         self.role
     }
 
-    fn given(&self, property: &Property) -> Option<&str> {
+    fn explicit_value(&self, property: &Property) -> Option<&str> {
         let newer = self.newer.get(property.name).map(String::as_str).filter(|value| !value.is_empty());
         newer.or_else(|| self.settings.value(property.name))
     }
 
     /// Whether the program set a property.
     pub fn is_set(&self, name: &str) -> bool {
-        property(name).and_then(|property| self.given(property)).is_some()
+        property(name).and_then(|property| self.explicit_value(property)).is_some()
     }
 
     /// A property's value or default, as librdkafka normalizes it; `None` if that is empty.
     pub fn text(&self, name: &str) -> Option<&str> {
         let property = property(name)?;
-        self.given(property).or(property.default).filter(|value| !value.is_empty())
+        self.explicit_value(property).or(property.default).filter(|value| !value.is_empty())
     }
 
     /// A numeric property, without its fraction.
@@ -265,7 +265,7 @@ impl Config {
 }
 
 /// The error for a configuration that librdkafka accepts but Ottla's client does not.
-pub fn rejected(error: &ottla_client::JavaError) -> Exception {
+pub fn client_config_error(error: &ottla_client::JavaError) -> Exception {
     let reason = error.cause.as_deref().unwrap_or(error).text().trim_end_matches('.');
     Exception::unsupported(format!("The lab's client does not support this configuration: {reason}."))
 }

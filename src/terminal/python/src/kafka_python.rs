@@ -158,7 +158,7 @@ impl KafkaPython {
         self.producers.values().map(|producer| producer.client().pending()).sum()
     }
 
-    /// When a client has something to do.
+    /// The earliest wakeup time of any client.
     pub fn next_wakeup(&self) -> Option<Time> {
         let producers = self.producers.values().filter_map(|producer| producer.client().next_wakeup());
         let consumers = self.consumers.values().filter_map(|consumer| consumer.client().next_wakeup());

@@ -66,7 +66,7 @@ impl MetadataQuery {
         self.next_attempt = cx.now().plus_millis(ATTEMPT_MS);
     }
 
-    /// Takes any input of the process. Returns the broker that has ended a connection before responding, if any.
+    /// Handles a process input. Returns the broker that has ended a connection before responding, if any.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Option<(Server, Refused)> {
         match self.request.handle(cx, input) {
             Some(AttemptEnd::Response(frame)) => {

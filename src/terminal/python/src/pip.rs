@@ -101,7 +101,7 @@ fn read_arguments<'a>(
 fn install(requirements: &[String]) -> EarlyExit {
     let (mut lines, mut missing) = (Vec::new(), Vec::new());
     for requirement in requirements {
-        match satisfied(requirement) {
+        match satisfied_message(requirement) {
             Some(line) => lines.push(line),
             None => missing.push(requirement.as_str()),
         }
@@ -115,7 +115,7 @@ fn install(requirements: &[String]) -> EarlyExit {
 }
 
 /// What to print for a requirement such as `kafka-python>=2`, if the lab has the package.
-fn satisfied(requirement: &str) -> Option<String> {
+fn satisfied_message(requirement: &str) -> Option<String> {
     let text = requirement.split(';').next()?.replace(' ', "");
     let end = text.find(['=', '<', '>', '~', '!']).unwrap_or(text.len());
     let (name, extras) = text[..end].split_once('[').unwrap_or((&text[..end], ""));

@@ -128,11 +128,11 @@ impl PythonProcess {
             seed: cx.rng().below(u64::MAX),
         };
         let (interpreter, turn) = Interpreter::start_in(launch, &std::mem::take(&mut self.project));
-        self.follow(cx, interpreter, turn);
+        self.handle_turn(cx, interpreter, turn);
     }
 
     /// Prints what the program printed, and registers its next call or ends the process.
-    fn follow(&mut self, cx: &mut Context<'_>, mut interpreter: Interpreter, turn: Turn) {
+    fn handle_turn(&mut self, cx: &mut Context<'_>, mut interpreter: Interpreter, turn: Turn) {
         let Turn { mut output, next } = turn;
         let has_failed = matches!(next, Next::Exit { code: 1.., line: Some(_) } | Next::Exit { code: 1, .. });
         let error = output.pop_if(|(stream, _)| has_failed && *stream == Stream::Stderr).map(|(_, text)| text);
@@ -148,7 +148,7 @@ impl PythonProcess {
             Next::Call(call) if call.name == "client.release" => {
                 self.clients.release(cx, Args(&call.args));
                 let turn = interpreter.resume(Reply::Return(Value::None));
-                self.follow(cx, interpreter, turn);
+                self.handle_turn(cx, interpreter, turn);
             }
             Next::Call(call) => {
                 let resumed = self.interrupted.take_if(|interrupted| interrupted.call == call);
@@ -188,7 +188,7 @@ impl PythonProcess {
             Some(reply) => {
                 self.kafka_python.abandon_call(cx);
                 let turn = interpreter.resume(reply);
-                self.follow(cx, interpreter, turn);
+                self.handle_turn(cx, interpreter, turn);
             }
             None => self.phase = Phase::Running(interpreter, pending),
         }
@@ -231,7 +231,7 @@ impl PythonProcess {
             self.pacing.count(cx.now().since(pending.starts_at), matches!(outcome, None | Some(Outcome::Raised(_))));
         }
         if let (Some(Outcome::Received(records)), Reply::Return(value)) = (&outcome, &reply) {
-            self.services.received(records, value);
+            self.services.remember_orders(records, value);
         }
         if let Some(outcome) = outcome {
             self.status.record(cx.now(), outcome);

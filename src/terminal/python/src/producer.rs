@@ -7,7 +7,7 @@ mod transaction;
 use crate::{
     Outcome,
     call::{Args, Exception, Progress, Request, is_due},
-    config::{Config, rejected},
+    config::{Config, client_config_error},
     error::{KafkaError, Local},
     log::ClientLog,
     values::count,
@@ -39,8 +39,10 @@ impl PyProducer {
         }
         let limits = Limits::read(config);
         let client = Producer::with_resolver(&settings::for_client(config, &limits), cx.resolver());
-        let mut client =
-            client.map_err(|error| rejected(&error))?.with_librdkafka_rules().with_security(config.security());
+        let mut client = client
+            .map_err(|error| client_config_error(&error))?
+            .with_librdkafka_rules()
+            .with_security(config.security());
         client.poll(cx);
         let transaction =
             config.is_set("transactional.id").then(|| Transaction::new(config.millis("transaction.timeout.ms")));
@@ -64,7 +66,7 @@ impl PyProducer {
 
     /// The number of records that are neither acknowledged nor failed.
     pub fn unsent(&self) -> u64 {
-        self.queue.undecided() as u64
+        self.queue.pending_count() as u64
     }
 
     /// Whether the delivery reports of all its records have been served.
@@ -77,12 +79,12 @@ impl PyProducer {
         self.queue.mark_known(topic);
     }
 
-    /// When it has something to do.
+    /// The next wakeup time.
     pub fn next_wakeup(&self) -> Option<Time> {
         self.client.next_wakeup().into_iter().chain(self.queue.next_wakeup()).min()
     }
 
-    /// Takes any input of the process.
+    /// Handles a process input.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input, log: &mut ClientLog) {
         // Most inputs are the wakeups of the program's calls, which need no work here.
         if self.client.handle(cx, input) || is_due(self.next_wakeup(), cx.now()) {
@@ -194,7 +196,7 @@ impl PyProducer {
 
     /// Sends everything without lingering, and returns the callback for the delivery reports that are ready.
     fn drain(&mut self, cx: &mut Context<'_>, log: &ClientLog) -> Option<Progress> {
-        if self.queue.undecided() > 0 {
+        if self.queue.pending_count() > 0 {
             self.client.flush(cx);
             self.work(cx, log);
         }

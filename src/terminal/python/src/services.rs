@@ -39,7 +39,7 @@ impl Services {
     }
 
     /// Notes the records that a consumer returned.
-    pub fn received(&mut self, records: &[Position], returned: &Value) {
+    pub fn remember_orders(&mut self, records: &[Position], returned: &Value) {
         for (position, value) in message_values(returned) {
             let json: serde_json::Value = serde_json::from_slice(value).unwrap_or_default();
             let id = json["id"].as_str().map(str::to_owned).or_else(|| json["id"].as_i64().map(|id| id.to_string()));

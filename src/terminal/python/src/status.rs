@@ -38,7 +38,8 @@ pub struct Blocked {
 }
 
 impl Blocked {
-    /// Whether the call gives a record its effect, so that [`PROCESSING_VARIABLE`](crate::PROCESSING_VARIABLE) delays it.
+    /// Whether the call charges an order, indexes a document or produces a record.
+    /// [`PROCESSING_VARIABLE`](crate::PROCESSING_VARIABLE) delays these calls.
     pub fn is_processing(&self) -> bool {
         matches!(&*self.name, "ledger.charge" | "search.index" | "producer.produce")
     }

@@ -28,7 +28,7 @@ fn pad(indent: usize) -> String {
 }
 
 /// Appends `;` unless the list already has a terminator.
-fn terminated(list: String) -> String {
+fn with_terminator(list: String) -> String {
     if list.ends_with(['&', '\n']) { list } else { list + ";" }
 }
 
@@ -142,7 +142,7 @@ impl<'a> Layout<'a> {
             }
             (word @ ("while" | "until"), _) => {
                 self.at += 1;
-                let condition = terminated(self.list(indent)?);
+                let condition = with_terminator(self.list(indent)?);
                 format!("{word} {condition} {}", self.loop_body(indent)?)
             }
             (word @ ("for" | "select"), _) => {
@@ -217,7 +217,7 @@ impl<'a> Layout<'a> {
     /// Formats `do …; done`.
     fn loop_body(&mut self, indent: usize) -> Option<String> {
         self.expect("do")?;
-        let list = terminated(self.list(indent + INDENT)?);
+        let list = with_terminator(self.list(indent + INDENT)?);
         self.expect("done")?;
         Some(format!("do\n{}{list}\n{}done", pad(indent + INDENT), pad(indent)))
     }
@@ -246,15 +246,15 @@ impl<'a> Layout<'a> {
 
     /// Formats an `if` command. The `if` or `elif` keyword has already been consumed.
     fn if_command(&mut self, indent: usize) -> Option<String> {
-        let condition = terminated(self.list(indent)?);
+        let condition = with_terminator(self.list(indent)?);
         self.expect("then")?;
         let (inner, outer) = (pad(indent + INDENT), pad(indent));
-        let mut out = format!("if {condition} then\n{inner}{}\n{outer}", terminated(self.list(indent + INDENT)?));
+        let mut out = format!("if {condition} then\n{inner}{}\n{outer}", with_terminator(self.list(indent + INDENT)?));
         if self.take("elif") {
             return Some(out + &format!("else\n{inner}{};\n{outer}fi", self.if_command(indent + INDENT)?));
         }
         if self.take("else") {
-            out += &format!("else\n{inner}{}\n{outer}", terminated(self.list(indent + INDENT)?));
+            out += &format!("else\n{inner}{}\n{outer}", with_terminator(self.list(indent + INDENT)?));
         }
         self.expect("fi")?;
         Some(out + "fi")

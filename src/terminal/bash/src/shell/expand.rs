@@ -101,7 +101,7 @@ impl Shell {
         self.variables.get("IFS").unwrap_or(" \t\n").to_owned()
     }
 
-    fn joined(&self, texts: &[String]) -> String {
+    fn join_with_ifs(&self, texts: &[String]) -> String {
         texts.join(self.separators().get(..1).unwrap_or_default())
     }
 
@@ -113,7 +113,7 @@ impl Shell {
                 Param::Scalar(text) => text,
                 Param::Field(text) => text.into_iter().map(|(c, _)| c).collect(),
                 Param::Separate(texts) => texts.join(" "),
-                Param::Joined(texts) => self.joined(&texts),
+                Param::Joined(texts) => self.join_with_ifs(&texts),
             },
             Part::Substitution { list, .. } | Part::FileOf { list } => {
                 let output = results.next(list)?;
@@ -198,7 +198,7 @@ impl Shell {
                     (Param::Scalar(text), false) => fields.push_split(&text, &ifs),
                     (Param::Field(text), true) => fields.push(&text.iter().map(|(c, _)| *c).collect::<String>(), true),
                     (Param::Field(text), false) => fields.push_partly_quoted(text, &ifs),
-                    (Param::Joined(texts), true) => fields.push(&self.joined(&texts), true),
+                    (Param::Joined(texts), true) => fields.push(&self.join_with_ifs(&texts), true),
                     (Param::Separate(texts), true) => {
                         drop_if_empty |= texts.is_empty();
                         fields.push_each(&texts, |fields, text| fields.push(text, true));

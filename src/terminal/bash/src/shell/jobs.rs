@@ -112,7 +112,7 @@ impl Jobs {
     }
 
     /// A process's exit code, even if its job has been removed.
-    pub(super) fn ended(&self, pid: Pid) -> Option<u8> {
+    pub(super) fn exit_code_of(&self, pid: Pid) -> Option<u8> {
         self.ended.iter().rev().find(|(ended, _)| *ended == pid).map(|(_, code)| *code)
     }
 

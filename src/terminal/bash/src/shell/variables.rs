@@ -276,7 +276,7 @@ impl Variables {
 
     /// Formats one variable as `declare -p` does. Without a name, formats all variables, or only the exported ones if
     /// `exported`.
-    pub(super) fn declared(&self, name: Option<&str>, exported: bool) -> Option<String> {
+    pub(super) fn format_declarations(&self, name: Option<&str>, exported: bool) -> Option<String> {
         let row = |(name, variable): (&String, &Variable)| {
             let value = match &variable.value {
                 Value::None => String::new(),

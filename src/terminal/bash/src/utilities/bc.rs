@@ -279,7 +279,7 @@ impl Runner<'_> {
         loop {
             if self.take("\"") {
                 let text = self.string_literal()?;
-                let text = String::from_utf8_lossy(&super::escape::plain(&text, super::escape::TR)).into_owned();
+                let text = String::from_utf8_lossy(&super::escape::decode(&text, super::escape::TR)).into_owned();
                 self.out += if self.executing { &text } else { "" };
             } else {
                 let (value, _) = self.assignment()?;

@@ -1,6 +1,6 @@
 //! `docker` and `docker-compose`. Containers belong to the lab, so these forward their arguments to it and print its responses.
 
-use super::{host_request, launcher, ready, wrappers};
+use super::{host_request, launcher, new_program, wrappers};
 use ottla_command::program::{Invocation, Program};
 use ottla_world::{Context, Input, Process, Time};
 use std::any::Any;
@@ -24,7 +24,7 @@ struct Docker {
 
 /// Creates the `docker` or `docker-compose` process.
 pub fn start(name: &'static str, call: &Invocation) -> Program {
-    ready(Docker { name, call: call.clone(), poll_at: None }, false)
+    new_program(Docker { name, call: call.clone(), poll_at: None }, false)
 }
 
 /// Creates the process of a `docker exec` whose container is known by its exact name.

@@ -1,6 +1,6 @@
 //! `df`: reports disk usage for the terminals' host and for each node.
 
-use super::{io::Io, ls_du::human, one_shot::args};
+use super::{io::Io, ls_du::human_size, one_shot::args};
 use ottla_collections::StableSort;
 use ottla_command::{
     files::{Files, resolve},
@@ -55,7 +55,7 @@ fn row(files: Files<'_>, mount: &str, is_human: bool) -> Row {
     // Round used space up and free space down to whole blocks.
     let (used, free) = (used.div_ceil(1024), free / 1024);
     let percent = if free == 0 { 100 } else { (100 * used).div_ceil(used + free) };
-    let size = |blocks: u64| if is_human { human(blocks * 1024) } else { blocks.to_string() };
+    let size = |blocks: u64| if is_human { human_size(blocks * 1024) } else { blocks.to_string() };
     let device = format!("/dev/{}", if mount.is_empty() { "root" } else { mount });
     [device, size(used + free), size(used), size(free), format!("{percent}%"), format!("/{mount}")]
 }

@@ -1,7 +1,7 @@
 //! `nano`, also available as `edit` and `vi`. It opens the file in the host's editor, which works with any keyboard and screen
 //! reader, and writes the file only if the user saves.
 
-use super::{io::Io, ready};
+use super::{io::Io, new_program};
 use bytes::Bytes;
 use ottla_command::{
     files::{Files, has_place, resolve},
@@ -23,7 +23,7 @@ struct Edit {
 
 /// Creates the editor process.
 pub fn start(invocation: &Invocation) -> Program {
-    ready(Edit { invocation: invocation.clone(), path: String::new(), original: None }, false)
+    new_program(Edit { invocation: invocation.clone(), path: String::new(), original: None }, false)
 }
 
 /// If the process is a `nano` that waits for the host's editor: the path of its file, and the contents that it opened.

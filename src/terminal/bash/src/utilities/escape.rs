@@ -103,7 +103,7 @@ pub fn push(out: &mut Vec<u8>, c: char) {
 }
 
 /// Decodes escapes, treating any unknown escaped character as literal.
-pub fn plain(text: &str, supported: EscapeSet) -> Vec<u8> {
+pub fn decode(text: &str, supported: EscapeSet) -> Vec<u8> {
     bytes(text, supported, |out, rest| {
         push(out, *rest.first().unwrap_or(&'\\'));
         Some(1)
@@ -127,7 +127,7 @@ mod tests {
             (r"\0\0\3\377", PRINTF, b"\0\0\x03\xff"),
         ];
         for (text, supported, expected) in cases {
-            assert_eq!(plain(text, supported), expected, "{text}");
+            assert_eq!(decode(text, supported), expected, "{text}");
         }
     }
 }

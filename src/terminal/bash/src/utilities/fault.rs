@@ -1,7 +1,7 @@
 //! `fault`: injects and heals faults from the terminal. A process cannot change the world, so it forwards its arguments to the
 //! host and prints the response.
 
-use super::ready;
+use super::new_program;
 use ottla_command::program::{Invocation, Program};
 use ottla_world::{Context, Fd, Input, Process, Time};
 use std::any::Any;
@@ -13,7 +13,7 @@ struct FaultCommand {
 
 /// Creates the `fault` process.
 pub fn start(invocation: &Invocation) -> Program {
-    ready(FaultCommand { args: invocation.args.clone() }, false)
+    new_program(FaultCommand { args: invocation.args.clone() }, false)
 }
 
 impl Process for FaultCommand {

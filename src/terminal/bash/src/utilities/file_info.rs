@@ -84,9 +84,10 @@ pub fn truncate(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let mut code = 0;
     for name in &args.operands {
         let path = resolve(&invocation.cwd, name);
-        let is_misplaced = !has_place(io.cx.disk(), &invocation.cwd, &path);
+        let is_parent_missing = !has_place(io.cx.disk(), &invocation.cwd, &path);
         let is_directory = Files::new(io.cx).is_directory(&path).then_some("Is a directory");
-        if let Some(reason) = is_directory.or(Files::new(io.cx).write_error(&path)).or(is_misplaced.then_some(MISSING))
+        if let Some(reason) =
+            is_directory.or(Files::new(io.cx).write_error(&path)).or(is_parent_missing.then_some(MISSING))
         {
             io.error(format!("cannot open '{name}' for writing: {reason}"));
             code = 1;
@@ -152,7 +153,7 @@ pub fn stat(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         (None, None) => (format!("{default_format}\\n"), true),
     };
     let format = match escapes {
-        true => String::from_utf8_lossy(&super::escape::plain(&format, super::escape::PRINTF)).into_owned(),
+        true => String::from_utf8_lossy(&super::escape::decode(&format, super::escape::PRINTF)).into_owned(),
         false => format,
     };
     let mut code = 0;

@@ -256,8 +256,8 @@ pub fn mkdir(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
             continue;
         }
         let parent = path.rsplit_once('/').map_or("", |(parent, _)| parent);
-        let is_misplaced = !args.has('p') && parent != invocation.cwd && !is_directory(io.cx.disk(), parent);
-        if let Some(reason) = Files::new(io.cx).write_error(&path).or(is_misplaced.then_some(MISSING)) {
+        let is_parent_missing = !args.has('p') && parent != invocation.cwd && !is_directory(io.cx.disk(), parent);
+        if let Some(reason) = Files::new(io.cx).write_error(&path).or(is_parent_missing.then_some(MISSING)) {
             io.error(format!("cannot create directory {}: {reason}", marked(name)));
             code = 1;
             continue;
@@ -283,8 +283,8 @@ pub fn touch(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         if exists || args.has('c') {
             continue;
         }
-        let is_misplaced = !has_place(io.cx.disk(), &invocation.cwd, &path);
-        if let Some(reason) = Files::new(io.cx).write_error(&path).or(is_misplaced.then_some(MISSING)) {
+        let is_parent_missing = !has_place(io.cx.disk(), &invocation.cwd, &path);
+        if let Some(reason) = Files::new(io.cx).write_error(&path).or(is_parent_missing.then_some(MISSING)) {
             io.error(format!("cannot touch '{name}': {reason}"));
             code = 1;
         } else if let Err(error) = io.cx.disk().append(&path, b"") {

@@ -1,7 +1,7 @@
 //! The shared process for filters such as `cat`, `grep` and `sed`. It delivers each line once and in order, however the input
 //! was chunked.
 
-use super::{device, io::Io, ready};
+use super::{device, io::Io, new_program};
 use ottla_command::{
     devices::{is_stdin, pipe_of},
     files::{Files, resolve},
@@ -282,7 +282,7 @@ fn process(
         endless: None,
         wake: None,
     };
-    ready(process, true)
+    new_program(process, true)
 }
 
 impl FilterProcess {

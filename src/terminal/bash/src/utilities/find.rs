@@ -1,6 +1,6 @@
 //! `find`. Node directories on other hosts are visible but read-only.
 
-use super::{args::marked, io::Io, ready};
+use super::{args::marked, io::Io, new_program};
 use crate::lang::matches_glob;
 use ottla_command::{
     files::{Files, resolve},
@@ -205,7 +205,7 @@ struct Find {
 
 /// Creates the `find` process.
 pub fn start(invocation: &Invocation) -> Program {
-    ready(Find { invocation: invocation.clone(), pending_commands: VecDeque::new(), code: 0 }, false)
+    new_program(Find { invocation: invocation.clone(), pending_commands: VecDeque::new(), code: 0 }, false)
 }
 
 impl Find {
@@ -233,8 +233,8 @@ impl Find {
                 true
             }
             Test::Format(format) => {
-                let text = formatted(format, entry, name, files.apparent_len(&entry.path).unwrap_or(4096));
-                io.write(&super::escape::plain(&text, super::escape::PRINTF));
+                let text = expand_printf_format(format, entry, name, files.apparent_len(&entry.path).unwrap_or(4096));
+                io.write(&super::escape::decode(&text, super::escape::PRINTF));
                 true
             }
             Test::Delete => self.delete(io, entry),
@@ -344,7 +344,7 @@ impl Find {
 }
 
 /// Expands a `-printf` format.
-fn formatted(format: &str, entry: &Entry, name: &str, length: u64) -> String {
+fn expand_printf_format(format: &str, entry: &Entry, name: &str, length: u64) -> String {
     let (mut out, mut rest) = (String::new(), format.chars());
     while let Some(c) = rest.next() {
         if c != '%' {

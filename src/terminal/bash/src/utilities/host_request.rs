@@ -1,7 +1,7 @@
 //! `systemctl`, `journalctl` and `iptables`. The lab manages the systemd services and the network links, so these forward their
 //! arguments to it and print its response.
 
-use super::{io::Io, ready};
+use super::{io::Io, new_program};
 use ottla_command::program::{Invocation, Program};
 use ottla_world::{Context, Input, Process, Time};
 use std::any::Any;
@@ -36,7 +36,7 @@ struct HostRequest {
 
 /// Creates the process of `systemctl`, `journalctl` or `iptables`.
 pub fn start(name: &'static str, call: &Invocation) -> Program {
-    ready(HostRequest { name, call: call.clone() }, false)
+    new_program(HostRequest { name, call: call.clone() }, false)
 }
 
 /// Prints the lab's response and exits.

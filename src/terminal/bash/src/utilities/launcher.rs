@@ -3,8 +3,8 @@
 use super::{
     args::{self, try_help},
     io::Io,
+    new_program,
     one_shot::Code,
-    ready,
 };
 use ottla_command::{
     files::resolve,
@@ -24,7 +24,7 @@ struct Launcher {
 
 /// Creates a launcher's program.
 pub fn start(name: &'static str, prepare: Prepare, invocation: &Invocation) -> Program {
-    ready(Launcher { name, prepare: Code(prepare), invocation: invocation.clone() }, false)
+    new_program(Launcher { name, prepare: Code(prepare), invocation: invocation.clone() }, false)
 }
 
 /// Prepares the command that `env` runs. Without a command, prints the environment. `Err` holds the exit code.

@@ -15,7 +15,7 @@ use ottla_command::{
 const MISSING: &str = "No such file or directory";
 
 /// Formats a size for `-h`, with a K, M, G or T suffix from 1024 bytes up.
-pub(super) fn human(bytes: u64) -> String {
+pub(super) fn human_size(bytes: u64) -> String {
     let (mut size, mut unit) = (bytes.saturating_mul(10), 0);
     while size >= 10_240 && unit < 4 {
         size = size.div_ceil(1024);
@@ -127,7 +127,7 @@ impl Listing {
                 continue;
             }
             let bytes = length(io, &path, directory);
-            let size = if self.human { human(bytes) } else { bytes.to_string() };
+            let size = if self.human { human_size(bytes) } else { bytes.to_string() };
             let now = DateTime::from_millis(io.cx.wall_ms()).format("%b %e %H:%M");
             let mode = match directory {
                 true => "drwxr-xr-x 2".to_owned(),
@@ -150,7 +150,7 @@ pub fn du(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     }
     let display = |bytes: u64| match (args.has('b'), args.has('h')) {
         (true, _) => bytes.to_string(),
-        (false, true) => human(bytes),
+        (false, true) => human_size(bytes),
         (false, false) if args.has('m') => bytes.div_ceil(1 << 20).to_string(),
         (false, false) => bytes.div_ceil(1024).to_string(),
     };

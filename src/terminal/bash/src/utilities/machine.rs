@@ -44,8 +44,8 @@ pub fn fallocate(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
 fn allocate(cx: &mut Context<'_>, cwd: &str, name: &str, len: u64) -> Result<(), String> {
     let (files, path) = (Files::new(cx), resolve(cwd, name));
     let is_directory = files.is_directory(&path).then_some("Is a directory");
-    let is_misplaced = (!has_place(cx.own_disk(), cwd, &path)).then_some("No such file or directory");
-    if let Some(reason) = is_directory.or(files.write_error(&path)).or(is_misplaced) {
+    let parent_error = (!has_place(cx.own_disk(), cwd, &path)).then_some("No such file or directory");
+    if let Some(reason) = is_directory.or(files.write_error(&path)).or(parent_error) {
         return Err(format!("cannot open {name}: {reason}"));
     }
     cx.disk().allocate(&path, len).map_err(|error| match error {

@@ -282,7 +282,7 @@ fn program(name: &str, call: &Invocation) -> Option<Program> {
 }
 
 /// Wraps a process in a `Program` with the standard startup time.
-fn ready(process: impl Process + 'static, reads_stdin: bool) -> Program {
+fn new_program(process: impl Process + 'static, reads_stdin: bool) -> Program {
     Program { process: Box::new(process), reads_stdin, startup_us: STARTUP_US }
 }
 

@@ -4,7 +4,7 @@
 use super::{
     args::{duration_us, parse},
     io::Io,
-    ready,
+    new_program,
 };
 use bytes::Bytes;
 use ottla_command::program::{Invocation, Program};
@@ -53,7 +53,7 @@ pub fn start(invocation: &Invocation) -> Program {
         timeout_us: None,
         deadline: None,
     };
-    ready(netcat, true)
+    new_program(netcat, true)
 }
 
 impl Netcat {
@@ -71,7 +71,8 @@ impl Netcat {
         };
         self.port = port.parse().ok().filter(|port| *port > 0).ok_or_else(|| format!("port number invalid: {port}"))?;
         self.host.clone_from(host);
-        // Kafka's clients reach a port on whichever machine has it. A test of one machine must reach that machine.
+        // Resolve the named machine's own address. Otherwise `nc` would, like the lab's Kafka clients, connect to any
+        // machine that listens on the port.
         let address = cx.resolver().machine_address(host).map(|address| address.to_string());
         self.peer = match &address {
             Some(address) if address == host => host.clone(),

@@ -67,7 +67,7 @@ impl Numfmt {
         Ok(number * math::power(base, power))
     }
 
-    fn rounded(&self, number: f64) -> f64 {
+    fn round(&self, number: f64) -> f64 {
         match self.args.value('r') {
             Some("down") => number.floor(),
             Some("towards-zero") => number.trunc(),
@@ -96,7 +96,7 @@ impl Numfmt {
         // Small numbers keep one decimal, and rounding may lead to the next unit.
         let tenths = power > 0 && value.abs() < 10.0;
         let scale = if tenths { 10.0 } else { 1.0 };
-        let mut digits = if power > 0 { self.rounded(value * scale) / scale } else { value };
+        let mut digits = if power > 0 { self.round(value * scale) / scale } else { value };
         if digits.abs() >= base && power < UNITS.len() {
             digits /= base;
             power += 1;
@@ -105,7 +105,7 @@ impl Numfmt {
         let suffix = self.args.value('s').unwrap_or_default();
         match directive {
             Some((before, directive, after)) => {
-                let value = if power > 0 { self.rounded(value * 100.0) / 100.0 } else { value };
+                let value = if power > 0 { self.round(value * 100.0) / 100.0 } else { value };
                 format!("{before}{}{unit}{suffix}{after}", directive.format_float(value))
             }
             None if power > 0 && digits.abs() < 10.0 => format!("{digits:.1}{unit}{suffix}"),

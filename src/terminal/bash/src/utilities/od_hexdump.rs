@@ -236,7 +236,7 @@ fn formats(text: &str) -> Result<Vec<Format>, String> {
         let (inner, after) = quoted.split_once('"').ok_or_else(bad)?;
         let (iterations, size) = counts.trim().split_once('/').unwrap_or((counts.trim(), "1"));
         let number = |text: &str| if text.is_empty() { Ok(1) } else { text.parse().map_err(|_| bad()) };
-        let text = String::from_utf8_lossy(&super::escape::plain(inner, super::escape::TR)).into_owned();
+        let text = String::from_utf8_lossy(&super::escape::decode(inner, super::escape::TR)).into_owned();
         let (iterations, size): (usize, usize) = (number(iterations)?, number(size)?);
         if let Some(limit_error) = format_limit_error(&text)
             .or((iterations > MAX_ITERATIONS).then(|| super::limit_message(MAX_ITERATIONS, super::Limit::Repetitions)))
@@ -346,7 +346,7 @@ impl Dump {
                     };
                     let (bytes, left) = rest.split_at(format.size.min(rest.len()));
                     rest = left;
-                    io.write(format!("{before}{}", converted(bytes, after)).as_bytes());
+                    io.write(format!("{before}{}", format_bytes(bytes, after)).as_bytes());
                 }
                 if io.is_full() {
                     return 1;
@@ -358,7 +358,7 @@ impl Dump {
 }
 
 /// Formats bytes with the directive after a `%`. Pads with spaces past the end of the input.
-fn converted(bytes: &[u8], format: &str) -> String {
+fn format_bytes(bytes: &[u8], format: &str) -> String {
     if let Some(after) = format.strip_prefix("_p") {
         return format!("{}{after}", letters(bytes));
     }

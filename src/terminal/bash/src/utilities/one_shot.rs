@@ -3,7 +3,7 @@
 use super::{
     args::{self, Args},
     io::Io,
-    ready,
+    new_program,
 };
 use ottla_command::program::{Invocation, Program};
 use ottla_world::{Context, Input, Process, Time};
@@ -30,7 +30,7 @@ struct OneShot {
 
 /// Creates a one-shot tool's program.
 pub fn start(name: &'static str, run: Run, invocation: &Invocation) -> Program {
-    ready(OneShot { name, run: Code(run), invocation: invocation.clone() }, false)
+    new_program(OneShot { name, run: Code(run), invocation: invocation.clone() }, false)
 }
 
 /// Parses the tool's options. On failure, prints the error and returns exit code 1.

@@ -67,7 +67,7 @@ impl Row {
 }
 
 /// The terminals' machine shows the processes of all machines, and a node's machine only its own.
-fn visible<'a>(io: &'a Io<'_, '_>) -> Vec<&'a ProcessInfo> {
+fn visible_processes<'a>(io: &'a Io<'_, '_>) -> Vec<&'a ProcessInfo> {
     let is_on_node = Files::new(io.cx).is_on_node();
     io.cx.processes().values().filter(|info| !is_on_node || info.host == io.cx.host()).collect()
 }
@@ -75,7 +75,11 @@ fn visible<'a>(io: &'a Io<'_, '_>) -> Vec<&'a ProcessInfo> {
 /// All processes except the caller, in PID order.
 fn other_processes(io: &Io<'_, '_>, catalogue: Catalogue) -> Vec<Row> {
     let own_pid = io.cx.pid();
-    visible(io).into_iter().filter(|info| info.pid != own_pid).map(|info| Row::new(io, catalogue, info)).collect()
+    visible_processes(io)
+        .into_iter()
+        .filter(|info| info.pid != own_pid)
+        .map(|info| Row::new(io, catalogue, info))
+        .collect()
 }
 
 /// Runs `jps` and returns its exit code.
@@ -114,7 +118,7 @@ pub fn ps(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let pids = numbers.iter().map(String::as_str).chain(args.values('p')).flat_map(|list| list.split(','));
     let pids: Vec<u32> = pids.filter_map(|pid| pid.parse().ok()).collect();
     let row = |info| Row::new(io, invocation.env.catalogue, info);
-    let mut rows: Vec<Row> = visible(io).into_iter().map(row).collect();
+    let mut rows: Vec<Row> = visible_processes(io).into_iter().map(row).collect();
     rows.retain(|row| pids.is_empty() || pids.contains(&row.pid.0));
     let columns: Vec<&str> = args.values('o').flat_map(|list| list.split([',', ' '])).collect();
     if !columns.is_empty() {

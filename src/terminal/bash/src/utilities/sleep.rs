@@ -3,7 +3,7 @@
 use super::{
     args::{duration_us, marked, try_help},
     io::Io,
-    ready,
+    new_program,
 };
 use ottla_command::program::{Invocation, Program};
 use ottla_world::{Context, Input, Process, Time};
@@ -17,7 +17,7 @@ struct Sleep {
 
 /// Creates the `sleep` process.
 pub fn start(invocation: &Invocation) -> Program {
-    ready(Sleep { args: invocation.args.clone(), deadline: None }, false)
+    new_program(Sleep { args: invocation.args.clone(), deadline: None }, false)
 }
 
 impl Sleep {

@@ -3,7 +3,7 @@
 use super::{
     NODE_CATALOGUE, args,
     host_request::{HOST_REQUEST, finish},
-    ready,
+    new_program,
 };
 use crate::messages::msg;
 use ottla_command::program::{Environment, Invocation, Program};
@@ -32,7 +32,7 @@ struct Ssh {
 
 /// Creates the `ssh` process.
 pub fn start(call: &Invocation) -> Program {
-    ready(Ssh { args: call.args.clone(), ..Ssh::default() }, false)
+    new_program(Ssh { args: call.args.clone(), ..Ssh::default() }, false)
 }
 
 impl Ssh {

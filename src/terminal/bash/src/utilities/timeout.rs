@@ -4,7 +4,7 @@
 use super::{
     args::{self, duration_us, marked, try_help},
     io::Io,
-    ready,
+    new_program,
 };
 use ottla_command::program::{Invocation, Program};
 use ottla_world::{Context, ExitStatus, Input, Pid, Process, Signal, Source, Time};
@@ -25,7 +25,7 @@ struct Timeout {
 /// Creates the `timeout` process.
 pub fn start(invocation: &Invocation) -> Program {
     let invocation = invocation.clone();
-    ready(
+    new_program(
         Timeout {
             invocation,
             signal: Signal::Terminate,

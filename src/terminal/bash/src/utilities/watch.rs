@@ -3,7 +3,7 @@
 use super::{
     args::{self, Args, duration_us, try_help},
     io::Io,
-    ready,
+    new_program,
 };
 use crate::shell::{ShellOptions, shell_process};
 use ottla_command::{
@@ -41,7 +41,7 @@ struct Run {
 /// Creates the `watch` process.
 pub fn start(invocation: &Invocation) -> Program {
     let (invocation, args) = (invocation.clone(), Args::default());
-    ready(Watch { invocation, args, interval_us: 2_000_000, run: None, last: None, wake: None }, false)
+    new_program(Watch { invocation, args, interval_us: 2_000_000, run: None, last: None, wake: None }, false)
 }
 
 impl Watch {

@@ -55,9 +55,9 @@ pub fn docker(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
         inner.cwd = normalize("", directory);
         inner.env.variables.insert("PWD".to_owned(), format!("/{}", inner.cwd));
     }
-    // In other labs the command only stands for one that runs directly.
-    let is_cut_off = io.cx.resolver().has_networks() && !args.has('i');
-    if is_cut_off && inner.spec(io.cx, Stdio::null()).is_some_and(|spec| spec.reads_stdin) {
+    // Without `-i`, Docker does not attach stdin. A lab without container networks runs the command directly, with stdin.
+    let is_stdin_detached = io.cx.resolver().has_networks() && !args.has('i');
+    if is_stdin_detached && inner.spec(io.cx, Stdio::null()).is_some_and(|spec| spec.reads_stdin) {
         inner = without_input(io, inner);
     }
     let (inner, stdio) = run_in_container(io, container, inner)?;
@@ -68,7 +68,7 @@ pub fn docker(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
     Ok((inner, stdio))
 }
 
-/// Makes a command read from `/dev/null`, which takes a shell because an exec keeps standard input.
+/// Makes a command read from `/dev/null`. This needs a shell redirection, because an exec inherits standard input.
 fn without_input(io: &mut Io<'_, '_>, inner: Invocation) -> Invocation {
     let is_shell = inner.args.is_empty() && matches!(inner.name.rsplit('/').next(), Some("sh" | "bash"));
     if is_shell || inner.name.contains("console-producer") {
@@ -119,7 +119,7 @@ pub fn sudo(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
         let code = fail(io, &format!("{}: command not found", inner.name));
         return Err(if is_on_node { fail_unprefixed(io, msg!(ssh_missing_program)) } else { code });
     }
-    // At work these commands need `sudo`, so a note would only discourage the habit.
+    // On a real server these commands need `sudo`, so a note would only discourage the habit.
     if is_on_node || matches!(inner.name.as_str(), "systemctl" | "journalctl" | "iptables") {
         return Ok((inner, io.cx.stdio().clone()));
     }
@@ -145,7 +145,7 @@ fn run_in_container(io: &mut Io<'_, '_>, container: &str, inner: Invocation) -> 
         return Err(127);
     }
     io.cx.enter_container(io.cx.pid(), container);
-    // The prompt is the same in a container.
+    // A shell in a container has the same prompt as the host's, so print a note that names the container.
     let is_shell = inner.args.is_empty() && inner.name.ends_with("sh") && !inner.name.ends_with(".sh");
     if is_shell && io.cx.resolver().has_networks() {
         return Ok(run(io, inner, &msg!(wrapper_container_shell, container)));

@@ -1,6 +1,6 @@
 //! `xargs`. Commands run sequentially. If one fails, the exit code is 123. If one exits with 255, `xargs` stops with 124.
 
-use super::{args, io::Io, ready};
+use super::{args, io::Io, new_program};
 use ottla_command::program::{Invocation, Program};
 use ottla_world::{Context, Fd, Input, Process, Source, Stdio, Time};
 use std::{any::Any, collections::VecDeque};
@@ -30,7 +30,7 @@ fn delimiter(text: &str) -> Option<char> {
 /// Creates the `xargs` process.
 pub fn start(invocation: &Invocation) -> Program {
     let invocation = invocation.clone();
-    ready(
+    new_program(
         Xargs {
             invocation,
             input: Vec::new(),

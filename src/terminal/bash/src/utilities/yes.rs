@@ -1,6 +1,6 @@
 //! `yes`: repeats a line at a limited rate until it is signalled or its pipe closes.
 
-use super::{io::Io, ready};
+use super::{io::Io, new_program};
 use ottla_command::program::{Invocation, Program};
 use ottla_world::{Context, Input, Process, Time};
 use std::any::Any;
@@ -18,7 +18,7 @@ struct Yes {
 /// Creates the `yes` process.
 pub fn start(invocation: &Invocation) -> Program {
     let line = if invocation.args.is_empty() { "y".to_owned() } else { invocation.args.join(" ") } + "\n";
-    ready(Yes { text: line.repeat(CHUNK_BYTES.div_ceil(line.len())), wake: None }, false)
+    new_program(Yes { text: line.repeat(CHUNK_BYTES.div_ceil(line.len())), wake: None }, false)
 }
 
 impl Process for Yes {

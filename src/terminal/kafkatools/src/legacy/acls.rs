@@ -61,7 +61,7 @@ fn invalid_name(version: KafkaVersion, pattern: &ResourcePattern) -> JavaError {
 }
 
 /// Prints an error for each ACL that cannot be stored, and returns the others. The tool continues with those.
-fn storable(tool: &mut Tool<'_, '_>, mut acls: Vec<AclBinding>) -> Vec<AclBinding> {
+fn filter_storable_acls(tool: &mut Tool<'_, '_>, mut acls: Vec<AclBinding>) -> Vec<AclBinding> {
     for acl in acls.extract_if(.., |acl| !is_storable(acl)) {
         let error = invalid_name(tool.version(), &acl.pattern);
         tool.println(format!("Error while adding ACLs: {}", error.text()));
@@ -87,7 +87,7 @@ impl ZkAcls {
                     let acls = store.acls().matching(&filter).map(|acl| AclBinding::clone(acl)).collect();
                     self.next = Some(self.run.handle_result(tool, acls));
                 }
-                Some(Next::Create(acls)) => store.submit(AclChange::Create(storable(tool, acls))),
+                Some(Next::Create(acls)) => store.submit(AclChange::Create(filter_storable_acls(tool, acls))),
                 Some(Next::Delete(filters)) => store.submit(AclChange::Delete(filters)),
                 Some(Next::Exit(code)) => return Round::Exit(code),
                 Some(Next::Wait) | None => break,
@@ -120,7 +120,7 @@ impl ZnodeCommand for ZkAcls {
             let class = "org.apache.zookeeper.KeeperException$SessionExpiredException";
             return Round::Exit(fail(tool, &throwable(class, "KeeperErrorCode = Session expired")));
         }
-        // A read that was lost must not pass for a znode that does not exist.
+        // A failed read must not be mistaken for a znode that does not exist.
         if responses.contains(&Err(ZkError::ConnectionLoss)) {
             store.restart();
             self.purposes.clear();

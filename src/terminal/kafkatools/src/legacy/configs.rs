@@ -4,7 +4,7 @@
 use super::options::CONFIGS;
 use super::topics::config_json;
 use super::znodes::{Responses, Round, ZnodeCommand, json};
-use crate::tools::configs::{CommandError, added, deleted};
+use crate::tools::configs::{CommandError, configs_to_add, configs_to_delete};
 use crate::tools::scram::from_setting;
 use ottla_client::{JavaError, Level, LogLine};
 use ottla_java::{Tool, options::Parsed};
@@ -170,7 +170,8 @@ impl Configs {
         let text = |failure: CommandError| match failure {
             CommandError::Usage(text) | CommandError::Line(text) => text,
         };
-        let (mut added, deleted) = (added(&self.parsed).map_err(text)?, deleted(&self.parsed).map_err(text)?);
+        let (mut added, deleted) =
+            (configs_to_add(&self.parsed).map_err(text)?, configs_to_delete(&self.parsed).map_err(text)?);
         let (mut configs, exists) = (parse_configs(responses.first()), responses.first().is_some_and(Result::is_ok));
         let is_selected = |id: &&String| self.kind == "brokers" && (self.name.is_empty() || self.name == **id);
         let running = children(responses.get(1)).iter().filter(is_selected).count();

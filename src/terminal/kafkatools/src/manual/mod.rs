@@ -8,19 +8,19 @@ pub use ottla_java::manual::{Entry, Example, Page, Section};
 use crate::tools::{self, Syntax, ToolSpec};
 pub(crate) use texts::{Text, run};
 
-fn documented(name: &str) -> Option<(&'static ToolSpec, &'static Text)> {
+fn find_documented_tool(name: &str) -> Option<(&'static ToolSpec, &'static Text)> {
     let tool = tools::find(if ottla_java::strip_sh(name) == "kafkacat" { "kcat" } else { name })?;
     Some((tool, tool.manual.as_ref()?))
 }
 
 /// Whether a tool has a page. Does not build the page.
 pub fn has_page(name: &str) -> bool {
-    documented(name).is_some()
+    find_documented_tool(name).is_some()
 }
 
 /// Builds a tool's manual page, or returns `None` if it has none. `name` may end in `.sh`.
 pub fn page(name: &str) -> Option<Page> {
-    let (&ToolSpec { name, summary, syntax, .. }, text) = documented(name)?;
+    let (&ToolSpec { name, summary, syntax, .. }, text) = find_documented_tool(name)?;
     let script = if name == "kcat" { name.to_owned() } else { format!("{name}.sh") };
     let (synopsis, sections) = match syntax {
         Syntax::Options(options) => {

@@ -98,13 +98,13 @@ impl Operation {
             return;
         };
         for (resource, operations) in changes {
-            let own = match resource.resource_type {
+            let override_source = match resource.resource_type {
                 ConfigResourceType::Topic => ConfigSource::DynamicTopic,
                 ConfigResourceType::Group => ConfigSource::Group,
                 _ => ConfigSource::DynamicBroker,
             };
             let Some(Ok(entries)) = current.get(resource) else { continue };
-            for entry in entries.iter().filter(|entry| entry.source == own) {
+            for entry in entries.iter().filter(|entry| entry.source == override_source) {
                 if !operations.iter().any(|it| matches!(it, AlterConfigOp::Set(name, _) if *name == entry.name)) {
                     operations.push(AlterConfigOp::Delete(entry.name.clone()));
                 }

@@ -14,23 +14,26 @@ use std::collections::BTreeMap;
 /// The request of a method, whose arguments are its items, its timeout and its option.
 pub fn read(method: &str, args: Args<'_>) -> Result<AdminRequest, Exception> {
     let (items, option) = (Args(args.list(0)?), args.flag(2));
-    let names = || each(items.0, |fields| fields.str(0).map(str::to_owned));
+    let names = || read_items(items.0, |fields| fields.str(0).map(str::to_owned));
     let partitions = |list| Partition::list(list).map(Vec::into_iter);
     Ok(match method {
-        "create_topics" => AdminRequest::CreateTopics { topics: each(items.0, new_topic)?, validate_only: option },
+        "create_topics" => {
+            AdminRequest::CreateTopics { topics: read_items(items.0, new_topic)?, validate_only: option }
+        }
         "delete_topics" => AdminRequest::DeleteTopics { topics: names()? },
         "create_partitions" => {
-            AdminRequest::CreatePartitions { topics: each(items.0, new_partitions)?, validate_only: option }
+            AdminRequest::CreatePartitions { topics: read_items(items.0, new_partitions)?, validate_only: option }
         }
         "describe_topics" => AdminRequest::DescribeTopics { topics: names()? },
         "describe_cluster" => AdminRequest::DescribeCluster { include_fenced_brokers: false },
         "describe_configs" => AdminRequest::DescribeConfigs {
-            resources: each(items.0, resource)?,
+            resources: read_items(items.0, resource)?,
             include_synonyms: true,
             include_documentation: false,
         },
         "alter_configs" | "incremental_alter_configs" => {
-            let changes = each(items.0, |fields| Ok((resource(fields)?, each(fields.list(2)?, config_change)?)))?;
+            let changes =
+                read_items(items.0, |fields| Ok((resource(fields)?, read_items(fields.list(2)?, config_change)?)))?;
             AdminRequest::IncrementalAlterConfigs { changes, validate_only: option }
         }
         "list_consumer_groups" => {
@@ -66,7 +69,10 @@ pub fn read(method: &str, args: Args<'_>) -> Result<AdminRequest, Exception> {
 }
 
 /// Reads items that are lists of fields.
-fn each<T, C: FromIterator<T>>(items: &[Value], read: fn(Args<'_>) -> Result<T, Exception>) -> Result<C, Exception> {
+fn read_items<T, C: FromIterator<T>>(
+    items: &[Value],
+    read: fn(Args<'_>) -> Result<T, Exception>,
+) -> Result<C, Exception> {
     items.iter().map(|item| read(Args::from_list(item)?)).collect()
 }
 

@@ -26,28 +26,32 @@ pub fn success(response: &AdminResponse, lookup: &AdminResponse) -> Value {
     let resource = |it: &ConfigResource| format!("{} {}", format!("{:?}", it.resource_type).to_uppercase(), it.name);
     let single = |value| vec![(text(""), List(vec![Value::None, value]))];
     let entries = match response {
-        AdminResponse::TopicsCreated(all) => each(all, name, topic_error, |_| Value::None),
+        AdminResponse::TopicsCreated(all) => result_entries(all, name, topic_error, |_| Value::None),
         AdminResponse::TopicsDeleted(all) | AdminResponse::PartitionsCreated(all) => {
-            each(all, name, topic_error, |()| Value::None)
+            result_entries(all, name, topic_error, |()| Value::None)
         }
-        AdminResponse::TopicDescriptions(all) => each(all, name, brief, |it| topic(it, lookup)),
+        AdminResponse::TopicDescriptions(all) => result_entries(all, name, brief, |it| topic(it, lookup)),
         AdminResponse::Cluster(it) => {
             single(List(vec![text(&it.cluster_id), optional(it.controller.as_ref(), node), list(&it.nodes, node)]))
         }
-        AdminResponse::Configs(all) => each(all, resource, topic_error, |entries| list(entries, config_entry)),
-        AdminResponse::ConfigsAltered(all) => each(all, resource, detailed_error, |()| Value::None),
-        AdminResponse::Offsets(all) => each(all, partition, brief, |it| {
+        AdminResponse::Configs(all) => {
+            result_entries(all, resource, topic_error, |entries| list(entries, config_entry))
+        }
+        AdminResponse::ConfigsAltered(all) => result_entries(all, resource, detailed_error, |()| Value::None),
+        AdminResponse::Offsets(all) => result_entries(all, partition, brief, |it| {
             List(vec![Int(it.offset), Int(it.timestamp_ms), optional(it.leader_epoch.map(i64::from), Int)])
         }),
-        AdminResponse::RecordsDeleted(all) => each(all, partition, brief, |offset| Int(*offset)),
+        AdminResponse::RecordsDeleted(all) => result_entries(all, partition, brief, |offset| Int(*offset)),
         AdminResponse::Groups { groups, errors } => {
             let groups = groups.iter().filter(|it| matches!(it.protocol_type.as_str(), "" | "consumer"));
             single(List(vec![list(groups, listing), list(errors, |error| brief(error).to_value())]))
         }
-        AdminResponse::GroupDescriptions(all) => each(all, name, brief, |it| group(it, lookup)),
-        AdminResponse::GroupsDeleted(all) => each(all, name, brief, |()| Value::None),
+        AdminResponse::GroupDescriptions(all) => result_entries(all, name, brief, |it| group(it, lookup)),
+        AdminResponse::GroupsDeleted(all) => result_entries(all, name, brief, |()| Value::None),
         AdminResponse::GroupOffsets(all) => single(list(all, |(key, offset)| committed(key, offset.as_ref()))),
-        AdminResponse::GroupOffsetsAltered(all) => single(Value::Dict(each(all, partition, brief, |()| Value::None))),
+        AdminResponse::GroupOffsetsAltered(all) => {
+            single(Value::Dict(result_entries(all, partition, brief, |()| Value::None)))
+        }
         _ => Vec::new(),
     };
     List(vec![Value::None, Value::Dict(entries)])
@@ -73,7 +77,7 @@ fn topic_error(java: &JavaError) -> KafkaError {
     }
 }
 
-fn each<K, V>(
+fn result_entries<K, V>(
     results: &BTreeMap<K, Result<V, JavaError>>,
     key: fn(&K) -> String,
     error: fn(&JavaError) -> KafkaError,

@@ -13,7 +13,7 @@ impl ClientTable {
                 Kind::Admin(admin) => admin.is_idle(),
                 Kind::Consumer(_) => false,
             });
-            // The program cannot tell when an idle client disconnects, and saved runs have its connections in their history.
+            // Keep an idle client open: the program cannot observe this, and closing it would change how saved runs replay.
             if is_idle {
                 self.unreferenced.push(id);
             } else {

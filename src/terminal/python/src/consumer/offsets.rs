@@ -60,9 +60,8 @@ impl PyConsumer {
         }
         if request.is_new {
             let ends = [PartitionOffset::BEGINNING, PartitionOffset::END];
-            let questions =
-                partitions.iter().flat_map(|partition| ends.map(|end| PartitionOffset::new(partition, end)));
-            self.client.query_offsets(cx, questions.collect());
+            let queries = partitions.iter().flat_map(|partition| ends.map(|end| PartitionOffset::new(partition, end)));
+            self.client.query_offsets(cx, queries.collect());
         }
         let to_value = |ends: &[PartitionOffset]| Value::List(ends.iter().map(|end| Value::Int(end.offset)).collect());
         self.await_query(cx.now(), deadline, "Failed to get watermark offsets", to_value)

@@ -1,7 +1,7 @@
 //! Creates the consumer from librdkafka's configuration.
 
 use crate::call::Exception;
-use crate::config::{Config, rejected};
+use crate::config::{Config, client_config_error};
 use crate::error::{KafkaError, Local};
 use ottla_client::{RdConsumer, RdOptions};
 use ottla_world::Context;
@@ -47,7 +47,9 @@ pub(super) fn create_client(cx: &mut Context<'_>, config: &Config) -> Result<RdC
         auto_offset_store: config.flag("enable.auto.offset.store"),
         partition_eof: config.flag("enable.partition.eof"),
     };
-    Ok(RdConsumer::new(cx, &settings, options).map_err(|error| rejected(&error))?.with_security(config.security()))
+    Ok(RdConsumer::new(cx, &settings, options)
+        .map_err(|error| client_config_error(&error))?
+        .with_security(config.security()))
 }
 
 /// librdkafka's explanation of group properties that cannot be combined.

@@ -6,7 +6,7 @@ mod poll;
 use super::convert::{self, Error, int, table, text};
 use crate::{
     call::{Args, Exception, Progress, Request, is_due},
-    config::rejected,
+    config::client_config_error,
     values::{count, group_metadata_value, optional},
 };
 use commit::Commits;
@@ -46,7 +46,7 @@ impl KafkaConsumer {
             partition_eof: false,
         };
         let mut client = RdConsumer::with_optional_group(cx, settings, options)
-            .map_err(|error| rejected(&error))?
+            .map_err(|error| client_config_error(&error))?
             .with_security(security)
             .with_repeated_refusals();
         client.enable_commit_callback();

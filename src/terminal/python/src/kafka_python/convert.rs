@@ -35,7 +35,7 @@ impl Error {
             "NetworkException" | "DisconnectException" => "KafkaConnectionError",
             "CommitFailedException" => "CommitFailedError",
             "TransactionAbortedException" => return Error::Client("TransactionAbortedError", String::new()),
-            // The message of these two is the name of the resource, which Java's message ends with.
+            // For these two errors, kafka-python's message is only the resource name, taken from the end of Java's message.
             name @ ("TopicAuthorizationException" | "GroupAuthorizationException") => {
                 let code = if name.starts_with('T') {
                     ErrorCode::TopicAuthorizationFailed

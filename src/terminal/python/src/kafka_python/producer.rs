@@ -6,7 +6,7 @@ use super::convert::{Error, int, rows};
 use crate::{
     Outcome, Position,
     call::{Exception, Progress, Request, is_due},
-    config::rejected,
+    config::client_config_error,
 };
 use ottla_client::{Producer, ProducerEvent, ProducerRecord, SendId, TopicState};
 use ottla_interpreter::Value;
@@ -16,7 +16,7 @@ use ottla_world::{Context, Input};
 use std::collections::{BTreeMap, VecDeque};
 use transaction::TransactionCalls;
 
-/// The most results in one reply to the interpreter.
+/// The maximum number of results in one reply to the interpreter.
 const MAX_REPORTS: usize = 1000;
 
 /// The state behind one `KafkaProducer` object.
@@ -36,7 +36,7 @@ impl KafkaProducer {
         settings: &BTreeMap<String, String>,
         security: Option<ClientSecurity>,
     ) -> Result<KafkaProducer, Exception> {
-        let client = Producer::with_resolver(settings, cx.resolver()).map_err(|error| rejected(&error))?;
+        let client = Producer::with_resolver(settings, cx.resolver()).map_err(|error| client_config_error(&error))?;
         let mut client = client.with_older_transactions().with_security(security);
         client.poll(cx);
         let (futures, reports, transaction) = Default::default();

@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// What librdkafka adds to a record's size when it checks `message.max.bytes`.
 const RECORD_OVERHEAD_BYTES: usize = 36;
-/// The most delivery reports, and roughly the most bytes of values, in one reply to the interpreter.
+/// The maximum number of delivery reports, and the approximate maximum size of their values, in one reply to the interpreter.
 const MAX_REPORTS: usize = 1000;
 const MAX_REPORT_BYTES: u64 = 1 << 20;
 /// A batch times out as a whole, so it accepts records only during this fraction of `message.timeout.ms`.
@@ -115,7 +115,7 @@ impl RecordQueue {
     }
 
     /// The number of records that have no report yet.
-    pub fn undecided(&self) -> usize {
+    pub fn pending_count(&self) -> usize {
         self.records - self.reports.len()
     }
 

@@ -34,7 +34,7 @@ pub struct Limits {
 }
 
 impl Limits {
-    /// Reads them, with librdkafka's adjustments of defaults.
+    /// Reads the limits from the configuration, with librdkafka's adjustments of defaults.
     pub fn read(config: &Config) -> Limits {
         let follows_transaction = config.is_set("transactional.id") && !config.is_set("message.timeout.ms");
         let timeout_ms =
@@ -58,7 +58,7 @@ impl Limits {
 /// The configuration of Ottla's producer, with Java's names.
 pub fn for_client(config: &Config, limits: &Limits) -> BTreeMap<String, String> {
     let is_idempotent = config.flag("enable.idempotence") || config.is_set("transactional.id");
-    // librdkafka gives a request up after `socket.timeout.ms`; its `request.timeout.ms` is only sent to the broker.
+    // librdkafka times a request out after `socket.timeout.ms`; its `request.timeout.ms` is only sent to the broker.
     let request_ms =
         config.millis(if config.is_set("request.timeout.ms") { "request.timeout.ms" } else { "socket.timeout.ms" });
     let numbers = [

@@ -94,7 +94,7 @@ impl Transaction {
         }
     }
 
-    /// The fatal error, once.
+    /// Takes the fatal error that has not been raised yet, if any.
     pub fn take_fatal(&mut self) -> Option<KafkaError> {
         self.unreported.take()
     }
@@ -123,15 +123,15 @@ impl Transaction {
                 client.brokers().first().map(|node| format!("{}{}:{}/{}", log.scheme(), node.host, node.port, node.id));
             error.reason = transactional_id_refusal(&broker.unwrap_or_default());
         }
-        let is_news = match &self.state {
+        let is_new_failure = match &self.state {
             State::Failed(known) => error.is_fatal && !known.is_fatal,
             State::BeginAbort | State::AbortingTransaction => error.is_fatal,
             _ => true,
         };
-        if is_news {
+        if is_new_failure {
             self.fail(cx, error, log);
         }
-        is_news
+        is_new_failure
     }
 
     fn fail(&mut self, cx: &mut Context<'_>, error: KafkaError, log: &ClientLog) {
@@ -155,7 +155,7 @@ impl Transaction {
         let error = match (&self.state, self.state.unfinished_method()) {
             (State::Failed(error), _) => error.clone(),
             (_, Some(method)) => {
-                retriable(Local::Conflict, format!("Conflicting {method} API call is already in progress"))
+                retriable_error(Local::Conflict, format!("Conflicting {method} API call is already in progress"))
             }
             (state, None) => {
                 KafkaError::with_reason(Local::State, format!("Operation not valid in state {}", state.name()))
@@ -171,7 +171,7 @@ impl Transaction {
     }
 }
 
-fn retriable(code: Local, reason: impl Into<String>) -> KafkaError {
+fn retriable_error(code: Local, reason: impl Into<String>) -> KafkaError {
     KafkaError { is_retriable: true, ..KafkaError::with_reason(code, reason) }
 }
 
@@ -246,7 +246,7 @@ impl PyProducer {
                     self.queue.len()
                 );
                 return if is_due(deadline, cx.now()) {
-                    Err(retriable(Local::TimedOut, text).into())
+                    Err(retriable_error(Local::TimedOut, text).into())
                 } else {
                     Ok(Progress::Wait(deadline))
                 };
@@ -257,7 +257,7 @@ impl PyProducer {
         match &transaction.state {
             State::Failed(error) => Err(error.clone().into()),
             _ if transaction.outstanding > 0 && is_due(deadline, cx.now()) => {
-                Err(retriable(Local::TimedOut, "Timed out waiting for operation to finish, retry call to resume")
+                Err(retriable_error(Local::TimedOut, "Timed out waiting for operation to finish, retry call to resume")
                     .into())
             }
             _ if transaction.outstanding > 0 => Ok(Progress::Wait(deadline)),

@@ -28,8 +28,8 @@ impl DeclareOptions {
     /// The letters of the attributes that were asked for.
     fn letters(&self) -> String {
         let Attributes { readonly, integer, .. } = self.attributes;
-        let asked = [('a', self.list), ('A', self.associative), ('i', integer), ('r', readonly), ('x', self.exported)];
-        asked.into_iter().filter_map(|(letter, is_asked)| is_asked.then_some(letter)).collect()
+        let flags = [('a', self.list), ('A', self.associative), ('i', integer), ('r', readonly), ('x', self.exported)];
+        flags.into_iter().filter_map(|(letter, is_set)| is_set.then_some(letter)).collect()
     }
 
     /// Parses the leading options. The error is the first invalid letter.
@@ -161,7 +161,7 @@ impl Shell {
     /// Prints the named variables, or else all that have one of the attributes in `letters`.
     fn print_declared(&self, cx: &mut Context<'_>, name: &str, letters: &str, names: &[String]) -> u8 {
         if names.is_empty() {
-            let rows = self.variables.declared(None, name == "export").unwrap_or_default();
+            let rows = self.variables.format_declarations(None, name == "export").unwrap_or_default();
             // A value may continue on the following lines.
             let mut is_listed = false;
             let lines = rows.split_inclusive('\n').filter(|line| {
@@ -175,7 +175,7 @@ impl Shell {
         }
         let mut code = 0;
         for variable in names {
-            match self.variables.declared(Some(variable), false) {
+            match self.variables.format_declarations(Some(variable), false) {
                 Some(row) => self.print(cx, Fd::Stdout, row),
                 None => {
                     self.print_error(cx, format!("{name}: {variable}: not found"));

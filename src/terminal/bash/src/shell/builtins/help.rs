@@ -26,9 +26,9 @@ impl Shell {
         } else if args.iter().any(|arg| ["--all", "-a"].contains(&&**arg)) {
             by_kind(&all)
         } else {
-            let is_meant =
+            let is_match =
                 |info: &&CommandInfo| args.iter().any(|word| info.is_called(word) || info.name.contains(word));
-            rows(all.iter().copied().filter(is_meant))
+            rows(all.iter().copied().filter(is_match))
         };
         if text.is_empty() {
             self.print_error(cx, msg!(help_no_match, words = args.join(" ")));

@@ -213,7 +213,7 @@ impl Shell {
         if let Some(job) = self.jobs.find_by_pid(pid) {
             return Ok(job.id);
         }
-        Err(self.jobs.ended(pid).unwrap_or_else(|| {
+        Err(self.jobs.exit_code_of(pid).unwrap_or_else(|| {
             self.print_error(cx, format!("wait: pid {word} is not a child of this shell"));
             127
         }))

@@ -13,7 +13,7 @@ mod value;
 use super::{
     args::{self, Args},
     io::Io,
-    ready,
+    new_program,
 };
 use crate::shell::{ShellOptions, shell_process};
 use input::{Input, Next};
@@ -87,7 +87,7 @@ pub fn start(invocation: &Invocation) -> ToolProgram {
     // A program with only `BEGIN` rules and no `getline` does not consume stdin.
     let inline_args = args::before_command("awk", &invocation.args).ok().filter(|args| !args.has('f'));
     let program = inline_args.and_then(|args| parse::program(args.operands.first()?).ok());
-    ready(awk, program.is_none_or(|program| reads(&program)))
+    new_program(awk, program.is_none_or(|program| reads(&program)))
 }
 
 fn reads(program: &Program) -> bool {

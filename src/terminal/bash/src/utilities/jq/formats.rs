@@ -45,7 +45,7 @@ fn shell_quote(value: &Json) -> Result<String, String> {
     }
 }
 
-fn decoded(value: &Json) -> Result<String, String> {
+fn decode_base64(value: &Json) -> Result<String, String> {
     let text = to_text(value);
     let config = GeneralPurposeConfig::new().with_decode_padding_mode(DecodePaddingMode::Indifferent);
     let config = config.with_decode_allow_trailing_bits(true);
@@ -85,7 +85,7 @@ pub fn apply_format(format: &str, value: &Json) -> Result<String, String> {
             other => shell_quote(other)?,
         },
         "@base64" => general_purpose::STANDARD.encode(to_text(value)),
-        "@base64d" => decoded(value)?,
+        "@base64d" => decode_base64(value)?,
         other => return Err(format!("{} is not a valid format", other.trim_start_matches('@'))),
     })
 }

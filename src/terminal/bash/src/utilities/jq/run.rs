@@ -268,7 +268,7 @@ impl<'p> Interpreter<'p> {
     }
 
     fn compute(&mut self, filter: &'p Filter, bindings: &Scope<'p>, input: Item, out: Emit<'_, 'p>) -> EvalResult {
-        for value in self.computed(filter, bindings, &input.value)? {
+        for value in self.construct_values(filter, bindings, &input.value)? {
             self.charge(value.size())?;
             out(self, input.derived(value))?;
         }
@@ -399,7 +399,7 @@ impl<'p> Interpreter<'p> {
     }
 
     /// Evaluates filters that construct new values, which have no path.
-    fn computed(&mut self, filter: &'p Filter, bindings: &Scope<'p>, input: &Json) -> Result<Vec<Json>, Stop> {
+    fn construct_values(&mut self, filter: &'p Filter, bindings: &Scope<'p>, input: &Json) -> Result<Vec<Json>, Stop> {
         Ok(match filter {
             Filter::Literal(value) => vec![value.clone()],
             Filter::Array(None) => vec![Json::Array(Vec::new())],

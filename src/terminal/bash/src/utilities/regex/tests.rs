@@ -2,7 +2,7 @@
 
 use super::{Dialect::*, *};
 
-fn found(pattern: &str, dialect: Dialect, text: &str) -> String {
+fn describe_match(pattern: &str, dialect: Dialect, text: &str) -> String {
     let regex = match Regex::new(pattern, dialect, Flags::default()) {
         Ok(regex) => regex,
         Err(message) => return format!("! {message}"),
@@ -47,7 +47,7 @@ fn matches_in_each_dialect() {
         (r"\p{L}", Perl, "", r"! \p is not supported in regular expressions"),
     ];
     for (pattern, dialect, text, expected) in cases {
-        assert_eq!(found(pattern, dialect, text), expected, "{pattern}");
+        assert_eq!(describe_match(pattern, dialect, text), expected, "{pattern}");
     }
 }
 

@@ -318,7 +318,7 @@ impl Parser {
         }
         self.at = self.at.min(self.text.len());
         let text: String = self.text[start..self.at].iter().collect();
-        let mut text = escape::plain(&text, escape::SED);
+        let mut text = escape::decode(&text, escape::SED);
         text.push(b'\n');
         Ok(text)
     }
@@ -327,7 +327,7 @@ impl Parser {
         let end = self.peek().ok_or("unterminated `y' command")?;
         self.at += 1;
         let mut side = || {
-            self.until(end, false).map(|text| String::from_utf8_lossy(&escape::plain(&text, escape::SED)).into_owned())
+            self.until(end, false).map(|text| String::from_utf8_lossy(&escape::decode(&text, escape::SED)).into_owned())
         };
         let (from, to) = (side().ok_or("unterminated `y' command")?, side().ok_or("unterminated `y' command")?);
         if from.chars().count() != to.chars().count() {

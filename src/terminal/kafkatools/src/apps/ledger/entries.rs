@@ -40,9 +40,11 @@ pub struct OrderLedger {
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Line {
+    /// An entry without an idempotency key.
     Add(Entry),
     /// An ignored duplicate of this order.
     Ignore(String),
+    /// Empties the ledger.
     Clear,
     /// An entry with its idempotency key, on one line so that a power cut cannot separate them.
     AddOnce(String, Entry),

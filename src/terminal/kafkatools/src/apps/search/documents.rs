@@ -70,8 +70,11 @@ impl PartialEq for Documents {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Change {
+    /// Creates or replaces a document. `source` holds its fields.
     Put { index: String, id: String, source: Map<String, Value> },
+    /// Deletes a document.
     Delete { index: String, id: String },
+    /// Deletes a whole index.
     Drop { index: String },
 }
 

@@ -28,7 +28,7 @@ use ottla_world::{Input, Time};
 /// The main class.
 pub(crate) const CLASS: &str = "SampleService";
 
-/// An application that produces generated records, consumes a topic, or turns each record of one topic into one of another.
+/// An application that produces generated records, consumes a topic, or transforms records from one topic to another.
 #[derive(Clone, Debug)]
 pub struct Service {
     options: Options,

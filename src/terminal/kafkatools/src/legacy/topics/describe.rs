@@ -24,7 +24,7 @@ fn ids(list: Option<&Value>) -> Vec<i32> {
     ids.filter_map(|id| i32::try_from(id.as_i64()?).ok()).collect()
 }
 
-fn joined(ids: &[i32]) -> String {
+fn join_ids(ids: &[i32]) -> String {
     ids.iter().map(i32::to_string).collect::<Vec<_>>().join(",")
 }
 
@@ -82,7 +82,7 @@ impl Topic {
                 || parsed.has("unavailable-partitions") && leader.is_none_or(|leader| !live.contains(&leader));
             if is_reported {
                 let leader = leader.map_or("none".to_owned(), |leader| leader.to_string());
-                let (name, replicas, isr) = (&self.name, joined(replicas), joined(isr));
+                let (name, replicas, isr) = (&self.name, join_ids(replicas), join_ids(isr));
                 let marked = if self.is_marked_for_deletion { "\tMarkedForDeletion: true" } else { "" };
                 rows.push(format!(
                     "\tTopic: {name}\tPartition: {id}\tLeader: {leader}\tReplicas: {replicas}\tIsr: {isr}{marked}"

@@ -89,7 +89,7 @@ impl ZnodeCommand for Topics {
     }
 }
 
-fn illegal(message: String) -> JavaError {
+fn illegal_argument(message: String) -> JavaError {
     JavaError::new("java.lang.IllegalArgumentException", message)
 }
 
@@ -155,7 +155,7 @@ impl Topics {
             return Ok(Round::Exit(0));
         }
         if let (Some(pattern), true, false) = (pattern, topics.is_empty(), self.parsed.has("if-exists")) {
-            return Err(illegal(format!("Topic '{pattern}' does not exist as expected")));
+            return Err(illegal_argument(format!("Topic '{pattern}' does not exist as expected")));
         }
         if topics.is_empty() {
             return Ok(Round::Exit(0));

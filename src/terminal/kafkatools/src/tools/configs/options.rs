@@ -234,7 +234,7 @@ fn split(text: &str, separator: char) -> Vec<String> {
 }
 
 /// Parses the key-value pairs given with `--add-config`.
-pub fn added(parsed: &Parsed) -> Result<BTreeMap<String, String>, CommandError> {
+pub fn configs_to_add(parsed: &Parsed) -> Result<BTreeMap<String, String>, CommandError> {
     let mut configs = BTreeMap::new();
     for word in value(parsed, "add-config")?.iter().flat_map(|text| split(text, ',')) {
         let parts = split(&word, '=');
@@ -249,7 +249,7 @@ pub fn added(parsed: &Parsed) -> Result<BTreeMap<String, String>, CommandError> 
 }
 
 /// Parses the config names given with `--delete-config`.
-pub fn deleted(parsed: &Parsed) -> Result<Vec<String>, CommandError> {
+pub fn configs_to_delete(parsed: &Parsed) -> Result<Vec<String>, CommandError> {
     let text = value(parsed, "delete-config")?.unwrap_or_default();
     Ok(text.split(',').map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect())
 }
@@ -260,7 +260,7 @@ mod tests {
 
     fn add(text: &str) -> Result<Vec<(String, String)>, CommandError> {
         let parsed = Parsed::parse(TABLE, &["--add-config".to_owned(), text.to_owned()]).unwrap();
-        added(&parsed).map(|map| map.into_iter().collect())
+        configs_to_add(&parsed).map(|map| map.into_iter().collect())
     }
 
     #[test]

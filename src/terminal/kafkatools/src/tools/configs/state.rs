@@ -2,7 +2,7 @@
 //! have no trace.
 
 use super::{
-    options::{CommandError, Entities, TABLE, added, check, deleted},
+    options::{CommandError, Entities, TABLE, check, configs_to_add, configs_to_delete},
     passwords,
     quotas::{self, QuotaCommand},
 };
@@ -138,10 +138,11 @@ impl Configs {
     }
 
     fn alter(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Result<Step, CommandError>, JavaError> {
-        let (added, deleted) = match added(&self.parsed).and_then(|a| deleted(&self.parsed).map(|d| (a, d))) {
-            Ok(changes) => changes,
-            Err(failure) => return Ok(Err(failure)),
-        };
+        let (added, deleted) =
+            match configs_to_add(&self.parsed).and_then(|a| configs_to_delete(&self.parsed).map(|d| (a, d))) {
+                Ok(changes) => changes,
+                Err(failure) => return Ok(Err(failure)),
+            };
         let mut sets = added;
         if let Some(path) = self.parsed.value("add-config-file")? {
             sets.extend(io.tool.load_properties(path)?);

@@ -75,7 +75,7 @@ impl DirectRequest {
         self.attempt.as_ref().map(|attempt| attempt.connection)
     }
 
-    /// Takes any input of the process.
+    /// Handles a process input.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Option<AttemptEnd> {
         let attempt = self.attempt.as_mut()?;
         let cause = match input {

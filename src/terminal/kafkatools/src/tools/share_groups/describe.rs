@@ -89,7 +89,7 @@ pub fn states(groups: &[GroupListing]) -> Vec<String> {
 }
 
 /// The result of `--delete-offsets` for each topic.
-pub fn deleted(topics: &BTreeMap<String, Result<(), JavaError>>) -> Vec<String> {
+pub fn deletion_results(topics: &BTreeMap<String, Result<(), JavaError>>) -> Vec<String> {
     if topics.is_empty() {
         return vec![String::new()];
     }

@@ -281,7 +281,7 @@ impl ShareGroups {
                 self.parsed.values("topic").iter().map(|topic| (topic.clone(), Err(error.clone()))).collect()
             }
         };
-        describe::deleted(&topics).iter().for_each(|line| io.tool.println(line));
+        describe::deletion_results(&topics).iter().for_each(|line| io.tool.println(line));
         Ok(Step::Exit(0))
     }
 

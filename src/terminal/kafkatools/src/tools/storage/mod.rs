@@ -248,7 +248,7 @@ fn levels(arguments: &Arguments) -> Result<(i16, BTreeMap<String, i16>), Command
 }
 
 /// The directories that are still to be formatted.
-fn unformatted(
+fn unformatted_directories(
     tool: &Tool<'_, '_>,
     arguments: &Arguments,
     directories: &Directories,
@@ -305,7 +305,7 @@ fn format(tool: &mut Tool<'_, '_>, arguments: &Arguments) -> Result<u8, CommandE
     }
     let bootstrap_records = BootstrapRecords { metadata_level, levels, users };
     let directories = Directories::from_properties(&properties);
-    let empty = unformatted(tool, arguments, &directories, cluster_id)?;
+    let empty = unformatted_directories(tool, arguments, &directories, cluster_id)?;
     if empty.is_empty() {
         tool.println("All of the log directories are already formatted.");
         return Ok(0);

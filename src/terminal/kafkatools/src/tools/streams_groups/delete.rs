@@ -1,7 +1,7 @@
 //! Runs `kafka-streams-groups --delete`, one group at a time. A group's internal topics are read from its topology before the
 //! group is deleted, and are deleted only if the group was.
 
-use super::internal_topics::{deletable, deletion_errors};
+use super::internal_topics::{deletable_topics, deletion_errors};
 use crate::tools::{
     admin::{AdminResult, AdminTool},
     consumer_groups::{
@@ -69,7 +69,7 @@ impl GroupDeletion {
     pub fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Result<Next, Failure> {
         match (std::mem::take(&mut self.stage), result) {
             (Stage::Describing, Ok(AdminResponse::StreamsGroup(group))) => {
-                return Ok(self.delete_group(deletable(io, &group)));
+                return Ok(self.delete_group(deletable_topics(io, &group)));
             }
             (Stage::Describing, Err(error)) => {
                 print_error(io, &format!("Retrieving internal topics failed due to {error}"));

@@ -22,7 +22,7 @@ fn is_of_unnamed_foreign_key_join(topic: &str) -> bool {
 }
 
 /// Returns the internal topics in a group's topology. A topic with an unexpected name is reported and left out.
-pub fn deletable(io: &mut AdminTool<'_, '_, '_>, group: &StreamsGroupDescription) -> Vec<String> {
+pub fn deletable_topics(io: &mut AdminTool<'_, '_, '_>, group: &StreamsGroupDescription) -> Vec<String> {
     let id = &group.group_id;
     let topics = group.subtopologies.iter().flat_map(|s| s.repartition_source_topics.iter().chain(&s.changelog_topics));
     let (internal, others): (Vec<String>, Vec<String>) =

@@ -1,7 +1,7 @@
 //! Runs `kafka-streams-groups --reset-offsets`. Each group is described, its offsets are reset like a consumer group's, and the
 //! selected internal topics are deleted.
 
-use super::internal_topics::{deletable, deletion_errors};
+use super::internal_topics::{deletable_topics, deletion_errors};
 use crate::tools::{
     admin::{AdminResult, AdminTool},
     consumer_groups::{
@@ -66,7 +66,7 @@ impl GroupReset {
                 let description = description(result)?;
                 self.topics = match &description {
                     Ok(group) if group.state != "Empty" => Vec::new(),
-                    Ok(group) if parsed.has("delete-all-internal-topics") => deletable(io, group),
+                    Ok(group) if parsed.has("delete-all-internal-topics") => deletable_topics(io, group),
                     Ok(_) => parsed.values("delete-internal-topic").to_vec(),
                     Err(_) => Vec::new(),
                 };

@@ -87,18 +87,19 @@ impl Seek {
         }
         for partition in &self.intermediates {
             tool.println(format!("Topic: {}", partition.topic));
-            offsets.extend(get(self.found.end_offsets.as_ref(), partition).map(|end| (partition.clone(), end)));
+            offsets
+                .extend(known_offset(self.found.end_offsets.as_ref(), partition).map(|end| (partition.clone(), end)));
         }
         Ok(offsets)
     }
 
     fn position(&self, tool: &mut Tool<'_, '_>, partition: &TopicPartition, resets_to_earliest: bool) -> Option<i64> {
-        let start = get(self.found.start_offsets.as_ref(), partition)?;
-        let end = get(self.found.end_offsets.as_ref(), partition)?;
+        let start = known_offset(self.found.start_offsets.as_ref(), partition)?;
+        let end = known_offset(self.found.end_offsets.as_ref(), partition)?;
         Some(match &self.target {
             Target::Earliest => start,
             Target::Latest => end,
-            Target::Timestamp(_) => get(self.found.at_time.as_ref(), partition).unwrap_or_else(|| {
+            Target::Timestamp(_) => known_offset(self.found.at_time.as_ref(), partition).unwrap_or_else(|| {
                 tool.println(format!(
                     "Partition {} from topic {} is empty, without a committed record. Falling back to latest known offset.",
                     partition.partition, partition.topic
@@ -115,7 +116,7 @@ impl Seek {
     }
 }
 
-fn get(offsets: Option<&OffsetsByPartition>, partition: &TopicPartition) -> Option<i64> {
+fn known_offset(offsets: Option<&OffsetsByPartition>, partition: &TopicPartition) -> Option<i64> {
     offsets?.get(partition).copied().filter(|offset| *offset >= 0)
 }
 

@@ -95,7 +95,7 @@ impl AdminCommand for Topics {
 
     fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step {
         let result = match (&self.state, result) {
-            (State::FindingMoves, Err(error)) => Err(wrapped(error)),
+            (State::FindingMoves, Err(error)) => Err(wrap_reassignment_error(error)),
             (_, result) => result,
         };
         match result.and_then(|response| self.advance(io, response)) {
@@ -106,7 +106,7 @@ impl AdminCommand for Topics {
 }
 
 /// Wraps a ListPartitionReassignments error twice, as Kafka does.
-fn wrapped(error: JavaError) -> JavaError {
+fn wrap_reassignment_error(error: JavaError) -> JavaError {
     let execution = JavaError::new("java.util.concurrent.ExecutionException", error.to_string()).caused_by(error);
     JavaError::new("java.lang.RuntimeException", execution.to_string()).caused_by(execution)
 }
@@ -266,7 +266,7 @@ impl Topics {
                 }
             }
             (State::Listing(action), AdminResponse::Topics(topics)) => {
-                let topics = self.selected(topics.into_keys().collect())?;
+                let topics = self.select_topics(topics.into_keys().collect())?;
                 self.run_action(io, action, topics)
             }
             (State::CountingPartitions { topics, total, assignment }, AdminResponse::TopicDescriptions(results)) => {
@@ -337,7 +337,7 @@ impl Topics {
     }
 
     /// Filters `existing` by `--topic` and `--exclude-internal`, preserving its order.
-    fn selected(&self, existing: Vec<String>) -> Result<Vec<String>, JavaError> {
+    fn select_topics(&self, existing: Vec<String>) -> Result<Vec<String>, JavaError> {
         IncludeList::select(self.parsed.value("topic")?, existing, self.parsed.has("exclude-internal"))
     }
 
